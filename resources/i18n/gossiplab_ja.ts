@@ -10165,7 +10165,7 @@ What has happened stays.</source>
         <translation>試す設定の選び方</translation>
     </message>
     <message>
-        <source>Every value with every value of the others; as many settings as there are runs for, spread evenly between all; or many for a short time, of which only the best go on.</source>
+        <source>The first choice tries every value with every value of the others. The second tries as many settings as there are runs for, spread evenly. The third tries many for a short time, and only the best go on.</source>
         <translation>「すべて試す」は、値のすべての組み合わせを試します。「一部を試す」は、実験の回数に収まる数だけを、全体から均等に選びます。「勝ち抜き」は、多くの設定を短く試し、良いものだけを続けます。</translation>
     </message>
     <message>

@@ -63,8 +63,8 @@ void SearchSetup::explain()
                       "values."));
     explainControl(
         m_kind, tr("Which settings are tried"),
-        tr("Every value with every value of the others; as many settings as there are runs for, spread evenly "
-           "between all; or many for a short time, of which only the best go on."));
+        tr("The first choice tries every value with every value of the others. The second tries as many settings as "
+           "there are runs for, spread evenly. The third tries many for a short time, and only the best go on."));
     explainControl(m_budget, tr("Runs that may be done"),
                    tr("How much a sample or a knock-out may take. Runs of a knock-out that end early count as the part "
                       "that they were."));
