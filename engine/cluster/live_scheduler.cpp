@@ -234,6 +234,10 @@ bool LiveScheduler::happenNext()
         }
         m_happening = false;
     };
+    const bool hasFailed = m_end == ClusterEnd::diverged;  // whoever came back now would never step
+    if (hasFailed) {
+        m_commands.clear();
+    }
     if (!m_commands.empty()) {
         const Command command = std::move(m_commands.front());
         m_commands.pop_front();
@@ -247,6 +251,9 @@ bool LiveScheduler::happenNext()
     }
     if (m_agenda.next() <= nowTicks()) {
         const SimEvent entry = m_agenda.pop();
+        if (hasFailed && Due(entry.kind) == Due::timeline) {
+            return true;
+        }
         unlocked([&] { happen(entry); });
         if (Due(entry.kind) == Due::timeline || Due(entry.kind) == Due::expiry) {
             scheduleSleepers();

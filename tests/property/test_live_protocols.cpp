@@ -14,6 +14,7 @@ private Q_SLOTS:
     void learns();
     void goesOnAfterFaults_data() { learns_data(); }
     void goesOnAfterFaults();
+    void nobodyComesBackToARunThatHasFailed();
 };
 
 void TestLiveProtocols::learns_data()
@@ -28,9 +29,6 @@ void TestLiveProtocols::learns()
 {
     QFETCH(QString, id);
     Scenario scenario = liveScenario(id.toStdString());
-    if (id == "eamsgd" || id == "downpour") {
-        scenario.training.learningRate *= 0.1;  // momentum, or eight workers' pushes, sum up many steps
-    }
     scenario.protocol.timeoutS = 10.0;  // nobody is to give up on a busy machine
     scenario.stop.epochs = 0.0;
     scenario.stop.steps = 640;
@@ -48,6 +46,21 @@ void TestLiveProtocols::goesOnAfterFaults()
     QFETCH(QString, id);
     const QString trouble = surviveLiveFaults(id.toStdString(), 1, 40);
     QVERIFY2(trouble.isEmpty(), qPrintable(trouble));
+}
+
+void TestLiveProtocols::nobodyComesBackToARunThatHasFailed()
+{
+    Scenario scenario = liveScenario("eamsgd");
+    scenario.training.learningRate = 10.0;
+    scenario.training.weightDecay = 1.0;  // every step multiplies the parameters by −9
+    const auto run = startRun(scenario, {.folder = {}, .threads = 3});
+    QCOMPARE(run->wait().outcome, RunState::failed);
+    mend(*run, true);
+    RunUpdate update;
+    run->drain(update);
+    for (const WorkerStatus& worker : update.now.workers) {
+        QCOMPARE(worker.state, WorkerState::diverged);
+    }
 }
 
 QTEST_GUILESS_MAIN(TestLiveProtocols)

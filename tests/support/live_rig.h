@@ -21,10 +21,14 @@ namespace gossip::test {
 /// A small network on stripes, kFaultWorkers workers, no end of its own.
 inline Scenario liveScenario(const std::string& protocol)
 {
-    return scenarioFrom(R"({"schema_version": 1, "clock": "live", "dataset": {"id": "stripes"},
+    Scenario scenario = scenarioFrom(R"({"schema_version": 1, "clock": "live", "dataset": {"id": "stripes"},
         "model": {"layers": [{"kind": "linear", "units": 32}, {"kind": "relu"}, {"kind": "linear", "units": 4}]}, "workers": {"count": 8}, "protocol": {"id": ")" +
-                        protocol + R"(", "timeout_s": 0.05}, "stop": {"epochs": 100000},
+                                     protocol + R"(", "timeout_s": 0.05}, "stop": {"epochs": 100000},
         "training": {"batch": 16, "learning_rate": 0.1}, "evaluation": {"every_s": 2, "samples": 200, "worker_samples": 20}, "recording": {"every_s": 0.05}})");
+    if (protocol == "eamsgd" || protocol == "downpour") {
+        scenario.training.learningRate *= 0.1;  // momentum, or eight workers' pushes, sum up many steps
+    }
+    return scenario;
 }
 
 /// A random disturbance in the times of the live clock: seconds become milliseconds.
@@ -99,7 +103,9 @@ inline bool everybodySteps(Run& run, std::uint64_t more)
 /// What is wrong after so many random faults on the live clock; empty: nothing.
 inline QString surviveLiveFaults(const std::string& protocol, std::uint64_t seed, int faults)
 {
-    const auto run = startRun(liveScenario(protocol), {.folder = {}, .threads = 3, .waitWhenStalled = true});
+    Scenario scenario = liveScenario(protocol);
+    scenario.training.learningRate *= 0.01;  // however stale the faults make what they mix, nobody diverges
+    const auto run = startRun(scenario, {.folder = {}, .threads = 3, .waitWhenStalled = true});
     RunUpdate update;
     run->drain(update);
     const bool server = update.now.server.has_value();
@@ -111,6 +117,9 @@ inline QString surviveLiveFaults(const std::string& protocol, std::uint64_t seed
     }
     run->requestStop();
     const Summary& summary = run->wait();
+    if (summary.outcome != RunState::stopped) {
+        return QString::fromStdString("it ended by itself: " + summary.reason.str());
+    }
     for (const WorkerRow& row : summary.final.workers) {
         if (row.distanceToMean && !std::isfinite(*row.distanceToMean)) {
             return QStringLiteral("worker %1 is not finite").arg(row.worker);
