@@ -108,11 +108,14 @@ struct DataArguments {
 int dataCommand(const DataArguments& arguments);
 
 struct LessonArguments {
-    std::string action;  ///< check or answers
-    std::string folder;
+    std::string action;              ///< check, answers, worksheet or guesses
+    std::string lesson;              ///< its folder or id
+    std::vector<std::string> paths;  ///< the sheet to write, or the guesses to count
+    std::string language;
 };
 
-/// Says what is wrong with a lesson's folder, or what comes out of its steps. \return the exit code
+/// Says what is wrong with a lesson's folder, what comes out of its steps, or what a class guessed. \return the exit
+/// code
 int lessonCommand(const LessonArguments& arguments);
 
 /// Prints what whoever helps asks for first. \param folder  of a run, or empty. \return the exit code

@@ -1,65 +1,109 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/document_file.h"
 #include "cli/scenario_file.h"
 #include "cli/text.h"
+#include "datasets/lessons.h"
 
-#include <gossip/lesson.h>
-
-#include <initializer_list>
+#include <gossip/classroom.h>
+#include <gossip/worksheet.h>
 
 namespace gossip::cli {
 
 namespace {
 
-/// What is measured in a step with three seeds, and the right answer where there are some: "64.8 %  58.3 %  69.9 %".
-Result<std::string> answersOf(const LessonStep& step)
+Result<DatasetPtr> loadQuietly(const Scenario& scenario)
 {
-    const Result<DatasetPtr> data = loadData(step.scenario, true);
-    if (!data) {
-        return data.error();
+    return loadData(scenario, true);
+}
+
+/// What is measured in each step with three seeds, and the right answer where there are some.
+int printAnswers(const Lesson& lesson)
+{
+    const Result<LessonAnswers> answers = answersOf(lesson, {loadQuietly});
+    if (!answers) {
+        return complain(answers.error().str(), kExitFailed);
     }
-    std::string line = padded(step.id, 16) + padded(step.observed, 18);
-    for (const std::uint64_t seed : {1, 2, 3}) {
-        const auto figures = tryStep(step, seed, *data);
-        if (!figures) {
-            return figures.error();
+    std::string text;
+    for (const LessonStep& step : lesson.steps) {
+        if (!step.hasAnswer()) {
+            continue;
         }
-        const auto found = figures->find(step.observed);
-        const bool measured = found != figures->end();
-        line += padded(measured ? percent(found->second) : "none", 9, true);
-        if (measured && !step.limits.empty()) {
-            line += " \"" + step.answers[rightAnswer(step, found->second)].at("en") + "\"";
+        text += padded(step.id, 16) + padded(step.observed, 18);
+        for (const LessonFigures& figures : answers->at(step.id)) {
+            const double measured = figures.at(step.observed);
+            text += padded(percent(measured), 9, true);
+            text += step.limits.empty() ? "" : " \"" + step.answers[rightAnswer(step, measured)].at("en") + "\"";
+        }
+        text += "\n";
+    }
+    return print(text);
+}
+
+int printGuesses(const Lesson& lesson, const std::vector<std::string>& paths)
+{
+    const std::vector<std::string> files = findGuesses(paths);
+    if (files.empty()) {
+        return complain("No guesses were found: name the pupils' .guesses files, or their folder", kExitBadInput);
+    }
+    const Result<LessonAnswers> answers = answersOf(lesson, {.load = loadQuietly, .seeds = 1});
+    if (!answers) {
+        return complain(answers.error().str(), kExitFailed);
+    }
+    const ClassTally tally = tallyGuesses(lesson, *answers, files);
+    std::string text = "Pupils counted: " + std::to_string(tally.pupils) +
+                       "; with every step confirmed by the seed: " + std::to_string(tally.confirmed) + "\n";
+    for (const StepTally& each : tally.steps) {
+        const LessonStep& step = lesson.steps[each.step];
+        text += "\n" + step.id + ": " + step.question.at("en") + "\n";
+        for (std::size_t bin = 0; bin < each.counts.size(); ++bin) {
+            text += padded(std::to_string(each.counts[bin]), 5, true) + "  " + binName(step, bin).at("en") +
+                    (bin == each.right ? "  <- measured: " + percent(each.truth) : "") + "\n";
         }
     }
-    return line + "\n";
+    for (const auto& [file, why] : tally.leftOut) {
+        text += "Left out: " + file + ". " + why.str() + "\n";
+    }
+    return print(text);
+}
+
+int writeSheet(const Lesson& lesson, const LessonArguments& arguments)
+{
+    if (arguments.paths.size() != 1) {
+        return complain("Name one file to write, which ends in .pdf or .html", kExitBadInput);
+    }
+    return writeDocument(arguments.paths.front(), arguments.language,
+                         [&](const std::string& language) -> Result<report::Document> {
+                             if (arguments.action == "worksheet") {
+                                 return report::worksheetOf(lesson, language);
+                             }
+                             const Result<LessonAnswers> answers = answersOf(lesson, {loadQuietly});
+                             if (!answers) {
+                                 return answers.error();
+                             }
+                             return report::answerSheetOf(lesson, *answers, language);
+                         });
 }
 
 }  // namespace
 
 int lessonCommand(const LessonArguments& arguments)
 {
-    const Result<Lesson> lesson = readLesson(arguments.folder);
+    const Result<Lesson> lesson = datasets::findLesson(arguments.lesson);
     if (!lesson) {
         return complain(lesson.error().str(), kExitBadInput);
     }
     if (arguments.action == "check") {
-        return print("\"" + lesson->title.at("en") + "\" is sound: " + std::to_string(lesson->steps.size()) +
-                     " steps\n");
+        return arguments.paths.empty() ? print("\"" + lesson->title.at("en") +
+                                               "\" is sound: " + std::to_string(lesson->steps.size()) + " steps\n")
+                                       : complain("check takes one lesson at a time", kExitBadInput);
     }
-    for (const LessonStep& step : lesson->steps) {
-        if (step.observed.empty() || step.keeps) {
-            continue;
-        }
-        const Result<std::string> line = answersOf(step);
-        if (!line) {
-            return complain(step.id + ": " + line.error().str(), kExitFailed);
-        }
-        if (const int written = print(*line); written != kExitDone) {
-            return written;
-        }
+    if (arguments.action == "guesses") {
+        return printGuesses(*lesson, arguments.paths);
     }
-    return kExitDone;
+    return arguments.action == "answers" && arguments.paths.empty() ? printAnswers(*lesson)
+                                                                    : writeSheet(*lesson, arguments);
 }
 
 }  // namespace gossip::cli

@@ -265,6 +265,13 @@ void addCost(CLI::App& app, CostArguments& arguments)
                  "  gossiplab-cli cost results/p002 --defects-per-thousand 10 --missed-defect 5000 --false-alarm 20");
 }
 
+void addLanguage(CLI::App& command, std::string& language)
+{
+    command.add_option("--language", language, "ja or en (default: the system's)")
+        ->type_name("ja|en")
+        ->check(CLI::IsMember({"ja", "en"}).description(""));
+}
+
 void addReport(CLI::App& app, ReportArguments& arguments)
 {
     CLI::App* report = app.add_subcommand(
@@ -273,9 +280,7 @@ void addReport(CLI::App& app, ReportArguments& arguments)
     report->add_option("FOLDER", arguments.folder, "Folder of a run, a race or a sweep, also of one that broke off")
         ->required();
     report->add_option("FILE", arguments.file, "What to write: a name that ends in .pdf or .html")->required();
-    report->add_option("--language", arguments.language, "ja or en (default: the system's)")
-        ->type_name("ja|en")
-        ->check(CLI::IsMember({"ja", "en"}).description(""));
+    addLanguage(*report, arguments.language);
     report->add_flag("--pictures", arguments.pictures,
                      "With the test pictures that the model gets wrong: they leave this machine with the file");
     addPrices(*report, arguments.prices, arguments.line);
@@ -338,18 +343,23 @@ void addPredict(CLI::App& app, PredictArguments& arguments)
 void addLesson(CLI::App& app, LessonArguments& arguments)
 {
     CLI::App* lesson =
-        app.add_subcommand("lesson", "Check a lesson that you write, or see what comes out of its steps");
+        app.add_subcommand("lesson", "Check a lesson that you write, put it on paper, or count the guesses of a class");
     lesson
-        ->add_option(
-            "ACTION", arguments.action,
-            "check (says what is wrong, where, and what is allowed) or answers (runs each step with three seeds)")
+        ->add_option("ACTION", arguments.action,
+                     "check (says what is wrong, where, and what is allowed), answers (runs each step with three "
+                     "seeds), worksheet, or guesses")
         ->required()
         ->type_name("")
-        ->check(CLI::IsMember({"check", "answers"}).description(""));
-    lesson->add_option("FOLDER", arguments.folder, "With lesson.json, scenario.json, and en.md, ja.md or both")
-        ->required();
-    lesson->footer("Put the folder into ~/.local/share/gossiplab/lessons, and the window has it on the page Learn.\n\n"
-                   "Example:\n  gossiplab-cli lesson check my-lesson");
+        ->check(CLI::IsMember({"check", "answers", "worksheet", "guesses"}).description(""));
+    lesson->add_option("LESSON", arguments.lesson, "A lesson's name, such as 06-gossip, or its folder")->required();
+    lesson->add_option("PATH", arguments.paths,
+                       "worksheet, answers: the .pdf or .html to write; guesses: the pupils' files, or their folder");
+    addLanguage(*lesson, arguments.language);
+    lesson->footer(
+        "Put a lesson's folder into ~/.local/share/gossiplab/lessons, and the window has it on the page Learn.\n\n"
+        "Examples:\n  gossiplab-cli lesson check my-lesson\n"
+        "  gossiplab-cli lesson worksheet 06-gossip sheet.pdf --language ja\n"
+        "  gossiplab-cli lesson guesses 06-gossip /mnt/class");
 }
 
 void addDiagnostics(CLI::App& app, std::string& folder)

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/lessons.h"
+#include "ui/bridge/messages.h"
 #include "ui/bridge/shipped.h"
 #include "ui/look/theme.h"
+#include "ui/models/lessons.h"
 #include "ui/window/language.h"
 #include "ui/window/main_window.h"
 #include "ui/window/manual.h"
@@ -27,6 +30,49 @@ int leaveManual(gossip::ui::Language& language, const QString& folder)
     std::fprintf(stderr, "gossiplab: %s cannot be written; choose a folder that you may write to\n",
                  qPrintable(folder));
     return 1;
+}
+
+void addLessonOptions(QCommandLineParser& arguments)
+{
+    arguments.addOptions(
+        {{QStringLiteral("lesson"),
+          QCoreApplication::translate("main", "Begin this lesson: its name, such as 06-gossip, or its folder."),
+          QStringLiteral("ID")},
+         {QStringLiteral("locked"),
+          QCoreApplication::translate("main",
+                                      "With --lesson: nothing but that lesson, and the guesses are handed in.")},
+         {QStringLiteral("hand-in"), QCoreApplication::translate("main", "With --locked: the folder for the guesses."),
+          QStringLiteral("FOLDER")}});
+}
+
+/// Opens what the command line names. \return why it cannot be; empty: done
+QString openWanted(gossip::ui::MainWindow& window, const QCommandLineParser& arguments)
+{
+    const QString given = arguments.positionalArguments().value(0);
+    const QString handIn = arguments.value(QStringLiteral("hand-in"));
+    const bool teaches = arguments.isSet(QStringLiteral("lesson"));
+    const bool isLocked = arguments.isSet(QStringLiteral("locked"));
+    if ((teaches ? !given.isEmpty() : isLocked) || (!isLocked && !handIn.isEmpty())) {
+        return QCoreApplication::translate("main",
+                                           "A lesson is begun so: gossiplab --lesson ID [--locked [--hand-in FOLDER]]");
+    }
+    if (!teaches) {
+        window.openAtStart(given);
+        if (given.isEmpty()) {
+            window.greet();
+        }
+        return {};
+    }
+    const auto lesson = gossip::datasets::findLesson(arguments.value(QStringLiteral("lesson")).toStdString());
+    if (!lesson) {
+        return gossip::ui::engineText(lesson.error());
+    }
+    if (isLocked) {
+        window.lockTo(*lesson, handIn.isEmpty() ? gossip::ui::handInFolder() : handIn);
+    } else {
+        window.beginLesson(*lesson);
+    }
+    return {};
 }
 
 }  // namespace
@@ -58,13 +104,13 @@ int main(int argc, char** argv)
         QCoreApplication::translate("main", "Write the manual as web pages into this folder, and exit."),
         QStringLiteral("FOLDER"));
     arguments.addOption(manual);
+    addLessonOptions(arguments);
     arguments.addPositionalArgument(
         QStringLiteral("scenario"),
         QCoreApplication::translate("main", "Scenario file, run folder or own data to open."),
         QStringLiteral("[SCENARIO.json | RUN_FOLDER | DATA]"));
     arguments.process(application);
-    const QStringList given = arguments.positionalArguments();
-    if (given.size() > 1) {
+    if (arguments.positionalArguments().size() > 1) {
         arguments.showHelp(2);
     }
     const QString lessons = gossip::ui::shippedPath(QStringLiteral("lessons"));
@@ -80,7 +126,10 @@ int main(int argc, char** argv)
     const gossip::ui::SessionEnd sessionEnd;
     gossip::ui::MainWindow window(language);
     QObject::connect(&sessionEnd, &gossip::ui::SessionEnd::wanted, &window, &gossip::ui::MainWindow::leaveUnasked);
-    window.openAtStart(given.value(0));
+    if (const QString refusal = openWanted(window, arguments); !refusal.isEmpty()) {
+        std::fprintf(stderr, "gossiplab: %s\n", qPrintable(refusal));
+        return 2;
+    }
     window.show();
     return QApplication::exec();
 }

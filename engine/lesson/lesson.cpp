@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <optional>
+#include <sstream>
 #include <system_error>
 #include <tuple>
 
@@ -26,6 +27,7 @@ constexpr const char* kSteps = "lesson.json";
 constexpr const char* kExperiment = "scenario.json";
 constexpr std::size_t kMostSteps = 10;
 constexpr std::size_t kMostAnswers = 4;
+constexpr std::size_t kMostReading = 4;
 
 using Names = std::vector<std::string>;
 const Names kAccuracies = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst};
@@ -121,7 +123,13 @@ Result<void> readKey(const std::string& key, const Json& value, const std::strin
     if (key == "keep") {
         return take(scenario::readBoolean(value, path), step.keeps);
     }
-    return scenario::unknownKey(path, key, {"id", "do", "show", "observe", "limits", "keep"});
+    if (key == "draw") {
+        return take(scenario::readBoolean(value, path), step.isDrawn);
+    }
+    if (key == "chance") {
+        return take(scenario::readNumber(value, path, 0.0, 1.0), step.chance);
+    }
+    return scenario::unknownKey(path, key, {"id", "do", "show", "observe", "limits", "keep", "draw", "chance"});
 }
 
 /// What a step observes must exist in its experiment, which must come out alike on every PC.
@@ -168,7 +176,63 @@ Result<LessonStep> readStep(const Json& json, const std::string& path, const std
     return step;
 }
 
-Result<std::vector<LessonStep>> readSteps(const fs::path& folder)
+/// "lesson.json, line 5: steps[1]" for each entry of one of its lists. \param text  is JSON
+Names placesOf(const std::string& text, const std::string& list)
+{
+    using Event = Json::parse_event_t;
+    std::istringstream stream(text);
+    Names places;
+    bool isInList = false;
+    std::ignore = Json::parse(stream, [&](int depth, Event event, const Json& value) {
+        if (depth == 1 && event == Event::key) {
+            isInList = value == list;
+        } else if (depth == 2 && isInList && event != Event::object_end && event != Event::array_end) {
+            const auto line = 1 + std::count(text.begin(), text.begin() + (std::streamoff(stream.tellg()) - 1), '\n');
+            places.push_back(pathTo(kSteps + (", line " + std::to_string(line) + ": ") + list, places.size()));
+        }
+        return true;
+    });
+    return places;
+}
+
+/// One of the lists in lesson.json, each entry by \p read.
+template <class Entry, class Read>
+Result<std::vector<Entry>> readList(const std::string& text, const Json& json, const std::string& key, std::size_t most,
+                                    const Read& read)
+{
+    const Json list = json.value(key, Json::array());
+    if (Result<void> allowed = scenario::needList(list, kSteps + (": " + key), most); !allowed) {
+        return allowed.error();
+    }
+    std::vector<Entry> entries;
+    for (const std::string& place : placesOf(text, key)) {
+        Result<Entry> entry = read(list[entries.size()], place);
+        if (!entry) {
+            return entry.error();
+        }
+        entries.push_back(std::move(*entry));
+    }
+    return entries;
+}
+
+Result<Reading> readReading(const Json& json, const std::string& path)
+{
+    if (Result<void> object = scenario::needObject(json, path, {"title", "address"}); !object) {
+        return object.error();
+    }
+    const Result<std::string> title = scenario::readText(json.value("title", Json()), pathTo(path, "title"), 1, 160);
+    const Result<std::string> address =
+        scenario::readText(json.value("address", Json()), pathTo(path, "address"), 1, 200);
+    if (!title || !address) {
+        return title ? address.error() : title.error();
+    }
+    if (!address->starts_with("https://")) {  // a click must start nothing but a browser
+        return scenario::notAllowed(pathTo(path, "address"), Json(*address), {"https://…"});
+    }
+    return Reading{*title, *address};
+}
+
+Result<Lesson> readWithoutWords(const fs::path& folder)
 {
     const Result<std::string> text = readFile(folder, kSteps);
     const Result<std::string> experiment = readFile(folder, kExperiment);
@@ -188,30 +252,33 @@ Result<std::vector<LessonStep>> readSteps(const fs::path& folder)
         return object.error();
     }
     for (const auto& [key, value] : json->items()) {
-        if (key != "schema_version" && key != "steps") {
-            return scenario::unknownKey(top + key, key, {"schema_version", "steps"});
+        if (key != "schema_version" && key != "steps" && key != "reading") {
+            return scenario::unknownKey(top + key, key, {"schema_version", "steps", "reading"});
         }
     }
     const Json version = json->value("schema_version", Json());
     if (const auto known = scenario::readInteger(version, top + "schema_version", 1, 1); !known) {
         return known.error();
     }
-    const Json list = json->value("steps", Json());
-    if (Result<void> allowed = scenario::needList(list, top + "steps", kMostSteps); !allowed) {
-        return allowed.error();
+    Names ids;
+    const auto steps =
+        readList<LessonStep>(*text, *json, "steps", kMostSteps, [&](const Json& entry, const std::string& path) {
+            Result<LessonStep> step = readStep(entry, path, *experiment, *common);
+            if (step && isOneOf(ids, step->id)) {
+                step = scenario::listedTwice(pathTo(path, "id"), Json(step->id));
+            } else if (step) {
+                ids.push_back(step->id);
+            }
+            return step;
+        });
+    const auto reading = readList<Reading>(*text, *json, "reading", kMostReading, readReading);
+    if (!steps || !reading) {
+        return steps ? reading.error() : steps.error();
     }
-    std::vector<LessonStep> steps;
-    for (std::size_t i = 0; i < list.size(); ++i) {
-        Result<LessonStep> step = readStep(list[i], pathTo(top + "steps", i), *experiment, *common);
-        if (!step) {
-            return step.error();
-        }
-        steps.push_back(std::move(*step));
-    }
-    if (steps.empty()) {
+    if (steps->empty()) {
         return error(GOSSIP_TEXT("%1: a lesson needs a step"), {top + "steps"});
     }
-    return steps;
+    return Lesson{.id = {}, .title = {}, .summary = {}, .steps = *steps, .reading = *reading, .folder = {}};
 }
 
 /// The first gap of a reason that is neither a figure of its step nor what an earlier one observed.
@@ -276,13 +343,13 @@ Result<void> addWords(Lesson& lesson, const std::string& language, const lesson:
 Result<Lesson> readLesson(const std::string& folder)
 {
     const fs::path path = fs::absolute(folder).lexically_normal();
-    Result<std::vector<LessonStep>> steps = readSteps(path);
-    if (!steps) {
-        return steps.error();
+    Result<Lesson> read = readWithoutWords(path);
+    if (!read) {
+        return read;
     }
-    Lesson lesson;
+    Lesson lesson = std::move(*read);
     lesson.id = (path.has_filename() ? path : path.parent_path()).filename().string();
-    lesson.steps = std::move(*steps);
+    lesson.folder = path.string();
     std::error_code missing;
     for (const auto& [language, own, other] :
          {std::tuple("en", "en.md", "ja.md"), std::tuple("ja", "ja.md", "en.md")}) {

@@ -50,9 +50,32 @@ Measured trafficShare(const Scenario& scenario, const Summary& summary)
     return ratio(double(last.bytesSent), allReduceBytes(scenario.workers.count, model, last.steps));
 }
 
+Result<LessonFigures> tryStep(const LessonStep& step, int laterSeed, DatasetPtr data, const std::stop_token& stop)
+{
+    Scenario scenario = step.scenario;
+    scenario.seed += std::uint64_t(laterSeed);
+    Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
+    if (!run) {
+        return run.error();
+    }
+    const std::stop_callback giveUp(stop, [&run] { (*run)->requestStop(); });
+    const Summary& summary = (*run)->wait();
+    RunUpdate update;
+    (*run)->drain(update);
+    if (summary.outcome != RunState::finished || update.news.records.empty()) {
+        return Error{summary.reason};
+    }
+    LessonFigures figures = lessonFigures(scenario, update.news.records.front().metrics, summary);
+    if (!figures.contains(step.observed)) {
+        return error(GOSSIP_TEXT("The step \"%1\" observes %2, which its experiment does not measure."),
+                     {step.id, step.observed});
+    }
+    return figures;
+}
+
 }  // namespace
 
-std::map<std::string, double> lessonFigures(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
+LessonFigures lessonFigures(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
 {
     const MetricsRow& last = summary.final.metrics;
     const bool learns = scenario.workload == Workload::training;
@@ -64,7 +87,7 @@ std::map<std::string, double> lessonFigures(const Scenario& scenario, const Metr
         {lesson::kVoices, learns ? std::nullopt : voices(first, last)},
         {lesson::kStepsDone, stepsDone(scenario, last)},
         {lesson::kTrafficShare, trafficShare(scenario, summary)}};
-    std::map<std::string, double> figures;
+    LessonFigures figures;
     for (const auto& [name, measured] : all) {
         if (measured) {
             figures[name] = *measured;
@@ -93,21 +116,45 @@ std::string withFigures(const std::string& text, const std::function<std::string
     return filled.append(text, done);
 }
 
-Result<std::map<std::string, double>> tryStep(const LessonStep& step, std::uint64_t seed, DatasetPtr data)
+std::string withFigures(const std::string& text, const LessonFigures& own, const LessonFigures& observed)
 {
-    Scenario scenario = step.scenario;
-    scenario.seed = seed;
-    Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
-    if (!run) {
-        return run.error();
+    LessonFigures known = own;
+    known.insert(observed.begin(), observed.end());  // of equal names the run's own figure counts
+    return withFigures(text, [&known](const std::string& gap) -> std::string {
+        const auto found = known.find(gap);
+        if (found == known.end()) {
+            return "–";
+        }
+        const long tenths = std::lround(1000.0 * found->second);
+        return tenths < 100 ? std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " %"
+                            : std::to_string(std::lround(100.0 * found->second)) + " %";
+    });
+}
+
+Result<LessonAnswers> answersOf(const Lesson& lesson, const AnswerOptions& options)
+{
+    const auto runs =
+        options.seeds * std::count_if(lesson.steps.begin(), lesson.steps.end(), std::mem_fn(&LessonStep::hasAnswer));
+    int done = 0;
+    LessonAnswers answers;
+    for (const LessonStep& step : lesson.steps) {
+        if (!step.hasAnswer()) {
+            continue;
+        }
+        const Result<DatasetPtr> data =
+            step.scenario.workload == Workload::training ? options.load(step.scenario) : DatasetPtr();
+        for (int later = 0; later < options.seeds; ++later) {
+            const Result<LessonFigures> figures = data ? tryStep(step, later, *data, options.stop) : data.error();
+            if (!figures) {
+                return figures.error();
+            }
+            answers[step.id].push_back(*figures);
+            if (options.progress) {
+                options.progress(++done / double(runs));
+            }
+        }
     }
-    const Summary& summary = (*run)->wait();
-    RunUpdate update;
-    (*run)->drain(update);
-    if (summary.outcome != RunState::finished || update.news.records.empty()) {
-        return Error{summary.reason};
-    }
-    return lessonFigures(scenario, update.news.records.front().metrics, summary);
+    return answers;
 }
 
 }  // namespace gossip

@@ -23,3 +23,13 @@ std::optional<double> predictedContraction(const Scenario& scenario, const Topol
 }
 
 }  // namespace gossip::metrics
+
+std::optional<double> gossip::predictedContraction(const Scenario& scenario)
+{
+    constexpr int kMostAtOnce = 128;
+    if (scenario.workload != Workload::averaging || scenario.workers.count > kMostAtOnce) {
+        return std::nullopt;
+    }
+    const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
+    return topology ? metrics::predictedContraction(scenario, *topology, spectralGap(*topology)) : std::nullopt;
+}

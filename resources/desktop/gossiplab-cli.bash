@@ -43,7 +43,7 @@ _gossiplab_cli()
             ;;
         sweep) _filedir json ;;  # which also offers folders
         list) COMPREPLY=($(compgen -W "protocols models topologies datasets" -- "$cur")) ;;
-        lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers" -- "$cur")) || _filedir -d ;;
+        lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers worksheet guesses" -- "$cur")) || _filedir ;;
         cost | diagnostics) _filedir -d ;;
         data | predict | report | export | show) _filedir ;;
     esac

@@ -4298,6 +4298,90 @@
         <source>evenly rising</source>
         <translation>少しずつ大きくなる</translation>
     </message>
+    <message>
+        <source>There is no lesson &quot;%1&quot;; allowed: a lesson&apos;s folder, or %2</source>
+        <translation>「%1」という教材はありません。使えるのは教材のフォルダー、または次の名前です：%2</translation>
+    </message>
+    <message>
+        <source>It cannot be read, or was changed after it was handed in.</source>
+        <translation>読み取れないか、提出のあとで書き換えられています。</translation>
+    </message>
+    <message>
+        <source>What it says of the step &quot;%1&quot; is not what the seed %2 gives on this PC.</source>
+        <translation>段階「%1」の値が、このPCで乱数の種 %2 から得られる値と違います。</translation>
+    </message>
+    <message>
+        <source>It is of another lesson, %1.</source>
+        <translation>別の教材（%1）のものです。</translation>
+    </message>
+    <message>
+        <source>It is of another version of this lesson or of the program.</source>
+        <translation>教材またはアプリの版が違います。</translation>
+    </message>
+    <message>
+        <source>It is a copy of %1.</source>
+        <translation>%1 のコピーです。</translation>
+    </message>
+    <message>
+        <source>The step &quot;%1&quot; observes %2, which its experiment does not measure.</source>
+        <translation>段階「%1」は %2 を観察しますが、この実験では測定されません。</translation>
+    </message>
+    <message>
+        <source>Question %1</source>
+        <translation>問%1</translation>
+    </message>
+    <message>
+        <source>Further reading</source>
+        <translation>参考文献</translation>
+    </message>
+    <message>
+        <source>Seed %1, as in the lesson</source>
+        <translation>乱数の種 %1（教材と同じ）</translation>
+    </message>
+    <message>
+        <source>Seed %1</source>
+        <translation>乱数の種 %1</translation>
+    </message>
+    <message>
+        <source>What I tried</source>
+        <translation>試したこと</translation>
+    </message>
+    <message>
+        <source>What I found</source>
+        <translation>わかったこと</translation>
+    </message>
+    <message>
+        <source>My guess [%]</source>
+        <translation>自分の予想 [%]</translation>
+    </message>
+    <message>
+        <source>Measured [%]</source>
+        <translation>測定結果 [%]</translation>
+    </message>
+    <message>
+        <source>Why, in my own words</source>
+        <translation>理由（自分の言葉で）</translation>
+    </message>
+    <message>
+        <source>Worksheet</source>
+        <translation>ワークシート</translation>
+    </message>
+    <message>
+        <source>Name: ______________________________    Date: ________________</source>
+        <translation>名前：______________________________&#x3000;&#x3000;日付：________________</translation>
+    </message>
+    <message>
+        <source>An open question: what comes out depends on what the pupil tries.</source>
+        <translation>自由課題です。結果は、生徒が何を試すかによって変わります。</translation>
+    </message>
+    <message>
+        <source>Answers for the teacher</source>
+        <translation>解答（先生用）</translation>
+    </message>
+    <message>
+        <source>Measured on this PC. The other seeds show how much of a figure is chance.</source>
+        <translation>このPCで測定した値です。ほかの乱数の種の値と比べると、偶然による違いの大きさがわかります。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -4833,6 +4917,10 @@
         <source>Puts this run out of sight and shows what the next one starts with. The numbers can be changed there.</source>
         <translation>この実験の表示を閉じ、次の実験の最初の数値を表示します。数値はそこで変えられます。</translation>
     </message>
+    <message>
+        <source>Opens the first example and leads through it in three stops. It takes a minute, and you cut the line yourself.</source>
+        <translation>最初の例を開き、3つの場面で案内します。1分ほどで、最後はご自分で回線を切ります。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AccuracyChart</name>
@@ -5058,6 +5146,10 @@
     <message>
         <source>&amp;Manual</source>
         <translation>マニュアル(&amp;M)</translation>
+    </message>
+    <message>
+        <source>A &amp;first look</source>
+        <translation>はじめての案内(&amp;F)</translation>
     </message>
 </context>
 <context>
@@ -5327,6 +5419,137 @@
         <translation>
             <numerusform>ほか%n種類</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ClassPanel</name>
+    <message>
+        <source>Copied. Start it on each pupil&apos;s PC, in a terminal or from a launcher.</source>
+        <translation>コピーしました。各生徒のPCで、端末またはランチャーから起動してください。</translation>
+    </message>
+    <message>
+        <source>The system starts no second window. Copy the command and try it in a terminal.</source>
+        <translation>2つ目の画面を起動できません。コマンドをコピーして、端末で試してください。</translation>
+    </message>
+    <message>
+        <source>The lesson&apos;s experiments are run on this PC…</source>
+        <translation>このPCで教材の実験を行っています…</translation>
+    </message>
+    <message>
+        <source>Written: %1</source>
+        <translation>書き出しました：%1</translation>
+    </message>
+    <message>
+        <source>There are no guesses in this folder yet. A locked window writes its file when the pupil runs the first step.</source>
+        <translation>このフォルダーには、まだ予想がありません。生徒用の画面で最初の実験を始めると、ファイルができます。</translation>
+    </message>
+    <message>
+        <source>The guesses of your class will stand here, one chart a question.
+
+1. Choose a folder that all PCs can write to, and start the command above on each of them.
+2. Each pupil&apos;s first guess on each question goes into a small file there, without a name.
+3. Press [Count the guesses]. Without a shared folder, gather the files and drop them on this window.</source>
+        <translation>ここに、クラスの予想が問ごとのグラフで出ます。
+
+1. すべてのPCから書き込めるフォルダーを選び、各PCで上のコマンドを起動します。
+2. 各問への最初の予想が、名前なしの小さなファイルとしてそこに保存されます。
+3. ［予想を集計する］を押します。共有フォルダーがなければ、ファイルを集めてこの画面にドロップします。</translation>
+    </message>
+    <message>
+        <source>Pupils counted: %1. Of them with every step run to its end and confirmed by the seed: %2. Files left out: %3.</source>
+        <translation>%1人分を集計しました。そのうち、すべての実験を最後まで行い、乱数の種で確認できたのは%2人です。除外したファイルは%3件です。</translation>
+    </message>
+    <message>
+        <source>Left out: %1. %2</source>
+        <translation>除外：%1。%2</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>教材</translation>
+    </message>
+    <message>
+        <source>The lesson that the class goes through. Everything below is about this one.</source>
+        <translation>授業で使う教材です。下の操作はすべて、この教材についてのものです。</translation>
+    </message>
+    <message>
+        <source>Locked window</source>
+        <translation>生徒用の画面</translation>
+    </message>
+    <message>
+        <source>This command opens a window with nothing but the lesson. Files, other experiments and the answers are out of reach there.</source>
+        <translation>このコマンドは、教材だけの画面を開きます。そこからは、ファイル、ほかの実験、解答を開けません。</translation>
+    </message>
+    <message>
+        <source>On paper</source>
+        <translation>印刷用</translation>
+    </message>
+    <message>
+        <source>The language of worksheet and answers. It need not be that of the window.</source>
+        <translation>ワークシートと解答の言語です。画面の言語と違っていてもかまいません。</translation>
+    </message>
+    <message>
+        <source>Guesses go to</source>
+        <translation>予想の提出先</translation>
+    </message>
+    <message>
+        <source>The folder into which locked windows write the guesses. On a shared drive nobody has to carry files.</source>
+        <translation>生徒用の画面が予想を書き込むフォルダーです。共有ドライブにすると、ファイルを運ぶ必要がありません。</translation>
+    </message>
+    <message>
+        <source>Copy the command</source>
+        <translation>コマンドをコピー</translation>
+    </message>
+    <message>
+        <source>Copies the command of the locked window. Start it on each pupil&apos;s PC.</source>
+        <translation>生徒用の画面のコマンドをコピーします。各生徒のPCで起動してください。</translation>
+    </message>
+    <message>
+        <source>Open it on this PC</source>
+        <translation>このPCで開く</translation>
+    </message>
+    <message>
+        <source>Opens the locked window beside this one. What is guessed there is handed in like a pupil&apos;s.</source>
+        <translation>この画面とは別に、生徒用の画面を開きます。そこでの予想も、生徒のものと同じように提出されます。</translation>
+    </message>
+    <message>
+        <source>Worksheet…</source>
+        <translation>ワークシート…</translation>
+    </message>
+    <message>
+        <source>Writes the lesson&apos;s questions as a PDF. It has room for the guess, what was measured, and why.</source>
+        <translation>教材の問をPDFに書き出します。予想、測定結果、理由を書く欄があります。</translation>
+    </message>
+    <message>
+        <source>Answers…</source>
+        <translation>解答…</translation>
+    </message>
+    <message>
+        <source>Runs every step with three seeds and writes figures and reasons as a PDF. That takes some seconds.</source>
+        <translation>各実験を3つの乱数の種で行い、値と理由をPDFに書き出します。数秒かかります。</translation>
+    </message>
+    <message>
+        <source>Another folder…</source>
+        <translation>別のフォルダー…</translation>
+    </message>
+    <message>
+        <source>Chooses the folder for the guesses. The command above follows it.</source>
+        <translation>予想を提出するフォルダーを選びます。上のコマンドもそれに合わせて変わります。</translation>
+    </message>
+    <message>
+        <source>Count the guesses</source>
+        <translation>予想を集計する</translation>
+    </message>
+    <message>
+        <source>Shows what the class guessed on each question. The experiments are run again here, and files that tell other figures are left out.</source>
+        <translation>各問へのクラスの予想を表示します。実験をこのPCでやり直し、値の合わないファイルは除外します。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>中止</translation>
+    </message>
+    <message>
+        <source>Ends the experiments that are run for answers or guesses. Nothing is written.</source>
+        <translation>解答や集計のための実験を中止します。何も書き出しません。</translation>
     </message>
 </context>
 <context>
@@ -5715,6 +5938,10 @@ Hキーで復旧します。</translation>
     <message>
         <source>Start the experiment and it shows here how far the models are apart.</source>
         <translation>実験を始めると、モデルどうしの離れ具合がここに出ます。</translation>
+    </message>
+    <message>
+        <source>Predicted</source>
+        <translation>予測</translation>
     </message>
 </context>
 <context>
@@ -6818,6 +7045,21 @@ their mean</source>
     <message>
         <source>“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.</source>
         <translation>「%1」を読み取れません。名前、コロン、番号の順に A: 0-3; B: 4-7 のように書いてください。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::GuessHistogram</name>
+    <message>
+        <source>Number of pupils by their guess [%]</source>
+        <translation>予想 [%] ごとの人数</translation>
+    </message>
+    <message>
+        <source>Number of pupils by their answer</source>
+        <translation>答えごとの人数</translation>
+    </message>
+    <message>
+        <source>Measured: %1</source>
+        <translation>結果：%1</translation>
     </message>
 </context>
 <context>
@@ -7958,8 +8200,28 @@ Predicted for exchanges alone: %2</source>
         <translation>段階ごとに問いが1つあります。まず予想し、実験で確かめ、結果と理由を読みます。最後の段階では、ご自分で自由に試せます。</translation>
     </message>
     <message>
-        <source>Lessons of your own appear here, too. Put each as a folder into %1.</source>
-        <translation>ご自分で作った教材もここに並びます。%1 に、教材ごとのフォルダーを置いてください。</translation>
+        <source>Further reading, opened in your web browser</source>
+        <translation>参考文献（ウェブブラウザーで開きます）</translation>
+    </message>
+    <message>
+        <source>Lessons of your own appear here, too. Drop their folders on this window to try them, or put them into %1 to keep them.</source>
+        <translation>自作の教材もここに並びます。試すにはフォルダーをこの画面にドロップし、いつも使うには %1 に置いてください。</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>教材</translation>
+    </message>
+    <message>
+        <source>For a class</source>
+        <translation>授業で使う</translation>
+    </message>
+    <message>
+        <source>Alone or in a class</source>
+        <translation>ひとりで、または授業で</translation>
+    </message>
+    <message>
+        <source>Lessons are gone through alone. For a class there are a locked window, worksheets, and everybody&apos;s guesses in one picture.</source>
+        <translation>教材はひとりで進められます。授業用には、生徒用の画面、ワークシート、全員の予想のグラフがあります。</translation>
     </message>
 </context>
 <context>
@@ -8031,6 +8293,25 @@ Predicted for exchanges alone: %2</source>
     <message>
         <source>Next</source>
         <translation>次へ</translation>
+    </message>
+    <message>
+        <source>%1 Draw on the chart, from left to right, how the line will go. Then press [Run].</source>
+        <translation>%1線がどう動くかをグラフに左から右へ描いて、［実験を始める］を押してください。</translation>
+    </message>
+    <message>
+        <source> Chance alone moves this figure by some %1 points.</source>
+        <translation>この値は、偶然だけでも%1ポイントほど変わります。</translation>
+    </message>
+    <message>
+        <source>Next pupil</source>
+        <translation>次の生徒へ</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::LessonLock</name>
+    <message>
+        <source>Your guesses are not handed in yet. Tell your teacher; it is tried again with every run. %1</source>
+        <translation>予想はまだ提出されていません。先生に伝えてください。実験のたびに提出をやり直します。%1</translation>
     </message>
 </context>
 <context>
@@ -10605,6 +10886,65 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
+    <name>gossip::ui::TourBar</name>
+    <message>
+        <source>A first look, 1/3: start the run</source>
+        <translation>はじめての案内 1/3：実験を始める</translation>
+    </message>
+    <message>
+        <source>Two plants each have pictures of only half of ten kinds of clothing. Can their machines learn all ten? Press the blue button, or F5.</source>
+        <translation>2つの工場は、10種類の衣類のうち半分ずつの画像しか持っていません。10種類すべてを学べるでしょうか。青いボタンかF5を押してください。</translation>
+    </message>
+    <message>
+        <source>A first look, 2/3: they learn from each other</source>
+        <translation>はじめての案内 2/3：互いに学び合う</translation>
+    </message>
+    <message>
+        <source>Each dot on the map is a model on its way; no picture travels. Wait until the lines pass what one plant could reach alone.</source>
+        <translation>図の動く点は送信中のモデルです。画像は送りません。線が「1工場の上限」を超えるまで見てみましょう。</translation>
+    </message>
+    <message>
+        <source>A first look, 3/3: cut the line</source>
+        <translation>はじめての案内 3/3：回線を切る</translation>
+    </message>
+    <message>
+        <source>What if the network between the plants fails? Try it: press the button with the ring around it, below the map.</source>
+        <translation>工場間の回線が切れたら、どうなるでしょう。図の下の、枠で囲まれたボタンを押してみてください。</translation>
+    </message>
+    <message>
+        <source>You have cut the line, and nobody waits</source>
+        <translation>回線を切りました。どの計算機も止まりません</translation>
+    </message>
+    <message>
+        <source>Each plant learns on by itself and forgets what only the other knows. [Restore all] joins them again.</source>
+        <translation>各工場は単独で学習を続け、相手だけが知っていることを忘れていきます。［すべて復旧］で元に戻ります。</translation>
+    </message>
+    <message>
+        <source>To the lessons</source>
+        <translation>教材へ</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>次へ</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Skip the tour</source>
+        <translation>案内を省く</translation>
+    </message>
+    <message>
+        <source>Goes on to the next stop of the tour. After the last one it leads to the lessons.</source>
+        <translation>案内の次の場面へ進みます。最後の場面のあとは教材の一覧へ移ります。</translation>
+    </message>
+    <message>
+        <source>Ends the tour; a run goes on. Help ▸ A first look begins it again.</source>
+        <translation>案内を終えます。実験は続きます。「ヘルプ ▸ はじめての案内」でもう一度始められます。</translation>
+    </message>
+</context>
+<context>
     <name>gossip::ui::TrafficChart</name>
     <message>
         <source>Sent</source>
@@ -11165,6 +11505,22 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     <message>
         <source>Write the manual as web pages into this folder, and exit.</source>
         <translation>マニュアルをWebページとしてこのフォルダーに書き出し、終了します。</translation>
+    </message>
+    <message>
+        <source>Begin this lesson: its name, such as 06-gossip, or its folder.</source>
+        <translation>この教材を始めます（06-gossip などの名前、またはフォルダー）。</translation>
+    </message>
+    <message>
+        <source>With --lesson: nothing but that lesson, and the guesses are handed in.</source>
+        <translation>--lesson と一緒に指定します。その教材だけを表示し、予想を提出します。</translation>
+    </message>
+    <message>
+        <source>With --locked: the folder for the guesses.</source>
+        <translation>--locked と一緒に指定します。予想を提出するフォルダーです。</translation>
+    </message>
+    <message>
+        <source>A lesson is begun so: gossiplab --lesson ID [--locked [--hand-in FOLDER]]</source>
+        <translation>教材は次の形で始めます：gossiplab --lesson ID [--locked [--hand-in FOLDER]]</translation>
     </message>
 </context>
 </TS>

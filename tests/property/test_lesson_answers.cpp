@@ -41,19 +41,16 @@ void TestLessonAnswers::initTestCase()
         const Result<Lesson> lesson = readLesson(folder.filePath(name).toStdString());
         QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
         m_lessons.push_back(*lesson);
+        const auto answers =
+            answersOf(*lesson, {[](const Scenario& scenario) { return datasets::load(scenario.dataset); }});
+        QVERIFY2(answers, answers ? "" : answers.error().str().c_str());
         for (const LessonStep& step : lesson->steps) {
-            if (step.why.empty()) {
+            if (!step.hasAnswer()) {
                 continue;  // there the pupil decides what is run
             }
-            const Result<DatasetPtr> data = step.scenario.workload == Workload::training
-                                                ? datasets::load(step.scenario.dataset)
-                                                : Result<DatasetPtr>(DatasetPtr());
-            QVERIFY(data);
             Measured& measured = m_answers[lesson->id + "/" + step.id];
             for (std::size_t i = 0; i < measured.size(); ++i) {
-                const auto figures = tryStep(step, i + 1, *data);
-                QVERIFY2(figures, figures ? "" : figures.error().str().c_str());
-                measured[i] = figures->at(step.observed);
+                measured[i] = answers->at(step.id)[i].at(step.observed);
             }
             qInfo("%-28s %-18s %5.1f %5.1f %5.1f %%", (lesson->id + "/" + step.id).c_str(), step.observed.c_str(),
                   100.0 * measured[0], 100.0 * measured[1], 100.0 * measured[2]);
@@ -70,6 +67,8 @@ void TestLessonAnswers::answersDoNotDependOnTheSeed()
                 continue;
             }
             const auto [least, most] = std::minmax_element(found->second.begin(), found->second.end());
+            // Where chance matters the lesson says how much; another processor rounds a little otherwise.
+            QVERIFY2(std::abs(*most - *least - step.chance) < 0.04, found->first.c_str());
             if (step.limits.empty()) {
                 QVERIFY2(*most - *least < 0.12, found->first.c_str());
             } else {
@@ -118,6 +117,7 @@ void TestLessonAnswers::stepsCompareAsTheirReasonsSay_data()
     row("07-waiting/bad", 0.3, "07-waiting/server");
     row("07-waiting/server", 0.05, "07-waiting/gossip");
     row("08-failures/waits", 0.5, "08-failures/goes-on");
+    row("08-failures/slow", 0.5, "08-failures/goes-on");
     row("09-data/one", 0.3, "09-data/wrong");
 }
 

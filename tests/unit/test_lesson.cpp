@@ -108,19 +108,23 @@ void TestLesson::mistakesAreToldWithTheirPlace_data()
     };
     row("no JSON", "lesson.json", "{\"id\": \"often\"", "{\"id\" \"often\"", "lesson.json: line 5, column");
     row("unknown key", "lesson.json", "\"observe\"", "\"obsrve\"",
-        "lesson.json: steps[0].obsrve: this key is not known; nearest: observe");
+        "lesson.json, line 4: steps[0].obsrve: this key is not known; nearest: observe");
     row("unknown figure", "lesson.json", "\"traffic_share\"", "\"trafic\"",
-        "lesson.json: steps[2].observe: \"trafic\" is not");
+        "lesson.json, line 6: steps[2].observe: \"trafic\" is not");
     row("unknown control", "lesson.json", "\"show\": \"probability\"", "\"show\": \"window\"",
         "steps[0].show: \"window\" is not");
     row("falling limits", "lesson.json", "[0.1, 0.5]", "[0.5, 0.1]",
         "steps[2].limits[1]: 0.1 is not allowed; allowed: 0.5 to 1");
     row("no limits", "lesson.json", ",\n     \"limits\": [0.1, 0.5]", "", "steps[2].limits: only accuracies");
-    row("bad change", "lesson.json", "0.5}", "5}", "lesson.json: steps[1].do: protocol.probability: 5 is not allowed");
+    row("bad change", "lesson.json", "0.5}", "5}",
+        "lesson.json, line 5: steps[1].do: protocol.probability: 5 is not allowed");
     row("unknown scenario key", "scenario.json", "\"seed\"", "\"sed\"",
         "scenario.json: sed: this key is not known; nearest: seed");
     row("no end", "scenario.json", "\"seconds\": 20", "\"steps\": 20",
         "steps[0]: this experiment does not end by itself");
+    row("a step twice", "lesson.json", "\"often\"", "\"rarely\"", "line 5: steps[1].id");
+    row("no step", "lesson.json", "{\"id\": \"often\"", "7\n, {\"id\": \"often\"", "line 5: steps[1]");
+    row("no web page", "lesson.json", "https://", "file://", "reading[0].address");
     row("other steps", "en.md", "## often", "## usually",
         "en.md: step 2 is \"usually\" here and \"often\" in lesson.json");
     row("unknown heading", "en.md", "### ask", "### question", "en.md, line 9: this heading is not known here");

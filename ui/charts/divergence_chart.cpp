@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/charts/divergence_chart.h"
 
+#include "ui/look/theme.h"
+
+#include <gossip/topology.h>
+
 #include <QLocale>
+
+#include <cmath>
 
 namespace gossip::ui {
 
 DivergenceChart::DivergenceChart(TimeAxis* axis, QWidget* parent)
     : TimeChart(axis, parent),
-      m_distance(addLine(QStringLiteral("consensus_distance"), {[this] { return protocolColor(); }, 2.5}))
+      m_distance(addLine(QStringLiteral("consensus_distance"), {[this] { return protocolColor(); }, 2.5})),
+      m_predicted(addLine(QStringLiteral("predicted_distance"), {[] { return theme().muted; }, 1.5, Qt::DashLine}))
 {
     setScaleKind(SteppedRange::Scale::logarithmic);
 }
@@ -15,6 +22,8 @@ DivergenceChart::DivergenceChart(TimeAxis* axis, QWidget* parent)
 void DivergenceChart::configure()
 {
     m_distance.label = tr("All workers");
+    m_factor = gossip::predictedContraction(scenario());
+    m_predicted.label = m_factor ? tr("Predicted") : QString();
 }
 
 void DivergenceChart::take(const gossip::RunUpdate& update)
@@ -22,7 +31,21 @@ void DivergenceChart::take(const gossip::RunUpdate& update)
     for (const gossip::Record& record : update.news.records) {
         if (record.metrics.consensusDistance) {
             m_distance.buffer.append(record.metrics.timeS, *record.metrics.consensusDistance);
+            const auto& disturbed = update.now.disturbances;
+            if (m_factor && (!disturbed || disturbed->all().empty() ||
+                             record.metrics.timeS <= disturbed->all().front().fault.atS)) {
+                predict(record.metrics);
+            }
         }
+    }
+}
+
+void DivergenceChart::predict(const gossip::MetricsRow& row)
+{
+    constexpr double kRounding = 1e-7;  // nothing that is measured falls further
+    m_first = m_first.value_or(*row.consensusDistance);
+    if (const double left = std::pow(*m_factor, double(row.steps) / scenario().workers.count); left > kRounding) {
+        m_predicted.buffer.append(row.timeS, left * *m_first);
     }
 }
 

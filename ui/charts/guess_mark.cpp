@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/charts/guess_mark.h"
 
+#include "ui/charts/time_axis.h"
 #include "ui/look/theme.h"
 #include "ui/models/words.h"
 
@@ -9,6 +10,7 @@
 #include <QPainter>
 #include <QWheelEvent>
 
+#include <algorithm>
 #include <cmath>
 
 namespace gossip::ui {
@@ -35,7 +37,7 @@ void drawFlag(QPainter& painter, const QRect& place, const QString& text, const 
 
 }  // namespace
 
-GuessMark::GuessMark(QChartView* view) : QSlider(Qt::Vertical, view->viewport())
+GuessMark::GuessMark(QChartView* view, const TimeAxis* time) : QSlider(Qt::Vertical, view->viewport()), m_time(time)
 {
     setObjectName(QStringLiteral("guess"));
     setFocusPolicy(Qt::StrongFocus);
@@ -44,16 +46,25 @@ GuessMark::GuessMark(QChartView* view) : QSlider(Qt::Vertical, view->viewport())
     setPageStep(10);
     connect(view->chart(), &QChart::plotAreaChanged, this, &GuessMark::follow);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &GuessMark::arrange);
+    connect(time, &TimeAxis::changed, this, qOverload<>(&QWidget::update));
     follow(view->chart()->plotArea());
     setAccessibleName(tr("Your guess"));
     hide();
+}
+
+void GuessMark::setDrawn(double untilS)
+{
+    constexpr std::size_t kPoints = 41;
+    m_untilS = untilS;
+    m_course.assign(untilS > 0.0 ? kPoints : 0, value());
+    arrange();
 }
 
 void GuessMark::setLocked(bool locked)
 {
     setEnabled(!locked);
     setAttribute(Qt::WA_TransparentForMouseEvents, locked);  // the chart below is zoomed and dragged again
-    setCursor(locked ? Qt::ArrowCursor : Qt::SizeVerCursor);
+    setCursor(locked ? Qt::ArrowCursor : m_course.empty() ? Qt::SizeVerCursor : Qt::CrossCursor);
 }
 
 void GuessMark::setTruth(std::optional<double> percent)
@@ -72,6 +83,41 @@ double GuessMark::yOf(double percent) const
 {
     return kFlag.whole() + (1.0 - percent / 100.0) * (height() - 2 * kFlag.whole());
 }
+int GuessMark::percentAt(double y) const
+{
+    const double share = 1.0 - (y - kFlag.whole()) / std::max(1, height() - 2 * kFlag.whole());
+    return std::clamp(int(std::lround(100.0 * share)), 0, 100);
+}
+double GuessMark::xOf(std::size_t point) const
+{
+    const double timeS = m_untilS * double(point) / double(m_course.size() - 1);
+    return width() * (timeS - m_time->fromS()) / (m_time->toS() - m_time->fromS());
+}
+
+QPolygonF GuessMark::line() const
+{
+    QPolygonF points;
+    for (std::size_t i = 0; i < m_course.size(); ++i) {
+        points << QPointF(xOf(i), yOf(m_course[i]));
+    }
+    return points.isEmpty() ? QPolygonF{{0.0, yOf(value())}, {double(width()), yOf(value())}} : points;
+}
+
+/// What lies ahead of the pen stays level with it: whoever stops short of the end has guessed what they drew last.
+void GuessMark::drawTo(const QPointF& place)
+{
+    const double wide = place.x() - m_pen.x();
+    for (std::size_t i = 0; i < m_course.size(); ++i) {
+        const double along = wide == 0.0 ? (xOf(i) < place.x() ? -1.0 : 1.0) : (xOf(i) - m_pen.x()) / wide;
+        if (along >= 0.0 && (along <= 1.0 || wide > 0.0)) {
+            m_course[i] = percentAt(std::lerp(m_pen.y(), place.y(), std::min(along, 1.0)));
+        }
+    }
+    m_pen = place;
+    setValue(m_course.back());
+    update();
+}
+
 QString GuessMark::guessText() const
 {
     return tr("Your guess: %1").arg(percentText(value() / 100.0, 0));
@@ -102,13 +148,16 @@ void GuessMark::arrange()
         all |= strip(*m_truth).intersected(QRect(m_truthFlag.left(), 0, width(), height()));
         all |= QRegion(m_truthFlag.adjusted(-1, -1, 1, 1)) | QRect(width() - kSpan, top, kSpan, bottom - top);
     }
-    setMask(all);  // elsewhere the chart has pointer and wheel
+    setMask(m_course.empty() ? all : QRegion(rect()));  // elsewhere the chart has pointer and wheel
     update();
 }
 
 void GuessMark::sliderChange(SliderChange change)
 {
     QSlider::sliderChange(change);
+    const auto level =
+        std::find_if(m_course.rbegin(), m_course.rend(), [this](int each) { return each != m_course.back(); });
+    std::fill(m_course.rbegin(), level, value());  // keys move its level end
     arrange();
 }
 
@@ -119,7 +168,7 @@ void GuessMark::paintEvent(QPaintEvent*)
     painter.setRenderHint(QPainter::Antialiasing);
     const double guessY = yOf(value());
     painter.setPen(QPen(colors.primary, 2.0, Qt::DashLine));
-    painter.drawLine(QPointF(0, guessY), QPointF(width(), guessY));
+    painter.drawPolyline(line());
     if (m_truth) {
         const double truthY = yOf(*m_truth);
         const double x = width() - kSpan / 2.0;
@@ -143,6 +192,7 @@ void GuessMark::mousePressEvent(QMouseEvent* event)
         return event->ignore();
     }
     m_grabbed = event->position().y() - yOf(value());
+    m_pen = event->position();
     setSliderDown(true);
 }
 
@@ -151,9 +201,11 @@ void GuessMark::mouseMoveEvent(QMouseEvent* event)
     if (!isSliderDown()) {
         return event->ignore();
     }
-    const double share =
-        1.0 - (event->position().y() - m_grabbed - kFlag.whole()) / std::max(1, height() - 2 * kFlag.whole());
-    setValue(int(std::lround(100.0 * share)));
+    if (m_course.empty()) {
+        setValue(percentAt(event->position().y() - m_grabbed));
+    } else {
+        drawTo(event->position());
+    }
 }
 
 void GuessMark::mouseReleaseEvent(QMouseEvent*)

@@ -5,8 +5,11 @@
 #include <QtCharts/QChartView>
 
 #include <optional>
+#include <vector>
 
 namespace gossip::ui {
+
+class TimeAxis;
 
 /// A guess that is dragged over a chart of 0–100 %, by mouse or keys; later what was measured stands beside it.
 ///
@@ -16,7 +19,12 @@ class GuessMark : public QSlider {
     Q_OBJECT
 public:
     /// \param view  whose vertical axis goes from 0 to 100; becomes the parent
-    explicit GuessMark(QChartView* view);
+    GuessMark(QChartView* view, const TimeAxis* time);
+
+    /// From now on the guess is a line that is drawn from 0 to \p untilS, level at first; value() is its end. 0: a
+    /// mark.
+    void setDrawn(double untilS);
+    [[nodiscard]] const std::vector<int>& course() const { return m_course; }  ///< [%] at even times; empty: a mark
 
     /// A locked guess can be seen but no longer moved.
     void setLocked(bool locked);
@@ -37,11 +45,19 @@ protected:
 private:
     void follow(const QRectF& plot);
     void arrange();
+    void drawTo(const QPointF& place);
+    [[nodiscard]] QPolygonF line() const;
+    [[nodiscard]] double xOf(std::size_t point) const;
+    [[nodiscard]] int percentAt(double y) const;
     [[nodiscard]] double yOf(double percent) const;
     [[nodiscard]] QRect flagAt(double percent, const QString& text, bool above) const;
     [[nodiscard]] QString guessText() const;
     [[nodiscard]] QString truthText() const;
 
+    const TimeAxis* m_time;
+    double m_untilS = 0.0;
+    std::vector<int> m_course;
+    QPointF m_pen;  ///< where drawing has got to
     std::optional<double> m_truth;
     QRect m_flag;
     QRect m_truthFlag;

@@ -20,6 +20,9 @@ TimeAxis::TimeAxis(QObject* parent) : QObject(parent), m_toS(kShortestS) {}
 
 double TimeAxis::wholeS() const
 {
+    if (m_plannedS > 0.0 && m_newestS <= m_plannedS) {
+        return m_plannedS;
+    }
     if (m_newestS <= (m_over ? 0.0 : kShortestS)) {
         return kShortestS;
     }
@@ -34,6 +37,12 @@ void TimeAxis::setNewest(double timeS, bool over)
     if (m_following) {
         setRange(0.0, wholeS(), true);
     }
+}
+
+void TimeAxis::setPlanned(double untilS)
+{
+    m_plannedS = untilS;
+    follow();
 }
 
 void TimeAxis::zoom(double factor, double aroundS)

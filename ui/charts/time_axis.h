@@ -37,6 +37,7 @@ public:
     /// \param who  a wish only grows, until its chart takes it back
     void requestLabelWidth(const QObject* who, double width);
     void dropLabelWidth(const QObject* who);
+    void setPlanned(double untilS);  ///< so much is shown from the start; 0: it grows with the run
     void clear();
 
 Q_SIGNALS:
@@ -49,6 +50,7 @@ private:
 
     double m_fromS = 0.0;
     double m_toS;
+    double m_plannedS = 0.0;
     double m_newestS = 0.0;
     bool m_over = false;
     std::map<const QObject*, double> m_labelWidths;

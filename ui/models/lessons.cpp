@@ -1,33 +1,52 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/models/lessons.h"
 
-#include "datasets/places.h"
+#include "datasets/lessons.h"
 #include "ui/bridge/messages.h"
-#include "ui/bridge/shipped.h"
+#include "ui/bridge/new_folder.h"
 
 #include <QDir>
+#include <QSettings>
+
+#include <algorithm>
 
 namespace gossip::ui {
 
-QString ownLessonsFolder()
-{
-    return QString::fromStdString((datasets::dataFolders().front() / "gossiplab" / "lessons").string());
+namespace {
+constexpr auto kHandInKey = "class/hand in";
 }
 
-Lessons readLessons()
+QString ownLessonsFolder()
 {
-    constexpr qsizetype kMostFolders = 200;
+    return QString::fromStdString(datasets::ownLessonsFolder().string());
+}
+
+QString handInFolder()
+{
+    return QSettings()
+        .value(QLatin1String(kHandInKey), QDir(runsFolder()).filePath(QStringLiteral("guesses")))
+        .toString();
+}
+
+void setHandInFolder(const QString& folder)
+{
+    QSettings().setValue(QLatin1String(kHandInKey), folder);
+}
+
+Lessons readLessons(const QStringList& further)
+{
+    std::vector<std::filesystem::path> folders = datasets::lessonFolders();
+    for (const QString& folder : further) {
+        if (std::find(folders.begin(), folders.end(), folder.toStdString()) == folders.end()) {
+            folders.emplace_back(folder.toStdString());
+        }
+    }
     Lessons lessons;
-    for (const QString& place : {shippedPath(QStringLiteral("lessons")), ownLessonsFolder()}) {
-        const QDir folder(place);
-        const QStringList names = folder.entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
-        for (const QString& name : names.mid(0, kMostFolders)) {
-            gossip::Result<gossip::Lesson> lesson = gossip::readLesson(folder.filePath(name).toStdString());
-            if (lesson) {
-                lessons.all.push_back(std::move(*lesson));
-            } else {
-                lessons.refused << name + QStringLiteral(": ") + engineText(lesson.error());
-            }
+    for (const std::filesystem::path& folder : folders) {
+        if (gossip::Result<gossip::Lesson> lesson = gossip::readLesson(folder.string())) {
+            lessons.all.push_back(std::move(*lesson));
+        } else {
+            lessons.refused << QString::fromStdString(folder.filename().string() + ": ") + engineText(lesson.error());
         }
     }
     return lessons;

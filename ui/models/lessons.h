@@ -17,9 +17,14 @@ struct Lessons {
 };
 
 /// Reads all of them from the disk, so that a folder is there as soon as somebody has put it there.
-Lessons readLessons();
+/// \param further  folders of lessons that lie elsewhere
+Lessons readLessons(const QStringList& further = {});
 
 /// Where a person's own lessons are, a folder each.
 QString ownLessonsFolder();
+
+/// Where locked windows hand their guesses in, unless they are told otherwise.
+QString handInFolder();
+void setHandInFolder(const QString& folder);
 
 }  // namespace gossip::ui

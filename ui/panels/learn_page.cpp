@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/learn_page.h"
 
+#include "datasets/lessons.h"
 #include "ui/look/icons.h"
 #include "ui/look/role.h"
 #include "ui/look/theme.h"
 #include "ui/models/words.h"
+#include "ui/panels/class_panel.h"
 #include "ui/panels/explain_control.h"
 
 #include <QDir>
@@ -12,6 +14,8 @@
 #include <QFrame>
 #include <QHBoxLayout>
 #include <QPushButton>
+#include <QScrollArea>
+#include <QTimer>
 
 #include <cmath>
 
@@ -32,7 +36,7 @@ int minutesOf(const gossip::Lesson& lesson)
     return int(std::lround(seconds / 60.0));
 }
 
-QLabel* label(const QString& text, int size, bool bold, QWidget* parent)
+QLabel* cardText(const QString& text, int size, bool bold, QWidget* parent)
 {
     auto* made = new QLabel(text, parent);
     made->setTextFormat(Qt::PlainText);
@@ -41,18 +45,60 @@ QLabel* label(const QString& text, int size, bool bold, QWidget* parent)
     return made;
 }
 
+/// How long it takes, and links to further reading.
+QLabel* footOf(const gossip::Lesson& lesson, QWidget* parent)
+{
+    QStringList parts = {LearnPage::tr("About %1 min.").arg(minutesOf(lesson))};
+    for (const gossip::Reading& each : lesson.reading) {
+        parts << QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a>")
+                     .arg(QString::fromStdString(each.address).toHtmlEscaped(), theme().primary.name(),
+                          QString::fromStdString(each.title).toHtmlEscaped());
+    }
+    QLabel* foot = cardText(parts.join(QStringLiteral(" · ")), 12, false, parent);
+    setRole(foot, "muted");
+    foot->setTextFormat(Qt::RichText);
+    foot->setOpenExternalLinks(true);
+    foot->setToolTip(lesson.reading.empty() ? QString() : LearnPage::tr("Further reading, opened in your web browser"));
+    return foot;
+}
+
+/// Those of \p paths that are lessons, and the lessons in the others.
+QStringList lessonsAmong(const QStringList& paths)
+{
+    QStringList found;
+    for (const QString& path : paths) {
+        std::vector<std::filesystem::path> folders = datasets::lessonFoldersIn(path.toStdString());
+        folders.emplace_back(path.toStdString());
+        for (const std::filesystem::path& each : folders) {
+            if (const QDir folder(each); folder.exists(QStringLiteral("lesson.json"))) {
+                found << folder.absolutePath();
+            }
+        }
+    }
+    return found;
+}
+
 }  // namespace
 
 LearnPage::LearnPage(QWidget* parent)
     : QWidget(parent),
       m_middle(new QWidget(this)),
+      m_tabs(new QTabBar(m_middle)),
+      m_class(new ClassPanel(m_middle)),
       m_title(new QLabel(m_middle)),
       m_text(new QLabel(m_middle)),
       m_own(new QLabel(m_middle))
 {
     auto* column = new QVBoxLayout(m_middle);
     column->setSpacing(10);
-    column->addStretch(1);
+    m_tabs->setObjectName(QStringLiteral("learnTabs"));
+    m_tabs->setExpanding(false);
+    m_tabs->setDrawBase(false);
+    m_tabs->addTab({});
+    m_tabs->addTab({});
+    connect(m_tabs, &QTabBar::currentChanged, this, &LearnPage::showTab);
+    column->addWidget(m_tabs);
+    column->addWidget(m_class);
     for (QLabel* text : {m_title, m_text, m_own}) {
         column->addWidget(text);
     }
@@ -72,9 +118,42 @@ LearnPage::LearnPage(QWidget* parent)
 
 void LearnPage::showEvent(QShowEvent* event)
 {
-    m_lessons = readLessons();
-    retranslate();
+    readAnew();
     QWidget::showEvent(event);
+}
+
+void LearnPage::readAnew()
+{
+    m_lessons = readLessons(m_dropped);
+    m_class->setLessons(m_lessons.all);
+    retranslate();
+}
+
+bool LearnPage::take(const QStringList& paths)
+{
+    const QStringList lessons = lessonsAmong(paths);
+    if (lessons.isEmpty() && !ClassPanel::holdGuesses(paths)) {
+        return false;
+    }
+    m_dropped << lessons;
+    readAnew();
+    m_tabs->setCurrentIndex(lessons.isEmpty() ? 1 : 0);
+    if (lessons.isEmpty()) {
+        m_class->collect(paths);
+    } else if (auto* area = qobject_cast<QScrollArea*>(parent()->parent())) {
+        constexpr int kLaidOutMs = 100;  // they are the last ones
+        QTimer::singleShot(kLaidOutMs, this, [this, area] { area->ensureWidgetVisible(m_own); });
+    }
+    return true;
+}
+
+void LearnPage::showTab()
+{
+    const bool isForClass = m_tabs->currentIndex() == 1;
+    m_class->setVisible(isForClass);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_text, m_cards, m_own}) {
+        part->setVisible(!isForClass);
+    }
 }
 
 void LearnPage::makeCards()
@@ -97,8 +176,6 @@ QWidget* LearnPage::makeCard(int lesson)
     const QString title = byLanguage(shown.title);
     auto* frame = new QFrame(m_cards);
     setRole(frame, "panel");
-    auto* length = label(tr("About %1 min.").arg(minutesOf(shown)), 12, false, frame);
-    setRole(length, "muted");
     auto* begin = new QPushButton(signIcon(Sign::play), tr("Begin"), frame);
     begin->setObjectName(QStringLiteral("beginLesson"));
     explainControl(
@@ -107,9 +184,9 @@ QWidget* LearnPage::makeCard(int lesson)
     connect(begin, &QPushButton::clicked, this, [this, lesson] { Q_EMIT lessonPicked(m_lessons.all, lesson); });
     auto* texts = new QVBoxLayout;
     texts->setSpacing(3);
-    texts->addWidget(label(QStringLiteral("%1  %2").arg(lesson + 1).arg(title), 15, true, frame));
-    texts->addWidget(label(byLanguage(shown.summary), 14, false, frame));
-    texts->addWidget(length);
+    texts->addWidget(cardText(QStringLiteral("%1  %2").arg(lesson + 1).arg(title), 15, true, frame));
+    texts->addWidget(cardText(byLanguage(shown.summary), 14, false, frame));
+    texts->addWidget(footOf(shown, frame));
     auto* row = new QHBoxLayout(frame);
     row->setContentsMargins(18, 12, 18, 12);
     row->setSpacing(24);
@@ -137,10 +214,17 @@ void LearnPage::retranslate()
         tr("Each step asks one question. Guess first, run the experiment, then see what was measured and why. "
            "The last step of each lesson is yours."));
     QStringList own = m_lessons.refused;
-    own << tr("Lessons of your own appear here, too. Put each as a folder into %1.")
+    own << tr("Lessons of your own appear here, too. Drop their folders on this window to try them, or put them into "
+              "%1 to keep them.")
                .arg(QDir::toNativeSeparators(ownLessonsFolder()));
     m_own->setText(own.join(QLatin1Char('\n')));
+    m_tabs->setTabText(0, tr("Lessons"));
+    m_tabs->setTabText(1, tr("For a class"));
+    explainControl(m_tabs, tr("Alone or in a class"),
+                   tr("Lessons are gone through alone. For a class there are a locked window, worksheets, and "
+                      "everybody's guesses in one picture."));
     makeCards();
+    showTab();
 }
 
 }  // namespace gossip::ui

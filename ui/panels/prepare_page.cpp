@@ -86,6 +86,7 @@ void PreparePage::connectLab()
 QWidget* PreparePage::makeLeft()
 {
     auto* left = new QWidget(this);
+    left->setObjectName(QStringLiteral("otherScenarios"));
     m_left = left;
     m_data = new QPushButton(left);
     m_data->setObjectName(QStringLiteral("ownData"));

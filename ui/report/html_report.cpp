@@ -28,6 +28,7 @@ h1{font-size:34px;line-height:1.25;margin:4px 0 8px}
 h2{font-size:21px;line-height:1.3;margin:44px 0 10px;break-after:avoid}
 h3{font-size:15px;margin:26px 0 4px;break-after:avoid}
 p{margin:10px 0}
+.ruled{padding-top:10px;border-bottom:1px solid var(--border)}
 .small{color:var(--muted);font-size:13px;line-height:1.55}
 .question{color:var(--primary);font-size:18px;margin:26px 0 6px}
 .answer{font-size:20px;line-height:1.5;font-weight:700;margin:6px 0}
@@ -113,8 +114,8 @@ private:
     {
         addParagraph("small", m_language.text(m_document.kind));
         m_text += QStringLiteral("<h1>%1</h1>\n").arg(m_language.text(m_document.title).toHtmlEscaped());
-        addParagraph("small", m_language.text(m_document.conditions) + QStringLiteral(" · ") +
-                                  QString::fromStdString(m_document.day));
+        addParagraph("small", m_language.text(m_document.conditions) +
+                                  QString::fromStdString(m_document.day.empty() ? "" : " · " + m_document.day));
         addParagraph("framed warning", m_language.text(m_document.warnings));
         addParagraph("question", m_language.text(m_document.question));
         if (!m_document.answer.empty()) {
@@ -145,6 +146,8 @@ private:
             return addParagraph("small", text);
         case rep::Paragraph::Kind::warning:
             return addParagraph("framed warning", text);
+        case rep::Paragraph::Kind::ruled:
+            return addParagraph("small ruled", text);
         case rep::Paragraph::Kind::plain:
             break;
         }

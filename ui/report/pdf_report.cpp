@@ -147,6 +147,8 @@ private:
             return addFramed(text, {.size = 9.5}, QStringLiteral("slow"));
         case rep::Paragraph::Kind::command:
             return addFramed(text, {.size = 8.0, .isFixed = true}, QStringLiteral("border"));
+        case rep::Paragraph::Kind::ruled:
+            return addRuled(text);
         case rep::Paragraph::Kind::plain:
             break;
         }
@@ -163,6 +165,15 @@ private:
             paper.box(QRectF(place.left() + 1.0, place.top() + 4.2, 3.2, 3.2), QStringLiteral("primary"));
             inner(place, paper);
         };
+    }
+
+    void addRuled(const QString& text)
+    {
+        m_pieces.push_back(
+            {.height = 24.0, .gap = 0.0, .draw = [text](const QRectF& place, Paper& paper) {
+                 paper.text(place.bottomLeft() - QPointF(0.0, 4.0), text, {8.0, QStringLiteral("muted")});
+                 paper.line({place.bottomLeft(), place.bottomRight()}, {QStringLiteral("border"), 0.5});
+             }});
     }
 
     /// On a ground of its own, with a bar at its left.

@@ -70,6 +70,7 @@ void Actions::makeAll()
     about = make("about");
     manual = make("manual", QKeySequence(Qt::Key_F1));
     manual->setShortcutContext(Qt::ApplicationShortcut);  // also where instruments stand in a window of their own
+    tour = make("tour");
     shortcuts = make("shortcuts");
     whatsThis = make("whatsThis", QKeySequence::WhatsThis);
     diagnostics = make("diagnostics");
@@ -123,7 +124,7 @@ void Actions::fillMenus(QMenuBar* bar)
     m_run->addActions({earlier, later, toLive});
 
     m_help = bar->addMenu(QString());
-    m_help->addActions({manual, shortcuts, whatsThis, diagnostics, about});
+    m_help->addActions({manual, tour, shortcuts, whatsThis, diagnostics, about});
 }
 
 void Actions::retranslate()
@@ -157,6 +158,7 @@ void Actions::retranslate()
     later->setText(tr("Look one second &ahead"));
     toLive->setText(tr("Back to l&ive"));
     manual->setText(tr("&Manual"));
+    tour->setText(tr("A &first look"));
     shortcuts->setText(tr("&Keys"));
     whatsThis->setText(tr("&What's this?"));
     diagnostics->setText(tr("Copy &diagnostics"));

@@ -31,7 +31,7 @@ public:
     std::array<QAction*, kPages> pages;
     std::array<QAction*, 3> themes;     ///< system, light, dark
     std::array<QAction*, 3> languages;  ///< system, ja, en
-    QAction *manual, *about, *shortcuts, *whatsThis, *diagnostics;
+    QAction *manual, *tour, *about, *shortcuts, *whatsThis, *diagnostics;
     QMenu *examples, *recent;  ///< filled by the window
 
 private:

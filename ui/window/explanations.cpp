@@ -389,6 +389,8 @@ const QHash<QString, const char*> kActions = {
     {QStringLiteral("manual"),
      QT_TRANSLATE_NOOP("explain", "Opens the manual at what it says of the control that has the keyboard. It needs no "
                                   "connection, and its search finds any word.")},
+    {QStringLiteral("tour"), QT_TRANSLATE_NOOP("explain", "Opens the first example and leads through it in three "
+                                                          "stops. It takes a minute, and you cut the line yourself.")},
     {QStringLiteral("manualFind"),
      QT_TRANSLATE_NOOP("explain", "Leaves the headings below which all these words stand. Enter opens the first one.")},
     {QStringLiteral("manualContents"),

@@ -3,6 +3,7 @@
 
 #include "ui/charts/accuracy_chart.h"
 #include "ui/charts/guess_mark.h"
+#include "ui/charts/time_axis.h"
 #include "ui/look/icons.h"
 #include "ui/look/role.h"
 #include "ui/look/spotlight.h"
@@ -17,6 +18,7 @@
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QRadioButton>
+#include <QUndoStack>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -64,7 +66,7 @@ LessonBar::LessonBar(Lab* lab, ScenarioFiles* files, RunBar* runBar, RunPage* pa
       m_files(files),
       m_runBar(runBar),
       m_page(page),
-      m_mark(new GuessMark(page->accuracyChart())),
+      m_mark(new GuessMark(page->accuracyChart(), page->timeAxis())),
       m_light(new Spotlight(page)),
       m_heading(new QLabel(this)),
       m_body(new QWidget(this)),
@@ -124,7 +126,7 @@ void LessonBar::layOut()
 void LessonBar::connectLab()
 {
     connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
-        if (m_lesson && !step().keeps && m_lab->document()->scenario().name != lesson().id) {
+        if (m_lesson && !m_isLocked && !step().keeps && m_lab->document()->scenario().name != lesson().id) {
             leave();  // something else was opened
         }
     });
@@ -142,6 +144,12 @@ void LessonBar::connectLab()
     connect(m_lab->run(), &RunSession::started, this, [this] {
         m_told = false;
         m_first.reset();
+        if (m_lesson) {
+            m_guess = guess();
+            if (step().hasAnswer()) {
+                Q_EMIT guessed(step().id, m_guess);
+            }
+        }
         m_mark->setTruth(std::nullopt);
         refresh();
     });
@@ -151,6 +159,12 @@ void LessonBar::connectLab()
         }
     });
     connect(m_lab->run(), &RunSession::ended, this, &LessonBar::tell);
+}
+
+void LessonBar::lock()
+{
+    m_isLocked = true;
+    m_leave->hide();
 }
 
 void LessonBar::begin(const std::vector<gossip::Lesson>& lessons, int lesson)
@@ -165,6 +179,7 @@ void LessonBar::begin(const std::vector<gossip::Lesson>& lessons, int lesson)
         show();
         Q_EMIT pageWanted(Page::run);
         enter(0);
+        Q_EMIT begun();
     });
 }
 
@@ -181,7 +196,13 @@ void LessonBar::enter(int index)
     const bool onChart = !step().observed.empty() && step().limits.empty();
     m_mark->setTruth(std::nullopt);
     m_mark->setValue(kFirstGuess);
+    const double untilS = step().keeps ? 0.0 : step().scenario.stop.seconds;
+    m_page->timeAxis()->setPlanned(untilS);
+    m_mark->setDrawn(step().isDrawn ? untilS : 0.0);
     m_mark->setVisible(onChart);
+    if (m_isLocked) {
+        m_lab->document()->history()->clear();  // undo would lead to other experiments
+    }
     light();
     refresh();
     (onChart ? static_cast<QWidget*>(m_mark) : step().limits.empty() ? m_run : m_choice.button(0))->setFocus();
@@ -234,6 +255,9 @@ void LessonBar::next()
     if (m_step + 1 < int(lesson().steps.size())) {
         return goTo(m_step + 1);
     }
+    if (m_isLocked) {
+        return begin(m_lessons, *m_lesson);
+    }
     if (*m_lesson + 1 < int(m_lessons.size())) {
         return begin(m_lessons, *m_lesson + 1);
     }
@@ -252,6 +276,7 @@ void LessonBar::leave()
     m_observed.clear();
     m_mark->setTruth(std::nullopt);
     m_mark->hide();
+    m_page->timeAxis()->setPlanned(0.0);
     m_page->accuracyChart()->setReferencesShown(true);
     m_light->turnOff();
     m_lab->run()->setPace(m_paceBefore);
@@ -266,15 +291,37 @@ void LessonBar::tell()
     const gossip::Summary& summary = *m_lab->run()->summary();
     m_told = true;
     m_touched = m_page->edits()->isDisturbed() || summary.outcome != gossip::RunState::finished ||
-                gossip::toJson(m_lab->document()->scenario()) != gossip::toJson(step().scenario);
+                gossip::toJson(m_lab->run()->scenario()) != gossip::toJson(step().scenario);
     m_figures = gossip::lessonFigures(m_lab->run()->scenario(), m_first.value_or(gossip::MetricsRow()), summary);
-    m_guess = step().limits.empty() ? m_mark->value() : m_choice.checkedId();
     m_truth.reset();
     if (const auto found = m_figures.find(step().observed); found != m_figures.end()) {
         m_truth = m_observed[step().id] = found->second;
+        if (!m_touched && step().hasAnswer()) {
+            Q_EMIT measured(step().id, *m_truth);
+        }
     }
     m_mark->setTruth(m_truth ? std::optional(100.0 * *m_truth) : std::nullopt);
     refresh();
+}
+
+std::optional<int> LessonBar::guess() const
+{
+    const int value = step().limits.empty() ? m_mark->value() : m_choice.checkedId();
+    return value >= 0 ? std::optional(value) : std::nullopt;
+}
+
+/// The question, and how it is answered on the chart.
+QString LessonBar::task() const
+{
+    return (step().isDrawn ? tr("%1 Draw on the chart, from left to right, how the line will go. Then press [Run].")
+                           : tr("%1 Drag the blue mark to your guess, then press [Run]."))
+        .arg(byLanguage(step().question));
+}
+
+QString LessonBar::chance() const
+{
+    const int points = int(std::lround(100.0 * step().chance));
+    return points > 0 && !m_touched ? tr(" Chance alone moves this figure by some %1 points.").arg(points) : QString();
 }
 
 QString LessonBar::verdict() const
@@ -287,38 +334,32 @@ QString LessonBar::verdict() const
     }
     const auto answer = [this](std::size_t index) { return byLanguage(step().answers[index]); };
     const std::size_t right = gossip::rightAnswer(step(), *m_truth);
-    if (m_guess < 0) {
+    if (!m_guess) {
         return tr("Measured: \"%1\".").arg(answer(right));
     }
-    return std::size_t(m_guess) == right
+    return std::size_t(*m_guess) == right
                ? tr("Just as you guessed: \"%1\".").arg(answer(right))
-               : tr("Measured: \"%1\". You guessed: \"%2\".").arg(answer(right), answer(std::size_t(m_guess)));
+               : tr("Measured: \"%1\". You guessed: \"%2\".").arg(answer(right), answer(std::size_t(*m_guess)));
 }
 
 QString LessonBar::difference() const
 {
     const int points = int(std::lround(100.0 * *m_truth));
-    const int off = points - m_guess;
-    const QString measured = percentText(points / 100.0, 0);
-    const QString guessed = percentText(m_guess / 100.0, 0);
+    const int off = points - m_guess.value_or(kFirstGuess);
+    const QString truth = percentText(points / 100.0, 0);
+    const QString expected = percentText((points - off) / 100.0, 0);
     if (off == 0) {
-        return tr("Just as you guessed: %1.").arg(measured);
+        return tr("Just as you guessed: %1.").arg(truth);
     }
-    return off < 0 ? tr("%n point(s) lower than you guessed: %1, not %2.", nullptr, -off).arg(measured, guessed)
-                   : tr("%n point(s) higher than you guessed: %1, not %2.", nullptr, off).arg(measured, guessed);
+    return off < 0 ? tr("%n point(s) lower than you guessed: %1, not %2.", nullptr, -off).arg(truth, expected)
+                   : tr("%n point(s) higher than you guessed: %1, not %2.", nullptr, off).arg(truth, expected);
 }
 
 QString LessonBar::reason() const
 {
-    std::map<std::string, double> known = m_figures;
-    known.insert(m_observed.begin(), m_observed.end());  // of equal names the run's own figure counts
-    const auto figure = [&known](const std::string& gap) {
-        const auto found = known.find(gap);
-        const std::optional<double> share = found != known.end() ? std::optional(found->second) : std::nullopt;
-        return percentText(share, share < 0.1 ? 1 : 0).toStdString();
-    };
-    const QString why = QString::fromStdString(gossip::withFigures(byLanguage(step().why).toStdString(), figure));
-    return m_touched ? tr("You had a hand in this run, so its figures are its own. %1").arg(why) : why;
+    const QString why =
+        QString::fromStdString(gossip::withFigures(byLanguage(step().why).toStdString(), m_figures, m_observed));
+    return m_touched ? tr("You had a hand in this run, so its figures are its own. %1").arg(why) : why + chance();
 }
 
 void LessonBar::changeEvent(QEvent* event)
@@ -349,10 +390,7 @@ void LessonBar::refresh()
                                                               .arg(m_step + 1)
                                                               .arg(lesson().steps.size())
                                                               .arg(scenarioDescription(step().scenario)));
-    m_text->setText(told && !isOpen() ? reason()
-                    : guessesOnChart && !active && !isOpen()
-                        ? tr("%1 Drag the blue mark to your guess, then press [Run].").arg(question)
-                        : question);
+    m_text->setText(told && !isOpen() ? reason() : guessesOnChart && !active && !isOpen() ? task() : question);
     m_mark->setLocked(active || (told && !isOpen()));
     m_page->accuracyChart()->setReferencesShown(active || told);  // they would give the answer away
     refreshAnswers(active, told);
@@ -379,10 +417,12 @@ void LessonBar::refreshButtons(bool active, bool told)
     const bool lastStep = m_step + 1 == int(lesson().steps.size());
     const bool lastLesson = *m_lesson + 1 == int(m_lessons.size());
     const bool runs = !step().keeps || !step().observed.empty();
-    const bool guessed = step().limits.empty() || m_choice.checkedId() >= 0;
-    m_next->setText(!lastStep ? tr("Next") : lastLesson ? tr("To all lessons") : tr("Next lesson"));
+    m_next->setText(!lastStep    ? tr("Next")
+                    : m_isLocked ? tr("Next pupil")
+                    : lastLesson ? tr("To all lessons")
+                                 : tr("Next lesson"));
     m_run->setVisible(runs && (isOpen() || !told));
-    m_run->setEnabled(!active && (isOpen() || guessed));
+    m_run->setEnabled(!active && (isOpen() || guess()));
     m_next->setVisible(told || isOpen());
     const bool goesOn = told || !runs;  // there is one first thing to do
     setRole(m_run, goesOn ? "" : "primary");

@@ -11,7 +11,6 @@
 #include <QLabel>
 #include <QPushButton>
 
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -35,6 +34,9 @@ public:
     [[nodiscard]] QString heading() const { return m_heading->text(); }
     [[nodiscard]] QString text() const { return m_text->text(); }
 
+    /// From now on there is no way out of the lesson, and after its last step it begins anew for the next pupil.
+    void lock();
+
 public Q_SLOTS:
     /// Opens the experiment of its first step; what was open before comes back with undo.
     /// \param lesson  its place in \p lessons
@@ -44,6 +46,10 @@ public Q_SLOTS:
 
 Q_SIGNALS:
     void pageWanted(gossip::ui::Page page);  ///< the run's, or after the last lesson that of all lessons
+    void begun();                            ///< a lesson, at its first step
+    /// The experiment of a step that has an answer starts. \param guess  as gossip::Guess::value
+    void guessed(const std::string& step, std::optional<int> guess);
+    void measured(const std::string& step, double share);  ///< it went to its end left alone
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -52,6 +58,9 @@ private:
     [[nodiscard]] const gossip::Lesson& lesson() const { return m_lessons[std::size_t(*m_lesson)]; }
     [[nodiscard]] const gossip::LessonStep& step() const { return lesson().steps[std::size_t(m_step)]; }
     [[nodiscard]] bool isOpen() const { return step().why.empty(); }  ///< a question to be tried as often as one likes
+    [[nodiscard]] std::optional<int> guess() const;  ///< [%] on the chart, or an answer; empty: none was chosen
+    [[nodiscard]] QString task() const;
+    [[nodiscard]] QString chance() const;
     [[nodiscard]] QString verdict() const;
     [[nodiscard]] QString difference() const;
     [[nodiscard]] QString reason() const;
@@ -73,15 +82,16 @@ private:
     std::vector<gossip::Lesson> m_lessons;
     std::optional<int> m_lesson;
     int m_step = 0;
+    bool m_isLocked = false;
     std::optional<int> m_wanted;  ///< step to go to as soon as the run has ended
     double m_paceBefore = 0.0;
     bool m_told = false;     ///< the run is over, guess and truth stand together
     bool m_touched = false;  ///< somebody had a hand in the run: it may have come out otherwise than the reason says
     std::optional<gossip::MetricsRow> m_first;  ///< of the run
-    std::map<std::string, double> m_figures;    ///< of the run
-    std::map<std::string, double> m_observed;   ///< what was observed in each step of the lesson
+    gossip::LessonFigures m_figures;            ///< of the run
+    gossip::LessonFigures m_observed;           ///< what was observed in each step of the lesson
     std::optional<double> m_truth;              ///< 0–1; empty: nothing was measured
-    int m_guess = -1;                           ///< [%] on the chart, or an answer; negative: none was chosen
+    std::optional<int> m_guess;                 ///< when the run started
     GuessMark* m_mark;
     Spotlight* m_light;
     QLabel* m_heading;

@@ -10,7 +10,6 @@
 #include "ui/panels/export_panel.h"
 #include "ui/panels/finished_runs_page.h"
 #include "ui/panels/import_page.h"
-#include "ui/panels/learn_page.h"
 #include "ui/panels/prepare_page.h"
 #include "ui/panels/race_page.h"
 #include "ui/panels/results_page.h"
@@ -20,7 +19,6 @@
 #include "ui/window/explanations.h"
 #include "ui/window/fault_strip.h"
 #include "ui/window/help_dialogs.h"
-#include "ui/window/lesson_bar.h"
 #include "ui/window/manual_window.h"
 #include "ui/window/message_bar.h"
 #include "ui/window/ongoing_work.h"
@@ -252,16 +250,12 @@ void MainWindow::makePages()
     m_compare = new ComparePages(scrollable(m_race), scrollable(search), scrollable(m_finished));
     m_work = new OngoingWork(m_lab, &m_race->race(), &search->sweep(), this);
     m_files = new ScenarioFiles(m_lab, m_work, this);
-    auto* learn = new LearnPage;
     m_prepare->addWidget(scrollable(prepare));
     m_pages->addWidget(m_prepare);
     m_pages->addWidget(m_runPage);  // folds and shrinks by itself
     m_pages->addWidget(m_compare);
     m_pages->addWidget(scrollable(results));
-    m_pages->addWidget(scrollable(learn));
-    auto* lesson = new LessonBar(m_lab, m_files, m_runBar, m_runPage);
-    connect(learn, &LearnPage::lessonPicked, lesson, &LessonBar::begin);
-    connect(lesson, &LessonBar::pageWanted, this, &MainWindow::setPage);
+    m_pages->addWidget(scrollable(makeLearn()));
     m_status = new StatusLine(m_history, &m_race->race(), m_runPage->map()->viewport());
     connect(&m_race->race(), &RaceLab::phaseChanged, this, [this] {
         const RaceLab& race = m_race->race();
@@ -306,6 +300,7 @@ void MainWindow::layOut()
     beside->setSpacing(0);
     beside->addWidget(m_runBar);
     beside->addWidget(m_messages);
+    beside->addWidget(makeTour(usual));
     beside->addWidget(m_pages, 1);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
@@ -508,7 +503,7 @@ void MainWindow::compare(Comparison what)
 void MainWindow::closeEvent(QCloseEvent* event)
 {
     QSettings().setValue(QLatin1String(kGeometryKey), saveGeometry());
-    if (!m_closing && (!m_work->mayEnd(tr("End it and close")) || !m_files->maySave())) {
+    if (!m_closing && (!m_work->mayEnd(tr("End it and close")) || (m_lock == nullptr && !m_files->maySave()))) {
         return event->ignore();
     }
     // The last evaluation and the files come first; a second wish to close does not wait for them.

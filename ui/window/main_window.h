@@ -11,8 +11,9 @@
 #include <functional>
 
 namespace gossip {
+struct Lesson;
 struct Remedy;
-}
+}  // namespace gossip
 
 namespace gossip::ui {
 
@@ -21,6 +22,8 @@ class ComparePages;
 class FinishedRunsPage;
 class ImportPage;
 class ImportSession;
+class LearnPage;
+class LessonLock;
 class MessageBar;
 class OngoingWork;
 class PresenterPage;
@@ -31,6 +34,7 @@ class RunHistory;
 class RunPage;
 class ScenarioFiles;
 class StatusLine;
+class TourBar;
 
 /// The window: menu, run bar, page rail, pages, status line; and the state that outlives it (QSettings).
 class MainWindow : public QMainWindow {
@@ -42,6 +46,11 @@ public:
 
     /// A scenario file, run folder or own data; empty: the first example.
     void openAtStart(const QString& path);
+    /// Begins the tour over the first example, if this person was never offered it.
+    void greet();
+    void beginLesson(const gossip::Lesson& lesson);
+    /// For good, see LessonLock. \param handIn  folder for the guesses
+    void lockTo(const gossip::Lesson& lesson, const QString& handIn);
 
     [[nodiscard]] Lab& lab() { return *m_lab; }
     [[nodiscard]] Actions& actions() { return *m_actions; }
@@ -66,6 +75,8 @@ protected:
 private:
     void makePages();
     QWidget* makeImport();
+    QWidget* makeLearn();
+    QWidget* makeTour(QWidget* stage);
     void showData();
     enum class Comparison { race, search, finishedRuns };  ///< as ComparePages has them
     void compare(Comparison what);
@@ -108,6 +119,9 @@ private:
     RacePage* m_race = nullptr;
     ComparePages* m_compare = nullptr;
     FinishedRunsPage* m_finished = nullptr;
+    LearnPage* m_learn = nullptr;
+    TourBar* m_tour = nullptr;
+    LessonLock* m_lock = nullptr;  ///< null: the window is as usual
     StatusLine* m_status = nullptr;
     PresenterPage* m_presenter = nullptr;
     Actions* m_actions;

@@ -22,7 +22,7 @@ namespace gossip::ui {
 /// Who watches a run is led to what can be tried. \return whether the page Results, which says it, is in front
 bool MainWindow::leadToFailure()
 {
-    if (!m_lab->run()->failure()) {
+    if (!m_lab->run()->failure() || m_lock != nullptr) {
         return false;
     }
     if (page() == Page::run) {

@@ -5,6 +5,7 @@
 #include "ui/bridge/import_session.h"
 #include "ui/panels/finished_runs_page.h"
 #include "ui/panels/import_page.h"
+#include "ui/panels/learn_page.h"
 #include "ui/window/message_bar.h"
 #include "ui/window/ongoing_work.h"
 #include "ui/window/scenario_files.h"
@@ -64,6 +65,9 @@ void MainWindow::dropEvent(QDropEvent* event)
     if ((paths.size() > 1 || m_finished->isVisible()) && FinishedRunsPage::holdRuns(paths)) {
         m_finished->add(paths);
         return compare(Comparison::finishedRuns);
+    }
+    if (m_learn->take(paths)) {
+        return setPage(Page::learn);
     }
     m_files->openDropped(paths);
 }

@@ -41,6 +41,7 @@ public:
     [[nodiscard]] ClusterMap* map() const { return m_map; }
     [[nodiscard]] FaultStrip* strip() const { return m_strip; }
     [[nodiscard]] AccuracyChart* accuracyChart() const { return m_accuracy; }
+    [[nodiscard]] TimeAxis* timeAxis() const { return m_axis; }
     /// The accuracy or, without pictures, the workers' numbers.
     [[nodiscard]] QStackedWidget* mainView() const { return m_main; }
     void setMainScale(double text, double lines);  ///< as TimeChart::setScale()

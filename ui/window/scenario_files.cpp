@@ -138,6 +138,11 @@ void ScenarioFiles::openPath(const QString& path, const std::function<void()>& t
     });
 }
 
+void ScenarioFiles::openFirstExample(const std::function<void()>& then)
+{
+    openPath(firstExample(), then);
+}
+
 void ScenarioFiles::openScenario(const gossip::Scenario& scenario, const QString& what,
                                  const std::function<void()>& then)
 {

@@ -26,6 +26,7 @@ public:
     /// Opens it once there is room for it.
     /// \param then  done after it was opened; not when it cannot be, or the person wants to stay
     void openPath(const QString& path, const std::function<void()>& then = {});
+    void openFirstExample(const std::function<void()>& then);
     /// The same for a scenario that no file holds; what is open comes back with undo.
     /// \param what  in words, for the list of what can be undone
     void openScenario(const gossip::Scenario& scenario, const QString& what, const std::function<void()>& then);

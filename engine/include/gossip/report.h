@@ -33,6 +33,7 @@ struct Paragraph {
         point,    ///< of a list; its first sentence is the heading
         note,     ///< small, below what it explains
         warning,  ///< the report is not of a whole run
+        ruled,    ///< in front of a line to write on
         command   ///< a line for a shell
     };
     Kind kind = Kind::plain;

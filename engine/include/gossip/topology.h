@@ -154,6 +154,10 @@ double expectedSends(const Topology& topology, int from, int to, double p);
 /// graphs and own links.
 std::optional<double> contractionOfPushes(const Topology& topology, const SpectralGap& gap, double p);
 
+/// The same factor of a resolved scenario in which workers only exchange, undisturbed, by whatever protocol it is known
+/// of. Takes milliseconds: empty for more than 128 workers, too.
+std::optional<double> predictedContraction(const Scenario& scenario);
+
 /// After how many rounds half of a distance is left that each multiplies by \p factor, which is below 1.
 double roundsToHalf(double factor);
 

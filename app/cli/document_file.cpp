@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/document_file.h"
+
+#include "cli/commands.h"
+
+#ifdef GOSSIP_REPORTS
+
+#include "ui/report/report_file.h"
+
+#include <cstdlib>
+#include <string_view>
+
+namespace gossip::cli {
+
+namespace {
+
+/// As programs of POSIX find it.
+std::string systemLanguage()
+{
+    for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
+        if (const char* value = std::getenv(name); value != nullptr && *value != '\0') {
+            return std::string_view(value).starts_with("ja") ? "ja" : "en";
+        }
+    }
+    return "en";
+}
+
+}  // namespace
+
+int writeDocument(const std::string& file, const std::string& language, const MakeDocument& make)
+{
+    if (!ui::isReportName(file)) {
+        return complain("\"" + file + "\" ends neither in .pdf nor in .html", kExitBadInput);
+    }
+    const std::string chosen = language.empty() ? systemLanguage() : language;
+    const Result<report::Document> document = make(chosen);
+    if (!document) {
+        return complain(document.error().str(), kExitBadInput);
+    }
+    const Result<void> written = ui::writeReport(*document, file, chosen);
+    return written ? kExitDone : complain(written.error().str(), kExitFailed);
+}
+
+}  // namespace gossip::cli
+
+#else
+
+namespace gossip::cli {
+
+int writeDocument(const std::string&, const std::string&, const MakeDocument&)
+{
+    return complain("This build makes no reports: it was made without Qt. Build it with GOSSIP_GUI=ON", kExitFailed);
+}
+
+}  // namespace gossip::cli
+
+#endif

@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/classroom.h>
+
+#include "core/checksum.h"
+#include "core/files.h"
+#include "scenario/simple_values.h"
+
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <set>
+#include <system_error>
+
+namespace gossip {
+
+namespace {
+
+namespace fs = std::filesystem;
+using scenario::Json;
+
+constexpr std::size_t kMostFiles = 1000;
+constexpr std::size_t kLargestFile = 16384;
+constexpr std::size_t kBins = 10;
+/// Processors round differently, and training makes more of it; but no more than another seed would.
+constexpr double kRounding = 0.03;
+
+/// Changes with the experiments, their seeds and what is asked of them; not with their words or where they lie.
+std::string editionOf(const Lesson& lesson)
+{
+    std::uint32_t sum = 0;
+    for (const LessonStep& step : lesson.steps) {
+        if (step.hasAnswer()) {
+            Scenario bare = step.scenario;
+            bare.title = bare.description = {};
+            bare.dataset.path.clear();
+            sum = checksum(Json::array({step.id, step.observed, step.limits, toJson(bare)}).dump(), sum);
+        }
+    }
+    return checksumText(sum);
+}
+
+Error damaged()
+{
+    return error(GOSSIP_TEXT("It cannot be read, or was changed after it was handed in."));
+}
+
+/// An object whose checksum fits, and that names a lesson and a pupil.
+Result<Json> readHandedIn(const std::string& file)
+{
+    std::error_code missing;
+    const auto text = fs::is_regular_file(file, missing) ? platform::readFile(file, kLargestFile) : std::nullopt;
+    Result<Json> json = scenario::parseText(text.value_or(""));
+    if (!json || !json->is_object()) {
+        return damaged();
+    }
+    const Json told = (*json)["checksum"];
+    json->erase("checksum");
+    const bool isWhole = told == checksumText(checksum(json->dump())) &&
+                         scenario::readText((*json)["lesson"], "", 1, 255) && (*json)["pupil"].is_string() &&
+                         (*json)["steps"].is_object();
+    return isWhole ? json : damaged();
+}
+
+Result<Guess> readGuess(const Json& json, const LessonStep& step, double truth)
+{
+    if (!json.is_object()) {
+        return damaged();
+    }
+    Guess guess;
+    if (json.contains("guess")) {
+        const auto value =
+            scenario::readInteger(json["guess"], "", 0, step.limits.empty() ? 100.0 : double(step.limits.size()));
+        if (!value) {
+            return damaged();
+        }
+        guess.value = int(*value);
+    }
+    if (json.contains("measured")) {
+        const double allowed = std::max(kRounding, step.chance);
+        const auto measured = scenario::readNumber(json["measured"], "", truth - allowed, truth + allowed);
+        if (!measured) {
+            return error(GOSSIP_TEXT("What it says of the step \"%1\" is not what the seed %2 gives on this PC."),
+                         {step.id, std::to_string(step.scenario.seed)});
+        }
+        guess.measured = *measured;
+    }
+    return guess;
+}
+
+Result<PupilGuesses> readGuesses(const std::string& file, const Lesson& lesson, const std::string& edition,
+                                 const std::vector<StepTally>& asked)
+{
+    Result<Json> json = readHandedIn(file);
+    if (!json) {
+        return json.error();
+    }
+    if (const std::string id = (*json)["lesson"]; id != lesson.id) {
+        return error(GOSSIP_TEXT("It is of another lesson, %1."), {id});
+    }
+    if ((*json)["edition"] != edition) {
+        return error(GOSSIP_TEXT("It is of another version of this lesson or of the program."));
+    }
+    PupilGuesses guesses{(*json)["pupil"]};
+    for (const StepTally& each : asked) {
+        const LessonStep& step = lesson.steps[each.step];
+        const Result<Guess> guess = readGuess((*json)["steps"].value(step.id, Json::object()), step, each.truth);
+        if (!guess) {
+            return guess.error();
+        }
+        guesses.steps[step.id] = *guess;
+    }
+    return guesses;
+}
+
+std::size_t binOfPercent(long percent)
+{
+    return std::min(kBins - 1, std::size_t(percent) * kBins / 100);
+}
+
+std::vector<StepTally> emptyTallies(const Lesson& lesson, const LessonAnswers& answers)
+{
+    std::vector<StepTally> steps;
+    for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
+        if (const LessonStep& step = lesson.steps[i]; step.hasAnswer()) {
+            const double truth = answers.at(step.id).front().at(step.observed);
+            const bool onChart = step.limits.empty();
+            steps.push_back({i, truth, std::vector<int>(onChart ? kBins : step.answers.size()),
+                             onChart ? binOfPercent(std::lround(100.0 * truth)) : rightAnswer(step, truth)});
+        }
+    }
+    return steps;
+}
+
+void countIn(ClassTally& tally, const Lesson& lesson, const PupilGuesses& guesses)
+{
+    bool ranAll = true;
+    for (StepTally& each : tally.steps) {
+        const LessonStep& step = lesson.steps[each.step];
+        const Guess& guess = guesses.steps.at(step.id);
+        if (guess.value) {
+            ++each.counts[step.limits.empty() ? binOfPercent(*guess.value) : std::size_t(*guess.value)];
+        }
+        ranAll = ranAll && guess.measured;
+    }
+    ++tally.pupils;
+    tally.confirmed += ranAll ? 1 : 0;
+}
+
+}  // namespace
+
+Result<std::string> handIn(const Lesson& lesson, const PupilGuesses& guesses, const std::string& folder)
+{
+    Json json = {{"schema_version", 1},
+                 {"lesson", lesson.id},
+                 {"edition", editionOf(lesson)},
+                 {"pupil", guesses.pupil},
+                 {"steps", Json::object()}};
+    for (const LessonStep& step : lesson.steps) {
+        if (const auto found = guesses.steps.find(step.id); found != guesses.steps.end()) {
+            Json& entry = json["steps"][step.id] = {{"seed", step.scenario.seed}};
+            if (found->second.value) {
+                entry["guess"] = *found->second.value;
+            }
+            if (found->second.measured) {
+                entry["measured"] = *found->second.measured;
+            }
+        }
+    }
+    json["checksum"] = checksumText(checksum(json.dump()));
+    std::error_code toldByWriting;
+    fs::create_directories(folder, toldByWriting);
+    const std::string path = (fs::path(folder) / (lesson.id + "-" + guesses.pupil + kGuessesEnding)).string();
+    const Result<void> written = platform::writeFileAtomically(path, json.dump(2) + "\n");
+    return written ? Result<std::string>(path) : written.error();
+}
+
+std::vector<std::string> findGuesses(const std::vector<std::string>& paths)
+{
+    std::set<std::string> found;
+    const auto take = [&found](const fs::path& path) {
+        if (path.extension() == kGuessesEnding && found.size() < kMostFiles) {
+            found.insert(path.lexically_normal().string());
+        }
+    };
+    for (const std::string& path : paths) {
+        std::error_code failed;
+        if (!fs::is_directory(path, failed)) {
+            take(path);
+        }
+        for (fs::directory_iterator each(path, failed); !failed && each != fs::directory_iterator();
+             each.increment(failed)) {
+            take(each->path());
+        }
+    }
+    return {found.begin(), found.end()};
+}
+
+Result<std::string> lessonOfGuesses(const std::string& file)
+{
+    const Result<Json> json = readHandedIn(file);
+    return json ? Result<std::string>(json->at("lesson").get<std::string>()) : json.error();
+}
+
+ClassTally tallyGuesses(const Lesson& lesson, const LessonAnswers& answers, const std::vector<std::string>& files)
+{
+    ClassTally tally;
+    tally.steps = emptyTallies(lesson, answers);
+    const std::string edition = editionOf(lesson);
+    std::map<std::string, std::string> fileOfPupil;
+    for (const std::string& file : files) {
+        const std::string name = fs::path(file).filename().string();
+        const Result<PupilGuesses> guesses = readGuesses(file, lesson, edition, tally.steps);
+        if (!guesses) {
+            tally.leftOut.push_back({name, guesses.error().message});
+        } else if (const auto [first, isNew] = fileOfPupil.try_emplace(guesses->pupil, name); !isNew) {
+            tally.leftOut.push_back({name, {GOSSIP_TEXT("It is a copy of %1."), {first->second}}});
+        } else {
+            countIn(tally, lesson, *guesses);
+        }
+    }
+    return tally;
+}
+
+LessonText binName(const LessonStep& step, std::size_t bin)
+{
+    if (!step.limits.empty()) {
+        return step.answers[bin];
+    }
+    const std::size_t last = bin + 1 == kBins ? 100 : (bin + 1) * 100 / kBins - 1;
+    return {{"en", std::to_string(bin * 100 / kBins) + "–" + std::to_string(last)}};
+}
+
+}  // namespace gossip

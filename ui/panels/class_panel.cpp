@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/panels/class_panel.h"
+
+#include "datasets/catalogue.h"
+#include "ui/bridge/messages.h"
+#include "ui/bridge/shipped.h"
+#include "ui/look/role.h"
+#include "ui/look/save_dialog.h"
+#include "ui/models/lessons.h"
+#include "ui/models/words.h"
+#include "ui/panels/explain_control.h"
+#include "ui/panels/label_and_panel.h"
+#include "ui/report/report_file.h"
+#include "ui/views/guess_histogram.h"
+
+#include <gossip/command_line.h>
+#include <gossip/worksheet.h>
+
+#include <QClipboard>
+#include <QDir>
+#include <QEvent>
+#include <QFileDialog>
+#include <QGridLayout>
+#include <QGuiApplication>
+#include <QProcess>
+
+#include <algorithm>
+#include <set>
+
+namespace gossip::ui {
+
+namespace {
+
+template <class Widget>
+Widget* namedPart(const char* name, QWidget* parent)
+{
+    auto* made = new Widget(parent);
+    made->setObjectName(QLatin1String(name));
+    return made;
+}
+
+std::vector<std::string> guessFiles(const QStringList& paths)
+{
+    std::vector<std::string> given;
+    for (const QString& path : paths) {
+        given.push_back(path.toStdString());
+    }
+    return gossip::findGuesses(given);
+}
+
+void addWords(QWidget* place, const QString& text, const char* role)
+{
+    QLabel* words = label(QLatin1String(role), place);
+    words->setTextFormat(Qt::PlainText);
+    words->setText(text);
+    place->layout()->addWidget(words);
+}
+
+}  // namespace
+
+ClassPanel::ClassPanel(QWidget* parent)
+    : QWidget(parent),
+      m_controls(panel(this)),
+      m_choice(namedPart<QComboBox>("classLesson", m_controls)),
+      m_command(namedPart<QLineEdit>("classCommand", m_controls)),
+      m_copy(namedPart<QPushButton>("classCopy", m_controls)),
+      m_try(namedPart<QPushButton>("classTry", m_controls)),
+      m_language(namedPart<QComboBox>("classLanguage", m_controls)),
+      m_worksheet(namedPart<QPushButton>("classWorksheet", m_controls)),
+      m_answers(namedPart<QPushButton>("classAnswers", m_controls)),
+      m_folder(namedPart<QLineEdit>("classFolder", m_controls)),
+      m_browse(namedPart<QPushButton>("classBrowse", m_controls)),
+      m_collect(namedPart<QPushButton>("classCollect", m_controls)),
+      m_said(namedPart<QLabel>("classSaid", this)),
+      m_progress(new QProgressBar(this)),
+      m_cancel(namedPart<QPushButton>("classCancel", this))
+{
+    m_command->setReadOnly(true);
+    m_folder->setReadOnly(true);
+    m_said->setWordWrap(true);
+    m_said->setTextFormat(Qt::PlainText);
+    m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
+    m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
+    setRole(m_collect, "primary");
+    layOut();
+    connectButtons();
+    retranslate();
+}
+
+ClassPanel::~ClassPanel()
+{
+    m_stop.request_stop();
+}
+
+void ClassPanel::layOut()
+{
+    const std::vector<std::vector<QWidget*>> rows = {
+        {m_choice}, {m_command, m_copy, m_try}, {m_language, m_worksheet, m_answers}, {m_folder, m_browse, m_collect}};
+    auto* grid = new QGridLayout(m_controls);
+    grid->setContentsMargins(18, 12, 18, 12);
+    grid->setColumnStretch(1, 1);
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        m_titles[row] = new QLabel(m_controls);
+        grid->addWidget(m_titles[row], int(row), 0);
+        for (std::size_t place = 0; place < rows[row].size(); ++place) {
+            grid->addWidget(rows[row][place], int(row), int(place) + 1);
+        }
+    }
+    auto* state = new QHBoxLayout;
+    state->addWidget(m_said, 2);
+    state->addWidget(m_progress, 1);
+    state->addWidget(m_cancel);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->addWidget(m_controls);
+    column->addLayout(state);
+}
+
+void ClassPanel::connectButtons()
+{
+    connect(m_choice, &QComboBox::currentIndexChanged, this, [this] {
+        m_tally.reset();
+        say({});
+        showTally();
+        refresh();
+    });
+    connect(m_copy, &QPushButton::clicked, this, [this] {
+        QGuiApplication::clipboard()->setText(m_command->text());
+        say(tr("Copied. Start it on each pupil's PC, in a terminal or from a launcher."));
+    });
+    connect(m_try, &QPushButton::clicked, this, [this] {
+        if (!QProcess::startDetached(QCoreApplication::applicationFilePath(), lockArguments())) {
+            say(tr("The system starts no second window. Copy the command and try it in a terminal."), true);
+        }
+    });
+    connect(m_worksheet, &QPushButton::clicked, this, [this] { askAndWrite(Sheet::worksheet); });
+    connect(m_answers, &QPushButton::clicked, this, [this] { askAndWrite(Sheet::answers); });
+    connect(m_browse, &QPushButton::clicked, this, [this] {
+        if (const QString folder = QFileDialog::getExistingDirectory(this, m_folder->accessibleName(), handInFolder());
+            !folder.isEmpty()) {
+            setHandInFolder(folder);
+            refresh();
+        }
+    });
+    connect(m_collect, &QPushButton::clicked, this, [this] { collect({handInFolder()}); });
+    connect(m_cancel, &QPushButton::clicked, this, [this] { m_stop.request_stop(); });
+    connect(&m_job, &BackgroundJob::busyChanged, this, &ClassPanel::refresh);
+}
+
+void ClassPanel::setLessons(const std::vector<gossip::Lesson>& lessons)
+{
+    const QVariant chosen = m_choice->currentData();
+    const QSignalBlocker quiet(m_choice);
+    m_lessons = lessons;
+    m_choice->clear();
+    for (const gossip::Lesson& each : m_lessons) {
+        m_choice->addItem(QStringLiteral("%1  %2").arg(m_choice->count() + 1).arg(byLanguage(each.title)),
+                          QString::fromStdString(each.folder));
+    }
+    m_choice->setCurrentIndex(std::max(0, m_choice->findData(chosen)));
+    refresh();
+}
+
+QStringList ClassPanel::lockArguments() const
+{
+    const QString folder = QString::fromStdString(lesson().folder);
+    return {QStringLiteral("--lesson"), isShipped(folder) ? QString::fromStdString(lesson().id) : folder,
+            QStringLiteral("--locked"), QStringLiteral("--hand-in"), handInFolder()};
+}
+
+void ClassPanel::measure(int seeds, const WithAnswers& use)
+{
+    m_stop = {};
+    const std::stop_token stop = m_stop.get_token();
+    const gossip::AnswerOptions options{
+        .load =
+            [stop](const gossip::Scenario& scenario) {
+                return datasets::load(scenario.dataset, [stop](double) { return !stop.stop_requested(); });
+            },
+        .seeds = seeds,
+        .progress =
+            [this](double share) {
+                QMetaObject::invokeMethod(
+                    this, [this, share] { m_progress->setValue(int(100.0 * share)); }, Qt::QueuedConnection);
+            },
+        .stop = stop};
+    m_progress->setValue(0);
+    say(tr("The lesson's experiments are run on this PC…"));
+    m_job.start([this, chosen = lesson(), options, use]() -> BackgroundJob::Outcome {
+        const gossip::Result<gossip::LessonAnswers> answers = gossip::answersOf(chosen, options);
+        if (options.stop.stop_requested()) {
+            return [this] { say({}); };
+        }
+        return answers ? use(*answers) : [this, why = answers.error()] { say(engineText(why), true); };
+    });
+}
+
+void ClassPanel::askAndWrite(Sheet sheet)
+{
+    const bool isAnswers = sheet == Sheet::answers;
+    const QString name = QString::fromStdString(lesson().id + (isAnswers ? "-answers-" : "-worksheet-")) +
+                         m_language->currentData().toString() + QStringLiteral(".pdf");
+    const QString path = askWhereToSave(this, (isAnswers ? m_answers : m_worksheet)->text(),
+                                        QDir::home().filePath(name), QStringLiteral("PDF (*.pdf)"));
+    if (!path.isEmpty()) {
+        write(sheet, isReportName(path.toStdString()) ? path : path + QStringLiteral(".pdf"));
+    }
+}
+
+void ClassPanel::write(Sheet sheet, const QString& path)
+{
+    const std::string language = m_language->currentData().toString().toStdString();
+    const auto set = [this, path, language](const gossip::report::Document& document) -> BackgroundJob::Outcome {
+        return [this, path, written = writeReport(document, path.toStdString(), language)] {
+            say(written ? tr("Written: %1").arg(QDir::toNativeSeparators(path)) : engineText(written.error()),
+                !written);
+        };
+    };
+    if (sheet == Sheet::worksheet) {
+        m_job.start([set, document = gossip::report::worksheetOf(lesson(), language)] { return set(document); });
+        return;
+    }
+    measure(gossip::AnswerOptions().seeds, [set, chosen = lesson(), language](const gossip::LessonAnswers& answers) {
+        return set(gossip::report::answerSheetOf(chosen, answers, language));
+    });
+}
+
+bool ClassPanel::holdGuesses(const QStringList& paths)
+{
+    return !guessFiles(paths).empty();
+}
+
+void ClassPanel::chooseLessonOf(const std::vector<std::string>& files)
+{
+    std::set<std::string> ids;
+    for (const std::string& file : files) {
+        if (const auto id = gossip::lessonOfGuesses(file); id && *ids.insert(*id).first == lesson().id) {
+            return;
+        }
+    }
+    const auto theirs = std::find_if(m_lessons.begin(), m_lessons.end(),
+                                     [&ids](const gossip::Lesson& each) { return ids.contains(each.id); });
+    if (theirs != m_lessons.end()) {
+        m_choice->setCurrentIndex(int(theirs - m_lessons.begin()));
+    }
+}
+
+void ClassPanel::collect(const QStringList& paths)
+{
+    if (!m_controls->isEnabled()) {
+        return;
+    }
+    const std::vector<std::string> files = guessFiles(paths);
+    m_tally.reset();
+    showTally();
+    if (files.empty()) {
+        return say(tr("There are no guesses in this folder yet. A locked window writes its file when the pupil runs "
+                      "the first step."),
+                   true);
+    }
+    chooseLessonOf(files);
+    m_counted = lesson();
+    measure(1, [this, chosen = lesson(), files](const gossip::LessonAnswers& answers) {
+        return [this, counted = gossip::tallyGuesses(chosen, answers, files)] {
+            m_tally = counted;
+            say({});
+            showTally();
+        };
+    });
+}
+
+void ClassPanel::showTally()
+{
+    delete m_results;
+    m_results = new QWidget(this);
+    (new QVBoxLayout(m_results))->setContentsMargins(0, 0, 0, 0);
+    layout()->addWidget(m_results);
+    if (!m_tally) {
+        return addWords(
+            m_results,
+            tr("The guesses of your class will stand here, one chart a question.\n\n"
+               "1. Choose a folder that all PCs can write to, and start the command above on each of them.\n"
+               "2. Each pupil's first guess on each question goes into a small file there, without a name.\n"
+               "3. Press [Count the guesses]. Without a shared folder, gather the files and drop them on this window."),
+            "muted");
+    }
+    addWords(m_results,
+             tr("Pupils counted: %1. Of them with every step run to its end and confirmed by the seed: %2. Files left "
+                "out: %3.")
+                 .arg(m_tally->pupils)
+                 .arg(m_tally->confirmed)
+                 .arg(m_tally->leftOut.size()),
+             "");
+    for (const gossip::StepTally& each : m_tally->steps) {
+        const gossip::LessonStep& step = m_counted.steps[each.step];
+        QFrame* card = panel(m_results);
+        (new QVBoxLayout(card))->setContentsMargins(18, 12, 18, 8);
+        addWords(card, QStringLiteral("%1  %2").arg(each.step + 1).arg(scenarioDescription(step.scenario)), "title");
+        addWords(card, byLanguage(step.question), "");
+        card->layout()->addWidget(new GuessHistogram(step, each, card));
+        m_results->layout()->addWidget(card);
+    }
+    QStringList leftOut;
+    for (const auto& [file, why] : m_tally->leftOut) {
+        leftOut << tr("Left out: %1. %2").arg(QString::fromStdString(file), engineText(why));
+    }
+    addWords(m_results, leftOut.join(QLatin1Char('\n')), "warning");
+}
+
+void ClassPanel::say(const QString& sentence, bool isError)
+{
+    setRole(m_said, isError ? "error" : "");
+    m_said->setText(sentence);
+}
+
+void ClassPanel::refresh()
+{
+    m_controls->setEnabled(!m_job.isBusy() && !m_lessons.empty());
+    m_progress->setVisible(m_job.isBusy());
+    m_cancel->setVisible(m_job.isBusy());
+    m_folder->setText(QDir::toNativeSeparators(handInFolder()));
+    std::string command = "gossiplab";
+    for (const QString& word : m_lessons.empty() ? QStringList() : lockArguments()) {
+        command += " " + gossip::shellQuoted(word.toStdString());
+    }
+    m_command->setText(QString::fromStdString(command));
+    m_command->setCursorPosition(0);
+}
+
+void ClassPanel::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+    QWidget::changeEvent(event);
+}
+
+void ClassPanel::retranslate()
+{
+    const auto field = [this](std::size_t row, QWidget* control, const QString& name, const QString& text) {
+        m_titles[row]->setText(name);
+        explainControl(control, name, text);
+    };
+    const auto press = [](QPushButton* control, const QString& name, const QString& text) {
+        control->setText(name);
+        explainControl(control, name, text);
+    };
+    field(0, m_choice, tr("Lesson"), tr("The lesson that the class goes through. Everything below is about this one."));
+    field(1, m_command, tr("Locked window"),
+          tr("This command opens a window with nothing but the lesson. Files, other experiments and the answers are "
+             "out of reach there."));
+    field(2, m_language, tr("On paper"),
+          tr("The language of worksheet and answers. It need not be that of the window."));
+    field(3, m_folder, tr("Guesses go to"),
+          tr("The folder into which locked windows write the guesses. On a shared drive nobody has to carry files."));
+    press(m_copy, tr("Copy the command"), tr("Copies the command of the locked window. Start it on each pupil's PC."));
+    press(m_try, tr("Open it on this PC"),
+          tr("Opens the locked window beside this one. What is guessed there is handed in like a pupil's."));
+    press(m_worksheet, tr("Worksheet…"),
+          tr("Writes the lesson's questions as a PDF. It has room for the guess, what was measured, and why."));
+    press(m_answers, tr("Answers…"),
+          tr("Runs every step with three seeds and writes figures and reasons as a PDF. That takes some seconds."));
+    press(m_browse, tr("Another folder…"), tr("Chooses the folder for the guesses. The command above follows it."));
+    press(m_collect, tr("Count the guesses"),
+          tr("Shows what the class guessed on each question. The experiments are run again here, and files that tell "
+             "other figures are left out."));
+    press(m_cancel, tr("Cancel"), tr("Ends the experiments that are run for answers or guesses. Nothing is written."));
+    m_language->setCurrentIndex(m_language->findData(byLanguage({{"en", "en"}, {"ja", "ja"}})));
+    say({});
+    setLessons(m_lessons);
+    showTally();
+}
+
+}  // namespace gossip::ui

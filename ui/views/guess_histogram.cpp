@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/views/guess_histogram.h"
+
+#include "ui/look/theme.h"
+#include "ui/models/words.h"
+
+#include <QPainter>
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+constexpr Px kTextRow(20);
+constexpr Px kTallestColumn(80);
+}  // namespace
+
+GuessHistogram::GuessHistogram(const gossip::LessonStep& step, gossip::StepTally tally, QWidget* parent)
+    : QWidget(parent),
+      m_tally(std::move(tally)),
+      m_axis(step.limits.empty() ? tr("Number of pupils by their guess [%]") : tr("Number of pupils by their answer"))
+{
+    QStringList spoken;
+    for (std::size_t bin = 0; bin < m_tally.counts.size(); ++bin) {
+        m_names << byLanguage(gossip::binName(step, bin));
+        spoken << QStringLiteral("%1: %2").arg(m_names.last(), QString::number(m_tally.counts[bin]));
+    }
+    setAccessibleName(m_axis);
+    setAccessibleDescription(spoken.join(QStringLiteral("; ")));
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+    followTheme(this);
+}
+
+QSize GuessHistogram::sizeHint() const
+{
+    return {0, kTallestColumn.whole() + 4 * kTextRow.whole()};
+}
+
+void GuessHistogram::paintEvent(QPaintEvent*)
+{
+    const Theme& colors = theme();
+    QPainter painter(this);
+    const double wide = width() / double(m_names.size());
+    const double ground = 2.0 * kTextRow + kTallestColumn;
+    const int most = std::max(1, *std::max_element(m_tally.counts.begin(), m_tally.counts.end()));
+    const auto write = [&](double middle, double top, const QString& text) {
+        const double room = painter.fontMetrics().horizontalAdvance(text) + 2.0;
+        const double left = std::max(0.0, std::min(middle - room / 2.0, width() - room));
+        painter.drawText(QRectF(left, top, room, kTextRow), Qt::AlignCenter, text);
+    };
+    for (std::size_t bin = 0; bin < m_tally.counts.size(); ++bin) {
+        const bool isRight = bin == m_tally.right;
+        const double middle = wide * (double(bin) + 0.5);
+        const double high = kTallestColumn * m_tally.counts[bin] / most;
+        painter.setFont(uiFont(13, isRight));
+        painter.setPen(colors.ink);
+        if (isRight) {
+            painter.fillRect(QRectF(middle - wide / 2.0, kTextRow, wide, ground), colors.grid);
+            write(middle, 0.0, tr("Measured: %1").arg(percentText(m_tally.truth, 0)));
+        }
+        painter.fillRect(QRectF(middle - 0.4 * wide, ground - high, 0.8 * wide, high),
+                         isRight ? colors.primary : colors.resting);
+        write(middle, ground - high - kTextRow, QString::number(m_tally.counts[bin]));
+        write(middle, ground, m_names[qsizetype(bin)]);
+    }
+    painter.fillRect(QRectF(0.0, ground, width(), 1.0), colors.border);
+    painter.setFont(uiFont(12));
+    painter.setPen(colors.muted);
+    write(width() / 2.0, ground + kTextRow, m_axis);
+}
+
+}  // namespace gossip::ui

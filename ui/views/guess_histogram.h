@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/classroom.h>
+
+#include <QStringList>
+#include <QWidget>
+
+namespace gossip::ui {
+
+/// How many pupils guessed what on one question, as columns; the one that holds the truth is marked.
+class GuessHistogram : public QWidget {
+    Q_OBJECT
+public:
+    GuessHistogram(const gossip::LessonStep& step, gossip::StepTally tally, QWidget* parent);
+    [[nodiscard]] QSize sizeHint() const override;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
+
+private:
+    gossip::StepTally m_tally;
+    QStringList m_names;
+    QString m_axis;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/window/lesson_lock.h"
+
+#include "ui/bridge/messages.h"
+#include "ui/charts/time_chart.h"
+#include "ui/window/actions.h"
+#include "ui/window/lesson_bar.h"
+#include "ui/window/main_window.h"
+#include "ui/window/message_bar.h"
+
+#include <QCoreApplication>
+#include <QEvent>
+#include <QUuid>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+bool leadsOut(const QObject* widget)
+{
+    constexpr std::array kNames = {"page3", "page4",          "page5",           "toResults",    "toRace",
+                                   "goOn",  "otherScenarios", "saveFromPrepare", "dataset.path", "browse"};
+    return std::any_of(kNames.begin(), kNames.end(),
+                       [widget](const char* name) { return widget->objectName() == QLatin1String(name); });
+}
+
+}  // namespace
+
+LessonLock::LessonLock(gossip::Lesson lesson, QString folder, MainWindow* window)
+    : QObject(window),
+      m_lesson(std::move(lesson)),
+      m_folder(std::move(folder)),
+      m_window(window)
+{
+    std::vector<gossip::LessonStep>& steps = m_lesson.steps;
+    steps.erase(std::remove_if(steps.begin() + 1, steps.end(), [](const auto& step) { return step.keeps; }),
+                steps.end());
+    takeAwayWaysOut();
+    auto* bar = window->findChild<LessonBar*>();
+    connect(bar, &LessonBar::begun, this,
+            [this] { m_guesses = {QUuid::createUuid().toString(QUuid::Id128).left(8).toStdString()}; });
+    connect(bar, &LessonBar::guessed, this, [this](const std::string& step, std::optional<int> guess) {
+        m_guesses.steps.insert({step, {guess}});  // who has seen it once guesses no more
+        handIn();
+    });
+    connect(bar, &LessonBar::measured, this, [this](const std::string& step, double share) {
+        m_guesses.steps[step].measured = share;
+        handIn();
+    });
+    bar->lock();
+    bar->begin({m_lesson}, 0);
+}
+
+void LessonLock::takeAwayWaysOut()
+{
+    const Actions& a = m_window->actions();
+    for (QAction* action :
+         {a.newScenario, a.open, a.openFolder, a.examples->menuAction(), a.recent->menuAction(), a.save, a.saveAs,
+          a.saveReplay, a.exportModel, a.copyCommand, a.pages[std::size_t(Page::compare)],
+          a.pages[std::size_t(Page::results)], a.pages[std::size_t(Page::learn)], a.presenter, a.tour}) {
+        action->setVisible(false);  // its keys are dead, too
+    }
+    for (QWidget* widget : m_window->findChildren<QWidget*>()) {
+        if (leadsOut(widget)) {
+            widget->hide();
+        }
+    }
+    m_window->setAcceptDrops(false);
+    QCoreApplication::instance()->installEventFilter(this);  // their owners show some of them again, and make more
+}
+
+bool LessonLock::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::ShowToParent && leadsOut(watched)) {
+        static_cast<QWidget*>(watched)->hide();
+    }
+    // The menu of a chart saves files.
+    return event->type() == QEvent::ContextMenu &&
+           (qobject_cast<TimeChart*>(watched) != nullptr || qobject_cast<TimeChart*>(watched->parent()) != nullptr);
+}
+
+void LessonLock::handIn()
+{
+    if (const auto written = gossip::handIn(m_lesson, m_guesses, m_folder.toStdString()); !written) {
+        const QString sentence =
+            tr("Your guesses are not handed in yet. Tell your teacher; it is tried again with every run. %1")
+                .arg(engineText(written.error()));
+        QMetaObject::invokeMethod(  // a run that starts clears the line
+            this, [this, sentence] { m_window->messages().say(sentence); }, Qt::QueuedConnection);
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Lessons, the locked window and the tour.
+#include "ui/window/main_window.h"
+
+#include "ui/panels/learn_page.h"
+#include "ui/window/actions.h"
+#include "ui/window/lesson_bar.h"
+#include "ui/window/lesson_lock.h"
+#include "ui/window/scenario_files.h"
+#include "ui/window/tour_bar.h"
+
+#include <QSettings>
+
+namespace gossip::ui {
+
+QWidget* MainWindow::makeLearn()
+{
+    m_learn = new LearnPage;
+    auto* lesson = new LessonBar(m_lab, m_files, m_runBar, m_runPage);
+    connect(m_learn, &LearnPage::lessonPicked, lesson, &LessonBar::begin);
+    connect(lesson, &LessonBar::pageWanted, this, &MainWindow::setPage);
+    return m_learn;
+}
+
+QWidget* MainWindow::makeTour(QWidget* stage)
+{
+    m_tour = new TourBar(m_lab, stage);
+    connect(m_tour, &TourBar::pageWanted, this, &MainWindow::setPage);
+    connect(m_files, &ScenarioFiles::dataOpened, m_tour, &TourBar::leave);
+    connect(m_actions->tour, &QAction::triggered, this, [this] {
+        m_files->openFirstExample([this] {
+            findChild<LessonBar*>()->leave();
+            m_tour->begin();
+        });
+    });
+    return m_tour;
+}
+
+void MainWindow::greet()
+{
+    const QString key = QStringLiteral("window/greeted");
+    if (QSettings settings; !settings.contains(key)) {
+        settings.setValue(key, true);
+        m_tour->begin();
+    }
+}
+
+void MainWindow::beginLesson(const gossip::Lesson& lesson)
+{
+    m_files->openAtStart({});
+    findChild<LessonBar*>()->begin({lesson}, 0);
+}
+
+void MainWindow::lockTo(const gossip::Lesson& lesson, const QString& handIn)
+{
+    m_lock = new LessonLock(lesson, handIn, this);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/window/tour_bar.h"
+
+#include "ui/look/role.h"
+#include "ui/look/spotlight.h"
+#include "ui/look/theme.h"
+#include "ui/panels/explain_control.h"
+
+#include <QEvent>
+#include <QGridLayout>
+
+#include <algorithm>
+#include <array>
+
+namespace gossip::ui {
+
+namespace {
+
+struct TourStop {
+    const char* control;
+    const char* heading;
+    const char* text;
+};
+
+constexpr std::array<TourStop, 4> kStops = {{
+    {"start", QT_TRANSLATE_NOOP("gossip::ui::TourBar", "A first look, 1/3: start the run"),
+     QT_TRANSLATE_NOOP("gossip::ui::TourBar", "Two plants each have pictures of only half of ten kinds of clothing. "
+                                              "Can their machines learn all ten? Press the blue button, or F5.")},
+    {"accuracyChart", QT_TRANSLATE_NOOP("gossip::ui::TourBar", "A first look, 2/3: they learn from each other"),
+     QT_TRANSLATE_NOOP("gossip::ui::TourBar", "Each dot on the map is a model on its way; no picture travels. Wait "
+                                              "until the lines pass what one plant could reach alone.")},
+    {"cut", QT_TRANSLATE_NOOP("gossip::ui::TourBar", "A first look, 3/3: cut the line"),
+     QT_TRANSLATE_NOOP("gossip::ui::TourBar", "What if the network between the plants fails? Try it: press the button "
+                                              "with the ring around it, below the map.")},
+    {"restore", QT_TRANSLATE_NOOP("gossip::ui::TourBar", "You have cut the line, and nobody waits"),
+     QT_TRANSLATE_NOOP(
+         "gossip::ui::TourBar",
+         "Each plant learns on by itself and forgets what only the other knows. [Restore all] joins them again.")},
+}};
+
+}  // namespace
+
+TourBar::TourBar(Lab* lab, QWidget* stage)
+    : QFrame(stage),
+      m_lab(lab),
+      m_light(new Spotlight(stage)),
+      m_heading(new QLabel(this)),
+      m_text(new QLabel(this)),
+      m_next(new QPushButton(this)),
+      m_leave(new QPushButton(this))
+{
+    setRole(this, "offer");
+    setRole(m_leave, "quiet");
+    m_light->setObjectName(QStringLiteral("tourLight"));
+    m_next->setObjectName(QStringLiteral("tourNext"));
+    m_leave->setObjectName(QStringLiteral("tourClose"));
+    m_text->setWordWrap(true);
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(14, 4, 8, 4);
+    grid->setVerticalSpacing(0);
+    grid->setColumnStretch(0, 1);
+    grid->addWidget(m_heading, 0, 0);
+    grid->addWidget(m_text, 1, 0);
+    grid->addWidget(m_next, 0, 1, 2, 1);
+    grid->addWidget(m_leave, 0, 2, 2, 1);
+    connect(m_leave, &QPushButton::clicked, this, &TourBar::leave);
+    connect(m_next, &QPushButton::clicked, this, [this] {
+        Q_EMIT pageWanted(m_stop == Stop::done ? Page::learn : Page::run);
+        m_stop == Stop::done ? leave() : goTo(Stop::cut);
+    });
+    connect(lab->run(), &RunSession::phaseChanged, this, &TourBar::followRun);
+    connect(lab->run(), &RunSession::updated, this, &TourBar::followRun);
+    connect(lab->document(), &ScenarioDocument::changed, this,
+            &TourBar::leave);  // its words are of the example as it is
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &TourBar::refresh);
+    refresh();
+    hide();
+}
+
+void TourBar::begin()
+{
+    show();
+    Q_EMIT pageWanted(Page::run);
+    goTo(Stop::start);
+}
+
+void TourBar::leave()
+{
+    m_light->turnOff();
+    hide();
+}
+
+void TourBar::followRun()
+{
+    if (isHidden()) {
+        return;
+    }
+    const RunSession& run = *m_lab->run();
+    const auto& disturbed = run.latest().now.disturbances;
+    const bool isCut = run.isUnderWay() && disturbed && disturbed->isCut();
+    if (m_stop == Stop::done && !isCut) {
+        return leave();
+    }
+    const Stop reached = isCut ? Stop::done : !run.isUnderWay() ? Stop::start : std::max(m_stop, Stop::watch);
+    if (reached != m_stop) {
+        goTo(reached);
+    }
+}
+
+void TourBar::goTo(Stop stop)
+{
+    m_stop = stop;
+    m_light->turnOn(parentWidget()->findChild<QWidget*>(QLatin1String(kStops[std::size_t(stop)].control)), {});
+    refresh();
+}
+
+void TourBar::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+    }
+    QFrame::changeEvent(event);
+}
+
+void TourBar::refresh()
+{
+    const bool isDone = m_stop == Stop::done;
+    m_heading->setFont(uiFont(14, true));
+    m_heading->setText(tr(kStops[std::size_t(m_stop)].heading));
+    m_text->setText(tr(kStops[std::size_t(m_stop)].text));
+    m_next->setVisible(isDone || m_stop == Stop::watch);
+    m_next->setText(isDone ? tr("To the lessons") : tr("Next"));
+    m_leave->setText(isDone ? tr("Close") : tr("Skip the tour"));
+    explainControl(m_next, m_next->text(),
+                   tr("Goes on to the next stop of the tour. After the last one it leads to the lessons."));
+    explainControl(m_leave, m_leave->text(), tr("Ends the tour; a run goes on. Help ▸ A first look begins it again."));
+}
+
+}  // namespace gossip::ui
