@@ -37,7 +37,7 @@ add_library(gossip_engine STATIC ${engine_sources})
 add_library(gossip::engine ALIAS gossip_engine)
 gossip_join_sources(gossip_engine ${engine_sources})
 # No errno: square roots become vector code.
-set_source_files_properties(core/normal.cpp PROPERTIES COMPILE_OPTIONS -fno-math-errno SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(core/normal.cpp nn/adamw.cpp PROPERTIES COMPILE_OPTIONS -fno-math-errno SKIP_PRECOMPILE_HEADERS ON)
 # Only where it is said, so that a new version compiles few files.
 set_source_files_properties(nn/catalogue_versions.cpp exporters/onnx.cpp exporters/provenance.cpp PROPERTIES COMPILE_DEFINITIONS GOSSIP_VERSION="${PROJECT_VERSION}")
 target_include_directories(gossip_engine PUBLIC include PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})

@@ -103,7 +103,7 @@ set_tests_properties(stress_sweep_kills PROPERTIES LABELS stress TIMEOUT 1800 RU
     ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};GOSSIP_KILLS=20")
 # Those that start threads: ThreadSanitizer sees nothing in the others. Found by counting calls of pthread_create.
 set(threaded unit_allreduce_pooled unit_classroom unit_failure unit_instruments unit_live_schedule unit_model_file unit_net unit_own_import unit_picture_store unit_platform unit_run
-    unit_run_reader property_disturbed_runs property_live_protocols property_pairs property_race_runs property_resumed_runs property_simulated property_sweep_runs)
+    unit_run_reader property_defences property_disturbed_runs property_live_protocols property_pairs property_race_runs property_resumed_runs property_simulated property_sweep_runs)
 set_property(TEST ${threaded} APPEND PROPERTY LABELS threads)
 add_custom_target(threads_tests)
 add_dependencies(threads_tests ${threaded})

@@ -143,6 +143,9 @@ std::string unsettledRows(const Summary& summary)
         text += row("Sum-weight", percent(summary.sumWeightLost) + " lost, " + percent(summary.sumWeightWaiting) +
                                       " waits to be sent again");
     }
+    if (const std::optional<Message> note = mergeNote(summary)) {
+        text += row("Merge", note->str());
+    }
     if (summary.halfExchanges > 0) {
         text += row("Half done", count(summary.halfExchanges) + " exchanges: one side has moved, the other not");
     }

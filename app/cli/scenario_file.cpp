@@ -99,7 +99,7 @@ Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<s
     if (!text) {
         return text.error();
     }
-    Result<Scenario> scenario = parseScenario(*text, settings);
+    Result<Scenario> scenario = parseScenario(*text, settings, scenarioFolder(nameOrPath));
     if (scenario) {
         // What a person types is relative to where they are; what stands in a file, to the file.
         const bool typed = std::any_of(settings.begin(), settings.end(),

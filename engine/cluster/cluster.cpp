@@ -40,7 +40,7 @@ std::optional<StepTicket> Cluster::begin(int id, double nowS, Outbox& outbox)
             return std::nullopt;
         }
         worker.protocol->mix(view);
-        worker.work->freeze({worker.steps.load(), m_nodes.epochsDone()});
+        worker.work->freeze({worker.steps.load(), m_nodes.epochsDone(), worker.corruption == CorruptMode::labelFlip});
         worker.point = worker.protocol->gradientPoint(worker.x);
         worker.stepping = true;
         worker.stepBeganS = nowS;

@@ -39,6 +39,7 @@ public:
     void fetchSoon(int node, bool isStep) const { m_nodes.fetchSoon(node, isStep); }
     [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;  ///< false: the step was dropped, its worker crashed
     /// How much longer than the fastest worker's the steps of this one take, as it is and as it was slowed down.
+    [[nodiscard]] bool hasSpeedTrace() const { return !m_nodes.scenario.measured.speeds.empty(); }
     [[nodiscard]] double slowFactor(int worker) const { return m_nodes.slowFactor(worker); }
 
     // --- between the nodes ---

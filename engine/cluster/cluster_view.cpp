@@ -128,6 +128,20 @@ void ClusterView::visitWeights(const WeightVisitor& visit) const
     }
 }
 
+ClusterView::Altered ClusterView::altered() const
+{
+    std::vector<double> sum(m_nodes.work->flatSize(), 0.0);
+    std::uint64_t messages = 0;
+    for (const auto& node : m_nodes.replicas) {
+        const Lock lock(node->mutex);
+        if (node->merge) {
+            messages += node->merge->altered();
+            addTo(std::span(sum).first(node->merge->moved().size()), node->merge->moved());
+        }
+    }
+    return {messages, std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0))};
+}
+
 std::optional<double> ClusterView::meanMoved() const
 {
     std::vector<double> sum(m_nodes.work->flatSize(), 0.0);

@@ -55,6 +55,11 @@ public:
     [[nodiscard]] std::uint64_t rejectedCount() const { return m_nodes.rejected.load(); }
     /// How far neighbours that were left out have moved the mean of all; empty: nobody was.
     [[nodiscard]] std::optional<double> meanMoved() const;
+    struct Altered {
+        std::uint64_t messages = 0;
+        double weightedSum = 0.0;  ///< how far Σ w·x has moved by it
+    };
+    [[nodiscard]] Altered altered() const;  ///< by everybody's RobustMerge
     [[nodiscard]] double weightToBeSentAgain() const;
     /// Exchanges of which one side has moved, while what moves the other was lost for good or waits to be sent again.
     [[nodiscard]] std::uint64_t halfExchanges() const;

@@ -18,6 +18,7 @@ class Reach {
 public:
     explicit Reach(const Nodes& nodes)
         : m_nodes(nodes),
+          m_topology(nodes.topologyAt(nodes.lastProgressS)),
           m_now(nodes.disturbances()),
           m_living(std::size_t(nodes.workers()))
     {
@@ -38,7 +39,7 @@ public:
     {
         std::vector<bool> there = from(start, false);
         // Links may be one-way: an island is who can be reached from here and can reach here.
-        if (!m_nodes.server() && (!m_nodes.topology.isSymmetric() || m_now->disturbsSingleLinks())) {
+        if (!m_nodes.server() && (!m_topology.isSymmetric() || m_now->disturbsSingleLinks())) {
             const std::vector<bool> back = from(start, true);
             std::transform(there.begin(), there.end(), back.begin(), there.begin(), std::logical_and<>());
         }
@@ -69,7 +70,7 @@ private:
         if (m_nodes.server()) {
             return meetsServer(worker) ? Neighbours::everyoneBut(worker, m_nodes.workers()) : Neighbours();
         }
-        return backwards ? m_nodes.topology.in(worker) : m_nodes.topology.out(worker);
+        return backwards ? m_topology.in(worker) : m_topology.out(worker);
     }
     [[nodiscard]] bool passes(int sender, int receiver) const
     {
@@ -82,6 +83,7 @@ private:
     }
 
     const Nodes& m_nodes;
+    const Topology& m_topology;
     std::shared_ptr<const Disturbances> m_now;
     std::vector<bool> m_living;
     std::map<int, std::size_t> m_livingOfSide;  ///< of the cut

@@ -226,8 +226,9 @@ std::vector<int> Lives::peersToAsk(int rejoiner) const
     if (server && rejoiner != *server) {
         return {*server};
     }
-    const Neighbours peers = server ? Neighbours::everyoneBut(rejoiner, m_nodes.workers())
-                                    : m_nodes.topology.in(rejoiner);  // those who may send to it
+    const Neighbours peers = server
+                                 ? Neighbours::everyoneBut(rejoiner, m_nodes.workers())
+                                 : m_nodes.topologyAt(m_nodes.lastProgressS).in(rejoiner);  // those who may send to it
     return {peers.begin(), peers.end()};
 }
 

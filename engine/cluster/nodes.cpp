@@ -24,6 +24,15 @@ std::uint64_t stepLimitOf(const StopSpec& stop, const WorkFactory& work)
     return limit;
 }
 
+std::vector<Topology> topologiesOf(const Scenario& scenario)
+{
+    std::vector<Topology> all{*Topology::make(scenario.topology, scenario.workers.count, scenario.seed)};
+    for (const TopologyChange& change : scenario.topologyChanges) {
+        all.push_back(*Topology::make(change.topology, scenario.workers.count, scenario.seed));
+    }
+    return all;
+}
+
 }  // namespace
 
 double fastestOf(const WorkersSpec& workers)
@@ -37,8 +46,9 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
       host(owner),
       listener(setup.listener),
       ledger(setup.ledger),
-      topology(*Topology::make(scenario.topology, scenario.workers.count, scenario.seed)),
-      network(scenario.network, scenario.workers.count, scenario.seed, findProtocol(scenario.protocol.id)->hasServer),
+      topologies(topologiesOf(scenario)),
+      network(scenario.network, scenario.workers.count, scenario.seed, findProtocol(scenario.protocol.id)->hasServer,
+              *Measured::read(scenario)),
       arrays(work->flatSize()),
       steps(stepLimitOf(scenario.stop, *work), scenario.clock == Clock::simulated),
       exchanges(findProtocol(scenario.protocol.id)->exchanges),
@@ -114,7 +124,7 @@ double Nodes::slowFactor(int worker) const
     const auto& speed = scenario.workers.speed;
     const double own = speed.empty() ? 1.0 : m_fastest / speed[std::size_t(worker)];
     const Lock lock(m_inForceMutex);
-    return own * m_inForce->slowFactor(worker);
+    return own * m_inForce->slowFactor(worker) / network.measured().speed(worker, lastProgressS);
 }
 
 }  // namespace gossip

@@ -49,6 +49,10 @@ struct Nodes {
     {
         return {replicas.data(), std::size_t(workers())};
     }
+    [[nodiscard]] const Topology& topologyAt(double timeS) const
+    {
+        return topologies[scenario.topologyChangesBy(timeS)];
+    }
     [[nodiscard]] double epochsDone() const;
     /// Asks for what a step or a message will touch of a node: where there are many, it lies far away in memory.
     void fetchSoon(int node, bool isStep) const;
@@ -56,7 +60,7 @@ struct Nodes {
     /// What is and was in force: another value whenever something has changed.
     [[nodiscard]] std::shared_ptr<const Disturbances> disturbances() const;
     void setDisturbances(std::shared_ptr<const Disturbances> now);
-    /// 1: as fast as the others.
+    /// 1: as fast as the others. A trace counts as of the newest step or message.
     [[nodiscard]] double slowFactor(int worker) const;
 
     const Scenario scenario;
@@ -64,7 +68,7 @@ struct Nodes {
     ClusterHost& host;
     ClusterListener& listener;
     WeightLedger& ledger;
-    const Topology topology;
+    const std::vector<Topology> topologies;  ///< the first one, and that of each change
     Network network;
     ArrayPool arrays;                                ///< lends the messages' arrays; outlives the replicas' inboxes
     std::vector<std::unique_ptr<Replica>> replicas;  ///< by node number: a server stands behind the workers

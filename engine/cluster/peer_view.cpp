@@ -3,6 +3,7 @@
 
 #include "core/compression.h"
 #include "core/vector_ops.h"
+#include "exporters/event_texts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -14,13 +15,21 @@ namespace {
 /// What a broken worker sends instead of its parameters.
 void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
 {
-    if (mode == CorruptMode::nan) {
-        std::fill(x.begin(), x.end(), std::numeric_limits<float>::quiet_NaN());
-        return;
-    }
-    const double rms = std::sqrt(squaredNorm(x) / double(x.size()));
-    for (float& value : x) {
-        value += float(rms * noise.normal());
+    constexpr float kScale = 10.0F;
+    const auto change = [x](const auto& each) { std::transform(x.begin(), x.end(), x.begin(), each); };
+    switch (mode) {
+    case CorruptMode::nan:
+        return change([](float) { return std::numeric_limits<float>::quiet_NaN(); });
+    case CorruptMode::noise:
+        return change([&noise, rms = std::sqrt(squaredNorm(x) / double(x.size()))](float value) {
+            return value + float(rms * noise.normal());
+        });
+    case CorruptMode::signFlip:
+        return change([](float value) { return -value; });
+    case CorruptMode::scale:
+        return change([](float value) { return kScale * value; });
+    case CorruptMode::labelFlip:
+        return;  // it sends what it has learnt
     }
 }
 
@@ -81,6 +90,19 @@ void PeerView::noteMixed(int from, std::uint64_t senderStep, double share)
     const std::uint64_t now = m_nodes.stepsOf[std::size_t(from)].load();
     m_replica.stalenessSum += share * double(now - std::min(now, senderStep));
     m_replica.stalenessShare += share;
+}
+
+void PeerView::vet(ModelMessage& message, std::span<const float> own)
+{
+    m_replica.mutex.isHeld();
+    if (m_replica.merge) {
+        m_replica.merge->apply(message, own);
+    }
+}
+
+void PeerView::noteCounted(std::uint32_t workers)
+{
+    m_nodes.listener.onEvent(exporters::eventOfCount(m_nowS, m_replica.id, int(workers)));
 }
 
 void PeerView::hold()

@@ -37,13 +37,22 @@ public:
     }
     [[nodiscard]] Neighbours neighbours() const override
     {
-        return m_nodes.topology.out(m_replica.id, m_replica.steps.load());
+        return topology().out(m_replica.id, m_replica.steps.load());
     }
-    [[nodiscard]] const Topology& topology() const override { return m_nodes.topology; }
+    [[nodiscard]] const Topology& topology() const override { return m_nodes.topologyAt(m_nowS); }
     WeightLedger& ledger() override { return m_nodes.ledger; }
     [[nodiscard]] bool reaches(int node) const override;
     [[nodiscard]] double uplinkBusyS() const override { return m_nodes.network.uplinkBusyS(m_replica.id, m_nowS); }
+    [[nodiscard]] std::uint64_t seed() const override { return m_nodes.scenario.seed; }
+    [[nodiscard]] std::size_t bytesOf(const Parcel& parcel) const override { return payloadOf(parcel) + kHeaderBytes; }
+    [[nodiscard]] double secondsToSend(const Parcel& parcel) const override
+    {
+        return m_nodes.network.secondsToSend(m_replica.id, parcel.to, bytesOf(parcel), m_nowS);
+    }
     void send(const Parcel& parcel) override;
+    void vet(ModelMessage& message, std::span<const float> own) override;
+    [[nodiscard]] bool vets() const override { return m_replica.merge != nullptr; }
+    void noteCounted(std::uint32_t workers) override;
     [[nodiscard]] int messagesUnderWay() const override { return m_nodes.network.underWay(m_replica.id, m_nowS); }
     void noteMixed(int from, std::uint64_t senderStep, double share) override;
     void hold() override;

@@ -14,6 +14,7 @@ Replica::Replica(int number, const Scenario& scenario, const WorkFactory& factor
       x(factory.flatSize()),
       work(std::move(ownWork)),
       protocol(std::move(ownProtocol)),
+      merge(RobustMerge::of(scenario.protocol)),
       exchangeRandom(scenario.seed, Purpose::exchange, std::uint32_t(number)),
       choice(scenario.seed, Purpose::scheduler, std::uint32_t(number)),
       corruptNoise(scenario.seed, Purpose::noise, std::uint32_t(number) | 0x80000000U)
@@ -50,6 +51,9 @@ void Replica::save(StateWriter& out) const
         work->save(out, stepping);
     }
     protocol->save(out);
+    if (merge) {
+        merge->save(out);
+    }
     for (const RandomStream* stream : {&exchangeRandom, &choice, &corruptNoise}) {
         stream->save(out);
     }
@@ -103,11 +107,14 @@ void Replica::load(StateReader& in, ArrayPool& arrays, int nodes)
         work->load(in, stepping);
     }
     protocol->load(in, arrays);
+    if (merge) {
+        merge->load(in, arrays);
+    }
     for (RandomStream* stream : {&exchangeRandom, &choice, &corruptNoise}) {
         stream->load(in);
     }
     const bool corrupted = in.flag();
-    const auto mode = CorruptMode(in.integer<std::uint8_t>(0, std::uint8_t(CorruptMode::noise)));
+    const auto mode = CorruptMode(in.integer<std::uint8_t>(0, std::uint8_t(CorruptMode::labelFlip)));
     corruption = corrupted ? std::optional(mode) : std::nullopt;
     steps = in.integer<std::uint64_t>();
     newestLoss = float(in.number());

@@ -5,6 +5,7 @@
 #include "core/aligned.h"
 #include "core/philox.h"
 #include "protocols/protocol.h"
+#include "protocols/robust_merge.h"
 
 #include <gossip/mutex.h>
 #include <gossip/scenario.h>
@@ -52,6 +53,7 @@ struct Replica {
     FlatArray x GUARDED_BY(mutex);
     const std::unique_ptr<LocalWork> work;  ///< its compute() runs without the lock, all else of it under it
     const std::unique_ptr<Protocol> protocol PT_GUARDED_BY(mutex);
+    const std::unique_ptr<RobustMerge> merge PT_GUARDED_BY(mutex);  ///< null: models are mixed as they come
     /// Where the step in flight takes its gradient, usually x. It reads there without the lock, so whoever holds the
     /// lock leaves that alone until the step has ended.
     std::span<const float> point;

@@ -204,6 +204,9 @@ void SimulatedScheduler::startStep(int worker)
     place.turn = place.turn == Turn::open ? Turn::underWay : Turn::none;
     place.ticket.life = ticket->life;
     m_pool.add(*ticket);
+    if (m_cluster.hasSpeedTrace()) {
+        place.slowFactor = m_cluster.slowFactor(worker);
+    }
     m_agenda.add(m_now.load() + stepTicks(place), Due::stepEnd, std::uint32_t(worker), ++place.number);
 }
 

@@ -5,6 +5,7 @@
 #include "core/normal.h"
 #include "data/augment.h"
 #include "data/start_numbers.h"
+#include "nn/adamw.h"
 #include "nn/sgd.h"
 
 #include <optional>
@@ -28,7 +29,9 @@ public:
           m_views(m_pictures.size()),
           m_labels(m_pictures.size()),
           m_gradient(net.flatSize()),
-          m_velocity(m_training.momentum > 0.0 ? net.flatSize() : 0)
+          m_moments(m_training.optimizer == Optimizer::adamw ? 2 * net.flatSize()
+                    : m_training.momentum > 0.0              ? net.flatSize()
+                                                             : 0)
     {
         if (data::altersMore(m_training.augment)) {
             m_augmenter.emplace(m_data->dataset->shape, m_data->gather.window());
@@ -40,7 +43,8 @@ public:
     {
         m_order.next(m_pictures);
         for (std::size_t i = 0; i < m_pictures.size(); ++i) {
-            m_labels[i] = m_data->labels[m_pictures[i]];
+            const std::uint16_t label = m_data->labels[m_pictures[i]];
+            m_labels[i] = input.flipsLabels ? std::uint16_t(m_data->dataset->classNames.size() - 1 - label) : label;
         }
         const double stepEpochs = double(m_pictures.size()) / double(m_data->labels.size());
         m_rate = float(nn::learningRateAt(m_training, input.epoch, stepEpochs, m_stopEpochs));
@@ -68,16 +72,24 @@ public:
 
     void apply(std::span<float> x) override
     {
-        nn::sgdUpdate(x, m_velocity, m_gradient, m_rate, float(m_training.momentum), float(m_training.weightDecay),
+        if (m_training.optimizer == Optimizer::adamw) {
+            return nn::adamwUpdate(x, m_moments, m_gradient, m_rate, float(m_training.weightDecay), ++m_updates);
+        }
+        nn::sgdUpdate(x, m_moments, m_gradient, m_rate, float(m_training.momentum), float(m_training.weightDecay),
                       m_training.nesterov);
     }
 
-    void reset() override { std::fill(m_velocity.begin(), m_velocity.end(), 0.0F); }
+    void reset() override
+    {
+        std::fill(m_moments.begin(), m_moments.end(), 0.0F);
+        m_updates = 0;
+    }
 
     void save(StateWriter& out, bool computed) const override
     {
         m_order.save(out);
-        out.floats(m_velocity);
+        out.floats(m_moments);
+        out.integer(m_updates);
         if (computed) {
             out.floats(m_gradient);
             out.number(double(m_rate));
@@ -86,7 +98,8 @@ public:
     void load(StateReader& in, bool computed) override
     {
         m_order.load(in);
-        in.floats(m_velocity);
+        in.floats(m_moments);
+        m_updates = in.integer<std::uint64_t>();
         if (computed) {
             in.floats(m_gradient);
             m_rate = float(in.number());
@@ -106,7 +119,8 @@ private:
     std::vector<data::Look> m_looks;  ///< with m_augmenter, in place of m_views
     std::vector<std::uint16_t> m_labels;
     FlatArray m_gradient;
-    FlatArray m_velocity;
+    FlatArray m_moments;          ///< SGD's velocity, or AdamW's two
+    std::uint64_t m_updates = 0;  ///< of AdamW that are in them
     float m_rate = 0.0F;
     nn::DropoutKey m_dropout;
 };

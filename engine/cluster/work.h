@@ -16,8 +16,9 @@ namespace gossip {
 
 /// What a step is made with: chosen when it starts and frozen from then on.
 struct StepInput {
-    std::uint64_t step = 0;  ///< this worker's local steps before it
-    double epoch = 0.0;      ///< global epoch at its start
+    std::uint64_t step = 0;    ///< this worker's local steps before it
+    double epoch = 0.0;        ///< global epoch at its start
+    bool flipsLabels = false;  ///< the first class is taught as the last, the second as the last but one, …
 };
 
 /// One worker's own work: its data, momentum and gradient.

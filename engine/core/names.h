@@ -118,8 +118,17 @@ struct Names<FaultKind> {
 
 template <>
 struct Names<CorruptMode> {
-    static constexpr std::array<std::pair<CorruptMode, const char*>, 2> kAll{
-        {{CorruptMode::nan, "nan"}, {CorruptMode::noise, "noise"}}};
+    static constexpr std::array<std::pair<CorruptMode, const char*>, 5> kAll{{{CorruptMode::nan, "nan"},
+                                                                              {CorruptMode::noise, "noise"},
+                                                                              {CorruptMode::signFlip, "sign-flip"},
+                                                                              {CorruptMode::scale, "scale"},
+                                                                              {CorruptMode::labelFlip, "label-flip"}}};
+};
+
+template <>
+struct Names<Optimizer> {
+    static constexpr std::array<std::pair<Optimizer, const char*>, 2> kAll{
+        {{Optimizer::sgd, "sgd"}, {Optimizer::adamw, "adamw"}}};
 };
 
 template <>

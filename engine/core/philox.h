@@ -23,7 +23,9 @@ enum class Purpose : std::uint32_t {
     noise,
     scheduler,
     topology,
-    speed
+    speed,
+    seating,
+    fragments
 };
 
 /// Counter-based generator Philox4x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC 2011).

@@ -250,8 +250,20 @@ Event eventOfWorker(double nowS, std::string kind, int worker, std::optional<int
     return event;
 }
 
+Event eventOfCount(double nowS, int worker, int counted)
+{
+    Event event{nowS, "counted", nodeText(worker), "workers=" + std::to_string(counted)};
+    interpret(event);
+    return event;
+}
+
 void interpret(Event& event)
 {
+    if (event.kind == "counted") {
+        event.worker = nodeOf(event.subject);
+        event.counted = nodeOf(std::string_view(event.detail).substr(event.detail.find('=') + 1));
+        return;
+    }
     constexpr std::string_view kFrom = "from=";
     if (event.kind == "rejoined" || event.kind == "diverged" || event.kind == "rejected") {
         event.worker = nodeOf(event.subject);

@@ -19,6 +19,9 @@ Event eventOfAct(const Fault& fault, double nowS, std::uint64_t id);
 Event eventOfEnd(const Disturbance& disturbance);
 /// A disturbance whose end was taken back goes on.
 Event eventOfReturn(const Disturbance& disturbance);
+/// "counted": from now on a worker's parameters are the mean of so many workers' (RelaySGD).
+Event eventOfCount(double nowS, int worker, int counted);
+
 /// Something happened to a worker: "rejoined", "diverged", "rejected". \param from  who else had to do with it
 Event eventOfWorker(double nowS, std::string kind, int worker, std::optional<int> from = {});
 

@@ -204,6 +204,8 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
     json["rejected_messages"] = summary.rejectedMessages;
     json["sum_weight_lost"] = summary.sumWeightLost;
     json["mean_moved"] = orNull(summary.meanMoved);
+    json["altered_messages"] = summary.alteredMessages;
+    json["weighted_sum_moved"] = summary.weightedSumMoved;
     json["sum_weight_waiting"] = summary.sumWeightWaiting;
     json["half_exchanges"] = summary.halfExchanges;
     json["evaluation_share"] = summary.evaluationShare;

@@ -143,6 +143,8 @@ void readSummary(const std::string& bytes, RunFiles& files)
     summary.wallSeconds = number(at(json, "wall_seconds")).value_or(0.0);
     summary.rejectedMessages = count(at(json, "rejected_messages")).value_or(0);
     summary.sumWeightLost = number(at(json, "sum_weight_lost")).value_or(0.0);
+    summary.alteredMessages = count(at(json, "altered_messages")).value_or(0);
+    summary.weightedSumMoved = number(at(json, "weighted_sum_moved")).value_or(0.0);
     summary.meanMoved = number(at(json, "mean_moved"));
     summary.sumWeightWaiting = number(at(json, "sum_weight_waiting")).value_or(0.0);
     summary.halfExchanges = count(at(json, "half_exchanges")).value_or(0);

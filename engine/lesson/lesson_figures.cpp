@@ -96,6 +96,11 @@ LessonFigures lessonFigures(const Scenario& scenario, const MetricsRow& first, c
     return figures;
 }
 
+bool LessonStep::isOfOwnModels() const
+{
+    return observed == lesson::kAccuracyMean || observed == lesson::kAccuracyWorst;
+}
+
 std::size_t rightAnswer(const LessonStep& step, double measured)
 {
     return std::size_t(std::upper_bound(step.limits.begin(), step.limits.end(), measured) - step.limits.begin());

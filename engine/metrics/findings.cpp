@@ -197,6 +197,23 @@ std::optional<Message> precisionNote(const PrecisionFinding& found)
     return std::nullopt;
 }
 
+std::optional<Message> mergeNote(const Summary& summary)
+{
+    if (summary.alteredMessages == 0) {
+        return std::nullopt;
+    }
+    std::array<char, 32> moved{};
+    char* const end = std::to_chars(moved.data(), moved.data() + moved.size(), summary.weightedSumMoved,
+                                    std::chars_format::general, 3)
+                          .ptr;
+    return Message{
+        summary.weightedSumMoved > 0.0
+            ? GOSSIP_TEXT(
+                  "Messages altered by the defence: %1. That moved the weighted sum of the models by a distance of %2.")
+            : GOSSIP_TEXT("Messages altered by the defence: %1."),
+        {std::to_string(summary.alteredMessages), std::string(moved.data(), end)}};
+}
+
 GoalWatch::GoalWatch(const Scenario& scenario)
     : m_goal(scenario.workload == Workload::training ? scenario.goalInForce() : 0.0),
       m_metric(scenario.evaluation.metric)

@@ -7,7 +7,8 @@ namespace gossip::metrics {
 
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap)
 {
-    const bool undisturbed = scenario.faults.empty() && scenario.network.loss == 0.0;
+    const bool undisturbed = scenario.faults.empty() && scenario.network.loss == 0.0 &&
+                             scenario.topologyChanges.empty() && scenario.measured.isEmpty();
     if (scenario.workload != Workload::averaging || !undisturbed || topology.workers() < 2) {
         return std::nullopt;
     }

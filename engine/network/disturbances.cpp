@@ -360,7 +360,7 @@ void Disturbances::refresh()
         m_inForce.push_back(place);
         lay(m_all[place].fault);
     }
-    m_everywhere = networkWith(m_ofAllLinks);
+    m_everywhere = networkWith(m_network, m_ofAllLinks);
 }
 
 /// Lays a fault over what is in force for nodes and for all links.
@@ -450,7 +450,7 @@ void Disturbances::set(LinkSettings& settings, const Fault& fault) const
     }
 }
 
-NetworkSpec Disturbances::disturbedLink(int from, int to) const
+NetworkSpec Disturbances::link(int from, int to, const NetworkSpec& calm) const
 {
     LinkSettings latest = m_ofAllLinks;
     for (const std::uint64_t key :
@@ -460,12 +460,11 @@ NetworkSpec Disturbances::disturbedLink(int from, int to) const
             latest[i] = found->second[i].since > latest[i].since ? found->second[i] : latest[i];
         }
     }
-    return networkWith(latest);
+    return networkWith(calm, latest);
 }
 
-NetworkSpec Disturbances::networkWith(const LinkSettings& settings) const
+NetworkSpec Disturbances::networkWith(NetworkSpec spec, const LinkSettings& settings)
 {
-    NetworkSpec spec = m_network;
     for (std::size_t i = 0; i < settings.size(); ++i) {
         if (settings[i].since > 0) {
             spec.*kLinkSettings[i].second = settings[i].value;

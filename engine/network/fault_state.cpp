@@ -81,7 +81,7 @@ Fault loadFault(StateReader& in, int nodes, bool hasServer)
     }
     fault.factor = in.number(0.0, kLongestS);
     fault.probability = in.number(0.0, 1.0);
-    fault.mode = CorruptMode(in.integer<std::uint8_t>(0, std::uint8_t(CorruptMode::noise)));
+    fault.mode = CorruptMode(in.integer<std::uint8_t>(0, std::uint8_t(CorruptMode::labelFlip)));
     return fault;
 }
 

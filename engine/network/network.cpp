@@ -15,10 +15,16 @@ namespace {
 constexpr std::size_t kMostPaired = 1024;  ///< nodes; a hundred million pairs would be no table any more
 constexpr double kLeastRetryS = 0.01;
 
+double durationOn(const NetworkSpec& link, std::size_t bytes)
+{
+    return link.bandwidthMbps > 0.0 ? 8.0 * double(bytes) / (link.bandwidthMbps * 1e6) : 0.0;
+}
+
 }  // namespace
 
-Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer)
-    : m_inForce(std::make_shared<const Disturbances>(base, workers, hasServer)),
+Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer, Measured measured)
+    : m_measured(std::move(measured)),
+      m_inForce(std::make_shared<const Disturbances>(base, workers, hasServer)),
       m_serverS(base.serverMs * 1e-3),
       m_server(hasServer ? workers : -1),
       m_countsPairs(std::size_t(workers) + (hasServer ? 1 : 0) <= kMostPaired)
@@ -30,10 +36,22 @@ Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool 
     }
 }
 
+NetworkSpec Network::linkNow(int from, int to, double nowS) const
+{
+    return m_measured.hasLines() ? m_inForce->link(from, to, m_measured.link(from, to, nowS))
+                                 : m_inForce->link(from, to);
+}
+
+double Network::secondsToSend(int from, int to, std::size_t bytes, double nowS) const
+{
+    const Lock lock(m_mutex);
+    return durationOn(linkNow(from, to, nowS), bytes);
+}
+
 Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS)
 {
     const Lock lock(m_mutex);
-    const NetworkSpec link = m_inForce->link(from, to);
+    const NetworkSpec link = linkNow(from, to, nowS);
     // Both are drawn for every message, so that one setting never shifts the draws of another.
     Node& sender = m_nodes[std::size_t(from)];
     RandomStream& random = sender.random;
@@ -47,7 +65,7 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
     }
 
     Departure departure;
-    departure.durationS = link.bandwidthMbps > 0.0 ? 8.0 * double(bytes) / (link.bandwidthMbps * 1e6) : 0.0;
+    departure.durationS = durationOn(link, bytes);
     const double txS = sender.uplink.serve(nowS, departure.durationS);
     departure.leftS = txS + departure.durationS;
     std::vector<double>& occupied = sender.occupiedUntilS;

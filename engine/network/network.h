@@ -3,6 +3,7 @@
 
 #include "core/philox.h"
 #include "core/state.h"
+#include "network/measured.h"
 
 #include <gossip/disturbances.h>
 #include <gossip/mutex.h>
@@ -32,7 +33,11 @@ inline constexpr std::size_t kHeaderBytes = 64;
 class Network {
 public:
     /// \param hasServer  one more node, numbered \p workers, which handles one message at a time (`server_ms`)
-    Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false);
+    Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false, Measured measured = {});
+
+    [[nodiscard]] const Measured& measured() const { return m_measured; }
+    /// How long so many bytes would occupy that link now.
+    [[nodiscard]] double secondsToSend(int from, int to, std::size_t bytes, double nowS) const;
 
     struct Departure {
         bool lost = false;       ///< dropped on the way; the uplink was busy all the same
@@ -77,6 +82,8 @@ public:
     void load(StateReader& in);
 
 private:
+    [[nodiscard]] NetworkSpec linkNow(int from, int to, double nowS) const REQUIRES(m_mutex);
+
     ExchangeRow& row(int from, int to) REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ExchangeRow> countedRows() const REQUIRES(m_mutex);
 
@@ -92,6 +99,7 @@ private:
     };
 
     mutable Mutex m_mutex;
+    const Measured m_measured;
     std::shared_ptr<const Disturbances> m_inForce GUARDED_BY(m_mutex);
     double m_serverS;                     ///< how long a server takes for a message
     int m_server;                         ///< its node number; -1: none

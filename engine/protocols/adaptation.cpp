@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace gossip {
 
@@ -43,10 +44,14 @@ void Adaptation::bound(double probability)
         m_commanded > 0.0 ? std::clamp(probability, m_options.least, std::max(m_options.least, m_options.most)) : 0.0;
 }
 
-double Adaptation::stepped(const Peer& peer)
+double Adaptation::stepped(Peer& peer)
 {
     if (m_options.kind == Kind::network) {
         measure(peer);
+    } else if (m_options.kind == Kind::tokens) {
+        const bool hasToken = canPay(peer);
+        bound(std::exchange(m_hasMet, false) || m_tokens == m_options.capacity ? m_options.most : m_commanded);
+        m_probability = hasToken ? m_probability : 0.0;
     } else if (m_options.kind == Kind::schedule && m_options.end > 0.0) {
         const double part = std::min(1.0, double(++m_steps) / m_options.steps);
         bound(m_commanded * std::pow(m_options.end / m_commanded, part));
@@ -70,6 +75,18 @@ void Adaptation::measure(const Peer& peer)
     bound(m_messageS > 0.0 ? kUse * m_stepS / m_messageS : m_options.most);
 }
 
+bool Adaptation::canPay(Peer& peer)
+{
+    if (m_options.kind != Kind::tokens) {
+        return true;
+    }
+    const auto bytes = double(peer.bytesOf({.values = peer.parameters(), .weight = SumWeight(1.0)}));
+    const double passedS = std::max(0.0, peer.nowS() - m_earnedS);  // threads read the live clock before they lock
+    m_tokens = std::min(m_options.capacity, m_tokens + passedS * m_options.bytesPerS / bytes);
+    m_earnedS += passedS;
+    return m_tokens >= 1.0;
+}
+
 void Adaptation::pushed(const Peer& peer)
 {
     if (m_options.kind == Kind::network) {
@@ -82,6 +99,7 @@ void Adaptation::met(std::span<const float> x, std::span<const float> other)
 {
     constexpr double kGain = 0.25;
     constexpr double kFarthest = 16.0;  // one exchange at most halves or doubles p
+    m_hasMet = true;
     if (m_options.kind != Kind::consensus) {
         return;
     }
@@ -94,11 +112,13 @@ void Adaptation::met(std::span<const float> x, std::span<const float> other)
 
 void Adaptation::save(StateWriter& out) const
 {
-    for (const double value : {m_commanded, m_probability, m_lastStepS, m_stepS, m_messageS, m_queueS}) {
+    for (const double value :
+         {m_commanded, m_probability, m_lastStepS, m_stepS, m_messageS, m_queueS, m_tokens, m_earnedS}) {
         out.number(value);
     }
     out.integer(m_steps);
     out.flag(m_pushed);
+    out.flag(m_hasMet);
 }
 
 void Adaptation::load(StateReader& in)
@@ -106,11 +126,12 @@ void Adaptation::load(StateReader& in)
     m_commanded = in.number(0.0, 1.0);
     m_probability = in.number(0.0, 1.0);
     m_lastStepS = in.number(-1.0, kLongestS);
-    for (double* value : {&m_stepS, &m_messageS, &m_queueS}) {
+    for (double* value : {&m_stepS, &m_messageS, &m_queueS, &m_tokens, &m_earnedS}) {
         *value = in.number(0.0, kLongestS);
     }
     m_steps = in.integer<std::uint64_t>();
     m_pushed = in.flag();
+    m_hasMet = in.flag();
 }
 
 }  // namespace gossip

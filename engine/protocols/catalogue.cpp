@@ -18,7 +18,7 @@ const std::vector<Entry>& registry()
     static const std::vector<Entry> entries = [] {
         std::vector<Entry> all;
         for (auto& some : {protocol::gossipEntries(), protocol::synchronousEntries(), protocol::serverEntries(),
-                           protocol::referenceEntries()}) {
+                           protocol::outerStepEntries(), protocol::referenceEntries()}) {
             all.insert(all.end(), some.begin(), some.end());
         }
         return all;
@@ -103,13 +103,21 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
         given.emplace(parameter.key, parameter.defaultValue);
     }
     const double allNeighbours = double(topology->linkCount()) / workers;
+    const auto neighboursUpTo = [&](double most) {
+        double sum = 0.0;
+        for (int worker = 0; worker < workers; ++worker) {
+            sum += std::min(most, double(topology->out(worker, 0).size()));
+        }
+        return sum / workers;
+    };
     ExpectedTraffic sent =
         entry.traffic({.given = given,
                        .workers = workers,
                        .neighbours = allNeighbours / topology->period(),
                        .allNeighbours = allNeighbours,
                        .modelParameters = modelParameters,
-                       .modelBytes = double(wireBytes(modelParameters, scenario.network.compression))});
+                       .modelBytes = double(wireBytes(modelParameters, scenario.network.compression)),
+                       .neighboursUpTo = neighboursUpTo});
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;
 }

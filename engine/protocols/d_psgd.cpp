@@ -99,6 +99,7 @@ void DPsgd::receive(Peer& peer, ModelMessage message)
         }
         return;
     }
+    peer.vet(message, peer.parameters());
     m_rounds.receive(peer, std::move(message));
     goOn(peer);
 }

@@ -23,7 +23,8 @@ struct Conditions {
     double neighbours;                           ///< that a worker may send to in one of its rounds, in the mean
     double allNeighbours;                        ///< in any round
     std::size_t modelParameters;
-    double modelBytes;  ///< of one model as it travels
+    double modelBytes;                                  ///< of one model as it travels
+    std::function<double(double most)> neighboursUpTo;  ///< as `neighbours`, where nobody sends to more than so many
 };
 
 struct Entry {
@@ -38,16 +39,26 @@ struct Entry {
 
 std::vector<Entry> gossipEntries();       ///< nobody waits for all
 std::vector<Entry> synchronousEntries();  ///< everybody waits for everybody, or for the neighbours
+std::vector<Entry> outerStepEntries();    ///< DiLoCo and its kin
 std::vector<Entry> serverEntries();       ///< one node in the middle
 std::vector<Entry> referenceEntries();    ///< nobody sends
 
 /// Parameters that several protocols have.
 ParameterInfo exchangeProbability();
 ParameterInfo localSteps(double usual);
+ParameterInfo fragmentCount(double usual);
+/// With those of RobustMerge behind them: for protocols whose messages are single workers' models.
+std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own);
 
 inline ExpectedTraffic messages(double count, double bytesOfOne)
 {
     return {count, count * bytesOfOne};
+}
+
+/// A ring all-reduce every so many steps: 2(M − 1) chunks of 1/M of the model from every worker.
+inline ExpectedTraffic ringAverage(const Conditions& c, double steps)
+{
+    return messages(2.0 * (c.workers - 1) / steps, c.modelBytes / c.workers);
 }
 
 }  // namespace gossip::protocol

@@ -4,10 +4,13 @@
 #include "core/compression.h"
 #include "protocols/ad_psgd.h"
 #include "protocols/choco.h"
+#include "protocols/divshare.h"
 #include "protocols/elastic_gossip.h"
 #include "protocols/gosgd.h"
 #include "protocols/gossip_average.h"
 #include "protocols/push_sum.h"
+
+#include <algorithm>
 
 namespace gossip::protocol {
 
@@ -21,18 +24,19 @@ ParameterInfo probabilityParameter(const char* key, double usual, const char* la
 
 std::vector<ParameterInfo> gosgdParameters()
 {
-    const std::vector<std::string> adaptive = {"consensus", "network", "schedule"};
+    const std::vector<std::string> adaptive = {"consensus", "network", "schedule", "tokens"};
     return {exchangeProbability(),
             {.key = "adapt",
-             .maximum = 3,
+             .maximum = 4,
              .integer = true,
              .unit = {},
              .label = GOSSIP_TEXT("Adapt p"),
              .help = GOSSIP_TEXT(
                  "none: p stays. consensus: each worker exchanges more often the farther what it receives is from its "
                  "own model. "
-                 "network: as often as its line can carry. schedule: p goes from its first to its last value."),
-             .choices = {"none", "consensus", "network", "schedule"}},
+                 "network: as often as its line can carry. schedule: p goes from its first to its last value. tokens: "
+                 "never more than a budget of traffic."),
+             .choices = {"none", "consensus", "network", "schedule", "tokens"}},
             probabilityParameter("p_min", 0.001, GOSSIP_TEXT("Least p"), GOSSIP_TEXT("Adapting never makes p smaller."),
                                  adaptive),
             probabilityParameter("p_max", 0.5, GOSSIP_TEXT("Largest p"), GOSSIP_TEXT("Adapting never makes p larger."),
@@ -58,7 +62,24 @@ std::vector<ParameterInfo> gosgdParameters()
              .unit = {},
              .label = GOSSIP_TEXT("Steps to the last p"),
              .help = GOSSIP_TEXT("After so many steps of its own a worker's p is at its last value."),
-             .onlyFor = {"schedule"}}};
+             .onlyFor = {"schedule"}},
+            {.key = "budget_mb_per_h",
+             .minimum = 0.001,
+             .maximum = 1e9,
+             .defaultValue = 1000,
+             .unit = "MB/h",
+             .label = GOSSIP_TEXT("Budget of each worker"),
+             .help = GOSSIP_TEXT("A worker's pushes never come to more than this, counted from the start of the run."),
+             .onlyFor = {"tokens"}},
+            {.key = "tokens",
+             .minimum = 1,
+             .maximum = 1000,
+             .defaultValue = 3,
+             .integer = true,
+             .unit = {},
+             .label = GOSSIP_TEXT("Messages that may be saved up"),
+             .help = GOSSIP_TEXT("So many messages a worker may send in a row after a quiet time."),
+             .onlyFor = {"tokens"}}};
 }
 
 Entry gosgd()
@@ -70,7 +91,7 @@ Entry gosgd()
              GOSSIP_TEXT("Every worker trains on its own and now and then pushes its parameters to one random peer. "
                          "Nobody waits and there is no server."),
          .source = "Blot, Picard, Cord, Thome 2016, arXiv 1611.09726",
-         .parameters = gosgdParameters(),
+         .parameters = withMerge(gosgdParameters()),
          .mixing = Mixing::pushes},
         [](const Conditions& c) { return messages(c.given.at("probability"), c.modelBytes + double(kWeightBytes)); },
         [](const ProtocolSpec& spec, int workers) {
@@ -81,7 +102,9 @@ Entry gosgd()
                                                                .most = given.at("p_max"),
                                                                .target = given.at("target"),
                                                                .end = given.at("p_end"),
-                                                               .steps = given.at("schedule_steps")},
+                                                               .steps = given.at("schedule_steps"),
+                                                               .bytesPerS = given.at("budget_mb_per_h") * 1e6 / 3600.0,
+                                                               .capacity = given.at("tokens")},
                                            workers);
         }};
 }
@@ -95,7 +118,7 @@ Entry gossipAverage()
              "As gossip, but the receiver simply takes the middle of both models. Nobody waits; without weights the "
              "mean of all workers wanders a little with every push."),
          .source = "Jin, Yuan, Iandola, Keutzer 2016, arXiv 1611.04581",
-         .parameters = {exchangeProbability()}},
+         .parameters = withMerge({exchangeProbability()})},
         [](const Conditions& c) { return messages(c.given.at("probability"), c.modelBytes); },
         [](const ProtocolSpec& spec, int workers) {
             return std::make_unique<GossipAverage>(spec.parameters.at("probability"), workers);
@@ -110,14 +133,15 @@ Entry elasticGossip()
                                  "together than one-way gossip "
                                  "at the same rate, but twice the traffic, and the one who asks waits for the answer."),
              .source = "Pramod 2018, arXiv 1812.02407",
-             .parameters = {exchangeProbability(),
+             .parameters =
+                 withMerge({exchangeProbability(),
                             {.key = "rho",
                              .minimum = 0.01,
                              .maximum = 1.0,
                              .defaultValue = 0.5,
                              .unit = {},
                              .label = GOSSIP_TEXT("Pull rho"),
-                             .help = GOSSIP_TEXT("How far both move towards each other: 0.5 meets in the middle.")}},
+                             .help = GOSSIP_TEXT("How far both move towards each other: 0.5 meets in the middle.")}}),
              .reliable = true},
             [](const Conditions& c) { return messages(2.0 * c.given.at("probability"), c.modelBytes); },
             [](const ProtocolSpec& spec, int workers) {
@@ -135,7 +159,7 @@ Entry adPsgd()
              "In every step each worker averages with one random peer while it computes. Stands slow workers well and "
              "keeps the models close, but sends two models a step."),
          .source = "Lian, Zhang, Zhang, Liu 2018, arXiv 1710.06952",
-         .parameters = {},
+         .parameters = withMerge({}),
          .reliable = true},
         [](const Conditions& c) { return messages(2.0, c.modelBytes); },
         [](const ProtocolSpec& spec, int workers) { return std::make_unique<AdPsgd>(workers, timeoutInForce(spec)); }};
@@ -150,7 +174,8 @@ Entry pushSum()
                  "right even "
                  "over one-way links; one model a step, and a short wait unless transfers overlap with the next step."),
              .source = "Assran, Loizou, Ballas, Rabbat 2019, arXiv 1811.10792",
-             .parameters = {{.key = "overlap",
+             .parameters =
+                 withMerge({{.key = "overlap",
                              .minimum = 0,
                              .maximum = 1,
                              .defaultValue = 0,
@@ -158,8 +183,9 @@ Entry pushSum()
                              .unit = {},
                              .label = GOSSIP_TEXT("Overlap transfers"),
                              .help = GOSSIP_TEXT("1 (OSGP): nobody waits, what arrives is mixed at the next step. 0 "
-                                                 "(SGP): each step waits for its push.")}},
-             .reliable = true},
+                                                 "(SGP): each step waits for its push.")}}),
+             .reliable = true,
+             .needsFixedLinks = true},
             [](const Conditions& c) { return messages(1.0, c.modelBytes + double(kWeightBytes)); },
             [](const ProtocolSpec& spec, int workers) {
                 return std::make_unique<PushSum>(spec.parameters.at("overlap") > 0.0, workers, timeoutInForce(spec));
@@ -220,7 +246,8 @@ Entry choco()
                              "stays exact with a fraction of the traffic; needs memory for a copy of every neighbour."),
          .source = "Koloskova, Stich, Jaggi 2019, arXiv 1902.00340",
          .parameters = chocoParameters(),
-         .reliable = true},
+         .reliable = true,
+         .needsFixedLinks = true},
         [](const Conditions& c) { return messages(c.allNeighbours, double(bytesOfDifference(c))); },
         [](const ProtocolSpec& spec, int workers) {
             const auto& given = spec.parameters;
@@ -230,6 +257,72 @@ Entry choco()
                                                           .workers = workers,
                                                           .timeoutS = timeoutInForce(spec)});
         }};
+}
+
+ParameterInfo receiverCount()
+{
+    return {.key = "receivers",
+            .minimum = 1,
+            .maximum = 64,
+            .defaultValue = 2,
+            .integer = true,
+            .unit = {},
+            .label = GOSSIP_TEXT("Receivers s"),
+            .help = GOSSIP_TEXT("To so many random peers goes each model, or each of its fragments.")};
+}
+
+Entry epidemic()
+{
+    return {{.id = "epidemic",
+             .label = GOSSIP_TEXT("Plain means (Epidemic Learning)"),
+             .help = GOSSIP_TEXT("Every worker sends its model to a few random peers and takes the plain mean of what "
+                                 "came. Nobody waits and news spreads fast; without weights the mean of all wanders."),
+             .source = "de Vos et al. 2023, arXiv 2310.01972",
+             .parameters =
+                 withMerge({localSteps(10),
+                            receiverCount(),
+                            {.key = "draw",
+                             .minimum = 0,
+                             .maximum = 1,
+                             .defaultValue = 0,
+                             .integer = true,
+                             .unit = {},
+                             .label = GOSSIP_TEXT("Who draws the receivers"),
+                             .help = GOSSIP_TEXT("local: each sender, among its neighbours. oracle: all together, "
+                                                 "whatever the topology, so that everybody gets equally many."),
+                             .choices = {"local", "oracle"}}})},
+            [](const Conditions& c) {
+                const bool isLocal = Epidemic::Draw(int(c.given.at("draw"))) == Epidemic::Draw::local;
+                const double receivers = c.given.at("receivers");
+                return messages((isLocal ? c.neighboursUpTo(receivers) : std::min(receivers, c.workers - 1.0)) /
+                                    c.given.at("tau"),
+                                c.modelBytes);
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                const auto& given = spec.parameters;
+                return std::make_unique<Epidemic>(int(given.at("tau")), int(given.at("receivers")),
+                                                  Epidemic::Draw(int(given.at("draw"))), workers);
+            }};
+}
+
+Entry divShare()
+{
+    return {{.id = "divshare",
+             .label = GOSSIP_TEXT("Gossip in fragments (DivShare)"),
+             .help = GOSSIP_TEXT("The model is cut into random fragments, each for other peers; what is not sent in "
+                                 "time is dropped. Nobody waits, and even a slow line carries a little to many."),
+             .source = "Biswas et al. 2025, arXiv 2410.12918",
+             .parameters = withMerge({localSteps(10), receiverCount(), fragmentCount(8)})},
+            [](const Conditions& c) {
+                const double fragments = c.given.at("fragments");
+                return messages(c.neighboursUpTo(c.given.at("receivers")) * fragments / c.given.at("tau"),
+                                c.modelBytes / fragments);
+            },
+            [](const ProtocolSpec& spec, int workers) {
+                const auto& given = spec.parameters;
+                return std::make_unique<DivShare>(int(given.at("tau")), int(given.at("receivers")),
+                                                  int(given.at("fragments")), workers);
+            }};
 }
 
 }  // namespace
@@ -259,9 +352,70 @@ ParameterInfo localSteps(double usual)
                                 "lets the models drift apart.")};
 }
 
+ParameterInfo fragmentCount(double usual)
+{
+    return {.key = "fragments",
+            .minimum = 1,
+            .maximum = 64,
+            .defaultValue = usual,
+            .integer = true,
+            .unit = {},
+            .label = GOSSIP_TEXT("Fragments"),
+            .help = GOSSIP_TEXT("Into so many parts a model is cut, each of which travels by itself.")};
+}
+
+std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own)
+{
+    own.push_back(
+        {.key = "merge",
+         .minimum = 0,
+         .maximum = 3,
+         .defaultValue = 0,
+         .integer = true,
+         .unit = {},
+         .label = GOSSIP_TEXT("Defence against bad models"),
+         .help = GOSSIP_TEXT(
+             "none: what comes is mixed in as it is. clip: a model that is too far away is brought nearer first. "
+             "trimmed, median: each number is compared with those of the last senders, and extremes are left out."),
+         .choices = {"none", "clip", "trimmed", "median"}});
+    own.push_back(
+        {.key = "clip_radius",
+         .minimum = 0,
+         .maximum = 1e9,
+         .defaultValue = 0,
+         .unit = {},
+         .label = GOSSIP_TEXT("Farthest distance"),
+         .help = GOSSIP_TEXT(
+             "No model counts as farther away than this; 0: the second largest distance among the last senders."),
+         .onlyFor = {"clip"}});
+    own.push_back(
+        {.key = "merge_senders",
+         .minimum = 2,
+         .maximum = 32,
+         .defaultValue = 4,
+         .integer = true,
+         .unit = {},
+         .label = GOSSIP_TEXT("Senders compared"),
+         .help = GOSSIP_TEXT(
+             "The newest model of so many different senders is remembered. More stand more bad ones, but are older."),
+         .onlyFor = {"clip", "trimmed", "median"}});
+    own.push_back(
+        {.key = "trim",
+         .minimum = 1,
+         .maximum = 16,
+         .defaultValue = 1,
+         .integer = true,
+         .unit = {},
+         .label = GOSSIP_TEXT("Left out at each end"),
+         .help = GOSSIP_TEXT(
+             "So many of the largest and of the smallest values do not count: as many as there may be bad senders."),
+         .onlyFor = {"trimmed"}});
+    return own;
+}
+
 std::vector<Entry> gossipEntries()
 {
-    return {gosgd(), gossipAverage(), elasticGossip(), adPsgd(), pushSum(), choco()};
+    return {gosgd(), gossipAverage(), elasticGossip(), adPsgd(), pushSum(), choco(), epidemic(), divShare()};
 }
 
 }  // namespace gossip::protocol

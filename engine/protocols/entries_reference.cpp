@@ -40,6 +40,7 @@ std::vector<Entry> referenceEntries()
          [](Scenario& scenario) {
              scenario.workers.count = 1;
              scenario.workers.speed.clear();
+             scenario.measured = {};
              scenario.training.batch *= int(scenario.protocol.parameters.at("batch_multiple"));
          }},
     };

@@ -66,7 +66,7 @@ Entry easgd()
              "A server holds a centre; now and then each worker and the centre pull on each other like springs. Steady "
              "with few exchanges, but all traffic meets at the server, and without it nobody exchanges."),
          .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
-         .parameters = elasticParameters(),
+         .parameters = withMerge(elasticParameters()),
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server},
@@ -95,7 +95,7 @@ Entry eamsgd()
                  "EASGD whose workers have Nesterov momentum. Stands long times between exchanges best of the server's "
                  "methods, but wants its own small learning rate; the server stays the bottleneck."),
              .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
-             .parameters = std::move(parameters),
+             .parameters = withMerge(std::move(parameters)),
              .reliable = true,
              .hasServer = true,
              .family = ProtocolFamily::server},

@@ -4,16 +4,11 @@
 #include "protocols/d_psgd.h"
 #include "protocols/gossip_pga.h"
 #include "protocols/local_sgd.h"
+#include "protocols/relay.h"
 
 namespace gossip::protocol {
 
 namespace {
-
-/// A ring all-reduce every so many steps: 2(M − 1) chunks of 1/M of the model from every worker.
-ExpectedTraffic ringAverage(const Conditions& c, double steps)
-{
-    return messages(2.0 * (c.workers - 1) / steps, c.modelBytes / c.workers);
-}
 
 Entry allReduce()
 {
@@ -23,7 +18,7 @@ Entry allReduce()
          .help = GOSSIP_TEXT(
              "After every step all workers take the exact mean, passed round in a ring: the same as one machine with a "
              "larger batch. Exact, but everybody waits for the slowest and one crash stops all."),
-         .source = "Patarasu, Yuan 2009",
+         .source = "Patarasuk, Yuan 2009",
          .parameters = {},
          .reliable = true,
          .barrier = true,
@@ -62,10 +57,11 @@ Entry dPsgd()
                              "computes. Exact and "
                              "without a centre, but neighbours wait for each other, and one crash soon stops all."),
          .source = "Lian et al. 2017, arXiv 1705.09056",
-         .parameters = {},
+         .parameters = withMerge({}),
          .reliable = true,
          .barrier = true,
-         .mixing = Mixing::neighbours},
+         .mixing = Mixing::neighbours,
+         .needsFixedLinks = true},
         [](const Conditions& c) { return messages(c.neighbours, c.modelBytes); },
         [](const ProtocolSpec& spec, int workers) { return std::make_unique<DPsgd>(workers, timeoutInForce(spec)); }};
 }
@@ -90,7 +86,8 @@ Entry gossipPga()
                .help = GOSSIP_TEXT(
                    "Every so many steps all workers take the mean of all instead of their neighbours'; 1: always.")}},
          .reliable = true,
-         .barrier = true},
+         .barrier = true,
+         .needsFixedLinks = true},
         [](const Conditions& c) {
             const double period = c.given.at("period");
             const ExpectedTraffic mixing = messages(c.neighbours * (period - 1.0) / period, c.modelBytes);
@@ -102,11 +99,27 @@ Entry gossipPga()
         }};
 }
 
+Entry relay()
+{
+    return {
+        {.id = "relay",
+         .label = GOSSIP_TEXT("Sums along a tree (RelaySGD)"),
+         .help = GOSSIP_TEXT(
+             "Workers pass sums of models along a tree, so that each gets the exact mean, a few steps late. Good with "
+             "uneven data, but neighbours wait for each other, and one crash or cut divides the tree."),
+         .source = "Vogels et al. 2021, arXiv 2110.04175",
+         .parameters = {},
+         .reliable = true,
+         .needsFixedLinks = true},
+        [](const Conditions& c) { return messages(2.0 * (c.workers - 1) / c.workers, c.modelBytes); },
+        [](const ProtocolSpec& spec, int workers) { return std::make_unique<Relay>(workers, timeoutInForce(spec)); }};
+}
+
 }  // namespace
 
 std::vector<Entry> synchronousEntries()
 {
-    return {allReduce(), localSgd(), dPsgd(), gossipPga()};
+    return {allReduce(), localSgd(), dPsgd(), gossipPga(), relay()};
 }
 
 }  // namespace gossip::protocol

@@ -57,10 +57,12 @@ void GoSgd::push(Peer& peer, Parcel parcel)
     parcel.values = peer.parameters();
     parcel.weight = m_weight;
     peer.send(parcel);
+    m_adaptation.pay();
 }
 
-void GoSgd::receive(Peer&, ModelMessage message)
+void GoSgd::receive(Peer& peer, ModelMessage message)
 {
+    peer.vet(message, peer.parameters());
     noteOrigin(message);
     if (!m_inbox) {
         m_inbox = std::move(message.parameters);
@@ -92,7 +94,9 @@ void GoSgd::adopt(Peer& peer, const ModelMessage& message)
 
 bool GoSgd::welcome(Peer& peer, int rejoiner)
 {
-    push(peer, {.to = rejoiner});
+    if (m_adaptation.canPay(peer)) {
+        push(peer, {.to = rejoiner});
+    }
     return true;
 }
 

@@ -28,8 +28,9 @@ void GossipAverage::afterStep(Peer& peer)
     }
 }
 
-void GossipAverage::receive(Peer&, ModelMessage message)
+void GossipAverage::receive(Peer& peer, ModelMessage message)
 {
+    peer.vet(message, peer.parameters());
     constexpr double kHalf = 0.5;
     // x ← ½((1−c) x + c m) + ½ b: the earlier ones count half as much as before, the newest a half.
     for (Origin& origin : m_origins) {

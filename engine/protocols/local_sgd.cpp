@@ -8,7 +8,11 @@ LocalSgd::LocalSgd(int tau, int workers, double timeoutS)
       m_ring(workers, timeoutS,
              {.phase = [this] { return m_phase; },
               .taken = [this](Peer& peer, std::uint32_t phase) { goOnFrom(peer, phase); },
-              .done = [this](Peer&) { m_phase = 0; }})
+              .done =
+                  [this](Peer& peer) {
+                      m_phase = 0;
+                      averaged(peer);
+                  }})
 {}
 
 void LocalSgd::afterStep(Peer& peer)
@@ -31,6 +35,7 @@ bool LocalSgd::welcome(Peer& peer, int rejoiner)
 
 void LocalSgd::goOnFrom(Peer& peer, std::uint32_t phase)
 {
+    replaced(peer);
     m_phase = phase;
     if (m_phase >= m_tau) {
         m_ring.begin(peer);

@@ -29,6 +29,8 @@ public:
     void load(StateReader& in, ArrayPool& arrays) override;
 
 private:
+    virtual void averaged(Peer&) {}  ///< the parameters are the mean
+    virtual void replaced(Peer&) {}  ///< they are somebody else's, or it is back from a crash
     void goOnFrom(Peer& peer, std::uint32_t phase);
 
     std::uint32_t m_tau;

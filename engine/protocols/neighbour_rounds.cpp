@@ -211,10 +211,7 @@ void NeighbourRounds::save(StateWriter& out) const
     saveFlat(out, m_own);
     saveMembership(out, m_members);
     saveMessages(out, m_inbox);
-    out.integer(std::uint64_t(m_absent.size()));
-    for (const int node : m_absent) {
-        out.integer(std::int32_t(node));
-    }
+    saveWorkerNumbers(out, m_absent);
     m_account.save(out);
 }
 
@@ -227,9 +224,7 @@ void NeighbourRounds::load(StateReader& in, ArrayPool& arrays)
     loadFlat(in, arrays, m_own);
     m_members = loadMembership(in, m_workers);
     loadMessages(in, arrays, m_workers, m_inbox);
-    for (std::size_t left = in.count(sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
-        m_absent.insert(in.integer<std::int32_t>(0, m_workers - 1));
-    }
+    m_absent = loadWorkerNumbers(in, m_workers);
     m_account.load(in, arrays);
     if (m_open && m_own.empty()) {
         in.fail();

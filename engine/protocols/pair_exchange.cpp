@@ -15,6 +15,21 @@ enum Kind : std::uint8_t { kOffer, kAnswer, kRefusal, kWelcome };
 
 constexpr double kLongestPatienceS = 60.0;  ///< beyond the time-out
 
+/// An answer is a move towards the other's model, which is what a defence judges.
+void vetAnswer(Peer& peer, ModelMessage& answer, float rate)
+{
+    if (!peer.vets()) {
+        return;
+    }
+    const std::span<const float> x = peer.parameters();
+    FlatArray& values = *answer.parameters;
+    std::transform(values.begin(), values.end(), x.begin(), values.begin(),
+                   [rate](float move, float own) { return own + move / rate; });
+    peer.vet(answer, x);
+    std::transform(values.begin(), values.end(), x.begin(), values.begin(),
+                   [rate](float other, float own) { return rate * (other - own); });
+}
+
 }  // namespace
 
 void PairExchange::offer(Peer& peer, int to)
@@ -83,6 +98,7 @@ void PairExchange::workOff(Peer& peer)
 void PairExchange::handle(Peer& peer, ModelMessage& message)
 {
     if (message.kind == kAnswer) {
+        vetAnswer(peer, message, m_rate);
         addScaled(peer.parameters(), *message.parameters, 1.0F);
         peer.noteMixed(message.from, message.senderStep, double(m_rate));
     }
@@ -104,6 +120,7 @@ void PairExchange::answer(Peer& peer, ModelMessage& offered)
         return;  // they have given up and asked again and again, while answers wait for a link
     }
     const std::span<float> x = peer.parameters();
+    peer.vet(offered, x);
     FlatArray& other = *offered.parameters;
     for (std::size_t i = 0; i < x.size(); ++i) {
         const float delta = m_rate * (other[i] - x[i]);

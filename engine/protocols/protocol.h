@@ -152,7 +152,8 @@ public:
     [[nodiscard]] virtual std::span<float> parameters() = 0;
     /// How many parameters there are: the array also has padding, which is 0 with everybody.
     [[nodiscard]] virtual std::size_t parameterCount() const = 0;
-    [[nodiscard]] virtual RandomStream& random() = 0;  ///< purpose exchange, this worker's
+    [[nodiscard]] virtual std::uint64_t seed() const = 0;  ///< the run's: for what all workers draw alike
+    [[nodiscard]] virtual RandomStream& random() = 0;      ///< purpose exchange, this worker's
     [[nodiscard]] virtual Neighbours
     neighbours() const = 0;  ///< by topology in the worker's own round, reachable or not
     [[nodiscard]] virtual const Topology& topology() const = 0;
@@ -161,6 +162,8 @@ public:
     [[nodiscard]] virtual WeightLedger& ledger() = 0;
     /// How long the node's uplink is still busy with what was handed to it [s].
     [[nodiscard]] virtual double uplinkBusyS() const = 0;
+    [[nodiscard]] virtual std::size_t bytesOf(const Parcel& parcel) const = 0;   ///< on the wire, with its header
+    [[nodiscard]] virtual double secondsToSend(const Parcel& parcel) const = 0;  ///< on its link as it is now
     /// Hands a copy to the network; returns at once. Delivered, lost or rejected later.
     virtual void send(const Parcel& parcel) = 0;
     /// Messages of this node that are on a link of limited bandwidth or wait for one, or for the server.
@@ -172,6 +175,11 @@ public:
     {
         return std::size_t(messagesUnderWay()) < kMostUnderWay * receivers;
     }
+    /// Applies the scenario's RobustMerge to the parameters in a message, before they are mixed into \p own.
+    virtual void vet(ModelMessage& message, std::span<const float> own) = 0;
+    [[nodiscard]] virtual bool vets() const = 0;  ///< false: vet() changes nothing
+    /// Logs of how many workers this one's parameters are the mean from now on.
+    virtual void noteCounted(std::uint32_t workers) = 0;
     /// The age of a model that is being mixed in now, for the staleness measure.
     virtual void noteMixed(int from, std::uint64_t senderStep, double share) = 0;
 

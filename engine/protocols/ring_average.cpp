@@ -2,6 +2,7 @@
 #include "protocols/ring_average.h"
 
 #include "core/vector_ops.h"
+#include "protocols/fragments.h"
 #include "protocols/saving.h"
 
 #include <algorithm>
@@ -68,8 +69,8 @@ std::pair<std::size_t, std::size_t> RingAverage::chunk(const Peer& peer, std::ui
     // Chunks are counted from the worker's own place in the ring, backwards.
     const auto size = std::size_t(m_members->nodes.size());
     const std::size_t number = (std::size_t(m_members->nodes.placeOf(peer.id())) + 2 * size - back) % size;
-    const std::size_t first = number * m_work.size() / size;
-    return {first, (number + 1) * m_work.size() / size - first};
+    const Stretch stretch = Stretch::of(m_work.size(), number, size);
+    return {stretch.offset, stretch.count};
 }
 
 void RingAverage::sendStep(Peer& peer)

@@ -8,7 +8,7 @@
 
 namespace gossip {
 
-/// One worker's part in averages of everybody's parameters by ring all-reduce (Patarasu and Yuan, "Bandwidth optimal
+/// One worker's part in averages of everybody's parameters by ring all-reduce (Patarasuk and Yuan, "Bandwidth optimal
 /// all-reduce algorithms for clusters of workstations", 2009): the array is cut into n chunks; in n − 1 messages each
 /// worker adds its own to the chunk that comes from its predecessor and passes it on, in n − 1 more the finished chunks
 /// go round. 2(n − 1) messages and 2(n − 1)/n arrays sent by each worker an average. It is a barrier: nobody goes on

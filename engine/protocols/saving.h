@@ -3,6 +3,7 @@
 
 #include "protocols/protocol.h"
 
+#include <set>
 #include <vector>
 
 /// Saving and loading of what several protocols hold.
@@ -22,6 +23,35 @@ inline void loadFlat(StateReader& in, ArrayPool& arrays, FlatArray& array)
         in.floats(*loan);
         array = *loan;
     }
+}
+
+/// A part of such an array, of any length.
+inline void savePiece(StateWriter& out, std::span<const float> values)
+{
+    out.integer(std::uint64_t(values.size()));
+    out.floats(values);
+}
+inline FlatArray loadPiece(StateReader& in)
+{
+    FlatArray values(in.count(sizeof(float)));
+    in.floats(values);
+    return values;
+}
+
+inline void saveWorkerNumbers(StateWriter& out, const std::set<int>& workers)
+{
+    out.integer(std::uint64_t(workers.size()));
+    for (const int worker : workers) {
+        out.integer(std::int32_t(worker));
+    }
+}
+inline std::set<int> loadWorkerNumbers(StateReader& in, int count)
+{
+    std::set<int> workers;
+    for (std::size_t left = in.count(sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
+        workers.insert(in.integer<std::int32_t>(0, count - 1));
+    }
+    return workers;
 }
 
 inline void saveMembership(StateWriter& out, const std::shared_ptr<const Membership>& members)

@@ -38,6 +38,7 @@ Scenario usualRaceConditions(const Scenario& scenario)
     race.network.bandwidthMbps = kBandwidthMbps;
     race.network.latencyMs = kLatencyMs;
     race.faults.clear();
+    race.measured = {};
     race.evaluation.workerSamples = kWorkerSamples;
     if (race.stop.epochs <= 0.0 || race.stop.epochs > kMostEpochs) {
         race.stop.epochs = kMostEpochs;

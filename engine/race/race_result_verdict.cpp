@@ -391,6 +391,12 @@ void Judge::tellNotes()
 
 Message Judge::conditions() const
 {
+    if (!m_scenario.measured.isEmpty()) {
+        return {GOSSIP_TEXT("%1 workers; lines or speeds by the scenario's tables; %2"),
+                {std::to_string(m_scenario.workers.count), m_scenario.clock == Clock::simulated
+                                                               ? GOSSIP_TEXT("virtual time (simulation)")
+                                                               : GOSSIP_TEXT("real time of this PC")}};
+    }
     const NetworkSpec& network = m_scenario.network;
     const std::string bandwidth =
         network.bandwidthMbps > 0.0 ? race::plainText(network.bandwidthMbps) + " Mbit/s" : GOSSIP_TEXT("unlimited");

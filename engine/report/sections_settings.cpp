@@ -114,6 +114,11 @@ Table settingsTable(const Making& making)
                                plain(speedsText(scenario.workers.speed)),
                                plain("workers.speed")}});
     }
+    for (const char* path : {"workers.trace", "network.matrix", "network.trace", "topology_changes"}) {
+        if (fieldValue(scenario, path) != fieldValue(usual, path)) {
+            table.rows.push_back({{keyLabel(path), valueOf(making, path), plain(path)}});
+        }
+    }
     if (making.isOfOneProtocol) {
         addParameters(making, table.rows);
     }

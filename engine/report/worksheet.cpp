@@ -68,9 +68,9 @@ Document worksheetOf(const Lesson& lesson, const std::string& language)
         for (const LessonText& answer : step.answers) {
             boxes.sentences.push_back(plain("□ " + answer.at(language) + "\u3000\u3000"));
         }
-        blocks.insert(blocks.end(),
-                      {step.answers.empty() ? lineFor(GOSSIP_TEXT("My guess [%]")) : boxes,
-                       lineFor(GOSSIP_TEXT("Measured [%]")), lineFor(GOSSIP_TEXT("Why, in my own words"))});
+        blocks.insert(blocks.end(), {step.answers.empty() ? lineFor(GOSSIP_TEXT("My guess [%]")) : boxes,
+                                     lineFor(GOSSIP_TEXT("Measured [%]")), lineFor(GOSSIP_TEXT("Why, in my own words")),
+                                     lineFor("\u3000")});
     });
     sheet.kind = {GOSSIP_TEXT("Worksheet"), {}};
     sheet.conditions = {GOSSIP_TEXT("Name: ______________________________    Date: ________________"), {}};

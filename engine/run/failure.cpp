@@ -44,7 +44,7 @@ std::vector<Remedy> smallerSteps(const TrainingSpec& training)
                                   {GOSSIP_TEXT("Try a tenth of the learning rate"), {}},
                                   {GOSSIP_TEXT("%1 instead of %2."), {tenth, shown(training.learningRate)}},
                                   {"training.learning_rate=" + tenth}}};
-    if (training.momentum > 0.0) {
+    if (training.momentum > 0.0 && training.optimizer == Optimizer::sgd) {
         remedies.push_back({Act::change,
                             {GOSSIP_TEXT("Try without momentum"), {}},
                             {GOSSIP_TEXT("A momentum of %1 makes steps up to %2 times as long."),

@@ -49,7 +49,8 @@ InstrumentTaker::InstrumentTaker(const Scenario& scenario, ClusterView& cluster,
       m_layers(layersOf(net, cluster.work())),
       m_compared(metrics::comparedWorkers(cluster.workers(), mostCompared(cluster.work().flatSize())))
 {
-    if (auto topology = Topology::make(scenario.topology, cluster.workers(), scenario.seed)) {
+    if (auto topology = Topology::make(scenario.topology, cluster.workers(), scenario.seed);
+        topology && scenario.topologyChanges.empty()) {
         m_topology = std::move(*topology);
     }
 }

@@ -46,6 +46,9 @@ void Run::Impl::conclude(const Result<void>& recorded)
     m_summary.evaluationShare = m_recorder.evaluationCpuSeconds() / (m_summary.wallSeconds * m_setup.threads);
     m_summary.rejectedMessages = m_cluster.rejectedCount();
     m_summary.sumWeightLost = m_ledger.gone();
+    const ClusterView::Altered altered = m_cluster.altered();
+    m_summary.alteredMessages = altered.messages;
+    m_summary.weightedSumMoved = altered.weightedSum;
     m_summary.meanMoved = m_cluster.meanMoved();
     m_summary.sumWeightWaiting = m_cluster.weightToBeSentAgain();
     m_summary.halfExchanges = m_cluster.halfExchanges();

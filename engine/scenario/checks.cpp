@@ -2,6 +2,7 @@
 #include "scenario/checks.h"
 
 #include "core/names.h"
+#include "network/measured.h"
 #include "scenario/compound_values.h"
 #include "scenario/document.h"
 
@@ -166,6 +167,29 @@ Result<void> checkClock(const Scenario& s)
     return {};
 }
 
+Result<void> checkLinks(const Scenario& s)
+{
+    if (const auto topology = Topology::make(s.topology, s.workers.count, s.seed); !topology) {
+        return topology.error();
+    }
+    if (!s.topologyChanges.empty() && findProtocol(s.protocol.id)->needsFixedLinks) {
+        return error(GOSSIP_TEXT("topology_changes: with %1 neighbours go in step, and could not agree on the round in "
+                                 "which links change; choose a protocol such as gosgd"),
+                     {s.protocol.id});
+    }
+    for (std::size_t i = 0; i < s.topologyChanges.size(); ++i) {
+        if (const auto topology = Topology::make(s.topologyChanges[i].topology, s.workers.count, s.seed); !topology) {
+            return error(GOSSIP_TEXT("%1: %2"), {pathTo("topology_changes", i), topology.error().str()});
+        }
+    }
+    if (fieldValue(s, "protocol.adapt") == "\"tokens\"" && isReliable(s.network.delivery, s.protocol)) {
+        return error(GOSSIP_TEXT("network.delivery: messages that are sent again would break the budget of "
+                                 "protocol.adapt; allowed: best-effort"));
+    }
+    const Result<Measured> measured = Measured::read(s);
+    return measured ? Result<void>() : measured.error();
+}
+
 /// Without data there are no epochs, no accuracy and nothing to pool.
 Result<void> checkWithoutData(const Scenario& s)
 {
@@ -229,8 +253,8 @@ Result<void> checkTogether(const Scenario& scenario)
     if (Result<void> done = checkClock(scenario); !done) {
         return done;
     }
-    if (const auto topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed); !topology) {
-        return topology.error();
+    if (Result<void> done = checkLinks(scenario); !done) {
+        return done;
     }
     return scenario.workload == Workload::training ? checkTraining(scenario) : checkWithoutData(scenario);
 }

@@ -29,11 +29,13 @@ std::string textOf(const std::string& path)
 /// As the command line reads a file.
 std::optional<Scenario> readAs(const std::string& path, const std::vector<std::string>& settings)
 {
-    Result<Scenario> scenario = parseScenario(textOf(path), settings);
+    std::error_code noPath;
+    const std::string folder = std::filesystem::absolute(path, noPath).parent_path().string();
+    Result<Scenario> scenario = parseScenario(textOf(path), settings, folder);
     if (!scenario) {
         return std::nullopt;
     }
-    makePathAbsolute(scenario->dataset, std::filesystem::absolute(path).parent_path().string());
+    makePathAbsolute(scenario->dataset, folder);
     return *scenario;
 }
 

@@ -77,6 +77,10 @@ Json writeParameter(double value, const ParameterInfo& info);
 Json writeTopology(const TopologySpec& topology);
 Result<TopologySpec> readTopology(const Json& json, const std::string& id);
 
+/// Topologies at rising times, each with `at_s` beside its own keys.
+Json writeTopologyChanges(const std::vector<TopologyChange>& changes);
+Result<std::vector<TopologyChange>> readTopologyChanges(const Json& json, const std::string& path);
+
 Json writeFaults(const std::vector<Fault>& faults);
 /// The entries may name \p workers by number and their groups by name.
 Result<std::vector<Fault>> readFaults(const Json& json, const std::string& path, const WorkersSpec& workers);

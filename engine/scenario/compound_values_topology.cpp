@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/compound_values.h"
 
+#include "scenario/keys.h"
+
 namespace gossip::scenario {
 
 namespace {
@@ -22,6 +24,27 @@ Result<std::pair<int, int>> readEdge(const Json& json, const std::string& path)
         return to.error();
     }
     return std::pair(static_cast<int>(*from), static_cast<int>(*to));
+}
+
+Result<TopologyChange> readChange(Json json, const std::string& path, double earliestS)
+{
+    if (Result<void> object = needObject(json, path); !object) {
+        return object.error();
+    }
+    const Result<double> atS = readNumber(json["at_s"], pathTo(path, "at_s"), earliestS, kMaxSeconds);
+    if (!atS) {
+        return atS.error();
+    }
+    json.erase("at_s");
+    const Json id = json["id"];
+    if (!id.is_string() || findTopology(id.get<std::string>()) == nullptr) {
+        return notAllowed(pathTo(path, "id"), id, findKey("topology.id")->info.choices);
+    }
+    const Result<TopologySpec> topology = readTopology(json, id.get<std::string>());
+    if (!topology) {
+        return error(GOSSIP_TEXT("%1: %2"), {path, topology.error().str()});
+    }
+    return TopologyChange{*atS, *topology};
 }
 
 }  // namespace
@@ -65,6 +88,34 @@ Result<TopologySpec> readTopology(const Json& json, const std::string& id)
         topology.edges.push_back(*edge);
     }
     return topology;
+}
+
+Json writeTopologyChanges(const std::vector<TopologyChange>& changes)
+{
+    Json list = Json::array();
+    for (const TopologyChange& change : changes) {
+        list.push_back({{"at_s", change.atS}, {"id", change.topology.id}});
+        list.back().update(writeTopology(change.topology));
+    }
+    return changes.empty() ? Json(Json::value_t::discarded) : list;
+}
+
+Result<std::vector<TopologyChange>> readTopologyChanges(const Json& json, const std::string& path)
+{
+    constexpr std::size_t kMostChanges = 100;
+    if (Result<void> list = needList(json, path, kMostChanges); !list) {
+        return list.error();
+    }
+    std::vector<TopologyChange> changes;
+    for (const Json& each : json) {
+        const Result<TopologyChange> change =
+            readChange(each, pathTo(path, changes.size()), changes.empty() ? 0.0 : changes.back().atS);
+        if (!change) {
+            return change.error();
+        }
+        changes.push_back(*change);
+    }
+    return changes;
 }
 
 }  // namespace gossip::scenario

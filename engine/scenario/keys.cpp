@@ -66,6 +66,7 @@ const Keys& keys()
         addTrainingKeys(all);
         addWorkersKeys(all);
         addExchangeKeys(all);
+        addMeasuredKeys(all);
         addTimeKeys(all);
         return all;
     }();

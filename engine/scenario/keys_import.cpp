@@ -209,8 +209,8 @@ void addSplitKeys(Keys& keys)
         [](auto& s) -> auto& { return s.dataset.split.validationShare; }));
     keys.push_back(valueKey(
         "dataset.split.seed", {0, kMaxExact},
-        {GOSSIP_TEXT("Seed of the split"),
-         GOSSIP_TEXT("Another one draws other parts. The run's own seed changes nothing about who is tested with.")},
+        {GOSSIP_TEXT("Seed of the split"), GOSSIP_TEXT("Another one draws other parts. The run's own seed does not "
+                                                       "change which pictures are held back for testing.")},
         [](auto& s) -> auto& { return s.dataset.split.seed; }));
     keys.push_back(choiceKey(
         "dataset.split.group_from",

@@ -63,6 +63,20 @@ Key linksKey()
         });
 }
 
+Key changesKey()
+{
+    return compoundKey(
+        "topology_changes", [](const Scenario& s) { return writeTopologyChanges(s.topologyChanges); },
+        [](const Json& json, Scenario& s) -> Result<void> {
+            const Result<std::vector<TopologyChange>> changes = readTopologyChanges(json, "topology_changes");
+            if (!changes) {
+                return changes.error();
+            }
+            s.topologyChanges = *changes;
+            return {};
+        });
+}
+
 Key bandwidthKey()
 {
     Key key = valueKey(
@@ -222,6 +236,7 @@ void addExchangeKeys(Keys& keys)
         [](const Scenario& s) { return s.topology.id; },
         [](Scenario& s, const std::string& id) { s.topology.id = id; }));
     keys.push_back(linksKey());
+    keys.push_back(changesKey());
     keys.push_back(valueKey(
         "network.latency_ms", {0, 60000},
         {GOSSIP_TEXT("Latency"), GOSSIP_TEXT("How long every message is on its way at least."), "ms"},

@@ -175,6 +175,12 @@ void addTrainingKeys(Keys& keys)
         {GOSSIP_TEXT("Learning rate"),
          GOSSIP_TEXT("How far one step moves the parameters. Too high diverges, too low learns slowly.")},
         [](auto& s) -> auto& { return s.training.learningRate; }));
+    keys.push_back(choiceKey(
+        "training.optimizer",
+        {GOSSIP_TEXT("Optimizer"),
+         GOSSIP_TEXT("sgd: steps along the gradient. adamw: every parameter has its own size of step; it wants a "
+                     "learning rate near 0.001, and brings its own momentum.")},
+        [](auto& s) -> auto& { return s.training.optimizer; }));
     keys.push_back(valueKey(
         "training.momentum", {0, 0.9999},
         {GOSSIP_TEXT("Momentum"), GOSSIP_TEXT("How much of the last step's direction is kept; 0: none.")},

@@ -19,15 +19,16 @@ namespace {
 constexpr std::string_view kOverrides = "protocol_overrides.";
 constexpr std::size_t kMostLetters = 100;
 
-constexpr std::array<std::string_view, 9> kPercentPaths = {"network.loss",
-                                                           "dataset.label_noise",
-                                                           "dataset.split.test_share",
-                                                           "dataset.split.validation_share",
-                                                           "evaluation.goal",
-                                                           "stop.target_accuracy",
-                                                           "protocol.probability",
-                                                           "training.augment.brightness",
-                                                           "training.augment.contrast"};
+constexpr std::array<std::string_view, 10> kPercentPaths = {"network.loss",
+                                                            "dataset.label_noise",
+                                                            "dataset.split.test_share",
+                                                            "dataset.split.validation_share",
+                                                            "evaluation.goal",
+                                                            "stop.target_accuracy",
+                                                            "protocol.probability",
+                                                            "protocol.quorum",
+                                                            "training.augment.brightness",
+                                                            "training.augment.contrast"};
 
 using Word = std::pair<std::string_view, const char*>;
 
@@ -88,6 +89,16 @@ constexpr auto kOthers = std::to_array<Word>({
     {"consensus", GOSSIP_TEXT("by distance (consensus)")},
     {"network", GOSSIP_TEXT("by the line (network)")},
     {"schedule", GOSSIP_TEXT("by schedule")},
+    {"tokens", GOSSIP_TEXT("within a budget (tokens)")},
+    {"clip", GOSSIP_TEXT("limit the distance (clip)")},
+    {"trimmed", GOSSIP_TEXT("trimmed mean")},
+    {"median", GOSSIP_TEXT("median")},
+    {"local", GOSSIP_TEXT("each sender (EL-Local)")},
+    {"oracle", GOSSIP_TEXT("all together (EL-Oracle)")},
+    {"pairs", GOSSIP_TEXT("random pairs")},
+    {"neighbours", GOSSIP_TEXT("neighbours")},
+    {"sgd", GOSSIP_TEXT("gradient descent (SGD)")},
+    {"adamw", GOSSIP_TEXT("adaptive steps (AdamW)")},
     {"live", GOSSIP_TEXT("real time of this PC")},
     {"simulated", GOSSIP_TEXT("virtual time (simulation)")},
     {"softmax", GOSSIP_TEXT("softmax (one layer)")},
@@ -115,6 +126,10 @@ constexpr auto kLists = std::to_array<Word>({
     {"model.layers", GOSSIP_TEXT("Layers of the model")},
     {"training.schedule.at_epochs", GOSSIP_TEXT("Rate drops after epochs")},
     {"topology.edges", GOSSIP_TEXT("Links")},
+    {"topology_changes", GOSSIP_TEXT("Changes of the topology")},
+    {"network.matrix", GOSSIP_TEXT("Lines by pair")},
+    {"network.trace", GOSSIP_TEXT("Lines over time")},
+    {"workers.trace", GOSSIP_TEXT("Speeds over time")},
     {"faults", GOSSIP_TEXT("Planned disturbances")},
 });
 

@@ -82,6 +82,13 @@ std::vector<int> Scenario::groupOfWorker() const
     return groups;
 }
 
+std::size_t Scenario::topologyChangesBy(double timeS) const
+{
+    const auto next = std::partition_point(topologyChanges.begin(), topologyChanges.end(),
+                                           [timeS](const TopologyChange& each) { return each.atS <= timeS; });
+    return std::size_t(next - topologyChanges.begin());
+}
+
 std::string Scenario::workerName(int worker) const
 {
     if (worker == kServerNode) {
@@ -96,7 +103,8 @@ Result<Scenario> parseScenario(std::string_view json)
     return parseScenario(json, {});
 }
 
-Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides)
+Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides,
+                               const std::string& folder)
 {
     Result<scenario::Json> document = scenario::parseText(json);
     if (!document) {
@@ -105,12 +113,16 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
     if (!document->is_object()) {
         return scenario::readDocument(*document);
     }
+    if (const Result<void> read = scenario::takeTablesIn(*document, folder); !read) {
+        return read.error();
+    }
     for (const std::string& each : overrides) {
         if (const Result<void> applied = scenario::applyOverride(*document, each); !applied) {
             return applied.error();
         }
     }
-    return scenario::readDocument(*document);
+    const Result<void> read = scenario::takeTablesIn(*document, folder.empty() ? "" : ".");
+    return read ? scenario::readDocument(*document) : read.error();
 }
 
 Result<Scenario> checkScenario(const Scenario& scenario)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "sweep/specification.h"
 
+#include "scenario/keys.h"
 #include "scenario/simple_values.h"
 #include "scenario/tree.h"
 #include "sweep/columns.h"
@@ -114,7 +115,7 @@ private:
         if (!m_read.scenario.contains("clock")) {
             m_read.scenario["clock"] = "simulated";
         }
-        return {};
+        return scenario::takeTablesIn(m_read.scenario, folder);
     }
 
     Result<void> readProtocols()

@@ -596,7 +596,7 @@
     </message>
     <message>
         <source>Training a network, or only numbers: averaging (each worker holds a vector and exchanges it) or random-walk (which also adds a random step each time).</source>
-        <translation>ネットワークを学習するか、数値だけを使うかです。「平均だけ」では各計算機が数の列を交換し、「ランダムウォーク」ではさらに毎回乱数を足します。</translation>
+        <translation>ネットワークを学習するか、数値だけを使うかです。「平均だけ」では各計算機が数の列を送り合い、「ランダムウォーク」ではさらに毎回乱数を足します。</translation>
     </message>
     <message>
         <source>Numbers per worker</source>
@@ -1477,10 +1477,6 @@
     <message>
         <source>Adapt p</source>
         <translation>p の自動調整</translation>
-    </message>
-    <message>
-        <source>none: p stays. consensus: each worker exchanges more often the farther what it receives is from its own model. network: as often as its line can carry. schedule: p goes from its first to its last value.</source>
-        <translation>「なし」では p は変わりません。「ずれで調整」は届いたモデルが手元と離れているほど情報交換を増やし、「回線で調整」は回線で送れるだけ情報交換します。「予定どおり」は p を最初の値から最後の値へ変えていきます。</translation>
     </message>
     <message>
         <source>Least p</source>
@@ -2659,7 +2655,7 @@
         <translation>分け方の種</translation>
     </message>
     <message>
-        <source>Another one draws other parts. The run&apos;s own seed changes nothing about who is tested with.</source>
+        <source>Another one draws other parts. The run&apos;s own seed does not change which pictures are held back for testing.</source>
         <translation>変えると分け方が変わります。実験の乱数の種を変えても、確認用は変わりません。</translation>
     </message>
     <message>
@@ -4382,6 +4378,282 @@
         <source>Measured on this PC. The other seeds show how much of a figure is chance.</source>
         <translation>このPCで測定した値です。ほかの乱数の種の値と比べると、偶然による違いの大きさがわかります。</translation>
     </message>
+    <message>
+        <source>Messages altered by the defence: %1. That moved the weighted sum of the models by a distance of %2.</source>
+        <translation>対策で修正したメッセージ：%1件。これにより、モデルの重み付き合計が距離 %2 だけずれました。</translation>
+    </message>
+    <message>
+        <source>Messages altered by the defence: %1.</source>
+        <translation>対策で修正したメッセージ：%1件。</translation>
+    </message>
+    <message>
+        <source>%1, line %2: the column &quot;%3&quot; is not known, or is there twice; allowed, with commas between: %4</source>
+        <translation>%1、%2行目：列「%3」は使えないか、重複しています。使える列（コンマ区切り）：%4</translation>
+    </message>
+    <message>
+        <source>%1, line %2: there are %3 cells; allowed: %4, as in the first line</source>
+        <translation>%1、%2行目：欄が%3個あります。1行目と同じ%4個にしてください</translation>
+    </message>
+    <message>
+        <source>%1, line %2: nobody is called &quot;%3&quot;; allowed: a worker&apos;s name or number (0 to %4), a group, server, or nothing for all</source>
+        <translation>%1、%2行目：「%3」という相手はありません。使えるのは計算機の名前か番号（0～%4）、工場、server、空欄（全台）です</translation>
+    </message>
+    <message>
+        <source>%1, line %2: %3 is not allowed; allowed: %4</source>
+        <translation>%1、%2行目：%3 は使えません。使える範囲：%4</translation>
+    </message>
+    <message>
+        <source>none: p stays. consensus: each worker exchanges more often the farther what it receives is from its own model. network: as often as its line can carry. schedule: p goes from its first to its last value. tokens: never more than a budget of traffic.</source>
+        <translation>「なし」では頻度を変えません。「ばらつき」に合わせると、届いたモデルが自分と違うほど多く送ります。「回線」に合わせると、運べるだけ送ります。「予定」では最初の値から最後の値へ変えます。「上限以内」では、決めた通信量を超えません。</translation>
+    </message>
+    <message>
+        <source>Budget of each worker</source>
+        <translation>1台あたりの通信量の上限</translation>
+    </message>
+    <message>
+        <source>A worker&apos;s pushes never come to more than this, counted from the start of the run.</source>
+        <translation>実験の開始から数えて、1台が送る量はこの上限を超えません。</translation>
+    </message>
+    <message>
+        <source>Messages that may be saved up</source>
+        <translation>ためておける送信回数</translation>
+    </message>
+    <message>
+        <source>So many messages a worker may send in a row after a quiet time.</source>
+        <translation>しばらく送らなかったあと、この回数まで続けて送れます。</translation>
+    </message>
+    <message>
+        <source>Receivers s</source>
+        <translation>送り先の台数 s</translation>
+    </message>
+    <message>
+        <source>To so many random peers goes each model, or each of its fragments.</source>
+        <translation>モデルまたはその各断片を、ランダムに選んだこの台数へ送ります。</translation>
+    </message>
+    <message>
+        <source>Plain means (Epidemic Learning)</source>
+        <translation>単純平均方式（Epidemic Learning）</translation>
+    </message>
+    <message>
+        <source>Every worker sends its model to a few random peers and takes the plain mean of what came. Nobody waits and news spreads fast; without weights the mean of all wanders.</source>
+        <translation>各計算機がランダムな数台にモデルを送り、届いたものと単純に平均します。だれも待たず、速く広まりますが、重みがないので全体の平均は少しずつずれます。</translation>
+    </message>
+    <message>
+        <source>Who draws the receivers</source>
+        <translation>送り先の選び方</translation>
+    </message>
+    <message>
+        <source>local: each sender, among its neighbours. oracle: all together, whatever the topology, so that everybody gets equally many.</source>
+        <translation>「送り手ごと」では、各計算機がつながっている相手から選びます。「全体で」では、つなぎ方に関係なく、全台が同じ数を受け取るように選びます。</translation>
+    </message>
+    <message>
+        <source>Gossip in fragments (DivShare)</source>
+        <translation>断片ゴシップ方式（DivShare）</translation>
+    </message>
+    <message>
+        <source>The model is cut into random fragments, each for other peers; what is not sent in time is dropped. Nobody waits, and even a slow line carries a little to many.</source>
+        <translation>モデルをランダムな断片に分けて別々の相手に送り、間に合わなかった分は捨てます。だれも待たず、遅い回線でも多くの相手に少しずつ届きます。</translation>
+    </message>
+    <message>
+        <source>Fragments</source>
+        <translation>断片の数</translation>
+    </message>
+    <message>
+        <source>Into so many parts a model is cut, each of which travels by itself.</source>
+        <translation>モデルをこの数に分けて、別々に送ります。</translation>
+    </message>
+    <message>
+        <source>Defence against bad models</source>
+        <translation>おかしなモデルへの対策</translation>
+    </message>
+    <message>
+        <source>none: what comes is mixed in as it is. clip: a model that is too far away is brought nearer first. trimmed, median: each number is compared with those of the last senders, and extremes are left out.</source>
+        <translation>「なし」では、届いたモデルをそのまま混ぜます。「距離を制限」では、遠すぎるモデルを近づけてから混ぜます。「刈り込み平均」と「中央値」では、数値ごとに最近の送り手と比べて、極端な値を除きます。</translation>
+    </message>
+    <message>
+        <source>Farthest distance</source>
+        <translation>距離の上限</translation>
+    </message>
+    <message>
+        <source>No model counts as farther away than this; 0: the second largest distance among the last senders.</source>
+        <translation>これより遠いモデルは、この距離まで近づけます。0なら、最近の送り手のうち2番目に遠い距離を使います。</translation>
+    </message>
+    <message>
+        <source>Senders compared</source>
+        <translation>比べる送り手の台数</translation>
+    </message>
+    <message>
+        <source>The newest model of so many different senders is remembered. More stand more bad ones, but are older.</source>
+        <translation>この台数の送り手について、最新のモデルを覚えておきます。多いほどおかしなモデルに強くなりますが、情報は古くなります。</translation>
+    </message>
+    <message>
+        <source>Left out at each end</source>
+        <translation>両端から除く個数</translation>
+    </message>
+    <message>
+        <source>So many of the largest and of the smallest values do not count: as many as there may be bad senders.</source>
+        <translation>大きいほうと小さいほうから、この個数ずつ除きます。おかしな送り手の台数に合わせてください。</translation>
+    </message>
+    <message>
+        <source>Outer learning rate</source>
+        <translation>外側の学習率</translation>
+    </message>
+    <message>
+        <source>How much of what a round of local steps came to is taken; 1: all of it.</source>
+        <translation>ひと区切りの学習の成果を取り入れる割合です。1ならすべてです。</translation>
+    </message>
+    <message>
+        <source>Outer momentum</source>
+        <translation>外側の慣性</translation>
+    </message>
+    <message>
+        <source>How much of the last round&apos;s move is made again. Too much drives apart models that are not all averaged.</source>
+        <translation>前の区切りの動きを繰り返す割合です。全台で平均しない方式では、大きすぎるとモデルが離れていきます。</translation>
+    </message>
+    <message>
+        <source>Mean with momentum (DiLoCo)</source>
+        <translation>慣性つき定期同期方式（DiLoCo）</translation>
+    </message>
+    <message>
+        <source>As local SGD, but the mean of all is carried further by a momentum from round to round. Made for rare exchanges; at each of them everybody waits for the slowest, and one crash stops all.</source>
+        <translation>定期同期方式の平均に、区切りごとの慣性を加えます。情報交換が少ない場合に向きますが、そのたびに全台がいちばん遅い1台を待ち、1台の故障で全台が止まります。</translation>
+    </message>
+    <message>
+        <source>Who meets</source>
+        <translation>情報交換の相手</translation>
+    </message>
+    <message>
+        <source>pairs: random pairs of all workers, others in every round. neighbours: all neighbours of the topology.</source>
+        <translation>「ランダムな2台の組」では、毎回全台の中から組を選び直します。「隣の計算機」では、つながっているすべての相手と情報交換します。</translation>
+    </message>
+    <message>
+        <source>Gossip with momentum (after GASLoC)</source>
+        <translation>慣性つきゴシップ方式（GASLoC型）</translation>
+    </message>
+    <message>
+        <source>DiLoCo&apos;s rounds and momentum, but a worker meets only one random partner or its neighbours. Little traffic and no centre; partners wait for each other.</source>
+        <translation>DiLoCoと同じ区切りと慣性を使い、ランダムな1台か隣の計算機とだけ情報交換します。通信量が少なく中心もありませんが、相手どうしは待ち合います。</translation>
+    </message>
+    <message>
+        <source>Pairs with momentum (NoLoCo)</source>
+        <translation>慣性つきペア方式（NoLoCo）</translation>
+    </message>
+    <message>
+        <source>After each round of local steps random pairs move towards their middle, with a momentum. One message a round and never a mean of all; the two wait for each other.</source>
+        <translation>区切りごとに、ランダムな2台が慣性をつけて互いの中間へ近づきます。1区切りに1通だけ送り、全台の平均は取りません。2台は互いを待ちます。</translation>
+    </message>
+    <message>
+        <source>Quorum</source>
+        <translation>統合に必要な割合</translation>
+    </message>
+    <message>
+        <source>The server merges a fragment once this share of the workers has sent it. With fewer alive nothing is merged.</source>
+        <translation>この割合の計算機から断片が届くと、中央サーバーが統合します。稼働中の台数が足りないと統合されません。</translation>
+    </message>
+    <message>
+        <source>Grace time</source>
+        <translation>猶予時間</translation>
+    </message>
+    <message>
+        <source>So long the server waits for the others after the quorum is there.</source>
+        <translation>必要な数がそろったあと、中央サーバーが残りを待つ時間です。</translation>
+    </message>
+    <message>
+        <source>Quorum server (after Decoupled DiLoCo)</source>
+        <translation>定足数サーバー方式（Decoupled DiLoCo型）</translation>
+    </message>
+    <message>
+        <source>Workers send fragments to a server and never wait; it merges as soon as enough of them are there. Slow and dead workers stop nobody, but without the server nobody exchanges.</source>
+        <translation>各計算機は断片を中央サーバーに送り、返事を待ちません。必要な数が届けば統合されるので、遅い計算機や故障では止まりませんが、中央サーバーがなければ情報交換できません。</translation>
+    </message>
+    <message>
+        <source>Sums along a tree (RelaySGD)</source>
+        <translation>中継方式（RelaySGD）</translation>
+    </message>
+    <message>
+        <source>Workers pass sums of models along a tree, so that each gets the exact mean, a few steps late. Good with uneven data, but neighbours wait for each other, and one crash or cut divides the tree.</source>
+        <translation>モデルの合計を木に沿って中継し、全台が数回遅れで正確な平均を得ます。データの偏りに強い一方、隣どうしが待ち合い、故障や回線断が1つあると木が分かれます。</translation>
+    </message>
+    <message>
+        <source>%1 workers; lines or speeds by the scenario&apos;s tables; %2</source>
+        <translation>計算機%1台、回線や速さは実験条件の表のとおり、%2</translation>
+    </message>
+    <message>
+        <source>topology_changes: with %1 neighbours go in step, and could not agree on the round in which links change; choose a protocol such as gosgd</source>
+        <translation>topology_changes：%1 では隣どうしが歩調を合わせるため、途中でつなぎ方を変えられません。gosgd などの学習方式を選んでください</translation>
+    </message>
+    <message>
+        <source>network.delivery: messages that are sent again would break the budget of protocol.adapt; allowed: best-effort</source>
+        <translation>network.delivery：再送すると protocol.adapt の通信量の上限を守れません。best-effort にしてください</translation>
+    </message>
+    <message>
+        <source>%1: %2 cannot be read as a table; allowed: a CSV file in UTF-8 of at most %3 kB</source>
+        <translation>%1：%2 を表として読めません。使えるのは %3 kB までのUTF-8のCSVファイルです</translation>
+    </message>
+    <message>
+        <source>Optimizer</source>
+        <translation>更新の方法（オプティマイザー）</translation>
+    </message>
+    <message>
+        <source>sgd: steps along the gradient. adamw: every parameter has its own size of step; it wants a learning rate near 0.001, and brings its own momentum.</source>
+        <translation>SGDは勾配に沿って更新します。AdamWはパラメータごとに更新の幅を調整します。AdamWの学習率は0.001前後が目安で、慣性は内蔵されています。</translation>
+    </message>
+    <message>
+        <source>within a budget (tokens)</source>
+        <translation>上限以内（トークン）</translation>
+    </message>
+    <message>
+        <source>limit the distance (clip)</source>
+        <translation>距離を制限（クリップ）</translation>
+    </message>
+    <message>
+        <source>trimmed mean</source>
+        <translation>刈り込み平均</translation>
+    </message>
+    <message>
+        <source>median</source>
+        <translation>中央値</translation>
+    </message>
+    <message>
+        <source>each sender (EL-Local)</source>
+        <translation>送り手ごと（EL-Local）</translation>
+    </message>
+    <message>
+        <source>all together (EL-Oracle)</source>
+        <translation>全体で（EL-Oracle）</translation>
+    </message>
+    <message>
+        <source>random pairs</source>
+        <translation>ランダムな2台の組</translation>
+    </message>
+    <message>
+        <source>neighbours</source>
+        <translation>隣の計算機</translation>
+    </message>
+    <message>
+        <source>gradient descent (SGD)</source>
+        <translation>勾配降下法（SGD）</translation>
+    </message>
+    <message>
+        <source>adaptive steps (AdamW)</source>
+        <translation>自動調整（AdamW）</translation>
+    </message>
+    <message>
+        <source>Changes of the topology</source>
+        <translation>つなぎ方の変更</translation>
+    </message>
+    <message>
+        <source>Lines by pair</source>
+        <translation>組ごとの回線</translation>
+    </message>
+    <message>
+        <source>Lines over time</source>
+        <translation>回線の時間変化</translation>
+    </message>
+    <message>
+        <source>Speeds over time</source>
+        <translation>速さの時間変化</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -5940,8 +6212,8 @@ Hキーで復旧します。</translation>
         <translation>実験を始めると、モデルどうしの離れ具合がここに出ます。</translation>
     </message>
     <message>
-        <source>Predicted</source>
-        <translation>予測</translation>
+        <source>Rough forecast</source>
+        <translation>おおよその予測</translation>
     </message>
 </context>
 <context>
@@ -6108,6 +6380,10 @@ Hキーで復旧します。</translation>
     <message>
         <source>Exchange frequency as before</source>
         <translation>情報交換の頻度が元に戻りました</translation>
+    </message>
+    <message>
+        <source>Workers in its average from now on: %1</source>
+        <translation>平均に含まれる台数：%1</translation>
     </message>
 </context>
 <context>
@@ -6446,6 +6722,18 @@ Hキーで復旧します。</translation>
         <source>%1: allowed is %2–%3%4 (entered: %5).</source>
         <translation>%1は%2～%3%4です（入力：%5）。</translation>
     </message>
+    <message>
+        <source>the opposite of its model</source>
+        <translation>符号を逆にしたモデル</translation>
+    </message>
+    <message>
+        <source>ten times its model</source>
+        <translation>10倍にしたモデル</translation>
+    </message>
+    <message>
+        <source>what it learns from swapped labels</source>
+        <translation>入れ替えたラベルで学んだモデル</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::FaultStrip</name>
@@ -6621,6 +6909,10 @@ Bring it back first, or select another one.</source>
     <message>
         <source>%1 sends noise</source>
         <translation>%1が雑音を送信</translation>
+    </message>
+    <message>
+        <source>%1 learns swapped labels</source>
+        <translation>%1 が入れ替えたラベルで学習</translation>
     </message>
 </context>
 <context>
@@ -8247,10 +8539,6 @@ Predicted for exchanges alone: %2</source>
         </translation>
     </message>
     <message>
-        <source>%1 Drag the blue mark to your guess, then press [Run].</source>
-        <translation>%1青い印を予想の位置まで動かし、［実験を始める］を押してください。</translation>
-    </message>
-    <message>
         <source>Run</source>
         <translation>実験を始める</translation>
     </message>
@@ -8287,10 +8575,6 @@ Predicted for exchanges alone: %2</source>
         <translation>結果は「%1」でした（予想は「%2」）。</translation>
     </message>
     <message>
-        <source>You had a hand in this run, so its figures are its own. %1</source>
-        <translation>この実験には手が加わっているので、数値はこの回だけのものです。%1</translation>
-    </message>
-    <message>
         <source>Next</source>
         <translation>次へ</translation>
     </message>
@@ -8305,6 +8589,18 @@ Predicted for exchanges alone: %2</source>
     <message>
         <source>Next pupil</source>
         <translation>次の生徒へ</translation>
+    </message>
+    <message>
+        <source>%1 Drag the mark to your guess, then press [Run].</source>
+        <translation>%1印を予想の位置まで動かし、［実験を始める］を押してください。</translation>
+    </message>
+    <message>
+        <source>Measured: %1, &quot;%2&quot;.</source>
+        <translation>結果：%1（%2）</translation>
+    </message>
+    <message>
+        <source>You had a hand in this run, so the lesson&apos;s reason may not fit it. For the reason, press [Start again] and let it run by itself.</source>
+        <translation>この実験には手が加わったため、教材の説明が当てはまらないことがあります。説明を見るには、［最初に戻す］を押して、そのまま最後まで実験してください。</translation>
     </message>
 </context>
 <context>
@@ -8402,6 +8698,10 @@ Predicted for exchanges alone: %2</source>
     <message>
         <source>Copied: versions, this PC, the settings and the newest messages. No pictures, and no folders. Paste it where you ask for help.</source>
         <translation>コピーしました：バージョン、このPC、設定、最新のメッセージ。画像とフォルダー名は含みません。問い合わせの文面に貼り付けてください。</translation>
+    </message>
+    <message>
+        <source>Make your guess first.</source>
+        <translation>先に予想してください。</translation>
     </message>
 </context>
 <context>
@@ -9379,7 +9679,7 @@ What was recorded until then is kept.</source>
         <translation>仮想時間では、学習と通信にかかる時間を計算するので、速さを比べられます。実時間ではこのPCのコアを全員で分け合うため、速さの比較には向きません。</translation>
     </message>
     <message>
-        <source>Longest distance</source>
+        <source>Give up after</source>
         <translation>打ち切り</translation>
     </message>
     <message>
@@ -9437,6 +9737,10 @@ What was recorded until then is kept.</source>
     <message>
         <source>Accuracy of each protocol in the race</source>
         <translation>方式比較：方式ごとの正解率</translation>
+    </message>
+    <message>
+        <source>but for what the scenario&apos;s tables say</source>
+        <translation>実験条件の表にあるものは表のとおり</translation>
     </message>
 </context>
 <context>
@@ -10351,7 +10655,7 @@ What has happened stays.</source>
     </message>
     <message>
         <source>Seeds</source>
-        <translation>シード数</translation>
+        <translation>乱数の種の数</translation>
     </message>
     <message>
         <source>Remove</source>
@@ -10900,10 +11204,6 @@ What has happened stays.</source>
         <translation>はじめての案内 2/3：互いに学び合う</translation>
     </message>
     <message>
-        <source>Each dot on the map is a model on its way; no picture travels. Wait until the lines pass what one plant could reach alone.</source>
-        <translation>図の動く点は送信中のモデルです。画像は送りません。線が「1工場の上限」を超えるまで見てみましょう。</translation>
-    </message>
-    <message>
         <source>A first look, 3/3: cut the line</source>
         <translation>はじめての案内 3/3：回線を切る</translation>
     </message>
@@ -10942,6 +11242,10 @@ What has happened stays.</source>
     <message>
         <source>Ends the tour; a run goes on. Help ▸ A first look begins it again.</source>
         <translation>案内を終えます。実験は続きます。「ヘルプ ▸ はじめての案内」でもう一度始められます。</translation>
+    </message>
+    <message>
+        <source>Each dot on the map is a model on its way; no picture travels. When the lines are above the limit of one plant, press [Next].</source>
+        <translation>図の動く点は送信中のモデルです。画像は送りません。線が「1工場の上限」を超えたら、［次へ］を押してください。</translation>
     </message>
 </context>
 <context>

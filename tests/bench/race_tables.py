@@ -10,7 +10,9 @@ import re
 import sys
 
 ORDER = ["healthy-cluster", "slow-network", "straggler", "lossy-network", "crash-and-rejoin", "server-crash", "cut-in-two", "uneven-data",
-         "many-workers", "paper-setting"]
+         "many-workers", "one-rotten-machine", "slow-lines-fragments", "modern-server", "traffic-cap", "paper-setting"]
+OVERVIEW = "At a glance"
+IN_OVERVIEW = ["healthy-cluster", "slow-network", "straggler", "lossy-network", "crash-and-rejoin", "cut-in-two", "uneven-data", "many-workers"]
 
 
 def seconds(value):
@@ -82,12 +84,30 @@ def rates(folder):
     return f"p = {scenario['protocol']['probability']}, the others exchange every {tau} steps (a rate of {1 / tau:.2g}): "
 
 
+def overview(root, old):
+    """Those who took part in all of these races: when they reached the goal, and what they paid on the first one."""
+    races = [{row["protocol"]: row for row in json.loads((root / name / "race.json").read_text())["standings"]} for name in IN_OVERVIEW]
+    field = [protocol for protocol in races[0] if all(protocol in race for race in races)]
+    times = [{p: race[p]["time_to_target_s"]["mean"] for p in field if race[p]["reached"] == race[p]["runs"]} for race in races]
+    lines = [f"## {OVERVIEW}", "", "Seconds to the goal, the soonest in bold; in brackets the final accuracy where a seed did not get there. "
+             "Traffic to the goal and final accuracy are those of the healthy cluster.", "",
+             "| protocol | " + " | ".join(f"[{name}](#{name})" for name in IN_OVERVIEW) + " | traffic | accuracy [%] |", "|---" + "|--:" * (len(races) + 2) + "|"]
+    for p in field:
+        cells = [f"({100 * race[p]['accuracy']['mean']:.0f} %)" if p not in time else
+                 f"**{seconds(time[p])}**" if seconds(time[p]) == seconds(min(time.values())) else seconds(time[p]) for race, time in zip(races, times)]
+        paid = [size(races[0][p]["bytes_to_target"]["mean"]), percent(races[0][p]["accuracy"]["mean"])]
+        lines.append("| " + " | ".join([p] + cells + paid) + " |")
+    return "\n".join(lines + ["", judgement(old), ""])
+
+
 def main():
     root, file = pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2])
     introduction, *sections = re.split(r"^## ", file.read_text(), flags=re.M)
     old = {text.split("\n", 1)[0].strip(): text.rstrip() for text in sections}
     races = sorted(path.parent for path in root.glob("*/race.json"))
     print(introduction.rstrip() + "\n")
+    glance = old.pop(OVERVIEW, OVERVIEW)
+    print(overview(root, glance) if all(root / name in races for name in IN_OVERVIEW) else f"## {glance}\n")
     for name in ORDER + [name for name in old if name not in ORDER]:
         folders = [path for path in races if path.name == name or re.fullmatch(re.escape(name) + r"-[0-9.]+", path.name)]
         if folders:

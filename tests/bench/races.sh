@@ -15,7 +15,7 @@ usage: tests/bench/races.sh [--cli PATH] [--seeds 1,2,3] [--threads N] [--out DI
   --cifar FOLDER  CIFAR-10's files; without it paper-setting is left out
   SCENARIO...     only these (default: all reference scenarios)
 
-On two quiet cores all races on Fashion-MNIST take about twenty minutes, paper-setting with one seed a quarter of an hour.
+On two quiet cores all races on Fashion-MNIST take about half an hour, paper-setting with one seed a quarter of an hour.
 HELP
 }
 
@@ -47,7 +47,8 @@ if ! "$python" -c 'import matplotlib'; then
 fi
 wanted=("$@")
 if [[ ${#wanted[@]} == 0 ]]; then
-    wanted=(healthy-cluster slow-network straggler lossy-network crash-and-rejoin server-crash cut-in-two uneven-data many-workers)
+    wanted=(healthy-cluster slow-network straggler lossy-network crash-and-rejoin server-crash cut-in-two uneven-data many-workers
+        one-rotten-machine slow-lines-fragments modern-server traffic-cap)
     if [[ -n $cifar ]]; then
         wanted+=(paper-setting)
     fi
@@ -64,18 +65,23 @@ race() {
     "$cli" race "$scenario" --protocols "$protocols" --seeds "$seeds" "${threads[@]}" --out "$folder" "$@" > /dev/null
 }
 
-# Everybody races on the healthy cluster; elsewhere those whom the scenario is about.
+# Everybody races on the healthy cluster; elsewhere the newer ones and one of each older kind, or those whom the scenario is about.
 everybody=$("$cli" list protocols | awk '/^[^ ]/ { printf "%s%s", separator, $1; separator = "," }')
+field=gosgd,ad-psgd,epidemic,divshare,gasloc,noloco,relay,allreduce,local-sgd,diloco,easgd,decoupled
 declare -A racers=(
     [healthy-cluster]=$everybody
-    [slow-network]=gosgd,ad-psgd,easgd,downpour,allreduce,local-sgd
-    [straggler]=gosgd,ad-psgd,easgd,allreduce,local-sgd
-    [lossy-network]=gosgd,ad-psgd,easgd,allreduce,local-sgd
-    [crash-and-rejoin]=gosgd,ad-psgd,easgd,allreduce,local-sgd
-    [server-crash]=gosgd,ad-psgd,easgd,downpour
-    [cut-in-two]=gosgd,easgd,allreduce,local-sgd
-    [uneven-data]=gosgd,ad-psgd,easgd,allreduce,local-sgd,isolated
-    [many-workers]=gosgd,easgd,allreduce,local-sgd
+    [slow-network]=$field
+    [straggler]=$field
+    [lossy-network]=$field
+    [crash-and-rejoin]=$field
+    [server-crash]=gosgd,easgd,downpour,decoupled
+    [cut-in-two]=$field
+    [uneven-data]=$field,isolated
+    [many-workers]=$field
+    [one-rotten-machine]=gosgd,ad-psgd,epidemic,noloco,local-sgd,decoupled
+    [slow-lines-fragments]=gosgd,epidemic,divshare,noloco,local-sgd
+    [modern-server]=gosgd,easgd,diloco,decoupled
+    [traffic-cap]=gosgd,epidemic,noloco,local-sgd,diloco
 )
 for scenario in "${wanted[@]}"; do
     echo "$scenario" >&2

@@ -2,6 +2,8 @@
 // Reports from the command line: without a display, in the language that is asked for.
 #include "support/programs.h"
 
+#include <gossip/classroom.h>
+
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -27,6 +29,7 @@ class TestReports : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void aServerMakesReportsInBothLanguages();
+    void aLessonGoesOnPaperAndItsGuessesAreCounted();
     void aSweepsFolderGivesAReport();
     void whatIsNoFolderOrNoReportIsRefused();
 
@@ -63,6 +66,23 @@ void TestReports::aServerMakesReportsInBothLanguages()
     const QString pdf = m_folder.filePath(QStringLiteral("report.pdf"));
     QCOMPARE(cli({QStringLiteral("report"), m_run, pdf}, server("C")).code, 0);
     QVERIFY(contentOf(pdf).startsWith("%PDF-"));
+}
+
+void TestReports::aLessonGoesOnPaperAndItsGuessesAreCounted()
+{
+    const QString page = m_folder.filePath(QStringLiteral("sheet.html"));
+    for (const bool isTeachers : {false, true}) {
+        QCOMPARE(cli({"lesson", isTeachers ? "answers" : "worksheet", "03-push", page, "--language", "ja"}, server("C"))
+                     .code,
+                 0);
+        QVERIFY(contentOf(page).contains("問2"));
+        QCOMPARE(contentOf(page).contains("乱数の種 3"), isTeachers);
+    }
+    const QStringList count = {"lesson", "guesses", "03-push", m_folder.path()};
+    QCOMPARE(cli(count).code, 2);
+    const auto lesson = gossip::readLesson(GOSSIP_SOURCE_DIR "/resources/lessons/03-push");
+    QVERIFY(gossip::handIn(*lesson, {"a", {{"weights", {2, 1.0}}}}, m_folder.path().toStdString()));
+    QVERIFY(cli(count).out.contains("1  Those of all alike  <- measured"));
 }
 
 void TestReports::aSweepsFolderGivesAReport()

@@ -411,15 +411,15 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
                     cut << button->text();
                 }
             }
-            // The longest that can be said at the end: of a run that somebody had a hand in.
-            const QString hand = LessonBar::tr("You had a hand in this run, so its figures are its own. %1");
+            // The longest that can be said at the end: with what is chance.
+            const QString chance = LessonBar::tr(" Chance alone moves this figure by some %1 points.");
             const std::string why = gossip::withFigures(byLanguage(step.why).toStdString(),
                                                         [](const std::string&) { return std::string("88.8 %"); });
             for (const QLabel* label : labels) {
                 if (label->wordWrap()) {
                     const QRect room(0, 0, label->width(), 10000);
                     const int high = QFontMetrics(label->font())
-                                         .boundingRect(room, Qt::TextWordWrap, hand.arg(QString::fromStdString(why)))
+                                         .boundingRect(room, Qt::TextWordWrap, QString::fromStdString(why) + chance)
                                          .height();
                     if (high > label->parentWidget()->height()) {
                         cut << QStringLiteral("%1 > %2: ").arg(high).arg(label->parentWidget()->height()) +

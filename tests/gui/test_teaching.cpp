@@ -38,6 +38,7 @@ private Q_SLOTS:
     void init();
     void firstGuessesReachTheTeacher();
     void aLockedWindowHasNoWayOut();
+    void nothingRunsBeforeItsGuess();
     void aFolderThatTakesNothingIsTold();
     void sheetsAreWrittenOrCancelled();
     void aDroppedLessonStandsBesideTheOthers();
@@ -132,6 +133,21 @@ void TestTeaching::aLockedWindowHasNoWayOut()
     QVERIFY(!find<LessonBar>()->isHidden());
     QVERIFY(window.close());
     QCOMPARE(asked, QStringList());
+}
+
+void TestTeaching::nothingRunsBeforeItsGuess()
+{
+    m_rig.window->lockTo(lessonCalled("04-one-machine"), m_folder->path());
+    m_rig.lab().start();
+    m_rig.lab().step();
+    QVERIFY(!m_rig.lab().run()->isActive() && !find("lessonRun")->isEnabled());
+    QTest::keyClick(find<GuessMark>(), Qt::Key_Up);
+    m_rig.lab().step();  // which changes the run
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    m_rig.lab().run()->setPace(0.0);
+    m_rig.window->actions().start->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QVERIFY(find<LessonBar>()->text().startsWith(QStringLiteral("You had a hand")));
 }
 
 void TestTeaching::aFolderThatTakesNothingIsTold()

@@ -116,7 +116,12 @@ void TestResumedRuns::aRaisedLimitLeavesTheFilesOfALongerRun()
     QFETCH(std::string, less);
     QFETCH(std::string, more);
     const auto scenario = [&](const std::string& limit) {
-        return scenarioFrom(kTraining, {"protocol.id=" + protocol, "stop.seconds=8", limit});
+        std::vector<std::string> settings = {"protocol.id=" + protocol, "stop.seconds=8", limit};
+        if (protocol == "noloco") {  // the other optimiser's state, and what goes by the clock
+            settings.insert(settings.end(), {"training.optimizer=adamw", "training.learning_rate=0.001",
+                                             R"(workers.trace=["time_s,speed", "0.1,0.8", "0.9,1"])"});
+        }
+        return scenarioFrom(kTraining, settings);
     };
     const std::string whole = m_dir->filePath(QStringLiteral("whole")).toStdString();
     startRun(scenario(more), {.folder = whole, .threads = 2})->wait();

@@ -129,6 +129,11 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     Scenario scenario = vectorScenario(Workload::randomWalk, kFaultWorkers, 16, 0.3, seed);
     scenario.protocol.id = protocol.toStdString();
     scenario.protocol.parameters.clear();
+    for (const ParameterInfo& parameter : findProtocol(scenario.protocol.id)->parameters) {
+        if (!parameter.choices.empty()) {  // each defence, and each way to adapt or to find partners
+            scenario.protocol.parameters[parameter.key] = double(seed % parameter.choices.size());
+        }
+    }
     const Result<Scenario> checked = checkScenario(scenario);
     QVERIFY(checked);
     SerialRig rig(*checked);

@@ -258,7 +258,7 @@ private:
             json["factor"] = real(1, 10);
         }
         if (kind == "corrupt") {
-            maybe(json, "mode", pick({"nan", "noise"}));
+            maybe(json, "mode", pick({"nan", "noise", "sign-flip", "scale", "label-flip"}));
         }
         if (kind == "probability") {
             json["probability"] = real(0, 1);

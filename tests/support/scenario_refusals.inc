@@ -23,12 +23,12 @@ row("zero byte", QByteArray("{}\0{", 4), "byte 3: zero bytes are not allowed; al
 row("a list", "[]", "The scenario is []; allowed: an object such as {\"schema_version\": 1}");
 row("key given twice", R"({"training": {"batch": 1, "batch": 2}})", "training.batch: this key is given twice; allowed: once");
 row("unknown key with a near one", R"({"workers": {"cuont": 3}})",
-    "workers.cuont: this key is not known; nearest: count; allowed: count, speed, step_ms, step_jitter, names, groups");
+    "workers.cuont: this key is not known; nearest: count; allowed: count, speed, step_ms, step_jitter, names, groups, trace");
 row("unknown key", R"({"stop": {"whenever": 3}})",
     "stop.whenever: this key is not known; allowed: epochs, seconds, steps, target_accuracy");
 row("a path as a key", R"({"workload_options": {}, "stop.epochs": 1})",
     "stop.epochs: this key is not known; allowed: schema_version, name, title, description, seed, workload, workload_options, dataset, "
-    "model, training, workers, protocol, protocol_overrides, topology, network, faults, scenes, clock, stop, recording, evaluation, checkpoint");
+    "model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, scenes, clock, stop, recording, evaluation, checkpoint");
 row("section is no object", R"({"training": 3})", "training: 3 is not an object; allowed: keys and values in braces");
 row("version", R"({"schema_version": 2})", "schema_version: 2 is not allowed; allowed: 1 to 1");
 row("below the range", R"({"training": {"batch": 0}})", "training.batch: 0 is not allowed; allowed: 1 to 4096");
@@ -39,7 +39,7 @@ row("number for a truth value", R"({"training": {"nesterov": 1}})", "training.ne
 row("number for a text", R"({"name": 1})", "name: 1 is not a text; allowed: a text in quotation marks, 1–100 characters");
 row("unknown word", R"({"workload": "learning"})", "workload: \"learning\" is not allowed; allowed: training, averaging, random-walk");
 row("unknown model", R"({"model": {"id": "vgg"}})", "model.id: \"vgg\" is not allowed; allowed: softmax, mlp, lenet5, easgd-cnn, small-cnn");
-row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not allowed; allowed: gosgd, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, allreduce, local-sgd, d-psgd, gossip-pga, easgd, eamsgd, downpour, isolated, pooled");
+row("unknown protocol", R"({"protocol": {"id": "telepathy"}})", "protocol.id: \"telepathy\" is not allowed; allowed: gosgd, gossip-average, elastic-gossip, ad-psgd, push-sum, choco, epidemic, divshare, allreduce, local-sgd, d-psgd, gossip-pga, relay, easgd, eamsgd, downpour, diloco, gasloc, noloco, decoupled, isolated, pooled");
 row("unknown topology", R"({"topology": {"id": "mesh"}})", "topology.id: \"mesh\" is not allowed; allowed: complete, ring, torus, "
     "exponential, one-peer-exponential, star, erdos-renyi, small-world, edges");
 row("another topology's parameter", R"({"topology": {"id": "ring", "degree": 4}})",

@@ -89,7 +89,9 @@ void TestComparison::keysThatDifferAreFound_data()
                                        << Keys{"protocol.id", "protocol.rho"};
     QTest::newRow("chosen") << Keys{"network.delivery=reliable"} << Keys{} << Keys{"network.delivery"};
     QTest::newRow("only one has it") << Keys{"protocol.id=gossip-average"} << Keys{"protocol.id=isolated"}
-                                     << Keys{"protocol.id", "protocol.probability"};
+                                     << Keys{"protocol.id",          "protocol.clip_radius",
+                                             "protocol.merge",       "protocol.merge_senders",
+                                             "protocol.probability", "protocol.trim"};
 }
 
 void TestComparison::keysThatDifferAreFound()

@@ -185,6 +185,10 @@ void TestExchangeMemory::slowLinksHoldFewModels_data()
     for (const char* protocol : {"elastic-gossip", "ad-psgd", "easgd", "downpour"}) {
         QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // questions and answers
     }
+    for (const auto& [protocol, each] : {std::pair("epidemic", 2), std::pair("divshare", 16), std::pair("relay", 2),
+                                         std::pair("gasloc", 1), std::pair("decoupled", 8)}) {  // messages a round
+        QTest::newRow(protocol) << protocol << 0.0 << 3 * each * kWorkers;
+    }
     QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
     for (const char* protocol :
          {"d-psgd", "gossip-pga", "choco", "allreduce", "local-sgd"}) {  // whole rounds to 7 others

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "nn/adamw.h"
 #include "nn/sgd.h"
 
 #include <QTest>
 
 #include <cmath>
+#include <map>
 #include <vector>
 
 using namespace gossip;
@@ -29,6 +31,7 @@ private Q_SLOTS:
     void nesterovLooksOneStepFurther();
     void weightDecayPullsToZeroAndPassesThroughMomentum();
     void withoutMomentumNoVelocityIsNeeded();
+    void adamwStepsAsPyTorch();
     void constantRateStays();
     void stepRateFallsAtItsEpochs();
     void cosineEndsAtItsOwnEpochOrAtTheStop();
@@ -98,6 +101,28 @@ void TestSgd::withoutMomentumNoVelocityIsNeeded()
     nn::sgdUpdate(with, velocity, gradient, 0.1F, 1e-30F, 0.01F, false);  // momentum that vanishes
     nn::sgdUpdate(without, {}, gradient, 0.1F, 0.0F, 0.01F, false);
     QCOMPARE(with, without);
+}
+
+/// Golden steps of torch.optim.AdamW(lr=0.05, weight_decay=0.1), version 1.13. Of the last number ε decides.
+void TestSgd::adamwStepsAsPyTorch()
+{
+    const std::map<std::uint64_t, std::vector<float>> golden = {
+        {1, {9.44999993e-01F, -1.94000006e+00F, 4.47500020e-01F, 0.00000000e+00F, 1.63863500e-04F}},
+        {2, {8.90673101e-01F, -1.88047099e+00F, 3.96352768e-01F, 0.00000000e+00F, 8.76638005e-05F}},
+        {30, {6.95428789e-01F, -1.57480705e+00F, 2.23954827e-01F, 0.00000000e+00F, -1.25430815e-04F}},
+    };
+    std::vector<float> x = {1.0F, -2.0F, 0.5F, 0.0F, 3e-4F};
+    std::vector<float> moments(2 * x.size());
+    for (std::uint64_t step = 1; step <= 30; ++step) {
+        std::vector<float> gradient = x;
+        for (float& value : gradient) {
+            value = value * value * value * (step % 3 != 0 ? 1.0F : -2.0F);
+        }
+        nn::adamwUpdate(x, moments, gradient, 0.05F, 0.1F, step);
+        for (std::size_t i = 0; golden.contains(step) && i < x.size(); ++i) {
+            QVERIFY(std::abs(x[i] - golden.at(step)[i]) <= 1e-4F * std::abs(golden.at(step)[i]));
+        }
+    }
 }
 
 void TestSgd::constantRateStays()

@@ -47,7 +47,7 @@ bool Lab::isHinderedBy(Obstacle what)
 bool Lab::mayBegin()
 {
     return !m_run.isActive() && !isHinderedBy(Obstacle::invalidEntry) && !isHinderedBy(Obstacle::race) &&
-           !isHinderedBy(Obstacle::search) && !isHinderedBy(Obstacle::data);
+           !isHinderedBy(Obstacle::search) && !isHinderedBy(Obstacle::data) && !isHinderedBy(Obstacle::guess);
 }
 
 void Lab::start()

@@ -23,8 +23,9 @@ public:
     [[nodiscard]] const gossip::Scenario& scenario() const;
 
     /// What keeps runs from beginning: an entry that is not allowed (also races and saving), a race or a search under
-    /// way (each also the other), own data in front that cannot be learnt from yet.
-    enum class Obstacle { invalidEntry, race, search, data };
+    /// way (each also the other), own data in front that cannot be learnt from yet, a pupil's guess that is not made
+    /// yet.
+    enum class Obstacle { invalidEntry, race, search, data, guess };
     Q_ENUM(Obstacle)
     void setObstacle(Obstacle what, bool stands);
     [[nodiscard]] bool has(Obstacle what) const { return m_obstacles.contains(what); }

@@ -42,13 +42,14 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* why)
         return std::nullopt;
     }
     const QByteArray json = file.read(kLargestScenario + 1);
-    auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())});
+    const std::string folder = QFileInfo(file).absolutePath().toStdString();
+    auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())}, {}, folder);
     if (!parsed) {
         *why =
             ScenarioDocument::tr("%1 is not a scenario that can be opened. %2").arg(shown, engineText(parsed.error()));
         return std::nullopt;
     }
-    gossip::makePathAbsolute(parsed->dataset, QFileInfo(file).absolutePath().toStdString());
+    gossip::makePathAbsolute(parsed->dataset, folder);
     return *parsed;
 }
 

@@ -23,7 +23,7 @@ void DivergenceChart::configure()
 {
     m_distance.label = tr("All workers");
     m_factor = gossip::predictedContraction(scenario());
-    m_predicted.label = m_factor ? tr("Predicted") : QString();
+    m_predicted.label = m_factor ? tr("Rough forecast") : QString();
 }
 
 void DivergenceChart::take(const gossip::RunUpdate& update)

@@ -167,7 +167,7 @@ void GuessMark::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const double guessY = yOf(value());
-    painter.setPen(QPen(colors.primary, 2.0, Qt::DashLine));
+    painter.setPen(QPen(colors.*m_color, 2.0, Qt::DashLine));
     painter.drawPolyline(line());
     if (m_truth) {
         const double truthY = yOf(*m_truth);
@@ -178,7 +178,7 @@ void GuessMark::paintEvent(QPaintEvent*)
         painter.drawLine(QPointF(x, guessY), QPointF(x, truthY));
         drawFlag(painter, m_truthFlag, truthText(), colors.ink, colors.panel);
     }
-    drawFlag(painter, m_flag, guessText(), colors.primary, colors.primaryText);
+    drawFlag(painter, m_flag, guessText(), colors.*m_color, colors.primaryText);
     if (hasFocus()) {
         painter.setPen(QPen(colors.ink, 2.0));
         painter.setBrush(Qt::NoBrush);
@@ -193,6 +193,9 @@ void GuessMark::mousePressEvent(QMouseEvent* event)
     }
     m_grabbed = event->position().y() - yOf(value());
     m_pen = event->position();
+    if (std::count(m_course.begin(), m_course.end(), value()) == std::ssize(m_course) && !m_course.empty()) {
+        setValue(percentAt(m_pen.y()));  // nothing is drawn yet: the line begins level with the pen
+    }
     setSliderDown(true);
 }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/look/theme.h"
+
 #include <QSlider>
 #include <QtCharts/QChartView>
 
@@ -26,6 +28,7 @@ public:
     void setDrawn(double untilS);
     [[nodiscard]] const std::vector<int>& course() const { return m_course; }  ///< [%] at even times; empty: a mark
 
+    void setColor(QColor Theme::*color) { m_color = color; }  ///< that of the line which is guessed
     /// A locked guess can be seen but no longer moved.
     void setLocked(bool locked);
     /// \param percent  what was measured; empty: not yet
@@ -55,6 +58,7 @@ private:
     [[nodiscard]] QString truthText() const;
 
     const TimeAxis* m_time;
+    QColor Theme::*m_color = &Theme::primary;
     double m_untilS = 0.0;
     std::vector<int> m_course;
     QPointF m_pen;  ///< where drawing has got to

@@ -124,6 +124,9 @@ QString names(const std::vector<int>& workers, const gossip::Scenario& scenario)
 QString eventText(const gossip::Event& event)
 {
     const QString kind = QString::fromStdString(event.kind);
+    if (event.counted) {
+        return Events::tr("Workers in its average from now on: %1").arg(*event.counted);
+    }
     if (!event.fault) {
         return kindText(kind);
     }

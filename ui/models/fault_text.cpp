@@ -56,8 +56,9 @@ QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario)
     case FaultKind::network:
         return FaultWords::tr("Network changed");
     case FaultKind::corrupt:
-        return fault.mode == gossip::CorruptMode::noise ? FaultWords::tr("%1 sends noise").arg(who)
-                                                        : FaultWords::tr("%1 sends broken data").arg(who);
+        return fault.mode == gossip::CorruptMode::noise       ? FaultWords::tr("%1 sends noise").arg(who)
+               : fault.mode == gossip::CorruptMode::labelFlip ? FaultWords::tr("%1 learns swapped labels").arg(who)
+                                                              : FaultWords::tr("%1 sends broken data").arg(who);
     case FaultKind::probability:
         return FaultWords::tr("Exchange %1").arg(percentText(fault.probability, 0));
     }

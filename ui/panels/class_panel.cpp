@@ -76,7 +76,6 @@ ClassPanel::ClassPanel(QWidget* parent)
       m_cancel(namedPart<QPushButton>("classCancel", this))
 {
     m_command->setReadOnly(true);
-    m_folder->setReadOnly(true);
     m_said->setWordWrap(true);
     m_said->setTextFormat(Qt::PlainText);
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
@@ -141,6 +140,10 @@ void ClassPanel::connectButtons()
             setHandInFolder(folder);
             refresh();
         }
+    });
+    connect(m_folder, &QLineEdit::editingFinished, this, [this] {
+        setHandInFolder(QDir::home().absoluteFilePath(m_folder->text()));
+        refresh();
     });
     connect(m_collect, &QPushButton::clicked, this, [this] { collect({handInFolder()}); });
     connect(m_cancel, &QPushButton::clicked, this, [this] { m_stop.request_stop(); });

@@ -109,6 +109,9 @@ QString RacePage::conditionsText() const
     if (race.network.loss > 0.0) {
         parts << tr("%1 lost").arg(percentText(race.network.loss, 0));
     }
+    if (!race.measured.isEmpty()) {
+        parts << tr("but for what the scenario's tables say");
+    }
     if (race.clock == gossip::Clock::simulated) {
         parts << tr("%1 ms a step").arg(numberText(race.workers.stepMs));
     }
@@ -136,7 +139,7 @@ void RacePage::showHelp()
         tr("Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares "
            "this PC's cores among all workers and says little about speed."));
     explainControl(
-        m_epochs, tr("Longest distance"),
+        m_epochs, tr("Give up after"),
         tr("Who has not reached the goal after so many epochs has missed it. More epochs take longer and show the "
            "final quality better."));
     explainControl(

@@ -385,6 +385,9 @@ void ResultsPage::showConditions()
             summary != nullptr && summary->precision ? gossip::precisionNote(*summary->precision) : std::nullopt) {
         parts << engineText(*note);
     }
+    if (const auto note = summary != nullptr ? gossip::mergeNote(*summary) : std::nullopt) {
+        parts << engineText(*note);
+    }
     m_conditions->setText(parts.join(tr(" · ")));
     for (QPushButton* button : {m_compare, m_report}) {
         button->setEnabled(!m_run->isActive() && !m_run->folder().isEmpty());

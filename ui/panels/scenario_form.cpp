@@ -205,8 +205,9 @@ bool parameterCounts(const gossip::Scenario& scenario, const std::string& key)
 {
     const auto& all = gossip::findProtocol(scenario.protocol.id)->parameters;
     const auto info = std::find_if(all.begin(), all.end(), [&key](const auto& each) { return each.key == key; });
-    const auto choice = std::find_if(all.begin(), all.end(), [](const auto& each) { return !each.choices.empty(); });
-    if (info == all.end() || info->onlyFor.empty() || choice == all.end()) {
+    const auto choice = std::find_if(std::make_reverse_iterator(info), all.rend(),
+                                     [](const auto& each) { return !each.choices.empty(); });
+    if (info == all.end() || info->onlyFor.empty() || choice == all.rend()) {
         return true;
     }
     const std::string word = textOf(gossip::fieldValue(scenario, "protocol." + choice->key)).toStdString();
@@ -467,6 +468,9 @@ bool fieldCounts(const gossip::Scenario& scenario, const std::string& path)
     }
     if (path == "training.schedule.factor" || path == kEpochsPath) {
         return schedule == Schedule::step;
+    }
+    if (path == "training.momentum" || path == "training.nesterov") {
+        return scenario.training.optimizer == gossip::Optimizer::sgd;
     }
     if (path == "training.schedule.epochs") {
         return schedule == Schedule::cosine;

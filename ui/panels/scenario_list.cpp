@@ -30,9 +30,10 @@ constexpr Px kHeadingHeight(28);
 /// The shipped ones, in the order in which a newcomer should try them.
 constexpr std::array kFirstSteps = {"two-plants",   "iid-reference", "isolated",    "three-plants",
                                     "wrong-labels", "averaging",     "random-walk", "cifar-10"};
-constexpr std::array kDisturbances = {"slow-network",     "straggler",    "lossy-network",
-                                      "crash-and-rejoin", "server-crash", "cut-in-two"};
-constexpr std::array kRaces = {"healthy-cluster", "uneven-data", "many-workers", "paper-setting"};
+constexpr std::array kDisturbances = {"slow-network", "straggler",  "lossy-network",      "crash-and-rejoin",
+                                      "server-crash", "cut-in-two", "one-rotten-machine", "modern-server"};
+constexpr std::array kRaces = {"healthy-cluster",      "uneven-data", "many-workers",
+                               "slow-lines-fragments", "traffic-cap", "paper-setting"};
 
 /// A group's heading, or a card: title in bold, below the chosen one's what the scenario shows.
 class CardDelegate : public QStyledItemDelegate {

@@ -158,7 +158,7 @@ void ClusterMap::apply(const gossip::RunUpdate& update)
         m_status.back().state = update.now.server->alive ? WorkerState::running : WorkerState::crashed;
         m_serverQueue = update.now.server->waiting;
     }
-    if (m_links.take(update.now)) {
+    if (const bool hasMoved = m_links.follow(m_scenario, update.now.timeS); m_links.take(update.now) || hasMoved) {
         updateWalls();
         updateLinks();
     }

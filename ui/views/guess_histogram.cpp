@@ -56,7 +56,8 @@ void GuessHistogram::paintEvent(QPaintEvent*)
         painter.setFont(uiFont(13, isRight));
         painter.setPen(colors.ink);
         if (isRight) {
-            painter.fillRect(QRectF(middle - wide / 2.0, kTextRow, wide, ground), colors.grid);
+            painter.setPen(QPen(colors.ink, 1.0, Qt::DotLine));
+            painter.drawLine(QPointF(middle, kTextRow), QPointF(middle, ground - high - kTextRow));
             write(middle, 0.0, tr("Measured: %1").arg(percentText(m_tally.truth, 0)));
         }
         painter.fillRect(QRectF(middle - 0.4 * wide, ground - high, 0.8 * wide, high),

@@ -21,10 +21,24 @@ void MapLinks::setScenario(const gossip::Scenario& scenario)
     m_workers = scenario.workers.count;
     m_hasServer = info != nullptr && info->hasServer;
     m_exchanges = info == nullptr || info->exchanges;
-    const auto topology = gossip::Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
-    m_topology = topology ? std::optional(*topology) : std::nullopt;
+    m_changes.reset();
+    follow(scenario, 0.0);
     m_none = std::make_shared<const gossip::Disturbances>(scenario, m_hasServer);
     clear();
+}
+
+bool MapLinks::follow(const gossip::Scenario& scenario, double timeS)
+{
+    const std::size_t changes = scenario.topologyChangesBy(timeS);
+    if (m_changes == changes) {
+        return false;
+    }
+    const gossip::TopologySpec& spec =
+        changes == 0 ? scenario.topology : scenario.topologyChanges[changes - 1].topology;
+    const auto topology = gossip::Topology::make(spec, scenario.workers.count, scenario.seed);
+    m_topology = topology ? std::optional(*topology) : std::nullopt;
+    m_changes = changes;
+    return true;
 }
 
 void MapLinks::clear()

@@ -23,6 +23,8 @@ class MapLinks {
 public:
     /// Forgets the past.
     void setScenario(const gossip::Scenario& scenario);
+    /// The links that \p scenario has at that time. \return whether they are others
+    bool follow(const gossip::Scenario& scenario, double timeS);
     void clear();
     /// \return true when something else is disturbed than before
     bool take(const gossip::RunStatus& now);
@@ -59,6 +61,7 @@ private:
     bool m_hasServer = false;
     bool m_exchanges = true;
     std::optional<gossip::Topology> m_topology;
+    std::optional<std::size_t> m_changes;                ///< of the scenario's topology that have led to it
     std::shared_ptr<const gossip::Disturbances> m_none;  ///< as the scenario is without its timeline
     std::shared_ptr<const gossip::Disturbances> m_disturbances;
     std::map<NodePair, std::uint64_t> m_counts;  ///< messages

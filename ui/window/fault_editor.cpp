@@ -164,6 +164,9 @@ void FaultEditor::makeStrength()
     m_mode = new QComboBox(this);
     m_mode->addItem(tr("unreadable: receivers reject it"), int(gossip::CorruptMode::nan));
     m_mode->addItem(tr("noise: nobody notices"), int(gossip::CorruptMode::noise));
+    m_mode->addItem(tr("the opposite of its model"), int(gossip::CorruptMode::signFlip));
+    m_mode->addItem(tr("ten times its model"), int(gossip::CorruptMode::scale));
+    m_mode->addItem(tr("what it learns from swapped labels"), int(gossip::CorruptMode::labelFlip));
     connect(m_mode, &QComboBox::currentIndexChanged, this, &FaultEditor::check);
     addRow("mode", tr("Data sent"), m_mode,
            tr("What the machines send instead of their models. Noise spreads, unreadable data does not."));

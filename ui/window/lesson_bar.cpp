@@ -82,6 +82,11 @@ LessonBar::LessonBar(Lab* lab, ScenarioFiles* files, RunBar* runBar, RunPage* pa
     layOut();
     connectLab();
     connect(&m_choice, &QButtonGroup::idClicked, this, &LessonBar::refresh);
+    connect(m_mark, &GuessMark::valueChanged, this, [this] {
+        if (!std::exchange(m_hasMoved, true)) {
+            refresh();
+        }
+    });
     connect(m_run, &QPushButton::clicked, m_lab, &Lab::start);
     connect(m_next, &QPushButton::clicked, this, &LessonBar::next);
     connect(m_startAgain, &QPushButton::clicked, this, &LessonBar::startAgain);
@@ -113,7 +118,7 @@ void LessonBar::layOut()
     row->setSpacing(8);
     row->addLayout(texts, 1);
     auto* buttons = new QVBoxLayout;  // two rows leave more room for words
-    for (const auto& [left, right] : {std::pair(m_run, m_next), std::pair(m_startAgain, m_leave)}) {
+    for (const auto& [left, right] : {std::pair(m_next, m_run), std::pair(m_startAgain, m_leave)}) {
         auto* side = new QHBoxLayout;
         side->addStretch(1);
         side->addWidget(left);
@@ -143,6 +148,7 @@ void LessonBar::connectLab()
     });
     connect(m_lab->run(), &RunSession::started, this, [this] {
         m_told = false;
+        m_touched = false;
         m_first.reset();
         if (m_lesson) {
             m_guess = guess();
@@ -154,6 +160,9 @@ void LessonBar::connectLab()
         refresh();
     });
     connect(m_lab->run(), &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
+        for (const gossip::Event& event : update.news.events) {
+            m_touched = m_touched || event.kind == "step";  // in single steps the quick ones wait
+        }
         if (!m_first && !update.news.records.empty()) {
             m_first = update.news.records.front().metrics;
         }
@@ -196,6 +205,8 @@ void LessonBar::enter(int index)
     const bool onChart = !step().observed.empty() && step().limits.empty();
     m_mark->setTruth(std::nullopt);
     m_mark->setValue(kFirstGuess);
+    m_hasMoved = false;
+    m_mark->setColor(step().isOfOwnModels() ? &Theme::running : &Theme::primary);
     const double untilS = step().keeps ? 0.0 : step().scenario.stop.seconds;
     m_page->timeAxis()->setPlanned(untilS);
     m_mark->setDrawn(step().isDrawn ? untilS : 0.0);
@@ -290,13 +301,14 @@ void LessonBar::tell()
     }
     const gossip::Summary& summary = *m_lab->run()->summary();
     m_told = true;
-    m_touched = m_page->edits()->isDisturbed() || summary.outcome != gossip::RunState::finished ||
+    m_touched = m_touched || m_page->edits()->isDisturbed() || summary.outcome != gossip::RunState::finished ||
                 gossip::toJson(m_lab->run()->scenario()) != gossip::toJson(step().scenario);
     m_figures = gossip::lessonFigures(m_lab->run()->scenario(), m_first.value_or(gossip::MetricsRow()), summary);
     m_truth.reset();
     if (const auto found = m_figures.find(step().observed); found != m_figures.end()) {
-        m_truth = m_observed[step().id] = found->second;
+        m_truth = found->second;
         if (!m_touched && step().hasAnswer()) {
+            m_observed[step().id] = *m_truth;
             Q_EMIT measured(step().id, *m_truth);
         }
     }
@@ -314,7 +326,7 @@ std::optional<int> LessonBar::guess() const
 QString LessonBar::task() const
 {
     return (step().isDrawn ? tr("%1 Draw on the chart, from left to right, how the line will go. Then press [Run].")
-                           : tr("%1 Drag the blue mark to your guess, then press [Run]."))
+                           : tr("%1 Drag the mark to your guess, then press [Run]."))
         .arg(byLanguage(step().question));
 }
 
@@ -334,6 +346,9 @@ QString LessonBar::verdict() const
     }
     const auto answer = [this](std::size_t index) { return byLanguage(step().answers[index]); };
     const std::size_t right = gossip::rightAnswer(step(), *m_truth);
+    if (isOpen()) {  // who tries again and again wants to see small steps, too
+        return tr("Measured: %1, \"%2\".").arg(percentText(m_truth), answer(right));
+    }
     if (!m_guess) {
         return tr("Measured: \"%1\".").arg(answer(right));
     }
@@ -359,7 +374,9 @@ QString LessonBar::reason() const
 {
     const QString why =
         QString::fromStdString(gossip::withFigures(byLanguage(step().why).toStdString(), m_figures, m_observed));
-    return m_touched ? tr("You had a hand in this run, so its figures are its own. %1").arg(why) : why + chance();
+    return m_touched ? tr("You had a hand in this run, so the lesson's reason may not fit it. For the reason, press "
+                          "[Start again] and let it run by itself.")
+                     : why + chance();
 }
 
 void LessonBar::changeEvent(QEvent* event)
@@ -422,7 +439,9 @@ void LessonBar::refreshButtons(bool active, bool told)
                     : lastLesson ? tr("To all lessons")
                                  : tr("Next lesson"));
     m_run->setVisible(runs && (isOpen() || !told));
-    m_run->setEnabled(!active && (isOpen() || guess()));
+    const bool lacksGuess = !isOpen() && (step().limits.empty() ? m_isLocked && !m_hasMoved : !guess());
+    m_lab->setObstacle(Lab::Obstacle::guess, m_isLocked && lacksGuess);
+    m_run->setEnabled(!active && !lacksGuess);
     m_next->setVisible(told || isOpen());
     const bool goesOn = told || !runs;  // there is one first thing to do
     setRole(m_run, goesOn ? "" : "primary");

@@ -34,7 +34,8 @@ public:
     [[nodiscard]] QString heading() const { return m_heading->text(); }
     [[nodiscard]] QString text() const { return m_text->text(); }
 
-    /// From now on there is no way out of the lesson, and after its last step it begins anew for the next pupil.
+    /// From now on there is no way out of the lesson, nothing runs before its guess, and after its last step it begins
+    /// anew for the next pupil.
     void lock();
 
 public Q_SLOTS:
@@ -83,6 +84,7 @@ private:
     std::optional<int> m_lesson;
     int m_step = 0;
     bool m_isLocked = false;
+    bool m_hasMoved = false;      ///< the mark, in this step
     std::optional<int> m_wanted;  ///< step to go to as soon as the run has ended
     double m_paceBefore = 0.0;
     bool m_told = false;     ///< the run is over, guess and truth stand together

@@ -229,6 +229,9 @@ void MainWindow::makePages()
             m_hindrance = tr("A race is going on. End it first; then a run has all cores.");
         } else if (why == Lab::Obstacle::search) {
             m_hindrance = tr("A search is going on. End it first; it can go on later from where it was.");
+        } else if (why == Lab::Obstacle::guess) {
+            setPage(Page::run);
+            m_hindrance = tr("Make your guess first.");
         } else if (why == Lab::Obstacle::data) {
             showImport(true);
             setPage(Page::prepare);

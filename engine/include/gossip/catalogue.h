@@ -23,7 +23,7 @@ struct ParameterInfo {
     std::string label;                      ///< GOSSIP_TEXT
     std::string help;                       ///< GOSSIP_TEXT
     std::vector<std::string> choices = {};  ///< not empty: one of these JSON words, whose number is the value
-    /// Counts only with one of these words of the section's parameter that has choices; empty: always
+    /// Counts only with one of these words of the nearest parameter before it that has choices; empty: always
     std::vector<std::string> onlyFor = {};
 };
 
@@ -56,6 +56,7 @@ struct ProtocolInfo {
     bool hasServer = false;  ///< an extra node holds the output model
     ProtocolFamily family = ProtocolFamily::gossip;
     Mixing mixing = Mixing::unpredicted;
+    bool needsFixedLinks = false;  ///< neighbours count rounds together, so the topology cannot change by the clock
 };
 
 struct ModelInfo {

@@ -96,8 +96,10 @@ public:
     [[nodiscard]] const NetworkSpec& network() const { return m_everywhere; }
     [[nodiscard]] NetworkSpec link(int from, int to) const
     {
-        return m_links.empty() ? m_everywhere : disturbedLink(from, to);
+        return m_links.empty() ? m_everywhere : link(from, to, m_network);
     }
+    /// The same of a link that is like \p calm while nothing disturbs it.
+    [[nodiscard]] NetworkSpec link(int from, int to, const NetworkSpec& calm) const;
     /// Side of the cut of every node, the server behind the workers; all 0: no cut.
     [[nodiscard]] const std::vector<int>& sides() const { return m_sides; }
     [[nodiscard]] bool isCut() const;
@@ -135,9 +137,8 @@ private:
         return std::uint64_t(std::uint32_t(from)) << 32 | std::uint32_t(to);
     }
     [[nodiscard]] int nodeOf(int name) const { return name == kServerNode ? m_workers : name; }
-    [[nodiscard]] NetworkSpec disturbedLink(int from, int to) const;
     void set(LinkSettings& settings, const Fault& fault) const;
-    [[nodiscard]] NetworkSpec networkWith(const LinkSettings& settings) const;
+    [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
     [[nodiscard]] bool saysWhatIsSo(const Fault& fault) const;
     [[nodiscard]] bool stemsFrom(const Disturbance& disturbance, const std::vector<std::uint64_t>& ids) const;
     [[nodiscard]] std::vector<std::uint64_t> timedLike(const Fault& fault) const;

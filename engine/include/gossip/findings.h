@@ -52,6 +52,9 @@ TestedPictures testedPictures(const EvaluationSpec& evaluation, int testPictures
 /// What a person should know of how precision was settled: what was chosen and why, or that another choice is faster.
 std::optional<Message> precisionNote(const PrecisionFinding& found);
 
+/// What protocol.merge has done in a run; empty: nothing.
+std::optional<Message> mergeNote(const Summary& summary);
+
 /// A simple key as this scenario takes it: where another key narrows its range, the narrower one.
 /// Null for paths that are none.
 std::optional<FieldInfo> fieldOf(const Scenario& scenario, std::string_view path);

@@ -36,6 +36,7 @@ struct LessonStep {
     bool isDrawn = false;  ///< the guess on the chart is the line's whole course, not only its end
     double chance = 0.0;   ///< by so much (0–1) what is observed differs between seeds; 0: not worth a word
 
+    [[nodiscard]] bool isOfOwnModels() const;  ///< what is observed: of the workers' own models, not of the mean model
     /// It is the same experiment for everybody, and its outcome is guessed.
     [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !why.empty() && !keeps; }
 };

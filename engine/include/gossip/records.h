@@ -142,6 +142,7 @@ struct Event {
     std::uint64_t continues = 0;      ///< of one that goes on: the one whose end was taken back
     std::optional<int> worker = {};   ///< of a worker's events: whose; kServerNode: the server
     std::optional<int> from = {};     ///< of a worker's events: its peer
+    std::optional<int> counted = {};  ///< of how many workers its parameters are the mean from now on
 };
 
 /// The least that a run's log.jsonl tells of.
@@ -272,6 +273,8 @@ struct Summary {
     /// How far mixing without neighbours that were waited for in vain has moved the mean model (a distance, as
     /// consensus_distance is); empty: nobody was left out.
     std::optional<double> meanMoved;
+    std::uint64_t alteredMessages = 0;  ///< by protocol.merge, before they were mixed
+    double weightedSumMoved = 0.0;      ///< by that: ‖Σ w (altered − sent)‖ over those that had a sum-weight
     std::optional<double>
         consensusContraction;  ///< averaging: factor a round on the consensus distance (metrics/consensus_rate.h)
     std::size_t modelParameters = 0;

@@ -30,7 +30,8 @@ enum class Schedule { constant, step, cosine };
 enum class Compression { none, bf16, int8 };
 enum class Delivery { protocolDefault, bestEffort, reliable };
 enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
-enum class CorruptMode { nan, noise };
+enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
+enum class Optimizer { sgd, adamw };
 enum class Clock { live, simulated };
 enum class LayerKind { linear, convolution, relu, maxPool, averagePool, flatten, dropout };
 
@@ -158,7 +159,8 @@ enum class Precision { f32, bf16, automatic };
 struct TrainingSpec {
     int batch = 32;
     double learningRate = 0.1;
-    double momentum = 0.0;
+    Optimizer optimizer = Optimizer::sgd;
+    double momentum = 0.0;  ///< of SGD, as `nesterov`
     bool nesterov = false;
     double weightDecay = 0.0;
     Precision precision = Precision::f32;
@@ -193,6 +195,21 @@ struct TopologySpec {
     std::string id = "complete";
     std::map<std::string, double> parameters;  ///< e.g. {"degree", 4}; resolved: all of the topology's
     std::vector<std::pair<int, int>> edges;    ///< edges: {from, to}; from may send to to
+};
+
+/// From some time on workers have other neighbours.
+struct TopologyChange {
+    double atS = 0.0;
+    TopologySpec topology;
+};
+
+/// What was measured in a real plant: CSV tables line by line, the heading first; empty: none.
+struct MeasuredSpec {
+    std::vector<std::string> matrix;  ///< network.matrix
+    std::vector<std::string> lines;   ///< network.trace
+    std::vector<std::string> speeds;  ///< workers.trace
+
+    [[nodiscard]] bool isEmpty() const { return matrix.empty() && lines.empty() && speeds.empty(); }
 };
 
 struct NetworkSpec {
@@ -261,7 +278,9 @@ struct Scenario {
     ProtocolSpec protocol;
     ProtocolOverrides protocolOverrides;  ///< only races heed them
     TopologySpec topology;
+    std::vector<TopologyChange> topologyChanges;  ///< in rising order
     NetworkSpec network;
+    MeasuredSpec measured;
     std::vector<Fault> faults;  ///< the timeline
     std::vector<Scene> scenes;  ///< what is said when, in rising order; without effect on the run
     Clock clock = Clock::live;
@@ -276,6 +295,8 @@ struct Scenario {
 
     /// Group index of every worker, or empty when there are no groups.
     [[nodiscard]] std::vector<int> groupOfWorker() const;
+    /// How many of `topologyChanges` have happened by then.
+    [[nodiscard]] std::size_t topologyChangesBy(double timeS) const;
     /// The worker's name, or its number.
     [[nodiscard]] std::string workerName(int worker) const;
     /// The test accuracy whose time is taken, 0–1: stop.target_accuracy, or else evaluation.goal; 0: none.
@@ -292,7 +313,10 @@ Result<Scenario> parseScenario(std::string_view json);
 
 /// As parseScenario, with "a.b=value" overrides laid over the document first (`--set`); value is JSON, or else a
 /// string.
-Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides);
+/// \param folder  where the CSV files of MeasuredSpec that the document names are read, those of overrides being in the
+/// current one; empty: no file is read
+Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides,
+                               const std::string& folder = {});
 
 /// Checks a scenario that was put together in memory, as parseScenario does.
 Result<Scenario> checkScenario(const Scenario& scenario);
