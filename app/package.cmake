@@ -22,6 +22,7 @@ endfunction()
 # Texts are installed compressed, without a time stamp.
 function(install_compressed file folder component)
     execute_process(COMMAND gzip --best --no-name --force --keep ${file} COMMAND_ERROR_IS_FATAL ANY)
+    cmake_path(NORMAL_PATH folder)
     install(FILES ${file}.gz DESTINATION ${folder} COMPONENT ${component})
 endfunction()
 

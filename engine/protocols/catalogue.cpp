@@ -117,6 +117,7 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
                        .allNeighbours = allNeighbours,
                        .modelParameters = modelParameters,
                        .modelBytes = double(wireBytes(modelParameters, scenario.network.compression)),
+                       .stepS = scenario.workers.stepMs * 1e-3,
                        .neighboursUpTo = neighboursUpTo});
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;

@@ -24,6 +24,7 @@ struct Conditions {
     double allNeighbours;                        ///< in any round
     std::size_t modelParameters;
     double modelBytes;                                  ///< of one model as it travels
+    double stepS;                                       ///< 0: not known
     std::function<double(double most)> neighboursUpTo;  ///< as `neighbours`, where nobody sends to more than so many
 };
 

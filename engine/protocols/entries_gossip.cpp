@@ -2,6 +2,7 @@
 #include "protocols/entries.h"
 
 #include "core/compression.h"
+#include "network/network.h"
 #include "protocols/ad_psgd.h"
 #include "protocols/choco.h"
 #include "protocols/divshare.h"
@@ -82,31 +83,46 @@ std::vector<ParameterInfo> gosgdParameters()
              .onlyFor = {"tokens"}}};
 }
 
+double budgetPerS(const std::map<std::string, double>& given)
+{
+    return given.at("budget_mb_per_h") * 1e6 / 3600.0;
+}
+
+/// A budget is used up; any other p is taken as it begins.
+ExpectedTraffic pushesOfAStep(const Conditions& c)
+{
+    const double bytes = c.modelBytes + double(kWeightBytes);
+    const double p = c.given.at("probability");
+    const double paid = budgetPerS(c.given) * c.stepS / (bytes + double(kHeaderBytes));
+    const bool isByBudget =
+        Adaptation::Kind(int(c.given.at("adapt"))) == Adaptation::Kind::tokens && paid > 0.0 && p > 0.0;
+    return messages(isByBudget ? std::min(paid, c.given.at("p_max")) : p, bytes);
+}
+
 Entry gosgd()
 {
-    return {
-        {.id = "gosgd",
-         .label = GOSSIP_TEXT("Gossip (GoSGD)"),
-         .help =
-             GOSSIP_TEXT("Every worker trains on its own and now and then pushes its parameters to one random peer. "
-                         "Nobody waits and there is no server."),
-         .source = "Blot, Picard, Cord, Thome 2016, arXiv 1611.09726",
-         .parameters = withMerge(gosgdParameters()),
-         .mixing = Mixing::pushes},
-        [](const Conditions& c) { return messages(c.given.at("probability"), c.modelBytes + double(kWeightBytes)); },
-        [](const ProtocolSpec& spec, int workers) {
-            const auto& given = spec.parameters;
-            return std::make_unique<GoSgd>(Adaptation::Options{.probability = given.at("probability"),
-                                                               .kind = Adaptation::Kind(int(given.at("adapt"))),
-                                                               .least = given.at("p_min"),
-                                                               .most = given.at("p_max"),
-                                                               .target = given.at("target"),
-                                                               .end = given.at("p_end"),
-                                                               .steps = given.at("schedule_steps"),
-                                                               .bytesPerS = given.at("budget_mb_per_h") * 1e6 / 3600.0,
-                                                               .capacity = given.at("tokens")},
-                                           workers);
-        }};
+    return {{.id = "gosgd",
+             .label = GOSSIP_TEXT("Gossip (GoSGD)"),
+             .help = GOSSIP_TEXT(
+                 "Every worker trains on its own and now and then pushes its parameters to one random peer. "
+                 "Nobody waits and there is no server."),
+             .source = "Blot, Picard, Cord, Thome 2016, arXiv 1611.09726",
+             .parameters = withMerge(gosgdParameters()),
+             .mixing = Mixing::pushes},
+            pushesOfAStep,
+            [](const ProtocolSpec& spec, int workers) {
+                const auto& given = spec.parameters;
+                return std::make_unique<GoSgd>(Adaptation::Options{.probability = given.at("probability"),
+                                                                   .kind = Adaptation::Kind(int(given.at("adapt"))),
+                                                                   .least = given.at("p_min"),
+                                                                   .most = given.at("p_max"),
+                                                                   .target = given.at("target"),
+                                                                   .end = given.at("p_end"),
+                                                                   .steps = given.at("schedule_steps"),
+                                                                   .bytesPerS = budgetPerS(given),
+                                                                   .capacity = given.at("tokens")},
+                                               workers);
+            }};
 }
 
 Entry gossipAverage()

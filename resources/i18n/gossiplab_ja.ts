@@ -4432,7 +4432,7 @@
     </message>
     <message>
         <source>Plain means (Epidemic Learning)</source>
-        <translation>単純平均方式（Epidemic Learning）</translation>
+        <translation>拡散方式（Epidemic Learning）</translation>
     </message>
     <message>
         <source>Every worker sends its model to a few random peers and takes the plain mean of what came. Nobody waits and news spreads fast; without weights the mean of all wanders.</source>

@@ -2,6 +2,8 @@
 #include "support/drifting_rig.h"
 #include "support/seeds.h"
 
+#include <gossip/traffic.h>
+
 #include <QTest>
 
 #include <array>
@@ -340,6 +342,7 @@ void TestRivals::aBudgetIsNeverExceeded()
             {set("seed", seed), "protocol.adapt=tokens", "protocol.budget_mb_per_h=2.16",
              set("protocol.probability", seed % 2 == 0 ? 1.0 : 0.001), "workers.step_jitter=1", "stop.seconds=20",
              R"(faults=[{"at_s": 5, "kind": "crash", "workers": [1, 2, 3, 4, 5, 6, 7], "for_s": 4}])"});
+        QCOMPARE(expectedTraffic(rig.scenario, 12).messages, kPerSecond * 0.01);
         std::map<int, std::vector<double>> times;
         for (const MessageTrace& each : rig.sent()) {
             if (!each.request) {

@@ -10,6 +10,7 @@
 
 #include <QEvent>
 #include <QFontMetricsF>
+#include <QHash>
 #include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
@@ -49,8 +50,14 @@ QPen faded(QPen pen, double width, float alpha)
 
 QPen RaceCurves::Line::pen() const
 {
-    return {theme().protocolColor(protocol), 2.4, isSecond ? Qt::DashDotDotLine : theme().protocolPen(protocol),
-            Qt::FlatCap, Qt::BevelJoin};
+    // A family has one colour, as there are no more that everybody tells apart. [widths of the line]
+    static const QList<QList<qreal>> kOfKin = {{1, 1}, {8, 2}, {2, 3}, {6, 1, 1, 1}, {2, 1, 2, 4}, {1, 3}};
+    QPen pen(theme().protocolColor(protocol), 2.4, isSecond ? Qt::DashDotDotLine : theme().protocolPen(protocol),
+             Qt::FlatCap, Qt::BevelJoin);
+    if (kin > 0 && !isSecond) {
+        pen.setDashPattern(kOfKin[(kin - 1) % kOfKin.size()]);
+    }
+    return pen;
 }
 
 RaceCurves::RaceCurves(QWidget* parent) : QWidget(parent)
@@ -70,6 +77,14 @@ void RaceCurves::setLines(RaceAxis axis, double goal, std::vector<Line> lines)
     m_axis = axis;
     m_goal = goal;
     m_lines = std::move(lines);
+    QHash<QRgb, QList<std::string>> families;
+    for (Line& line : m_lines) {
+        QList<std::string>& family = families[theme().protocolColor(line.protocol).rgb()];
+        if (!family.contains(line.protocol)) {
+            family << line.protocol;
+        }
+        line.kin = int(family.indexOf(line.protocol));
+    }
     measure();
     update();
 }
