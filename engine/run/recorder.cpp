@@ -187,9 +187,9 @@ void Recorder::planEvaluation(ClusterSnapshot snapshot, FlatArray mean, Pending&
         return std::size_t(std::lower_bound(snapshot.living.begin(), snapshot.living.end(), worker) -
                            snapshot.living.begin());
     };
-    std::vector<std::size_t> numberOfWorker(pending.record.workers.size());
+    // An island stands in for the output model, so it is judged on the same pictures, be it of one worker only.
     for (const std::vector<int>& island : snapshot.islands) {
-        if (snapshot.islands.size() > 1 && island.size() > 1) {
+        if (snapshot.islands.size() > 1) {
             std::vector<std::size_t> members;
             std::transform(island.begin(), island.end(), std::back_inserter(members), indexOf);
             pending.groups.emplace_back(pending.record.groups.size(),
@@ -198,16 +198,9 @@ void Recorder::planEvaluation(ClusterSnapshot snapshot, FlatArray mean, Pending&
         }
     }
     for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
-        const auto row = std::size_t(snapshot.living[i]);
-        numberOfWorker[row] =
-            pending.job->add(std::move(snapshot.parameters[i]), {.samples = m_scenario.evaluation.workerSamples});
-        pending.workers.emplace_back(row, numberOfWorker[row]);
-    }
-    for (const std::vector<int>& island : snapshot.islands) {
-        if (snapshot.islands.size() > 1 && island.size() == 1) {  // its mean model is the worker's own
-            pending.groups.emplace_back(pending.record.groups.size(), numberOfWorker[std::size_t(island.front())]);
-            pending.record.groups.push_back({snapshot.timeS, nameOfIsland(island), island, 0.0});
-        }
+        pending.workers.emplace_back(
+            std::size_t(snapshot.living[i]),
+            pending.job->add(std::move(snapshot.parameters[i]), {.samples = m_scenario.evaluation.workerSamples}));
     }
     launch(pending.job);
 }

@@ -81,6 +81,7 @@ private Q_SLOTS:
     void aDestroyedRaceEnds();
     void divergenceIsAResult();
     void aFewTestPicturesDecideNothing();
+    void whoIsAloneIsJudgedOnTheSamePictures();
     void theLiveClockRacesToo();
     void badInputIsRefusedWithASentence();
 };
@@ -318,6 +319,21 @@ void TestRaceRuns::aFewTestPicturesDecideNothing()
     // One that hardly learns is worse on all pictures.
     QVERIFY(isSaid("is better than All in step (all-reduce), and not by chance",
                    {"evaluation.samples=0", "protocol_overrides.allreduce.learning_rate=0"}, {1}));
+}
+
+void TestRaceRuns::whoIsAloneIsJudgedOnTheSamePictures()
+{
+    const auto curveWith = [](const std::string& setting) {
+        const auto race = started(scenarioFrom(kSmall, {setting}),
+                                  {.protocols = {"isolated"}, .seeds = {}, .folder = {}, .threads = 1});
+        return race->wait().lanes[0].curve;
+    };
+    const std::vector<RacePoint> onFew = curveWith("evaluation.worker_samples=3");
+    const std::vector<RacePoint> onAll = curveWith("evaluation.worker_samples=100");
+    QVERIFY(!onFew.empty() && onFew.size() == onAll.size());
+    for (std::size_t i = 0; i < onFew.size(); ++i) {
+        QCOMPARE(onFew[i].accuracy, *onAll[i].workerAccuracyMean);
+    }
 }
 
 void TestRaceRuns::theLiveClockRacesToo()
