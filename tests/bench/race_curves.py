@@ -34,7 +34,8 @@ def draw(panel, folder):
     for (protocol, _), (times, accuracies) in lines.items():
         place = protocols.index(protocol)
         known = protocol in panel.get_legend_handles_labels()[1]
-        panel.plot(times, accuracies, color=colours[place], linewidth=1, label=None if known else protocol)
+        panel.plot(times, accuracies, color=colours[place % len(colours)], linestyle="-" if place < len(colours) else "--", linewidth=1,
+                   label=None if known else protocol)
     panel.axhline(100 * json.loads((folder / "race.json").read_text())["goal"], color="grey", linewidth=0.8, linestyle=":")
     panel.set_title(folder.name, loc="left")
     panel.set_xlabel("virtual time [s]")
