@@ -21,6 +21,7 @@
 #include <QFontMetrics>
 #include <QLabel>
 #include <QMenuBar>
+#include <QPointer>
 #include <QSettings>
 #include <QTest>
 #include <QXmlStreamReader>
@@ -357,12 +358,12 @@ void TestMainWindow::everyTextFollowsTheWindowsSize()
     const auto textSizes = [this](const QSize& size) {
         m_rig.window->resize(size);
         QTest::qWait(50);
-        QMap<const QWidget*, int> all;
+        QList<std::pair<QPointer<const QWidget>, int>> all;  // some pages make their widgets anew when they are shown
         for (int page = 0; page < kPages; ++page) {
             m_rig.window->setPage(Page(page));
             for (const QWidget* widget : m_rig.window->findChildren<QWidget*>()) {
                 if (widget->isVisible() && (widget->inherits("QLabel") || widget->inherits("QPushButton"))) {
-                    all[widget] = QFontInfo(widget->font()).pixelSize();
+                    all.emplaceBack(widget, QFontInfo(widget->font()).pixelSize());
                 }
             }
         }
@@ -372,13 +373,20 @@ void TestMainWindow::everyTextFollowsTheWindowsSize()
         m_rig.themes().setChoice(choice);
         const auto usual = textSizes({1280, 800});
         const auto large = textSizes({3840, 2160});
-        QVERIFY(usual.size() > 100);
         QStringList stuck;
-        for (auto it = usual.begin(); it != usual.end(); ++it) {
-            if (large.contains(it.key()) && large.value(it.key()) < 1.4 * it.value()) {
-                stuck << QStringLiteral("%1 px: %2").arg(it.value()).arg(it.key()->property("text").toString());
+        int compared = 0;
+        for (const auto& [widget, before] : usual) {
+            for (const auto& [same, after] : large) {
+                if (widget.isNull() || widget != same) {
+                    continue;
+                }
+                ++compared;
+                if (after < 1.4 * before) {
+                    stuck << QStringLiteral("%1 px: %2").arg(before).arg(widget->property("text").toString());
+                }
             }
         }
+        QVERIFY(compared > 100);
         QVERIFY2(stuck.isEmpty(), qPrintable(stuck.join(u'\n')));
     }
     m_rig.open();  // the next window begins with what was in force

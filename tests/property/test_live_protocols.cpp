@@ -31,7 +31,12 @@ void TestLiveProtocols::learns()
     Scenario scenario = liveScenario(id.toStdString());
     scenario.protocol.timeoutS = 10.0;  // nobody is to give up on a busy machine
     scenario.stop.epochs = 0.0;
-    scenario.stop.steps = 640;
+    scenario.stop.steps = 1280;
+    // A server's model is what it has merged: there must be many rounds, and time for its timers to come due.
+    scenario.workers.stepMs = 2.0;
+    if (const auto tau = scenario.protocol.parameters.find("tau"); tau != scenario.protocol.parameters.end()) {
+        tau->second = std::min(tau->second, 10.0);
+    }
     const auto run = startRun(scenario, {.folder = {}, .threads = 3});
     const Summary& summary = run->wait();
     const MetricsRow& end = summary.final.metrics;
