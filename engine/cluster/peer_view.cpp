@@ -92,11 +92,11 @@ void PeerView::noteMixed(int from, std::uint64_t senderStep, double share)
     m_replica.stalenessShare += share;
 }
 
-void PeerView::vet(ModelMessage& message, std::span<const float> own)
+void PeerView::vet(const Offered& offered, std::span<const float> own)
 {
     m_replica.mutex.isHeld();
     if (m_replica.merge) {
-        m_replica.merge->apply(message, own);
+        m_replica.merge->apply(offered, own);
     }
 }
 

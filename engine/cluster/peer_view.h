@@ -50,7 +50,7 @@ public:
         return m_nodes.network.secondsToSend(m_replica.id, parcel.to, bytesOf(parcel), m_nowS);
     }
     void send(const Parcel& parcel) override;
-    void vet(ModelMessage& message, std::span<const float> own) override;
+    void vet(const Offered& offered, std::span<const float> own) override;
     [[nodiscard]] bool vets() const override { return m_replica.merge != nullptr; }
     void noteCounted(std::uint32_t workers) override;
     [[nodiscard]] int messagesUnderWay() const override { return m_nodes.network.underWay(m_replica.id, m_nowS); }

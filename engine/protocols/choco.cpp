@@ -201,9 +201,15 @@ void Choco::goOn(Peer& peer)
             ++m_account.leftOut;
             continue;
         }
+        FlatArray vetted;  // the copy itself must stay what its owner has published
+        if (peer.vets()) {
+            vetted = link.copy;
+            peer.vet({column.worker, vetted}, m_own);
+        }
+        const FlatArray& other = peer.vets() ? vetted : link.copy;
         const auto pull = float(m_options.gamma * column.weight);
         for (std::size_t i = 0; i < x.size(); ++i) {
-            x[i] += pull * (link.copy[i] - m_own[i]);
+            x[i] += pull * (other[i] - m_own[i]);
         }
         peer.noteMixed(column.worker, link.senderStep, double(pull));
     }

@@ -47,6 +47,13 @@ void Downpour::load(StateReader& in, ArrayPool& arrays)
     loadFlat(in, arrays, m_base);
 }
 
+void DownpourServer::vet(Peer& peer, ModelMessage& pushed) const
+{
+    if (peer.vets()) {
+        peer.vet(pushed, FlatArray(pushed.count));
+    }
+}
+
 void DownpourServer::answer(std::span<float> centre, std::span<float> message)
 {
     addScaled(centre, message, 1.0F);

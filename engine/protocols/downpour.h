@@ -32,6 +32,8 @@ public:
     using Server::Server;
 
 private:
+    /// What came is a move, which is compared with none.
+    void vet(Peer& peer, ModelMessage& pushed) const override;
     void answer(std::span<float> centre, std::span<float> message) override;
 };
 

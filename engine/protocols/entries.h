@@ -48,8 +48,10 @@ std::vector<Entry> referenceEntries();    ///< nobody sends
 ParameterInfo exchangeProbability();
 ParameterInfo localSteps(double usual);
 ParameterInfo fragmentCount(double usual);
-/// With those of RobustMerge behind them: for protocols whose messages are single workers' models.
+/// With those of RobustMerge behind them.
 std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own);
+/// The same for means over a ring, where a worker hears one sender only and so has none to compare it with.
+std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own);
 
 inline ExpectedTraffic messages(double count, double bytesOfOne)
 {

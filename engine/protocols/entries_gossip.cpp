@@ -261,7 +261,7 @@ Entry choco()
                              "up later, so the mean "
                              "stays exact with a fraction of the traffic; needs memory for a copy of every neighbour."),
          .source = "Koloskova, Stich, Jaggi 2019, arXiv 1902.00340",
-         .parameters = chocoParameters(),
+         .parameters = withMerge(chocoParameters()),
          .reliable = true,
          .needsFixedLinks = true},
         [](const Conditions& c) { return messages(c.allNeighbours, double(bytesOfDifference(c))); },
@@ -378,6 +378,19 @@ ParameterInfo fragmentCount(double usual)
             .unit = {},
             .label = GOSSIP_TEXT("Fragments"),
             .help = GOSSIP_TEXT("Into so many parts a model is cut, each of which travels by itself.")};
+}
+
+std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own)
+{
+    const std::vector<ParameterInfo> all = withMerge({});
+    ParameterInfo& kind = own.emplace_back(all[0]);
+    kind.maximum = 1;
+    kind.choices.resize(2);
+    kind.help = GOSSIP_TEXT("clip limits how far a message moves a model. It does not save the training: in a ring "
+                            "every number passes through the bad machine.");
+    own.emplace_back(all[1]).help = GOSSIP_TEXT("No part of a model counts as farther away than this. Give a distance: "
+                                                "with 0 a ring, which has one sender, limits nothing.");
+    return own;
 }
 
 std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own)

@@ -61,7 +61,7 @@ Entry diloco()
                  "As local SGD, but the mean of all is carried further by a momentum from round to round. Made for "
                  "rare exchanges; at each of them everybody waits for the slowest, and one crash stops all."),
              .source = "Douillard et al. 2023, arXiv 2311.08105",
-             .parameters = outerParameters(0.9),
+             .parameters = withClipping(outerParameters(0.9)),
              .reliable = true,
              .barrier = true,
              .family = ProtocolFamily::localSgd},

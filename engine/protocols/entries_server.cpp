@@ -117,7 +117,7 @@ Entry downpour()
                  "Workers push the sum of their steps to a server and go on from its parameters. Simple and quick with "
                  "frequent exchanges, unstable with rare ones; the server is the bottleneck and what breaks."),
              .source = "Dean et al. 2012",
-             .parameters = {localSteps(1)},
+             .parameters = withMerge({localSteps(1)}),
              .reliable = true,
              .hasServer = true,
              .family = ProtocolFamily::server},

@@ -19,7 +19,7 @@ Entry allReduce()
              "After every step all workers take the exact mean, passed round in a ring: the same as one machine with a "
              "larger batch. Exact, but everybody waits for the slowest and one crash stops all."),
          .source = "Patarasuk, Yuan 2009",
-         .parameters = {},
+         .parameters = withClipping({}),
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::allReduce},
@@ -38,7 +38,7 @@ Entry localSgd()
              "Every worker trains alone for some steps, then all take the exact mean together. Little traffic, but at "
              "each mean everybody waits for the slowest and one crash stops all."),
          .source = "Stich 2018, arXiv 1805.09767",
-         .parameters = {localSteps(50)},
+         .parameters = withClipping({localSteps(50)}),
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd},
@@ -75,7 +75,7 @@ Entry gossipPga()
              "Neighbours mix in every step, and every so often all workers take the exact mean together: gossip with a "
              "central average now and then. Keeps large sparse networks together; everybody waits."),
          .source = "Chen et al. 2021, arXiv 2105.09080",
-         .parameters =
+         .parameters = withClipping(
              {{.key = "period",
                .minimum = 1,
                .maximum = 1e6,
@@ -84,7 +84,7 @@ Entry gossipPga()
                .unit = {},
                .label = GOSSIP_TEXT("Steps between averages H"),
                .help = GOSSIP_TEXT(
-                   "Every so many steps all workers take the mean of all instead of their neighbours'; 1: always.")}},
+                   "Every so many steps all workers take the mean of all instead of their neighbours'; 1: always.")}}),
          .reliable = true,
          .barrier = true,
          .needsFixedLinks = true},
@@ -108,7 +108,7 @@ Entry relay()
              "Workers pass sums of models along a tree, so that each gets the exact mean, a few steps late. Good with "
              "uneven data, but neighbours wait for each other, and one crash or cut divides the tree."),
          .source = "Vogels et al. 2021, arXiv 2110.04175",
-         .parameters = {},
+         .parameters = withMerge({}),
          .reliable = true,
          .needsFixedLinks = true},
         [](const Conditions& c) { return messages(2.0 * (c.workers - 1) / c.workers, c.modelBytes); },

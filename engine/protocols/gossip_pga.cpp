@@ -45,6 +45,7 @@ void GossipPga::receive(Peer& peer, ModelMessage message)
     if (RingAverage::isOurs(message)) {
         m_ring.receive(peer, std::move(message));
     } else if (NeighbourRounds::isOurs(message)) {
+        peer.vet(message, peer.parameters());
         m_neighbours.receive(peer, std::move(message));
         goOn(peer);
     }

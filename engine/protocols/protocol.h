@@ -105,6 +105,15 @@ struct ModelMessage {
     void load(StateReader& in, ArrayPool& arrays, int nodes);
 };
 
+/// Parameters of another node's, as a defence judges and alters them.
+struct Offered {
+    int from = 0;
+    std::span<float> values;
+    std::size_t offset = 0;  ///< where they belong in the parameter array
+    SumWeight weight = {};
+    std::uint32_t summed = 1;  ///< they are the sum of so many models
+};
+
 using WeightVisitor = std::function<void(const SumWeight& weight, std::span<const float> x)>;
 
 /// Why sum-weight left the living workers.
@@ -175,8 +184,17 @@ public:
     {
         return std::size_t(messagesUnderWay()) < kMostUnderWay * receivers;
     }
-    /// Applies the scenario's RobustMerge to the parameters in a message, before they are mixed into \p own.
-    virtual void vet(ModelMessage& message, std::span<const float> own) = 0;
+    /// Applies the scenario's RobustMerge to parameters before they are mixed into \p own.
+    virtual void vet(const Offered& offered, std::span<const float> own) = 0;
+    /// The same of those in a message.
+    void vet(ModelMessage& message, std::span<const float> own, std::uint32_t summed = 1)
+    {
+        if (message.parameters) {
+            vet({message.from, std::span(*message.parameters).subspan(message.offset, message.count), message.offset,
+                 message.weight, summed},
+                own);
+        }
+    }
     [[nodiscard]] virtual bool vets() const = 0;  ///< false: vet() changes nothing
     /// Logs of how many workers this one's parameters are the mean from now on.
     virtual void noteCounted(std::uint32_t workers) = 0;

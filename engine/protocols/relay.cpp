@@ -43,6 +43,9 @@ void Relay::combine(Peer& peer, std::vector<ModelMessage> heard)
 {
     const std::span<float> x = peer.parameters();
     m_heard = std::move(heard);
+    for (ModelMessage& message : m_heard) {  // what is passed on, too
+        peer.vet(message, x, message.mark);
+    }
     std::uint32_t count = 1;
     for (const ModelMessage& message : m_heard) {
         addScaled(x, message.values(), 1.0F);

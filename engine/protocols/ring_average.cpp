@@ -87,12 +87,14 @@ void RingAverage::sendStep(Peer& peer)
                .members = m_members});
 }
 
-void RingAverage::use(Peer& peer, const ModelMessage& message)
+void RingAverage::use(Peer& peer, ModelMessage& message)
 {
     const auto n = std::uint32_t(m_members->nodes.size());
     const auto [first, count] = chunk(peer, m_step + 1);
     const auto mine = std::span<float>(m_work).subspan(first, count);
-    if (m_step < n - 1) {
+    const bool isSum = m_step < n - 1;
+    peer.vet(message, peer.parameters().subspan(first, count), isSum ? m_step + 1 : 1);
+    if (isSum) {
         addScaled(mine, message.values(), 1.0F);
     } else {
         std::copy(message.values().begin(), message.values().end(), mine.begin());
@@ -114,7 +116,7 @@ void RingAverage::useEarly(Peer& peer)
     const auto due = [this](const ModelMessage& m) { return m.round == m_round && m.mark == m_step; };
     for (auto found = m_early.begin();
          m_active && (found = std::find_if(m_early.begin(), m_early.end(), due)) != m_early.end();) {
-        const ModelMessage message = std::move(*found);
+        ModelMessage message = std::move(*found);
         m_early.erase(found);
         use(peer, message);
     }

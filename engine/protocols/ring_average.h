@@ -62,7 +62,7 @@ private:
     void start(Peer& peer);
     void setTimer(Peer& peer);
     void sendStep(Peer& peer);
-    void use(Peer& peer, const ModelMessage& message);
+    void use(Peer& peer, ModelMessage& message);
     void useEarly(Peer& peer);
     void finish(Peer& peer);
     void join(Peer& peer, const ModelMessage& message);

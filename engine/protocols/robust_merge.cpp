@@ -13,23 +13,28 @@ std::unique_ptr<RobustMerge> RobustMerge::of(const ProtocolSpec& spec)
 {
     const auto& given = spec.parameters;
     const Kind kind = given.contains("merge") ? Kind(int(given.at("merge"))) : Kind::none;
-    return kind == Kind::none ? nullptr
-                              : std::make_unique<RobustMerge>(Options{kind, given.at("clip_radius"),
-                                                                      std::size_t(given.at("merge_senders")),
-                                                                      std::size_t(given.at("trim"))});
+    if (kind == Kind::none) {
+        return nullptr;
+    }
+    Options options{kind, given.at("clip_radius")};
+    if (given.contains("merge_senders")) {
+        options.senders = std::size_t(given.at("merge_senders"));
+        options.trim = std::size_t(given.at("trim"));
+    }
+    return std::make_unique<RobustMerge>(options);
 }
 
-const RobustMerge::Senders& RobustMerge::note(const ModelMessage& message, std::span<const float> own)
+const RobustMerge::Senders& RobustMerge::note(const Offered& model, std::span<const float> own)
 {
-    const std::span<const float> sent = message.values();
+    const std::span<const float> sent = model.values;
     const std::span<const float> kept = sent.first(m_options.kind == Kind::clip ? 0 : sent.size());
-    Senders& senders = m_heard[message.offset];
+    Senders& senders = m_heard[model.offset];
     std::erase_if(senders,
-                  [&](const Heard& each) { return each.from == message.from || each.values.size() != kept.size(); });
+                  [&](const Heard& each) { return each.from == model.from || each.values.size() != kept.size(); });
     if (senders.size() >= m_options.senders) {
         senders.pop_front();
     }
-    senders.push_back({message.from, std::sqrt(squaredDistance(sent, own)), {kept.begin(), kept.end()}});
+    senders.push_back({model.from, std::sqrt(squaredDistance(sent, own)), {kept.begin(), kept.end()}});
     return senders;
 }
 
@@ -68,18 +73,33 @@ void RobustMerge::trim(std::span<float> values, std::span<const float> own, cons
     }
 }
 
-void RobustMerge::apply(ModelMessage& message, std::span<const float> own)
+void RobustMerge::apply(const Offered& offered, std::span<const float> own)
 {
-    const Senders& senders = note(message, own);
-    const double radius = radiusOf(senders);
-    if (m_options.kind == Kind::clip && senders.back().distance <= radius) {
+    if (offered.summed == 1) {
+        alter(offered, own);
         return;
     }
-    const std::span<float> values = std::span(*message.parameters).subspan(message.offset, message.count);
+    const auto count = float(offered.summed);
+    FlatArray mean(offered.values.size());  // beside the sum, which keeps its bits unless it is altered
+    addScaled(mean, offered.values, 1.0F / count);
+    if (alter({offered.from, mean, offered.offset}, own)) {
+        std::transform(mean.begin(), mean.end(), offered.values.begin(), [count](float each) { return count * each; });
+    }
+}
+
+/// \return false: it is left as it is
+bool RobustMerge::alter(const Offered& model, std::span<const float> own)
+{
+    const Senders& senders = note(model, own);
+    const double radius = radiusOf(senders);
+    if (m_options.kind == Kind::clip && senders.back().distance <= radius) {
+        return false;
+    }
+    const std::span<float> values = model.values;
     const auto book = [&](double sign) {
-        if (!message.weight.isZero()) {
+        if (!model.weight.isZero()) {
             m_moved.resize(values.size());
-            addScaled(m_moved, values, float(sign * message.weight.value()));
+            addScaled(m_moved, values, float(sign * model.weight.value()));
         }
     };
     book(-1.0);
@@ -92,6 +112,7 @@ void RobustMerge::apply(ModelMessage& message, std::span<const float> own)
     }
     book(1.0);
     ++m_altered;
+    return true;
 }
 
 void RobustMerge::save(StateWriter& out) const

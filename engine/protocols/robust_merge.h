@@ -30,8 +30,8 @@ public:
     /// Null: the protocol has no defence, or none is chosen.
     static std::unique_ptr<RobustMerge> of(const ProtocolSpec& spec);
 
-    /// \param own  as long as the message's values. Fragments are judged each by itself.
-    void apply(ModelMessage& message, std::span<const float> own);
+    /// \param own  as long as the values. Fragments are judged each by itself, a sum of models as their mean.
+    void apply(const Offered& offered, std::span<const float> own);
 
     [[nodiscard]] std::uint64_t altered() const { return m_altered; }  ///< messages
     /// Σ w (altered − sent); empty: no message had a sum-weight.
@@ -48,7 +48,8 @@ private:
     };
     using Senders = std::deque<Heard>;  ///< the newest last
 
-    const Senders& note(const ModelMessage& message, std::span<const float> own);
+    bool alter(const Offered& model, std::span<const float> own);
+    const Senders& note(const Offered& model, std::span<const float> own);
     [[nodiscard]] double radiusOf(const Senders& senders) const;
     void trim(std::span<float> values, std::span<const float> own, const Senders& senders) const;
 

@@ -108,7 +108,7 @@ void Server::receive(Peer& peer, ModelMessage message)
 {
     // Beyond that workers have given up and asked again and again, while answers wait for the server's link.
     if (message.kind == kPush && peer.linkIsFree(std::size_t(peer.workers()))) {
-        peer.vet(message, peer.parameters());
+        vet(peer, message);
         answer(peer.parameters(), *message.parameters);
         peer.send({.to = message.from,
                    .values = *message.parameters,

@@ -50,6 +50,8 @@ public:
     bool welcome(Peer& peer, int rejoiner) override;
 
 private:
+    /// What came is a model, which a defence compares with the centre.
+    virtual void vet(Peer& peer, ModelMessage& pushed) const { peer.vet(pushed, peer.parameters()); }
     /// Changes its parameters by what came, and what came into the answer.
     virtual void answer(std::span<float> centre, std::span<float> message) = 0;
     double m_timeoutS;

@@ -6,6 +6,7 @@
 #include "report/words.h"
 
 #include <gossip/catalogue.h>
+#include <gossip/dashes.h>
 
 #include <algorithm>
 #include <functional>
@@ -102,7 +103,11 @@ Lines accuracyCurves(const RaceView& view)
                  .level = Level{goalName(scenario), scenario.goalInForce()}};
     std::set<std::string> drawn;
     for (const RaceLane& lane : view.race.result.lanes) {
-        Line line{plain(labelOf(lane.protocol)), toneOf(lane.protocol), {}, !drawn.insert(lane.protocol).second};
+        Line line{plain(labelOf(lane.protocol)),
+                  toneOf(lane.protocol),
+                  {},
+                  !drawn.insert(lane.protocol).second,
+                  dashesOf(lane.protocol)};
         for (const RacePoint& point : lane.curve) {
             line.points.push_back({point.timeS, point.accuracy});
         }

@@ -6,6 +6,7 @@
 #include "report/words.h"
 
 #include <gossip/catalogue.h>
+#include <gossip/dashes.h>
 #include <gossip/findings.h>
 #include <gossip/traffic.h>
 
@@ -45,7 +46,11 @@ Lines accuracyLines(const RunView& run)
     Lines figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
                  .x = timeAxis(scenario),
                  .y = accuracyAxis(scenario),
-                 .lines = {{{GOSSIP_TEXT("Model made of all"), {}}, toneOf(scenario.protocol.id), thinned(together)}},
+                 .lines = {{{GOSSIP_TEXT("Model made of all"), {}},
+                            toneOf(scenario.protocol.id),
+                            thinned(together),
+                            false,
+                            dashesOf(scenario.protocol.id)}},
                  .stretches = stretchesOf(run)};
     if (!own.empty() && scenario.workers.count > 1) {
         figure.lines.push_back({{GOSSIP_TEXT("A machine's own"), {}}, Tone::running, thinned(std::move(own))});

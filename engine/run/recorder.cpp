@@ -188,8 +188,8 @@ void Recorder::planEvaluation(ClusterSnapshot snapshot, FlatArray mean, Pending&
                            snapshot.living.begin());
     };
     // An island stands in for the output model, so it is judged on the same pictures, be it of one worker only.
-    for (const std::vector<int>& island : snapshot.islands) {
-        if (snapshot.islands.size() > 1) {
+    if (snapshot.islands.size() > 1) {
+        for (const std::vector<int>& island : snapshot.islands) {
             std::vector<std::size_t> members;
             std::transform(island.begin(), island.end(), std::back_inserter(members), indexOf);
             pending.groups.emplace_back(pending.record.groups.size(),

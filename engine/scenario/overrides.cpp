@@ -119,16 +119,23 @@ Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& pat
     return overrides;
 }
 
+void dropForeignParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& own)
+{
+    std::erase_if(values, [&](const auto& parameter) {
+        return std::none_of(own.begin(), own.end(), [&](const ParameterInfo& each) {
+            return each.key == parameter.first &&
+                   (each.choices.empty() || parameter.second < double(each.choices.size()));
+        });
+    });
+}
+
 Scenario withProtocol(const Scenario& scenario, const std::string& protocol)
 {
     Scenario changed = scenario;
     if (protocol != scenario.protocol.id) {
         changed.protocol.id = protocol;
         changed.protocol.timeoutS.reset();
-        std::erase_if(changed.protocol.parameters, [own = findProtocol(protocol)->parameters](const auto& parameter) {
-            return std::none_of(own.begin(), own.end(),
-                                [&](const ParameterInfo& each) { return each.key == parameter.first; });
-        });
+        dropForeignParameters(changed.protocol.parameters, findProtocol(protocol)->parameters);
     }
     if (const auto own = scenario.protocolOverrides.find(protocol); own != scenario.protocolOverrides.end()) {
         for (const auto& [name, value] : own->second) {

@@ -3,6 +3,7 @@
 
 #include "scenario/document.h"
 
+#include <gossip/catalogue.h>
 #include <gossip/scenario.h>
 
 #include <string>
@@ -16,5 +17,8 @@ Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& pat
 /// The scenario with another protocol, as if `protocol.id` had been set (parameters of the same name stay), and with
 /// what is overridden for it; \c protocolOverrides is empty. Not checked.
 Scenario withProtocol(const Scenario& scenario, const std::string& protocol);
+
+/// Leaves of \p values what another protocol or topology understands: its own keys, and of choices its own.
+void dropForeignParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& own);
 
 }  // namespace gossip::scenario

@@ -4,6 +4,7 @@
 #include "scenario/checks.h"
 #include "scenario/compound_values.h"
 #include "scenario/keys.h"
+#include "scenario/overrides.h"
 #include "scenario/tree.h"
 
 #include <gossip/catalogue.h>
@@ -20,8 +21,6 @@ namespace gossip {
 namespace {
 
 using scenario::Json;
-
-using Parameters = std::map<std::string, double>;
 
 /// A parameter of the scenario's protocol or topology, and where its value is.
 template <class Values>
@@ -97,14 +96,6 @@ void fitToCount(WorkersSpec& workers, int before)
     }
 }
 
-void dropForeignParameters(Parameters& values, const std::vector<ParameterInfo>& own)
-{
-    std::erase_if(values, [&](const auto& parameter) {
-        return std::none_of(own.begin(), own.end(),
-                            [&](const ParameterInfo& each) { return each.key == parameter.first; });
-    });
-}
-
 /// Another clock has other step times, unless they were set for both.
 void followClock(WorkersSpec& workers, Clock clock)
 {
@@ -130,9 +121,9 @@ void followChange(Scenario& scenario, const Scenario& before, std::string_view p
             scenario.startValues.resize(std::size_t(scenario.workers.count));
         }
     } else if (path == "protocol.id") {
-        dropForeignParameters(scenario.protocol.parameters, findProtocol(scenario.protocol.id)->parameters);
+        scenario::dropForeignParameters(scenario.protocol.parameters, findProtocol(scenario.protocol.id)->parameters);
     } else if (path == "topology.id") {
-        dropForeignParameters(scenario.topology.parameters, findTopology(scenario.topology.id)->parameters);
+        scenario::dropForeignParameters(scenario.topology.parameters, findTopology(scenario.topology.id)->parameters);
     } else if (path == "workload" && scenario.workload != before.workload) {
         scenario.stop = scenario::defaultStop(scenario.workload);
     } else if (path == "clock" && scenario.clock != before.clock) {

@@ -7,6 +7,8 @@
 #include "ui/views/sign_legend.h"
 #include "ui/views/worker_item.h"
 
+#include <gossip/catalogue.h>
+
 #include <QFile>
 #include <QImage>
 #include <QJsonArray>
@@ -155,6 +157,7 @@ private Q_SLOTS:
     void textsAndShapesStandOut();
     void coloursDifferForEveryEye_data();
     void coloursDifferForEveryEye();
+    void everyProtocolHasALineOfItsOwn();
     void everyWorkerStateIsToldApartInGreys_data() { themes(); }
     void everyWorkerStateIsToldApartInGreys();
     void everyMessageStateIsToldApartInGreys_data() { themes(); }
@@ -253,6 +256,27 @@ void TestLook::coloursDifferForEveryEye()
                                              lab(times(seen, linear(color(theme, set[j])))));
                 QVERIFY2(is >= kDifference, qPrintable(QStringLiteral("%1, %2: %3").arg(set[i], set[j]).arg(is)));
             }
+        }
+    }
+}
+
+/// By its family's colour, which the test above judges, or else by the shortest piece that stands beside a name.
+void TestLook::everyProtocolHasALineOfItsOwn()
+{
+    constexpr int kSample = 28;  // px
+    const auto sampleOf = [](const std::string& id) {
+        QImage image = paper(kSample).copy(0, 0, kSample, 1);
+        QPainter painter(&image);
+        painter.setPen(theme().protocolPen(id));
+        painter.drawLine(QLineF(0.0, 0.5, kSample, 0.5));
+        painter.end();
+        return image;
+    };
+    for (const gossip::ProtocolInfo& one : gossip::protocols()) {
+        for (const gossip::ProtocolInfo& other : gossip::protocols()) {
+            const bool differ = theme().protocolColor(one.id) != theme().protocolColor(other.id) ||
+                                differentShare(sampleOf(one.id), sampleOf(other.id)) > 0.07;
+            QVERIFY2(differ == (&one != &other), (one.id + ", " + other.id).c_str());
         }
     }
 }

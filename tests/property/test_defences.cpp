@@ -15,19 +15,14 @@ std::string rotten(const std::string& mode, const std::string& workers = "[0]")
 }
 
 /// What becomes of each of these numbers, from as many senders, at a worker that holds 0.
-std::vector<float> vetted(const RobustMerge::Options& options, const std::vector<std::pair<int, float>>& sent)
+std::vector<float> vetted(const RobustMerge::Options& options, const std::vector<std::pair<int, float>>& sent,
+                          std::uint32_t summed = 1)
 {
-    ArrayPool arrays(1);
     RobustMerge merge(options);
     std::vector<float> taken;
-    for (const auto& [from, value] : sent) {
-        ModelMessage message;
-        message.from = from;
-        message.count = 1;
-        message.parameters = arrays.take();
-        message.parameters->front() = value;
-        merge.apply(message, std::vector{0.0F});
-        taken.push_back(std::round(100.0F * message.values()[0]) / 100.0F);
+    for (auto [from, value] : sent) {
+        merge.apply({.from = from, .values = {&value, 1}, .summed = summed}, std::vector{0.0F});
+        taken.push_back(std::round(100.0F * value) / 100.0F);
     }
     return taken;
 }
@@ -41,7 +36,9 @@ private Q_SLOTS:
     void rulesByHand();
     void noMessageMovesAModelByMoreThanTheRadius_data();
     void noMessageMovesAModelByMoreThanTheRadius();
+    void noPushMovesDownpoursServerByMoreThanTheRadius();
     void aRadiusWithoutEndIsPlainGossip();
+    void aRingTakesOverOnlyTheDefenceThatItHas();
     void whatADefenceDoesToTheWeightedSumIsCounted();
     void rottenWorkersSendWhatTheirModeSays();
     void swappedLabelsAreLearntByAdamw();
@@ -53,6 +50,7 @@ void TestDefences::rulesByHand()
     const std::vector<std::pair<int, float>> sent = {{1, 2.0F},  {2, -4.0F}, {3, 1e15F},
                                                      {3, 90.0F}, {4, 7.0F},  {5, 5.0F}};
     QCOMPARE(vetted({Kind::clip, 3.0}, sent), (std::vector{2.0F, -3.0F, 3.0F, 3.0F, 3.0F, 3.0F}));
+    QCOMPARE(vetted({Kind::clip, 3.0}, sent, 2), (std::vector{2.0F, -4.0F, 6.0F, 6.0F, 6.0F, 5.0F}));
     QCOMPARE(vetted({Kind::clip}, sent), (std::vector{2.0F, -2.0F, 4.0F, 4.0F, 7.0F, 5.0F}));
     QCOMPARE(vetted({Kind::median}, sent), (std::vector{1.0F, 0.0F, 1.0F, 1.0F, 2.0F, 5.0F}));
     QCOMPARE(vetted({Kind::trimmed}, sent), (std::vector{1.0F, 0.0F, 1.0F, 1.0F, 3.0F, 4.0F}));
@@ -70,6 +68,13 @@ void TestDefences::noMessageMovesAModelByMoreThanTheRadius_data()
                                                      {"epidemic", 0.5},
                                                      {"divshare", 0.5},
                                                      {"d-psgd", 0.5},
+                                                     {"choco", 0.5},
+                                                     {"gossip-pga", 1.0},
+                                                     {"relay", 7.0 / 8},
+                                                     {"allreduce", 1.0},
+                                                     {"local-sgd", 1.0},
+
+                                                     {"diloco", 0.7 / (1 - 0.9)},
                                                      {"easgd", 0.9 / 8},
                                                      {"eamsgd", 0.9 / 8},
                                                      {"gasloc", 0.5 / (1 - 0.3)},
@@ -106,10 +111,34 @@ void TestDefences::noMessageMovesAModelByMoreThanTheRadius()
     }
 }
 
+/// Its pushes are steps, so they need a workload that moves. A lone worker begins every step where the server is.
+void TestDefences::noPushMovesDownpoursServerByMoreThanTheRadius()
+{
+    const DriftingRig rig({"protocol.id=downpour", "workers.count=1", "protocol.merge=clip", "protocol.clip_radius=0.1",
+                           rotten("scale")});
+    QVERIFY(rig.stepsOf(0) > 50);
+    for (std::size_t step = 1; step < rig.held[0].size(); ++step) {
+        QVERIFY(std::abs(std::sqrt(squaredDistance(rig.held[0][step], rig.held[0][step - 1])) - 0.1) < 1e-4);
+    }
+}
+
 void TestDefences::aRadiusWithoutEndIsPlainGossip()
 {
-    QVERIFY(DriftingRig({"protocol.merge=clip", "protocol.clip_radius=1e9"}).held ==
-            DriftingRig({"protocol.merge=none"}).held);
+    for (const ProtocolInfo& info : protocols()) {
+        const std::string id = "protocol.id=" + info.id;
+        QVERIFY2(!info.exchanges || DriftingRig({id, "protocol.merge=clip", "protocol.clip_radius=1e9"}).held ==
+                                        DriftingRig({id}).held,
+                 id.c_str());
+    }
+}
+
+void TestDefences::aRingTakesOverOnlyTheDefenceThatItHas()
+{
+    for (const auto& [had, has] : {std::pair("clip", R"("clip")"), std::pair("median", R"("none")")}) {
+        Scenario scenario = scenarioFrom("{}", {std::string("protocol.merge=") + had});
+        QVERIFY(setFieldValue(scenario, "protocol.id", R"("allreduce")"));
+        QCOMPARE(fieldValue(scenario, "protocol.merge"), std::string(has));
+    }
 }
 
 void TestDefences::whatADefenceDoesToTheWeightedSumIsCounted()

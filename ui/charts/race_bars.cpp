@@ -26,7 +26,7 @@ constexpr double kRow = 58.0;          // at least
 constexpr double kHighestRow = 140.0;  // where few share a large window
 constexpr double kBarShare = 0.45;     // of a row
 constexpr double kMargin = 12.0;
-constexpr double kSample = 18.0;    // px of a protocol's line beside its name
+constexpr double kSample = 28.0;    // px of a protocol's line beside its name
 constexpr double kFlagRoom = 92.0;  // right of the longest bar: flag and seconds
 constexpr double kEndText = 20.0;   // from a bar's end to its seconds
 constexpr double kHatch = 6.0;      // px between the lines of waiting
@@ -248,7 +248,7 @@ void RaceBars::drawWaiting(QPainter& painter, const QColor& color, const QRectF&
 void RaceBars::drawBar(QPainter& painter, const Columns& columns, const RaceProgress& bar, const QRectF& row) const
 {
     const QColor color = theme().protocolColor(bar.protocol);
-    painter.setPen(QPen(color, 3.0, theme().protocolPen(bar.protocol), Qt::FlatCap));
+    painter.setPen(theme().protocolPen(bar.protocol));
     painter.drawLine(QPointF(kMargin, row.center().y()), QPointF(kMargin + kSample, row.center().y()));
     painter.setPen(theme().ink);
     painter.setFont(plainFont(14, true));

@@ -10,7 +10,6 @@
 
 #include <QEvent>
 #include <QFontMetricsF>
-#include <QHash>
 #include <QLocale>
 #include <QMouseEvent>
 #include <QPainter>
@@ -50,12 +49,9 @@ QPen faded(QPen pen, double width, float alpha)
 
 QPen RaceCurves::Line::pen() const
 {
-    // A family has one colour, as there are no more that everybody tells apart. [widths of the line]
-    static const QList<QList<qreal>> kOfKin = {{1, 1}, {8, 2}, {2, 3}, {6, 1, 1, 1}, {2, 1, 2, 4}, {1, 3}};
-    QPen pen(theme().protocolColor(protocol), 2.4, isSecond ? Qt::DashDotDotLine : theme().protocolPen(protocol),
-             Qt::FlatCap, Qt::BevelJoin);
-    if (kin > 0 && !isSecond) {
-        pen.setDashPattern(kOfKin[(kin - 1) % kOfKin.size()]);
+    QPen pen = theme().protocolPen(protocol);
+    if (isSecond) {
+        pen.setStyle(Qt::DashDotDotLine);
     }
     return pen;
 }
@@ -77,14 +73,6 @@ void RaceCurves::setLines(RaceAxis axis, double goal, std::vector<Line> lines)
     m_axis = axis;
     m_goal = goal;
     m_lines = std::move(lines);
-    QHash<QRgb, QList<std::string>> families;
-    for (Line& line : m_lines) {
-        QList<std::string>& family = families[theme().protocolColor(line.protocol).rgb()];
-        if (!family.contains(line.protocol)) {
-            family << line.protocol;
-        }
-        line.kin = int(family.indexOf(line.protocol));
-    }
     measure();
     update();
 }

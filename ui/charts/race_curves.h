@@ -32,7 +32,6 @@ public:
         QString name = {};              ///< empty: the protocol's
         std::vector<QPointF> raw = {};  ///< as measured, where `points` are smoothed: pale behind them
         bool isSecond = false;          ///< another line has this colour: dots and dashes tell them apart
-        int kin = 0;                    ///< how many other protocols of its family stand before it; set by setLines()
 
         [[nodiscard]] QPen pen() const;
     };

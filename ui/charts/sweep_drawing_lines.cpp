@@ -97,8 +97,7 @@ private:
             return {theme().primary, 2.4};
         }
         if (!m_series->protocols.empty()) {
-            const std::string& id = m_series->protocols[std::size_t(place)];
-            return {theme().protocolColor(id), 2.4, theme().protocolPen(id), Qt::FlatCap};
+            return theme().protocolPen(m_series->protocols[std::size_t(place)]);
         }
         constexpr std::array kDashes = {Qt::SolidLine, Qt::DashLine, Qt::DotLine, Qt::DashDotLine};
         const double share = double(place) / std::max<double>(1.0, double(m_series->values.size()) - 1.0);

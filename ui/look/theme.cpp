@@ -2,6 +2,7 @@
 #include "ui/look/theme.h"
 
 #include <gossip/catalogue.h>
+#include <gossip/dashes.h>
 
 #include <QApplication>
 #include <QFile>
@@ -178,41 +179,34 @@ bool systemIsDark()
     return dark;
 }
 
-struct ProtocolLine {
-    QColor Theme::*color;
-    Qt::PenStyle pen;
-};
-
-ProtocolLine lineOf(const std::string& protocolId)
-{
-    const gossip::ProtocolInfo* info = gossip::findProtocol(protocolId);
-    switch (info != nullptr ? info->family : gossip::ProtocolFamily::gossip) {
-    case gossip::ProtocolFamily::allReduce:
-        return {&Theme::allReduce, Qt::DashLine};
-    case gossip::ProtocolFamily::localSgd:
-        return {&Theme::localSgd, Qt::DashLine};
-    case gossip::ProtocolFamily::server:
-        return {&Theme::server, Qt::DashDotLine};
-    case gossip::ProtocolFamily::isolated:
-        return {&Theme::isolated, Qt::DotLine};
-    case gossip::ProtocolFamily::pooled:
-        return {&Theme::pooled, Qt::SolidLine};
-    case gossip::ProtocolFamily::gossip:
-        break;
-    }
-    return {&Theme::gossip, Qt::SolidLine};
-}
-
 }  // namespace
 
 QColor Theme::protocolColor(const std::string& protocolId) const
 {
-    return this->*lineOf(protocolId).color;
+    const ProtocolInfo* info = findProtocol(protocolId);
+    switch (info != nullptr ? info->family : ProtocolFamily::gossip) {
+    case ProtocolFamily::allReduce:
+        return allReduce;
+    case ProtocolFamily::localSgd:
+        return localSgd;
+    case ProtocolFamily::server:
+        return server;
+    case ProtocolFamily::isolated:
+        return isolated;
+    case ProtocolFamily::pooled:
+        return pooled;
+    case ProtocolFamily::gossip:
+        break;
+    }
+    return gossip;
 }
 
-Qt::PenStyle Theme::protocolPen(const std::string& protocolId) const
+QPen Theme::protocolPen(const std::string& protocolId) const
 {
-    return lineOf(protocolId).pen;
+    QPen pen(protocolColor(protocolId), 2.4, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin);
+    const std::vector<double> dashes = dashesOf(protocolId);
+    pen.setDashPattern({dashes.begin(), dashes.end()});  // none leaves it solid
+    return pen;
 }
 
 ThemeStore::ThemeStore(QObject* parent) : QObject(parent), m_choice(storedChoice())

@@ -5,6 +5,7 @@
 #include <QFont>
 #include <QObject>
 #include <QPalette>
+#include <QPen>
 #include <QString>
 
 #include <gossip/records.h>
@@ -26,9 +27,9 @@ struct Theme {
     std::array<QColor, 6> heat;  ///< heat maps, from nothing to most
     QColor gossip, allReduce, server, localSgd, isolated, pooled;  ///< protocols
 
-    /// Colour and pen style of a protocol's line.
+    /// Colour and pen of a protocol's line.
     [[nodiscard]] QColor protocolColor(const std::string& protocolId) const;
-    [[nodiscard]] Qt::PenStyle protocolPen(const std::string& protocolId) const;
+    [[nodiscard]] QPen protocolPen(const std::string& protocolId) const;
 };
 
 /// How the theme is chosen.

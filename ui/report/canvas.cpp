@@ -91,28 +91,12 @@ QString colourName(Tone tone)
     return QStringLiteral("ink");
 }
 
-Stroke strokeOf(Tone tone)
+Stroke strokeOf(Tone tone, const std::vector<double>& dashes)
 {
-    Stroke stroke{colourName(tone), 1.6};
-    switch (tone) {
-    case Tone::allReduce:
-        stroke.dashes = {5.0, 2.5};
-        break;
-    case Tone::localSgd:
-        stroke.dashes = {10.0, 2.5};
-        break;
-    case Tone::server:
-        stroke.dashes = {6.0, 2.0, 1.5, 2.0};
-        break;
-    case Tone::isolated:
-        stroke.dashes = {1.5, 2.0};
-        break;
-    case Tone::pooled:
-    case Tone::muted:
-        stroke.width = 0.9;
-        break;
-    default:
-        break;
+    constexpr double kDashUnit = 1.25;  // [pt]
+    Stroke stroke{colourName(tone), tone == Tone::pooled || tone == Tone::muted ? 0.9 : 1.6, dashes};
+    for (double& length : stroke.dashes) {
+        length *= kDashUnit;
     }
     return stroke;
 }

@@ -24,7 +24,7 @@ constexpr int kTicks = 6;
 /// A line's name and where it ends.
 struct EndLabel {
     QString text;
-    rep::Tone tone = rep::Tone::ink;
+    Stroke stroke;
     QPointF end;
 };
 
@@ -156,7 +156,7 @@ private:
         for (const rep::Point& point : line.points) {
             points.emplace_back(x(point.x), y(point.y));
         }
-        Stroke stroke = strokeOf(line.tone);
+        Stroke stroke = strokeOf(line.tone, line.dashes);
         if (line.isThin) {
             stroke.width = 0.7;
             stroke.opacity = 0.75;
@@ -164,7 +164,7 @@ private:
         m_canvas.line(points, stroke);
         const QString name = m_language.text(line.name);
         if (!points.empty() && m_named.insert(name).second) {
-            m_labels.push_back({name, line.tone, points.back()});
+            m_labels.push_back({name, strokeOf(line.tone, line.dashes), points.back()});
         }
     }
 
@@ -179,12 +179,12 @@ private:
         for (std::size_t i = 0; i < places.size(); ++i) {
             const EndLabel& label = m_labels[i];
             if (m_plot.right() - label.end.x() > 2.0) {  // ended early: a line across the others would confuse
-                m_canvas.box(QRectF(label.end - QPointF(1.6, 1.6), QSizeF(3.2, 3.2)), colourName(label.tone));
+                m_canvas.box(QRectF(label.end - QPointF(1.6, 1.6), QSizeF(3.2, 3.2)), label.stroke.colour);
             } else if (std::abs(places[i] - label.end.y()) > 1.0) {
                 m_canvas.line({label.end + QPointF(1.5, 0.0), {left - 1.0, places[i]}},
                               {QStringLiteral("border"), 0.4});
             }
-            m_canvas.line({{left, places[i]}, {left + kSample, places[i]}}, strokeOf(label.tone));
+            m_canvas.line({{left, places[i]}, {left + kSample, places[i]}}, label.stroke);
             m_canvas.text({left + kSample + 3.0, places[i] + 2.6}, fitting(label.text, kFigureText, m_labelWidth),
                           {kFigureText});
         }

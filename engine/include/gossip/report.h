@@ -69,7 +69,8 @@ struct Line {
     Message name;  ///< stands at its end
     Tone tone = Tone::ink;
     std::vector<Point> points;
-    bool isThin = false;  ///< further seeds of the line before it, or what is there for comparison
+    bool isThin = false;              ///< further seeds of the line before it, or what is there for comparison
+    std::vector<double> dashes = {};  ///< as gossip/dashes.h
 };
 
 /// A disturbance, shaded.
