@@ -87,6 +87,8 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_
 endif()
 gossip_tests(property TIMEOUT 300 LIBRARIES gossip::datasets)
 set_tests_properties(property_lesson_answers property_live_protocols property_protocols property_race_runs property_simulated PROPERTIES COST 100)   # the longest begin first
+# It compares the spread of trained accuracies with what the lessons say, which was measured with these instructions.
+set_property(TEST property_lesson_answers APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
 gossip_tests(differential TIMEOUT 300 LIBRARIES gossip::dnnl)
 gossip_tests(golden TIMEOUT 120)
 # Our kernels have machine code of their own for processors without AVX-512: this has it tested on the others, too.

@@ -60,7 +60,6 @@ void PeerView::send(const Parcel& parcel)
     ModelMessage& message = m_outbox.emplace_back();
     message.from = m_replica.id;
     message.to = parcel.to;
-    message.offset = parcel.offset;
     message.count = parcel.values.size();
     message.weight = parcel.weight;
     message.content = parcel.content;
@@ -74,6 +73,7 @@ void PeerView::send(const Parcel& parcel)
     message.senderLife = m_replica.lives.load();
     message.giveUpS = parcel.patienceS > 0.0 ? m_nowS + parcel.patienceS : 0.0;
     if (!parcel.values.empty()) {
+        message.offset = parcel.offset;
         message.parameters = m_nodes.arrays.take();
         const auto carried = std::span<float>(*message.parameters).subspan(parcel.offset, parcel.values.size());
         std::copy(parcel.values.begin(), parcel.values.end(), carried.begin());

@@ -50,7 +50,8 @@ ParameterInfo localSteps(double usual);
 ParameterInfo fragmentCount(double usual);
 /// With those of RobustMerge behind them.
 std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own);
-/// The same for means over a ring, where a worker hears one sender only and so has none to compare it with.
+/// Only a fixed radius, where sums go round a ring or along a tree: one sender speaks for many there, and must not be
+/// outvoted.
 std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own);
 
 inline ExpectedTraffic messages(double count, double bytesOfOne)

@@ -386,10 +386,10 @@ std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own)
     ParameterInfo& kind = own.emplace_back(all[0]);
     kind.maximum = 1;
     kind.choices.resize(2);
-    kind.help = GOSSIP_TEXT("clip limits how far a message moves a model. It does not save the training: in a ring "
-                            "every number passes through the bad machine.");
-    own.emplace_back(all[1]).help = GOSSIP_TEXT("No part of a model counts as farther away than this. Give a distance: "
-                                                "with 0 a ring, which has one sender, limits nothing.");
+    kind.help = GOSSIP_TEXT("clip limits how far a message moves a model. That may not save the training: the sums of "
+                            "the others pass through the bad machine.");
+    own.emplace_back(all[1]).help =
+        GOSSIP_TEXT("Nothing that comes counts as farther away than this. Give a distance: 0 limits nothing here.");
     return own;
 }
 

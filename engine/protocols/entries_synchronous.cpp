@@ -108,7 +108,7 @@ Entry relay()
              "Workers pass sums of models along a tree, so that each gets the exact mean, a few steps late. Good with "
              "uneven data, but neighbours wait for each other, and one crash or cut divides the tree."),
          .source = "Vogels et al. 2021, arXiv 2110.04175",
-         .parameters = withMerge({}),
+         .parameters = withClipping({}),
          .reliable = true,
          .needsFixedLinks = true},
         [](const Conditions& c) { return messages(2.0 * (c.workers - 1) / c.workers, c.modelBytes); },

@@ -16,7 +16,7 @@ std::unique_ptr<RobustMerge> RobustMerge::of(const ProtocolSpec& spec)
     if (kind == Kind::none) {
         return nullptr;
     }
-    Options options{kind, given.at("clip_radius")};
+    Options options{.kind = kind, .radius = given.at("clip_radius"), .senders = 1};
     if (given.contains("merge_senders")) {
         options.senders = std::size_t(given.at("merge_senders"));
         options.trim = std::size_t(given.at("trim"));

@@ -4,6 +4,8 @@
 #include "race/figures.h"
 #include "report/words.h"
 
+#include <gossip/dashes.h>
+
 #include <utility>
 
 namespace gossip::report {
@@ -55,7 +57,8 @@ Table costTable(const std::vector<RunView>& runs, const Prices& prices, bool isP
         const std::string& protocol = run.scenario().protocol.id;
         Table::Row row{{plain(labelOf(protocol)), machineTime(business.machineHours),
                         plain(race::bytesText(1e9 * business.gigabytes)), machineTime(business.idleMachineHours)},
-                       runs.size() > 1 ? std::optional(toneOf(protocol)) : std::nullopt};
+                       runs.size() > 1 ? std::optional(toneOf(protocol)) : std::nullopt,
+                       dashesOf(protocol)};
         if (isPriced) {
             row.cells.push_back(plain(money(business.cost(), prices)));
             row.cells.push_back(business.costToTarget ? plain(money(*business.costToTarget, prices))

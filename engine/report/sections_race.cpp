@@ -187,7 +187,7 @@ Table tableOfMeasures(double goal, bool isReached, const ByteTexts& bytes)
 Table::Row rowOfMeasures(const RaceStanding& standing, const std::optional<Spread>& sent, bool isReached,
                          const ByteTexts& bytes)
 {
-    Table::Row row{{plain(labelOf(standing.protocol))}, toneOf(standing.protocol)};
+    Table::Row row{{plain(labelOf(standing.protocol))}, toneOf(standing.protocol), dashesOf(standing.protocol)};
     if (isReached) {
         row.cells.push_back(standing.timeToTargetS ? spreadMessage(standing.timeToTargetS, race::secondsText)
                             : standing.runs == 0   ? plain("–")
@@ -285,7 +285,8 @@ Section disturbancesOf(const RaceView& view)
         }
         table.rows.push_back({{plain(labelOf(protocol)), plain(kept ? race::percentText(*kept) : "–"),
                                share(run.effects.front().accuracyBefore), share(run.effects.front().accuracyAfter)},
-                              toneOf(protocol)});
+                              toneOf(protocol),
+                              dashesOf(protocol)});
     }
     if (table.rows.empty()) {
         return section;

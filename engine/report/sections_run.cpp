@@ -75,7 +75,9 @@ Lines distanceLines(const RunView& run)
             .y = {{GOSSIP_TEXT("Consensus distance"), {}}},
             .lines = {{{GOSSIP_TEXT("Consensus distance"), {}},
                        toneOf(run.scenario().protocol.id),
-                       thinned(std::move(distances))}},
+                       thinned(std::move(distances)),
+                       false,
+                       dashesOf(run.scenario().protocol.id)}},
             .stretches = stretchesOf(run)};
 }
 

@@ -6,6 +6,7 @@
 #include "report/words.h"
 #include "sweep/runs.h"
 
+#include <gossip/dashes.h>
 #include <gossip/labels.h>
 
 #include <algorithm>
@@ -214,7 +215,9 @@ Table settingsTable(const SweepView& view)
             table.note = {GOSSIP_TEXT("And %1 more in sweep.csv."), {std::to_string(view.order.size() - kMostRows)}};
             break;
         }
-        Table::Row row{{}, areSeveral ? std::optional(toneOf(view.runOf(place).protocol)) : std::nullopt};
+        Table::Row row{{},
+                       areSeveral ? std::optional(toneOf(view.runOf(place).protocol)) : std::nullopt,
+                       dashesOf(view.runOf(place).protocol)};
         if (areFew) {
             for (const SweepDifference& difference : differences) {
                 row.cells.push_back(valueIn(view, difference, place));

@@ -4655,12 +4655,12 @@
         <translation>速さの時間変化</translation>
     </message>
     <message>
-        <source>clip limits how far a message moves a model. It does not save the training: in a ring every number passes through the bad machine.</source>
-        <translation>clip は、1通でモデルが動く量を制限します。リングではすべての数値が異常な計算機を通るため、学習は守れません。</translation>
+        <source>clip limits how far a message moves a model. That may not save the training: the sums of the others pass through the bad machine.</source>
+        <translation>clip は、1通でモデルが動く量を制限します。ほかの計算機の合計も異常な計算機を通るため、学習を守れないことがあります。</translation>
     </message>
     <message>
-        <source>No part of a model counts as farther away than this. Give a distance: with 0 a ring, which has one sender, limits nothing.</source>
-        <translation>モデルのどの部分も、これより遠いとは見なしません。距離を指定してください。リングは送り手が1台だけなので、0 では何も制限しません。</translation>
+        <source>Nothing that comes counts as farther away than this. Give a distance: 0 limits nothing here.</source>
+        <translation>届いた値を、これより遠いとは見なしません。距離を指定してください。この方式では、0 は制限なしです。</translation>
     </message>
 </context>
 <context>

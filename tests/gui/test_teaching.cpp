@@ -196,7 +196,9 @@ void TestTeaching::aGuessIsDrawn()
     gossip::Lesson lesson = lessonCalled("08-failures");
     std::erase_if(lesson.steps, [](const gossip::LessonStep& step) { return !step.isDrawn; });
     m_rig.window->beginLesson(lesson);
-    QTest::qWait(300);  // charts lay themselves out ten times a second
+    for (int turn = 0; turn < 3; ++turn) {  // one long wait may pass while a busy machine runs no timer
+        QTest::qWait(110);                  // charts lay themselves out ten times a second
+    }
     auto* mark = find<GuessMark>();
     QTest::mousePress(mark, Qt::LeftButton, {}, {0, mark->height() - 1});
     QTest::mouseMove(mark, {mark->width() / 2, 0});

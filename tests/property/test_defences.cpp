@@ -39,6 +39,7 @@ private Q_SLOTS:
     void noPushMovesDownpoursServerByMoreThanTheRadius();
     void aRadiusWithoutEndIsPlainGossip();
     void aRingTakesOverOnlyTheDefenceThatItHas();
+    void sumsAreClippedToAGivenRadiusOnly();
     void whatADefenceDoesToTheWeightedSumIsCounted();
     void rottenWorkersSendWhatTheirModeSays();
     void swappedLabelsAreLearntByAdamw();
@@ -138,6 +139,15 @@ void TestDefences::aRingTakesOverOnlyTheDefenceThatItHas()
         Scenario scenario = scenarioFrom("{}", {std::string("protocol.merge=") + had});
         QVERIFY(setFieldValue(scenario, "protocol.id", R"("allreduce")"));
         QCOMPARE(fieldValue(scenario, "protocol.merge"), std::string(has));
+    }
+}
+
+void TestDefences::sumsAreClippedToAGivenRadiusOnly()
+{
+    for (const std::string id : {"allreduce", "gossip-pga", "relay"}) {
+        DriftingRig rig({"protocol.id=" + id, "protocol.merge=clip", "protocol.timeout_s=0.05",
+                         R"(faults=[{"kind": "crash", "workers": [2], "at_s": 0.2, "for_s": 0.3}])"});
+        QVERIFY2(rig.simulated.cluster().altered().messages == 0, id.c_str());
     }
 }
 

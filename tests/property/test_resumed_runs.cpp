@@ -62,6 +62,7 @@ private Q_SLOTS:
     void aRaisedLimitLeavesTheFilesOfALongerRun();
     void aRunStoppedAtAnyTimeGoesOnAsIfItHadNot_data();
     void aRunStoppedAtAnyTimeGoesOnAsIfItHadNot();
+    void messagesMayCarryEmptyParts();
     void whoeverWatchesSeesOneRun();
     void aFinishedRunIsLeftAlone();
     void theDataMayLieElsewhereButNotBeOthers();
@@ -164,6 +165,24 @@ void TestResumedRuns::aRunStoppedAtAnyTimeGoesOnAsIfItHadNot()
     }
     startRun(scenario, {.folder = folder(), .threads = 1, .resume = true})->wait();
     compare(filesIn(folder()), filesIn(whole));
+}
+
+/// Three numbers are fewer than chunks or fragments.
+void TestResumedRuns::messagesMayCarryEmptyParts()
+{
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (!protocol.exchanges) {
+            continue;
+        }
+        init();
+        Scenario scenario =
+            scenarioFrom(R"({"workload": "averaging", "workload_options": {"dimension": 3}, "clock": "simulated",
+            "network": {"latency_ms": 200}, "stop": {"seconds": 1}})",
+                         {"protocol.id=" + protocol.id});
+        startRun(scenario, {.folder = folder(), .threads = 1})->wait();
+        scenario.stop.seconds = 2.0;
+        QCOMPARE(refusal(scenario, nullptr), std::string());
+    }
 }
 
 void TestResumedRuns::whoeverWatchesSeesOneRun()

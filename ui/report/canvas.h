@@ -46,7 +46,7 @@ QString colourVariables(bool isDark);
 
 QString colourName(gossip::report::Tone tone);
 /// \param dashes  as gossip/dashes.h: they tell lines apart without colour
-Stroke strokeOf(gossip::report::Tone tone, const std::vector<double>& dashes = {});
+Stroke strokeOf(gossip::report::Tone tone, const std::vector<double>& dashes);
 
 /// The family with Japanese letters, of this size in pixels.
 QFont reportFont(double pixels, bool isBold = false);

@@ -182,8 +182,8 @@ private:
             m_text += QStringLiteral("<tr>");
             for (std::size_t i = 0; i < row.cells.size(); ++i) {
                 m_text += QStringLiteral("<td%1>").arg(classOf(i)) +
-                          (i == 0 && row.tone ? sampleOf(*row.tone) : QString()) + cell(row.cells[i]) +
-                          QStringLiteral("</td>");
+                          (i == 0 && row.tone ? sampleOf(strokeOf(*row.tone, row.dashes)) : QString()) +
+                          cell(row.cells[i]) + QStringLiteral("</td>");
             }
             m_text += QStringLiteral("</tr>\n");
         }
@@ -191,10 +191,10 @@ private:
         addParagraph("small", m_language.text(table.note));
     }
 
-    [[nodiscard]] static QString sampleOf(rep::Tone tone)
+    [[nodiscard]] static QString sampleOf(const Stroke& stroke)
     {
         Svg svg;
-        svg.line({{0.0, 2.5}, {16.0, 2.5}}, strokeOf(tone));
+        svg.line({{0.0, 2.5}, {16.0, 2.5}}, stroke);
         return svg.element({16.0, 5.0}, QString());
     }
 

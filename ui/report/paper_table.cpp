@@ -132,10 +132,11 @@ std::vector<Piece> tablePieces(const rep::Table& table, double width, const Repo
         }
         const double indent = set.hasSamples ? kSample + 5.0 : 0.0;
         const SetRow row = rowOf(table, set, texts, {.size = kText, .leading = 1.4}, indent);
-        const auto draw = [row, set, width, indent, tone = each.tone](const QRectF& place, Paper& paper) {
+        const auto draw = [row, set, width, indent, tone = each.tone, dashes = each.dashes](const QRectF& place,
+                                                                                            Paper& paper) {
             if (tone) {
                 const double middle = place.top() + kPadding + 0.58 * kText;
-                paper.line({{place.left(), middle}, {place.left() + kSample, middle}}, strokeOf(*tone));
+                paper.line({{place.left(), middle}, {place.left() + kSample, middle}}, strokeOf(*tone, dashes));
             }
             drawRow(row, set, place, indent, false, paper);
             paper.line({place.bottomLeft(), place.bottomLeft() + QPointF(width, 0.0)}, {QStringLiteral("grid"), 0.5});

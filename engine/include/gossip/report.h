@@ -46,8 +46,9 @@ struct Table {
         bool isNumber = false;
     };
     struct Row {
-        std::vector<Message> cells;     ///< one a column
-        std::optional<Tone> tone = {};  ///< of the row's line or bar in the figures
+        std::vector<Message> cells;       ///< one a column
+        std::optional<Tone> tone = {};    ///< of the row's line or bar in the figures
+        std::vector<double> dashes = {};  ///< of that line
     };
     Message title;
     std::vector<Column> columns;
