@@ -95,7 +95,8 @@ def overview(root, old):
     for p in field:
         cells = [f"({100 * race[p]['accuracy']['mean']:.0f} %)" if p not in time else
                  f"**{seconds(time[p])}**" if seconds(time[p]) == seconds(min(time.values())) else seconds(time[p]) for race, time in zip(races, times)]
-        paid = [size(races[0][p]["bytes_to_target"]["mean"]), percent(races[0][p]["accuracy"]["mean"])]
+        sent = races[0][p]["bytes_to_target"]
+        paid = [size(sent["mean"]) if sent else "–", percent(races[0][p]["accuracy"]["mean"])]
         lines.append("| " + " | ".join([p] + cells + paid) + " |")
     return "\n".join(lines + ["", judgement(old), ""])
 

@@ -15,7 +15,7 @@ usage: tests/bench/races.sh [--cli PATH] [--seeds 1,2,3] [--threads N] [--out DI
   --cifar FOLDER  CIFAR-10's files; without it paper-setting is left out
   SCENARIO...     only these (default: all reference scenarios)
 
-On two quiet cores all races on Fashion-MNIST take about half an hour, paper-setting with one seed a quarter of an hour.
+On two quiet cores all races on Fashion-MNIST take about an hour, paper-setting with one seed a quarter of an hour.
 HELP
 }
 
@@ -65,23 +65,23 @@ race() {
     "$cli" race "$scenario" --protocols "$protocols" --seeds "$seeds" "${threads[@]}" --out "$folder" "$@" > /dev/null
 }
 
-# Everybody races on the healthy cluster; elsewhere the newer ones and one of each older kind, or those whom the scenario is about.
+# All that exchange race on the general scenarios, with the references where these tell something; on the special ones those whom it is about.
 everybody=$("$cli" list protocols | awk '/^[^ ]/ { printf "%s%s", separator, $1; separator = "," }')
-field=gosgd,ad-psgd,epidemic,divshare,gasloc,noloco,relay,allreduce,local-sgd,diloco,easgd,decoupled
+field=${everybody%,isolated,pooled}
 declare -A racers=(
     [healthy-cluster]=$everybody
     [slow-network]=$field
     [straggler]=$field
     [lossy-network]=$field
     [crash-and-rejoin]=$field
-    [server-crash]=gosgd,easgd,downpour,decoupled
+    [server-crash]=gosgd,easgd,eamsgd,downpour,decoupled
     [cut-in-two]=$field
     [uneven-data]=$field,isolated
     [many-workers]=$field
-    [one-rotten-machine]=gosgd,ad-psgd,epidemic,noloco,local-sgd,decoupled
-    [slow-lines-fragments]=gosgd,epidemic,divshare,noloco,local-sgd
+    [one-rotten-machine]=$field
+    [slow-lines-fragments]=gosgd,epidemic,divshare,local-sgd,noloco
     [modern-server]=gosgd,easgd,diloco,decoupled
-    [traffic-cap]=gosgd,epidemic,noloco,local-sgd,diloco
+    [traffic-cap]=gosgd,epidemic,local-sgd,diloco,noloco
 )
 for scenario in "${wanted[@]}"; do
     echo "$scenario" >&2
