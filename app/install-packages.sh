@@ -25,6 +25,7 @@ packages=(
     libdnnl-dev libtbb-dev nlohmann-json3-dev libcli11-dev libeigen3-dev
     libonnx-dev libprotobuf-dev protobuf-compiler zlib1g-dev libarchive-dev libxlsxwriter-dev
     libspdlog-dev
+    libzmq3-dev libczmq-dev libsodium-dev               # several PCs
     dataset-fashion-mnist fonts-noto-cjk
 )
 
@@ -57,7 +58,7 @@ case "$what" in
     *) usage >&2; exit 2 ;;
 esac
 if [[ $what == test ]]; then
-    packages+=(libbenchmark-dev locales python3-openpyxl clang clang-format clang-tidy libclang-rt-dev lintian appstream desktop-file-utils shared-mime-info bash-completion)
+    packages+=(libbenchmark-dev locales python3-openpyxl iproute2 clang clang-format clang-tidy libclang-rt-dev lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi
 if [[ ${2:-} == --list ]]; then
     printf '%s\n' "${packages[@]}"

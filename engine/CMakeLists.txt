@@ -32,6 +32,14 @@ set_target_properties(gossip::xlsxwriter PROPERTIES
     IMPORTED_LOCATION "${XLSXWRITER_LIBRARY}"
     INTERFACE_INCLUDE_DIRECTORIES "${XLSXWRITER_INCLUDE_DIR}")
 
+add_library(gossip::zeromq INTERFACE IMPORTED GLOBAL)
+foreach(name czmq zmq sodium)
+    find_path(${name}_INCLUDE_DIR ${name}.h REQUIRED)
+    find_library(${name}_LIBRARY ${name} REQUIRED)
+    target_include_directories(gossip::zeromq INTERFACE ${${name}_INCLUDE_DIR})
+    target_link_libraries(gossip::zeromq INTERFACE ${${name}_LIBRARY})
+endforeach()
+
 file(GLOB_RECURSE engine_sources CONFIGURE_DEPENDS *.cpp *.h)
 add_library(gossip_engine STATIC ${engine_sources})
 add_library(gossip::engine ALIAS gossip_engine)
@@ -44,6 +52,6 @@ target_include_directories(gossip_engine PUBLIC include PRIVATE ${CMAKE_CURRENT_
 target_link_libraries(gossip_engine
     PUBLIC gossip_build_flags Threads::Threads
     PRIVATE gossip::dnnl gossip::onnx TBB::tbb ZLIB::ZLIB gossip::xlsxwriter nlohmann_json::nlohmann_json Eigen3::Eigen
-            spdlog::spdlog)
+            spdlog::spdlog gossip::zeromq)
 # The standard's headers are a third of what the compiler does here; every file still includes what it uses.
 target_precompile_headers(gossip_engine PRIVATE <algorithm> <functional> <map> <memory> <mutex> <optional> <random> <string> <vector>)

@@ -103,9 +103,19 @@ add_dependencies(command_tests gossiplab-cli)
 add_test(NAME stress_sweep_kills COMMAND command_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
 set_tests_properties(stress_sweep_kills PROPERTIES LABELS stress TIMEOUT 1800 RUN_SERIAL ON
     ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};GOSSIP_KILLS=20")
+# Several PCs as processes, in network namespaces where those can be made.
+find_program(PYTHON_PROGRAM python3 HINTS /usr/bin)
+foreach(kind Runs Failures Attacks Lines Long)
+    string(TOLOWER cluster_${kind} name)
+    add_test(NAME ${name} COMMAND ${PYTHON_PROGRAM} -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster/test_pcs.py ${kind})
+    set_tests_properties(${name} PROPERTIES LABELS cluster TIMEOUT 1800 RUN_SERIAL ON
+        ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};GOSSIP_CLI=$<TARGET_FILE:gossiplab-cli>")
+endforeach()
+set_tests_properties(cluster_long PROPERTIES LABELS stress)
+set_tests_properties(unit_station PROPERTIES RUN_SERIAL ON)   # who is kept from the processor counts as silent
 # Those that start threads: ThreadSanitizer sees nothing in the others. Found by counting calls of pthread_create.
 set(threaded unit_allreduce_pooled unit_classroom unit_failure unit_instruments unit_live_schedule unit_model_file unit_net unit_own_import unit_picture_store unit_platform unit_run
-    unit_run_reader property_defences property_disturbed_runs property_live_protocols property_pairs property_race_runs property_resumed_runs property_simulated property_sweep_runs)
+    unit_run_reader unit_station property_defences property_disturbed_runs property_live_protocols property_pairs property_race_runs property_resumed_runs property_simulated property_sweep_runs)
 set_property(TEST ${threaded} APPEND PROPERTY LABELS threads)
 add_custom_target(threads_tests)
 add_dependencies(threads_tests ${threaded})
@@ -120,6 +130,7 @@ if(GOSSIP_GUI)
 endif()
 if(GOSSIP_GUI)
     gossip_tests(gui TIMEOUT 600 HEADERS gui_test_headers LIBRARIES gossip::ui ENVIRONMENT QT_QPA_PLATFORM=offscreen)
+    set_tests_properties(gui_several_pcs PROPERTIES RUN_SERIAL ON)
     set_tests_properties(gui_lessons gui_every_page gui_window_life PROPERTIES COST 90)
     # The same impatient person as in the window's own tests, for longer.
     add_test(NAME stress_window_actions COMMAND gui_window_life randomActionsNeitherCrashNorHang)
@@ -140,6 +151,9 @@ if(benchmark_FOUND AND NOT GOSSIP_SANITIZE)
     add_executable(bench_simulator bench/simulator.cpp)
     target_include_directories(bench_simulator PRIVATE ${CMAKE_SOURCE_DIR}/engine)
     target_link_libraries(bench_simulator PRIVATE gossip::engine benchmark::benchmark)
+    add_executable(bench_wire bench/wire.cpp)
+    target_include_directories(bench_wire PRIVATE ${CMAKE_SOURCE_DIR}/engine ${CMAKE_CURRENT_SOURCE_DIR})
+    target_link_libraries(bench_wire PRIVATE gossip::engine gossip::zeromq benchmark::benchmark)
     add_executable(bench_parts bench/parts.cpp)
     target_include_directories(bench_parts PRIVATE ${CMAKE_SOURCE_DIR}/engine)
     target_link_libraries(bench_parts PRIVATE gossip::engine benchmark::benchmark)

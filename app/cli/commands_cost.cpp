@@ -52,7 +52,7 @@ std::string json(const RunFiles& run, const Business& business, const CostArgume
 {
     const Prices& prices = arguments.prices;
     return Json{{"name", run.scenario.name},
-                {"clock", run.scenario.clock == Clock::simulated ? "simulated" : "live"},
+                {"clock", clockName(run.scenario.clock)},
                 {"currency", prices.currency},
                 {"price_machine_hour", prices.machineHour},
                 {"price_gigabyte", prices.gigabyte},

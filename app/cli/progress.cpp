@@ -30,7 +30,7 @@ void Progress::update(const RunUpdate& update)
     m_left.take(update.now, TimeLeft::Clock::now());
     take(update.news.records);
     for (const Event& event : update.news.events) {
-        if (event.fault || event.kind == "diverged") {
+        if (event.fault || event.kind == "diverged" || event.kind.starts_with("pc-")) {
             tell(event);
         }
     }

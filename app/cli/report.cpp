@@ -193,10 +193,14 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     const MetricsRow& metrics = summary.final.metrics;
     std::string text = titleText(resolved) + "\n";
     text += row("Outcome", outcomeName(summary.outcome) + ": " + summary.reason.str());
-    text +=
-        row("Conditions",
-            resolved.protocol.id + ", " + workersText(resolved, summary) + ", seed " + std::to_string(resolved.seed) +
-                (resolved.clock == Clock::simulated ? ", simulated clock: times are virtual" : ", live clock"));
+    text += row("Conditions",
+                resolved.protocol.id + ", " +
+                    (resolved.clock == Clock::distributed
+                         ? count(resolved.workers.count) + " workers on " + count(resolved.nodes.hosts.size()) + " PCs"
+                         : workersText(resolved, summary)) +
+                    ", seed " + std::to_string(resolved.seed) +
+                    (resolved.clock == Clock::simulated ? ", simulated clock: times are virtual"
+                                                        : ", " + clockName(resolved.clock) + " clock"));
     text +=
         row("Time", decimal(metrics.timeS, 1) + (resolved.clock == Clock::simulated ? " s of virtual time, " : " s, ") +
                         count(metrics.steps) + " steps" +
@@ -219,6 +223,16 @@ std::string summaryText(const Scenario& resolved, const Summary& summary, const 
     text += row("Traffic", bytes(metrics.bytesSent) + " sent" + besideAllReduce(resolved, summary));
     text += expectedRow(summary);
     text += unsettledRows(summary);
+    if (const auto& account = summary.weights) {
+        const auto shown = [](double weight) { return decimal(std::abs(weight) < 1e-9 ? 0.0 : weight, 6); };
+        text += row("Ledger", shown(account->living) + " living + " + shown(account->inFlight) + " in flight + " +
+                                  shown(account->givenUp) + " given up + " + shown(account->vanished) + " vanished = " +
+                                  shown(account->living + account->inFlight + account->givenUp + account->vanished));
+        text += std::abs(account->vanished) < 1e-9
+                    ? ""
+                    : row("", "Vanished is what killed or absent processes held or were sent; what they had learnt "
+                              "since their last push is not known.");
+    }
     text += targetRow(resolved, summary);
     if (const auto note = summary.precision ? precisionNote(*summary.precision) : std::nullopt) {
         text += row("Precision", note->str());

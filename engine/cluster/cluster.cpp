@@ -21,7 +21,7 @@ Cluster::Cluster(const ClusterSetup& setup, ClusterHost& host)
 bool Cluster::isRunnable(int worker) const
 {
     const Replica& replica = m_nodes.at(worker);
-    return replica.isLiving() && !replica.held && m_nodes.steps.isTicketLeft();
+    return replica.work && replica.isLiving() && !replica.held && m_nodes.steps.isTicketLeft();
 }
 
 bool Cluster::isCurrent(const StepTicket& ticket) const
@@ -68,8 +68,8 @@ bool Cluster::finish(const StepTicket& ticket, float loss, double nowS, Outbox& 
         if (stepped) {
             worker.work->apply(worker.x);
             worker.newestLoss = loss;
-            worker.lossSum += double(loss);
-            ++worker.lossCount;
+            worker.tally.lossSum += double(loss);
+            ++worker.tally.lossCount;
             worker.steps.store(worker.steps.load() + 1, std::memory_order_release);  // nobody else does
             m_nodes.steps.end();
             m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
@@ -92,24 +92,43 @@ bool Cluster::finish(const StepTicket& ticket, float loss, double nowS, Outbox& 
 
 void Cluster::deliver(ModelMessage&& message, double nowS, Outbox& outbox)
 {
+    if (!m_nodes.placement.isHere(message.to)) {
+        m_nodes.placement.transport->send(std::move(message));
+    } else if (!receive(message, nowS, outbox)) {
+        m_mail.trace(message, MessageFate::lost, nowS);
+        m_mail.lose(std::move(message), nowS);
+    }
+}
+
+bool Cluster::admits(const ModelMessage& message) const
+{
+    const Replica& receiver = m_nodes.at(message.to);
+    const Lock lock(receiver.mutex);
+    return m_nodes.placement.isHere(message.to) &&
+           (message.content == Content::request ? !message.parameters
+                                                : receiver.protocol->admits(message, m_nodes.work->flatSize()));
+}
+
+bool Cluster::receive(ModelMessage& message, double nowS, Outbox& outbox)
+{
     Replica& worker = m_nodes.at(message.to);
     PeerView view(m_nodes, worker, nowS, outbox);
     bool arrives = false;
     {
         const Lock lock(worker.mutex);
         const bool adoptable = worker.life == Life::rejoining && message.content == Content::model;
+        // A message is counted where its sender is.
         arrives = (worker.life == Life::running || adoptable) &&
-                  m_nodes.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes);
+                  (m_nodes.placement.isHere(message.from)
+                       ? m_nodes.network.deliver(message.from, message.to, message.payloadBytes + kHeaderBytes)
+                       : m_nodes.network.connected(message.from, message.to));
         if (arrives) {
             m_nodes.lastProgressS.store(nowS, std::memory_order_relaxed);
             take(worker, std::move(message), view);
         }
     }
-    if (!arrives) {
-        m_mail.trace(message, MessageFate::lost, nowS);  // NOLINT(bugprone-use-after-move): only moved if it arrives
-        m_mail.lose(std::move(message), nowS);
-    }
     view.settle();
+    return arrives;
 }
 
 void Cluster::take(Replica& worker, ModelMessage&& message, PeerView& view)
@@ -175,7 +194,11 @@ void Cluster::save(StateWriter& out) const
     saveDisturbances(out, *m_nodes.disturbances());
     for (const auto& replica : m_nodes.replicas) {
         out.section("worker " + std::to_string(replica->id));
-        replica->save(out);
+        if (m_nodes.placement.isHere(replica->id)) {
+            replica->save(out);
+        } else {
+            out.integer(replica->steps.load());
+        }
     }
 }
 
@@ -200,7 +223,11 @@ void Cluster::load(StateReader& in)
     m_nodes.setDisturbances(std::move(inForce));
     for (const auto& replica : m_nodes.replicas) {
         in.section("worker " + std::to_string(replica->id));
-        replica->load(in, m_nodes.arrays, nodes);
+        if (m_nodes.placement.isHere(replica->id)) {
+            replica->load(in, m_nodes.arrays, nodes);
+        } else {
+            replica->steps = in.integer<std::uint64_t>();
+        }
     }
 }
 

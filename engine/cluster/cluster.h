@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/cluster_view.h"
+#include "cluster/directory.h"
 #include "cluster/lives.h"
 #include "cluster/mail.h"
 
@@ -45,13 +46,19 @@ public:
     // --- between the nodes ---
 
     [[nodiscard]] Lives& lives() { return m_lives; }
+    [[nodiscard]] Directory directory() { return Directory(m_nodes); }
     [[nodiscard]] Mail& mail() { return m_mail; }
     [[nodiscard]] const Mail& mail() const { return m_mail; }
     using ClusterView::network;
     [[nodiscard]] Network& network() { return m_nodes.network; }
     [[nodiscard]] ArrayPool& arrays() { return m_nodes.arrays; }  ///< lends the messages' arrays
-    /// The message is there: mixed into the inbox, answered, adopted, rejected or (cut, crashed receiver) lost.
+    /// The message is there: mixed into the inbox, answered, adopted, rejected or (cut, crashed receiver) lost. One
+    /// for another process goes to the Transport.
     void deliver(ModelMessage&& message, double nowS, Outbox& outbox);
+    /// Whether a message from another process is for a node that is here, and of a form that its protocol knows.
+    [[nodiscard]] bool admits(const ModelMessage& message) const;
+    /// Its receiver, which is here, takes it. \return false: it cannot now, and the message is as it was
+    bool receive(ModelMessage& message, double nowS, Outbox& outbox);
     /// A timer is due.
     void timer(const TimerTicket& ticket, double nowS, Outbox& outbox);
 

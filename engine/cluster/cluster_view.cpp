@@ -115,7 +115,7 @@ void ClusterView::visitWeights(const WeightVisitor& visit) const
 {
     for (const auto& worker : m_nodes.replicas) {
         const Lock lock(worker->mutex);
-        if (const auto weight = worker->protocol->sumWeight()) {
+        if (const auto weight = worker->protocol->sumWeight(); weight && m_nodes.placement.isHere(worker->id)) {
             visit(*weight, worker->x);
         }
         worker->protocol->visitWaiting(visit);
@@ -166,10 +166,7 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         copyParameters(*server(), taken.server.emplace());
     }
     taken.islands = islands();
-    double lossSum = 0.0;
-    double stalenessSum = 0.0;
-    double stalenessShare = 0.0;
-    std::uint64_t lossCount = 0;
+    Tally all;
     for (const auto& owned : m_nodes.trainers()) {
         Replica& worker = *owned;
         const double slow = m_nodes.slowFactor(worker.id);
@@ -181,23 +178,23 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         row.alive = worker.life == Life::running;
         row.speed = 1.0 / slow;
         row.inbox = worker.protocol->waitingModels();
-        row.waitedS = worker.waitedS + (worker.held ? nowS - worker.heldSinceS : 0.0);
-        if (worker.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
-            row.trainLoss = worker.lossSum / double(worker.lossCount);
+        row.waitedS = worker.waitedUntil(nowS);
+        if (worker.tally.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
+            row.trainLoss = worker.tally.lossSum / double(worker.tally.lossCount);
         }
-        if (worker.stalenessShare > 0.0) {
-            row.staleness = worker.stalenessSum / worker.stalenessShare;
+        if (worker.tally.stalenessShare > 0.0) {
+            row.staleness = worker.tally.stalenessSum / worker.tally.stalenessShare;
         }
         row.probability = worker.protocol->probability();
         if (const auto weight = worker.protocol->sumWeight(); weight && row.alive) {
             row.sumWeight = weight->value();
             row.log2SumWeight = weight->log2();
         }
-        lossSum += std::exchange(worker.lossSum, 0.0);
-        lossCount += std::exchange(worker.lossCount, 0);
-        stalenessSum += std::exchange(worker.stalenessSum, 0.0);
-        stalenessShare += std::exchange(worker.stalenessShare, 0.0);
-        if (row.alive) {
+        all += worker.tally;
+        worker.earlier += std::exchange(worker.tally, {});
+        taken.metrics.workersAlive += row.alive ? 1 : 0;
+        const bool isAtHand = m_nodes.placement.isHere(worker.id) || std::exchange(worker.isShown, false);
+        if (row.alive && isAtHand) {
             if (m_nodes.work->samplesPerStep() == 0) {
                 row.value = double(worker.x.front());
             }
@@ -208,8 +205,7 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
     }
     // On the live clock somebody may have gone down since the islands were looked at.
     for (std::vector<int>& island : taken.islands) {
-        std::erase_if(
-            island, [&](int worker) { return !std::binary_search(taken.living.begin(), taken.living.end(), worker); });
+        std::erase_if(island, [&](int worker) { return !taken.rows[std::size_t(worker)].alive; });
     }
     std::erase_if(taken.islands, [](const std::vector<int>& island) { return island.empty(); });
     taken.meanModelCouldExist = taken.islands.size() <= 1;
@@ -217,12 +213,12 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
     metrics.timeS = nowS;
     metrics.steps = stepsDone();
     metrics.epochs = m_nodes.epochsDone();
-    metrics.workersAlive = int(taken.living.size());
-    if (lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
-        metrics.trainLoss = lossSum / double(lossCount);
+    taken.isWhole = metrics.workersAlive == int(taken.living.size()) && !(taken.server && taken.server->empty());
+    if (all.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
+        metrics.trainLoss = all.lossSum / double(all.lossCount);
     }
-    if (stalenessShare > 0.0) {
-        metrics.stalenessMean = stalenessSum / stalenessShare;
+    if (all.stalenessShare > 0.0) {
+        metrics.stalenessMean = all.stalenessSum / all.stalenessShare;
     }
     const double elapsed = nowS - m_lastSnapshotS;
     if (elapsed > 0.0 && metrics.steps > m_stepsAtSnapshot && m_nodes.work->samplesPerStep() > 0) {
@@ -242,6 +238,11 @@ std::vector<int> ClusterView::workersOfOutputModel() const
 {
     std::vector<int> all(m_nodes.trainers().size());
     std::iota(all.begin(), all.end(), 0);
+    std::erase_if(all, [this](int worker) {
+        const Replica& replica = m_nodes.at(worker);
+        const Lock lock(replica.mutex);
+        return replica.x.empty();
+    });
     std::vector<int> living;
     std::copy_if(all.begin(), all.end(), std::back_inserter(living), [this](int worker) { return isLiving(worker); });
     return living.empty() ? all : living;

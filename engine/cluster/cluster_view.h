@@ -22,6 +22,7 @@ struct ClusterSnapshot {
     MetricsRow metrics;                 ///< counts, loss and staleness since the previous snapshot
     std::vector<std::vector<int>> islands;
     bool meanModelCouldExist = true;
+    bool isWhole = true;  ///< false: the parameters of some who live are with another process, and missing here
 };
 
 /// A cluster as those see it who measure, record and show it. Nothing here changes what happens.
@@ -39,6 +40,7 @@ public:
     /// What is and was in force: another value whenever something has changed.
     [[nodiscard]] std::shared_ptr<const Disturbances> disturbances() const { return m_nodes.disturbances(); }
 
+    [[nodiscard]] bool isHere(int node) const { return m_nodes.placement.isHere(node); }
     [[nodiscard]] bool isLiving(int node) const { return m_nodes.at(node).isLiving(); }
     [[nodiscard]] bool allDiverged() const;
     [[nodiscard]] bool anyoneCanStep() const;  ///< somebody runs and waits for nobody, or is about to rejoin
@@ -71,9 +73,9 @@ public:
 
     /// Copies everything and starts a new measuring interval.
     ClusterSnapshot snapshot(double nowS);
-    /// The living workers, or all when none lives.
+    /// The living workers, or all when none lives; only those whose parameters are at hand.
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
-    /// Copies one node's parameters.
+    /// Copies one node's parameters: of another process's the last that were shown, or none.
     void copyParameters(int node, FlatArray& out) const;
 
 protected:

@@ -4,6 +4,7 @@
 #include <gossip/scenario.h>
 
 #include <cstdint>
+#include <optional>
 #include <variant>
 #include <vector>
 
@@ -28,6 +29,8 @@ using Wish = std::variant<Fault, TakeBack, End, RestoreAll>;
 struct Command {
     Wish what;
     std::uint64_t number = 0;  ///< by which a later one may take it back; 0: none will
+    /// On several PCs: when it counts as given, the same for all of them; not later than the clock. Empty: now
+    std::optional<double> atS = {};
 };
 
 }  // namespace gossip

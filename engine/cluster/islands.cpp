@@ -74,12 +74,16 @@ private:
     }
     [[nodiscard]] bool passes(int sender, int receiver) const
     {
-        return m_nodes.server() ? meetsServer(receiver) : m_now->passes(sender, receiver);
+        return m_nodes.server() ? meetsServer(receiver) : isOpen(sender, receiver);
+    }
+    [[nodiscard]] bool isOpen(int from, int to) const
+    {
+        return m_now->passes(from, to) && m_nodes.hears(from, to) && m_nodes.hears(to, from);
     }
     [[nodiscard]] bool meetsServer(int worker) const
     {
         const int server = *m_nodes.server();
-        return m_nodes.at(server).isLiving() && m_now->passes(worker, server) && m_now->passes(server, worker);
+        return m_nodes.at(server).isLiving() && isOpen(worker, server) && isOpen(server, worker);
     }
 
     const Nodes& m_nodes;

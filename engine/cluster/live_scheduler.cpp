@@ -21,6 +21,7 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
                              const SchedulerOptions& options)
     : Scheduler(setup),
       m_stepS(setup.scenario.workers.stepMs * 1e-3),
+      m_isShared(setup.scenario.clock == Clock::distributed),
       m_options(options),
       m_net(std::move(net)),
       m_schedules(std::size_t(m_cluster.workers())),
@@ -34,7 +35,7 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
     if (options.saved) {
         m_cluster.load(*options.saved);
         options.saved->section("clock");
-        m_clock.set(options.saved->number(0.0, kLongestS));
+        m_clock.catchUp(options.saved->number(0.0, kLongestS));
         m_agenda.load(*options.saved, m_cluster.arrays());
     } else {
         m_agenda.plan(setup.scenario.faults, Agenda::kBeforeAll);
@@ -92,7 +93,7 @@ void LiveScheduler::singleStep()
         return;
     }
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        m_schedules[std::size_t(worker)].mayStep = m_cluster.isLiving(worker);
+        m_schedules[std::size_t(worker)].mayStep = m_cluster.isLiving(worker) && m_cluster.isHere(worker);
     }
     goOn(Mode::stepping);
 }
@@ -151,6 +152,30 @@ void LiveScheduler::enqueue(Job job)
         m_ready.emplace(m_ready.begin() + std::ptrdiff_t(place), std::move(job));
     }
     enqueueTask();
+}
+
+void LiveScheduler::intervene(const std::function<void(Outbox&)>& act)
+{
+    const Lock lock(m_mutex);
+    ++m_intervening;
+    {
+        const Unlock meanwhile(m_mutex);
+        Outbox outbox;
+        act(outbox);
+        dispatch(outbox);
+    }
+    --m_intervening;
+    checkEnd();
+    if (m_holding) {
+        m_wake.notifyAll();
+    }
+}
+
+void LiveScheduler::catchUp(double nowS)
+{
+    const Lock lock(m_mutex);
+    m_clock.catchUp(nowS);
+    m_wake.notifyAll();
 }
 
 void LiveScheduler::advance(double)
@@ -238,12 +263,16 @@ bool LiveScheduler::happenNext()
     if (hasFailed) {
         m_commands.clear();
     }
-    if (!m_commands.empty()) {
+    const auto isNext = [this](const Command& command) REQUIRES(m_mutex) {
+        return !command.atS || m_agenda.next() > std::min(nowTicks(), toTicks(*command.atS));
+    };
+    if (!m_commands.empty() && isNext(m_commands.front())) {
         const Command command = std::move(m_commands.front());
         m_commands.pop_front();
         unlocked([&] {
             Outbox outbox;
-            obey(command, m_cluster, m_clock.now(), outbox, [this](const auto& use) { return withAgenda(use); });
+            obey(command, m_cluster, command.atS.value_or(m_clock.now()), outbox,
+                 [this](const auto& use) { return withAgenda(use); });
             dispatch(outbox);
         });
         scheduleSleepers();
@@ -273,7 +302,9 @@ void LiveScheduler::happen(const SimEvent& entry)
         m_end = m_end == ClusterEnd::none ? ClusterEnd::seconds : m_end;
     } else {
         Outbox outbox;
-        gossip::happen(entry, m_cluster, m_clock.now(), outbox, [this](const auto& use) { return withAgenda(use); });
+        const bool asPlanned = m_isShared && (Due(entry.kind) == Due::timeline || Due(entry.kind) == Due::expiry);
+        gossip::happen(entry, m_cluster, asPlanned ? toSeconds(entry.time) : m_clock.now(), outbox,
+                       [this](const auto& use) { return withAgenda(use); });
         dispatch(outbox);
     }
 }
@@ -541,7 +572,7 @@ void LiveScheduler::hold(const std::function<void()>& look)
     const Lock lock(m_mutex);
     m_holding = true;
     m_wake.notifyAll();
-    while (m_running > 0 || m_happening || !m_commands.empty()) {
+    while (m_running > 0 || m_happening || m_intervening > 0 || !m_commands.empty()) {
         m_wake.wait(m_mutex);
     }
     look();

@@ -52,6 +52,13 @@ public:
     /// Of paced workers, over the last seconds.
     [[nodiscard]] double paceShare() const override;
 
+    // --- for the Transport, on a thread of its own ---
+
+    /// Does something to the cluster, never during hold()'s look, and sends what comes of it.
+    void intervene(const std::function<void(Outbox&)>& act);
+    /// Sets the clock forward to that of other PCs; what was due meanwhile happens.
+    void catchUp(double nowS);
+
 private:
     enum class Mode { fresh, running, paused, stepping };
     enum class Seat { idle, waiting, running };  ///< of a worker: not scheduled, scheduled, on a thread
@@ -96,6 +103,7 @@ private:
     nn::Slot* slotOfThisThread();
 
     const double m_stepS;
+    const bool m_isShared;  ///< with other PCs: disturbances keep their planned times, however late they act here
     const SchedulerOptions m_options;
     std::shared_ptr<const nn::Net> m_net;
     RunClock m_clock;
@@ -108,7 +116,8 @@ private:
     Agenda m_agenda GUARDED_BY(m_mutex);
     std::deque<Command> m_commands GUARDED_BY(m_mutex);
     std::deque<std::variant<int, Job>> m_ready GUARDED_BY(m_mutex);
-    int m_running GUARDED_BY(m_mutex) = 0;         ///< steps in flight
+    int m_running GUARDED_BY(m_mutex) = 0;  ///< steps in flight
+    int m_intervening GUARDED_BY(m_mutex) = 0;
     bool m_holding GUARDED_BY(m_mutex) = false;    ///< no further step starts for a moment
     bool m_happening GUARDED_BY(m_mutex) = false;  ///< the control thread is at work outside the lock
 

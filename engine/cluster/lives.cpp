@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <numeric>
 #include <utility>
 #include <variant>
 
@@ -15,6 +16,7 @@ namespace gossip {
 namespace {
 
 constexpr double kAnswerTimeoutS = 1.0;       // of a rejoiner, where waits have no end
+constexpr double kOverRealLinesS = 10.0;      // the same at least: a new process has no state worth going on from
 constexpr std::size_t kMostTakenBack = 1000;  // commands that can still be
 
 }  // namespace
@@ -33,9 +35,9 @@ Disturbances::Change Lives::obey(const Command& command, double nowS, Outbox& ou
     }
     if (command.number > 0) {
         const Lock lock(m_nodes.changing);
-        m_obeyed[command.number] = change;
+        m_obeyed.emplace_back(command.number, change);
         if (m_obeyed.size() > kMostTakenBack) {
-            m_obeyed.erase(m_obeyed.begin());
+            m_obeyed.pop_front();
         }
     }
     return change;
@@ -81,8 +83,11 @@ Disturbances::Change Lives::takeBack(std::uint64_t number, double nowS, Outbox& 
     Disturbances::Change earlier;
     {
         const Lock lock(m_nodes.changing);
-        const auto found = m_obeyed.extract(number);  // once
-        earlier = found ? found.mapped() : earlier;
+        for (auto& [each, change] : m_obeyed) {
+            if (each == number) {
+                earlier = std::exchange(change, {});  // once
+            }
+        }
     }
     const auto undo = [&](Disturbances& all) {
         Disturbances::Change change = all.undo(earlier, nowS);
@@ -113,6 +118,16 @@ Disturbances::Change Lives::restoreAll(double nowS, Outbox& outbox)
     return change;
 }
 
+void Lives::setAway(bool isAway, double nowS, Outbox& outbox)
+{
+    const Lock changing(m_nodes.changing);
+    m_isAway = isAway;
+    m_asksNobody = !findProtocol(m_nodes.scenario.protocol.id)->barrier &&  // who go in step need one round
+                   std::ranges::none_of(m_nodes.replicas, [](const auto& each) { return each->isLiving(); });
+    followDisturbances({}, nowS, outbox);
+    m_asksNobody = false;
+}
+
 void Lives::logChange(const Disturbances& now, const Disturbances::Change& change)
 {
     for (const std::uint64_t id : change.ended) {
@@ -129,19 +144,22 @@ void Lives::followDisturbances(const std::vector<int>& revived, double nowS, Out
     const std::shared_ptr<const Disturbances> now = m_nodes.disturbances();
     const bool hasProbability = startProbability(m_nodes.scenario.protocol).has_value();
     for (const auto& worker : m_nodes.replicas) {
+        if (!m_nodes.placement.isHere(worker->id)) {
+            continue;
+        }
+        const bool isDown = m_isAway || now->isDown(worker->id);
         {
             const Lock lock(worker->mutex);
             worker->corruption = now->corruption(worker->id);
             if (hasProbability) {
                 worker->protocol->setProbability(now->probability(worker->id));
             }
-            if (now->isDown(worker->id) && worker->life != Life::crashed) {
+            if (isDown && worker->life != Life::crashed) {
                 leave(*worker, Life::crashed, nowS);
             }
         }
         const bool isRevived = std::find(revived.begin(), revived.end(), m_nodes.named(worker->id)) != revived.end();
-        if (!now->isDown(worker->id) &&
-            (worker->life == Life::crashed || (worker->life == Life::diverged && isRevived))) {
+        if (!isDown && (worker->life == Life::crashed || (worker->life == Life::diverged && isRevived))) {
             rejoin(*worker, nowS, outbox);
         }
     }
@@ -197,14 +215,15 @@ void Lives::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
 {
     std::optional<int> peer;
     const double waitsS = timeoutInForce(m_nodes.scenario.protocol);
-    const double patienceS = waitsS > 0.0 ? waitsS : kAnswerTimeoutS;
+    const double patienceS = std::max(waitsS > 0.0 ? waitsS : kAnswerTimeoutS,
+                                      m_nodes.scenario.clock == Clock::distributed ? kOverRealLinesS : 0.0);
     PeerView view(m_nodes, rejoiner, nowS, outbox);
     {
         const Lock lock(rejoiner.mutex);
         if (rejoiner.life != Life::rejoining || rejoiner.waitingAdoption) {
             return;  // somebody's push came meanwhile
         }
-        peer = m_nodes.exchanges ? nextPeerToAsk(rejoiner) : std::nullopt;
+        peer = m_nodes.exchanges && !m_asksNobody ? nextPeerToAsk(rejoiner) : std::nullopt;
         if (peer) {
             rejoiner.asked.push_back(*peer);
             view.send({.to = *peer, .content = Content::request, .patienceS = patienceS});
@@ -235,12 +254,16 @@ std::vector<int> Lives::peersToAsk(int rejoiner) const
 std::optional<int> Lives::nextPeerToAsk(Replica& rejoiner)
 {
     // A failed connection is noticed at once, so only peers that could answer are asked.
-    std::vector<int> candidates;
-    for (const int peer : peersToAsk(rejoiner.id)) {
-        const bool askedBefore = std::find(rejoiner.asked.begin(), rejoiner.asked.end(), peer) != rejoiner.asked.end();
-        if (!askedBefore && m_nodes.at(peer).isLiving() && m_nodes.network.connected(rejoiner.id, peer)) {
-            candidates.push_back(peer);
-        }
+    const auto isInVain = [this, id = rejoiner.id, &asked = rejoiner.asked](int peer) {
+        return std::ranges::count(asked, peer) > 0 || !m_nodes.at(peer).isLiving() ||
+               !m_nodes.network.connected(id, peer);
+    };
+    std::vector<int> candidates = peersToAsk(rejoiner.id);
+    std::erase_if(candidates, isInVain);
+    if (candidates.empty() && m_nodes.placement.transport) {  // its neighbours may have died with it, and its state too
+        candidates.resize(std::size_t(m_nodes.workers()));
+        std::iota(candidates.begin(), candidates.end(), 0);
+        std::erase_if(candidates, isInVain);
     }
     if (candidates.empty()) {
         return std::nullopt;

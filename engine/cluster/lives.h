@@ -4,8 +4,9 @@
 #include "cluster/command.h"
 #include "cluster/peer_view.h"
 
+#include <atomic>
 #include <cstdint>
-#include <map>
+#include <deque>
 #include <optional>
 #include <vector>
 
@@ -24,6 +25,10 @@ public:
     Disturbances::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
     /// A rejoiner's peer did not answer in time: asks the next, if it still waits.
     void askAgain(const RejoinTicket& rejoiner, double nowS, Outbox& outbox);
+
+    /// While a process that comes late is away, its nodes are as if crashed; then they rejoin as after a crash or,
+    /// where nobody lives, go on each from its own state.
+    void setAway(bool isAway, double nowS, Outbox& outbox);
 
     /// Its parameters are not finite any more.
     void diverge(Replica& replica, double nowS) REQUIRES(replica.mutex);
@@ -46,7 +51,9 @@ private:
     void goOn(Replica& replica, PeerView& view, std::optional<int> helper) REQUIRES(replica.mutex);
 
     Nodes& m_nodes;
-    std::map<std::uint64_t, Disturbances::Change>
+    std::atomic<bool> m_isAway{false};
+    std::atomic<bool> m_asksNobody{false};
+    std::deque<std::pair<std::uint64_t, Disturbances::Change>>
         m_obeyed GUARDED_BY(m_nodes.changing);  ///< by a command's number, the newest
 };
 

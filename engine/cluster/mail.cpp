@@ -21,7 +21,10 @@ Mail::Mail(Nodes& nodes)
     : m_nodes(nodes),
       m_reliable(isReliable(nodes.scenario.network.delivery, nodes.scenario.protocol)),
       m_ids(nodes.scenario.clock == Clock::simulated)  // one thread does all there
-{}
+{
+    constexpr unsigned kCounterBits = 48;  // above them the host, so that an observer tells all messages apart
+    m_ids.set(std::uint64_t(nodes.placement.here) << kCounterBits);
+}
 
 std::optional<Flight> Mail::depart(ModelMessage&& message, double nowS)
 {
@@ -60,6 +63,40 @@ void Mail::lose(ModelMessage&& message, double nowS)
     } else if (waitAtSender(message)) {
         m_nodes.host.sendAgain(std::move(message), atS);
     }
+}
+
+void Mail::arrived(const ModelMessage& message, double nowS)
+{
+    trace(message, MessageFate::delivered, nowS);
+    m_nodes.network.add({.from = message.from, .to = message.to, .delivered = 1});
+    m_nodes.network.addBytes(message.to, message.payloadBytes + kHeaderBytes);
+}
+
+void Mail::returned(ModelMessage&& message, double nowS)
+{
+    trace(message, MessageFate::lost, nowS);
+    if (!m_reliable && reclaim(message)) {
+        m_nodes.network.countLost(message.from, message.to);
+    } else {
+        lose(std::move(message), nowS);
+    }
+}
+
+bool Mail::reclaim(ModelMessage& message)
+{
+    Replica& sender = m_nodes.at(message.from);
+    const Lock lock(sender.mutex);
+    return sender.isLiving() && sender.lives == message.senderLife && !sender.corruption &&
+           sender.protocol->reclaim(message);
+}
+
+void Mail::vanished(ModelMessage&& message, double nowS)
+{
+    if (message.weight.isZero()) {
+        return returned(std::move(message), nowS);
+    }
+    trace(message, MessageFate::lost, nowS);
+    m_nodes.network.countLost(message.from, message.to);
 }
 
 /// Leaves what may merge with the sender; of messages with weights the newest says where all of it goes.
@@ -122,7 +159,8 @@ void Mail::forget(WeightLoss why, const ModelMessage& message)
 bool Mail::mayRetry(const ModelMessage& message, double atS) const
 {
     const Replica& sender = m_nodes.at(message.from);
-    return sender.lives == message.senderLife && (message.giveUpS == 0.0 || atS <= message.giveUpS);
+    return sender.lives == message.senderLife &&
+           (message.giveUpS == 0.0 || atS <= message.giveUpS || !message.weight.isZero());
 }
 
 bool Mail::couldArrive(const ModelMessage& message) const

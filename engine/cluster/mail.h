@@ -26,6 +26,12 @@ public:
     std::optional<Flight> depart(ModelMessage&& message, double nowS);
     /// It did not arrive: the host gets it back when it is to be sent again.
     void lose(ModelMessage&& message, double nowS);
+    /// What a Transport tells: another process has taken the message.
+    void arrived(const ModelMessage& message, double nowS);
+    /// It is certain that none has or will. Its sender has its weight back, where it is not sent again.
+    void returned(ModelMessage&& message, double nowS);
+    /// The process that it was for is no more, and may have taken it: its weight is gone with that.
+    void vanished(ModelMessage&& message, double nowS);
     /// Whether a message that waits to be sent again could arrive as things are now.
     [[nodiscard]] bool couldArrive(const ModelMessage& message) const;
     /// Notes what leaves the workers' sums with the message.
@@ -36,6 +42,7 @@ public:
     void load(StateReader& in) { m_ids.set(in.integer<std::uint64_t>()); }
 
 private:
+    bool reclaim(ModelMessage& message);
     bool waitAtSender(ModelMessage& message);
     bool fetch(ModelMessage& message);
     void giveUp(const ModelMessage& message);

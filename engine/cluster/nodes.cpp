@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/nodes.h"
 
+#include "cluster/directory.h"
 #include "core/fetch.h"
 #include "core/vector_ops.h"
 #include "core/whole.h"
@@ -46,6 +47,7 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
       host(owner),
       listener(setup.listener),
       ledger(setup.ledger),
+      placement(setup.placement),
       topologies(topologiesOf(scenario)),
       network(scenario.network, scenario.workers.count, scenario.seed, findProtocol(scenario.protocol.id)->hasServer,
               *Measured::read(scenario)),
@@ -56,19 +58,30 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
       m_fastest(fastestOf(scenario.workers)),
       m_inForce(std::make_shared<const Disturbances>(scenario, findProtocol(scenario.protocol.id)->hasServer))
 {
-    for (int id = 0; id < workers(); ++id) {
-        replicas.push_back(std::make_unique<Replica>(id, scenario, *work, work->makeLocal(id),
-                                                     makeProtocol(scenario.protocol, workers()),
-                                                     stepsOf[std::size_t(id)]));
-    }
-    if (auto server = makeServer(scenario.protocol, workers())) {
-        replicas.push_back(
-            std::make_unique<Replica>(workers(), scenario, *work, nullptr, std::move(server), stepsOf.back()));
-        replicas.back()->x = meanStart();
+    for (int id = 0; id < int(stepsOf.size()); ++id) {
+        const auto add = [&](FlatArray x, std::unique_ptr<LocalWork> own, std::unique_ptr<Protocol> protocol) {
+            replicas.push_back(std::make_unique<Replica>(id, scenario, std::move(x), std::move(own),
+                                                         std::move(protocol), stepsOf[std::size_t(id)]));
+        };
+        if (!placement.isHere(id)) {
+            add({}, nullptr, std::make_unique<HeardProtocol>());
+            replicas.back()->life = Life::crashed;  // until it is heard of
+        } else if (id < workers()) {
+            add(startOf(id), work->makeLocal(id), makeProtocol(scenario.protocol, workers()));
+        } else {
+            add(meanStart(), nullptr, makeServer(scenario.protocol, workers()));
+        }
     }
     for (const auto& replica : replicas) {
         m_parts.push_back({replica.get(), replica->protocol.get(), replica->work.get(), replica->x.data()});
     }
+}
+
+FlatArray Nodes::startOf(int worker) const
+{
+    FlatArray x(work->flatSize());
+    work->initialise(worker, x);
+    return x;
 }
 
 /// Where a server starts. EASGD and Downpour let all begin at the centre (arXiv 1412.6651, algorithms 1 to 3: x̃ is
@@ -77,9 +90,8 @@ Nodes::Nodes(const ClusterSetup& setup, ClusterHost& owner)
 FlatArray Nodes::meanStart() const
 {
     std::vector<double> sum(work->flatSize(), 0.0);
-    for (const auto& worker : trainers()) {
-        const Lock lock(worker->mutex);
-        addTo(sum, worker->x);
+    for (int worker = 0; worker < workers(); ++worker) {
+        addTo(sum, startOf(worker));
     }
     FlatArray mean(sum.size());
     std::transform(sum.begin(), sum.end(), mean.begin(), [this](double all) { return float(all / workers()); });

@@ -4,6 +4,7 @@
 #include "cluster/host.h"
 #include "cluster/replica.h"
 #include "cluster/step_count.h"
+#include "cluster/transport.h"
 #include "network/network.h"
 
 #include <gossip/disturbances.h>
@@ -28,6 +29,7 @@ struct ClusterSetup {
     std::shared_ptr<const WorkFactory> work;
     ClusterListener& listener;
     WeightLedger& ledger;
+    Placement placement = {};
 };
 
 /// The nodes of a cluster and what lies between them: what all its parts work on.
@@ -53,6 +55,8 @@ struct Nodes {
     {
         return topologies[scenario.topologyChangesBy(timeS)];
     }
+    /// As far as real lines go.
+    [[nodiscard]] bool hears(int node, int other) const { return (at(node).deafTo >> placement.host(other) & 1U) == 0; }
     [[nodiscard]] double epochsDone() const;
     /// Asks for what a step or a message will touch of a node: where there are many, it lies far away in memory.
     void fetchSoon(int node, bool isStep) const;
@@ -68,6 +72,7 @@ struct Nodes {
     ClusterHost& host;
     ClusterListener& listener;
     WeightLedger& ledger;
+    const Placement placement;
     const std::vector<Topology> topologies;  ///< the first one, and that of each change
     Network network;
     ArrayPool arrays;                                ///< lends the messages' arrays; outlives the replicas' inboxes
@@ -82,6 +87,7 @@ struct Nodes {
     mutable Mutex changing;  ///< held while what is in force changes and all follow it; before any other lock
 
 private:
+    [[nodiscard]] FlatArray startOf(int worker) const;
     [[nodiscard]] FlatArray meanStart() const;
 
     /// Where a replica and what it points to are.

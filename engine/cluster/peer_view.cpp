@@ -54,6 +54,12 @@ bool PeerView::reaches(int node) const
     return m_nodes.at(node).isLiving() && m_nodes.network.connected(m_replica.id, node);
 }
 
+int PeerView::messagesUnderWay() const
+{
+    const Transport* transport = m_nodes.placement.transport;
+    return m_nodes.network.underWay(m_replica.id, m_nowS) + (transport ? transport->waiting(m_replica.id) : 0);
+}
+
 void PeerView::send(const Parcel& parcel)
 {
     m_replica.mutex.isHeld();
@@ -88,8 +94,8 @@ void PeerView::noteMixed(int from, std::uint64_t senderStep, double share)
 {
     m_replica.mutex.isHeld();
     const std::uint64_t now = m_nodes.stepsOf[std::size_t(from)].load();
-    m_replica.stalenessSum += share * double(now - std::min(now, senderStep));
-    m_replica.stalenessShare += share;
+    m_replica.tally.stalenessSum += share * double(now - std::min(now, senderStep));
+    m_replica.tally.stalenessShare += share;
 }
 
 void PeerView::vet(const Offered& offered, std::span<const float> own)

@@ -53,7 +53,7 @@ public:
     void vet(const Offered& offered, std::span<const float> own) override;
     [[nodiscard]] bool vets() const override { return m_replica.merge != nullptr; }
     void noteCounted(std::uint32_t workers) override;
-    [[nodiscard]] int messagesUnderWay() const override { return m_nodes.network.underWay(m_replica.id, m_nowS); }
+    [[nodiscard]] int messagesUnderWay() const override;
     void noteMixed(int from, std::uint64_t senderStep, double share) override;
     void hold() override;
     void resume() override;

@@ -7,20 +7,43 @@
 
 namespace gossip {
 
-Replica::Replica(int number, const Scenario& scenario, const WorkFactory& factory, std::unique_ptr<LocalWork> ownWork,
+Tally& Tally::operator+=(const Tally& more)
+{
+    lossSum += more.lossSum;
+    lossCount += more.lossCount;
+    stalenessSum += more.stalenessSum;
+    stalenessShare += more.stalenessShare;
+    return *this;
+}
+
+void Tally::save(StateWriter& out) const
+{
+    out.number(lossSum);
+    out.integer(lossCount);
+    out.number(stalenessSum);
+    out.number(stalenessShare);
+}
+
+void Tally::load(StateReader& in)
+{
+    lossSum = in.number();
+    lossCount = in.integer<std::uint64_t>();
+    stalenessSum = in.number();
+    stalenessShare = in.number();
+}
+
+Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
                  std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps)
     : id(number),
       steps(countOfSteps),
-      x(factory.flatSize()),
+      x(std::move(start)),
       work(std::move(ownWork)),
       protocol(std::move(ownProtocol)),
       merge(RobustMerge::of(scenario.protocol)),
       exchangeRandom(scenario.seed, Purpose::exchange, std::uint32_t(number)),
       choice(scenario.seed, Purpose::scheduler, std::uint32_t(number)),
       corruptNoise(scenario.seed, Purpose::noise, std::uint32_t(number) | 0x80000000U)
-{
-    factory.initialise(number, x);
-}
+{}
 
 void Replica::save(StateWriter& out) const
 {
@@ -61,10 +84,7 @@ void Replica::save(StateWriter& out) const
     out.integer(std::uint8_t(corruption.value_or(CorruptMode::nan)));
     out.integer(steps.load());
     out.number(double(newestLoss));
-    out.number(lossSum);
-    out.integer(lossCount);
-    out.number(stalenessSum);
-    out.number(stalenessShare);
+    tally.save(out);
 }
 
 void Replica::load(StateReader& in, ArrayPool& arrays, int nodes)
@@ -118,10 +138,7 @@ void Replica::load(StateReader& in, ArrayPool& arrays, int nodes)
     corruption = corrupted ? std::optional(mode) : std::nullopt;
     steps = in.integer<std::uint64_t>();
     newestLoss = float(in.number());
-    lossSum = in.number();
-    lossCount = in.integer<std::uint64_t>();
-    stalenessSum = in.number();
-    stalenessShare = in.number();
+    tally.load(in);
 }
 
 }  // namespace gossip

@@ -25,15 +25,32 @@ namespace gossip {
 
 enum class Life : std::uint8_t { running, crashed, rejoining, diverged };
 
-/// One replica, or the server (which has no work and never steps).
+/// What mean loss and staleness are made of.
+struct Tally {
+    double lossSum = 0.0;
+    std::uint64_t lossCount = 0;
+    double stalenessSum = 0.0;
+    double stalenessShare = 0.0;
+
+    Tally& operator+=(const Tally& more);
+    void save(StateWriter& out) const;
+    void load(StateReader& in);
+};
+
+/// One replica, the server (which has no work and never steps), or the stand-in of either where another process holds
+/// it (cluster/directory.h).
 struct Replica {
-    Replica(int number, const Scenario& scenario, const WorkFactory& factory, std::unique_ptr<LocalWork> ownWork,
+    Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
             std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps);
     void save(StateWriter& out) const;
     /// \param nodes  how many there are, a server included
     void load(StateReader& in, ArrayPool& arrays, int nodes);
 
     [[nodiscard]] bool isLiving() const { return life == Life::running; }
+    [[nodiscard]] double waitedUntil(double nowS) const REQUIRES(mutex)
+    {
+        return waitedS + (held ? nowS - heldSinceS : 0.0);
+    }
     /// Messages of the same place merge: those of one life with weights, which may go to anybody, else those for the
     /// same receiver.
     static std::pair<int, std::uint64_t> placeOfUnsent(const ModelMessage& message)
@@ -60,13 +77,13 @@ struct Replica {
     std::optional<CorruptMode> corruption GUARDED_BY(mutex);
     double stepBeganS GUARDED_BY(mutex) = 0.0;
     float newestLoss GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
-    double lossSum GUARDED_BY(mutex) = 0.0;  ///< these four since the last snapshot
-    std::uint64_t lossCount GUARDED_BY(mutex) = 0;
-    double stalenessSum GUARDED_BY(mutex) = 0.0;
-    double stalenessShare GUARDED_BY(mutex) = 0.0;
+    Tally tally GUARDED_BY(mutex);  ///< since the last snapshot
     RandomStream exchangeRandom GUARDED_BY(mutex);
 
     // What most steps do not need; what stands above lies side by side (Nodes::fetchSoon).
+    Tally earlier GUARDED_BY(mutex);         ///< up to the last snapshot, in this process
+    std::atomic<std::uint64_t> deafTo{0};    ///< a bit for each host that its own does not hear
+    bool isShown GUARDED_BY(mutex) = false;  ///< of a stand-in: x has come since the last snapshot
     double heldSinceS GUARDED_BY(mutex) = 0.0;
     double waitedS GUARDED_BY(mutex) = 0.0;  ///< before that
     /// Answer to a rejoiner whose dropped step still computes.

@@ -3,6 +3,7 @@
 
 #include <gossip/mutex.h>
 
+#include <algorithm>
 #include <chrono>
 
 namespace gossip {
@@ -20,11 +21,11 @@ public:
         const Lock lock(m_mutex);
         return m_running ? m_elapsed + secondsSinceRun() : m_elapsed;
     }
-    /// Before it runs for the first time: it goes on from here.
-    void set(double elapsedS)
+    /// It goes on from here, unless it is further.
+    void catchUp(double elapsedS)
     {
         const Lock lock(m_mutex);
-        m_elapsed = elapsedS;
+        m_elapsed = std::max(m_elapsed, elapsedS - (m_running ? secondsSinceRun() : 0.0));
     }
     void run()
     {

@@ -26,6 +26,12 @@ public:
         return true;
     }
     void end() { m_done.add(1); }
+    /// So many more were done by other processes.
+    void addElsewhere(std::uint64_t steps)
+    {
+        m_started.add(steps);
+        m_done.add(steps);
+    }
     void drop() { m_started.takeBack(1); }
 
     [[nodiscard]] std::uint64_t done() const { return m_done.load(); }

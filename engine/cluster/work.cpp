@@ -46,7 +46,7 @@ public:
             const std::uint16_t label = m_data->labels[m_pictures[i]];
             m_labels[i] = input.flipsLabels ? std::uint16_t(m_data->dataset->classNames.size() - 1 - label) : label;
         }
-        const double stepEpochs = double(m_pictures.size()) / double(m_data->labels.size());
+        const double stepEpochs = double(m_pictures.size()) / double(m_data->samplesPerEpoch);
         m_rate = float(nn::learningRateAt(m_training, input.epoch, stepEpochs, m_stopEpochs));
         m_dropout = {m_seed, m_worker, input.step};
         const AugmentSpec& augment = m_training.augment;
@@ -136,7 +136,7 @@ public:
     [[nodiscard]] std::size_t flatSize() const override { return m_net->flatSize(); }
     [[nodiscard]] std::size_t parameterCount() const override { return m_net->parameterCount(); }
     [[nodiscard]] int samplesPerStep() const override { return m_net->options().batch; }
-    [[nodiscard]] std::size_t samplesPerEpoch() const override { return m_data->labels.size(); }
+    [[nodiscard]] std::size_t samplesPerEpoch() const override { return m_data->samplesPerEpoch; }
     void initialise(int /*worker*/, std::span<float> x) const override { m_net->initialise(m_scenario.seed, x); }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
     {

@@ -62,7 +62,8 @@ struct TrainingData {
     data::Parts parts;  ///< one per worker
     std::vector<std::uint32_t>
         testOrder;  ///< test pictures so that any first n have the classes in the whole set's proportions
-    std::vector<std::uint32_t> validationOrder;  ///< the same of the validation part
+    std::vector<std::uint32_t> validationOrder;   ///< the same of the validation part
+    std::size_t samplesPerEpoch = labels.size();  ///< with those that other PCs hold
 };
 
 /// \param net, data  null for workloads without data

@@ -7,6 +7,7 @@
 #include <bit>
 #include <cmath>
 #include <cstdint>
+#include <cstring>
 #include <functional>
 #include <limits>
 #include <vector>
@@ -16,6 +17,9 @@ namespace gossip {
 namespace {
 
 constexpr std::size_t kBlock = 256;
+constexpr float kSteps = 127.0F;  // of int8, up and down
+
+static_assert(std::endian::native == std::endian::little, "values are packed as they lie in memory");
 
 void roundToBf16(std::span<float> values)
 {
@@ -30,7 +34,6 @@ void roundToBf16(std::span<float> values)
 
 void roundToInt8(std::span<float> block)
 {
-    constexpr float kSteps = 127.0F;
     float largest = 0.0F;
     for (const float value : block) {
         largest = std::max(largest, std::abs(value));
@@ -47,6 +50,29 @@ void roundToInt8(std::span<float> block)
 float magnitudeOf(float value)
 {
     return std::isnan(value) ? std::numeric_limits<float>::infinity() : std::abs(value);
+}
+
+/// The step as a float, then so many steps for each value.
+char* packInt8(std::span<const float> block, char* to)
+{
+    float largest = 0.0F;
+    for (const float value : block) {
+        largest = std::max(largest, magnitudeOf(value));
+    }
+    const float step = largest / kSteps;
+    std::memcpy(to, &step, sizeof step);
+    return std::transform(block.begin(), block.end(), to + sizeof step,
+                          [step](float value) { return char(std::isnormal(step) ? std::lrint(value / step) : 0); });
+}
+
+char* packBf16(std::span<const float> block, char* to)
+{
+    for (float value : block) {
+        value = std::isnan(value) ? std::numeric_limits<float>::quiet_NaN() : value;
+        roundToBf16({&value, 1});
+        to = std::copy_n(reinterpret_cast<const char*>(&value) + 2, 2, to);
+    }
+    return to;
 }
 
 }  // namespace
@@ -73,6 +99,42 @@ std::size_t wireBytes(std::size_t numbers, Compression compression)
         break;
     }
     return numbers * sizeof(float);
+}
+
+void pack(std::span<const float> values, Compression compression, std::string& bytes)
+{
+    if (compression == Compression::none) {
+        bytes.assign(reinterpret_cast<const char*>(values.data()), values.size_bytes());
+        return;
+    }
+    bytes.resize(wireBytes(values.size(), compression));
+    char* to = bytes.data();
+    for (std::size_t first = 0; first < values.size(); first += kBlock) {
+        const auto block = values.subspan(first, std::min(kBlock, values.size() - first));
+        to = compression == Compression::bf16 ? packBf16(block, to) : packInt8(block, to);
+    }
+}
+
+void unpack(std::string_view bytes, Compression compression, std::span<float> values)
+{
+    if (compression == Compression::none) {
+        std::copy(bytes.begin(), bytes.end(), reinterpret_cast<char*>(values.data()));
+        return;
+    }
+    const auto next = [&bytes](auto value) {
+        std::memcpy(&value, bytes.data(), sizeof value);
+        bytes.remove_prefix(sizeof value);
+        return value;
+    };
+    float step = 0.0F;
+    for (std::size_t i = 0; i < values.size(); ++i) {
+        if (compression == Compression::bf16) {
+            values[i] = std::bit_cast<float>(std::uint32_t(next(std::uint16_t())) << 16U);
+        } else {
+            step = i % kBlock == 0 ? next(step) : step;
+            values[i] = step * float(next(std::int8_t()));
+        }
+    }
 }
 
 std::size_t countKept(std::size_t values, double share)

@@ -68,10 +68,10 @@ std::optional<std::string> readFile(const std::string& path, std::size_t most)
     return bytes;
 }
 
-Result<void> writeFileAtomically(const std::string& path, const std::string& bytes)
+Result<void> writeFileAtomically(const std::string& path, const std::string& bytes, Readers readers)
 {
     const std::string temporary = path + ".part";
-    const Handle handle = openNew(temporary, true);
+    const Handle handle = openNew(temporary, true, readers);
     if (handle == kNoHandle) {
         return fileError(path, lastError());
     }

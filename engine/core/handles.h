@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/result.h>
+#include <gossip/whole_file.h>
 
 #include <cstdint>
 #include <string>
@@ -21,7 +22,7 @@ std::error_code lastError();
 Error fileError(const std::string& path, const std::error_code& code);
 
 /// For writing, empty. \param mayExist  false: fails when there is such a file
-Handle openNew(const std::string& path, bool mayExist);
+Handle openNew(const std::string& path, bool mayExist, Readers readers = Readers::anybody);
 /// For writing at its end.
 Handle openExisting(const std::string& path);
 bool writeAll(Handle handle, std::string_view bytes);

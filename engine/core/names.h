@@ -160,8 +160,14 @@ struct Names<Compression> {
 
 template <>
 struct Names<Clock> {
-    static constexpr std::array<std::pair<Clock, const char*>, 2> kAll{
-        {{Clock::live, "live"}, {Clock::simulated, "simulated"}}};
+    static constexpr std::array<std::pair<Clock, const char*>, 3> kAll{
+        {{Clock::live, "live"}, {Clock::simulated, "simulated"}, {Clock::distributed, "distributed"}}};
+};
+
+template <>
+struct Names<Evaluator> {
+    static constexpr std::array<std::pair<Evaluator, const char*>, 2> kAll{
+        {{Evaluator::observer, "observer"}, {Evaluator::local, "local"}}};
 };
 
 template <>

@@ -162,7 +162,7 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
 {
     Json json{{"schema_version", 1},
               {"name", resolved.name},
-              {"clock", resolved.clock == Clock::simulated ? "simulated" : "live"},
+              {"clock", clockName(resolved.clock)},
               {"workload", nameOf(resolved.workload)},
               {"protocol", resolved.protocol.id},
               {"workers", resolved.workers.count},
@@ -203,6 +203,12 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
     json["busy_s_by_node"] = summary.busySByNode;
     json["rejected_messages"] = summary.rejectedMessages;
     json["sum_weight_lost"] = summary.sumWeightLost;
+    if (const auto& account = summary.weights) {
+        json["sum_weights"] = {{"living", account->living},
+                               {"in_flight", account->inFlight},
+                               {"given_up", account->givenUp},
+                               {"vanished", account->vanished}};
+    }
     json["mean_moved"] = orNull(summary.meanMoved);
     json["altered_messages"] = summary.alteredMessages;
     json["weighted_sum_moved"] = summary.weightedSumMoved;

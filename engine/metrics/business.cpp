@@ -40,6 +40,7 @@ Business rounded(Business business, const std::string& currency)
 BusinessMeter::BusinessMeter(const Scenario& scenario)
     : m_workers(workersInForce(scenario)),
       m_stepS(1e-3 * scenario.workers.stepMs),
+      m_hosts(scenario.nodes.hosts),
       m_disturbances(scenario, findProtocol(scenario.protocol.id)->hasServer),
       m_isDown(std::size_t(m_workers) + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0), false),
       m_courses(std::size_t(m_workers))
@@ -51,6 +52,14 @@ void BusinessMeter::add(const Event& event)
     const int told = event.worker == kServerNode ? m_workers : event.worker.value_or(-1);
     if (told >= 0 && told < int(m_isDown.size()) && event.kind != "rejected") {
         m_isDown[std::size_t(told)] = event.kind == "diverged";
+    }
+    for (const auto& [name, nodes] : m_hosts) {
+        for (int node = 0; event.kind.starts_with("pc-") && event.subject == name && node < int(m_isDown.size());
+             ++node) {
+            if (std::ranges::count(nodes, node == m_workers ? kServerNode : node) > 0) {
+                m_isDown[std::size_t(node)] = event.kind != "pc-up";
+            }
+        }
     }
     for (std::size_t node = 0; node < m_isDown.size(); ++node) {
         m_isDown[node] = m_isDown[node] || m_disturbances.isDown(int(node));

@@ -148,9 +148,26 @@ bool Network::deliver(int from, int to, std::size_t bytes)
 
 void Network::countLost(int from, int to)
 {
+    add({.from = from, .to = to, .lost = 1});
+}
+
+void Network::add(const ExchangeRow& more)
+{
+    const auto raise = [&more](auto& counts) {
+        counts.sent += more.sent;
+        counts.delivered += more.delivered;
+        counts.lost += more.lost;
+        counts.bytes += more.bytes;
+    };
     const Lock lock(m_mutex);
-    ++m_totals.lost;
-    ++row(from, to).lost;
+    raise(m_totals);
+    raise(row(more.from, more.to));
+}
+
+void Network::addBytes(int node, std::uint64_t bytes)
+{
+    const Lock lock(m_mutex);
+    m_nodes[std::size_t(node)].bytes += bytes;
 }
 
 void Network::fetchSoon(int node) const

@@ -61,6 +61,9 @@ public:
     /// \return false when a cut is between them: it does not arrive, and nothing is counted
     bool deliver(int from, int to, std::size_t bytes);
     void countLost(int from, int to);
+    /// Counts what happened on real lines. Nodes by their numbers, the server too.
+    void add(const ExchangeRow& more);
+    void addBytes(int node, std::uint64_t bytes);  ///< to bytesByNode()
 
     /// Asks for what a node's messages will touch (core/fetch.h).
     void fetchSoon(int node) const GOSSIP_THREAD_ANNOTATION(no_thread_safety_analysis);  // reads nothing

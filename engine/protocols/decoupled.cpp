@@ -40,6 +40,13 @@ void meanOfReports(std::span<float> mean, const FragmentInbox::BySender& reports
 
 }  // namespace
 
+bool DecoupledOptions::admits(const ModelMessage& message, std::size_t size) const
+{
+    const Stretch stretch = Stretch::of(size, message.kind, fragments);
+    return message.content == Content::model ||
+           (message.kind < fragments && message.offset == stretch.offset && message.count == stretch.count);
+}
+
 void DecoupledLearner::mix(Peer& peer)
 {
     for (const auto& [offset, part] : m_inbox.takeAll()) {

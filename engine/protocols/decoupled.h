@@ -25,6 +25,8 @@ struct DecoupledOptions {
     double graceS;
     int workers;
     double patienceS;  ///< of messages that are sent again
+
+    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const;  ///< see Protocol
 };
 
 class DecoupledLearner : public Protocol {
@@ -33,6 +35,10 @@ public:
 
     void mix(Peer& peer) override;
     void afterStep(Peer& peer) override;
+    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const override
+    {
+        return m_options.admits(message, size);
+    }
     void receive(Peer& peer, ModelMessage message) override;
     bool welcome(Peer& peer, int rejoiner) override;
     void leave(Peer& peer) override;
@@ -60,6 +66,10 @@ public:
           m_merges(options.fragments)
     {}
 
+    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const override
+    {
+        return m_options.admits(message, size);
+    }
     void receive(Peer& peer, ModelMessage message) override;
     void onTimer(Peer& peer, std::uint64_t token) override;
     bool welcome(Peer& peer, int rejoiner) override;

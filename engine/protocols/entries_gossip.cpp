@@ -263,7 +263,9 @@ Entry choco()
          .source = "Koloskova, Stich, Jaggi 2019, arXiv 1902.00340",
          .parameters = withMerge(chocoParameters()),
          .reliable = true,
-         .needsFixedLinks = true},
+         .needsFixedLinks = true,
+         .whyOnOnePc = GOSSIP_TEXT("choco runs on one PC only: its sparse differences have no form for real lines, "
+                                   "where they would travel as whole models. Try d-psgd with network.compression.")},
         [](const Conditions& c) { return messages(c.allNeighbours, double(bytesOfDifference(c))); },
         [](const ProtocolSpec& spec, int workers) {
             const auto& given = spec.parameters;
@@ -328,7 +330,9 @@ Entry divShare()
              .help = GOSSIP_TEXT("The model is cut into random fragments, each for other peers; what is not sent in "
                                  "time is dropped. Nobody waits, and even a slow line carries a little to many."),
              .source = "Biswas et al. 2025, arXiv 2410.12918",
-             .parameters = withMerge({localSteps(10), receiverCount(), fragmentCount(8)})},
+             .parameters = withMerge({localSteps(10), receiverCount(), fragmentCount(8)}),
+             .whyOnOnePc = GOSSIP_TEXT("divshare runs on one PC only: it plans its fragments by the rate of each line, "
+                                       "which is not known of real ones. Try epidemic.")},
             [](const Conditions& c) {
                 const double fragments = c.given.at("fragments");
                 return messages(c.neighboursUpTo(c.given.at("receivers")) * fragments / c.given.at("tau"),

@@ -64,7 +64,8 @@ Entry diloco()
              .parameters = withClipping(outerParameters(0.9)),
              .reliable = true,
              .barrier = true,
-             .family = ProtocolFamily::localSgd},
+             .family = ProtocolFamily::localSgd,
+             .sendsParts = true},
             [](const Conditions& c) { return ringAverage(c, c.given.at("tau")); },
             [](const ProtocolSpec& spec, int workers) {
                 return std::make_unique<Diloco>(int(spec.parameters.at("tau")), outerStepOf(spec), workers,
@@ -157,7 +158,8 @@ Entry decoupled()
          .parameters = withMerge(outerParameters(0.5, {fragmentCount(4), quorum, grace})),
          .reliable = true,
          .hasServer = true,
-         .family = ProtocolFamily::server},
+         .family = ProtocolFamily::server,
+         .sendsParts = true},
         [](const Conditions& c) {
             return messages(2.0 * c.given.at("fragments") / c.given.at("tau"), c.modelBytes / c.given.at("fragments"));
         },

@@ -33,7 +33,9 @@ std::vector<Entry> referenceEntries()
                 .help = GOSSIP_TEXT(
                     "The batch is this many times the scenario's, to compare with as many workers in step.")}},
           .exchanges = false,
-          .family = ProtocolFamily::pooled},
+          .family = ProtocolFamily::pooled,
+          .whyOnOnePc =
+              GOSSIP_TEXT("pooled runs on one PC only: it needs all pictures in one place, and none leaves its PC.")},
          {},
          [](const ProtocolSpec&, int) { return std::make_unique<Protocol>(); },
          {},

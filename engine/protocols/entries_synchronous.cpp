@@ -22,7 +22,8 @@ Entry allReduce()
          .parameters = withClipping({}),
          .reliable = true,
          .barrier = true,
-         .family = ProtocolFamily::allReduce},
+         .family = ProtocolFamily::allReduce,
+         .sendsParts = true},
         [](const Conditions& c) { return ringAverage(c, 1.0); },
         [](const ProtocolSpec& spec, int workers) {
             return std::make_unique<LocalSgd>(1, workers, timeoutInForce(spec));
@@ -41,7 +42,8 @@ Entry localSgd()
          .parameters = withClipping({localSteps(50)}),
          .reliable = true,
          .barrier = true,
-         .family = ProtocolFamily::localSgd},
+         .family = ProtocolFamily::localSgd,
+         .sendsParts = true},
         [](const Conditions& c) { return ringAverage(c, c.given.at("tau")); },
         [](const ProtocolSpec& spec, int workers) {
             return std::make_unique<LocalSgd>(int(spec.parameters.at("tau")), workers, timeoutInForce(spec));
@@ -87,7 +89,8 @@ Entry gossipPga()
                    "Every so many steps all workers take the mean of all instead of their neighbours'; 1: always.")}}),
          .reliable = true,
          .barrier = true,
-         .needsFixedLinks = true},
+         .needsFixedLinks = true,
+         .sendsParts = true},
         [](const Conditions& c) {
             const double period = c.given.at("period");
             const ExpectedTraffic mixing = messages(c.neighbours * (period - 1.0) / period, c.modelBytes);

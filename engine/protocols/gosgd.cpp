@@ -63,6 +63,20 @@ void GoSgd::push(Peer& peer, Parcel parcel)
 void GoSgd::receive(Peer& peer, ModelMessage message)
 {
     peer.vet(message, peer.parameters());
+    keep(message);
+}
+
+bool GoSgd::reclaim(ModelMessage& message)
+{
+    const bool isSound = message.parameters && allFinite(message.values());
+    if (isSound) {
+        keep(message);
+    }
+    return isSound;
+}
+
+void GoSgd::keep(ModelMessage& message)
+{
     noteOrigin(message);
     if (!m_inbox) {
         m_inbox = std::move(message.parameters);

@@ -23,6 +23,7 @@ public:
     void receive(Peer& peer, ModelMessage message) override;
     void adopt(Peer& peer, const ModelMessage& message) override;
     bool welcome(Peer& peer, int rejoiner) override;
+    bool reclaim(ModelMessage& message) override;
     void leave(Peer& peer) override;
     void comeBack(Peer& peer) override;
     void setProbability(double probability) override { m_adaptation.command(probability); }
@@ -46,6 +47,7 @@ private:
         double senderStep = 0.0;  ///< mean over that sender's merged messages, by weight
         SumWeight weight;
     };
+    void keep(ModelMessage& message);
     void noteOrigin(const ModelMessage& message);
 
     int m_workers;

@@ -40,6 +40,12 @@ void GossipPga::goOn(Peer& peer)
     }
 }
 
+bool GossipPga::admits(const ModelMessage& message, std::size_t size) const
+{
+    return NeighbourRounds::isOurs(message) ? message.isWhole() && message.content == Content::part
+                                            : RingAverage::admits(message, size);
+}
+
 void GossipPga::receive(Peer& peer, ModelMessage message)
 {
     if (RingAverage::isOurs(message)) {

@@ -18,6 +18,7 @@ public:
 
     void mix(Peer& peer) override { m_ring.workOff(peer); }
     void afterStep(Peer& peer) override;
+    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const override;
     void receive(Peer& peer, ModelMessage message) override;
     void rejected(Peer& peer, ModelMessage message) override;
     void onTimer(Peer& peer, std::uint64_t token) override;

@@ -18,6 +18,10 @@ public:
 
     void mix(Peer& peer) override { m_ring.workOff(peer); }
     void afterStep(Peer& peer) override;
+    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const override
+    {
+        return RingAverage::admits(message, size);
+    }
     void receive(Peer& peer, ModelMessage message) override { m_ring.receive(peer, std::move(message)); }
     void rejected(Peer& peer, ModelMessage message) override { m_ring.rejected(peer, std::move(message)); }
     void onTimer(Peer& peer, std::uint64_t token) override { m_ring.onTimer(peer, token); }

@@ -57,6 +57,11 @@ void Meetings::tellRound(Peer& peer, int to) const
     peer.send({.to = to, .content = Content::nothing, .kind = kLeftBehind, .round = m_round, .patienceS = m_timeoutS});
 }
 
+bool Meetings::admits(const ModelMessage& message, std::size_t) const
+{
+    return message.kind == kLeftBehind ? !message.parameters : message.isWhole();
+}
+
 void Meetings::receive(Peer& peer, ModelMessage message)
 {
     if (message.kind == kLeftBehind && message.round > m_round) {

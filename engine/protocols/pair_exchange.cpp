@@ -61,6 +61,11 @@ bool PairExchange::mayStillBeAnswered(const Peer& peer) const
     return m_open && peer.reaches(m_partner) && (m_timeoutS <= 0.0 || peer.nowS() < m_offeredS + m_patienceS);
 }
 
+bool PairExchange::admits(const ModelMessage& message, std::size_t) const
+{
+    return message.kind == kRefusal ? !message.parameters : message.kind <= kWelcome && message.isWhole();
+}
+
 void PairExchange::receive(Peer& peer, ModelMessage message)
 {
     if (message.kind == kWelcome) {

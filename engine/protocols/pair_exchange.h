@@ -27,6 +27,7 @@ public:
           m_patienceS(timeoutS)
     {}
 
+    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const override;
     void receive(Peer& peer, ModelMessage message) override;
     void rejected(Peer& peer, ModelMessage message) override;
     void onTimer(Peer& peer, std::uint64_t token) override;

@@ -98,6 +98,8 @@ struct ModelMessage {
         return parameters ? std::span<const float>(*parameters).subspan(offset, count) : std::span<const float>();
     }
 
+    [[nodiscard]] bool isWhole() const { return parameters && count == parameters->size(); }
+
     /// Takes in what another message of the same kind, sender and receiver carries.
     void merge(const ModelMessage& other);
     void save(StateWriter& out) const;
@@ -220,12 +222,20 @@ public:
     virtual void mix(Peer&) {}
     /// At a step's end, after the update: may send.
     virtual void afterStep(Peer&) {}
+    /// Whether a message from another PC is one that this protocol could have sent: no other reaches it.
+    /// \param size  of the parameter array
+    [[nodiscard]] virtual bool admits(const ModelMessage& message, std::size_t /*size*/) const
+    {
+        return message.isWhole();
+    }
     /// A message with finite parameters arrived at this living worker.
     virtual void receive(Peer&, ModelMessage) {}
     /// Takes over the parameters of the first peer that answered after a crash. This one copies them.
     virtual void adopt(Peer& peer, const ModelMessage& message);
     /// Sends this worker's parameters to one that comes back after a crash. False: this protocol never sends.
     virtual bool welcome(Peer&, int /*rejoiner*/) { return false; }
+    /// Takes back a message of its own that is known never to have reached another PC. False: it is lost.
+    virtual bool reclaim(ModelMessage&) { return false; }
     /// The worker crashed or diverged: what it held is out of reach.
     virtual void leave(Peer&) {}
     /// The worker goes on from its own last state, alone.

@@ -141,6 +141,11 @@ std::uint32_t PushSum::farthest(const Peer& peer) const
            std::uint32_t(m_overlap || topology.isComplete() ? std::uint64_t(m_workers) : topology.linkCount());
 }
 
+bool PushSum::admits(const ModelMessage& message, std::size_t) const
+{
+    return message.kind == kGreeting || message.kind == kBeginning ? !message.parameters : message.isWhole();
+}
+
 void PushSum::receive(Peer& peer, ModelMessage message)
 {
     const std::uint32_t round = message.round;

@@ -18,6 +18,13 @@ enum Kind : std::uint8_t { kChunk = 100, kAsk, kState };
 
 constexpr std::uint64_t kAskAgain = 0;  // a timer's token
 
+/// Chunks are counted from a worker's own place in the ring, backwards.
+Stretch chunkOf(const WorkerSet& ring, int worker, std::uint32_t back, std::size_t values)
+{
+    const auto size = std::size_t(ring.size());
+    return Stretch::of(values, (std::size_t(ring.placeOf(worker)) + 2 * size - back) % size, size);
+}
+
 }  // namespace
 
 RingAverage::RingAverage(int workers, double timeoutS, Host host)
@@ -32,6 +39,16 @@ RingAverage::RingAverage(int workers, double timeoutS, Host host)
 bool RingAverage::isOurs(const ModelMessage& message)
 {
     return message.kind >= kChunk;
+}
+
+bool RingAverage::admits(const ModelMessage& message, std::size_t size)
+{
+    if (!message.members || message.kind != kChunk) {
+        return message.members && (message.kind == kAsk || (message.kind == kState && message.isWhole()));
+    }
+    const WorkerSet& ring = message.members->nodes;
+    return ring.has(message.to) && message.mark < 2 * std::uint32_t(ring.size() - 1) &&
+           chunkOf(ring, message.to, message.mark + 1, size).count == message.count;
 }
 
 // --- an average ---
@@ -64,19 +81,10 @@ void RingAverage::start(Peer& peer)
     useEarly(peer);
 }
 
-std::pair<std::size_t, std::size_t> RingAverage::chunk(const Peer& peer, std::uint32_t back) const
-{
-    // Chunks are counted from the worker's own place in the ring, backwards.
-    const auto size = std::size_t(m_members->nodes.size());
-    const std::size_t number = (std::size_t(m_members->nodes.placeOf(peer.id())) + 2 * size - back) % size;
-    const Stretch stretch = Stretch::of(m_work.size(), number, size);
-    return {stretch.offset, stretch.count};
-}
-
 void RingAverage::sendStep(Peer& peer)
 {
     // Summing passes chunk −step on; from step n − 1 on, that is one place further, come the finished ones.
-    const auto [first, count] = chunk(peer, m_step);
+    const auto [first, count] = chunkOf(m_members->nodes, peer.id(), m_step, m_work.size());
     peer.send({.to = m_members->nodes.next(peer.id()),
                .values = std::span<const float>(m_work).subspan(first, count),
                .content = Content::part,
@@ -90,7 +98,7 @@ void RingAverage::sendStep(Peer& peer)
 void RingAverage::use(Peer& peer, ModelMessage& message)
 {
     const auto n = std::uint32_t(m_members->nodes.size());
-    const auto [first, count] = chunk(peer, m_step + 1);
+    const auto [first, count] = chunkOf(m_members->nodes, peer.id(), m_step + 1, m_work.size());
     const auto mine = std::span<float>(m_work).subspan(first, count);
     const bool isSum = m_step < n - 1;
     peer.vet(message, peer.parameters().subspan(first, count), isSum ? m_step + 1 : 1);

@@ -42,6 +42,7 @@ public:
     [[nodiscard]] std::uint32_t round() const { return m_round; }
 
     [[nodiscard]] static bool isOurs(const ModelMessage& message);
+    [[nodiscard]] static bool admits(const ModelMessage& message, std::size_t size);  ///< see Protocol
 
     // Calls that the protocol passes on.
     void receive(Peer& peer, ModelMessage message);
@@ -56,7 +57,6 @@ public:
 
 private:
     [[nodiscard]] bool isNewer(const Membership& other) const;
-    [[nodiscard]] std::pair<std::size_t, std::size_t> chunk(const Peer& peer, std::uint32_t number) const;
     [[nodiscard]] std::uint32_t next(const Peer& peer) const;
     void change(std::uint32_t number, WorkerSet nodes);
     void start(Peer& peer);

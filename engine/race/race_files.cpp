@@ -179,7 +179,7 @@ std::string raceJson(const Scenario& scenario, const RaceResult& result)
 {
     nlohmann::ordered_json document{{"schema_version", 1},
                                     {"name", scenario.name},
-                                    {"clock", scenario.clock == Clock::simulated ? "simulated" : "live"},
+                                    {"clock", clockName(scenario.clock)},
                                     {"goal", result.goal},
                                     {"metric", nameOf(scenario.evaluation.metric)},
                                     {"is_complete", result.isComplete},

@@ -110,7 +110,7 @@ bool haveSameTests(const ComparedRun& a, const ComparedRun& b)
 std::vector<Message> cautionsOf(const std::vector<ComparedRun>& runs)
 {
     const auto areLive = std::count_if(runs.begin(), runs.end(),
-                                       [](const ComparedRun& run) { return run.scenario.clock == Clock::live; });
+                                       [](const ComparedRun& run) { return run.scenario.clock != Clock::simulated; });
     const auto first = std::find_if(runs.begin(), runs.end(), trains);
     std::vector<Message> cautions;
     if (runs.size() < 2) {

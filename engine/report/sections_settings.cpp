@@ -172,6 +172,10 @@ Section limitsOf(const Reach& reach)
                           "Every step of learning was really computed, but how long it and each transfer take was "
                           "modelled. Virtual time compares methods; it promises no seconds."),
                       {}}
+        : scenario.clock == Clock::distributed
+            ? Message{GOSSIP_TEXT("The times were measured on %1 real PCs and the lines between them. Other PCs and "
+                                  "lines give other times."),
+                      {std::to_string(scenario.nodes.hosts.size())}}
             : Message{GOSSIP_TEXT("All %1 machines shared the processor of one PC. The times show the course of this "
                                   "run and do not compare methods."),
                       {std::to_string(scenario.workers.count)}});

@@ -164,8 +164,9 @@ Tone toneOf(FaultKind kind)
 
 std::string clockName(const Scenario& scenario)
 {
-    return scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time (simulated)")
-                                              : GOSSIP_TEXT("real time of one PC");
+    return scenario.clock == Clock::simulated     ? GOSSIP_TEXT("virtual time (simulated)")
+           : scenario.clock == Clock::distributed ? GOSSIP_TEXT("real time of several PCs")
+                                                  : GOSSIP_TEXT("real time of one PC");
 }
 
 Axis timeAxis(const Scenario& scenario)

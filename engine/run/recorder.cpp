@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numeric>
+#include <utility>
 
 namespace gossip {
 
@@ -27,11 +28,60 @@ double following(double nowS, double everyS)
     return rounded(count * everyS);
 }
 
+/// \param models  of \p workers, not empty \return their mean
+FlatArray measureConsensus(const std::vector<int>& workers, const std::vector<FlatArray>& models, Record& record)
+{
+    std::vector<std::size_t> all(workers.size());
+    std::iota(all.begin(), all.end(), std::size_t{0});
+    FlatArray mean = metrics::meanModel(models, all);
+    const metrics::Consensus consensus = metrics::consensus(models, mean);
+    record.metrics.consensusDistance = consensus.distance;
+    record.metrics.relativeConsensusDistance = consensus.relative;
+    for (std::size_t i = 0; i < workers.size(); ++i) {
+        record.workers[std::size_t(workers[i])].distanceToMean = consensus.distances[i];
+    }
+    return mean;
+}
+
+/// Of those that were evaluated.
+void sumUpWorkers(Record& record)
+{
+    double sum = 0.0;
+    int count = 0;
+    for (const WorkerRow& row : record.workers) {
+        if (row.testAccuracy) {
+            sum += *row.testAccuracy;
+            record.metrics.workerAccuracyMean = sum / ++count;
+            record.metrics.workerAccuracyMin =
+                std::min(record.metrics.workerAccuracyMin.value_or(1.0), *row.testAccuracy);
+        }
+    }
+}
+
+void estimate(const distributed::Glance& glance, Record& record)
+{
+    std::vector<int> workers;
+    std::vector<FlatArray> sketches;
+    for (WorkerRow& row : record.workers) {
+        if (row.alive && glance.sketches.contains(row.worker)) {
+            workers.push_back(row.worker);
+            sketches.push_back(glance.sketches.at(row.worker));
+        }
+        if (row.alive && glance.accuracies.contains(row.worker)) {
+            row.testAccuracy = glance.accuracies.at(row.worker);
+        }
+    }
+    if (!workers.empty() && int(workers.size()) == record.metrics.workersAlive) {
+        measureConsensus(workers, sketches, record);
+    }
+    sumUpWorkers(record);
+}
+
 }  // namespace
 
 Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler,
                    std::shared_ptr<const nn::Net> net, std::shared_ptr<const TrainingData> data, Feed& feed,
-                   exporters::RunFolder* folder)
+                   exporters::RunFolder* folder, distributed::Part* part)
     : m_scenario(scenario),
       m_cluster(cluster),
       m_scheduler(scheduler),
@@ -39,12 +89,17 @@ Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& sc
       m_data(std::move(data)),
       m_feed(feed),
       m_folder(folder),
+      m_part(part),
       m_target(scenario),
       m_instruments(scenario, cluster, m_net.get())
 {}
 
 void Recorder::recordStart()
 {
+    if (m_part) {
+        m_nextRecordS = m_scheduler.now();
+        return;  // it is due, and taken when the others have answered
+    }
     take(0.0, true);
     m_nextRecordS = following(0.0, m_scenario.recordingEveryS);
     m_nextEvaluationS = following(0.0, m_scenario.evaluation.everyS);
@@ -56,23 +111,35 @@ Result<void> Recorder::poll()
     const bool evaluationRuns =
         std::any_of(m_pending.begin(), m_pending.end(), [](const Pending& p) { return p.job && !p.job->isDone(); });
     const bool mayEvaluate = m_scheduler.waitsForCaller() || (nowS >= m_restUntilS && !evaluationRuns);
-    const bool evaluate = nowS >= m_nextEvaluationS && mayEvaluate;
     const bool isLast = m_scheduler.end() != ClusterEnd::none;  // finish() takes it, with an evaluation
-    if (!isLast && (evaluate || nowS >= m_nextRecordS)) {
+    const bool isDue =
+        !isLast && nowS >= m_nextEvaluationS && mayEvaluate && !(m_part && m_part->isEvaluatedElsewhere());
+    const bool evaluate = isDue && hasGlanced();
+    const bool waits = isDue && !evaluate;
+    if (!isLast && (evaluate || nowS >= m_nextRecordS + (waits ? m_scenario.recordingEveryS : 0.0))) {
         take(nowS, evaluate);
         // Late ones are not made up for: their instants are gone.
         m_nextRecordS = following(nowS, m_scenario.recordingEveryS);
-        m_nextEvaluationS = following(nowS, m_scenario.evaluation.everyS);
+        m_nextEvaluationS = waits ? m_nextEvaluationS : following(nowS, m_scenario.evaluation.everyS);
     }
     handOut(m_scheduler.waitsForCaller());
     return m_written;
+}
+
+bool Recorder::hasGlanced()
+{
+    m_glance = m_part ? m_part->glance() : std::nullopt;
+    return !m_part || m_glance;
 }
 
 Record Recorder::finish()
 {
     constexpr double kAfterAllS = 1e-9;  // as a command acts: an instant has one record
     const double nowS = m_scheduler.now();
-    const bool isTaken = nowS <= m_takenS && (m_takenEvaluated || !m_net);
+    const bool isTaken = nowS <= m_takenS && (m_takenEvaluated || !m_net) && !m_part;
+    while (!hasGlanced()) {
+        m_scheduler.work();
+    }
     if (!isTaken) {
         take(nowS > m_takenS ? nowS : m_takenS + kAfterAllS, true);
     }
@@ -95,7 +162,7 @@ void Recorder::goOn(const Record& newest)
 
 ClusterSnapshot Recorder::snapshotAt(double nowS)
 {
-    if (m_net) {
+    if (m_net || m_part) {
         return m_cluster.snapshot(nowS);
     }
     ClusterSnapshot taken;
@@ -152,29 +219,31 @@ void Recorder::take(double nowS, bool evaluate)
     pending.record.metrics = snapshot.metrics;
     pending.record.workers = snapshot.rows;
     pending.record.meanModelCouldExist = snapshot.meanModelCouldExist;
-    if (!snapshot.living.empty()) {
-        std::vector<std::size_t> all(snapshot.living.size());
-        std::iota(all.begin(), all.end(), std::size_t{0});
-        FlatArray mean = metrics::meanModel(snapshot.parameters, all);
-        const metrics::Consensus consensus = metrics::consensus(snapshot.parameters, mean);
-        pending.record.metrics.consensusDistance = consensus.distance;
-        pending.record.metrics.relativeConsensusDistance = consensus.relative;
-        for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
-            pending.record.workers[std::size_t(snapshot.living[i])].distanceToMean = consensus.distances[i];
+    if (evaluate && m_net && !snapshot.living.empty()) {
+        pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
+    }
+    const std::optional<distributed::Glance> glance = std::exchange(m_glance, std::nullopt);
+    if (snapshot.isWhole && !snapshot.living.empty()) {
+        FlatArray mean = measureConsensus(snapshot.living, snapshot.parameters, pending.record);
+        pending.record.instruments =
+            m_instruments.take(snapshot, mean, pending.record.metrics.consensusDistance, evaluate);
+        if (pending.job) {
+            planOutputModels(snapshot, std::move(mean), pending);
         }
-        pending.record.instruments = m_instruments.take(snapshot, mean, consensus.distance, evaluate);
-        if (evaluate && m_net) {
-            planEvaluation(std::move(snapshot), std::move(mean), pending);
-        }
+    } else if (glance) {
+        estimate(*glance, pending.record);
+    }
+    if (pending.job) {
+        planWorkers(std::move(snapshot), pending);
+        launch(pending.job);
     }
     m_pending.push_back(std::move(pending));
     m_takenS = nowS;
     m_takenEvaluated = evaluate;
 }
 
-void Recorder::planEvaluation(ClusterSnapshot snapshot, FlatArray mean, Pending& pending)
+void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, Pending& pending)
 {
-    pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
     const EvaluateOptions options{.samples = m_scenario.evaluation.samples};
     const EvaluateOptions inDetail{.samples = m_scenario.evaluation.samples, .probabilities = true};
     if (snapshot.server) {
@@ -197,12 +266,15 @@ void Recorder::planEvaluation(ClusterSnapshot snapshot, FlatArray mean, Pending&
             pending.record.groups.push_back({snapshot.timeS, nameOfIsland(island), island, 0.0});
         }
     }
+}
+
+void Recorder::planWorkers(ClusterSnapshot snapshot, Pending& pending)
+{
     for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
         pending.workers.emplace_back(
             std::size_t(snapshot.living[i]),
             pending.job->add(std::move(snapshot.parameters[i]), {.samples = m_scenario.evaluation.workerSamples}));
     }
-    launch(pending.job);
 }
 
 void Recorder::launch(const std::shared_ptr<EvaluationJob>& job)
@@ -228,6 +300,15 @@ void Recorder::complete(Pending& pending)
     if (!pending.job) {
         return;
     }
+    m_evaluationCpuSeconds += pending.job->cpuSeconds();
+    for (const auto& [row, number] : pending.workers) {
+        pending.record.workers[row].testAccuracy = pending.job->result(number).accuracy;
+    }
+    sumUpWorkers(pending.record);
+    if (!pending.outputModel) {
+        m_lastEvaluation.reset();
+        return;
+    }
     MetricsRow& metrics = pending.record.metrics;
     m_lastEvaluation = pending.job->result(*pending.outputModel);
     keepBest(pending.job->parameters(*pending.outputModel));
@@ -237,22 +318,11 @@ void Recorder::complete(Pending& pending)
     metrics.testLoss = m_lastEvaluation->loss;
     metrics.testAccuracy = m_lastEvaluation->accuracy;
     metrics.balancedAccuracy = m_lastEvaluation->balancedAccuracy;
-    double sum = 0.0;
-    double least = 1.0;
-    for (const auto& [row, number] : pending.workers) {
-        const double accuracy = pending.job->result(number).accuracy;
-        pending.record.workers[row].testAccuracy = accuracy;
-        sum += accuracy;
-        least = std::min(least, accuracy);
-    }
-    metrics.workerAccuracyMin = least;
-    metrics.workerAccuracyMean = sum / double(pending.workers.size());
     for (const auto& [row, number] : pending.groups) {
         const Evaluation own = pending.job->result(number);
         pending.record.groups[row].testAccuracy = own.accuracy;
         pending.record.groups[row].balancedAccuracy = own.balancedAccuracy;
     }
-    m_evaluationCpuSeconds += pending.job->cpuSeconds();
     m_target.add(pending.record);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/scheduler.h"
+#include "distributed/part.h"
 #include "exporters/run_folder.h"
 #include "metrics/consensus_rate.h"
 #include "metrics/target_tracker.h"
@@ -24,8 +25,11 @@ class Recorder {
 public:
     /// \param net, data  null for workloads without data (nothing is evaluated then)
     /// \param folder  null: nothing is written
+    /// \param part  of a run on several PCs: an evaluation is taken when their models or sketches have come, and what
+    /// needs all models is measured only then
     Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler, std::shared_ptr<const nn::Net> net,
-             std::shared_ptr<const TrainingData> data, Feed& feed, exporters::RunFolder* folder);
+             std::shared_ptr<const TrainingData> data, Feed& feed, exporters::RunFolder* folder,
+             distributed::Part* part);
 
     /// The record at time 0; before the cluster starts.
     void recordStart();
@@ -77,8 +81,10 @@ private:
     };
     [[nodiscard]] ClusterSnapshot snapshotAt(double nowS);
     [[nodiscard]] double keptMean(const ClusterSnapshot& taken) const;
+    [[nodiscard]] bool hasGlanced();
     void take(double nowS, bool evaluate);
-    void planEvaluation(ClusterSnapshot snapshot, FlatArray mean, Pending& pending);
+    void planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, Pending& pending);
+    void planWorkers(ClusterSnapshot snapshot, Pending& pending);
     void launch(const std::shared_ptr<EvaluationJob>& job);
     void complete(Pending& pending);
     void keepBest(const FlatArray& parameters);
@@ -93,6 +99,8 @@ private:
     std::shared_ptr<const TrainingData> m_data;
     Feed& m_feed;
     exporters::RunFolder* m_folder;
+    distributed::Part* m_part;
+    std::optional<distributed::Glance> m_glance;  ///< for the next record
     metrics::TargetTracker m_target;
     metrics::ConsensusRate m_consensusRate;
     InstrumentTaker m_instruments;

@@ -23,7 +23,7 @@ try {
         auto impl = Impl::resumed(scenario, std::move(dataset), options);
         return impl ? Result<std::unique_ptr<Run>>(std::unique_ptr<Run>(new Run(std::move(*impl)))) : impl.error();
     }
-    Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads);
+    Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads, {}, Impl::shareIn(options));
     if (!setup) {
         return setup.error();
     }
@@ -52,25 +52,28 @@ try {
 
 void Run::pause()
 {
-    m_impl->m_scheduler->pause();
-    m_impl->logRun("paused");
+    m_impl->order(distributed::Flow::pause);
 }
 
 void Run::resume()
 {
-    m_impl->logRun("resumed");
-    m_impl->m_scheduler->resume();
+    m_impl->order(distributed::Flow::resume);
 }
 
 void Run::singleStep()
 {
-    m_impl->logRun("step");
-    m_impl->m_scheduler->singleStep();
+    m_impl->order(distributed::Flow::step);
 }
 
 void Run::requestStop()
 {
-    m_impl->requestStop();
+    m_impl->order(distributed::Flow::stop);
+    leave();  // also who may not order
+}
+
+void Run::leave()
+{
+    m_impl->leave();
 }
 
 bool Run::goUntil(double untilS)
@@ -92,22 +95,22 @@ void Run::setPace(double timesRealTime)
 std::uint64_t Run::post(const Fault& command)
 {
     const std::optional<Fault> fitted = m_impl->m_cluster.disturbances()->fitted(command);
-    return fitted ? m_impl->post(*fitted) : 0;
+    return fitted ? m_impl->order(*fitted) : 0;
 }
 
 std::uint64_t Run::takeBack(std::uint64_t number)
 {
-    return m_impl->post(TakeBack{number});
+    return m_impl->order(TakeBack{number});
 }
 
 std::uint64_t Run::end(const std::vector<std::uint64_t>& disturbances)
 {
-    return m_impl->post(End{disturbances});
+    return m_impl->order(End{disturbances});
 }
 
 std::uint64_t Run::restoreAll()
 {
-    return m_impl->post(RestoreAll());
+    return m_impl->order(RestoreAll());
 }
 
 Result<void> Run::setTimeline(const std::vector<Fault>& faults)
@@ -118,8 +121,8 @@ Result<void> Run::setTimeline(const std::vector<Fault>& faults)
     if (!checked) {
         return checked.error();
     }
-    m_impl->setTimeline(std::move(checked->faults));
-    return {};
+    const bool isTaken = m_impl->order(std::move(checked->faults)) != 0;
+    return isTaken ? Result<void>() : error(GOSSIP_TEXT("The run has ended, or this member may only watch it."));
 }
 
 void Run::watch(bool on)

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run/run_impl.h"
 
+#include "cluster/live_scheduler.h"
 #include "network/fault_state.h"
+#include "transport/form.h"
 
 #include <gossip/run_files.h>
 
@@ -12,14 +14,16 @@ namespace gossip {
 
 Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder, const RunOptions& options,
                 Checkpoint* checkpoint)
-    : m_setup(std::move(prepared)),
+    : m_part(options.part),
+      m_setup(std::move(prepared)),
       m_folder(std::move(folder)),
       m_feed(m_setup.scenario.recordTimeline && m_folder),
-      m_scheduler(
-          makeScheduler({m_setup.effective, m_setup.work, m_feed, m_ledger}, m_setup.net,
-                        {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->reader() : nullptr})),
+      m_scheduler(makeScheduler(
+          {m_setup.effective, m_setup.work, m_feed, m_ledger, m_part ? m_part->placement() : Placement()}, m_setup.net,
+          {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->reader() : nullptr})),
       m_cluster(m_scheduler->cluster()),
-      m_recorder(m_setup.scenario, m_cluster, *m_scheduler, m_setup.net, m_setup.data, m_feed, m_folder.get()),
+      m_recorder(m_setup.scenario, m_cluster, *m_scheduler, m_setup.net, m_setup.data, m_feed, m_folder.get(),
+                 m_part.get()),
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
       m_keepsState(options.keepsState),
       m_timeline(m_setup.scenario.faults),
@@ -31,6 +35,9 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder,
         m_feed.load(checkpoint->reader(), m_cluster.workers(), m_cluster.server().has_value());
         constexpr bool kMayNameServer = true;  // a timeline may name one that this protocol lacks
         m_timeline = loadFaults(checkpoint->reader(), m_setup.scenario.workers.count, kMayNameServer);
+        if (m_part) {
+            transport::take(checkpoint->reader(), m_savedOrders);
+        }
     }
 }
 
@@ -42,7 +49,8 @@ Result<std::unique_ptr<Run::Impl>> Run::Impl::loaded(Checkpoint& checkpoint, con
     if (!scenario) {
         return scenario.error();
     }
-    Result<RunSetup> setup = prepareRun(*scenario, std::move(dataset), options.threads, checkpoint.precision());
+    Result<RunSetup> setup =
+        prepareRun(*scenario, std::move(dataset), options.threads, checkpoint.precision(), shareIn(options));
     if (!setup) {
         return setup.error();
     }
@@ -103,11 +111,32 @@ Result<void> Run::Impl::takeUp(const Checkpoint& checkpoint)
     return {};
 }
 
+std::optional<PcShare> Run::Impl::shareIn(const RunOptions& options)
+{
+    return options.part ? std::optional(options.part->share()) : std::nullopt;
+}
+
+void Run::Impl::begin(bool resumed)
+{
+    if (m_part) {
+        m_part->attach({static_cast<LiveScheduler&>(*m_scheduler),
+                        m_feed,
+                        m_ledger,
+                        {m_setup.effective, m_setup.net},
+                        [this](const distributed::Order& order) { obey(order); }},
+                       {m_savedOrders.begin(), m_savedOrders.end()});
+    }
+    m_conductor = std::jthread([this, resumed] { conduct(resumed); });
+}
+
 Run::Impl::~Impl()
 {
-    requestStop();
+    leave();
     if (m_conductor.joinable()) {
         m_conductor.join();
+    }
+    if (m_part) {
+        m_part->detach();
     }
 }
 
@@ -144,20 +173,30 @@ Result<void> Run::Impl::saveState()
         return saved;
     }
     std::string state;
+    const auto orders = m_part ? m_part->ordersInState() : std::set<std::uint64_t>();  // not under the scheduler's lock
     m_scheduler->hold([&] {
         saved = writeEvents();
-        state = m_checkpointer.take([this](StateWriter& out) {
+        state = m_checkpointer.take([&](StateWriter& out) {
             m_scheduler->save(out);
             m_recorder.save(out);
             m_feed.save(out);
             saveFaults(out, timeline());
+            if (m_part) {
+                transport::put(out, orders);
+            }
         });
     });
+    if (m_part && m_part->ordersInState() != orders) {
+        return saved;  // whether the newest is in this state nobody knows; the one before stays
+    }
     return saved ? m_checkpointer.write(std::move(state)) : saved;
 }
 
 void Run::Impl::conduct(bool resumed)
 {
+    if (m_part) {
+        m_part->join();
+    }
     if (!resumed) {
         logRun("started",
                "protocol=" + m_setup.scenario.protocol.id + ";seed=" + std::to_string(m_setup.scenario.seed));
@@ -165,7 +204,7 @@ void Run::Impl::conduct(bool resumed)
     }
     m_scheduler->start();
     if (hasReachedTarget()) {  // it was killed while it ended
-        m_scheduler->requestStop();
+        order(distributed::Flow::reached);
     }
     // A simulated run's newest state is of before its step limit changed anything: with a higher one it goes on as if
     // it had been so from the beginning.
@@ -175,7 +214,7 @@ void Run::Impl::conduct(bool resumed)
         m_scheduler->advance(std::min(m_recorder.nextS(), keepToHorizon()));
         recorded = m_recorder.poll();
         if (hasReachedTarget()) {
-            m_scheduler->requestStop();
+            order(distributed::Flow::reached);
         }
         if (recorded) {
             recorded = writeEvents();
@@ -191,6 +230,9 @@ void Run::Impl::conduct(bool resumed)
         m_scheduler->advance(m_recorder.nextS());
     }
     m_scheduler->pause();  // the end is one instant, however long the last evaluations take
+    if (m_part) {
+        m_summary.weights = m_part->settle();
+    }
     m_recorder.settle();
     if (recorded && m_recorder.written() && !limited) {
         recorded = saveState();  // before the last record: what goes on from here has never stopped
@@ -210,7 +252,7 @@ double Run::Impl::keepToHorizon()
     return m_horizonS;
 }
 
-void Run::Impl::requestStop()
+void Run::Impl::leave()
 {
     const Lock lock(m_mutex);
     m_stopWanted = true;
@@ -218,11 +260,49 @@ void Run::Impl::requestStop()
     m_changed.notifyAll();
 }
 
-std::uint64_t Run::Impl::post(Wish what)
+std::uint64_t Run::Impl::order(distributed::Instruction what)
 {
+    if (m_part) {
+        return m_part->order(std::move(what));
+    }
     const std::uint64_t number = ++m_commands;
-    m_scheduler->post({std::move(what), number});
+    obey({number, 0.0, std::move(what)});
     return number;
+}
+
+void Run::Impl::obey(const distributed::Order& order)
+{
+    if (const Wish* wish = std::get_if<Wish>(&order.what)) {
+        const Fault* fault = std::get_if<Fault>(wish);
+        const std::optional<Fault> fitted = fault ? m_cluster.disturbances()->fitted(*fault) : std::nullopt;
+        if (fitted || !fault) {
+            m_scheduler->post({fitted ? *fitted : *wish, order.id, m_part ? std::optional(order.atS) : std::nullopt});
+        }
+    } else if (const auto* flow = std::get_if<distributed::Flow>(&order.what)) {
+        obey(*flow);
+    } else {
+        setTimeline(std::get<std::vector<Fault>>(order.what));
+    }
+}
+
+void Run::Impl::obey(distributed::Flow flow)
+{
+    using distributed::Flow;
+    switch (flow) {
+    case Flow::pause:
+        m_scheduler->pause();
+        return logRun("paused");
+    case Flow::resume:
+        logRun("resumed");
+        return m_scheduler->resume();
+    case Flow::step:
+        logRun("step");
+        return m_scheduler->singleStep();
+    case Flow::stop:
+        return leave();
+    case Flow::reached:
+        return m_scheduler->requestStop();
+    }
 }
 
 void Run::Impl::logRun(const std::string& kind, const std::string& detail)

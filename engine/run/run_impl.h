@@ -7,6 +7,7 @@
 
 #include "cluster/scheduler.h"
 #include "cluster/weight_sums.h"
+#include "distributed/part.h"
 #include "exporters/onnx.h"
 #include "exporters/run_folder.h"
 #include "run/checkpoint.h"
@@ -36,17 +37,18 @@ struct Run::Impl {
                                                 const RunOptions& options);
     static Result<std::unique_ptr<Impl>> resumed(const Scenario& wanted, DatasetPtr dataset, const RunOptions& options);
 
-    void begin(bool resumed)
-    {
-        m_conductor = std::jthread([this, resumed] { conduct(resumed); });
-    }
+    static std::optional<PcShare> shareIn(const RunOptions& options);
+
+    void begin(bool resumed);
     void conduct(bool resumed);
     Result<void> writeEvents();
     Result<void> saveState();
     double keepToHorizon();
-    void requestStop();
-    /// \return its number
-    std::uint64_t post(Wish what);
+    void leave();
+    /// For the whole run, on however many PCs. \return its number; 0: not taken
+    std::uint64_t order(distributed::Instruction what);
+    void obey(const distributed::Order& order);
+    void obey(distributed::Flow flow);
     [[nodiscard]] bool hasReachedTarget() const;
     [[nodiscard]] bool isOver(const MetricsRow& end) const;
     Result<void> takeUp(const Checkpoint& checkpoint);
@@ -64,6 +66,7 @@ struct Run::Impl {
     [[nodiscard]] std::vector<Fault> timeline() const;
     void setTimeline(std::vector<Fault> faults);
 
+    std::shared_ptr<distributed::Part> m_part;  // null on one PC
     RunSetup m_setup;
     std::unique_ptr<exporters::RunFolder> m_folder;
     Feed m_feed;
@@ -73,6 +76,7 @@ struct Run::Impl {
     Recorder m_recorder;
     Checkpointer m_checkpointer;
     bool m_keepsState;
+    std::vector<std::uint64_t> m_savedOrders;  // see Part::attach()
 
     mutable Mutex m_timelineMutex;  // nothing else is locked meanwhile
     std::vector<Fault> m_timeline

@@ -21,6 +21,9 @@ namespace gossip {
 void Run::Impl::conclude(const Result<void>& recorded)
 {
     m_summary.final = m_recorder.finish();
+    if (m_part && m_part->role().host == Placement::kObserver) {
+        m_part->detach();  // it keeps what it has seen; a node stays for those who look later
+    }
     Result<void> outcome = recorded ? m_recorder.written() : recorded;
     m_summary.exchanges = m_cluster.network().exchanges();
     m_summary.bytesByNode = m_cluster.network().bytesByNode();
@@ -36,7 +39,8 @@ void Run::Impl::conclude(const Result<void>& recorded)
     }
     m_summary.evaluation = m_recorder.lastEvaluation();
     if (m_summary.evaluation && m_summary.evaluation->probabilities.empty()) {  // a checkpoint has only their counts
-        m_summary.evaluation = *evaluate({}, {.samples = m_setup.scenario.evaluation.samples, .probabilities = true});
+        const auto again = evaluate({}, {.samples = m_setup.scenario.evaluation.samples, .probabilities = true});
+        m_summary.evaluation = again ? std::optional(*again) : std::nullopt;
     }
     m_summary.meanModelAccuracy = m_recorder.meanModelAccuracy();
     if (m_summary.evaluation) {
@@ -44,8 +48,9 @@ void Run::Impl::conclude(const Result<void>& recorded)
     }
     m_summary.wallSeconds = m_checkpointer.wallSeconds();
     m_summary.evaluationShare = m_recorder.evaluationCpuSeconds() / (m_summary.wallSeconds * m_setup.threads);
-    m_summary.rejectedMessages = m_cluster.rejectedCount();
-    m_summary.sumWeightLost = m_ledger.gone();
+    m_summary.rejectedMessages = m_cluster.rejectedCount() + (m_part ? m_part->rejectedElsewhere() : 0);
+    m_summary.sumWeightLost =
+        m_summary.weights ? m_summary.weights->givenUp + m_summary.weights->vanished : m_ledger.gone();
     const ClusterView::Altered altered = m_cluster.altered();
     m_summary.alteredMessages = altered.messages;
     m_summary.weightedSumMoved = altered.weightedSum;
@@ -118,7 +123,10 @@ void Run::Impl::describeEnd(const Result<void>& recorded)
         }
         break;
     default:
-        if (m_stopWanted) {
+        if (m_part && m_part->phase() == distributed::Phase::left) {
+            say(RunState::stopped, "user",
+                {GOSSIP_TEXT("This PC has left the run, which was not stopped on the others."), {}});
+        } else if (m_stopWanted) {
             say(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by hand."), {}});
         } else {
             say(RunState::finished, "target_accuracy", {GOSSIP_TEXT("The target accuracy was reached."), {}});
@@ -148,7 +156,11 @@ Result<void> Run::Impl::writeResults()
         return written;
     }
     const std::optional<Inspection> inspected = inspection();
-    if (m_setup.data) {
+    if (Result<void> written = m_part ? m_folder->writeFile("cluster.json", toJson(m_part->pcs())) : Result<void>();
+        !written) {
+        return written;
+    }
+    if (m_setup.data && parametersOf({})) {
         InspectionRule rule = inspected ? inspected->rule() : InspectionRule();
         if (Result<void> written = writeModel("model.onnx", {}, rule); !written) {
             return written;
@@ -193,13 +205,10 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
                     : error(GOSSIP_TEXT("Nothing has been evaluated yet, so no model is the best so far."));
     }
     FlatArray copy;
-    if (choice.worker >= 0) {
-        m_cluster.copyParameters(choice.worker, copy);
-        return copy;
-    }
-    if (const auto server = m_cluster.server()) {
-        m_cluster.copyParameters(*server, copy);
-        return copy;
+    const Error elsewhere = error(GOSSIP_TEXT("That model is on another PC, and was not sent here."));
+    if (const auto node = choice.worker >= 0 ? choice.worker : m_cluster.server()) {
+        m_cluster.copyParameters(*node, copy);
+        return copy.empty() ? elsewhere : Result<FlatArray>(copy);
     }
     std::vector<FlatArray> models;
     std::vector<std::size_t> members;
@@ -208,7 +217,7 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
         members.push_back(models.size());
         models.push_back(copy);
     }
-    return metrics::meanModel(models, members);
+    return models.empty() ? elsewhere : Result<FlatArray>(metrics::meanModel(models, members));
 }
 
 Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions& options) const

@@ -21,6 +21,7 @@
 #include <chrono>
 #include <cmath>
 #include <numeric>
+#include <utility>
 
 namespace gossip {
 
@@ -63,9 +64,38 @@ Result<void> checkGoodClass(const std::string& named, const std::vector<std::str
                  {named, namedList(classNames)});
 }
 
+/// As if the workers of one PC were all.
+Scenario amongThemselves(Scenario scenario, const std::vector<int>& workers)
+{
+    scenario.workers = {};
+    scenario.workers.count = std::max(1, int(workers.size()));
+    scenario.dataset.partition = {};
+    const std::map<int, double> noise = std::exchange(scenario.dataset.labelNoiseByWorker, {});
+    for (std::size_t place = 0; place < workers.size(); ++place) {
+        if (noise.contains(workers[place])) {
+            scenario.dataset.labelNoiseByWorker[int(place)] = noise.at(workers[place]);
+        }
+    }
+    return scenario;
+}
+
+Result<data::Parts> partsOf(const Scenario& scenario, const Dataset& dataset, const PcShare& share)
+{
+    const Scenario dividing = share.isOnOwnData ? amongThemselves(scenario, share.workers) : scenario;
+    Result<data::Parts> parts = data::partition(dividing, dataset, dividing.workers.count);
+    if (!parts || !share.isOnOwnData || share.workers.empty()) {
+        return parts;
+    }
+    data::Parts placed(std::size_t(scenario.workers.count));
+    for (std::size_t place = 0; place < share.workers.size(); ++place) {
+        placed[std::size_t(share.workers[place])] = std::move((*parts)[place]);
+    }
+    return placed;
+}
+
 /// \param labels  that the workers are told
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
-                                                        std::vector<std::uint16_t> labels)
+                                                        std::vector<std::uint16_t> labels, const PcShare& share)
 {
     if (Result<void> fits = isTable(*dataset) ? fitsTable(scenario) : Result<void>(); !fits) {
         return fits.error();
@@ -74,20 +104,22 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
     if (Result<void> known = checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames); !known) {
         return known.error();
     }
-    data::Scaling scaling = data::measureScaling(dataset->train, dataset->shape);
+    data::Scaling scaling =
+        share.scaling.mean.empty() ? data::measureScaling(dataset->train, dataset->shape) : share.scaling;
     const auto window = networkInput(scenario.training.augment, dataset->shape);
     if (!window) {
         return window.error();
     }
     data::Gather gather(dataset->shape, *window, scaling);
     // By the true labels: noise is in what a worker learns from, not in who holds which picture.
-    auto parts = data::partition(scenario, *dataset, scenario.workers.count);
+    auto parts = partsOf(scenario, *dataset, share);
     if (!parts) {
         return parts.error();
     }
     return std::shared_ptr<const TrainingData>(
         new TrainingData{dataset, std::move(labels), std::move(scaling), std::move(gather), std::move(*parts),
-                         stratifiedOrder(dataset->test, classes), stratifiedOrder(dataset->validation, classes)});
+                         stratifiedOrder(dataset->test, classes), stratifiedOrder(dataset->validation, classes),
+                         std::max(share.samples, dataset->train.count())});
 }
 
 Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data,
@@ -111,11 +143,11 @@ Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, cons
 }
 
 /// Fails where the run cannot fit into the memory that is free: the system would end the program in the middle of it.
-Result<void> needMemory(const RunSetup& setup)
+Result<void> needMemory(const RunSetup& setup, int workers)
 {
     constexpr double kArrays = 3.0;  // of each worker: its model, the gradient, and the copy that records are made from
     constexpr double kGigabyte = 1e9;
-    const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * setup.effective.workers.count;
+    const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * workers;
     const double needed = models + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
     const double available = platform::machineMemory().available;
     if (available == 0.0 || needed <= available) {
@@ -131,8 +163,8 @@ Result<void> needMemory(const RunSetup& setup)
 /// Steps of one worker on one thread that nobody else sees, to be timed.
 class Trial {
 public:
-    Trial(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net)
-        : m_work(work.makeLocal(0)),
+    Trial(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net, int worker = 0)
+        : m_work(work.makeLocal(worker)),
           m_slot(net ? std::make_unique<nn::Slot>(net) : nullptr),
           m_x(work.flatSize())
     {
@@ -175,8 +207,10 @@ StepTimes compareSteps(const Scenario& running, const std::shared_ptr<const Trai
     constexpr int kMostSteps = 20;
     constexpr std::chrono::milliseconds kEnough{400};
     nn::useOneThread();
-    Trial inF32(*makeWorkFactory(running, f32, data), f32);
-    Trial inBf16(*makeWorkFactory(running, bf16, data), bf16);
+    const auto worker =
+        int(std::ranges::find_if(data->parts, [](const auto& part) { return !part.empty(); }) - data->parts.begin());
+    Trial inF32(*makeWorkFactory(running, f32, data), f32, worker);
+    Trial inBf16(*makeWorkFactory(running, bf16, data), bf16, worker);
     StepTimes best{inF32.step(), inBf16.step()};
     const auto began = Steady::now();
     for (int i = 1; i < kLeastSteps || (i < kMostSteps && Steady::now() - began < kEnough); ++i) {
@@ -199,12 +233,17 @@ std::optional<PrecisionFinding> precisionOf(Scenario& running, const std::shared
 }  // namespace
 
 Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
-                            const std::optional<PrecisionFinding>& precision)
+                            const std::optional<PrecisionFinding>& precision, const std::optional<PcShare>& share)
 {
     Result<Scenario> checked = checkScenario(wanted);
     if (!checked) {
         return checked.error();
     }
+    if (checked->clock == Clock::distributed && !share) {
+        return error(GOSSIP_TEXT("This scenario is for several PCs: start it by Run ▸ Several PCs… or gossiplab-cli "
+                                 "control, or choose another clock."));
+    }
+    const PcShare own = share.value_or(PcShare());
     if (threads < 0 || threads > kMaxThreads) {
         return error(GOSSIP_TEXT("threads: %1 is not allowed; allowed: 0 (one per core) to %2."),
                      {std::to_string(threads), std::to_string(kMaxThreads)});
@@ -224,11 +263,12 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         if (!dataset) {
             return error(GOSSIP_TEXT("Training needs a data set, and none was loaded."));
         }
-        auto labels = data::toldLabels(setup.scenario, *dataset);
+        auto labels =
+            data::toldLabels(own.isOnOwnData ? amongThemselves(setup.scenario, own.workers) : setup.scenario, *dataset);
         if (!labels) {
             return labels.error();
         }
-        auto data = prepareData(running, dataset, std::move(*labels));
+        auto data = prepareData(running, dataset, std::move(*labels), own);
         if (!data) {
             return data.error();
         }
@@ -243,7 +283,8 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         setup.net = std::move(*net);
     }
     setup.work = makeWorkFactory(running, setup.net, setup.data);
-    if (Result<void> enough = needMemory(setup); !enough) {
+    if (Result<void> enough = needMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size()));
+        !enough) {
         return enough.error();
     }
     if (running.workers.measureStep) {

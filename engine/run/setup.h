@@ -28,11 +28,21 @@ struct RunSetup {
     data::Fingerprint fingerprint;              ///< of the data
 };
 
+/// What one of several PCs does with its data.
+struct PcShare {
+    std::vector<int> workers;    ///< that it holds
+    bool isOnOwnData = false;    ///< they divide all of it among them, at random
+    data::Scaling scaling = {};  ///< of all PCs; empty: not agreed on yet
+    std::size_t samples = 0;     ///< the same
+};
+
 /// Checks the scenario against the data, divides them and compiles the network.
 /// \param threads  0: one per core
 /// \param precision  what was found when the run began that goes on now; empty: steps are measured where need be
+/// \param share  of a run on the distributed clock, which fails without
 Result<RunSetup> prepareRun(const Scenario& scenario, DatasetPtr dataset, int threads,
-                            const std::optional<PrecisionFinding>& precision = {});
+                            const std::optional<PrecisionFinding>& precision = {},
+                            const std::optional<PcShare>& share = {});
 
 /// Those of \p faults that have something to act on when \p running runs (Disturbances::fitted).
 std::vector<Fault> fittedTo(const std::vector<Fault>& faults, const Scenario& running);

@@ -7,6 +7,7 @@
 #include "scenario/document.h"
 
 #include <gossip/catalogue.h>
+#include <gossip/members.h>
 #include <gossip/topology.h>
 
 #include <algorithm>
@@ -155,7 +156,7 @@ Result<void> checkTraining(const Scenario& s)
 Result<void> checkClock(const Scenario& s)
 {
     const WorkersSpec& workers = s.workers;
-    if (s.clock == Clock::live && workers.measureStep) {
+    if (s.clock != Clock::simulated && workers.measureStep) {
         return error(GOSSIP_TEXT(
             "workers.step_ms: \"measure\" belongs to the simulated clock; allowed on the live clock: 0 to 60000"));
     }
@@ -188,6 +189,45 @@ Result<void> checkLinks(const Scenario& s)
     }
     const Result<Measured> measured = Measured::read(s);
     return measured ? Result<void>() : measured.error();
+}
+
+Result<void> checkHosts(const Scenario& s)
+{
+    std::multiset<int> held;
+    for (const auto& [name, nodes] : s.nodes.hosts) {
+        held.insert(nodes.begin(), nodes.end());
+    }
+    const bool oneServer = held.erase(kServerNode) <= 1;
+    const bool eachOnce = held.size() == std::size_t(s.workers.count) && *held.rbegin() < s.workers.count &&
+                          std::adjacent_find(held.begin(), held.end()) == held.end();
+    if (s.nodes.hosts.empty() || (oneServer && eachOnce && s.nodes.hosts.size() <= kMostMembers)) {
+        return {};
+    }
+    return error(GOSSIP_TEXT("nodes.hosts: allowed are at most %1 PCs that hold each of the workers 0 to %2 once, and "
+                             "the server at most once"),
+                 {std::to_string(kMostMembers), std::to_string(s.workers.count - 1)});
+}
+
+Result<void> checkSeveralPcs(const Scenario& s)
+{
+    constexpr int kMostSpread = 128;  // workers: observers are told of every pair
+    if (const std::string& why = findProtocol(s.protocol.id)->whyOnOnePc; !why.empty()) {
+        return error(why);
+    }
+    if (s.workers.count > kMostSpread) {
+        return outOfRange("workers.count", s.workers.count, 1, kMostSpread);
+    }
+    const NetworkSpec& line = s.network;
+    if (line.latencyMs + line.jitterMs + line.bandwidthMbps + line.loss + line.serverMs > 0.0 ||
+        !s.measured.isEmpty()) {
+        return error(GOSSIP_TEXT("network: between several PCs the lines are real; set latency, jitter, bandwidth, "
+                                 "loss and server time to 0, and leave out traces"));
+    }
+    if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs) {
+        return error(GOSSIP_TEXT("nodes.silent_s: %1 is not allowed; allowed: at least two heartbeats"),
+                     {shown(s.nodes.silentS)});
+    }
+    return checkHosts(s);
 }
 
 /// Without data there are no epochs, no accuracy and nothing to pool.
@@ -254,6 +294,9 @@ Result<void> checkTogether(const Scenario& scenario)
         return done;
     }
     if (Result<void> done = checkLinks(scenario); !done) {
+        return done;
+    }
+    if (Result<void> done = scenario.clock == Clock::distributed ? checkSeveralPcs(scenario) : Result<void>(); !done) {
         return done;
     }
     return scenario.workload == Workload::training ? checkTraining(scenario) : checkWithoutData(scenario);

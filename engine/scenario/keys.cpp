@@ -68,6 +68,7 @@ const Keys& keys()
         addExchangeKeys(all);
         addMeasuredKeys(all);
         addTimeKeys(all);
+        addNodesKeys(all);
         return all;
     }();
     return table;

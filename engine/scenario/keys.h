@@ -51,7 +51,8 @@ void addTrainingKeys(Keys& keys);
 void addWorkersKeys(Keys& keys);
 void addExchangeKeys(Keys& keys);  ///< protocol, topology, network
 void addMeasuredKeys(Keys& keys);  ///< network.matrix, network.trace, workers.trace
-void addTimeKeys(Keys& keys);      ///< faults, clock, stop, recording, evaluation
+void addNodesKeys(Keys& keys);
+void addTimeKeys(Keys& keys);  ///< faults, clock, stop, recording, evaluation
 
 /// Puts the lines of CSV files in the place of their names, so that a scenario holds all that defines its run.
 /// \param folder  that the names are relative to; empty: nothing is read

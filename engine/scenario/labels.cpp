@@ -101,6 +101,7 @@ constexpr auto kOthers = std::to_array<Word>({
     {"adamw", GOSSIP_TEXT("adaptive steps (AdamW)")},
     {"live", GOSSIP_TEXT("real time of this PC")},
     {"simulated", GOSSIP_TEXT("virtual time (simulation)")},
+    {"distributed", GOSSIP_TEXT("real time of several PCs")},
     {"softmax", GOSSIP_TEXT("softmax (one layer)")},
     {"mlp", GOSSIP_TEXT("MLP (256, 128)")},
     {"lenet5", GOSSIP_TEXT("LeNet-5 (small picture network)")},

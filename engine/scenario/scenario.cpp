@@ -138,6 +138,11 @@ Result<Scenario> checkScenario(const Scenario& scenario)
     return scenario::readDocument(scenario::documentOf(scenario));
 }
 
+std::string clockName(Clock clock)
+{
+    return nameOf(clock);
+}
+
 std::string toJson(const Scenario& scenario)
 {
     using scenario::Json;

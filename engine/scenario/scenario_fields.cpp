@@ -99,7 +99,7 @@ void fitToCount(WorkersSpec& workers, int before)
 /// Another clock has other step times, unless they were set for both.
 void followClock(WorkersSpec& workers, Clock clock)
 {
-    const Clock before = clock == Clock::live ? Clock::simulated : Clock::live;
+    const Clock before = clock == Clock::simulated ? Clock::live : Clock::simulated;
     if (workers.measureStep || workers.stepMs == scenario::defaultStepMs(before) || workers.stepMs == 0.0) {
         workers.stepMs = scenario::defaultStepMs(clock);
     }

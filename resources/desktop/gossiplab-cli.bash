@@ -11,7 +11,7 @@ _gossiplab_cli()
             _filedir -d
             return
             ;;
-        data\ --csv | data\ --scenario)
+        *\ --join | *\ --data | *\ --net | data\ --csv | data\ --scenario)
             _filedir
             return
             ;;
@@ -44,6 +44,8 @@ _gossiplab_cli()
         sweep) _filedir json ;;  # which also offers folders
         list) COMPREPLY=($(compgen -W "protocols models topologies datasets" -- "$cur")) ;;
         lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers worksheet guesses" -- "$cur")) || _filedir ;;
+        net) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "init invite revoke" -- "$cur")) ;;
+        control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start stop fault status" -- "$cur")) || _filedir json ;;
         cost | diagnostics) _filedir -d ;;
         data | predict | report | export | show) _filedir ;;
     esac

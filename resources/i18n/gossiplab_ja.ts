@@ -4662,6 +4662,234 @@
         <source>Nothing that comes counts as farther away than this. Give a distance: 0 limits nothing here.</source>
         <translation>届いた値を、これより遠いとは見なしません。距離を指定してください。この方式では、0 は制限なしです。</translation>
     </message>
+    <message>
+        <source>Other classes: %1 has %2; %3 has %4. Each PC needs the same class names, with at least two samples each.</source>
+        <translation>種類が違います。%1 は %2、%3 は %4 です。どのPCにも同じ名前の種類が、それぞれ2件以上必要です。</translation>
+    </message>
+    <message>
+        <source>Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set dataset.import.size and dataset.import.colour.</source>
+        <translation>大きさが違います。%1 のデータは %2、%3 は %4 です。画像なら dataset.import.size と dataset.import.colour を指定してください。</translation>
+    </message>
+    <message>
+        <source>Other columns: the tables of %1 and %2 differ in the names or order of columns, or in their categories.</source>
+        <translation>列が違います。%1 と %2 の表で、列の名前、順序、または値の種類が一致しません。</translation>
+    </message>
+    <message>
+        <source>Other data: the shipped set has %2 training samples on %1, and %4 on %3.</source>
+        <translation>データが違います。付属データの学習用の件数が、%1 では %2、%3 では %4 です。</translation>
+    </message>
+    <message>
+        <source>The processors of %1 and %2 lay the model out differently, and this protocol or int8 sends it in parts. Take one that sends whole models, such as gosgd, or start all nodes with ONEDNN_MAX_CPU_ISA=AVX2.</source>
+        <translation>%1 と %2 のCPUではモデルの並べ方が違い、この学習方式や int8 はモデルを分けて送ります。gosgd のようにモデル全体を送る方式にするか、すべての node を ONEDNN_MAX_CPU_ISA=AVX2 を付けて起動してください。</translation>
+    </message>
+    <message>
+        <source>This is no run for several PCs.</source>
+        <translation>これは複数台のPC用の実験ではありません。</translation>
+    </message>
+    <message>
+        <source>This run has had %1 commands and takes no more.</source>
+        <translation>この実験はすでに %1 回の操作を受けたため、これ以上は受け付けません。</translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>準備完了</translation>
+    </message>
+    <message>
+        <source>reading data</source>
+        <translation>データ読み込み中</translation>
+    </message>
+    <message>
+        <source>taking part</source>
+        <translation>参加中</translation>
+    </message>
+    <message>
+        <source>done, and ready</source>
+        <translation>終了・準備完了</translation>
+    </message>
+    <message>
+        <source>cannot take part</source>
+        <translation>参加できません</translation>
+    </message>
+    <message>
+        <source>not seen yet</source>
+        <translation>未接続</translation>
+    </message>
+    <message>
+        <source>not answering</source>
+        <translation>応答なし</translation>
+    </message>
+    <message>
+        <source>long gone</source>
+        <translation>長時間応答なし</translation>
+    </message>
+    <message>
+        <source>shut out</source>
+        <translation>招待取り消し済み</translation>
+    </message>
+    <message>
+        <source>choco runs on one PC only: its sparse differences have no form for real lines, where they would travel as whole models. Try d-psgd with network.compression.</source>
+        <translation>choco は1台のPCでだけ使えます。間引いた差分を実際の回線で送る形式がなく、モデル全体と同じ量になるためです。d-psgd と network.compression を試してください。</translation>
+    </message>
+    <message>
+        <source>divshare runs on one PC only: it plans its fragments by the rate of each line, which is not known of real ones. Try epidemic.</source>
+        <translation>divshare は1台のPCでだけ使えます。回線の速さに合わせて断片を送りますが、実際の回線の速さは分からないためです。epidemic を試してください。</translation>
+    </message>
+    <message>
+        <source>pooled runs on one PC only: it needs all pictures in one place, and none leaves its PC.</source>
+        <translation>pooled は1台のPCでだけ使えます。すべての画像を1か所に集める方式ですが、画像は各PCの外に出さないためです。</translation>
+    </message>
+    <message>
+        <source>The times were measured on %1 real PCs and the lines between them. Other PCs and lines give other times.</source>
+        <translation>時間は、実際の %1 台のPCとその間の回線で測ったものです。PCや回線が違えば、時間も変わります。</translation>
+    </message>
+    <message>
+        <source>real time of several PCs</source>
+        <translation>複数台のPCの実時間</translation>
+    </message>
+    <message>
+        <source>The run has ended, or this member may only watch it.</source>
+        <translation>実験が終わっているか、このメンバーには見る権限しかありません。</translation>
+    </message>
+    <message>
+        <source>This PC has left the run, which was not stopped on the others.</source>
+        <translation>このPCは実験から抜けました。ほかのPCの実験は止めていません。</translation>
+    </message>
+    <message>
+        <source>That model is on another PC, and was not sent here.</source>
+        <translation>そのモデルはほかのPCにあり、ここには送られていません。</translation>
+    </message>
+    <message>
+        <source>This scenario is for several PCs: start it by Run ▸ Several PCs… or gossiplab-cli control, or choose another clock.</source>
+        <translation>この実験条件は複数台のPC用です。メニューの「複数台のPC…」か gossiplab-cli control で始めるか、ほかの時計を選んでください。</translation>
+    </message>
+    <message>
+        <source>nodes.hosts: allowed are at most %1 PCs that hold each of the workers 0 to %2 once, and the server at most once</source>
+        <translation>nodes.hosts: PCは %1 台までです。0 から %2 の計算機をそれぞれ1回ずつ、サーバーは多くても1回だけ割り当ててください</translation>
+    </message>
+    <message>
+        <source>network: between several PCs the lines are real; set latency, jitter, bandwidth, loss and server time to 0, and leave out traces</source>
+        <translation>network: 複数台のPCでは実際の回線を使います。遅延、ゆらぎ、帯域、損失、サーバーの処理時間は 0 にし、実測の表は外してください</translation>
+    </message>
+    <message>
+        <source>nodes.silent_s: %1 is not allowed; allowed: at least two heartbeats</source>
+        <translation>nodes.silent_s: %1 は使えません。生存確認の間隔の2倍以上にしてください</translation>
+    </message>
+    <message>
+        <source>Waiting for the other PCs was given up.</source>
+        <translation>ほかのPCを待つのをやめました。</translation>
+    </message>
+    <message>
+        <source>Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand.</source>
+        <translation>時間内に確認の返事がないPCがあります。指示はPCどうしでも伝わります。各PCの状態を確かめてください。</translation>
+    </message>
+    <message>
+        <source>%1 was invited without the role %2. Use another member file.</source>
+        <translation>%1 の招待には %2 の権限がありません。ほかの招待ファイルを使ってください。</translation>
+    </message>
+    <message>
+        <source>No run is going on on these PCs.</source>
+        <translation>これらのPCで進行中の実験はありません。</translation>
+    </message>
+    <message>
+        <source>No node of %1 answers. Is gossiplab-cli node running, and port %2 open? Beyond one LAN, give the address of a node.</source>
+        <translation>%1 のどのPCからも応答がありません。gossiplab-cli node が動いているか、ポート %2 が開いているかを確かめてください。LANをまたぐ場合は、1台のアドレスを指定します。</translation>
+    </message>
+    <message>
+        <source>Not there: %1. Start their nodes, change nodes.hosts, or let them come later by nodes.min_peers.</source>
+        <translation>%1 が見つかりません。そのPCで node を起動するか、nodes.hosts を変えるか、nodes.min_peers で途中参加を認めてください。</translation>
+    </message>
+    <message>
+        <source>%1 is not let in at %2: it was revoked, its time is over, or that is another cluster. Ask the owner for a new invitation.</source>
+        <translation>%1 は %2 に接続を断られました。招待が取り消されたか、期限が切れたか、別のPCグループです。管理者に招待し直してもらってください。</translation>
+    </message>
+    <message>
+        <source>Two nodes use the member file of %1, and only the first counts. Each PC needs an invitation of its own.</source>
+        <translation>%1 の招待ファイルが2か所で使われています。先に起動したほうだけが有効です。PCごとに別の招待が必要です。</translation>
+    </message>
+    <message>
+        <source>A member runs another version of Gossip Lab and is not understood. Install the same one on all PCs.</source>
+        <translation>Gossip Lab のバージョンが違うため、通信できないメンバーがいます。すべてのPCに同じバージョンを入れてください。</translation>
+    </message>
+    <message>
+        <source>There is no unfinished run in %1.</source>
+        <translation>%1 に途中の実験はありません。</translation>
+    </message>
+    <message>
+        <source>%1 is damaged or of another version. Start without --resume.</source>
+        <translation>%1 は壊れているか、別のバージョンのものです。--resume を付けずに起動してください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot read its data or write its files. Its node says why, on that PC.</source>
+        <translation>%1 はデータを読めないか、ファイルを書けません。理由は、そのPCの画面に出ています。</translation>
+    </message>
+    <message>
+        <source>%1 is still in another run. Stop that first.</source>
+        <translation>%1 はまだ別の実験の途中です。先にその実験を終えてください。</translation>
+    </message>
+    <message>
+        <source>In this run each PC learns from its own data, and %1 has none. Start its node with --data.</source>
+        <translation>この実験では各PCが自分のデータで学習しますが、%1 にはデータがありません。--data を付けて node を起動してください。</translation>
+    </message>
+    <message>
+        <source>Taking part in %1 with %2 of %3 workers; writing to %4</source>
+        <translation>%1 に参加します（計算機 %3 台のうち %2 台）。書き込み先: %4</translation>
+    </message>
+    <message>
+        <source>%1 has no worker in this run, and waits for the next.</source>
+        <translation>この実験には %1 の受け持ちがありません。次の実験を待ちます。</translation>
+    </message>
+    <message>
+        <source>Connections or messages were refused: %1</source>
+        <translation>接続またはメッセージを拒否しました: %1</translation>
+    </message>
+    <message>
+        <source>The list of members is damaged, or not signed by the cluster&apos;s owner.</source>
+        <translation>メンバー一覧が壊れているか、管理者の署名がありません。</translation>
+    </message>
+    <message>
+        <source>%1 is no member file, or it was altered. Ask the cluster&apos;s owner for an invitation.</source>
+        <translation>%1 は招待ファイルではないか、書き換えられています。管理者に招待してもらってください。</translation>
+    </message>
+    <message>
+        <source>The member file %1 cannot be read. Is it there, and is it this user&apos;s?</source>
+        <translation>招待ファイル %1 を読めません。ファイルがあるか、このユーザーのものかを確かめてください。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800</source>
+        <translation>「%1」はアドレスではありません。192.168.1.20:47800 のように、ホストか、ホスト:ポートの形で指定してください</translation>
+    </message>
+    <message>
+        <source>%1 is not the folder of a cluster&apos;s owner: it has no readable owner.key.</source>
+        <translation>%1 は管理者のフォルダーではありません。読める owner.key がありません。</translation>
+    </message>
+    <message>
+        <source>%1 exists already, and is left as it is. Choose another name.</source>
+        <translation>%1 はすでにあるため、そのままにしました。ほかの名前を選んでください。</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is no name for a PC; allowed: up to %2 letters, digits, - and _</source>
+        <translation>「%1」はPCの名前に使えません。文字、数字、-、_ で %2 文字までにしてください</translation>
+    </message>
+    <message>
+        <source>%1 is a member already. If its file is lost, revoke it and invite it again.</source>
+        <translation>%1 はすでにメンバーです。ファイルをなくした場合は、招待を取り消してから招待し直してください。</translation>
+    </message>
+    <message>
+        <source>The list of members is full (%1 at a time). Make a new cluster.</source>
+        <translation>メンバー一覧がいっぱいです（同時に %1 まで）。新しいPCグループを作ってください。</translation>
+    </message>
+    <message>
+        <source>Nobody was invited as %1; invited are: %2</source>
+        <translation>%1 という名前の招待はありません。招待済み: %2</translation>
+    </message>
+    <message>
+        <source>This system&apos;s ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to.</source>
+        <translation>このシステムの ZeroMQ は暗号化（CURVE）に対応していないため、ほかのPCとは通信しません。</translation>
+    </message>
+    <message>
+        <source>Cannot listen on %1: %2. A second node on the same PC needs another --port.</source>
+        <translation>%1 で待ち受けできません: %2。同じPCの2つ目の node には、別の --port が必要です。</translation>
+    </message>
 </context>
 <context>
     <name>explain</name>
@@ -5201,6 +5429,10 @@
         <source>Opens the first example and leads through it in three stops. It takes a minute, and you cut the line yourself.</source>
         <translation>最初の例を開き、3つの場面で案内します。1分ほどで、最後はご自分で回線を切ります。</translation>
     </message>
+    <message>
+        <source>Makes a cluster of real PCs, and runs the scenario on them. Models travel between them, encrypted; pictures never do.</source>
+        <translation>実際のPCをつないで、その上で実験します。PCの間を行き来するのは暗号化したモデルで、画像は送りません。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AccuracyChart</name>
@@ -5431,6 +5663,10 @@
         <source>A &amp;first look</source>
         <translation>はじめての案内(&amp;F)</translation>
     </message>
+    <message>
+        <source>Se&amp;veral PCs…</source>
+        <translation>複数台のPC(&amp;V)…</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::AnswerModel</name>
@@ -5553,10 +5789,6 @@
     <message>
         <source>virtual time</source>
         <translation>仮想時間</translation>
-    </message>
-    <message>
-        <source>real time of this PC</source>
-        <translation>このPCの実時間</translation>
     </message>
     <message>
         <source>Goal reached after %1 (%2)</source>
@@ -5881,6 +6113,159 @@
     <message>
         <source>Of this class: the share that was missed (1 − recall)</source>
         <translation>この種類のうち、見逃した割合（1 − 検出率）</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::ClusterDialog</name>
+    <message>
+        <source>Member files (*.member)</source>
+        <translation>招待ファイル (*.member)</translation>
+    </message>
+    <message>
+        <source>Name the cluster</source>
+        <translation>PCグループに名前を付ける</translation>
+    </message>
+    <message>
+        <source>Clusters (*.net)</source>
+        <translation>PCグループ (*.net)</translation>
+    </message>
+    <message>
+        <source>Open a member file</source>
+        <translation>招待ファイルを開く</translation>
+    </message>
+    <message>
+        <source>Name the file as the PC is to be called</source>
+        <translation>PCの呼び名をファイル名にしてください</translation>
+    </message>
+    <message>
+        <source>Several PCs</source>
+        <translation>複数台のPC</translation>
+    </message>
+    <message>
+        <source>Each PC learns from the data that it has. Only models and figures travel, encrypted, and only between PCs that were invited.</source>
+        <translation>各PCは手元のデータで学習します。送るのはモデルと数値だけで、招待したPCの間だけを暗号化して行き来します。</translation>
+    </message>
+    <message>
+        <source>Make a cluster…</source>
+        <translation>PCグループを作る…</translation>
+    </message>
+    <message>
+        <source>Makes a folder with the key of a new cluster. Whoever has that folder can invite PCs and shut them out.</source>
+        <translation>新しいPCグループの鍵を入れたフォルダーを作ります。このフォルダーを持つ人が、招待とその取り消しをできます。</translation>
+    </message>
+    <message>
+        <source>Open a member file…</source>
+        <translation>招待ファイルを開く…</translation>
+    </message>
+    <message>
+        <source>Joins a cluster that somebody has made. This window watches and controls; it does not learn itself.</source>
+        <translation>すでにあるPCグループに加わります。このウィンドウは表示と操作を受け持ち、自分では学習しません。</translation>
+    </message>
+    <message>
+        <source>Invite a PC…</source>
+        <translation>PCを招待する…</translation>
+    </message>
+    <message>
+        <source>Writes the file that lets one PC in. Carry it there by hand, and keep it as secret as a password.</source>
+        <translation>PCを1台参加させるためのファイルを書き出します。手で持ち運び、パスワードと同じように大切に扱ってください。</translation>
+    </message>
+    <message>
+        <source>Shut out</source>
+        <translation>招待を取り消す</translation>
+    </message>
+    <message>
+        <source>Makes the file of the selected PC worthless. The others end their connections to it at once.</source>
+        <translation>選んだPCの招待ファイルを無効にします。ほかのPCは、すぐにそのPCとの接続を切ります。</translation>
+    </message>
+    <message>
+        <source>Start on these PCs</source>
+        <translation>これらのPCで始める</translation>
+    </message>
+    <message>
+        <source>Runs the window&apos;s scenario on the PCs that are ready. It is shown, disturbed and recorded as any run.</source>
+        <translation>ウィンドウの実験条件を、準備のできたPCで実行します。表示も、障害も、記録も、いつもの実験と同じです。</translation>
+    </message>
+    <message>
+        <source>Watch their run</source>
+        <translation>実験を見る</translation>
+    </message>
+    <message>
+        <source>Shows and records the run that is going on, from now on. Of one that has ended it fetches the result.</source>
+        <translation>進行中の実験を、今から表示して記録します。終わった実験なら、その結果を受け取ります。</translation>
+    </message>
+    <message>
+        <source>Stop watching</source>
+        <translation>見るのをやめる</translation>
+    </message>
+    <message>
+        <source>Ends the recording in this window. The PCs go on with the run.</source>
+        <translation>このウィンドウでの記録を終えます。各PCは実験を続けます。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>閉じる</translation>
+    </message>
+    <message>
+        <source>Hides this list. A run goes on, and is still recorded.</source>
+        <translation>この一覧を閉じます。実験と記録は続きます。</translation>
+    </message>
+    <message>
+        <source>Address of a PC</source>
+        <translation>PCのアドレス</translation>
+    </message>
+    <message>
+        <source>only if none is found, e.g. 192.168.1.20</source>
+        <translation>見つからないときだけ（例: 192.168.1.20）</translation>
+    </message>
+    <message>
+        <source>PCs in the same LAN are found without it. Elsewhere one address is enough: that PC tells of the others.</source>
+        <translation>同じLANのPCは、指定しなくても見つかります。それ以外でも、1台のアドレスがあれば、そのPCが残りを教えます。</translation>
+    </message>
+    <message>
+        <source>What each PC has sent to the others stands beside what the simulation counts for the same messages. What it sends to be watched is counted apart.</source>
+        <translation>各PCが実際に送った量と、同じメッセージをシミュレーションで数えた量を並べます。表示のために送った量は、別に数えます。</translation>
+    </message>
+    <message>
+        <source>Make a cluster, or open the member file that you were given.</source>
+        <translation>PCグループを作るか、受け取った招待ファイルを開いてください。</translation>
+    </message>
+    <message>
+        <source>“%1” is running on these PCs.</source>
+        <translation>これらのPCで「%1」を実験中です。</translation>
+    </message>
+    <message>
+        <source>Carry %1.member to its PC, and enter this there (port %2 must be open; for own pictures add --data FOLDER):
+gossiplab-cli node --join %1.member</source>
+        <translation>%1.member をそのPCへ運び、次を入力します（ポート %2 を開けておきます。自分の画像を使うなら --data フォルダー を付けます）。
+gossiplab-cli node --join %1.member</translation>
+    </message>
+    <message>
+        <source>Invite each PC that is to learn; this one too, if it is.</source>
+        <translation>学習させるPCを1台ずつ招待してください。このPCも学習させるなら、このPCも招待します。</translation>
+    </message>
+    <message>
+        <source>No PC answers now.</source>
+        <translation>今はどのPCからも応答がありません。</translation>
+    </message>
+    <message>
+        <source>Ready to start “%1”.</source>
+        <translation>「%1」を始められます。</translation>
+    </message>
+    <message>
+        <source>Cluster %1, as %2</source>
+        <translation>PCグループ %1（%2 として参加）</translation>
+    </message>
+    <message>
+        <source>No cluster yet</source>
+        <translation>PCグループはまだありません</translation>
+    </message>
+    <message>
+        <source>Shut %1 out? To come back it needs a new invitation.</source>
+        <translation>%1 の招待を取り消しますか？ もう一度参加するには、新しい招待が必要です。</translation>
+    </message>
+    <message>
+        <source>That run is on each PC&apos;s own data. First drop on the window the pictures that its model is to be tested on here.</source>
+        <translation>この実験は、各PCが自分のデータで学習しています。ここでモデルの確認に使う画像を、先にウィンドウにドロップしてください。</translation>
     </message>
 </context>
 <context>
@@ -6392,6 +6777,18 @@ Hキーで復旧します。</translation>
     <message>
         <source>Workers in its average from now on: %1</source>
         <translation>平均に含まれる台数：%1</translation>
+    </message>
+    <message>
+        <source>The PC answers and takes part</source>
+        <translation>PCが応答し、参加しています</translation>
+    </message>
+    <message>
+        <source>The PC does not answer any more</source>
+        <translation>PCが応答しなくなりました</translation>
+    </message>
+    <message>
+        <source>The PC has been away for long; it may still come back</source>
+        <translation>PCから長時間応答がありません。あとから戻ることもできます</translation>
     </message>
 </context>
 <context>
@@ -7388,14 +7785,6 @@ their mean</source>
         <translation>Gossip Lab について</translation>
     </message>
     <message>
-        <source>See how many machines train one network by telling each other now and then what they know, without a center and without waiting.
-
-Nothing leaves this PC: no pictures, no models, no usage data.</source>
-        <translation>たくさんの計算機が、中央の管理なしに、だれも待たずに、ときどき教え合って1つのネットワークを育てる様子を見るためのソフトです。
-
-画像も、モデルも、使い方の記録も、このPCの外に出ません。</translation>
-    </message>
-    <message>
         <source>Free software, GNU General Public License 3 or later.</source>
         <translation>フリーソフトウェア（GNU General Public License 3 以降）。</translation>
     </message>
@@ -7470,6 +7859,14 @@ Nothing leaves this PC: no pictures, no models, no usage data.</source>
     <message>
         <source>Edit, delete, add an entry</source>
         <translation>編集・削除・追加</translation>
+    </message>
+    <message>
+        <source>See how many machines train one network by telling each other now and then what they know, without a center and without waiting.
+
+Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster that you make yourself do models travel, between its PCs.</source>
+        <translation>たくさんの計算機が、中央の管理なしに、だれも待たずに、ときどき教え合って1つのネットワークを育てる様子を見るためのソフトです。
+
+画像も、モデルも、使い方の記録も、このPCの外に出ません。自分で複数台のPCをつないだときだけ、その間でモデルを送ります。</translation>
     </message>
 </context>
 <context>
@@ -9138,6 +9535,10 @@ What was recorded until then is kept.</source>
         <source>Keep searching</source>
         <translation>続ける</translation>
     </message>
+    <message>
+        <source>End the recording here? The other PCs go on with the run.</source>
+        <translation>ここでの記録を終えますか？ ほかのPCは実験を続けます。</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::PageRail</name>
@@ -9175,6 +9576,63 @@ What was recorded until then is kept.</source>
     <message>
         <source>The paths appear once the models have moved.</source>
         <translation>モデルが動くと、ここに道すじが出ます。</translation>
+    </message>
+</context>
+<context>
+    <name>gossip::ui::PcTableModel</name>
+    <message>
+        <source>%1 + server</source>
+        <translation>%1＋サーバー</translation>
+    </message>
+    <message>
+        <source>Name of the PC</source>
+        <translation>PCの名前</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>状態</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>アドレス</translation>
+    </message>
+    <message>
+        <source>Workers</source>
+        <translation>計算機</translation>
+    </message>
+    <message>
+        <source>Since last
+heard</source>
+        <translation>最後の
+応答から</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>メモリ</translation>
+    </message>
+    <message>
+        <source>Sent,
+measured</source>
+        <translation>通信量
+（実測）</translation>
+    </message>
+    <message>
+        <source>Sent,
+modelled</source>
+        <translation>通信量
+（計算）</translation>
+    </message>
+    <message>
+        <source>Sent for
+watching</source>
+        <translation>表示用の
+通信量</translation>
+    </message>
+    <message>
+        <source>Refused
+messages</source>
+        <translation>拒否した
+通信</translation>
     </message>
 </context>
 <context>
@@ -10137,6 +10595,18 @@ balanced %1</source>
         <source>End the search first; then a run has all cores.</source>
         <translation>先に探索を終えてください。そうすれば実験が全コアを使えます。</translation>
     </message>
+    <message>
+        <source>Real time of the cluster  %1</source>
+        <translation>複数台のPCの実時間  %1</translation>
+    </message>
+    <message>
+        <source>Real PCs and real lines; see Run ▸ Several PCs</source>
+        <translation>実際のPCと回線です。一覧は「複数台のPC」へ</translation>
+    </message>
+    <message>
+        <source>Start on this PC  F5</source>
+        <translation>このPCで始める  F5</translation>
+    </message>
 </context>
 <context>
     <name>gossip::ui::RunEdits</name>
@@ -10191,6 +10661,10 @@ What has happened stays.</source>
     <message>
         <source>Nothing runs now.</source>
         <translation>いまは実験をしていません。</translation>
+    </message>
+    <message>
+        <source>This member file only allows watching. The run goes on as it was.</source>
+        <translation>この招待ファイルでは、見ることしかできません。実験はそのまま続きます。</translation>
     </message>
 </context>
 <context>

@@ -5,11 +5,11 @@ cmake_minimum_required(VERSION 3.22)
 
 # Rooms of the engine from the lowest to the highest; a room may include its own level and those below.
 set(level_0 core)
-set(level_1 nn topology network data metrics exporters)
+set(level_1 nn topology network data metrics exporters transport)
 set(level_2 protocols)
 set(level_3 cluster)
-set(level_4 bench run scenario)
-set(level_5 race lesson)
+set(level_4 bench distributed run scenario)
+set(level_5 race lesson station)
 set(level_6 sweep report)
 set(rooms ${level_0} ${level_1} ${level_2} ${level_3} ${level_4} ${level_5} ${level_6})
 list(JOIN rooms "|" any_room)
@@ -17,7 +17,7 @@ list(JOIN rooms "|" any_room)
 # Rooms of the window from the lowest to the highest; a room may include itself and those before it.
 set(ui_rooms report bridge look models charts views panels window)
 
-set(libraries "<(dnnl|oneapi/|tbb/|omp\\.h|onnx|Eigen)")
+set(libraries "<(dnnl|oneapi/|tbb/|omp\\.h|onnx|Eigen|c?zmq|sodium)")
 
 # rule(<folder> <what may not be included, a regular expression> <what it is, for people> [<what may all the same>])
 function(rule folder pattern meaning)
@@ -66,6 +66,9 @@ foreach(level RANGE 6)
         if(NOT room STREQUAL "exporters")
             rule(engine/${room} "<onnx" "ONNX")
         endif()
+        if(NOT room STREQUAL "transport")
+            rule(engine/${room} "<(c?zmq|sodium)" "ZeroMQ or libsodium")
+        endif()
         if(NOT room STREQUAL "topology")
             rule(engine/${room} "<Eigen" "Eigen")
         endif()
@@ -75,7 +78,7 @@ rule(engine/include "" "anything but the standard library and <gossip/...>" "<(g
 
 # What stands on the engine uses its public headers only.
 foreach(folder ui datasets app)
-    rule(${folder} "${libraries}" "oneDNN, TBB, OpenMP, ONNX or Eigen")
+    rule(${folder} "${libraries}" "oneDNN, TBB, OpenMP, ONNX, Eigen or ZeroMQ")
     rule(${folder} "[<\"](\\.\\./)*(engine/|(${any_room})/)" "the engine's own headers")
 endforeach()
 rule(datasets "[<\"](ui|app|cli|gui)/" "what stands on it")
@@ -96,9 +99,11 @@ endforeach()
 rule(ui/report "[<\"](datasets/|QtWidgets|QtCharts|QWidget|QChart|QLineSeries|QXYSeries|QApplication)" "Widgets, Charts or data sets")
 rule(app/cli "[<\"](ui/|QtWidgets|QtCharts|QWidget|QApplication)" "the window" "\"ui/report/report_file\\.h\"")
 
-# People's own data stay on their machine, as the window says: nothing here can send anything.
+# People's own data stay on their machine, as the window says: nothing but engine/transport can send anything, and that
+# knows of no data.
+rule(engine/transport "(\"data/|<gossip/dataset)" "data")
 foreach(folder app datasets engine ui)
-    rule(${folder} "<(Qt(Network|WebSockets|WebEngine)|QNetwork|Q(Tcp|Udp|Ssl|Web)(Socket|Server)|QHost|sys/socket\\.h|netinet/|arpa/|netdb\\.h|curl/|zmq|boost/asio)"
+    rule(${folder} "<(Qt(Network|WebSockets|WebEngine)|QNetwork|Q(Tcp|Udp|Ssl|Web)(Socket|Server)|QHost|sys/socket\\.h|netinet/|arpa/|netdb\\.h|curl/|boost/asio)"
          "what reaches other computers")
 endforeach()
 

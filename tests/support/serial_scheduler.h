@@ -39,13 +39,23 @@ public:
             std::swap(m_order[i - 1], m_order[m_random.below(std::uint32_t(i))]);
         }
         for (const int worker : m_order) {
-            step(worker, slot);
+            if (m_cluster.isHere(worker)) {
+                step(worker, slot);
+            }
         }
     }
     void apply(const Fault& fault)
     {
         Outbox outbox;
         obey({fault}, m_cluster, m_nowS, outbox, m_withAgenda);
+        dispatch(outbox);
+    }
+    /// As LiveScheduler's.
+    template <class Act>
+    void intervene(const Act& act)
+    {
+        Outbox outbox;
+        act(outbox);
         dispatch(outbox);
     }
     [[nodiscard]] double now() const { return m_nowS; }

@@ -31,6 +31,8 @@ public:
     [[nodiscard]] bool has(Obstacle what) const { return m_obstacles.contains(what); }
     /// Whether what somebody wants now cannot be because of it; then refused() says so.
     [[nodiscard]] bool isHinderedBy(Obstacle what);
+    /// No run is active, and nothing hinders one.
+    [[nodiscard]] bool mayBegin();
 
 public Q_SLOTS:
     void start();  ///< runs the scenario being edited
@@ -46,8 +48,6 @@ Q_SIGNALS:
     void cleared(gossip::ui::Lab::Obstacle what);  ///< it is no more
 
 private:
-    [[nodiscard]] bool mayBegin();
-
     std::set<Obstacle> m_obstacles;
     DatasetLoader m_data;
     ScenarioDocument m_document;

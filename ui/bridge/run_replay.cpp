@@ -72,10 +72,11 @@ void RunReplay::takeStatus(const gossip::Record& record, gossip::RunUpdate& upda
 gossip::WorkerStatus RunReplay::statusOf(const gossip::WorkerRow& row) const
 {
     gossip::WorkerStatus status;
-    status.state = row.alive                           ? (row.speed < 1.0 ? WorkerState::slow : WorkerState::running)
-                   : m_diverged.contains(row.worker)   ? WorkerState::diverged
-                   : m_disturbances.isDown(row.worker) ? WorkerState::crashed
-                                                       : WorkerState::rejoining;
+    status.state = row.alive                         ? (row.speed < 1.0 ? WorkerState::slow : WorkerState::running)
+                   : m_diverged.contains(row.worker) ? WorkerState::diverged
+                   : m_disturbances.isDown(row.worker) || m_files.scenario.clock == gossip::Clock::distributed
+                       ? WorkerState::crashed
+                       : WorkerState::rejoining;
     status.steps = row.steps;
     status.trainLoss = row.trainLoss.value_or(NAN);
     status.speed = row.speed;

@@ -9,6 +9,7 @@
 #include "ui/bridge/start_thread.h"
 
 #include <gossip/failure.h>
+#include <gossip/station.h>
 
 #include <QDir>
 #include <QFileInfo>
@@ -67,6 +68,9 @@ void RunSession::setPhase(Phase next)
 {
     if (next != m_phase) {
         m_phase = next;
+        if (!isActive()) {
+            m_station.reset();
+        }
         Q_EMIT phaseChanged(next);
     }
 }
@@ -81,6 +85,13 @@ void RunSession::goOn(const QString& folder, const gossip::Scenario& scenario)
 {
     m_startsPaused = false;
     begin(scenario, folder, true);
+}
+
+void RunSession::share(std::shared_ptr<gossip::Station> station, const gossip::Scenario& scenario, bool begins)
+{
+    m_station = std::move(station);
+    m_beginsThere = begins;
+    start(scenario);
 }
 
 void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume)
@@ -124,7 +135,7 @@ void RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& 
         }
     }
     if (!prepared.error && !stop.stop_requested()) {
-        auto begun = gossip::Run::start(m_scenario, prepared.dataset, options);
+        auto begun = launch(prepared.dataset, options, stop);
         if (begun) {
             prepared.run = std::move(*begun);
         } else {
@@ -133,6 +144,17 @@ void RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& 
     }
     QMetaObject::invokeMethod(
         this, [this, result = std::move(prepared)]() mutable { adopt(std::move(result)); }, Qt::QueuedConnection);
+}
+
+gossip::Result<std::unique_ptr<gossip::Run>>
+RunSession::launch(const gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
+{
+    if (!m_station) {
+        return gossip::Run::start(m_scenario, dataset, options);
+    }
+    const auto begun = m_beginsThere ? m_station->start(m_scenario, [&stop] { return !stop.stop_requested(); })
+                                     : gossip::Result<void>();
+    return begun ? m_station->observe(dataset, m_scenario.dataset.path, options) : begun.error();
 }
 
 /// Nothing came of a load: what there was before stays, under its own name.
@@ -326,56 +348,74 @@ bool RunSession::saveReplay(const QString& path, QString* why) const
     return writeScenario(m_run ? m_run->recordedScenario() : m_scenario, path, why);
 }
 
+bool RunSession::mayCommand()
+{
+    const bool onlyLooks = isUnderWay() && m_station && !m_station->status().roles.controller;
+    if (onlyLooks) {
+        Q_EMIT failed(tr("This member file only allows watching. The run goes on as it was."));
+    }
+    return isUnderWay() && !onlyLooks;
+}
+
 void RunSession::pause()
 {
-    if (m_phase == Phase::running) {
+    if (m_phase == Phase::running && mayCommand()) {
         m_run->pause();
     }
 }
 
 void RunSession::resume()
 {
-    if (m_phase == Phase::paused) {
+    if (m_phase == Phase::paused && mayCommand()) {
         m_run->resume();
     }
 }
 
 void RunSession::step()
 {
-    if (isUnderWay()) {
+    if (mayCommand()) {
         m_run->singleStep();
     }
 }
 
 void RunSession::stop()
 {
+    if (isUnderWay()) {
+        m_run->requestStop();
+    } else {
+        leave();
+    }
+}
+
+void RunSession::leave()
+{
     if (m_phase == Phase::loading) {
         m_stopAsked = true;
         m_preparation.request_stop();
         setPhase(Phase::stopping);
     } else if (isUnderWay()) {
-        m_run->requestStop();
+        m_run->leave();
     }
 }
 
 std::uint64_t RunSession::post(const gossip::Fault& command)
 {
-    return isUnderWay() ? m_run->post(command) : 0;
+    return mayCommand() ? m_run->post(command) : 0;
 }
 
 std::uint64_t RunSession::takeBack(std::uint64_t command)
 {
-    return isUnderWay() ? m_run->takeBack(command) : 0;
+    return mayCommand() ? m_run->takeBack(command) : 0;
 }
 
 std::uint64_t RunSession::end(const std::vector<std::uint64_t>& disturbances)
 {
-    return isUnderWay() ? m_run->end(disturbances) : 0;
+    return mayCommand() ? m_run->end(disturbances) : 0;
 }
 
 std::uint64_t RunSession::restoreAll()
 {
-    return isUnderWay() ? m_run->restoreAll() : 0;
+    return mayCommand() ? m_run->restoreAll() : 0;
 }
 
 bool RunSession::setTimeline(const std::vector<gossip::Fault>& faults, QString* why)

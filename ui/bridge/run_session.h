@@ -19,6 +19,10 @@
 #include <utility>
 #include <vector>
 
+namespace gossip {
+class Station;
+}
+
 namespace gossip::ui {
 
 class DatasetLoader;
@@ -52,6 +56,7 @@ public:
     [[nodiscard]] bool isActive() const { return m_phase != Phase::idle && m_phase != Phase::ended; }
     /// Running or paused: something can be done to it.
     [[nodiscard]] bool isUnderWay() const { return m_phase == Phase::running || m_phase == Phase::paused; }
+    [[nodiscard]] bool isShared() const { return isActive() && m_station != nullptr; }  ///< with other PCs
     /// Whether there is a run to look at: one that was started here, or a folder's.
     [[nodiscard]] bool hasRun() const { return m_hasRun; }
 
@@ -85,6 +90,8 @@ public:
     void start(const gossip::Scenario& scenario, bool paused = false);
     /// Goes on with the run of a folder, from its newest checkpoint. What it did before is told first.
     void goOn(const QString& folder, const gossip::Scenario& scenario);
+    /// Watches a run on several PCs. \param begins  it is started there first; else \p scenario is of the one there is
+    void share(std::shared_ptr<gossip::Station> station, const gossip::Scenario& scenario, bool begins);
     /// Shows the run that a folder holds. failed() when it cannot be read.
     void open(const QString& folder);
     /// Another scenario is being edited: nothing was run with that yet.
@@ -106,6 +113,7 @@ public Q_SLOTS:
     void resume();
     void step();  ///< one step of every worker
     void stop();
+    void leave();  ///< as stop(), but other PCs go on
 
 Q_SIGNALS:
     void phaseChanged(gossip::ui::RunSession::Phase phase);
@@ -125,6 +133,9 @@ private:
     /// Does \p work on the preparation thread.
     template <class Work>
     void load(Work&& work);
+    [[nodiscard]] bool mayCommand();
+    gossip::Result<std::unique_ptr<gossip::Run>> launch(const gossip::DatasetPtr& dataset,
+                                                        const gossip::RunOptions& options, const std::stop_token& stop);
     void backToLastRun();
     void prepare(const std::stop_token& stop, const gossip::RunOptions& options);
     void adopt(Prepared prepared);
@@ -151,6 +162,8 @@ private:
     gossip::TimeLeft m_left;
     bool m_hasPast = false;  ///< what the run did before it was resumed is still to be told
     QTimer m_timer;
+    std::shared_ptr<gossip::Station> m_station;  ///< while a run on several PCs is active
+    bool m_beginsThere = false;
     std::shared_ptr<gossip::Run> m_run;
     std::jthread m_preparation;  // last: joined before what it reports to is gone
 };

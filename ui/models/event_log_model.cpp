@@ -97,6 +97,10 @@ QString kindText(const QString& kind)
         {QStringLiteral("diverged"),
          QT_TRANSLATE_NOOP("gossip::ui::Events", "Diverged: its numbers left all bounds; the others go on")},
         {QStringLiteral("rejected"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Refused a damaged model")},
+        {QStringLiteral("pc-up"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC answers and takes part")},
+        {QStringLiteral("pc-silent"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC does not answer any more")},
+        {QStringLiteral("pc-dead"),
+         QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC has been away for long; it may still come back")},
         {QStringLiteral("paused"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Paused")},
         {QStringLiteral("resumed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Went on")},
         {QStringLiteral("step"), QT_TRANSLATE_NOOP("gossip::ui::Events", "One step of every worker")},
@@ -147,7 +151,7 @@ QString eventSubject(const gossip::Event& event, const gossip::Scenario& scenari
     }
     bool isNumber = false;
     const int worker = subject.toInt(&isNumber);
-    return isNumber ? workerText(scenario, worker) : subject;
+    return isNumber && !event.kind.starts_with("pc-") ? workerText(scenario, worker) : subject;
 }
 
 void EventLogModel::begin(const gossip::Scenario& scenario)

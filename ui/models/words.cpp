@@ -216,8 +216,7 @@ QStringList conditionsOf(const gossip::Scenario& scenario)
 {
     return {titleWithData(scenario), protocolText(scenario.protocol.id),
             Words::tr("%n worker(s)", nullptr, scenario.workers.count),
-            choiceText("clock", scenario.clock == gossip::Clock::simulated ? "simulated" : "live"),
-            Words::tr("seed %1").arg(scenario.seed)};
+            choiceText("clock", gossip::clockName(scenario.clock)), Words::tr("seed %1").arg(scenario.seed)};
 }
 
 QString sceneText(const gossip::Scene& scene)

@@ -25,8 +25,10 @@ void applyRecord(const gossip::Record& record, std::vector<WorkerTableRow>& rows
             continue;
         }
         WorkerTableRow& row = rows[std::size_t(measured.worker)];
-        row.distanceToMean = measured.distanceToMean;
-        row.value = measured.value;
+        if (measured.distanceToMean || !measured.alive) {  // of other PCs they are known at evaluations only
+            row.distanceToMean = measured.distanceToMean;
+            row.value = measured.value;
+        }
         row.sumWeight = measured.sumWeight;
         if (measured.staleness) {
             row.staleness = measured.staleness;

@@ -203,8 +203,9 @@ void BusinessPanel::refresh()
     }
     const gossip::Prices prices = this->prices();
     const gossip::Business business = gossip::rounded(m_meter.result(prices, m_run->summary()), prices.currency);
-    const QString clock =
-        m_run->scenario().clock == gossip::Clock::simulated ? tr("virtual time") : tr("real time of this PC");
+    const QString clock = m_run->scenario().clock == gossip::Clock::simulated
+                              ? tr("virtual time")
+                              : choiceText("clock", gossip::clockName(m_run->scenario().clock));
     if (m_run->summary() == nullptr) {  // whether the goal counts as reached is decided at the end
         m_lines[0]->setText(tr("So far: %1 (%2)").arg(timeText(business.seconds), clock));
     } else {

@@ -255,7 +255,7 @@ void Figures::showWorkers()
         note << tr("No exchange");
     } else if (m_facts.singleLinesDisturbed) {
         note << tr("Single lines disturbed");
-    } else {
+    } else if (m_scenario.clock != gossip::Clock::distributed || m_facts.down.empty()) {  // else nobody knows
         note << tr("Lines in order");
     }
     if (!m_facts.slow.empty()) {

@@ -52,6 +52,7 @@ void Actions::makeAll()
     slow = make("slow");
     cut = make("cut");
     restore = make("restore", QKeySequence(QStringLiteral("Ctrl+R")));
+    severalPcs = make("severalPcs");
     earlier = make("earlier", QKeySequence(QStringLiteral("Alt+Left")));
     later = make("later", QKeySequence(QStringLiteral("Alt+Right")));
     toLive = make("toLive", QKeySequence(Qt::Key_End));
@@ -122,6 +123,8 @@ void Actions::fillMenus(QMenuBar* bar)
     m_run->addActions({crash, slow, cut, restore});
     m_run->addSeparator();
     m_run->addActions({earlier, later, toLive});
+    m_run->addSeparator();
+    m_run->addAction(severalPcs);
 
     m_help = bar->addMenu(QString());
     m_help->addActions({manual, tour, shortcuts, whatsThis, diagnostics, about});
@@ -154,6 +157,7 @@ void Actions::retranslate()
     slow->setText(tr("S&low the selected worker down or not"));
     cut->setText(tr("C&ut or join the line"));
     restore->setText(tr("&Restore all"));
+    severalPcs->setText(tr("Se&veral PCs…"));
     earlier->setText(tr("Look one second &back"));
     later->setText(tr("Look one second &ahead"));
     toLive->setText(tr("Back to l&ive"));

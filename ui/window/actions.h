@@ -25,7 +25,7 @@ public:
 
     QAction *newScenario, *open, *openFolder, *save, *saveAs, *saveReplay, *exportModel, *copyCommand, *quit;
     QAction *undo, *redo;
-    QAction *start, *pause, *step, *stop, *crash, *slow, *cut, *restore;
+    QAction *start, *pause, *step, *stop, *crash, *slow, *cut, *restore, *severalPcs;
     QAction *earlier, *later, *toLive;  ///< looking back over the run
     QAction *simple, *detailed, *presenter;
     std::array<QAction*, kPages> pages;

@@ -23,6 +23,9 @@ const QHash<QString, const char*> kRun = {
                                   "and holds it after the first step.")},
     {QStringLiteral("stop"), QT_TRANSLATE_NOOP("explain", "Ends the run: a last evaluation is made and everything is "
                                                           "written. The results can be seen and exported afterwards.")},
+    {QStringLiteral("severalPcs"),
+     QT_TRANSLATE_NOOP("explain", "Makes a cluster of real PCs, and runs the scenario on them. Models travel between "
+                                  "them, encrypted; pictures never do.")},
     {QStringLiteral("cancel"),
      QT_TRANSLATE_NOOP("explain", "Stops reading the pictures. No run begins, and nothing is written.")},
     {QStringLiteral("goOn"),

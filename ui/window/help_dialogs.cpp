@@ -61,10 +61,10 @@ void showAbout(QWidget* parent)
     icon->setPixmap(QIcon(QStringLiteral(":/icons/gossiplab.svg")).pixmap(64, 64));
     auto* name = new QLabel(QStringLiteral("Gossip Lab"));
     name->setFont(uiFont(22, true));
-    auto* text = new QLabel(
-        HelpWords::tr("See how many machines train one network by telling each other now and then what they "
-                      "know, without a center and without waiting.\n\nNothing leaves this PC: no pictures, no "
-                      "models, no usage data."));
+    auto* text = new QLabel(HelpWords::tr(
+        "See how many machines train one network by telling each other now and then what they "
+        "know, without a center and without waiting.\n\nNothing leaves this PC: no pictures, no "
+        "models, no usage data. Only in a cluster that you make yourself do models travel, between its PCs."));
     text->setWordWrap(true);
     text->setFixedWidth(kTextWidth.whole());
     text->setFixedHeight(text->heightForWidth(kTextWidth.whole()));  // layouts ask only windows that may grow

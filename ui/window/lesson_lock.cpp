@@ -61,7 +61,7 @@ void LessonLock::takeAwayWaysOut()
     for (QAction* action :
          {a.newScenario, a.open, a.openFolder, a.examples->menuAction(), a.recent->menuAction(), a.save, a.saveAs,
           a.saveReplay, a.exportModel, a.copyCommand, a.pages[std::size_t(Page::compare)],
-          a.pages[std::size_t(Page::results)], a.pages[std::size_t(Page::learn)], a.presenter, a.tour}) {
+          a.pages[std::size_t(Page::results)], a.pages[std::size_t(Page::learn)], a.presenter, a.tour, a.severalPcs}) {
         action->setVisible(false);  // its keys are dead, too
     }
     for (QWidget* widget : m_window->findChildren<QWidget*>()) {

@@ -16,6 +16,7 @@
 #include "ui/panels/search_page.h"
 #include "ui/views/cluster_map.h"
 #include "ui/window/actions.h"
+#include "ui/window/cluster_dialog.h"
 #include "ui/window/explanations.h"
 #include "ui/window/fault_strip.h"
 #include "ui/window/help_dialogs.h"
@@ -377,6 +378,7 @@ void MainWindow::connectRun()
     connect(a.pause, &QAction::triggered, m_runBar, &RunBar::pauseOrResume);
     connect(a.step, &QAction::triggered, m_lab, &Lab::step);
     connect(a.stop, &QAction::triggered, m_lab->run(), &RunSession::stop);
+    connect(a.severalPcs, &QAction::triggered, this, [this] { ClusterDialog::showFor(m_lab, this); });
     connect(a.crash, &QAction::triggered, m_runPage->strip(), &FaultStrip::crashOrRejoin);
     connect(a.slow, &QAction::triggered, m_runPage->strip(), &FaultStrip::slowOrNormal);
     connect(a.cut, &QAction::triggered, m_runPage->strip(), &FaultStrip::cutOrJoin);

@@ -72,11 +72,11 @@ bool writePages(const Manual& manual, const QDir& folder)
 
 const QStringList& Manual::files()
 {
-    static const QStringList names = {QStringLiteral("index.html"),    QStringLiteral("window.html"),
-                                      QStringLiteral("own-data.html"), QStringLiteral("trouble.html"),
-                                      QStringLiteral("terms.html"),    QStringLiteral("protocols.html"),
-                                      QStringLiteral("settings.html"), QStringLiteral("files.html"),
-                                      QStringLiteral("commands.html"), QStringLiteral("controls.html")};
+    static const QStringList names = {
+        QStringLiteral("index.html"),       QStringLiteral("window.html"),   QStringLiteral("own-data.html"),
+        QStringLiteral("several-pcs.html"), QStringLiteral("trouble.html"),  QStringLiteral("terms.html"),
+        QStringLiteral("protocols.html"),   QStringLiteral("settings.html"), QStringLiteral("files.html"),
+        QStringLiteral("commands.html"),    QStringLiteral("controls.html")};
     return names;
 }
 

@@ -35,7 +35,9 @@ void OngoingWork::look()
 bool OngoingWork::mayEnd(const QString& wish) const
 {
     if (m_lab->run()->isUnderWay()) {
-        return ask(tr("A run is going on. End it?"), m_lab->run()->folder(), wish, tr("Keep running"));
+        return ask(m_lab->run()->isShared() ? tr("End the recording here? The other PCs go on with the run.")
+                                            : tr("A run is going on. End it?"),
+                   m_lab->run()->folder(), wish, tr("Keep running"));
     }
     if (m_race->phase() == RaceLab::Phase::racing) {
         return ask(tr("A race is going on. End it?"), QString::fromStdString(m_race->options().folder), wish,
@@ -61,7 +63,7 @@ bool OngoingWork::ask(const QString& sentence, const QString& folder, const QStr
 
 void OngoingWork::end()
 {
-    m_lab->run()->stop();
+    m_lab->run()->leave();
     m_race->stop();
     m_search->stop();
 }
@@ -75,7 +77,7 @@ void OngoingWork::makeRoomForRun(const QString& wish, const std::function<void()
         return then();
     }
     m_next = then;
-    m_lab->run()->stop();
+    m_lab->run()->leave();
 }
 
 }  // namespace gossip::ui

@@ -208,9 +208,12 @@ void RunBar::refresh()
     const bool running = phase == RunSession::Phase::running;
     const bool searches = m_lab->has(Lab::Obstacle::search);
     const bool races = m_lab->has(Lab::Obstacle::race);
+    const bool wasShared =
+        phase == RunSession::Phase::ended && m_lab->run()->scenario().clock == gossip::Clock::distributed;
     m_start->setText(searches                               ? tr("Search under way")
                      : races                                ? tr("Race under way")
                      : paused                               ? tr("Go on  F5")
+                     : wasShared                            ? tr("Start on this PC  F5")
                      : phase == RunSession::Phase::ended    ? tr("Start again  F5")
                      : resting                              ? tr("Start the run  F5")
                      : phase == RunSession::Phase::stopping ? tr("Ending…")
@@ -296,10 +299,13 @@ void RunBar::showClock()
 {
     const RunSession& run = *m_lab->run();
     const bool ran = run.phase() != RunSession::Phase::idle && run.phase() != RunSession::Phase::loading;
-    const gossip::Scenario& scenario = m_lab->scenario();
+    const gossip::Scenario& scenario = ran ? run.scenario() : m_lab->scenario();
     const bool simulated = scenario.clock == gossip::Clock::simulated;
+    const bool shared = scenario.clock == gossip::Clock::distributed;
     m_pace->setVisible(simulated);
-    const QString name = simulated ? tr("Virtual time (simulation)  %1") : tr("Real time of this PC  %1");
+    const QString name = simulated ? tr("Virtual time (simulation)  %1")
+                         : shared  ? tr("Real time of the cluster  %1")
+                                   : tr("Real time of this PC  %1");
     const double timeS = ran ? run.latest().now.timeS : 0.0;
     m_clock->setText(name.arg(run.phase() == RunSession::Phase::ended ? timeText(timeS) : clockText(timeS)) +
                      leftText());
@@ -307,6 +313,7 @@ void RunBar::showClock()
     const int cores = QThread::idealThreadCount();
     m_clockNote->setText(
         simulated         ? tr("%1 ms a step, however fast this PC is").arg(numberText(scenario.workers.stepMs))
+        : shared          ? tr("Real PCs and real lines; see Run ▸ Several PCs")
         : workers > cores ? tr("%1 workers share %2 cores; speeds are compared in [Compare]").arg(workers).arg(cores)
                           : tr("Speeds are compared in [Compare]"));
     m_clock->setToolTip(m_clockNote->text());

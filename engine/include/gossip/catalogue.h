@@ -27,7 +27,7 @@ struct ParameterInfo {
     std::vector<std::string> onlyFor = {};
 };
 
-/// What people tell protocols apart by; charts give each family a colour and a dash.
+/// What people tell protocols apart by; charts give each family a colour.
 enum class ProtocolFamily {
     gossip,     ///< with neighbours, without a centre
     allReduce,  ///< the mean of all after every step
@@ -57,6 +57,8 @@ struct ProtocolInfo {
     ProtocolFamily family = ProtocolFamily::gossip;
     Mixing mixing = Mixing::unpredicted;
     bool needsFixedLinks = false;  ///< neighbours count rounds together, so the topology cannot change by the clock
+    bool sendsParts = false;       ///< of the parameter array as it lies in memory, which differs by processor
+    std::string whyOnOnePc = {};   ///< GOSSIP_TEXT: why it is not offered on several; empty: it is
 };
 
 struct ModelInfo {

@@ -127,7 +127,8 @@ std::optional<double> attainableAccuracy(const Record& record, Metric metric);
 /// end is taken back. What an act ends (a rejoin a crash, a slider what it said before) has no row of its own:
 /// Disturbances::take() works it out;
 /// of a worker: rejoined (detail from=PEER or alone), diverged, rejected (detail from=SENDER; the first of each
-/// sender).
+/// sender);
+/// of another PC (subject: its name): pc-up, pc-silent, pc-dead.
 struct Event {
     enum class Course { acts, ends, goesOn };
 
@@ -245,6 +246,14 @@ struct PrecisionFinding {
     double bf16Ms = 0.0;
 };
 
+/// Where the sum-weight is at the end of a run on several PCs. The four add up to 1.
+struct WeightAccount {
+    double living = 0.0;    ///< with the PCs that have answered
+    double inFlight = 0.0;  ///< between them
+    double givenUp = 0.0;   ///< by them: lost, rejected, dead with a crashed worker
+    double vanished = 0.0;  ///< with processes that have not answered: how much is known, not what became of it
+};
+
 /// What a finished (or stopped) run leaves: the content of summary.json.
 struct Summary {
     RunState outcome = RunState::finished;
@@ -266,8 +275,9 @@ struct Summary {
     double evaluationShare = 0.0;  ///< share of the cores' time that evaluations took (live clock)
     double wallSeconds = 0.0;
     std::uint64_t rejectedMessages = 0;
-    double sumWeightLost = 0.0;     ///< GoSGD: weight lost, rejected or dead with a crash
-    double sumWeightWaiting = 0.0;  ///< GoSGD: weight that waits at its senders to be sent again
+    double sumWeightLost = 0.0;            ///< GoSGD: weight lost, rejected or dead with a crash
+    std::optional<WeightAccount> weights;  ///< of protocols with sum-weights on several PCs
+    double sumWeightWaiting = 0.0;         ///< GoSGD: weight that waits at its senders to be sent again
     /// Of pairs: one side has moved, and the answer that moves the other was lost or waits to be sent again
     std::uint64_t halfExchanges = 0;
     /// How far mixing without neighbours that were waited for in vain has moved the mean model (a distance, as

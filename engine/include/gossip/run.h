@@ -17,6 +17,10 @@
 
 namespace gossip {
 
+namespace distributed {
+class Part;
+}
+
 struct RunOptions {
     std::string folder;  ///< run folder to create and fill; empty: nothing is written
     int threads = 0;     ///< training threads; 0: one per core
@@ -29,6 +33,8 @@ struct RunOptions {
     double horizonS = std::numeric_limits<double>::infinity();
     double pace = 0.0;  ///< as setPace(), from the first step on
     LogLevel logLevel = LogLevel::info;
+    /// Distributed clock: what this process is of the run; a Station sets it (gossip/station.h)
+    std::shared_ptr<distributed::Part> part = {};
 };
 
 /// How a run stands at one instant. Cheap to copy: workers and islands, no history.
@@ -110,6 +116,8 @@ public:
     void singleStep();
     /// Ends the run after the steps in flight; evaluates and writes everything. Does not block.
     void requestStop();
+    /// The same of this process alone: on other PCs the run goes on.
+    void leave();
     /// Simulated clock: so many virtual seconds in a second of real time at most; 0, as it starts: as fast as possible.
     void setPace(double timesRealTime);
     /// Blocks until the run's time is \p untilS and everything due by then is done, or the run has ended. A simulated

@@ -32,7 +32,8 @@ enum class Delivery { protocolDefault, bestEffort, reliable };
 enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
 enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
 enum class Optimizer { sgd, adamw };
-enum class Clock { live, simulated };
+enum class Clock { live, simulated, distributed };
+enum class Evaluator { observer, local };
 enum class LayerKind { linear, convolution, relu, maxPool, averagePool, flatten, dropout };
 
 /// The number that stands for the server of centralised protocols in `Fault`. Message traces number it behind the
@@ -264,6 +265,19 @@ struct EvaluationSpec {
     Metric metric = Metric::accuracy;  ///< what goals and races go by
 };
 
+/// A run on several PCs (gossip/station.h).
+struct NodesSpec {
+    Groups hosts;  ///< PC → its workers, and kServerNode; empty: dealt out among those that are there at the start
+    int minPeers = 0;  ///< so many PCs have to be there at the start; 0: all of `hosts`
+    double heartbeatMs = 500.0;
+    double silentS = 2.0;                        ///< nothing is sent to a PC that was not heard for so long
+    double deadAfterS = 30.0;                    ///< from then on it is not expected back, though it may come
+    int inboxModels = 2;                         ///< large models that a PC lets come at once
+    Evaluator evaluation = Evaluator::observer;  ///< local: no observer is given a model
+
+    bool operator==(const NodesSpec&) const = default;
+};
+
 struct Scenario {
     std::string name = "untitled";
     std::uint64_t seed = 1;
@@ -284,6 +298,7 @@ struct Scenario {
     std::vector<Fault> faults;  ///< the timeline
     std::vector<Scene> scenes;  ///< what is said when, in rising order; without effect on the run
     Clock clock = Clock::live;
+    NodesSpec nodes;  ///< only the distributed clock heeds it
     StopSpec stop;
     double recordingEveryS = 0.5;
     bool recordInstruments = false;  ///< instruments.csv, layers.csv, pairs.csv and paths.csv, too
@@ -323,6 +338,9 @@ Result<Scenario> checkScenario(const Scenario& scenario);
 
 /// The resolved scenario as JSON, indented; parseScenario reads the same value back.
 std::string toJson(const Scenario& scenario);
+
+/// As the key `clock` says it.
+std::string clockName(Clock clock);
 
 /// What a form or a help page needs to know of one scenario key.
 struct FieldInfo {

@@ -7,8 +7,10 @@
 
 namespace gossip::platform {
 
+enum class Readers { anybody, owner };
+
 /// Writes a whole file so that a kill at any moment leaves the old or the new content: temporary file beside it, fsync,
 /// rename.
-Result<void> writeFileAtomically(const std::string& path, const std::string& bytes);
+Result<void> writeFileAtomically(const std::string& path, const std::string& bytes, Readers readers = Readers::anybody);
 
 }  // namespace gossip::platform

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/station.h>
+
+#include <string>
+#include <vector>
+
+/// The commands for several PCs. Each returns the exit code.
+namespace gossip::cli {
+
+struct ClusterArguments {
+    StationOptions station;
+    std::string net;                 ///< the owner's folder; empty: the only one here
+    std::vector<std::string> names;  ///< of members
+    std::vector<std::string> roles = {"worker", "observer", "controller"};
+    std::string address;
+    int days = 0;
+    int port = kClusterPort;
+    std::string data;
+    std::string folder;
+    int threads = 0;
+    bool resume = false;
+    std::string subject;  ///< scenario, fault or member
+    std::vector<std::string> settings;
+    bool last = false;
+    bool json = false;
+    bool quiet = false;
+};
+
+int netInitCommand(const ClusterArguments& arguments);
+int netInviteCommand(const ClusterArguments& arguments);
+int netRevokeCommand(const ClusterArguments& arguments);
+int nodeCommand(const ClusterArguments& arguments);
+int observeCommand(const ClusterArguments& arguments);
+int controlStartCommand(const ClusterArguments& arguments);
+int controlStopCommand(const ClusterArguments& arguments);
+int controlFaultCommand(const ClusterArguments& arguments);
+int controlStatusCommand(const ClusterArguments& arguments);
+
+}  // namespace gossip::cli

@@ -1,0 +1,173 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "distributed/agreement.h"
+
+#include "core/checksum.h"
+
+#include <gossip/catalogue.h>
+#include <gossip/text.h>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip::distributed {
+
+namespace {
+
+Groups dealt(const Scenario& scenario, const std::vector<std::string>& pcs)
+{
+    const Groups& groups = scenario.workers.groups;
+    const std::vector<int> groupOf = scenario.groupOfWorker();
+    const auto hasPc = [&pcs](const auto& group) {
+        return std::find(pcs.begin(), pcs.end(), group.first) != pcs.end();
+    };
+    if (groups.size() == pcs.size() && std::all_of(groups.begin(), groups.end(), hasPc) &&
+        std::count(groupOf.begin(), groupOf.end(), -1) == 0) {
+        return groups;
+    }
+    const auto workers = std::size_t(scenario.workers.count);
+    Groups hosts(std::min(pcs.size(), workers));
+    for (std::size_t worker = 0; worker < workers && !hosts.empty(); ++worker) {
+        const std::size_t host = worker * hosts.size() / workers;
+        hosts[host].first = pcs[host];
+        hosts[host].second.push_back(int(worker));
+    }
+    return hosts;
+}
+
+/// Of names and categories; what fills a gap is each PC's own.
+std::uint32_t columnsOf(const Dataset& dataset)
+{
+    const auto json = nlohmann::json::parse(dataset.preprocessing, nullptr, false);
+    std::uint32_t sum = 0;
+    for (const auto& column : json.contains("columns") ? json["columns"] : nlohmann::json()) {
+        for (const char* key : {"name", "categories"}) {
+            sum = checksum(column.value(key, nlohmann::json()).dump(), sum);
+        }
+    }
+    return sum;
+}
+
+/// A column that is constant or a switch here has a stand-in for its scaling, and may be neither elsewhere.
+void measurePlainly(const std::vector<float>& values, std::uint32_t column, DataFacts& facts)
+{
+    bool isConstant = true;
+    bool isSwitch = true;
+    double mean = 0.0;
+    for (std::size_t i = column; i < values.size(); i += facts.shape.size()) {
+        isConstant = isConstant && values[i] == values[column];
+        isSwitch = isSwitch && (values[i] == 0.0F || values[i] == 1.0F);
+        mean += double(values[i]);
+    }
+    mean /= double(facts.samples);
+    if (isConstant || isSwitch) {
+        facts.scaling.mean[column] = float(mean);
+        facts.scaling.deviation[column] = isConstant ? 0.0F : float(std::sqrt(mean * (1.0 - mean)));
+    }
+    if (isSwitch) {
+        facts.switches.push_back(column);
+    }
+}
+
+std::string shapeText(const ImageShape& shape)
+{
+    return std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " + std::to_string(shape.width);
+}
+
+}  // namespace
+
+Result<Scenario> spread(Scenario scenario, const std::vector<std::string>& pcs)
+{
+    if (scenario.clock == Clock::simulated) {
+        if (Result<void> set = setFieldValue(scenario, "clock", "\"live\""); !set) {
+            return set.error();
+        }
+    }
+    scenario.clock = Clock::distributed;
+    scenario.dataset.path.clear();
+    scenario.dataset.import.exclude.clear();
+    Groups& hosts = scenario.nodes.hosts;
+    if (hosts.empty()) {
+        hosts = dealt(scenario, pcs);
+    }
+    const auto holdsServer = [](const auto& host) {
+        return std::count(host.second.begin(), host.second.end(), kServerNode) > 0;
+    };
+    if (findProtocol(scenario.protocol.id)->hasServer && !hosts.empty() &&
+        std::none_of(hosts.begin(), hosts.end(), holdsServer)) {
+        hosts.front().second.push_back(kServerNode);
+    }
+    return checkScenario(scenario);
+}
+
+DataFacts factsOf(const Dataset& set)
+{
+    DataFacts facts{
+        set.classNames, set.shape, columnsOf(set), 0, set.train.count(), data::measureScaling(set.train, set.shape)};
+    for (std::uint32_t column = 0; !set.train.values.empty() && column < set.shape.size(); ++column) {
+        measurePlainly(set.train.values, column, facts);
+    }
+    return facts;
+}
+
+Result<void> checkFit(const std::string& name, const DataFacts& own, const std::string& other, const DataFacts& theirs,
+                      bool isOnOwnData)
+{
+    if (own.classes != theirs.classes) {
+        return error(GOSSIP_TEXT("Other classes: %1 has %2; %3 has %4. Each PC needs the same class names, with at "
+                                 "least two samples each."),
+                     {name, namedList(own.classes), other, namedList(theirs.classes)});
+    }
+    if (own.shape != theirs.shape || own.scaling.mean.size() != theirs.scaling.mean.size() ||
+        own.scaling.deviation.size() != theirs.scaling.deviation.size() ||
+        own.scaling.mean.size() != own.scaling.deviation.size()) {
+        return error(GOSSIP_TEXT("Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set "
+                                 "dataset.import.size and dataset.import.colour."),
+                     {name, shapeText(own.shape), other, shapeText(theirs.shape)});
+    }
+    if (own.columns != theirs.columns) {
+        return error(GOSSIP_TEXT("Other columns: the tables of %1 and %2 differ in the names or order of columns, or "
+                                 "in their categories."),
+                     {name, other});
+    }
+    if (!isOnOwnData && own.samples != theirs.samples) {
+        return error(GOSSIP_TEXT("Other data: the shipped set has %2 training samples on %1, and %4 on %3."),
+                     {name, std::to_string(own.samples), other, std::to_string(theirs.samples)});
+    }
+    if (own.layout != theirs.layout) {
+        return error(GOSSIP_TEXT("The processors of %1 and %2 lay the model out differently, and this protocol or int8 "
+                                 "sends it in parts. Take one that sends whole models, such as gosgd, or start all "
+                                 "nodes with ONEDNN_MAX_CPU_ISA=AVX2."),
+                     {name, other});
+    }
+    return {};
+}
+
+DataFacts pooled(const std::vector<DataFacts>& all)
+{
+    DataFacts whole = all.front();
+    whole.samples = 0;
+    for (const DataFacts& each : all) {
+        whole.samples += each.samples;
+    }
+    const auto meanOf = [&](const auto& figure) {
+        double sum = 0.0;
+        for (const DataFacts& each : all) {
+            sum += double(each.samples) * figure(each.scaling);
+        }
+        return sum / double(whole.samples);
+    };
+    for (std::size_t i = 0; i < whole.scaling.mean.size(); ++i) {
+        const double mean = meanOf([i](const data::Scaling& own) { return double(own.mean[i]); });
+        const double variance = meanOf(
+            [&](const data::Scaling& own) { return std::pow(own.deviation[i], 2) + std::pow(own.mean[i] - mean, 2); });
+        const bool isSwitch = std::ranges::all_of(
+            all, [i](const DataFacts& each) { return std::ranges::binary_search(each.switches, i); });
+        whole.scaling.mean[i] = isSwitch ? 0.0F : float(mean);
+        whole.scaling.deviation[i] = isSwitch || variance == 0.0 ? 1.0F : float(std::sqrt(variance));
+    }
+    return whole;
+}
+
+}  // namespace gossip::distributed

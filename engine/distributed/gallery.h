@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/cluster.h"
+#include "distributed/codec.h"
+
+#include <map>
+#include <set>
+
+namespace gossip::distributed {
+
+/// Models for measuring: shows those of this process to who asks, and collects those of others, whole or as sketches.
+/// Threading: one thread at a time.
+class Gallery {
+public:
+    /// \param freshS  so long all who ask for sketches get the same ones
+    Gallery(Post& post, Cluster& cluster, const Codec& codec, double freshS)
+        : m_post(post),
+          m_cluster(cluster),
+          m_codec(codec),
+          m_freshS(freshS)
+    {}
+
+    void show(ProcessId to, const Look& look);
+    /// The workers do not change any more: older sketches are of no use.
+    void refresh() { m_sketchedS.reset(); }
+
+    /// Begins to collect from these; ask() says so to them, again with every heartbeat.
+    void begin(std::set<ProcessId> from, bool wantsModels);
+    void ask(bool again);
+    /// \param sight  of a node that the sender holds
+    Refusal take(ProcessId from, const Sight& sight, const Body& body);
+    /// A process is not there any more.
+    void forget(ProcessId process);
+    [[nodiscard]] bool isCollecting() const { return m_look.has_value(); }
+    [[nodiscard]] bool isComplete() const { return m_awaited.empty(); }
+    /// Models go to their stand-ins. \return else the sketches, by worker, this process's too
+    std::map<int, FlatArray> finish();
+
+private:
+    const std::map<int, FlatArray>& sketches();
+
+    Post& m_post;
+    Cluster& m_cluster;
+    const Codec& m_codec;
+    const double m_freshS;
+    std::map<int, FlatArray> m_sketches;
+    std::optional<double> m_sketchedS;
+    struct Shown {
+        std::uint64_t look = 0;
+        std::weak_ptr<const std::string> last;  ///< lives while it waits for the line
+    };
+    std::map<ProcessId, Shown> m_shown;
+
+    std::optional<Look> m_look;
+    bool m_hasAsked = false;
+    std::set<ProcessId> m_awaited;
+    std::map<int, FlatArray> m_collected;
+};
+
+}  // namespace gossip::distributed

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/station.h>
+
+#include <nlohmann/json.hpp>
+
+#include <array>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::array<std::pair<const char*, const char*>, 9> kPcStates{{{"idle", GOSSIP_TEXT("ready")},
+                                                                        {"preparing", GOSSIP_TEXT("reading data")},
+                                                                        {"running", GOSSIP_TEXT("taking part")},
+                                                                        {"ended", GOSSIP_TEXT("done, and ready")},
+                                                                        {"refused", GOSSIP_TEXT("cannot take part")},
+                                                                        {"absent", GOSSIP_TEXT("not seen yet")},
+                                                                        {"silent", GOSSIP_TEXT("not answering")},
+                                                                        {"dead", GOSSIP_TEXT("long gone")},
+                                                                        {"revoked", GOSSIP_TEXT("shut out")}}};
+
+}  // namespace
+
+std::string nameOf(PcState state)
+{
+    return kPcStates[std::size_t(state)].first;
+}
+
+Message wordsFor(PcState state)
+{
+    return {kPcStates[std::size_t(state)].second, {}};
+}
+
+std::string refusalsOf(const PcFigures& figures)
+{
+    std::string text;
+    for (const auto& [why, count] : figures.refused) {
+        text += (text.empty() ? "" : ", ") + why + " " + std::to_string(count);
+    }
+    return text;
+}
+
+std::vector<std::string> ClusterStatus::present() const
+{
+    std::vector<std::string> names;
+    for (const PcStatus& pc : pcs) {
+        if (pc.figures.state < PcState::absent) {
+            names.push_back(pc.name);
+        }
+    }
+    return names;
+}
+
+std::string toJson(const std::vector<PcStatus>& pcs)
+{
+    using Json = nlohmann::ordered_json;
+    const auto orNull = [](const auto& value) { return value ? Json(*value) : Json(); };
+    Json all = Json::object();
+    for (const PcStatus& pc : pcs) {
+        Json workers = pc.workers;
+        std::replace(workers.begin(), workers.end(), Json(kServerNode), Json("server"));
+        all[pc.name] = {{"state", nameOf(pc.figures.state)},
+                        {"problem", pc.figures.problem.str()},
+                        {"host", pc.host},
+                        {"workers", workers},
+                        {"heard_ago_s", orNull(pc.heardAgoS)},
+                        {"clock_offset_ms", orNull(pc.clockOffsetMs)},
+                        {"clock_error_ms", orNull(pc.clockErrorMs)},
+                        {"resident_bytes", pc.figures.residentBytes},
+                        {"exchange_bytes", pc.figures.exchangeBytes},
+                        {"modelled_bytes", orNull(pc.modelledBytes)},
+                        {"measuring_bytes", pc.figures.measuringBytes},
+                        {"refused", pc.figures.refused}};
+    }
+    return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "scenario/keys.h"
+
+#include "scenario/compound_values.h"
+
+#include <gossip/members.h>
+
+#include <algorithm>
+
+namespace gossip::scenario {
+
+namespace {
+
+constexpr const char* kHostsPath = "nodes.hosts";
+
+Json writeHosts(const Scenario& scenario)
+{
+    Json json = writeGroups(scenario.nodes.hosts);
+    for (Json& nodes : json) {
+        std::replace(nodes.begin(), nodes.end(), Json(kServerNode), Json("server"));
+    }
+    return json;
+}
+
+Result<void> readHosts(Json json, Scenario& scenario)
+{
+    if (Result<void> object = needObject(json, kHostsPath); !object) {
+        return object;
+    }
+    for (Json& nodes : json) {  // a number that no worker has
+        std::replace(nodes.begin(), nodes.end(), Json("server"), Json(kMaxWorkers));
+    }
+    Result<Groups> hosts = readGroups(json, kHostsPath, kMaxWorkers);
+    if (!hosts) {
+        return hosts.error();
+    }
+    for (auto& [name, nodes] : *hosts) {
+        std::replace(nodes.begin(), nodes.end(), kMaxWorkers, kServerNode);
+    }
+    scenario.nodes.hosts = *hosts;
+    return {};
+}
+
+/// Scenarios for one PC are neither written nor edited with it.
+Key ofSeveralPcs(Key key)
+{
+    key.simple = false;
+    key.write = [write = key.write](const Scenario& s) {
+        return s.clock == Clock::distributed || s.nodes != NodesSpec() ? write(s) : Json(Json::value_t::discarded);
+    };
+    return key;
+}
+
+}  // namespace
+
+void addNodesKeys(Keys& keys)
+{
+    const auto addNumber = [&keys](const char* path, Range range, auto member) {
+        keys.push_back(ofSeveralPcs(valueKey(
+            path, range, {}, [member](auto& s) -> auto& { return s.nodes.*member; })));
+    };
+    keys.push_back(ofSeveralPcs(compoundKey(kHostsPath, writeHosts, readHosts)));
+    addNumber("nodes.min_peers", {0, kMostMembers}, &NodesSpec::minPeers);
+    addNumber("nodes.heartbeat_ms", {20, 10000}, &NodesSpec::heartbeatMs);
+    addNumber("nodes.silent_s", {0.1, 600}, &NodesSpec::silentS);
+    addNumber("nodes.dead_after_s", {0.1, 86400}, &NodesSpec::deadAfterS);
+    addNumber("nodes.inbox_models", {1, kMostMembers}, &NodesSpec::inboxModels);
+    keys.push_back(ofSeveralPcs(choiceKey(
+        "nodes.evaluation", {}, [](auto& s) -> auto& { return s.nodes.evaluation; })));
+}
+
+}  // namespace gossip::scenario

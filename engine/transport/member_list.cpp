@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "transport/member_list.h"
+
+#include "core/files.h"
+#include "transport/wire.h"
+
+#include <gossip/utf8.h>
+
+#include <nlohmann/json.hpp>
+#include <sodium.h>
+
+#include <algorithm>
+#include <charconv>
+
+namespace gossip::transport {
+
+namespace {
+
+using Json = nlohmann::json;
+
+/// Without what lies deeper than in any of our files: writing it again would recurse as deep.
+Json parseShallow(std::string_view text)
+{
+    constexpr int kDeepest = 8;
+    return Json::parse(text, [](int depth, Json::parse_event_t, Json&) { return depth <= kDeepest; });
+}
+
+Json jsonOf(const Member& member)
+{
+    const Roles& roles = member.roles;
+    return {{"name", member.name},
+            {"key", toHex(member.key)},
+            {"verifier", toHex(member.verifier)},
+            {"roles", {{"worker", roles.worker}, {"observer", roles.observer}, {"controller", roles.controller}}},
+            {"address", member.address},
+            {"expires", member.expires},
+            {"revoked", member.revoked}};
+}
+
+Member memberOf(const Json& json)
+{
+    const Json& roles = json.at("roles");
+    return {json.at("name"),
+            fromHex(json.at("key").get<std::string>()),
+            fromHex(json.at("verifier").get<std::string>()),
+            {roles.at("worker"), roles.at("observer"), roles.at("controller")},
+            json.at("address"),
+            json.at("expires"),
+            json.at("revoked")};
+}
+
+Error notSigned()
+{
+    return error(GOSSIP_TEXT("The list of members is damaged, or not signed by the cluster's owner."));
+}
+
+Error noMemberFile(const std::string& path)
+{
+    return error(GOSSIP_TEXT("%1 is no member file, or it was altered. Ask the cluster's owner for an invitation."),
+                 {path});
+}
+
+}  // namespace
+
+bool Member::isShutOut() const
+{
+    return revoked || (expires > 0 && calendarS() > double(expires));
+}
+
+Result<MemberList> MemberList::read(std::string_view text, const std::string& ownerKey)
+try {
+    const Json whole = parseShallow(text.substr(0, kLongest));
+    const Json& json = whole.at("list");
+    const std::string content = json.dump();
+    const std::string signature = fromHex(whole.at("signature").get<std::string>(), crypto_sign_BYTES);
+    if (whole.size() != 2 || !isSigned(content, signature, ownerKey)) {
+        return notSigned();
+    }
+    MemberList list{json.at("cluster"), json.at("version"), {}, {}, whole.dump()};
+    for (const Json& member : json.at("members")) {
+        list.members.push_back(memberOf(member));
+    }
+    for (const Json& key : json.at("spares")) {
+        list.spares.push_back(fromHex(key.get<std::string>()));
+    }
+    return list;
+} catch (const Json::exception&) {
+    return notSigned();
+}
+
+void MemberList::sign(const Signer& owner)
+{
+    Json json{{"cluster", cluster}, {"version", version}};
+    for (const Member& member : members) {
+        json["members"].push_back(jsonOf(member));
+    }
+    for (const std::string& key : spares) {
+        json["spares"].push_back(toHex(key));
+    }
+    text = Json{{"list", json}, {"signature", toHex(owner.sign(json.dump()))}}.dump();
+}
+
+const Member* MemberList::holderOf(const std::string& key) const
+{
+    const auto found =
+        std::find_if(members.begin(), members.end(), [&key](const Member& each) { return each.key == key; });
+    return found == members.end() || found->isShutOut() ? nullptr : &*found;
+}
+
+std::vector<std::string> MemberList::admitted() const
+{
+    std::vector<std::string> keys;
+    for (const Member& member : members) {
+        if (!member.isShutOut()) {
+            keys.push_back(member.key);
+        }
+    }
+    keys.insert(keys.end(), spares.begin(), spares.end());
+    return keys;
+}
+
+Result<MemberFile> MemberFile::read(const std::string& path)
+try {
+    const std::optional<std::string> text = platform::readFile(path, 4 * MemberList::kLongest);
+    if (!text) {
+        return error(GOSSIP_TEXT("The member file %1 cannot be read. Is it there, and is it this user's?"), {path});
+    }
+    const Json json = parseShallow(*text);
+    MemberFile file{
+        fromHex(json.at("secret_key").get<std::string>()), fromHex(json.at("owner_key").get<std::string>()), {}};
+    const Result<MemberList> list = MemberList::read(json.at("members").dump(), file.ownerKey);
+    if (!list || file.secret.empty()) {
+        return noMemberFile(path);
+    }
+    file.list = *list;
+    return file.self() ? Result<MemberFile>(file) : noMemberFile(path);
+} catch (const Json::exception&) {
+    return noMemberFile(path);
+}
+
+Result<void> MemberFile::write(const std::string& path) const
+{
+    const Json json{{"secret_key", toHex(secret)}, {"owner_key", toHex(ownerKey)}, {"members", Json::parse(list.text)}};
+    return platform::writeFileAtomically(path, json.dump(1) + "\n", platform::Readers::owner);
+}
+
+const Member* MemberFile::self() const
+{
+    const auto found = std::find_if(list.members.begin(), list.members.end(),
+                                    [key = publicKeyOf(secret)](const Member& each) { return each.key == key; });
+    return found == list.members.end() ? nullptr : &*found;
+}
+
+Signer::Signer(const std::string& secret)
+    : m_verifier(crypto_sign_PUBLICKEYBYTES, '\0'),
+      m_key(crypto_sign_SECRETKEYBYTES, '\0')
+{
+    std::string seed(crypto_sign_SEEDBYTES, '\0');
+    crypto_kdf_derive_from_key(raw(seed), seed.size(), 0, "signing_", raw(secret));
+    crypto_sign_seed_keypair(raw(m_verifier), raw(m_key), raw(seed));
+}
+
+std::string Signer::sign(const std::string& content) const
+{
+    std::string signature(crypto_sign_BYTES, '\0');
+    crypto_sign_detached(raw(signature), nullptr, raw(content), content.size(), raw(m_key));
+    return signature;
+}
+
+bool isSigned(const std::string& content, const std::string& signature, const std::string& verifier)
+{
+    return sodium_init() >= 0 && signature.size() == crypto_sign_BYTES &&
+           verifier.size() == crypto_sign_PUBLICKEYBYTES &&
+           crypto_sign_verify_detached(raw(signature), raw(content), content.size(), raw(verifier)) == 0;
+}
+
+std::string tagOf(const std::string& content, const std::string& key)
+{
+    std::string tag(crypto_generichash_BYTES_MIN, '\0');
+    crypto_generichash(raw(tag), tag.size(), raw(content), content.size(), raw(key), key.size());
+    return tag;
+}
+
+Result<std::string> addressOf(const std::string& text)
+{
+    constexpr std::size_t kLongestHost = 253;
+    constexpr std::string_view kOfHosts = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
+    const std::string host = text.substr(0, text.find(':'));
+    std::uint16_t port = host == text ? kClusterPort : 0;
+    const char* const end = text.data() + text.size();
+    const bool isWhole = host == text || std::from_chars(text.data() + host.size() + 1, end, port).ptr == end;
+    if (!isWhole || port == 0 || host.empty() || host.size() > kLongestHost ||
+        host.find_first_not_of(kOfHosts) != std::string::npos) {
+        return error(GOSSIP_TEXT("\"%1\" is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800"),
+                     {shortened(text, 60)});
+    }
+    return host + ":" + std::to_string(port);
+}
+
+std::string publicKeyOf(const std::string& secret)
+{
+    std::string key(crypto_scalarmult_BYTES, '\0');
+    crypto_scalarmult_base(raw(key), raw(secret));
+    return key;
+}
+
+std::string toHex(std::string_view bytes)
+{
+    std::string text(2 * bytes.size(), '\0');
+    sodium_bin2hex(text.data(), text.size() + 1, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+    return text;
+}
+
+std::string fromHex(std::string_view text, std::size_t bytes)
+{
+    std::string found(bytes, '\0');
+    const bool isRead = text.size() == 2 * bytes &&
+                        sodium_hex2bin(raw(found), bytes, text.data(), text.size(), nullptr, nullptr, nullptr) == 0;
+    return isRead ? found : std::string();
+}
+
+}  // namespace gossip::transport

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "transport/socket.h"
+
+#include "transport/wire.h"
+
+#include <czmq.h>  // ZeroMQ, and the system's calls under one name everywhere
+
+#include <array>
+#include <cerrno>
+#include <cmath>
+#include <cstdint>
+#include <cstring>
+
+namespace gossip::transport {
+
+namespace {
+
+/// A signal must not cost a frame.
+template <class Call>
+int uninterrupted(const Call& call)
+{
+    int result = call();
+    while (result < 0 && zmq_errno() == EINTR) {
+        result = call();
+    }
+    return result;
+}
+
+}  // namespace
+
+Context makeContext()
+{
+    return {zmq_ctx_new(), [](void* context) { uninterrupted([context] { return zmq_ctx_term(context); }); }};
+}
+
+void cutConnection(int descriptor)
+{
+    constexpr int kBothWays = 2;
+    shutdown(descriptor, kBothWays);
+}
+
+std::string lookUp(const std::string& host)
+{
+    addrinfo wanted{};
+    wanted.ai_family = AF_INET;
+    addrinfo* found = nullptr;
+    std::array<char, NI_MAXHOST> text{};
+    if (getaddrinfo(host.c_str(), nullptr, &wanted, &found) == 0) {
+        getnameinfo(found->ai_addr, found->ai_addrlen, text.data(), text.size(), nullptr, 0, NI_NUMERICHOST);
+        freeaddrinfo(found);
+    }
+    return text.data();
+}
+
+Frame::Frame()
+    : m_message(new zmq_msg_t, [](zmq_msg_t* message) {
+          zmq_msg_close(message);
+          delete message;
+      })
+{
+    zmq_msg_init(m_message.get());
+}
+
+std::string_view Frame::bytes() const
+{
+    return {static_cast<const char*>(zmq_msg_data(m_message.get())), zmq_msg_size(m_message.get())};
+}
+
+std::string Frame::property(const char* name) const
+{
+    const char* value = zmq_msg_gets(m_message.get(), name);
+    return value ? value : "";
+}
+
+int Frame::descriptor() const
+{
+    return zmq_msg_get(m_message.get(), ZMQ_SRCFD);
+}
+
+Socket::Socket(Context context, int type) : m_context(std::move(context)), m_socket(zmq_socket(m_context.get(), type))
+{
+    set(ZMQ_LINGER, 0);
+}
+
+Socket::~Socket()
+{
+    if (m_events) {
+        zmq_socket_monitor(m_socket, nullptr, 0);  // an event that nobody takes would stop ZeroMQ's thread
+    }
+    zmq_close(m_socket);
+}
+
+void Socket::set(int option, std::string_view value)
+{
+    zmq_setsockopt(m_socket, option, value.data(), value.size());
+}
+
+void Socket::set(int option, int value)
+{
+    zmq_setsockopt(m_socket, option, &value, sizeof value);
+}
+
+void Socket::guard()
+{
+    const std::int64_t largest = kLargestFrame;
+    zmq_setsockopt(m_socket, ZMQ_MAXMSGSIZE, &largest, sizeof largest);
+    set(ZMQ_RCVHWM, 64);     // frames; with 1 a ROUTER hangs
+    set(ZMQ_SNDHWM, 65536);  // the frames of a model are handed over at once, uncopied
+    set(ZMQ_HANDSHAKE_IVL, 5000);
+    set(ZMQ_TCP_MAXRT, 10000);  // the system ends a connection that leads nowhere, and frees what waits for it
+    set(ZMQ_TCP_KEEPALIVE, 1);
+    set(ZMQ_TCP_KEEPALIVE_IDLE, 10);
+    const std::string endpoint = "inproc://events-" + std::to_string(randomId());
+    m_events = std::make_unique<Socket>(m_context, ZMQ_PAIR);
+    m_events->set(ZMQ_RCVHWM, 0);
+    if (m_events->m_socket && zmq_socket_monitor(m_socket, endpoint.c_str(), ZMQ_EVENT_ALL) == 0) {
+        m_events->connect(endpoint);
+    }
+}
+
+bool Socket::bind(const std::string& endpoint)
+{
+    return uninterrupted([&] { return zmq_bind(m_socket, endpoint.c_str()); }) == 0;
+}
+
+bool Socket::connect(const std::string& endpoint)
+{
+    return uninterrupted([&] { return zmq_connect(m_socket, endpoint.c_str()); }) == 0;
+}
+
+int Socket::port() const
+{
+    std::array<char, 256> endpoint{};
+    std::size_t size = endpoint.size();
+    zmq_getsockopt(m_socket, ZMQ_LAST_ENDPOINT, endpoint.data(), &size);
+    return std::stoi(std::strrchr(endpoint.data(), ':') + 1);
+}
+
+bool Socket::send(std::string_view route, std::string_view bytes, const std::shared_ptr<const std::string>& owner)
+{
+    using Share = std::shared_ptr<const std::string>;
+    const auto copy = [this](std::string_view frame, int flags) {
+        return uninterrupted([&] { return zmq_send(m_socket, frame.data(), frame.size(), ZMQ_DONTWAIT | flags); }) >= 0;
+    };
+    if (!route.empty() && !copy(route, ZMQ_SNDMORE)) {
+        return false;
+    }
+    if (!owner) {
+        return copy(bytes, 0);
+    }
+    const Frame frame;
+    zmq_msg_init_data(
+        frame.m_message.get(), const_cast<char*>(bytes.data()), bytes.size(),
+        [](void*, void* share) { delete static_cast<Share*>(share); }, new Share(owner));
+    return uninterrupted([&] { return zmq_msg_send(frame.m_message.get(), m_socket, ZMQ_DONTWAIT); }) >= 0;
+}
+
+void Socket::send(const std::vector<std::string>& frames)
+{
+    for (const std::string& frame : frames) {
+        const int flags = ZMQ_DONTWAIT | (&frame == &frames.back() ? 0 : ZMQ_SNDMORE);
+        uninterrupted([&] { return zmq_send(m_socket, frame.data(), frame.size(), flags); });
+    }
+}
+
+std::vector<Frame> Socket::receive()
+{
+    std::vector<Frame> frames;
+    do {
+        zmq_msg_t* message = frames.emplace_back().m_message.get();
+        if (uninterrupted([&] { return zmq_msg_recv(message, m_socket, ZMQ_DONTWAIT); }) < 0) {
+            return {};
+        }
+    } while (zmq_msg_more(frames.back().m_message.get()) != 0);
+    return frames;
+}
+
+std::optional<Socket::Event> Socket::nextEvent()
+{
+    const std::vector<Frame> frames = m_events->receive();
+    if (frames.empty()) {
+        return std::nullopt;
+    }
+    std::uint16_t kind = 0;
+    std::int32_t value = 0;
+    std::memcpy(&kind, frames.front().bytes().data(), sizeof kind);
+    std::memcpy(&value, frames.front().bytes().data() + sizeof kind, sizeof value);
+    return Event{kind, value};
+}
+
+std::vector<Socket*> Socket::waitFor(const std::vector<Socket*>& sockets, double longestS)
+{
+    std::vector<zmq_pollitem_t> items;
+    std::vector<Socket*> owners;
+    for (Socket* socket : sockets) {
+        for (const Socket* each : {socket, socket->m_events.get()}) {
+            if (each && each->m_socket) {
+                items.push_back({each->m_socket, 0, ZMQ_POLLIN, 0});
+                owners.push_back(socket);
+            }
+        }
+    }
+    zmq_poll(items.data(), int(items.size()), std::lround(1e3 * longestS));
+    std::vector<Socket*> ready;
+    for (std::size_t i = 0; i < items.size(); ++i) {
+        if (items[i].revents != 0 && (ready.empty() || ready.back() != owners[i])) {
+            ready.push_back(owners[i]);
+        }
+    }
+    return ready;
+}
+
+}  // namespace gossip::transport

@@ -1,0 +1,182 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Models from one end of the loopback to the other: ZeroMQ with CURVE alone, the Wire on it, and the whole way of a
+// push, from the Transport to the receiver's inbox and the receipt. With one at a time the time is the latency, answer
+// included.
+#include "distributed/courier.h"
+#include "support/cluster_rig.h"
+#include "transport/mesh.h"
+
+#include <benchmark/benchmark.h>
+#include <zmq.h>
+
+#include <filesystem>
+#include <thread>
+
+using namespace gossip;
+using namespace gossip::transport;
+
+namespace {
+
+/// As a receiver needs it: in one piece.
+void middleware(benchmark::State& state)
+{
+    const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
+    const auto frameBytes = std::size_t(state.range(2));
+    const std::string secret(32, 's');
+    Socket to(makeContext(), ZMQ_DEALER);
+    Socket from(makeContext(), ZMQ_DEALER);
+    to.set(ZMQ_CURVE_SERVER, 1);
+    to.set(ZMQ_CURVE_SECRETKEY, secret);
+    to.bind("tcp://127.0.0.1:*");
+    from.set(ZMQ_SNDHWM, 0);
+    from.set(ZMQ_CURVE_SERVERKEY, publicKeyOf(secret));
+    from.set(ZMQ_CURVE_PUBLICKEY, publicKeyOf(secret));
+    from.set(ZMQ_CURVE_SECRETKEY, secret);
+    from.connect("tcp://127.0.0.1:" + std::to_string(to.port()));
+    const std::jthread receiver([&](const std::stop_token& stop) {
+        for (std::string whole; !stop.stop_requested(); Socket::waitFor({&to}, 0.05)) {
+            for (auto frames = to.receive(); !frames.empty(); frames = to.receive()) {
+                if (whole.append(frames.front().bytes()).size() == model->size()) {
+                    to.send({}, "!");
+                    whole.clear();
+                }
+            }
+        }
+    });
+    int underWay = 0;
+    for (auto each : state) {
+        for (; underWay < state.range(1); ++underWay) {
+            for (std::size_t first = 0; first < model->size(); first += frameBytes) {
+                from.send({}, std::string_view(*model).substr(first, frameBytes), model);
+            }
+        }
+        for (--underWay; from.receive().empty();) {
+            Socket::waitFor({&from}, 1.0);
+        }
+    }
+    state.SetBytesProcessed(state.iterations() * state.range(0));
+}
+
+struct Pc {
+    Pc(const Scenario& scenario, int number, const MeshOptions& options)
+        : other(1 - number),
+          mesh(std::move(*Mesh::open(options))),
+          codec(scenario, nullptr),
+          courier({*mesh}, {0, 1}, 2),
+          serial({scenario, makeWorkFactory(scenario, nullptr, nullptr), listener, ledger, {{0, 1}, number, &courier}})
+    {
+        mesh->largestBody = codec.largestBody();
+    }
+    ~Pc() { courier.close(); }
+    void turn()
+    {
+        const auto arrivals = mesh->receive(0.02);
+        Outbox none;
+        const distributed::Courier::Turn now{serial.cluster(), codec, 0.0, none};
+        if (const auto contacts = mesh->contacts(); !contacts.empty() && !std::exchange(isUp, true)) {
+            courier.reach(other, contacts.begin()->first, now);
+        }
+        for (const auto& [from, letter] : arrivals) {
+            courier.take(other, from.process, std::get<distributed::Dispatch>(distributed::readHead(letter.head)->text),
+                         letter.body, now);
+        }
+        courier.work(now);
+    }
+
+    int other;
+    bool isUp = false;
+    std::unique_ptr<Mesh> mesh;
+    distributed::Codec codec;
+    distributed::Courier courier;
+    test::Listener listener;
+    test::FullLedger ledger{0};
+    test::SerialScheduler serial;
+};
+
+std::string newCluster()
+{
+    std::string net = std::filesystem::temp_directory_path() / std::to_string(randomId());
+    (void)foundCluster(net);
+    (void)inviteMember(net, {"A"}, net + "/A");
+    return net;
+}
+
+void wire(benchmark::State& state)
+{
+    const std::string net = newCluster();
+    const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
+    const auto to = std::move(*Mesh::open({net + "/A", 0}));
+    const auto from = std::move(*Mesh::open({ownerFile(net), {}, {"127.0.0.1:" + std::to_string(to->port())}}));
+    std::filesystem::remove_all(net);
+    to->largestBody = model->size();
+    const std::jthread receiver([&](const std::stop_token& stop) {
+        while (!stop.stop_requested()) {
+            for (const Mesh::Arrival& arrival : to->receive(0.02)) {
+                to->send(arrival.from.process, Lane::control, {"!"});
+            }
+        }
+    });
+    while (from->contacts().empty()) {
+        from->receive(0.02);
+    }
+    std::int64_t sent = 0;
+    std::int64_t answered = 0;
+    std::int64_t counted = 0;
+    for (auto each : state) {
+        for (; sent < counted + state.range(1); ++sent) {
+            from->send(to->process(), Lane::bulk, {"", model});
+        }
+        for (++counted; answered < counted;) {
+            answered += std::ssize(from->receive(0.02));
+        }
+    }
+    state.SetBytesProcessed(state.iterations() * state.range(0));
+}
+
+void push(benchmark::State& state)
+{
+    const std::string net = newCluster();
+    const Scenario scenario = [&] {
+        Scenario two = test::vectorScenario(Workload::averaging, 2, 1, 0.0, 1);
+        two.dimension = int(state.range(0) / 4);
+        return two;
+    }();
+    Pc to(scenario, 1, {net + "/A", 0});
+    Pc from(scenario, 0, {ownerFile(net), {}, {"127.0.0.1:" + std::to_string(to.mesh->port())}});
+    std::filesystem::remove_all(net);
+    const std::jthread receiver([&](const std::stop_token& stop) {
+        while (!stop.stop_requested()) {
+            to.turn();
+        }
+    });
+    while (!from.isUp) {
+        from.turn();
+    }
+    Cluster& cluster = from.serial.cluster();
+    std::uint64_t sent = 0;
+    std::uint64_t arrived = 0;
+    for (auto each : state) {
+        for (; sent < arrived + std::uint64_t(state.range(1)); ++sent) {
+            ModelMessage message;
+            message.to = 1;
+            message.parameters = cluster.arrays().take();
+            message.count = message.parameters->size();
+            message.payloadBytes = std::size_t(state.range(0));
+            from.courier.send(std::move(message));
+        }
+        for (++arrived; cluster.network().totals().delivered < arrived;) {
+            from.turn();
+        }
+    }
+    state.SetBytesProcessed(state.iterations() * state.range(0));
+}
+
+const std::vector<std::int64_t> kModelBytes{250'000, 1'400'000, 50'000'000};
+// Bytes, models under way at once, and bytes of a frame.
+BENCHMARK(middleware)->ArgsProduct({kModelBytes, {1, 4}, {1 << 16, 1 << 18}})->UseRealTime();
+BENCHMARK(wire)->ArgsProduct({kModelBytes, {1, 4}})->UseRealTime();
+BENCHMARK(push)->ArgsProduct({kModelBytes, {1, 4}})->UseRealTime();
+
+}  // namespace
+
+BENCHMARK_MAIN();

@@ -1,0 +1,205 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""PCs for tests: network namespaces on a switch in user space, or, without the right to make those, the loopback."""
+import csv
+import fcntl
+import heapq
+import json
+import os
+import pathlib
+import random
+import select
+import signal
+import struct
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+
+PROGRAM = os.path.abspath(os.environ.get("GOSSIP_CLI", "build/release/bin/gossiplab-cli"))
+HAS_NAMESPACES = "GOSSIP_OWN_NETWORK" in os.environ
+os.environ["PATH"] += ":/usr/sbin:/sbin"
+
+
+def enter_own_network():
+    """Starts the script again where it may make namespaces, if anywhere."""
+    trial = "unshare -rn sh -c 'ip tuntap add mode tap && nsenter -t $$ -n true'"
+    if not HAS_NAMESPACES and subprocess.run(trial, shell=True, capture_output=True).returncode == 0:
+        os.execvpe("unshare", ["unshare", "-rn", sys.executable, "-B", *sys.argv], {**os.environ, "GOSSIP_OWN_NETWORK": "1"})
+
+
+def until(condition, what, seconds=60):
+    end = time.monotonic() + seconds
+    while not (value := condition()):
+        if time.monotonic() > end:
+            raise AssertionError(f"waited in vain for {what}")
+        time.sleep(0.02)
+    return value
+
+
+def rows(path):
+    return list(csv.DictReader(path.read_text().split("\n")[:-1])) if path.exists() else []
+
+
+def spawn(command, **how):
+    return subprocess.Popen(["setpriv", "--pdeathsig", "KILL", *command], **how)
+
+
+class Switch(threading.Thread):
+    """Each port has an uplink and a downlink of `mbps` with a queue of 50 ms; a packet is delayed, and lost by chance."""
+
+    def __init__(self):
+        super().__init__(daemon=True)
+        self.delay, self.loss, self.mbps = 0.0, 0.0, float("inf")
+        self.cuts = set()  # (from, to)
+        self.capture = None  # a list: every packet is kept
+        self.ports, self.holders, self.is_on = {}, {}, True
+
+    def plug(self, name):
+        """What a command for that PC begins with."""
+        if name not in self.holders:
+            number = len(self.holders) + 1
+            holder = spawn(["unshare", "-n", "sh", "-c", "echo; exec sleep 1d"], stdout=subprocess.PIPE)
+            with holder.stdout:
+                holder.stdout.readline()
+            self.holders[name] = holder
+            tap = os.open("/dev/net/tun", os.O_RDWR | os.O_NONBLOCK)
+            fcntl.ioctl(tap, 0x400454CA, struct.pack("16sH22x", b"lan0", 0x1002))  # TUNSETIFF: a TAP without a header
+            subprocess.run(["ip", "link", "set", "lan0", "netns", str(holder.pid)], check=True)
+            subprocess.run([*self.plug(name), "ip", "-batch", "-"], check=True, text=True, input=(
+                f"link set lo up\naddress add 10.9.0.{number}/24 broadcast + dev lan0\nlink set lan0 address 02:00:00:00:00:{number:02x} up\n"))
+            self.ports = {**self.ports, number: (name, tap)}
+        return ["nsenter", "-t", str(self.holders[name].pid), "-n"]
+
+    def run(self):
+        chance, due, free, count = random.Random(1), [], {}, 0
+
+        def served(line, at, packet):
+            if (begin := max(at, free.get(line, 0))) - at < 0.05:
+                free[line] = begin + 8e-6 * len(packet) / self.mbps
+                return free[line]
+
+        while self.is_on:
+            ports = self.ports
+            names = {tap: name for name, tap in ports.values()}
+            for tap in select.select(names, [], [], max(0, due[0][0] - time.monotonic()) if due else 0.02)[0]:
+                packet = os.read(tap, 2048)
+                if self.capture is not None:
+                    self.capture.append(packet)
+                left = chance.random() >= self.loss and served((tap, "up"), time.monotonic(), packet)
+                for name, to in [ports[packet[5]]] if packet[0] == 2 and packet[5] in ports else ports.values():
+                    if left and to != tap and (names[tap], name) not in self.cuts and (at := served(to, left + self.delay, packet)):
+                        heapq.heappush(due, (at, count := count + 1, to, packet))
+            while due and due[0][0] <= time.monotonic():
+                os.write(*heapq.heappop(due)[2:])
+
+    def close(self):
+        self.is_on = False
+        self.join()
+        for name, tap in self.ports.values():
+            os.close(tap)
+            self.holders[name].kill()
+            self.holders[name].wait()
+
+
+class Cluster:
+    """Members with their nodes running, in a folder that goes with them."""
+
+    def __init__(self, names, lines=False, nodes=True):
+        self.temporary = tempfile.TemporaryDirectory()
+        self.folder = pathlib.Path(self.temporary.name)
+        self.switch = Switch() if lines else None
+        self.processes, self.ports = {}, {}
+        if lines:
+            self.switch.start()
+        elif HAS_NAMESPACES:
+            subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+        self.call("net", "init", "plant.net", *names)
+        for name in names if nodes else []:
+            self.node(name)
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, failure, *_):
+        for process in self.processes.values():
+            process.send_signal(signal.SIGKILL if failure else signal.SIGTERM)
+        codes = {name: process.wait(60) for name, process in self.processes.items()}
+        for log in sorted(self.folder.glob("*.log")) if failure or any(codes.values()) else []:
+            print(f"--- {log.name}\n{log.read_text()[-6000:]}")
+        if self.switch:
+            self.switch.close()
+        self.temporary.cleanup()
+        assert failure or not any(codes.values()), f"exit codes {codes}"
+
+    def on(self, pc):
+        return [*(self.switch.plug(pc) if self.switch else []), PROGRAM]
+
+    def finding(self):
+        """On the switch by beacons, else by the address of one node."""
+        living = [f"--peers=127.0.0.1:{port}" for name, port in self.ports.items() if name in self.processes]
+        return [] if self.switch else ["--no-beacon", *living[:1]]
+
+    def call(self, *arguments, code=0):
+        done = subprocess.run([*self.on("owner"), *arguments], cwd=self.folder, capture_output=True, text=True, timeout=120)
+        assert done.returncode == code, f"{arguments}: exit {done.returncode}: {done.stderr}"
+        return done.stderr if code else done.stdout
+
+    def control(self, *arguments, code=0, member="plant.net/owner"):
+        return self.call("control", f"--join={member}.member", *self.finding(), *arguments, code=code)
+
+    def status(self):
+        return json.loads(self.control("status", "--json"))
+
+    def start(self, scenario, *settings, code=0):
+        if isinstance(scenario, dict):
+            (self.folder / "scenario.json").write_text(json.dumps({"schema_version": 1, **scenario}))
+            scenario = "scenario.json"
+        until(lambda: all(pc["heard_ago_s"] is not None for name, pc in self.status().items() if name in self.processes), "all nodes")
+        return self.control("start", scenario, *(f"--set={each}" for each in settings), code=code)
+
+    def launch(self, name, pc, *arguments, **environment):
+        with open(self.folder / f"{name}.log", "w") as log:
+            self.processes[name] = spawn([*self.on(pc), *arguments, "--threads=1", f"--out={name}"],
+                                         cwd=self.folder, stdout=log, stderr=log, env={**os.environ, **environment})
+
+    def node(self, name, *arguments, member=None, finding=None, **environment):
+        self.launch(name, name, "node", f"--join={member or name}.member", "--port=0", *(finding or self.finding()), *arguments, **environment)
+        self.ports[name] = int(self.says(name, "\n").split("\n")[0].split()[-1])
+
+    def observe(self, name="seen", *arguments):
+        self.launch(name, "owner", "observe", "--join=plant.net/owner.member", "--last", *self.finding(), *arguments)
+
+    def says(self, name, words):
+        return until(lambda: words in (log := (self.folder / f"{name}.log").read_text()) and log, f"{name} to say {words}")
+
+    def kill(self, name):
+        process = self.processes.pop(name)
+        process.kill()
+        process.wait()
+
+    def table(self, name, file):
+        """Of an observer, or of a node's newest run."""
+        return rows(max((self.folder / name).glob(f"**/{file}.csv"), default=self.folder / "none"))
+
+    def records(self, name, condition, what):
+        """Waits for a new row of metrics."""
+        known = len(self.table(name, "metrics"))
+        return until(lambda: next(filter(condition, self.table(name, "metrics")[known:]), None), f"{what} at {name}")
+
+    def alive(self, name, workers):
+        return self.records(name, lambda row: int(row["workers_alive"]) == workers, f"{workers} living workers")
+
+    def result(self, name="seen", seconds=90):
+        assert self.processes[name].wait(seconds) == 0
+        del self.processes[name]
+        summary = json.loads((self.folder / name / "summary.json").read_text())
+        assert abs(sum(summary.get("sum_weights", {"": 1}).values()) - 1) < 1e-9, summary["sum_weights"]
+        return summary
+
+    def finish(self, name="seen"):
+        self.control("stop")
+        return self.result(name)
+
+    def resident(self, name):
+        return int(pathlib.Path(f"/proc/{self.processes[name].pid}/statm").read_text().split()[1]) * os.sysconf("SC_PAGE_SIZE")

@@ -1,0 +1,415 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/checksum.h"
+#include "core/compression.h"
+#include "core/files.h"
+#include "distributed/agreement.h"
+#include "distributed/chronicle.h"
+#include "distributed/codec.h"
+#include "support/node_thread.h"
+#include "support/seeds.h"
+#include "transport/mesh.h"
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <cstring>
+#include <filesystem>
+
+using namespace gossip;
+using namespace gossip::distributed;
+using namespace gossip::test;
+using namespace gossip::transport;
+
+namespace {
+
+constexpr int kWaitMs = 60000;
+const GoesOn kAlways = [] { return true; };
+
+Scenario endless(const std::vector<std::string>& settings = {})
+{
+    return *parseScenario(R"({"schema_version": 1, "workload": "averaging", "model": {"id": "softmax"},
+        "workers": {"count": 4, "step_ms": 10}, "protocol": {"probability": 0.5}, "stop": {"seconds": 600},
+        "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.2}})",
+                          settings);
+}
+
+DatasetPtr pictures(std::uint32_t count, std::uint32_t brightest)
+{
+    Dataset set{"secret-set", {1, 4, 4}, {"OK", "NG"}, {}, {}};
+    RandomStream random(count, Purpose::noise, 0);
+    for (std::uint32_t i = 0; i < count; ++i) {
+        set.train.labels.push_back(i % 2);
+        set.train.names.push_back("secret-" + std::to_string(i));
+        std::generate_n(std::back_inserter(set.train.pixels), 16, [&] { return random.below(brightest); });
+    }
+    set.test = set.train;
+    return std::make_shared<const Dataset>(set);
+}
+
+struct Plant {
+    Plant()
+    {
+        (void)foundCluster(net);
+        for (const char* name : {"A", "B"}) {
+            (void)inviteMember(net, {name}, file(name));
+        }
+    }
+    [[nodiscard]] std::string file(const std::string& name) const { return net + "/../" + name + ".member"; }
+    [[nodiscard]] std::unique_ptr<Station> owner(const std::vector<std::string>& peers) const
+    {
+        auto station = std::move(*Station::open({.memberFile = ownerFile(net), .peers = peers, .beacon = false}));
+        (void)QTest::qWaitFor([&] { return station->status().present().size() == peers.size(); }, kWaitMs);
+        return station;
+    }
+
+    QTemporaryDir folder;
+    std::string net = folder.filePath("plant.net").toStdString();
+};
+
+/// Holds a member's keys, says what it likes and keeps all that it is told.
+struct Insider {
+    Insider(const std::string& file, const NodeThread& node, std::optional<int> port = {})
+        : mesh(std::move(*Mesh::open({file, port, {node.address}})))
+    {
+        mesh->largestBody = 1 << 20;
+    }
+    bool until(const std::function<bool()>& isDone)
+    {
+        return QTest::qWaitFor(
+            [&] {
+                for (const Mesh::Arrival& arrival : mesh->receive(0.0)) {
+                    heard += arrival.letter.head + (arrival.letter.body ? *arrival.letter.body : "");
+                    const Head head = *readHead(arrival.letter.head);
+                    newest[head.text.index()] = arrival.letter;
+                    run = head.run;
+                }
+                return isDone();
+            },
+            kWaitMs);
+    }
+    void send(const Letter& letter)
+    {
+        for (const auto& [process, contact] : mesh->contacts()) {
+            mesh->send(process, Lane::control, letter);
+        }
+    }
+    void say(const Text& text) { send({write({run, text})}); }
+    [[nodiscard]] bool has(const Text& kind) const { return newest.contains(kind.index()); }
+    /// As the PC with workers 2 and 3.
+    static Report report()
+    {
+        Report told;
+        told.stampS = steadyS();
+        told.steps.resize(4);
+        told.nodes.emplace_back().node = 2;
+        told.nodes.emplace_back().node = 3;
+        return told;
+    }
+
+    std::unique_ptr<Mesh> mesh;
+    std::uint64_t run = 0;
+    std::string heard;
+    std::map<std::size_t, Letter> newest;
+};
+
+/// With the checksum made right again.
+std::string mutated(std::string bytes, RandomStream& random)
+{
+    constexpr std::uint32_t kKept = 28;  // format and run
+    bytes.resize(bytes.size() - 4);
+    do {
+        bytes[kKept + random.below(std::uint32_t(bytes.size()) - kKept)] =
+            char(std::array<std::uint32_t, 4>{0, 1, 255, random()}[random.below(4)]);
+    } while (random.below(3) == 0);
+    const std::uint32_t sum = checksum(bytes);
+    return bytes.append(reinterpret_cast<const char*>(&sum), 4);
+}
+
+}  // namespace
+
+/// Members, what PCs agree on, and stations on real sockets. Whole processes are in tests/cluster.
+class TestStation : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void keysAreTheirUsersAloneAndNeverWrittenOver()
+    {
+        using std::filesystem::perms;
+        const Plant plant;
+        for (const std::string& path : {plant.file("A"), ownerFile(plant.net), plant.net + "/owner.key"}) {
+            QVERIFY(std::filesystem::status(path).permissions() == (perms::owner_read | perms::owner_write));
+        }
+        QVERIFY(!foundCluster(plant.net));
+        QVERIFY(!inviteMember(plant.net, {"C"}, plant.file("A")));
+        QVERIFY(!inviteMember(plant.net, {"C"}, plant.file("nowhere/C")));
+        for (const char* name : {"A", "", "../C", "C\x1b", "\xff"}) {
+            QVERIFY(!inviteMember(plant.net, {name}, plant.file("C")));
+        }
+        for (const char* address : {"a:b", ":1", "a:0", "a:65536", "a;b:1", "a:"}) {
+            QVERIFY(!inviteMember(plant.net, {.name = "C", .address = address}, plant.file("C")));
+        }
+        QCOMPARE(MemberFile::read(ownerFile(plant.net))->list.members.size(), 3U);
+    }
+
+    void onlyTheOwnersListCounts()
+    {
+        const Plant plant;
+        const MemberFile a = *MemberFile::read(plant.file("A"));
+        QVERIFY(MemberList::read(a.list.text, a.ownerKey));
+        QVERIFY(!MemberList::read(MemberFile::read(Plant().file("A"))->list.text, a.ownerKey));
+        QVERIFY(!MemberList::read("{\"list\":" + std::string(30000, '[') + std::string(30000, ']') + "}", a.ownerKey));
+        for (std::size_t i = 0; i < a.list.text.size(); i += 3) {
+            std::string altered = a.list.text;
+            altered[i] ^= 1;
+            QVERIFY(!MemberList::read(altered, a.ownerKey));
+        }
+    }
+
+    void whoIsRevokedOrExpiredIsNotAdmitted()
+    {
+        const Plant plant;
+        QVERIFY(revokeMember(plant.net, "A"));
+        QVERIFY(!revokeMember(plant.net, "owner"));
+        QVERIFY(inviteMember(plant.net, {"A"}, plant.file("again")));
+        QVERIFY(inviteMember(plant.net, {.name = "第二工場", .days = -1}, plant.file("over")));
+        const std::vector<std::string> keys = MemberFile::read(ownerFile(plant.net))->list.admitted();
+        for (const auto& [name, times] : {std::pair("A", 0), {"again", 1}, {"over", 0}, {"B", 1}}) {
+            QCOMPARE(std::ranges::count(keys, MemberFile::read(plant.file(name))->self()->key), times);
+        }
+    }
+
+    void aScenarioIsRefusedWithTheKeyThatCannotBe()
+    {
+        for (const std::string setting :
+             {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=0.5",
+              R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})", R"(nodes.hosts={"A": [0, 1, 2, 4]})",
+              R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
+            QVERIFY2(spread(endless({setting}), {"A", "B"}).error().str().starts_with(setting.substr(0, 7)),
+                     setting.c_str());
+        }
+        const Scenario sent = *spread(endless({R"(protocol={"id": "easgd"})"}), {"A", "B", "C"});
+        QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServerNode}}, {"B", {2}}, {"C", {3}}}));
+        QVERIFY(!Run::start(sent, nullptr, {}));
+        Scenario prying = sent;
+        prying.dataset.path = "/home";
+        QVERIFY(Chronicle::of(1, {1, toJson(sent)}));
+        QVERIFY(!Chronicle::of(1, {1, toJson(prying)}));
+    }
+
+    void pooledScalingIsThatOfAllPictures()
+    {
+        LabelledImages all;
+        std::vector<DataFacts> facts;
+        for (const DatasetPtr& set : {pictures(30, 60), pictures(100, 256)}) {
+            facts.push_back(factsOf(*set));
+            all.pixels.insert(all.pixels.end(), set->train.pixels.begin(), set->train.pixels.end());
+        }
+        all.labels.resize(pooled(facts).samples);
+        const data::Scaling expected = data::measureScaling(all, facts[0].shape);
+        QCOMPARE(pooled(facts).scaling.mean[0], expected.mean[0]);
+        QCOMPARE(pooled(facts).scaling.deviation[0], expected.deviation[0]);
+        QVERIFY(checkFit("A", facts[0], "B", facts[1], true));
+        facts[1].layout = 1;
+        QVERIFY(!checkFit("A", facts[0], "B", facts[1], true));
+    }
+
+    void aColumnMayBeConstantOrASwitchOnOnePcOnly()
+    {
+        const auto table = [](const std::vector<float>& values) {
+            return Dataset{"", {4, 1, 1}, {}, {{}, std::vector<std::uint16_t>(values.size() / 4), values}, {}};
+        };
+        const Dataset all = table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7, 0.02F, 5, 0, 7});
+        const DataFacts facts =
+            pooled({factsOf(table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7})), factsOf(table({0.02F, 5, 0, 7}))});
+        for (std::size_t i = 0; i < 4; ++i) {
+            QCOMPARE(facts.scaling.mean[i], data::measureScaling(all.train, all.shape).mean[i]);
+            QCOMPARE(facts.scaling.deviation[i], data::measureScaling(all.train, all.shape).deviation[i]);
+        }
+    }
+
+    void anOrderWaitsForTheOneBeforeIt()
+    {
+        const Charter charter{1, toJson(*spread(endless(), {"A"}))};
+        const auto giver = *Chronicle::of(1, charter);
+        const auto cutOff = *Chronicle::of(1, charter);
+        QVERIFY(giver->give(1.0, Flow::pause) && giver->give(1.0, Flow::resume));
+        for (const std::size_t comes : {1, 0, 1}) {
+            QVERIFY(cutOff->add(giver->orders()[comes]));
+        }
+        QCOMPARE(cutOff->orders().back().id, giver->orders().back().id);
+    }
+
+    void onlyAControllersCharterBeginsARun()
+    {
+        const Plant plant;
+        QVERIFY(inviteMember(plant.net, {"C", {.controller = false}}, plant.file("C")));
+        const NodeThread a(plant.file("A"), {});
+        Insider worker(plant.file("C"), a, 0);
+        const auto passOn = [&](const Signer& signer) {
+            Charter charter{1, toJson(*spread(endless(), {"A"})), false, {}, {{"C", 1}}};
+            charter.signature = signer.sign(write({7, charter}));
+            worker.send({write({7, charter})});
+        };
+        QVERIFY(
+            worker.until([&] { return passOn(worker.mesh->signer()), a.figures().refused.contains("not-allowed"); }));
+        QVERIFY(!a.station->status().run);
+        passOn(Signer(MemberFile::read(plant.file("B"))->secret));
+        QVERIFY(worker.until([&] { return a.station->status().run.has_value(); }));
+    }
+
+    void packedValuesAreThoseOfTheModelledNetwork()
+    {
+        RandomStream random(1, Purpose::noise, 0);
+        for (const Compression compression : {Compression::none, Compression::bf16, Compression::int8}) {
+            std::vector<float> values(700);
+            std::generate_n(values.begin(), 400, [&] { return float(random.normal()); });
+            std::vector<float> come(values.size());
+            unpack(*Codec(endless(), nullptr).packed(values, compression), compression, come);
+            roundAsSent(values, compression);
+            QCOMPARE(come, values);
+            values[5] = NAN;
+            unpack(*Codec(endless(), nullptr).packed(values, compression), compression, come);
+            QVERIFY(std::isnan(come[5]));
+        }
+    }
+
+    void sketchesKeepDistancesWithinAFewPercent()
+    {
+        const FlatArray ones(20000, 1.0F);
+        double squares = 0.0;
+        for (int seed = 0; seed < 40; ++seed) {
+            const FlatArray sketch =
+                Codec(endless({"workload_options.dimension=20000", "seed=" + std::to_string(seed)}), nullptr)
+                    .sketch(ones);
+            squares +=
+                std::pow(std::inner_product(sketch.begin(), sketch.end(), sketch.begin(), 0.0) / 20000 - 1.0, 2) / 40;
+        }
+        QVERIFY(std::sqrt(squares) < 0.06);
+    }
+
+    void whatIsDoneToAnObservedRunIsDoneEverywhere()
+    {
+        const Plant plant;
+        const NodeThread a(plant.file("A"), {});
+        const NodeThread b(plant.file("B"), {a.address});
+        const auto owner = plant.owner({a.address, b.address});
+        QVERIFY(owner->start(endless(), kAlways));
+        const auto run = std::move(*owner->observe(nullptr, {}, {}));
+        RunUpdate update;
+        const auto now = [&] { return run->drain(update), update.now; };
+        QTRY_VERIFY_WITH_TIMEOUT(now().steps > 40, kWaitMs);
+        Fault crash;
+        crash.workers = {3};
+        const std::uint64_t number = run->post(crash);
+        QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::crashed, kWaitMs);
+        run->takeBack(number);
+        QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::running, kWaitMs);
+        run->pause();
+        std::uint64_t steps = 0;
+        while (steps != now().steps) {
+            steps = update.now.steps;
+            QTest::qWait(1000);
+        }
+        run->singleStep();
+        QTRY_COMPARE_WITH_TIMEOUT(now().steps, steps + 4, kWaitMs);
+        run->resume();
+        QTRY_VERIFY_WITH_TIMEOUT(now().steps > steps + 40, kWaitMs);
+        run->requestStop();
+        const WeightAccount account = *run->wait().weights;
+        QVERIFY(account.givenUp > 0.0 && std::abs(account.living + account.givenUp - 1.0) < 1e-12);
+        QTRY_VERIFY_WITH_TIMEOUT(!owner->status().isRunning, kWaitMs);
+    }
+
+    void evenWithTheKeysNoPictureNameOrPathIsToBeRead()
+    {
+        const Plant plant;
+        const DatasetPtr data = pictures(64, 256);
+        const NodeThread a(plant.file("A"), {}, data);
+        const auto owner = plant.owner({a.address});
+        QVERIFY(owner->start(endless({"workload=training", "nodes.min_peers=1", "dataset.path=/secret-of-the-owner",
+                                      R"(dataset.import.exclude=["secret-1"])"}),
+                             kAlways));
+        for (const std::optional<int> port : {std::optional(0), std::optional<int>()}) {
+            Insider insider(plant.file("B"), a, port);
+            QVERIFY(insider.until([&] {
+                for (const Text& text : {Text(Presence()), Text(Insider::report()), Text(Look{randomId(), !port})}) {
+                    insider.say(text);
+                }
+                return insider.has(Charter()) && insider.has(Report()) && insider.has(Sight()) &&
+                       (!port || insider.has(Dispatch()));
+            }));
+            QVERIFY(insider.heard.find("schema_version") != std::string::npos);
+            QCOMPARE(insider.heard.find("secret"), std::string::npos);
+            for (auto pixel = data->train.pixels.begin(); pixel != data->train.pixels.end(); pixel += 8) {
+                QCOMPARE(insider.heard.find(std::string(pixel, pixel + 8)), std::string::npos);
+            }
+        }
+    }
+
+    void aMemberIsHeldToItsRoleAndToTheForms()
+    {
+        const Plant plant;
+        const NodeThread a(plant.file("A"), {});
+        QVERIFY(plant.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
+        QTRY_VERIFY_WITH_TIMEOUT(a.figures().state == PcState::running, kWaitMs);
+        QVERIFY(inviteMember(plant.net, {"guest", {.worker = false, .controller = false}}, plant.file("guest")));
+        Insider guest(plant.file("guest"), a);
+        QVERIFY(guest.until([&] { return guest.run != 0 && !guest.mesh->contacts().empty(); }));
+        guest.say(Orders{{1, 0.0, Flow::stop}});
+        guest.say(Charter());
+        guest.say(Look{1, true});
+        guest.say(Push());
+        guest.send({"rubbish"});
+        guest.send({write({guest.run + 1, Push()})});
+        guest.send({"", std::make_shared<const std::string>(1 << 20, 'x')});
+        const std::string expected = "malformed 1, not-allowed 4, other-scenario 1, oversized 1";
+        QVERIFY2(guest.until([&] { return refusalsOf(a.figures()).starts_with(expected); }),
+                 refusalsOf(a.figures()).c_str());
+        QVERIFY(a.figures().state == PcState::running && !guest.has(Sight()));
+    }
+
+    /// A worker's PC is believed, so the run may end by it; node and observer must stand it.
+    void mutatedLettersBreakNobody()
+    {
+        for (int seed = 1; seed <= seeds(4); ++seed) {
+            const Plant plant;
+            const NodeThread a(plant.file("A"), {});
+            const auto owner = plant.owner({a.address});
+            QVERIFY(owner->start(endless({"nodes.min_peers=1", "nodes.dead_after_s=1", "stop={\"steps\": 1e12}"}),
+                                 kAlways));
+            const auto run = std::move(*owner->observe(nullptr, {}, {.folder = plant.net + "/seen"}));
+            Insider rogue(plant.file("B"), a, 0);
+            QVERIFY(rogue.until([&] { return rogue.run != 0 && rogue.mesh->contacts().size() == 2; }));
+            RandomStream random(std::uint64_t(seed), Purpose::noise, 0);
+            Fault fault;
+            fault.kind = FaultKind(2 * seed);
+            fault.workers = {1};
+            fault.forS = 0.1;
+            Report detailed = Insider::report();
+            detailed.balance = Balance{0.5, 0.5, 0.0, {{1, 0.1}}};
+            detailed.details =
+                Details{{{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, "rejoined", "", ""}}, {{0.0, 2}}, {{}}};
+            detailed.details->events.front().worker = 2;
+            int rounds = 0;
+            QVERIFY(rogue.until([&] {
+                detailed.stampS = steadyS();
+                for (const Text& text : std::vector<Text>{Insider::report(), detailed, Presence(), Look(), Sight{1, 2},
+                                                          Receipt{5, {4}}, Offer{1}, Grant{1}, Push{1, 1, "x"},
+                                                          Orders{{random(), 0.0, fault},
+                                                                 {random(), 0.0, End{{1}}},
+                                                                 {random(), 0.0, std::vector{fault}}}}) {
+                    for (int again = 0; again < 3; ++again) {
+                        rogue.send({mutated(write({rogue.run, text}), random)});
+                    }
+                }
+                return ++rounds > 100;
+            }));
+            QVERIFY(rogue.until([&] { return a.figures().refused["malformed"] > 100; }));
+            rogue.mesh.reset();
+            run->requestStop();
+            QVERIFY(run->wait().outcome != RunState::failed);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestStation)
+#include "test_station.moc"

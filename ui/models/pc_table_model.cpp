@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/models/pc_table_model.h"
+
+#include "ui/bridge/messages.h"
+#include "ui/models/words.h"
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+void PcTableModel::show(std::vector<gossip::PcStatus> pcs)
+{
+    if (!std::ranges::equal(pcs, m_pcs, {}, &gossip::PcStatus::name, &gossip::PcStatus::name)) {
+        beginResetModel();
+        m_pcs = std::move(pcs);
+        endResetModel();
+    } else if (!pcs.empty()) {
+        m_pcs = std::move(pcs);
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, kColumns - 1));
+    }
+}
+
+QStringList PcTableModel::cellsOf(const gossip::PcStatus& pc)
+{
+    const gossip::PcFigures& told = pc.figures;
+    const QString none = numberText(std::nullopt);
+    const auto ifHeard = [&](const QString& text) { return pc.heardAgoS ? text : none; };
+    const auto servers = std::ranges::count(pc.workers, gossip::kServerNode);
+    const QString workers = QString::number(std::ssize(pc.workers) - servers);
+    std::uint64_t refused = 0;
+    for (const auto& [why, count] : told.refused) {
+        refused += count;
+    }
+    return {QString::fromStdString(pc.name),
+            engineText(gossip::wordsFor(told.state)),
+            ifHeard(QString::fromStdString(pc.host)),
+            pc.workers.empty() ? none
+            : servers > 0      ? tr("%1 + server").arg(workers)
+                               : workers,
+            ifHeard(timeText(pc.heardAgoS.value_or(0.0))),
+            ifHeard(dataText(told.residentBytes)),
+            ifHeard(dataText(told.exchangeBytes)),
+            pc.modelledBytes ? dataText(*pc.modelledBytes, told.exchangeBytes) : none,
+            ifHeard(dataText(told.measuringBytes)),
+            ifHeard(QString::number(refused))};
+}
+
+QVariant PcTableModel::data(const QModelIndex& index, int role) const
+{
+    if (role == Qt::ToolTipRole && index.column() == kRefused) {
+        return QString::fromStdString(gossip::refusalsOf(at(index.row()).figures)).toHtmlEscaped();
+    }
+    if (role == Qt::TextAlignmentRole) {
+        return headerData(index.column(), Qt::Horizontal, role);
+    }
+    return role == Qt::DisplayRole ? cellsOf(at(index.row())).at(index.column()) : QVariant();
+}
+
+QVariant PcTableModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    if (role == Qt::TextAlignmentRole) {
+        return int(Qt::AlignVCenter | (section < kWorkers ? Qt::AlignLeft : Qt::AlignRight));
+    }
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
+        return {};
+    }
+    return QStringList{tr("Name of the PC"),
+                       tr("State"),
+                       tr("Address"),
+                       tr("Workers"),
+                       tr("Since last\nheard"),
+                       tr("Memory"),
+                       tr("Sent,\nmeasured"),
+                       tr("Sent,\nmodelled"),
+                       tr("Sent for\nwatching"),
+                       tr("Refused\nmessages")}
+        .at(section);
+}
+
+}  // namespace gossip::ui
