@@ -13,6 +13,7 @@
 
 #include <filesystem>
 #include <functional>
+#include <set>
 
 namespace gossip::cli {
 namespace {
@@ -75,6 +76,11 @@ std::string pcTable(const ClusterStatus& status)
     return text + problems;
 }
 
+Result<std::string> tableAfter(const Result<void>& done, const Station& station)
+{
+    return done ? Result<std::string>(pcTable(station.status())) : done.error();
+}
+
 /// The one that goes on; else the next or, by wish, the last.
 Result<SharedRun> awaitedRun(Station& station, const ClusterArguments& arguments)
 {
@@ -123,10 +129,20 @@ int record(Station& station, SharedRun shared, const ClusterArguments& arguments
         void requestStop() { run.leave(); }
     } watching{**run};
     RunUpdate update;
+    std::set<std::string> said;
+    (*run)->drain(update);
+    if (const std::optional<Message> late = lateNote(scenario, update.now.timeS)) {
+        complain(late->str(), kExitDone);
+    }
     follow(watching, progress, [&](Progress* shown) {
         (*run)->drain(update);
         if (shown != nullptr) {
             shown->update(update);
+            for (const Message& problem : station.status().problems) {
+                if (said.insert(problem.str()).second) {
+                    shown->note(problem);
+                }
+            }
         }
     });
     if (progress) {
@@ -230,16 +246,21 @@ int controlStartCommand(const ClusterArguments& arguments)
             return begun.error();
         }
         return pcTable(station.status()) + scenario->name + " has begun. Record it by: gossiplab-cli observe --join " +
-               arguments.station.memberFile + "\n";
+               arguments.station.memberFile +
+               (scenario->dataset.path.empty() ? "" : " --data " + scenario->dataset.path) + "\n";
     });
 }
 
 int controlStopCommand(const ClusterArguments& arguments)
 {
-    return amongNodes(arguments.station, [](Station& station) {
-        const Result<void> done = station.stop(notStopped);
-        return done ? Result<std::string>(pcTable(station.status())) : done.error();
-    });
+    return amongNodes(arguments.station,
+                      [](Station& station) { return tableAfter(station.stop(notStopped), station); });
+}
+
+int controlResumeCommand(const ClusterArguments& arguments)
+{
+    return amongNodes(arguments.station,
+                      [](Station& station) { return tableAfter(station.resume(notStopped), station); });
 }
 
 int controlFaultCommand(const ClusterArguments& arguments)

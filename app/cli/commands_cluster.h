@@ -35,6 +35,7 @@ int nodeCommand(const ClusterArguments& arguments);
 int observeCommand(const ClusterArguments& arguments);
 int controlStartCommand(const ClusterArguments& arguments);
 int controlStopCommand(const ClusterArguments& arguments);
+int controlResumeCommand(const ClusterArguments& arguments);
 int controlFaultCommand(const ClusterArguments& arguments);
 int controlStatusCommand(const ClusterArguments& arguments);
 

@@ -5,6 +5,7 @@
 #include <gossip/findings.h>
 #include <gossip/inspection.h>
 #include <gossip/run_files.h>
+#include <gossip/station.h>
 
 #include <nlohmann/json.hpp>
 
@@ -141,6 +142,12 @@ int costCommand(const CostArguments& arguments)
     const Result<RunFiles> run = readRunFolder(arguments.folder);
     if (!run) {
         return complain(run.error().str(), kExitBadInput);
+    }
+    if (const Result<void> whole = needWholeRun(run->scenario, arguments.folder); !whole) {
+        return complain(whole.error().str(), kExitBadInput);
+    }
+    if (const auto late = lateNote(run->scenario, run->records.empty() ? 0.0 : run->records.front().metrics.timeS)) {
+        complain(late->str(), kExitDone);
     }
     BusinessMeter meter(run->scenario);
     for (const Event& event : run->events) {

@@ -231,6 +231,7 @@ void addControl(CLI::App& app, ClusterCommands& cluster)
     start.add_option("--set", arguments.settings, "Change one key of the scenario; may be repeated")
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
+    cluster.add(control, "resume", controlResumeCommand, "Let a run go on that a window has paused");
     cluster.add(control, "stop", controlStopCommand, "End the run on all PCs");
     cluster.add(control, "fault", controlFaultCommand, "Disturb the run now")
         .add_option("JSON", arguments.subject, "As an entry of a scenario's faults")

@@ -178,6 +178,12 @@ void LiveScheduler::catchUp(double nowS)
     m_wake.notifyAll();
 }
 
+void LiveScheduler::haltClock(bool halts)
+{
+    const Lock lock(m_mutex);
+    halts || stands() ? m_clock.halt() : m_clock.run();
+}
+
 void LiveScheduler::advance(double)
 {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));

@@ -58,6 +58,8 @@ public:
     void intervene(const std::function<void(Outbox&)>& act);
     /// Sets the clock forward to that of other PCs; what was due meanwhile happens.
     void catchUp(double nowS);
+    /// The clock stands, or goes on, without a pause of the run.
+    void haltClock(bool halts);
 
 private:
     enum class Mode { fresh, running, paused, stepping };

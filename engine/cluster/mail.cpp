@@ -46,6 +46,10 @@ std::optional<Flight> Mail::depart(ModelMessage&& message, double nowS)
         lose(std::move(message), nowS);
         return std::nullopt;
     }
+    if (!m_nodes.placement.isHere(message.to)) {  // the Transport counts its bytes, if they ever go on a line
+        m_nodes.network.add({.from = message.from, .to = message.to, .bytes = 0 - message.payloadBytes - kHeaderBytes});
+        m_nodes.network.addBytes(message.from, 0 - message.payloadBytes - kHeaderBytes);
+    }
     return Flight{std::move(message), departure};
 }
 

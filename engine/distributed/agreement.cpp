@@ -119,17 +119,17 @@ Result<void> checkFit(const std::string& name, const DataFacts& own, const std::
                                  "least two samples each."),
                      {name, namedList(own.classes), other, namedList(theirs.classes)});
     }
+    if (own.columns != theirs.columns) {
+        return error(GOSSIP_TEXT("Other columns: the tables of %1 and %2 differ in the names or order of columns, or "
+                                 "in their categories."),
+                     {name, other});
+    }
     if (own.shape != theirs.shape || own.scaling.mean.size() != theirs.scaling.mean.size() ||
         own.scaling.deviation.size() != theirs.scaling.deviation.size() ||
         own.scaling.mean.size() != own.scaling.deviation.size()) {
         return error(GOSSIP_TEXT("Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set "
                                  "dataset.import.size and dataset.import.colour."),
                      {name, shapeText(own.shape), other, shapeText(theirs.shape)});
-    }
-    if (own.columns != theirs.columns) {
-        return error(GOSSIP_TEXT("Other columns: the tables of %1 and %2 differ in the names or order of columns, or "
-                                 "in their categories."),
-                     {name, other});
     }
     if (!isOnOwnData && own.samples != theirs.samples) {
         return error(GOSSIP_TEXT("Other data: the shipped set has %2 training samples on %1, and %4 on %3."),

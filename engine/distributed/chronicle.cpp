@@ -108,6 +108,17 @@ Orders Chronicle::orders(std::size_t skipped) const
     return {m_orders.begin() + std::ptrdiff_t(skipped), m_orders.end()};
 }
 
+bool Chronicle::isPaused() const
+{
+    const Lock lock(m_mutex);
+    for (auto order = m_orders.rbegin(); order != m_orders.rend(); ++order) {
+        if (const Flow* flow = std::get_if<Flow>(&order->what)) {
+            return *flow == Flow::pause || *flow == Flow::step;
+        }
+    }
+    return false;
+}
+
 std::uint64_t Chronicle::digest() const
 {
     const Lock lock(m_mutex);

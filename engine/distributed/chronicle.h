@@ -36,6 +36,7 @@ public:
     Result<void> add(Order order);
     /// In the order of being added, but for the first so many.
     [[nodiscard]] Orders orders(std::size_t skipped = 0) const;
+    [[nodiscard]] bool isPaused() const;
     /// The same for who has the same orders.
     [[nodiscard]] std::uint64_t digest() const;
 

@@ -100,6 +100,9 @@ void Courier::flush(Host& host, const Turn& turn)
             continue;
         }
         Link& link = m_links[host.process];
+        turn.cluster.network().add(
+            {.from = message.from, .to = message.to, .bytes = message.payloadBytes + kHeaderBytes});
+        turn.cluster.network().addBytes(message.from, message.payloadBytes + kHeaderBytes);
         link.given += message.weight.value();
         const ModelMessage& kept = link.unsettled[++link.sent] = std::move(message);
         m_post.send(host.process, Push{link.sent, link.unsettled.begin()->first, Codec::headOf(kept)}, Lane::bulk,
@@ -247,7 +250,7 @@ WeightAccount accountOf(const std::map<ProcessId, Balance>& balances)
     WeightAccount account{.vanished = 1.0};
     for (const auto& [process, balance] : balances) {
         account.living += balance.held;
-        account.givenUp += balance.gone;
+        (balance.gone < 0.0 ? account.vanished : account.givenUp) += balance.gone;  // taken back from a predecessor
         account.vanished -= balance.initial;
         for (const auto& [other, given] : balance.given) {
             (balances.contains(other) ? account.inFlight : account.vanished) += given;

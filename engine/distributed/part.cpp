@@ -172,7 +172,12 @@ Refusal Part::take(const transport::Contact& from, const Text& text, const Body&
     const auto* report = std::get_if<Report>(&text);
     const auto* look = std::get_if<Look>(&text);
     Refusal refusal = nullptr;
-    if (report && observes) {
+    if (report && observes && report->phase == Phase::left) {
+        m_observers.erase(from.process);
+    } else if (report && observes) {
+        if (from.roles.controller) {  // after all were resumed, it is ahead by what they have lost
+            catchUpWith(*report);
+        }
         Partner& observer = m_observers[from.process];
         observer.heardS = steadyS();
         observer.report.stampS = report->stampS;
@@ -202,7 +207,7 @@ void Part::tick(const std::map<ProcessId, transport::Contact>& contacts)
     }
     const double nowS = steadyS();
     const auto isGone = [&](ProcessId process, const Partner& partner) {
-        return !contacts.contains(process) || nowS - partner.heardS > spec().silentS;
+        return !contacts.contains(process) || nowS - partner.heardS > spec().deadAfterS;
     };
     for (int number = 0; number < int(m_hosts.size()); ++number) {
         const Partner& host = m_hosts[std::size_t(number)];
@@ -239,6 +244,9 @@ void Part::change(int number, PcState state)
         }
     });
     m_gallery->forget(host.process);
+    if (isObserver()) {  // else a run that nobody is left in would seem to reach its end
+        m_run->scheduler.haltClock(std::ranges::none_of(m_hosts, &Partner::isUp));
+    }
     m_toldLiving.clear();
     if (isNews) {
         m_run->listener.onEvent(

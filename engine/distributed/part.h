@@ -121,6 +121,7 @@ private:
     [[nodiscard]] bool isSound(int host, const Report& report) const;
     [[nodiscard]] bool isSound(int host, const Details& details) const;
     void hear(int host, ProcessId from, const Report& report) REQUIRES(m_mutex);
+    bool catchUpWith(const Report& report) REQUIRES(m_mutex);
     void keepTime(Partner& host) REQUIRES(m_mutex);
     void count(Partner& host, const Details& details) REQUIRES(m_mutex);
     void retell(const Details& details) REQUIRES(m_mutex);

@@ -33,11 +33,6 @@ void appendSome(std::vector<Item>& kept, const std::vector<Item>& more)
                 more.begin() + std::ptrdiff_t(std::min(more.size(), kMostNews - kept.size())));
 }
 
-std::uint64_t grownBy(std::uint64_t before, std::uint64_t now)
-{
-    return now - std::min(before, now);
-}
-
 }  // namespace
 
 // --- telling ---
@@ -198,18 +193,23 @@ void Part::hear(int number, ProcessId from, const Report& report)
 }
 
 /// Nobody's clock stays behind what another's has shown; but orders come first, each at its own time.
+bool Part::catchUpWith(const Report& report)
+{
+    obeyOrders();
+    const bool may =
+        report.orders == m_chronicle->digest() && isTime(report.timeS) && m_run->scheduler.end() == ClusterEnd::none;
+    if (may) {
+        m_run->scheduler.catchUp(report.timeS);
+    }
+    return may;
+}
+
 void Part::keepTime(Partner& host)
 {
     const Report& report = host.report;
-    LiveScheduler& scheduler = m_run->scheduler;
-    obeyOrders();
-    if (report.orders != m_chronicle->digest() || scheduler.end() != ClusterEnd::none) {
-        return;
-    }
-    scheduler.catchUp(report.timeS);
-    if (report.echoS && report.phase == Phase::running && m_phase == Phase::running) {
+    if (catchUpWith(report) && report.echoS && report.phase == Phase::running && m_phase == Phase::running) {
         const double oneWayS = std::abs(host.heardS - *report.echoS) / 2;
-        host.clocks.emplace_back(oneWayS, report.timeS + oneWayS - scheduler.now());
+        host.clocks.emplace_back(oneWayS, report.timeS + oneWayS - m_run->scheduler.now());
         if (host.clocks.size() > kClocksKept) {
             host.clocks.pop_front();
         }
@@ -230,11 +230,11 @@ void Part::count(Partner& host, const Details& details)
     Network& network = cluster().network();
     for (const ExchangeRow& now : details.exchanges) {
         const ExchangeRow& was = rows[{now.from, now.to}];
-        network.add({now.from, now.to, grownBy(was.sent, now.sent), grownBy(was.delivered, now.delivered),
-                     grownBy(was.lost, now.lost), grownBy(was.bytes, now.bytes)});
+        network.add({now.from, now.to, now.sent - was.sent, now.delivered - was.delivered, now.lost - was.lost,
+                     now.bytes - was.bytes});
     }
     for (std::size_t node = 0; node < details.bytesByNode.size(); ++node) {
-        network.addBytes(int(node), grownBy(before.bytesByNode[node], details.bytesByNode[node]));
+        network.addBytes(int(node), details.bytesByNode[node] - before.bytesByNode[node]);
     }
 }
 

@@ -3,7 +3,10 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <array>
+#include <cmath>
+#include <filesystem>
 
 namespace gossip {
 
@@ -49,6 +52,28 @@ std::vector<std::string> ClusterStatus::present() const
         }
     }
     return names;
+}
+
+Result<void> needWholeRun(const Scenario& scenario, const std::string& folder)
+{
+    std::error_code ignored;
+    if (scenario.clock == Clock::distributed && std::filesystem::exists(folder + "/checkpoint", ignored)) {
+        return error(
+            GOSSIP_TEXT(
+                "%1 holds only one PC's part of a run. Take the folder of the window or of gossiplab-cli observe."),
+            {folder});
+    }
+    return {};
+}
+
+std::optional<Message> lateNote(const Scenario& scenario, double firstS)
+{
+    if (scenario.clock != Clock::distributed || firstS <= scenario.evaluation.everyS) {
+        return std::nullopt;
+    }
+    return Message{GOSSIP_TEXT("Recording began %1 s into the run: the goal may have been reached earlier, and PCs may "
+                               "have failed before."),
+                   {std::to_string(std::llround(std::ceil(firstS)))}};
 }
 
 std::string toJson(const std::vector<PcStatus>& pcs)

@@ -144,7 +144,7 @@ Document ofRun(const RunView& run, const Options& options)
                               .data = dataOf(scenario, options),
                               .versions = run.files.versions,
                               .machine = run.files.machine,
-                              .line = lineOf(scenario, "run"),
+                              .line = lineOf(scenario, startingCommand(scenario)),
                               .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
     add(document, limitsOf({.scenario = scenario, .run = &run, .isSynthetic = isSynthetic(scenario, options)}));
     return document;

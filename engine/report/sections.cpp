@@ -3,6 +3,7 @@
 
 #include <gossip/catalogue.h>
 #include <gossip/findings.h>
+#include <gossip/station.h>
 #include <gossip/traffic.h>
 
 #include <algorithm>
@@ -81,6 +82,9 @@ Result<RunView> readRun(const std::string& folder)
         return error(GOSSIP_TEXT("%1 holds a run that broke off before anything was recorded; there is nothing to "
                                  "report."),
                      {folder});
+    }
+    if (Result<void> whole = needWholeRun(files->scenario, folder); !whole) {
+        return whole.error();
     }
     RunView run{.folder = folder, .files = std::move(*files), .inspection = readInspection(folder), .effects = {}};
     run.effects = effectsOf(run.files);

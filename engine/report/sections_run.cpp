@@ -8,6 +8,7 @@
 #include <gossip/catalogue.h>
 #include <gossip/dashes.h>
 #include <gossip/findings.h>
+#include <gossip/station.h>
 #include <gossip/traffic.h>
 
 #include <utility>
@@ -125,7 +126,7 @@ Table measureTable(const RunView& run)
     const MetricsRow& last = run.last();
     const auto atGoal = run.atGoal();
     const Message clock{scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time; confirmed by the next test")
-                                                           : GOSSIP_TEXT("time of this PC; confirmed by the next test"),
+                                                           : GOSSIP_TEXT("real time; confirmed by the next test"),
                         {}};
     std::vector<Table::Row> rows;
     if (run.goal() > 0.0) {
@@ -173,6 +174,9 @@ std::vector<Message> answerOf(const RunView& run)
                                    .accuracy = run.accuracy(),
                                    .isVirtual = scenario.clock == Clock::simulated}));
     }
+    if (const auto late = lateNote(scenario, run.files.records.front().metrics.timeS)) {
+        findings.push_back({*late, true});
+    }
     const auto add = [&findings](std::optional<Finding> finding) {
         if (finding) {
             findings.push_back(std::move(*finding));
@@ -199,10 +203,9 @@ std::vector<Fact> factsOf(const RunView& run)
     const auto atGoal = run.atGoal();
     std::vector<Fact> facts;
     if (run.goal() > 0.0) {
-        facts.push_back(
-            {{GOSSIP_TEXT("Time to %1"), {race::percentText(run.goal())}},
-             atGoal ? secondsMessage(atGoal->timeS) : Message{GOSSIP_TEXT("not reached"), {}},
-             {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : GOSSIP_TEXT("time of this PC"), {}}});
+        facts.push_back({{GOSSIP_TEXT("Time to %1"), {race::percentText(run.goal())}},
+                         atGoal ? secondsMessage(atGoal->timeS) : Message{GOSSIP_TEXT("not reached"), {}},
+                         {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
     }
     const double other = run.allReduceBytes();
     const auto sent = double(run.last().bytesSent);

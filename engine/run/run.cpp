@@ -184,6 +184,10 @@ Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
 Result<double> Run::exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,
                                      const std::string& path, ModelChoice choice)
 {
+    if (scenario.clock == Clock::distributed) {
+        return error(GOSSIP_TEXT("Of a run on several PCs a folder keeps only model.onnx. Single workers' models are "
+                                 "exported from the window that watches it."));
+    }
     Result<std::unique_ptr<Checkpoint>> checkpoint = Checkpoint::open(folder);
     if (!checkpoint) {
         return checkpoint.error();

@@ -223,9 +223,10 @@ Result<void> checkSeveralPcs(const Scenario& s)
         return error(GOSSIP_TEXT("network: between several PCs the lines are real; set latency, jitter, bandwidth, "
                                  "loss and server time to 0, and leave out traces"));
     }
-    if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs) {
-        return error(GOSSIP_TEXT("nodes.silent_s: %1 is not allowed; allowed: at least two heartbeats"),
-                     {shown(s.nodes.silentS)});
+    if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs || s.nodes.silentS > s.nodes.deadAfterS) {
+        return error(
+            GOSSIP_TEXT("nodes.silent_s: %1 is not allowed; allowed: from two heartbeats to nodes.dead_after_s"),
+            {shown(s.nodes.silentS)});
     }
     return checkHosts(s);
 }

@@ -111,6 +111,11 @@ std::string shellQuoted(const std::string& text)
     return quoted + "'";
 }
 
+std::string startingCommand(const Scenario& scenario)
+{
+    return scenario.clock == Clock::distributed ? "control --join NAME.member start" : "run";
+}
+
 std::optional<std::string> shippedCommand(const Scenario& scenario, const std::string& command)
 {
     const std::string path = sharedFolder() + "/scenarios/" + scenario.name + ".json";

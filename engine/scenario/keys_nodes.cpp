@@ -62,8 +62,8 @@ void addNodesKeys(Keys& keys)
     keys.push_back(ofSeveralPcs(compoundKey(kHostsPath, writeHosts, readHosts)));
     addNumber("nodes.min_peers", {0, kMostMembers}, &NodesSpec::minPeers);
     addNumber("nodes.heartbeat_ms", {20, 10000}, &NodesSpec::heartbeatMs);
-    addNumber("nodes.silent_s", {0.1, 600}, &NodesSpec::silentS);
-    addNumber("nodes.dead_after_s", {0.1, 86400}, &NodesSpec::deadAfterS);
+    addNumber("nodes.silent_s", {2, 600}, &NodesSpec::silentS);
+    addNumber("nodes.dead_after_s", {2, 86400}, &NodesSpec::deadAfterS);
     addNumber("nodes.inbox_models", {1, kMostMembers}, &NodesSpec::inboxModels);
     keys.push_back(ofSeveralPcs(choiceKey(
         "nodes.evaluation", {}, [](auto& s) -> auto& { return s.nodes.evaluation; })));

@@ -231,6 +231,11 @@ Result<void> Station::stop(const GoesOn& goesOn)
     return heard;
 }
 
+Result<void> Station::resume(const GoesOn& goesOn)
+{
+    return command(*m_impl, Flow::resume, goesOn);
+}
+
 Result<void> Station::disturb(const std::string& fault, const GoesOn& goesOn)
 {
     const Impl::ChroniclePtr chronicle = m_impl->chronicle();

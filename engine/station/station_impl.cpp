@@ -119,7 +119,7 @@ void Station::Impl::tellSoon()
 void Station::Impl::beat()
 {
     m_beatS = steadyS();
-    m_mesh->silentS = std::max(NodesSpec().silentS, spec().silentS);  // who comes new knows no scenario yet
+    m_mesh->silentS = spec().silentS;
     m_members = m_mesh->list().members;
     m_closedDoors = m_mesh->closedDoors();
     m_own.figures.residentBytes = platform::processUse().residentBytes;
@@ -300,6 +300,16 @@ ClusterStatus Station::Impl::status() const
     status.isRunning = m_chronicle && std::ranges::any_of(status.pcs, [](const PcStatus& pc) {
                            return pc.figures.state == PcState::running || pc.figures.state == PcState::preparing;
                        });
+    if (status.isRunning && m_chronicle->isPaused()) {
+        status.problems.push_back(
+            {GOSSIP_TEXT("The run is paused. Let it go on in the window, or by gossiplab-cli control resume."), {}});
+    }
+    if (m_mesh->port() == 0 && !status.isRunning && m_part && m_part->phase() == Phase::running) {
+        status.problems.push_back(
+            {GOSSIP_TEXT(
+                 "No PC that answers is in the run any more. Start their nodes with --resume, or end the recording."),
+             {}});
+    }
     if (!m_closedDoors.empty()) {
         status.problems.push_back({GOSSIP_TEXT("%1 is not let in at %2: it was revoked, its time is over, or that is "
                                                "another cluster. Ask the owner for a new invitation."),

@@ -54,7 +54,10 @@ Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
         if (!address) {
             return address.error();
         }
+        const double turnS =
+            kHeartbeatS * double(mesh->m_dials.size());  // the first that answers knows the others' keys
         mesh->m_dials[*address].isGiven = true;
+        mesh->m_dials[*address].nextS = steadyS() + std::min(turnS, 2.0);
     }
     if (options.beacon) {
         mesh->m_beacon.emplace(options.interface);
@@ -97,8 +100,10 @@ void Mesh::wake()
 bool Mesh::isOpen(const Channel& channel) const
 {
     constexpr double kOfBulk = 5.0;
-    return !channel.isBroken &&
-           steadyS() - channel.heardS < silentS * (channel.peer.lane == Lane::bulk ? kOfBulk : 1.0);
+    constexpr double kOfHandshakes = 2.0;
+    return !channel.isBroken && steadyS() - channel.heardS < silentS * (channel.peer.lane == Lane::bulk ? kOfBulk
+                                                                        : channel.peer.process == 0     ? kOfHandshakes
+                                                                                                        : 1.0);
 }
 
 void Mesh::send(ProcessId to, Lane lane, Letter letter)
@@ -194,6 +199,12 @@ void Mesh::read(Socket& socket, std::vector<Arrival>& arrivals)
             return;
         }
         Channel& channel = channelOf(socket, frames);
+        for (auto& [place, other] : m_channels) {  // on a full line heartbeats wait behind what shows life as well
+            if (other.peer.process == channel.peer.process && other.peer.lane < channel.peer.lane &&
+                other.peer.process != 0) {
+                other.heardS = steadyS();
+            }
+        }
         auto taken = channel.take(frames.back().bytes(), largestBody, m_buffers);
         if (const auto* signal = std::get_if<Signal>(&taken)) {
             hear(channel, *signal);

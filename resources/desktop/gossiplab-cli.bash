@@ -45,7 +45,7 @@ _gossiplab_cli()
         list) COMPREPLY=($(compgen -W "protocols models topologies datasets" -- "$cur")) ;;
         lesson) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "check answers worksheet guesses" -- "$cur")) || _filedir ;;
         net) [[ $cword -eq 2 ]] && COMPREPLY=($(compgen -W "init invite revoke" -- "$cur")) ;;
-        control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start stop fault status" -- "$cur")) || _filedir json ;;
+        control) [[ $prev != start ]] && COMPREPLY=($(compgen -W "start resume stop fault status" -- "$cur")) || _filedir json ;;
         cost | diagnostics) _filedir -d ;;
         data | predict | report | export | show) _filedir ;;
     esac

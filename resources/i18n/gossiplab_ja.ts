@@ -3471,10 +3471,6 @@
         <translation>仮想時間。次の測定でも目標以上</translation>
     </message>
     <message>
-        <source>time of this PC; confirmed by the next test</source>
-        <translation>このPCの時間。次の測定でも目標以上</translation>
-    </message>
-    <message>
         <source>headers and repeats included</source>
         <translation>見出し部分と再送を含む</translation>
     </message>
@@ -3509,10 +3505,6 @@
     <message>
         <source>virtual time</source>
         <translation>仮想時間</translation>
-    </message>
-    <message>
-        <source>time of this PC</source>
-        <translation>このPCの時間</translation>
     </message>
     <message>
         <source>%1 of all-reduce (computed)</source>
@@ -4771,10 +4763,6 @@
         <translation>network: 複数台のPCでは実際の回線を使います。遅延、ゆらぎ、帯域、損失、サーバーの処理時間は 0 にし、実測の表は外してください</translation>
     </message>
     <message>
-        <source>nodes.silent_s: %1 is not allowed; allowed: at least two heartbeats</source>
-        <translation>nodes.silent_s: %1 は使えません。生存確認の間隔の2倍以上にしてください</translation>
-    </message>
-    <message>
         <source>Waiting for the other PCs was given up.</source>
         <translation>ほかのPCを待つのをやめました。</translation>
     </message>
@@ -4889,6 +4877,34 @@
     <message>
         <source>Cannot listen on %1: %2. A second node on the same PC needs another --port.</source>
         <translation>%1 で待ち受けできません: %2。同じPCの2つ目の node には、別の --port が必要です。</translation>
+    </message>
+    <message>
+        <source>%1 holds only one PC&apos;s part of a run. Take the folder of the window or of gossiplab-cli observe.</source>
+        <translation>%1 には、PC 1台分の記録しかありません。ウィンドウか gossiplab-cli observe が書いたフォルダーを使ってください。</translation>
+    </message>
+    <message>
+        <source>Recording began %1 s into the run: the goal may have been reached earlier, and PCs may have failed before.</source>
+        <translation>記録は実験の %1 秒目から始まっています。それより前に、目標に届いていたり、PCが故障していたりした可能性があります。</translation>
+    </message>
+    <message>
+        <source>real time; confirmed by the next test</source>
+        <translation>実時間。次の測定でも目標以上</translation>
+    </message>
+    <message>
+        <source>Of a run on several PCs a folder keeps only model.onnx. Single workers&apos; models are exported from the window that watches it.</source>
+        <translation>複数台のPCでの実験では、フォルダーに残るのは model.onnx だけです。計算機ごとのモデルは、実験を見ているウィンドウから書き出してください。</translation>
+    </message>
+    <message>
+        <source>nodes.silent_s: %1 is not allowed; allowed: from two heartbeats to nodes.dead_after_s</source>
+        <translation>nodes.silent_s: %1 は使えません。生存確認の間隔の2倍から nodes.dead_after_s までにしてください</translation>
+    </message>
+    <message>
+        <source>The run is paused. Let it go on in the window, or by gossiplab-cli control resume.</source>
+        <translation>実験は一時停止中です。ウィンドウか gossiplab-cli control resume で再開できます。</translation>
+    </message>
+    <message>
+        <source>No PC that answers is in the run any more. Start their nodes with --resume, or end the recording.</source>
+        <translation>この実験を続けているPCから応答がありません。各PCの node を --resume を付けて起動するか、記録を終えてください。</translation>
     </message>
 </context>
 <context>

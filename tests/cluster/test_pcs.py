@@ -112,6 +112,9 @@ class Failures(unittest.TestCase):
             summary = c.finish()
             self.assertEqual(summary["final"]["workers_alive"], 5)
             self.assertGreater(summary["sum_weights"]["vanished"], 0)
+            self.assertGreater(json.loads(c.call("cost", "seen", "--json"))["outage_seconds"], 0.5)
+            self.assertIn("one PC's part", c.call("cost", str(next((c.folder / "C").glob("untitled*"))), code=2))
+            c.says("seen", "Recording began")
             c.observe("afterwards")
             self.assertEqual(c.result("afterwards")["sum_weights"], summary["sum_weights"])
             self.assertLess(summary["final"]["consensus_distance"], 1e-2)  # they were given a model
@@ -122,8 +125,12 @@ class Failures(unittest.TestCase):
             c.start(LEARNING, "checkpoint.every_s=0.2")
             learnt = c.records("A", above("worker_accuracy_min", 0.85), "learning")
             c.records("B", above("time_s", float(learnt["time_s"]) + 1.5), "a checkpoint")
+            c.observe("before")
+            c.alive("before", 6)
             c.kill("A")
             c.kill("B")
+            c.says("before", "--resume")
+            c.kill("before")
             c.node("A", "--resume")
             c.node("B", "--resume")
             c.observe()
@@ -148,8 +155,6 @@ class Failures(unittest.TestCase):
             c.observe()
             c.alive("seen", 3)
             self.assertAlmostEqual(c.finish()["sum_weights"]["living"], 1, 12)
-            c.says("A", "stopped by hand")
-            self.assertGreater(json.loads(c.call("cost", str(next((c.folder / "A").glob("untitled*"))), "--json"))["outage_seconds"], seconds)
         self.memory = before, grown
 
 

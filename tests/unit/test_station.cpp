@@ -180,7 +180,7 @@ private Q_SLOTS:
     void aScenarioIsRefusedWithTheKeyThatCannotBe()
     {
         for (const std::string setting :
-             {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=0.5",
+             {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=40",
               R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})", R"(nodes.hosts={"A": [0, 1, 2, 4]})",
               R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
             QVERIFY2(spread(endless({setting}), {"A", "B"}).error().str().starts_with(setting.substr(0, 7)),
@@ -374,7 +374,7 @@ private Q_SLOTS:
             const Plant plant;
             const NodeThread a(plant.file("A"), {});
             const auto owner = plant.owner({a.address});
-            QVERIFY(owner->start(endless({"nodes.min_peers=1", "nodes.dead_after_s=1", "stop={\"steps\": 1e12}"}),
+            QVERIFY(owner->start(endless({"nodes.min_peers=1", "nodes.dead_after_s=2", "stop={\"steps\": 1e12}"}),
                                  kAlways));
             const auto run = std::move(*owner->observe(nullptr, {}, {.folder = plant.net + "/seen"}));
             Insider rogue(plant.file("B"), a, 0);

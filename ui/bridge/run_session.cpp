@@ -257,6 +257,7 @@ void RunSession::tell(gossip::RunFiles past, gossip::RunState end)
 
 void RunSession::poll()
 {
+    const bool isFirst = !m_latest.now.disturbances;
     const bool over = m_run->hasEnded();  // asked before draining: nothing can come after what we drain now
     m_run->drain(m_latest);
     if (std::exchange(m_hasPast, false)) {
@@ -267,6 +268,9 @@ void RunSession::poll()
         past.events = std::exchange(now.news.events, {});
         tell(std::move(past), gossip::RunState::running);
         m_latest = std::move(now);
+    }
+    if (const auto late = isFirst ? gossip::lateNote(m_scenario, m_latest.now.timeS) : std::nullopt) {
+        Q_EMIT failed(engineText(*late));
     }
     m_left.take(m_latest.now, gossip::TimeLeft::Clock::now());
     if (m_latest.now.state == gossip::RunState::paused) {

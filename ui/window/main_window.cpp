@@ -31,6 +31,8 @@
 #include "ui/window/scenario_files.h"
 #include "ui/window/status_line.h"
 
+#include <gossip/command_line.h>
+
 #include <QApplication>
 #include <QClipboard>
 #include <QCloseEvent>
@@ -188,7 +190,8 @@ void MainWindow::copyCommand()
     const gossip::Scenario scenario = !ran                                ? m_lab->document()->scenario()
                                       : m_runPage->edits()->isDisturbed() ? m_lab->run()->live()->recordedScenario()
                                                                           : m_lab->run()->scenario();
-    const QString line = commandLine(scenario, m_lab->document()->path());
+    const QString line =
+        commandLine(scenario, m_lab->document()->path(), QString::fromStdString(gossip::startingCommand(scenario)));
     QGuiApplication::clipboard()->setText(line);
     m_messages->offer(
         line.size() <= kLongestShown

@@ -22,4 +22,7 @@ std::optional<std::string> shippedCommand(const Scenario& scenario, const std::s
 /// \param path  file that the scenario was opened from or saved to; may be empty
 std::string commandLine(const Scenario& scenario, const std::string& path, const std::string& command);
 
+/// The command that runs it once: "run", unless it is for several PCs.
+std::string startingCommand(const Scenario& scenario);
+
 }  // namespace gossip

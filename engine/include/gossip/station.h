@@ -67,6 +67,11 @@ struct ClusterStatus {
 /// As cluster.json in a run folder has them.
 std::string toJson(const std::vector<PcStatus>& pcs);
 
+/// Fails for the run folder of a node, whose figures are those of one PC and would be taken for the whole run's.
+Result<void> needWholeRun(const Scenario& scenario, const std::string& folder);
+/// What has to be said of a recording whose first row is at \p firstS; empty: it began with the run.
+std::optional<Message> lateNote(const Scenario& scenario, double firstS);
+
 struct StationOptions {
     std::string memberFile;
     std::vector<std::string> peers = {};  ///< HOST[:PORT] of nodes; one is enough, it tells of the others
@@ -103,8 +108,9 @@ public:
     /// Has the nodes read their data, agree on classes, shapes and scaling, and begin. Fails with what differs.
     /// \param scenario  of any clock. With a dataset.path each node learns from its own data; the path is not sent.
     Result<void> start(const Scenario& scenario, const GoesOn& goesOn);
-    /// These two wait until the nodes that are there have heard.
+    /// These three wait until the nodes that are there have heard.
     Result<void> stop(const GoesOn& goesOn);
+    Result<void> resume(const GoesOn& goesOn);                             ///< after a pause
     Result<void> disturb(const std::string& fault, const GoesOn& goesOn);  ///< JSON, as in a timeline
 
     /// The newest run, as a Run without workers of its own: it records, evaluates on \p dataset and writes as any.
