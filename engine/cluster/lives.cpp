@@ -254,9 +254,10 @@ std::vector<int> Lives::peersToAsk(int rejoiner) const
 std::optional<int> Lives::nextPeerToAsk(Replica& rejoiner)
 {
     // A failed connection is noticed at once, so only peers that could answer are asked.
-    const auto isInVain = [this, id = rejoiner.id, &asked = rejoiner.asked](int peer) {
-        return std::ranges::count(asked, peer) > 0 || !m_nodes.at(peer).isLiving() ||
-               !m_nodes.network.connected(id, peer);
+    const auto isInVain = [&](int peer) {
+        rejoiner.mutex.isHeld();
+        return std::ranges::count(rejoiner.asked, peer) > 0 || !m_nodes.at(peer).isLiving() ||
+               !m_nodes.network.connected(rejoiner.id, peer);
     };
     std::vector<int> candidates = peersToAsk(rejoiner.id);
     std::erase_if(candidates, isInVain);

@@ -103,10 +103,10 @@ void Part::report(const std::map<ProcessId, transport::Contact>& contacts, bool 
         return;
     }
     Report told = ownReport();
-    const auto send = [&told, &post = m_post](ProcessId to, const Partner& partner) {
+    const auto send = [&](ProcessId to, const Partner& partner) REQUIRES(m_mutex) {
         told.echoS =
             partner.heardS > 0.0 ? std::optional(partner.report.stampS + told.stampS - partner.heardS) : std::nullopt;
-        post.send(to, told);
+        m_post.send(to, told);
     };
     for (const auto& [process, contact] : contacts) {
         if (const auto host = m_chronicle->hostNamed(contact.name);
