@@ -4820,7 +4820,7 @@
     </message>
     <message>
         <source>Taking part in %1 with %2 of %3 workers; writing to %4</source>
-        <translation>%1 に参加します（計算機 %3 台のうち %2 台）。書き込み先: %4</translation>
+        <translation>%1 に参加します（計算機 %3 台のうち %2 台）。書き込み先：%4</translation>
     </message>
     <message>
         <source>%1 has no worker in this run, and waits for the next.</source>
@@ -4828,7 +4828,7 @@
     </message>
     <message>
         <source>Connections or messages were refused: %1</source>
-        <translation>接続またはメッセージを拒否しました: %1</translation>
+        <translation>接続またはメッセージを拒否しました：%1</translation>
     </message>
     <message>
         <source>The list of members is damaged, or not signed by the cluster&apos;s owner.</source>
@@ -4844,7 +4844,7 @@
     </message>
     <message>
         <source>&quot;%1&quot; is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800</source>
-        <translation>「%1」はアドレスではありません。192.168.1.20:47800 のように、ホストか、ホスト:ポートの形で指定してください</translation>
+        <translation>「%1」はアドレスではありません。192.168.1.20:47800 のように、HOST か HOST:PORT の形で指定してください</translation>
     </message>
     <message>
         <source>%1 is not the folder of a cluster&apos;s owner: it has no readable owner.key.</source>
@@ -4868,7 +4868,7 @@
     </message>
     <message>
         <source>Nobody was invited as %1; invited are: %2</source>
-        <translation>%1 という名前の招待はありません。招待済み: %2</translation>
+        <translation>%1 という名前の招待はありません。招待済み：%2</translation>
     </message>
     <message>
         <source>This system&apos;s ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to.</source>
@@ -4876,7 +4876,7 @@
     </message>
     <message>
         <source>Cannot listen on %1: %2. A second node on the same PC needs another --port.</source>
-        <translation>%1 で待ち受けできません: %2。同じPCの2つ目の node には、別の --port が必要です。</translation>
+        <translation>%1 で待ち受けできません：%2。同じPCの2つ目の node には、別の --port が必要です。</translation>
     </message>
     <message>
         <source>%1 holds only one PC&apos;s part of a run. Take the folder of the window or of gossiplab-cli observe.</source>
@@ -6231,7 +6231,7 @@
     </message>
     <message>
         <source>only if none is found, e.g. 192.168.1.20</source>
-        <translation>見つからないときだけ（例: 192.168.1.20）</translation>
+        <translation>見つからないときだけ（例：192.168.1.20）</translation>
     </message>
     <message>
         <source>PCs in the same LAN are found without it. Elsewhere one address is enough: that PC tells of the others.</source>

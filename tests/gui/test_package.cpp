@@ -120,9 +120,9 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     QTest::addColumn<QString>("help");
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
-    for (const char* command :
-         {"run", "race", "sweep", "list", "cost", "report", "data", "predict", "export", "show", "lesson", "bench"}) {
-        commands += cli({QLatin1String(command), QStringLiteral("--help")}).out;
+    for (const char* command : {"run", "race", "sweep", "list", "cost", "report", "data", "predict", "export", "show",
+                                "lesson", "net invite", "node", "observe", "control", "bench"}) {
+        commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {
         const QString folder = installed("share/man/") + QLatin1String(language) + QLatin1String("man1/");
@@ -157,7 +157,8 @@ void TestPackage::completionAsksTheProgram()
         return shell(script.arg(library, line), m_folder.path()).out.trimmed();
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
-             QStringLiteral("run race sweep list cost report data predict export show lesson diagnostics bench"));
+             QStringLiteral("run race sweep list cost report data predict export show lesson net node observe control "
+                            "diagnostics bench"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli race straggler --protocols gosgd,elast")),

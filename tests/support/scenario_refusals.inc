@@ -28,7 +28,7 @@ row("unknown key", R"({"stop": {"whenever": 3}})",
     "stop.whenever: this key is not known; allowed: epochs, seconds, steps, target_accuracy");
 row("a path as a key", R"({"workload_options": {}, "stop.epochs": 1})",
     "stop.epochs: this key is not known; allowed: schema_version, name, title, description, seed, workload, workload_options, dataset, "
-    "model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, scenes, clock, stop, recording, evaluation, checkpoint");
+    "model, training, workers, protocol, protocol_overrides, topology, topology_changes, network, faults, scenes, clock, stop, recording, evaluation, checkpoint, nodes");
 row("section is no object", R"({"training": 3})", "training: 3 is not an object; allowed: keys and values in braces");
 row("version", R"({"schema_version": 2})", "schema_version: 2 is not allowed; allowed: 1 to 1");
 row("below the range", R"({"training": {"batch": 0}})", "training.batch: 0 is not allowed; allowed: 1 to 4096");
@@ -80,7 +80,7 @@ row("a number too large", R"({"workers": {"count": 2}, "workload_options": {"sta
     "workload_options.start[1]: 10000 is not allowed; allowed: -1000 to 1000");
 row("too many pictures", R"({"training": {"batch": 4096}, "protocol": {"id": "pooled", "batch_multiple": 5}})",
     "protocol.batch_multiple: 5 times a batch of 4096 does not fit; allowed: at most 16384 pictures a step");
-row("unknown clock", R"({"clock": "sundial"})", "clock: \"sundial\" is not allowed; allowed: live, simulated");
+row("unknown clock", R"({"clock": "sundial"})", "clock: \"sundial\" is not allowed; allowed: live, simulated, distributed");
 row("steps without time", R"({"clock": "simulated", "workers": {"step_ms": 0}})",
     "workers.step_ms: 0 is not allowed on the simulated clock, where steps take time; allowed: 0.001 to 60000, or \"measure\"");
 row("precision", R"({"training": {"precision": "f16"}})", "training.precision: \"f16\" is not allowed; allowed: f32, bf16, auto");
