@@ -206,10 +206,11 @@ void TestPackage::theDebianPackageIsWithoutFault()
     if (QStandardPaths::findExecutable(QStringLiteral("lintian")).isEmpty()) {
         QSKIP("lintian is not installed");
     }
-    const Ended packed = runProgram(QStringLiteral("cpack"),
-                                    words("-G DEB -B") << installed("package") << QStringLiteral("--config")
-                                                       << QStringLiteral(GOSSIP_BIN_DIR "/../CPackConfig.cmake"));
-    QVERIFY2(packed.code == 0, qPrintable(packed.err + packed.out));
+    // Not by runProgram(): on a busy machine packing takes longer than that waits.
+    const int packed = QProcess::execute(QStringLiteral("cpack"),
+                                         words("-G DEB -B") << installed("package") << QStringLiteral("--config")
+                                                            << QStringLiteral(GOSSIP_BIN_DIR "/../CPackConfig.cmake"));
+    QCOMPARE(packed, 0);
     const QStringList packages = QDir(installed("package")).entryList({QStringLiteral("gossiplab_*.deb")});
     QCOMPARE(packages.size(), 1);
     const Ended judged = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on error,warning")
