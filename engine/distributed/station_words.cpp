@@ -71,8 +71,8 @@ std::optional<Message> lateNote(const Scenario& scenario, double firstS)
     if (scenario.clock != Clock::distributed || firstS <= scenario.evaluation.everyS) {
         return std::nullopt;
     }
-    return Message{GOSSIP_TEXT("Recording began %1 s into the run: the goal may have been reached earlier, and PCs may "
-                               "have failed before."),
+    return Message{GOSSIP_TEXT("Recording began %1 s into the run: the goal may have been reached earlier, and what "
+                               "PCs that failed before had sent is not counted."),
                    {std::to_string(std::llround(std::ceil(firstS)))}};
 }
 

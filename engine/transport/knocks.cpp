@@ -10,21 +10,38 @@
 
 namespace gossip::transport {
 
-void Knocks::take(const Socket::Event& event, bool isOfMember)
+void Knocks::take(const Socket::Event& event)
 {
-    constexpr int kFailures =
-        ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL | ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL | ZMQ_EVENT_HANDSHAKE_FAILED_AUTH;
-    // Of what is not even ZeroMQ nothing is told but its end.
-    const bool wasRubbish = event.kind == ZMQ_EVENT_DISCONNECTED && !m_hasJustFailed && !isOfMember && m_handshakes > 0;
-    m_hasJustFailed = (event.kind & kFailures) != 0;
+    constexpr int kOutcomes = ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL |
+                              ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL | ZMQ_EVENT_HANDSHAKE_FAILED_AUTH;
+    constexpr std::size_t kMostUnknown = std::size_t{4} * kMostMembers;
     if (event.kind == ZMQ_EVENT_ACCEPTED) {
-        if (constexpr int kMostAtOnce = 4 * kMostMembers; ++m_handshakes > kMostAtOnce) {
+        ++m_handshakes;
+        m_unknown.insert(event.value);
+        if (m_unknown.size() > kMostUnknown) {
             cutConnection(event.value);  // else strangers could take all descriptors, and the run's files with them
         }
-    } else if (wasRubbish || m_hasJustFailed || event.kind == ZMQ_EVENT_HANDSHAKE_SUCCEEDED) {
-        m_handshakes = std::max(0, m_handshakes - 1);
+    } else if (event.kind == ZMQ_EVENT_DISCONNECTED) {
+        m_unknown.erase(event.value);
+    } else if ((event.kind & kOutcomes) != 0 && m_handshakes > 0) {
+        --m_handshakes;
     }
-    if ((wasRubbish || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) && m_recent++ == 0) {
+    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
+        count();
+    }
+}
+
+/// Of what is not even ZeroMQ nothing is told but its end.
+void Knocks::conclude()
+{
+    for (; m_handshakes > m_unknown.size(); --m_handshakes) {
+        count();
+    }
+}
+
+void Knocks::count()
+{
+    if (m_recent++ == 0) {
         m_sinceS = steadyS();
     }
 }

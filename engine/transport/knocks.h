@@ -4,6 +4,7 @@
 #include "transport/socket.h"
 
 #include <cstdint>
+#include <set>
 
 namespace gossip::transport {
 
@@ -11,15 +12,20 @@ namespace gossip::transport {
 /// A member that knows only an address has to try keys, and excuses that soon after.
 class Knocks {
 public:
-    /// \param isOfMember  the event is about a connection that was let in
-    void take(const Socket::Event& event, bool isOfMember);
+    void take(const Socket::Event& event);
+    /// All events so far were taken.
+    void conclude();
+    /// A member has spoken on that connection.
+    void letIn(int descriptor) { m_unknown.erase(descriptor); }
     void excuse(std::uint64_t tries);
     /// Since the last call, of those whose time for an excuse is over.
     std::uint64_t takeUnexcused();
 
 private:
-    int m_handshakes = 0;  ///< under way
-    bool m_hasJustFailed = false;
+    void count();
+
+    std::set<int> m_unknown;       ///< descriptors of open connections on which no member has spoken
+    std::size_t m_handshakes = 0;  ///< of whose outcome nothing was told
     std::uint64_t m_recent = 0;
     double m_sinceS = 0.0;
 };

@@ -193,6 +193,9 @@ void Mesh::read(Socket& socket, std::vector<Arrival>& arrivals)
     while (const std::optional<Socket::Event> event = socket.nextEvent()) {
         notice(socket, *event);
     }
+    if (&socket == &m_door) {
+        m_knocks.conclude();
+    }
     for (int left = kMostAtOnce; left > 0; --left) {
         const std::vector<Frame> frames = socket.receive();
         if (frames.empty()) {
@@ -233,6 +236,7 @@ Channel& Mesh::channelOf(Socket& socket, const std::vector<Frame>& frames)
     beat(channel);
     channel.descriptor =
         channel.isBroken ? -1 : frames.back().descriptor();  // of one that has ended, it may be another's
+    m_knocks.letIn(channel.descriptor);
     return channel;
 }
 
@@ -277,8 +281,7 @@ void Mesh::notice(Socket& socket, const Socket::Event& event)
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE) {
         ++refused["replayed"];
     } else if (isDoor || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
-        m_knocks.take(event, std::ranges::any_of(
-                                 m_channels, [&](const auto& each) { return each.second.descriptor == event.value; }));
+        m_knocks.take(event);
     }
     if (event.kind == ZMQ_EVENT_DISCONNECTED || (event.kind == ZMQ_EVENT_CLOSED && !isDoor)) {
         for (auto& [place, channel] : m_channels) {

@@ -4883,8 +4883,8 @@
         <translation>%1 には、PC 1台分の記録しかありません。ウィンドウか gossiplab-cli observe が書いたフォルダーを使ってください。</translation>
     </message>
     <message>
-        <source>Recording began %1 s into the run: the goal may have been reached earlier, and PCs may have failed before.</source>
-        <translation>記録は実験の %1 秒目から始まっています。それより前に、目標に届いていたり、PCが故障していたりした可能性があります。</translation>
+        <source>Recording began %1 s into the run: the goal may have been reached earlier, and what PCs that failed before had sent is not counted.</source>
+        <translation>記録は実験の %1 秒目から始まっています。それより前に、目標に届いていた可能性があります。それまでに故障したPCの通信量は数えていません。</translation>
     </message>
     <message>
         <source>real time; confirmed by the next test</source>

@@ -277,13 +277,14 @@ class Long(unittest.TestCase):
     def test_24_processes(self):
         names = [f"pc{number:02}" for number in range(24)]
         with Cluster(names) as c:
-            c.start(VECTORS, "workers.count=24", "workers.step_ms=50", "evaluation.every_s=2", "stop.seconds=15")
+            c.start(VECTORS, "workers.count=24", "workers.step_ms=50", "evaluation.every_s=2", "recording.every_s=1", "stop.steps=4800")
             c.observe()
             summary = c.result()
             self.assertEqual(summary["final"]["workers_alive"], 24)
             self.assertLess(summary["final"]["consensus_distance"], 1e-3)
             self.assertAlmostEqual(summary["sum_weights"]["living"], 1, 12)
-            print("24 processes: at most %.0f MB each" % (max(map(c.resident, names)) / 1e6))
+            print(f"24 processes: at most {max(map(c.resident, names)) / 1e6:.0f} MB each, {summary['final']['steps'] / summary['final']['time_s']:.0f} of 480 steps/s")
+            self.assertEqual([pc["refused"] for pc in c.status().values()][1:], [{}] * 23)  # the first was found by trying keys
 
     @needs_lines
     def test_two_plants_over_bad_lines_ends_as_in_one_process(self):
