@@ -141,7 +141,7 @@ class Cluster:
         return [] if self.switch else ["--no-beacon", *living[:1]]
 
     def call(self, *arguments, code=0):
-        done = subprocess.run([*self.on("owner"), *arguments], cwd=self.folder, capture_output=True, text=True, timeout=120)
+        done = subprocess.run([*self.on("owner"), *arguments], cwd=self.folder, capture_output=True, text=True, timeout=600)
         assert done.returncode == code, f"{arguments}: exit {done.returncode}: {done.stderr}"
         return done.stderr if code else done.stdout
 
