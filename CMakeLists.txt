@@ -39,7 +39,7 @@ if(GOSSIP_SANITIZE)
     target_link_options(gossip_build_flags INTERFACE -fsanitize=${GOSSIP_SANITIZE})
 endif()
 
-# Compiles the sources of each folder up to eight at a time, so that what they include is read and instantiated once.
+# Compiles sources up to sixteen at a time, so that what they include is read and instantiated once.
 # Those with a local name in common stay apart; such names stand in enumerations and in lines that begin at the margin.
 # One that has become common since is "redefined" to the compiler: run cmake again.
 function(gossip_join_sources target)
@@ -54,16 +54,14 @@ function(gossip_join_sources target)
         string(REGEX MATCHALL "k[A-Z][A-Za-z0-9]+|[ *&][a-z][A-Za-z0-9]*\\(|(class|enum|struct|using) [A-Z][A-Za-z0-9]+" names "${lines}")
         string(REGEX REPLACE "(class|enum|struct|using) |[ *&(]" "" names "${names}")
         list(REMOVE_DUPLICATES names)
-        get_filename_component(folder ${source} DIRECTORY)
-        get_filename_component(folder ${folder} NAME)
         foreach(number RANGE 1 100)
-            set(unit ${folder}_${number})
+            set(unit ${number})
             list(LENGTH sources_${unit} size)
             set(together ${names_${unit}} ${names})
             list(LENGTH together length)
             list(REMOVE_DUPLICATES together)
             list(LENGTH together different)
-            if(size LESS 8 AND length EQUAL different)
+            if(size LESS 16 AND length EQUAL different)
                 break()
             endif()
         endforeach()
@@ -73,7 +71,7 @@ function(gossip_join_sources target)
     endforeach()
 endfunction()
 
-# For code that is read and run once: tests, and options of the command line.
+# For code that is read and run once: reports, and options of the command line.
 set(GOSSIP_COLD_CODE $<$<CONFIG:Release>:-O1>)
 
 find_package(Threads REQUIRED)

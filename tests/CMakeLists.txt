@@ -17,8 +17,6 @@ if(NOT Qt6Test_FOUND)
 endif()
 find_package(nlohmann_json REQUIRED)
 
-# Every tests/<kind>/test_*.cpp becomes one executable <kind>_<name> with the label <kind>.
-# SERIAL: these watch real time on all cores, so nothing else may run beside them.
 set(GOSSIP_TEST_ENVIRONMENT
     "OMP_NUM_THREADS=1"
     "XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_data"   # where runs on own data remember their test sets
@@ -31,6 +29,8 @@ if(GOSSIP_SANITIZE MATCHES "fuzzer")
     return()
 endif()
 
+set(soonest_compiled $<$<NOT:$<CONFIG:Debug>>:-Og>)
+
 # What the compiler reads for every test, read once: <name> is a program that does nothing but own it.
 function(gossip_test_headers name library)
     file(GENERATE OUTPUT ${name}.cpp CONTENT "int main() {}\n")
@@ -38,7 +38,7 @@ function(gossip_test_headers name library)
     set_target_properties(${name} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR})
     target_compile_definitions(${name} PRIVATE QT_NO_KEYWORDS)
     target_link_libraries(${name} PRIVATE ${library} Qt6::Test nlohmann_json::nlohmann_json)
-    target_compile_options(${name} PRIVATE ${GOSSIP_COLD_CODE})
+    target_compile_options(${name} PRIVATE ${soonest_compiled})
     target_precompile_headers(${name} PRIVATE ${ARGN})
 endfunction()
 gossip_test_headers(test_headers gossip::engine <QtTest> <nlohmann/json.hpp> <functional> <map> <random>)
@@ -46,61 +46,74 @@ if(GOSSIP_GUI)
     gossip_test_headers(gui_test_headers gossip::ui <QtTest> <QtWidgets> <QtCharts>)
 endif()
 
+include(support/join_tests.cmake)
+
+# Every tests/<kind>/test_<name>.cpp becomes the test <kind>_<name> with the label <kind>, in the program <kind>_tests:
+#     unit_tests unit_net [Qt Test's options and functions]
+# SERIAL: these watch real time on all cores, so nothing else may run beside them.
+# THREADED: those that start threads, found by counting calls of pthread_create. ThreadSanitizer sees nothing in the others.
 function(gossip_tests kind)
-    cmake_parse_arguments(arg "SERIAL" "TIMEOUT;HEADERS" "LIBRARIES;ENVIRONMENT" ${ARGN})
+    cmake_parse_arguments(arg "SERIAL" "TIMEOUT;HEADERS" "LIBRARIES;ENVIRONMENT;THREADED" ${ARGN})
     if(NOT arg_HEADERS)
         set(arg_HEADERS test_headers)
     endif()
     if(GOSSIP_SANITIZE)
         math(EXPR arg_TIMEOUT "${arg_TIMEOUT} * 5")
     endif()
-    add_custom_target(${kind}_tests)   # builds them all
-    file(GLOB files CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${kind}/test_*.cpp)
-    foreach(file IN LISTS files)
-        get_filename_component(name ${file} NAME_WE)
-        string(REPLACE "test_" "${kind}_" target ${name})
-        # One file of moc's for each, not automoc's three and one more to compile.
-        set(moc ${CMAKE_CURRENT_BINARY_DIR}/moc/${kind})
-        add_executable(${target} ${file} ${moc}/${name}.moc)
-        qt_generate_moc(${file} ${moc}/${name}.moc)
-        # Engine tests reach the rooms' own headers, which no other target may include.
-        target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR} ${moc})
-        target_compile_definitions(${target} PRIVATE QT_NO_KEYWORDS
-            GOSSIP_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/support/data"
-            GOSSIP_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
-            GOSSIP_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-        target_link_libraries(${target} PRIVATE gossip::engine Qt6::Test nlohmann_json::nlohmann_json ${arg_LIBRARIES})
-        target_compile_options(${target} PRIVATE ${GOSSIP_COLD_CODE})
-        target_precompile_headers(${target} REUSE_FROM ${arg_HEADERS})
-        add_dependencies(${kind}_tests ${target})
-        add_test(NAME ${target} COMMAND ${target})
-        set_tests_properties(${target} PROPERTIES LABELS ${kind} TIMEOUT ${arg_TIMEOUT} RUN_SERIAL ${arg_SERIAL}
+    set(target ${kind}_tests)
+    file(GLOB names CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/${kind} ${kind}/test_*.cpp)
+    list(TRANSFORM names REPLACE "^test_(.*)\\.cpp$" "\\1")
+    set(built ${names})
+    if(GOSSIP_SANITIZE STREQUAL "thread" AND arg_THREADED)
+        set(built ${arg_THREADED})
+    endif()
+    gossip_join_tests(${target} ${kind} ${built})
+    # Engine tests reach the rooms' own headers, which no other target may include.
+    target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR})
+    target_compile_definitions(${target} PRIVATE QT_NO_KEYWORDS
+        GOSSIP_TEST_DATA="${CMAKE_CURRENT_SOURCE_DIR}/support/data"
+        GOSSIP_BIN_DIR="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}"
+        GOSSIP_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
+    target_link_libraries(${target} PRIVATE gossip::engine Qt6::Test nlohmann_json::nlohmann_json ${arg_LIBRARIES})
+    target_compile_options(${target} PRIVATE ${soonest_compiled})
+    target_precompile_headers(${target} REUSE_FROM ${arg_HEADERS})
+    foreach(name IN LISTS names)
+        set(test ${kind}_${name})
+        add_test(NAME ${test} COMMAND ${target} ${test})
+        set_tests_properties(${test} PROPERTIES LABELS ${kind} TIMEOUT ${arg_TIMEOUT} RUN_SERIAL ${arg_SERIAL}
             ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};${arg_ENVIRONMENT}")
+        if(name IN_LIST arg_THREADED)
+            set_property(TEST ${test} APPEND PROPERTY LABELS threads)
+        elseif(NOT name IN_LIST built)
+            set_property(TEST ${test} PROPERTY DISABLED ON)
+        endif()
     endforeach()
 endfunction()
 
-gossip_tests(unit TIMEOUT 120 LIBRARIES gossip::datasets gossip::onnx)
+gossip_tests(unit TIMEOUT 120 LIBRARIES gossip::datasets gossip::onnx
+    THREADED allreduce_pooled classroom failure instruments live_schedule model_file net own_import picture_store platform run run_reader station)
+gossip_tests(memory TIMEOUT 120)   # a program of their own, as they replace operator new
 if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND CMAKE_OBJDUMP)
     add_test(NAME unit_multiply_adds
         COMMAND ${CMAKE_COMMAND} -DOBJDUMP=${CMAKE_OBJDUMP} -DLIBRARY=$<TARGET_FILE:gossip_engine> -P ${CMAKE_CURRENT_SOURCE_DIR}/unit/multiply_adds.cmake)
     set_tests_properties(unit_multiply_adds PROPERTIES LABELS unit)
 endif()
-gossip_tests(property TIMEOUT 300 LIBRARIES gossip::datasets)
+gossip_tests(property TIMEOUT 300 LIBRARIES gossip::datasets
+    THREADED defences disturbed_runs live_protocols pairs race_runs resumed_runs simulated sweep_runs)
 set_tests_properties(property_lesson_answers property_live_protocols property_protocols property_race_runs property_simulated PROPERTIES COST 100)   # the longest begin first
 # It compares the spread of trained accuracies with what the lessons say, which was measured with these instructions.
 set_property(TEST property_lesson_answers APPEND PROPERTY ENVIRONMENT ONEDNN_MAX_CPU_ISA=AVX2)
 gossip_tests(differential TIMEOUT 300 LIBRARIES gossip::dnnl)
 gossip_tests(golden TIMEOUT 120)
 # Our kernels have machine code of their own for processors without AVX-512: this has it tested on the others, too.
-foreach(program differential_layers golden_golden)
-    add_test(NAME ${program}_avx2 COMMAND ${program})
-    set_tests_properties(${program}_avx2 PROPERTIES LABELS differential TIMEOUT 600
-        ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};ONEDNN_MAX_CPU_ISA=AVX2")
-endforeach()
+add_test(NAME differential_layers_avx2 COMMAND differential_tests differential_layers)
+add_test(NAME golden_golden_avx2 COMMAND golden_tests golden_golden)
+set_tests_properties(differential_layers_avx2 golden_golden_avx2 PROPERTIES LABELS differential TIMEOUT 600
+    ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};ONEDNN_MAX_CPU_ISA=AVX2")
 gossip_tests(command SERIAL TIMEOUT 300 LIBRARIES gossip::datasets)
 add_dependencies(command_tests gossiplab-cli)
 # The same sweep killed twenty times.
-add_test(NAME stress_sweep_kills COMMAND command_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
+add_test(NAME stress_sweep_kills COMMAND command_tests command_sweep killedAgainAndAgainItEndsAsIfNeverKilled)
 set_tests_properties(stress_sweep_kills PROPERTIES LABELS stress TIMEOUT 1800 RUN_SERIAL ON
     ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};GOSSIP_KILLS=20")
 # Several PCs as processes, in network namespaces where those can be made.
@@ -113,16 +126,10 @@ foreach(kind Runs Failures Attacks Lines Long)
 endforeach()
 set_tests_properties(cluster_long PROPERTIES LABELS stress)
 set_tests_properties(unit_station PROPERTIES RUN_SERIAL ON)   # who is kept from the processor counts as silent
-# Those that start threads: ThreadSanitizer sees nothing in the others. Found by counting calls of pthread_create.
-set(threaded unit_allreduce_pooled unit_classroom unit_failure unit_instruments unit_live_schedule unit_model_file unit_net unit_own_import unit_picture_store unit_platform unit_run
-    unit_run_reader unit_station property_defences property_disturbed_runs property_live_protocols property_pairs property_race_runs property_resumed_runs property_simulated property_sweep_runs)
-set_property(TEST ${threaded} APPEND PROPERTY LABELS threads)
-add_custom_target(threads_tests)
-add_dependencies(threads_tests ${threaded})
 gossip_tests(stress TIMEOUT 1800 LIBRARIES gossip::datasets)
 gossip_tests(fuzz TIMEOUT 1800 LIBRARIES gossip::datasets)
 # These make pictures. Not by linking Qt6::Gui, whose definitions do not fit the precompiled headers; the data sets do.
-foreach(target unit_pictures unit_picture_store stress_many_pictures)
+foreach(target unit_tests stress_tests)
     target_include_directories(${target} SYSTEM PRIVATE $<TARGET_PROPERTY:Qt6::Gui,INTERFACE_INCLUDE_DIRECTORIES>)
 endforeach()
 if(GOSSIP_GUI)
@@ -133,7 +140,7 @@ if(GOSSIP_GUI)
     set_tests_properties(gui_several_pcs PROPERTIES RUN_SERIAL ON)
     set_tests_properties(gui_lessons gui_every_page gui_window_life PROPERTIES COST 90)
     # The same impatient person as in the window's own tests, for longer.
-    add_test(NAME stress_window_actions COMMAND gui_window_life randomActionsNeitherCrashNorHang)
+    add_test(NAME stress_window_actions COMMAND gui_tests gui_window_life randomActionsNeitherCrashNorHang)
     set_tests_properties(stress_window_actions PROPERTIES LABELS stress TIMEOUT 1800 RUN_SERIAL ON
         ENVIRONMENT "${GOSSIP_TEST_ENVIRONMENT};QT_QPA_PLATFORM=offscreen;GOSSIP_ACTIONS=1000")
 endif()

@@ -28,7 +28,7 @@ root=$PWD
 jobs=$(nproc)
 onnxruntime='onnxruntime-node@1.30.0'
 
-heading() { printf '\n== %s\n' "$*"; }
+heading() { printf '\n== %s (after %d s)\n' "$*" "$SECONDS"; }
 
 # A runtime that shares no code with ours, for the exported models. Its binary ships inside the package.
 install_onnxruntime() {
@@ -77,6 +77,8 @@ check check "${long_tests[@]}"
 if [[ ${#long_tests[@]} -eq 0 ]]; then
     build fuzz fuzz_readers
     check fuzz -L fuzz   # ten minutes for each reader of own data
+    heading "lint, each source by itself"
+    tests/lint.sh dev
 fi
 
 if [[ $quick == no ]]; then
@@ -84,13 +86,13 @@ if [[ $quick == no ]]; then
     tests/lint.sh
 
     export GOSSIP_TEST_SEEDS=2   # random cases of the longest tests, which take ten times as long here
-    build asan unit_tests property_tests golden_tests differential_tests command_tests
-    check asan -L 'unit|property|golden|differential|command' "${long_tests[@]}"
+    build asan unit_tests memory_tests property_tests golden_tests differential_tests command_tests
+    check asan -L 'unit|memory|property|golden|differential|command' "${long_tests[@]}"
 
     # GCC 12's ThreadSanitizer cannot live with the wide address randomisation of newer kernels.
     if setarch "$(uname -m)" -R true 2>/dev/null; then
         launcher=(setarch "$(uname -m)" -R)
     fi
-    build tsan threads_tests command_tests
+    build tsan unit_tests property_tests command_tests
     check tsan -L 'threads|command' "${long_tests[@]}"
 fi

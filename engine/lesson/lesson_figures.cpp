@@ -16,34 +16,34 @@ namespace gossip {
 
 namespace {
 
-using Measured = std::optional<double>;
+using MaybeNumber = std::optional<double>;
 
-Measured ratio(Measured part, Measured whole)
+MaybeNumber ratio(MaybeNumber part, MaybeNumber whole)
 {
-    return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? Measured(*part / *whole) : std::nullopt;
+    return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? MaybeNumber(*part / *whole) : std::nullopt;
 }
 
 /// ‖x̄‖, which the distances are relative to.
-Measured lengthOfMean(const MetricsRow& row)
+MaybeNumber lengthOfMean(const MetricsRow& row)
 {
     return ratio(row.consensusDistance, row.relativeConsensusDistance);
 }
 
 /// Numbers drawn independently for every worker: a mean of n of them has 1/n of their variance. So the length of what
 /// they agree on tells of how many it is the mean.
-Measured voices(const MetricsRow& first, const MetricsRow& last)
+MaybeNumber voices(const MetricsRow& first, const MetricsRow& last)
 {
-    const Measured shorter = ratio(lengthOfMean(first), lengthOfMean(last));
-    return shorter ? Measured(std::min(1.0, *shorter * *shorter)) : std::nullopt;
+    const MaybeNumber shorter = ratio(lengthOfMean(first), lengthOfMean(last));
+    return shorter ? MaybeNumber(std::min(1.0, *shorter * *shorter)) : std::nullopt;
 }
 
-Measured stepsDone(const Scenario& scenario, const MetricsRow& last)
+MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
 {
     const double possible = workersInForce(scenario) * last.timeS * 1000.0 / std::max(scenario.workers.stepMs, 1e-9);
     return ratio(double(last.steps), possible);
 }
 
-Measured trafficShare(const Scenario& scenario, const Summary& summary)
+MaybeNumber trafficShare(const Scenario& scenario, const Summary& summary)
 {
     const MetricsRow& last = summary.final.metrics;
     const double model = 4.0 * double(summary.modelParameters);
@@ -79,7 +79,7 @@ LessonFigures lessonFigures(const Scenario& scenario, const MetricsRow& first, c
 {
     const MetricsRow& last = summary.final.metrics;
     const bool learns = scenario.workload == Workload::training;
-    const std::pair<const char*, Measured> all[] = {
+    const std::pair<const char*, MaybeNumber> all[] = {
         {lesson::kAccuracy, last.testAccuracy},
         {lesson::kAccuracyMean, last.workerAccuracyMean},
         {lesson::kAccuracyWorst, last.workerAccuracyMin},

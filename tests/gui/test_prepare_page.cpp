@@ -164,6 +164,8 @@ void TestPreparePage::everyChoiceThatIsOfferedIsTakenOrExplained()
             const bool taken = formValue(m_lab->document()->scenario(), field.info.path) == '"' + choice + '"';
             FieldEditor* editor = m_page->editor(field.info.path);
             QVERIFY2(taken || !editor->refusal().isEmpty(), (field.info.path + "=" + choice).c_str());
+            QCoreApplication::sendPostedEvents();  // or each widget that goes searches all that have piled up
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         }
     }
 }

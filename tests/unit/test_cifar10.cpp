@@ -12,8 +12,6 @@
 using namespace gossip;
 using cifarfiles::Files;
 
-Q_DECLARE_METATYPE(Files)
-
 /// The reader of CIFAR-10's binary layout, as a folder and as an archive, right files and hostile ones.
 class TestCifar10 : public QObject {
     Q_OBJECT

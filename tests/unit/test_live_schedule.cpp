@@ -121,9 +121,6 @@ Outcome runOn(int workers, int threads, std::uint64_t stepsEach)
 
 }  // namespace
 
-Q_DECLARE_METATYPE(Begin)
-Q_DECLARE_METATYPE(Wake)
-
 /// Who gets to step when, and on how many threads.
 class TestLiveSchedule : public QObject {
     Q_OBJECT

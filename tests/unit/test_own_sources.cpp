@@ -17,8 +17,6 @@ using datasets::PictureSource;
 using ownfiles::File;
 using ownfiles::Files;
 
-Q_DECLARE_METATYPE(Files)
-
 /// What is found in folders, lists and archives of own pictures, before any of them is read. Names like "B1.4" are
 /// those of what has broken other programs.
 class TestOwnSources : public QObject {

@@ -30,6 +30,7 @@
 #include "ui/window/run_page.h"
 #include "ui/window/scenario_files.h"
 #include "ui/window/status_line.h"
+#include "ui/window/tour_bar.h"
 
 #include <gossip/command_line.h>
 
@@ -73,9 +74,9 @@ constexpr auto kGeometryKey = "window/geometry";
 constexpr auto kDetailedKeys = "Ctrl+D";
 constexpr auto kDetailedKey = "window/detailed";
 /// A page that scrolls where the window is too small for it.
-QScrollArea* scrollable(QWidget* page)
+QScrollArea* scrollable(QWidget* page, QWidget* parent = nullptr)
 {
-    auto* area = new QScrollArea;
+    auto* area = new QScrollArea(parent);
     area->setWidget(page);
     area->setWidgetResizable(true);
     area->setFrameShape(QFrame::NoFrame);
@@ -102,7 +103,6 @@ MainWindow::MainWindow(Language& language, QWidget* parent)
       m_everything(new QStackedWidget),
       m_actions(new Actions(menuBar(), this))
 {
-    makePages();
     layOut();
     acceptFiles();
     connectFiles();
@@ -119,7 +119,7 @@ MainWindow::~MainWindow()
 {
     present(false);  // what the presenter has borrowed belongs to the pages
     // The pages go first: some of them hold on to the lab, which the base class would destroy before them.
-    delete takeCentralWidget();
+    delete centralWidget();
 }
 
 void MainWindow::openAtStart(const QString& path)
@@ -257,12 +257,12 @@ void MainWindow::makePages()
     m_compare = new ComparePages(scrollable(m_race), scrollable(search), scrollable(m_finished));
     m_work = new OngoingWork(m_lab, &m_race->race(), &search->sweep(), this);
     m_files = new ScenarioFiles(m_lab, m_work, this);
-    m_prepare->addWidget(scrollable(prepare));
     m_pages->addWidget(m_prepare);
+    m_prepare->addWidget(scrollable(prepare, m_prepare));
     m_pages->addWidget(m_runPage);  // folds and shrinks by itself
     m_pages->addWidget(m_compare);
-    m_pages->addWidget(scrollable(results));
-    m_pages->addWidget(scrollable(makeLearn()));
+    m_pages->addWidget(scrollable(results, m_pages));
+    m_pages->addWidget(scrollable(makeLearn(), m_pages));
     m_status = new StatusLine(m_history, &m_race->race(), m_runPage->map()->viewport());
     connect(&m_race->race(), &RaceLab::phaseChanged, this, [this] {
         const RaceLab& race = m_race->race();
@@ -296,18 +296,22 @@ void MainWindow::makePages()
         m_race->compareWithAlone(run);
     });
     connect(prepare, &PreparePage::saveRequested, m_files, &ScenarioFiles::save);
-    m_prepare->addWidget(scrollable(makeImport()));
+    m_prepare->addWidget(scrollable(makeImport(), m_prepare));
     connect(prepare, &PreparePage::dataRequested, this, &MainWindow::showData);
 }
 
+/// From the outside in: a widget that gets a new parent reads the style sheet anew, with all that it holds.
 void MainWindow::layOut()
 {
+    setCentralWidget(m_everything);
     auto* usual = new QWidget;
+    m_everything->addWidget(usual);
     auto* beside = new QVBoxLayout;  // the rail
     beside->setSpacing(0);
     beside->addWidget(m_runBar);
     beside->addWidget(m_messages);
-    beside->addWidget(makeTour(usual));
+    m_tour = new TourBar(m_lab, usual);
+    beside->addWidget(m_tour);
     beside->addWidget(m_pages, 1);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
@@ -317,12 +321,12 @@ void MainWindow::layOut()
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addLayout(row, 1);
+    makePages();
+    connectTour();
     column->addWidget(m_status);
     m_runBar->yieldToOthersOf(usual);
     m_presenter = new PresenterPage(m_lab, m_runPage);
-    m_everything->addWidget(usual);
     m_everything->addWidget(m_presenter);
-    setCentralWidget(m_everything);
 }
 
 void MainWindow::present(bool on)

@@ -76,7 +76,7 @@ private:
     void makePages();
     QWidget* makeImport();
     QWidget* makeLearn();
-    QWidget* makeTour(QWidget* stage);
+    void connectTour();
     void showData();
     enum class Comparison { race, search, finishedRuns };  ///< as ComparePages has them
     void compare(Comparison what);

@@ -22,9 +22,8 @@ QWidget* MainWindow::makeLearn()
     return m_learn;
 }
 
-QWidget* MainWindow::makeTour(QWidget* stage)
+void MainWindow::connectTour()
 {
-    m_tour = new TourBar(m_lab, stage);
     connect(m_tour, &TourBar::pageWanted, this, &MainWindow::setPage);
     connect(m_files, &ScenarioFiles::dataOpened, m_tour, &TourBar::leave);
     connect(m_actions->tour, &QAction::triggered, this, [this] {
@@ -33,7 +32,6 @@ QWidget* MainWindow::makeTour(QWidget* stage)
             m_tour->begin();
         });
     });
-    return m_tour;
 }
 
 void MainWindow::greet()
