@@ -200,26 +200,30 @@ int netRevokeCommand(const ClusterArguments& arguments)
 
 int nodeCommand(const ClusterArguments& arguments)
 {
-    if (std::error_code ignored; !arguments.data.empty() && !std::filesystem::exists(arguments.data, ignored)) {
-        return complain("--data: there is no folder or file " + arguments.data, kExitBadInput);
+    StationOptions options = arguments.station;
+    NodeOptions node{.dataPath = arguments.data.empty() ? "" : std::filesystem::absolute(arguments.data).string(),
+                     .folder = arguments.folder,
+                     .threads = arguments.threads,
+                     .resume = arguments.resume,
+                     .load = [](const Scenario& scenario) { return loadData(scenario, false); },
+                     .tell = [](const Message& news) { complain(news.str(), kExitDone); },
+                     .goesOn = notStopped};
+    if (const Result<void> read = completeFromNodeFile(options, node); !read) {
+        return complain(read.error().str(), kExitBadInput);
+    }
+    if (std::error_code ignored; !node.dataPath.empty() && !std::filesystem::exists(node.dataPath, ignored)) {
+        return complain("This PC's data: there is no folder or file " + node.dataPath, kExitBadInput);
     }
     catchSignals();
-    StationOptions options = arguments.station;
-    options.port = arguments.port;
+    options.port = options.port.value_or(kClusterPort);
     const Result<std::unique_ptr<Station>> station = Station::open(options);
     if (!station) {
         return complain(station.error().str(), kExitBadInput);
     }
     const ClusterStatus status = (*station)->status();
     print(status.self + " of " + status.name + " listens on port " + std::to_string(status.port) + "\n");
-    const Result<void> served =
-        (*station)->serve({.dataPath = arguments.data.empty() ? "" : std::filesystem::absolute(arguments.data).string(),
-                           .folder = arguments.folder.empty() ? "runs/node-" + status.self : arguments.folder,
-                           .threads = arguments.threads,
-                           .resume = arguments.resume,
-                           .load = [](const Scenario& scenario) { return loadData(scenario, false); },
-                           .tell = [](const Message& news) { complain(news.str(), kExitDone); },
-                           .goesOn = notStopped});
+    node.folder = node.folder.empty() ? "runs/node-" + status.self : node.folder;
+    const Result<void> served = (*station)->serve(node);
     return served ? kExitDone : complain(served.error().str(), kExitBadInput);
 }
 

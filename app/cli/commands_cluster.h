@@ -6,17 +6,23 @@
 #include <string>
 #include <vector>
 
+namespace CLI {
+class App;
+}
+
 /// The commands for several PCs. Each returns the exit code.
 namespace gossip::cli {
 
 struct ClusterArguments {
+    using Command = int (*)(const ClusterArguments&);
+
+    Command chosen = nullptr;
     StationOptions station;
     std::string net;                 ///< the owner's folder; empty: the only one here
     std::vector<std::string> names;  ///< of members
     std::vector<std::string> roles = {"worker", "observer", "controller"};
     std::string address;
     int days = 0;
-    int port = kClusterPort;
     std::string data;
     std::string folder;
     int threads = 0;
@@ -27,6 +33,8 @@ struct ClusterArguments {
     bool json = false;
     bool quiet = false;
 };
+
+void addClusterCommands(CLI::App& app, ClusterArguments& arguments);
 
 int netInitCommand(const ClusterArguments& arguments);
 int netInviteCommand(const ClusterArguments& arguments);

@@ -3,7 +3,7 @@
 #include "cli/commands_cluster.h"
 #include "cli/commands_export.h"
 #include "cli/commands_predict.h"
-#include "cli/numbers.h"
+#include "cli/number_options.h"
 #include "cli/scenario_file.h"
 #include "cli/sweep_help.h"
 
@@ -46,30 +46,10 @@ int complain(const std::string& sentence, int exitCode)
 
 namespace {
 
-constexpr Range kThreads{1, 1024};
 constexpr Range kWorkersListed{1, 1000};  // more take minutes
 constexpr Range kPrices{0, 1e9, false};
 constexpr Range kDefects{0, 1000, false};
 constexpr Range kShares{0, 1, false};
-
-template <class Value>
-void addNumber(CLI::App& command, const std::string& name, Value& target, const Range& range, const std::string& help,
-               const char* typeName = "N")
-{
-    const auto take = [&target, name, range](const std::string& text) {
-        const Result<double> number = readNumber(text, range);
-        if (!number) {
-            throw CLI::ValidationError(name, number.error().str());
-        }
-        target = Value(*number);
-    };
-    command.add_option_function<std::string>(name, take, help)->type_name(typeName);
-}
-
-void addThreads(CLI::App& command, int& threads, const std::string& help)
-{
-    addNumber(command, "--threads", threads, kThreads, help + " (default: one per processor core)");
-}
 
 LogLevel logLevelOf(const std::string& name)
 {
@@ -120,126 +100,6 @@ void addRun(CLI::App& app, RunArguments& arguments)
                 "  gossiplab-cli run two-plants --set protocol.probability=0.02 --seed 3 --out results/p002\n"
                 "  gossiplab-cli run results/p002 --resume --set stop.epochs=20\n"
                 "  gossiplab-cli run my-scenario.json --json --quiet > summary.json");
-}
-
-struct ClusterCommands {
-    using Command = int (*)(const ClusterArguments&);
-    ClusterArguments arguments;
-    Command chosen = nullptr;
-
-    CLI::App& add(CLI::App& parent, const std::string& name, Command command, const std::string& help)
-    {
-        return *parent.add_subcommand(name, help)->callback([this, command] { chosen = command; });
-    }
-};
-
-void addFinding(CLI::App& command, StationOptions& station)
-{
-    command.add_option("--peers", station.peers, "Addresses of nodes, where beacons do not reach; one is enough")
-        ->type_name("HOST[:PORT],...")
-        ->delimiter(',')
-        ->allow_extra_args(false);
-    command.add_flag_callback(
-        "--no-beacon", [&station] { station.beacon = false; }, "Neither call into the LAN nor listen to it");
-    command
-        .add_option("--interface", station.interface,
-                    "The network interface for beacons, and the only one that a node listens on")
-        ->type_name("NAME");
-}
-
-void addJoining(CLI::App& command, StationOptions& station)
-{
-    command.add_option("--join", station.memberFile, "This PC's invitation")->type_name("NAME.member")->required();
-    addFinding(command, station);
-}
-
-void addNet(CLI::App& app, ClusterCommands& cluster)
-{
-    ClusterArguments& arguments = cluster.arguments;
-    CLI::App& net =
-        *app.add_subcommand("net", "Make a cluster of several PCs, and say who belongs to it")->require_subcommand(1);
-    CLI::App& init = cluster.add(net, "init", netInitCommand, "Make the owner's key and the signed list of members");
-    init.add_option("FOLDER", arguments.net, "A new folder for them, such as plant.net")->required();
-    init.add_option("NAMES", arguments.names, "PCs to invite at once");
-    CLI::App& invite =
-        cluster.add(net, "invite", netInviteCommand, "Write NAME.member, to be carried to that PC by hand");
-    invite.add_option("NAME", arguments.names, "What the PC is to be called")->required()->expected(1);
-    invite.add_option("--roles", arguments.roles, "Of worker, observer, controller (default: all)")
-        ->delimiter(',')
-        ->allow_extra_args(false);
-    invite.add_option("--address", arguments.address, "Where its node will be, so that nobody needs --peers")
-        ->type_name("HOST[:PORT]");
-    addNumber(invite, "--days", arguments.days, {1, 36500}, "A member for so long (default: until it is revoked)");
-    CLI::App& revoke = cluster.add(net, "revoke", netRevokeCommand, "Shut a member out, and tell the nodes");
-    revoke.add_option("NAME", arguments.subject, "As it was invited")->required();
-    addFinding(revoke, arguments.station);
-    for (CLI::App* command : {&invite, &revoke}) {
-        command->add_option("--net", arguments.net, "The owner's folder (default: the only one here)")
-            ->type_name("FOLDER");
-    }
-    net.footer("Examples:\n  gossiplab-cli net init plant.net A B\n  gossiplab-cli net invite office --roles "
-               "observer\n  gossiplab-cli net revoke B");
-}
-
-void addNode(CLI::App& app, ClusterCommands& cluster)
-{
-    ClusterArguments& arguments = cluster.arguments;
-    const std::string port = std::to_string(kClusterPort);
-    CLI::App& node = cluster.add(app, "node", nodeCommand, "Let this PC take part in a cluster's runs, until Ctrl-C");
-    addJoining(node, arguments.station);
-    node.add_option("--data", arguments.data,
-                    "This PC's own pictures or table, for scenarios with a dataset.path; never sent")
-        ->type_name("PATH");
-    addNumber(node, "--port", arguments.port, {0, 65535}, "The TCP port to listen on; 0: any (default: " + port + ")");
-    node.add_option("--out", arguments.folder, "Folder for its run folders (default: runs/node-<name>)")
-        ->type_name("DIR");
-    node.add_flag("--resume", arguments.resume, "Go on with the unfinished run in that folder, from its checkpoint");
-    addThreads(node, arguments.threads, "Training threads");
-    node.footer("Needs no root, and one open port: " + port +
-                " (TCP; UDP for beacons).\nCtrl-C leaves the run, which goes on on the other PCs.\n\nExamples:\n  "
-                "gossiplab-cli node --join A.member --data pictures\n  gossiplab-cli node --join B.member --peers "
-                "192.168.1.20");
-}
-
-void addObserve(CLI::App& app, ClusterCommands& cluster)
-{
-    ClusterArguments& arguments = cluster.arguments;
-    CLI::App& observe = cluster.add(app, "observe", observeCommand, "Record a cluster's run into the usual run folder");
-    addJoining(observe, arguments.station);
-    observe.add_option("--data", arguments.data, "Of runs on own data: the samples here that models are tested on")
-        ->type_name("PATH");
-    observe.add_option("--out", arguments.folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")
-        ->type_name("DIR");
-    observe.add_flag("--last", arguments.last,
-                     "When no run goes on, fetch the result of the last one instead of waiting");
-    addThreads(observe, arguments.threads, "Threads for evaluations");
-    observe.add_flag("--json", arguments.json, "Print the summary as JSON");
-    observe.add_flag("--quiet", arguments.quiet, "No progress on standard error");
-    observe.footer(
-        "Ctrl-C ends the recording, not the run.\n\nExamples:\n  gossiplab-cli observe --join plant.net/owner.member");
-}
-
-void addControl(CLI::App& app, ClusterCommands& cluster)
-{
-    ClusterArguments& arguments = cluster.arguments;
-    CLI::App& control = *app.add_subcommand("control", "Start, disturb and stop a cluster's runs; see who is there")
-                             ->require_subcommand(1)
-                             ->fallthrough();
-    addJoining(control, arguments.station);
-    CLI::App& start = cluster.add(control, "start", controlStartCommand, "Run a scenario on the nodes that are there");
-    start.add_option("SCENARIO", arguments.subject, "A scenario file (JSON), or the name of a shipped one")->required();
-    start.add_option("--set", arguments.settings, "Change one key of the scenario; may be repeated")
-        ->type_name("KEY=VALUE")
-        ->allow_extra_args(false);
-    cluster.add(control, "resume", controlResumeCommand, "Let a run go on that a window has paused");
-    cluster.add(control, "stop", controlStopCommand, "End the run on all PCs");
-    cluster.add(control, "fault", controlFaultCommand, "Disturb the run now")
-        .add_option("JSON", arguments.subject, "As an entry of a scenario's faults")
-        ->required();
-    cluster.add(control, "status", controlStatusCommand, "Who is there, with memory, traffic and refusals")
-        .add_flag("--json", arguments.json, "Print it as JSON");
-    control.footer("Examples:\n  gossiplab-cli control --join A.member start two-plants\n  gossiplab-cli control "
-                   "--join A.member fault '{\"kind\": \"crash\", \"workers\": [2], \"for_s\": 5}'");
 }
 
 void addRace(CLI::App& app, RaceArguments& arguments)
@@ -522,7 +382,7 @@ int dispatch(int argc, char** argv)
     std::string shown;
     LessonArguments lesson;
     std::string diagnosed;
-    ClusterCommands cluster;
+    ClusterArguments cluster;
     addRun(app, run);
     addRace(app, race);
     addSweep(app, sweep);
@@ -534,10 +394,7 @@ int dispatch(int argc, char** argv)
     addExport(app, exported);
     addShow(app, shown);
     addLesson(app, lesson);
-    addNet(app, cluster);
-    addNode(app, cluster);
-    addObserve(app, cluster);
-    addControl(app, cluster);
+    addClusterCommands(app, cluster);
     addDiagnostics(app, diagnosed);
     addBench(app, measured, json);
     app.set_version_flag("--version", versions());
@@ -562,7 +419,7 @@ int dispatch(int argc, char** argv)
         return complain(sentence + "; see gossiplab-cli --help", kExitBadInput);
     }
     if (cluster.chosen) {
-        return cluster.chosen(cluster.arguments);
+        return cluster.chosen(cluster);
     }
     if (app.got_subcommand("bench")) {
         return benchCommand(measured, json);

@@ -58,6 +58,7 @@ public:
     Result<void> nameClasses();
     void leaveOutByHand();
     void leaveOutLonely();
+    Result<void> numberAsListed();
     void keepLimit(Part part, int limit);
     void tellSharedLots();
     Result<Arranged> finish();
@@ -207,7 +208,7 @@ Result<void> Arrangement::nameClasses()
     std::map<std::string, int> labels;
     for (const auto& [name, members] : m_spec.import.classes) {
         for (const std::string& member : members) {
-            if (!found.contains(composed(member))) {
+            if (!found.contains(composed(member)) && m_spec.classes.empty()) {
                 return error(
                     GOSSIP_TEXT("dataset.import.classes: there is no class \"%1\" in these data; there are: %2"),
                     {member, namedList(m_own.foundClasses)});
@@ -281,6 +282,27 @@ void Arrangement::leaveOutLonely()
         }
     }
     m_report.classNames = std::move(kept);
+}
+
+/// So that plants that see different defects can learn one model.
+Result<void> Arrangement::numberAsListed()
+{
+    const std::vector<std::string>& listed = m_spec.classes;
+    std::vector<int> numbers;
+    for (const std::string& name : m_report.classNames) {
+        const auto found =
+            std::ranges::find(listed, composed(name), [](const std::string& each) { return composed(each); });
+        if (found == listed.end()) {
+            return error(GOSSIP_TEXT("dataset.classes: these data also have the class \"%1\"; listed are: %2"),
+                         {name, namedList(listed)});
+        }
+        numbers.push_back(int(found - listed.begin()));
+    }
+    for (SampleReport& sample : samples()) {
+        sample.label = sample.label < 0 ? -1 : numbers[std::size_t(sample.label)];
+    }
+    m_report.classNames = listed;
+    return {};
 }
 
 /// Keeps the classes' proportions, the same samples whatever the limit was before, and first of all those by which runs
@@ -466,6 +488,9 @@ Result<Arranged> arrange(OwnSamples own, const DatasetSpec& spec)
     }
     arrangement.leaveOutByHand();
     arrangement.leaveOutLonely();
+    if (const Result<void> listed = spec.classes.empty() ? Result<void>() : arrangement.numberAsListed(); !listed) {
+        return listed.error();
+    }
     arrangement.keepLimit(Part::training, spec.trainLimit);
     arrangement.keepLimit(Part::test, spec.testLimit);
     arrangement.tellSharedLots();

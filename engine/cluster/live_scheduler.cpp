@@ -171,6 +171,18 @@ void LiveScheduler::intervene(const std::function<void(Outbox&)>& act)
     }
 }
 
+void LiveScheduler::glimpse(const std::function<void()>& look)
+{
+    const Lock lock(m_mutex);
+    m_glimpsing = true;
+    while (m_running > m_computing || m_happening || m_intervening > 0) {
+        m_wake.waitFor(m_mutex, std::chrono::microseconds(100));  // too rare for every step to tell
+    }
+    look();
+    m_glimpsing = false;
+    m_wake.notifyAll();
+}
+
 void LiveScheduler::catchUp(double nowS)
 {
     const Lock lock(m_mutex);
@@ -241,7 +253,7 @@ void LiveScheduler::control(const std::stop_token& stop)
 {
     const Lock lock(m_mutex);
     while (!stop.stop_requested()) {
-        const bool happened = happenNext();
+        const bool happened = !m_glimpsing && happenNext();
         checkEnd();
         if (m_holding || stands()) {
             m_wake.notifyAll();
@@ -510,7 +522,7 @@ void LiveScheduler::tick(int worker)
     const std::optional<StepTicket> ticket = m_cluster.begin(worker, m_clock.now(), outbox);
     dispatch(outbox);
     if (ticket) {
-        const float loss = m_cluster.compute(*ticket, slotOfThisThread());
+        const float loss = compute(*ticket);
         stepped = m_cluster.finish(*ticket, loss, m_clock.now(), outbox);
         dispatch(outbox);
     }
@@ -529,6 +541,22 @@ void LiveScheduler::tick(int worker)
         checkEnd();
         m_wake.notifyAll();
     }
+}
+
+float LiveScheduler::compute(const StepTicket& ticket)
+{
+    const Lock lock(m_mutex);
+    ++m_computing;
+    float loss = 0.0F;
+    {
+        const Unlock meanwhile(m_mutex);
+        loss = m_cluster.compute(ticket, slotOfThisThread());
+    }
+    while (m_glimpsing) {
+        m_wake.wait(m_mutex);
+    }
+    --m_computing;
+    return loss;
 }
 
 void LiveScheduler::dispatch(Outbox& outbox)
@@ -598,7 +626,7 @@ void LiveScheduler::save(StateWriter& out) const
 
 void LiveScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const
 {
-    m_mutex.isHeld();  // by hold()
+    m_mutex.isHeld();  // by hold() or glimpse()
     m_agenda.visitMessages([&visit](Due, const ModelMessage& message) { visit(message); });
 }
 

@@ -56,6 +56,9 @@ public:
 
     /// Does something to the cluster, never during hold()'s look, and sends what comes of it.
     void intervene(const std::function<void(Outbox&)>& act);
+    /// As hold(), but it waits for no gradient: while \p look runs, no parameter, weight or message moves. One at a
+    /// time.
+    void glimpse(const std::function<void()>& look);
     /// Sets the clock forward to that of other PCs; what was due meanwhile happens.
     void catchUp(double nowS);
     /// The clock stands, or goes on, without a pause of the run.
@@ -91,6 +94,7 @@ private:
     void enqueueTask();
     void runNextJob();
     void tick(int worker);
+    float compute(const StepTicket& ticket);
     void dispatch(Outbox& outbox);
     void schedule(int worker) REQUIRES(m_mutex);
     void scheduleSleepers() REQUIRES(m_mutex);
@@ -118,7 +122,9 @@ private:
     Agenda m_agenda GUARDED_BY(m_mutex);
     std::deque<Command> m_commands GUARDED_BY(m_mutex);
     std::deque<std::variant<int, Job>> m_ready GUARDED_BY(m_mutex);
-    int m_running GUARDED_BY(m_mutex) = 0;  ///< steps in flight
+    int m_running GUARDED_BY(m_mutex) = 0;    ///< steps in flight
+    int m_computing GUARDED_BY(m_mutex) = 0;  ///< of those, at their gradient
+    bool m_glimpsing GUARDED_BY(m_mutex) = false;
     int m_intervening GUARDED_BY(m_mutex) = 0;
     bool m_holding GUARDED_BY(m_mutex) = false;    ///< no further step starts for a moment
     bool m_happening GUARDED_BY(m_mutex) = false;  ///< the control thread is at work outside the lock

@@ -37,18 +37,14 @@ std::optional<Flight> Mail::depart(ModelMessage&& message, double nowS)
     ++message.tries;
     message.id = m_ids.add(1) + 1;
     message.sentS = nowS;
-    const Network::Departure departure =
-        m_nodes.network.depart(message.from, message.to, message.payloadBytes + kHeaderBytes, nowS);
+    const Network::Departure departure = m_nodes.network.depart(
+        message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, !m_nodes.placement.isHere(message.to));
     message.retryS = departure.retryS;
     trace(message, departure.lost ? MessageFate::lost : MessageFate::inFlight,
           departure.firstBitS + departure.durationS);
     if (departure.lost) {
         lose(std::move(message), nowS);
         return std::nullopt;
-    }
-    if (!m_nodes.placement.isHere(message.to)) {  // the Transport counts its bytes, if they ever go on a line
-        m_nodes.network.add({.from = message.from, .to = message.to, .bytes = 0 - message.payloadBytes - kHeaderBytes});
-        m_nodes.network.addBytes(message.from, 0 - message.payloadBytes - kHeaderBytes);
     }
     return Flight{std::move(message), departure};
 }

@@ -37,16 +37,17 @@ Groups dealt(const Scenario& scenario, const std::vector<std::string>& pcs)
 }
 
 /// Of names and categories; what fills a gap is each PC's own.
-std::uint32_t columnsOf(const Dataset& dataset)
+std::vector<std::uint32_t> columnsOf(const Dataset& dataset)
 {
     const auto json = nlohmann::json::parse(dataset.preprocessing, nullptr, false);
-    std::uint32_t sum = 0;
+    std::vector<std::uint32_t> sums;
     for (const auto& column : json.contains("columns") ? json["columns"] : nlohmann::json()) {
+        std::uint32_t& sum = sums.emplace_back();
         for (const char* key : {"name", "categories"}) {
             sum = checksum(column.value(key, nlohmann::json()).dump(), sum);
         }
     }
-    return sum;
+    return sums;
 }
 
 /// A column that is constant or a switch here has a stand-in for its scaling, and may be neither elsewhere.
@@ -115,14 +116,16 @@ Result<void> checkFit(const std::string& name, const DataFacts& own, const std::
                       bool isOnOwnData)
 {
     if (own.classes != theirs.classes) {
-        return error(GOSSIP_TEXT("Other classes: %1 has %2; %3 has %4. Each PC needs the same class names, with at "
-                                 "least two samples each."),
+        return error(GOSSIP_TEXT("Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes "
+                                 "of all PCs in dataset.classes."),
                      {name, namedList(own.classes), other, namedList(theirs.classes)});
     }
     if (own.columns != theirs.columns) {
-        return error(GOSSIP_TEXT("Other columns: the tables of %1 and %2 differ in the names or order of columns, or "
-                                 "in their categories."),
-                     {name, other});
+        const auto first = std::ranges::mismatch(own.columns, theirs.columns).in1 - own.columns.begin();
+        return error(GOSSIP_TEXT("Other columns: %1 learns from %2, %3 from %4, and number %5 of them differs in its "
+                                 "name or categories. Compare them by gossiplab-cli data."),
+                     {name, std::to_string(own.columns.size()), other, std::to_string(theirs.columns.size()),
+                      std::to_string(first + 1)});
     }
     if (own.shape != theirs.shape || own.scaling.mean.size() != theirs.scaling.mean.size() ||
         own.scaling.deviation.size() != theirs.scaling.deviation.size() ||

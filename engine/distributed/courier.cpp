@@ -103,9 +103,9 @@ void Courier::flush(Host& host, const Turn& turn)
         turn.cluster.network().add(
             {.from = message.from, .to = message.to, .bytes = message.payloadBytes + kHeaderBytes});
         turn.cluster.network().addBytes(message.from, message.payloadBytes + kHeaderBytes);
-        link.given += message.weight.value();
+        link.given.add(message.weight.value(), message.values());
         const ModelMessage& kept = link.unsettled[++link.sent] = std::move(message);
-        m_post.send(host.process, Push{link.sent, link.unsettled.begin()->first, Codec::headOf(kept)}, Lane::bulk,
+        m_post.send(host.process, Push{link.sent, link.unsettled.begin()->first, Codec::headOf(kept), cut}, Lane::bulk,
                     turn.codec.bodyOf(kept));
     }
 }
@@ -155,7 +155,7 @@ void Courier::settle(Link& link, const Receipt& receipt, const Turn& turn)
         if (std::find(receipt.taken.begin(), receipt.taken.end(), push.key()) != receipt.taken.end()) {
             turn.cluster.mail().arrived(push.mapped(), turn.nowS);
         } else {
-            link.given -= push.mapped().weight.value();
+            link.given.add(-push.mapped().weight.value(), push.mapped().values());
             turn.cluster.mail().returned(std::move(push.mapped()), turn.nowS);
         }
     }
@@ -207,8 +207,10 @@ Refusal Courier::receive(int host, ProcessId from, const Push& push, const Body&
     }
     message->sentS = std::clamp(message->sentS, 0.0, turn.nowS);
     turn.cluster.directory().hearSteps(message->from, message->senderStep, turn.nowS);
-    if (const double weight = message->weight.value(); turn.cluster.receive(*message, turn.nowS, turn.outbox)) {
-        link.given -= weight;
+    Mass given = link.given;
+    given.add(-message->weight.value(), message->values());
+    if (turn.cluster.receive(*message, turn.nowS, turn.outbox)) {
+        link.given = given;
         taken.push_back(push.number);
     }
     return nullptr;
@@ -234,7 +236,9 @@ bool Courier::isIdle() const
 
 void Courier::weigh(Balance& balance) const
 {
-    const auto add = [&balance](const ModelMessage& message) { balance.held += message.weight.value(); };
+    const auto add = [&balance](const ModelMessage& message) {
+        balance.held.add(message.weight.value(), message.values());
+    };
     const Lock lock(m_mutex);
     std::for_each(m_posted.begin(), m_posted.end(), add);
     for (const Host& host : m_hosts) {
@@ -249,14 +253,29 @@ WeightAccount accountOf(const std::map<ProcessId, Balance>& balances)
 {
     WeightAccount account{.vanished = 1.0};
     for (const auto& [process, balance] : balances) {
-        account.living += balance.held;
+        account.living += balance.held.weight;
         (balance.gone < 0.0 ? account.vanished : account.givenUp) += balance.gone;  // taken back from a predecessor
         account.vanished -= balance.initial;
         for (const auto& [other, given] : balance.given) {
-            (balances.contains(other) ? account.inFlight : account.vanished) += given;
+            (balances.contains(other) ? account.inFlight : account.vanished) += given.weight;
         }
     }
     return account;
+}
+
+std::optional<double> valueMeanOf(const std::map<ProcessId, Balance>& balances)
+{
+    constexpr double kLeastWeight = 1e-9;  // below it the sums are their rounding
+    double sum = 0.0;
+    for (const auto& [process, balance] : balances) {
+        sum += balance.held.value;
+        for (const auto& [other, given] : balance.given) {
+            sum += balances.contains(other) ? given.value : 0.0;
+        }
+    }
+    const WeightAccount account = accountOf(balances);
+    const double weight = account.living + account.inFlight;
+    return weight > kLeastWeight ? std::optional(sum / weight) : std::nullopt;
 }
 
 }  // namespace gossip::distributed

@@ -54,6 +54,8 @@ public:
     void weigh(Balance& balance) const;
     [[nodiscard]] std::uint64_t bytes() const { return m_post.bytes; }
 
+    std::uint64_t cut = 0;  ///< that pushes carry
+
 private:
     /// With one process, both ways.
     struct Link {
@@ -62,7 +64,7 @@ private:
         std::uint64_t offered = 0;
         std::uint64_t granted = 0;
         Receipt receipt;
-        double given = 0.0;
+        Mass given;
     };
     struct Host {
         ProcessId process = 0;
@@ -97,5 +99,7 @@ private:
 
 /// From the processes that are left. Of the others they know what those began with, were sent, and have sent.
 WeightAccount accountOf(const std::map<ProcessId, Balance>& balances);
+/// MetricsRow::valueMean, of what they hold and what is between them.
+std::optional<double> valueMeanOf(const std::map<ProcessId, Balance>& balances);
 
 }  // namespace gossip::distributed

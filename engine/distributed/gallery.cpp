@@ -20,6 +20,24 @@ const std::map<int, FlatArray>& Gallery::sketches()
     return m_sketches;
 }
 
+std::map<int, Body> Gallery::models() const
+{
+    std::map<int, Body> all;
+    FlatArray x;
+    for (int node = 0; node <= m_cluster.server().value_or(m_cluster.workers() - 1); ++node) {
+        if (m_cluster.isHere(node)) {
+            m_cluster.copyParameters(node, x);
+            all[node] = m_codec.plain(x);
+        }
+    }
+    return all;
+}
+
+void Gallery::cut(std::uint64_t number, Balance balance, bool withModels)
+{
+    m_cut = {m_cut.number, number, std::move(balance), withModels ? models() : std::map<int, Body>()};
+}
+
 void Gallery::show(ProcessId to, const Look& look)
 {
     Shown& shown = m_shown[to];
@@ -31,25 +49,23 @@ void Gallery::show(ProcessId to, const Look& look)
         return;  // who does not take what it was sent gets no more; it will ask again
     }
     const bool isNew = std::exchange(shown.look, look.id) != look.id;
+    const bool isOfCut = look.cut > m_cut.before && look.cut <= m_cut.number;
     if (isNew && look.wantsModels) {
-        FlatArray x;
-        for (int node = 0; node <= m_cluster.server().value_or(m_cluster.workers() - 1); ++node) {
-            if (m_cluster.isHere(node)) {
-                m_cluster.copyParameters(node, x);
-                send(node, m_codec.plain(x));
-            }
+        for (const auto& [node, body] : isOfCut && !m_cut.models.empty() ? std::exchange(m_cut.models, {}) : models()) {
+            send(node, body);
         }
     } else if (isNew) {
         for (const auto& [worker, sketch] : sketches()) {
             send(worker, m_codec.packed(sketch));
         }
     }
-    m_post.send(to, Sight{look.id, {}}, transport::Lane::bulk);
+    m_post.send(to, Sight{look.id, {}, isOfCut ? std::optional(m_cut.balance) : std::nullopt}, transport::Lane::bulk);
 }
 
-void Gallery::begin(std::set<ProcessId> from, bool wantsModels)
+void Gallery::begin(std::set<ProcessId> from, bool wantsModels, std::uint64_t cut)
 {
-    m_look = Look{transport::randomId(), wantsModels};
+    m_look = Look{transport::randomId(), wantsModels, cut};
+    m_balances.clear();
     m_hasAsked = false;
     m_awaited = std::move(from);
     m_collected = sketches();
@@ -71,6 +87,7 @@ Refusal Gallery::take(ProcessId from, const Sight& sight, const Body& body)
     }
     if (!sight.node) {
         m_awaited.erase(from);
+        m_balances.try_emplace(from, sight.balance);
         return nullptr;
     }
     std::optional<FlatArray> values;
@@ -90,6 +107,18 @@ void Gallery::forget(ProcessId process)
 {
     m_awaited.erase(process);
     m_shown.erase(process);
+}
+
+std::map<ProcessId, Balance> Gallery::balances() const
+{
+    std::map<ProcessId, Balance> all;
+    for (const auto& [process, balance] : m_balances) {
+        if (!balance || !isComplete()) {
+            return {};
+        }
+        all[process] = *balance;
+    }
+    return all;
 }
 
 std::map<int, FlatArray> Gallery::finish()

@@ -45,15 +45,16 @@ static auto fieldsOf(Details& v) { return std::tie(v.exchanges, v.bytesByNode, v
 static auto fieldsOf(Fence& v) { return std::tie(v.number); }
 static auto fieldsOf(Grant& v) { return std::tie(v.number); }
 static auto fieldsOf(Head& v) { return std::tie(v.run, v.text); }
-static auto fieldsOf(Look& v) { return std::tie(v.id, v.wantsModels); }
+static auto fieldsOf(Look& v) { return std::tie(v.id, v.wantsModels, v.cut); }
+static auto fieldsOf(Mass& v) { return std::tie(v.weight, v.value); }
 static auto fieldsOf(Offer& v) { return std::tie(v.number); }
 static auto fieldsOf(Order& v) { return std::tie(v.id, v.atS, v.what, v.after); }
 static auto fieldsOf(Presence& v) { return std::tie(v.figures, v.serial, v.orders, v.timeS); }
-static auto fieldsOf(Push& v) { return std::tie(v.number, v.oldest, v.message); }
+static auto fieldsOf(Push& v) { return std::tie(v.number, v.oldest, v.message, v.cut); }
 static auto fieldsOf(Receipt& v) { return std::tie(v.seen, v.taken); }
 static auto fieldsOf(Report& v) { return std::tie(v.phase, v.timeS, v.orders, v.stampS, v.echoS, v.deafTo, v.nodes,
-    v.steps, v.balance, v.details); }
-static auto fieldsOf(Sight& v) { return std::tie(v.look, v.node); }
+    v.cut, v.steps, v.balance, v.details); }
+static auto fieldsOf(Sight& v) { return std::tie(v.look, v.node, v.balance); }
 static auto fieldsOf(Taken&) { return std::tie(); }
 // clang-format on
 

@@ -8,8 +8,10 @@
 
 #include <gossip/station.h>
 
+#include <cmath>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <variant>
 #include <vector>
@@ -38,10 +40,10 @@ struct Presence {
 struct DataFacts {
     std::vector<std::string> classes;
     ImageShape shape;
-    std::uint32_t columns = 0;  ///< checksum of what a table's inputs mean
-    std::uint32_t layout = 0;   ///< checksum of where each parameter lies in memory; 0: it does not matter
-    std::uint64_t samples = 0;  ///< for training
-    data::Scaling scaling;      ///< of one PC's table as measured, so maybe 0
+    std::vector<std::uint32_t> columns;  ///< of a table, a checksum of what each means
+    std::uint32_t layout = 0;            ///< checksum of where each parameter lies in memory; 0: it does not matter
+    std::uint64_t samples = 0;           ///< for training
+    data::Scaling scaling;               ///< of one PC's table as measured, so maybe 0
     std::vector<std::uint32_t> switches = {};  ///< columns of nothing but 0 and 1
 };
 
@@ -77,6 +79,7 @@ struct Push {
     std::uint64_t number = 0;
     std::uint64_t oldest = 0;  ///< unsettled number: the receiver may forget earlier ones
     std::string message;       ///< Codec
+    std::uint64_t cut = 0;     ///< the newest that its sender had made, see Look
 };
 /// What has not come of the pushes up to this one is to be refused.
 struct Fence {
@@ -98,12 +101,24 @@ using Dispatch = std::variant<Push, Fence, Receipt, Offer, Grant>;
 
 // --- of parts ---
 
+/// Sum-weight, and what it stands for.
+struct Mass {
+    double weight = 0.0;
+    double value = 0.0;  ///< Σ w·x of the first parameter, where that is finite
+
+    void add(double w, std::span<const float> x)
+    {
+        weight += w;
+        value += !x.empty() && std::isfinite(x.front()) ? w * double(x.front()) : 0.0;
+    }
+};
+
 /// A process's sum-weight at one instant: held + gone = initial + received − sent.
 struct Balance {
     double initial = 0.0;
-    double held = 0.0;
+    Mass held;
     double gone = 0.0;
-    std::map<ProcessId, double> given;  ///< sent − received
+    std::map<ProcessId, Mass> given;  ///< sent − received
 };
 
 /// What only observers are told.
@@ -127,6 +142,7 @@ struct Report {
     double stampS = 0.0;          ///< by the sender's steady clock
     std::optional<double> echoS;  ///< the receiver's newest stamp, and the time since that came
     std::uint64_t deafTo = 0;
+    std::uint64_t cut = 0;
     std::vector<NodeReport> nodes;
     std::vector<std::uint64_t> steps;
     std::optional<Balance> balance;  ///< once it has ended
@@ -137,11 +153,16 @@ struct Report {
 struct Look {
     std::uint64_t id = 0;
     bool wantsModels = false;
+    /// Of an observer, higher than any before; 0: none. A node takes models and balance now, unless it has done so
+    /// before it took a push with that number: so nothing counts as received that does not count as sent (Lai and Yang
+    /// 1987).
+    std::uint64_t cut = 0;
 };
 /// One of them, as the letter's body.
 struct Sight {
     std::uint64_t look = 0;
-    std::optional<int> node;  ///< empty: no more will come
+    std::optional<int> node;              ///< empty: no more will come
+    std::optional<Balance> balance = {};  ///< then, at the cut
 };
 
 using Text = std::variant<Presence, Charter, Answer, Taken, Orders, Dispatch, Report, Look, Sight>;

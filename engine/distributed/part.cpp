@@ -67,7 +67,7 @@ void Part::attach(Attachment run, std::set<std::uint64_t> ordersInState)
     m_resumedS = m_run->scheduler.now();
     inTurn([this](const Courier::Turn& turn) { turn.cluster.lives().setAway(!isFounder(), turn.nowS, turn.outbox); });
     const Balance first = weigh();
-    m_weightAtFirst = first.held + first.gone;
+    m_weightAtFirst = first.held.weight + first.gone;
     if (m_isAbandoned) {
         m_run->scheduler.requestStop();
     }
@@ -93,6 +93,7 @@ void Part::join()
         inTurn([](const Courier::Turn& turn) { turn.cluster.lives().setAway(false, turn.nowS, turn.outbox); });
     }
     enter(Phase::running);
+    m_allHeardS = steadyS();
     for (int host = 0; host < int(m_hosts.size()); ++host) {
         if (host != m_role.host && !m_hosts[std::size_t(host)].isUp()) {
             m_run->listener.onEvent({m_run->scheduler.now(), "pc-silent", nameOf(host), {}});
@@ -183,6 +184,7 @@ Refusal Part::take(const transport::Contact& from, const Text& text, const Body&
         observer.report.stampS = report->stampS;
     } else if (look &&
                (look->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
+        cut(look->cut);
         m_gallery->show(from.process, *look);
     } else if (look || !isHost) {
         refusal = kNotAllowed;
@@ -191,12 +193,23 @@ Refusal Part::take(const transport::Contact& from, const Text& text, const Body&
     } else if (const auto* sight = std::get_if<Sight>(&text); sight && (!sight->node || holds(*host, *sight->node))) {
         refusal = m_gallery->take(from.process, *sight, body);
     } else if (const auto* dispatch = std::get_if<Dispatch>(&text)) {
+        if (const auto* push = std::get_if<Push>(dispatch)) {
+            cut(push->cut);
+        }
         inTurn(
             [&](const Courier::Turn& turn) { refusal = m_courier.take(*host, from.process, *dispatch, body, turn); });
     } else {
         refusal = kMalformed;
     }
     return refusal;
+}
+
+void Part::cut(std::uint64_t number)
+{
+    if (number > m_courier.cut) {
+        m_courier.cut = number;
+        m_gallery->cut(number, weigh(), !m_observers.empty() && spec().evaluation == Evaluator::observer);
+    }
 }
 
 void Part::tick(const std::map<ProcessId, transport::Contact>& contacts)
@@ -218,6 +231,9 @@ void Part::tick(const std::map<ProcessId, transport::Contact>& contacts)
         }
     }
     std::erase_if(m_observers, [&](const auto& each) { return isGone(each.first, each.second); });
+    if (isObserver() && m_phase == Phase::running) {
+        watchLines();
+    }
     obeyOrders();
     inTurn([this](const Courier::Turn& turn) { m_courier.work(turn); });
     const bool isBeat = nowS - m_beatS >= 1e-3 * spec().heartbeatMs;
@@ -228,6 +244,23 @@ void Part::tick(const std::map<ProcessId, transport::Contact>& contacts)
     m_gallery->ask(isBeat);
     report(contacts, isBeat);
     m_ticked.notifyAll();
+}
+
+/// Not at once: of a PC that comes or goes, some hear a little later than others.
+void Part::watchLines()
+{
+    std::uint64_t there = 0;
+    std::uint64_t unheard = 0;
+    for (std::size_t number = 0; number < m_hosts.size(); ++number) {
+        if (const Partner& host = m_hosts[number]; host.isUp() && host.report.phase == Phase::running) {
+            there |= std::uint64_t{1} << number;
+            unheard |= host.report.deafTo;
+        }
+    }
+    m_allHeardS = (there & unheard) == 0 ? steadyS() : m_allHeardS;
+    if (const bool apart = steadyS() - m_allHeardS > spec().silentS / 2; std::exchange(m_areApart, apart) != apart) {
+        m_run->listener.onEvent({m_run->scheduler.now(), apart ? "pc-cut" : "pc-healed", "network", {}});
+    }
 }
 
 void Part::change(int number, PcState state)
@@ -266,9 +299,11 @@ void Part::beginGlance()
     for (const Partner& host : m_hosts) {
         if (host.isUp()) {
             there.insert(host.process);
+            m_cutAskedFor = std::max(m_cutAskedFor, host.report.cut);
         }
     }
-    m_gallery->begin(std::move(there), isObserver() && spec().evaluation == Evaluator::observer);
+    m_gallery->begin(std::move(there), isObserver() && spec().evaluation == Evaluator::observer,
+                     isObserver() && !m_balance ? ++m_cutAskedFor : 0);
     m_glancedS = steadyS();
     m_wire->wake();
 }
@@ -287,6 +322,12 @@ std::optional<Glance> Part::glance()
         return std::nullopt;
     }
     Glance seen{m_gallery->finish(), {}};
+    const Scenario& scenario = m_chronicle->run.scenario;
+    const std::map<ProcessId, Balance> balances = m_balance ? lastBalances() : m_gallery->balances();
+    if (!balances.empty() && makeProtocol(scenario.protocol, scenario.workers.count)->sumWeight()) {
+        seen.weights = accountOf(balances);
+        seen.valueMean = scenario.workload == Workload::training ? std::nullopt : valueMeanOf(balances);
+    }
     for (const Partner& host : m_hosts) {
         if (host.counted && spec().evaluation == Evaluator::local) {
             seen.accuracies.insert(host.counted->accuracies.begin(), host.counted->accuracies.end());
@@ -301,12 +342,17 @@ Balance Part::weigh()
 {
     Balance balance;
     const Attachment& run = *m_run;
-    run.scheduler.hold([&] {
-        run.scheduler.cluster().visitWeights([&](const SumWeight& weight, auto) { balance.held += weight.value(); });
-        run.scheduler.visitMessages([&](const ModelMessage& message) { balance.held += message.weight.value(); });
+    run.scheduler.glimpse([&] {
+        run.scheduler.cluster().visitWeights(
+            [&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
+        run.scheduler.visitMessages(
+            [&](const ModelMessage& each) { balance.held.add(each.weight.value(), each.values()); });
         m_courier.weigh(balance);
         balance.gone = run.ledger.gone();
     });
+    // Who comes late brings no weight: what its workers were made or loaded with is its predecessor's.
+    balance.initial = isFounder() ? m_weightAtFirst : 0.0;
+    balance.gone -= m_weightAtFirst - balance.initial;
     return balance;
 }
 
@@ -316,7 +362,7 @@ bool Part::allHaveReached(Phase phase) const
                        [phase](const Partner& host) { return !host.isUp() || host.report.phase >= phase; });
 }
 
-std::optional<WeightAccount> Part::settle()
+void Part::settle()
 {
     const Lock lock(m_mutex);
     const bool leaves = isLeaving();
@@ -329,33 +375,25 @@ std::optional<WeightAccount> Part::settle()
     waitFor(Phase::waiting);
     enter(leaves ? Phase::left : Phase::drained);
     if (leaves) {
-        return std::nullopt;
+        return;
     }
     waitFor(Phase::drained);
     m_balance = weigh();
-    // Who comes late brings no weight: what its workers were made or loaded with is its predecessor's.
-    m_balance->initial = isFounder() ? m_weightAtFirst : 0.0;
-    m_balance->gone -= m_weightAtFirst - m_balance->initial;
     m_gallery->refresh();
     enter(Phase::ended);
     waitFor(Phase::ended);
     beginGlance();  // one that is under way is of before the end
-    return account();
 }
 
-std::optional<WeightAccount> Part::account() const
+std::map<ProcessId, Balance> Part::lastBalances() const
 {
-    const Scenario& scenario = m_chronicle->run.scenario;
-    if (!makeProtocol(scenario.protocol, scenario.workers.count)->sumWeight()) {
-        return std::nullopt;
-    }
     std::map<ProcessId, Balance> balances{{m_role.process, *m_balance}};
     for (const Partner& host : m_hosts) {
         if (host.report.balance) {
             balances[host.process] = *host.report.balance;
         }
     }
-    return accountOf(balances);
+    return balances;
 }
 
 void Part::abandon()

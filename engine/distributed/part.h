@@ -19,6 +19,8 @@ namespace gossip::distributed {
 struct Glance {
     std::map<int, FlatArray> sketches;
     std::map<int, double> accuracies;  ///< as their own PCs found last
+    std::optional<WeightAccount> weights = {};
+    std::optional<double> valueMean = {};  ///< see MetricsRow
 };
 
 /// One process's part in a run on several PCs: between its Run, which holds some of the workers or none, and its
@@ -61,9 +63,9 @@ public:
     [[nodiscard]] bool isEvaluatedElsewhere() const;
     /// Asks the others for models or sketches, unless it has. Empty: they are not there yet.
     std::optional<Glance> glance();
-    /// After the last step: waits until what is under way is settled. \return of protocols with sum-weights, unless
-    /// the run goes on without this process
-    std::optional<WeightAccount> settle();
+    /// After the last step: waits until what is under way is settled. The next glance has the last ledger, unless the
+    /// run goes on without this process.
+    void settle();
     /// Messages that other PCs have rejected, as an observer knows.
     [[nodiscard]] std::uint64_t rejectedElsewhere() const;
     [[nodiscard]] std::vector<PcStatus> pcs() const;
@@ -111,7 +113,9 @@ private:
     [[nodiscard]] bool mayJoin(double waitedS) const REQUIRES(m_mutex);
     [[nodiscard]] bool allHaveReached(Phase phase) const REQUIRES(m_mutex);
     [[nodiscard]] Balance weigh() REQUIRES(m_mutex);
-    [[nodiscard]] std::optional<WeightAccount> account() const REQUIRES(m_mutex);
+    [[nodiscard]] std::map<ProcessId, Balance> lastBalances() const REQUIRES(m_mutex);
+    void cut(std::uint64_t number) REQUIRES(m_mutex);
+    void watchLines() REQUIRES(m_mutex);
     void beginGlance() REQUIRES(m_mutex);
 
     // part_reports.cpp
@@ -151,6 +155,9 @@ private:
     std::vector<bool> m_toldLiving GUARDED_BY(m_mutex);  ///< by node; empty: there is news for everybody
     double m_beatS GUARDED_BY(m_mutex) = 0.0;
     double m_glancedS GUARDED_BY(m_mutex) = 0.0;
+    std::uint64_t m_cutAskedFor GUARDED_BY(m_mutex) = 0;
+    double m_allHeardS GUARDED_BY(m_mutex) = 0.0;  ///< when the PCs that are there last heard each other
+    bool m_areApart GUARDED_BY(m_mutex) = false;
     double m_detailedS GUARDED_BY(m_mutex) = 0.0;
     std::vector<PcStatus> m_pcs GUARDED_BY(m_mutex);
 };

@@ -84,6 +84,7 @@ Report Part::ownReport() const
     report.timeS = m_run->scheduler.now();
     report.stampS = transport::steadyS();
     report.orders = m_chronicle->digest();
+    report.cut = m_courier.cut;
     report.balance = m_balance;
     for (std::size_t host = 0; host < m_hosts.size(); ++host) {
         report.deafTo |= std::uint64_t(!m_hosts[host].isUp() && int(host) != m_role.host) << host;

@@ -15,6 +15,7 @@ inline constexpr const char* kWorkersHeader = "time_s,worker,steps,train_loss,di
                                               "staleness,alive,speed,log2_sum_weight,test_accuracy,probability,value";
 inline constexpr const char* kEventsHeader = "time_s,kind,subject,detail";
 inline constexpr const char* kGroupsHeader = "time_s,group,workers,test_accuracy,balanced_accuracy";
+inline constexpr const char* kLedgerHeader = "time_s,living,in_flight,given_up,vanished";
 inline constexpr const char* kExchangesHeader = "from,to,sent,delivered,lost,bytes";
 
 /// Columns that versions since 0.2 have put behind all others, the newest first.

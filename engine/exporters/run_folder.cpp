@@ -65,6 +65,17 @@ void addLine(CsvText& csv, const GroupRow& row)
     csv.field(row.timeS).field(row.group).field(workers).field(row.testAccuracy).field(row.balancedAccuracy).endLine();
 }
 
+void addLine(CsvText& csv, const std::pair<double, WeightAccount>& row)
+{
+    const auto& [timeS, account] = row;
+    csv.field(timeS)
+        .field(account.living)
+        .field(account.inFlight)
+        .field(account.givenUp)
+        .field(account.vanished)
+        .endLine();
+}
+
 std::string nodeName(int node)
 {
     return node == kAllPeers ? "" : node == kServerNode ? "server" : std::to_string(node);
@@ -117,9 +128,10 @@ struct RunFolder::Impl {
     std::optional<platform::FolderLock> lock;
     const LogLevel logLevel;
     std::optional<RunLog> log;  // once the other files are there
-    std::optional<platform::AppendFile> metrics, workers, events, groups, instruments, layers, timeline;
+    std::optional<platform::AppendFile> metrics, workers, events, groups, instruments, layers, timeline, ledger;
     bool hasInstruments = false;  // the scenario records them
     bool hasTimeline = false;
+    bool hasLedger = false;
     int workerCount = 0;
     CsvText csv;  // reused: no allocation per record once it has grown
     std::optional<Error> failure;
@@ -153,6 +165,9 @@ struct RunFolder::Impl {
         if (hasTimeline) {
             all.push_back({"timeline.csv", kTimelineHeader, &timeline});
         }
+        if (hasLedger) {
+            all.push_back({"ledger.csv", kLedgerHeader, &ledger});
+        }
         return all;
     }
 
@@ -169,6 +184,7 @@ struct RunFolder::Impl {
     {
         hasInstruments = resolved.recordInstruments;
         hasTimeline = resolved.recordTimeline;
+        hasLedger = resolved.clock == Clock::distributed;
         workerCount = resolved.workers.count;
     }
 
@@ -309,6 +325,9 @@ Result<void> RunFolder::append(const Record& record)
     Result<void> result = m_impl->appendLines(*m_impl->workers, record.workers);
     if (result) {
         result = m_impl->appendLines(*m_impl->groups, record.groups);
+    }
+    if (result && record.weights && m_impl->hasLedger) {
+        result = m_impl->appendLines(*m_impl->ledger, std::vector{std::pair(record.metrics.timeS, *record.weights)});
     }
     if (result && record.instruments && m_impl->hasInstruments) {
         result = appendInstruments(*record.instruments);

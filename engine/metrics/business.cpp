@@ -40,7 +40,7 @@ Business rounded(Business business, const std::string& currency)
 BusinessMeter::BusinessMeter(const Scenario& scenario)
     : m_workers(workersInForce(scenario)),
       m_stepS(1e-3 * scenario.workers.stepMs),
-      m_hosts(scenario.nodes.hosts),
+      m_outages(scenario),
       m_disturbances(scenario, findProtocol(scenario.protocol.id)->hasServer),
       m_isDown(std::size_t(m_workers) + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0), false),
       m_courses(std::size_t(m_workers))
@@ -53,11 +53,10 @@ void BusinessMeter::add(const Event& event)
     if (told >= 0 && told < int(m_isDown.size()) && event.kind != "rejected") {
         m_isDown[std::size_t(told)] = event.kind == "diverged";
     }
-    for (const auto& [name, nodes] : m_hosts) {
-        for (int node = 0; event.kind.starts_with("pc-") && event.subject == name && node < int(m_isDown.size());
-             ++node) {
-            if (std::ranges::count(nodes, node == m_workers ? kServerNode : node) > 0) {
-                m_isDown[std::size_t(node)] = event.kind != "pc-up";
+    if (const Disturbance* outage = m_outages.take(event)) {
+        for (const int named : outage->fault.workers) {
+            if (const auto node = std::size_t(named == kServerNode ? m_workers : named); node < m_isDown.size()) {
+                m_isDown[node] = outage->inForce();
             }
         }
     }
@@ -65,7 +64,7 @@ void BusinessMeter::add(const Event& event)
         m_isDown[node] = m_isDown[node] || m_disturbances.isDown(int(node));
     }
     const int down = int(std::count(m_isDown.begin(), m_isDown.end(), true));
-    const Stretch now{event.timeS, down, down > 0 || isCutBetweenLiving()};
+    const Stretch now{event.timeS, down, down > 0 || m_outages.isCut() || isCutBetweenLiving()};
     if (now.down != m_stretches.back().down || now.isOutage != m_stretches.back().isOutage) {
         m_stretches.push_back(now);
     }

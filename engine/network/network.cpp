@@ -48,7 +48,7 @@ double Network::secondsToSend(int from, int to, std::size_t bytes, double nowS) 
     return durationOn(linkNow(from, to, nowS), bytes);
 }
 
-Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS)
+Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isForALine)
 {
     const Lock lock(m_mutex);
     const NetworkSpec link = linkNow(from, to, nowS);
@@ -77,6 +77,7 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
     departure.retryS = std::max(kLeastRetryS, 2.0 * (link.latencyMs * 1e-3 + departure.durationS));
     departure.lost = lossDraw < link.loss || m_inForce->isCutBetween(from, to);
 
+    bytes = isForALine && !departure.lost ? 0 : bytes;
     ++m_totals.sent;
     m_totals.bytes += bytes;
     ExchangeRow& pair = row(from, to);

@@ -47,7 +47,8 @@ public:
         double retryS = 0.0;  ///< how long a reliable sender waits before it sends again: 2 × (latency + serialisation)
     };
     /// A message leaves now. Counts it as sent.
-    Departure depart(int from, int to, std::size_t bytes, double nowS);
+    /// \param isForALine  unless it is lost here a Transport counts its bytes, if they ever leave
+    Departure depart(int from, int to, std::size_t bytes, double nowS, bool isForALine = false);
     /// Its first bit is there: occupies the downlink, and the server. Call in the order of first bits. \return when it
     /// is delivered
     double arrive(int from, int to, const Departure& departure);

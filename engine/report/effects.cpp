@@ -3,6 +3,7 @@
 
 #include <gossip/catalogue.h>
 #include <gossip/disturbances.h>
+#include <gossip/outages.h>
 
 #include <algorithm>
 #include <utility>
@@ -67,27 +68,6 @@ std::vector<int> othersThan(const Fault& fault, int workers)
     return others;
 }
 
-/// A PC that does not answer is, for the others, a crash of its workers.
-std::vector<Disturbance> withAbsences(std::vector<Disturbance> all, const RunFiles& run)
-{
-    for (const auto& [name, nodes] : run.scenario.nodes.hosts) {
-        bool isAway = false;
-        for (const Event& event : run.events) {
-            if (event.subject != name || event.kind != (isAway ? "pc-up" : "pc-silent")) {
-                continue;
-            }
-            isAway = !isAway;
-            if (isAway) {
-                all.emplace_back().fault.workers = nodes;
-                all.back().fault.atS = event.timeS;
-            } else {
-                all.back().endedS = event.timeS;
-            }
-        }
-    }
-    return all;
-}
-
 }  // namespace
 
 std::optional<double> Effect::keptPace() const
@@ -99,12 +79,14 @@ std::vector<Effect> effectsOf(const RunFiles& run)
 {
     const ProtocolInfo* protocol = findProtocol(run.scenario.protocol.id);
     Disturbances all(run.scenario, protocol != nullptr && protocol->hasServer);
+    Outages outages(run.scenario);
     for (const Event& event : run.events) {
         all.take(event);
+        outages.take(event);
     }
     const double endS = run.records.empty() ? 0.0 : run.records.back().metrics.timeS;
     std::vector<Effect> effects;
-    for (const Disturbance& each : withAbsences(all.all(), run)) {
+    for (const Disturbance& each : outages.with(all)) {
         Effect effect{.fault = each.fault, .fromS = each.fault.atS, .toS = std::min(each.endedS, endS)};
         if (effect.toS <= effect.fromS) {
             continue;

@@ -223,6 +223,10 @@ void Recorder::take(double nowS, bool evaluate)
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
     }
     const std::optional<distributed::Glance> glance = std::exchange(m_glance, std::nullopt);
+    if (glance) {
+        pending.record.weights = glance->weights;
+        pending.record.metrics.valueMean = glance->valueMean;
+    }
     if (snapshot.isWhole && !snapshot.living.empty()) {
         FlatArray mean = measureConsensus(snapshot.living, snapshot.parameters, pending.record);
         pending.record.instruments =

@@ -231,7 +231,7 @@ void Run::Impl::conduct(bool resumed)
     }
     m_scheduler->pause();  // the end is one instant, however long the last evaluations take
     if (m_part) {
-        m_summary.weights = m_part->settle();
+        m_part->settle();
     }
     m_recorder.settle();
     if (recorded && m_recorder.written() && !limited) {

@@ -21,6 +21,7 @@ namespace gossip {
 void Run::Impl::conclude(const Result<void>& recorded)
 {
     m_summary.final = m_recorder.finish();
+    m_summary.weights = m_summary.final.weights;
     if (m_part && m_part->role().host == Placement::kObserver) {
         m_part->detach();  // it keeps what it has seen; a node stays for those who look later
     }

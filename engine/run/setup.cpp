@@ -93,6 +93,23 @@ Result<data::Parts> partsOf(const Scenario& scenario, const Dataset& dataset, co
     return placed;
 }
 
+/// What the scenario fixes, else what the PCs have agreed on, else that of these data.
+Result<data::Scaling> scalingInForce(const DatasetSpec& spec, const Dataset& dataset, const PcShare& share)
+{
+    data::Scaling scaling =
+        share.scaling.mean.empty() ? data::measureScaling(dataset.train, dataset.shape) : share.scaling;
+    if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
+        return error(
+            GOSSIP_TEXT("dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data"),
+            {std::to_string(spec.scaling.size()), std::to_string(scaling.mean.size())});
+    }
+    for (std::size_t i = 0; i < spec.scaling.size(); ++i) {
+        scaling.mean[i] = float(spec.scaling[i][0]);
+        scaling.deviation[i] = float(spec.scaling[i][1]);
+    }
+    return scaling;
+}
+
 /// \param labels  that the workers are told
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
                                                         std::vector<std::uint16_t> labels, const PcShare& share)
@@ -104,20 +121,22 @@ Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario
     if (Result<void> known = checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames); !known) {
         return known.error();
     }
-    data::Scaling scaling =
-        share.scaling.mean.empty() ? data::measureScaling(dataset->train, dataset->shape) : share.scaling;
+    Result<data::Scaling> scaling = scalingInForce(scenario.dataset, *dataset, share);
+    if (!scaling) {
+        return scaling.error();
+    }
     const auto window = networkInput(scenario.training.augment, dataset->shape);
     if (!window) {
         return window.error();
     }
-    data::Gather gather(dataset->shape, *window, scaling);
+    data::Gather gather(dataset->shape, *window, *scaling);
     // By the true labels: noise is in what a worker learns from, not in who holds which picture.
     auto parts = partsOf(scenario, *dataset, share);
     if (!parts) {
         return parts.error();
     }
     return std::shared_ptr<const TrainingData>(
-        new TrainingData{dataset, std::move(labels), std::move(scaling), std::move(gather), std::move(*parts),
+        new TrainingData{dataset, std::move(labels), std::move(*scaling), std::move(gather), std::move(*parts),
                          stratifiedOrder(dataset->test, classes), stratifiedOrder(dataset->validation, classes),
                          std::max(share.samples, dataset->train.count())});
 }

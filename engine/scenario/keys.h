@@ -44,7 +44,7 @@ Result<void> readKey(const Key& key, const Json& value, Scenario& scenario);
 // Rooms of the table, one for each part of the document.
 void addRunKeys(Keys& keys);  ///< schema_version … workload_options
 void addDatasetKeys(Keys& keys);
-void addImportKeys(Keys& keys);   ///< dataset.import, dataset.split
+void addImportKeys(Keys& keys);   ///< dataset.import, split, classes, scaling
 void addSurfaceKeys(Keys& keys);  ///< dataset.surface
 void addModelKeys(Keys& keys);
 void addTrainingKeys(Keys& keys);

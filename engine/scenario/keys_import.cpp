@@ -100,6 +100,47 @@ Result<void> readClasses(const Json& json, Scenario& s)
     return {};
 }
 
+template <class List>
+Json unlessEmpty(const List& list)
+{
+    return list.empty() ? Json(Json::value_t::discarded) : Json(list);
+}
+
+Result<void> readAllClasses(const Json& json, Scenario& s)
+{
+    constexpr std::size_t kMostListed = 1000;
+    const std::string path = "dataset.classes";
+    const Result<std::vector<std::string>> names = readNames(json, path, kMostListed, kLongestName);
+    if (!names) {
+        return names.error();
+    }
+    s.dataset.classes = *names;
+    return {};
+}
+
+Result<void> readScaling(const Json& json, Scenario& s)
+{
+    constexpr double kFarthest = 1e15;
+    const std::string path = "dataset.scaling";
+    if (Result<void> list = needList(json, path, kMostNames); !list) {
+        return list;
+    }
+    s.dataset.scaling.clear();
+    for (const Json& pair : json) {
+        const std::string where = pathTo(path, s.dataset.scaling.size());
+        if (!pair.is_array() || pair.size() != 2) {
+            return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [mean, deviation]"), {where, shown(pair)});
+        }
+        const Result<double> mean = readNumber(pair[0], pathTo(where, 0), -kFarthest, kFarthest);
+        const Result<double> deviation = mean ? readNumber(pair[1], pathTo(where, 1), 1 / kFarthest, kFarthest) : mean;
+        if (!deviation) {
+            return deviation.error();
+        }
+        s.dataset.scaling.push_back({*mean, *deviation});
+    }
+    return {};
+}
+
 void addPictureKeys(Keys& keys)
 {
     keys.push_back(choiceKey(
@@ -243,6 +284,10 @@ void addImportKeys(Keys& keys)
              "The class that is no defect, for false alarms and misses; empty: found by its name, such as OK.")},
         [](auto& s) -> auto& { return s.dataset.import.goodClass; }));
     addSplitKeys(keys);
+    keys.push_back(ofNames(compoundKey(
+        "dataset.classes", [](const Scenario& s) { return unlessEmpty(s.dataset.classes); }, readAllClasses)));
+    keys.push_back(compoundKey(
+        "dataset.scaling", [](const Scenario& s) { return unlessEmpty(s.dataset.scaling); }, readScaling));
 }
 
 }  // namespace gossip::scenario

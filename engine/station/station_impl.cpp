@@ -121,6 +121,7 @@ void Station::Impl::beat()
     m_beatS = steadyS();
     m_mesh->silentS = spec().silentS;
     m_members = m_mesh->list().members;
+    m_otherVersions = m_mesh->otherVersions;
     m_closedDoors = m_mesh->closedDoors();
     m_own.figures.residentBytes = platform::processUse().residentBytes;
     m_own.figures.refused = m_mesh->refused;
@@ -320,11 +321,10 @@ ClusterStatus Station::Impl::status() const
                                                "PC needs an invitation of its own."),
                                    {m_self.name}});
     }
-    if (m_own.figures.refused.contains("wrong-version")) {
+    for (const auto& [name, version] : m_otherVersions) {
         status.problems.push_back(
-            {GOSSIP_TEXT(
-                 "A member runs another version of Gossip Lab and is not understood. Install the same one on all PCs."),
-             {}});
+            {GOSSIP_TEXT("%1 sends messages of version %2, %3 of version %4. Install the same Gossip Lab on all PCs."),
+             {name, version, m_self.name, transport::wireVersion()}});
     }
     return status;
 }

@@ -35,10 +35,15 @@ constexpr std::size_t kFrameBytes = std::size_t{64} * 1024;
 constexpr std::string_view kProgram = "gossiplab ";
 std::string versionMark()
 {
-    return std::string(kProgram) + std::to_string(kWireVersion) + "." + std::to_string(kStateVersion) + " ";
+    return std::string(kProgram) + wireVersion() + " ";
 }
 
 }  // namespace
+
+std::string wireVersion()
+{
+    return std::to_string(kWireVersion) + "." + std::to_string(kStateVersion);
+}
 
 void Channel::send(const Signal& signal)
 {
@@ -72,9 +77,13 @@ Channel::take(std::string_view frame, std::size_t largestBody, const Buffers& bu
         }
         return {};
     }
+    if (!frame.starts_with(kProgram)) {
+        return Refused{"malformed"};
+    }
     const std::string mark = versionMark();
     if (!frame.starts_with(mark)) {
-        return Refused{frame.starts_with(kProgram) ? "wrong-version" : "malformed"};
+        const std::string_view told = frame.substr(kProgram.size(), mark.size());
+        return Refused{"wrong-version", std::string(told.substr(0, told.find_first_not_of("0123456789.")))};
     }
     std::optional<Signal> signal = valueIn<Signal>(frame.substr(mark.size()));
     if (!signal) {

@@ -13,7 +13,9 @@
 namespace gossip::transport {
 
 /// To be raised when anything that travels changes its form.
-inline constexpr std::uint32_t kWireVersion = 1;
+inline constexpr std::uint32_t kWireVersion = 2;
+/// That and the version of states, as "2.17".
+std::string wireVersion();
 
 /// Greeting and heartbeat.
 struct Beat {
@@ -48,6 +50,7 @@ public:
 
     struct Refused {
         const char* why;
+        std::string version = {};  ///< of the other end, where that is why
     };
     /// What is complete with this frame, if anything.
     /// \param largestBody  of a larger one nothing is kept

@@ -99,7 +99,8 @@ Result<void> needNothingAt(const std::string& path)
 {
     std::error_code ignored;  // writing says it better
     return std::filesystem::exists(path, ignored)
-               ? error(GOSSIP_TEXT("%1 exists already, and is left as it is. Choose another name."), {path})
+               ? error(GOSSIP_TEXT("%1 exists already, and is left as it is. Move it away, or choose another name."),
+                       {path})
                : Result<void>();
 }
 

@@ -213,6 +213,9 @@ void Mesh::read(Socket& socket, std::vector<Arrival>& arrivals)
             hear(channel, *signal);
         } else if (const auto* refusal = std::get_if<Channel::Refused>(&taken)) {
             ++refused[refusal->why];
+            if (const Member* member = list().holderOf(channel.key); member && !refusal->version.empty()) {
+                otherVersions[member->name] = refusal->version;
+            }
         } else if (auto* letter = std::get_if<Letter>(&taken); letter && contactOf(channel)) {
             arrivals.push_back({*contactOf(channel), std::move(*letter)});
         }
@@ -271,6 +274,7 @@ void Mesh::meet(Channel& channel, const Beat& beat)
     channel.peer.process = processOf(channel.key, beat.process);
     m_knocks.excuse(beat.guesses);
     if (lane == Lane::control && contactOf(channel)) {
+        otherVersions.erase(contactOf(channel)->name);
         channel.send(addresses());
     }
 }

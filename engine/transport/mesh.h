@@ -57,8 +57,9 @@ public:
 
     static constexpr double kHeartbeatS = 0.5;
     double silentS = 2.0;
-    std::size_t largestBody = 0;                   ///< [bytes]
-    std::map<std::string, std::uint64_t> refused;  ///< connections and letters, by why
+    std::size_t largestBody = 0;                       ///< [bytes]
+    std::map<std::string, std::uint64_t> refused;      ///< connections and letters, by why
+    std::map<std::string, std::string> otherVersions;  ///< wireVersion() by member, until it is understood
 
 private:
     /// An address where a node may be.

@@ -138,6 +138,7 @@ int Socket::port() const
 
 bool Socket::send(std::string_view route, std::string_view bytes, const std::shared_ptr<const std::string>& owner)
 {
+    m_isQuiet = false;
     using Share = std::shared_ptr<const std::string>;
     const auto copy = [this](std::string_view frame, int flags) {
         return uninterrupted([&] { return zmq_send(m_socket, frame.data(), frame.size(), ZMQ_DONTWAIT | flags); }) >= 0;
@@ -157,6 +158,7 @@ bool Socket::send(std::string_view route, std::string_view bytes, const std::sha
 
 void Socket::send(const std::vector<std::string>& frames)
 {
+    m_isQuiet = false;
     for (const std::string& frame : frames) {
         const int flags = ZMQ_DONTWAIT | (&frame == &frames.back() ? 0 : ZMQ_SNDMORE);
         uninterrupted([&] { return zmq_send(m_socket, frame.data(), frame.size(), flags); });
@@ -165,6 +167,7 @@ void Socket::send(const std::vector<std::string>& frames)
 
 std::vector<Frame> Socket::receive()
 {
+    m_isQuiet = false;
     std::vector<Frame> frames;
     do {
         zmq_msg_t* message = frames.emplace_back().m_message.get();
@@ -188,23 +191,39 @@ std::optional<Socket::Event> Socket::nextEvent()
     return Event{kind, value};
 }
 
+bool Socket::hasNews()
+{
+    int events = 0;
+    if (std::size_t size = sizeof events; !m_isQuiet) {
+        uninterrupted([&] { return zmq_getsockopt(m_socket, ZMQ_EVENTS, &events, &size); });
+    }
+    m_isQuiet = (events & ZMQ_POLLIN) == 0;
+    return !m_isQuiet;
+}
+
+/// By descriptors: given sockets, zmq_poll() asks each one twice, by two system calls, and 24 PCs make a hundred.
 std::vector<Socket*> Socket::waitFor(const std::vector<Socket*>& sockets, double longestS)
 {
     std::vector<zmq_pollitem_t> items;
-    std::vector<Socket*> owners;
+    std::vector<std::pair<Socket*, Socket*>> withOwners;
     for (Socket* socket : sockets) {
-        for (const Socket* each : {socket, socket->m_events.get()}) {
-            if (each && each->m_socket) {
-                items.push_back({each->m_socket, 0, ZMQ_POLLIN, 0});
-                owners.push_back(socket);
+        for (Socket* each : {socket, socket->m_events.get()}) {
+            zmq_pollitem_t item{nullptr, 0, ZMQ_POLLIN, 0};
+            if (std::size_t size = sizeof item.fd;
+                each && zmq_getsockopt(each->m_socket, ZMQ_FD, &item.fd, &size) == 0) {
+                items.push_back(item);
+                withOwners.emplace_back(each, socket);
+                longestS = each->hasNews() ? 0.0 : longestS;
             }
         }
     }
     zmq_poll(items.data(), int(items.size()), std::lround(1e3 * longestS));
     std::vector<Socket*> ready;
     for (std::size_t i = 0; i < items.size(); ++i) {
-        if (items[i].revents != 0 && (ready.empty() || ready.back() != owners[i])) {
-            ready.push_back(owners[i]);
+        const auto [each, owner] = withOwners[i];
+        each->m_isQuiet = each->m_isQuiet && items[i].revents == 0;
+        if (each->hasNews() && (ready.empty() || ready.back() != owner)) {
+            ready.push_back(owner);
         }
     }
     return ready;

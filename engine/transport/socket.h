@@ -64,15 +64,18 @@ public:
     };
     std::optional<Event> nextEvent();
 
-    /// Until one of them has something to be received, or an event. \return those
+    /// At most until one of them has something to be received, or an event. They are bound or connected. \return those
     static std::vector<Socket*> waitFor(const std::vector<Socket*>& sockets, double longestS);
 
     static constexpr std::size_t kLargestFrame = std::size_t{4} << 20U;  ///< a larger one ends its connection
 
 private:
+    bool hasNews();
+
     Context m_context;
     void* m_socket;
     std::unique_ptr<Socket> m_events;
+    bool m_isQuiet = false;  ///< it had nothing, and was not used since: its descriptor will tell of what comes
 };
 
 }  // namespace gossip::transport

@@ -4655,16 +4655,8 @@
         <translation>届いた値を、これより遠いとは見なしません。距離を指定してください。この方式では、0 は制限なしです。</translation>
     </message>
     <message>
-        <source>Other classes: %1 has %2; %3 has %4. Each PC needs the same class names, with at least two samples each.</source>
-        <translation>種類が違います。%1 は %2、%3 は %4 です。どのPCにも同じ名前の種類が、それぞれ2件以上必要です。</translation>
-    </message>
-    <message>
         <source>Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set dataset.import.size and dataset.import.colour.</source>
         <translation>大きさが違います。%1 のデータは %2、%3 は %4 です。画像なら dataset.import.size と dataset.import.colour を指定してください。</translation>
-    </message>
-    <message>
-        <source>Other columns: the tables of %1 and %2 differ in the names or order of columns, or in their categories.</source>
-        <translation>列が違います。%1 と %2 の表で、列の名前、順序、または値の種類が一致しません。</translation>
     </message>
     <message>
         <source>Other data: the shipped set has %2 training samples on %1, and %4 on %3.</source>
@@ -4795,10 +4787,6 @@
         <translation>%1 の招待ファイルが2か所で使われています。先に起動したほうだけが有効です。PCごとに別の招待が必要です。</translation>
     </message>
     <message>
-        <source>A member runs another version of Gossip Lab and is not understood. Install the same one on all PCs.</source>
-        <translation>Gossip Lab のバージョンが違うため、通信できないメンバーがいます。すべてのPCに同じバージョンを入れてください。</translation>
-    </message>
-    <message>
         <source>There is no unfinished run in %1.</source>
         <translation>%1 に途中の実験はありません。</translation>
     </message>
@@ -4851,10 +4839,6 @@
         <translation>%1 は管理者のフォルダーではありません。読める owner.key がありません。</translation>
     </message>
     <message>
-        <source>%1 exists already, and is left as it is. Choose another name.</source>
-        <translation>%1 はすでにあるため、そのままにしました。ほかの名前を選んでください。</translation>
-    </message>
-    <message>
         <source>&quot;%1&quot; is no name for a PC; allowed: up to %2 letters, digits, - and _</source>
         <translation>「%1」はPCの名前に使えません。文字、数字、-、_ で %2 文字までにしてください</translation>
     </message>
@@ -4905,6 +4889,38 @@
     <message>
         <source>No PC that answers is in the run any more. Start their nodes with --resume, or end the recording.</source>
         <translation>この実験を続けているPCから応答がありません。各PCの node を --resume を付けて起動するか、記録を終えてください。</translation>
+    </message>
+    <message>
+        <source>dataset.classes: these data also have the class &quot;%1&quot;; listed are: %2</source>
+        <translation>dataset.classes：このデータには種類「%1」もあります。一覧にあるのは %2 です</translation>
+    </message>
+    <message>
+        <source>Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes of all PCs in dataset.classes.</source>
+        <translation>種類が違います：%1 には %2、%3 には %4 があります。名前をそろえるか、すべてのPCの種類を dataset.classes に並べてください。</translation>
+    </message>
+    <message>
+        <source>Other columns: %1 learns from %2, %3 from %4, and number %5 of them differs in its name or categories. Compare them by gossiplab-cli data.</source>
+        <translation>列が違います：%1 は %2 列、%3 は %4 列から学習し、その %5 番目の名前か区分が違います。gossiplab-cli data で比べてください。</translation>
+    </message>
+    <message>
+        <source>dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data</source>
+        <translation>dataset.scaling：%1 組あります。このデータのチャンネルまたは入力ごとに1組、合わせて %2 組にしてください</translation>
+    </message>
+    <message>
+        <source>%1: %2 is not allowed; allowed: [mean, deviation]</source>
+        <translation>%1：%2 は使えません。[平均, 標準偏差] の形で書いてください</translation>
+    </message>
+    <message>
+        <source>%1 sends messages of version %2, %3 of version %4. Install the same Gossip Lab on all PCs.</source>
+        <translation>%1 の通信形式は %2、%3 は %4 です。すべてのPCに同じ Gossip Lab を入れてください。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be read, or is far too long. Mend it, or move it away.</source>
+        <translation>%1 を読めないか、大きすぎます。直すか、別の場所に移してください。</translation>
+    </message>
+    <message>
+        <source>%1 exists already, and is left as it is. Move it away, or choose another name.</source>
+        <translation>%1 はすでにあるため、変更しません。別の場所に移すか、別の名前にしてください。</translation>
     </message>
 </context>
 <context>
@@ -6805,6 +6821,14 @@ Hキーで復旧します。</translation>
     <message>
         <source>The PC has been away for long; it may still come back</source>
         <translation>PCから長時間応答がありません。あとから戻ることもできます</translation>
+    </message>
+    <message>
+        <source>Some PCs do not hear each other</source>
+        <translation>互いに通信できないPCがあります</translation>
+    </message>
+    <message>
+        <source>The PCs that answer hear each other</source>
+        <translation>応答するPCは互いに通信できます</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 import json
 import os
 import random
+import shutil
 import signal
 import socket
 import struct
@@ -91,6 +92,22 @@ class Runs(unittest.TestCase):
             c.node("B", "--data=classes")
             c.says("B", "Other classes")
             self.assertEqual(c.status()["B"]["state"], "refused")
+
+    def test_plants_that_see_different_defects_learn_all_that_are_listed(self):
+        with Cluster("AB", nodes=False) as c:
+            for folder, lacks in ("a", ["dent"]), ("b", ["OK", "scratch"]), ("all", []):
+                write_pictures(c.folder / folder, ["OK", "dent", "scratch"])
+                for name in lacks:
+                    shutil.rmtree(c.folder / folder / name)
+            (c.folder / "node.json").write_text('{"data": "a"}')
+            c.node("A")
+            c.node("B", "--data=b")
+            own = {**LEARNING, "dataset": {"path": "a"}}
+            c.start(own, 'dataset.classes=["OK", "dent"]', code=2)
+            c.says("A", 'also have the class "scratch"')
+            c.start(own, 'dataset.classes=["scratch", "OK", "dent"]', "stop.steps=900")
+            c.observe("seen", "--data=all")
+            self.assertGreater(c.result()["final"]["test_accuracy"], 0.9)
 
 
 class Failures(unittest.TestCase):
@@ -246,12 +263,19 @@ class Lines(unittest.TestCase):
             for name in "AC":
                 c.records(name, above("messages_delivered", int(c.alive(name, 2)["messages_delivered"]) + 5), "exchanges")
             until(lambda: {"0+1", "2+3"} <= {row["group"] for row in c.table("seen", "groups")}, "two islands")
+            c.says("seen", "pc-cut")
             c.switch.cuts = set()
             for name in "ABCD":
                 c.alive(name, 4)
             summary = c.finish()
             self.assertAlmostEqual(summary["sum_weights"]["living"], 1, 12)
             self.assertTrue(summary["mean_model_could_exist"])
+            self.assertGreater(json.loads(c.call("cost", "seen", "--json"))["outage_seconds"], 0)
+            ledger = c.table("seen", "ledger")
+            self.assertGreater(len(ledger), 2)
+            for row in ledger:
+                self.assertAlmostEqual(sum(float(row[key]) for key in ("living", "in_flight", "given_up", "vanished")), 1, 5)
+                self.assertGreater(float(row["in_flight"]), -1e-12)
 
     def test_nothing_can_be_read_on_the_line(self):
         with Cluster("AB", lines=True, nodes=False) as c:

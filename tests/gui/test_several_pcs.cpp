@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalogue.h"
 #include "support/node_thread.h"
+#include "ui/charts/accuracy_chart.h"
 #include "ui/window/cluster_dialog.h"
+#include "ui/window/run_page.h"
 #include "window_rig.h"
 
 using namespace gossip::ui;
@@ -65,6 +67,8 @@ private Q_SLOTS:
             stateOf(3) == gossip::WorkerState::running && rig.lab().run()->latest().now.disturbances->isCut(), kWaitMs);
         b.reset();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::crashed, kWaitMs);
+        const auto* chart = rig.window->findChild<RunPage*>()->findChild<AccuracyChart*>();
+        QTRY_COMPARE(std::ranges::count(chart->bands(), 3, &FaultBand::worker), 1);
         rig.window->actions().stop->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().run()->isActive() && a.figures().state == gossip::PcState::ended, kWaitMs);
         QVERIFY(QFile::exists(rig.lab().run()->folder() + QStringLiteral("/model.onnx")));

@@ -38,9 +38,9 @@ std::unique_ptr<Race> started(const Scenario& scenario, const RaceOptions& optio
 }
 
 /// race.csv, curves.csv and every run's own CSV files, by path below the race folder.
-RunFiles filesOfRace(const std::string& folder, const std::vector<std::string>& runs)
+CsvFiles filesOfRace(const std::string& folder, const std::vector<std::string>& runs)
 {
-    RunFiles files{{"race.csv", contentOf(folder + "/race.csv")}, {"curves.csv", contentOf(folder + "/curves.csv")}};
+    CsvFiles files{{"race.csv", contentOf(folder + "/race.csv")}, {"curves.csv", contentOf(folder + "/curves.csv")}};
     for (const std::string& run : runs) {
         for (const auto& [name, content] : csvFiles(folder + "/runs/" + run)) {
             files[run + "/" + name] = content;
@@ -92,7 +92,7 @@ void TestRaceRuns::filesDoNotDependOnThreadsNorOnTurns()
     const Scenario scenario = scenarioFrom(kSmall);
     const std::vector<std::string> runs = {"gosgd-3", "easgd-3", "allreduce-3", "isolated-3",
                                            "gosgd-1", "easgd-1", "allreduce-1", "isolated-1"};
-    std::vector<RunFiles> seen;
+    std::vector<CsvFiles> seen;
     int number = 0;
     for (const auto& [threads, together] : {std::pair(1, false), std::pair(2, false), std::pair(2, true)}) {
         const std::string folder = dir.filePath(QString::number(++number)).toStdString();

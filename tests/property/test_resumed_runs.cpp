@@ -25,9 +25,9 @@ const char* const kTraining = R"({"dataset": {"id": "stripes"}, "model": {"id": 
     "recording": {"every_s": 0.1, "instruments": true, "timeline": true}, "evaluation": {"every_s": 0.25, "samples": 100, "worker_samples": 100}, "checkpoint": {"every_s": 0}})";
 
 /// Everything that the run in \p folder has left, but for its checkpoint and what tells of the machine.
-test::RunFiles filesIn(const std::string& folder)
+CsvFiles filesIn(const std::string& folder)
 {
-    test::RunFiles files;
+    CsvFiles files;
     for (const QString& name : QDir(QString::fromStdString(folder)).entryList(QDir::Files)) {
         files[name.toStdString()] = contentOf(folder + "/" + name.toStdString());
     }
@@ -42,7 +42,7 @@ test::RunFiles filesIn(const std::string& folder)
     return files;
 }
 
-void compare(const test::RunFiles& actual, const test::RunFiles& expected)
+void compare(const CsvFiles& actual, const CsvFiles& expected)
 {
     QCOMPARE(actual.size(), expected.size());
     for (const auto& [name, content] : expected) {
@@ -126,9 +126,9 @@ void TestResumedRuns::aRaisedLimitLeavesTheFilesOfALongerRun()
     };
     const std::string whole = m_dir->filePath(QStringLiteral("whole")).toStdString();
     startRun(scenario(more), {.folder = whole, .threads = 2})->wait();
-    const test::RunFiles longer = filesIn(whole);
+    const CsvFiles longer = filesIn(whole);
     startRun(scenario(less), {.folder = folder(), .threads = 2})->wait();
-    const test::RunFiles shorter = filesIn(folder());
+    const CsvFiles shorter = filesIn(folder());
     QVERIFY(shorter.at("metrics.csv").size() < longer.at("metrics.csv").size());
 
     // As if it had been killed between its last state and its summary.
@@ -207,7 +207,7 @@ void TestResumedRuns::whoeverWatchesSeesOneRun()
 void TestResumedRuns::aFinishedRunIsLeftAlone()
 {
     startRun(scenarioFrom(kTraining, {"stop.steps=203"}), {.folder = folder(), .threads = 1})->wait();
-    const test::RunFiles files = filesIn(folder());
+    const CsvFiles files = filesIn(folder());
     for (const char* limit : {"stop.steps=203", "stop.steps=100", "stop.epochs=2.03"}) {
         const std::string told = refusal(scenarioFrom(kTraining, {"stop.steps=203", limit}));
         QVERIFY2(told.find("is finished") != std::string::npos, told.c_str());
@@ -293,7 +293,7 @@ void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndNothingTorn()
     QFile file(m_dir->filePath(QStringLiteral("run/") + name));
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
     file.close();
-    const test::RunFiles files = filesIn(folder());
+    const CsvFiles files = filesIn(folder());
 
     const auto read = readRunFolder(folder());
     QVERIFY(read && read->damages.empty());

@@ -80,7 +80,7 @@ void TestSimulated::filesDoNotDependOnThreadsNorOnTheRun()
         fault.forS = fault.forS ? std::optional(*fault.forS / 10.0) : std::nullopt;
         scenario.faults.push_back(fault);
     }
-    const RunFiles first = filesOf(scenario, 1);
+    const CsvFiles first = filesOf(scenario, 1);
     QVERIFY(first.at("metrics.csv").count('\n') > 12);
     compare(filesOf(scenario, 2), first);
     compare(filesOf(scenario, 3), first);
@@ -132,8 +132,8 @@ void TestSimulated::aChangedTimelineIsTheOneThatActs()
     QCOMPARE(recorded.faults[1].atS, 4.0);
     QCOMPARE(recorded.faults[2].workers, std::vector<int>{5});
     scenario.faults = {early, changed[1], moved};
-    RunFiles expected = filesOf(scenario, 1);
-    RunFiles actual = csvFiles(folder);
+    CsvFiles expected = filesOf(scenario, 1);
+    CsvFiles actual = csvFiles(folder);
     QVERIFY(actual["events.csv"].contains("replanned"));
     expected["events.csv"] = actual["events.csv"];  // it tells of the change
     compare(actual, expected);

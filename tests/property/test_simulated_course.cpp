@@ -27,7 +27,7 @@ private Q_SLOTS:
 void TestSimulatedCourse::pausesPaceAndDrainingChangeNothing()
 {
     const Scenario scenario = scenarioFrom(kTraining);
-    const RunFiles undisturbed = filesOf(scenario, 1);
+    const CsvFiles undisturbed = filesOf(scenario, 1);
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = startRun(scenario, {.folder = folder, .threads = 2});
@@ -39,7 +39,7 @@ void TestSimulatedCourse::pausesPaceAndDrainingChangeNothing()
         run->resume();
         QTest::qSleep(5);
     }
-    RunFiles disturbed = csvFiles(folder);
+    CsvFiles disturbed = csvFiles(folder);
     disturbed["events.csv"] = undisturbed.at("events.csv");  // it tells of the pauses
     compare(disturbed, undisturbed);
 }

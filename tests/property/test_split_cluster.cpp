@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "support/random_fault.h"
+#include "metrics/consensus.h"
+#include "support/protocol_rig.h"
 #include "support/seeds.h"
 #include "support/split_rig.h"
 
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace gossip;
@@ -11,7 +13,6 @@ using namespace gossip::test;
 
 namespace {
 
-constexpr int kWorkers = kFaultWorkers;
 constexpr int kLarge = int(Courier::kWindowBytes / sizeof(float)) + 1;
 
 Scenario averaging(const QString& settings, quint64 seed = 1)
@@ -62,12 +63,12 @@ QStringList offered()
     return all;
 }
 
-SplitRig fetchedRig()
+SplitRig fetchedRig(const QString& more = {})
 {
     QFETCH(QString, settings);
     QFETCH(int, parts);
     QFETCH(quint64, seed);
-    return {averaging(settings, seed), parts};
+    return {averaging(settings + more, seed), parts};
 }
 
 /// Of the first number; at rest.
@@ -82,18 +83,12 @@ double weightedSum(const SplitRig& rig)
     return sum;
 }
 
-FlatArray modelOf(const Cluster& cluster, int worker)
-{
-    FlatArray x;
-    cluster.copyParameters(worker, x);
-    return x;
-}
-
 double widthOf(const SplitRig& rig)
 {
     std::set<float> firsts;
-    for (int worker = 0; worker < kWorkers; ++worker) {
-        firsts.insert(modelOf(rig.holderOf(worker), worker).front());
+    const std::vector<FlatArray> all = rig.models();
+    for (const FlatArray& x : std::span(all).first(kWorkers)) {
+        firsts.insert(x.front());
     }
     return double(*firsts.rbegin() - *firsts.begin());
 }
@@ -181,6 +176,7 @@ private Q_SLOTS:
             rig.cutOff = round % 30 > 22 ? round / 30 % int(rig.parts.size()) : -1;
             rig.round();
             QVERIFY(rig.account().inFlight > -1e-12);  // nothing was taken twice
+            QVERIFY(std::abs(*valueMeanOf(rig.balances()) - before) < 1e-5);
         }
         rig.rest();
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
@@ -236,17 +232,109 @@ private Q_SLOTS:
     }
     void inStepItIsTheSameAsOneProcess()
     {
-        QFETCH(QString, settings);
-        QFETCH(int, parts);
-        SplitRig split(averaging(settings + " workload=random-walk"), parts);
+        SplitRig split = fetchedRig(" workload=random-walk");
         SerialRig whole(split.scenario);
         for (int round = 0; round < 40; ++round) {
             split.round();
             whole.serial.round(nullptr);
         }
-        for (int worker = 0; worker < kWorkers; ++worker) {
-            QCOMPARE(modelOf(split.holderOf(worker), worker), modelOf(whole.cluster, worker));
+        QCOMPARE(split.models(), models(whole));
+    }
+
+    /// The figures of engine/DESIGN.md, section 7.
+    void steadyDivergenceOfTheRandomWalk_data()
+    {
+        addRows({"protocol.id=gosgd protocol.probability=0.1", "protocol.id=gossip-average protocol.probability=0.02",
+                 "protocol.id=local-sgd protocol.tau=10"},
+                1);
+    }
+    void steadyDivergenceOfTheRandomWalk()
+    {
+        constexpr int kRounds = 6000;
+        const std::map<std::string, double> expected{
+            {"gosgd", 17.7}, {"gossip-average", 67.0}, {"local-sgd", 7.0 / 8.0 * 4.5}};
+        SplitRig rig = fetchedRig(" workload=random-walk");
+        const std::vector<std::size_t> all{0, 1, 2, 3, 4, 5, 6, 7};
+        rig.rounds(300);
+        double mean = 0.0;
+        for (int round = 0; round < kRounds; ++round) {
+            rig.round();
+            const std::vector<FlatArray> now = rig.models();
+            mean += std::pow(metrics::consensus(now, metrics::meanModel(now, all)).distance, 2) / 24 / kRounds;
         }
+        QVERIFY2(std::abs(mean / expected.at(rig.scenario.protocol.id) - 1.0) < 0.1, qPrintable(QString::number(mean)));
+    }
+
+    /// test_protocols.cpp compares that of one process with the formulas.
+    void trafficIsThatOfOneProcess_data() { addRows(offered(), 1); }
+    void trafficIsThatOfOneProcess()
+    {
+        SplitRig rig = fetchedRig(" workload=random-walk topology.id=ring");
+        SerialRig whole(rig.scenario);
+        for (int round = 0; round < 120; ++round) {
+            rig.round();
+            whole.serial.round(nullptr);
+        }
+        double share = 0.0;
+        for (const auto& part : rig.parts) {
+            share += double(part->cluster.network().totals().bytes) / double(whole.cluster.network().totals().bytes);
+        }
+        QVERIFY2(std::abs(share - 1.0) < 0.05, qPrintable(QString::number(share)));
+    }
+
+    void averagingEndsAtTheMeanOfTheStart_data()
+    {
+        addRows(offered().filter(QRegularExpression("=(gosgd|push-sum|elastic-gossip|ad-psgd|easgd|eamsgd|downpour|"
+                                                    "allreduce|local-sgd|d-psgd|gossip-pga)( |$)")),
+                1);
+    }
+    void averagingEndsAtTheMeanOfTheStart()
+    {
+        SplitRig rig = fetchedRig();
+        std::vector<FlatArray> start = rig.models();
+        start.resize(kWorkers);
+        for (int round = 0; round < 1000 && widthOf(rig) > 1e-5; ++round) {
+            rig.round();
+        }
+        QVERIFY(std::abs(double(rig.models().front().front()) - sumOf(start).front() / kWorkers) < 1e-4);
+    }
+
+    void everybodyGoesOnAfterRandomFaults_data() { addRows(offered(), 2); }
+    void everybodyGoesOnAfterRandomFaults()
+    {
+        SplitRig rig = fetchedRig(" protocol.timeout_s=2 workload_options.dimension=5");
+        const bool hasServer = rig.holderOf(0).server().has_value();
+        RandomStream random(rig.scenario.seed, Purpose::link, 1000);
+        for (int round = 0; round < 30; ++round) {
+            rig.apply(randomFault(random, true, hasServer));
+            rig.rounds(5);
+        }
+        for (int again = 0; again < 2; ++again) {  // a timed one may end with a return to what was before it
+            std::ranges::for_each(mendingFaults(kWorkers, hasServer), [&](const Fault& fault) { rig.apply(fault); });
+            rig.rounds(40);
+        }
+        QVERIFY(allStep(rig));
+        QVERIFY(std::ranges::all_of(rig.models(), [](const FlatArray& x) { return allFinite(x); }));
+        QCOMPARE(rig.refused["malformed"], 0);  // no honest message
+    }
+
+    void aRestoredPartGoesOnBitForBit_data() { addRows(offered(), 1); }
+    void aRestoredPartGoesOnBitForBit()
+    {
+        SplitRig rig = fetchedRig(" workload=random-walk");
+        SplitRig restored = fetchedRig(" workload=random-walk");
+        rig.rounds(11);
+        for (std::size_t host = 0; host < rig.parts.size(); ++host) {
+            StateWriter out;
+            rig.parts[host]->serial.save(out);
+            const std::string state = out.finish();
+            StateReader in(state);
+            restored.parts[host]->serial.load(in);
+            QVERIFY(in.end());
+        }
+        rig.rounds(12);
+        restored.rounds(12);
+        QCOMPARE(restored.models(), rig.models());
     }
 
     void everyProtocolAgreesAfterBadLinesACutAndAKill_data() { addRows(offered(), 3); }
@@ -303,21 +391,6 @@ private Q_SLOTS:
             rig.rounds(2);
         }
         QVERIFY(allStep(rig));
-    }
-
-    void noHonestMessageIsRefused_data() { addRows(offered(), 2); }
-    void noHonestMessageIsRefused()
-    {
-        QFETCH(QString, settings);
-        QFETCH(int, parts);
-        QFETCH(quint64, seed);
-        SplitRig rig(averaging(settings + " protocol.timeout_s=2 workload_options.dimension=5", seed), parts);
-        RandomStream random(seed, Purpose::link, 1000);
-        for (int round = 0; round < 30; ++round) {
-            rig.apply(randomFault(random, true));
-            rig.rounds(5);
-        }
-        QCOMPARE(rig.refused["malformed"], 0);
     }
 
     /// Most of what it shows, it shows under AddressSanitizer.

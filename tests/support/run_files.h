@@ -50,12 +50,12 @@ inline QByteArray contentOf(const std::string& path)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-using RunFiles = std::map<std::string, QByteArray>;
+using CsvFiles = std::map<std::string, QByteArray>;
 
 /// The CSV files of a run folder, by name.
-inline RunFiles csvFiles(const std::string& folder)
+inline CsvFiles csvFiles(const std::string& folder)
 {
-    RunFiles files;
+    CsvFiles files;
     for (const char* name : {"metrics.csv", "workers.csv", "exchanges.csv", "events.csv", "groups.csv"}) {
         files[name] = contentOf(folder + "/" + name);
     }
@@ -63,7 +63,7 @@ inline RunFiles csvFiles(const std::string& folder)
 }
 
 /// Runs to the end and gives what was written.
-inline RunFiles filesOf(const Scenario& scenario, int threads)
+inline CsvFiles filesOf(const Scenario& scenario, int threads)
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();

@@ -28,7 +28,7 @@ inline constexpr const char* kTraining = R"({"dataset": {"id": "stripes"}, "cloc
     "training": {"batch": 8, "momentum": 0.5}, "network": {"latency_ms": 3, "jitter_ms": 2, "bandwidth_mbps": 200, "loss": 0.1},
     "stop": {"seconds": 3}, "recording": {"every_s": 0.25}, "evaluation": {"every_s": 0.5, "worker_samples": 50}})";
 
-inline void compare(const RunFiles& actual, const RunFiles& expected)
+inline void compare(const CsvFiles& actual, const CsvFiles& expected)
 {
     for (const auto& [name, content] : expected) {
         QVERIFY2(!content.isEmpty(), name.c_str());

@@ -138,15 +138,25 @@ public:
         } while (!letters.empty());
     }
 
-    [[nodiscard]] WeightAccount account() const
+    [[nodiscard]] WeightAccount account() const { return distributed::accountOf(balances()); }
+    [[nodiscard]] std::map<ProcessId, distributed::Balance> balances() const
     {
         std::map<ProcessId, distributed::Balance> all;
         for (const auto& part : parts) {
-            distributed::Balance& balance = all[part->id] = {part->initial, 0.0, part->ledger.weight, {}};
-            part->visitWeights([&](const SumWeight& weight, auto) { balance.held += weight.value(); });
+            distributed::Balance& balance = all[part->id] = {part->initial, {}, part->ledger.weight, {}};
+            part->visitWeights([&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
             part->courier.weigh(balance);
         }
-        return distributed::accountOf(all);
+        return all;
+    }
+    /// By node.
+    [[nodiscard]] std::vector<FlatArray> models() const
+    {
+        std::vector<FlatArray> all(m_hostOf.size());
+        for (std::size_t node = 0; node < all.size(); ++node) {
+            holderOf(int(node)).copyParameters(int(node), all[node]);
+        }
+        return all;
     }
     [[nodiscard]] Cluster& holderOf(int node) const { return parts[std::size_t(m_hostOf[std::size_t(node)])]->cluster; }
 

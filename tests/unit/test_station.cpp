@@ -5,9 +5,12 @@
 #include "distributed/agreement.h"
 #include "distributed/chronicle.h"
 #include "distributed/codec.h"
+#include "run/setup.h"
 #include "support/node_thread.h"
 #include "support/seeds.h"
 #include "transport/mesh.h"
+
+#include <gossip/outages.h>
 
 #include <QTemporaryDir>
 #include <QTest>
@@ -311,12 +314,127 @@ private Q_SLOTS:
         }
         run->singleStep();
         QTRY_COMPARE_WITH_TIMEOUT(now().steps, steps + 4, kWaitMs);
-        run->resume();
+        QVERIFY(owner->resume(kAlways));
         QTRY_VERIFY_WITH_TIMEOUT(now().steps > steps + 40, kWaitMs);
         run->requestStop();
         const WeightAccount account = *run->wait().weights;
         QVERIFY(account.givenUp > 0.0 && std::abs(account.living + account.givenUp - 1.0) < 1e-12);
         QTRY_VERIFY_WITH_TIMEOUT(!owner->status().isRunning, kWaitMs);
+    }
+
+    void theLedgerIsExactAtEveryEvaluation()
+    {
+        const Plant plant;
+        const NodeThread a(plant.file("A"), {});
+        const NodeThread b(plant.file("B"), {a.address});
+        const auto owner = plant.owner({a.address, b.address});
+        QVERIFY(
+            owner->start(endless({"workers.step_ms=1", "protocol.probability=1", "evaluation.every_s=0.05"}), kAlways));
+        const auto run = std::move(*owner->observe(nullptr, {}, {}));
+        std::vector<Record> weighed;
+        QVERIFY(QTest::qWaitFor(
+            [&] {
+                RunUpdate update;
+                run->drain(update);
+                std::ranges::copy_if(update.news.records, std::back_inserter(weighed),
+                                     [](const Record& each) { return each.weights.has_value(); });
+                return weighed.size() > 40;
+            },
+            kWaitMs));
+        run->requestStop();
+        const double agreed = *run->wait().final.workers.front().value;
+        for (const Record& each : weighed) {
+            QVERIFY(each.weights->inFlight > -1e-12);
+            QVERIFY(std::abs(each.weights->living + each.weights->inFlight - 1.0) < 1e-12);
+            QVERIFY(std::abs(*each.metrics.valueMean - agreed) < 1e-4);
+        }
+    }
+
+    void aPushFromBeyondACutIsNotCountedBeforeIt()
+    {
+        const Plant plant;
+        const NodeThread a(plant.file("A"), {});
+        QVERIFY(plant.owner({a.address})->start(endless({"nodes.min_peers=1", "protocol.probability=0"}), kAlways));
+        Insider b(plant.file("B"), a, 0);
+        QVERIFY(b.until([&] { return b.has(Report()) && !b.mesh->contacts().empty(); }));
+        const Codec codec(endless(), nullptr);
+        ModelMessage message;
+        message.from = 2;
+        message.count = std::size_t(endless().dimension);
+        message.weight = SumWeight(0.125);
+        b.send({write({b.run, Push{1, 1, Codec::headOf(message), 5}}), codec.plain(FlatArray(message.count, 1.0F))});
+        for (const auto& cutAndHeld : {std::pair(5U, 0.5), {6U, 0.625}}) {
+            Sight last;
+            QVERIFY(b.until([&] {
+                b.say(Look{cutAndHeld.first, false, cutAndHeld.first});
+                last = b.has(Sight()) ? std::get<Sight>(readHead(b.newest[Text(Sight()).index()].head)->text) : last;
+                return last.look == cutAndHeld.first && last.balance;
+            }));
+            QCOMPARE(last.balance->held.weight, cutAndHeld.second);
+        }
+    }
+
+    void outagesLastFromWhenTheyAreNoticed()
+    {
+        Outages outages(*spread(endless(), {"A", "network"}));
+        for (const Event& event : std::vector<Event>{{1, "pc-up", "A", ""},
+                                                     {2, "pc-silent", "network", ""},
+                                                     {3, "pc-cut", "network", ""},
+                                                     {4, "pc-silent", "network", ""},
+                                                     {5, "pc-dead", "network", ""},
+                                                     {6, "pc-up", "network", ""},
+                                                     {7, "pc-silent", "X", ""}}) {
+            outages.take(event);
+        }
+        const std::vector<Disturbance> all = outages.with({});
+        QCOMPARE(all.size(), 2U);
+        QVERIFY(all[0].fault.workers == (std::vector{2, 3}) && all[0].fault.atS == 2 && all[0].endedS == 6);
+        QVERIFY(all[1].fault.kind == FaultKind::partition && all[1].inForce() && outages.isCut());
+    }
+
+    void aScenarioMayFixTheScaling()
+    {
+        const auto prepared = [](const std::string& scaling) {
+            return prepareRun(endless({"workload=training", "dataset.scaling=" + scaling}), pictures(200, 256), 1, {},
+                              {});
+        };
+        QCOMPARE(prepared("[[100, 50]]")->data->scaling.mean, std::vector{100.0F});
+        QCOMPARE(prepared("[[100, 50]]")->data->scaling.deviation, std::vector{50.0F});
+        QVERIFY(
+            prepared("[[1, 1], [1, 1]]").error().str().starts_with("dataset.scaling: it has 2 entries; allowed: 1"));
+        for (const std::string wrong : {"[[1, 0]]", "[1, 1]", "[[1e99, 1]]", "7"}) {
+            QVERIFY(!parseScenario(toJson(endless()), {"dataset.scaling=" + wrong}));
+        }
+    }
+
+    void whatDiffersIsNamed()
+    {
+        DataFacts a;
+        DataFacts b;
+        a.columns = {7, 8, 9};
+        b.columns = {7, 9};
+        QCOMPARE(checkFit("A", a, "B", b, true).error().message.arguments,
+                 (std::vector<std::string>{"A", "3", "B", "2", "2"}));
+        Socket socket(makeContext(), 0);
+        QCOMPARE(std::get<Channel::Refused>(Channel(socket, {}).take("gossiplab 1.9 \x1b[", 0, {})).version, "1.9");
+    }
+
+    void aNodeFileFillsInWhatOptionsLeaveOpen()
+    {
+        const QTemporaryDir folder;
+        const std::string path = folder.path().toStdString();
+        StationOptions station{.memberFile = path + "/A.member", .port = 0};
+        NodeOptions node;
+        const auto with = [&](const char* text) {
+            (void)platform::writeFileAtomically(path + "/node.json", text);
+            return completeFromNodeFile(station, node);
+        };
+        QVERIFY(with(R"({"data": "pictures", "port": 9, "interface": "lo", "threads": 3, "peers": ["b:1"]})"));
+        QCOMPARE(node.dataPath, path + "/pictures");
+        QVERIFY(station.port == 0 && station.interface == "lo" && node.threads == 3 && station.peers.size() == 1);
+        for (const char* wrong : {"", "[]", R"({"prot": 1})", R"({"port": 70000})", R"({"peers": "b"})"}) {
+            QVERIFY(with(wrong).error().str().starts_with(path + "/node.json: "));
+        }
     }
 
     void evenWithTheKeysNoPictureNameOrPathIsToBeRead()
@@ -385,7 +503,7 @@ private Q_SLOTS:
             fault.workers = {1};
             fault.forS = 0.1;
             Report detailed = Insider::report();
-            detailed.balance = Balance{0.5, 0.5, 0.0, {{1, 0.1}}};
+            detailed.balance = Balance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
             detailed.details =
                 Details{{{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, "rejoined", "", ""}}, {{0.0, 2}}, {{}}};
             detailed.details->events.front().worker = 2;

@@ -6,10 +6,10 @@
 
 namespace gossip::ui {
 
-std::vector<FaultBand> faultBands(const Disturbances& disturbances)
+std::vector<FaultBand> faultBands(const Disturbances& disturbances, const Outages& outages)
 {
     std::vector<FaultBand> all;
-    for (const Disturbance& one : disturbances.all()) {
+    for (const Disturbance& one : outages.with(disturbances)) {
         const Fault& fault = one.fault;
         const bool ofWorkers =
             fault.kind == FaultKind::crash || fault.kind == FaultKind::slow || fault.kind == FaultKind::corrupt;

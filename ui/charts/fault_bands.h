@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/disturbances.h>
+#include <gossip/outages.h>
 
 #include <vector>
 
@@ -26,6 +26,6 @@ struct FaultMark {
 
 /// What charts shade: a band for each kind and worker that is disturbed, whatever number of disturbances follow each
 /// other in it. The exchange probability is a setting and shades nothing.
-std::vector<FaultBand> faultBands(const Disturbances& disturbances);
+std::vector<FaultBand> faultBands(const Disturbances& disturbances, const Outages& outages = {});
 
 }  // namespace gossip::ui

@@ -78,10 +78,13 @@ void TimeChart::apply(const gossip::RunUpdate& update)
         if (event.kind == "diverged" && event.worker) {
             m_marks.push_back({*event.worker, event.timeS});
         }
+        if (m_outages.take(event) != nullptr) {
+            m_disturbances.reset();
+        }
     }
     if (update.now.disturbances != m_disturbances) {
         m_disturbances = update.now.disturbances;
-        m_bands = faultBands(*m_disturbances);
+        m_bands = faultBands(*m_disturbances, m_outages);
     }
     m_started = true;
     const bool atRest = update.now.state != gossip::RunState::running;
@@ -96,6 +99,7 @@ void TimeChart::apply(const gossip::RunUpdate& update)
 void TimeChart::clear()
 {
     m_disturbances.reset();
+    m_outages = gossip::Outages(m_scenario);
     m_bands.clear();
     m_marks.clear();
     m_started = false;

@@ -120,6 +120,7 @@ private:
     QTimer m_refresh;
     gossip::Scenario m_scenario;
     std::shared_ptr<const gossip::Disturbances> m_disturbances;  ///< that the bands show
+    gossip::Outages m_outages;
     std::vector<FaultBand> m_bands;
     std::vector<FaultMark> m_marks;
     std::vector<std::unique_ptr<ChartBand>> m_tints;

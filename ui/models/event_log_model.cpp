@@ -101,6 +101,8 @@ QString kindText(const QString& kind)
         {QStringLiteral("pc-silent"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC does not answer any more")},
         {QStringLiteral("pc-dead"),
          QT_TRANSLATE_NOOP("gossip::ui::Events", "The PC has been away for long; it may still come back")},
+        {QStringLiteral("pc-cut"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Some PCs do not hear each other")},
+        {QStringLiteral("pc-healed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The PCs that answer hear each other")},
         {QStringLiteral("paused"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Paused")},
         {QStringLiteral("resumed"), QT_TRANSLATE_NOOP("gossip::ui::Events", "Went on")},
         {QStringLiteral("step"), QT_TRANSLATE_NOOP("gossip::ui::Events", "One step of every worker")},

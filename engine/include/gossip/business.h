@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/disturbances.h>
+#include <gossip/outages.h>
 #include <gossip/records.h>
 #include <gossip/scenario.h>
 
@@ -86,7 +87,7 @@ private:
 
     int m_workers = 0;
     double m_stepS = 0.0;  ///< of a worker at full speed; 0: not known
-    Groups m_hosts;
+    Outages m_outages;
     Disturbances m_disturbances;
     std::vector<bool> m_isDown;  ///< by node, a server behind the workers: crashed or diverged, and not back yet
     std::vector<Stretch> m_stretches{Stretch()};

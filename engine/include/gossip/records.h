@@ -103,6 +103,14 @@ struct Instruments {
     std::shared_ptr<const PathPlane> paths;
 };
 
+/// Where the sum-weight is in a run on several PCs. The four add up to 1.
+struct WeightAccount {
+    double living = 0.0;    ///< with the PCs that have answered
+    double inFlight = 0.0;  ///< between them
+    double givenUp = 0.0;   ///< by them: lost, rejected, dead with a crashed worker
+    double vanished = 0.0;  ///< with processes that have not answered: how much is known, not what became of it
+};
+
 /// All that was measured at one instant.
 struct Record {
     MetricsRow metrics;
@@ -111,6 +119,8 @@ struct Record {
     bool meanModelCouldExist = true;  ///< false: no one could have formed the mean over all workers
     /// With recording.instruments, or while somebody watches (Run::watch)
     std::shared_ptr<const Instruments> instruments = {};
+    std::optional<WeightAccount> weights =
+        {};  ///< a row of ledger.csv: on several PCs, at an observer's evaluations and at the end
 };
 
 /// Accuracy of a model that somebody could have had at that instant, which targets and races go by: the output model's
@@ -128,7 +138,8 @@ std::optional<double> attainableAccuracy(const Record& record, Metric metric);
 /// Disturbances::take() works it out;
 /// of a worker: rejoined (detail from=PEER or alone), diverged, rejected (detail from=SENDER; the first of each
 /// sender);
-/// of another PC (subject: its name): pc-up, pc-silent, pc-dead.
+/// of another PC (subject: its name): pc-up, pc-silent, pc-dead;
+/// of PCs that an observer hears, but not all of them each other (subject "network"): pc-cut, pc-healed.
 struct Event {
     enum class Course { acts, ends, goesOn };
 
@@ -244,14 +255,6 @@ struct PrecisionFinding {
     bool wasAutomatic = false;  ///< the scenario left the choice to the program
     double f32Ms = 0.0;
     double bf16Ms = 0.0;
-};
-
-/// Where the sum-weight is at the end of a run on several PCs. The four add up to 1.
-struct WeightAccount {
-    double living = 0.0;    ///< with the PCs that have answered
-    double inFlight = 0.0;  ///< between them
-    double givenUp = 0.0;   ///< by them: lost, rejected, dead with a crashed worker
-    double vanished = 0.0;  ///< with processes that have not answered: how much is known, not what became of it
 };
 
 /// What a finished (or stopped) run leaves: the content of summary.json.

@@ -3,6 +3,7 @@
 
 #include <gossip/result.h>
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -115,6 +116,9 @@ struct DatasetSpec {
     ImportSpec import;
     SplitSpec split;
     SurfaceSpec surface;
+    /// Of own data: the model's classes in their order, also those of which there is no sample here; empty: as found.
+    std::vector<std::string> classes;
+    std::vector<std::array<double, 2>> scaling;  ///< mean and deviation of each channel or input; empty: measured
 };
 
 /// One layer of a network, as data. Which fields count depends on `kind`.

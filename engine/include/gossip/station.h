@@ -93,6 +93,10 @@ struct NodeOptions {
     GoesOn goesOn;
 };
 
+/// Fills in what is not set from the node.json beside the member file, if there is one: data (relative to it), port,
+/// interface, threads, peers. Fails with the file and the key that is wrong.
+Result<void> completeFromNodeFile(StationOptions& station, NodeOptions& node);
+
 /// One process of a member: a node, or somebody who observes and controls. It keeps in touch with the others on a
 /// thread of its own. Threading: safe from every thread. Ownership: a run that it observes ends here with it.
 class Station {

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/numbers.h"
+
+#include <CLI/CLI.hpp>
+
+#include <string>
+
+namespace gossip::cli {
+
+template <class Value>
+void addNumber(CLI::App& command, const std::string& name, Value& target, const Range& range, const std::string& help,
+               const char* typeName = "N")
+{
+    const auto take = [&target, name, range](const std::string& text) {
+        const Result<double> number = readNumber(text, range);
+        if (!number) {
+            throw CLI::ValidationError(name, number.error().str());
+        }
+        target = Value(*number);
+    };
+    command.add_option_function<std::string>(name, take, help)->type_name(typeName);
+}
+
+inline void addThreads(CLI::App& command, int& threads, const std::string& help)
+{
+    addNumber(command, "--threads", threads, {1, 1024}, help + " (default: one per processor core)");
+}
+
+}  // namespace gossip::cli
