@@ -17,6 +17,18 @@ using namespace gossip::transport;
 
 namespace {
 
+/// After some that pay for fresh memory.
+void timeModels(benchmark::State& state, const std::function<void()>& untilNextHasArrived)
+{
+    for (int first = 0; first < 6; ++first) {
+        untilNextHasArrived();
+    }
+    for (auto each : state) {
+        untilNextHasArrived();
+    }
+    state.SetBytesProcessed(state.iterations() * state.range(0));
+}
+
 /// As a receiver needs it: in one piece.
 void middleware(benchmark::State& state)
 {
@@ -44,7 +56,7 @@ void middleware(benchmark::State& state)
         }
     });
     int underWay = 0;
-    for (auto each : state) {
+    timeModels(state, [&] {
         for (; underWay < state.range(1); ++underWay) {
             for (std::size_t first = 0; first < model->size(); first += frameBytes) {
                 from.send({}, std::string_view(*model).substr(first, frameBytes), model);
@@ -53,8 +65,7 @@ void middleware(benchmark::State& state)
         for (--underWay; from.receive().empty();) {
             Socket::waitFor({&from}, 1.0);
         }
-    }
-    state.SetBytesProcessed(state.iterations() * state.range(0));
+    });
 }
 
 struct Pc {
@@ -122,15 +133,14 @@ void wire(benchmark::State& state)
     std::int64_t sent = 0;
     std::int64_t answered = 0;
     std::int64_t counted = 0;
-    for (auto each : state) {
+    timeModels(state, [&] {
         for (; sent < counted + state.range(1); ++sent) {
             from->send(to->process(), Lane::bulk, {"", model});
         }
         for (++counted; answered < counted;) {
             answered += std::ssize(from->receive(0.02));
         }
-    }
-    state.SetBytesProcessed(state.iterations() * state.range(0));
+    });
 }
 
 void push(benchmark::State& state)
@@ -155,7 +165,7 @@ void push(benchmark::State& state)
     Cluster& cluster = from.serial.cluster();
     std::uint64_t sent = 0;
     std::uint64_t arrived = 0;
-    for (auto each : state) {
+    timeModels(state, [&] {
         for (; sent < arrived + std::uint64_t(state.range(1)); ++sent) {
             ModelMessage message;
             message.to = 1;
@@ -167,8 +177,7 @@ void push(benchmark::State& state)
         for (++arrived; cluster.network().totals().delivered < arrived;) {
             from.turn();
         }
-    }
-    state.SetBytesProcessed(state.iterations() * state.range(0));
+    });
 }
 
 const std::vector<std::int64_t> kModelBytes{250'000, 1'400'000, 50'000'000};

@@ -99,14 +99,14 @@ void TestLessons::runToTheEnd()
 {
     const RunPage& page = m_rig.window->runPage();
     const auto places = [&page] {
-        return std::array{page.map()->geometry(), page.accuracyChart()->geometry(), page.strip()->geometry()};
+        return QList{page.map()->geometry(), page.accuracyChart()->geometry(), page.strip()->geometry()};
     };
     const auto before = places();
     lab().run()->setPace(0.0);
     press("lessonRun");
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QTest::qWait(50);
-    QVERIFY(places() == before);  // nothing moves, whatever is said
+    QCOMPARE(places(), before);  // nothing moves, whatever is said
 }
 
 void TestLessons::dragTo(int percent)

@@ -323,7 +323,9 @@ void TestResultsPage::anOpenedFolderGivesItsModelAway()
     QVERIFY(ended.wait(kRunMs));
     QVERIFY(m_lab->run()->live() == nullptr);
     QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("exportOnnx"))->isEnabled());
-    QCOMPARE(choice->count(), 1);
+    // On the live clock an earlier evaluation is sometimes the best.
+    QCOMPARE(choice->count(), QFile::exists(folder + QStringLiteral("/best.onnx")) ? 2 : 1);
+    choice->setCurrentIndex(0);
     const QString taken = m_folder->filePath(QStringLiteral("taken.onnx"));
     m_page->exports()->exportOnnx(taken);
     waitForExport();

@@ -279,7 +279,9 @@ private Q_SLOTS:
         for (const auto& part : rig.parts) {
             share += double(part->cluster.network().totals().bytes) / double(whole.cluster.network().totals().bytes);
         }
-        QVERIFY2(std::abs(share - 1.0) < 0.05, qPrintable(QString::number(share)));
+        // Only between parts do offers cross, and the refusal of one carries no model.
+        const double least = rig.scenario.protocol.id == "ad-psgd" ? 0.85 : 0.95;
+        QVERIFY2(share > least && share < 1.05, qPrintable(QString::number(share)));
     }
 
     void averagingEndsAtTheMeanOfTheStart_data()

@@ -112,7 +112,7 @@ void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
         QVERIFY(lock && platform::FolderLock::isTaken(folder));
         const auto second = platform::FolderLock::take(folder);  // of the same process: a window has a race and runs
         QVERIFY(!second);
-        const QString owner = QStringLiteral("is being written by unit_platform (process %1, since 20")
+        const QString owner = QStringLiteral("is being written by unit_tests (process %1, since 20")
                                   .arg(QCoreApplication::applicationPid());
         QVERIFY2(QString::fromStdString(second.error().str()).contains(owner), second.error().str().c_str());
     }

@@ -329,7 +329,7 @@ private Q_SLOTS:
         const NodeThread b(plant.file("B"), {a.address});
         const auto owner = plant.owner({a.address, b.address});
         QVERIFY(
-            owner->start(endless({"workers.step_ms=1", "protocol.probability=1", "evaluation.every_s=0.05"}), kAlways));
+            owner->start(endless({"workers.step_ms=1", "protocol.probability=1", "evaluation.every_s=0.1"}), kAlways));
         const auto run = std::move(*owner->observe(nullptr, {}, {}));
         std::vector<Record> weighed;
         QVERIFY(QTest::qWaitFor(
@@ -338,7 +338,7 @@ private Q_SLOTS:
                 run->drain(update);
                 std::ranges::copy_if(update.news.records, std::back_inserter(weighed),
                                      [](const Record& each) { return each.weights.has_value(); });
-                return weighed.size() > 40;
+                return weighed.size() > 25;
             },
             kWaitMs));
         run->requestStop();

@@ -412,6 +412,7 @@ void LessonBar::refresh()
     m_page->accuracyChart()->setReferencesShown(active || told);  // they would give the answer away
     refreshAnswers(active, told);
     refreshButtons(active, told);
+    layout()->activate();  // while the page is hidden nobody else does, and it would be shown with the old height
 }
 
 void LessonBar::refreshAnswers(bool active, bool told)

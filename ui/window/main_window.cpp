@@ -119,6 +119,7 @@ MainWindow::~MainWindow()
 {
     present(false);  // what the presenter has borrowed belongs to the pages
     // The pages go first: some of them hold on to the lab, which the base class would destroy before them.
+    centralWidget()->hide();  // or each page that goes would bring the next to the front
     delete centralWidget();
 }
 
