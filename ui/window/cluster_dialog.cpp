@@ -14,6 +14,7 @@
 #include <QMessageBox>
 #include <QRegularExpression>
 #include <QSettings>
+#include <QStyledItemDelegate>
 
 #include <algorithm>
 
@@ -24,6 +25,16 @@ namespace {
 constexpr auto kMemberKey = "cluster/member";
 constexpr auto kPeersKey = "cluster/peers";
 constexpr int kLookMs = 300;
+
+/// Keeps texts apart in columns that are as wide as they.
+class SpacedCells : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        return QStyledItemDelegate::sizeHint(option, index) + QSize(option.fontMetrics.height() / 2, 0);
+    }
+};
 
 }  // namespace
 
@@ -103,6 +114,7 @@ void ClusterDialog::layOut()
     m_problems->setObjectName(QStringLiteral("clusterProblems"));
     m_addressLabel->setBuddy(m_address);
     m_table->setModel(&m_pcs);
+    m_table->setItemDelegate(new SpacedCells(m_table));
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setTabKeyNavigation(false);
