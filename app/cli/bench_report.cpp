@@ -53,6 +53,9 @@ std::string stepTable(const Report& report)
                 " GFLOP/s of multiplications with addition in registers" +
                 (&rate == &report.multiplyAdds.back() ? ": the physical limit\n" : "\n");
     }
+    if (!report.multiplyAdds.empty()) {
+        text += padded("", 26) + "of doing them all; a step leaves out most of those with zero, and may be sooner\n";
+    }
     return report.hasBf16 ? text : text + padded("bf16", 24) + "  this CPU has none (oneDNN needs AVX-512)\n";
 }
 

@@ -217,16 +217,55 @@ void sumWeights(const WeightSums& s, int blocks, const float* src, const float* 
     }
 }
 
-template <std::size_t N>
-GOSSIP_KERNEL void addWindows(const WindowSums& s, const float* from, float* to)
+template <std::size_t N, int Count>
+GOSSIP_KERNEL void addSomeOfProduct(const SparseRows& sparse, const DenseRows& fromRows, const float* from,
+                                    const DenseRows& toRows, float* to)
 {
-    using Anywhere [[gnu::aligned(alignof(float))]] = typename Lanes<N>::Floats;
-    for (std::size_t pixel = 0; pixel < s.pixels; ++pixel, to += s.toPixel) {
-        for (std::size_t row = 0; row < s.rows; ++row) {
-            for (std::size_t i = 0; i < s.floats; i += N, from += N) {
-                *reinterpret_cast<Anywhere*>(to + row * s.toRow + i) += vectorAt<N>(from);
+    using Floats = typename Lanes<N>::Floats;
+    using Anywhere [[gnu::aligned(alignof(float))]] = Floats;
+    const float* read[Count];
+    GOSSIP_UNROLL
+    for (std::size_t v = 0; v < Count; ++v) {
+        read[v] = from + fromRows.vectors[v];
+    }
+    for (std::size_t row = 0; row < sparse.rows; ++row) {
+        if (sparse.counts[row] == 0) {
+            continue;
+        }
+        Floats sums[Count]{};
+        for (const SparseEntry& entry : sparse.row(row)) {
+            const Floats value = entry.value - Floats{};
+            const std::size_t begin = entry.column * fromRows.step;
+            GOSSIP_UNROLL
+            for (std::size_t v = 0; v < Count; ++v) {
+                sums[v] += value * *reinterpret_cast<const Anywhere*>(read[v] + begin);
             }
         }
+        float* const written = to + row * toRows.step;
+        GOSSIP_UNROLL
+        for (std::size_t v = 0; v < Count; ++v) {
+            *reinterpret_cast<Anywhere*>(written + toRows.vectors[v]) += sums[v];
+        }
+    }
+}
+
+/// By vectors, less one.
+template <std::size_t N, std::size_t... Index>
+constexpr auto productTable(std::index_sequence<Index...>)
+{
+    return std::array{compiledFor<N, &addSomeOfProduct<N, int(Index) + 1>>()...};
+}
+
+template <std::size_t N>
+void addProduct(const SparseRows& sparse, const DenseRows& fromRows, const float* from, const DenseRows& toRows,
+                float* to)
+{
+    // Each vector's address takes a register, too.
+    static constexpr auto kTable = productTable<N>(std::make_index_sequence<10>());
+    for (std::size_t first = 0, count = 0; first < fromRows.vectors.size(); first += count) {
+        count = std::size_t(evenShare(int(fromRows.vectors.size() - first), int(kTable.size())));
+        kTable[count - 1](sparse, {fromRows.step, fromRows.vectors.subspan(first)}, from,
+                          {toRows.step, toRows.vectors.subspan(first)}, to);
     }
 }
 
@@ -253,17 +292,17 @@ template <std::size_t N>
 constexpr ConvolutionKernels kKernels{N,
                                       sumPixels<N>,
                                       sumWeights<N>,
-                                      compiledFor<N, &addWindows<N>>(),
+                                      addProduct<N>,
                                       compiledFor<N, &sumVectors<N>>(),
                                       compiledFor<N, &dropNegative<N>>()};
 
 }  // namespace
 
-const ConvolutionKernels* convolutionKernels()
+const ConvolutionKernels* convolutionKernels(int floats)
 {
     switch (vectorsInUse()) {
     case Vectors::avx512:
-        return &kKernels<16>;
+        return floats > 8 ? &kKernels<16> : &kKernels<8>;
     case Vectors::avx2:
         return &kKernels<8>;
     case Vectors::narrower:

@@ -24,11 +24,25 @@ struct PixelSums {
     float least = -std::numeric_limits<float>::infinity();  ///< for a sum below it; 0 is ReLU
 };
 
-/// Adds what neighbouring pixels give to the windows that they saw, which overlap: row by row of a window, whole
-/// vectors of numbers side by side.
-struct WindowSums {
-    std::size_t pixels, rows, floats;  ///< floats: of a row of a window, whole vectors
-    std::size_t toPixel, toRow;
+struct SparseEntry {
+    float value;
+    std::uint32_t column;
+};
+
+/// A matrix of which only what is not zero is kept, row by row.
+struct SparseRows {
+    std::size_t rows;
+    std::size_t room;  ///< entries from a row to the next
+    SparseEntry* entries;
+    std::uint32_t* counts;
+
+    [[nodiscard]] std::span<const SparseEntry> row(std::size_t i) const { return {entries + i * room, counts[i]}; }
+};
+
+/// A matrix whose rows consist of vectors that may lie at any float, and may overlap.
+struct DenseRows {
+    std::size_t step;                        ///< from a row to the next
+    std::span<const std::uint32_t> vectors;  ///< how far each lies behind its row's beginning
 };
 
 /// weights += Σ over output pixels of src × diff, for every place of the kernel.
@@ -51,16 +65,20 @@ struct ConvolutionKernels {
                       const float* weights, float* to);
     /// \param weights  a vector for each place, row by row
     void (*sumWeights)(const WeightSums& sums, int blocks, const float* src, const float* diff, float* weights);
-    /// \param from  for each pixel all rows of its window; \p to may lie at any float
-    void (*addWindows)(const WindowSums& sums, const float* from, float* to);
+    /// to += sparse × from
+    void (*addProduct)(const SparseRows& sparse, const DenseRows& fromRows, const float* from, const DenseRows& toRows,
+                       float* to);
     /// sum += Σ of `count` vectors that lie `step` apart
     void (*sumVectors)(std::size_t count, std::size_t step, const float* from, float* sum);
     /// ReLU's backward pass: no gradient where the output was not positive
     void (*dropNegative)(std::size_t floats, const float* dst, float* diff);
 };
 
-/// For the widest vectors that are in use; null where they are too narrow for us to be faster than oneDNN.
-const ConvolutionKernels* convolutionKernels();
+inline constexpr std::size_t kMostLanes = 16;
+
+/// For the widest vectors that are in use and that so many \p floats side by side fill more than half of; null where
+/// the processor's are too narrow for us to be faster than oneDNN.
+const ConvolutionKernels* convolutionKernels(int floats);
 
 /// How many of \p left things to do next, at most \p most, so that the last turns are about equally large: few sums at
 /// a time would wait for each other.

@@ -22,7 +22,7 @@ public:
         ImageShape out;  ///< of all
     };
 
-    static bool isFor(Type factors) { return factors == Type::f32 && convolutionKernels() != nullptr; }
+    static bool isFor(Type factors) { return factors == Type::f32 && convolutionKernels(1) != nullptr; }
 
     /// \param name  prefix of the parameters' names
     OwnConvolution(std::string name, const Parts& parts, ParameterTable& table);

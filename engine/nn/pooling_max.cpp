@@ -175,8 +175,7 @@ public:
 
     void run(Frame& frame) const override
     {
-        m_passes.forward(m_planes, frame.at(m_src), frame.at(m_dst),
-                         reinterpret_cast<MaxPoolingPasses::Origin*>(frame.at(m_origin)));
+        m_passes.forward(m_planes, frame.at(m_src), frame.at(m_dst), frame.at<Origin>(m_origin));
     }
 
 private:
@@ -199,8 +198,7 @@ public:
 
     void run(Frame& frame) const override
     {
-        m_passes.backward(m_planes, frame.at(m_diffDst),
-                          reinterpret_cast<const MaxPoolingPasses::Origin*>(frame.at(m_origin)), frame.at(m_diffSrc));
+        m_passes.backward(m_planes, frame.at(m_diffDst), frame.at<Origin>(m_origin), frame.at(m_diffSrc));
     }
 
 private:

@@ -37,9 +37,10 @@ struct Frame {
     DropoutKey dropout;
     double loss = 0.0;
 
-    [[nodiscard]] float* at(const Place& place) const
+    template <class T = float>
+    [[nodiscard]] T* at(const Place& place) const
     {
-        return reinterpret_cast<float*>(base[std::size_t(place.home)] + place.offset);
+        return reinterpret_cast<T*>(base[std::size_t(place.home)] + place.offset);
     }
 };
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "differential/naive_net.h"
+#include "nn/vectors.h"
 #include "support/nn_fixtures.h"
 
 #include <gossip/catalogue.h>
 
 #include <QTest>
 
+#include <algorithm>
 #include <array>
 #include <optional>
 
@@ -106,6 +108,34 @@ const std::vector<Case>& cases()
          3},
         {"relu behind flatten", {convolution(6, 3), averagePool(2), kFlatten, kRelu, linear(4)}, {1, 10, 10}, 3},
         {"no parameters in front", {kRelu, averagePool(2), convolution(6, 3), maxPool(2), linear(4)}, {3, 14, 14}, 3},
+        {"sparse: first convolution, rows shorter than a vector",
+         {convolution(6, 7), maxPool(2), linear(4)},
+         {1, 14, 17},
+         3},
+        {"sparse: whole blocks, read and written where they lie",
+         {convolution(32, 1), convolution(16, 5), kRelu, maxPool(2), linear(4)},
+         {2, 9, 11},
+         3},
+        {"sparse: eight channels, whose rows end within a wide vector",
+         {convolution(8, 1), convolution(7, 3), kRelu, maxPool(2), linear(4)},
+         {2, 8, 8},
+         2},
+        {"sparse: few channels, rows of a window that overlap",
+         {convolution(3, 1), convolution(5, 3), maxPool(3), linear(4)},
+         {2, 8, 5},
+         4},
+        {"sparse: rests of blocks, padding 2, stride 2",
+         {convolution(21, 1), convolution(19, 3, 2, 2), kRelu, maxPool(2), linear(4)},
+         {2, 11, 12},
+         3},
+        {"sparse: pooling that leaves pixels out",
+         {convolution(6, 1), convolution(9, 4), kRelu, maxPool(2, 3), linear(4)},
+         {1, 14, 12},
+         2},
+        {"sparse: several groups of pictures, the last one smaller",
+         {convolution(24, 1), convolution(16, 3, 1, 1), kRelu, maxPool(4), linear(3)},
+         {1, 24, 24},
+         5},
         {"small-cnn, colour, odd sides", smallCnn({3, 17, 22}), {3, 17, 22}, 4},
         {"small-cnn, grey, 16 pixels", smallCnn({1, 16, 16}), {1, 16, 16}, 5},
         {"small-cnn, large and long", smallCnn({1, 16, 68}), {1, 16, 68}, 2},
@@ -204,6 +234,7 @@ private Q_SLOTS:
     void inferenceIsThatOfPlainLoops();
     void gradientsAreTheSlopesOfTheLoss_data() { addCases(); }
     void gradientsAreTheSlopesOfTheLoss();
+    void sparseCasesAreComputedSo();
     void classWeightsAreFactorsOnTheLoss();
     void aWeightIsWorthSoManyCopies();
     void paddingOfTheGradientIsZero();
@@ -289,6 +320,22 @@ void TestLayers::gradientsAreTheSlopesOfTheLoss()
             std::abs(measured - slope) <= 0.02 * slope,
             qPrintable(QString("%1: slope %2, gradient's norm %3").arg(view.name.c_str()).arg(measured).arg(slope)));
         first += view.count();
+    }
+}
+
+void TestLayers::sparseCasesAreComputedSo()
+{
+    if (nn::vectorsInUse() == nn::Vectors::narrower) {
+        QSKIP("oneDNN computes the convolutions on this processor");
+    }
+    const auto isSparse = [](const std::string& implementation) { return implementation.ends_with("sparse"); };
+    for (const Case& tested : cases()) {
+        const std::string_view name = tested.name;
+        if (name.starts_with("sparse") || name.starts_with("max pooling overlapping") || name == "max pooling") {
+            QVERIFY2(std::ranges::any_of(Bench(tested).m_net->implementations(), isSparse) ==
+                         name.starts_with("sparse"),
+                     tested.name);
+        }
     }
 }
 

@@ -43,7 +43,7 @@ struct StepTime {
     double updateS = 0.0;
     double limitS = 0.0;  ///< sum of the layers' limits
     /// What the step's multiplications and additions would take in registers, with the widest vectors in use: no
-    /// program can be faster. 0: not known, as for bf16.
+    /// program that does them all can be faster. Ours leaves out most with zero. 0: not known, as for bf16.
     double physicalLimitS = 0.0;
     std::vector<LayerTime> layers;
 };

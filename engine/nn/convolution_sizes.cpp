@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nn/convolution_sizes.h"
+
+#include <algorithm>
+#include <cstring>
+
+namespace gossip::nn {
+namespace {
+
+constexpr std::size_t kGroupBytes = 256 * 1024;  // what a group of pictures may take between the layers
+
+/// In two pieces of fixed size, which may overlap: a call of memcpy for so few would cost more than the copy.
+template <int Floats>
+void copyShort(const float* from, std::size_t fromStep, float* to, std::size_t toStep, int pixels, int channels)
+{
+    for (int x = 0; x < pixels; ++x, from += fromStep, to += toStep) {
+        std::memcpy(to, from, Floats * sizeof(float));
+        std::memcpy(to + channels - Floats, from + channels - Floats, Floats * sizeof(float));
+    }
+}
+
+}  // namespace
+
+Grid::Grid(const ImageShape& shape)
+    : kernels(*convolutionKernels(shape.channels)),
+      channels(shape.channels),
+      height(shape.height),
+      width(shape.width),
+      lanes(std::size_t(channels) % kernels.lanes == 0 ? std::size_t(channels) : kernels.lanes),
+      planes((std::size_t(channels) + lanes - 1) / lanes),
+      plane(std::size_t(pixels()) * lanes),
+      block(lanes == kernels.lanes ? plane : kernels.lanes)
+{}
+
+Layout Grid::layout(int pictures) const
+{
+    using Tag = dnnl::memory::format_tag;
+    const Tag tag = lanes == std::size_t(channels) ? Tag::nhwc : lanes == 16 ? Tag::nChw16c : Tag::nChw8c;
+    return {{pictures, channels, height, width}, dnnl::memory::data_type::f32, tag};
+}
+
+ConvolutionSizes::ConvolutionSizes(const OwnConvolution::Parts& parts, int batch, bool plain)
+    : pictures(batch),
+      kernel(parts.convolution.kernel),
+      stride(parts.convolution.stride),
+      padding(parts.convolution.padding),
+      relu(parts.relu),
+      isPlain(plain),
+      in(parts.shape.in),
+      around({in.channels, in.height + 2 * padding, in.width + 2 * padding}),
+      middle(parts.shape.out),
+      out(parts.out)
+{
+    if (parts.pooling) {
+        pooling = MaxPoolingShape{0,
+                                  middle.lanes,
+                                  middle.height,
+                                  middle.width,
+                                  out.height,
+                                  out.width,
+                                  parts.pooling->kernel,
+                                  poolingStride(*parts.pooling),
+                                  parts.pooling->padding};
+    }
+    together = std::clamp(int(kGroupBytes / ((paddedFloats() + middle.picture()) * sizeof(float))), 1, batch);
+}
+
+const float* ConvolutionSizes::padded(const float* src, std::size_t first, int count, float* room) const
+{
+    src += first * (isPlain ? std::size_t(in.channels) * std::size_t(in.pixels()) : in.picture());
+    if (isPadded()) {
+        return src;
+    }
+    const std::size_t lanes = isPlain ? 1 : in.lanes;
+    for (int picture = 0; picture < count; ++picture) {
+        float* corner = room + std::size_t(picture) * paddedFloats() +
+                        std::size_t(padding) * (paddedRow() + std::size_t(in.channels));
+        for (int channel = 0; channel < in.channels; channel += int(lanes)) {
+            for (int y = 0; y < in.height; ++y, src += std::size_t(in.width) * lanes) {
+                copyPixels(src, lanes, corner + std::size_t(y) * paddedRow() + channel, std::size_t(in.channels),
+                           in.width, std::min(int(lanes), in.channels - channel));
+            }
+        }
+    }
+    return room;
+}
+
+void copyPixels(const float* from, std::size_t fromStep, float* to, std::size_t toStep, int pixels, int channels)
+{
+    if (fromStep == std::size_t(channels) && toStep == fromStep) {
+        std::copy_n(from, pixels * channels, to);
+    } else if (channels == 1) {
+        copyShort<1>(from, fromStep, to, toStep, pixels, 1);
+    } else if (channels >= 4 && channels <= 8) {
+        copyShort<4>(from, fromStep, to, toStep, pixels, channels);
+    } else {
+        for (int x = 0; x < pixels; ++x, from += fromStep, to += toStep) {
+            std::copy_n(from, channels, to);
+        }
+    }
+}
+
+}  // namespace gossip::nn
