@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/codec.h"
 
-#include "core/checksum.h"
 #include "core/compression.h"
 #include "protocols/saving.h"
 #include "transport/form.h"
@@ -49,15 +48,7 @@ Codec::Codec(const Scenario& scenario, std::shared_ptr<const nn::Net> net)
 
 std::uint32_t Codec::layout() const
 {
-    if (!m_isFlat || !m_net) {
-        return 0;
-    }
-    FlatArray x(m_flatSize);
-    nn::useOneThread();
-    m_net->initialise(1, x);  // the same plain numbers everywhere
-    std::string signs(x.size(), '0');
-    std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
-    return checksum(signs);
+    return m_isFlat && m_net ? m_net->layoutChecksum() : 0;
 }
 
 std::size_t Codec::largestBody() const

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/net.h"
 
+#include "core/aligned.h"
+#include "core/checksum.h"
 #include "core/philox.h"
 #include "nn/convolution.h"
 #include "nn/cross_entropy.h"
@@ -326,6 +328,16 @@ void Net::exportPlain(std::span<const float> flat, std::span<float> plain) const
                    plain.data());
         plain = plain.subspan(m_impl->views[i].count());
     }
+}
+
+std::uint32_t Net::layoutChecksum() const
+{
+    FlatArray x(flatSize());
+    useOneThread();
+    initialise(1, x);  // the same plain numbers everywhere
+    std::string signs(x.size(), '0');
+    std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
+    return checksum(signs);
 }
 
 bool canComputeIn(Precision precision)

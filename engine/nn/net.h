@@ -59,9 +59,12 @@ public:
     /// Between the flat array and plain row-major tensors concatenated in parameters() order (parameterCount() floats).
     void importPlain(std::span<const float> plain, std::span<float> flat) const;
     void exportPlain(std::span<const float> flat, std::span<float> plain) const;
+    /// Tells how values lie in the flat array, which depends on the processor and on oneDNN: only nets with the same
+    /// one can read each other's. Takes as long as initialise(), on any thread.
+    [[nodiscard]] std::uint32_t layoutChecksum() const;
 
     /// oneDNN's name of the implementation of every pass of a convolution or product, for tests: "layer0 forward:
-    /// jit:avx2"; "own" where it is ours.
+    /// jit:avx2"; "own" or "own, sparse" where it is ours.
     [[nodiscard]] std::vector<std::string> implementations() const;
 
 private:

@@ -23,6 +23,11 @@ fs::path stateFile(const std::string& folder)
     return fs::path(folder) / "checkpoint" / "state";
 }
 
+std::uint32_t layoutOf(const RunSetup& setup)
+{
+    return setup.net ? setup.net->layoutChecksum() : 0;
+}
+
 /// The key in which two scenarios differ, as far as a single key says it.
 std::string differingKey(const Scenario& a, const Scenario& b)
 {
@@ -66,6 +71,7 @@ double checkpointAfterS(double everyS, double lastS)
 Checkpointer::Checkpointer(const RunSetup& setup, exporters::RunFolder* folder, double wallSeconds)
     : m_setup(setup),
       m_folder(folder),
+      m_layout(folder ? layoutOf(setup) : 0),
       m_earlierS(wallSeconds)
 {}
 
@@ -89,6 +95,7 @@ std::string Checkpointer::take(const std::function<void(StateWriter&)>& save)
     out.text(toJson(told));
     savePrecision(out, m_setup.precision);
     m_setup.fingerprint.save(out);
+    out.integer(m_layout);
     for (const platform::FileMark& mark : m_folder->marks()) {
         out.integer(mark.size);
         out.integer(mark.checksum);
@@ -135,6 +142,7 @@ Checkpoint::Checkpoint(const std::string& folder, std::string bytes)
     m_scenario = m_reader.text();
     m_precision = loadPrecision(m_reader);
     m_data.load(m_reader);
+    m_layout = m_reader.integer<std::uint32_t>();
     for (platform::FileMark& mark : m_marks) {
         mark.size = m_reader.integer<std::uint64_t>();
         mark.checksum = m_reader.integer<std::uint32_t>();
@@ -169,8 +177,9 @@ Result<Scenario> Checkpoint::measured(Scenario wanted) const
     return saved ? Result<Scenario>(std::move(wanted)) : saved;
 }
 
-Result<void> Checkpoint::accepts(const Scenario& wanted, const data::Fingerprint& data) const
+Result<void> Checkpoint::accepts(const RunSetup& setup) const
 {
+    const Scenario& wanted = setup.scenario;
     Result<Scenario> saved = parseScenario(m_scenario);
     if (!saved) {
         return saved.error();
@@ -191,7 +200,12 @@ Result<void> Checkpoint::accepts(const Scenario& wanted, const data::Fingerprint
                         "may differ"),
             {m_folder, differingKey(*saved, wanted)});
     }
-    return m_data.accepts(data, m_folder);
+    if (Result<void> same = m_data.accepts(setup.fingerprint, m_folder); !same || m_layout == layoutOf(setup)) {
+        return same;
+    }
+    return error(GOSSIP_TEXT("The run in %1 was made with another kind of processor or another oneDNN, which lay "
+                             "models out differently. Let it go on where it began, or start it anew."),
+                 {m_folder});
 }
 
 Result<void> Checkpoint::end()

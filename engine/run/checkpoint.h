@@ -41,6 +41,7 @@ private:
     using Steady = std::chrono::steady_clock;
     const RunSetup& m_setup;
     exporters::RunFolder* m_folder;
+    std::uint32_t m_layout;
     double m_earlierS;
     Steady::time_point m_started = Steady::now();
     Steady::time_point m_last = m_started;
@@ -56,9 +57,9 @@ public:
 
     /// \p wanted with what the run has measured and chosen, where it says "measure" or "auto".
     [[nodiscard]] Result<Scenario> measured(Scenario wanted) const;
-    /// Fails unless \p wanted and \p data are what the run was started with; stop limits, the time between checkpoints
-    /// and the place where the data lie may differ.
-    [[nodiscard]] Result<void> accepts(const Scenario& wanted, const data::Fingerprint& data) const;
+    /// Fails unless scenario, data and the model's layout are what the run was started with; stop limits, the time
+    /// between checkpoints and the place where the data lie may differ.
+    [[nodiscard]] Result<void> accepts(const RunSetup& setup) const;
     [[nodiscard]] StateReader& reader() { return m_reader; }
     /// To be asked when all is loaded.
     [[nodiscard]] Result<void> end();
@@ -74,6 +75,7 @@ private:
     StateReader m_reader;
     std::string m_scenario;
     data::Fingerprint m_data;
+    std::uint32_t m_layout = 0;
     exporters::RunFolder::Marks m_marks{};
     double m_wallSeconds = 0.0;
     std::optional<PrecisionFinding> m_precision;

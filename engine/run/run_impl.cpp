@@ -54,7 +54,7 @@ Result<std::unique_ptr<Run::Impl>> Run::Impl::loaded(Checkpoint& checkpoint, con
     if (!setup) {
         return setup.error();
     }
-    if (Result<void> accepted = checkpoint.accepts(setup->scenario, setup->fingerprint); !accepted) {
+    if (Result<void> accepted = checkpoint.accepts(*setup); !accepted) {
         return accepted.error();
     }
     auto impl = std::make_unique<Impl>(std::move(*setup), std::move(folder), options, &checkpoint);

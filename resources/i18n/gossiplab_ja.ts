@@ -1103,6 +1103,10 @@
         <translation>%1 の実験は続けられません。途中保存がありません</translation>
     </message>
     <message>
+        <source>The run in %1 was made with another kind of processor or another oneDNN, which lay models out differently. Let it go on where it began, or start it anew.</source>
+        <translation>%1 の実験は、モデルの並べ方が異なる別の種類のプロセッサー（または別の oneDNN）で行われました。始めたPCで続けるか、最初からやり直してください。</translation>
+    </message>
+    <message>
         <source>The run in %1 cannot go on from its checkpoint: %2</source>
         <translation>%1 の実験を途中保存から続けられません：%2</translation>
     </message>

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "nn/vectors.h"
 #include "support/idx_files.h"
 #include "support/programs.h"
 
@@ -37,6 +38,7 @@ private Q_SLOTS:
     void refusedThreadsAreOneSentence();
     void everyLocaleReadsAndPrintsTheSame();
     void pathsOfAnyBytesWorkFromStartToResume();
+    void aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn();
     void aTildeIsTheHomeFolder();
     void modelsDoNotTellWhereTheDataWere();
     void noFileTellsWhoseTheDataAre();
@@ -211,6 +213,21 @@ void TestProcess::pathsOfAnyBytesWorkFromStartToResume()
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     const QByteArrayList rows = contentOf(QStringLiteral("metrics.csv")).split('\n');
     QVERIFY(rows[rows.size() - 2].split(',')[1].toInt() >= 500);
+}
+
+void TestProcess::aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn()
+{
+    if (gossip::nn::vectorsInUse() != gossip::nn::Vectors::avx512) {
+        QSKIP("needs a processor with AVX-512, which can play one without");
+    }
+    // Whole vectors of filters on both: as many numbers, in another order.
+    const Ended ended =
+        shell(QStringLiteral("\"$0\" run small.json --quiet --out r --set stop.steps=8 --set 'model={\"layers\": "
+                             "[{\"kind\": \"convolution\", "
+                             "\"filters\": 32, \"kernel\": 3}, {\"kind\": \"linear\", \"units\": 4}]}' && "
+                             "ONEDNN_MAX_CPU_ISA=AVX2 \"$0\" run r --resume --quiet --set stop.steps=16"));
+    QVERIFY2(ended.err.contains(QStringLiteral("another kind of processor")), qPrintable(ended.err));
+    QCOMPARE(ended.code, 2);
 }
 
 void TestProcess::aTildeIsTheHomeFolder()
