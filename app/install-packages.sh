@@ -58,7 +58,7 @@ case "$what" in
     *) usage >&2; exit 2 ;;
 esac
 if [[ $what == test ]]; then
-    packages+=(libbenchmark-dev locales python3-openpyxl iproute2 clang clang-format clang-tidy libclang-rt-dev lintian appstream desktop-file-utils shared-mime-info bash-completion)
+    packages+=(libbenchmark-dev locales python3-openpyxl poppler-utils iproute2 clang clang-format clang-tidy libclang-rt-dev lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi
 if [[ ${2:-} == --list ]]; then
     printf '%s\n' "${packages[@]}"

@@ -130,7 +130,7 @@ const std::vector<Case>& cases()
          3},
         {"sparse: pooling that leaves pixels out",
          {convolution(6, 1), convolution(9, 4), kRelu, maxPool(2, 3), linear(4)},
-         {1, 14, 12},
+         {2, 14, 12},
          2},
         {"sparse: several groups of pictures, the last one smaller",
          {convolution(24, 1), convolution(16, 3, 1, 1), kRelu, maxPool(4), linear(3)},
