@@ -160,7 +160,8 @@ int record(Station& station, SharedRun shared, const ClusterArguments& arguments
 
 int netInitCommand(const ClusterArguments& arguments)
 {
-    if (const Result<void> made = foundCluster(arguments.net); !made) {
+    const Result<void> possible = checkFirstMembers(arguments.names);
+    if (const Result<void> made = possible ? foundCluster(arguments.net) : possible; !made) {
         return complain(made.error().str(), kExitBadInput);
     }
     print(arguments.net + " holds the owner's key: keep it to yourself. Observe and control with --join " +
@@ -173,7 +174,7 @@ int netInviteCommand(const ClusterArguments& arguments)
     const Result<std::string> folder = netFolder(arguments);
     const Result<Roles> roles = folder ? rolesOf(arguments.roles) : folder.error();
     for (const std::string& name : arguments.names) {
-        const std::string file = name + ".member";
+        const std::string file = memberFileOf(name);
         const Result<void> done =
             roles ? inviteMember(*folder, {name, *roles, arguments.address, arguments.days}, file) : roles.error();
         if (!done) {
@@ -245,7 +246,9 @@ int controlStartCommand(const ClusterArguments& arguments)
         return complain(scenario.error().str(), kExitBadInput);
     }
     return amongNodes(arguments.station, [&](Station& station) -> Result<std::string> {
-        complain("Asking " + namedList(station.status().present()) + " to read their data", kExitDone);
+        if (const ClusterStatus status = station.status(); status.roles.controller) {
+            complain("Asking " + namedList(status.present()) + " to read their data", kExitDone);
+        }
         if (const Result<void> begun = station.start(*scenario, notStopped); !begun) {
             return begun.error();
         }

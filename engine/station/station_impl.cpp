@@ -277,6 +277,8 @@ std::vector<PcStatus> Station::Impl::pcs() const
             }
         } else if (m_mesh->port() != 0 && member.key == m_self.key) {
             pc.figures = m_own.figures;
+        } else if (m_chronicle && m_chronicle->charter.founders.contains(member.name)) {
+            pc.figures.state = PcState::silent;  // others have seen it
         }
         pc.figures.state = member.isShutOut() ? PcState::revoked : pc.figures.state;
         if (const std::optional<int> host = m_chronicle ? m_chronicle->hostNamed(pc.name) : std::nullopt) {
@@ -311,10 +313,16 @@ ClusterStatus Station::Impl::status() const
                  "No PC that answers is in the run any more. Start their nodes with --resume, or end the recording."),
              {}});
     }
-    if (!m_closedDoors.empty()) {
-        status.problems.push_back({GOSSIP_TEXT("%1 is not let in at %2: it was revoked, its time is over, or that is "
-                                               "another cluster. Ask the owner for a new invitation."),
-                                   {m_self.name, namedList(m_closedDoors)}});
+    if (!m_closedDoors.ofMembers.empty()) {
+        status.problems.push_back(
+            {GOSSIP_TEXT(
+                 "%1 is not let in at %2: it was revoked, or its time is over. Ask the owner for a new invitation."),
+             {m_self.name, namedList(m_closedDoors.ofMembers)}});
+    }
+    if (!m_closedDoors.ofOthers.empty()) {
+        status.problems.push_back({GOSSIP_TEXT("What answers at %1 is no member of %2: it was shut out, or is of "
+                                               "another cluster. Check the address and the member file."),
+                                   {namedList(m_closedDoors.ofOthers), m_cluster}});
     }
     if (steadyS() < m_takenUntilS) {
         status.problems.push_back({GOSSIP_TEXT("Two nodes use the member file of %1, and only the first counts. Each "

@@ -85,7 +85,7 @@ private:
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GUARDED_BY(m_mutex);
     std::map<std::string, std::string> m_otherVersions GUARDED_BY(m_mutex);
-    std::vector<std::string> m_closedDoors GUARDED_BY(m_mutex);
+    transport::Mesh::ClosedDoors m_closedDoors GUARDED_BY(m_mutex);
     std::map<transport::ProcessId, transport::Contact> m_contacts GUARDED_BY(m_mutex);
     std::map<std::string, Heard> m_nodes GUARDED_BY(m_mutex);  ///< the one process that counts as each
     distributed::Presence m_own GUARDED_BY(m_mutex);

@@ -156,7 +156,26 @@ Result<Roles> rolesOf(const std::vector<std::string>& names)
 
 std::string ownerFile(const std::string& folder)
 {
-    return (std::filesystem::path(folder) / "owner.member").string();
+    return (std::filesystem::path(folder) / memberFileOf(kOwnerName)).string();
+}
+
+std::string memberFileOf(const std::string& name)
+{
+    return name + ".member";
+}
+
+Result<void> checkFirstMembers(const std::vector<std::string>& names)
+{
+    MemberList list;
+    list.members.emplace_back().name = kOwnerName;
+    for (const std::string& name : names) {
+        const Result<void> named = checkNewName(name, list);
+        if (Result<void> free = named ? needNothingAt(memberFileOf(name)) : named; !free) {
+            return free;
+        }
+        list.members.emplace_back().name = name;
+    }
+    return {};
 }
 
 Result<void> foundCluster(const std::string& folder)

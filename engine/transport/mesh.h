@@ -53,7 +53,11 @@ public:
     [[nodiscard]] const MemberList& list() const { return m_file.list; }
     [[nodiscard]] Signer signer() const { return Signer(m_file.secret); }
     /// Addresses where something answers but lets this member not in.
-    [[nodiscard]] std::vector<std::string> closedDoors() const;
+    struct ClosedDoors {
+        std::vector<std::string> ofMembers;
+        std::vector<std::string> ofOthers;  ///< who hold no key of the list: strangers, and those shut out
+    };
+    [[nodiscard]] ClosedDoors closedDoors() const;
 
     static constexpr double kHeartbeatS = 0.5;
     double silentS = 2.0;

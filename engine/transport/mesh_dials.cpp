@@ -47,12 +47,12 @@ bool Mesh::reaches(const std::string& key) const
     });
 }
 
-std::vector<std::string> Mesh::closedDoors() const
+Mesh::ClosedDoors Mesh::closedDoors() const
 {
-    std::vector<std::string> closed;
+    ClosedDoors closed;
     for (const auto& [address, dial] : m_dials) {
         if (dial.isClosed) {
-            closed.push_back(address);
+            (dial.key.empty() ? closed.ofOthers : closed.ofMembers).push_back(address);
         }
     }
     return closed;

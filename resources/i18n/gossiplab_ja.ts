@@ -4783,8 +4783,12 @@
         <translation>%1 が見つかりません。そのPCで node を起動するか、nodes.hosts を変えるか、nodes.min_peers で途中参加を認めてください。</translation>
     </message>
     <message>
-        <source>%1 is not let in at %2: it was revoked, its time is over, or that is another cluster. Ask the owner for a new invitation.</source>
-        <translation>%1 は %2 に接続を断られました。招待が取り消されたか、期限が切れたか、別のPCグループです。管理者に招待し直してもらってください。</translation>
+        <source>%1 is not let in at %2: it was revoked, or its time is over. Ask the owner for a new invitation.</source>
+        <translation>%1 は %2 に接続を断られました。招待が取り消されたか、期限が切れています。管理者に招待し直してもらってください。</translation>
+    </message>
+    <message>
+        <source>What answers at %1 is no member of %2: it was shut out, or is of another cluster. Check the address and the member file.</source>
+        <translation>%1 で応答しているPCは %2 のメンバーではありません。招待を取り消されたPCか、別のPCグループのPCです。アドレスと招待ファイルを確かめてください。</translation>
     </message>
     <message>
         <source>Two nodes use the member file of %1, and only the first counts. Each PC needs an invitation of its own.</source>

@@ -118,6 +118,7 @@ class Failures(unittest.TestCase):
             c.alive("first", 6)
             c.kill("first")
             c.kill("A")
+            self.assertEqual(c.status()["A"]["state"], "silent")  # also to somebody who has never heard it
             c.control("fault", '{"kind": "crash", "workers": [0]}')
             c.observe()
             c.alive("seen", 4)
@@ -214,9 +215,10 @@ class Attacks(unittest.TestCase):
             c.node("double", member="B")
             c.says("double", "Two nodes use")
             c.kill("double")
+            self.assertIn("no name", c.call("net", "init", "other.net", "X", "my pc", code=2))  # and leaves nothing in the way
             c.call("net", "init", "other.net", "X")
             c.node("X")
-            c.says("X", "is not let in")
+            c.says("X", "is no member of other")
             c.kill("X")
             until(lambda: self.refusals(c, "unreadable"), "the stranger to be counted")
             c.alive("A", 6)
@@ -225,6 +227,12 @@ class Attacks(unittest.TestCase):
             c.says("B", "is not let in")
             until(lambda: self.refusals(c, "revoked"), "it to be counted")
             self.assertIn('"revoked": true', (c.folder / "A.member").read_text())
+
+    def test_who_calls_a_revoked_pc_is_not_told_that_it_was_revoked_itself(self):
+        with Cluster("AB") as c:  # B was given A's address
+            until(lambda: c.status()["B"]["state"] == "idle", "B")
+            c.call("net", "revoke", "A", "--net=plant.net", "--no-beacon", f"--peers=127.0.0.1:{c.ports['B']}")
+            self.assertNotIn("B is not let in", c.says("B", "is no member of plant"))
 
     def test_what_is_altered_replayed_or_rubbish_is_counted_and_costs_nothing(self):
         with Cluster("AB") as c:

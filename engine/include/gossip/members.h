@@ -33,6 +33,10 @@ struct Invitation {
 Result<void> foundCluster(const std::string& folder);
 /// The member file in it, with which the owner observes and controls.
 std::string ownerFile(const std::string& folder);
+/// What a member's file is called, unless a person says otherwise.
+std::string memberFileOf(const std::string& name);
+/// Fails where a new cluster could not invite all of them, with their files in the current folder. Writes nothing.
+Result<void> checkFirstMembers(const std::vector<std::string>& names);
 /// Adds a member and writes its file, which only this user can read. Never writes over a file.
 Result<void> inviteMember(const std::string& folder, const Invitation& invitation, const std::string& file);
 /// Shuts a member out. Others hear of it as soon as a Station with ownerFile() reaches one of them.
