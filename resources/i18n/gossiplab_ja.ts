@@ -9125,6 +9125,14 @@ Predicted for exchanges alone: %2</source>
         <translation>記録を見る</translation>
     </message>
     <message>
+        <source>The recording in %1 broke off. The other PCs may be going on with the run.</source>
+        <translation>%1 の記録は途中で止まりました。ほかのPCでは実験が続いている可能性があります。</translation>
+    </message>
+    <message>
+        <source>Show the PCs</source>
+        <translation>PCの一覧を見る</translation>
+    </message>
+    <message>
         <source>The run in %1 broke off before its state was saved. It can only start again.</source>
         <translation>%1 に中断した実験があります。途中保存の前に止まったため、最初からやり直すことしかできません。</translation>
     </message>

@@ -2,6 +2,7 @@
 #include "ui/bridge/command_line.h"
 #include "ui/look/theme.h"
 #include "ui/window/actions.h"
+#include "ui/window/cluster_dialog.h"
 #include "ui/window/language.h"
 #include "ui/window/main_window.h"
 #include "ui/window/message_bar.h"
@@ -88,6 +89,7 @@ private Q_SLOTS:
     void whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy();
     void aResumedRunLooksLikeOneRun();
     void aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain();
+    void aBrokenRecordingOfSeveralPcsLeadsBackToThem();
 
 private:
     void openWindow();
@@ -516,6 +518,21 @@ void TestDocuments::aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain()
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
     QVERIFY(lab().run()->folder() != folder);
     QCOMPARE(lab().run()->scenario().name, std::string("early"));
+}
+
+void TestDocuments::aBrokenRecordingOfSeveralPcsLeadsBackToThem()
+{
+    const QString folder = killedRun(
+        R"({"schema_version": 1, "workload": "averaging", "workers": {"count": 4, "step_ms": 5},
+        "recording": {"every_s": 0.1}, "checkpoint": {"every_s": 0}, "stop": {"seconds": 1000}})",
+        QStringLiteral("/metrics.csv"), 2);
+    const QString scenario = folder + QStringLiteral("/scenario.json");
+    write(scenario, contentOf(scenario).replace("\"live\"", "\"distributed\""));
+    drop(folder);
+    press(QStringLiteral("Show the PCs"));
+    auto* dialog = m_window->findChild<ClusterDialog*>();
+    QVERIFY(dialog && dialog->isVisible());
+    dialog->close();
 }
 
 QTEST_MAIN(TestDocuments)

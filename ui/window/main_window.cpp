@@ -3,6 +3,7 @@
 
 #include "ui/bridge/command_line.h"
 #include "ui/bridge/import_session.h"
+#include "ui/bridge/scenario_io.h"
 #include "ui/look/theme.h"
 #include "ui/models/run_history.h"
 #include "ui/models/words.h"
@@ -173,7 +174,16 @@ void MainWindow::offerBrokenRun(const QString& folder, const std::function<void(
     const QString where = QDir::toNativeSeparators(folder);
     const MessageBar::Choice look = {tr("Look at it"), choice([this, folder] { m_lab->run()->open(folder); })};
     const MessageBar::Choice leave = {tr("Leave it"), decided};
-    if (runFolderState(folder) == gossip::RunFolderState::interrupted) {
+    QString why;  // opening says it
+    if (const auto scenario = readScenario(folder, &why); scenario && scenario->clock == gossip::Clock::distributed) {
+        const auto showPcs = [this, decided] {
+            decided();
+            m_messages->hide();
+            ClusterDialog::showFor(m_lab, this);
+        };
+        m_messages->offer(tr("The recording in %1 broke off. The other PCs may be going on with the run.").arg(where),
+                          {{tr("Show the PCs"), showPcs}, look, leave});
+    } else if (runFolderState(folder) == gossip::RunFolderState::interrupted) {
         m_messages->offer(tr("The run in %1 broke off. It can go on from its last saved state.").arg(where),
                           {{tr("Go on with it"), choice([this, folder] { m_lab->goOn(folder); })}, look, leave});
     } else {
