@@ -104,14 +104,15 @@ void TestSearchPage::typedValuesAreAListOrARange_data()
     QTest::addColumn<QString>("typed");
     QTest::addColumn<bool>("percent");
     QTest::addColumn<QString>("json");
-    QTest::newRow("numbers") << u"1, 2.5;3"_qs << false << u"[1, 2.5, 3]"_qs;
-    QTest::newRow("percent") << u"0.1、7 %、100"_qs << true << u"[0.001, 0.07, 1]"_qs;
-    QTest::newRow("words") << u"iid, dirichlet"_qs << false << uR"(["iid", "dirichlet"])"_qs;
-    QTest::newRow("truth") << u"true, false"_qs << false << u"[true, false]"_qs;
-    QTest::newRow("range") << u"0 .. 40"_qs << true << uR"({"from": 0, "to": 0.4, "count": 5})"_qs;
-    QTest::newRow("wide range") << u"0.01..1 / 7"_qs << false
-                                << uR"({"from": 0.01, "to": 1, "count": 7, "scale": "log"})"_qs;
-    QTest::newRow("nothing") << u" , "_qs << false << u""_qs;
+    QTest::newRow("numbers") << QStringLiteral("1, 2.5;3") << false << QStringLiteral("[1, 2.5, 3]");
+    QTest::newRow("percent") << QStringLiteral("0.1、7 %、100") << true << QStringLiteral("[0.001, 0.07, 1]");
+    QTest::newRow("words") << QStringLiteral("iid, dirichlet") << false << QStringLiteral(R"(["iid", "dirichlet"])");
+    QTest::newRow("truth") << QStringLiteral("true, false") << false << QStringLiteral("[true, false]");
+    QTest::newRow("range") << QStringLiteral("0 .. 40") << true
+                           << QStringLiteral(R"({"from": 0, "to": 0.4, "count": 5})");
+    QTest::newRow("wide range") << QStringLiteral("0.01..1 / 7") << false
+                                << QStringLiteral(R"({"from": 0.01, "to": 1, "count": 7, "scale": "log"})");
+    QTest::newRow("nothing") << QStringLiteral(" , ") << false << QStringLiteral("");
 }
 
 void TestSearchPage::typedValuesAreAListOrARange()

@@ -28,6 +28,9 @@ function(gossip_join_tests target kind)
         file(GENERATE OUTPUT ${folder}/${kind}_${number}.cpp
             CONTENT "#include \"support/moc_headers.h\"\n${headers_${number}}${tests_${number}}")
         target_sources(${target} PRIVATE ${folder}/${kind}_${number}.cpp)
+        if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8)   # its QTRY_ macros narrow a number, and behind precompiled headers count as ours
+            set_property(SOURCE ${folder}/${kind}_${number}.cpp APPEND PROPERTY COMPILE_OPTIONS -Wno-conversion)
+        endif()
     endforeach()
     configure_file(support/main.cpp.in ${folder}/main.cpp @ONLY)
 endfunction()

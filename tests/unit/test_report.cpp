@@ -293,17 +293,18 @@ void TestReport::howManyThingsDifferDecidesTheFigure_data()
     QTest::addColumn<QString>("rest");
     QTest::addColumn<int>("columns");  // that say what is set
     QTest::addColumn<bool>("isMap");
-    QTest::newRow("one key") << uR"("keys": {"training.batch": [8, 16]})"_qs << 1 << false;
+    QTest::newRow("one key") << QStringLiteral(R"("keys": {"training.batch": [8, 16]})") << 1 << false;
     QTest::newRow("a key and protocols")
-        << uR"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16]})"_qs << 2 << true;
+        << QStringLiteral(R"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16]})") << 2 << true;
     QTest::newRow("three keys")
-        << uR"("keys": {"training.batch": [8, 16], "network.loss": [0, 0.5], "workers.count": [2, 4]})"_qs << 3
-        << false;
-    QTest::newRow("four things") << uR"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16],
-        "training.momentum": [0, 0.5], "workers.count": [2, 4]})"_qs
+        << QStringLiteral(R"("keys": {"training.batch": [8, 16], "network.loss": [0, 0.5], "workers.count": [2, 4]})")
+        << 3 << false;
+    QTest::newRow("four things") << QStringLiteral(
+                                        R"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16],
+        "training.momentum": [0, 0.5], "workers.count": [2, 4]})")
                                  << 1 << false;
-    QTest::newRow("a list") << uR"("kind": "list", "runs": [{"training.batch": 8, "training.momentum": 0},
-        {"training.batch": 16, "training.momentum": 0.5}])"_qs
+    QTest::newRow("a list") << QStringLiteral(R"("kind": "list", "runs": [{"training.batch": 8, "training.momentum": 0},
+        {"training.batch": 16, "training.momentum": 0.5}])")
                             << 2 << false;
 }
 
