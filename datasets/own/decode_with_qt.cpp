@@ -110,6 +110,10 @@ public:
         if (kind == PictureKind::jpeg) {
             m_layout = jpegLayout(file);
         }
+        // Qt 6.8 refuses a WebP file that is shorter than its idea of a header, as that of a plain colour is.
+        if (constexpr qsizetype kLeastBytes = 64; kind == PictureKind::webp && m_file.size() < kLeastBytes) {
+            m_file = m_file.leftJustified(kLeastBytes, '\0');
+        }
     }
 
     /// Reads the header.

@@ -192,7 +192,7 @@ void TestModels::unknownNamesAreRefusedWithTheKnownOnes()
 void TestModels::versionsNameEveryLibrary()
 {
     const QString text = QString::fromStdString(versions());
-    QVERIFY2(QRegularExpression("^gossiplab \\d+\\.\\d+\\.\\d+, oneDNN \\d+\\.\\d+\\.\\d+, TBB \\d{4}\\.\\d+$")
+    QVERIFY2(QRegularExpression("^gossiplab \\d+\\.\\d+\\.\\d+, oneDNN \\d+\\.\\d+\\.\\d+, TBB \\d{4}(\\.\\d+){1,2}$")
                  .match(text)
                  .hasMatch(),
              qPrintable(text));
