@@ -57,6 +57,10 @@ case "$what" in
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
+# Arrows and ticks are SVG pictures. From Debian 13 on, what draws them is a package of its own.
+if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; then
+    packages+=(qt6-svg-plugins)
+fi
 if [[ $what == test ]]; then
     packages+=(libbenchmark-dev locales python3-openpyxl poppler-utils iproute2 clang clang-format clang-tidy libclang-rt-dev lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi

@@ -65,6 +65,7 @@ private Q_SLOTS:
     void helpIsWholeOnASmallScreen_data();
     void helpIsWholeOnASmallScreen();
     void checkBoxesStandOutInBothThemes();
+    void arrowsAndTicksCanBeDrawn() { QVERIFY(!QImage(QStringLiteral(":/icons/down_light.svg")).isNull()); }
     void everyPageHasOnePrimaryButton();
     void aPauseHasOneWayOn();
     void theEndLeadsToResultsAndRace();
