@@ -101,9 +101,10 @@ bool Mesh::isOpen(const Channel& channel) const
 {
     constexpr double kOfBulk = 5.0;
     constexpr double kOfHandshakes = 2.0;
-    return !channel.isBroken && steadyS() - channel.heardS < silentS * (channel.peer.lane == Lane::bulk ? kOfBulk
-                                                                        : channel.peer.process == 0     ? kOfHandshakes
-                                                                                                        : 1.0);
+    const double nowS = steadyS();
+    const bool isSpared = channel.peer.lane == Lane::bulk && nowS >= m_doubtsUntilS;
+    const double patience = isSpared ? kOfBulk : channel.peer.process == 0 ? kOfHandshakes : 1.0;
+    return !channel.isBroken && nowS - channel.heardS < silentS * patience;
 }
 
 void Mesh::send(ProcessId to, Lane lane, Letter letter)
@@ -204,7 +205,7 @@ void Mesh::read(Socket& socket, std::vector<Arrival>& arrivals)
         Channel& channel = channelOf(socket, frames);
         for (auto& [place, other] : m_channels) {  // on a full line heartbeats wait behind what shows life as well
             if (other.peer.process == channel.peer.process && other.peer.lane < channel.peer.lane &&
-                other.peer.process != 0) {
+                other.peer.process != 0 && steadyS() >= m_doubtsUntilS) {
                 other.heardS = steadyS();
             }
         }
@@ -282,6 +283,11 @@ void Mesh::meet(Channel& channel, const Beat& beat)
 void Mesh::notice(Socket& socket, const Socket::Event& event)
 {
     const bool isDoor = &socket == &m_door;
+    // After a frame that it cannot decrypt, libzmq may read no more of a connection, yet keep it open and write to it.
+    // Which one that is it does not say.
+    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
+        m_doubtsUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
+    }
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE) {
         ++refused["replayed"];
     } else if (isDoor || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {

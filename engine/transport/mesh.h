@@ -119,6 +119,7 @@ private:
     Buffers m_buffers;
     double m_beatS = 0.0;
     double m_keptS = 0.0;
+    double m_doubtsUntilS = 0.0;  ///< till then each connection has to show by itself, and soon, that it lives
     std::map<std::string, std::string> m_told;  ///< addresses, to everybody
 
     Context m_context = makeContext();

@@ -24,6 +24,10 @@ def above(column, least):
     return lambda row: row[column] != "" and float(row[column]) > least
 
 
+def under_way(row):
+    return int(row["messages_sent"]) - int(row["messages_delivered"]) - int(row["messages_lost"])
+
+
 def write_pictures(folder, classes, brightness=0, side=16):
     """Each class has a bright band of its own. Returns the pixels of all."""
     chance, pictures = random.Random(folder.name), []
@@ -244,6 +248,8 @@ class Attacks(unittest.TestCase):
                 c.alive("A", 6)
                 before, proxy.mischief = self.refusals(c, why), mischief
                 until(lambda: self.refusals(c, why) > before, why)
+                time.sleep(2)  # behind a connection that is not read any more, pushes would have piled up by now
+                until(lambda: all(under_way(c.table(name, "metrics")[-1]) < 30 for name in "AB"), "pushes to arrive again", 4)
             greeting = b"\xff" + bytes(8) + b"\x7f\x03\x01" + b"CURVE".ljust(52, b"\0")
             before = self.refusals(c, "unreadable")
             for rubbish in b"GET / HTTP/1.1\r\n\r\n", b"junk" * 999, greeting + b"\x04\x04junk", greeting + b"\x06" + struct.pack(">Q", 1 << 40), greeting.replace(b"CURVE", b"NULL\0"):
