@@ -218,11 +218,10 @@ void TestPackage::theDebianPackageIsWithoutFault()
     QCOMPARE(packed, 0);
     const QStringList packages = QDir(installed("package")).entryList({QStringLiteral("gossiplab_*.deb")});
     QCOMPARE(packages.size(), 1);
+    Ended judged = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on none")
+                                                             << installed("package/") + packages.first());
     // What AppStream says is judged, warning by warning, in theDesktopFilesAreValid().
-    const Ended judged =
-        runProgram(QStringLiteral("lintian"),
-                   words("--allow-root --fail-on error,warning --suppress-tags appstream-metadata-validation-failed")
-                       << installed("package/") + packages.first());
+    judged.out.remove(QRegularExpression(QStringLiteral("W: gossiplab: appstream-metadata-validation-failed .*\n")));
     QVERIFY2(judged.code == 0 && judged.out.isEmpty(), qPrintable(judged.out + judged.err));
 }
 
