@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/convolution_backward.h"
+#include "nn/vectors.h"
 
 #include <algorithm>
 #include <bit>
@@ -31,6 +32,32 @@ struct WindowVectors {
     std::vector<std::uint32_t> inFilter, inPicture;
 };
 
+/// to[column][row] = from[row][column], four by four where it can.
+void copyTransposed(const float* from, std::size_t fromStep, float* to, std::size_t toStep, std::size_t rows,
+                    std::size_t columns)
+{
+    using Four [[gnu::aligned(alignof(float))]] = Lanes<4>::Floats;
+    const std::size_t wholeRows = rows / 4 * 4;
+    const std::size_t wholeColumns = columns / 4 * 4;
+    for (std::size_t y = 0; y < wholeRows; y += 4) {
+        for (std::size_t x = 0; x < wholeColumns; x += 4) {
+            const auto read = [&](std::size_t i) {
+                return *reinterpret_cast<const Four*>(from + (y + i) * fromStep + x);
+            };
+            const Four a = read(0), b = read(1), c = read(2), d = read(3);
+            GOSSIP_UNROLL
+            for (std::size_t i = 0; i < 4; ++i) {
+                *reinterpret_cast<Four*>(to + (x + i) * toStep + y) = Four{a[i], b[i], c[i], d[i]};
+            }
+        }
+    }
+    for (std::size_t y = 0; y < rows; ++y) {
+        for (std::size_t x = y < wholeRows ? wholeColumns : 0; x < columns; ++x) {
+            to[x * toStep + y] = from[y * fromStep + x];
+        }
+    }
+}
+
 struct SparseRooms {
     Place padded, diffFilters, byFilter, filterCounts;
     Place filters, sum, byWindow, windowCounts;  ///< for the input's gradient
@@ -57,6 +84,7 @@ public:
     void run(Frame& frame) const override
     {
         const ConvolutionSizes& s = m_sizes;
+        const std::size_t lanes = s.middle.kernels.lanes;
         float* room = frame.at(m_rooms.padded);
         float* diffFilters = frame.at(m_rooms.diffFilters);
         std::fill_n(room, s.paddedRoom(), 0.0F);
@@ -65,7 +93,9 @@ public:
             const float* weights = frame.at(m_places.weights);
             float* rows = frame.at(m_rooms.filters);
             std::fill_n(rows, m_window.row > m_window.places ? filters() * m_window.floats : 0, 0.0F);
-            overWeights([=](std::size_t inWeights, std::size_t inRows) { rows[inRows] = weights[inWeights]; });
+            overWeights([&](std::size_t inWeights, std::size_t inRows, std::size_t count) {
+                copyTransposed(weights + inWeights, lanes, rows + inRows, m_window.floats, m_window.places, count);
+            });
         }
         s.overGroups([&](std::size_t first, int count) {
             const SparseRows gradient = byFilter(frame, first, count);
@@ -77,7 +107,10 @@ public:
             }
         });
         float* diffWeights = frame.at(m_places.diffWeights);
-        overWeights([=](std::size_t inWeights, std::size_t inRows) { diffWeights[inWeights] = diffFilters[inRows]; });
+        overWeights([&](std::size_t inWeights, std::size_t inRows, std::size_t count) {
+            copyTransposed(diffFilters + inRows, m_window.floats, diffWeights + inWeights, lanes, count,
+                           m_window.places);
+        });
     }
 
 private:
@@ -85,18 +118,16 @@ private:
     [[nodiscard]] DenseRows ofFilters() const { return {m_window.floats, m_window.inFilter}; }
     [[nodiscard]] DenseRows ofPictures() const { return {std::size_t(m_sizes.in.channels), m_window.inPicture}; }
 
-    /// Calls visit(a weight's place among the parameters, its place in a row for each filter).
+    /// For a row of the kernel and a block of filters at a time, calls visit(their place among the parameters, their
+    /// place in a row for each filter, how many filters).
     template <class Visit>
     void overWeights(Visit visit) const
     {
         const std::size_t n = m_sizes.middle.kernels.lanes;
-        for (std::size_t row = 0; row < std::size_t(m_sizes.kernel); ++row) {
-            for (std::size_t filter = 0; filter < filters(); ++filter) {
-                const std::size_t inWeights = (filter / n * m_sizes.terms() + row * m_window.places) * n + filter % n;
-                const std::size_t inRows = filter * m_window.floats + row * m_window.row;
-                for (std::size_t i = 0; i < m_window.places; ++i) {
-                    visit(inWeights + i * n, inRows + i);
-                }
+        for (std::size_t filter = 0; filter < filters(); filter += n) {
+            for (std::size_t row = 0; row < std::size_t(m_sizes.kernel); ++row) {
+                visit(filter * m_sizes.terms() + row * m_window.places * n,
+                      filter * m_window.floats + row * m_window.row, std::min(n, filters() - filter));
             }
         }
     }
@@ -150,14 +181,11 @@ private:
         std::fill_n(frame.at(m_rooms.sum), s.paddedRoom(), 0.0F);
         float* sum = s.isPadded() ? diffSrc : frame.at(m_rooms.sum);
         m_window.kernels.addProduct(byWindow, ofFilters(), frame.at(m_rooms.filters), ofPictures(), sum);
-        for (int picture = 0; picture < count && !s.isPadded(); ++picture, sum += s.paddedFloats()) {
-            const float* corner = sum + std::size_t(s.padding) * (s.paddedRow() + std::size_t(s.in.channels));
-            for (int channel = 0; channel < s.in.channels; channel += int(s.in.lanes)) {
-                for (int y = 0; y < s.in.height; ++y, diffSrc += std::size_t(s.in.width) * s.in.lanes) {
-                    copyPixels(corner + std::size_t(y) * s.paddedRow() + channel, std::size_t(s.in.channels), diffSrc,
-                               s.in.lanes, s.in.width, std::min(int(s.in.lanes), s.in.channels - channel));
-                }
-            }
+        if (!s.isPadded()) {
+            s.overRows(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {
+                copyPixels(sum + inPadded, std::size_t(s.in.channels), diffSrc + inInput, s.inLanes(), s.in.width,
+                           channels);
+            });
         }
     }
 

@@ -16,12 +16,14 @@ struct PixelPair {
     std::uint32_t to;
 };
 
+inline constexpr float kNoLeast = -std::numeric_limits<float>::infinity();
+
 /// to = Σ from × weights over some numbers of each pixel that is read.
 struct PixelSums {
     std::span<const std::uint32_t> terms;  ///< how far each lies behind the pixel's beginning
     std::size_t toBlock = 0;
-    const float* bias = nullptr;                            ///< what the sums begin with; null: with what is there
-    float least = -std::numeric_limits<float>::infinity();  ///< for a sum below it; 0 is ReLU
+    const float* bias = nullptr;  ///< what the sums begin with; null: with what is there
+    float least = kNoLeast;       ///< for a sum below it; 0 is ReLU
 };
 
 struct SparseEntry {

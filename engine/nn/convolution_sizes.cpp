@@ -71,18 +71,17 @@ const float* ConvolutionSizes::padded(const float* src, std::size_t first, int c
     if (isPadded()) {
         return src;
     }
-    const std::size_t lanes = isPlain ? 1 : in.lanes;
-    for (int picture = 0; picture < count; ++picture) {
-        float* corner = room + std::size_t(picture) * paddedFloats() +
-                        std::size_t(padding) * (paddedRow() + std::size_t(in.channels));
-        for (int channel = 0; channel < in.channels; channel += int(lanes)) {
-            for (int y = 0; y < in.height; ++y, src += std::size_t(in.width) * lanes) {
-                copyPixels(src, lanes, corner + std::size_t(y) * paddedRow() + channel, std::size_t(in.channels),
-                           in.width, std::min(int(lanes), in.channels - channel));
-            }
-        }
-    }
+    overRows(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {
+        copyPixels(src + inInput, inLanes(), room + inPadded, std::size_t(in.channels), in.width, channels);
+    });
     return room;
+}
+
+PixelPair ConvolutionSizes::windowAndOutput(int picture, int y, int x) const
+{
+    return {std::uint32_t(std::size_t(picture) * paddedFloats() + std::size_t(y * stride) * paddedRow() +
+                          std::size_t(x * stride * in.channels)),
+            std::uint32_t(std::size_t(picture) * middle.picture() + std::size_t(y * middle.width + x) * middle.lanes)};
 }
 
 void copyPixels(const float* from, std::size_t fromStep, float* to, std::size_t toStep, int pixels, int channels)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "nn/convolution_kernels.h"
 #include "nn/own_convolution.h"
 #include "nn/pooling.h"
 
@@ -41,6 +42,10 @@ struct ConvolutionSizes {
     /// \return the pictures of a group with the padding around; copied into \p room, whose borders are zero, unless
     ///         they lie so
     const float* padded(const float* src, std::size_t first, int count, float* room) const;
+    /// Where the window of an output begins in a group of padded pictures, and where the output lies in the middle.
+    [[nodiscard]] PixelPair windowAndOutput(int picture, int y, int x) const;
+    /// What a sum is raised to.
+    [[nodiscard]] float least() const { return relu ? 0.0F : kNoLeast; }
     [[nodiscard]] std::size_t taps() const { return std::size_t(kernel) * std::size_t(kernel); }
     /// Weights of a filter.
     [[nodiscard]] std::size_t terms() const { return taps() * std::size_t(in.channels); }
@@ -51,6 +56,26 @@ struct ConvolutionSizes {
     {
         for (int first = 0; first < pictures; first += together) {
             visit(std::size_t(first), std::min(together, pictures - first));
+        }
+    }
+
+    /// Channels that lie side by side in the input.
+    [[nodiscard]] std::size_t inLanes() const { return isPlain ? 1 : in.lanes; }
+    /// For each row of each plane of \p count pictures, calls visit(its place in the input, its place in the padded
+    /// pictures, its channels).
+    template <class Visit>
+    void overRows(int count, Visit visit) const
+    {
+        std::size_t inInput = 0;
+        for (std::size_t picture = 0; picture < std::size_t(count); ++picture) {
+            const std::size_t corner =
+                picture * paddedFloats() + std::size_t(padding) * (paddedRow() + std::size_t(in.channels));
+            for (int channel = 0; channel < in.channels; channel += int(inLanes())) {
+                for (int y = 0; y < in.height; ++y, inInput += std::size_t(in.width) * inLanes()) {
+                    visit(inInput, corner + std::size_t(y) * paddedRow() + std::size_t(channel),
+                          std::min(int(inLanes()), in.channels - channel));
+                }
+            }
         }
     }
 

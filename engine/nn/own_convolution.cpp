@@ -2,6 +2,7 @@
 #include "nn/own_convolution.h"
 
 #include "nn/convolution_backward.h"
+#include "nn/convolution_forward.h"
 
 #include <algorithm>
 
@@ -10,56 +11,36 @@ namespace {
 
 struct ForwardPlaces {
     Place src, weights, bias, dst, origin;
-    Place padded, packed, wholeBias, middle;  ///< room to work in
+    Place padded, sums, wholeBias, middle;  ///< room to work in
 };
 
 class Forward final : public Kernel {
 public:
-    Forward(const ConvolutionSizes& sizes, const ForwardPlaces& places, bool isTraining)
+    Forward(const ConvolutionSizes& sizes, std::unique_ptr<ForwardSums> sums, const ForwardPlaces& places,
+            bool isTraining)
         : m_sizes(sizes),
+          m_sums(std::move(sums)),
           m_places(places)
     {
         if (sizes.pooling) {
             m_pooling.emplace(*sizes.pooling, isTraining);
-        }
-        for (int row = 0; row < sizes.kernel; ++row) {
-            for (int i = 0; i < sizes.kernel * sizes.in.channels; ++i) {
-                m_terms.push_back(std::uint32_t(std::size_t(row) * sizes.paddedRow()) + std::uint32_t(i));
-            }
-        }
-        const Grid& middle = sizes.middle;
-        for (int picture = 0; picture < sizes.together; ++picture) {
-            for (int y = 0; y < middle.height; ++y) {
-                for (int x = 0; x < middle.width; ++x) {
-                    m_pixels.push_back({std::uint32_t(std::size_t(picture) * sizes.paddedFloats() +
-                                                      std::size_t(y * sizes.stride) * sizes.paddedRow() +
-                                                      std::size_t(x * sizes.stride * sizes.in.channels)),
-                                        std::uint32_t(std::size_t(picture) * middle.picture() +
-                                                      std::size_t(y * middle.width + x) * middle.lanes)});
-                }
-            }
         }
     }
 
     void run(Frame& frame) const override
     {
         const ConvolutionSizes& s = m_sizes;
-        pack(frame);
+        m_sums->prepare(frame.at(m_places.weights), frame.at(m_places.sums));
+        float* bias = frame.at(m_places.wholeBias);
+        std::fill_n(bias, std::size_t(s.middle.blocks()) * s.middle.kernels.lanes, 0.0F);
+        std::copy_n(frame.at(m_places.bias), s.middle.channels, bias);
         float* room = frame.at(m_places.padded);
         std::fill_n(room, s.paddedRoom(), 0.0F);
-        PixelSums sums{.terms = m_terms, .toBlock = s.middle.block};
-        sums.least = s.relu ? 0.0F : sums.least;
         s.overGroups([&](std::size_t first, int count) {
             const float* from = s.padded(frame.at(m_places.src), first, count, room);
             float* dst = frame.at(m_places.dst) + first * s.out.picture();
             float* to = m_pooling ? frame.at(m_places.middle) : dst;
-            const std::span<const PixelPair> pixels(m_pixels.data(),
-                                                    m_pixels.size() / std::size_t(s.together) * std::size_t(count));
-            overBlocks(s.middle, [&](int block, int blocks) {
-                sums.bias = frame.at(m_places.wholeBias) + std::size_t(block) * s.middle.kernels.lanes;
-                s.middle.kernels.sumPixels(sums, pixels, blocks, from, packed(frame, block),
-                                           to + std::size_t(block) * s.middle.block);
-            });
+            m_sums->sum(bias, from, count, frame.at(m_places.sums), to);
             if (m_pooling) {
                 auto* origin = frame.at<MaxPoolingPasses::Origin>(m_places.origin) + first * s.out.picture();
                 m_pooling->forward(std::size_t(count) * s.middle.planes, to, dst, origin);
@@ -68,35 +49,10 @@ public:
     }
 
 private:
-    [[nodiscard]] float* packed(const Frame& frame, int block) const
-    {
-        return frame.at(m_places.packed) + std::size_t(block) * terms() * m_sizes.middle.kernels.lanes;
-    }
-    [[nodiscard]] std::size_t terms() const { return m_terms.size(); }
-
-    /// Weights of blocks that are computed together lie side by side.
-    void pack(const Frame& frame) const
-    {
-        const std::size_t n = m_sizes.middle.kernels.lanes;
-        const float* weights = frame.at(m_places.weights);
-        overBlocks(m_sizes.middle, [&](int block, int blocks) {
-            float* to = packed(frame, block);
-            for (std::size_t term = 0; term < terms(); ++term) {
-                for (int b = block; b < block + blocks; ++b, to += n) {
-                    std::copy_n(weights + (std::size_t(b) * terms() + term) * n, n, to);
-                }
-            }
-        });
-        float* bias = frame.at(m_places.wholeBias);
-        std::fill_n(bias, std::size_t(m_sizes.middle.blocks()) * n, 0.0F);
-        std::copy_n(frame.at(m_places.bias), m_sizes.middle.channels, bias);
-    }
-
     ConvolutionSizes m_sizes;
+    std::unique_ptr<ForwardSums> m_sums;
     ForwardPlaces m_places;
     std::optional<MaxPoolingPasses> m_pooling;
-    std::vector<PixelPair> m_pixels;     ///< of a whole group
-    std::vector<std::uint32_t> m_terms;  ///< what an output sums up
 };
 
 /// What comes before the sums of the backward pass: ReLU's, the bias' gradient, and zeros for the weights'. All behind
@@ -162,7 +118,9 @@ Tensor OwnConvolution::forward(Builder& builder, const Tensor& given)
     }
     Tensor dst = builder.allocate(s.out.layout(pictures));
     const Tensor padded = roomFor(builder, s.paddedRoom());
-    const Tensor packed = roomFor(builder, m_weights.layout.get_size() / sizeof(float));
+    const bool isWinograd = isWinogradSooner(s);
+    std::unique_ptr<ForwardSums> sums = isWinograd ? winogradSums(s) : directSums(s);
+    const Tensor room = roomFor(builder, sums->roomFloats());
     const Tensor bias = roomFor(builder, std::size_t(s.middle.blocks()) * s.middle.kernels.lanes);
     const Tensor middle = roomFor(builder, s.pooling ? std::size_t(s.together) * s.middle.picture() : 0);
     Tensor origin;
@@ -170,11 +128,11 @@ Tensor OwnConvolution::forward(Builder& builder, const Tensor& given)
         origin = roomFor<MaxPoolingPasses::Origin>(builder, std::size_t(pictures) * s.out.picture());
     }
     builder.run(
-        std::make_shared<Forward>(s,
+        std::make_shared<Forward>(s, std::move(sums),
                                   ForwardPlaces{src.place, m_weights.place, m_bias.place, dst.place, origin.place,
-                                                padded.place, packed.place, bias.place, middle.place},
+                                                padded.place, room.place, bias.place, middle.place},
                                   builder.isTraining()));
-    builder.note(m_name + " forward", "own");
+    builder.note(m_name + " forward", isWinograd ? "own, Winograd" : "own");
     if (builder.isTraining()) {
         m_src = src;
         m_dst = s.relu ? dst : Tensor();

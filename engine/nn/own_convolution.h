@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "nn/convolution_kernels.h"
 #include "nn/layer.h"
 #include "nn/shapes.h"
+#include "nn/vectors.h"
 
 #include <optional>
 
@@ -22,7 +22,7 @@ public:
         ImageShape out;  ///< of all
     };
 
-    static bool isFor(Type factors) { return factors == Type::f32 && convolutionKernels(1) != nullptr; }
+    static bool isFor(Type factors) { return factors == Type::f32 && vectorsInUse() != Vectors::narrower; }
 
     /// \param name  prefix of the parameters' names
     OwnConvolution(std::string name, const Parts& parts, ParameterTable& table);

@@ -136,6 +136,19 @@ const std::vector<Case>& cases()
          {convolution(24, 1), convolution(16, 3, 1, 1), kRelu, maxPool(4), linear(3)},
          {1, 24, 24},
          5},
+        {"Winograd: one tile, batch 1", {convolution(16, 1), convolution(16, 5), linear(3)}, {2, 8, 8}, 1},
+        {"Winograd: tiles that overlap, padding, rest of a block, no ReLU",
+         {convolution(16, 1), convolution(21, 5, 1, 1), linear(4)},
+         {2, 11, 7},
+         3},
+        {"Winograd: narrow vectors", {convolution(8, 1), convolution(7, 5), kRelu, linear(4)}, {2, 10, 13}, 2},
+        {"Winograd: of the pictures themselves", {convolution(16, 5), kRelu, linear(4)}, {16, 9, 9}, 2},
+        {"Winograd: as in easgd-cnn, several groups of pictures, the last one smaller",
+         {convolution(64, 1), convolution(128, 5), kRelu, maxPool(2), linear(3)},
+         {2, 12, 12},
+         4},
+        {"direct: 5 × 5 with less than a tile", {convolution(16, 1), convolution(16, 5), linear(3)}, {2, 7, 9}, 2},
+        {"direct: 5 × 5 with stride 2", {convolution(16, 1), convolution(16, 5, 2), linear(3)}, {2, 13, 13}, 2},
         {"small-cnn, colour, odd sides", smallCnn({3, 17, 22}), {3, 17, 22}, 4},
         {"small-cnn, grey, 16 pixels", smallCnn({1, 16, 16}), {1, 16, 16}, 5},
         {"small-cnn, large and long", smallCnn({1, 16, 68}), {1, 16, 68}, 2},
@@ -234,7 +247,7 @@ private Q_SLOTS:
     void inferenceIsThatOfPlainLoops();
     void gradientsAreTheSlopesOfTheLoss_data() { addCases(); }
     void gradientsAreTheSlopesOfTheLoss();
-    void sparseCasesAreComputedSo();
+    void casesAreComputedAsTheyAreNamed();
     void classWeightsAreFactorsOnTheLoss();
     void aWeightIsWorthSoManyCopies();
     void paddingOfTheGradientIsZero();
@@ -323,18 +336,21 @@ void TestLayers::gradientsAreTheSlopesOfTheLoss()
     }
 }
 
-void TestLayers::sparseCasesAreComputedSo()
+void TestLayers::casesAreComputedAsTheyAreNamed()
 {
     if (nn::vectorsInUse() == nn::Vectors::narrower) {
         QSKIP("oneDNN computes the convolutions on this processor");
     }
-    const auto isSparse = [](const std::string& implementation) { return implementation.ends_with("sparse"); };
     for (const Case& tested : cases()) {
         const std::string_view name = tested.name;
+        const auto isAsNamed = [&](std::string_view way) {
+            const auto isSo = [way](const std::string& implementation) { return implementation.ends_with(way); };
+            return std::ranges::any_of(Bench(tested).m_net->implementations(), isSo) == name.starts_with(way);
+        };
         if (name.starts_with("sparse") || name.starts_with("max pooling overlapping") || name == "max pooling") {
-            QVERIFY2(std::ranges::any_of(Bench(tested).m_net->implementations(), isSparse) ==
-                         name.starts_with("sparse"),
-                     tested.name);
+            QVERIFY2(isAsNamed("sparse"), tested.name);
+        } else if (name.starts_with("Winograd") || name.starts_with("direct")) {
+            QVERIFY2(isAsNamed("Winograd"), tested.name);
         }
     }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/profile.h"
+#include "nn/vectors.h"
 
 #include "bench/multiply_adds.h"
-#include "nn/convolution_kernels.h"
 #include "support/nn_fixtures.h"
 
 #include <gossip/catalogue.h>
@@ -57,7 +57,7 @@ void TestProfile::everyLayerThatComputesIsTimedAndCounts()
         QCOMPARE(time.layer, int(row / 2));
         QCOMPARE(time.isBackward, row % 2 == 1);
         const bool runs = isTraining || !time.isBackward;
-        const bool isFused = kind == LayerKind::maxPool && convolutionKernels(1) != nullptr;  // into the convolution
+        const bool isFused = kind == LayerKind::maxPool && vectorsInUse() != Vectors::narrower;  // into the convolution
         if (kind == LayerKind::convolution || kind == LayerKind::linear || kind == LayerKind::averagePool ||
             (kind == LayerKind::maxPool && !isFused)) {
             QCOMPARE(time.chained > 0.0, runs);
