@@ -99,6 +99,22 @@ std::vector<int> Agenda::takeStepsDue()
     return workers;
 }
 
+void Agenda::fetchSoon(const ModelMessage& message, Nearness nearness) const
+{
+    switch (nearness) {
+    case Nearness::far:
+        gossip::fetchSoon(&message, sizeof(Flight));
+        break;
+    case Nearness::middle:
+        gossip::fetchSoon(message.parameters.get(), sizeof(FlatArray));
+        m_cluster.network().fetchSoon(message.from);  // counts what was delivered
+        break;
+    case Nearness::close:
+        gossip::fetchSoon(message.values().data(), 1);
+        break;
+    }
+}
+
 std::uint32_t Agenda::keep(Flight flight)
 {
     if (m_freeFlights.empty()) {

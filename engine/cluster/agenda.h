@@ -66,17 +66,20 @@ public:
         return m_queue.isEmpty() || (m_queue.size() == 1 && Due(m_queue.top().kind) == Due::timeLimit);
     }
     SimEvent pop() { return m_queue.pop(); }
-    /// \param comesNear  called with the node that one of the next few entries is about, and whether it ends a step
+    /// \param comesNear  called with the node that one of the next few entries is about, whether it ends a step, and
+    ///                   how near it is
     template <class ComesNear>
     SimEvent pop(ComesNear comesNear)
     {
-        return m_queue.pop([&](const SimEvent& entry) {
-            if (carriesMessage(entry)) {
+        return m_queue.pop([&](const SimEvent& entry, Nearness nearness) {
+            if (Due(entry.kind) == Due::stepEnd) {
+                comesNear(int(entry.subject), true, nearness);
+            } else if (carriesMessage(entry)) {
                 const ModelMessage& message = m_flights[entry.subject].message;
-                fetchSoon(message.values().data(), 1);
-                comesNear(message.to, false);
-            } else if (Due(entry.kind) == Due::stepEnd) {
-                comesNear(int(entry.subject), true);
+                fetchSoon(message, nearness);
+                if (nearness != Nearness::far) {  // until then its receiver is not at hand
+                    comesNear(message.to, false, nearness);
+                }
             }
         });
     }
@@ -121,6 +124,7 @@ private:
     {
         return Due(entry.kind) == Due::firstBit || Due(entry.kind) == Due::arrival || Due(entry.kind) == Due::resend;
     }
+    void fetchSoon(const ModelMessage& message, Nearness nearness) const;
     std::uint32_t keep(Flight flight);
     void planOne(Ticks time, const Fault& fault);
     void loadEntry(StateReader& in, ArrayPool& arrays);

@@ -37,7 +37,7 @@ public:
     /// diverged)
     bool finish(const StepTicket& ticket, float loss, double nowS, Outbox& outbox);
     /// See Nodes::fetchSoon().
-    void fetchSoon(int node, bool isStep) const { m_nodes.fetchSoon(node, isStep); }
+    void fetchSoon(int node, bool isStep, Nearness nearness) const { m_nodes.fetchSoon(node, isStep, nearness); }
     [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;  ///< false: the step was dropped, its worker crashed
     /// How much longer than the fastest worker's the steps of this one take, as it is and as it was slowed down.
     [[nodiscard]] bool hasSpeedTrace() const { return !m_nodes.scenario.measured.speeds.empty(); }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/fetch.h"
+
 #include <algorithm>
 #include <array>
 #include <bit>
@@ -39,17 +41,22 @@ struct SimEvent {
 
 /// The events to come, by (time, order): a radix heap (Ahuja, Mehlhorn, Orlin, Tarjan, "Faster algorithms for the
 /// shortest path problem", 1990). Events lie unsorted in a bucket for each highest bit in which their time differs from
-/// that of the latest one popped, and move to lower buckets as it comes nearer: a few appends each, however many there
-/// are. Those of one instant are a four-way heap, and plain queues hold what is due at once, which is more than half.
+/// the one reached, and move to lower buckets as it comes nearer: a few appends each, however many there are. The next
+/// few dozen stand sorted in a row, so that it is known what comes; what is pushed among them is a four-way heap, and
+/// plain queues hold what is due at once, which is more than half.
 /// Threading: none of its own.
 class EventQueue {
 public:
     [[nodiscard]] bool isEmpty() const { return size() == 0; }
-    [[nodiscard]] std::size_t size() const { return m_heap.size() + m_laterCount + m_due.size() + m_last.size(); }
+    [[nodiscard]] std::size_t size() const
+    {
+        return m_heap.size() + m_near.size() + m_laterCount + m_due.size() + m_last.size();
+    }
     /// The first event. The queue is not empty.
     [[nodiscard]] const SimEvent& top() const
     {
-        const SimEvent* first = !m_heap.empty() ? &m_heap.front() : m_laterCount > 0 ? &m_firstLater : nullptr;
+        const SimEvent* first = !m_near.isEmpty() ? &m_near.front() : m_laterCount > 0 ? &m_firstLater : nullptr;
+        first = !m_heap.empty() && (!first || before(m_heap.front(), *first)) ? &m_heap.front() : first;
         for (const Lane* lane : {&m_due, &m_last}) {
             first = !lane->isEmpty() && (!first || before(lane->front(), *first)) ? &lane->front() : first;
         }
@@ -75,9 +82,9 @@ public:
     void pushLast(const SimEvent& event) { m_last.push(event); }
     SimEvent pop()
     {
-        return pop([](const SimEvent&) {});
+        return pop([](const SimEvent&, Nearness) {});
     }
-    /// \param comesNear  called with most events once, a few events before they are popped
+    /// \param comesNear  where many events are to come, called with most of them once for each Nearness
     template <class ComesNear>
     SimEvent pop(ComesNear comesNear)
     {
@@ -90,7 +97,7 @@ public:
         } else if (!m_last.isEmpty() && first == &m_last.front()) {
             m_last.pop();
         } else {
-            popLater(comesNear);
+            popNear(comesNear);
         }
         return taken;
     }
@@ -103,9 +110,10 @@ public:
             all.insert(all.end(), bucket.begin(), bucket.end());
             bucket.clear();
         }
+        all.insert(all.end(), m_near.begin(), m_near.events.cend());
+        m_near = {};
         m_laterCount = 0;
         m_filled = 0;
-        m_near = 0;
         for (const SimEvent& event : all) {
             if (!isMeant(event)) {
                 push(event);
@@ -120,8 +128,8 @@ public:
             std::for_each(bucket.begin(), bucket.end(), std::ref(visit));
         }
         std::for_each(m_heap.begin(), m_heap.end(), std::ref(visit));
-        for (const Lane* lane : {&m_due, &m_last}) {
-            std::for_each(lane->events.begin() + std::ptrdiff_t(lane->next), lane->events.end(), std::ref(visit));
+        for (const Lane* lane : {&m_near, &m_due, &m_last}) {
+            std::for_each(lane->begin(), lane->events.end(), std::ref(visit));
         }
     }
 
@@ -130,6 +138,10 @@ private:
         [[nodiscard]] bool isEmpty() const { return next == events.size(); }
         [[nodiscard]] std::size_t size() const { return events.size() - next; }
         [[nodiscard]] const SimEvent& front() const { return events[next]; }
+        [[nodiscard]] std::vector<SimEvent>::const_iterator begin() const
+        {
+            return events.begin() + std::ptrdiff_t(next);
+        }
         void push(const SimEvent& event) { events.push_back(event); }
         void pop()
         {
@@ -143,12 +155,12 @@ private:
     };
 
     static constexpr std::size_t kBranches = 4;
-    static constexpr std::size_t kMostNear = 24;
+    static constexpr std::size_t kMostSorted = 32;  ///< a larger bucket is divided first
+    static constexpr std::size_t kMany = 256;       ///< with fewer events to come, what they touch stays in the cache
 
-    static bool before(const SimEvent& a, const SimEvent& b)
-    {
+    static constexpr auto before = [](const SimEvent& a, const SimEvent& b) {
         return a.time != b.time ? a.time < b.time : a.order < b.order;
-    }
+    };
 
     [[nodiscard]] std::size_t bucketOf(Ticks time) const
     {
@@ -166,48 +178,42 @@ private:
         m_filled |= std::uint64_t{1} << bucket;
         ++m_laterCount;
     }
-    /// Takes out the first of the later events; the others of its bucket move to lower ones.
     template <class ComesNear>
-    void popLater(ComesNear comesNear)
+    void popNear(ComesNear comesNear)
+    {
+        while (m_near.isEmpty() || (m_laterCount > kMany && m_near.size() <= std::size_t(Nearness::far))) {
+            openLowestBucket();
+        }
+        if (m_near.size() > std::size_t(Nearness::far)) {
+            for (const Nearness nearness : {Nearness::far, Nearness::middle, Nearness::close}) {
+                comesNear(m_near.begin()[std::ptrdiff_t(nearness)], nearness);
+            }
+        }
+        m_near.pop();
+    }
+    /// A small one comes near as a whole; of a large one the first instant does, and the rest moves to lower ones.
+    void openLowestBucket()
     {
         const std::size_t bucket = bucketOf(m_firstLater.time);
         std::swap(m_moving, m_later[bucket]);
         m_filled &= ~(std::uint64_t{1} << bucket);
         m_laterCount -= m_moving.size();
-        m_near = int(bucket) > m_near ? 0 : m_near;
+        m_near.events.erase(m_near.events.begin(), m_near.begin());
+        m_near.next = 0;
+        const auto sorted = std::ptrdiff_t(m_near.size());
         m_reached = m_firstLater.time;
-        bool isTaken = false;
         for (const SimEvent& event : m_moving) {
-            if (event.time > m_reached) {
+            if (m_moving.size() > kMostSorted && event.time > m_reached) {
                 keepForLater(event.time, event.order, event.kind, event.subject, event.detail);
-            } else if (isTaken || event.order != m_firstLater.order) {
-                pushHeap(event);
             } else {
-                isTaken = true;
+                m_near.push(event);
             }
         }
         m_moving.clear();
+        std::sort(m_near.events.begin() + sorted, m_near.events.end(), before);
+        m_reached = m_near.events.back().time;
         if (m_laterCount > 0) {
-            findFirstLater(comesNear);
-        }
-    }
-    template <class ComesNear>
-    void findFirstLater(ComesNear comesNear)
-    {
-        const std::vector<SimEvent>& first = m_later[std::size_t(std::countr_zero(m_filled))];
-        m_firstLater = *std::min_element(first.begin(), first.end(), before);
-        std::size_t near = 0;
-        for (std::uint64_t left = m_filled; left != 0; left &= left - 1) {
-            const int place = std::countr_zero(left);
-            const std::vector<SimEvent>& bucket = m_later[std::size_t(place)];
-            near += bucket.size();
-            if (near > kMostNear) {
-                break;
-            }
-            if (place > m_near) {
-                std::for_each(bucket.begin(), bucket.end(), comesNear);
-                m_near = place;
-            }
+            m_firstLater = std::ranges::min(m_later[std::size_t(std::countr_zero(m_filled))], before);
         }
     }
 
@@ -252,12 +258,12 @@ private:
         m_heap[place] = event;
     }
 
-    Ticks m_reached = 0;                            ///< the time of the latest event that was popped out of the buckets
-    std::vector<SimEvent> m_heap;                   ///< all up to then
+    Ticks m_reached = 0;                            ///< the time of the latest event that has left the buckets
+    Lane m_near;                                    ///< those that have, in their order
+    std::vector<SimEvent> m_heap;                   ///< what was pushed for a time up to then
     std::array<std::vector<SimEvent>, 64> m_later;  ///< by the number of bits up to the highest that differs: 1 to 63
     std::uint64_t m_filled = 0;                     ///< a bit for each bucket that is not empty
     std::size_t m_laterCount = 0;
-    int m_near = 0;                  ///< the events up to this bucket were told to come near
     SimEvent m_firstLater;           ///< while there are any
     std::vector<SimEvent> m_moving;  ///< empty between two calls; keeps its memory
     Lane m_due;

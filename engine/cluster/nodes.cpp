@@ -2,7 +2,6 @@
 #include "cluster/nodes.h"
 
 #include "cluster/directory.h"
-#include "core/fetch.h"
 #include "core/vector_ops.h"
 #include "core/whole.h"
 
@@ -98,17 +97,29 @@ FlatArray Nodes::meanStart() const
     return mean;
 }
 
-void Nodes::fetchSoon(int node, bool isStep) const
+void Nodes::fetchSoon(int node, bool isStep, Nearness nearness) const
 {
     constexpr std::size_t kOfReplica = 256;  // [bytes] what most steps and messages need of it stands first
-    constexpr std::size_t kOfProtocol = 192;
+    constexpr std::size_t kOfProtocol = 256;
     const Parts& parts = m_parts[std::size_t(node)];
-    gossip::fetchSoon(parts.replica, kOfReplica);
-    gossip::fetchSoon(parts.protocol, kOfProtocol);
-    network.fetchSoon(node);
-    if (isStep) {
-        gossip::fetchSoon(parts.work, 1);
-        gossip::fetchSoon(parts.x, 1);
+    switch (nearness) {
+    case Nearness::far:
+        gossip::fetchSoon(&parts, sizeof(Parts));
+        gossip::fetchSoon(&replicas[std::size_t(node)], 1);
+        gossip::fetchSoon(&stepsOf[std::size_t(node)], 1);
+        break;
+    case Nearness::middle:
+        gossip::fetchSoon(parts.replica, kOfReplica);
+        gossip::fetchSoon(parts.protocol, kOfProtocol);
+        network.fetchSoon(node);
+        if (isStep) {
+            gossip::fetchSoon(parts.work, 1);
+            gossip::fetchSoon(parts.x, 1);
+        }
+        break;
+    case Nearness::close:
+        parts.protocol->fetchSoon();
+        break;
     }
 }
 

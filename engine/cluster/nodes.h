@@ -5,6 +5,7 @@
 #include "cluster/replica.h"
 #include "cluster/step_count.h"
 #include "cluster/transport.h"
+#include "core/fetch.h"
 #include "network/network.h"
 
 #include <gossip/disturbances.h>
@@ -59,7 +60,7 @@ struct Nodes {
     [[nodiscard]] bool hears(int node, int other) const { return (at(node).deafTo >> placement.host(other) & 1U) == 0; }
     [[nodiscard]] double epochsDone() const;
     /// Asks for what a step or a message will touch of a node: where there are many, it lies far away in memory.
-    void fetchSoon(int node, bool isStep) const;
+    void fetchSoon(int node, bool isStep, Nearness nearness) const;
 
     /// What is and was in force: another value whenever something has changed.
     [[nodiscard]] std::shared_ptr<const Disturbances> disturbances() const;
@@ -93,7 +94,7 @@ private:
     /// Where a replica and what it points to are.
     struct Parts {
         const void* replica;
-        const void* protocol;
+        const Protocol* protocol;
         const void* work;
         const void* x;
     };

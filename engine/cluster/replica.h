@@ -38,8 +38,8 @@ struct Tally {
 };
 
 /// One replica, the server (which has no work and never steps), or the stand-in of either where another process holds
-/// it (cluster/directory.h).
-struct Replica {
+/// it (cluster/directory.h). Begins with a cache line, so that a step touches as few as can be.
+struct alignas(64) Replica {
     Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
             std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps);
     void save(StateWriter& out) const;

@@ -85,15 +85,15 @@ bool SimulatedScheduler::goOn(Ticks until)
             return false;
         }
     }
-    happen(m_agenda.pop([this](int node, bool isStep) { fetchSoon(node, isStep); }));
+    happen(m_agenda.pop([this](int node, bool isStep, Nearness nearness) { fetchSoon(node, isStep, nearness); }));
     return true;
 }
 
 /// Where there are many workers, what an event touches lies far away in memory: it is asked for a little earlier.
-void SimulatedScheduler::fetchSoon(int node, bool isStep) const
+void SimulatedScheduler::fetchSoon(int node, bool isStep, Nearness nearness) const
 {
-    m_cluster.fetchSoon(node, isStep);
-    if (isStep) {
+    m_cluster.fetchSoon(node, isStep, nearness);
+    if (isStep && nearness == Nearness::middle) {
         gossip::fetchSoon(&m_places[std::size_t(node)], sizeof(Place));
     }
 }
@@ -247,9 +247,8 @@ void SimulatedScheduler::act(const Command& command)
 
 void SimulatedScheduler::dispatch()
 {
-    const double nowS = now();
     for (ModelMessage& message : m_outbox) {
-        std::optional<Flight> flight = m_cluster.mail().depart(std::move(message), nowS);
+        std::optional<Flight> flight = m_cluster.mail().depart(std::move(message), now());
         if (!flight) {
             continue;
         }

@@ -89,7 +89,7 @@ private:
     [[nodiscard]] bool isMidInstant() const { return m_agenda.next() <= m_now.load(std::memory_order_relaxed); }
     [[nodiscard]] Ticks stepTicks(Place& place) const;
     void noteSpeeds();
-    void fetchSoon(int node, bool isStep) const;
+    void fetchSoon(int node, bool isStep, Nearness nearness) const;
     [[nodiscard]] ClusterEnd endByNow() const;
     [[nodiscard]] bool nobodyGoesOn() const;
     void load(StateReader& in);

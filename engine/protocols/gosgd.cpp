@@ -36,11 +36,16 @@ void GoSgd::mix(Peer& peer)
     m_origins.clear();
 }
 
+void GoSgd::fetchSoon() const
+{
+    gossip::fetchSoon(m_inbox.get(), sizeof(FlatArray));
+    gossip::fetchSoon(m_origins.data(), 1);
+}
+
 void GoSgd::afterStep(Peer& peer)
 {
     if (m_inbox) {  // the next step begins with it
-        fetchSoon(m_inbox.get(), 1);
-        fetchSoon(m_origins.data(), 1);
+        gossip::fetchSoon(m_inbox->data(), 1);
     }
     // Drawn even where p is 0 or 1, so that a worker's choices of peers do not depend on p's history.
     const bool exchange = peer.random().uniform() < m_adaptation.stepped(peer);

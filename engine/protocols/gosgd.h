@@ -34,6 +34,7 @@ public:
     [[nodiscard]] std::optional<double> probability() const override { return m_adaptation.probability(); }
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
+    void fetchSoon() const override;
 
 protected:
     /// Sends half of the weight and the parameters; the parcel says to whom and the rest.

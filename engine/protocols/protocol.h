@@ -264,6 +264,9 @@ public:
     virtual void save(StateWriter&) const {}
     /// Into a newly made protocol of the same scenario. \p arrays lends arrays of the parameters' size.
     virtual void load(StateReader&, ArrayPool&) {}
+
+    /// A step ends or a message comes soon: asks for memory that it points to and will touch then (core/fetch.h).
+    virtual void fetchSoon() const {}
 };
 
 /// One of the neighbours, each as likely; empty: none.

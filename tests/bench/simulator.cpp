@@ -15,10 +15,17 @@ namespace {
 
 using namespace gossip;
 
+/// Whether a large block is mapped by itself depends on what was freed before: both kinds count.
+std::size_t bytesInUse()
+{
+    const auto info = mallinfo2();
+    return info.uordblks + info.hblkhd;
+}
+
 void simulate(benchmark::State& state, Workload workload)
 {
     const auto workers = int(state.range(0));
-    const std::size_t bytesBefore = mallinfo2().uordblks;
+    const std::size_t bytesBefore = bytesInUse();
     bench::VectorCluster cluster(workload, workers, int(state.range(1)));
     cluster.runFor(0.2);  // everybody has begun, pools have grown
     const std::uint64_t before = cluster.events();
@@ -26,7 +33,7 @@ void simulate(benchmark::State& state, Workload workload)
         cluster.runFor(200.0 / double(workers));
     }
     state.SetItemsProcessed(std::int64_t(cluster.events() - before));
-    state.counters["bytes_per_worker"] = double(mallinfo2().uordblks - bytesBefore) / double(workers);
+    state.counters["bytes_per_worker"] = double(bytesInUse() - bytesBefore) / double(workers);
 }
 
 void train(benchmark::State& state, const bench::Subject& subject)

@@ -46,6 +46,7 @@ private Q_SLOTS:
     void whatArrivesAtAnInstantIsThereWhenStepsStart();
     void eventsOfOneInstantKeepTheirOrder();
     void eventsComeInOrderWhateverIsPushedMeanwhile();
+    void eventsAreToldOfBeforeTheirTurn();
     void aCrashDropsTheStepInFlightAtOnce();
     void twoWorkersThatAlwaysExchangeAgreeAtOnce();
     void randomWalkSpreadsAsTheOracleSays();
@@ -310,8 +311,13 @@ void TestSimulated::eventsComeInOrderWhateverIsPushedMeanwhile()
         EventQueue queue;
         std::set<std::pair<Ticks, std::uint64_t>> expected;
         Ticks now = 0;
+        const std::size_t least = seed % 2 == 0 ? 0 : 10 * seed;  // among many the queue looks ahead
         for (std::uint64_t order = 0; order < 3000; ++order) {
-            if (expected.empty() || random.below(2) == 0) {
+            if (order == 2000) {
+                queue.remove([](const SimEvent& event) { return event.order % 7 == 0; });
+                std::erase_if(expected, [](const auto& event) { return event.second % 7 == 0; });
+            }
+            if (expected.size() <= least || random.below(2) == 0) {
                 const std::uint32_t distance = std::uint32_t{1} << random.below(31);  // at once to seconds away
                 const Ticks time = random.below(4) == 0 ? now : now + random.below(distance);
                 queue.push({time, order, 0, 0, 0});
@@ -324,6 +330,27 @@ void TestSimulated::eventsComeInOrderWhateverIsPushedMeanwhile()
             expected.erase(expected.begin());
             QCOMPARE(queue.size(), expected.size());
             now = std::max(now, event.time) - random.below(2);  // the live clock may be a little late
+        }
+        queue.visit([&](const SimEvent& event) { QCOMPARE(expected.erase({event.time, event.order}), 1U); });
+        QVERIFY(expected.empty());
+    }
+}
+
+void TestSimulated::eventsAreToldOfBeforeTheirTurn()
+{
+    constexpr std::uint32_t kEvents = 5000;
+    EventQueue queue;
+    RandomStream random(3, Purpose::noise, 0);
+    for (std::uint32_t i = 0; i < kEvents; ++i) {
+        queue.push({1 + random.below(1'000'000), i, 0, i, 0});
+    }
+    std::vector<std::vector<std::uint32_t>> toldAt(kEvents);
+    for (std::uint32_t turn = 0; turn < 4000; ++turn) {
+        const SimEvent event = queue.pop([&](const SimEvent& near, Nearness nearness) {
+            toldAt[near.subject].push_back(turn + std::uint32_t(nearness));
+        });
+        if (turn >= std::uint32_t(Nearness::far)) {
+            QCOMPARE(toldAt[event.subject], std::vector<std::uint32_t>(3, turn));
         }
     }
 }
