@@ -15,7 +15,7 @@ usage: tests/bench/races.sh [--cli PATH] [--seeds 1,2,3] [--threads N] [--out DI
   --cifar FOLDER  CIFAR-10's files; without it paper-setting is left out
   SCENARIO...     only these (default: all reference scenarios)
 
-On two quiet cores all races on Fashion-MNIST take about an hour, paper-setting with one seed a quarter of an hour.
+On two quiet cores all races on Fashion-MNIST take about an hour, paper-setting two hours.
 HELP
 }
 
