@@ -39,7 +39,7 @@ if(GOSSIP_SANITIZE)
     target_link_options(gossip_build_flags INTERFACE -fsanitize=${GOSSIP_SANITIZE})
 endif()
 
-# Compiles sources up to sixteen at a time, so that what they include is read and instantiated once.
+# Compiles sources up to 48 at a time, so that what they include is read and instantiated once.
 # Those with a local name in common stay apart; such names stand in enumerations and in lines that begin at the margin.
 # One that has become common since is "redefined" to the compiler: run cmake again.
 function(gossip_join_sources target)
@@ -61,7 +61,7 @@ function(gossip_join_sources target)
             list(LENGTH together length)
             list(REMOVE_DUPLICATES together)
             list(LENGTH together different)
-            if(size LESS 16 AND length EQUAL different)
+            if(size LESS 48 AND length EQUAL different)
                 break()
             endif()
         endforeach()

@@ -74,7 +74,7 @@ if [[ ! -e $build/build.ninja || CMakePresets.json -nt $build/build.ninja ]]; th
     echo "Looking at this system…" >&2
     cmake --preset release >>$log 2>&1 || give_up
 fi
-NINJA_STATUS='[%f/%t] ' cmake --build $build --target gossiplab gossiplab-cli 2>&1 | tee -a $log | show_progress || give_up
+NINJA_STATUS='[%f/%t] ' cmake --build $build --parallel "$(nproc)" --target gossiplab gossiplab-cli 2>&1 | tee -a $log | show_progress || give_up
 
 if [[ $headless == no ]]; then
     exec $build/bin/gossiplab

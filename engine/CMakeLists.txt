@@ -40,18 +40,30 @@ foreach(name czmq zmq sodium)
     target_link_libraries(gossip::zeromq INTERFACE ${${name}_LIBRARY})
 endforeach()
 
+# The rooms that no step and no message passes through are compiled for being soon built.
+file(GLOB_RECURSE cold_sources CONFIGURE_DEPENDS
+    distributed/*.cpp exporters/*.cpp lesson/*.cpp race/*.cpp report/*.cpp run/*.cpp scenario/*.cpp station/*.cpp sweep/*.cpp)
+add_library(gossip_engine_cold OBJECT ${cold_sources})
+gossip_join_sources(gossip_engine_cold ${cold_sources})
+target_compile_options(gossip_engine_cold PRIVATE ${GOSSIP_COLD_CODE})
+
 file(GLOB_RECURSE engine_sources CONFIGURE_DEPENDS *.cpp *.h)
-add_library(gossip_engine STATIC ${engine_sources})
+list(REMOVE_ITEM engine_sources ${cold_sources})
+add_library(gossip_engine STATIC ${engine_sources} $<TARGET_OBJECTS:gossip_engine_cold>)
 add_library(gossip::engine ALIAS gossip_engine)
 gossip_join_sources(gossip_engine ${engine_sources})
 # No errno: square roots become vector code.
 set_source_files_properties(core/normal.cpp nn/adamw.cpp PROPERTIES COMPILE_OPTIONS -fno-math-errno SKIP_PRECOMPILE_HEADERS ON)
+# The same bits in its plain code and in that for AVX2.
+set_source_files_properties(nn/sgd.cpp PROPERTIES COMPILE_OPTIONS -ffp-contract=off SKIP_PRECOMPILE_HEADERS ON)
 # Only where it is said, so that a new version compiles few files.
 set_source_files_properties(nn/catalogue_versions.cpp exporters/onnx.cpp exporters/provenance.cpp PROPERTIES COMPILE_DEFINITIONS GOSSIP_VERSION="${PROJECT_VERSION}")
-target_include_directories(gossip_engine PUBLIC include PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(gossip_engine
-    PUBLIC gossip_build_flags Threads::Threads
-    PRIVATE gossip::dnnl gossip::onnx TBB::tbb ZLIB::ZLIB gossip::xlsxwriter nlohmann_json::nlohmann_json Eigen3::Eigen
-            spdlog::spdlog gossip::zeromq)
-# The standard's headers are a third of what the compiler does here; every file still includes what it uses.
-target_precompile_headers(gossip_engine PRIVATE <algorithm> <functional> <map> <memory> <mutex> <optional> <random> <string> <vector>)
+foreach(part gossip_engine gossip_engine_cold)
+    target_include_directories(${part} PUBLIC include PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
+    target_link_libraries(${part}
+        PUBLIC gossip_build_flags Threads::Threads
+        PRIVATE gossip::dnnl gossip::onnx TBB::tbb ZLIB::ZLIB gossip::xlsxwriter nlohmann_json::nlohmann_json Eigen3::Eigen
+                spdlog::spdlog gossip::zeromq)
+    # The standard's headers are a third of what the compiler does here; every file still includes what it uses.
+    target_precompile_headers(${part} PRIVATE <algorithm> <functional> <map> <memory> <mutex> <optional> <random> <string> <vector>)
+endforeach()

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 set(CMAKE_AUTOMOC ON)
+set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)   # moc need not wait until the engine is built
 
 # Reports are set in type without a window, for the command line too: Qt Gui only. Two pieces of arithmetic are the charts'.
 file(GLOB report_sources CONFIGURE_DEPENDS report/*.cpp report/*.h)
@@ -24,6 +25,7 @@ target_link_libraries(gossip_ui
     PUBLIC gossip::datasets gossip::engine gossip::report Qt6::Core Qt6::Widgets Qt6::Charts
     PRIVATE Qt6::Svg)
 # Qt's headers are most of what the compiler reads here; every file still includes what it uses.
+target_compile_options(gossip_ui PRIVATE ${GOSSIP_COLD_CODE})   # what takes time in a frame is Qt's
 target_precompile_headers(gossip_ui PRIVATE <QtWidgets> <QtCharts>)
 
 # What the programs carry inside themselves. The resource objects follow the libraries into every executable: colours and

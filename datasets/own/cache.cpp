@@ -64,9 +64,9 @@ fs::path fileOf(const std::string& source)
 }
 
 /// Reads or writes pieces and remembers the checksum of all.
-class Pieces {
+class CheckedFile {
 public:
-    explicit Pieces(std::fstream& file) : m_file(file) {}
+    explicit CheckedFile(std::fstream& file) : m_file(file) {}
 
     template <class T>
     void read(std::span<T> piece)
@@ -133,7 +133,7 @@ std::optional<ImageShape> shapeOf(const Head& head, std::uint64_t fileBytes)
 std::optional<DecodedPictures> readFrom(std::fstream& file, std::uint64_t fileBytes, std::uint64_t key,
                                         std::size_t files)
 {
-    Pieces pieces(file);
+    CheckedFile pieces(file);
     Head head;
     pieces.read(std::span(&head, 1));
     const std::optional<ImageShape> shape = shapeOf(head, fileBytes);
@@ -184,7 +184,7 @@ void writeTo(std::fstream& file, std::uint64_t key, const DecodedPictures& pictu
         return FactsRecord{facts.content,    facts.likeness,  facts.height,        facts.width,
                            facts.brightness, facts.sharpness, facts.grey ? 1U : 0U};
     });
-    Pieces pieces(file);
+    CheckedFile pieces(file);
     pieces.write(std::span<const Head>(&head, 1));
     pieces.write(std::span<const char>(text));
     pieces.write(std::span<const FactsRecord>(records));

@@ -10,6 +10,8 @@
 namespace gossip::bench {
 namespace {
 
+constexpr int kTimes = 2;  // in a round: the first one pays for what the round before left in the caches
+
 std::string nameOf(const LayerSpec& layer)
 {
     const auto side = [](int n) { return std::to_string(n) + "×" + std::to_string(n); };
@@ -88,17 +90,17 @@ Result<StepTime> measureStep(Session& session, const RunSetup& setup, double sec
     Best update;
     std::uint64_t steps = 0;
     session.rounds(seconds, [&] {
-        profile.round();
-        // Twice: the first one pays for what the round before left in the caches.
-        for (int i = 0; i < 2; ++i) {
+        for (int i = 0; i < kTimes; ++i) {
             step.time([&] {
                 work->freeze({steps++, 0.0});
                 work->compute(x, &slot);
                 work->apply(x);
             });
         }
+        profile.take(x, slot.trainingInput());
         gather.time([&] { setup.data->gather(setup.data->dataset->train, pictures, slot.trainingInput()); });
         update.time([&] { nn::sgdUpdate(x, velocity, gradient, 0.001F, 0.9F, 0.0F, false); });
+        profile.round();
     });
     StepTime time;
     time.model = setup.scenario.model.id;
@@ -122,8 +124,10 @@ EvaluationTime measureEvaluation(Session& session, const RunSetup& setup, double
     const int perChunk = setup.net->options().inferenceBatch;
     session.rounds(seconds, [&] {
         EvaluationJob job(setup.net, setup.data);
-        job.add(x, {.samples = perChunk});
-        chunk.time([&] { job.runChunk(slot); });
+        job.add(x, {.samples = kTimes * perChunk});
+        for (int i = 0; i < kTimes; ++i) {
+            chunk.time([&] { job.runChunk(slot); });
+        }
         profile.round();
     });
     EvaluationTime time;

@@ -99,11 +99,12 @@ std::vector<int> Agenda::takeStepsDue()
     return workers;
 }
 
-void Agenda::fetchSoon(const ModelMessage& message, Nearness nearness) const
+void Agenda::fetchSoon(const Flight& flight, Nearness nearness) const
 {
+    const ModelMessage& message = flight.message;
     switch (nearness) {
     case Nearness::far:
-        gossip::fetchSoon(&message, sizeof(Flight));
+        gossip::fetchSoon(&flight, sizeof(flight));
         break;
     case Nearness::middle:
         gossip::fetchSoon(message.parameters.get(), sizeof(FlatArray));
@@ -115,7 +116,7 @@ void Agenda::fetchSoon(const ModelMessage& message, Nearness nearness) const
     }
 }
 
-std::uint32_t Agenda::keep(Flight flight)
+std::uint32_t Agenda::keep(Flight&& flight)
 {
     if (m_freeFlights.empty()) {
         m_freeFlights.push_back(std::uint32_t(m_flights.size()));

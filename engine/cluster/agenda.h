@@ -50,7 +50,7 @@ public:
     void add(Ticks time, Due kind, std::uint32_t subject, std::uint64_t detail = 0);
     /// At the present instant, after all else of it.
     void addLast(Due kind, std::uint32_t subject);
-    void add(Ticks time, Due kind, Flight flight) { add(time, kind, keep(std::move(flight))); }
+    void add(Ticks time, Due kind, Flight&& flight) { add(time, kind, keep(std::move(flight))); }
     void add(Ticks time, const TimerTicket& ticket);
     void addTimeLimit(double atS);
     /// The ends of those of \p begun that end by themselves.
@@ -75,10 +75,10 @@ public:
             if (Due(entry.kind) == Due::stepEnd) {
                 comesNear(int(entry.subject), true, nearness);
             } else if (carriesMessage(entry)) {
-                const ModelMessage& message = m_flights[entry.subject].message;
-                fetchSoon(message, nearness);
+                const Flight& flight = m_flights[entry.subject];
+                fetchSoon(flight, nearness);
                 if (nearness != Nearness::far) {  // until then its receiver is not at hand
-                    comesNear(message.to, false, nearness);
+                    comesNear(flight.message.to, false, nearness);
                 }
             }
         });
@@ -124,8 +124,8 @@ private:
     {
         return Due(entry.kind) == Due::firstBit || Due(entry.kind) == Due::arrival || Due(entry.kind) == Due::resend;
     }
-    void fetchSoon(const ModelMessage& message, Nearness nearness) const;
-    std::uint32_t keep(Flight flight);
+    void fetchSoon(const Flight& flight, Nearness nearness) const;
+    std::uint32_t keep(Flight&& flight);
     void planOne(Ticks time, const Fault& fault);
     void loadEntry(StateReader& in, ArrayPool& arrays);
 

@@ -40,18 +40,16 @@ struct SimEvent {
 };
 
 /// The events to come, by (time, order): a radix heap (Ahuja, Mehlhorn, Orlin, Tarjan, "Faster algorithms for the
-/// shortest path problem", 1990). Events lie unsorted in a bucket for each highest bit in which their time differs from
-/// the one reached, and move to lower buckets as it comes nearer: a few appends each, however many there are. The next
-/// few dozen stand sorted in a row, so that it is known what comes; what is pushed among them is a four-way heap, and
-/// plain queues hold what is due at once, which is more than half.
+/// shortest path problem", 1990). Events lie unsorted in a bucket for each highest digit in which their time differs
+/// from the one reached and for each value of it, and move to lower buckets as it comes nearer: a few appends each,
+/// however many there are. The next few dozen stand sorted in a row, so that it is known what comes; what is pushed
+/// among them is a four-way heap, and plain queues hold what is due at once, which is more than half.
+///
 /// Threading: none of its own.
 class EventQueue {
 public:
-    [[nodiscard]] bool isEmpty() const { return size() == 0; }
-    [[nodiscard]] std::size_t size() const
-    {
-        return m_heap.size() + m_near.size() + m_laterCount + m_due.size() + m_last.size();
-    }
+    [[nodiscard]] bool isEmpty() const { return m_size == 0; }
+    [[nodiscard]] std::size_t size() const { return m_size; }
     /// The first event. The queue is not empty.
     [[nodiscard]] const SimEvent& top() const
     {
@@ -66,20 +64,28 @@ public:
     /// The same, for what is not in memory yet: reading it back while it is being written would take its time.
     void push(Ticks time, std::uint64_t order, std::uint32_t kind, std::uint32_t subject, std::uint64_t detail)
     {
+        ++m_size;
         if (time <= m_reached) {
             pushHeap({time, order, kind, subject, detail});
             return;
         }
-        if (m_laterCount == 0 || time < m_firstLater.time ||
-            (time == m_firstLater.time && order < m_firstLater.order)) {
+        if (m_near.isEmpty() && (m_laterCount == 0 || before({time, order}, m_firstLater))) {
             m_firstLater = {time, order, kind, subject, detail};
         }
         keepForLater(time, order, kind, subject, detail);
     }
     /// For an event at the present instant with a greater order than all pushed so: goes on in constant time.
-    void pushDue(const SimEvent& event) { m_due.push(event); }
+    void pushDue(const SimEvent& event)
+    {
+        ++m_size;
+        m_due.push(event);
+    }
     /// For what comes last at the present instant, behind everything that pushDue() may still get. Constant time, too.
-    void pushLast(const SimEvent& event) { m_last.push(event); }
+    void pushLast(const SimEvent& event)
+    {
+        ++m_size;
+        m_last.push(event);
+    }
     SimEvent pop()
     {
         return pop([](const SimEvent&, Nearness) {});
@@ -90,6 +96,7 @@ public:
     {
         const SimEvent* first = &top();
         const SimEvent taken = *first;
+        --m_size;
         if (!m_heap.empty() && first == &m_heap.front()) {
             popHeap();
         } else if (!m_due.isEmpty() && first == &m_due.front()) {
@@ -112,8 +119,9 @@ public:
         }
         all.insert(all.end(), m_near.begin(), m_near.events.cend());
         m_near = {};
+        m_size -= all.size();
         m_laterCount = 0;
-        m_filled = 0;
+        m_filled = {};
         for (const SimEvent& event : all) {
             if (!isMeant(event)) {
                 push(event);
@@ -155,6 +163,10 @@ private:
     };
 
     static constexpr std::size_t kBranches = 4;
+    static constexpr unsigned kDigitBits = 6;
+    static constexpr std::size_t kValues = std::size_t{1} << kDigitBits;
+    static constexpr std::size_t kDigits = 64 / kDigitBits + 1;
+    static constexpr std::size_t kMostKept = 4096;  ///< room for events that an empty bucket keeps
     static constexpr std::size_t kMostSorted = 32;  ///< a larger bucket is divided first
     static constexpr std::size_t kMany = 256;       ///< with fewer events to come, what they touch stays in the cache
 
@@ -164,7 +176,17 @@ private:
 
     [[nodiscard]] std::size_t bucketOf(Ticks time) const
     {
-        return std::size_t(std::bit_width(std::uint64_t(time) ^ std::uint64_t(m_reached)));
+        const auto digit = std::size_t(std::bit_width(std::uint64_t(time ^ m_reached)) - 1) / kDigitBits;
+        return digit * kValues + (std::size_t(time) >> (digit * kDigitBits)) % kValues;
+    }
+    /// Some bucket is filled.
+    [[nodiscard]] std::size_t lowestBucket() const
+    {
+        std::size_t digit = 0;
+        while (m_filled[digit] == 0) {
+            ++digit;
+        }
+        return digit * kValues + std::size_t(std::countr_zero(m_filled[digit]));
     }
     void keepForLater(Ticks time, std::uint64_t order, std::uint32_t kind, std::uint32_t subject, std::uint64_t detail)
     {
@@ -175,7 +197,7 @@ private:
         event.kind = kind;
         event.subject = subject;
         event.detail = detail;
-        m_filled |= std::uint64_t{1} << bucket;
+        m_filled[bucket / kValues] |= std::uint64_t{1} << bucket % kValues;
         ++m_laterCount;
     }
     template <class ComesNear>
@@ -190,31 +212,35 @@ private:
             }
         }
         m_near.pop();
+        if (m_near.isEmpty() && m_laterCount > 0) {
+            m_firstLater = std::ranges::min(m_later[lowestBucket()], before);
+        }
     }
-    /// A small one comes near as a whole; of a large one the first instant does, and the rest moves to lower ones.
+    /// A small one comes near as a whole; a large one is dealt out among lower ones.
     void openLowestBucket()
     {
-        const std::size_t bucket = bucketOf(m_firstLater.time);
-        std::swap(m_moving, m_later[bucket]);
-        m_filled &= ~(std::uint64_t{1} << bucket);
-        m_laterCount -= m_moving.size();
+        const std::size_t bucket = lowestBucket();
+        std::vector<SimEvent>& moving = m_later[bucket];
+        m_filled[bucket / kValues] &= ~(std::uint64_t{1} << bucket % kValues);
+        m_laterCount -= moving.size();
         m_near.events.erase(m_near.events.begin(), m_near.begin());
         m_near.next = 0;
         const auto sorted = std::ptrdiff_t(m_near.size());
-        m_reached = m_firstLater.time;
-        for (const SimEvent& event : m_moving) {
-            if (m_moving.size() > kMostSorted && event.time > m_reached) {
+        const std::size_t lowerBits = bucket / kValues * kDigitBits;
+        m_reached = moving.front().time >> lowerBits << lowerBits;
+        for (const SimEvent& event : moving) {
+            if (moving.size() > kMostSorted && event.time > m_reached) {
                 keepForLater(event.time, event.order, event.kind, event.subject, event.detail);
             } else {
                 m_near.push(event);
             }
         }
-        m_moving.clear();
-        std::sort(m_near.events.begin() + sorted, m_near.events.end(), before);
-        m_reached = m_near.events.back().time;
-        if (m_laterCount > 0) {
-            m_firstLater = std::ranges::min(m_later[std::size_t(std::countr_zero(m_filled))], before);
+        moving.clear();
+        if (moving.capacity() > kMostKept) {
+            moving.shrink_to_fit();
         }
+        std::sort(m_near.events.begin() + sorted, m_near.events.end(), before);
+        m_reached = m_near.isEmpty() ? m_reached : std::max(m_reached, m_near.events.back().time);
     }
 
     void pushHeap(const SimEvent& event)
@@ -258,14 +284,14 @@ private:
         m_heap[place] = event;
     }
 
-    Ticks m_reached = 0;                            ///< the time of the latest event that has left the buckets
-    Lane m_near;                                    ///< those that have, in their order
-    std::vector<SimEvent> m_heap;                   ///< what was pushed for a time up to then
-    std::array<std::vector<SimEvent>, 64> m_later;  ///< by the number of bits up to the highest that differs: 1 to 63
-    std::uint64_t m_filled = 0;                     ///< a bit for each bucket that is not empty
+    std::size_t m_size = 0;
+    Ticks m_reached = 0;           ///< what lies in the buckets is later, what has left them is not
+    Lane m_near;                   ///< what has, in its order
+    std::vector<SimEvent> m_heap;  ///< what was pushed for a time up to then
+    std::array<std::vector<SimEvent>, kDigits * kValues> m_later;
+    std::array<std::uint64_t, kDigits> m_filled{};  ///< a bit for each bucket that is not empty
     std::size_t m_laterCount = 0;
-    SimEvent m_firstLater;           ///< while there are any
-    std::vector<SimEvent> m_moving;  ///< empty between two calls; keeps its memory
+    SimEvent m_firstLater;  ///< while there are any, and none is near
     Lane m_due;
     Lane m_last;
 };

@@ -145,8 +145,7 @@ void LiveScheduler::setTimeline(const std::vector<Fault>& faults)
 void LiveScheduler::enqueue(Job job)
 {
     {
-        // Near the front, behind one step a thread: such jobs get about half of the time while they last, however many
-        // workers there are.
+        // Near the front, behind one step a thread: such jobs take turns with steps, however many workers there are.
         const Lock lock(m_mutex);
         const std::size_t place = std::min(m_ready.size(), std::size_t(m_options.threads));
         m_ready.emplace(m_ready.begin() + std::ptrdiff_t(place), std::move(job));

@@ -36,6 +36,9 @@ SimulatedScheduler::SimulatedScheduler(const ClusterSetup& setup, std::shared_pt
     } else {
         m_agenda.plan(setup.scenario.faults, Agenda::kBeforeAll);
     }
+    for (Place& place : m_places) {
+        drawStretch(place);
+    }
     if (setup.scenario.stop.seconds > 0.0) {
         m_agenda.addTimeLimit(setup.scenario.stop.seconds);
     }
@@ -62,7 +65,7 @@ void SimulatedScheduler::advance(double untilS)
 /// One event, or one command. \return false when there is nothing to do for the moment
 bool SimulatedScheduler::goOn(Ticks until)
 {
-    if (!isMidInstant()) {
+    if (const Ticks next = m_agenda.next(); next > m_now.load(std::memory_order_relaxed)) {
         if ((m_waiting.empty() && endsNow()) || m_now.load(std::memory_order_relaxed) >= until) {
             return false;
         }
@@ -76,7 +79,6 @@ bool SimulatedScheduler::goOn(Ticks until)
             m_waiting.pop_front();
             return true;
         }
-        const Ticks next = m_agenda.next();
         if (!mayPass(next, until)) {
             return false;
         }
@@ -207,7 +209,9 @@ void SimulatedScheduler::startStep(int worker)
     if (m_cluster.hasSpeedTrace()) {
         place.slowFactor = m_cluster.slowFactor(worker);
     }
-    m_agenda.add(m_now.load() + stepTicks(place), Due::stepEnd, std::uint32_t(worker), ++place.number);
+    const Ticks ticks = std::max<Ticks>(1, toTicks(m_stepS * place.slowFactor * place.stretch));
+    m_agenda.add(m_now.load() + ticks, Due::stepEnd, std::uint32_t(worker), ++place.number);
+    drawStretch(place);
 }
 
 void SimulatedScheduler::endStep(int worker, bool dropped)
@@ -283,13 +287,11 @@ void SimulatedScheduler::noteSpeeds()
     }
 }
 
-Ticks SimulatedScheduler::stepTicks(Place& place) const
+void SimulatedScheduler::drawStretch(Place& place) const
 {
-    double seconds = m_stepS * place.slowFactor;
     if (m_jitterSigma > 0.0) {
-        seconds *= std::exp(m_jitterSigma * place.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
+        place.stretch = std::exp(m_jitterSigma * place.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
     }
-    return std::max<Ticks>(1, toTicks(seconds));
 }
 
 // --- what the cluster asks for ---
@@ -529,7 +531,9 @@ void SimulatedScheduler::save(StateWriter& out) const
     }
     for (const Place& place : m_places) {
         if (m_jitterSigma > 0.0) {
-            place.jitter.save(out);
+            RandomStream before = place.jitter;  // its stretch, which took one block, is drawn again
+            before.skipTo(before.block() - 1);
+            before.save(out);
         }
     }
     m_agenda.save(out);

@@ -68,6 +68,8 @@ private:
         StepTicket ticket = {};
         double slowFactor = 1.0;  ///< as it is and as it was slowed down
         RandomStream jitter;
+        /// Of its next step. Drawn a step ahead, when the processor can work it out beside other things.
+        double stretch = 1.0;
     };
 
     void mayStep(int worker) override;
@@ -87,7 +89,7 @@ private:
     void scheduleAll();
     void goTo(Ticks instant);
     [[nodiscard]] bool isMidInstant() const { return m_agenda.next() <= m_now.load(std::memory_order_relaxed); }
-    [[nodiscard]] Ticks stepTicks(Place& place) const;
+    void drawStretch(Place& place) const;
     void noteSpeeds();
     void fetchSoon(int node, bool isStep, Nearness nearness) const;
     [[nodiscard]] ClusterEnd endByNow() const;

@@ -8,19 +8,6 @@
 
 namespace gossip {
 
-std::array<std::uint32_t, 4> philox4x32(std::array<std::uint32_t, 4> c, std::array<std::uint32_t, 2> k)
-{
-    for (int round = 0; round < 10; ++round) {
-        const std::uint64_t p0 = std::uint64_t{0xD2511F53U} * c[0];
-        const std::uint64_t p1 = std::uint64_t{0xCD9E8D57U} * c[2];
-        c = {std::uint32_t(p1 >> 32) ^ c[1] ^ k[0], std::uint32_t(p1), std::uint32_t(p0 >> 32) ^ c[3] ^ k[1],
-             std::uint32_t(p0)};
-        k[0] += 0x9E3779B9U;
-        k[1] += 0xBB67AE85U;
-    }
-    return c;
-}
-
 RandomStream::RandomStream(std::uint64_t seed, Purpose purpose, std::uint32_t worker, std::uint64_t counter)
     : m_key{std::uint32_t(seed), std::uint32_t(seed >> 32)},
       m_worker(worker),

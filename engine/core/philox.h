@@ -72,7 +72,20 @@ private:
     int m_left = 0;
 };
 
-/// One Philox4x32-10 block.
-std::array<std::uint32_t, 4> philox4x32(std::array<std::uint32_t, 4> counter, std::array<std::uint32_t, 2> key);
+/// One Philox4x32-10 block of the counter \p c and the key \p k. A loop over it can become vector code.
+[[gnu::always_inline]] inline std::array<std::uint32_t, 4> philox4x32(std::array<std::uint32_t, 4> c,
+                                                                      std::array<std::uint32_t, 2> k)
+{
+#pragma GCC unroll 10
+    for (int round = 0; round < 10; ++round) {
+        const std::uint64_t p0 = std::uint64_t{0xD2511F53U} * c[0];
+        const std::uint64_t p1 = std::uint64_t{0xCD9E8D57U} * c[2];
+        c = {std::uint32_t(p1 >> 32) ^ c[1] ^ k[0], std::uint32_t(p1), std::uint32_t(p0 >> 32) ^ c[3] ^ k[1],
+             std::uint32_t(p0)};
+        k[0] += 0x9E3779B9U;
+        k[1] += 0xBB67AE85U;
+    }
+    return c;
+}
 
 }  // namespace gossip

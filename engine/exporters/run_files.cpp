@@ -150,9 +150,9 @@ std::optional<ExchangeRow> exchangeOf(const std::vector<std::string>& fields, in
 }
 
 /// One folder being read.
-class Reading {
+class FolderReading {
 public:
-    Reading(const std::string& folder, RunFiles& files)
+    FolderReading(const std::string& folder, RunFiles& files)
         : m_folder(folder),
           m_files(files),
           m_mostRecords(
@@ -344,7 +344,7 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     RunFiles files;
     files.scenario = std::move(*scenario);
     files.scenario.workers.count = workersInForce(files.scenario);
-    if (Result<void> read = Reading(folder, files).readAll(); !read) {
+    if (Result<void> read = FolderReading(folder, files).readAll(); !read) {
         return read.error();
     }
     if (const auto summary = platform::readFile((std::filesystem::path(folder) / "summary.json").string(),

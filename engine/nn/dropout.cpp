@@ -2,7 +2,9 @@
 #include "nn/dropout.h"
 
 #include "core/philox.h"
+#include "nn/vectors.h"
 
+#include <algorithm>
 #include <cmath>
 
 namespace gossip::nn {
@@ -10,13 +12,34 @@ namespace {
 
 constexpr std::size_t kBlock = 4;  // 32-bit words that one Philox block gives
 
+std::size_t blocksFor(std::size_t values)
+{
+    return (values + kBlock - 1) / kBlock;
+}
+
+/// Whole blocks: a tensor's memory ends with a cache line.
+GOSSIP_KERNEL void drawMask(DropoutKey key, std::uint64_t first, std::size_t blocks, std::uint32_t threshold,
+                            float scale, float* mask)
+{
+    for (std::size_t i = 0; i < blocks; ++i) {
+        const std::uint64_t block = first + i;
+        const auto words =
+            philox4x32({std::uint32_t(block), std::uint32_t(block >> 32), key.worker, std::uint32_t(Purpose::dropout)},
+                       {std::uint32_t(key.seed), std::uint32_t(key.seed >> 32)});
+        GOSSIP_UNROLL
+        for (std::size_t k = 0; k < kBlock; ++k) {
+            mask[i * kBlock + k] = words[k] < threshold ? 0.0F : scale;
+        }
+    }
+}
+
 /// Draws the mask (0 or 1 / (1 − rate)) and applies it.
 class DropoutForward final : public Kernel {
 public:
     DropoutForward(double rate, const Tensor& src, const Tensor& mask, const Tensor& dst,
                    std::shared_ptr<const DropoutCounter> counter, std::uint64_t firstBlock)
         : m_scale(float(1.0 / (1.0 - rate))),
-          m_threshold(std::uint64_t(std::llround(rate * 4294967296.0))),
+          m_threshold(std::uint32_t(std::min(std::round(rate * 0x1p32), 0x1p32 - 1.0))),
           m_src(src.place),
           m_mask(mask.place),
           m_dst(dst.place),
@@ -30,17 +53,8 @@ public:
         const float* src = frame.at(m_src);
         float* mask = frame.at(m_mask);
         float* dst = frame.at(m_dst);
-        const std::array<std::uint32_t, 2> key{std::uint32_t(frame.dropout.seed),
-                                               std::uint32_t(frame.dropout.seed >> 32)};
-        std::uint64_t block = frame.dropout.step * m_counter->blocksPerStep + m_firstBlock;
-        for (std::size_t i = 0; i < m_count; i += kBlock, ++block) {
-            const auto words = philox4x32({std::uint32_t(block), std::uint32_t(block >> 32), frame.dropout.worker,
-                                           std::uint32_t(Purpose::dropout)},
-                                          key);
-            for (std::size_t k = 0; k < std::min(kBlock, m_count - i); ++k) {
-                mask[i + k] = words[k] < m_threshold ? 0.0F : m_scale;
-            }
-        }
+        vectorised<drawMask>()(frame.dropout, frame.dropout.step * m_counter->blocksPerStep + m_firstBlock,
+                               blocksFor(m_count), m_threshold, m_scale, mask);
         for (std::size_t i = 0; i < m_count; ++i) {
             dst[i] = src[i] * mask[i];
         }
@@ -48,7 +62,7 @@ public:
 
 private:
     float m_scale;
-    std::uint64_t m_threshold;
+    std::uint32_t m_threshold;
     Place m_src;
     Place m_mask;
     Place m_dst;
@@ -92,7 +106,7 @@ Tensor Dropout::forward(Builder& builder, const Tensor& src)
     m_mask = builder.allocate(src.layout);
     Tensor dst = builder.allocate(src.layout);
     builder.run(std::make_shared<DropoutForward>(m_rate, src, m_mask, dst, m_counter, m_counter->blocksPerStep));
-    m_counter->blocksPerStep += (src.layout.get_size() / sizeof(float) + kBlock - 1) / kBlock;
+    m_counter->blocksPerStep += blocksFor(src.layout.get_size() / sizeof(float));
     return dst;
 }
 

@@ -69,6 +69,8 @@ public:
         }
     }
 
+    void take(std::span<const float> input) { std::ranges::copy(input, m_input.floats(input.size()).begin()); }
+
     /// Calls visit(step, its times).
     template <class Visit>
     void visitSteps(Visit visit) const
@@ -141,6 +143,12 @@ Profile::Profile(std::shared_ptr<const Net> net, bool isTraining)
 }
 Profile::~Profile() = default;
 Profile::Profile(Profile&&) noexcept = default;
+
+void Profile::take(std::span<const float> parameters, std::span<const float> pictures)
+{
+    std::ranges::copy(parameters, m_impl->parameters.floats(parameters.size()).begin());
+    m_impl->whole.take(pictures);
+}
 
 void Profile::round()
 {

@@ -33,6 +33,9 @@ public:
     ~Profile();
     Profile(Profile&&) noexcept;
 
+    /// From now on with these instead of random ones: the more zeros they make, the sooner a backward pass is done.
+    /// \param parameters  Net::flatSize() floats \param pictures  as a slot's input
+    void take(std::span<const float> parameters, std::span<const float> pictures);
     /// Runs everything once more; takes about five whole passes.
     void round();
     /// Layer by layer, forward before backward.

@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/sgd.h"
 
+#include "nn/vectors.h"
+
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
 #include <numbers>
 
 namespace gossip::nn {
+namespace {
 
-void sgdUpdate(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
-               float momentum, float weightDecay, bool nesterov)
+GOSSIP_KERNEL void descend(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
+                           float momentum, float weightDecay, bool nesterov)
 {
     // The arrays of one worker never overlap; without the promise the compiler would check for it, or not vectorise.
     float* __restrict px = x.data();
@@ -31,6 +34,14 @@ void sgdUpdate(std::span<float> x, std::span<float> velocity, std::span<const fl
         pv[i] = v;
         px[i] -= rate * (own * g + carried * v);
     }
+}
+
+}  // namespace
+
+void sgdUpdate(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
+               float momentum, float weightDecay, bool nesterov)
+{
+    vectorised<descend>()(x, velocity, gradient, rate, momentum, weightDecay, nesterov);
 }
 
 double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs)

@@ -60,4 +60,13 @@ constexpr auto compiledFor()
     }
 }
 
+/// \return \p Body, whose plain loops the compiler makes vector code of, for this processor. They wait for memory
+///         rather than for sums, so AVX2 will do.
+template <auto Body>
+auto vectorised()
+{
+    static const auto chosen = vectorsInUse() == Vectors::narrower ? &Compiled<Body>::plain : &Compiled<Body>::avx2;
+    return chosen;
+}
+
 }  // namespace gossip::nn

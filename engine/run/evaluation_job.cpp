@@ -96,6 +96,13 @@ void EvaluationJob::keep(Score& score, const std::vector<std::pair<std::size_t, 
     score.mistakes.resize(std::min(score.mistakes.size(), most));
 }
 
+bool EvaluationJob::isBehind(double passedS, double everyS, int threads) const
+{
+    constexpr double kDoneBy = 0.7;  // of the interval
+    const double done = shareDone();
+    return done < passedS / (kDoneBy * everyS) && cpuSeconds() <= done * everyS * threads / 2.0;
+}
+
 Evaluation EvaluationJob::result(std::size_t model) const
 {
     const Lock lock(m_mutex);

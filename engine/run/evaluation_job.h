@@ -33,6 +33,9 @@ public:
     bool runChunk(nn::Slot& slot);
     [[nodiscard]] bool isDone() const { return m_chunksDone.load() == m_chunks.size(); }
     [[nodiscard]] double shareDone() const { return double(m_chunksDone.load()) / double(m_chunks.size()); }
+    /// Whether it has to hurry, \p passedS after its beginning, to be done well before the next one is due. One that
+    /// would take more than half of the threads' time between two never has to: training comes first.
+    [[nodiscard]] bool isBehind(double passedS, double everyS, int threads) const;
     [[nodiscard]] Evaluation result(std::size_t model) const;
     [[nodiscard]] const FlatArray& parameters(std::size_t model) const { return m_models[model].parameters; }
     [[nodiscard]] double cpuSeconds() const { return m_cpuSeconds.load(); }

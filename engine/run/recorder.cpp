@@ -283,19 +283,24 @@ void Recorder::planWorkers(ClusterSnapshot snapshot, Pending& pending)
 
 void Recorder::launch(const std::shared_ptr<EvaluationJob>& job)
 {
-    // Each chain takes one chunk, then lets a worker go first.
+    // Each chain takes one chunk, then lets a worker go first. What drawing or other programs take of the processor
+    // shall not make it late: then it takes a few.
+    constexpr int kMostInARow = 4;
     struct Chain {
         Scheduler& scheduler;
         std::shared_ptr<EvaluationJob> job;
+        double begunS, everyS;
         void operator()(nn::Slot* slot) const
         {
-            if (job->runChunk(*slot)) {
-                scheduler.enqueue(*this);
+            for (int taken = 1; job->runChunk(*slot); ++taken) {
+                if (taken == kMostInARow || !job->isBehind(scheduler.now() - begunS, everyS, scheduler.threads())) {
+                    return scheduler.enqueue(*this);
+                }
             }
         }
     };
     for (int chain = 0; chain < m_scheduler.threads(); ++chain) {
-        m_scheduler.enqueue(Chain{m_scheduler, job});
+        m_scheduler.enqueue(Chain{m_scheduler, job, m_scheduler.now(), m_scenario.evaluation.everyS});
     }
 }
 

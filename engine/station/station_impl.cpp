@@ -163,7 +163,7 @@ Refusal Station::Impl::take(const transport::Contact& from, const transport::Let
         return commands ? read(from, head->run, *charter) : kNotAllowed;
     } else if (const auto* orders = std::get_if<Orders>(&head->text)) {
         return !commands ? kNotAllowed : isNewest(head->run) ? read(*orders) : nullptr;
-    } else if (const auto* answer = std::get_if<Answer>(&head->text)) {
+    } else if (const auto* answer = std::get_if<distributed::Answer>(&head->text)) {
         if (from.isNode && m_mesh->port() == 0 && m_proposal && m_proposal->run.id == head->run) {
             m_answers[from.name] = {from.process, *answer};
             if (auto* problem = std::get_if<Message>(&m_answers[from.name].second.factsOrProblem)) {
@@ -419,7 +419,7 @@ Station::Impl::ChroniclePtr Station::Impl::proposal() const
     return m_answers.empty() ? m_proposal : nullptr;
 }
 
-void Station::Impl::answer(Answer answer)
+void Station::Impl::answer(distributed::Answer answer)
 {
     const Lock lock(m_mutex);
     m_answers[m_self.name] = {m_mesh->process(), std::move(answer)};

@@ -223,7 +223,7 @@ void NodeService::turn()
     const bool isEnding = m_isRunning && m_update.now.state == RunState::stopping;
     if (const ChroniclePtr proposal = m_station.proposal(); proposal && !isEnding) {
         const Result<DataFacts> facts = prepare(*proposal);
-        m_station.answer(facts ? Answer{*facts} : Answer{facts.error().message});
+        m_station.answer(facts ? distributed::Answer{*facts} : distributed::Answer{facts.error().message});
     }
     tellChanges();
 }

@@ -49,7 +49,7 @@ constexpr int kRangeValues = 5;
 constexpr std::array kKinds = {"grid", "random", "halving"};  // a list has keys that change together: for files
 constexpr int kUsualBudget = 20;
 constexpr double kWideRange = 20.0;  // from which on its values are apart by factors
-enum Limit { none, traffic, seconds };
+enum Limit { noLimit, traffic, seconds };
 constexpr double kMegabyte = 1e6;
 
 /// Whether one of these protocols has the key; what is no parameter is there for all.
@@ -388,7 +388,7 @@ void SearchSetup::showUnits()
     }
     m_add->setEnabled(m_rows.size() < kMostRows);
     m_budget->setEnabled(m_kind->currentIndex() != 0);
-    m_most->setEnabled(m_limit->currentIndex() != Limit::none);
+    m_most->setEnabled(m_limit->currentIndex() != Limit::noLimit);
     m_most->setSuffix(m_limit->currentIndex() == Limit::seconds ? tr(" s") : tr(" MB"));
 }
 
