@@ -73,7 +73,7 @@ private:
 
 void TestImportPage::classesAreMergedLeftOutAndTakenApart()
 {
-    const Names found = {"good", "scratch", "dent", "stain"};
+    const gossip::ui::Names found = {"good", "scratch", "dent", "stain"};
     ImportSpec import;
     const auto now = [&] { return classesOf(import, found); };
     QCOMPARE(textOf(now()), QStringLiteral("good: good; scratch: scratch; dent: dent; stain: stain"));
@@ -358,7 +358,7 @@ void TestImportPage::sixtyThousandPicturesAreShownAsTheyAreSeen()
     m_rig.open(own);
     QVERIFY(m_rig.settles());
     auto* pictures = m_rig.page->findChild<ImportPictures*>();
-    Names all;
+    gossip::ui::Names all;
     for (const auto& [name, count] : own.classes) {
         all.push_back(name);
     }

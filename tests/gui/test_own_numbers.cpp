@@ -187,7 +187,7 @@ void TestOwnNumbers::rowsOfATableShowTheirValues()
 
 void TestOwnNumbers::mergedClassesAreCalledByAllTheirMembers()
 {
-    const Names found = {"Cracking", "Hot-Spot", "No-Anomaly", "Shadow", "Vegetation"};
+    const gossip::ui::Names found = {"Cracking", "Hot-Spot", "No-Anomaly", "Shadow", "Vegetation"};
     gossip::ImportSpec import;
     const auto now = [&] { return classesOf(import, found); };
     const auto first = [&] { return now().front().first; };
@@ -206,7 +206,7 @@ void TestOwnNumbers::mergedClassesAreCalledByAllTheirMembers()
 
 void TestOwnNumbers::nothingIsCalledOkThatWasTakenApart()
 {
-    const Names found = {"Cracking", "Hot-Spot", "intakt"};
+    const gossip::ui::Names found = {"Cracking", "Hot-Spot", "intakt"};
     gossip::ImportSpec import;
     import.goodClass = kOk;
     setClasses(import, okOrNot(classesOf(import, found), {"intakt"}), found);
