@@ -41,7 +41,7 @@ constexpr std::size_t kTest = kBatches.size() - 1;
 /// Reads on in a file, wherever it lies, as ByteSource::read does.
 using Read = std::function<Result<std::size_t>(std::span<std::uint8_t>)>;
 
-std::string trimmed(const std::string& line)
+std::string nameInLine(const std::string& line)
 {
     constexpr const char* kBlank = " \t\r\v\f";
     const std::size_t first = line.find_first_not_of(kBlank);
@@ -60,7 +60,7 @@ Result<std::vector<std::string>> namesFrom(const std::string& text, const std::s
     std::istringstream lines(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
     std::vector<std::string> names;
     for (std::string line; std::getline(lines, line);) {
-        const std::string name = trimmed(line);
+        const std::string name = nameInLine(line);
         if (name.empty()) {
             continue;
         }

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t kLongestFile = 1 << 20;  // bytes, as parseScenario allows
 
-std::string textOf(const std::string& path)
+std::string textInFile(const std::string& path)
 {
     std::ifstream file(path, std::ios::binary);
     std::string text(file ? kLongestFile + 1 : 0, '\0');
@@ -31,7 +31,7 @@ std::optional<Scenario> readAs(const std::string& path, const std::vector<std::s
 {
     std::error_code noPath;
     const std::string folder = std::filesystem::absolute(path, noPath).parent_path().string();
-    Result<Scenario> scenario = parseScenario(textOf(path), settings, folder);
+    Result<Scenario> scenario = parseScenario(textInFile(path), settings, folder);
     if (!scenario) {
         return std::nullopt;
     }

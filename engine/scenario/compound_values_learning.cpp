@@ -15,7 +15,7 @@ constexpr const char* kNone = "none";
 constexpr const char* kBalanced = "balanced";
 
 /// The number (of a worker, of a class) that a key is, written as people write it.
-std::optional<int> numberOf(const std::string& key)
+std::optional<int> numberInKey(const std::string& key)
 {
     int number = -1;
     const auto [end, code] = std::from_chars(key.data(), key.data() + key.size(), number);
@@ -47,7 +47,7 @@ Result<void> readLabelNoise(const Json& json, const std::string& path, DatasetSp
     const bool hasWorkers = json.is_object() && !json.empty();
     const Json shares = hasWorkers ? json : Json{{kOthers, json}};
     for (const auto& [key, value] : shares.items()) {
-        const std::optional<int> worker = numberOf(key);
+        const std::optional<int> worker = numberInKey(key);
         if (!worker && key != kOthers) {
             return error(GOSSIP_TEXT("%1: %2 is no worker's number; allowed: numbers from 0, and \"others\""),
                          {path, shown(Json(shortened(key, 100)))});
@@ -78,7 +78,7 @@ Result<std::map<int, std::vector<int>>> readHolders(const Json& json, const std:
     }
     std::map<int, std::vector<int>> holders;
     for (const auto& [key, workers] : *lists) {
-        const std::optional<int> label = numberOf(key);
+        const std::optional<int> label = numberInKey(key);
         if (!label || *label > kMaxLabel) {
             return error(GOSSIP_TEXT("%1: %2 is no class's number; allowed: numbers from 0"),
                          {path, shown(Json(shortened(key, 100)))});

@@ -39,14 +39,14 @@ Result<void> takeNodeKeys(const scenario::Json& json, const std::filesystem::pat
 
 Result<void> completeFromNodeFile(StationOptions& station, NodeOptions& node)
 {
-    constexpr std::size_t kLongestFile = 1 << 16;
+    constexpr std::size_t kLongestNodeFile = 1 << 16;
     std::error_code ignored;
     const std::filesystem::path folder = std::filesystem::absolute(station.memberFile, ignored).parent_path();
     const std::string path = (folder / "node.json").string();
     if (!std::filesystem::exists(path, ignored)) {
         return {};
     }
-    const std::optional<std::string> text = platform::readFile(path, kLongestFile);
+    const std::optional<std::string> text = platform::readFile(path, kLongestNodeFile);
     if (!text) {
         return error(GOSSIP_TEXT("%1 cannot be read, or is far too long. Mend it, or move it away."), {path});
     }
