@@ -40,7 +40,7 @@ foreach(name czmq zmq sodium)
     target_link_libraries(gossip::zeromq INTERFACE ${${name}_LIBRARY})
 endforeach()
 
-# The rooms that no step and no message passes through are compiled for being soon built.
+# The rooms without loops over a step's numbers or over events are compiled for being soon built.
 file(GLOB_RECURSE cold_sources CONFIGURE_DEPENDS
     distributed/*.cpp exporters/*.cpp lesson/*.cpp race/*.cpp report/*.cpp run/*.cpp scenario/*.cpp station/*.cpp sweep/*.cpp)
 add_library(gossip_engine_cold OBJECT ${cold_sources})

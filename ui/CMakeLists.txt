@@ -27,8 +27,8 @@ target_compile_definitions(gossip_ui PUBLIC QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII
 target_link_libraries(gossip_ui
     PUBLIC gossip::datasets gossip::engine gossip::report Qt6::Core Qt6::Widgets Qt6::Charts
     PRIVATE Qt6::Svg)
-# Qt's headers are most of what the compiler reads here; every file still includes what it uses.
 target_compile_options(gossip_ui PRIVATE ${GOSSIP_COLD_CODE})   # what takes time in a frame is Qt's
+# Qt's headers are most of what the compiler reads here; every file still includes what it uses.
 target_precompile_headers(gossip_ui PRIVATE <QtWidgets> <QtCharts>)
 
 # What the programs carry inside themselves. The resource objects follow the libraries into every executable: colours and
