@@ -10,6 +10,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <numeric>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -22,7 +24,7 @@ inline constexpr double kTicksPerSecond = 1e9;
 inline Ticks toTicks(double seconds)
 {
     constexpr double kLast = 9e18;
-    const double ticks = std::nearbyint(seconds * kTicksPerSecond);
+    const double ticks = std::rint(seconds * kTicksPerSecond);
     return ticks < kLast ? Ticks(ticks) : Ticks(kLast);
 }
 inline double toSeconds(Ticks ticks)
@@ -42,7 +44,7 @@ struct SimEvent {
 /// The events to come, by (time, order): a radix heap (Ahuja, Mehlhorn, Orlin, Tarjan, "Faster algorithms for the
 /// shortest path problem", 1990). Events lie unsorted in a bucket for each highest digit in which their time differs
 /// from the one reached and for each value of it, and move to lower buckets as it comes nearer: a few appends each,
-/// however many there are. The next few dozen stand sorted in a row, so that it is known what comes; what is pushed
+/// however many there are. The next few hundred stand sorted in a row, so that it is known what comes; what is pushed
 /// among them is a four-way heap, and plain queues hold what is due at once, which is more than half.
 ///
 /// Threading: none of its own.
@@ -166,9 +168,9 @@ private:
     static constexpr unsigned kDigitBits = 6;
     static constexpr std::size_t kValues = std::size_t{1} << kDigitBits;
     static constexpr std::size_t kDigits = 64 / kDigitBits + 1;
-    static constexpr std::size_t kMostKept = 4096;  ///< room for events that an empty bucket keeps
-    static constexpr std::size_t kMostSorted = 32;  ///< a larger bucket is divided first
-    static constexpr std::size_t kMany = 256;       ///< with fewer events to come, what they touch stays in the cache
+    static constexpr std::size_t kMostKept = 4096;   ///< room for events that an empty bucket keeps
+    static constexpr std::size_t kMostSorted = 512;  ///< a larger bucket is divided first
+    static constexpr std::size_t kMany = 256;        ///< with fewer events to come, what they touch stays in the cache
 
     static constexpr auto before = [](const SimEvent& a, const SimEvent& b) {
         return a.time != b.time ? a.time < b.time : a.order < b.order;
@@ -225,22 +227,54 @@ private:
         m_laterCount -= moving.size();
         m_near.events.erase(m_near.events.begin(), m_near.begin());
         m_near.next = 0;
-        const auto sorted = std::ptrdiff_t(m_near.size());
         const std::size_t lowerBits = bucket / kValues * kDigitBits;
         m_reached = moving.front().time >> lowerBits << lowerBits;
-        for (const SimEvent& event : moving) {
-            if (moving.size() > kMostSorted && event.time > m_reached) {
-                keepForLater(event.time, event.order, event.kind, event.subject, event.detail);
-            } else {
-                m_near.push(event);
-            }
+        if (moving.size() > kMostSorted) {
+            dealOut(moving);
+        } else {
+            bringNear(moving, lowerBits);
         }
         moving.clear();
         if (moving.capacity() > kMostKept) {
             moving.shrink_to_fit();
         }
-        std::sort(m_near.events.begin() + sorted, m_near.events.end(), before);
         m_reached = m_near.isEmpty() ? m_reached : std::max(m_reached, m_near.events.back().time);
+    }
+    void dealOut(const std::vector<SimEvent>& events)
+    {
+        const auto sorted = std::ptrdiff_t(m_near.size());
+        for (const SimEvent& event : events) {
+            if (event.time > m_reached) {
+                keepForLater(event.time, event.order, event.kind, event.subject, event.detail);
+            } else {
+                m_near.push(event);
+            }
+        }
+        std::sort(m_near.events.begin() + sorted, m_near.events.end(), before);
+    }
+    /// Sorts events whose times differ in their \p lowerBits only, behind those that are near: counted by the highest
+    /// of these bits they come to stand about right, and inserting does the rest.
+    void bringNear(const std::vector<SimEvent>& events, std::size_t lowerBits)
+    {
+        const std::size_t bits = std::min<std::size_t>(std::bit_width(events.size()), lowerBits);
+        const auto groupOf = [&, begin = m_reached](const SimEvent& event) {
+            return std::size_t(event.time - begin) >> (lowerBits - bits);
+        };
+        m_places.assign((std::size_t{1} << bits) + 1, 0);
+        for (const SimEvent& event : events) {
+            ++m_places[groupOf(event) + 1];
+        }
+        std::partial_sum(m_places.begin(), m_places.end(), m_places.begin());
+        m_near.events.resize(m_near.size() + events.size());
+        const std::span<SimEvent> row = std::span(m_near.events).last(events.size());
+        for (const SimEvent& event : events) {
+            row[m_places[groupOf(event)]++] = event;
+        }
+        for (std::size_t i = 1; i < row.size(); ++i) {
+            for (std::size_t place = i; place > 0 && before(row[place], row[place - 1]); --place) {
+                std::swap(row[place], row[place - 1]);
+            }
+        }
     }
 
     void pushHeap(const SimEvent& event)
@@ -291,7 +325,8 @@ private:
     std::array<std::vector<SimEvent>, kDigits * kValues> m_later;
     std::array<std::uint64_t, kDigits> m_filled{};  ///< a bit for each bucket that is not empty
     std::size_t m_laterCount = 0;
-    SimEvent m_firstLater;  ///< while there are any, and none is near
+    SimEvent m_firstLater;                ///< while there are any, and none is near
+    std::vector<std::uint32_t> m_places;  ///< room for bringNear()
     Lane m_due;
     Lane m_last;
 };

@@ -142,7 +142,7 @@ void PeerView::after(double delayS, std::uint64_t token)
     m_timers.emplace_back(m_nowS + delayS, TimerTicket{m_replica.id, m_replica.lives.load(), token});
 }
 
-void PeerView::settle()
+void PeerView::tellHost()
 {
     for (const auto& [atS, ticket] : m_timers) {
         m_nodes.host.wake(ticket, atS);

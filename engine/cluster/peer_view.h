@@ -68,9 +68,15 @@ public:
     /// The worker can step from now on.
     void makeRunnable() { m_runnable = true; }
     /// Tells the host. Call without any lock.
-    void settle();
+    void settle()
+    {
+        if (m_runnable || !m_timers.empty()) {
+            tellHost();
+        }
+    }
 
 private:
+    void tellHost();
     [[nodiscard]] Compression compressionOf(const Parcel& parcel) const;
     [[nodiscard]] std::size_t payloadOf(const Parcel& parcel) const;
 

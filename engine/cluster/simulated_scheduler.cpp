@@ -227,11 +227,17 @@ void SimulatedScheduler::endStep(int worker, bool dropped)
     const bool stepped = m_cluster.finish(place.ticket, loss, now(), m_outbox);
     place.seat = Seat::idle;
     place.turn = Turn::none;
-    schedule(worker);
-    if (!stepped) {
-        scheduleAll();  // the dropped step may be anybody's now
-    }
     m_mayHaveEnded = m_mayHaveEnded || !stepped || m_cluster.reachedLimit() || !m_cluster.anyoneCanStep();
+    if (!stepped) {
+        schedule(worker);
+        return scheduleAll();  // the dropped step may be anybody's now
+    }
+    dispatch();
+    if (isMidInstant()) {
+        schedule(worker);
+    } else {
+        startStep(worker);  // its entry would be the very next
+    }
 }
 
 void SimulatedScheduler::act(const Command& command)
@@ -531,8 +537,8 @@ void SimulatedScheduler::save(StateWriter& out) const
     }
     for (const Place& place : m_places) {
         if (m_jitterSigma > 0.0) {
-            RandomStream before = place.jitter;  // its stretch, which took one block, is drawn again
-            before.skipTo(before.block() - 1);
+            RandomStream before = place.jitter;  // its stretch is drawn again
+            before.takeBackNormal();
             before.save(out);
         }
     }

@@ -19,7 +19,7 @@ void RandomStream::refill()
 {
     m_words = philox4x32({std::uint32_t(m_block), std::uint32_t(m_block >> 32), m_worker, m_purpose}, m_key);
     ++m_block;
-    m_left = 4;
+    m_left += 4;
 }
 
 std::uint32_t RandomStream::below(std::uint32_t bound)
@@ -41,6 +41,15 @@ double RandomStream::normal()
     return radius * std::cos(2.0 * std::numbers::pi * uniform());
 }
 
+void RandomStream::takeBackNormal()
+{
+    if (m_left > 0) {  // these words lie ahead again, and are computed anew
+        --m_block;
+        m_left -= 4;
+    }
+    --m_block;
+}
+
 void RandomStream::skipTo(std::uint64_t block)
 {
     m_block = block;
@@ -49,19 +58,16 @@ void RandomStream::skipTo(std::uint64_t block)
 
 void RandomStream::save(StateWriter& out) const
 {
-    out.integer(m_block);
-    out.integer(std::uint8_t(m_left));
+    out.integer(m_left < 0 ? m_block + 1 : m_block);
+    out.integer(std::uint8_t(m_left < 0 ? m_left + 4 : m_left));
 }
 
 void RandomStream::load(StateReader& in)
 {
     m_block = in.integer<std::uint64_t>();
     const int left = in.integer<std::uint8_t>(0, 4);
-    if (left > 0) {  // words of the block before are still to be drawn
-        --m_block;
-        refill();
-    }
-    m_left = left;
+    skipTo(left > 0 ? m_block - 1 : m_block);  // words of the block before may still be to be drawn
+    discard((4 - left) % 4);
 }
 
 }  // namespace gossip

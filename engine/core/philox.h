@@ -34,11 +34,14 @@ enum class Purpose : std::uint32_t {
 /// never depend on what else was drawn.
 class RandomStream {
 public:
+    static constexpr int kUniformWords = 2;  ///< what one call of uniform() takes
+    static constexpr int kNormalWords = 4;
+
     RandomStream(std::uint64_t seed, Purpose purpose, std::uint32_t worker, std::uint64_t counter = 0);
 
     std::uint32_t next()  ///< uniform 32 bits
     {
-        if (m_left == 0) {
+        if (m_left <= 0) {
             refill();
         }
         return m_words[std::size_t(4 - m_left--)];
@@ -51,7 +54,16 @@ public:
     }
     std::uint32_t below(std::uint32_t bound);  ///< uniform in [0, bound), unbiased; bound ≥ 1
     double normal();                           ///< standard normal (Box–Muller, one value a call)
+    void takeBackNormal();                     ///< as before the newest normal(), which was the last draw
     void skipTo(std::uint64_t block);          ///< continue at the beginning of a 4-word block
+    /// As if next() had been called so often, but computes nothing.
+    void discard(int words)
+    {
+        m_left -= words;
+        for (; m_left <= -4; m_left += 4) {
+            ++m_block;
+        }
+    }
     [[nodiscard]] std::uint64_t block() const { return m_block; }
 
     void save(StateWriter& out) const;  ///< the position; what the stream is for is known to whoever owns it
@@ -69,7 +81,7 @@ private:
     std::uint32_t m_purpose;
     std::uint64_t m_block;
     std::array<std::uint32_t, 4> m_words{};
-    int m_left = 0;
+    int m_left = 0;  ///< of m_words; below 0: so many of the next block are discarded
 };
 
 /// One Philox4x32-10 block of the counter \p c and the key \p k. A loop over it can become vector code.

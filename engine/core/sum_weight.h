@@ -3,6 +3,8 @@
 
 #include "core/state.h"
 
+#include <algorithm>
+#include <bit>
 #include <cmath>
 #include <cstdint>
 
@@ -13,7 +15,12 @@ namespace gossip {
 class SumWeight {
 public:
     SumWeight() = default;
-    explicit SumWeight(double value) : m_mantissa(value) { normalise(); }
+    explicit SumWeight(double value)
+    {
+        int exponent = 0;
+        m_mantissa = std::frexp(value, &exponent);
+        m_exponent = exponent;
+    }
 
     [[nodiscard]] SumWeight half() const
     {
@@ -26,8 +33,10 @@ public:
         const bool isGreater = isZero() || (!other.isZero() && m_exponent < other.m_exponent);
         const SumWeight lesser = isGreater ? *this : other;  // scaled to the greater one, it can only vanish
         *this = isGreater ? other : *this;
-        m_mantissa += std::ldexp(lesser.m_mantissa, clampedGap(lesser.m_exponent - m_exponent));
-        normalise();
+        m_mantissa += scaled(lesser.m_mantissa, lesser.m_exponent - m_exponent);
+        const int carry = m_mantissa >= 1.0 ? 1 : 0;
+        m_mantissa = scaled(m_mantissa, -carry);
+        m_exponent = isZero() ? 0 : m_exponent + carry;
         return *this;
     }
     friend SumWeight operator+(SumWeight a, const SumWeight& b) { return a += b; }
@@ -38,13 +47,11 @@ public:
         if (part.isZero()) {
             return 0.0;
         }
-        const double ratio =
-            std::ldexp(rest.m_mantissa / part.m_mantissa, clampedGap(rest.m_exponent - part.m_exponent));
-        return 1.0 / (1.0 + ratio);
+        return 1.0 / (1.0 + scaled(rest.m_mantissa / part.m_mantissa, rest.m_exponent - part.m_exponent));
     }
     [[nodiscard]] bool isZero() const { return m_mantissa == 0.0; }
     /// As a double; 0 where it is too small for one.
-    [[nodiscard]] double value() const { return std::ldexp(m_mantissa, clampedGap(m_exponent)); }
+    [[nodiscard]] double value() const { return scaled(m_mantissa, m_exponent); }
     [[nodiscard]] double log2() const { return std::log2(m_mantissa) + double(m_exponent); }
 
     void save(StateWriter& out) const
@@ -63,14 +70,15 @@ public:
     }
 
 private:
-    // Beyond ±2000 the smaller of two summands does not count, and ldexp takes an int.
     static constexpr std::int64_t kMostExponent = std::int64_t{1} << 60;  // no run halves or adds so often
-    static int clampedGap(std::int64_t gap) { return int(gap < -2000 ? -2000 : gap > 2000 ? 2000 : gap); }
-    void normalise()
+    /// value · 2^exponent, as ldexp gives it; that is called only where the power is no double, as it takes its time.
+    static double scaled(double value, std::int64_t exponent)
     {
-        int shift = 0;
-        m_mantissa = std::frexp(m_mantissa, &shift);
-        m_exponent = m_mantissa == 0.0 ? 0 : m_exponent + shift;
+        constexpr std::int64_t kBias = 1023;
+        if (std::abs(exponent) < kBias) {
+            return value * std::bit_cast<double>((exponent + kBias) << 52U);
+        }
+        return std::ldexp(value, int(std::clamp(exponent, -2 * kBias, 2 * kBias)));
     }
 
     double m_mantissa = 0.0;  ///< 0 or in [0.5, 1)

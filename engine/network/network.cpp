@@ -52,16 +52,20 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
 {
     const Lock lock(m_mutex);
     const NetworkSpec link = linkNow(from, to, nowS);
-    // Both are drawn for every message, so that one setting never shifts the draws of another.
+    // Both have their draws in every message, so that one setting never shifts those of another.
     Node& sender = m_nodes[std::size_t(from)];
     RandomStream& random = sender.random;
-    const double lossDraw = random.uniform();
+    bool isDropped = false;
+    if (link.loss > 0.0) {
+        isDropped = random.uniform() < link.loss;
+    } else {
+        random.discard(RandomStream::kUniformWords);
+    }
     double jitterS = 0.0;
     if (link.jitterMs > 0.0) {
         jitterS = std::abs(random.normal()) * link.jitterMs * 1e-3;
     } else {
-        (void)random.uniform();  // what normal() draws, without its logarithm and cosine
-        (void)random.uniform();
+        random.discard(RandomStream::kNormalWords);
     }
 
     Departure departure;
@@ -75,7 +79,7 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
     }
     departure.firstBitS = txS + link.latencyMs * 1e-3 + jitterS;
     departure.retryS = std::max(kLeastRetryS, 2.0 * (link.latencyMs * 1e-3 + departure.durationS));
-    departure.lost = lossDraw < link.loss || m_inForce->isCutBetween(from, to);
+    departure.lost = isDropped || m_inForce->isCutBetween(from, to);
 
     bytes = isForALine && !departure.lost ? 0 : bytes;
     ++m_totals.sent;

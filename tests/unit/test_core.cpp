@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/aligned.h"
 #include "core/philox.h"
+#include "core/state.h"
 #include "core/sum_weight.h"
 #include "core/vector_ops.h"
 #include "core/whole.h"
@@ -23,6 +24,7 @@ private Q_SLOTS:
     void philoxGivesThePublishedAnswers();
     void streamsOfDifferentKeysDiffer();
     void aStreamContinuesWhereItsBlockSays();
+    void whatIsDiscardedCountsAsDrawn();
     void boundedDrawsAreUniform();
     void normalsHaveMeanZeroAndVarianceOne();
     void sumWeightsAddLikeDoubles();
@@ -71,6 +73,38 @@ void TestCore::aStreamContinuesWhereItsBlockSays()
     }
 }
 
+void TestCore::whatIsDiscardedCountsAsDrawn()
+{
+    const auto saved = [](const RandomStream& stream) {
+        StateWriter out;
+        stream.save(out);
+        return out.finish();
+    };
+    RandomStream drawn(5, Purpose::link, 2);
+    RandomStream sparing = drawn;
+    RandomStream choice(1, Purpose::noise, 0);
+    for (int i = 0; i < 500; ++i) {
+        const auto words = int(choice.below(10));
+        sparing.discard(words);
+        for (int word = 0; word < words; ++word) {
+            drawn.next();
+        }
+        const std::string state = saved(sparing);
+        QCOMPARE(state, saved(drawn));
+        if (choice.below(3) == 0) {
+            StateReader in(state);
+            sparing.load(in);
+        }
+        if (choice.below(3) == 0) {
+            sparing.normal();
+            sparing.takeBackNormal();
+        }
+        if (choice.below(2) == 0) {
+            QCOMPARE(sparing.next(), drawn.next());
+        }
+    }
+}
+
 void TestCore::boundedDrawsAreUniform()
 {
     RandomStream stream(1, Purpose::exchange, 0);
@@ -104,8 +138,8 @@ void TestCore::sumWeightsAddLikeDoubles()
     RandomStream stream(1, Purpose::noise, 1);
     for (int i = 0; i < 1000; ++i) {
         const double a = stream.uniform();
-        const double b = stream.uniform() * 1e-6;
-        QCOMPARE((SumWeight(a) + SumWeight(b)).value(), a + b);
+        const double b = std::ldexp(stream.uniform(), -int(stream.below(i % 2 == 0 ? 3 : 1060)));
+        QVERIFY((SumWeight(a) + SumWeight(b)).value() == a + b);  // to the bit
         QCOMPARE(SumWeight(a).half().value(), a / 2.0);
         QVERIFY(std::abs(SumWeight::share(SumWeight(a), SumWeight(b)) - a / (a + b)) < 1e-15);
     }
