@@ -39,9 +39,23 @@ if(GOSSIP_SANITIZE)
     target_link_options(gossip_build_flags INTERFACE -fsanitize=${GOSSIP_SANITIZE})
 endif()
 
-# Compiles sources up to 48 at a time, so that what they include is read and instantiated once.
-# Those with a local name in common stay apart; such names stand in enumerations and in lines that begin at the margin.
-# One that has become common since is "redefined" to the compiler: run cmake again.
+# What a source declares in enumerations and in lines that begin at the margin. Another one may say the `shared` of it
+# again, in the same words: aliases, and the names of public functions.
+function(gossip_names_in source own shared)
+    file(STRINGS ${source} lines REGEX "^([A-Za-z]|    k[A-Z]|}  // namespace$)")
+    string(REGEX MATCH "namespace {.*}  // namespace" local "${lines}")
+    string(REPLACE "${local}" "" public "${lines}")
+    string(REGEX MATCHALL " k[A-Z][A-Za-z0-9]+|(class|enum|struct) [A-Z][A-Za-z0-9]+" others "${lines}")
+    string(REGEX MATCHALL "using ([A-Z]|[a-z]+::)[A-Za-z0-9:]+( = [A-Za-z0-9:_<, ]+)?" aliases "${lines}")
+    foreach(text local public)
+        string(REGEX MATCHALL "[ *&][a-z][A-Za-z0-9]*\\(" ${text}_functions "${${text}}")
+    endforeach()
+    set(${own} ${local_functions} ${others} PARENT_SCOPE)
+    set(${shared} ${public_functions} ${aliases} PARENT_SCOPE)
+endfunction()
+
+# Compiles sources up to 48 at a time, so that what they include is read and instantiated once. Those with a local name
+# in common stay apart. One that has become common since is "redefined" to the compiler: run cmake again.
 function(gossip_join_sources target)
     if(NOT GOSSIP_JOIN_SOURCES)
         return()
@@ -52,12 +66,14 @@ function(gossip_join_sources target)
     list(GET sources 0 first)
     cmake_path(GET first STEM first)   # names the units: a target may have several lots
     foreach(source IN LISTS sources)
-        file(STRINGS ${source} lines REGEX "^([A-Za-z]|    k[A-Z])")
-        string(REGEX MATCHALL "k[A-Z][A-Za-z0-9]+|[ *&][a-z][A-Za-z0-9]*\\(|(class|enum|struct|using) ([A-Z]|[a-z:]+::)[A-Za-z0-9]+" names "${lines}")
-        string(REGEX REPLACE "(class|enum|struct|using) ([a-z:]+::)?|[ *&(]" "" names "${names}")
-        list(REMOVE_DUPLICATES names)
+        gossip_names_in(${source} own shared)
         foreach(number RANGE 1 100)
             set(unit ${number})
+            set(names ${shared})
+            list(REMOVE_ITEM names ${shared_${unit}})
+            list(APPEND names ${own})
+            list(TRANSFORM names REPLACE "(class|enum|struct|using) ([a-z:]+::)?| = .*|[ *&(]" "")
+            list(REMOVE_DUPLICATES names)
             list(LENGTH sources_${unit} size)
             set(together ${names_${unit}} ${names})
             list(LENGTH together length)
@@ -69,12 +85,13 @@ function(gossip_join_sources target)
         endforeach()
         list(APPEND sources_${unit} ${source})
         set(names_${unit} ${together})
+        list(APPEND shared_${unit} ${shared})
         set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${first}_${unit})
     endforeach()
 endfunction()
 
 # For code that is read and run once: reports, and options of the command line.
-set(GOSSIP_COLD_CODE $<$<CONFIG:Release>:-O1>)
+set(GOSSIP_COLD_CODE $<$<CONFIG:Release>:-O1> $<$<BOOL:${GOSSIP_SANITIZE}>:-Og>)
 
 find_package(Threads REQUIRED)
 set(window_needs Widgets Charts Svg LinguistTools)

@@ -12,7 +12,7 @@ target_link_libraries(gossiplab-cli PRIVATE gossip::datasets gossip::engine CLI1
 if(GOSSIP_GUI)
     # A build without the window says that it makes no reports.
     target_link_libraries(gossiplab-cli PRIVATE gossip::report)
-    set_source_files_properties(cli/document_file.cpp PROPERTIES COMPILE_DEFINITIONS GOSSIP_REPORTS)
+    target_compile_definitions(gossiplab-cli PRIVATE GOSSIP_REPORTS)
     add_executable(gossiplab gui/main.cpp)
     target_compile_definitions(gossiplab PRIVATE GOSSIP_VERSION="${PROJECT_VERSION}")
     target_link_libraries(gossiplab PRIVATE gossip::ui)

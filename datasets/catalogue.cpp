@@ -49,7 +49,7 @@ std::string ownPlace()
     return (dataFolders().front() / "gossiplab" / "datasets").string();
 }
 
-bool isFolder(const fs::path& path)
+bool isDatasetFolder(const fs::path& path)
 {
     std::error_code unreadable;
     return fs::is_directory(path, unreadable);
@@ -108,7 +108,8 @@ fs::path findCifar()
 
 Result<Dataset> readCifar(const fs::path& place, const DatasetSpec& spec, const LoadProgress& progress)
 {
-    return isFolder(place) ? readCifarFolder(place, spec, progress) : readCifarArchive(place.string(), spec, progress);
+    return isDatasetFolder(place) ? readCifarFolder(place, spec, progress)
+                                  : readCifarArchive(place.string(), spec, progress);
 }
 
 void keepFirst(LabelledImages& images, const ImageShape& shape, int limit)
@@ -311,7 +312,7 @@ Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progr
     if (!fs::exists(path, unreadable)) {
         return error(GOSSIP_TEXT("dataset.path: there is no folder or file %1"), {spec.path});
     }
-    if (!isFolder(path)) {
+    if (!isDatasetFolder(path)) {
         return loadFile(spec, progress);
     }
     if (const fs::path found = findCifarIn(path); !found.empty()) {
@@ -335,11 +336,11 @@ Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progr
 }
 
 /// What a data set at this place is called.
-std::string nameOf(DatasetSpec spec)
+std::string datasetName(DatasetSpec spec)
 {
     makePathAbsolute(spec, ".");
     const std::string name = fs::path(spec.path).filename().string();
-    return isFolder(spec.path) ? name : name.substr(0, name.find('.'));
+    return isDatasetFolder(spec.path) ? name : name.substr(0, name.find('.'));
 }
 
 }  // namespace
@@ -385,7 +386,7 @@ Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& p
             return loaded;
         }
         Dataset& dataset = loaded->data;
-        dataset.id = spec.path.empty() ? spec.id : nameOf(spec);
+        dataset.id = spec.path.empty() ? spec.id : datasetName(spec);
         if (loaded->report.samples.empty()) {  // others know which ones to keep
             keepFirst(dataset.train, dataset.shape, spec.trainLimit);
             keepFirst(dataset.test, dataset.shape, spec.testLimit);

@@ -28,9 +28,9 @@ constexpr std::size_t kPixels = 3 * 32 * 32;
 constexpr std::size_t kRecord = 1 + kPixels;  ///< [bytes]
 constexpr std::size_t kMostRecords = 10000;   ///< of one file
 constexpr std::size_t kRecordsAtOnce = 200;
-constexpr std::size_t kLargestMeta = 65536;  ///< [bytes]
-constexpr std::size_t kMostClasses = 256;    ///< a label is one byte
-constexpr std::size_t kLongestName = 100;    ///< [bytes]
+constexpr std::size_t kLargestMeta = 65536;     ///< [bytes]
+constexpr std::size_t kMostCifarClasses = 256;  ///< a label is one byte
+constexpr std::size_t kLongestName = 100;       ///< [bytes]
 
 constexpr const char* kMeta = "batches.meta.txt";
 /// The test set last.
@@ -64,10 +64,10 @@ Result<std::vector<std::string>> namesFrom(const std::string& text, const std::s
         if (name.empty()) {
             continue;
         }
-        if (!isPrintable(name) || name.size() > kLongestName || names.size() == kMostClasses) {
+        if (!isPrintable(name) || name.size() > kLongestName || names.size() == kMostCifarClasses) {
             return error(GOSSIP_TEXT("%1 is no list of class names: allowed are at most %2 lines of printable UTF-8 "
                                      "with up to %3 bytes"),
-                         {where, std::to_string(kMostClasses), std::to_string(kLongestName)});
+                         {where, std::to_string(kMostCifarClasses), std::to_string(kLongestName)});
         }
         names.push_back(name);
     }

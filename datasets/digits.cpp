@@ -13,10 +13,10 @@ namespace {
 constexpr std::array<std::string_view, kDigitsTrainCount + kDigitsTestCount> kDigits = {
 #include "datasets/digits.inc"
 };
-constexpr std::size_t kPixels = kDigitsShape.height * kDigitsShape.width;
-static_assert(kDigits.back().size() == 1 + kPixels);
+constexpr std::size_t kDigitPixels = kDigitsShape.height * kDigitsShape.width;
+static_assert(kDigits.back().size() == 1 + kDigitPixels);
 
-LabelledImages partOf(std::span<const std::string_view> digits)
+LabelledImages digitsPart(std::span<const std::string_view> digits)
 {
     constexpr int kFull = 'q' - 'a';
     LabelledImages images;
@@ -42,8 +42,8 @@ Dataset makeDigits()
     digits.id = "digits";
     digits.shape = kDigitsShape;
     digits.classNames = digitsClassNames();
-    digits.train = partOf(std::span(kDigits).first<kDigitsTrainCount>());
-    digits.test = partOf(std::span(kDigits).last<kDigitsTestCount>());
+    digits.train = digitsPart(std::span(kDigits).first<kDigitsTrainCount>());
+    digits.test = digitsPart(std::span(kDigits).last<kDigitsTestCount>());
     return digits;
 }
 

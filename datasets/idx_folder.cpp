@@ -24,7 +24,7 @@ struct Name {
     File file;
 };
 
-std::optional<Name> nameOf(const std::string& name)
+std::optional<Name> idxName(const std::string& name)
 {
     static const std::regex pattern(R"((.*-)?(train|t10k|test)-(images|labels)[-.]idx\d-(ubyte|int)(\.gz)?)");
     std::smatch parts;
@@ -44,7 +44,7 @@ std::map<std::string, Files> filesIn(const fs::path& folder)
     std::map<std::string, Files> sets;
     std::error_code unreadable;
     for (const fs::directory_entry& entry : fs::directory_iterator(folder, unreadable)) {
-        if (const std::optional<Name> name = nameOf(entry.path().filename().string())) {
+        if (const std::optional<Name> name = idxName(entry.path().filename().string())) {
             fs::path& file = sets[name->set][name->file];
             if (file.empty() || entry.path() < file) {  // of x and x.gz the first, whatever the folder's order
                 file = entry.path();
@@ -120,7 +120,7 @@ Result<Files> filesAt(const fs::path& place)
 {
     std::error_code unreadable;
     const std::optional<Name> wanted =
-        fs::is_directory(place, unreadable) ? std::nullopt : nameOf(place.filename().string());
+        fs::is_directory(place, unreadable) ? std::nullopt : idxName(place.filename().string());
     const fs::path folder = wanted ? place.parent_path() : place;
     const std::map<std::string, Files> sets = filesIn(folder);
     if (sets.size() > 1 && !wanted) {
@@ -151,7 +151,7 @@ Result<Files> filesAt(const fs::path& place)
 
 bool isIdxName(const std::string& name)
 {
-    return nameOf(name).has_value();
+    return idxName(name).has_value();
 }
 
 bool holdsIdx(const fs::path& folder)

@@ -36,10 +36,10 @@ Error tooShort(const std::string& path)
 
 std::string hex(std::uint32_t value)
 {
-    constexpr const char* kDigits = "0123456789abcdef";
+    constexpr const char* kHexDigits = "0123456789abcdef";
     std::string text = "0x";
     for (int shift = 28; shift >= 0; shift -= 4) {
-        text += kDigits[(value >> unsigned(shift)) & 0xFU];
+        text += kHexDigits[(value >> unsigned(shift)) & 0xFU];
     }
     return text;
 }

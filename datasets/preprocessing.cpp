@@ -11,7 +11,7 @@ namespace {
 
 using nlohmann::json;
 
-const char* nameOf(ImportFit fit)
+const char* fitName(ImportFit fit)
 {
     switch (fit) {
     case ImportFit::stretch:
@@ -23,14 +23,14 @@ const char* nameOf(ImportFit fit)
     }
 }
 
-json documentOf(const Preprocessing& how)
+json pictureDocument(const Preprocessing& how)
 {
     return {{"kind", "pictures"},       {"height", how.shape.height},
             {"width", how.shape.width}, {"colour", how.shape.channels == 1 ? "grey" : "rgb"},
-            {"fit", nameOf(how.fit)},   {"range", {how.black, how.white}}};
+            {"fit", fitName(how.fit)},  {"range", {how.black, how.white}}};
 }
 
-bool isPossible(const Preprocessing& how)
+bool canBeDone(const Preprocessing& how)
 {
     const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kLargestSampleSide; };
     return isSide(how.shape.height) && isSide(how.shape.width) && how.black >= 0 && how.black < how.white &&
@@ -45,7 +45,7 @@ Preprocessing fromDocument(const json& document)
     how.shape.height = int(wholeNumber(document.at("height")));
     how.shape.width = int(wholeNumber(document.at("width")));
     for (const ImportFit fit : {ImportFit::stretch, ImportFit::cut}) {
-        how.fit = document.at("fit") == nameOf(fit) ? fit : how.fit;
+        how.fit = document.at("fit") == fitName(fit) ? fit : how.fit;
     }
     how.black = int(wholeNumber(document.at("range").at(0)));
     how.white = int(wholeNumber(document.at("range").at(1)));
@@ -56,7 +56,7 @@ Preprocessing fromDocument(const json& document)
 
 std::string toJson(const Preprocessing& preprocessing)
 {
-    return documentOf(preprocessing).dump();
+    return pictureDocument(preprocessing).dump();
 }
 
 Result<Preprocessing> parsePreprocessing(std::string_view text)
@@ -64,7 +64,7 @@ Result<Preprocessing> parsePreprocessing(std::string_view text)
     try {
         const json document = json::parse(text);
         // What was read must say the same again: nothing is unknown, misspelt or rounded.
-        if (const Preprocessing how = fromDocument(document); isPossible(how) && documentOf(how) == document) {
+        if (const Preprocessing how = fromDocument(document); canBeDone(how) && pictureDocument(how) == document) {
             return how;
         }
     } catch (const json::exception&) {  // told below

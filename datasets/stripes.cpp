@@ -41,7 +41,7 @@ void addPicture(LabelledImages& images, int label, std::mt19937& random)
     images.labels.push_back(std::uint16_t(label));
 }
 
-LabelledImages makePart(int count, std::uint32_t seed)
+LabelledImages stripePictures(int count, std::uint32_t seed)
 {
     LabelledImages images;
     std::mt19937 random(seed);
@@ -64,8 +64,8 @@ Dataset makeStripes()
     stripes.id = "stripes";
     stripes.shape = kStripesShape;
     stripes.classNames = stripesClassNames();
-    stripes.train = makePart(kStripesTrainCount, 1);
-    stripes.test = makePart(kStripesTestCount, 2);
+    stripes.train = stripePictures(kStripesTrainCount, 1);
+    stripes.test = stripePictures(kStripesTestCount, 2);
     return stripes;
 }
 

@@ -30,7 +30,7 @@ using Bytes = std::vector<std::uint8_t>;
 namespace {
 
 /// A file that was named by itself.
-Result<Bytes> contentOf(const std::string& path)
+Result<Bytes> bytesOfFile(const std::string& path)
 {
     std::error_code unknown;
     if (fs::is_other(path, unknown)) {  // whoever opens a pipe may wait for ever
@@ -130,7 +130,7 @@ struct Trial::Source {
         if (tree) {
             return tree->visit(numbers, visitor);
         }
-        visitor(0, refusal.text.empty() ? contentOf(path) : Result<Bytes>(Error{refusal}));
+        visitor(0, refusal.text.empty() ? bytesOfFile(path) : Result<Bytes>(Error{refusal}));
         return {};
     }
 };

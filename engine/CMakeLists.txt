@@ -42,7 +42,7 @@ endforeach()
 
 # The rooms without loops over a step's numbers or over events are compiled for being soon built.
 file(GLOB_RECURSE cold_sources CONFIGURE_DEPENDS
-    distributed/*.cpp exporters/*.cpp lesson/*.cpp race/*.cpp report/*.cpp run/*.cpp scenario/*.cpp station/*.cpp sweep/*.cpp)
+    distributed/*.cpp exporters/*.cpp lesson/*.cpp race/*.cpp report/*.cpp run/*.cpp scenario/*.cpp station/*.cpp sweep/*.cpp transport/*.cpp)
 add_library(gossip_engine_cold OBJECT ${cold_sources})
 gossip_join_sources(gossip_engine_cold ${cold_sources})
 target_compile_options(gossip_engine_cold PRIVATE ${GOSSIP_COLD_CODE})
@@ -56,8 +56,8 @@ gossip_join_sources(gossip_engine ${engine_sources})
 set_source_files_properties(core/normal.cpp nn/adamw.cpp PROPERTIES COMPILE_OPTIONS -fno-math-errno SKIP_PRECOMPILE_HEADERS ON)
 # The same bits in its plain code and in that for AVX2.
 set_source_files_properties(nn/sgd.cpp PROPERTIES COMPILE_OPTIONS -ffp-contract=off SKIP_PRECOMPILE_HEADERS ON)
-# Only where it is said, so that a new version compiles few files.
-set_source_files_properties(nn/catalogue_versions.cpp exporters/onnx.cpp exporters/provenance.cpp PROPERTIES COMPILE_DEFINITIONS GOSSIP_VERSION="${PROJECT_VERSION}")
+# Only where it is said, so that a new version compiles one file.
+set_source_files_properties(core/version.cpp PROPERTIES COMPILE_DEFINITIONS GOSSIP_VERSION="${PROJECT_VERSION}")
 foreach(part gossip_engine gossip_engine_cold)
     target_include_directories(${part} PUBLIC include PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
     target_link_libraries(${part}

@@ -1,14 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-set(CMAKE_AUTOMOC ON)
-set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)   # moc need not wait until the engine is built
-
 # Reports are set in type without a window, for the command line too: Qt Gui only. Two pieces of arithmetic are the charts'.
 file(GLOB report_sources CONFIGURE_DEPENDS report/*.cpp report/*.h)
 set(shared_sources ${CMAKE_CURRENT_SOURCE_DIR}/charts/axis_steps.cpp ${CMAKE_CURRENT_SOURCE_DIR}/charts/label_layout.cpp)
 add_library(gossip_report STATIC ${report_sources} ${shared_sources})
 add_library(gossip::report ALIAS gossip_report)
 gossip_join_sources(gossip_report ${report_sources} ${shared_sources})
-set_target_properties(gossip_report PROPERTIES AUTOMOC OFF)
 target_include_directories(gossip_report PUBLIC ${CMAKE_SOURCE_DIR})
 target_compile_definitions(gossip_report PRIVATE QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII)
 target_compile_options(gossip_report PRIVATE ${GOSSIP_COLD_CODE})
@@ -29,7 +25,24 @@ target_link_libraries(gossip_ui
     PRIVATE Qt6::Svg)
 target_compile_options(gossip_ui PRIVATE ${GOSSIP_COLD_CODE})   # what takes time in a frame is Qt's
 # Qt's headers are most of what the compiler reads here; every file still includes what it uses.
-target_precompile_headers(gossip_ui PRIVATE <QtWidgets> <QtCharts>)
+target_precompile_headers(gossip_ui PRIVATE 
+    <QApplication> <QBoxLayout> <QComboBox> <QDir> <QKeyEvent> <QLabel> <QLocale> <QMenu> <QPainter> <QPushButton> <QTimer>
+    <filesystem> <functional> <map> <memory> <optional>)
+
+# Not AUTOMOC, which has moc read all that a header includes: that takes it ten times as long, for nothing that is used here.
+file(GLOB_RECURSE headers CONFIGURE_DEPENDS *.h)
+foreach(header IN LISTS headers)
+    cmake_path(RELATIVE_PATH header OUTPUT_VARIABLE name)
+    string(MAKE_C_IDENTIFIER ${name} name)
+    list(APPEND moc_commands COMMAND Qt6::moc --no-notes ${header} -o ${name}.moc)
+    list(APPEND moc_files ${name}.moc)
+    string(APPEND moc_includes "#include \"${name}.moc\"\n")
+endforeach()
+add_custom_command(OUTPUT ${moc_files} ${moc_commands} DEPENDS ${headers} COMMENT "Running moc")
+add_custom_target(gossip_moc DEPENDS ${moc_files})   # by itself, so that it need not wait until the engine is built
+add_dependencies(gossip_ui gossip_moc)
+file(GENERATE OUTPUT meta_objects.cpp CONTENT "${moc_includes}")
+target_sources(gossip_ui PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/meta_objects.cpp)
 
 # What the programs carry inside themselves. The resource objects follow the libraries into every executable: colours and
 # languages with the reports, which stand below the window, the rest with the window.

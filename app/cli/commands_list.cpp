@@ -112,7 +112,7 @@ Json datasetsJson()
     return list;
 }
 
-Json listJson(const std::string& kind, std::optional<int> workers)
+Json catalogueJson(const std::string& kind, std::optional<int> workers)
 {
     if (kind == "protocols") {
         return protocolsJson();
@@ -169,7 +169,7 @@ int listCommand(const ListArguments& arguments)
     if (arguments.workers && arguments.kind != "topologies") {
         return complain("--workers belongs to: list topologies", kExitBadInput);
     }
-    const Json list = listJson(arguments.kind, arguments.workers);
+    const Json list = catalogueJson(arguments.kind, arguments.workers);
     return print(arguments.json ? list.dump(2) + "\n" : listText(list));
 }
 

@@ -151,9 +151,9 @@ std::unique_ptr<Answers> answersAs(AnswerForm form, const Trial& trial)
 }
 
 /// How far it is, on standard error, and what could not be read.
-class Watch {
+class TrialWatch {
 public:
-    Watch(const Trial& trial, bool quiet) : m_trial(trial), m_status(progressOnTerminal()), m_quiet(quiet) {}
+    TrialWatch(const Trial& trial, bool quiet) : m_trial(trial), m_status(progressOnTerminal()), m_quiet(quiet) {}
 
     void see(const std::vector<TriedSample>& newest, std::size_t done)
     {
@@ -205,7 +205,7 @@ int predictCommand(const PredictArguments& arguments)
                         kExitBadInput);
     }
     const std::unique_ptr<Answers> answers = answersAs(arguments.form, trial);
-    Watch watch(trial, arguments.quiet);
+    TrialWatch watch(trial, arguments.quiet);
     int printed = print(answers->head());
     trial.run([&](const std::vector<TriedSample>& newest, std::size_t done) {
         watch.clear();

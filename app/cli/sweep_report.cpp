@@ -17,7 +17,7 @@ namespace {
 constexpr std::size_t kMostLines = 100;  // the files have all
 
 /// "1 of 3 runs" where others have no such figure.
-std::string cell(const std::optional<Spread>& spread, int runs, const Show& show, int width)
+std::string seedsCell(const std::optional<Spread>& spread, int runs, const Show& show, int width)
 {
     return spread && spread->count < runs
                ? padded(std::to_string(spread->count) + " of " + std::to_string(runs) + " runs", width, true)
@@ -90,7 +90,7 @@ std::string table(const SweepOutcome& outcome)
     for (std::size_t i = 0; i < std::min(settings.size(), kMostLines); ++i) {
         text += padded(names[i], width) + padded(std::to_string(settings[i].runs), 5, true);
         for (const Column& column : columns) {
-            text += cell(settings[i].*column.figure, settings[i].runs, column.show, column.width);
+            text += seedsCell(settings[i].*column.figure, settings[i].runs, column.show, column.width);
         }
         text += "\n";
     }

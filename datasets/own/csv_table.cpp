@@ -148,7 +148,7 @@ bool beginsWithNames(std::span<const SampledRow> rows)
 }
 
 /// A column's name on one line.
-std::string nameOf(std::string_view cell, std::size_t column)
+std::string columnName(std::string_view cell, std::size_t column)
 {
     std::string name;
     for (const char c : cell) {
@@ -167,7 +167,7 @@ std::vector<std::string> columnNames(const CsvRecord* header, std::size_t column
     std::vector<std::string> names;
     std::set<std::string> taken;
     for (std::size_t column = 0; column < columns; ++column) {
-        const std::string plain = nameOf(header == nullptr ? "" : (*header)[column], column);
+        const std::string plain = columnName(header == nullptr ? "" : (*header)[column], column);
         std::string name = plain;
         for (int again = 2; !taken.insert(name).second; ++again) {
             name = plain + " (" + std::to_string(again) + ")";

@@ -25,7 +25,7 @@ using Bytes = std::span<const std::uint8_t>;
 constexpr std::uint64_t kEnoughPixels = std::uint64_t{4} << 20U;
 
 /// Qt's name for each kind; other kinds that it may read are not asked for.
-const char* nameOf(PictureKind kind)
+const char* formatName(PictureKind kind)
 {
     switch (kind) {
     case PictureKind::jpeg:
@@ -142,7 +142,7 @@ Result<void> QtPicture::open()
 {
     QBuffer buffer(&m_file);
     buffer.open(QIODevice::ReadOnly);
-    QImageReader reader(&buffer, nameOf(m_kind));
+    QImageReader reader(&buffer, formatName(m_kind));
     const QSize size = reader.size();
     if (size.isEmpty()) {
         return damaged();
@@ -174,7 +174,7 @@ QImage QtPicture::read(const QByteArray& file) const
     QBuffer buffer;
     buffer.setData(file);
     buffer.open(QIODevice::ReadOnly);
-    QImageReader reader(&buffer, nameOf(m_kind));
+    QImageReader reader(&buffer, formatName(m_kind));
     reader.setAutoTransform(true);
     if (!m_scaled.isEmpty()) {
         reader.setScaledSize(m_scaled);
@@ -244,10 +244,10 @@ Result<std::string> pictureReader()
 
 Result<std::unique_ptr<Picture>> openByQt(PictureKind kind, Bytes file)
 {
-    if (!readableKinds().contains(nameOf(kind))) {
+    if (!readableKinds().contains(formatName(kind))) {
         return error(GOSSIP_TEXT("It is a %1 picture, and Qt's plug-in for those is missing: install "
                                  "qt6-image-formats-plugins"),
-                     {nameOf(kind)});
+                     {formatName(kind)});
     }
     auto picture = std::make_unique<QtPicture>(kind, file);
     if (const Result<void> opened = picture->open(); !opened) {

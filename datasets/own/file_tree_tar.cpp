@@ -16,7 +16,7 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kAskEvery = 256;  ///< files between two looks at whether to go on
+constexpr std::size_t kTarAskEvery = 256;  ///< files between two looks at whether to go on
 
 constexpr std::int64_t kSecond = 1'000'000'000;  ///< [ns]
 
@@ -98,7 +98,7 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
     const std::int64_t version = std::chrono::duration_cast<std::chrono::nanoseconds>(written).count() % kSecond;
     ListingBuilder builder;
     for (std::size_t entry = 0;; ++entry) {
-        if (entry % kAskEvery == 0 && progress && !progress(0.0)) {
+        if (entry % kTarAskEvery == 0 && progress && !progress(0.0)) {
             return loadCancelled();
         }
         const Result<std::optional<TarEntry>> next = (*archive)->nextEntry();

@@ -23,10 +23,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using Json = nlohmann::json;
+using JsonInput = nlohmann::json;
 
 /// What was tested with these names: another split has another test set.
-Json subjectOf(const DatasetSpec& spec)
+JsonInput subjectOf(const DatasetSpec& spec)
 {
     std::error_code unknown;
     const fs::path place = fs::weakly_canonical(fs::absolute(spec.path, unknown), unknown);
@@ -37,14 +37,14 @@ Json subjectOf(const DatasetSpec& spec)
          {int(split.kind), split.testShare, split.validationShare, split.seed, int(split.groupFrom), split.pattern}}};
 }
 
-std::string textOf(const Json& json)
+std::string frozenText(const JsonInput& json)
 {
-    return json.dump(-1, ' ', false, Json::error_handler_t::replace);  // paths may be no UTF-8
+    return json.dump(-1, ' ', false, JsonInput::error_handler_t::replace);  // paths may be no UTF-8
 }
 
-std::string sumOf(const Json& json)
+std::string sumOf(const JsonInput& json)
 {
-    const std::string text = textOf(json);
+    const std::string text = frozenText(json);
     const uLong sum = crc32_z(0, reinterpret_cast<const Bytef*>(text.data()), text.size());
     std::array<char, 16> digits{};
     std::snprintf(digits.data(), digits.size(), "%08lx", sum);
@@ -57,15 +57,15 @@ fs::path folder()
 }
 
 /// One test set by which a run has been judged.
-struct Kept {
-    Json subject;
+struct KeptTest {
+    JsonInput subject;
     std::vector<std::string> names;
 };
 
 /// All whose file's name begins so.
-std::vector<Kept> keptSets(const std::string& beginning)
+std::vector<KeptTest> keptSets(const std::string& beginning)
 {
-    std::vector<Kept> sets;
+    std::vector<KeptTest> sets;
     std::error_code none;
     for (fs::directory_iterator entry(folder(), none), end; !none && entry != end; entry.increment(none)) {
         const fs::path& path = entry->path();
@@ -74,12 +74,12 @@ std::vector<Kept> keptSets(const std::string& beginning)
         }
         std::ifstream file(path, std::ios::binary);
         const std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-        const Json json = Json::parse(text, nullptr, /*allow_exceptions=*/false);
+        const JsonInput json = JsonInput::parse(text, nullptr, /*allow_exceptions=*/false);
         if (!json.is_object() || !json.contains("subject") || !json["subject"].is_object()) {
             continue;
         }
-        Kept kept{json["subject"], {}};
-        for (const Json& name : json.value("names", Json::array())) {
+        KeptTest kept{json["subject"], {}};
+        for (const JsonInput& name : json.value("names", JsonInput::array())) {
             if (name.is_string()) {
                 kept.names.push_back(name.get<std::string>());
             }
@@ -91,10 +91,10 @@ std::vector<Kept> keptSets(const std::string& beginning)
 
 /// Whether these are the same data in another place: a folder or file of this name is gone from its old one, and most
 /// of what was tested is here. Names like "ok/1.png" alone are those of many.
-bool isMoved(const Kept& kept, const Json& subject, const std::unordered_set<std::string_view>& present)
+bool isMoved(const KeptTest& kept, const JsonInput& subject, const std::unordered_set<std::string_view>& present)
 {
-    const Json source = kept.subject.value("source", Json());
-    if (textOf(kept.subject.value("split", Json())) != textOf(subject["split"]) || !source.is_string()) {
+    const JsonInput source = kept.subject.value("source", JsonInput());
+    if (frozenText(kept.subject.value("split", JsonInput())) != frozenText(subject["split"]) || !source.is_string()) {
         return false;
     }
     const fs::path before(source.get<std::string>());
@@ -113,15 +113,15 @@ bool isMoved(const Kept& kept, const Json& subject, const std::unordered_set<std
 std::unordered_set<std::string> rememberedTest(const DatasetSpec& spec,
                                                const std::unordered_set<std::string_view>& present)
 {
-    const Json subject = subjectOf(spec);
+    const JsonInput subject = subjectOf(spec);
     std::unordered_set<std::string> names;
-    for (const Kept& kept : keptSets(sumOf(subject))) {
-        if (textOf(kept.subject) == textOf(subject)) {
+    for (const KeptTest& kept : keptSets(sumOf(subject))) {
+        if (frozenText(kept.subject) == frozenText(subject)) {
             names.insert(kept.names.begin(), kept.names.end());
         }
     }
     if (names.empty() && !present.empty()) {
-        for (const Kept& kept : keptSets("")) {
+        for (const KeptTest& kept : keptSets("")) {
             if (isMoved(kept, subject, present)) {
                 names.insert(kept.names.begin(), kept.names.end());
             }
@@ -141,12 +141,12 @@ Result<void> rememberTestSet(const DatasetSpec& spec, const Dataset& data)
         return {};
     }
     // A file of its own for each set: two programs at once have nothing to overwrite.
-    const Json subject = subjectOf(spec);
+    const JsonInput subject = subjectOf(spec);
     const fs::path file = folder() / (sumOf(subject) + '-' + sumOf(tested) + ".json");
     std::error_code refused;  // writing says it better
     fs::create_directories(file.parent_path(), refused);
     const Result<void> written =
-        platform::writeFileAtomically(file.string(), textOf({{"subject", subject}, {"names", tested}}));
+        platform::writeFileAtomically(file.string(), frozenText({{"subject", subject}, {"names", tested}}));
     return fs::exists(file, refused) ? Result<void>() : written;  // another program may have written the same
 }
 

@@ -19,7 +19,7 @@
 namespace gossip::datasets {
 namespace {
 
-using Content = Result<std::vector<std::uint8_t>>;
+using PictureContent = Result<std::vector<std::uint8_t>>;
 
 /// Calls the progress callback at most twenty times a second: there may be a million files.
 class Ticker {
@@ -90,7 +90,7 @@ Result<PictureSize> sizeFor(const PictureFiles& files, const ImportSpec& how)
         some[i] = i * count / some.size();
     }
     std::vector<PictureSize> sizes;
-    const Result<void> visited = files.visit(some, [&](std::size_t /*number*/, const Content& content) {
+    const Result<void> visited = files.visit(some, [&](std::size_t /*number*/, const PictureContent& content) {
         if (const auto picture = content ? Picture::open(*content) : content.error(); picture) {
             sizes.push_back((*picture)->size());
         }
@@ -223,7 +223,7 @@ Result<DecodedPictures> decodeAll(const PictureFiles& files, const ImportSpec& h
             samples.refuse(number, looked.error());
         }
     });
-    const Result<void> visited = files.visit(all, [&](std::size_t number, Content content) {
+    const Result<void> visited = files.visit(all, [&](std::size_t number, PictureContent content) {
         if (content) {
             crew.add(number, std::move(*content));
         } else {

@@ -22,7 +22,7 @@ struct Alike {
 };
 
 /// The value of every row: a category's number, or a number; usual ones for empty cells.
-std::vector<double> valuesOf(const LabelledRows& samples, const LearntColumn& column)
+std::vector<double> clueValues(const LabelledRows& samples, const LearntColumn& column)
 {
     std::vector<double> values;
     values.reserve(samples.rows.size());
@@ -35,7 +35,7 @@ std::vector<double> valuesOf(const LabelledRows& samples, const LearntColumn& co
 
 std::vector<Alike> sorted(const LabelledRows& samples, const LearntColumn& column)
 {
-    const std::vector<double> values = valuesOf(samples, column);
+    const std::vector<double> values = clueValues(samples, column);
     std::vector<std::size_t> order(values.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     std::sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return values[a] < values[b]; });

@@ -135,7 +135,7 @@ Result<void> RoleChooser::takeNamed()
 /// Columns for plants and for the parts of the split, by their names.
 void RoleChooser::recogniseSides()
 {
-    constexpr std::size_t kMostGroups = 64;
+    constexpr std::size_t kMostGroupValues = 64;
     constexpr std::size_t kParts = 3;
     for (std::size_t column = 0; column < m_taken.size(); ++column) {
         const ColumnFacts& facts = m_chosen.facts[column];
@@ -143,7 +143,8 @@ void RoleChooser::recogniseSides()
         if (m_taken[column] || facts.distinct < 2) {
             continue;
         }
-        if (!m_chosen.group && facts.distinct <= kMostGroups && facts.missing == 0 && isCalled(ColumnWord::group)) {
+        if (!m_chosen.group && facts.distinct <= kMostGroupValues && facts.missing == 0 &&
+            isCalled(ColumnWord::group)) {
             m_chosen.group = column;
             take(column, Role::group);
             tell(Concern::Kind::assumed, {GOSSIP_TEXT("The column \"%1\" is taken for the plant that a row comes from"),

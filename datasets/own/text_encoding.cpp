@@ -40,9 +40,9 @@ using Converter = std::unique_ptr<std::remove_pointer_t<iconv_t>, CloseConverter
 /// Null when there is no such encoding.
 Converter converterFrom(const std::string& encoding)
 {
-    constexpr std::size_t kLongestName = 40;
+    constexpr std::size_t kLongestEncodingName = 40;
     // A slash would begin iconv's own settings.
-    const bool isName = !encoding.empty() && encoding.size() <= kLongestName &&
+    const bool isName = !encoding.empty() && encoding.size() <= kLongestEncodingName &&
                         std::all_of(encoding.begin(), encoding.end(), [](char c) {
                             return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
                                    c == '-' || c == '_' || c == '.' || c == ':';

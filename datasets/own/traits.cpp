@@ -12,7 +12,7 @@ namespace gossip::datasets {
 namespace {
 
 constexpr std::size_t kMostSamples = 1000;  ///< looked at; more would not change the answer
-constexpr std::size_t kMostClasses = 50;
+constexpr std::size_t kMostTraitClasses = 50;
 constexpr int kFolds = 5;
 constexpr int kSteps = 150;
 constexpr double kRate = 0.5;
@@ -217,7 +217,7 @@ std::optional<Shortcut> findShortcut(const ImportReport& report, std::span<const
 {
     std::vector<Example> examples = examplesOf(report, traits);
     const std::size_t classes = keepCommon(examples, report.classNames.size());
-    if (classes < 2 || classes > kMostClasses) {
+    if (classes < 2 || classes > kMostTraitClasses) {
         return std::nullopt;
     }
     standardise(examples);

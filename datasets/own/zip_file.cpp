@@ -103,7 +103,7 @@ std::optional<ListPlace> findList(std::istream& file, std::uint64_t fileSize)
     return std::nullopt;
 }
 
-std::int64_t sinceEpoch(std::uint16_t date, std::uint16_t time)
+std::int64_t fromDosTime(std::uint16_t date, std::uint16_t time)
 {
     using namespace std::chrono;
     const year_month_day day{year(1980 + (date >> 9U)), month((date >> 5U) & 0xFU), std::chrono::day(date & 0x1FU)};
@@ -152,7 +152,7 @@ std::optional<ZipEntry> takeEntry(std::span<const std::uint8_t>& bytes)
     entry.link = at<std::uint16_t>(bytes, 4) >> 8U == kUnix && (at<std::uint32_t>(bytes, 38) >> 16U & kKind) == kLink;
     entry.locked = (at<std::uint16_t>(bytes, 8) & 1U) != 0;
     entry.method = at<std::uint16_t>(bytes, 10);
-    entry.changedNs = sinceEpoch(at<std::uint16_t>(bytes, 14), at<std::uint16_t>(bytes, 12));
+    entry.changedNs = fromDosTime(at<std::uint16_t>(bytes, 14), at<std::uint16_t>(bytes, 12));
     entry.checksum = at<std::uint32_t>(bytes, 16);
     entry.changedNs += entry.checksum % 1'000'000'000;
     entry.packedSize = at<std::uint32_t>(bytes, 20);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "exporters/onnx.h"
 
+#include "core/version.h"
 #include "exporters/onnx_metadata.h"
 
 #include <onnx/checker.h>
@@ -329,7 +330,7 @@ Result<std::string> toOnnx(const TrainedModel& model)
     onnx::ModelProto proto;
     proto.set_ir_version(kIrVersion);
     proto.set_producer_name("gossiplab");
-    proto.set_producer_version(GOSSIP_VERSION);
+    proto.set_producer_version(programVersion());
     proto.set_doc_string(model.isTable ? "Rows of a table as floats, N x columns; scaling is inside the graph."
                                        : "Pictures as 0-255 floats, N x C x H x W; scaling is inside the graph.");
     onnx::OperatorSetIdProto& opset = *proto.add_opset_import();

@@ -2,6 +2,7 @@
 #include <gossip/provenance.h>
 
 #include "core/checksum.h"
+#include "core/version.h"
 
 #include <gossip/data_path.h>
 #include <gossip/utf8.h>
@@ -16,7 +17,6 @@ namespace gossip {
 
 namespace {
 
-constexpr std::string_view kOwnVersion = GOSSIP_VERSION;
 constexpr std::size_t kLongestWord = 40;
 
 /// The scenario as one line of ASCII that means the same in JSON, XML and HTML.
@@ -96,8 +96,8 @@ std::array<int, 3> numbersOf(std::string_view version)
 std::string provenanceJson(const Scenario& resolved, const std::string& folder)
 {
     const std::string scenario = plainText(toPortableJson(resolved, folder.empty() ? "." : folder));
-    return "{\"" + std::string(kProvenanceName) + "\":\"" + std::string(kOwnVersion) + "\",\"checksum\":\"" +
-           seal(kOwnVersion, scenario) + "\",\"scenario\":" + scenario + "}";
+    return "{\"" + std::string(kProvenanceName) + "\":\"" + programVersion() + "\",\"checksum\":\"" +
+           seal(programVersion(), scenario) + "\",\"scenario\":" + scenario + "}";
 }
 
 std::string provenanceXmp(std::string_view document)
@@ -119,11 +119,11 @@ Result<Provenance> readProvenance(std::string_view document, const std::string& 
     if (!in.ok() || !leadsToScenario) {
         return error(GOSSIP_TEXT("What it says of its scenario was changed and cannot be read any more."));
     }
-    const bool isNewer = numbersOf(found.version) > numbersOf(kOwnVersion);
+    const bool isNewer = numbersOf(found.version) > numbersOf(programVersion());
     Result<Scenario> scenario = parseScenario(text);
     if (!scenario && isNewer) {
         return error(GOSSIP_TEXT("It comes from Gossip Lab %1, which is newer than this one (%2): %3"),
-                     {shortened(found.version, kLongestWord), std::string(kOwnVersion), scenario.error().str()});
+                     {shortened(found.version, kLongestWord), programVersion(), scenario.error().str()});
     }
     if (!scenario) {
         return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {scenario.error().str()});
@@ -146,7 +146,7 @@ std::optional<Message> provenanceWarning(const Provenance& provenance)
         return Message{GOSSIP_TEXT("The scenario in this file was changed after Gossip Lab had written it."), {}};
     case Provenance::State::ofNewerVersion:
         return Message{GOSSIP_TEXT("This file comes from Gossip Lab %1, which is newer than this one (%2)."),
-                       {shortened(provenance.version, kLongestWord), std::string(kOwnVersion)}};
+                       {shortened(provenance.version, kLongestWord), programVersion()}};
     }
     return std::nullopt;
 }

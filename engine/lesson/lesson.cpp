@@ -23,22 +23,22 @@ namespace fs = std::filesystem;
 using scenario::Json;
 using scenario::pathTo;
 
-constexpr const char* kSteps = "lesson.json";
-constexpr const char* kExperiment = "scenario.json";
+constexpr const char* kStepsFile = "lesson.json";
+constexpr const char* kExperimentFile = "scenario.json";
 constexpr std::size_t kMostSteps = 10;
 constexpr std::size_t kMostAnswers = 4;
 constexpr std::size_t kMostReading = 4;
 
-using Names = std::vector<std::string>;
-const Names kAccuracies = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst};
-const Names kOfLearning = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst, lesson::kStepsDone,
-                           lesson::kTrafficShare};
-const Names kOfNumbers = {lesson::kDifferencesLeft, lesson::kVoices, lesson::kStepsDone, lesson::kTrafficShare};
+using NameList = std::vector<std::string>;
+const NameList kAccuracies = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst};
+const NameList kOfLearning = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst, lesson::kStepsDone,
+                              lesson::kTrafficShare};
+const NameList kOfNumbers = {lesson::kDifferencesLeft, lesson::kVoices, lesson::kStepsDone, lesson::kTrafficShare};
 /// What the page Run has to point at.
-const Names kControls = {"probability", "latency", "loss",          "crash",           "slow",    "cut",
-                         "restore",     "map",     "accuracyChart", "divergenceChart", "timeline"};
+const NameList kControls = {"probability", "latency", "loss",          "crash",           "slow",    "cut",
+                            "restore",     "map",     "accuracyChart", "divergenceChart", "timeline"};
 
-bool isOneOf(const Names& names, const std::string& name)
+bool isOneOf(const NameList& names, const std::string& name)
 {
     return std::find(names.begin(), names.end(), name) != names.end();
 }
@@ -144,7 +144,7 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
                         "\"simulated\" and a time in stop.seconds"),
             {path});
     }
-    const Names& figures = step.scenario.workload == Workload::training ? kOfLearning : kOfNumbers;
+    const NameList& figures = step.scenario.workload == Workload::training ? kOfLearning : kOfNumbers;
     if (!step.observed.empty() && !isOneOf(figures, step.observed)) {
         return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), figures);
     }
@@ -177,18 +177,18 @@ Result<LessonStep> readStep(const Json& json, const std::string& path, const std
 }
 
 /// "lesson.json, line 5: steps[1]" for each entry of one of its lists. \param text  is JSON
-Names placesOf(const std::string& text, const std::string& list)
+NameList placesOf(const std::string& text, const std::string& list)
 {
     using Event = Json::parse_event_t;
     std::istringstream stream(text);
-    Names places;
+    NameList places;
     bool isInList = false;
     std::ignore = Json::parse(stream, [&](int depth, Event event, const Json& value) {
         if (depth == 1 && event == Event::key) {
             isInList = value == list;
         } else if (depth == 2 && isInList && event != Event::object_end && event != Event::array_end) {
             const auto line = 1 + std::count(text.begin(), text.begin() + (std::streamoff(stream.tellg()) - 1), '\n');
-            places.push_back(pathTo(kSteps + (", line " + std::to_string(line) + ": ") + list, places.size()));
+            places.push_back(pathTo(kStepsFile + (", line " + std::to_string(line) + ": ") + list, places.size()));
         }
         return true;
     });
@@ -201,7 +201,7 @@ Result<std::vector<Entry>> readList(const std::string& text, const Json& json, c
                                     const Read& read)
 {
     const Json list = json.value(key, Json::array());
-    if (Result<void> allowed = scenario::needList(list, kSteps + (": " + key), most); !allowed) {
+    if (Result<void> allowed = scenario::needList(list, kStepsFile + (": " + key), most); !allowed) {
         return allowed.error();
     }
     std::vector<Entry> entries;
@@ -234,21 +234,21 @@ Result<Reading> readReading(const Json& json, const std::string& path)
 
 Result<Lesson> readWithoutWords(const fs::path& folder)
 {
-    const Result<std::string> text = readFile(folder, kSteps);
-    const Result<std::string> experiment = readFile(folder, kExperiment);
+    const Result<std::string> text = readFile(folder, kStepsFile);
+    const Result<std::string> experiment = readFile(folder, kExperimentFile);
     if (!text || !experiment) {
         return text ? experiment.error() : text.error();
     }
     const Result<Scenario> common = parseScenario(*experiment);
     if (!common) {
-        return inFile(kExperiment, common.error());
+        return inFile(kExperimentFile, common.error());
     }
     const Result<Json> json = scenario::parseText(*text);
     if (!json) {
-        return inFile(kSteps, json.error());
+        return inFile(kStepsFile, json.error());
     }
-    const std::string top = std::string(kSteps) + ": ";
-    if (Result<void> object = scenario::needObject(*json, kSteps); !object) {
+    const std::string top = std::string(kStepsFile) + ": ";
+    if (Result<void> object = scenario::needObject(*json, kStepsFile); !object) {
         return object.error();
     }
     for (const auto& [key, value] : json->items()) {
@@ -260,7 +260,7 @@ Result<Lesson> readWithoutWords(const fs::path& folder)
     if (const auto known = scenario::readInteger(version, top + "schema_version", 1, 1); !known) {
         return known.error();
     }
-    Names ids;
+    NameList ids;
     const auto steps =
         readList<LessonStep>(*text, *json, "steps", kMostSteps, [&](const Json& entry, const std::string& path) {
             Result<LessonStep> step = readStep(entry, path, *experiment, *common);
@@ -284,7 +284,7 @@ Result<Lesson> readWithoutWords(const fs::path& folder)
 /// The first gap of a reason that is neither a figure of its step nor what an earlier one observed.
 std::optional<std::string> unknownGap(const std::vector<LessonStep>& steps, std::size_t index, const std::string& why)
 {
-    Names known = steps[index].scenario.workload == Workload::training ? kOfLearning : kOfNumbers;
+    NameList known = steps[index].scenario.workload == Workload::training ? kOfLearning : kOfNumbers;
     for (std::size_t i = 0; i < index; ++i) {
         known.push_back(steps[i].id);
     }
@@ -369,7 +369,7 @@ Result<Lesson> readLesson(const std::string& folder)
         makePathAbsolute(step.scenario.dataset, path.string());
         Result<Scenario> sound = checkScenario(step.scenario);
         if (!sound) {
-            return inFile(kExperiment, sound.error());
+            return inFile(kExperimentFile, sound.error());
         }
         step.scenario = std::move(*sound);
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/catalogue.h>
 
+#include "core/version.h"
+
 #include <dnnl.hpp>
 #include <tbb/version.h>
 
@@ -9,8 +11,8 @@ namespace gossip {
 std::string versions()
 {
     const dnnl_version_t* dnnl = dnnl_version();
-    return "gossiplab " GOSSIP_VERSION ", oneDNN " + std::to_string(dnnl->major) + "." + std::to_string(dnnl->minor) +
-           "." + std::to_string(dnnl->patch) + ", TBB " + TBB_runtime_version();
+    return "gossiplab " + programVersion() + ", oneDNN " + std::to_string(dnnl->major) + "." +
+           std::to_string(dnnl->minor) + "." + std::to_string(dnnl->patch) + ", TBB " + TBB_runtime_version();
 }
 
 }  // namespace gossip

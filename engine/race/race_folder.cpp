@@ -23,7 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 using exporters::CsvReader;
 using exporters::FieldReader;
-using Json = nlohmann::json;
+using JsonInput = nlohmann::json;
 
 constexpr std::size_t kMostLanes = 5000;
 constexpr std::size_t kMostPoints = 2'000'000;  // 200 MB
@@ -36,12 +36,12 @@ std::string pathOf(const std::string& folder, const char* name)
 
 /// Of a JSON document that anybody may have written.
 template <class Value>
-Value valueAt(const Json& object, const char* key, Value otherwise)
+Value valueAt(const JsonInput& object, const char* key, Value otherwise)
 {
     const auto found = object.is_object() ? object.find(key) : object.end();
     try {
         return object.is_object() && found != object.end() ? found->template get<Value>() : otherwise;
-    } catch (const Json::exception&) {
+    } catch (const JsonInput::exception&) {
         return otherwise;
     }
 }
@@ -85,8 +85,9 @@ private:
     void readJson()
     {
         const auto text = platform::readFile(pathOf(m_folder, "race.json"), kMostJsonBytes);
-        const Json json = text && text->size() <= kMostJsonBytes ? Json::parse(*text, nullptr, false) : Json();
-        for (const Json& run : valueAt(json, "runs", Json::array())) {
+        const JsonInput json =
+            text && text->size() <= kMostJsonBytes ? JsonInput::parse(*text, nullptr, false) : JsonInput();
+        for (const JsonInput& run : valueAt(json, "runs", JsonInput::array())) {
             (void)lane(valueAt(run, "protocol", std::string()), valueAt(run, "seed", std::uint64_t(0)));
         }
         m_found.result.isComplete = valueAt(json, "is_complete", false);

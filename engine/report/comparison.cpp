@@ -66,13 +66,13 @@ ComparedRun comparedRun(report::RunView view)
 }
 
 /// The path of every value; what the table of keys has as a whole stays whole.
-void addPaths(const Json& section, const std::string& path, std::vector<std::string>& paths)
+void addLeafPaths(const Json& section, const std::string& path, std::vector<std::string>& paths)
 {
     for (const auto& [name, value] : section.items()) {
         const std::string where = scenario::pathTo(path, name);
         const bool hasParameters = where == "protocol" || where == "topology";
         if (value.is_object() && (hasParameters || scenario::findKey(where) == nullptr)) {
-            addPaths(value, where, paths);
+            addLeafPaths(value, where, paths);
         } else {
             paths.push_back(where);
         }
@@ -241,7 +241,7 @@ std::vector<std::string> differingKeys(const std::vector<Scenario>& scenarios)
     for (const Scenario& each : scenarios) {
         documents.push_back(scenario::documentOf(each));
         std::vector<std::string> own;
-        addPaths(documents.back(), "", own);
+        addLeafPaths(documents.back(), "", own);
         std::size_t next = 0;
         for (const std::string& path : own) {  // a new one stands behind what is before it in its document
             auto at = std::find(paths.begin(), paths.end(), path);

@@ -20,7 +20,7 @@ Message shareOr(std::optional<double> share)
 }
 
 /// Of very many classes those that are recognised worst.
-Table classTable(std::vector<ClassScore> classes)
+Table classScoreTable(std::vector<ClassScore> classes)
 {
     Table table{.title = {GOSSIP_TEXT("Class by class"), {}},
                 .columns = {{{GOSSIP_TEXT("Class"), {}}},
@@ -84,7 +84,7 @@ Section mistakesOf(const RunView& run, const Options& options)
         if (const auto worst = ofConfusion(evaluation.confusion, run.files.classNames)) {
             section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*worst}});
         }
-        section.blocks.emplace_back(classTable(run.files.summary->classes));
+        section.blocks.emplace_back(classScoreTable(run.files.summary->classes));
         section.blocks.emplace_back(Figures{{confusionOf(evaluation, run.files.classNames)}});
     }
     if (!options.pictures.pictures.empty()) {

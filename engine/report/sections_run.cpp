@@ -17,11 +17,11 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMostPoints = 400;  // of a line: more cannot be told apart on paper
+constexpr std::size_t kMostLinePoints = 400;  // of a line: more cannot be told apart on paper
 
 std::vector<Point> thinned(std::vector<Point> points)
 {
-    const std::size_t every = points.size() / kMostPoints + 1;
+    const std::size_t every = points.size() / kMostLinePoints + 1;
     std::vector<Point> kept;
     for (std::size_t i = 0; i < points.size(); ++i) {
         if (i % every == 0 || i + 1 == points.size()) {

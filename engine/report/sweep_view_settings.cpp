@@ -20,12 +20,12 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMostRows = 25;    // of the table
-constexpr std::size_t kMostBars = 12;    // of a figure
-constexpr std::size_t kMostAcross = 16;  // of a heat map
-constexpr std::size_t kMostDown = 24;    // the same
-constexpr double kWideSpan = 20.0;       // largest beside least value from which on colours go by factors
-constexpr std::size_t kMostColumns = 3;  // of what differs: more stand together in one
+constexpr std::size_t kMostTableRows = 25;  // of the table
+constexpr std::size_t kMostBars = 12;       // of a figure
+constexpr std::size_t kMostAcross = 16;     // of a heat map
+constexpr std::size_t kMostDown = 24;       // the same
+constexpr double kWideSpan = 20.0;          // largest beside least value from which on colours go by factors
+constexpr std::size_t kMostColumns = 3;     // of what differs: more stand together in one
 
 /// What the sweep was for; the accuracy where nobody reached the goal.
 Measure shownMeasure(const SweepView& view)
@@ -146,7 +146,7 @@ struct Column {
     std::function<std::string(double)> text;
 };
 
-std::vector<Column> columnsOf(const SweepView& view)
+std::vector<Column> settingColumns(const SweepView& view)
 {
     using Setting = SweepSetting;
     const auto bytes = [&view](const char* title, std::optional<Spread> Setting::*figure) {
@@ -205,14 +205,15 @@ Table settingsTable(const SweepView& view)
     } else {
         table.columns.push_back({{GOSSIP_TEXT("Setting"), {}}});
     }
-    const std::vector<Column> columns = columnsOf(view);
+    const std::vector<Column> columns = settingColumns(view);
     for (const Column& column : columns) {
         table.columns.push_back({column.title, true});
     }
     const bool areSeveral = view.plan().protocols.size() > 1;
     for (const std::size_t place : view.order) {
-        if (table.rows.size() == kMostRows) {
-            table.note = {GOSSIP_TEXT("And %1 more in sweep.csv."), {std::to_string(view.order.size() - kMostRows)}};
+        if (table.rows.size() == kMostTableRows) {
+            table.note = {GOSSIP_TEXT("And %1 more in sweep.csv."),
+                          {std::to_string(view.order.size() - kMostTableRows)}};
             break;
         }
         Table::Row row{{},

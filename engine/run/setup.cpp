@@ -223,7 +223,7 @@ StepTimes compareSteps(const Scenario& running, const std::shared_ptr<const Trai
                        const std::shared_ptr<const nn::Net>& f32, const std::shared_ptr<const nn::Net>& bf16)
 {
     constexpr int kLeastSteps = 3;
-    constexpr int kMostSteps = 20;
+    constexpr int kMostTimedSteps = 20;
     constexpr std::chrono::milliseconds kEnough{400};
     nn::useOneThread();
     const auto worker =
@@ -232,7 +232,7 @@ StepTimes compareSteps(const Scenario& running, const std::shared_ptr<const Trai
     Trial inBf16(*makeWorkFactory(running, bf16, data), bf16, worker);
     StepTimes best{inF32.step(), inBf16.step()};
     const auto began = Steady::now();
-    for (int i = 1; i < kLeastSteps || (i < kMostSteps && Steady::now() - began < kEnough); ++i) {
+    for (int i = 1; i < kLeastSteps || (i < kMostTimedSteps && Steady::now() - began < kEnough); ++i) {
         best = {std::min(best.f32Ms, inF32.step()), std::min(best.bf16Ms, inBf16.step())};
     }
     return best;

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/command_line.h>
 
+#include "core/files.h"
+#include "scenario/document.h"
+
 #include <gossip/data_path.h>
 #include <gossip/process.h>
 
 #include <array>
 #include <charconv>
 #include <filesystem>
-#include <fstream>
 #include <string_view>
 #include <vector>
 
@@ -15,23 +17,13 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kLongestFile = 1 << 20;  // bytes, as parseScenario allows
-
-std::string textInFile(const std::string& path)
-{
-    std::ifstream file(path, std::ios::binary);
-    std::string text(file ? kLongestFile + 1 : 0, '\0');
-    file.read(text.data(), std::streamsize(text.size()));
-    text.resize(std::size_t(file.gcount()));
-    return text;
-}
-
 /// As the command line reads a file.
 std::optional<Scenario> readAs(const std::string& path, const std::vector<std::string>& settings)
 {
     std::error_code noPath;
     const std::string folder = std::filesystem::absolute(path, noPath).parent_path().string();
-    Result<Scenario> scenario = parseScenario(textInFile(path), settings, folder);
+    Result<Scenario> scenario =
+        parseScenario(platform::readFile(path, scenario::kMaxBytes).value_or(""), settings, folder);
     if (!scenario) {
         return std::nullopt;
     }

@@ -328,7 +328,7 @@ void writeIfGiven(Json& json, const char* key, const std::optional<double>& valu
     }
 }
 
-Json nodeOf(int node)
+Json nodeJson(int node)
 {
     return node == kServerNode ? Json("server") : Json(node);
 }
@@ -336,7 +336,7 @@ Json nodeOf(int node)
 Json nodesOf(const std::vector<int>& nodes)
 {
     Json json = Json::array();
-    std::transform(nodes.begin(), nodes.end(), std::back_inserter(json), nodeOf);
+    std::transform(nodes.begin(), nodes.end(), std::back_inserter(json), nodeJson);
     return json;
 }
 
@@ -353,8 +353,8 @@ Json writeFault(const Fault& fault)
         json["workers"] = nodesOf(fault.workers);
     }
     if (takes("from") && (fault.from != -2 || fault.to != -2)) {
-        json["from"] = nodeOf(fault.from);
-        json["to"] = nodeOf(fault.to);
+        json["from"] = nodeJson(fault.from);
+        json["to"] = nodeJson(fault.to);
     }
     if (takes("groups")) {
         json["groups"] = fault.groups;

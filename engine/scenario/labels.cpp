@@ -42,7 +42,7 @@ constexpr auto kPartitions = std::to_array<Word>({
     {"sites", GOSSIP_TEXT("each plant its own")},
 });
 
-constexpr auto kOthers = std::to_array<Word>({
+constexpr auto kOtherLabels = std::to_array<Word>({
     {"training", GOSSIP_TEXT("training a network")},
     {"averaging", GOSSIP_TEXT("averaging only, no data")},
     {"random-walk", GOSSIP_TEXT("random walk, no data")},
@@ -165,7 +165,7 @@ std::string ownerOf(const std::string& path)
                : "";
 }
 
-std::string percentText(double share)
+std::string percentLabel(double share)
 {
     std::array<char, 32> text{};
     const auto end =
@@ -227,7 +227,7 @@ std::string choiceLabel(std::string_view path, const std::string& word)
     if (path == "training.precision" && word == "auto") {
         return GOSSIP_TEXT("the faster one (auto)");
     }
-    return path == "dataset.partition.kind" ? labelIn(kPartitions, word) : labelIn(kOthers, word);
+    return path == "dataset.partition.kind" ? labelIn(kPartitions, word) : labelIn(kOtherLabels, word);
 }
 
 Message valueLabel(const std::string& path, const std::string& json)
@@ -235,7 +235,7 @@ Message valueLabel(const std::string& path, const std::string& json)
     const FieldInfo key = describeKey(path);
     const Result<scenario::Json> value = scenario::parseText(json);
     if (value && value->is_number() && isPercent(key.path)) {
-        return {"%1", {percentText(value->get<double>())}};
+        return {"%1", {percentLabel(value->get<double>())}};
     }
     if (value && *value == 0 && key.path == "network.bandwidth_mbps") {
         return {GOSSIP_TEXT("unlimited"), {}};

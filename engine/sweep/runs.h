@@ -16,7 +16,7 @@ namespace gossip::sweep {
 std::string runName(std::size_t place, std::size_t all, const SweepRun& run);
 
 /// A value's JSON text as people and tables have it: words without quotation marks.
-std::string plain(const std::string& json);
+std::string unquoted(const std::string& json);
 /// The number that a value's JSON text is; empty: it is none.
 std::optional<double> numberIn(const std::string& json);
 

@@ -19,8 +19,6 @@ namespace gossip::sweep {
 
 namespace {
 
-using scenario::pathTo;
-
 constexpr std::size_t kMostListedKeys = 100;
 
 /// One of an enumeration's words.
@@ -129,7 +127,7 @@ private:
         }
         for (std::size_t i = 0; i < given->size(); ++i) {
             const Json& id = (*given)[i];
-            const std::string where = pathTo("protocols", i);
+            const std::string where = scenario::pathTo("protocols", i);
             if (!id.is_string() || findProtocol(id.get<std::string>()) == nullptr) {
                 std::vector<std::string> ids;
                 for (const ProtocolInfo& each : protocols()) {
@@ -156,13 +154,13 @@ private:
             return list;
         }
         for (std::size_t i = 0; i < seeds.size(); ++i) {
-            const Result<std::int64_t> seed =
-                scenario::readInteger(seeds[i], given == nullptr ? "seed" : pathTo("seeds", i), 0, scenario::kMaxExact);
+            const Result<std::int64_t> seed = scenario::readInteger(
+                seeds[i], given == nullptr ? "seed" : scenario::pathTo("seeds", i), 0, scenario::kMaxExact);
             if (!seed) {
                 return seed.error();
             }
             if (std::find(m_read.seeds.begin(), m_read.seeds.end(), std::uint64_t(*seed)) != m_read.seeds.end()) {
-                return scenario::listedTwice(pathTo("seeds", i), seeds[i]);
+                return scenario::listedTwice(scenario::pathTo("seeds", i), seeds[i]);
             }
             m_read.seeds.push_back(std::uint64_t(*seed));
         }
@@ -196,12 +194,13 @@ private:
             return axes.error();
         }
         for (const Axis& axis : *axes) {
-            if (Result<void> checked = checkKey(pathTo("keys", shortened(axis.key, 200)), axis.key); !checked) {
+            if (Result<void> checked = checkKey(scenario::pathTo("keys", shortened(axis.key, 200)), axis.key);
+                !checked) {
                 return checked;
             }
             if (m_read.kind == SweepKind::grid && axis.values.empty()) {
                 return error(GOSSIP_TEXT("%1: a grid needs to know how many values; add a count"),
-                             {pathTo("keys", shortened(axis.key, 200))});
+                             {scenario::pathTo("keys", shortened(axis.key, 200))});
             }
         }
         m_read.axes = std::move(*axes);
@@ -224,7 +223,7 @@ private:
             return list;
         }
         for (std::size_t i = 0; i < given->size(); ++i) {
-            if (Result<void> read = readRun((*given)[i], pathTo("runs", i)); !read) {
+            if (Result<void> read = readRun((*given)[i], scenario::pathTo("runs", i)); !read) {
                 return read;
             }
         }
@@ -242,7 +241,7 @@ private:
         std::vector<std::string>& keys = m_read.listedKeys;
         Setting& setting = m_read.listed.emplace_back();
         for (const auto& [key, value] : run.items()) {
-            if (Result<void> checked = checkKey(pathTo(path, shortened(key, 200)), key); !checked) {
+            if (Result<void> checked = checkKey(scenario::pathTo(path, shortened(key, 200)), key); !checked) {
                 return checked;
             }
             const auto place = std::size_t(std::find(keys.begin(), keys.end(), key) - keys.begin());
@@ -300,7 +299,7 @@ private:
         }
         for (const auto& [name, value] : limits.items()) {
             const Result<double> limit =
-                scenario::readNumber(value, pathTo("goal.at_most", name), 0.0, scenario::kMaxExact);
+                scenario::readNumber(value, scenario::pathTo("goal.at_most", name), 0.0, scenario::kMaxExact);
             if (!limit) {
                 return limit.error();
             }

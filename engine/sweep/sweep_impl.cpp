@@ -21,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 using Steady = std::chrono::steady_clock;
 
-constexpr int kThreadsBeside = 6;      // of one run: those that do not train
+constexpr int kThreadsBesideRun = 6;   // of one run: those that do not train
 constexpr double kSurelyAfterS = 2.0;  // the first moments say little about the rest
 
 double secondsSince(Steady::time_point began)
@@ -114,7 +114,7 @@ Result<void> Sweep::Impl::tryFirst()
         return data.error();
     }
     const Result<RunSetup> setup = prepareRun(*scenario, *data, m_threads);
-    return setup ? needThreads(m_options.workers * (m_threads + kThreadsBeside)) : setup.error();
+    return setup ? needThreads(m_options.workers * (m_threads + kThreadsBesideRun)) : setup.error();
 }
 
 Result<void> Sweep::Impl::prepare()

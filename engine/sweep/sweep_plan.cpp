@@ -19,11 +19,11 @@ namespace gossip {
 
 namespace {
 
-using sweep::Json;
+using scenario::Json;
 using sweep::Setting;
 using sweep::Specification;
 
-constexpr std::string_view kOverrides = "protocol_overrides.";
+constexpr std::string_view kOverridesPath = "protocol_overrides.";
 
 std::string lastPart(const std::string& key)
 {
@@ -62,7 +62,7 @@ void dropOverrides(Json& document, const std::string& key)
 /// Names come first, as others depend on them; what is for one protocol last, as it counts before what is for all.
 int rankOf(const std::string& key)
 {
-    return key.ends_with(".id") ? 0 : key.starts_with(kOverrides) ? 2 : 1;
+    return key.ends_with(".id") ? 0 : key.starts_with(kOverridesPath) ? 2 : 1;
 }
 
 std::vector<std::size_t> inOrderOfRank(const std::vector<std::string>& keys)
@@ -104,7 +104,7 @@ Result<void> needNothingMeasured(const Scenario& scenario)
     return {};
 }
 
-std::vector<Setting> settingsOf(const Specification& read, std::size_t protocolCount)
+std::vector<Setting> allSettings(const Specification& read, std::size_t protocolCount)
 {
     const std::size_t seeds = read.seeds.size();
     const auto budget = std::size_t(read.budgetRuns);
@@ -229,7 +229,7 @@ Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, co
     for (const sweep::Axis& axis : read->axes) {
         plan.keys.push_back(axis.key);
     }
-    addRuns(plan, settingsOf(*read, protocolCount));
+    addRuns(plan, allSettings(*read, protocolCount));
     if (plan.runs.empty()) {
         return error(GOSSIP_TEXT("budget_runs: %1 is too little for so many protocols and seeds"),
                      {std::to_string(read->budgetRuns)});
@@ -291,7 +291,7 @@ std::string runName(std::size_t place, std::size_t all, const SweepRun& run)
            std::to_string(run.seed);
 }
 
-std::string plain(const std::string& json)
+std::string unquoted(const std::string& json)
 {
     const Json value = Json::parse(json, nullptr, false);
     return value.is_string() ? value.get<std::string>() : json;
@@ -305,7 +305,7 @@ std::optional<double> numberIn(const std::string& json)
 
 std::string keyText(const std::string& key, const std::string& json)
 {
-    return shortened(key.starts_with(kOverrides) ? lastPart(key) : key, 100) + " " + shortened(plain(json), 40);
+    return shortened(key.starts_with(kOverridesPath) ? lastPart(key) : key, 100) + " " + shortened(unquoted(json), 40);
 }
 
 std::string settingName(const SweepPlan& plan, const SweepRun& run)
@@ -316,8 +316,8 @@ std::string settingName(const SweepPlan& plan, const SweepRun& run)
 
 bool heeds(const SweepPlan& plan, const std::string& protocol, const std::string& key)
 {
-    if (key.starts_with(kOverrides)) {
-        return key.starts_with(std::string(kOverrides) + protocol + ".");
+    if (key.starts_with(kOverridesPath)) {
+        return key.starts_with(std::string(kOverridesPath) + protocol + ".");
     }
     const bool isRoundsOwn = plan.kind == SweepKind::halving && key.starts_with("stop.");
     return !isRoundsOwn && key != "protocol.id" && !isForeign(plan, key, protocol);

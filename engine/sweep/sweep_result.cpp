@@ -143,7 +143,7 @@ std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
         const SweepRun& run = plan.runs[row.run];
         csv.field(run.name).field(run.protocol).field(run.seed);
         for (const std::string& value : run.values) {
-            csv.field(sweep::plain(value));
+            csv.field(sweep::unquoted(value));
         }
         csv.field(nameOf(row.outcome));
         addFigures(csv, row);

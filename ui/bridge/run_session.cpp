@@ -24,7 +24,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kPollMs = 33;  // 30 updates a second
+constexpr int kUpdateMs = 33;  // 30 updates a second
 
 /// What acted, and what of the plan was still to come.
 std::vector<gossip::Fault> faultsOf(const gossip::RunFiles& files)
@@ -53,7 +53,7 @@ struct RunSession::Prepared {
 
 RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_data(data)
 {
-    m_timer.setInterval(kPollMs);
+    m_timer.setInterval(kUpdateMs);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &RunSession::poll);
 }

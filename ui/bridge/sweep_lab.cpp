@@ -18,9 +18,9 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kPollMs = 200;
+constexpr int kSweepPollMs = 200;
 
-struct Prepared {
+struct PreparedSweep {
     std::unique_ptr<gossip::Sweep> sweep;
     std::optional<gossip::SweepOutcome> outcome;  ///< of a folder that is only looked at, the next
     QString folder;
@@ -33,10 +33,10 @@ struct SweepLab::Impl {
     Impl(SweepLab* owner, DatasetLoader& loader) : lab(owner), data(loader) {}
 
     void setPhase(Phase next);
-    template <class Work>
-    void prepare(Work work);
+    template <class Task>
+    void prepare(Task work);
     void begin(gossip::SweepPlan first, bool resumes);
-    void adopt(Prepared prepared);
+    void adopt(PreparedSweep prepared);
     void rest(gossip::SweepOutcome outcome);
     void poll();
     void finish();
@@ -76,12 +76,12 @@ gossip::DataLoader SweepLab::Impl::loader(const std::stop_token& stop)
 }
 
 /// Does \p work on the preparation thread; what comes of it is adopted through the window's event loop.
-template <class Work>
-void SweepLab::Impl::prepare(Work work)
+template <class Task>
+void SweepLab::Impl::prepare(Task work)
 {
     setPhase(Phase::preparing);
     const auto onThread = [this, work = std::move(work)](const std::stop_token& stop) {
-        auto prepared = std::make_shared<Prepared>(work(stop));
+        auto prepared = std::make_shared<PreparedSweep>(work(stop));
         QMetaObject::invokeMethod(
             lab, [this, prepared] { adopt(std::move(*prepared)); }, Qt::QueuedConnection);
     };
@@ -96,7 +96,7 @@ void SweepLab::Impl::begin(gossip::SweepPlan first, bool resumes)
     lab->forgetEstimate();
     const gossip::SweepOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(), .resume = resumes};
     prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
-        Prepared prepared;
+        PreparedSweep prepared;
         auto started = gossip::Sweep::start(first, loader(stop), options);
         if (started) {
             prepared.sweep = std::move(*started);
@@ -107,7 +107,7 @@ void SweepLab::Impl::begin(gossip::SweepPlan first, bool resumes)
     });
 }
 
-void SweepLab::Impl::adopt(Prepared prepared)
+void SweepLab::Impl::adopt(PreparedSweep prepared)
 {
     preparation.join();
     if (prepared.error) {
@@ -199,7 +199,7 @@ void SweepLab::Impl::estimateNext()
 
 SweepLab::SweepLab(DatasetLoader& data, QObject* parent) : QObject(parent), m_impl(std::make_unique<Impl>(this, data))
 {
-    m_impl->timer.setInterval(kPollMs);
+    m_impl->timer.setInterval(kSweepPollMs);
     connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
 }
 
@@ -275,7 +275,7 @@ void SweepLab::open(const QString& folder)
         return;
     }
     m_impl->prepare([folder](const std::stop_token&) {
-        Prepared prepared;
+        PreparedSweep prepared;
         auto outcome = gossip::readSweepFolder(QDir::toNativeSeparators(folder).toStdString());
         if (outcome) {
             prepared.outcome = std::move(*outcome);

@@ -16,8 +16,8 @@ namespace {
 
 enum Figure { time, traffic, quality };
 
-constexpr double kLeft = 68.0;  // px around the plot
-constexpr double kTop = 52.0;
+constexpr double kFrontLeft = 68.0;  // px around the plot
+constexpr double kFrontTop = 52.0;
 constexpr double kFoot = 44.0;
 constexpr double kRight = 24.0;
 constexpr double kSpare = 0.15;     // of the values' width, around them
@@ -26,7 +26,7 @@ constexpr int kTicks = 5;
 constexpr double kDot = 5.0;
 constexpr double kLarge = 9.0;
 
-struct Words {
+struct FrontWords {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepFront)
 };
 
@@ -34,7 +34,7 @@ class Front {
 public:
     explicit Front(const SweepCanvas& canvas)
         : m_canvas(canvas),
-          m_plot(QPointF(kLeft, kTop), QPointF(canvas.size.width() - kRight, canvas.size.height() - kFoot)),
+          m_plot(QPointF(kFrontLeft, kFrontTop), QPointF(canvas.size.width() - kRight, canvas.size.height() - kFoot)),
           m_range(sweepRange(canvas.table, quality))
     {
         for (const int figure : {time, traffic}) {
@@ -50,12 +50,12 @@ public:
     {
         const double right = drawSweepScale(m_canvas, quality, 0.0);
         const std::vector<SweepFigure>& figures = m_canvas.table.figures;
-        drawSweepTitle(m_canvas, figures[traffic].name, right - 12.0 - kLeft);
+        drawSweepTitle(m_canvas, figures[traffic].name, right - 12.0 - kFrontLeft);
         m_canvas.painter.setFont(plainFont(12));
         m_canvas.painter.setPen(theme().muted);
         m_canvas.painter.drawText(
             QRectF(0, 22, m_canvas.size.width(), 20), int(Qt::AlignLeft | Qt::AlignVCenter),
-            Words::tr("Ringed: no other setting is better in time, traffic and accuracy at once."));
+            FrontWords::tr("Ringed: no other setting is better in time, traffic and accuracy at once."));
         m_canvas.painter.drawText(QRectF(0, 20, m_canvas.size.width(), 20), int(Qt::AlignRight | Qt::AlignVCenter),
                                   figures[quality].name);
         grid();
@@ -91,7 +91,7 @@ private:
             painter.setPen(QPen(theme().grid, 1.0));
             painter.drawLine(QPointF(m_plot.left(), y), QPointF(m_plot.right(), y));
             painter.setPen(theme().muted);
-            painter.drawText(QRectF(0, y - 10, kLeft - 6, 20), int(Qt::AlignRight | Qt::AlignVCenter),
+            painter.drawText(QRectF(0, y - 10, kFrontLeft - 6, 20), int(Qt::AlignRight | Qt::AlignVCenter),
                              m_canvas.table.figures[traffic].text(tick));
         }
         for (const double tick : linearTicks(m_low[time], m_high[time], kTicks)) {

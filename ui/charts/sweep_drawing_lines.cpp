@@ -17,9 +17,9 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kLeft = 64.0;  // px around the plot
-constexpr double kTop = 30.0;
-constexpr double kFoot = 44.0;
+constexpr double kLinesLeft = 64.0;  // px around the plot
+constexpr double kLinesTop = 30.0;
+constexpr double kLinesFoot = 44.0;
 constexpr double kMostNames = 220.0;
 constexpr double kSample = 24.0;
 constexpr double kLabelGap = 18.0;
@@ -48,7 +48,8 @@ public:
         } else {
             names = 8.0;
         }
-        m_plot = QRectF(QPointF(kLeft, kTop), QPointF(canvas.size.width() - names, canvas.size.height() - kFoot));
+        m_plot = QRectF(QPointF(kLinesLeft, kLinesTop),
+                        QPointF(canvas.size.width() - names, canvas.size.height() - kLinesFoot));
     }
 
     SweepMarks draw()
@@ -120,7 +121,7 @@ private:
             painter.setPen(QPen(theme().grid, 1.0));
             painter.drawLine(QPointF(m_plot.left(), y(tick)), QPointF(m_plot.right(), y(tick)));
             painter.setPen(theme().muted);
-            painter.drawText(QRectF(0, y(tick) - 10, kLeft - 6, 20), int(Qt::AlignRight | Qt::AlignVCenter),
+            painter.drawText(QRectF(0, y(tick) - 10, kLinesLeft - 6, 20), int(Qt::AlignRight | Qt::AlignVCenter),
                              m_canvas.figure().text(tick));
         }
         double freeFrom = 0.0;

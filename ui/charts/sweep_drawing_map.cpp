@@ -14,15 +14,15 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kTop = 30.0;  // px
-constexpr double kFoot = 42.0;
+constexpr double kMapTop = 30.0;  // px
+constexpr double kMapFoot = 42.0;
 constexpr double kAxisName = 20.0;
-constexpr double kMostNames = 170.0;
+constexpr double kWidestNames = 170.0;
 constexpr double kWidest = 340.0;
 constexpr double kHighest = 160.0;
 constexpr double kGap = 2.0;
 
-struct Words {
+struct MapWords {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepMap)
 };
 
@@ -48,10 +48,10 @@ public:
         for (const QString& name : m_down.values) {
             names = std::max(names, metrics.horizontalAdvance(name));
         }
-        const double left = kAxisName + std::min(kMostNames, names) + 10.0;
+        const double left = kAxisName + std::min(kWidestNames, names) + 10.0;
         m_cell = {std::min(kWidest, (canvas.size.width() - left) / double(m_across.values.size())),
-                  std::min(kHighest, (canvas.size.height() - kTop - kFoot) / double(m_down.values.size()))};
-        m_area = {left, kTop, m_cell.width() * double(m_across.values.size()),
+                  std::min(kHighest, (canvas.size.height() - kMapTop - kMapFoot) / double(m_down.values.size()))};
+        m_area = {left, kMapTop, m_cell.width() * double(m_across.values.size()),
                   m_cell.height() * double(m_down.values.size())};
     }
 
@@ -100,8 +100,8 @@ private:
         painter.setFont(plainFont(value ? 15 : 12, value.has_value()));
         const std::optional<gossip::Spread>& some = shown.figures[std::size_t(m_canvas.choice.figure)];
         const QString text = value  ? m_canvas.figure().text(*value)
-                             : some ? Words::tr("%1 of %2 seeds").arg(some->count).arg(shown.runs)
-                                    : Words::tr("not reached");
+                             : some ? MapWords::tr("%1 of %2 seeds").arg(some->count).arg(shown.runs)
+                                    : MapWords::tr("not reached");
         const QFontMetricsF metrics(painter.font());
         if (metrics.horizontalAdvance(text) > cell.width() - 4.0 || metrics.height() > cell.height()) {
             return;  // under the pointer it can be read
@@ -112,7 +112,7 @@ private:
             painter.setFont(plainFont(12));
             painter.drawText(cell.adjusted(0, 0.45 * cell.height(), 0, 0), int(Qt::AlignCenter),
                              //: in the cell of the setting that is best by the goal
-                             Words::tr("best"));
+                             MapWords::tr("best"));
         }
     }
 

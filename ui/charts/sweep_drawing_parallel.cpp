@@ -15,13 +15,13 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kSide = 70.0;  // px around the uprights
-constexpr double kTop = 74.0;
-constexpr double kFoot = 30.0;
+constexpr double kParallelTop = 74.0;
+constexpr double kParallelFoot = 30.0;
 constexpr double kReach = 8.0;
 constexpr int kMostFigures = 3;
 constexpr double kTickGap = 16.0;
 
-struct Words {
+struct ParallelWords {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepParallel)
 };
 
@@ -36,13 +36,14 @@ public:
             m_ranges[std::size_t(figure)] = sweepRange(canvas.table, figure);
         }
         m_uprights = int(canvas.table.axes.size()) + m_figures;
-        m_plot = QRectF(QPointF(kSide, kTop), QPointF(canvas.size.width() - kSide, canvas.size.height() - kFoot));
+        m_plot = QRectF(QPointF(kSide, kParallelTop),
+                        QPointF(canvas.size.width() - kSide, canvas.size.height() - kParallelFoot));
     }
 
     SweepMarks draw()
     {
         const double right = drawSweepScale(m_canvas, m_canvas.choice.figure, 0.0);
-        drawSweepTitle(m_canvas, Words::tr("Colour: %1").arg(m_canvas.figure().name), right - 12.0);
+        drawSweepTitle(m_canvas, ParallelWords::tr("Colour: %1").arg(m_canvas.figure().name), right - 12.0);
         SweepMarks marks;
         for (std::size_t i = 0; i < m_canvas.table.points.size(); ++i) {
             marks.push_back(line(int(i)));
@@ -75,7 +76,7 @@ private:
         painter.setPen(theme().ink);
         const double room = m_plot.width() / std::max(1, m_uprights - 1) - 10.0;
         const double width = std::min(room, 2.0 * kSide - 4.0);
-        painter.drawText(QRectF(x(number) - width / 2, kTop - 46, width, 40),
+        painter.drawText(QRectF(x(number) - width / 2, kParallelTop - 46, width, 40),
                          int(Qt::AlignHCenter | Qt::AlignBottom) | int(Qt::TextWordWrap), name);
         painter.setFont(plainFont(11));
         painter.setPen(theme().muted);
@@ -119,7 +120,7 @@ private:
             }
         } else {
             m_canvas.painter.drawText(QRectF(x(number) - kSide, m_plot.bottom() + 6, 2 * kSide, 18),
-                                      int(Qt::AlignCenter), Words::tr("not reached"));
+                                      int(Qt::AlignCenter), ParallelWords::tr("not reached"));
         }
     }
 

@@ -21,7 +21,7 @@ constexpr double kLeft = 44.0;  // px around the plot
 constexpr double kTop = 30.0;
 constexpr double kRight = 16.0;
 constexpr double kBottom = 40.0;
-constexpr double kMargin = 6.0;
+constexpr double kChartMargin = 6.0;
 constexpr double kDot = 6.0;
 constexpr std::array kPercents{0, 1, 5, 10, 25, 50, 100};
 
@@ -126,7 +126,7 @@ void ThresholdChart::drawAxes(QPainter& painter) const
         painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom()));
         painter.setPen(theme().muted);
         const QString text = QLocale().toString(percent);
-        painter.drawText(QRectF(0, y - 10, kLeft - kMargin, 20), int(Qt::AlignRight | Qt::AlignVCenter), text);
+        painter.drawText(QRectF(0, y - 10, kLeft - kChartMargin, 20), int(Qt::AlignRight | Qt::AlignVCenter), text);
         painter.drawText(QRectF(x - 30, area.bottom() + 3, 60, 16), int(Qt::AlignHCenter | Qt::AlignTop), text);
     }
     painter.drawText(QRectF(area.left(), area.bottom() + 19, area.width(), 18), int(Qt::AlignRight | Qt::AlignVCenter),
@@ -134,7 +134,7 @@ void ThresholdChart::drawAxes(QPainter& painter) const
     painter.setPen(theme().ink);
     painter.setFont(plainFont(13, true));
     const int tested = m_inspection ? int(m_inspection->test.defects + m_inspection->test.good) : 0;
-    painter.drawText(QRectF(kMargin, 2, area.right(), 20), int(Qt::AlignLeft | Qt::AlignVCenter),
+    painter.drawText(QRectF(kChartMargin, 2, area.right(), 20), int(Qt::AlignLeft | Qt::AlignVCenter),
                      picturesText(tr("Missed defects [%]"), tested));
 }
 

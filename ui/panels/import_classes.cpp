@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/import_classes.h"
 
+#include "ui/look/button.h"
 #include "ui/look/theme.h"
 #include "ui/panels/import_merging.h"
 #include "ui/panels/label_and_panel.h"
@@ -102,13 +103,6 @@ private:
     const ImportClassModel* m_model;
 };
 
-QPushButton* button(const char* name, QWidget* parent)
-{
-    auto* made = new QPushButton(parent);
-    made->setObjectName(QLatin1String(name));
-    return made;
-}
-
 }  // namespace
 
 ImportClasses::ImportClasses(QWidget* parent)
@@ -117,10 +111,10 @@ ImportClasses::ImportClasses(QWidget* parent)
       m_view(new QTreeView(this)),
       m_title(label(QStringLiteral("title"), this)),
       m_legend(label(QStringLiteral("muted"), this)),
-      m_merge(button("importMerge", this)),
-      m_apart(button("importApart", this)),
-      m_okOrNot(button("importOkOrNot", this)),
-      m_pictures(button("importPictures", this))
+      m_merge(namedButton("importMerge", this)),
+      m_apart(namedButton("importApart", this)),
+      m_okOrNot(namedButton("importOkOrNot", this)),
+      m_pictures(namedButton("importPictures", this))
 {
     setProperty("role", QStringLiteral("panel"));
     m_view->setObjectName(QStringLiteral("importClasses"));

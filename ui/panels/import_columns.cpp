@@ -2,6 +2,7 @@
 #include "ui/panels/import_columns.h"
 
 #include "ui/bridge/messages.h"
+#include "ui/look/button.h"
 #include "ui/look/theme.h"
 #include "ui/panels/import_fields.h"
 #include "ui/panels/label_and_panel.h"
@@ -28,13 +29,6 @@ constexpr Px kRow(22);
 constexpr Px kLeastColumn(84);
 constexpr Px kWidestColumn(170);
 constexpr int kRowsSeen = 8;  ///< with what stands above the file's own; more scroll
-
-QPushButton* button(const char* name, QWidget* parent)
-{
-    auto* made = new QPushButton(parent);
-    made->setObjectName(QLatin1String(name));
-    return made;
-}
 
 }  // namespace
 
@@ -165,12 +159,12 @@ ImportColumns::ImportColumns(ImportSession* session, QWidget* parent)
       m_model(new ImportColumnModel(this)),
       m_title(label(QStringLiteral("title"), this)),
       m_read(label(QStringLiteral("muted"), this)),
-      m_change(button("importReading", this)),
+      m_change(namedButton("importReading", this)),
       m_view(new QTableView(this)),
-      m_label(button("importLabel", this)),
-      m_group(button("importGroup", this)),
-      m_leaveOut(button("importColumnOut", this)),
-      m_use(button("importColumnIn", this)),
+      m_label(namedButton("importLabel", this)),
+      m_group(namedButton("importGroup", this)),
+      m_leaveOut(namedButton("importColumnOut", this)),
+      m_use(namedButton("importColumnIn", this)),
       m_reading(new ImportFields({"dataset.import.encoding", "dataset.import.separator", "dataset.import.decimal",
                                   "dataset.import.header", "dataset.import.missing"},
                                  QBoxLayout::TopToBottom, this))

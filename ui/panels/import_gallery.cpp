@@ -18,9 +18,9 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kPicture(80);  // px a side
-constexpr Px kWidth(92);    // of a cell
-constexpr Px kHeight(120);  // with its two lines of text
+constexpr Px kCellPicture(80);  // px a side
+constexpr Px kCellWidth(92);    // of a cell
+constexpr Px kCellHeight(120);  // with its two lines of text
 constexpr Px kLine(15);
 constexpr int kKept = 1000;  // pictures; more than any screen shows
 
@@ -67,7 +67,7 @@ std::vector<std::size_t> ImportGallery::chosen() const
 
 int ImportGallery::columns() const
 {
-    const int fit = std::max(1, int(viewport()->width() / kWidth));
+    const int fit = std::max(1, int(viewport()->width() / kCellWidth));
     return m_pairs ? std::max(2, fit / 2 * 2) : fit;
 }
 
@@ -78,10 +78,10 @@ int ImportGallery::rows() const
 
 void ImportGallery::layOut()
 {
-    const int height = int(std::ceil(rows() * kHeight));
+    const int height = int(std::ceil(rows() * kCellHeight));
     verticalScrollBar()->setRange(0, std::max(0, height - viewport()->height()));
     verticalScrollBar()->setPageStep(viewport()->height());
-    verticalScrollBar()->setSingleStep(int(kHeight / 3));
+    verticalScrollBar()->setSingleStep(int(kCellHeight / 3));
 }
 
 void ImportGallery::resizeEvent(QResizeEvent* event)
@@ -92,13 +92,14 @@ void ImportGallery::resizeEvent(QResizeEvent* event)
 
 QRectF ImportGallery::cell(int index) const
 {
-    return {index % columns() * kWidth, index / columns() * kHeight - verticalScrollBar()->value(), kWidth, kHeight};
+    return {index % columns() * kCellWidth, index / columns() * kCellHeight - verticalScrollBar()->value(), kCellWidth,
+            kCellHeight};
 }
 
 int ImportGallery::indexAt(const QPoint& position) const
 {
-    const int column = int(position.x() / kWidth);
-    const int row = int((position.y() + verticalScrollBar()->value()) / kHeight);
+    const int column = int(position.x() / kCellWidth);
+    const int row = int((position.y() + verticalScrollBar()->value()) / kCellHeight);
     const int index = row * columns() + column;
     return column < columns() && index < int(m_samples.size()) ? index : -1;
 }
@@ -117,7 +118,7 @@ void ImportGallery::paintEvent(QPaintEvent*)
 {
     QPainter painter(viewport());
     painter.setFont(uiFont(11));
-    const int first = int(verticalScrollBar()->value() / kHeight) * columns();
+    const int first = int(verticalScrollBar()->value() / kCellHeight) * columns();
     for (int index = first; index < int(m_samples.size()) && cell(index).top() < viewport()->height(); ++index) {
         paintCell(painter, index);
     }
@@ -129,7 +130,8 @@ void ImportGallery::paintCell(QPainter& painter, int index) const
     const QRectF area = cell(index);
     if (m_pairs && index % 2 == 0) {
         painter.setPen(QPen(theme().border, 1.0));
-        painter.drawRoundedRect(QRectF(area.topLeft(), QSizeF(2 * kWidth, kHeight)).adjusted(1, 1, -3, -4), 5, 5);
+        painter.drawRoundedRect(QRectF(area.topLeft(), QSizeF(2 * kCellWidth, kCellHeight)).adjusted(1, 1, -3, -4), 5,
+                                5);
     }
     const QRectF inner = area.adjusted(3, 3, -5, -6);
     if (m_chosen.contains(index)) {
@@ -140,7 +142,7 @@ void ImportGallery::paintCell(QPainter& painter, int index) const
         painter.setPen(QPen(theme().primary, 1.0, Qt::DashLine));
         painter.drawRect(inner);
     }
-    const QRectF frame(area.center().x() - kPicture / 2 - 1, area.top() + 5, kPicture, kPicture - 4);
+    const QRectF frame(area.center().x() - kCellPicture / 2 - 1, area.top() + 5, kCellPicture, kCellPicture - 4);
     if (const QImage image = imageOf(sample); !image.isNull()) {
         const QSizeF size = QSizeF(image.size()).scaled(frame.size(), Qt::KeepAspectRatio);
         painter.drawImage(QRectF(frame.center() - QPointF(size.width(), size.height()) / 2, size), image);
@@ -150,7 +152,7 @@ void ImportGallery::paintCell(QPainter& painter, int index) const
         painter.drawText(frame, int(Qt::AlignCenter) | Qt::TextWordWrap, partText(gossip::datasets::Part::leftOut));
     }
     const QFontMetricsF metrics(painter.font());
-    QRectF line(area.left() + 4, frame.bottom() + 2, kWidth - 10, kLine);
+    QRectF line(area.left() + 4, frame.bottom() + 2, kCellWidth - 10, kLine);
     painter.setPen(theme().ink);
     painter.drawText(line, int(Qt::AlignCenter),
                      metrics.elidedText(classOf(m_found->report, sample), Qt::ElideRight, line.width()));
@@ -207,7 +209,7 @@ void ImportGallery::mousePressEvent(QMouseEvent* event)
 
 void ImportGallery::keyPressEvent(QKeyEvent* event)
 {
-    const int page = std::max(1, int(viewport()->height() / kHeight)) * columns();
+    const int page = std::max(1, int(viewport()->height() / kCellHeight)) * columns();
     const std::pair<int, int> moves[] = {{Qt::Key_Left, -1},         {Qt::Key_Right, 1},
                                          {Qt::Key_Up, -columns()},   {Qt::Key_Down, columns()},
                                          {Qt::Key_PageUp, -page},    {Qt::Key_PageDown, page},

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/panels/import_notice.h"
 
+#include "ui/look/button.h"
 #include "ui/look/theme.h"
 #include "ui/models/words.h"
 #include "ui/panels/label_and_panel.h"
@@ -18,16 +19,9 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kWidth(620);
+constexpr Px kNoticeWidth(620);
 constexpr Px kProgressWidth(360);
 constexpr int kSteps = 1000;
-
-QPushButton* button(const char* name, QWidget* parent)
-{
-    auto* made = new QPushButton(parent);
-    made->setObjectName(QLatin1String(name));
-    return made;
-}
 
 }  // namespace
 
@@ -37,11 +31,11 @@ ImportNotice::ImportNotice(ImportSession* session, QWidget* parent)
       m_title(label(QStringLiteral("title"), this)),
       m_text(label(QStringLiteral("muted"), this)),
       m_progress(new QProgressBar(this)),
-      m_folder(button("importFolder", this)),
-      m_file(button("importFile", this)),
-      m_find(button("importFindAgain", this)),
-      m_again(button("importLookAgain", this)),
-      m_cancel(button("importCancel", this))
+      m_folder(namedButton("importFolder", this)),
+      m_file(namedButton("importFile", this)),
+      m_find(namedButton("importFindAgain", this)),
+      m_again(namedButton("importLookAgain", this)),
+      m_cancel(namedButton("importCancel", this))
 {
     for (QLabel* text : {m_title, m_text}) {
         text->setAlignment(Qt::AlignCenter);
@@ -136,8 +130,8 @@ QString ImportNotice::leftText(const ImportSession& session, double share)
 void ImportNotice::retranslate()
 {
     m_title->setFont(uiFont(16, true));
-    m_title->setFixedWidth(kWidth.whole());
-    m_text->setFixedWidth(kWidth.whole());
+    m_title->setFixedWidth(kNoticeWidth.whole());
+    m_text->setFixedWidth(kNoticeWidth.whole());
     m_progress->setFixedWidth(kProgressWidth.whole());
     m_progress->setAccessibleName(tr("Progress of looking"));
     m_folder->setText(tr("Choose a folder…"));

@@ -3,6 +3,7 @@
 
 #include "ui/bridge/dataset_loader.h"
 #include "ui/bridge/messages.h"
+#include "ui/look/button.h"
 #include "ui/look/role.h"
 #include "ui/look/theme.h"
 #include "ui/models/words.h"
@@ -46,13 +47,6 @@ constexpr Px kSmallProgress(120);
 constexpr int kProgressSteps = 1000;
 constexpr int kSizesNamed = 2;
 
-QPushButton* button(const char* name, QWidget* parent)
-{
-    auto* made = new QPushButton(parent);
-    made->setObjectName(QLatin1String(name));
-    return made;
-}
-
 QProgressBar* progressBar(QWidget* parent)
 {
     auto* made = new QProgressBar(parent);
@@ -81,7 +75,7 @@ ImportPage::ImportPage(Lab* lab, ImportSession* session, QWidget* parent)
 
 QPushButton* ImportPage::makeBack(QWidget* parent)
 {
-    QPushButton* back = button("importToForm", parent);
+    QPushButton* back = namedButton("importToForm", parent);
     back->setProperty("role", QStringLiteral("quiet"));
     connect(back, &QPushButton::clicked, this, [this] {
         m_leads = m_leads && m_session->found() != nullptr;  // who does not wait for them wants something else
@@ -113,15 +107,15 @@ QWidget* ImportPage::makeHead()
     for (QLabel* text : {m_title, m_place}) {
         text->setTextFormat(Qt::PlainText);
     }
-    m_other = button("importOther", head);
+    m_other = namedButton("importOther", head);
     m_other->setProperty("role", QStringLiteral("menu"));
     m_otherMenu = new QMenu(m_other);
     m_other->setMenu(m_otherMenu);
-    m_where = button("importWhere", head);
+    m_where = namedButton("importWhere", head);
     m_again = new QWidget(head);
     m_againText = label(QStringLiteral("muted"), m_again);
     m_againProgress = progressBar(m_again);
-    m_againCancel = button("importCancel", m_again);
+    m_againCancel = namedButton("importCancel", m_again);
     auto* again = new QHBoxLayout(m_again);
     again->setContentsMargins(0, 0, 0, 0);
     again->addWidget(m_againText, 1);

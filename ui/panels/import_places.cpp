@@ -27,7 +27,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kRow(22);
+constexpr Px kPlaceRow(22);
 constexpr Px kSearch(200);
 constexpr Px kColumn(120);
 constexpr Px kReason(300);
@@ -273,8 +273,8 @@ void ImportPlaces::keyPressEvent(QKeyEvent* event)
 void ImportPlaces::dress()
 {
     m_find->setFixedWidth(kSearch.whole());
-    m_view->verticalHeader()->setMinimumSectionSize(kRow.whole());
-    m_view->verticalHeader()->setDefaultSectionSize(kRow.whole());
+    m_view->verticalHeader()->setMinimumSectionSize(kPlaceRow.whole());
+    m_view->verticalHeader()->setDefaultSectionSize(kPlaceRow.whole());
     for (const int column : {ImportPlacesModel::Class, ImportPlacesModel::Plant, ImportPlacesModel::Place}) {
         m_view->setColumnWidth(column, kColumn.whole());
     }

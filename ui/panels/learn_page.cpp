@@ -23,7 +23,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kWidth(960);  // longer lines are hard to read
+constexpr Px kPageWidth(960);  // longer lines are hard to read
 
 /// How long a pupil takes, who reads and guesses for half a minute at each step.
 int minutesOf(const gossip::Lesson& lesson)
@@ -205,7 +205,7 @@ void LearnPage::changeEvent(QEvent* event)
 
 void LearnPage::retranslate()
 {
-    m_middle->setMaximumWidth(kWidth.whole());
+    m_middle->setMaximumWidth(kPageWidth.whole());
     m_title->setFont(uiFont(20, true));
     m_text->setFont(uiFont(14));
     m_own->setFont(uiFont(12));

@@ -26,8 +26,8 @@ namespace {
 
 constexpr int kPerPage = 24;
 constexpr Px kPicture(64);
-constexpr Px kWidth(94);  // of a picture and what stands below it
-constexpr Px kHeight(122);
+constexpr Px kMistakeWidth(94);  // of a picture and what stands below it
+constexpr Px kMistakeHeight(122);
 
 QIcon iconOf(const gossip::Dataset& data, std::size_t picture)
 {
@@ -109,7 +109,7 @@ void MistakesPanel::showPage(int page)
     m_pictures->setIconSize({kPicture.whole(), kPicture.whole()});
     m_pictures->setViewMode(isTable(m_data) ? QListView::ListMode : QListView::IconMode);
     m_pictures->setWordWrap(isTable(m_data));
-    m_pictures->setGridSize(isTable(m_data) ? QSize() : QSize(kWidth.whole(), kHeight.whole()));
+    m_pictures->setGridSize(isTable(m_data) ? QSize() : QSize(kMistakeWidth.whole(), kMistakeHeight.whole()));
     m_pictures->setFont(uiFont(11));
     const std::size_t first = std::size_t(page) * kPerPage;
     for (std::size_t i = first; i < std::min(first + kPerPage, m_mistakes.size()); ++i) {

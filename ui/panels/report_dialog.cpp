@@ -30,7 +30,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr std::chrono::seconds kPatience{1};
-constexpr int kWidth = 420;
+constexpr int kDialogWidth = 420;
 
 /// None where nothing was learnt from pictures.
 gossip::Result<gossip::report::Pictures> picturesOf(const ReportSource& source)
@@ -87,7 +87,7 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Report"));
-    setMinimumWidth(kWidth);
+    setMinimumWidth(kDialogWidth);
     m_language->setObjectName(QStringLiteral("reportLanguage"));
     m_kind->setObjectName(QStringLiteral("reportKind"));
     m_pictures->setObjectName(QStringLiteral("reportPictures"));

@@ -24,7 +24,7 @@ namespace {
 
 constexpr int kDescriptionRole = Qt::UserRole;
 constexpr int kEntryRole = Qt::UserRole + 1;  // -1: a group's heading
-constexpr int kMargin = 10;                   // px
+constexpr int kListMargin = 10;               // px
 constexpr Px kHeadingHeight(28);
 
 /// The shipped ones, in the order in which a newcomer should try them.
@@ -57,7 +57,7 @@ public:
         painter->setPen(QPen(isChosen || stands ? theme().primary : theme().grid, isChosen ? 2.0 : 1.0));
         painter->setBrush(theme().panel);
         painter->drawRoundedRect(card, 6, 6);
-        const QRect inner = card.toRect().adjusted(kMargin, kPadding, -kMargin, -kPadding);
+        const QRect inner = card.toRect().adjusted(kListMargin, kPadding, -kListMargin, -kPadding);
         painter->setPen(theme().ink);
         painter->setFont(uiFont(13, isChosen));
         painter->drawText(inner, Qt::TextWordWrap, title);
@@ -77,7 +77,7 @@ public:
             return {0, kHeadingHeight.whole()};
         }
         const auto* list = qobject_cast<const QListWidget*>(option.widget);
-        const int width = (list != nullptr ? list->viewport()->width() : 220) - 2 * kMargin - 3;
+        const int width = (list != nullptr ? list->viewport()->width() : 220) - 2 * kListMargin - 3;
         const bool isChosen = list != nullptr && list->selectionModel()->isSelected(index);
         const QString description = isChosen ? index.data(kDescriptionRole).toString() : QString();
         const int below = description.isEmpty() ? 0 : textHeight(description, uiFont(12), width) + kGap;

@@ -14,12 +14,12 @@ namespace {
 
 namespace rep = gossip::report;
 
-constexpr double kStrip = 11.0;   // a row of disturbances' names
-constexpr double kFoot = 24.0;    // axis
-constexpr double kSample = 14.0;  // of a line, before its name
+constexpr double kStrip = 11.0;       // a row of disturbances' names
+constexpr double kFoot = 24.0;        // axis
+constexpr double kLineSample = 14.0;  // of a line, before its name
 constexpr double kLabelGap = 11.0;
 constexpr double kWidestLabels = 0.34;  // of the figure
-constexpr int kTicks = 6;
+constexpr int kLineTicks = 6;
 
 /// A line's name and where it ends.
 struct EndLabel {
@@ -42,8 +42,8 @@ public:
         for (const rep::Line& line : figure.lines) {
             labels = std::max(labels, widthOf(language.text(line.name), kFigureText));
         }
-        const double right = std::min(labels + kSample + 12.0, kWidestLabels * place.width());
-        m_labelWidth = right - kSample - 11.0;
+        const double right = std::min(labels + kLineSample + 12.0, kWidestLabels * place.width());
+        m_labelWidth = right - kLineSample - 11.0;
         m_plot = place.adjusted(axisWidth(), 11.0 + kStrip * double(m_rows), -right, -kFoot);
     }
 
@@ -118,7 +118,7 @@ private:
         const Lettering small{kFigureText - 0.5, QStringLiteral("muted")};
         Lettering left = small;
         left.side = Qt::AlignRight;
-        for (const double tick : linearTicks(0.0, m_high, kTicks)) {
+        for (const double tick : linearTicks(0.0, m_high, kLineTicks)) {
             m_canvas.line({{m_plot.left(), y(tick)}, {m_plot.right(), y(tick)}},
                           {tick == 0.0 ? QStringLiteral("border") : QStringLiteral("grid"), 0.5});
             const QString text = m_figure.y.isShare ? QString::number(std::lround(100.0 * tick)) + QLatin1String(" %")
@@ -127,7 +127,7 @@ private:
         }
         Lettering below = small;
         below.side = Qt::AlignHCenter;
-        for (const double tick : linearTicks(0.0, m_last, kTicks)) {
+        for (const double tick : linearTicks(0.0, m_last, kLineTicks)) {
             m_canvas.line({{x(tick), m_plot.bottom()}, {x(tick), m_plot.bottom() + 2.5}},
                           {QStringLiteral("border"), 0.5});
             m_canvas.text({x(tick), m_plot.bottom() + 10.0}, QString::number(tick), below);
@@ -184,8 +184,8 @@ private:
                 m_canvas.line({label.end + QPointF(1.5, 0.0), {left - 1.0, places[i]}},
                               {QStringLiteral("border"), 0.4});
             }
-            m_canvas.line({{left, places[i]}, {left + kSample, places[i]}}, label.stroke);
-            m_canvas.text({left + kSample + 3.0, places[i] + 2.6}, fitting(label.text, kFigureText, m_labelWidth),
+            m_canvas.line({{left, places[i]}, {left + kLineSample, places[i]}}, label.stroke);
+            m_canvas.text({left + kLineSample + 3.0, places[i] + 2.6}, fitting(label.text, kFigureText, m_labelWidth),
                           {kFigureText});
         }
     }

@@ -12,12 +12,12 @@ namespace {
 
 namespace rep = gossip::report;
 
-constexpr double kText = 8.5;
+constexpr double kTableText = 8.5;
 constexpr double kHeadText = 7.5;
 constexpr double kBetweenMany = 8.0;
 constexpr std::size_t kMany = 6;
-constexpr std::size_t kShort = 10;      // rows
-constexpr double kBetween = 12.0;       // columns
+constexpr std::size_t kShort = 10;  // rows
+constexpr double kColumnGap = 12.0;
 constexpr double kPadding = 3.6;        // above and below a row's text
 constexpr double kSample = 16.0;        // of a method's line, before its name
 constexpr double kLeastJapanese = 5.0;  // letters that a column holds without looking torn
@@ -57,11 +57,11 @@ SetTable columnsOf(const rep::Table& table, double width, const ReportLanguage& 
     for (std::size_t column = 0; column < columns; ++column) {
         measure(column, language.text(table.columns[column].title), kHeadText, 0.0);
         for (const rep::Table::Row& row : table.rows) {
-            measure(column, language.text(row.cells[column]), kText,
+            measure(column, language.text(row.cells[column]), kTableText,
                     column == 0 && set.hasSamples ? kSample + 5.0 : 0.0);
         }
     }
-    const double between = columns > kMany ? kBetweenMany : kBetween;
+    const double between = columns > kMany ? kBetweenMany : kColumnGap;
     const double room = width - between * double(columns - 1);
     const double sumLeast = std::accumulate(least.begin(), least.end(), 0.0);
     const double sumNatural = std::accumulate(natural.begin(), natural.end(), 0.0);
@@ -131,11 +131,11 @@ std::vector<Piece> tablePieces(const rep::Table& table, double width, const Repo
             texts << language.text(cell);
         }
         const double indent = set.hasSamples ? kSample + 5.0 : 0.0;
-        const SetRow row = rowOf(table, set, texts, {.size = kText, .leading = 1.4}, indent);
+        const SetRow row = rowOf(table, set, texts, {.size = kTableText, .leading = 1.4}, indent);
         const auto draw = [row, set, width, indent, tone = each.tone, dashes = each.dashes](const QRectF& place,
                                                                                             Paper& paper) {
             if (tone) {
-                const double middle = place.top() + kPadding + 0.58 * kText;
+                const double middle = place.top() + kPadding + 0.58 * kTableText;
                 paper.line({{place.left(), middle}, {place.left() + kSample, middle}}, strokeOf(*tone, dashes));
             }
             drawRow(row, set, place, indent, false, paper);

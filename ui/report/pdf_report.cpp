@@ -30,7 +30,7 @@ constexpr QSizeF kPage(595.28, 841.89);  // A4
 constexpr double kSide = 54.0;
 constexpr double kTop = 62.0;
 constexpr double kBottom = 58.0;
-constexpr double kWidth = kPage.width() - 2.0 * kSide;
+constexpr double kPaperWidth = kPage.width() - 2.0 * kSide;
 constexpr double kHeight = kPage.height() - kTop - kBottom;
 constexpr double kBetweenFigures = 22.0;
 constexpr double kBullet = 11.0;
@@ -95,7 +95,7 @@ private:
     void addText(const QString& text, const SetText::Style& style, double gap, bool staysWithNext = false,
                  double indent = 0.0)
     {
-        const SetText set(text, kWidth - indent, style);
+        const SetText set(text, kPaperWidth - indent, style);
         m_pieces.push_back({.height = set.height(),
                             .gap = gap,
                             .staysWithNext = staysWithNext,
@@ -111,7 +111,7 @@ private:
         if (count == 0) {
             return;
         }
-        const double width = kWidth / double(count);
+        const double width = kPaperWidth / double(count);
         std::vector<SetText> texts;
         double noteHeight = 0.0;
         for (const rep::Fact& fact : m_document.facts) {
@@ -179,7 +179,7 @@ private:
     /// On a ground of its own, with a bar at its left.
     void addFramed(const QString& text, const SetText::Style& style, const QString& colour)
     {
-        const SetText set(text, kWidth - 24.0, style);
+        const SetText set(text, kPaperWidth - 24.0, style);
         m_pieces.push_back(
             {.height = set.height() + 15.0, .gap = 10.0, .draw = [set, colour](const QRectF& place, Paper& paper) {
                  paper.box(place, QStringLiteral("background"));
@@ -193,7 +193,7 @@ private:
         if (!table.title.text.empty()) {
             addText(m_language.text(table.title), {.size = 9.0, .isBold = true}, 16.0, true);
         }
-        for (Piece& piece : tablePieces(table, kWidth, m_language)) {
+        for (Piece& piece : tablePieces(table, kPaperWidth, m_language)) {
             m_pieces.push_back(std::move(piece));
         }
         if (!table.note.text.empty()) {
@@ -205,7 +205,7 @@ private:
     void add(const rep::Figures& figures)
     {
         const std::size_t abreast = figures.figures.size() == 1 ? 1 : 2;
-        const double width = (kWidth - kBetweenFigures * double(abreast - 1)) / double(abreast);
+        const double width = (kPaperWidth - kBetweenFigures * double(abreast - 1)) / double(abreast);
         for (std::size_t first = 0; first < figures.figures.size(); first += abreast) {
             const std::size_t end = std::min(first + abreast, figures.figures.size());
             FigureHeight height;
@@ -234,7 +234,7 @@ private:
     void add(const rep::Pictures& pictures)
     {
         addText(m_language.text(pictures.title), {.size = 9.0, .isBold = true}, 16.0, true);
-        for (Piece& piece : picturePieces(pictures, kWidth, m_language)) {
+        for (Piece& piece : picturePieces(pictures, kPaperWidth, m_language)) {
             m_pieces.push_back(std::move(piece));
         }
     }
@@ -252,7 +252,7 @@ void drawFrame(const rep::Document& document, const ReportLanguage& language, in
     right.side = Qt::AlignRight;
     const double end = kPage.width() - kSide;
     if (page > 1) {
-        paper.text({kSide, 36.0}, fitting(language.text(document.title), small.size, 0.7 * kWidth), small);
+        paper.text({kSide, 36.0}, fitting(language.text(document.title), small.size, 0.7 * kPaperWidth), small);
         paper.text({end, 36.0}, QStringLiteral("Gossip Lab"), right);
         paper.line({{kSide, 42.0}, {end, 42.0}}, {QStringLiteral("grid"), 0.5});
     }
@@ -295,10 +295,10 @@ QByteArray pdfOf(const rep::Document& document, const ReportLanguage& language, 
                 bookmarks.push_back({placed.piece->bookmark, int(page), kPage.height() - top + 8.0});
             }
             if (placed.hasHead) {
-                placed.piece->head(QRectF(kSide, top - placed.piece->headHeight, kWidth, placed.piece->headHeight),
+                placed.piece->head(QRectF(kSide, top - placed.piece->headHeight, kPaperWidth, placed.piece->headHeight),
                                    paper);
             }
-            placed.piece->draw(QRectF(kSide, top, kWidth, placed.height), paper);
+            placed.piece->draw(QRectF(kSide, top, kPaperWidth, placed.height), paper);
         }
     }
     return painter.end() ? withOutline(pdf, bookmarks, language.code()) : QByteArray();

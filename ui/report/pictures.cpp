@@ -10,9 +10,9 @@ namespace gossip::ui {
 namespace {
 
 constexpr std::size_t kAbreast = 6;
-constexpr double kBetween = 12.0;
+constexpr double kBetweenPictures = 12.0;
 constexpr double kCaption = 34.0;
-constexpr double kText = 7.0;
+constexpr double kCaptionSize = 7.0;
 
 }  // namespace
 
@@ -36,7 +36,7 @@ QImage imageOf(const gossip::report::Pictures& pictures, std::size_t number)
 
 std::vector<Piece> picturePieces(const gossip::report::Pictures& pictures, double width, const ReportLanguage& language)
 {
-    const double side = (width - kBetween * double(kAbreast - 1)) / double(kAbreast);
+    const double side = (width - kBetweenPictures * double(kAbreast - 1)) / double(kAbreast);
     std::vector<Piece> pieces;
     for (std::size_t first = 0; first < pictures.pictures.size(); first += kAbreast) {
         const auto draw = [&pictures, &language, first, side](const QRectF& place, Paper& paper) {
@@ -44,13 +44,13 @@ std::vector<Piece> picturePieces(const gossip::report::Pictures& pictures, doubl
             for (std::size_t i = first; i < end; ++i) {
                 const QImage image = imageOf(pictures, i);
                 const double scale = side / double(std::max(image.width(), image.height()));
-                const QPointF corner(place.left() + double(i - first) * (side + kBetween), place.top());
+                const QPointF corner(place.left() + double(i - first) * (side + kBetweenPictures), place.top());
                 paper.painter().drawImage(QRectF(kUnits * corner, kUnits * scale * QSizeF(image.size())), image);
                 SetText(language.text(pictures.pictures[i].truth), side,
-                        {.size = kText, .isBold = true, .leading = 1.3})
+                        {.size = kCaptionSize, .isBold = true, .leading = 1.3})
                     .draw(corner + QPointF(0.0, side + 4.0), paper);
                 SetText(language.text(pictures.pictures[i].taken), side,
-                        {.size = kText, .colour = QStringLiteral("muted"), .leading = 1.3})
+                        {.size = kCaptionSize, .colour = QStringLiteral("muted"), .leading = 1.3})
                     .draw(corner + QPointF(0.0, side + 14.0), paper);
             }
         };

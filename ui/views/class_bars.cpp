@@ -13,7 +13,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kRow(17);  // px
+constexpr Px kClassRow(17);  // px
 constexpr Px kName(88);
 constexpr Px kCount(48);
 
@@ -58,7 +58,7 @@ QString ClassBars::text() const
 
 QSize ClassBars::sizeHint() const
 {
-    return {220, int(kRow * double(m_bars.size() + (m_left > 0 ? 1 : 0)))};
+    return {220, int(kClassRow * double(m_bars.size() + (m_left > 0 ? 1 : 0)))};
 }
 
 void ClassBars::paintEvent(QPaintEvent*)
@@ -71,19 +71,19 @@ void ClassBars::paintEvent(QPaintEvent*)
     double y = 0.0;
     for (const Bar& bar : m_bars) {
         painter.setPen(bar.count > 0 ? theme().ink : theme().muted);
-        painter.drawText(QRectF(0, y, kName - 6, kRow), int(Qt::AlignRight | Qt::AlignVCenter),
+        painter.drawText(QRectF(0, y, kName - 6, kClassRow), int(Qt::AlignRight | Qt::AlignVCenter),
                          metrics.elidedText(bar.name, Qt::ElideRight, kName - 6));
         const double length = m_most > 0 ? room * double(bar.count) / double(m_most) : 0.0;
-        painter.fillRect(QRectF(kName, y + 3, room, kRow - 6), theme().background);
-        painter.fillRect(QRectF(kName, y + 3, length, kRow - 6), theme().gauge);
-        painter.fillRect(QRectF(kName, y + 3, 1, kRow - 6), theme().border);
-        painter.drawText(QRectF(width() - kCount, y, kCount, kRow), int(Qt::AlignRight | Qt::AlignVCenter),
+        painter.fillRect(QRectF(kName, y + 3, room, kClassRow - 6), theme().background);
+        painter.fillRect(QRectF(kName, y + 3, length, kClassRow - 6), theme().gauge);
+        painter.fillRect(QRectF(kName, y + 3, 1, kClassRow - 6), theme().border);
+        painter.drawText(QRectF(width() - kCount, y, kCount, kClassRow), int(Qt::AlignRight | Qt::AlignVCenter),
                          QLocale().toString(bar.count));
-        y += kRow;
+        y += kClassRow;
     }
     painter.setPen(theme().muted);
     if (m_left > 0) {
-        painter.drawText(QRectF(0, y, width(), kRow), int(Qt::AlignRight | Qt::AlignVCenter),
+        painter.drawText(QRectF(0, y, width(), kClassRow), int(Qt::AlignRight | Qt::AlignVCenter),
                          tr("%n further classes", nullptr, m_left) + QStringLiteral("  ") +
                              QLocale().toString(m_leftPictures));
     }

@@ -27,7 +27,7 @@ using gossip::WorkerState;
 constexpr int kFrameMs = 16;    // 60 frames a second
 constexpr int kCrowd = 64;      // nodes beyond which half as many frames are as smooth
 constexpr double kHead = 30.0;  // px: title and note
-constexpr double kMargin = 12.0;
+constexpr double kMapMargin = 12.0;
 constexpr Px kSignsButton(24);
 constexpr double kNameHeight = 24.0;  // below the outline, ring included
 
@@ -247,7 +247,8 @@ double ClusterMap::head() const
 QRectF ClusterMap::nodeRoom() const
 {
     // The wall's label needs its line above the machines.
-    return QRectF(QPointF(), QSizeF(viewport()->size()) / pxScale()).adjusted(kMargin, head() + 18, -kMargin, -kMargin);
+    return QRectF(QPointF(), QSizeF(viewport()->size()) / pxScale())
+        .adjusted(kMapMargin, head() + 18, -kMapMargin, -kMapMargin);
 }
 
 void ClusterMap::layOut()

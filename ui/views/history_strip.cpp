@@ -16,8 +16,8 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kHead(24);  // px: name and value
-constexpr Px kFoot(16);  // px: times
+constexpr Px kStripHead(24);  // px: name and value
+constexpr Px kFoot(16);       // px: times
 constexpr Px kPlot(40);
 constexpr Px kAxis(44);  // px: values left of the plot
 constexpr double kShortestS = 10.0;
@@ -37,7 +37,7 @@ HistoryStrip::HistoryStrip(std::function<QColor()> color, double lowest, std::op
 
 QSize HistoryStrip::sizeHint() const
 {
-    return {220, int(kHead + kPlot + kFoot) + 4};
+    return {220, int(kStripHead + kPlot + kFoot) + 4};
 }
 
 void HistoryStrip::setTexts(const QString& title, const QString& whatsThis, std::function<QString(double)> valueText)
@@ -155,7 +155,7 @@ void HistoryStrip::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF head(0, 0, width(), kHead - 4.0);  // clear of the highest value
+    const QRectF head(0, 0, width(), kStripHead - 4.0);  // clear of the highest value
     painter.setFont(uiFont(12, true));
     painter.setPen(theme().ink);
     const QString value = shownValue();
@@ -165,7 +165,7 @@ void HistoryStrip::paintEvent(QPaintEvent*)
     painter.setPen(theme().muted);
     painter.drawText(head, int(Qt::AlignLeft | Qt::AlignVCenter),
                      QFontMetricsF(painter.font()).elidedText(m_title, Qt::ElideRight, room));
-    const QRectF plot(kAxis, kHead, width() - kAxis - 6, kPlot);
+    const QRectF plot(kAxis, kStripHead, width() - kAxis - 6, kPlot);
     paintAxes(painter, plot);
     paintLine(painter, plot);
 }

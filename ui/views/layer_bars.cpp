@@ -15,8 +15,8 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kRow(18);  // px
-constexpr Px kName(64);
+constexpr Px kLayerRow(18);  // px
+constexpr Px kLayerName(64);
 constexpr Px kValue(56);
 
 }  // namespace
@@ -53,7 +53,7 @@ QString LayerBars::text() const
 
 QSize LayerBars::sizeHint() const
 {
-    return {220, int(kRow * double(m_layers.size()))};
+    return {220, int(kLayerRow * double(m_layers.size()))};
 }
 
 void LayerBars::paintEvent(QPaintEvent*)
@@ -64,17 +64,18 @@ void LayerBars::paintEvent(QPaintEvent*)
     for (const auto& layer : m_layers) {
         most = std::max(most, layer.distance);
     }
-    const double room = width() - kName - kValue - 6;
+    const double room = width() - kLayerName - kValue - 6;
     for (std::size_t i = 0; i < m_layers.size(); ++i) {
-        const double y = kRow * double(i);
+        const double y = kLayerRow * double(i);
         painter.setPen(theme().muted);
-        painter.drawText(QRectF(0, y, kName - 6, kRow), int(Qt::AlignRight | Qt::AlignVCenter), nameOf(i));
-        painter.fillRect(QRectF(kName, y + 3, room, kRow - 6), theme().background);
-        painter.fillRect(QRectF(kName, y + 3, most > 0.0 ? room * m_layers[i].distance / most : 0.0, kRow - 6),
-                         theme().gauge);
-        painter.fillRect(QRectF(kName, y + 3, 1, kRow - 6), theme().border);
+        painter.drawText(QRectF(0, y, kLayerName - 6, kLayerRow), int(Qt::AlignRight | Qt::AlignVCenter), nameOf(i));
+        painter.fillRect(QRectF(kLayerName, y + 3, room, kLayerRow - 6), theme().background);
+        painter.fillRect(
+            QRectF(kLayerName, y + 3, most > 0.0 ? room * m_layers[i].distance / most : 0.0, kLayerRow - 6),
+            theme().gauge);
+        painter.fillRect(QRectF(kLayerName, y + 3, 1, kLayerRow - 6), theme().border);
         painter.setPen(theme().ink);
-        painter.drawText(QRectF(width() - kValue, y, kValue, kRow), int(Qt::AlignRight | Qt::AlignVCenter),
+        painter.drawText(QRectF(width() - kValue, y, kValue, kLayerRow), int(Qt::AlignRight | Qt::AlignVCenter),
                          numberText(m_layers[i].distance));
     }
 }
@@ -85,7 +86,7 @@ bool LayerBars::event(QEvent* event)
         return QWidget::event(event);
     }
     const auto* help = static_cast<QHelpEvent*>(event);
-    const auto row = std::size_t(std::max(0.0, help->pos().y() / kRow));
+    const auto row = std::size_t(std::max(0.0, help->pos().y() / kLayerRow));
     QToolTip::showText(help->globalPos(),
                        row < m_layers.size() ? tr("%1: %2, %3 parameters")
                                                    .arg(nameOf(row), numberText(m_layers[row].distance),

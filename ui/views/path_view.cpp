@@ -20,8 +20,8 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kMargin = 14.0;  // px around the points
-constexpr Px kFoot(34);           // px: scale bar, beside it two lines of text
+constexpr double kPathMargin = 14.0;  // px around the points
+constexpr Px kPathFoot(34);           // px: scale bar, beside it two lines of text
 constexpr int kMostNamed = 16;
 
 }  // namespace
@@ -179,10 +179,10 @@ void PathView::paintEvent(QPaintEvent*)
                          tr("The paths appear once the models have moved."));
         return;
     }
-    const QRectF plot(0, 0, width(), height() - kFoot);
+    const QRectF plot(0, 0, width(), height() - kPathFoot);
     const QRectF from = extent();
     const double scale =
-        std::min((plot.width() - 2 * kMargin) / from.width(), (plot.height() - 2 * kMargin) / from.height());
+        std::min((plot.width() - 2 * kPathMargin) / from.width(), (plot.height() - 2 * kPathMargin) / from.height());
     QTransform toScreen;
     toScreen.translate(plot.center().x(), plot.center().y());
     toScreen.scale(scale, -scale);

@@ -16,10 +16,10 @@ namespace {
 
 using gossip::WorkerState;
 
-constexpr double kMargin = 14.0;  // px
-constexpr double kRow = 38.0;
+constexpr double kLegendMargin = 14.0;  // px
+constexpr double kLegendRow = 38.0;
 constexpr double kTitle = 28.0;
-constexpr double kText = 2.0 * kSignReach + 16.0;  // left edge of the texts
+constexpr double kLegendText = 2.0 * kSignReach + 16.0;  // left edge of the texts
 constexpr double kNodeRadius = 12.0;
 constexpr double kMessageRadius = 5.0;
 constexpr double kAccuracy = 0.6;
@@ -108,20 +108,21 @@ double SignLegend::widthOf(const Column& column) const
     const QFontMetricsF metrics(plainFont(13));
     double widest = QFontMetricsF(plainFont(13, true)).horizontalAdvance(column.title);
     for (const SignMeaning& sign : column.signs) {
-        widest = std::max(widest, kText + metrics.horizontalAdvance(sign.text));
+        widest = std::max(widest, kLegendText + metrics.horizontalAdvance(sign.text));
     }
     return widest;
 }
 
 QSize SignLegend::sizeHint() const
 {
-    double width = kMargin;
+    double width = kLegendMargin;
     std::size_t rows = 0;
     for (const Column& column : m_columns) {
-        width += widthOf(column) + kMargin;
+        width += widthOf(column) + kLegendMargin;
         rows = std::max(rows, column.signs.size());
     }
-    return (QSizeF(width + kMargin, 2.0 * kMargin + kTitle + double(rows) * kRow) * textScale()).toSize();
+    return (QSizeF(width + kLegendMargin, 2.0 * kLegendMargin + kTitle + double(rows) * kLegendRow) * textScale())
+        .toSize();
 }
 
 void SignLegend::paintEvent(QPaintEvent*)
@@ -132,13 +133,13 @@ void SignLegend::paintEvent(QPaintEvent*)
     painter.setPen(theme().border);
     painter.drawRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5));
     painter.scale(textScale(), textScale());
-    double left = kMargin;
+    double left = kLegendMargin;
     for (const Column& column : m_columns) {
         const double width = widthOf(column);
         painter.setFont(plainFont(13, true));
         painter.setPen(theme().ink);
-        painter.drawText(QRectF(left, kMargin, width, kTitle), Qt::AlignLeft | Qt::AlignTop, column.title);
-        double middle = kMargin + kTitle + kRow / 2.0;
+        painter.drawText(QRectF(left, kLegendMargin, width, kTitle), Qt::AlignLeft | Qt::AlignTop, column.title);
+        double middle = kLegendMargin + kTitle + kLegendRow / 2.0;
         for (const SignMeaning& sign : column.signs) {
             painter.save();
             painter.translate(left + kSignReach, middle);
@@ -146,11 +147,12 @@ void SignLegend::paintEvent(QPaintEvent*)
             painter.restore();
             painter.setFont(plainFont(13));
             painter.setPen(theme().ink);
-            painter.drawText(QRectF(left + kText, middle - kRow / 2.0, width - kText + 1.0, kRow),
-                             Qt::AlignLeft | Qt::AlignVCenter, sign.text);
-            middle += kRow;
+            painter.drawText(
+                QRectF(left + kLegendText, middle - kLegendRow / 2.0, width - kLegendText + 1.0, kLegendRow),
+                Qt::AlignLeft | Qt::AlignVCenter, sign.text);
+            middle += kLegendRow;
         }
-        left += width + 2.0 * kMargin;
+        left += width + 2.0 * kLegendMargin;
     }
 }
 

@@ -28,7 +28,7 @@ constexpr double kBottom = 24.0;
 constexpr double kWidest = 44.0;      // px of a bar
 constexpr double kBarShare = 0.7;     // of its place
 constexpr double kLeastPlace = 30.0;  // px for a bar with name and number
-constexpr int kText = 12;             // px
+constexpr int kBarText = 12;          // px
 constexpr double kLeastHigh = 100.0;  // of the axis while all are 0
 
 }  // namespace
@@ -132,7 +132,7 @@ void StartBars::paintBar(QPainter& painter, int worker) const
     if (place() < kLeastPlace * m_frame.scale) {
         return;
     }
-    painter.setFont(plainFont(int(std::lround(kText * m_frame.scale))));
+    painter.setFont(plainFont(int(std::lround(kBarText * m_frame.scale))));
     painter.setPen(theme().ink);
     const QFontMetricsF metrics(painter.font());
     const auto write = [&](const QString& text, double y) {

@@ -22,7 +22,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kSlowFactor = 4.0;
-constexpr Px kHeight(112);
+constexpr Px kStripHeight(112);
 constexpr Px kFoldedHeight(66);
 constexpr Px kRoomForSigns(1080);
 
@@ -244,7 +244,7 @@ void FaultStrip::resizeEvent(QResizeEvent* event)
 void FaultStrip::setFolded(bool folded)
 {
     m_timeline->setVisible(!folded);
-    setFixedHeight(folded ? kFoldedHeight.whole() : kHeight.whole());
+    setFixedHeight(folded ? kFoldedHeight.whole() : kStripHeight.whole());
 }
 
 bool FaultStrip::isSelectedDown() const

@@ -33,7 +33,7 @@ constexpr int kFirstGuess = 67;  // in the way of no answer, nor of what an empt
 constexpr int kMostAnswers = 4;  // as gossip::readLesson allows
 constexpr double kPace = 1.0;    // virtual seconds in a second: slow enough to be watched
 
-QPushButton* button(const char* name, Sign sign, QAnyStringView role, QWidget* parent)
+QPushButton* signButton(const char* name, Sign sign, QAnyStringView role, QWidget* parent)
 {
     auto* made = new QPushButton(signIcon(sign, role == QAnyStringView("primary")), QString(), parent);
     made->setObjectName(QLatin1String(name));
@@ -72,10 +72,10 @@ LessonBar::LessonBar(Lab* lab, ScenarioFiles* files, RunBar* runBar, RunPage* pa
       m_body(new QWidget(this)),
       m_text(new QLabel(m_body)),
       m_answers(makeAnswers(m_choice, m_body)),
-      m_run(button("lessonRun", Sign::play, "primary", this)),
-      m_next(button("lessonNext", Sign::play, "primary", this)),
-      m_startAgain(button("lessonAgain", Sign::restore, "quiet", this)),
-      m_leave(button("lessonClose", Sign::close, "quiet", this))
+      m_run(signButton("lessonRun", Sign::play, "primary", this)),
+      m_next(signButton("lessonNext", Sign::play, "primary", this)),
+      m_startAgain(signButton("lessonAgain", Sign::restore, "quiet", this)),
+      m_leave(signButton("lessonClose", Sign::close, "quiet", this))
 {
     setObjectName(QStringLiteral("lesson"));
     setRole(this, "offer");

@@ -12,7 +12,7 @@ namespace gossip::ui {
 
 namespace {
 constexpr std::array<Sign, kPages> kSigns = {Sign::prepare, Sign::nodes, Sign::bars, Sign::results, Sign::learn};
-constexpr Px kWidth(72);
+constexpr Px kRailWidth(72);
 constexpr Px kButtonHeight(56);
 constexpr Px kIcon(20);
 }  // namespace
@@ -72,9 +72,9 @@ void PageRail::changeEvent(QEvent* event)
 
 void PageRail::retranslate()
 {
-    setFixedWidth(kWidth.whole());
+    setFixedWidth(kRailWidth.whole());
     for (int i = 0; i < kPages; ++i) {
-        m_buttons[std::size_t(i)]->setFixedSize(kWidth.whole() - 8, kButtonHeight.whole());
+        m_buttons[std::size_t(i)]->setFixedSize(kRailWidth.whole() - 8, kButtonHeight.whole());
         m_buttons[std::size_t(i)]->setIconSize({kIcon.whole(), kIcon.whole()});
         m_buttons[std::size_t(i)]->setFont(uiFont(12));
         m_buttons[std::size_t(i)]->setText(title(Page(i)));

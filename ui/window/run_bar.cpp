@@ -20,7 +20,7 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kUnlimited = 1e9;  // the slider's last value: as fast as possible
-constexpr Px kHeight(48);
+constexpr Px kRunBarHeight(48);
 constexpr Px kPaceWidth(170);
 constexpr Px kProgressWidth(150);
 constexpr Px kRoomForNote(1100);  // in less its text is the clock's tool tip only
@@ -192,7 +192,7 @@ void RunBar::changeEvent(QEvent* event)
 /// Sizes that follow the text's.
 void RunBar::dress()
 {
-    setFixedHeight(kHeight.whole());
+    setFixedHeight(kRunBarHeight.whole());
     m_pace->setFixedWidth(kPaceWidth.whole());
     m_progress->setFixedWidth(kProgressWidth.whole());
     m_clockNote->setVisible(width() >= kRoomForNote);

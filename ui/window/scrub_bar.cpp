@@ -16,10 +16,10 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kHeight = 18;       // px
-constexpr int kHandle = 18;       // px, with its border
-constexpr double kPerS = 1000.0;  // the slider counts milliseconds
-constexpr double kSteps = 50.0;   // of short runs: so many key strokes from end to end
+constexpr int kScrubBarHeight = 18;  // px
+constexpr int kHandle = 18;          // px, with its border
+constexpr double kPerS = 1000.0;     // the slider counts milliseconds
+constexpr double kSteps = 50.0;      // of short runs: so many key strokes from end to end
 
 /// A slider that goes to where it is pressed instead of by a page.
 class Track : public QSlider {
@@ -63,7 +63,7 @@ ScrubBar::ScrubBar(QWidget* parent) : QWidget(parent), m_slider(new Track(this))
 
 QSize ScrubBar::sizeHint() const
 {
-    return {400, kHeight};
+    return {400, kScrubBarHeight};
 }
 
 void ScrubBar::setRange(double newestS, double endS)

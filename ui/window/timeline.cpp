@@ -21,7 +21,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kFoot(20);  // below the axis
+constexpr Px kTimelineFoot(20);  // below the axis
 constexpr Px kTickText(16);
 constexpr Px kMarkSize(16);       // px
 constexpr double kSignGap = 3.0;  // px between two signs
@@ -289,7 +289,7 @@ double Timeline::timeAt(double x) const
 
 double Timeline::axisY() const
 {
-    return std::floor(height() - kFoot) + 0.5;
+    return std::floor(height() - kTimelineFoot) + 0.5;
 }
 
 std::vector<double> Timeline::signPlaces() const
