@@ -36,6 +36,7 @@ target_compile_options(gossip_build_flags INTERFACE
 if(GOSSIP_SANITIZE)
     target_compile_options(gossip_build_flags INTERFACE
         -fsanitize=${GOSSIP_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
+    target_compile_definitions(gossip_build_flags INTERFACE GOSSIP_SANITIZERS)
     target_link_options(gossip_build_flags INTERFACE -fsanitize=${GOSSIP_SANITIZE})
 endif()
 

@@ -21,7 +21,7 @@ set(GOSSIP_TEST_ENVIRONMENT
     "OMP_NUM_THREADS=1"
     "XDG_DATA_HOME=${CMAKE_CURRENT_BINARY_DIR}/user_data"   # where runs on own data remember their test sets
     "QTEST_FUNCTION_TIMEOUT=36000000"   # CTest's own time-outs rule
-    "TSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/tsan.supp:halt_on_error=1:history_size=7:die_after_fork=0"   # QProcess forks
+    "TSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/tsan.supp:halt_on_error=1:history_size=7:atexit_sleep_ms=20"   # else every program that a test starts ends a second late
     "LSAN_OPTIONS=suppressions=${CMAKE_CURRENT_SOURCE_DIR}/support/lsan.supp:print_suppressions=0")
 
 if(GOSSIP_SANITIZE MATCHES "fuzzer")
@@ -47,6 +47,9 @@ if(GOSSIP_GUI)
 endif()
 
 include(support/join_tests.cmake)
+if(GOSSIP_SANITIZE STREQUAL "thread")
+    add_library(tsan_clone OBJECT support/tsan_clone.cpp)
+endif()
 
 # Every tests/<kind>/test_<name>.cpp becomes the test <kind>_<name> with the label <kind>, in the program <kind>_tests:
 #     unit_tests unit_net [Qt Test's options and functions]
@@ -68,6 +71,7 @@ function(gossip_tests kind)
         set(built ${arg_THREADED})
     endif()
     gossip_join_tests(${target} ${kind} ${built})
+    target_link_libraries(${target} PRIVATE $<TARGET_NAME_IF_EXISTS:tsan_clone>)
     # Engine tests reach the rooms' own headers, which no other target may include.
     target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/engine ${CMAKE_SOURCE_DIR})
     target_compile_definitions(${target} PRIVATE QT_NO_KEYWORDS

@@ -51,6 +51,27 @@ build() {
     cmake --build --preset "$preset" --target "$@"
 }
 
+# meanwhile COMMAND...: runs beside the next check, on what that leaves of the processor: many tests wait for real time.
+beside=
+meanwhile() {
+    heading "meanwhile: $*"
+    set -m   # a process group of its own, to be ended as one
+    (chrt --idle --pid 0 "$BASHPID" || true; "$@") </dev/null >build/meanwhile.log 2>&1 &
+    set +m
+    beside=$!
+}
+trap '[[ -z $beside ]] || kill -- "-$beside" 2>/dev/null' EXIT
+
+# Waits for that; what it said is shown if it failed.
+wait_for_meanwhile() {
+    if [[ -n $beside ]] && ! wait "$beside"; then
+        heading "what ran meanwhile has failed"
+        cat build/meanwhile.log
+        exit 1
+    fi
+    beside=
+}
+
 # check PRESET [ctest option]...: runs its tests, under $launcher
 launcher=()
 check() {
@@ -63,6 +84,7 @@ check() {
         printf '\nNot everything was tested:\n%s\n\n' "$skipped"
         sed -n '/tests passed/,$p' "$log"
     fi
+    wait_for_meanwhile
 }
 
 app/install-packages.sh test
@@ -72,6 +94,9 @@ if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
 fi
 
 build check all
+if [[ $quick == no ]]; then
+    meanwhile build asan unit_tests memory_tests property_tests golden_tests differential_tests command_tests
+fi
 check check "${long_tests[@]}"
 
 if [[ ${#long_tests[@]} -eq 0 ]]; then
@@ -82,17 +107,14 @@ if [[ ${#long_tests[@]} -eq 0 ]]; then
 fi
 
 if [[ $quick == no ]]; then
-    heading "lint"
-    tests/lint.sh
-
     export GOSSIP_TEST_SEEDS=2   # random cases of the longest tests, which take ten times as long here
-    build asan unit_tests memory_tests property_tests golden_tests differential_tests command_tests
+    meanwhile build tsan unit_tests property_tests command_tests
     check asan -L 'unit|memory|property|golden|differential|command' "${long_tests[@]}"
 
-    # GCC 12's ThreadSanitizer cannot live with the wide address randomisation of newer kernels.
+    # ThreadSanitizer cannot live with the wide address randomisation of newer kernels.
     if setarch "$(uname -m)" -R true 2>/dev/null; then
         launcher=(setarch "$(uname -m)" -R)
     fi
-    build tsan unit_tests property_tests command_tests
+    meanwhile tests/lint.sh
     check tsan -L 'threads|command' "${long_tests[@]}"
 fi

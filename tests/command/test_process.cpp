@@ -16,7 +16,7 @@
 
 using namespace gossip::test;
 
-#if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
+#ifdef GOSSIP_SANITIZERS
 constexpr bool kSanitizers = true;  // they start threads of their own
 #else
 constexpr bool kSanitizers = false;

@@ -395,7 +395,7 @@ void TestResume::aFolderTellsHowItsRunWasLeft()
 
 void TestResume::dataThatMovedAreFoundAndOthersRefused()
 {
-    const auto run = [this](const QStringList& what) {
+    const auto run = [](const QStringList& what) {
         return cli(QStringList{QStringLiteral("run")} + what +
                    QStringList{QStringLiteral("--quiet"), QStringLiteral("--set"), QStringLiteral("clock=simulated")});
     };

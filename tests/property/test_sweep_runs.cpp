@@ -217,7 +217,7 @@ void TestSweepRuns::aPausedSweepStandsStill()
 
 void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
 {
-    const auto refusal = [this](const SweepPlan& plan, const SweepOptions& options) {
+    const auto refusal = [](const SweepPlan& plan, const SweepOptions& options) {
         const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, load, options);
         return sweep ? std::string("it started") : sweep.error().str();
     };
