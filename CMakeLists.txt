@@ -92,7 +92,10 @@ function(gossip_join_sources target)
 endfunction()
 
 # For code that is read and run once: reports, and options of the command line.
-set(GOSSIP_COLD_CODE $<$<CONFIG:Release>:-O1> $<$<BOOL:${GOSSIP_SANITIZE}>:-Og>)
+set(GOSSIP_COLD_CODE $<$<CONFIG:Release>:-O1>)
+if(GOSSIP_SANITIZE)
+    set(GOSSIP_COLD_CODE -Og)
+endif()
 
 find_package(Threads REQUIRED)
 set(window_needs Widgets Charts Svg LinguistTools)
