@@ -36,9 +36,11 @@ show_progress() {
         percent=$((100 * BASH_REMATCH[1] / BASH_REMATCH[2]))
         left=$(((SECONDS - begun) * (BASH_REMATCH[2] - BASH_REMATCH[1]) / BASH_REMATCH[1]))
         text="Building Gossip Lab: $percent %"
-        if ((percent >= 10 && left >= 60)); then
+        if ((percent < 25)); then   # the first steps are the longest
+            text+=", some minutes left"
+        elif ((left >= 60)); then
             text+=", about $(((left + 30) / 60)) min left"
-        elif ((percent >= 10)); then
+        else
             text+=", less than a minute left"
         fi
         if [[ -t 2 ]]; then

@@ -49,7 +49,7 @@ std::string ownPlace()
     return (dataFolders().front() / "gossiplab" / "datasets").string();
 }
 
-bool isDatasetFolder(const fs::path& path)
+bool isDirectory(const fs::path& path)
 {
     std::error_code unreadable;
     return fs::is_directory(path, unreadable);
@@ -108,8 +108,8 @@ fs::path findCifar()
 
 Result<Dataset> readCifar(const fs::path& place, const DatasetSpec& spec, const LoadProgress& progress)
 {
-    return isDatasetFolder(place) ? readCifarFolder(place, spec, progress)
-                                  : readCifarArchive(place.string(), spec, progress);
+    return isDirectory(place) ? readCifarFolder(place, spec, progress)
+                              : readCifarArchive(place.string(), spec, progress);
 }
 
 void keepFirst(LabelledImages& images, const ImageShape& shape, int limit)
@@ -312,7 +312,7 @@ Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progr
     if (!fs::exists(path, unreadable)) {
         return error(GOSSIP_TEXT("dataset.path: there is no folder or file %1"), {spec.path});
     }
-    if (!isDatasetFolder(path)) {
+    if (!isDirectory(path)) {
         return loadFile(spec, progress);
     }
     if (const fs::path found = findCifarIn(path); !found.empty()) {
@@ -340,7 +340,7 @@ std::string datasetName(DatasetSpec spec)
 {
     makePathAbsolute(spec, ".");
     const std::string name = fs::path(spec.path).filename().string();
-    return isDatasetFolder(spec.path) ? name : name.substr(0, name.find('.'));
+    return isDirectory(spec.path) ? name : name.substr(0, name.find('.'));
 }
 
 }  // namespace

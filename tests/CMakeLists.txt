@@ -53,7 +53,7 @@ endif()
 
 # Every tests/<kind>/test_<name>.cpp becomes the test <kind>_<name> with the label <kind>, in the program <kind>_tests:
 #     unit_tests unit_net [Qt Test's options and functions]
-# SERIAL: these watch real time on all cores, so nothing else may run beside them.
+# SERIAL: these watch real time on all cores, so no other test may run beside them.
 # THREADED: those that start threads, found by counting calls of pthread_create. ThreadSanitizer sees nothing in the others.
 function(gossip_tests kind)
     cmake_parse_arguments(arg "SERIAL" "TIMEOUT;HEADERS" "LIBRARIES;ENVIRONMENT;THREADED" ${ARGN})

@@ -47,6 +47,7 @@ build() {
     local preset=$1
     shift
     heading "build $preset"
+    cmake --preset "$preset" --log-level=ERROR >/dev/null   # where the compiler has changed, this forgets the preset's settings
     cmake --preset "$preset" --log-level=WARNING
     cmake --build --preset "$preset" --target "$@"
 }
@@ -56,20 +57,21 @@ beside=
 meanwhile() {
     heading "meanwhile: $*"
     set -m   # a process group of its own, to be ended as one
-    (chrt --idle --pid 0 "$BASHPID" || true; "$@") </dev/null >build/meanwhile.log 2>&1 &
+    (chrt --idle --pid 0 "$BASHPID" || renice -n 19 -p "$BASHPID"; "$@") </dev/null >build/meanwhile.log 2>&1 &
     set +m
     beside=$!
 }
 trap '[[ -z $beside ]] || kill -- "-$beside" 2>/dev/null' EXIT
 
-# Waits for that; what it said is shown if it failed.
+# Waits for that, shows what it said, and fails if it has.
 wait_for_meanwhile() {
-    if [[ -n $beside ]] && ! wait "$beside"; then
-        heading "what ran meanwhile has failed"
+    local status=0
+    if [[ -n $beside ]]; then
+        wait "$beside" || status=$?
+        beside=
         cat build/meanwhile.log
-        exit 1
     fi
-    beside=
+    return "$status"
 }
 
 # check PRESET [ctest option]...: runs its tests, under $launcher
@@ -79,12 +81,12 @@ check() {
     shift
     heading "test $preset"
     "${launcher[@]}" ctest --test-dir "build/$preset" --output-on-failure --no-tests=error --parallel "$jobs" "$@" | tee "$log"
+    wait_for_meanwhile
     skipped=$(grep -h '^SKIP' "build/$preset/Testing/Temporary/LastTest.log" || true)
     if [[ -n $skipped ]]; then
         printf '\nNot everything was tested:\n%s\n\n' "$skipped"
-        sed -n '/tests passed/,$p' "$log"
     fi
-    wait_for_meanwhile
+    sed -n '/tests passed/,$p' "$log"
 }
 
 app/install-packages.sh test

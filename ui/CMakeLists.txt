@@ -38,7 +38,7 @@ foreach(header IN LISTS headers)
     list(APPEND moc_files ${name}.moc)
     string(APPEND moc_includes "#include \"${name}.moc\"\n")
 endforeach()
-add_custom_command(OUTPUT ${moc_files} ${moc_commands} DEPENDS ${headers} COMMENT "Running moc")
+add_custom_command(OUTPUT ${moc_files} ${moc_commands} DEPENDS Qt6::moc ${headers} COMMENT "Running moc" VERBATIM)
 add_custom_target(gossip_moc DEPENDS ${moc_files})   # by itself, so that it need not wait until the engine is built
 add_dependencies(gossip_ui gossip_moc)
 file(GENERATE OUTPUT meta_objects.cpp CONTENT "${moc_includes}")

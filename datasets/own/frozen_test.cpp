@@ -23,10 +23,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-using JsonInput = nlohmann::json;
+using SortedJson = nlohmann::json;
 
 /// What was tested with these names: another split has another test set.
-JsonInput subjectOf(const DatasetSpec& spec)
+SortedJson subjectOf(const DatasetSpec& spec)
 {
     std::error_code unknown;
     const fs::path place = fs::weakly_canonical(fs::absolute(spec.path, unknown), unknown);
@@ -37,12 +37,12 @@ JsonInput subjectOf(const DatasetSpec& spec)
          {int(split.kind), split.testShare, split.validationShare, split.seed, int(split.groupFrom), split.pattern}}};
 }
 
-std::string frozenText(const JsonInput& json)
+std::string frozenText(const SortedJson& json)
 {
-    return json.dump(-1, ' ', false, JsonInput::error_handler_t::replace);  // paths may be no UTF-8
+    return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);  // paths may be no UTF-8
 }
 
-std::string sumOf(const JsonInput& json)
+std::string sumOf(const SortedJson& json)
 {
     const std::string text = frozenText(json);
     const uLong sum = crc32_z(0, reinterpret_cast<const Bytef*>(text.data()), text.size());
@@ -58,7 +58,7 @@ fs::path folder()
 
 /// One test set by which a run has been judged.
 struct KeptTest {
-    JsonInput subject;
+    SortedJson subject;
     std::vector<std::string> names;
 };
 
@@ -74,12 +74,12 @@ std::vector<KeptTest> keptSets(const std::string& beginning)
         }
         std::ifstream file(path, std::ios::binary);
         const std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
-        const JsonInput json = JsonInput::parse(text, nullptr, /*allow_exceptions=*/false);
+        const SortedJson json = SortedJson::parse(text, nullptr, /*allow_exceptions=*/false);
         if (!json.is_object() || !json.contains("subject") || !json["subject"].is_object()) {
             continue;
         }
         KeptTest kept{json["subject"], {}};
-        for (const JsonInput& name : json.value("names", JsonInput::array())) {
+        for (const SortedJson& name : json.value("names", SortedJson::array())) {
             if (name.is_string()) {
                 kept.names.push_back(name.get<std::string>());
             }
@@ -91,10 +91,10 @@ std::vector<KeptTest> keptSets(const std::string& beginning)
 
 /// Whether these are the same data in another place: a folder or file of this name is gone from its old one, and most
 /// of what was tested is here. Names like "ok/1.png" alone are those of many.
-bool isMoved(const KeptTest& kept, const JsonInput& subject, const std::unordered_set<std::string_view>& present)
+bool isMoved(const KeptTest& kept, const SortedJson& subject, const std::unordered_set<std::string_view>& present)
 {
-    const JsonInput source = kept.subject.value("source", JsonInput());
-    if (frozenText(kept.subject.value("split", JsonInput())) != frozenText(subject["split"]) || !source.is_string()) {
+    const SortedJson source = kept.subject.value("source", SortedJson());
+    if (frozenText(kept.subject.value("split", SortedJson())) != frozenText(subject["split"]) || !source.is_string()) {
         return false;
     }
     const fs::path before(source.get<std::string>());
@@ -113,7 +113,7 @@ bool isMoved(const KeptTest& kept, const JsonInput& subject, const std::unordere
 std::unordered_set<std::string> rememberedTest(const DatasetSpec& spec,
                                                const std::unordered_set<std::string_view>& present)
 {
-    const JsonInput subject = subjectOf(spec);
+    const SortedJson subject = subjectOf(spec);
     std::unordered_set<std::string> names;
     for (const KeptTest& kept : keptSets(sumOf(subject))) {
         if (frozenText(kept.subject) == frozenText(subject)) {
@@ -141,7 +141,7 @@ Result<void> rememberTestSet(const DatasetSpec& spec, const Dataset& data)
         return {};
     }
     // A file of its own for each set: two programs at once have nothing to overwrite.
-    const JsonInput subject = subjectOf(spec);
+    const SortedJson subject = subjectOf(spec);
     const fs::path file = folder() / (sumOf(subject) + '-' + sumOf(tested) + ".json");
     std::error_code refused;  // writing says it better
     fs::create_directories(file.parent_path(), refused);

@@ -64,7 +64,6 @@ public:
             ++m_block;
         }
     }
-    [[nodiscard]] std::uint64_t block() const { return m_block; }
 
     void save(StateWriter& out) const;  ///< the position; what the stream is for is known to whoever owns it
     void load(StateReader& in);

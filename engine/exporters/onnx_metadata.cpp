@@ -15,14 +15,14 @@ namespace gossip::exporters {
 
 namespace {
 
-using JsonInput = nlohmann::json;
+using SortedJson = nlohmann::json;
 
 constexpr std::size_t kMostClasses = 65535;  // labels are 16 bits
 
-std::string textOf(const JsonInput& json)
+std::string textOf(const SortedJson& json)
 {
     // Names come from folders and files: bytes that are no UTF-8 are replaced, not refused.
-    return json.dump(-1, ' ', false, JsonInput::error_handler_t::replace);
+    return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);
 }
 
 std::array<int, 3> listOf(const ImageShape& shape)
@@ -30,7 +30,7 @@ std::array<int, 3> listOf(const ImageShape& shape)
     return {shape.channels, shape.height, shape.width};
 }
 
-ImageShape shapeOf(const JsonInput& list)
+ImageShape shapeOf(const SortedJson& list)
 {
     const auto sides = list.get<std::array<int, 3>>();
     return {sides[0], sides[1], sides[2]};
@@ -67,9 +67,9 @@ template <class Take>
 bool readJson(const std::string& text, const Take& take)
 {
     try {
-        take(JsonInput::parse(text));
+        take(SortedJson::parse(text));
         return true;
-    } catch (const JsonInput::exception&) {
+    } catch (const SortedJson::exception&) {
         return false;
     }
 }
@@ -96,11 +96,11 @@ Metadata metadataOf(const TrainedModel& model)
 
 std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
 {
-    if (!readJson(entry(metadata, "class_names"), [&](const JsonInput& json) { json.get_to(model.classNames); }) ||
+    if (!readJson(entry(metadata, "class_names"), [&](const SortedJson& json) { json.get_to(model.classNames); }) ||
         model.classNames.empty() || model.classNames.size() > kMostClasses) {
         return "class_names";
     }
-    const auto readInput = [&](const JsonInput& json) {
+    const auto readInput = [&](const SortedJson& json) {
         json.at("table").get_to(model.isTable);
         model.pictures = shapeOf(json.at("shape"));
         model.input = shapeOf(json.at("window"));
@@ -117,7 +117,7 @@ std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
     model.layers = layers->model.layers;
     model.provenance = entry(metadata, kProvenanceName);
     model.preprocessing = entry(metadata, "preprocessing");
-    const auto readInspection = [&](const JsonInput& json) {
+    const auto readInspection = [&](const SortedJson& json) {
         json.at("good_class").get_to(model.inspection.goodClass);
         json.at("threshold").get_to(model.inspection.threshold);
     };

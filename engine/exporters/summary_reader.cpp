@@ -15,30 +15,30 @@ namespace gossip::exporters {
 
 namespace {
 
-using JsonInput = nlohmann::json;
+using SortedJson = nlohmann::json;
 
 constexpr std::size_t kMostClasses = 1000;
 constexpr std::size_t kMostText = 2000;  // bytes
 
 /// A value of an object; null where there is none.
-const JsonInput& at(const JsonInput& object, const char* key)
+const SortedJson& at(const SortedJson& object, const char* key)
 {
-    static const JsonInput none;
+    static const SortedJson none;
     const auto found = object.is_object() ? object.find(key) : object.end();
     return object.is_object() && found != object.end() ? *found : none;
 }
 
-std::optional<double> number(const JsonInput& value)
+std::optional<double> number(const SortedJson& value)
 {
     return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
 }
 
-std::optional<std::uint64_t> count(const JsonInput& value)
+std::optional<std::uint64_t> count(const SortedJson& value)
 {
     return value.is_number_unsigned() ? std::optional(value.get<std::uint64_t>()) : std::nullopt;
 }
 
-std::string text(const JsonInput& value)
+std::string text(const SortedJson& value)
 {
     return value.is_string() && value.get_ref<const std::string&>().size() <= kMostText ? value.get<std::string>()
                                                                                         : std::string();
@@ -52,18 +52,18 @@ std::optional<RunState> outcomeOf(const std::string& name)
 }
 
 /// Square, of so many classes; empty when it is anything else.
-std::vector<std::vector<std::uint64_t>> confusionOf(const JsonInput& rows, std::size_t classes)
+std::vector<std::vector<std::uint64_t>> confusionOf(const SortedJson& rows, std::size_t classes)
 {
     std::vector<std::vector<std::uint64_t>> confusion;
     if (!rows.is_array() || rows.size() != classes) {
         return {};
     }
-    for (const JsonInput& row : rows) {
+    for (const SortedJson& row : rows) {
         if (!row.is_array() || row.size() != classes) {
             return {};
         }
         auto& counts = confusion.emplace_back();
-        for (const JsonInput& cell : row) {
+        for (const SortedJson& cell : row) {
             counts.push_back(count(cell).value_or(0));
         }
     }
@@ -82,7 +82,7 @@ double meanRecall(const std::vector<ClassScore>& classes)
     return sum / std::max(known, 1.0);
 }
 
-std::optional<PrecisionFinding> precisionOf(const JsonInput& json)
+std::optional<PrecisionFinding> precisionOf(const SortedJson& json)
 {
     const std::optional<Precision> used = valueOf<Precision>(text(at(json, "used")));
     if (!used) {
@@ -94,13 +94,13 @@ std::optional<PrecisionFinding> precisionOf(const JsonInput& json)
                             .bf16Ms = number(at(json, "bf16_step_ms")).value_or(0.0)};
 }
 
-void readEvaluation(const JsonInput& json, RunFiles& files, Summary& summary)
+void readEvaluation(const SortedJson& json, RunFiles& files, Summary& summary)
 {
-    const JsonInput& names = at(json, "class_names");
+    const SortedJson& names = at(json, "class_names");
     if (!names.is_array() || names.empty() || names.size() > kMostClasses) {
         return;
     }
-    for (const JsonInput& name : names) {
+    for (const SortedJson& name : names) {
         files.classNames.push_back(text(name));
     }
     const auto accuracy = number(at(at(json, "evaluation"), "test_accuracy"));
@@ -119,7 +119,7 @@ void readEvaluation(const JsonInput& json, RunFiles& files, Summary& summary)
 
 void readSummary(const std::string& bytes, RunFiles& files)
 {
-    const JsonInput json = bytes.size() <= kMostSummaryBytes ? JsonInput::parse(bytes, nullptr, false) : JsonInput();
+    const SortedJson json = bytes.size() <= kMostSummaryBytes ? SortedJson::parse(bytes, nullptr, false) : SortedJson();
     const auto outcome = outcomeOf(text(at(json, "outcome")));
     if (!outcome) {
         files.damages.push_back({GOSSIP_TEXT("%1 is not one that a run writes; it was left out."), {"summary.json"}});

@@ -23,7 +23,7 @@ namespace {
 namespace fs = std::filesystem;
 using exporters::CsvReader;
 using exporters::FieldReader;
-using JsonInput = nlohmann::json;
+using SortedJson = nlohmann::json;
 
 constexpr std::size_t kMostLanes = 5000;
 constexpr std::size_t kMostPoints = 2'000'000;  // 200 MB
@@ -36,12 +36,12 @@ std::string pathOf(const std::string& folder, const char* name)
 
 /// Of a JSON document that anybody may have written.
 template <class Value>
-Value valueAt(const JsonInput& object, const char* key, Value otherwise)
+Value valueAt(const SortedJson& object, const char* key, Value otherwise)
 {
     const auto found = object.is_object() ? object.find(key) : object.end();
     try {
         return object.is_object() && found != object.end() ? found->template get<Value>() : otherwise;
-    } catch (const JsonInput::exception&) {
+    } catch (const SortedJson::exception&) {
         return otherwise;
     }
 }
@@ -85,9 +85,9 @@ private:
     void readJson()
     {
         const auto text = platform::readFile(pathOf(m_folder, "race.json"), kMostJsonBytes);
-        const JsonInput json =
-            text && text->size() <= kMostJsonBytes ? JsonInput::parse(*text, nullptr, false) : JsonInput();
-        for (const JsonInput& run : valueAt(json, "runs", JsonInput::array())) {
+        const SortedJson json =
+            text && text->size() <= kMostJsonBytes ? SortedJson::parse(*text, nullptr, false) : SortedJson();
+        for (const SortedJson& run : valueAt(json, "runs", SortedJson::array())) {
             (void)lane(valueAt(run, "protocol", std::string()), valueAt(run, "seed", std::uint64_t(0)));
         }
         m_found.result.isComplete = valueAt(json, "is_complete", false);

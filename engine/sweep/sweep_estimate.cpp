@@ -76,7 +76,7 @@ Result<Cost> tryOut(const Scenario& scenario, const DatasetPtr& data, int thread
 }
 
 /// Which setting (protocol and values) each run has, by number.
-std::vector<std::size_t> timedSettings(const SweepPlan& plan)
+std::vector<std::size_t> settingOfEachRun(const SweepPlan& plan)
 {
     std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> numbers;
     std::vector<std::size_t> settings;
@@ -92,7 +92,7 @@ Result<SweepEstimate> estimateSweep(const SweepPlan& plan, const std::vector<std
                                     const SweepOptions& options, const std::function<bool(double share)>& progress)
 {
     constexpr double kFiguresOnly = 8'000.0;  // scenario.json and summary.json
-    const std::vector<std::size_t> settings = timedSettings(plan);
+    const std::vector<std::size_t> settings = settingOfEachRun(plan);
     std::map<std::size_t, std::size_t> first;  // setting → a run that has it
     for (const std::size_t run : runs) {
         first.try_emplace(settings[run], run);

@@ -16,16 +16,16 @@ namespace gossip::transport {
 
 namespace {
 
-using JsonInput = nlohmann::json;
+using SortedJson = nlohmann::json;
 
 /// Without what lies deeper than in any of our files: writing it again would recurse as deep.
-JsonInput parseShallow(std::string_view text)
+SortedJson parseShallow(std::string_view text)
 {
     constexpr int kDeepest = 8;
-    return JsonInput::parse(text, [](int depth, JsonInput::parse_event_t, JsonInput&) { return depth <= kDeepest; });
+    return SortedJson::parse(text, [](int depth, SortedJson::parse_event_t, SortedJson&) { return depth <= kDeepest; });
 }
 
-JsonInput jsonOf(const Member& member)
+SortedJson jsonOf(const Member& member)
 {
     const Roles& roles = member.roles;
     return {{"name", member.name},
@@ -37,9 +37,9 @@ JsonInput jsonOf(const Member& member)
             {"revoked", member.revoked}};
 }
 
-Member memberOf(const JsonInput& json)
+Member memberOf(const SortedJson& json)
 {
-    const JsonInput& roles = json.at("roles");
+    const SortedJson& roles = json.at("roles");
     return {json.at("name"),
             fromHex(json.at("key").get<std::string>()),
             fromHex(json.at("verifier").get<std::string>()),
@@ -69,35 +69,35 @@ bool Member::isShutOut() const
 
 Result<MemberList> MemberList::read(std::string_view text, const std::string& ownerKey)
 try {
-    const JsonInput whole = parseShallow(text.substr(0, kLongest));
-    const JsonInput& json = whole.at("list");
+    const SortedJson whole = parseShallow(text.substr(0, kLongest));
+    const SortedJson& json = whole.at("list");
     const std::string content = json.dump();
     const std::string signature = fromHex(whole.at("signature").get<std::string>(), crypto_sign_BYTES);
     if (whole.size() != 2 || !isSigned(content, signature, ownerKey)) {
         return notSigned();
     }
     MemberList list{json.at("cluster"), json.at("version"), {}, {}, whole.dump()};
-    for (const JsonInput& member : json.at("members")) {
+    for (const SortedJson& member : json.at("members")) {
         list.members.push_back(memberOf(member));
     }
-    for (const JsonInput& key : json.at("spares")) {
+    for (const SortedJson& key : json.at("spares")) {
         list.spares.push_back(fromHex(key.get<std::string>()));
     }
     return list;
-} catch (const JsonInput::exception&) {
+} catch (const SortedJson::exception&) {
     return notSigned();
 }
 
 void MemberList::sign(const Signer& owner)
 {
-    JsonInput json{{"cluster", cluster}, {"version", version}};
+    SortedJson json{{"cluster", cluster}, {"version", version}};
     for (const Member& member : members) {
         json["members"].push_back(jsonOf(member));
     }
     for (const std::string& key : spares) {
         json["spares"].push_back(toHex(key));
     }
-    text = JsonInput{{"list", json}, {"signature", toHex(owner.sign(json.dump()))}}.dump();
+    text = SortedJson{{"list", json}, {"signature", toHex(owner.sign(json.dump()))}}.dump();
 }
 
 const Member* MemberList::holderOf(const std::string& key) const
@@ -125,7 +125,7 @@ try {
     if (!text) {
         return error(GOSSIP_TEXT("The member file %1 cannot be read. Is it there, and is it this user's?"), {path});
     }
-    const JsonInput json = parseShallow(*text);
+    const SortedJson json = parseShallow(*text);
     MemberFile file{
         fromHex(json.at("secret_key").get<std::string>()), fromHex(json.at("owner_key").get<std::string>()), {}};
     const Result<MemberList> list = MemberList::read(json.at("members").dump(), file.ownerKey);
@@ -134,14 +134,14 @@ try {
     }
     file.list = *list;
     return file.self() ? Result<MemberFile>(file) : noMemberFile(path);
-} catch (const JsonInput::exception&) {
+} catch (const SortedJson::exception&) {
     return noMemberFile(path);
 }
 
 Result<void> MemberFile::write(const std::string& path) const
 {
-    const JsonInput json{
-        {"secret_key", toHex(secret)}, {"owner_key", toHex(ownerKey)}, {"members", JsonInput::parse(list.text)}};
+    const SortedJson json{
+        {"secret_key", toHex(secret)}, {"owner_key", toHex(ownerKey)}, {"members", SortedJson::parse(list.text)}};
     return platform::writeFileAtomically(path, json.dump(1) + "\n", platform::Readers::owner);
 }
 

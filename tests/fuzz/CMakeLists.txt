@@ -6,7 +6,7 @@ find_package(LibArchive REQUIRED)
 
 # The readers and what they stand on; all of the engine would take twenty times as long.
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/datasets/own/*.cpp ${CMAKE_SOURCE_DIR}/engine/core/*.cpp)
-list(FILTER sources EXCLUDE REGEX "/decode_without_qt\\.cpp$")
+list(FILTER sources EXCLUDE REGEX "/(decode_without_qt|version)\\.cpp$")
 foreach(source datasets/byte_source datasets/idx_reader datasets/places datasets/preprocessing datasets/tar_reader engine/exporters/packed_text engine/metrics/inspection)
     list(APPEND sources ${CMAKE_SOURCE_DIR}/${source}.cpp)
 endforeach()

@@ -67,7 +67,7 @@ void TestCore::aStreamContinuesWhereItsBlockSays()
     for (int i = 0; i < 8; ++i) {
         whole.next();
     }
-    RandomStream resumed(5, Purpose::exchange, 2, whole.block());
+    RandomStream resumed(5, Purpose::exchange, 2, 2);
     for (int i = 0; i < 20; ++i) {
         QCOMPARE(resumed.next(), whole.next());
     }
