@@ -11,6 +11,7 @@
 #include "ui/panels/explain_control.h"
 #include "ui/panels/report_dialog.h"
 
+#include <QButtonGroup>
 #include <QClipboard>
 #include <QDir>
 #include <QGuiApplication>
