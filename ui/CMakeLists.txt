@@ -25,7 +25,7 @@ target_link_libraries(gossip_ui
     PRIVATE Qt6::Svg)
 target_compile_options(gossip_ui PRIVATE ${GOSSIP_COLD_CODE})   # what takes time in a frame is Qt's
 # Qt's headers are most of what the compiler reads here; every file still includes what it uses.
-target_precompile_headers(gossip_ui PRIVATE 
+target_precompile_headers(gossip_ui PRIVATE
     <QApplication> <QBoxLayout> <QComboBox> <QDir> <QKeyEvent> <QLabel> <QLocale> <QMenu> <QPainter> <QPushButton> <QTimer>
     <filesystem> <functional> <map> <memory> <optional>)
 
