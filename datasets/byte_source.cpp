@@ -14,30 +14,30 @@
 namespace gossip::datasets {
 namespace {
 
-/// The densest that deflate can pack (zlib's documentation, "maximum compression factor").
-constexpr std::uint64_t kLargestPacking = 1032;
-/// Unpacked in one call; zlib counts in 32 bits.
-constexpr std::size_t kLargestStep = std::size_t{1} << 30U;
+/// The maximum compression ratio of deflate (zlib documentation, "maximum compression factor").
+constexpr std::uint64_t kMaxGzipRatio = 1032;
+/// Maximum number of bytes decompressed in one call, because zlib uses 32-bit counts.
+constexpr std::size_t kMaxInflateChunkBytes = std::size_t{1} << 30U;
 
 }  // namespace
 
 struct ByteSource::Impl {
     std::string path;
     std::ifstream file;
-    std::uint64_t size = 0;  ///< [bytes]
-    bool packed = false;
+    std::uint64_t size = 0;  ///< File size in bytes.
+    bool compressed = false;
     z_stream stream{};
     std::array<std::uint8_t, 65536> input{};
-    bool memberEnded = false;  ///< a gzip member is complete; another may follow
+    bool memberEnded = false;  ///< True if a gzip member is complete; another may follow.
 
     ~Impl()
     {
-        if (packed) {
+        if (compressed) {
             inflateEnd(&stream);
         }
     }
 
-    Error unreadable() const
+    Error readError() const
     {
         return error(GOSSIP_TEXT("Cannot read %1: %2"), {path, std::generic_category().message(errno)});
     }
@@ -46,12 +46,13 @@ struct ByteSource::Impl {
     {
         file.read(reinterpret_cast<char*>(bytes.data()), std::streamsize(bytes.size()));
         if (file.bad()) {
-            return unreadable();
+            return readError();
         }
         return std::size_t(file.gcount());
     }
 
-    /// Makes packed bytes available; zeros behind a member are padding. \return false at the end of the file
+    /// Makes compressed input available, skipping zero padding after a gzip member.
+    /// \return False at the end of the file.
     Result<bool> refill()
     {
         for (;;) {
@@ -74,7 +75,7 @@ struct ByteSource::Impl {
         }
     }
 
-    Result<std::size_t> readPacked(std::span<std::uint8_t> bytes)
+    Result<std::size_t> readCompressed(std::span<std::uint8_t> bytes)
     {
         stream.next_out = bytes.data();
         stream.avail_out = uInt(bytes.size());
@@ -121,22 +122,22 @@ Result<std::unique_ptr<ByteSource>> ByteSource::open(const std::string& path)
     auto impl = std::make_unique<Impl>();
     impl->path = path;
     impl->size = std::filesystem::file_size(path, unknown);
-    impl->file.rdbuf()->pubsetbuf(nullptr, 0);  // all reading is in large pieces
+    impl->file.rdbuf()->pubsetbuf(nullptr, 0);  // Unbuffered, because all reads are large.
     impl->file.open(std::filesystem::path(path), std::ios::binary);
     if (!impl->file) {
-        return impl->unreadable();
+        return impl->readError();
     }
     std::array<char, 2> start{};
     impl->file.read(start.data(), start.size());
     const bool gzip = start[0] == '\x1f' && start[1] == '\x8b';
-    impl->file.clear();  // it may be shorter
+    impl->file.clear();  // The file may be shorter than two bytes.
     impl->file.seekg(0);
     if (gzip) {
         constexpr int kGzipOnly = 16;
         if (inflateInit2(&impl->stream, MAX_WBITS + kGzipOnly) != Z_OK) {
             return error(GOSSIP_TEXT("Not enough memory to read %1"), {path});
         }
-        impl->packed = true;
+        impl->compressed = true;
     }
     return std::unique_ptr<ByteSource>(new ByteSource(std::move(impl)));
 }
@@ -145,8 +146,8 @@ Result<std::size_t> ByteSource::read(std::span<std::uint8_t> bytes)
 {
     std::size_t done = 0;
     while (done < bytes.size()) {
-        const auto rest = bytes.subspan(done, std::min(bytes.size() - done, kLargestStep));
-        const Result<std::size_t> got = m_impl->packed ? m_impl->readPacked(rest) : m_impl->readPlain(rest);
+        const auto rest = bytes.subspan(done, std::min(bytes.size() - done, kMaxInflateChunkBytes));
+        const Result<std::size_t> got = m_impl->compressed ? m_impl->readCompressed(rest) : m_impl->readPlain(rest);
         if (!got) {
             return got;
         }
@@ -158,9 +159,9 @@ Result<std::size_t> ByteSource::read(std::span<std::uint8_t> bytes)
     return done;
 }
 
-std::uint64_t ByteSource::largestSize() const
+std::uint64_t ByteSource::maxContentSize() const
 {
-    return m_impl->packed ? m_impl->size * kLargestPacking : m_impl->size;
+    return m_impl->compressed ? m_impl->size * kMaxGzipRatio : m_impl->size;
 }
 
 }  // namespace gossip::datasets

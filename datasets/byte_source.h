@@ -11,19 +11,19 @@
 
 namespace gossip::datasets {
 
-/// A file read from front to back; gzip (also of several members) is recognised and unpacked on the way. Trusts
-/// nothing: only regular files are opened, and no more is unpacked than is asked for.
+/// Reads a file sequentially and transparently decompresses gzip, including multi-member files. Input is untrusted:
+/// only regular files are opened, and no more is decompressed than is requested.
 class ByteSource {
 public:
-    /// Fails with a sentence when \p path is missing, not a file or not readable.
+    /// Opens \p path. Fails if it is missing, not a regular file or not readable.
     static Result<std::unique_ptr<ByteSource>> open(const std::string& path);
     ~ByteSource();
 
-    /// Fills \p bytes; a count below bytes.size() means that the content has ended. Fails when the gzip data are
-    /// damaged or cut off.
+    /// Fills \p bytes and returns the number of bytes read, which is less than bytes.size() only at the end of the
+    /// content. Fails if the gzip data is damaged or truncated.
     Result<std::size_t> read(std::span<std::uint8_t> bytes);
-    /// More bytes than this the content cannot have, whatever its header claims.
-    [[nodiscard]] std::uint64_t largestSize() const;
+    /// Returns an upper bound on the content size in bytes, for validating the sizes that headers claim.
+    [[nodiscard]] std::uint64_t maxContentSize() const;
 
 private:
     struct Impl;

@@ -29,8 +29,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Where data sets are looked for: GOSSIPLAB_DATA, the user's and the system's data folders, then Debian's packages.
-std::vector<fs::path> places()
+/// Returns the folders searched for datasets: GOSSIPLAB_DATA, then the user's and the system's data folders, which
+/// include the location of Debian's packages.
+std::vector<fs::path> datasetSearchPaths()
 {
     std::vector<fs::path> found;
     if (const char* own = std::getenv("GOSSIPLAB_DATA"); own != nullptr && *own != '\0') {
@@ -43,8 +44,8 @@ std::vector<fs::path> places()
     return found;
 }
 
-/// Where a person is told to put data: one of places().
-std::string ownPlace()
+/// Returns the folder, one of datasetSearchPaths(), in which messages ask the user to put datasets.
+std::string userDatasetFolder()
 {
     return (dataFolders().front() / "gossiplab" / "datasets").string();
 }
@@ -55,24 +56,24 @@ bool isDirectory(const fs::path& path)
     return fs::is_directory(path, unreadable);
 }
 
-/// Empty: not on this machine.
+/// Returns an empty path if Fashion-MNIST is not installed.
 fs::path findFashionMnist()
 {
-    for (const fs::path& place : places()) {
-        if (holdsIdx(place / "fashion-mnist")) {
+    for (const fs::path& place : datasetSearchPaths()) {
+        if (containsIdx(place / "fashion-mnist")) {
             return place / "fashion-mnist";
         }
     }
     return {};
 }
 
-/// Empty: not on this machine.
+/// Returns an empty path if MNIST is not installed.
 fs::path findMnist()
 {
-    for (const fs::path& place : places()) {
+    for (const fs::path& place : datasetSearchPaths()) {
         for (const char* name : {"mnist", "MNIST"}) {
-            const std::vector<fs::path> found = idxFolders(place / name);
-            if (found.size() == 1 && holdsIdx(found.front())) {
+            const std::vector<fs::path> found = findIdxFolders(place / name);
+            if (found.size() == 1 && containsIdx(found.front())) {
                 return found.front();
             }
         }
@@ -80,14 +81,14 @@ fs::path findMnist()
     return {};
 }
 
-/// The folder with CIFAR-10's files or the archive, where a person who was given either of them puts it: here, or one
-/// level below.
+/// Looks for the CIFAR-10 files or archive in \p folder, and for the files in its standard subfolder. Returns an empty
+/// path if there are none.
 fs::path findCifarIn(const fs::path& folder)
 {
-    if (holdsCifar(folder)) {
+    if (containsCifar(folder)) {
         return folder;
     }
-    if (holdsCifar(folder / kCifarFolder)) {
+    if (containsCifar(folder / kCifarFolder)) {
         return folder / kCifarFolder;
     }
     std::error_code unreadable;
@@ -96,7 +97,7 @@ fs::path findCifarIn(const fs::path& folder)
 
 fs::path findCifar()
 {
-    for (const fs::path& place : places()) {
+    for (const fs::path& place : datasetSearchPaths()) {
         for (const fs::path& folder : {place, place / "cifar-10"}) {
             if (const fs::path found = findCifarIn(folder); !found.empty()) {
                 return found;
@@ -112,7 +113,7 @@ Result<Dataset> readCifar(const fs::path& place, const DatasetSpec& spec, const 
                               : readCifarArchive(place.string(), spec, progress);
 }
 
-void keepFirst(LabelledImages& images, const ImageShape& shape, int limit)
+void truncateToLimit(LabeledSamples& images, const ImageShape& shape, int limit)
 {
     if (limit > 0 && std::size_t(limit) < images.count()) {
         images.labels.resize(std::size_t(limit));
@@ -121,7 +122,7 @@ void keepFirst(LabelledImages& images, const ImageShape& shape, int limit)
     }
 }
 
-DatasetInfo fashionMnist(const DatasetSpec&)
+DatasetInfo describeFashionMnist(const DatasetSpec&)
 {
     DatasetInfo info;
     info.label = GOSSIP_TEXT("Fashion-MNIST (clothing, 10 classes)");
@@ -135,13 +136,13 @@ DatasetInfo fashionMnist(const DatasetSpec&)
     info.testCount = 10000;
     info.shape = {1, 28, 28};
     info.available = !findFashionMnist().empty();
-    info.whereToGet.text = GOSSIP_TEXT(
+    info.installHint.text = GOSSIP_TEXT(
         "Install the package dataset-fashion-mnist (Debian, Ubuntu), or put the four IDX files into the folder "
         "fashion-mnist of a folder that the environment variable GOSSIPLAB_DATA names.");
     return info;
 }
 
-DatasetInfo cifar10(const DatasetSpec&)
+DatasetInfo describeCifar10(const DatasetSpec&)
 {
     DatasetInfo info;
     info.label = GOSSIP_TEXT("CIFAR-10 (animals and vehicles, 10 classes)");
@@ -153,14 +154,14 @@ DatasetInfo cifar10(const DatasetSpec&)
     info.testCount = 10000;
     info.shape = kCifarShape;
     info.available = !findCifar().empty();
-    info.whereToGet = {
+    info.installHint = {
         GOSSIP_TEXT("Put cifar-10-binary.tar.gz (the binary version from its makers' page) or the unpacked folder "
                     "cifar-10-batches-bin into %1."),
-        {ownPlace()}};
+        {userDatasetFolder()}};
     return info;
 }
 
-DatasetInfo stripes(const DatasetSpec&)
+DatasetInfo describeStripes(const DatasetSpec&)
 {
     DatasetInfo info;
     info.label = GOSSIP_TEXT("Stripes (generated, 4 classes)");
@@ -174,7 +175,7 @@ DatasetInfo stripes(const DatasetSpec&)
     return info;
 }
 
-DatasetInfo mnist(const DatasetSpec&)
+DatasetInfo describeMnist(const DatasetSpec&)
 {
     DatasetInfo info;
     info.label = GOSSIP_TEXT("MNIST (handwritten digits, 10 classes)");
@@ -185,11 +186,12 @@ DatasetInfo mnist(const DatasetSpec&)
     info.testCount = 10000;
     info.shape = {1, 28, 28};
     info.available = !findMnist().empty();
-    info.whereToGet = {GOSSIP_TEXT("Put the four IDX files of MNIST into the folder mnist of %1."), {ownPlace()}};
+    info.installHint = {GOSSIP_TEXT("Put the four IDX files of MNIST into the folder mnist of %1."),
+                        {userDatasetFolder()}};
     return info;
 }
 
-DatasetInfo digits(const DatasetSpec&)
+DatasetInfo describeDigits(const DatasetSpec&)
 {
     DatasetInfo info;
     info.label = GOSSIP_TEXT("Digits (handwritten, 10 classes)");
@@ -203,7 +205,7 @@ DatasetInfo digits(const DatasetSpec&)
     return info;
 }
 
-DatasetInfo surface(const DatasetSpec& spec)
+DatasetInfo describeSurface(const DatasetSpec& spec)
 {
     DatasetInfo info;
     info.label = GOSSIP_TEXT("Surface inspection (synthetic, 5 classes)");
@@ -226,7 +228,7 @@ Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& pr
                                  "the four IDX files into the folder fashion-mnist of a folder that the environment "
                                  "variable GOSSIPLAB_DATA names."));
     }
-    return readIdxFolder(folder, spec, fashionMnist(DatasetSpec()).classNames, progress);
+    return readIdxFolder(folder, spec, describeFashionMnist(DatasetSpec()).classNames, progress);
 }
 
 Result<Dataset> loadCifar10(const DatasetSpec& spec, const LoadProgress& progress)
@@ -236,7 +238,7 @@ Result<Dataset> loadCifar10(const DatasetSpec& spec, const LoadProgress& progres
         return error(GOSSIP_TEXT("CIFAR-10 was not found. Put cifar-10-binary.tar.gz or the folder "
                                  "cifar-10-batches-bin into %1, or say in "
                                  "dataset.path where it is."),
-                     {ownPlace()});
+                     {userDatasetFolder()});
     }
     return readCifar(place, spec, progress);
 }
@@ -247,47 +249,49 @@ Result<Dataset> loadMnist(const DatasetSpec& spec, const LoadProgress& progress)
     if (folder.empty()) {
         return error(GOSSIP_TEXT("MNIST was not found. Put its four IDX files into the folder mnist of %1, or say in "
                                  "dataset.path where they are."),
-                     {ownPlace()});
+                     {userDatasetFolder()});
     }
     return readIdxFolder(folder, spec, digitsClassNames(), progress);
 }
 
-struct BuiltIn {
+struct BuiltInDataset {
     const char* id;
     DatasetInfo (*describe)(const DatasetSpec& spec);
     Result<Dataset> (*load)(const DatasetSpec& spec, const LoadProgress& progress);
     bool isSynthetic = false;
 };
 
-/// In the order in which they are offered.
-constexpr std::array kBuiltIn{
-    BuiltIn{"fashion-mnist", fashionMnist, loadFashionMnist},
-    BuiltIn{"cifar-10", cifar10, loadCifar10},
-    BuiltIn{"mnist", mnist, loadMnist},
-    BuiltIn{"digits", digits, [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeDigits(); }},
-    BuiltIn{"surface", surface,
-            [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> { return makeSurface(spec.surface); },
-            true},
-    BuiltIn{"stripes", stripes,
-            [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};
+/// The built-in datasets, in the order in which they are offered to the user.
+constexpr std::array kBuiltInDatasets{
+    BuiltInDataset{"fashion-mnist", describeFashionMnist, loadFashionMnist},
+    BuiltInDataset{"cifar-10", describeCifar10, loadCifar10},
+    BuiltInDataset{"mnist", describeMnist, loadMnist},
+    BuiltInDataset{"digits", describeDigits,
+                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeDigits(); }},
+    BuiltInDataset{
+        "surface", describeSurface,
+        [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> { return makeSurface(spec.surface); },
+        true},
+    BuiltInDataset{"stripes", describeStripes,
+                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};
 
-/// Null: there is none of this name.
-const BuiltIn* builtIn(const std::string& id)
+/// Returns nullptr if no built-in dataset has this id.
+const BuiltInDataset* findBuiltInDataset(const std::string& id)
 {
-    const auto found =
-        std::find_if(kBuiltIn.begin(), kBuiltIn.end(), [&](const BuiltIn& each) { return each.id == id; });
-    return found == kBuiltIn.end() ? nullptr : &*found;
+    const auto found = std::find_if(kBuiltInDatasets.begin(), kBuiltInDatasets.end(),
+                                    [&](const BuiltInDataset& each) { return each.id == id; });
+    return found == kBuiltInDatasets.end() ? nullptr : &*found;
 }
 
 Result<Dataset> loadById(const DatasetSpec& spec, const LoadProgress& progress)
 {
-    if (const BuiltIn* found = builtIn(spec.id)) {
+    if (const BuiltInDataset* found = findBuiltInDataset(spec.id)) {
         return found->load(spec, progress);
     }
     std::vector<std::string> ids;
-    std::transform(kBuiltIn.begin(), kBuiltIn.end(), std::back_inserter(ids),
-                   [](const BuiltIn& each) { return each.id; });
-    return error(GOSSIP_TEXT("dataset.id: there is no data set \"%1\"; allowed: %2"), {spec.id, namedList(ids)});
+    std::transform(kBuiltInDatasets.begin(), kBuiltInDatasets.end(), std::back_inserter(ids),
+                   [](const BuiltInDataset& each) { return each.id; });
+    return error(GOSSIP_TEXT("dataset.id: there is no data set \"%1\"; allowed: %2"), {spec.id, formatNameList(ids)});
 }
 
 Result<LoadedData> withoutReport(Result<Dataset> data)
@@ -301,8 +305,8 @@ Result<LoadedData> loadFile(const DatasetSpec& spec, const LoadProgress& progres
     if (isIdxName(name)) {
         return withoutReport(readIdxFolder(spec.path, spec, {}, progress));
     }
-    return isOwnFile(spec.path) ? readOwnData(spec, progress)
-                                : withoutReport(readCifarArchive(spec.path, spec, progress));
+    return isUserDatasetFile(spec.path) ? readUserDataset(spec, progress)
+                                        : withoutReport(readCifarArchive(spec.path, spec, progress));
 }
 
 Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progress)
@@ -318,7 +322,7 @@ Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progr
     if (const fs::path found = findCifarIn(path); !found.empty()) {
         return withoutReport(readCifar(found, spec, progress));
     }
-    const std::vector<fs::path> idx = idxFolders(path);
+    const std::vector<fs::path> idx = findIdxFolders(path);
     if (idx.size() > 1) {
         return error(GOSSIP_TEXT("dataset.path: %1 holds several data sets; name the folder of one, such as %2"),
                      {spec.path, idx.front().string()});
@@ -326,16 +330,16 @@ Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progr
     if (!idx.empty()) {
         return withoutReport(readIdxFolder(idx.front(), spec, {}, progress));
     }
-    if (const auto other = otherCifar(spec.path, [&path](const std::string& name) {
+    if (const auto other = unsupportedCifarError(spec.path, [&path](const std::string& name) {
             std::error_code unknown;
             return fs::exists(path / name, unknown);
         })) {
         return *other;
     }
-    return readOwnData(spec, progress);
+    return readUserDataset(spec, progress);
 }
 
-/// What a data set at this place is called.
+/// Derives a dataset's name from its path: the folder name, or the file name without extensions.
 std::string datasetName(DatasetSpec spec)
 {
     makePathAbsolute(spec, ".");
@@ -345,10 +349,10 @@ std::string datasetName(DatasetSpec spec)
 
 }  // namespace
 
-std::vector<DatasetInfo> catalogue()
+std::vector<DatasetInfo> catalog()
 {
     std::vector<DatasetInfo> all;
-    for (const BuiltIn& each : kBuiltIn) {
+    for (const BuiltInDataset& each : kBuiltInDatasets) {
         all.push_back(each.describe(DatasetSpec()));
         all.back().id = each.id;
     }
@@ -357,19 +361,19 @@ std::vector<DatasetInfo> catalogue()
 
 std::string labelOf(const DatasetSpec& spec)
 {
-    const BuiltIn* set = builtIn(spec.id);
+    const BuiltInDataset* set = findBuiltInDataset(spec.id);
     return set != nullptr ? set->describe(spec).label : spec.id;
 }
 
 bool isSynthetic(const DatasetSpec& spec)
 {
-    const BuiltIn* set = builtIn(spec.id);
+    const BuiltInDataset* set = findBuiltInDataset(spec.id);
     return spec.path.empty() && set != nullptr && set->isSynthetic;
 }
 
 int trainingCount(const DatasetSpec& spec)
 {
-    const BuiltIn* set = builtIn(spec.id);
+    const BuiltInDataset* set = findBuiltInDataset(spec.id);
     if (!spec.path.empty() || set == nullptr) {
         return 0;
     }
@@ -387,9 +391,9 @@ Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& p
         }
         Dataset& dataset = loaded->data;
         dataset.id = spec.path.empty() ? spec.id : datasetName(spec);
-        if (loaded->report.samples.empty()) {  // others know which ones to keep
-            keepFirst(dataset.train, dataset.shape, spec.trainLimit);
-            keepFirst(dataset.test, dataset.shape, spec.testLimit);
+        if (loaded->report.samples.empty()) {  // Loaders that produce a report apply the limits themselves.
+            truncateToLimit(dataset.train, dataset.shape, spec.trainLimit);
+            truncateToLimit(dataset.test, dataset.shape, spec.testLimit);
         }
         if (progress && !progress(1.0)) {
             return loadCancelled();
@@ -397,7 +401,7 @@ Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& p
         return loaded;
     } catch (const std::bad_alloc&) {
         return error(GOSSIP_TEXT("Not enough memory for the data set; set dataset.train_limit"));
-    } catch (const fs::filesystem_error& failure) {  // a folder that went away while it was looked through
+    } catch (const fs::filesystem_error& failure) {  // A folder disappeared while it was being listed.
         return error(GOSSIP_TEXT("Cannot read %1: %2"), {failure.path1().string(), failure.code().message()});
     }
 }

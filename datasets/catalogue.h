@@ -11,36 +11,39 @@
 
 namespace gossip::datasets {
 
+/// Description of a built-in dataset, available without loading it.
 struct DatasetInfo {
-    std::string id;                       ///< as in scenario `dataset.id`
-    std::string label;                    ///< GOSSIP_TEXT: "Fashion-MNIST (clothing, 10 classes)"
-    std::string help;                     ///< GOSSIP_TEXT
-    std::vector<std::string> classNames;  ///< English, GOSSIP_TEXT
+    std::string id;                       ///< Value of the scenario key `dataset.id`.
+    std::string label;                    ///< Display name (GOSSIP_TEXT), e.g. "Fashion-MNIST (clothing, 10 classes)".
+    std::string help;                     ///< Short description (GOSSIP_TEXT).
+    std::vector<std::string> classNames;  ///< English class names (GOSSIP_TEXT).
     int trainCount = 0;
     int testCount = 0;
     ImageShape shape;
-    bool available = false;  ///< its files were found on this machine
-    Message whereToGet;      ///< what to install when it is not available
+    bool available = false;     ///< True if the dataset's files were found on this computer.
+    LocalizedText installHint;  ///< What to install if the dataset is not available.
 };
 
-/// All data sets that this build knows, whether their files are here or not.
-std::vector<DatasetInfo> catalogue();
+/// Returns all built-in datasets, whether or not their files are installed.
+std::vector<DatasetInfo> catalog();
 
-/// What a scenario's data set is called (GOSSIP_TEXT); its id where it is none of the catalogue.
+/// Returns the display name (GOSSIP_TEXT) of a scenario's dataset, or its id if it is not in the catalog.
 std::string labelOf(const DatasetSpec& spec);
 
-/// Whether a scenario's samples are made by the program, which is told wherever its results are.
+/// Returns true if the program generates the samples. Results on such data are marked as synthetic wherever they are
+/// shown.
 bool isSynthetic(const DatasetSpec& spec);
 
-/// How many training pictures a scenario's data set has, with its limit applied; 0: own data, not known before they are
-/// read.
+/// Returns the number of training images after applying the limit, or 0 for a user dataset, whose size is unknown until
+/// it is read.
 int trainingCount(const DatasetSpec& spec);
 
-/// Called with 0–1 while loading; return false to cancel.
+/// Progress callback, called with a fraction from 0 to 1 while loading. It returns false to cancel.
 using LoadProgress = std::function<bool(double share)>;
 
-/// Loads a scenario's data set (with train_limit and test_limit applied). Blocks; call it off the window's thread.
-/// Everything read is bounded and checked; a failure is one sentence with the file's name.
+/// Loads a scenario's dataset and applies `train_limit` and `test_limit`. All input is bounded and validated; an error
+/// is one sentence that names the file.
+/// Threading: blocks, so do not call it on the GUI thread.
 Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress = {});
 
 }  // namespace gossip::datasets

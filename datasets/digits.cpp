@@ -9,17 +9,18 @@
 namespace gossip::datasets {
 namespace {
 
-/// One a digit: what it is, then its pixels. A single text would be longer than compilers have to take.
+/// One string per digit: the label, then the pixels. A single literal would exceed the length that compilers must
+/// support.
 constexpr std::array<std::string_view, kDigitsTrainCount + kDigitsTestCount> kDigits = {
 #include "datasets/digits.inc"
 };
 constexpr std::size_t kDigitPixels = kDigitsShape.height * kDigitsShape.width;
 static_assert(kDigits.back().size() == 1 + kDigitPixels);
 
-LabelledImages digitsPart(std::span<const std::string_view> digits)
+LabeledSamples decodeDigits(std::span<const std::string_view> digits)
 {
     constexpr int kFull = 'q' - 'a';
-    LabelledImages images;
+    LabeledSamples images;
     for (const std::string_view digit : digits) {
         images.labels.push_back(std::uint16_t(digit.front() - '0'));
         for (const char ink : digit.substr(1)) {
@@ -42,8 +43,8 @@ Dataset makeDigits()
     digits.id = "digits";
     digits.shape = kDigitsShape;
     digits.classNames = digitsClassNames();
-    digits.train = digitsPart(std::span(kDigits).first<kDigitsTrainCount>());
-    digits.test = digitsPart(std::span(kDigits).last<kDigitsTestCount>());
+    digits.train = decodeDigits(std::span(kDigits).first<kDigitsTrainCount>());
+    digits.test = decodeDigits(std::span(kDigits).last<kDigitsTestCount>());
     return digits;
 }
 

@@ -12,11 +12,11 @@ inline constexpr int kDigitsTrainCount = 1437;
 inline constexpr int kDigitsTestCount = 360;
 inline constexpr ImageShape kDigitsShape{1, 8, 8};
 
-/// "0" to "9".
+/// Returns the class names "0" to "9".
 std::vector<std::string> digitsClassNames();
 
-/// 1,797 digits written by 13 people, which are a part of the program. In the order of their source, where neighbours
-/// are by one hand; the last fifth is for testing.
+/// Returns the embedded dataset of 1,797 digits written by 13 people. It keeps the order of its source, in which
+/// neighboring digits have the same writer; the last fifth is the test set.
 Dataset makeDigits();
 
 }  // namespace gossip::datasets

@@ -16,15 +16,15 @@ namespace {
 
 namespace fs = std::filesystem;
 
-enum File { trainPictures, trainLabels, testPictures, testLabels };
+enum IdxFileRole { trainImages, trainLabels, testImages, testLabels };
 
-/// What the name of a file says.
-struct Name {
+/// The dataset prefix and the role encoded in an IDX file name.
+struct IdxFileName {
     std::string set;  ///< "", "qmnist-", "emnist-letters-", …
-    File file;
+    IdxFileRole file;
 };
 
-std::optional<Name> idxName(const std::string& name)
+std::optional<IdxFileName> parseIdxFileName(const std::string& name)
 {
     static const std::regex pattern(R"((.*-)?(train|t10k|test)-(images|labels)[-.]idx\d-(ubyte|int)(\.gz)?)");
     std::smatch parts;
@@ -32,21 +32,21 @@ std::optional<Name> idxName(const std::string& name)
         return std::nullopt;
     }
     const bool labels = parts[3] == "labels";
-    return Name{parts[1],
-                parts[2] == "train" ? (labels ? trainLabels : trainPictures) : (labels ? testLabels : testPictures)};
+    return IdxFileName{parts[1],
+                       parts[2] == "train" ? (labels ? trainLabels : trainImages) : (labels ? testLabels : testImages)};
 }
 
-using Files = std::array<fs::path, 4>;  ///< by File; empty where there is none
+using IdxFilePaths = std::array<fs::path, 4>;  ///< Indexed by IdxFileRole; a missing file has an empty path.
 
-/// The files of every data set in a folder.
-std::map<std::string, Files> filesIn(const fs::path& folder)
+/// Returns the IDX files in a folder, grouped by dataset prefix.
+std::map<std::string, IdxFilePaths> listIdxFiles(const fs::path& folder)
 {
-    std::map<std::string, Files> sets;
+    std::map<std::string, IdxFilePaths> sets;
     std::error_code unreadable;
     for (const fs::directory_entry& entry : fs::directory_iterator(folder, unreadable)) {
-        if (const std::optional<Name> name = idxName(entry.path().filename().string())) {
+        if (const std::optional<IdxFileName> name = parseIdxFileName(entry.path().filename().string())) {
             fs::path& file = sets[name->set][name->file];
-            if (file.empty() || entry.path() < file) {  // of x and x.gz the first, whatever the folder's order
+            if (file.empty() || entry.path() < file) {  // Prefer x to x.gz regardless of the directory order.
                 file = entry.path();
             }
         }
@@ -54,8 +54,8 @@ std::map<std::string, Files> filesIn(const fs::path& folder)
     return sets;
 }
 
-/// Calls \p progress with this part's share of the whole.
-LoadProgress within(const LoadProgress& progress, double from, double to)
+/// Returns a callback that maps 0–1 to the range \p from to \p to of \p progress.
+LoadProgress progressSubrange(const LoadProgress& progress, double from, double to)
 {
     if (!progress) {
         return {};
@@ -63,66 +63,66 @@ LoadProgress within(const LoadProgress& progress, double from, double to)
     return [&progress, from, to](double share) { return progress(from + (to - from) * share); };
 }
 
-struct Images {
+struct IdxSplit {
     ImageShape shape;
-    LabelledImages images;
+    LabeledSamples images;
     std::string labelsFile;
-    int classes = 0;  ///< highest label of the file + 1
+    int classes = 0;  ///< The highest label in the file plus one.
 };
 
-/// EMNIST's pictures lie on their side: its files hold column after column.
-void transpose(IdxPictures& pictures)
+/// Transposes each image, because EMNIST stores its pixels column by column.
+void transpose(IdxImages& images)
 {
-    const auto height = std::size_t(pictures.shape.width);  // as it will be
-    const auto width = std::size_t(pictures.shape.height);
-    std::vector<std::uint8_t> upright(pictures.pixels.size());
+    const auto height = std::size_t(images.shape.width);  // After transposing.
+    const auto width = std::size_t(images.shape.height);
+    std::vector<std::uint8_t> upright(images.pixels.size());
     for (std::size_t start = 0; start < upright.size(); start += height * width) {
         for (std::size_t y = 0; y < height; ++y) {
             for (std::size_t x = 0; x < width; ++x) {
-                upright[start + y * width + x] = pictures.pixels[start + x * height + y];
+                upright[start + y * width + x] = images.pixels[start + x * height + y];
             }
         }
     }
-    pictures.pixels = std::move(upright);
-    std::swap(pictures.shape.height, pictures.shape.width);
+    images.pixels = std::move(upright);
+    std::swap(images.shape.height, images.shape.width);
 }
 
-/// Reads one part; \p limit applies to the pictures, while all labels are looked at.
-Result<Images> readPart(const std::string& picturesFile, const std::string& labelsFile, int limit,
-                        const LoadProgress& progress)
+/// Reads one split. \p limit applies to the images only; all labels are read.
+Result<IdxSplit> readIdxSplit(const std::string& imagesFile, const std::string& labelsFile, int limit,
+                              const LoadProgress& progress)
 {
-    Images part;
+    IdxSplit part;
     part.labelsFile = labelsFile;
     Result<std::vector<std::uint16_t>> labels = readIdxLabels(labelsFile);
     if (!labels) {
         return labels.error();
     }
-    Result<IdxPictures> pictures = readIdxPictures(picturesFile, limit, progress);
-    if (!pictures) {
-        return pictures.error();
+    Result<IdxImages> images = readIdxImages(imagesFile, limit, progress);
+    if (!images) {
+        return images.error();
     }
-    if (pictures->total != labels->size()) {
+    if (images->total != labels->size()) {
         return error(GOSSIP_TEXT("%1 holds %2 pictures but %3 holds %4 labels; they do not belong together"),
-                     {picturesFile, std::to_string(pictures->total), labelsFile, std::to_string(labels->size())});
+                     {imagesFile, std::to_string(images->total), labelsFile, std::to_string(labels->size())});
     }
-    if (fs::path(picturesFile).filename().string().starts_with("emnist-")) {
-        transpose(*pictures);
+    if (fs::path(imagesFile).filename().string().starts_with("emnist-")) {
+        transpose(*images);
     }
-    part.shape = pictures->shape;
+    part.shape = images->shape;
     part.classes = *std::max_element(labels->begin(), labels->end()) + 1;
-    part.images.pixels = std::move(pictures->pixels);
+    part.images.pixels = std::move(images->pixels);
     part.images.labels = std::move(*labels);
     return part;
 }
 
-/// The four files of the one data set that is meant.
-Result<Files> filesAt(const fs::path& place)
+/// Returns the four files of the dataset that \p place identifies.
+Result<IdxFilePaths> resolveIdxFiles(const fs::path& place)
 {
     std::error_code unreadable;
-    const std::optional<Name> wanted =
-        fs::is_directory(place, unreadable) ? std::nullopt : idxName(place.filename().string());
+    const std::optional<IdxFileName> wanted =
+        fs::is_directory(place, unreadable) ? std::nullopt : parseIdxFileName(place.filename().string());
     const fs::path folder = wanted ? place.parent_path() : place;
-    const std::map<std::string, Files> sets = filesIn(folder);
+    const std::map<std::string, IdxFilePaths> sets = listIdxFiles(folder);
     if (sets.size() > 1 && !wanted) {
         std::string names;
         for (const auto& [set, files] : sets) {
@@ -135,7 +135,7 @@ Result<Files> filesAt(const fs::path& place)
                      {folder.string(), names});
     }
     const std::string set = wanted ? wanted->set : sets.empty() ? "" : sets.begin()->first;
-    const Files files = sets.empty() ? Files() : sets.at(set);
+    const IdxFilePaths files = sets.empty() ? IdxFilePaths() : sets.at(set);
     const std::string test = set.empty() ? "t10k" : "test";
     const std::array<std::string, 4> usual{"train-images-idx3-ubyte", "train-labels-idx1-ubyte",
                                            test + "-images-idx3-ubyte", test + "-labels-idx1-ubyte"};
@@ -151,22 +151,22 @@ Result<Files> filesAt(const fs::path& place)
 
 bool isIdxName(const std::string& name)
 {
-    return idxName(name).has_value();
+    return parseIdxFileName(name).has_value();
 }
 
-bool holdsIdx(const fs::path& folder)
+bool containsIdx(const fs::path& folder)
 {
-    const std::map<std::string, Files> sets = filesIn(folder);
+    const std::map<std::string, IdxFilePaths> sets = listIdxFiles(folder);
     return std::any_of(sets.begin(), sets.end(), [](const auto& set) {
         return std::none_of(set.second.begin(), set.second.end(), [](const fs::path& file) { return file.empty(); });
     });
 }
 
-std::vector<fs::path> idxFolders(const fs::path& folder)
+std::vector<fs::path> findIdxFolders(const fs::path& folder)
 {
     std::vector<fs::path> found;
     const auto look = [&found](const fs::path& place) {
-        if (!filesIn(place).empty()) {
+        if (!listIdxFiles(place).empty()) {
             found.push_back(place);
         }
     };
@@ -183,18 +183,19 @@ std::vector<fs::path> idxFolders(const fs::path& folder)
 Result<Dataset> readIdxFolder(const fs::path& place, const DatasetSpec& spec, std::vector<std::string> classNames,
                               const LoadProgress& progress)
 {
-    constexpr double kTrainShare = 0.85;  // of the time, as MNIST-like sets have 60,000 and 10,000 pictures
-    const Result<Files> files = filesAt(place);
+    // Fraction of the loading time: MNIST-like datasets have 60,000 training and 10,000 test images.
+    constexpr double kTrainShare = 0.85;
+    const Result<IdxFilePaths> files = resolveIdxFiles(place);
     if (!files) {
         return files.error();
     }
-    Result<Images> train = readPart((*files)[trainPictures].string(), (*files)[trainLabels].string(), spec.trainLimit,
-                                    within(progress, 0.0, kTrainShare));
+    Result<IdxSplit> train = readIdxSplit((*files)[trainImages].string(), (*files)[trainLabels].string(),
+                                          spec.trainLimit, progressSubrange(progress, 0.0, kTrainShare));
     if (!train) {
         return train.error();
     }
-    Result<Images> test = readPart((*files)[testPictures].string(), (*files)[testLabels].string(), spec.testLimit,
-                                   within(progress, kTrainShare, 1.0));
+    Result<IdxSplit> test = readIdxSplit((*files)[testImages].string(), (*files)[testLabels].string(), spec.testLimit,
+                                         progressSubrange(progress, kTrainShare, 1.0));
     if (!test) {
         return test.error();
     }
@@ -206,7 +207,7 @@ Result<Dataset> readIdxFolder(const fs::path& place, const DatasetSpec& spec, st
             classNames.push_back(std::to_string(c));
         }
     }
-    for (const Images* part : {&*train, &*test}) {
+    for (const IdxSplit* part : {&*train, &*test}) {
         if (const Result<void> inRange = checkLabels(part->images.labels, int(classNames.size()), part->labelsFile);
             !inRange) {
             return inRange.error();

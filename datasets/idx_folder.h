@@ -15,20 +15,20 @@
 /// EMNIST (emnist-letters-train-images-idx3-ubyte, …) and QMNIST (qmnist-train-images-idx3-ubyte, …) give them.
 namespace gossip::datasets {
 
-/// Does this folder hold all four files of a data set?
-bool holdsIdx(const std::filesystem::path& folder);
+/// Returns true if the folder contains all four files of a dataset.
+bool containsIdx(const std::filesystem::path& folder);
 
-/// Where in a folder such files are: in itself, in `raw` below it or, as PyTorch leaves them, in `MNIST/raw`. Several
-/// places when there are several data sets, none when there is no such file.
-std::vector<std::filesystem::path> idxFolders(const std::filesystem::path& folder);
+/// Returns the folders that contain IDX files: \p folder itself, its subfolder `raw`, or `<name>/raw` as created by
+/// PyTorch. There are several results if there are several datasets.
+std::vector<std::filesystem::path> findIdxFolders(const std::filesystem::path& folder);
 
-/// Reads them, of the pictures no more than the limits of \p spec ask for; one missing file is named.
-/// \param place  the folder or, where it holds several data sets, one of the wanted one's files
-/// \param classNames  empty: as many classes as the training labels have, named by their numbers
+/// Reads a dataset, with no more images than the limits in \p spec require. If a file is missing, the error names it.
+/// \param place  The folder or, if it contains several datasets, any file of the desired one.
+/// \param classNames  If empty, the classes are derived from the training labels and named by number.
 Result<Dataset> readIdxFolder(const std::filesystem::path& place, const DatasetSpec& spec,
                               std::vector<std::string> classNames, const LoadProgress& progress);
 
-/// Is this the name of one of those files?
+/// Returns true if \p name is the name of an IDX image or label file.
 bool isIdxName(const std::string& name);
 
 }  // namespace gossip::datasets

@@ -12,29 +12,32 @@
 namespace gossip::datasets {
 namespace {
 
-/// Magic numbers, the usual one first: of dimensions, and of bytes (08) or 32-bit numbers (0C).
+/// Accepted magic numbers, the standard one first. They encode the value type (08 for bytes, 0C for 32-bit numbers) and
+/// the number of dimensions.
 constexpr std::array<std::uint32_t, 4> kMagicLabels{0x00000801, 0x00000802, 0x00000C01, 0x00000C02};
-constexpr std::array<std::uint32_t, 2> kMagicPictures{0x00000803, 0x00000804};
-constexpr std::uint32_t kLargestSide = 1024;  ///< [pixels]
-constexpr std::uint32_t kLargestLabel = 0xFFFF;
-constexpr std::uint64_t kLargestContent = std::uint64_t{1} << 30U;  ///< [bytes] read into memory from one file
-constexpr std::size_t kStep = std::size_t{1} << 20U;  ///< [bytes] between two calls of the progress callback
+constexpr std::array<std::uint32_t, 2> kMagicImages{0x00000803, 0x00000804};
+constexpr std::uint32_t kMaxIdxSide = 1024;  ///< In pixels.
+constexpr std::uint32_t kMaxIdxLabel = 0xFFFF;
+/// Limit on what is read into memory from one file.
+constexpr std::uint64_t kMaxIdxContentBytes = std::uint64_t{1} << 30U;
+/// Bytes read between calls of the progress callback.
+constexpr std::size_t kIdxProgressStepBytes = std::size_t{1} << 20U;
 
-/// Opened, its sizes read and found possible.
-struct OpenIdx {
+/// An open IDX file whose header has been read and validated.
+struct IdxFile {
     std::unique_ptr<ByteSource> source;
-    std::vector<std::uint32_t> sizes;  ///< entries; of pictures also height and width
+    std::vector<std::uint32_t> sizes;  ///< Number of entries, followed for images by height and width.
     std::size_t valueBytes = 1;
     std::uint64_t itemBytes = 1;
 };
 
-Error tooShort(const std::string& path)
+Error truncatedIdxError(const std::string& path)
 {
     return error(GOSSIP_TEXT("%1 ends too early: it holds less than its header says; copy or download it again"),
                  {path});
 }
 
-std::string hex(std::uint32_t value)
+std::string formatMagicNumber(std::uint32_t value)
 {
     constexpr const char* kHexDigits = "0123456789abcdef";
     std::string text = "0x";
@@ -44,7 +47,7 @@ std::string hex(std::uint32_t value)
     return text;
 }
 
-Result<std::uint32_t> readNumber(ByteSource& source, const std::string& path)
+Result<std::uint32_t> readBigEndian32(ByteSource& source, const std::string& path)
 {
     std::array<std::uint8_t, 4> bytes{};
     const Result<std::size_t> got = source.read(bytes);
@@ -52,30 +55,30 @@ Result<std::uint32_t> readNumber(ByteSource& source, const std::string& path)
         return got.error();
     }
     if (*got < bytes.size()) {
-        return tooShort(path);
+        return truncatedIdxError(path);
     }
     return std::uint32_t(bytes[0]) << 24U | std::uint32_t(bytes[1]) << 16U | std::uint32_t(bytes[2]) << 8U | bytes[3];
 }
 
-Result<void> checkSizes(const OpenIdx& idx, const std::string& path)
+Result<void> checkSizes(const IdxFile& idx, const std::string& path)
 {
     for (std::size_t i = 1; i < idx.sizes.size(); ++i) {
-        if (idx.sizes[i] == 0 || idx.sizes[i] > kLargestSide) {
+        if (idx.sizes[i] == 0 || idx.sizes[i] > kMaxIdxSide) {
             return error(
                 GOSSIP_TEXT("%1: pictures of %2 × %3 pixels are not possible; each side may have 1 to %4"),
-                {path, std::to_string(idx.sizes.back()), std::to_string(idx.sizes[1]), std::to_string(kLargestSide)});
+                {path, std::to_string(idx.sizes.back()), std::to_string(idx.sizes[1]), std::to_string(kMaxIdxSide)});
         }
     }
     if (idx.sizes[0] == 0) {
         return error(GOSSIP_TEXT("%1 is empty: its header says 0 entries"), {path});
     }
-    if (idx.sizes[0] * idx.itemBytes > idx.source->largestSize()) {
-        return tooShort(path);
+    if (idx.sizes[0] * idx.itemBytes > idx.source->maxContentSize()) {
+        return truncatedIdxError(path);
     }
     return {};
 }
 
-/// Takes the dimension for channels away, which stands behind the others or before height and width.
+/// Removes the channel dimension, which comes either last or before height and width.
 Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& path)
 {
     const auto channels = sizes.begin() + (sizes[1] == 1 ? 1 : 3);
@@ -88,41 +91,41 @@ Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& 
     return {};
 }
 
-/// \param what  the magic numbers that are allowed
-Result<OpenIdx> openIdx(const std::string& path, std::span<const std::uint32_t> what)
+/// Opens a file and validates its header against the accepted \p magicNumbers.
+Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> magicNumbers)
 {
     auto source = ByteSource::open(path);
     if (!source) {
         return source.error();
     }
-    OpenIdx idx{std::move(*source), {}};
-    const Result<std::uint32_t> found = readNumber(*idx.source, path);
+    IdxFile idx{std::move(*source), {}};
+    const Result<std::uint32_t> found = readBigEndian32(*idx.source, path);
     if (!found) {
         return found.error();
     }
-    if (std::find(what.begin(), what.end(), *found) == what.end()) {
-        return error(what.front() == kMagicPictures.front()
+    if (std::find(magicNumbers.begin(), magicNumbers.end(), *found) == magicNumbers.end()) {
+        return error(magicNumbers.front() == kMagicImages.front()
                          ? GOSSIP_TEXT("%1 is not an IDX file of pictures: it starts with %2 instead of %3")
                          : GOSSIP_TEXT("%1 is not an IDX file of labels: it starts with %2 instead of %3"),
-                     {path, hex(*found), hex(what.front())});
+                     {path, formatMagicNumber(*found), formatMagicNumber(magicNumbers.front())});
     }
     for (std::uint32_t i = 0; i < (*found & 0xFFU); ++i) {
-        const Result<std::uint32_t> size = readNumber(*idx.source, path);
+        const Result<std::uint32_t> size = readBigEndian32(*idx.source, path);
         if (!size) {
             return size.error();
         }
         idx.sizes.push_back(*size);
     }
     if (idx.sizes.size() == 4) {
-        if (Result<void> grey = dropChannels(idx.sizes, path); !grey) {
-            return grey.error();
+        if (Result<void> gray = dropChannels(idx.sizes, path); !gray) {
+            return gray.error();
         }
     }
     idx.valueBytes = *found >> 8U == 0x0C ? 4 : 1;
     idx.itemBytes = idx.valueBytes;
     for (std::size_t i = 1; i < idx.sizes.size(); ++i) {
-        idx.itemBytes *=
-            std::min(idx.sizes[i], kLargestSide);  // larger ones are refused; the product must not overflow
+        // Larger sizes are rejected below; this prevents overflow.
+        idx.itemBytes *= std::min(idx.sizes[i], kMaxIdxSide);
     }
     const Result<void> possible = checkSizes(idx, path);
     if (!possible) {
@@ -131,34 +134,34 @@ Result<OpenIdx> openIdx(const std::string& path, std::span<const std::uint32_t> 
     return idx;
 }
 
-Result<std::vector<std::uint8_t>> readItems(OpenIdx& idx, std::size_t count, const std::string& path,
+Result<std::vector<std::uint8_t>> readItems(IdxFile& idx, std::size_t count, const std::string& path,
                                             const LoadProgress& progress)
 {
     const std::uint64_t size = count * idx.itemBytes;
-    if (size > kLargestContent) {
+    if (size > kMaxIdxContentBytes) {
         return error(
             GOSSIP_TEXT("%1 holds %2 MB, more than the %3 MB that are read into memory; set a limit of pictures"),
-            {path, std::to_string(size >> 20U), std::to_string(kLargestContent >> 20U)});
+            {path, std::to_string(size >> 20U), std::to_string(kMaxIdxContentBytes >> 20U)});
     }
     std::vector<std::uint8_t> bytes(size);
     for (std::size_t done = 0; done < size;) {
         if (progress && !progress(double(done) / double(size))) {
             return loadCancelled();
         }
-        const std::size_t step = std::min(kStep, std::size_t(size) - done);
+        const std::size_t step = std::min(kIdxProgressStepBytes, std::size_t(size) - done);
         const Result<std::size_t> got = idx.source->read(std::span(bytes).subspan(done, step));
         if (!got) {
             return got.error();
         }
         if (*got < step) {
-            return tooShort(path);
+            return truncatedIdxError(path);
         }
         done += step;
     }
     return bytes;
 }
 
-/// Also makes the source reach its end, where gzip's checksum is verified.
+/// Fails if there are trailing bytes. Reaching the end also verifies the gzip checksum.
 Result<void> expectEnd(ByteSource& source, const std::string& path)
 {
     std::array<std::uint8_t, 1> extra{};
@@ -174,32 +177,32 @@ Result<void> expectEnd(ByteSource& source, const std::string& path)
 
 }  // namespace
 
-Result<IdxPictures> readIdxPictures(const std::string& path, int limit, const LoadProgress& progress)
+Result<IdxImages> readIdxImages(const std::string& path, int limit, const LoadProgress& progress)
 {
-    Result<OpenIdx> idx = openIdx(path, kMagicPictures);
+    Result<IdxFile> idx = openIdx(path, kMagicImages);
     if (!idx) {
         return idx.error();
     }
-    IdxPictures pictures;
-    pictures.shape = {1, int(idx->sizes[1]), int(idx->sizes[2])};
-    pictures.total = idx->sizes[0];
-    const std::size_t count = limit > 0 ? std::min(pictures.total, std::size_t(limit)) : pictures.total;
+    IdxImages images;
+    images.shape = {1, int(idx->sizes[1]), int(idx->sizes[2])};
+    images.total = idx->sizes[0];
+    const std::size_t count = limit > 0 ? std::min(images.total, std::size_t(limit)) : images.total;
     Result<std::vector<std::uint8_t>> pixels = readItems(*idx, count, path, progress);
     if (!pixels) {
         return pixels.error();
     }
-    if (count == pictures.total) {
+    if (count == images.total) {
         if (const Result<void> end = expectEnd(*idx->source, path); !end) {
             return end.error();
         }
     }
-    pictures.pixels = std::move(*pixels);
-    return pictures;
+    images.pixels = std::move(*pixels);
+    return images;
 }
 
 Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path)
 {
-    Result<OpenIdx> idx = openIdx(path, kMagicLabels);
+    Result<IdxFile> idx = openIdx(path, kMagicLabels);
     if (!idx) {
         return idx.error();
     }
@@ -217,10 +220,10 @@ Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path)
         for (std::size_t i = 0; i < idx->valueBytes; ++i) {
             label = label << 8U | (*bytes)[at + i];
         }
-        if (label > kLargestLabel) {
+        if (label > kMaxIdxLabel) {
             return error(GOSSIP_TEXT("%1: label %2 of picture %3 is not possible; allowed: 0 to %4"),
                          {path, std::to_string(std::int32_t(label)), std::to_string(at / idx->itemBytes),
-                          std::to_string(kLargestLabel)});
+                          std::to_string(kMaxIdxLabel)});
         }
         labels.push_back(std::uint16_t(label));
     }

@@ -11,8 +11,8 @@
 namespace gossip::datasets {
 namespace {
 
-/// What can be said of a set that brings its own parts.
-void describeKnown(const Dataset& data, ImportReport& report)
+/// Fills in the report for a standard dataset, which has a predefined split.
+void describeStandardDataset(const Dataset& data, ImportReport& report)
 {
     report.kind = SourceKind::known;
     report.foundClasses = data.classNames;
@@ -32,32 +32,32 @@ void describeKnown(const Dataset& data, ImportReport& report)
 
 }  // namespace
 
-Result<Import> inspect(const Scenario& scenario, const LoadProgress& progress, Holding holding)
+Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
 {
     Result<LoadedData> loaded = loadWithReport(scenario.dataset, progress);
     if (!loaded) {
         return loaded.error();
     }
     if (const double share = proposedValidationShare(loaded->report);
-        holding == Holding::proposed && share != scenario.dataset.split.validationShare) {
-        *loaded = {};  // there may be no room for both
+        policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
+        *loaded = {};  // Free the first copy; two may not fit into memory.
         Scenario next = scenario;
         next.dataset.split.validationShare = share;
-        return inspect(next, progress);  // decoded pictures come from the cache
+        return inspectDataset(next, progress);  // The decoded images now come from the cache.
     }
     ImportReport& report = loaded->report;
     if (report.samples.empty()) {
-        describeKnown(loaded->data, report);
+        describeStandardDataset(loaded->data, report);
     } else {
-        addConcerns(report, loaded->traits);
+        addDataWarnings(report, loaded->traits);
     }
     report.source = scenario.dataset.path;
-    const Result<Scenario> proposal = checkScenario(propose(scenario, report, loaded->data));
+    const Result<Scenario> proposal = checkScenario(proposeScenario(scenario, report, loaded->data));
     if (!proposal) {
         return proposal.error();
     }
     report.proposal = *proposal;
-    return Import{std::move(report), std::make_shared<const Dataset>(std::move(loaded->data))};
+    return ImportResult{std::move(report), std::make_shared<const Dataset>(std::move(loaded->data))};
 }
 
 }  // namespace gossip::datasets

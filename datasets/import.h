@@ -13,26 +13,28 @@
 #include <string>
 #include <vector>
 
-/// Own pictures and tables: what is there and what becomes of it, before anything is learnt. The window's import page
-/// and `gossiplab-cli data` show the same value. Nothing is sent anywhere.
+/// Inspects a user's images or tables and reports how they will be used, before any training. The import page and
+/// `gossiplab-cli data` show the same report. No data leaves the computer.
 namespace gossip::datasets {
 
-enum class SourceKind { folders, list, table, known };  ///< known: IDX files, CIFAR-10
-enum class Part { training, validation, test, leftOut };
+enum class SourceKind { folders, list, table, known };  ///< `known` is a standard format: IDX files or CIFAR-10.
+/// The subset of a dataset that a sample is assigned to.
+enum class Split { training, validation, test, excluded };
 
-/// One file, or one row of a table, and where it went.
+/// One file or table row, and the split that it was assigned to.
 struct SampleReport {
-    std::string name;        ///< relative to the source: UTF-8, composed (NFC), with /
-    std::string foundClass;  ///< as the source says it; empty: none
-    int label = -1;          ///< number in ImportReport::classNames; -1: left out
-    int group = -1;          ///< number in ImportReport::groupNames; -1: none
-    Part part = Part::leftOut;
-    std::size_t place = 0;       ///< which sample of its part in Import::data
-    Message reason = {};         ///< why it was left out; empty: it is used
-    std::uint64_t likeness = 0;  ///< perceptual hash after orientation; near copies differ in few bits
-    std::int64_t copyOf = -1;    ///< the first sample with the same decoded content; -1: none before it
+    std::string name;        ///< Path relative to the source: UTF-8, NFC, with forward slashes.
+    std::string foundClass;  ///< Class given by the source; empty if it gives none.
+    int label = -1;          ///< Index into ImportReport::classNames, or -1 if excluded.
+    int group = -1;          ///< Index into ImportReport::groupNames, or -1 for none.
+    Split part = Split::excluded;
+    std::size_t indexInSplit = 0;      ///< Index within its split of ImportResult::data.
+    LocalizedText reason = {};         ///< Why the sample was excluded; empty if it is used.
+    std::uint64_t perceptualHash = 0;  ///< Computed after orientation; near duplicates differ in only a few bits.
+    std::int64_t copyOf = -1;  ///< Index of the first sample with the same decoded content, or -1 if this is the first.
 };
 
+/// The number of samples of one class in each split.
 struct ClassReport {
     std::string name;
     std::size_t training = 0;
@@ -40,95 +42,103 @@ struct ClassReport {
     std::size_t test = 0;
 };
 
+/// The number of images that have one original size, in pixels.
 struct SizeReport {
     int height = 0;
     int width = 0;
     std::size_t count = 0;
 };
 
-/// One column of a table or list, and what it is taken for.
+/// One column of a table or list, and its role.
 struct ColumnReport {
-    enum class Role { number, category, label, file, group, split, leftOut };
+    enum class Role { number, category, label, file, group, split, excluded };
     std::string name;
     Role role = Role::number;
-    std::size_t missing = 0;            ///< empty cells
-    std::size_t distinct = 0;           ///< different values
-    std::vector<std::string> examples;  ///< of the first rows, as they were read; equally many in every column
+    std::size_t missing = 0;            ///< Number of empty cells.
+    std::size_t distinct = 0;           ///< Number of distinct values.
+    std::vector<std::string> examples;  ///< Values of the first rows as read; every column has the same number.
 };
 
-/// Something that a person should know before learning from the data.
-struct Concern {
+/// A problem or an assumption that the user should know about before training.
+struct DataWarning {
     enum class Kind {
-        unreadable,  ///< files that look like pictures and are none
-        copies,      ///< equal content, kept on one side of the split
+        unreadable,  ///< Files that look like images but cannot be read.
+        copies,      ///< Exact duplicates, which are kept in the same split.
         nearCopies,
-        conflict,  ///< equal content in two classes
-        leak,      ///< equal content, or one part or lot, in training and test
+        conflict,  ///< Identical content in two classes.
+        leak,      ///< Identical content, or one lot, in both training and test data.
         smallClass,
         emptyClass,
-        shortcut,       ///< brightness, size or date alone tell the class
-        tellingColumn,  ///< a column that alone predicts the label
-        rowNumber,      ///< a column that only counts
-        assumed         ///< a choice that was made for the person: encoding, decimal comma, classes by name
+        shortcut,       ///< Brightness, size or date alone predicts the class.
+        tellingColumn,  ///< Target leakage: a single column predicts the label.
+        rowNumber,      ///< A column that only numbers or identifies the rows.
+        assumed         ///< An automatic choice, such as the encoding, the decimal separator or the class column.
     };
     Kind kind = Kind::assumed;
-    bool serious = false;  ///< results would mislead
-    Message text;
-    std::vector<std::size_t> samples = {};  ///< numbers in ImportReport::samples; pairs stand together
+    bool serious = false;  ///< True if the results would be misleading.
+    LocalizedText text;
+    std::vector<std::size_t> samples = {};  ///< Indices into ImportReport::samples; the members of a pair are adjacent.
 };
 
+/// Everything that an import found in a source and decided about it.
 struct ImportReport {
     SourceKind kind = SourceKind::folders;
-    std::string source;  ///< as the scenario says it
+    std::string source;  ///< The path as given in the scenario.
     std::vector<std::string> foundClasses;
-    std::vector<std::string> classNames;  ///< after merging
+    std::vector<std::string> classNames;  ///< Class names after merging.
     std::vector<std::string> groupNames;
     std::vector<ClassReport> classes;
-    std::vector<SizeReport> sizes;  ///< of pictures, most frequent first
+    std::vector<SizeReport> sizes;  ///< Original image sizes, most frequent first.
     std::vector<ColumnReport> columns;
-    std::optional<TextFormat> text;  ///< how a table or list was read; nothing of it is "auto"
+    std::optional<TextFormat> text;  ///< The format in which a table or list was read, with every "auto" resolved.
     std::vector<SampleReport> samples;
-    std::vector<Concern> concerns;
-    std::size_t passedOver = 0;  ///< what systems and people leave lying about (Thumbs.db, read-me files)
-    std::string goodClass;       ///< what is no defect; empty: nothing is known to be good
-    /// Ready to start: size, colour, model, batch, workers and plants, goal. Built on the scenario that was asked for.
+    std::vector<DataWarning> concerns;
+    std::size_t passedOver = 0;  ///< Number of irrelevant files skipped, such as Thumbs.db and readme files.
+    std::string goodClass;       ///< The non-defective class; empty if none is known.
+    /// A ready-to-run scenario based on the requested one, with suitable image size, color mode, model, batch size,
+    /// workers, sites and target accuracy.
     Scenario proposal;
 };
 
-struct Import {
+/// An imported dataset together with its report.
+struct ImportResult {
     ImportReport report;
     DatasetPtr data;
 };
 
-/// Who decides how much of the data is held back to choose a threshold by.
-enum class Holding {
-    asked,    ///< the scenario
-    proposed  ///< proposedValidationShare(), whatever the scenario says
+/// Selects how the size of the validation split, which is used to choose the threshold, is determined.
+enum class ValidationPolicy {
+    fromScenario,  ///< Use the scenario's validation share.
+    proposed       ///< Use proposedValidationShare(), regardless of the scenario.
 };
 
-/// Looks everything through once, decodes it (or takes it from the cache) and splits it. Blocks; call it off the
-/// window's thread. load() gives the same data from the proposal's `dataset`.
-/// \param scenario  `dataset` says what to read and how; the rest is what the proposal is built on
-Result<Import> inspect(const Scenario& scenario, const LoadProgress& progress = {}, Holding holding = Holding::asked);
+/// Scans the source, decodes it (or reads it from the cache) and splits it. Calling load() with the proposal's
+/// `dataset` gives the same data.
+/// Threading: blocks, so do not call it on the GUI thread.
+/// \param scenario  Its `dataset` specifies what to read and how; the rest is the basis of the proposal.
+Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress = {},
+                                    ValidationPolicy policy = ValidationPolicy::fromScenario);
 
-/// Of each class, to choose a threshold by.
+/// The proposed fraction of each class to hold out for choosing the threshold.
 inline constexpr double kValidationShare = 0.15;
-/// kValidationShare where it holds enough defects and good pieces; 0: too few, or nothing is known to be good.
+/// Returns kValidationShare if that split would contain enough good and defective samples. Returns 0 if it would not,
+/// or if no good class is known.
 double proposedValidationShare(const ImportReport& report);
 
-/// "Read as UTF-8 …", a sentence.
-Message howItWasRead(const TextFormat& text);
+/// Describes a text format in one sentence ("Read as UTF-8 …").
+LocalizedText describeTextFormat(const TextFormat& text);
 
-/// Which part each file went to, as CSV: name, class, group, part, reason.
-std::string whereItWent(const ImportReport& report);
+/// Returns the split assignment of every sample as CSV with the columns name, class, group, part and reason.
+std::string splitAssignmentCsv(const ImportReport& report);
 
-/// The same as JSON, with everything else that the report holds.
+/// Returns the whole report as JSON, including the split assignment.
 std::string toJson(const ImportReport& report);
 
-inline constexpr int kMostNearBits = 15;  ///< in which near copies may differ; beyond that everything is alike
+inline constexpr int kMaxNearDuplicateBits = 15;  ///< Beyond this Hamming distance, unrelated images match too.
 
-/// Pairs of used samples whose likeness differs in at most so many of 64 bits (up to kMostNearBits), nearest first, at
-/// most \p most.
-std::vector<std::pair<std::size_t, std::size_t>> nearCopies(const ImportReport& report, int bits, std::size_t most);
+/// Returns up to \p maxPairs pairs of used samples whose perceptual hashes differ in at most \p bits of 64 bits (capped
+/// at kMaxNearDuplicateBits), nearest first.
+std::vector<std::pair<std::size_t, std::size_t>> findNearDuplicates(const ImportReport& report, int bits,
+                                                                    std::size_t maxPairs);
 
 }  // namespace gossip::datasets

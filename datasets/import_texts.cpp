@@ -10,16 +10,16 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-std::string nameOf(Part part)
+std::string nameOf(Split part)
 {
     switch (part) {
-    case Part::training:
+    case Split::training:
         return "training";
-    case Part::validation:
+    case Split::validation:
         return "validation";
-    case Part::test:
+    case Split::test:
         return "test";
-    case Part::leftOut:
+    case Split::excluded:
         break;
     }
     return "left out";
@@ -56,15 +56,15 @@ std::string nameOf(ColumnReport::Role role)
         return "group";
     case Role::split:
         return "split";
-    case Role::leftOut:
+    case Role::excluded:
         break;
     }
     return "left out";
 }
 
-std::string nameOf(Concern::Kind kind)
+std::string nameOf(DataWarning::Kind kind)
 {
-    using Kind = Concern::Kind;
+    using Kind = DataWarning::Kind;
     switch (kind) {
     case Kind::unreadable:
         return "unreadable";
@@ -119,7 +119,7 @@ Json samplesJson(const ImportReport& report)
 
 }  // namespace
 
-Message howItWasRead(const TextFormat& text)
+LocalizedText describeTextFormat(const TextFormat& text)
 {
     const std::string separator = text.separator == "tab" ? GOSSIP_TEXT("tab") : text.separator;
     return {
@@ -129,9 +129,9 @@ Message howItWasRead(const TextFormat& text)
         {text.encoding, separator, text.decimal}};
 }
 
-std::string whereItWent(const ImportReport& report)
+std::string splitAssignmentCsv(const ImportReport& report)
 {
-    std::string csv(kCsvStart);
+    std::string csv(kCsvByteOrderMark);
     csv += "name,class,group,part,reason\n";
     for (const SampleReport& sample : report.samples) {
         const std::string& name = sample.label < 0 ? sample.foundClass : report.classNames[std::size_t(sample.label)];
@@ -168,7 +168,7 @@ std::string toJson(const ImportReport& report)
                         {"decimal", report.text->decimal},
                         {"header", report.text->header}};
     }
-    for (const Concern& each : report.concerns) {
+    for (const DataWarning& each : report.concerns) {
         Json names = Json::array();
         for (const std::size_t sample : each.samples) {
             names.push_back(report.samples[sample].name);

@@ -13,31 +13,31 @@ namespace gossip::datasets {
 
 namespace fs = std::filesystem;
 
-fs::path ownLessonsFolder()
+fs::path userLessonsFolder()
 {
     return dataFolders().front() / "gossiplab" / "lessons";
 }
 
-std::vector<fs::path> lessonFoldersIn(const fs::path& place)
+std::vector<fs::path> lessonFoldersIn(const fs::path& parent)
 {
-    constexpr std::size_t kMostFolders = 200;
+    constexpr std::size_t kMaxFolders = 200;
     std::vector<fs::path> folders;
     std::error_code failed;
-    for (fs::directory_iterator each(place, failed); !failed && each != fs::directory_iterator();
+    for (fs::directory_iterator each(parent, failed); !failed && each != fs::directory_iterator();
          each.increment(failed)) {
         if (std::error_code gone; each->is_directory(gone) && !each->path().filename().string().starts_with('.')) {
             folders.push_back(each->path());
         }
     }
     std::sort(folders.begin(), folders.end());
-    folders.resize(std::min(folders.size(), kMostFolders));
+    folders.resize(std::min(folders.size(), kMaxFolders));
     return folders;
 }
 
 std::vector<fs::path> lessonFolders()
 {
-    std::vector<fs::path> folders = lessonFoldersIn(fs::path(sharedFolder()) / "lessons");
-    const std::vector<fs::path> own = lessonFoldersIn(ownLessonsFolder());
+    std::vector<fs::path> folders = lessonFoldersIn(fs::path(resourceFolder()) / "lessons");
+    const std::vector<fs::path> own = lessonFoldersIn(userLessonsFolder());
     folders.insert(folders.end(), own.begin(), own.end());
     return folders;
 }
@@ -54,7 +54,7 @@ Result<Lesson> findLesson(const std::string& folderOrId)
         }
     }
     return error(GOSSIP_TEXT("There is no lesson \"%1\"; allowed: a lesson's folder, or %2"),
-                 {folderOrId, namedList(ids)});
+                 {folderOrId, formatNameList(ids)});
 }
 
 }  // namespace gossip::datasets

@@ -7,19 +7,19 @@
 #include <string>
 #include <vector>
 
-/// Where the lessons of this PC are.
+/// Locates the lessons installed on this PC.
 namespace gossip::datasets {
 
-/// Where a person's own lessons are, a folder each.
-std::filesystem::path ownLessonsFolder();
+/// Returns the directory of the user's own lessons, which has one subdirectory per lesson.
+std::filesystem::path userLessonsFolder();
 
-/// The folders in \p place by name, at most 200.
-std::vector<std::filesystem::path> lessonFoldersIn(const std::filesystem::path& place);
+/// Returns at most 200 non-hidden subdirectories of \p parent, sorted by name.
+std::vector<std::filesystem::path> lessonFoldersIn(const std::filesystem::path& parent);
 
-/// In the order of learning: those of the program, then a person's own.
+/// Returns all lesson directories in teaching order: the bundled lessons, then the user's.
 std::vector<std::filesystem::path> lessonFolders();
 
-/// Reads the lesson in a folder or, where there is no such folder, the one of that id.
+/// Reads the lesson in the directory \p folderOrId or, if there is no such directory, the lesson with that id.
 Result<Lesson> findLesson(const std::string& folderOrId);
 
 }  // namespace gossip::datasets

@@ -11,9 +11,9 @@ namespace fs = std::filesystem;
 
 namespace {
 
-std::string variable(const char* name, const char* whenEmpty = "")
+std::string environmentVariable(const char* name, const char* whenEmpty = "")
 {
-    const char* value = std::getenv(name);  // nobody in this program changes the environment
+    const char* value = std::getenv(name);  // Safe, because this program never changes the environment.
     return value != nullptr && *value != '\0' ? value : whenEmpty;
 }
 
@@ -23,12 +23,12 @@ std::string variable(const char* name, const char* whenEmpty = "")
 
 std::vector<fs::path> dataFolders()
 {
-    return {variable("LOCALAPPDATA"), variable("ProgramData")};
+    return {environmentVariable("LOCALAPPDATA"), environmentVariable("ProgramData")};
 }
 
 fs::path cacheFolder()
 {
-    const fs::path own = variable("LOCALAPPDATA");
+    const fs::path own = environmentVariable("LOCALAPPDATA");
     return own.empty() ? own : own / "gossiplab" / "cache";
 }
 
@@ -36,11 +36,11 @@ fs::path cacheFolder()
 
 std::vector<fs::path> dataFolders()
 {
-    const fs::path own = variable("XDG_DATA_HOME");
-    std::vector<fs::path> folders{own.is_absolute() ? own : fs::path(variable("HOME")) / ".local" / "share"};
-    std::istringstream shared(variable("XDG_DATA_DIRS", "/usr/local/share:/usr/share"));
+    const fs::path own = environmentVariable("XDG_DATA_HOME");
+    std::vector<fs::path> folders{own.is_absolute() ? own : fs::path(environmentVariable("HOME")) / ".local" / "share"};
+    std::istringstream shared(environmentVariable("XDG_DATA_DIRS", "/usr/local/share:/usr/share"));
     for (std::string folder; std::getline(shared, folder, ':');) {
-        if (fs::path(folder).is_absolute()) {  // by the specification, others do not count
+        if (fs::path(folder).is_absolute()) {  // The specification says to ignore relative paths.
             folders.emplace_back(folder);
         }
     }
@@ -49,8 +49,8 @@ std::vector<fs::path> dataFolders()
 
 fs::path cacheFolder()
 {
-    const fs::path own = variable("XDG_CACHE_HOME");
-    const fs::path home = variable("HOME");
+    const fs::path own = environmentVariable("XDG_CACHE_HOME");
+    const fs::path home = environmentVariable("HOME");
     const fs::path folder = own.is_absolute() ? own : home.empty() ? home : home / ".cache";
     return folder.empty() ? folder : folder / "gossiplab";
 }

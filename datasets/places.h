@@ -4,14 +4,14 @@
 #include <filesystem>
 #include <vector>
 
-/// Where this person and this system keep their files.
+/// The standard data and cache folders of the user and the system.
 namespace gossip::datasets {
 
-/// Folders for the data of all programs: the person's own first, then the system's.
-/// https://specifications.freedesktop.org/basedir-spec/latest/
+/// Returns the data folders shared by all programs: the user's first, then the system's.
+/// See https://specifications.freedesktop.org/basedir-spec/latest/
 std::vector<std::filesystem::path> dataFolders();
 
-/// Where this program may keep what it can make again. It need not exist yet; empty: there is no such place.
+/// Returns this program's cache folder, which need not exist yet, or an empty path if there is none.
 std::filesystem::path cacheFolder();
 
 }  // namespace gossip::datasets

@@ -23,75 +23,80 @@ const char* fitName(ImportFit fit)
     }
 }
 
-json pictureDocument(const Preprocessing& how)
+json imagePreprocessingToJson(const ImagePreprocessing& settings)
 {
-    return {{"kind", "pictures"},       {"height", how.shape.height},
-            {"width", how.shape.width}, {"colour", how.shape.channels == 1 ? "grey" : "rgb"},
-            {"fit", fitName(how.fit)},  {"range", {how.black, how.white}}};
+    return {{"kind", "pictures"},
+            {"height", settings.shape.height},
+            {"width", settings.shape.width},
+            {"colour", settings.shape.channels == 1 ? "grey" : "rgb"},
+            {"fit", fitName(settings.fit)},
+            {"range", {settings.black, settings.white}}};
 }
 
-bool canBeDone(const Preprocessing& how)
+bool isValidImagePreprocessing(const ImagePreprocessing& settings)
 {
-    const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kLargestSampleSide; };
-    return isSide(how.shape.height) && isSide(how.shape.width) && how.black >= 0 && how.black < how.white &&
-           how.white <= 0xFFFF;
+    const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kMaxSampleSide; };
+    return isSide(settings.shape.height) && isSide(settings.shape.width) && settings.black >= 0 &&
+           settings.black < settings.white && settings.white <= 0xFFFF;
 }
 
-/// Throws where something is missing or of another type.
-Preprocessing fromDocument(const json& document)
+/// Throws if a field is missing or has the wrong type.
+ImagePreprocessing imagePreprocessingFromJson(const json& document)
 {
-    Preprocessing how;
-    how.shape.channels = document.at("colour") == "rgb" ? 3 : 1;
-    how.shape.height = int(wholeNumber(document.at("height")));
-    how.shape.width = int(wholeNumber(document.at("width")));
+    ImagePreprocessing settings;
+    settings.shape.channels = document.at("colour") == "rgb" ? 3 : 1;
+    settings.shape.height = int(jsonUnsigned(document.at("height")));
+    settings.shape.width = int(jsonUnsigned(document.at("width")));
     for (const ImportFit fit : {ImportFit::stretch, ImportFit::cut}) {
-        how.fit = document.at("fit") == fitName(fit) ? fit : how.fit;
+        settings.fit = document.at("fit") == fitName(fit) ? fit : settings.fit;
     }
-    how.black = int(wholeNumber(document.at("range").at(0)));
-    how.white = int(wholeNumber(document.at("range").at(1)));
-    return how;
+    settings.black = int(jsonUnsigned(document.at("range").at(0)));
+    settings.white = int(jsonUnsigned(document.at("range").at(1)));
+    return settings;
 }
 
 }  // namespace
 
-std::string toJson(const Preprocessing& preprocessing)
+std::string toJson(const ImagePreprocessing& preprocessing)
 {
-    return pictureDocument(preprocessing).dump();
+    return imagePreprocessingToJson(preprocessing).dump();
 }
 
-Result<Preprocessing> parsePreprocessing(std::string_view text)
+Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
 {
     try {
         const json document = json::parse(text);
-        // What was read must say the same again: nothing is unknown, misspelt or rounded.
-        if (const Preprocessing how = fromDocument(document); canBeDone(how) && pictureDocument(how) == document) {
-            return how;
+        // The settings must serialize to the same document, which rejects unknown, misspelled and rounded values.
+        if (const ImagePreprocessing settings = imagePreprocessingFromJson(document);
+            isValidImagePreprocessing(settings) && imagePreprocessingToJson(settings) == document) {
+            return settings;
         }
-    } catch (const json::exception&) {  // told below
+    } catch (const json::exception&) {  // Reported below.
     }
     return error(GOSSIP_TEXT("How the pictures were prepared is written in a way that this version does not know"));
 }
 
 Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file)
 {
-    const Result<Preprocessing> how = parsePreprocessing(preprocessing);
-    if (!how) {
-        return how.error();
+    const Result<ImagePreprocessing> settings = parseImagePreprocessing(preprocessing);
+    if (!settings) {
+        return settings.error();
     }
-    const Result<LookedAt> looked = lookAt(file, {how->shape.height, how->shape.width}, how->fit);
-    if (!looked) {
-        return looked.error();
+    const Result<ProcessedImage> processed =
+        processImage(file, {settings->shape.height, settings->shape.width}, settings->fit);
+    if (!processed) {
+        return processed.error();
     }
-    std::vector<std::uint8_t> sample(how->shape.size());
-    writeSample(looked->small, *how, sample);
+    std::vector<std::uint8_t> sample(settings->shape.size());
+    writeSample(processed->scaled, *settings, sample);
     return sample;
 }
 
-std::string preprocessingFor(const ImageShape& shape)
+std::string defaultPreprocessing(const ImageShape& shape)
 {
-    Preprocessing how;
-    how.shape = shape;
-    return toJson(how);
+    ImagePreprocessing settings;
+    settings.shape = shape;
+    return toJson(settings);
 }
 
 }  // namespace gossip::datasets

@@ -10,25 +10,26 @@
 #include <string_view>
 #include <vector>
 
-/// How a picture file becomes a sample, as one JSON value (Dataset::preprocessing) that goes with run folder and model:
+/// Converts an image file to a sample. The settings are one JSON value (Dataset::preprocessing), stored in the run
+/// folder and the model file:
 ///
 ///     {"kind": "pictures", "height": 48, "width": 48, "colour": "grey", "fit": "pad", "range": [0, 4095]}
 ///
-/// The file is turned upright as its EXIF data say, transparent pixels lie on white, sizes are made smaller by area
-/// average and larger by linear interpolation, `pad` fills with the mean colour of the picture's edge, `range` is what
-/// becomes 0 and 255 in files of 16 bits a channel. Importing goes through the same code.
+/// The EXIF orientation is applied and transparent pixels are composited over white. Images are scaled down by area
+/// averaging and up by linear interpolation. `pad` fills with the mean color of the image border, and `range` gives the
+/// 16-bit values that map to 0 and 255. The import uses the same code.
 namespace gossip::datasets {
 
-/// Makes of a picture file what the import of own pictures would have made of it, bit for bit. Safe to call from any
-/// thread; needs no application object.
-/// \param preprocessing  as in Dataset::preprocessing; not trusted
-/// \param file           content of a JPEG, PNG, BMP, PGM/PPM, TIFF, WebP or GIF file, whatever it is called; not
-/// trusted \return C × H × W, planar, 0–255; or one sentence why there is none, without the file's name
+/// Converts an image file to exactly the sample that the import would have produced.
+/// Threading: safe on any thread; needs no Qt application object.
+/// \param preprocessing  See Dataset::preprocessing; untrusted.
+/// \param file  Untrusted content of a JPEG, PNG, BMP, PGM/PPM, TIFF or WebP file.
+/// \return C × H × W values from 0 to 255, planar, or an error whose message does not include the file name.
 Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing,
                                                      std::span<const std::uint8_t> file);
 
-/// For models of sets that were no picture files (Fashion-MNIST, CIFAR-10, generated ones): scaled and padded to this
-/// shape.
-std::string preprocessingFor(const ImageShape& shape);
+/// Returns settings that scale and pad to \p shape, for models whose training data did not come from image files
+/// (Fashion-MNIST, CIFAR-10, generated datasets).
+std::string defaultPreprocessing(const ImageShape& shape);
 
 }  // namespace gossip::datasets

@@ -15,25 +15,26 @@ namespace {
 /// Steps across the stripes per pixel to the right and per pixel down.
 constexpr std::array<std::pair<int, int>, 4> kDirections{{{0, 1}, {1, 0}, {1, 1}, {1, -1}}};
 
-/// The standard fixes this generator's numbers but not those of its distributions, so draws are taken from it directly.
-int draw(std::mt19937& random, int from, int to)
+/// Draws an integer from \p from to \p to inclusive. Standard distributions are avoided because their output is
+/// implementation-defined.
+int drawUniformInt(std::mt19937& random, int from, int to)
 {
     return from + int(random() % std::uint32_t(to - from + 1));
 }
 
-void addPicture(LabelledImages& images, int label, std::mt19937& random)
+void addStripeImage(LabeledSamples& images, int label, std::mt19937& random)
 {
     const auto [right, down] = kDirections[std::size_t(label)];
-    const int width = draw(random, 2, 3);
-    const int place = draw(random, 0, 2 * width - 1);
-    const int contrast = draw(random, 30, 60);
-    const int brightness = draw(random, 100, 155);
+    const int width = drawUniformInt(random, 2, 3);
+    const int place = drawUniformInt(random, 0, 2 * width - 1);
+    const int contrast = drawUniformInt(random, 30, 60);
+    const int brightness = drawUniformInt(random, 100, 155);
     for (int y = 0; y < kStripesShape.height; ++y) {
         for (int x = 0; x < kStripesShape.width; ++x) {
-            const int across = right * x + down * y + place +
-                               4 * kStripesShape.height * width;  // multiple of the period, keeps it positive
+            // A multiple of the period keeps the sum positive.
+            const int across = right * x + down * y + place + 4 * kStripesShape.height * width;
             const bool bright = across / width % 2 == 0;
-            const int noise = draw(random, -70, 70) + draw(random, -70, 70);
+            const int noise = drawUniformInt(random, -70, 70) + drawUniformInt(random, -70, 70);
             images.pixels.push_back(
                 std::uint8_t(std::clamp(brightness + (bright ? contrast : -contrast) + noise, 0, 255)));
         }
@@ -41,12 +42,12 @@ void addPicture(LabelledImages& images, int label, std::mt19937& random)
     images.labels.push_back(std::uint16_t(label));
 }
 
-LabelledImages stripePictures(int count, std::uint32_t seed)
+LabeledSamples stripeImages(int count, std::uint32_t seed)
 {
-    LabelledImages images;
+    LabeledSamples images;
     std::mt19937 random(seed);
     for (int i = 0; i < count; ++i) {
-        addPicture(images, i % int(kDirections.size()), random);
+        addStripeImage(images, i % int(kDirections.size()), random);
     }
     return images;
 }
@@ -64,8 +65,8 @@ Dataset makeStripes()
     stripes.id = "stripes";
     stripes.shape = kStripesShape;
     stripes.classNames = stripesClassNames();
-    stripes.train = stripePictures(kStripesTrainCount, 1);
-    stripes.test = stripePictures(kStripesTestCount, 2);
+    stripes.train = stripeImages(kStripesTrainCount, 1);
+    stripes.test = stripeImages(kStripesTestCount, 2);
     return stripes;
 }
 

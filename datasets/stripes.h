@@ -14,10 +14,10 @@ inline constexpr ImageShape kStripesShape{1, 12, 12};
 
 std::vector<std::string> stripesClassNames();
 
-/// A small data set that needs no file: stripes in four directions (the classes), of random width, place, contrast and
-/// brightness, under noise. The position of the stripes is random, so no single pixel tells anything: a linear model
-/// stays near chance, a network with a hidden layer learns it. Whole-number arithmetic: the same pictures on every
-/// machine.
+/// Generates a small dataset of noisy stripes in four directions (the classes) with random width, phase, contrast and
+/// brightness.
+/// Because the phase is random, no single pixel is informative: a linear model stays near chance, while a network with
+/// a hidden layer learns the task. Integer arithmetic makes the images identical on every platform.
 Dataset makeStripes();
 
 }  // namespace gossip::datasets

@@ -10,20 +10,21 @@
 namespace gossip::datasets {
 
 inline constexpr ImageShape kSurfaceShape{1, 64, 64};
-inline constexpr int kSurfaceMostPlants = 3;
+inline constexpr int kSurfaceMaxSites = 3;
 
-/// "good" and four defects.
+/// Returns the class names: "good" and four defect types.
 std::vector<std::string> surfaceClassNames();
 
-/// The others of `spec.count` pictures, a fifth, are for testing.
+/// Returns the number of training images. The remaining fifth of `spec.count` is the test set.
 inline int surfaceTrainCount(const SurfaceSpec& spec)
 {
     return spec.count - spec.count / 5;
 }
 
-/// Synthetic surface inspection: brushed metal as cameras in up to three plants see it, whole or with a scratch, a
-/// dent, a stain or pits. Plants differ in lighting, and most defects of each are of its own kinds, so that one alone
-/// hardly knows the others'. Only sums, products and roots: the same pictures on every machine.
+/// Generates the synthetic surface inspection dataset: brushed metal as seen by the cameras of up to three sites,
+/// either good or with a scratch, a dent, a stain or pits.
+/// The sites differ in lighting, and each mostly sees its own defect types, so the data is non-IID. Only sums, products
+/// and square roots are used, which makes the images identical on every platform.
 Dataset makeSurface(const SurfaceSpec& spec);
 
 }  // namespace gossip::datasets

@@ -14,7 +14,7 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kLargestTail = std::size_t{1} << 24U;  ///< [bytes] of padding after the archive's end
+constexpr std::size_t kMaxTarPaddingBytes = std::size_t{1} << 24U;  ///< Padding allowed after the end of the archive.
 
 }  // namespace
 
@@ -23,7 +23,7 @@ struct TarReader::Impl {
     TarLimits limits;
     std::unique_ptr<ByteSource> source;
     std::array<std::uint8_t, 65536> block{};
-    std::optional<Error> failure;  ///< of the source, told in its own words
+    std::optional<Error> failure;  ///< Error of the ByteSource, which is reported instead of the generic one.
     archive* tar = archive_read_new();
     std::int64_t entries = 0;
     std::int64_t content = 0;
@@ -33,7 +33,7 @@ struct TarReader::Impl {
     Impl& operator=(const Impl&) = delete;
     ~Impl() { archive_read_free(tar); }
 
-    static la_ssize_t give(archive*, void* self, const void** bytes)
+    static la_ssize_t readCallback(archive*, void* self, const void** bytes)
     {
         auto& impl = *static_cast<Impl*>(self);
         const Result<std::size_t> got = impl.source->read(impl.block);
@@ -62,7 +62,7 @@ struct TarReader::Impl {
     /// Reads what follows the archive's last block, so that the source reaches its end.
     Result<void> drain()
     {
-        for (std::size_t tail = 0; tail <= kLargestTail; tail += block.size()) {
+        for (std::size_t tail = 0; tail <= kMaxTarPaddingBytes; tail += block.size()) {
             const Result<std::size_t> got = source->read(block);
             if (!got) {
                 return got.error();
@@ -89,9 +89,9 @@ Result<std::unique_ptr<TarReader>> TarReader::open(const std::string& path, cons
     impl->path = path;
     impl->limits = limits;
     impl->source = std::move(*source);
-    // Only tar, and gzip is the source's: every other decoder of the library would be one more door.
+    // Enable only tar (ByteSource handles gzip): every other libarchive decoder would add attack surface.
     archive_read_support_format_tar(impl->tar);
-    if (archive_read_open(impl->tar, impl.get(), nullptr, &Impl::give, nullptr) != ARCHIVE_OK) {
+    if (archive_read_open(impl->tar, impl.get(), nullptr, &Impl::readCallback, nullptr) != ARCHIVE_OK) {
         return impl->damaged();
     }
     return std::unique_ptr<TarReader>(new TarReader(std::move(impl)));
@@ -110,7 +110,7 @@ Result<std::optional<TarEntry>> TarReader::nextEntry()
             return m_impl->damaged();
         }
         const std::int64_t size = archive_entry_size(entry);
-        // A size is compared before it is added: it may be anything.
+        // The size is untrusted, so compare it before adding it to avoid overflow.
         if (++m_impl->entries > m_impl->limits.entries || size < 0 || size > m_impl->limits.content - m_impl->content) {
             return m_impl->tooLarge();
         }
@@ -127,7 +127,7 @@ Result<std::optional<TarEntry>> TarReader::nextEntry()
     }
 }
 
-Result<std::optional<std::string>> TarReader::next()
+Result<std::optional<std::string>> TarReader::nextFile()
 {
     for (;;) {
         const Result<std::optional<TarEntry>> entry = nextEntry();

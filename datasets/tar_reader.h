@@ -12,33 +12,34 @@
 
 namespace gossip::datasets {
 
-/// How much an archive may hold before it is taken for damaged or for a trap; data sets of a few large files by
-/// default.
+/// Limits beyond which an archive is considered damaged or malicious. The defaults suit datasets of a few large files.
 struct TarLimits {
     std::int64_t entries = 10000;
-    std::int64_t content = std::int64_t{1} << 30U;  ///< [bytes] of all entries, read or passed over
+    std::int64_t content = std::int64_t{1} << 30U;  ///< Total bytes of all entries, whether read or skipped.
 };
 
+/// A file or folder in a tar archive.
 struct TarEntry {
-    std::string path;  ///< as it stands in the archive, in whatever encoding
+    std::string path;  ///< Raw path as stored in the archive, in any encoding.
     bool folder = false;
-    std::uint64_t size = 0;      ///< [bytes]
-    std::int64_t changedNs = 0;  ///< since 1970
+    std::uint64_t size = 0;       ///< Size in bytes.
+    std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
 };
 
-/// The files of a tar archive, gzipped or not, one after another, without unpacking anything onto the disk. Trusts
-/// nothing: links and devices are passed over, the number of entries and the bytes passed over are bounded, damage is
-/// one sentence.
+/// Reads the files of a tar or tar.gz archive sequentially without extracting them to disk. Input is untrusted: links
+/// and devices are skipped, the number of entries and their total size are bounded, and damage is reported as an error.
 class TarReader {
 public:
     static Result<std::unique_ptr<TarReader>> open(const std::string& path, const TarLimits& limits = {});
     ~TarReader();
 
-    /// Goes to the next file or folder; nothing at the archive's end, where gzip's checksum was verified too.
+    /// Advances to the next file or folder. Returns nullopt at the end of the archive, after verifying the gzip
+    /// checksum.
     Result<std::optional<TarEntry>> nextEntry();
-    /// Goes to the next file. \return its name without folders; nothing at the archive's end
-    Result<std::optional<std::string>> next();
-    /// Fills \p bytes from the file that it went to last; a count below bytes.size() means that it has ended.
+    /// Advances to the next file.
+    /// \return Its name without folders, or nullopt at the end of the archive.
+    Result<std::optional<std::string>> nextFile();
+    /// Fills \p bytes from the current file. The count returned is less than bytes.size() only at the end of the file.
     Result<std::size_t> read(std::span<std::uint8_t> bytes);
 
 private:

@@ -29,18 +29,18 @@ using Bytes = std::vector<std::uint8_t>;
 
 namespace {
 
-/// A file that was named by itself.
-Result<Bytes> bytesOfFile(const std::string& path)
+/// Reads a file that was added individually.
+Result<Bytes> readSingleFile(const std::string& path)
 {
     std::error_code unknown;
-    if (fs::is_other(path, unknown)) {  // whoever opens a pipe may wait for ever
+    if (fs::is_other(path, unknown)) {  // Opening a pipe could block forever.
         return error(GOSSIP_TEXT("it is not a file"));
     }
-    return readWhole(path);
+    return readSourceFile(path);
 }
 
-/// One test picture, or row of a table, by itself.
-LabelledImages testSample(const Dataset& data, std::size_t number)
+/// Extracts one test image or table row.
+LabeledSamples testSample(const Dataset& data, std::size_t number)
 {
     const std::size_t size = data.shape.size();
     const auto part = [&](const auto& all, auto& one) {
@@ -48,7 +48,7 @@ LabelledImages testSample(const Dataset& data, std::size_t number)
             one.assign(all.begin() + std::ptrdiff_t(number * size), all.begin() + std::ptrdiff_t((number + 1) * size));
         }
     };
-    LabelledImages sample;
+    LabeledSamples sample;
     part(data.test.pixels, sample.pixels);
     part(data.test.values, sample.values);
     sample.labels = {data.test.labels[number]};
@@ -63,53 +63,54 @@ bool isContainer(const std::string& path)
         return true;
     }
     const std::string name = fs::path(path).filename().string();
-    if (looksLikePicture(name) || looksLikeTable(name) || !fs::is_regular_file(path, unreadable)) {
+    if (looksLikeImage(name) || looksLikeTable(name) || !fs::is_regular_file(path, unreadable)) {
         return false;
     }
     std::array<char, 512> head{};
     std::ifstream(path, std::ios::binary).read(head.data(), head.size());
     const std::span bytes(reinterpret_cast<const std::uint8_t*>(head.data()), head.size());
-    return kZip.recognise(path, bytes) || kTar.recognise(path, bytes);
+    return kZipFormat.recognize(path, bytes) || kTarFormat.recognize(path, bytes);
 }
 
-/// Whether samples are what the model takes; a file may claim to come from another preparation.
-bool fits(const LabelledImages& samples, const ModelFile& model)
+/// Returns true if the samples have the model's input size. A model file's preprocessing may contradict its shape.
+bool matchesModelInput(const LabeledSamples& samples, const ModelFile& model)
 {
     const std::size_t values = samples.count() * model.shape().size();
-    return (model.isForTables() ? samples.values.size() : samples.pixels.size()) == values;
+    return (model.isTabular() ? samples.values.size() : samples.pixels.size()) == values;
 }
 
-/// Answers that threads have found, until it is their turn.
-class Finished {
+/// Buffers predictions from several threads and releases them in file order.
+class PredictionReorderBuffer {
 public:
-    void put(std::size_t file, std::vector<TriedSample> answers)
+    void add(std::size_t file, std::vector<SamplePrediction> predictions)
     {
         const Lock lock(m_mutex);
-        m_answers.emplace(file, std::move(answers));
+        m_pending.emplace(file, std::move(predictions));
     }
-    /// Those that follow on what was taken before, as far as they are there.
-    std::vector<TriedSample> take()
+    /// Removes and returns the predictions of the next consecutive files that are finished.
+    std::vector<SamplePrediction> takeReady()
     {
         const Lock lock(m_mutex);
-        std::vector<TriedSample> next;
-        while (!m_answers.empty() && m_answers.begin()->first == m_taken) {
-            std::vector<TriedSample>& first = m_answers.begin()->second;
+        std::vector<SamplePrediction> next;
+        while (!m_pending.empty() && m_pending.begin()->first == m_taken) {
+            std::vector<SamplePrediction>& first = m_pending.begin()->second;
             std::move(first.begin(), first.end(), std::back_inserter(next));
-            m_answers.erase(m_answers.begin());
+            m_pending.erase(m_pending.begin());
             ++m_taken;
         }
         return next;
     }
-    [[nodiscard]] std::size_t taken() const { return m_taken; }  ///< files; of the thread that takes
+    /// Number of files; for the consuming thread only.
+    [[nodiscard]] std::size_t takenCount() const { return m_taken; }
 
 private:
     Mutex m_mutex;
-    std::map<std::size_t, std::vector<TriedSample>> m_answers GUARDED_BY(m_mutex);
+    std::map<std::size_t, std::vector<SamplePrediction>> m_pending GUARDED_BY(m_mutex);
     std::size_t m_taken = 0;
 };
 
-/// The shortest text that reads back exactly.
-std::string shortest(float value)
+/// Returns the shortest text that parses back to the same value.
+std::string formatShortestFloat(float value)
 {
     std::array<char, 32> digits{};
     return {digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr};
@@ -117,42 +118,42 @@ std::string shortest(float value)
 
 }  // namespace
 
-/// A folder, an archive, a file by itself, or a test picture.
-struct Trial::Source {
+/// A folder, an archive, a single file or a test image.
+struct Predictor::Source {
     std::string path;
-    DatasetPtr data;                        ///< of a test picture; else null
-    std::unique_ptr<FileTree> tree;         ///< null: a file, or what could not be opened
-    Message refusal;                        ///< why it could not
-    std::vector<std::size_t> wanted = {0};  ///< numbers in `tree`, ascending
+    DatasetPtr data;                        ///< The dataset of a test image; otherwise null.
+    std::unique_ptr<FileTree> tree;         ///< Null for a single file or a source that could not be opened.
+    LocalizedText openError;                ///< Why the source could not be opened.
+    std::vector<std::size_t> wanted = {0};  ///< Ascending indices into `tree`.
 
-    [[nodiscard]] Result<void> visit(std::span<const std::size_t> numbers, const PictureFiles::Visitor& visitor) const
+    [[nodiscard]] Result<void> visit(std::span<const std::size_t> numbers, const ImageFiles::Visitor& visitor) const
     {
         if (tree) {
             return tree->visit(numbers, visitor);
         }
-        visitor(0, refusal.text.empty() ? bytesOfFile(path) : Result<Bytes>(Error{refusal}));
+        visitor(0, openError.text.empty() ? readSingleFile(path) : Result<Bytes>(Error{openError}));
         return {};
     }
 };
 
-Trial::Trial(ModelFilePtr model, const InspectionRule& rule) : m_model(std::move(model)), m_rule(rule)
+Predictor::Predictor(ModelFilePtr model, const InspectionRule& rule) : m_model(std::move(model)), m_rule(rule)
 {
     const std::vector<std::string>& names = m_model->classNames();
     m_goodClass = findGoodClass(names, rule.goodClass).value_or(-1);
     m_rule.goodClass = m_goodClass < 0 ? std::string() : names[std::size_t(m_goodClass)];
 }
 
-Trial::~Trial() = default;
+Predictor::~Predictor() = default;
 
-void Trial::add(const std::string& path, const LoadProgress& progress)
+void Predictor::add(const std::string& path, const LoadProgress& progress)
 {
     auto source = std::make_unique<Source>();
     source->path = path;
     if (isContainer(path)) {
-        if (auto opened = openTree(path, progress)) {
+        if (auto opened = openFileTree(path, progress)) {
             source->tree = std::move(*opened);
         } else {
-            source->refusal = opened.error().message;
+            source->openError = opened.error().message;
         }
     }
     if (source->tree) {
@@ -160,7 +161,7 @@ void Trial::add(const std::string& path, const LoadProgress& progress)
         source->wanted.clear();
         for (std::size_t number = 0; number < files.size(); ++number) {
             const std::string& name = files[number].name;
-            if (m_model->isForTables() ? looksLikeTable(name) : looksLikePicture(name)) {
+            if (m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name)) {
                 source->wanted.push_back(number);
                 m_files.push_back({m_sources.size(), number, (fs::path(path) / name).string()});
             }
@@ -171,7 +172,7 @@ void Trial::add(const std::string& path, const LoadProgress& progress)
     m_sources.push_back(std::move(source));
 }
 
-void Trial::addTestPicture(DatasetPtr data, std::size_t number, const std::string& name)
+void Predictor::addTestImage(DatasetPtr data, std::size_t number, const std::string& name)
 {
     auto source = std::make_unique<Source>();
     source->data = std::move(data);
@@ -180,23 +181,24 @@ void Trial::addTestPicture(DatasetPtr data, std::size_t number, const std::strin
     m_sources.push_back(std::move(source));
 }
 
-const std::string& Trial::fileName(std::size_t file) const
+const std::string& Predictor::fileName(std::size_t file) const
 {
     return m_files[file].name;
 }
 
-Result<Trial::Samples> Trial::samplesIn(const Bytes& content, const std::string& name) const
+Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std::string& name) const
 {
     const std::string& known = m_model->preprocessing();
     Samples samples;
-    if (m_model->isForTables()) {
+    if (m_model->isTabular()) {
         Result<PreparedRows> rows = applyTablePreprocessing(known, content, name);
         if (!rows) {
             return rows.error();
         }
-        samples = {std::move(rows->samples), std::move(rows->numbers)};
+        samples = {std::move(rows->samples), std::move(rows->rowNumbers)};
     } else {
-        Result<Bytes> pixels = applyPreprocessing(known.empty() ? preprocessingFor(m_model->shape()) : known, content);
+        Result<Bytes> pixels =
+            applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content);
         if (!pixels) {
             return pixels.error();
         }
@@ -204,80 +206,80 @@ Result<Trial::Samples> Trial::samplesIn(const Bytes& content, const std::string&
         samples.images.labels = {0};
         samples.rows = {0};
     }
-    if (!fits(samples.images, *m_model) || samples.rows.size() != samples.images.count()) {
+    if (!matchesModelInput(samples.images, *m_model) || samples.rows.size() != samples.images.count()) {
         return error(GOSSIP_TEXT("the model does not say truly how its samples were prepared"));
     }
     return samples;
 }
 
-std::vector<TriedSample> Trial::answersTo(std::size_t file, const Result<Samples>& samples) const
+std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<Samples>& samples) const
 {
     if (!samples) {
-        return {{.file = file, .refusal = samples.error().message}};
+        return {{.file = file, .rejection = samples.error().message}};
     }
-    std::vector<TriedSample> answers(samples->images.count());
-    for (std::size_t number = 0; number < answers.size(); ++number) {
-        TriedSample& tried = answers[number];
-        tried.file = file;
-        tried.row = samples->rows[number];
-        tried.answer = m_model->answer(samples->images, number);
+    std::vector<SamplePrediction> predictions(samples->images.count());
+    for (std::size_t number = 0; number < predictions.size(); ++number) {
+        SamplePrediction& prediction = predictions[number];
+        prediction.file = file;
+        prediction.row = samples->rows[number];
+        prediction.answer = m_model->predict(samples->images, number);
         if (m_goodClass >= 0) {
-            tried.defectScore = defectScore(tried.answer.probabilities, m_goodClass);
-            tried.verdict = tried.defectScore >= m_rule.threshold ? Verdict::defect : Verdict::good;
+            prediction.defectScore = defectScore(prediction.answer.probabilities, m_goodClass);
+            prediction.verdict = prediction.defectScore >= m_rule.threshold ? Verdict::defect : Verdict::good;
         }
     }
-    return answers;
+    return predictions;
 }
 
-void Trial::run(const Visitor& visitor) const
+void Predictor::run(const Visitor& visitor) const
 {
-    Finished finished;
-    const auto refuse = [&](std::size_t file, const Error& why) {
-        finished.put(file, {{.file = file, .refusal = why.message}});
+    PredictionReorderBuffer finished;
+    const auto reject = [&](std::size_t file, const Error& why) {
+        finished.add(file, {{.file = file, .rejection = why.message}});
     };
-    const auto tell = [&] {
-        const std::vector<TriedSample> newest = finished.take();
-        return newest.empty() || visitor(newest, finished.taken());
+    const auto deliverReady = [&] {
+        const std::vector<SamplePrediction> newest = finished.takeReady();
+        return newest.empty() || visitor(newest, finished.takenCount());
     };
-    Crew crew([&](std::size_t file, const Bytes& content) {
-        finished.put(file, answersTo(file, samplesIn(content, fileName(file))));
+    DecodePool pool([&](std::size_t file, const Bytes& content) {
+        finished.add(file, predict(file, preprocess(content, fileName(file))));
     });
-    std::size_t first = 0;  // file of a source
+    std::size_t first = 0;  // Index of the current source's first file.
     for (const std::unique_ptr<Source>& source : m_sources) {
         const std::vector<std::size_t>& wanted = source->wanted;
         if (source->data) {
-            finished.put(first, answersTo(first, Samples{testSample(*source->data, wanted.front()), {0}}));
+            finished.add(first, predict(first, Samples{testSample(*source->data, wanted.front()), {0}}));
             ++first;
             continue;
         }
         std::vector<bool> isRead(wanted.size());
-        bool goesOn = true;
+        bool shouldContinue = true;
         const Result<void> visited = source->visit(wanted, [&](std::size_t number, Result<Bytes> content) {
             const auto place = std::size_t(std::lower_bound(wanted.begin(), wanted.end(), number) - wanted.begin());
             isRead[place] = true;
             if (content) {
-                crew.add(first + place, std::move(*content));
+                pool.add(first + place, std::move(*content));
             } else {
-                refuse(first + place, content.error());
+                reject(first + place, content.error());
             }
-            goesOn = tell();
-            return goesOn;
+            shouldContinue = deliverReady();
+            return shouldContinue;
         });
-        if (!goesOn) {
+        if (!shouldContinue) {
             return;
         }
         for (std::size_t place = 0; place < wanted.size() && !visited; ++place) {
             if (!isRead[place]) {
-                refuse(first + place, visited.error());
+                reject(first + place, visited.error());
             }
         }
         first += wanted.size();
     }
-    crew.finish();
-    tell();
+    pool.finish();
+    deliverReady();
 }
 
-Result<LabelledImages> Trial::samplesOf(std::size_t file) const
+Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
 {
     const File& wanted = m_files[file];
     const Source& source = *m_sources[wanted.source];
@@ -292,35 +294,36 @@ Result<LabelledImages> Trial::samplesOf(std::size_t file) const
     if (!visited || !content) {
         return visited ? content.error() : visited.error();
     }
-    Result<Samples> samples = samplesIn(*content, wanted.name);
-    return samples ? Result<LabelledImages>(std::move(samples->images)) : samples.error();
+    Result<Samples> samples = preprocess(*content, wanted.name);
+    return samples ? Result<LabeledSamples>(std::move(samples->images)) : samples.error();
 }
 
-std::string csvHeader(const Trial& trial)
+std::string predictionCsvHeader(const Predictor& predictor)
 {
-    std::string line(kCsvStart);
+    std::string line(kCsvByteOrderMark);
     line += "file,row,class,probability,verdict,error";
-    for (const std::string& name : trial.model().classNames()) {
+    for (const std::string& name : predictor.model().classNames()) {
         line += ',' + csvCell("p(" + name + ")");
     }
     return line + '\n';
 }
 
-std::string csvLines(const Trial& trial, const std::vector<TriedSample>& answers)
+std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions)
 {
-    const std::vector<std::string>& names = trial.model().classNames();
+    const std::vector<std::string>& names = predictor.model().classNames();
     std::string text;
-    for (const TriedSample& tried : answers) {
-        const auto label = std::size_t(tried.answer.label);
-        text += csvCell(trial.fileName(tried.file)) + ',' + (tried.row == 0 ? "" : std::to_string(tried.row)) + ',';
-        if (!tried.refusal.text.empty()) {
-            text += ",,," + csvCell(tried.refusal.str()) + std::string(names.size(), ',') + '\n';
+    for (const SamplePrediction& prediction : predictions) {
+        const auto label = std::size_t(prediction.answer.label);
+        text += csvCell(predictor.fileName(prediction.file)) + ',' +
+                (prediction.row == 0 ? "" : std::to_string(prediction.row)) + ',';
+        if (!prediction.rejection.text.empty()) {
+            text += ",,," + csvCell(prediction.rejection.str()) + std::string(names.size(), ',') + '\n';
             continue;
         }
-        text += csvCell(names[label]) + ',' + shortest(tried.answer.probabilities[label]) + ',';
-        text += tried.verdict == Verdict::none ? "," : tried.verdict == Verdict::good ? "OK," : "NG,";
-        for (const float probability : tried.answer.probabilities) {
-            text += ',' + shortest(probability);
+        text += csvCell(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
+        text += prediction.verdict == Verdict::none ? "," : prediction.verdict == Verdict::good ? "OK," : "NG,";
+        for (const float probability : prediction.answer.probabilities) {
+            text += ',' + formatShortestFloat(probability);
         }
         text += '\n';
     }

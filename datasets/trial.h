@@ -15,65 +15,66 @@
 #include <string>
 #include <vector>
 
-/// Trying a trained model on files that it has never seen. They are treated exactly as its training data were.
+/// Applies a trained model to new files, which are preprocessed exactly like its training data.
 namespace gossip::datasets {
 
 enum class Verdict { none, good, defect };
 
-/// One picture or one row of a table, and what a model says of it.
-struct TriedSample {
-    std::size_t file = 0;  ///< number in Trial
-    std::size_t row = 0;   ///< of a table, as a spreadsheet numbers it; 0: a picture
-    Message refusal = {};  ///< why there is no answer; empty: there is one
-    Answer answer = {};
-    Verdict verdict = Verdict::none;  ///< none: no class is known to be good
-    double defectScore = 0.0;         ///< with a verdict: how sure the model is of a defect, 0–1
+/// The model's output for one image or table row.
+struct SamplePrediction {
+    std::size_t file = 0;          ///< Index of the file in the Predictor.
+    std::size_t row = 0;           ///< Spreadsheet row number for a table; 0 for an image.
+    LocalizedText rejection = {};  ///< Why there is no prediction; empty if there is one.
+    Prediction answer = {};
+    Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
+    double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
 };
 
-/// A model, the rule by which its answers are judged, and files to try it on.
-/// Threading: add() by one thread before all else; then safe from every thread.
-class Trial {
+/// Runs a model on a list of files and applies an inspection rule to its predictions.
+/// Threading: add all files from one thread first; after that, any thread may use the object.
+class Predictor {
 public:
-    /// \param rule  a good class that is not named is recognised by its name (findGoodClass)
-    Trial(ModelFilePtr model, const InspectionRule& rule);
-    ~Trial();
+    /// \param rule  If it names no good class, findGoodClass() detects one from the class names.
+    Predictor(ModelFilePtr model, const InspectionRule& rule);
+    ~Predictor();
 
-    /// Adds a file, or everything in a folder or archive that looks like what the model takes; what systems and people
-    /// leave lying about is passed over. What is not there or cannot be opened is added, too, and refused by run().
-    /// \param progress  asked now and then whether to go on
+    /// Adds a file, or all files of the model's input type in a folder or archive, skipping junk files. A path that is
+    /// missing or cannot be opened is added too, and run() reports it as rejected.
+    /// \param progress  Polled for cancellation.
     void add(const std::string& path, const LoadProgress& progress = {});
 
-    /// Adds one of the test pictures (or rows) of the data that the model learnt from. \param name  what it is called
-    void addTestPicture(DatasetPtr data, std::size_t number, const std::string& name);
+    /// Adds test image (or row) \p number of the model's dataset under the display name \p name.
+    void addTestImage(DatasetPtr data, std::size_t number, const std::string& name);
 
     [[nodiscard]] const ModelFile& model() const { return *m_model; }
-    /// With the good class's name; empty: there is none, and no verdicts.
+    /// Returns the rule with the good class resolved. If its name is empty, no verdicts are given.
     [[nodiscard]] const InspectionRule& rule() const { return m_rule; }
     [[nodiscard]] std::size_t fileCount() const { return m_files.size(); }
-    [[nodiscard]] const std::string& fileName(std::size_t file) const;  ///< with the way to it
+    [[nodiscard]] const std::string& fileName(std::size_t file) const;  ///< Includes the path.
 
-    /// Takes the newest answers and how many files are done; false ends it.
-    using Visitor = std::function<bool(const std::vector<TriedSample>& newest, std::size_t done)>;
-    /// Answers to all files, on all cores, in the order in which they were added. Few files are in memory at a time.
+    /// Receives the new predictions and the number of finished files. It returns false to stop.
+    using Visitor = std::function<bool(const std::vector<SamplePrediction>& newest, std::size_t done)>;
+    /// Predicts all files on all cores and reports the results in the order in which the files were added. Memory use
+    /// is bounded.
     void run(const Visitor& visitor) const;
-    /// What the model sees in a file: one picture, or all rows of a table.
-    [[nodiscard]] Result<LabelledImages> samplesOf(std::size_t file) const;
+    /// Returns the model's input for a file: one image, or all rows of a table.
+    [[nodiscard]] Result<LabeledSamples> samplesOf(std::size_t file) const;
 
 private:
     struct Source;
     struct File {
         std::size_t source = 0;
-        std::size_t number = 0;  ///< in the source
+        std::size_t number = 0;  ///< Index within the source.
         std::string name;
     };
     using Bytes = std::vector<std::uint8_t>;
-    /// What one file holds.
+    /// The preprocessed content of one file.
     struct Samples {
-        LabelledImages images;
-        std::vector<std::size_t> rows;  ///< of a table: each one's TriedSample::row
+        LabeledSamples images;
+        std::vector<std::size_t> rows;  ///< SamplePrediction::row of each sample.
     };
-    [[nodiscard]] Result<Samples> samplesIn(const Bytes& content, const std::string& name) const;
-    [[nodiscard]] std::vector<TriedSample> answersTo(std::size_t file, const Result<Samples>& samples) const;
+    [[nodiscard]] Result<Samples> preprocess(const Bytes& content, const std::string& name) const;
+    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<Samples>& samples) const;
 
     ModelFilePtr m_model;
     InspectionRule m_rule;
@@ -82,9 +83,9 @@ private:
     std::vector<File> m_files;
 };
 
-/// Answers as CSV, a line each: file, row of a table, class, probability, verdict (OK, NG), why there is no answer, and
-/// every class's probability. The header begins with kCsvStart.
-std::string csvHeader(const Trial& trial);
-std::string csvLines(const Trial& trial, const std::vector<TriedSample>& answers);
+/// Format predictions as CSV, one line each: file, table row, class, probability, verdict (OK or NG), rejection reason,
+/// and the probability of every class. The header starts with kCsvByteOrderMark.
+std::string predictionCsvHeader(const Predictor& predictor);
+std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions);
 
 }  // namespace gossip::datasets

@@ -7,8 +7,9 @@
 
 namespace gossip::cli {
 
-/// What was measured, as tables for people and as JSON (times in seconds, rates per second, sizes in bytes).
-std::string benchText(const bench::Report& report);
-std::string benchJson(const bench::Report& report);
+/// Formats benchmark results as tables for the terminal.
+std::string benchText(const bench::BenchReport& report);
+/// Formats benchmark results as JSON, with times in seconds, rates per second and sizes in bytes.
+std::string benchJson(const bench::BenchReport& report);
 
 }  // namespace gossip::cli

@@ -35,11 +35,11 @@ Json stepJson(const bench::StepTime& step)
 
 Json evaluationJson(const bench::EvaluationTime& time)
 {
-    return {{"model", time.model},     {"precision", time.precision}, {"pictures", time.pictures},
+    return {{"model", time.model},     {"precision", time.precision}, {"pictures", time.images},
             {"seconds", time.seconds}, {"limit_s", time.limitS},      {"ratio_to_limit", time.limitS / time.seconds}};
 }
 
-Json exchangeJson(const bench::ExchangeTime& time)
+Json exchangeJson(const bench::ExchangeThroughput& time)
 {
     return {{"bytes", time.bytes},
             {"push", time.push},
@@ -50,7 +50,7 @@ Json exchangeJson(const bench::ExchangeTime& time)
             {"mix_to_plain", time.mix / time.plain}};
 }
 
-Json simulatorJson(const bench::SimulatorTime& time)
+Json simulatorJson(const bench::SimulatorThroughput& time)
 {
     return {{"workers", time.workers},
             {"numbers", time.numbers},
@@ -68,21 +68,21 @@ Json gossipJson(const bench::GossipCost& cost)
             {"exchange_share", cost.exchangeShare}};
 }
 
-Json scalingJson(const bench::Scaling& scaling)
+Json scalingJson(const bench::ScalingReport& scaling)
 {
     Json rows = Json::array();
     for (const bench::ScalingRow& row : scaling.rows) {
         rows.push_back({{"workers", row.workers},
                         {"threads", row.threads},
-                        {"pictures_per_second", row.picturesPerSecond},
+                        {"pictures_per_second", row.imagesPerSecond},
                         {"cores", row.cores},
                         {"steps_each", row.stepsEach},
-                        {"fewest_to_most_steps", row.fewest}});
+                        {"fewest_to_most_steps", row.fairness}});
     }
-    return {{"model", scaling.model}, {"rows", std::move(rows)}, {"bare_gain", scaling.bareGain}};
+    return {{"model", scaling.model}, {"rows", std::move(rows)}, {"bare_gain", scaling.baselineSpeedup}};
 }
 
-Json memoryJson(const bench::Memory& memory)
+Json memoryJson(const bench::MemoryReport& memory)
 {
     return {{"model", memory.model},     {"parameters", memory.parameters},
             {"worker", memory.worker},   {"worker_computed", memory.workerComputed},
@@ -90,7 +90,7 @@ Json memoryJson(const bench::Memory& memory)
             {"workers", memory.workers}, {"peak", memory.peak}};
 }
 
-Json quietJson(const bench::Quiet& quiet)
+Json systemNoiseJson(const bench::BackgroundLoad& quiet)
 {
     return {{"spread", quiet.spread},
             {"others_cores", quiet.othersCores},
@@ -111,7 +111,7 @@ Json listJson(const Values& values, Convert convert)
 
 }  // namespace
 
-std::string benchJson(const bench::Report& report)
+std::string benchJson(const bench::BenchReport& report)
 {
     Json json{{"complete", report.isComplete},
               {"machine", report.machine},
@@ -129,7 +129,7 @@ std::string benchJson(const bench::Report& report)
     json["gossip"] = report.gossip ? gossipJson(*report.gossip) : Json();
     json["scaling"] = listJson(report.scaling, scalingJson);
     json["memory"] = report.memory ? memoryJson(*report.memory) : Json();
-    json["quiet"] = quietJson(report.quiet);
+    json["quiet"] = systemNoiseJson(report.quiet);
     return json.dump(2) + "\n";
 }
 

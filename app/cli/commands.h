@@ -14,121 +14,132 @@
 namespace gossip::cli {
 
 inline constexpr int kExitDone = 0;
-inline constexpr int kExitFailed = 1;    ///< the run failed, or its results could not be written
-inline constexpr int kExitBadInput = 2;  ///< bad usage or bad input; nothing was run
+inline constexpr int kExitFailed = 1;    ///< The run failed, or its results could not be written.
+inline constexpr int kExitBadInput = 2;  ///< Invalid usage or input; nothing was run.
 
+/// Arguments of the `run` command.
 struct RunArguments {
     std::string scenario;
-    std::vector<std::string> settings;  ///< "a.b=value"
+    std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
     std::optional<std::int64_t> seed;
-    std::string folder;   ///< empty: runs/<name>-<UTC>
-    bool resume = false;  ///< go on with the run in \c folder or, when \c scenario is a folder, in that
+    std::string folder;   ///< If empty, runs/<name>-<UTC> is used.
+    bool resume = false;  ///< Resumes the run in \c folder, or in \c scenario if that is a folder.
     int threads = 0;
     LogLevel logLevel = LogLevel::info;
     bool json = false;
     bool quiet = false;
 };
 
-/// Runs a scenario to its end or until Ctrl-C. \return the exit code
+/// Runs a scenario until it ends or the user presses Ctrl-C. Returns the exit code.
 int runCommand(const RunArguments& arguments);
 
+/// Arguments of the `race` command.
 struct RaceArguments {
     std::string scenario;
     std::vector<std::string> settings;
     std::vector<std::string> protocols;
-    std::vector<std::uint64_t> seeds;  ///< empty: the scenario's
-    std::string folder;                ///< empty: runs/<name>-race-<UTC>
+    std::vector<std::uint64_t> seeds;  ///< If empty, the scenario's seed is used.
+    std::string folder;                ///< If empty, runs/<name>-race-<UTC> is used.
     int threads = 0;
     bool json = false;
     bool quiet = false;
 };
 
-/// Runs several protocols under one scenario until all have ended or Ctrl-C. \return the exit code: failed when nothing
-/// could be written or no run came to its end; a protocol that diverges is a result
+/// Runs several protocols under one scenario until all have ended or the user presses Ctrl-C.
+/// \return The exit code: kExitFailed if the results could not be written or all runs failed. A single diverging
+/// protocol is a valid result.
 int raceCommand(const RaceArguments& arguments);
 
+/// Arguments of the `sweep` command.
 struct SweepArguments {
-    std::string specification;  ///< its file, or a sweep's folder
+    std::string specification;  ///< A specification file or a sweep folder.
     bool dryRun = false;
     bool resume = false;
     int shard = 1;
     int shards = 1;
-    int workers = 1;     ///< runs side by side
-    std::string folder;  ///< empty: runs/<name>-sweep-<UTC>
+    int workers = 1;     ///< Number of runs that execute in parallel.
+    std::string folder;  ///< If empty, runs/<name>-sweep-<UTC> is used.
     int threads = 0;
     bool json = false;
     bool quiet = false;
 };
 
-/// Runs a list of scenarios, says what it would take, or prints what a folder holds. \return the exit code: failed when
-/// a run could not be done, nothing could be written, or all diverged
+/// Runs a sweep, estimates its cost (dry run), or prints the results in a sweep folder.
+/// \return The exit code: kExitFailed if a run could not be executed, the results could not be written, or all runs
+/// diverged.
 int sweepCommand(const SweepArguments& arguments);
 
+/// Arguments of the `list` command.
 struct ListArguments {
-    std::string kind;            ///< protocols, models, topologies or datasets
-    std::optional<int> workers;  ///< of topologies: tell how well each mixes so many
+    std::string kind;            ///< "protocols", "models", "topologies" or "datasets".
+    std::optional<int> workers;  ///< For topologies: also report how well each one mixes with this many workers.
     bool json = false;
 };
 
-/// Prints what there is to choose from. \return the exit code
+/// Prints the available protocols, models, topologies or datasets. Returns the exit code.
 int listCommand(const ListArguments& arguments);
 
+/// Arguments of the `cost` command.
 struct CostArguments {
-    std::string folder;  ///< of a run
+    std::string folder;  ///< A run folder.
     Prices prices;
-    LineTerms line;  ///< prices in the same currency
+    ProductionAssumptions line;  ///< Terms of the production line, in the same currency as `prices`.
     bool json = false;
 };
 
-/// Prints what a run would cost. \return the exit code
+/// Prints what a run would cost at the given prices. Returns the exit code.
 int costCommand(const CostArguments& arguments);
 
+/// Arguments of the `report` command.
 struct ReportArguments {
-    std::string folder;     ///< of a run or a race
-    std::string file;       ///< .pdf or .html
-    std::string language;   ///< "ja", "en"; empty: the system's
-    bool pictures = false;  ///< with those that the model gets wrong
+    std::string folder;    ///< The folder of a run, race or sweep.
+    std::string file;      ///< Output file, ending in .pdf or .html.
+    std::string language;  ///< "ja" or "en". If empty, the system language is used.
+    bool images = false;   ///< Whether to include the misclassified test images.
     Prices prices;
-    LineTerms line;  ///< prices in the same currency
+    ProductionAssumptions line;  ///< Terms of the production line, in the same currency as `prices`.
 };
 
-/// Writes a report for people. \return the exit code
+/// Writes a PDF or HTML report. Returns the exit code.
 int reportCommand(const ReportArguments& arguments);
 
+/// Arguments of the `data` command.
 struct DataArguments {
-    std::string path;                   ///< of own data
-    std::vector<std::string> settings;  ///< "a.b=value"
-    std::string csv;                    ///< file for where each picture went; empty: none
-    std::string scenario;               ///< file for the proposed scenario; empty: none
+    std::string path;                   ///< Path of the user dataset.
+    std::vector<std::string> settings;  ///< Scenario overrides of the form "a.b=value".
+    std::string csv;                    ///< Optional output file that lists how each sample was assigned.
+    std::string scenario;               ///< Optional output file for the proposed scenario.
     bool json = false;
     bool quiet = false;
 };
 
-/// Looks through own data and says what is there and what would be learnt from it. \return the exit code
+/// Inspects a user dataset and prints its contents and the proposed training setup. Returns the exit code.
 int dataCommand(const DataArguments& arguments);
 
+/// Arguments of the `lesson` command.
 struct LessonArguments {
-    std::string action;              ///< check, answers, worksheet or guesses
-    std::string lesson;              ///< its folder or id
-    std::vector<std::string> paths;  ///< the sheet to write, or the guesses to count
+    std::string action;              ///< "check", "answers", "worksheet" or "guesses".
+    std::string lesson;              ///< The lesson's folder or id.
+    std::vector<std::string> paths;  ///< The sheet to write, or the students' guess files to count.
     std::string language;
 };
 
-/// Says what is wrong with a lesson's folder, what comes out of its steps, or what a class guessed. \return the exit
-/// code
+/// Validates a lesson, computes its answers, writes its worksheet or tallies the guesses of a class. Returns the exit
+/// code.
 int lessonCommand(const LessonArguments& arguments);
 
-/// Prints what whoever helps asks for first. \param folder  of a run, or empty. \return the exit code
+/// Prints the information needed for a support request. Returns the exit code.
+/// \param folder  The folder of the run in question, or empty.
 int diagnosticsCommand(const std::string& folder);
 
-/// Measures how fast this machine trains. \return the exit code
-int benchCommand(const bench::Options& options, bool json);
+/// Measures the training speed of this computer. Returns the exit code.
+int benchCommand(const bench::BenchOptions& options, bool json);
 
-/// Prints data on stdout. \return the exit code: failed when it could not be written (disk full); a reader who has left
-/// wants no more
-int print(const std::string& text);
+/// Writes \p text to stdout.
+/// \return The exit code: kExitFailed if writing failed, for example on a full disk. A closed pipe is not an error.
+int printOutput(const std::string& text);
 
-/// Prints one sentence on stderr. \return \p exitCode
-int complain(const std::string& sentence, int exitCode);
+/// Writes one line to stderr, prefixed with the program name and with control characters replaced. Returns \p exitCode.
+int printDiagnostic(const std::string& sentence, int exitCode);
 
 }  // namespace gossip::cli

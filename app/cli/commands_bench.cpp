@@ -13,20 +13,21 @@
 namespace gossip::cli {
 namespace {
 
-constexpr std::chrono::milliseconds kPause{500};
+constexpr std::chrono::milliseconds kBenchRefreshInterval{500};
 
-/// On a terminal one line rewritten in place, elsewhere a line for each new part.
+/// Shows benchmark progress on stderr: on a terminal as one line that is rewritten in place, otherwise as one line per
+/// stage.
 class BenchProgress {
 public:
     bool operator()(const std::string& what, double share)
     {
         const auto now = std::chrono::steady_clock::now();
-        const bool isNews = what != m_what;
-        if (isNews || (m_terminal && now - m_shown >= kPause)) {
-            const std::string line = "Measuring (" + decimal(100.0 * share, 0) + " %): " + what;
+        const bool isNewStage = what != m_stage;
+        if (isNewStage || (m_terminal && now - m_shown >= kBenchRefreshInterval)) {
+            const std::string line = "Measuring (" + formatDecimal(100.0 * share, 0) + " %): " + what;
             std::fputs(m_terminal ? ("\r" + line + "\x1b[K").c_str() : (line + "\n").c_str(), stderr);
             std::fflush(stderr);
-            m_what = what;
+            m_stage = what;
             m_shown = now;
         }
         return !stopRequested();
@@ -39,23 +40,23 @@ public:
     }
 
 private:
-    bool m_terminal = progressOnTerminal();
-    std::string m_what;
+    bool m_terminal = isStderrTerminal();
+    std::string m_stage;
     std::chrono::steady_clock::time_point m_shown;
 };
 
 }  // namespace
 
-int benchCommand(const bench::Options& options, bool json)
+int benchCommand(const bench::BenchOptions& options, bool json)
 {
-    catchSignals();
+    installSignalHandlers();
     BenchProgress progress;
-    const Result<bench::Report> report = bench::measure(options, std::ref(progress));
+    const Result<bench::BenchReport> report = bench::runBenchmarks(options, std::ref(progress));
     progress.finish();
     if (!report) {
-        return complain(report.error().str(), kExitFailed);
+        return printDiagnostic(report.error().str(), kExitFailed);
     }
-    return print(json ? benchJson(*report) : benchText(*report));
+    return printOutput(json ? benchJson(*report) : benchText(*report));
 }
 
 }  // namespace gossip::cli

@@ -10,16 +10,17 @@ namespace CLI {
 class App;
 }
 
-/// The commands for several PCs. Each returns the exit code.
+/// The commands for running on several PCs. Each returns the exit code.
 namespace gossip::cli {
 
+/// The arguments of all cluster commands (`net`, `node`, `observe` and `control`).
 struct ClusterArguments {
     using Command = int (*)(const ClusterArguments&);
 
-    Command chosen = nullptr;
-    StationOptions station;
-    std::string net;                 ///< the owner's folder; empty: the only one here
-    std::vector<std::string> names;  ///< of members
+    Command chosen = nullptr;  ///< The command selected on the command line, or null.
+    NodeAgentOptions agent;
+    std::string net;                 ///< The owner's folder. If empty, the only one in the current folder is used.
+    std::vector<std::string> names;  ///< Member names.
     std::vector<std::string> roles = {"worker", "observer", "controller"};
     std::string address;
     int days = 0;
@@ -27,7 +28,7 @@ struct ClusterArguments {
     std::string folder;
     int threads = 0;
     bool resume = false;
-    std::string subject;  ///< scenario, fault or member
+    std::string subject;  ///< The scenario, fault or member name, depending on the command.
     std::vector<std::string> settings;
     bool last = false;
     bool json = false;

@@ -12,27 +12,27 @@ CLI::App& addCommand(CLI::App& parent, ClusterArguments& arguments, const std::s
     return *parent.add_subcommand(name, help)->callback([&arguments, command] { arguments.chosen = command; });
 }
 
-void addFinding(CLI::App& command, StationOptions& station)
+void addDiscoveryOptions(CLI::App& command, NodeAgentOptions& agent)
 {
-    command.add_option("--peers", station.peers, "Addresses of nodes, where beacons do not reach; one is enough")
+    command.add_option("--peers", agent.peers, "Addresses of nodes, where beacons do not reach; one is enough")
         ->type_name("HOST[:PORT],...")
         ->delimiter(',')
         ->allow_extra_args(false);
     command.add_flag_callback(
-        "--no-beacon", [&station] { station.beacon = false; }, "Neither call into the LAN nor listen to it");
+        "--no-beacon", [&agent] { agent.beacon = false; }, "Neither call into the LAN nor listen to it");
     command
-        .add_option("--interface", station.interface,
+        .add_option("--interface", agent.interface,
                     "The network interface for beacons, and the only one that a node listens on")
         ->type_name("NAME");
 }
 
-void addJoining(CLI::App& command, StationOptions& station)
+void addJoinOptions(CLI::App& command, NodeAgentOptions& agent)
 {
-    command.add_option("--join", station.memberFile, "This PC's invitation")->type_name("NAME.member")->required();
-    addFinding(command, station);
+    command.add_option("--join", agent.memberFile, "This PC's invitation")->type_name("NAME.member")->required();
+    addDiscoveryOptions(command, agent);
 }
 
-void addNet(CLI::App& app, ClusterArguments& arguments)
+void addNetCommand(CLI::App& app, ClusterArguments& arguments)
 {
     CLI::App& net =
         *app.add_subcommand("net", "Make a cluster of several PCs, and say who belongs to it")->require_subcommand(1);
@@ -48,10 +48,11 @@ void addNet(CLI::App& app, ClusterArguments& arguments)
         ->allow_extra_args(false);
     invite.add_option("--address", arguments.address, "Where its node will be, so that nobody needs --peers")
         ->type_name("HOST[:PORT]");
-    addNumber(invite, "--days", arguments.days, {1, 36500}, "A member for so long (default: until it is revoked)");
+    addNumberOption(invite, "--days", arguments.days, {1, 36500},
+                    "A member for so long (default: until it is revoked)");
     CLI::App& revoke = addCommand(net, arguments, "revoke", netRevokeCommand, "Shut a member out, and tell the nodes");
     revoke.add_option("NAME", arguments.subject, "As it was invited")->required();
-    addFinding(revoke, arguments.station);
+    addDiscoveryOptions(revoke, arguments.agent);
     for (CLI::App* command : {&invite, &revoke}) {
         command->add_option("--net", arguments.net, "The owner's folder (default: the only one here)")
             ->type_name("FOLDER");
@@ -60,21 +61,21 @@ void addNet(CLI::App& app, ClusterArguments& arguments)
                "observer\n  gossiplab-cli net revoke B");
 }
 
-void addNode(CLI::App& app, ClusterArguments& arguments)
+void addNodeCommand(CLI::App& app, ClusterArguments& arguments)
 {
     const std::string port = std::to_string(kClusterPort);
     CLI::App& node =
         addCommand(app, arguments, "node", nodeCommand, "Let this PC take part in a cluster's runs, until Ctrl-C");
-    addJoining(node, arguments.station);
+    addJoinOptions(node, arguments.agent);
     node.add_option("--data", arguments.data,
                     "This PC's own pictures or table, for scenarios with a dataset.path; never sent")
         ->type_name("PATH");
-    addNumber(node, "--port", arguments.station.port, {0, 65535},
-              "The TCP port to listen on; 0: any (default: " + port + ")");
+    addNumberOption(node, "--port", arguments.agent.port, {0, 65535},
+                    "The TCP port to listen on; 0: any (default: " + port + ")");
     node.add_option("--out", arguments.folder, "Folder for its run folders (default: runs/node-<name>)")
         ->type_name("DIR");
     node.add_flag("--resume", arguments.resume, "Go on with the unfinished run in that folder, from its checkpoint");
-    addThreads(node, arguments.threads, "Training threads");
+    addThreadsOption(node, arguments.threads, "Training threads");
     node.footer("Needs no root, and one open port: " + port +
                 " (TCP; UDP for beacons).\nCtrl-C leaves the run, which goes on on the other PCs.\nA node.json beside "
                 "the member file may hold data, port, interface, threads and peers; options win.\n\nExamples:\n  "
@@ -82,30 +83,30 @@ void addNode(CLI::App& app, ClusterArguments& arguments)
                 "192.168.1.20");
 }
 
-void addObserve(CLI::App& app, ClusterArguments& arguments)
+void addObserveCommand(CLI::App& app, ClusterArguments& arguments)
 {
     CLI::App& observe =
         addCommand(app, arguments, "observe", observeCommand, "Record a cluster's run into the usual run folder");
-    addJoining(observe, arguments.station);
+    addJoinOptions(observe, arguments.agent);
     observe.add_option("--data", arguments.data, "Of runs on own data: the samples here that models are tested on")
         ->type_name("PATH");
     observe.add_option("--out", arguments.folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")
         ->type_name("DIR");
     observe.add_flag("--last", arguments.last,
                      "When no run goes on, fetch the result of the last one instead of waiting");
-    addThreads(observe, arguments.threads, "Threads for evaluations");
+    addThreadsOption(observe, arguments.threads, "Threads for evaluations");
     observe.add_flag("--json", arguments.json, "Print the summary as JSON");
     observe.add_flag("--quiet", arguments.quiet, "No progress on standard error");
     observe.footer(
         "Ctrl-C ends the recording, not the run.\n\nExamples:\n  gossiplab-cli observe --join plant.net/owner.member");
 }
 
-void addControl(CLI::App& app, ClusterArguments& arguments)
+void addControlCommand(CLI::App& app, ClusterArguments& arguments)
 {
     CLI::App& control = *app.add_subcommand("control", "Start, disturb and stop a cluster's runs; see who is there")
                              ->require_subcommand(1)
                              ->fallthrough();
-    addJoining(control, arguments.station);
+    addJoinOptions(control, arguments.agent);
     CLI::App& start =
         addCommand(control, arguments, "start", controlStartCommand, "Run a scenario on the nodes that are there");
     start.add_option("SCENARIO", arguments.subject, "A scenario file (JSON), or the name of a shipped one")->required();
@@ -127,10 +128,10 @@ void addControl(CLI::App& app, ClusterArguments& arguments)
 
 void addClusterCommands(CLI::App& app, ClusterArguments& arguments)
 {
-    addNet(app, arguments);
-    addNode(app, arguments);
-    addObserve(app, arguments);
-    addControl(app, arguments);
+    addNetCommand(app, arguments);
+    addNodeCommand(app, arguments);
+    addObserveCommand(app, arguments);
+    addControlCommand(app, arguments);
 }
 
 }  // namespace gossip::cli

@@ -16,13 +16,13 @@ namespace gossip::cli {
 namespace {
 
 using datasets::ClassReport;
-using datasets::Concern;
+using datasets::DataWarning;
 using datasets::ImportReport;
 using datasets::SourceKind;
 
-constexpr int kWidth = 100;  ///< of lines with sentences [characters]
+constexpr int kWrapWidth = 100;  ///< Line width for wrapped sentences, in characters.
 
-Result<Scenario> scenarioFor(const DataArguments& arguments)
+Result<Scenario> scenarioForImport(const DataArguments& arguments)
 {
     Result<Scenario> scenario = parseScenario(R"({"schema_version": 1})", arguments.settings);
     if (scenario) {
@@ -32,29 +32,29 @@ Result<Scenario> scenarioFor(const DataArguments& arguments)
     return scenario;
 }
 
-/// What a person says about the split counts.
-datasets::Holding holdingFor(const DataArguments& arguments)
+/// A split that the user has set explicitly takes precedence over the proposed one.
+datasets::ValidationPolicy splitModeFor(const DataArguments& arguments)
 {
-    const bool isSaid = std::any_of(arguments.settings.begin(), arguments.settings.end(),
-                                    [](const std::string& each) { return each.starts_with("dataset.split"); });
-    return isSaid ? datasets::Holding::asked : datasets::Holding::proposed;
+    const bool isExplicit = std::any_of(arguments.settings.begin(), arguments.settings.end(),
+                                        [](const std::string& each) { return each.starts_with("dataset.split"); });
+    return isExplicit ? datasets::ValidationPolicy::fromScenario : datasets::ValidationPolicy::proposed;
 }
 
-/// Tells how far it is and, once that can be said, how long it will still take.
-class Watch {
+/// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
+class ImportProgressPrinter {
 public:
-    explicit Watch(bool quiet) : m_status(progressOnTerminal()), m_quiet(quiet) {}
+    explicit ImportProgressPrinter(bool quiet) : m_status(isStderrTerminal()), m_quiet(quiet) {}
 
     bool operator()(double share)
     {
-        constexpr double kTelling = 0.05;
+        constexpr double kMinShareForEstimate = 0.05;
         const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
         std::string line = "Looking through the data";
         if (share > 0.0) {
-            line += ": " + percent(share);
+            line += ": " + formatPercent(share);
         }
-        if (share > kTelling && share < 1.0) {
-            line += ", about " + duration(took.count() / share * (1.0 - share)) + " left";
+        if (share > kMinShareForEstimate && share < 1.0) {
+            line += ", about " + formatDuration(took.count() / share * (1.0 - share)) + " left";
         }
         if (!m_quiet) {
             m_status.show(line);
@@ -69,30 +69,30 @@ private:
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
-/// A sentence behind a mark, in lines of kWidth that begin below its first word.
-std::string item(const std::string& mark, const std::string& sentence)
+/// Wraps \p sentence at kWrapWidth, with \p prefix before the first line and a hanging indent.
+std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence)
 {
     std::string text;
-    std::string line = mark;
+    std::string line = prefix;
     std::size_t begin = 0;
     while (begin < sentence.size()) {
         const std::size_t end = std::min(sentence.find(' ', begin), sentence.size());
         const std::string word = sentence.substr(begin, end - begin);
-        if (line.size() > mark.size() && line.size() + 1 + word.size() > std::size_t(kWidth)) {
+        if (line.size() > prefix.size() && line.size() + 1 + word.size() > std::size_t(kWrapWidth)) {
             text += line + "\n";
-            line = std::string(mark.size(), ' ');
+            line = std::string(prefix.size(), ' ');
         }
-        line += (line.size() > mark.size() ? " " : "") + word;
+        line += (line.size() > prefix.size() ? " " : "") + word;
         begin = end + 1;
     }
     return text + line + "\n";
 }
 
-std::string concernsText(const ImportReport& report)
+std::string dataWarningsText(const ImportReport& report)
 {
     std::string text;
-    for (const Concern& concern : report.concerns) {
-        text += item(concern.serious ? "  ! " : "  - ", concern.text.str());
+    for (const DataWarning& warning : report.concerns) {
+        text += wrapWithPrefix(warning.serious ? "  ! " : "  - ", warning.text.str());
     }
     return text.empty() ? "" : text + "\n";
 }
@@ -112,13 +112,13 @@ std::string classesText(const ImportReport& report)
     };
     std::string text = line("Class", "training", "validation", "test");
     for (const ClassReport& each : report.classes) {
-        text += line(each.name + (each.name == report.goodClass ? " (good)" : ""), count(each.training),
-                     count(each.validation), count(each.test));
+        text += line(each.name + (each.name == report.goodClass ? " (good)" : ""), formatCount(each.training),
+                     formatCount(each.validation), formatCount(each.test));
     }
     return text + "\n";
 }
 
-std::string plantsText(const ImportReport& report)
+std::string sitesText(const ImportReport& report)
 {
     std::vector<std::size_t> counts(report.groupNames.size(), 0);
     for (const datasets::SampleReport& sample : report.samples) {
@@ -128,9 +128,9 @@ std::string plantsText(const ImportReport& report)
     }
     std::string names;
     for (std::size_t g = 0; g < counts.size(); ++g) {
-        names += (g == 0 ? "" : ", ") + report.groupNames[g] + " " + count(counts[g]);
+        names += (g == 0 ? "" : ", ") + report.groupNames[g] + " " + formatCount(counts[g]);
     }
-    return names.empty() ? "" : item("Plants    ", names);
+    return names.empty() ? "" : wrapWithPrefix("Plants    ", names);
 }
 
 std::string sizesText(const ImportReport& report)
@@ -140,9 +140,11 @@ std::string sizesText(const ImportReport& report)
     for (std::size_t i = 0; i < std::min(report.sizes.size(), kShown); ++i) {
         const datasets::SizeReport& size = report.sizes[i];
         sizes += (i == 0 ? "" : ", ") + std::to_string(size.width) + " × " + std::to_string(size.height) +
-                 (report.sizes.size() > 1 ? " (" + count(size.count) + ")" : "");
+                 (report.sizes.size() > 1 ? " (" + formatCount(size.count) + ")" : "");
     }
-    return sizes.empty() ? "" : item("Sizes     ", sizes + (report.sizes.size() > kShown ? ", …" : "") + " pixels");
+    return sizes.empty()
+               ? ""
+               : wrapWithPrefix("Sizes     ", sizes + (report.sizes.size() > kShown ? ", …" : "") + " pixels");
 }
 
 std::string columnsText(const ImportReport& report)
@@ -159,7 +161,7 @@ std::string columnsText(const ImportReport& report)
             text += (text.empty() ? "" : ", ") + column.name + " (" + role + ")";
         }
     }
-    return text.empty() ? "" : item("Columns   ", text);
+    return text.empty() ? "" : wrapWithPrefix("Columns   ", text);
 }
 
 std::string proposalText(const ImportReport& report, const Dataset& data, const DataArguments& arguments)
@@ -169,7 +171,7 @@ std::string proposalText(const ImportReport& report, const Dataset& data, const 
                                   ? std::to_string(data.shape.channels) + " numbers a row"
                                   : std::to_string(data.shape.width) + " × " + std::to_string(data.shape.height) +
                                         " pixels in " + (data.shape.channels == 1 ? "grey" : "colour");
-    std::string text = item(
+    std::string text = wrapWithPrefix(
         "Learnt as ", shape + ", by the model " + proposal.model.id + " on " + std::to_string(proposal.workers.count) +
                           " workers" + (proposal.workers.groups.empty() ? "" : ", each with its own plant's data"));
     if (arguments.scenario.empty()) {
@@ -180,25 +182,26 @@ std::string proposalText(const ImportReport& report, const Dataset& data, const 
     return text;
 }
 
-std::string reportText(const datasets::Import& import, const DataArguments& arguments)
+std::string importReportText(const datasets::ImportResult& import, const DataArguments& arguments)
 {
     const ImportReport& report = import.report;
     const std::size_t used = import.data->train.count() + import.data->validation.count() + import.data->test.count();
     const std::string noun = report.kind == SourceKind::table ? " rows" : " pictures";
     std::string text =
-        import.data->id + ": " + count(used) + noun + " in " + count(report.classNames.size()) + " classes";
+        import.data->id + ": " + formatCount(used) + noun + " in " + formatCount(report.classNames.size()) + " classes";
     if (report.samples.size() > used) {
-        text += "; left out: " + count(report.samples.size() - used);
+        text += "; left out: " + formatCount(report.samples.size() - used);
     }
-    text += "\n\n" + concernsText(report) + classesText(report) + plantsText(report) + sizesText(report) +
-            columnsText(report) + (report.text ? item("Text      ", datasets::howItWasRead(*report.text).str()) : "");
+    text += "\n\n" + dataWarningsText(report) + classesText(report) + sitesText(report) + sizesText(report) +
+            columnsText(report) +
+            (report.text ? wrapWithPrefix("Text      ", datasets::describeTextFormat(*report.text).str()) : "");
     return text + proposalText(report, *import.data, arguments);
 }
 
-Result<void> writeFiles(const ImportReport& report, const DataArguments& arguments)
+Result<void> writeImportFiles(const ImportReport& report, const DataArguments& arguments)
 {
     if (!arguments.csv.empty()) {
-        if (Result<void> written = platform::writeFileAtomically(arguments.csv, whereItWent(report)); !written) {
+        if (Result<void> written = platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(report)); !written) {
             return written;
         }
     }
@@ -213,22 +216,22 @@ Result<void> writeFiles(const ImportReport& report, const DataArguments& argumen
 
 int dataCommand(const DataArguments& arguments)
 {
-    const Result<Scenario> scenario = scenarioFor(arguments);
+    const Result<Scenario> scenario = scenarioForImport(arguments);
     if (!scenario) {
-        return complain(scenario.error().str(), kExitBadInput);
+        return printDiagnostic(scenario.error().str(), kExitBadInput);
     }
-    catchSignals();
-    Watch watch(arguments.quiet);
-    const Result<datasets::Import> import = datasets::inspect(
-        *scenario, [&watch](double share) { return watch(share); }, holdingFor(arguments));
-    watch.clear();
+    installSignalHandlers();
+    ImportProgressPrinter progress(arguments.quiet);
+    const Result<datasets::ImportResult> import = datasets::inspectDataset(
+        *scenario, [&progress](double share) { return progress(share); }, splitModeFor(arguments));
+    progress.clear();
     if (!import) {
-        return complain(import.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+        return printDiagnostic(import.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    if (const Result<void> written = writeFiles(import->report, arguments); !written) {
-        return complain(written.error().str(), kExitFailed);
+    if (const Result<void> written = writeImportFiles(import->report, arguments); !written) {
+        return printDiagnostic(written.error().str(), kExitFailed);
     }
-    return print(arguments.json ? toJson(import->report) : reportText(*import, arguments));
+    return printOutput(arguments.json ? toJson(import->report) : importReportText(*import, arguments));
 }
 
 }  // namespace gossip::cli

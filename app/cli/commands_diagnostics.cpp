@@ -8,15 +8,15 @@ namespace gossip::cli {
 
 int diagnosticsCommand(const std::string& folder)
 {
-    DiagnosticsSubject about{.folder = folder};
+    SupportReportContext about{.folder = folder};
     if (!folder.empty()) {
         const Result<Scenario> scenario = readFolderScenario(folder);
         if (!scenario) {
-            return complain(scenario.error().str(), kExitBadInput);
+            return printDiagnostic(scenario.error().str(), kExitBadInput);
         }
         about.scenario = *scenario;
     }
-    return print(diagnosticsText(about));
+    return printOutput(supportReportText(about));
 }
 
 }  // namespace gossip::cli

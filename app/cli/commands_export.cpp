@@ -18,9 +18,9 @@ namespace gossip::cli {
 
 namespace {
 
-constexpr Range kWorkers{0, 1e6};
+constexpr OptionRange kWorkerIndexRange{0, 1e6};
 
-/// "mean", "best" or a worker's number.
+/// Parses "mean", "best" or a worker's index.
 Result<ModelChoice> readModelChoice(const std::string& text)
 {
     if (text == "mean") {
@@ -29,39 +29,40 @@ Result<ModelChoice> readModelChoice(const std::string& text)
     if (text == "best") {
         return ModelChoice{ModelChoice::kBest};
     }
-    const Result<double> worker = readNumber(text, kWorkers);
+    const Result<double> worker = readNumber(text, kWorkerIndexRange);
     return worker ? Result<ModelChoice>(ModelChoice{int(*worker)})
                   : error("\"%1\" is no model; allowed: mean, best, or the number of a worker", {text});
 }
 
-/// From the run's newest saved state, which only fits the data that it was trained on.
-int exportSaved(const ExportArguments& arguments)
+/// Exports a model from the run's newest checkpoint. This needs the dataset that the run was trained on.
+int exportFromCheckpoint(const ExportArguments& arguments)
 {
     const Result<Scenario> scenario = readFolderScenario(arguments.folder);
     if (!scenario) {
-        return complain(scenario.error().str(), kExitBadInput);
+        return printDiagnostic(scenario.error().str(), kExitBadInput);
     }
     Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
     if (!data) {
-        return complain(data.error().str(), kExitBadInput);
+        return printDiagnostic(data.error().str(), kExitBadInput);
     }
     const Result<double> savedS =
         Run::exportSavedModel(arguments.folder, *scenario, std::move(*data), arguments.file, arguments.model);
     if (!savedS) {
-        return complain(savedS.error().str(), kExitBadInput);
+        return printDiagnostic(savedS.error().str(), kExitBadInput);
     }
-    return arguments.quiet ? kExitDone
-                           : complain("The model is as the run saved it after " + duration(*savedS), kExitDone);
+    return arguments.quiet
+               ? kExitDone
+               : printDiagnostic("The model is as the run saved it after " + formatDuration(*savedS), kExitDone);
 }
 
 }  // namespace
 
-void addExport(CLI::App& app, ExportArguments& arguments)
+void addExportCommand(CLI::App& app, ExportArguments& arguments)
 {
     CLI::App* command = app.add_subcommand("export", "Turn a run's folder into a file for another program");
     command->add_option("FOLDER", arguments.folder, "Folder of a run (for .xlsx also of a race or sweep)")->required();
     command->add_option("FILE", arguments.file, "What to write; its ending says which format (see below)")->required();
-    const auto take = [&arguments](const std::string& text) {
+    const auto setModel = [&arguments](const std::string& text) {
         const Result<ModelChoice> model = readModelChoice(text);
         if (!model) {
             throw CLI::ValidationError("--model", model.error().str());
@@ -69,14 +70,14 @@ void addExport(CLI::App& app, ExportArguments& arguments)
         arguments.model = *model;
     };
     command
-        ->add_option_function<std::string>("--model", take,
+        ->add_option_function<std::string>("--model", setModel,
                                            "Of .onnx and .safetensors: mean (default), best (of the best evaluation), "
                                            "or a worker's number, counted from 0")
         ->type_name("WHICH");
     command->add_flag("--quiet", arguments.quiet, "No progress on standard error");
     std::string formats = "Formats:\n";
     for (const ExportFormat& format : exportFormats()) {
-        formats += "  " + padded(format.ending, 14) + format.text + "\n";
+        formats += "  " + padded(format.extension, 14) + format.description + "\n";
     }
     command->footer(formats + "Each file says what scenario it comes from: gossiplab-cli show FILE.\n\n"
                               "Examples:\n"
@@ -89,19 +90,19 @@ void addExport(CLI::App& app, ExportArguments& arguments)
 int exportCommand(const ExportArguments& arguments)
 {
     if (isModelFormat(arguments.file) && modelFileIn(arguments.folder, arguments.model).empty()) {
-        return exportSaved(arguments);
+        return exportFromCheckpoint(arguments);
     }
-    const Result<std::vector<Message>> written = exportFolder(arguments.folder, arguments.file, arguments.model);
+    const Result<std::vector<LocalizedText>> written = exportFolder(arguments.folder, arguments.file, arguments.model);
     if (!written) {
-        return complain(written.error().str(), kExitBadInput);
+        return printDiagnostic(written.error().str(), kExitBadInput);
     }
-    for (const Message& note : *written) {
-        complain(note.str(), kExitDone);
+    for (const LocalizedText& note : *written) {
+        printDiagnostic(note.str(), kExitDone);
     }
     return kExitDone;
 }
 
-void addShow(CLI::App& app, std::string& file)
+void addShowCommand(CLI::App& app, std::string& file)
 {
     CLI::App* command = app.add_subcommand("show", "Print the scenario that a file or folder of Gossip Lab comes from");
     command
@@ -116,15 +117,15 @@ int showCommand(const std::string& file)
 {
     const Result<Provenance> found = provenanceOf(file);
     if (!found) {
-        return complain(found.error().str(), kExitBadInput);
+        return printDiagnostic(found.error().str(), kExitBadInput);
     }
-    const int printed = print(toJson(found->scenario));
-    const std::optional<Message> warning = provenanceWarning(*found);
+    const int printed = printOutput(toJson(found->scenario));
+    const std::optional<LocalizedText> warning = provenanceWarning(*found);
     if (printed != kExitDone || !warning) {
         return printed;
     }
     const bool isChanged = found->state == Provenance::State::changed;
-    return complain(file + ": " + warning->str(), isChanged ? kExitFailed : kExitDone);
+    return printDiagnostic(file + ": " + warning->str(), isChanged ? kExitFailed : kExitDone);
 }
 
 }  // namespace gossip::cli

@@ -11,19 +11,21 @@ class App;
 
 namespace gossip::cli {
 
+/// Arguments of the `export` command.
 struct ExportArguments {
-    std::string folder;  ///< of a run, race or sweep
+    std::string folder;  ///< The folder of a run, race or sweep.
     std::string file;
     ModelChoice model;
     bool quiet = false;
 };
 
-void addExport(CLI::App& app, ExportArguments& arguments);
-/// Turns a folder into a file for another program. \return the exit code
+void addExportCommand(CLI::App& app, ExportArguments& arguments);
+/// Exports a folder to a file for another program. Returns the exit code.
 int exportCommand(const ExportArguments& arguments);
 
-void addShow(CLI::App& app, std::string& file);
-/// Prints the scenario that a file comes from. \return the exit code: failed when somebody has changed it
+void addShowCommand(CLI::App& app, std::string& file);
+/// Prints the scenario from which a file was produced.
+/// \return The exit code: kExitFailed if the embedded scenario has been modified.
 int showCommand(const std::string& file);
 
 }  // namespace gossip::cli

@@ -18,12 +18,12 @@ Result<DatasetPtr> loadQuietly(const Scenario& scenario)
     return loadData(scenario, true);
 }
 
-/// What is measured in each step with three seeds, and the right answer where there are some.
+/// Prints the value measured in each step for three seeds and, for multiple-choice steps, the correct answer.
 int printAnswers(const Lesson& lesson)
 {
-    const Result<LessonAnswers> answers = answersOf(lesson, {loadQuietly});
+    const Result<LessonAnswers> answers = computeLessonAnswers(lesson, {loadQuietly});
     if (!answers) {
-        return complain(answers.error().str(), kExitFailed);
+        return printDiagnostic(answers.error().str(), kExitFailed);
     }
     std::string text;
     for (const LessonStep& step : lesson.steps) {
@@ -31,54 +31,55 @@ int printAnswers(const Lesson& lesson)
             continue;
         }
         text += padded(step.id, 16) + padded(step.observed, 18);
-        for (const LessonFigures& figures : answers->at(step.id)) {
-            const double measured = figures.at(step.observed);
-            text += padded(percent(measured), 9, true);
-            text += step.limits.empty() ? "" : " \"" + step.answers[rightAnswer(step, measured)].at("en") + "\"";
+        for (const LessonMetrics& metrics : answers->at(step.id)) {
+            const double measured = metrics.at(step.observed);
+            text += padded(formatPercent(measured), 9, true);
+            text += step.limits.empty() ? "" : " \"" + step.answers[correctAnswerIndex(step, measured)].at("en") + "\"";
         }
         text += "\n";
     }
-    return print(text);
+    return printOutput(text);
 }
 
 int printGuesses(const Lesson& lesson, const std::vector<std::string>& paths)
 {
-    const std::vector<std::string> files = findGuesses(paths);
+    const std::vector<std::string> files = findGuessFiles(paths);
     if (files.empty()) {
-        return complain("No guesses were found: name the pupils' .guesses files, or their folder", kExitBadInput);
+        return printDiagnostic("No guesses were found: name the pupils' .guesses files, or their folder",
+                               kExitBadInput);
     }
-    const Result<LessonAnswers> answers = answersOf(lesson, {.load = loadQuietly, .seeds = 1});
+    const Result<LessonAnswers> answers = computeLessonAnswers(lesson, {.load = loadQuietly, .seeds = 1});
     if (!answers) {
-        return complain(answers.error().str(), kExitFailed);
+        return printDiagnostic(answers.error().str(), kExitFailed);
     }
     const ClassTally tally = tallyGuesses(lesson, *answers, files);
-    std::string text = "Pupils counted: " + std::to_string(tally.pupils) +
+    std::string text = "Pupils counted: " + std::to_string(tally.students) +
                        "; with every step confirmed by the seed: " + std::to_string(tally.confirmed) + "\n";
     for (const StepTally& each : tally.steps) {
         const LessonStep& step = lesson.steps[each.step];
         text += "\n" + step.id + ": " + step.question.at("en") + "\n";
         for (std::size_t bin = 0; bin < each.counts.size(); ++bin) {
             text += padded(std::to_string(each.counts[bin]), 5, true) + "  " + binName(step, bin).at("en") +
-                    (bin == each.right ? "  <- measured: " + percent(each.truth) : "") + "\n";
+                    (bin == each.correctBin ? "  <- measured: " + formatPercent(each.truth) : "") + "\n";
         }
     }
-    for (const auto& [file, why] : tally.leftOut) {
-        text += "Left out: " + file + ". " + why.str() + "\n";
+    for (const auto& [file, reason] : tally.rejectedFiles) {
+        text += "Left out: " + file + ". " + reason.str() + "\n";
     }
-    return print(text);
+    return printOutput(text);
 }
 
 int writeSheet(const Lesson& lesson, const LessonArguments& arguments)
 {
     if (arguments.paths.size() != 1) {
-        return complain("Name one file to write, which ends in .pdf or .html", kExitBadInput);
+        return printDiagnostic("Name one file to write, which ends in .pdf or .html", kExitBadInput);
     }
     return writeDocument(arguments.paths.front(), arguments.language,
                          [&](const std::string& language) -> Result<report::Document> {
                              if (arguments.action == "worksheet") {
                                  return report::worksheetOf(lesson, language);
                              }
-                             const Result<LessonAnswers> answers = answersOf(lesson, {loadQuietly});
+                             const Result<LessonAnswers> answers = computeLessonAnswers(lesson, {loadQuietly});
                              if (!answers) {
                                  return answers.error();
                              }
@@ -92,12 +93,13 @@ int lessonCommand(const LessonArguments& arguments)
 {
     const Result<Lesson> lesson = datasets::findLesson(arguments.lesson);
     if (!lesson) {
-        return complain(lesson.error().str(), kExitBadInput);
+        return printDiagnostic(lesson.error().str(), kExitBadInput);
     }
     if (arguments.action == "check") {
-        return arguments.paths.empty() ? print("\"" + lesson->title.at("en") +
-                                               "\" is sound: " + std::to_string(lesson->steps.size()) + " steps\n")
-                                       : complain("check takes one lesson at a time", kExitBadInput);
+        return arguments.paths.empty()
+                   ? printOutput("\"" + lesson->title.at("en") +
+                                 "\" is sound: " + std::to_string(lesson->steps.size()) + " steps\n")
+                   : printDiagnostic("check takes one lesson at a time", kExitBadInput);
     }
     if (arguments.action == "guesses") {
         return printGuesses(*lesson, arguments.paths);

@@ -61,8 +61,8 @@ Json modelsJson()
     return list;
 }
 
-/// Links and spectral gap of a topology with its usual parameters, or why there are none.
-Json topologyFacts(const TopologyInfo& info, int workers)
+/// Returns the link count and spectral gap of a topology with default parameters, or the reason why it cannot be built.
+Json topologyPropertiesJson(const TopologyInfo& info, int workers)
 {
     TopologySpec spec;
     spec.id = info.id;
@@ -79,7 +79,7 @@ Json topologyFacts(const TopologyInfo& info, int workers)
             {"links", topology->linkCount()},
             {"spectral_gap", gap.gap},
             {"spectral_gap_converged", gap.converged},
-            {"rounds_to_half", roundsToHalf(1.0 - gap.gap)}};
+            {"rounds_to_half", halfLifeRounds(1.0 - gap.gap)}};
 }
 
 Json topologiesJson(std::optional<int> workers)
@@ -88,8 +88,8 @@ Json topologiesJson(std::optional<int> workers)
     for (const TopologyInfo& topology : topologies()) {
         list.push_back(
             {{"id", topology.id}, {"help", topology.help}, {"parameters", parametersJson(topology.parameters)}});
-        if (workers && !topology.ownLinks) {
-            list.back().update(topologyFacts(topology, *workers));
+        if (workers && !topology.hasEdgeList) {
+            list.back().update(topologyPropertiesJson(topology, *workers));
         }
     }
     return list;
@@ -98,7 +98,7 @@ Json topologiesJson(std::optional<int> workers)
 Json datasetsJson()
 {
     Json list = Json::array();
-    for (const datasets::DatasetInfo& dataset : datasets::catalogue()) {
+    for (const datasets::DatasetInfo& dataset : datasets::catalog()) {
         list.push_back({{"id", dataset.id},
                         {"label", dataset.label},
                         {"help", dataset.help},
@@ -107,12 +107,12 @@ Json datasetsJson()
                         {"test_pictures", dataset.testCount},
                         {"shape", shapeJson(dataset.shape)},
                         {"available", dataset.available},
-                        {"where_to_get", dataset.whereToGet.str()}});
+                        {"where_to_get", dataset.installHint.str()}});
     }
     return list;
 }
 
-Json catalogueJson(const std::string& kind, std::optional<int> workers)
+Json catalogJson(const std::string& kind, std::optional<int> workers)
 {
     if (kind == "protocols") {
         return protocolsJson();
@@ -123,8 +123,8 @@ Json catalogueJson(const std::string& kind, std::optional<int> workers)
     return kind == "topologies" ? topologiesJson(workers) : datasetsJson();
 }
 
-/// The values that a parameter may have, for people.
-std::string allowed(const Json& parameter)
+/// Formats the allowed values of a parameter.
+std::string allowedValuesText(const Json& parameter)
 {
     if (!parameter.contains("choices")) {
         return parameter["minimum"].dump() + " to " + parameter["maximum"].dump();
@@ -136,24 +136,25 @@ std::string allowed(const Json& parameter)
     return words;
 }
 
-/// The same list for people: an entry's name, its sentence, and what is peculiar to its kind.
+/// Formats a catalog for the terminal: each entry's id, its help text and the details specific to its kind.
 std::string listText(const Json& list)
 {
     std::string text;
     for (const Json& entry : list) {
         text += padded(entry["id"].get<std::string>(), 22) + entry["help"].get<std::string>() + "\n";
         for (const Json& parameter : entry.value("parameters", Json::array())) {
-            text += padded("", 22) + parameter["key"].get<std::string>() + ": " + allowed(parameter) + ", default " +
-                    parameter["default"].dump() + ". " + parameter["help"].get<std::string>() + "\n";
+            text += padded("", 22) + parameter["key"].get<std::string>() + ": " + allowedValuesText(parameter) +
+                    ", default " + parameter["default"].dump() + ". " + parameter["help"].get<std::string>() + "\n";
         }
         if (entry.contains("spectral_gap")) {
-            text += padded("", 22) +
-                    (entry.contains("reason") ? entry["reason"].get<std::string>()
-                                              : "Spectral gap with " + entry["workers"].dump() +
-                                                    " workers: " + decimal(entry["spectral_gap"].get<double>(), 4) +
-                                                    ", " + entry["links"].dump() + " links; differences halve in " +
-                                                    decimal(entry["rounds_to_half"].get<double>(), 1) + " rounds") +
-                    "\n";
+            text +=
+                padded("", 22) +
+                (entry.contains("reason") ? entry["reason"].get<std::string>()
+                                          : "Spectral gap with " + entry["workers"].dump() +
+                                                " workers: " + formatDecimal(entry["spectral_gap"].get<double>(), 4) +
+                                                ", " + entry["links"].dump() + " links; differences halve in " +
+                                                formatDecimal(entry["rounds_to_half"].get<double>(), 1) + " rounds") +
+                "\n";
         }
         if (!entry.value("available", true)) {
             text += padded("", 22) + "Not on this machine. " + entry["where_to_get"].get<std::string>() + "\n";
@@ -167,10 +168,10 @@ std::string listText(const Json& list)
 int listCommand(const ListArguments& arguments)
 {
     if (arguments.workers && arguments.kind != "topologies") {
-        return complain("--workers belongs to: list topologies", kExitBadInput);
+        return printDiagnostic("--workers belongs to: list topologies", kExitBadInput);
     }
-    const Json list = catalogueJson(arguments.kind, arguments.workers);
-    return print(arguments.json ? list.dump(2) + "\n" : listText(list));
+    const Json list = catalogJson(arguments.kind, arguments.workers);
+    return printOutput(arguments.json ? list.dump(2) + "\n" : listText(list));
 }
 
 }  // namespace gossip::cli

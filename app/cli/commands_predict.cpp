@@ -17,46 +17,46 @@
 namespace gossip::cli {
 namespace {
 
-using datasets::Trial;
-using datasets::TriedSample;
+using datasets::Predictor;
+using datasets::SamplePrediction;
 using datasets::Verdict;
 using Json = nlohmann::ordered_json;
 
-/// Prints answers in one form as they come.
-class Answers {
+/// Formats predictions in one output format as they arrive.
+class PredictionFormatter {
 public:
-    explicit Answers(const Trial& trial) : m_trial(trial) {}
-    virtual ~Answers() = default;
-    [[nodiscard]] virtual std::string head() const { return {}; }
-    [[nodiscard]] virtual std::string lines(const std::vector<TriedSample>& answers) = 0;
-    [[nodiscard]] virtual std::string tail() const { return {}; }
+    explicit PredictionFormatter(const Predictor& sharedPredictor) : m_predictor(sharedPredictor) {}
+    virtual ~PredictionFormatter() = default;
+    [[nodiscard]] virtual std::string header() const { return {}; }
+    [[nodiscard]] virtual std::string formatRows(const std::vector<SamplePrediction>& answers) = 0;
+    [[nodiscard]] virtual std::string footer() const { return {}; }
 
 protected:
-    [[nodiscard]] const Trial& trial() const { return m_trial; }
-    [[nodiscard]] const std::string& nameOf(const Answer& answer) const
+    [[nodiscard]] const Predictor& predictor() const { return m_predictor; }
+    [[nodiscard]] const std::string& classNameOf(const Prediction& answer) const
     {
-        return m_trial.model().classNames()[std::size_t(answer.label)];
+        return m_predictor.model().classNames()[std::size_t(answer.label)];
     }
 
 private:
-    const Trial& m_trial;
+    const Predictor& m_predictor;
 };
 
-std::string placeOf(const Trial& trial, const TriedSample& sample)
+std::string sampleLocation(const Predictor& predictor, const SamplePrediction& sample)
 {
-    const std::string& file = trial.fileName(sample.file);
+    const std::string& file = predictor.fileName(sample.file);
     return sample.row == 0 ? file : file + ", row " + std::to_string(sample.row);
 }
 
-/// "NG  scratch    97.3 %  parts/0012.png"; what cannot be read is told on standard error only.
-class TextAnswers : public Answers {
+/// Formats lines such as "NG  scratch    97.3 %  parts/0012.png". Unreadable files are reported on stderr only.
+class TextPredictionFormatter : public PredictionFormatter {
 public:
-    using Answers::Answers;
-    [[nodiscard]] std::string lines(const std::vector<TriedSample>& answers) override
+    using PredictionFormatter::PredictionFormatter;
+    [[nodiscard]] std::string formatRows(const std::vector<SamplePrediction>& answers) override
     {
         std::string text;
-        for (const TriedSample& sample : answers) {
-            if (sample.refusal.text.empty()) {
+        for (const SamplePrediction& sample : answers) {
+            if (sample.rejection.text.empty()) {
                 text += line(sample);
             }
         }
@@ -64,67 +64,67 @@ public:
     }
 
 private:
-    [[nodiscard]] std::string line(const TriedSample& sample) const
+    [[nodiscard]] std::string line(const SamplePrediction& sample) const
     {
-        constexpr int kNames = 16;
+        constexpr int kClassNameWidth = 16;
         const std::string verdict = sample.verdict == Verdict::none   ? ""
                                     : sample.verdict == Verdict::good ? "OK  "
                                                                       : "NG  ";
-        const float sure = sample.answer.probabilities[std::size_t(sample.answer.label)];
-        return verdict + padded(nameOf(sample.answer), kNames) + "  " + padded(percent(double(sure)), 7, true) + "  " +
-               placeOf(trial(), sample) + "\n";
+        const float confidence = sample.answer.probabilities[std::size_t(sample.answer.label)];
+        return verdict + padded(classNameOf(sample.answer), kClassNameWidth) + "  " +
+               padded(formatPercent(double(confidence)), 7, true) + "  " + sampleLocation(predictor(), sample) + "\n";
     }
 };
 
-class CsvAnswers : public Answers {
+class CsvPredictionFormatter : public PredictionFormatter {
 public:
-    using Answers::Answers;
-    [[nodiscard]] std::string head() const override { return csvHeader(trial()); }
-    [[nodiscard]] std::string lines(const std::vector<TriedSample>& answers) override
+    using PredictionFormatter::PredictionFormatter;
+    [[nodiscard]] std::string header() const override { return predictionCsvHeader(predictor()); }
+    [[nodiscard]] std::string formatRows(const std::vector<SamplePrediction>& answers) override
     {
-        return csvLines(trial(), answers);
+        return predictionCsvLines(predictor(), answers);
     }
 };
 
-/// One document, whose list has a line for each answer.
-class JsonAnswers : public Answers {
+/// Produces one JSON document with one line per prediction.
+class JsonPredictionFormatter : public PredictionFormatter {
 public:
-    using Answers::Answers;
-    [[nodiscard]] std::string head() const override
+    using PredictionFormatter::PredictionFormatter;
+    [[nodiscard]] std::string header() const override
     {
-        Json head{{"class_names", trial().model().classNames()}};
-        if (!trial().rule().goodClass.empty()) {
-            head["good_class"] = trial().rule().goodClass;
-            head["threshold"] = trial().rule().threshold;
+        Json head{{"class_names", predictor().model().classNames()}};
+        if (!predictor().rule().goodClass.empty()) {
+            head["good_class"] = predictor().rule().goodClass;
+            head["threshold"] = predictor().rule().threshold;
         }
         std::string text = textOf(head);
         text.pop_back();
         return text + ", \"answers\": [";
     }
-    [[nodiscard]] std::string lines(const std::vector<TriedSample>& answers) override
+    [[nodiscard]] std::string formatRows(const std::vector<SamplePrediction>& answers) override
     {
         std::string text;
-        for (const TriedSample& sample : answers) {
-            text += std::exchange(m_before, ",\n") + textOf(objectOf(sample));
+        for (const SamplePrediction& sample : answers) {
+            text += std::exchange(m_separator, ",\n") + textOf(objectOf(sample));
         }
         return text;
     }
-    [[nodiscard]] std::string tail() const override { return "\n]}\n"; }
+    [[nodiscard]] std::string footer() const override { return "\n]}\n"; }
 
 private:
     static std::string textOf(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
 
-    [[nodiscard]] Json objectOf(const TriedSample& sample) const
+    [[nodiscard]] Json objectOf(const SamplePrediction& sample) const
     {
-        Json object{{"file", trial().fileName(sample.file)}};
+        Json object{{"file", predictor().fileName(sample.file)}};
         if (sample.row != 0) {
             object["row"] = sample.row;
         }
-        if (!sample.refusal.text.empty()) {
-            object["error"] = sample.refusal.str();
+        if (!sample.rejection.text.empty()) {
+            object["error"] = sample.rejection.str();
             return object;
         }
-        object["class"] = nameOf(sample.answer);
+        object["class"] = classNameOf(sample.answer);
         object["probability"] = sample.answer.probabilities[std::size_t(sample.answer.label)];
         if (sample.verdict != Verdict::none) {
             object["verdict"] = sample.verdict == Verdict::good ? "OK" : "NG";
@@ -134,50 +134,54 @@ private:
         return object;
     }
 
-    const char* m_before = "\n";
+    const char* m_separator = "\n";
 };
 
-std::unique_ptr<Answers> answersAs(AnswerForm form, const Trial& trial)
+std::unique_ptr<PredictionFormatter> makePredictionFormatter(PredictionFormat form, const Predictor& predictor)
 {
     switch (form) {
-    case AnswerForm::csv:
-        return std::make_unique<CsvAnswers>(trial);
-    case AnswerForm::json:
-        return std::make_unique<JsonAnswers>(trial);
-    case AnswerForm::text:
+    case PredictionFormat::csv:
+        return std::make_unique<CsvPredictionFormatter>(predictor);
+    case PredictionFormat::json:
+        return std::make_unique<JsonPredictionFormatter>(predictor);
+    case PredictionFormat::text:
         break;
     }
-    return std::make_unique<TextAnswers>(trial);
+    return std::make_unique<TextPredictionFormatter>(predictor);
 }
 
-/// How far it is, on standard error, and what could not be read.
-class TrialWatch {
+/// Shows the progress of a prediction and the unreadable files on stderr.
+class PredictionProgressPrinter {
 public:
-    TrialWatch(const Trial& trial, bool quiet) : m_trial(trial), m_status(progressOnTerminal()), m_quiet(quiet) {}
+    PredictionProgressPrinter(const Predictor& predictor, bool quiet)
+        : m_predictor(predictor),
+          m_status(isStderrTerminal()),
+          m_quiet(quiet)
+    {}
 
-    void see(const std::vector<TriedSample>& newest, std::size_t done)
+    void update(const std::vector<SamplePrediction>& newest, std::size_t done)
     {
-        for (const TriedSample& sample : newest) {
-            if (!sample.refusal.text.empty()) {
-                ++m_unread;
+        for (const SamplePrediction& sample : newest) {
+            if (!sample.rejection.text.empty()) {
+                ++m_unreadableCount;
                 m_status.clear();
-                complain(placeOf(m_trial, sample) + ": " + sample.refusal.str(), kExitFailed);
+                printDiagnostic(sampleLocation(m_predictor, sample) + ": " + sample.rejection.str(), kExitFailed);
             }
         }
-        if (const std::size_t files = m_trial.fileCount(); !m_quiet && done < files) {
+        if (const std::size_t files = m_predictor.fileCount(); !m_quiet && done < files) {
             const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - m_began;
-            m_status.show(count(done) + " of " + count(files) + " files, " +
-                          duration(passed.count() * double(files - done) / double(done)) + " left");
+            m_status.show(formatCount(done) + " of " + formatCount(files) + " files, " +
+                          formatDuration(passed.count() * double(files - done) / double(done)) + " left");
         }
     }
     void clear() { m_status.clear(); }
-    [[nodiscard]] std::size_t unread() const { return m_unread; }
+    [[nodiscard]] std::size_t unreadableCount() const { return m_unreadableCount; }
 
 private:
-    const Trial& m_trial;
+    const Predictor& m_predictor;
     StatusLine m_status;
     bool m_quiet;
-    std::size_t m_unread = 0;
+    std::size_t m_unreadableCount = 0;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
 };
 
@@ -187,37 +191,39 @@ int predictCommand(const PredictArguments& arguments)
 {
     const Result<ModelFilePtr> model = ModelFile::read(arguments.model);
     if (!model) {
-        return complain(model.error().str(), kExitBadInput);
+        return printDiagnostic(model.error().str(), kExitBadInput);
     }
     InspectionRule rule = (*model)->inspection();
     rule.threshold = arguments.threshold.value_or(rule.threshold);
-    Trial trial(*model, rule);
-    if (arguments.threshold && trial.rule().goodClass.empty()) {
-        return complain("--threshold needs a model with a class that is good, and none of this one's is known to be",
-                        kExitBadInput);
+    Predictor predictor(*model, rule);
+    if (arguments.threshold && predictor.rule().goodClass.empty()) {
+        return printDiagnostic(
+            "--threshold needs a model with a class that is good, and none of this one's is known to be",
+            kExitBadInput);
     }
-    catchSignals();
+    installSignalHandlers();
     for (const std::string& path : arguments.files) {
-        trial.add(path, [](double) { return !stopRequested(); });
+        predictor.add(path, [](double) { return !stopRequested(); });
     }
-    if (trial.fileCount() == 0) {
-        return complain("There is nothing in " + arguments.files.front() + " that this model could take",
-                        kExitBadInput);
+    if (predictor.fileCount() == 0) {
+        return printDiagnostic("There is nothing in " + arguments.files.front() + " that this model could take",
+                               kExitBadInput);
     }
-    const std::unique_ptr<Answers> answers = answersAs(arguments.form, trial);
-    TrialWatch watch(trial, arguments.quiet);
-    int printed = print(answers->head());
-    trial.run([&](const std::vector<TriedSample>& newest, std::size_t done) {
-        watch.clear();
-        printed = std::max(printed, print(answers->lines(newest)));
-        watch.see(newest, done);
+    const std::unique_ptr<PredictionFormatter> formatter = makePredictionFormatter(arguments.format, predictor);
+    PredictionProgressPrinter progress(predictor, arguments.quiet);
+    int printed = printOutput(formatter->header());
+    predictor.run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
+        progress.clear();
+        printed = std::max(printed, printOutput(formatter->formatRows(newest)));
+        progress.update(newest, done);
         return printed == kExitDone && !stopRequested();
     });
-    watch.clear();
-    printed = std::max(printed, print(answers->tail()));
-    if (watch.unread() > 0) {
-        return complain(count(watch.unread()) + " of " + count(trial.fileCount()) + " files could not be read",
-                        kExitFailed);
+    progress.clear();
+    printed = std::max(printed, printOutput(formatter->footer()));
+    if (progress.unreadableCount() > 0) {
+        return printDiagnostic(formatCount(progress.unreadableCount()) + " of " + formatCount(predictor.fileCount()) +
+                                   " files could not be read",
+                               kExitFailed);
     }
     return stopRequested() ? kExitFailed : printed;
 }

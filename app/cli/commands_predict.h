@@ -7,18 +7,19 @@
 
 namespace gossip::cli {
 
-enum class AnswerForm { text, json, csv };
+enum class PredictionFormat { text, json, csv };
 
+/// Arguments of the `predict` command.
 struct PredictArguments {
-    std::string model;               ///< an ONNX file that a run or the window wrote
-    std::vector<std::string> files;  ///< pictures, folders, tables
+    std::string model;               ///< An ONNX file written by a run or exported from the GUI.
+    std::vector<std::string> files;  ///< Images, folders or tables.
     std::optional<double> threshold;
-    AnswerForm form = AnswerForm::text;
+    PredictionFormat format = PredictionFormat::text;
     bool quiet = false;
 };
 
-/// Prints what a trained model says of every file, one line each. \return the exit code: failed when a file could not
-/// be read or Ctrl-C ended it
+/// Prints a trained model's prediction for every file, one line each.
+/// \return The exit code: kExitFailed if a file could not be read or the user pressed Ctrl-C.
 int predictCommand(const PredictArguments& arguments);
 
 }  // namespace gossip::cli

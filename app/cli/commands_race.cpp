@@ -18,71 +18,71 @@
 namespace gossip::cli {
 namespace {
 
-/// Tells on stderr how a race is getting on.
-class RaceProgress {
+/// Shows the progress of a race on stderr.
+class RaceProgressPrinter {
 public:
-    explicit RaceProgress(const Scenario& scenario) : m_scenario(scenario), m_status(progressOnTerminal()) {}
+    explicit RaceProgressPrinter(const Scenario& scenario) : m_scenario(scenario), m_status(isStderrTerminal()) {}
 
-    void update(const std::vector<RaceLane>& lanes)
+    void update(const std::vector<RaceRun>& runs)
     {
-        m_told.resize(lanes.size(), false);
-        for (std::size_t i = 0; i < lanes.size(); ++i) {
-            if (lanes[i].state == RaceLane::State::ended && !m_told[i]) {
-                m_told[i] = true;
-                m_status.tell(nameOf(lanes, i) + ": " + result(lanes[i]));
+        m_isEndReported.resize(runs.size(), false);
+        for (std::size_t i = 0; i < runs.size(); ++i) {
+            if (runs[i].state == RaceRun::State::ended && !m_isEndReported[i]) {
+                m_isEndReported[i] = true;
+                m_status.printLine(runLabel(runs, i) + ": " + resultText(runs[i]));
             }
         }
-        const auto running = std::find_if(lanes.begin(), lanes.end(),
-                                          [](const RaceLane& lane) { return lane.state == RaceLane::State::running; });
-        if (running != lanes.end()) {
-            m_status.show(nameOf(lanes, std::size_t(running - lanes.begin())) + ": " + state(*running) +
-                          timeLeft(lanes));
+        const auto running = std::find_if(runs.begin(), runs.end(),
+                                          [](const RaceRun& run) { return run.state == RaceRun::State::running; });
+        if (running != runs.end()) {
+            m_status.show(runLabel(runs, std::size_t(running - runs.begin())) + ": " + stateText(*running) +
+                          timeLeft(runs));
         }
     }
     void stopping() { m_status.show("Stopping; a second Ctrl-C ends at once without writing", true); }
     void finish() { m_status.clear(); }
 
 private:
-    static std::string nameOf(const std::vector<RaceLane>& lanes, std::size_t lane)
+    static std::string runLabel(const std::vector<RaceRun>& runs, std::size_t run)
     {
-        return lanes[lane].protocol + ", seed " + std::to_string(lanes[lane].seed) + " (" + std::to_string(lane + 1) +
-               " of " + std::to_string(lanes.size()) + ")";
+        return runs[run].protocol + ", seed " + std::to_string(runs[run].seed) + " (" + std::to_string(run + 1) +
+               " of " + std::to_string(runs.size()) + ")";
     }
-    [[nodiscard]] std::string state(const RaceLane& lane) const
+    [[nodiscard]] std::string stateText(const RaceRun& run) const
     {
-        return decimal(lane.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s") +
-               accuracyOf(lane);
+        return formatDecimal(run.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s") +
+               accuracyText(run);
     }
-    [[nodiscard]] std::string accuracyOf(const RaceLane& lane) const
+    [[nodiscard]] std::string accuracyText(const RaceRun& run) const
     {
         const bool isBalanced = m_scenario.evaluation.metric == Metric::balancedAccuracy;
-        return lane.curve.empty()
+        return run.curve.empty()
                    ? ""
-                   : (isBalanced ? ", balanced accuracy " : ", accuracy ") + percent(lane.curve.back().accuracy);
+                   : (isBalanced ? ", balanced accuracy " : ", accuracy ") + formatPercent(run.curve.back().accuracy);
     }
-    [[nodiscard]] std::string result(const RaceLane& lane) const
+    [[nodiscard]] std::string resultText(const RaceRun& run) const
     {
-        if (lane.outcome == RunState::failed) {
-            return lane.reason.str();
+        if (run.outcome == RunState::failed) {
+            return run.reason.str();
         }
-        const std::string goal = lane.target ? "goal after " + decimal(lane.target->timeS, 1) + " s"
-                                             : "goal not reached (stopped at " + decimal(lane.timeS, 1) + " s)";
-        return goal + accuracyOf(lane);
+        const std::string goal = run.target ? "goal after " + formatDecimal(run.target->timeS, 1) + " s"
+                                            : "goal not reached (stopped at " + formatDecimal(run.timeS, 1) + " s)";
+        return goal + accuracyText(run);
     }
-    [[nodiscard]] std::string timeLeft(const std::vector<RaceLane>& lanes) const
+    [[nodiscard]] std::string timeLeft(const std::vector<RaceRun>& runs) const
     {
-        const double done = raceShare(lanes);
+        const double done = raceFractionDone(runs);
         const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - m_began;
-        return done > 0.0 ? ", " + duration(passed.count() * (1.0 - done) / done) + " left" : "";
+        return done > 0.0 ? ", " + formatDuration(passed.count() * (1.0 - done) / done) + " left" : "";
     }
 
     const Scenario& m_scenario;
     StatusLine m_status;
     std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
-    std::vector<bool> m_told;  ///< of each run: its end
+    std::vector<bool> m_isEndReported;  ///< By run.
 };
 
-std::string folderOf(const RaceArguments& arguments, Scenario scenario)
+std::string raceOutputFolder(const RaceArguments& arguments, Scenario scenario)
 {
     scenario.name += "-race";
     return arguments.folder.empty() ? defaultRunFolder(scenario) : arguments.folder;
@@ -94,42 +94,42 @@ int raceCommand(const RaceArguments& arguments)
 {
     const Result<Scenario> scenario = readScenario(arguments.scenario, arguments.settings);
     if (!scenario) {
-        return complain(scenario.error().str(), kExitBadInput);
+        return printDiagnostic(scenario.error().str(), kExitBadInput);
     }
-    catchSignals();  // not before: see runCommand
-    std::optional<RaceProgress> progress;
+    installSignalHandlers();  // Not earlier; see runCommand().
+    std::optional<RaceProgressPrinter> progress;
     if (!arguments.quiet) {
         progress.emplace(*scenario);
     }
     const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
     if (!data) {
-        return complain(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+        return printDiagnostic(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    const std::string folder = folderOf(arguments, *scenario);
+    const std::string folder = raceOutputFolder(arguments, *scenario);
     const Result<std::unique_ptr<Race>> race = Race::start(
         *scenario, *data,
         {.protocols = arguments.protocols, .seeds = arguments.seeds, .folder = folder, .threads = arguments.threads});
     if (!race) {
-        return complain(race.error().str(), kExitBadInput);
+        return printDiagnostic(race.error().str(), kExitBadInput);
     }
-    follow(**race, progress, [&race](RaceProgress* shown) {
+    pollUntilEnded(**race, progress, [&race](RaceProgressPrinter* shown) {
         if (shown != nullptr) {
-            shown->update((*race)->lanes());
+            shown->update((*race)->runs());
         }
     });
     const RaceResult& result = (*race)->wait();
     if (progress) {
-        progress->update(result.lanes);
+        progress->update(result.runs);
         progress->finish();
     }
-    const int printed = print(arguments.json ? raceJson(*scenario, result) : raceText(*scenario, result, folder));
+    const int printed = printOutput(arguments.json ? raceJson(*scenario, result) : raceText(*scenario, result, folder));
     if (result.failure) {
-        return complain(result.failure->str(), kExitFailed);
+        return printDiagnostic(result.failure->str(), kExitFailed);
     }
-    const bool allFailed = std::all_of(result.lanes.begin(), result.lanes.end(), [](const RaceLane& lane) {
-        return lane.state == RaceLane::State::ended && lane.outcome == RunState::failed;
+    const bool allFailed = std::all_of(result.runs.begin(), result.runs.end(), [](const RaceRun& run) {
+        return run.state == RaceRun::State::ended && run.outcome == RunState::failed;
     });
-    return allFailed ? complain(result.lanes.front().reason.str(), kExitFailed) : printed;
+    return allFailed ? printDiagnostic(result.runs.front().reason.str(), kExitFailed) : printed;
 }
 
 }  // namespace gossip::cli

@@ -11,9 +11,9 @@ namespace gossip::cli {
 
 namespace {
 
-Result<report::Pictures> picturesOf(const std::string& folder)
+Result<report::ImageGrid> imagesOf(const std::string& folder)
 {
-    const Result<Scenario> scenario = report::scenarioOf(folder);
+    const Result<Scenario> scenario = report::readReportScenario(folder);
     if (!scenario) {
         return scenario.error();
     }
@@ -21,7 +21,7 @@ Result<report::Pictures> picturesOf(const std::string& folder)
     if (!data) {
         return data.error();
     }
-    return *data ? report::wrongPictures(folder, **data) : Result<report::Pictures>(report::Pictures());
+    return *data ? report::misclassifiedImages(folder, **data) : Result<report::ImageGrid>(report::ImageGrid());
 }
 
 }  // namespace
@@ -29,15 +29,15 @@ Result<report::Pictures> picturesOf(const std::string& folder)
 int reportCommand(const ReportArguments& arguments)
 {
     return writeDocument(arguments.file, arguments.language, [&](const std::string&) -> Result<report::Document> {
-        Result<report::Pictures> pictures = arguments.pictures ? picturesOf(arguments.folder) : report::Pictures();
-        if (!pictures) {
-            return pictures.error();
+        Result<report::ImageGrid> images = arguments.images ? imagesOf(arguments.folder) : report::ImageGrid();
+        if (!images) {
+            return images.error();
         }
-        return report::documentOf(arguments.folder, {.prices = arguments.prices,
-                                                     .line = arguments.line,
-                                                     .isSynthetic = datasets::isSynthetic,
-                                                     .labelOf = datasets::labelOf,
-                                                     .pictures = std::move(*pictures)});
+        return report::buildReport(arguments.folder, {.prices = arguments.prices,
+                                                      .line = arguments.line,
+                                                      .isSynthetic = datasets::isSynthetic,
+                                                      .datasetLabel = datasets::labelOf,
+                                                      .images = std::move(*images)});
     });
 }
 

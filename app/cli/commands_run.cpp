@@ -22,10 +22,10 @@
 namespace gossip::cli {
 namespace {
 
-/// With --resume a run folder may stand for its scenario; otherwise --out says which run it is.
-Result<RunArguments> resolved(RunArguments arguments)
+/// With --resume, a run folder may be given in place of the scenario. Otherwise --out names the run to resume.
+Result<RunArguments> resolveResumeArguments(RunArguments arguments)
 {
-    std::error_code unreadable;  // reading says it better
+    std::error_code unreadable;  // Reading the file reports a more useful error.
     const bool isFolder = std::filesystem::is_directory(arguments.scenario, unreadable);
     if (!arguments.resume || (!isFolder && !arguments.folder.empty())) {
         return arguments;
@@ -38,10 +38,10 @@ Result<RunArguments> resolved(RunArguments arguments)
     return arguments;
 }
 
-void followRun(Run& run, std::optional<Progress>& progress)
+void followRun(Run& run, std::optional<RunProgressPrinter>& progress)
 {
     RunUpdate update;
-    follow(run, progress, [&](Progress* shown) {
+    pollUntilEnded(run, progress, [&](RunProgressPrinter* shown) {
         run.drain(update);
         if (shown != nullptr) {
             shown->update(update);
@@ -49,27 +49,27 @@ void followRun(Run& run, std::optional<Progress>& progress)
     });
 }
 
-/// What can be tried after a failure, a line each.
-void advise(FailureKind kind, const Scenario& scenario, const std::string& folder)
+/// Prints suggested remedies for a failure, one per line.
+void printRemedies(FailureKind kind, const Scenario& scenario, const std::string& folder)
 {
     for (const Remedy& remedy : remediesFor(kind, scenario, folder)) {
         std::string how;
-        switch (remedy.act) {
-        case Remedy::Act::change:
+        switch (remedy.action) {
+        case Remedy::Action::change:
             for (const std::string& setting : remedy.settings) {
                 how += (how.empty() ? "--set " : " --set ") + setting;
             }
             break;
-        case Remedy::Act::goOn:
+        case Remedy::Action::resume:
             how = "run " + folder + " --resume";
             break;
-        case Remedy::Act::chooseFolder:
+        case Remedy::Action::chooseFolder:
             how = "--out DIR";
             break;
-        case Remedy::Act::findData:
+        case Remedy::Action::findData:
             how = "--set dataset.path=PATH";
         }
-        complain(remedy.title.str() + " (" + how + "): " + remedy.reason.str(), kExitFailed);
+        printDiagnostic(remedy.title.str() + " (" + how + "): " + remedy.reason.str(), kExitFailed);
     }
 }
 
@@ -77,9 +77,9 @@ void advise(FailureKind kind, const Scenario& scenario, const std::string& folde
 
 int runCommand(const RunArguments& given)
 {
-    const Result<RunArguments> complete = resolved(given);
+    const Result<RunArguments> complete = resolveResumeArguments(given);
     if (!complete) {
-        return complain(complete.error().str(), kExitBadInput);
+        return printDiagnostic(complete.error().str(), kExitBadInput);
     }
     const RunArguments& arguments = *complete;
     std::vector<std::string> settings = arguments.settings;
@@ -88,44 +88,45 @@ int runCommand(const RunArguments& given)
     }
     const Result<Scenario> scenario = readScenario(arguments.scenario, settings);
     if (!scenario) {
-        return complain(scenario.error().str(), kExitBadInput);
+        return printDiagnostic(scenario.error().str(), kExitBadInput);
     }
-    catchSignals();  // not before: who waits for a pipe with the scenario has nothing to stop cleanly
-    std::optional<Progress> progress;
+    // Not earlier: while the scenario is being read from a pipe, Ctrl-C should end the process at once.
+    installSignalHandlers();
+    std::optional<RunProgressPrinter> progress;
     if (!arguments.quiet) {
-        progress.emplace(*scenario, progressOnTerminal());
+        progress.emplace(*scenario, isStderrTerminal());
     }
     const Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
     if (!data) {
-        return complain(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+        return printDiagnostic(data.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
     const std::string folder = arguments.folder.empty() ? defaultRunFolder(*scenario) : arguments.folder;
     const Result<std::unique_ptr<Run>> run = Run::start(
         *scenario, *data,
         {.folder = folder, .threads = arguments.threads, .resume = arguments.resume, .logLevel = arguments.logLevel});
     if (!run) {
-        complain(run.error().str(), kExitBadInput);
-        if (run.error().kind == FailureKind::memory) {  // else the sentence says all
-            advise(FailureKind::memory, *scenario, folder);
+        printDiagnostic(run.error().str(), kExitBadInput);
+        if (run.error().kind == FailureKind::memory) {  // For other failures the error message is sufficient.
+            printRemedies(FailureKind::memory, *scenario, folder);
         }
         return kExitBadInput;
     }
-    const std::optional<Message> note = (*run)->precision() ? precisionNote(*(*run)->precision()) : std::nullopt;
+    const std::optional<LocalizedText> note = (*run)->precision() ? precisionNote(*(*run)->precision()) : std::nullopt;
     if (progress && note) {
-        progress->note(*note);
+        progress->printNote(*note);
     }
     if (progress && *data) {
         const Result<ClassCounts> counts = classCounts((*run)->scenario(), **data);
-        const std::optional<Message> unused =
-            counts ? unusedClasses(*counts, (*data)->train.labels, (*data)->classNames) : std::nullopt;
+        const std::optional<LocalizedText> unused =
+            counts ? unusedClassesWarning(*counts, (*data)->train.labels, (*data)->classNames) : std::nullopt;
         if (unused) {
-            progress->note(*unused);
+            progress->printNote(*unused);
         }
     }
     if (progress && arguments.resume) {
         RunUpdate past;
         (*run)->drain(past);
-        progress->begin(past);
+        progress->restoreHistory(past);
     }
     followRun(**run, progress);
     const Summary& summary = (*run)->wait();
@@ -134,13 +135,14 @@ int runCommand(const RunArguments& given)
     }
     const Scenario& resolved = (*run)->scenario();
     const auto classNames = *data ? (*data)->classNames : std::vector<std::string>{};
-    const int printed = print(arguments.json ? summaryJson(resolved, summary, classNames, readInspection(folder)) + "\n"
-                                             : summaryText(resolved, summary, *data, folder));
+    const int printed =
+        printOutput(arguments.json ? summaryJson(resolved, summary, classNames, readInspection(folder)) + "\n"
+                                   : summaryText(resolved, summary, *data, folder));
     if (summary.outcome != RunState::failed) {
         return printed;
     }
-    complain(summary.reason.str(), kExitFailed);
-    advise(summary.failure, resolved, folder);
+    printDiagnostic(summary.reason.str(), kExitFailed);
+    printRemedies(summary.failure, resolved, folder);
     return kExitFailed;
 }
 

@@ -24,8 +24,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// A scenario that the specification names: a file beside it, or a shipped one.
-NamedScenario scenariosBeside(const std::string& folder)
+/// Returns a resolver that looks for a scenario file in \p folder first, then among the built-in scenarios.
+ScenarioResolver makeScenarioResolver(const std::string& folder)
 {
     return [folder](const std::string& name) -> Result<ScenarioText> {
         std::error_code unreadable;
@@ -36,23 +36,23 @@ NamedScenario scenariosBeside(const std::string& folder)
     };
 }
 
-Result<SweepPlan> readFile(const std::string& path)
+Result<SweepPlan> readSweepFile(const std::string& path)
 {
     const Result<std::string> text = readTextFile(path, "Cannot read the specification %1: %2");
     if (!text) {
         return text.error();
     }
     const std::string folder = fs::absolute(path).parent_path().string();
-    return readSweep(*text, folder, scenariosBeside(folder));
+    return readSweep(*text, folder, makeScenarioResolver(folder));
 }
 
-/// Tells on stderr how a sweep is getting on.
-class SweepStatus {
+/// Shows the progress of a sweep on stderr.
+class SweepProgressPrinter {
 public:
-    explicit SweepStatus(const Sweep& sweep) : m_sweep(sweep), m_status(progressOnTerminal())
+    explicit SweepProgressPrinter(const Sweep& sweep) : m_sweep(sweep), m_status(isStderrTerminal())
     {
         for (const SweepRow& row : sweep.rows()) {
-            m_told.insert(row.run);  // it had ended before
+            m_reportedRuns.insert(row.run);  // This run ended before the sweep was resumed.
         }
     }
 
@@ -61,47 +61,47 @@ public:
         const SweepProgress now = m_sweep.progress();
         const std::shared_ptr<const SweepPlan> plan = m_sweep.plan();
         for (const SweepRow& row : m_sweep.rows()) {
-            if (m_told.insert(row.run).second) {
-                m_status.tell(plan->runs[row.run].name + ": " + result(row));
+            if (m_reportedRuns.insert(row.run).second) {
+                m_status.printLine(plan->runs[row.run].name + ": " + resultText(row));
             }
         }
-        std::string line = std::to_string(now.ended) + " of " + std::to_string(now.all) + " runs";
-        if (!now.going.empty()) {
-            const SweepProgress::Going& first = now.going.front();
-            line += ", " + first.name + " at " + decimal(100.0 * first.share, 0) + " %";
-            line += now.going.size() > 1 ? " and " + std::to_string(now.going.size() - 1) + " more" : "";
+        std::string line = std::to_string(now.ended) + " of " + std::to_string(now.total) + " runs";
+        if (!now.active.empty()) {
+            const SweepProgress::ActiveRun& first = now.active.front();
+            line += ", " + first.name + " at " + formatDecimal(100.0 * first.progress, 0) + " %";
+            line += now.active.size() > 1 ? " and " + std::to_string(now.active.size() - 1) + " more" : "";
         }
-        m_status.show(line + (now.secondsLeft ? ", " + duration(*now.secondsLeft) + " left" : ""));
+        m_status.show(line + (now.secondsLeft ? ", " + formatDuration(*now.secondsLeft) + " left" : ""));
     }
     void stopping() { m_status.show("Stopping; a second Ctrl-C ends at once without writing", true); }
     void finish() { m_status.clear(); }
 
 private:
-    static std::string result(const SweepRow& row)
+    static std::string resultText(const SweepRow& row)
     {
         if (row.outcome == RunState::failed) {
             return "diverged";
         }
-        const std::string goal = row.timeToTargetS ? "goal after " + decimal(*row.timeToTargetS, 1) + " s, " : "";
-        return goal + (row.testAccuracy ? "accuracy " + percent(*row.testAccuracy)
-                                        : "distance " + decimal(row.consensusDistance.value_or(0.0), 4));
+        const std::string goal = row.timeToTargetS ? "goal after " + formatDecimal(*row.timeToTargetS, 1) + " s, " : "";
+        return goal + (row.testAccuracy ? "accuracy " + formatPercent(*row.testAccuracy)
+                                        : "distance " + formatDecimal(row.consensusDistance.value_or(0.0), 4));
     }
 
     const Sweep& m_sweep;
     StatusLine m_status;
-    std::set<std::size_t> m_told;
+    std::set<std::size_t> m_reportedRuns;
 };
 
 int printOutcome(const SweepOutcome& outcome, const std::string& folder, bool json)
 {
-    return print(json ? sweepResultJson(outcome.plan, outcome.rows) : sweepText(outcome, folder));
+    return printOutput(json ? sweepResultJson(outcome.plan, outcome.rows) : sweepText(outcome, folder));
 }
 
-/// The runs that this call would do.
+/// Returns the indices of the runs that this invocation would execute.
 std::vector<std::size_t> runsToDo(const SweepPlan& plan, const std::vector<SweepRow>& ended,
                                   const SweepArguments& arguments)
 {
-    std::vector<std::size_t> runs = sweepShare(plan, arguments.shard, arguments.shards);
+    std::vector<std::size_t> runs = runsOfShard(plan, arguments.shard, arguments.shards);
     std::erase_if(runs, [&](std::size_t run) {
         return plan.kind != SweepKind::halving &&
                std::any_of(ended.begin(), ended.end(), [run](const SweepRow& row) { return row.run == run; });
@@ -113,10 +113,10 @@ int dryRun(const SweepPlan& plan, const std::vector<SweepRow>& ended, const Swee
            const DataLoader& load)
 {
     const std::vector<std::size_t> runs = runsToDo(plan, ended, arguments);
-    StatusLine status(progressOnTerminal());
+    StatusLine status(isStderrTerminal());
     const auto progress = [&](double share) {
         if (!arguments.quiet && status.onTerminal()) {
-            status.show("Trying settings: " + percent(share));
+            status.show("Trying settings: " + formatPercent(share));
         }
         return !stopRequested();
     };
@@ -124,14 +124,14 @@ int dryRun(const SweepPlan& plan, const std::vector<SweepRow>& ended, const Swee
         estimateSweep(plan, runs, load, {.workers = arguments.workers, .threads = arguments.threads}, progress);
     status.clear();
     if (!estimate) {
-        return complain(estimate.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+        return printDiagnostic(estimate.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    return print(arguments.json ? estimateJson(plan, runs, *estimate) : estimateText(plan, runs, *estimate));
+    return printOutput(arguments.json ? estimateJson(plan, runs, *estimate) : estimateText(plan, runs, *estimate));
 }
 
-std::string folderFor(const SweepPlan& plan, const SweepArguments& arguments)
+std::string defaultSweepFolder(const SweepPlan& plan, const SweepArguments& arguments)
 {
-    Scenario named = plan.first;
+    Scenario named = plan.firstScenario;
     named.name += "-sweep";
     if (arguments.shards > 1) {
         named.name += "-" + std::to_string(arguments.shard) + "of" + std::to_string(arguments.shards);
@@ -141,7 +141,7 @@ std::string folderFor(const SweepPlan& plan, const SweepArguments& arguments)
 
 int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& load)
 {
-    const std::string folder = arguments.folder.empty() ? folderFor(plan, arguments) : arguments.folder;
+    const std::string folder = arguments.folder.empty() ? defaultSweepFolder(plan, arguments) : arguments.folder;
     const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(std::move(plan), load,
                                                               {.folder = folder,
                                                                .resume = arguments.resume,
@@ -150,13 +150,13 @@ int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& 
                                                                .workers = arguments.workers,
                                                                .threads = arguments.threads});
     if (!sweep) {
-        return complain(sweep.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+        return printDiagnostic(sweep.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
     }
-    std::optional<SweepStatus> status;
+    std::optional<SweepProgressPrinter> status;
     if (!arguments.quiet) {
         status.emplace(**sweep);
     }
-    follow(**sweep, status, [](SweepStatus* shown) {
+    pollUntilEnded(**sweep, status, [](SweepProgressPrinter* shown) {
         if (shown != nullptr) {
             shown->update();
         }
@@ -168,20 +168,20 @@ int runSweep(SweepPlan plan, const SweepArguments& arguments, const DataLoader& 
     }
     const int printed = printOutcome(outcome, folder, arguments.json);
     if (outcome.failure) {
-        return complain(outcome.failure->str(), kExitFailed);
+        return printDiagnostic(outcome.failure->str(), kExitFailed);
     }
     if (!outcome.problems.empty() && !stopRequested()) {
         const SweepProblem& first = outcome.problems.front();
-        return complain(std::to_string(outcome.problems.size()) + " runs could not be done; the first, " + first.name +
-                            ": " + first.reason.str(),
-                        kExitFailed);
+        return printDiagnostic(std::to_string(outcome.problems.size()) + " runs could not be done; the first, " +
+                                   first.name + ": " + first.reason.str(),
+                               kExitFailed);
     }
     const bool allFailed =
         !outcome.rows.empty() && std::all_of(outcome.rows.begin(), outcome.rows.end(),
                                              [](const SweepRow& row) { return row.outcome == RunState::failed; });
-    return allFailed
-               ? complain("In every run the training of all workers diverged; try smaller learning rates", kExitFailed)
-               : printed;
+    return allFailed ? printDiagnostic("In every run the training of all workers diverged; try smaller learning rates",
+                                       kExitFailed)
+                     : printed;
 }
 
 }  // namespace
@@ -190,30 +190,31 @@ int sweepCommand(const SweepArguments& given)
 {
     SweepArguments arguments = given;
     const DataLoader load = [&, here = std::this_thread::get_id()](const Scenario& scenario) {
-        const bool hasBegun = std::this_thread::get_id() != here;  // then the sweep's own line is shown
+        // On a sweep thread, the sweep's progress line is already shown.
+        const bool hasBegun = std::this_thread::get_id() != here;
         return loadData(scenario, arguments.quiet || hasBegun);
     };
-    std::error_code unreadable;  // reading says it better
+    std::error_code unreadable;  // Reading the file reports a more useful error.
     if (!fs::is_directory(arguments.specification, unreadable)) {
-        Result<SweepPlan> plan = readFile(arguments.specification);
+        Result<SweepPlan> plan = readSweepFile(arguments.specification);
         if (!plan) {
-            return complain(plan.error().str(), kExitBadInput);
+            return printDiagnostic(plan.error().str(), kExitBadInput);
         }
-        catchSignals();  // not before: see runCommand
+        installSignalHandlers();  // Not earlier; see runCommand().
         return arguments.dryRun ? dryRun(*plan, {}, arguments, load) : runSweep(std::move(*plan), arguments, load);
     }
     if (!arguments.folder.empty()) {
-        return complain("--out names a folder, and so does SPECIFICATION; leave out one of them", kExitBadInput);
+        return printDiagnostic("--out names a folder, and so does SPECIFICATION; leave out one of them", kExitBadInput);
     }
     arguments.folder = arguments.specification;
     Result<SweepOutcome> there = readSweepFolder(arguments.folder);
     if (!there) {
-        return complain(there.error().str(), kExitBadInput);
+        return printDiagnostic(there.error().str(), kExitBadInput);
     }
     if (!arguments.dryRun && !arguments.resume) {
         return printOutcome(*there, arguments.folder, arguments.json);
     }
-    catchSignals();
+    installSignalHandlers();
     return arguments.dryRun ? dryRun(there->plan, there->rows, arguments, load)
                             : runSweep(std::move(there->plan), arguments, load);
 }

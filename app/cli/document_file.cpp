@@ -14,7 +14,7 @@ namespace gossip::cli {
 
 namespace {
 
-/// As programs of POSIX find it.
+/// Determines the language from the POSIX locale variables.
 std::string systemLanguage()
 {
     for (const char* name : {"LC_ALL", "LC_MESSAGES", "LANG"}) {
@@ -27,18 +27,18 @@ std::string systemLanguage()
 
 }  // namespace
 
-int writeDocument(const std::string& file, const std::string& language, const MakeDocument& make)
+int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make)
 {
-    if (!ui::isReportName(file)) {
-        return complain("\"" + file + "\" ends neither in .pdf nor in .html", kExitBadInput);
+    if (!ui::hasReportExtension(file)) {
+        return printDiagnostic("\"" + file + "\" ends neither in .pdf nor in .html", kExitBadInput);
     }
     const std::string chosen = language.empty() ? systemLanguage() : language;
     const Result<report::Document> document = make(chosen);
     if (!document) {
-        return complain(document.error().str(), kExitBadInput);
+        return printDiagnostic(document.error().str(), kExitBadInput);
     }
     const Result<void> written = ui::writeReport(*document, file, chosen);
-    return written ? kExitDone : complain(written.error().str(), kExitFailed);
+    return written ? kExitDone : printDiagnostic(written.error().str(), kExitFailed);
 }
 
 }  // namespace gossip::cli
@@ -47,9 +47,10 @@ int writeDocument(const std::string& file, const std::string& language, const Ma
 
 namespace gossip::cli {
 
-int writeDocument(const std::string&, const std::string&, const MakeDocument&)
+int writeDocument(const std::string&, const std::string&, const DocumentFactory&)
 {
-    return complain("This build makes no reports: it was made without Qt. Build it with GOSSIP_GUI=ON", kExitFailed);
+    return printDiagnostic("This build makes no reports: it was made without Qt. Build it with GOSSIP_GUI=ON",
+                           kExitFailed);
 }
 
 }  // namespace gossip::cli

@@ -8,10 +8,12 @@
 
 namespace gossip::cli {
 
-using MakeDocument = std::function<Result<report::Document>(const std::string& language)>;
+using DocumentFactory = std::function<Result<report::Document>(const std::string& language)>;
 
-/// Sets a document in type, once it is clear that this build can and that \p file may be called so.
-/// \param language  empty: the system's. \return the exit code
-int writeDocument(const std::string& file, const std::string& language, const MakeDocument& make);
+/// Creates a document with \p make and writes it as PDF or HTML. \p make is called only if this build supports reports
+/// and \p file has a supported extension.
+/// \param language  "ja" or "en". If empty, the system language is used.
+/// \return The exit code.
+int writeDocument(const std::string& file, const std::string& language, const DocumentFactory& make);
 
 }  // namespace gossip::cli

@@ -9,10 +9,10 @@
 
 namespace gossip::cli {
 
-/// Waits until a run, race or sweep has ended. The first Ctrl-C asks it to stop, and \p status says so.
-/// \param look  called again and again with the status that is to be updated; null: none
-template <class Work, class Status, class Look>
-void follow(Work& work, std::optional<Status>& status, const Look& look)
+/// Blocks until a run, race or sweep has ended. The first Ctrl-C asks it to stop, which \p status reports.
+/// \param onPoll  Called repeatedly with the status to update, or with null if there is none or the work is stopping.
+template <class Work, class Status, class PollCallback>
+void pollUntilEnded(Work& work, std::optional<Status>& status, const PollCallback& onPoll)
 {
     constexpr std::chrono::milliseconds kPoll{50};
     bool stopping = false;
@@ -24,7 +24,7 @@ void follow(Work& work, std::optional<Status>& status, const Look& look)
                 status->stopping();
             }
         }
-        look(status && !stopping ? &*status : nullptr);
+        onPoll(status && !stopping ? &*status : nullptr);
         std::this_thread::sleep_for(kPoll);
     }
 }

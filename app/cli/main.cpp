@@ -26,18 +26,19 @@
 
 namespace gossip::cli {
 
-int print(const std::string& text)
+int printOutput(const std::string& text)
 {
     const bool written = std::fwrite(text.data(), 1, text.size(), stdout) == text.size();
     if ((std::fflush(stdout) != 0 || !written) && errno != EPIPE) {
-        return complain("The results could not be written to standard output", kExitFailed);
+        return printDiagnostic("The results could not be written to standard output", kExitFailed);
     }
     return kExitDone;
 }
 
-int complain(const std::string& sentence, int exitCode)
+int printDiagnostic(const std::string& sentence, int exitCode)
 {
-    std::string line = sentence;  // may quote an argument, which must not command the terminal
+    // It may quote an argument, which must not be able to send control codes to the terminal.
+    std::string line = sentence;
     std::replace_if(
         line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
     std::fprintf(stderr, "gossiplab-cli: %s\n", line.c_str());
@@ -46,12 +47,12 @@ int complain(const std::string& sentence, int exitCode)
 
 namespace {
 
-constexpr Range kWorkersListed{1, 1000};  // more take minutes
-constexpr Range kPrices{0, 1e9, false};
-constexpr Range kDefects{0, 1000, false};
-constexpr Range kShares{0, 1, false};
+constexpr OptionRange kListWorkersRange{1, 1000};  // Larger counts take minutes.
+constexpr OptionRange kPriceRange{0, 1e9, false};
+constexpr OptionRange kDefectsRange{0, 1000, false};
+constexpr OptionRange kFractionRange{0, 1, false};
 
-LogLevel logLevelOf(const std::string& name)
+LogLevel parseLogLevel(const std::string& name)
 {
     constexpr std::array<std::pair<std::string_view, LogLevel>, 5> kLevels{{{"debug", LogLevel::debug},
                                                                             {"info", LogLevel::info},
@@ -66,18 +67,18 @@ LogLevel logLevelOf(const std::string& name)
     return found->second;
 }
 
-void addRun(CLI::App& app, RunArguments& arguments)
+void addRunCommand(CLI::App& app, RunArguments& arguments)
 {
     CLI::App* run = app.add_subcommand(
         "run", "Run a scenario; results go into a folder of their own, a summary to standard output");
     run->add_option("SCENARIO", arguments.scenario,
-                    "A scenario file (JSON), or the name of a shipped one: " + shippedScenarios())
+                    "A scenario file (JSON), or the name of a shipped one: " + builtInScenarioNames())
         ->required();
     run->add_option("--set", arguments.settings,
                     "Change one key of the scenario, e.g. protocol.probability=0.05; may be repeated")
         ->type_name("KEY=VALUE")
         ->allow_extra_args(false);
-    addNumber(*run, "--seed", arguments.seed, kSeeds, "The same as --set seed=N");
+    addNumberOption(*run, "--seed", arguments.seed, kSeedRange, "The same as --set seed=N");
     run->add_option("--out", arguments.folder, "Folder for the results, new or empty (default: runs/<name>-<time>)")
         ->type_name("DIR")
         ->check(
@@ -86,9 +87,9 @@ void addRun(CLI::App& app, RunArguments& arguments)
         "--resume", arguments.resume,
         "Go on with an interrupted run from its newest checkpoint; SCENARIO is its folder, or --out names it. "
         "Only stop limits may be changed, and dataset.path when the same data lie elsewhere now");
-    addThreads(*run, arguments.threads, "Training threads");
+    addThreadsOption(*run, arguments.threads, "Training threads");
     run->add_option_function<std::string>(
-           "--log-level", [&arguments](const std::string& name) { arguments.logLevel = logLevelOf(name); },
+           "--log-level", [&arguments](const std::string& name) { arguments.logLevel = parseLogLevel(name); },
            "The least that log.jsonl in the run's folder tells of: debug, info, warning, error or off (default: info)")
         ->type_name("LEVEL");
     run->add_flag("--json", arguments.json, "Print the summary as JSON");
@@ -102,7 +103,7 @@ void addRun(CLI::App& app, RunArguments& arguments)
                 "  gossiplab-cli run my-scenario.json --json --quiet > summary.json");
 }
 
-void addRace(CLI::App& app, RaceArguments& arguments)
+void addRaceCommand(CLI::App& app, RaceArguments& arguments)
 {
     CLI::App* race = app.add_subcommand("race", "Run several protocols under one scenario and compare them; results go "
                                                 "into one folder, a table to standard output");
@@ -115,7 +116,7 @@ void addRace(CLI::App& app, RaceArguments& arguments)
         ->type_name("ID,...")
         ->delimiter(',')
         ->allow_extra_args(false);
-    const auto takeSeeds = [&arguments](const std::vector<std::string>& parts) {
+    const auto setSeeds = [&arguments](const std::vector<std::string>& parts) {
         Result<std::vector<std::uint64_t>> seeds = readSeeds(parts);
         if (!seeds) {
             throw CLI::ValidationError("--seeds", seeds.error().str());
@@ -123,7 +124,7 @@ void addRace(CLI::App& app, RaceArguments& arguments)
         arguments.seeds = std::move(*seeds);
     };
     race->add_option_function<std::vector<std::string>>(
-            "--seeds", takeSeeds, "Every protocol runs with each of them, e.g. 1,2,5-8 (default: the scenario's)")
+            "--seeds", setSeeds, "Every protocol runs with each of them, e.g. 1,2,5-8 (default: the scenario's)")
         ->type_name("N,...")
         ->delimiter(',')
         ->allow_extra_args(false);
@@ -137,7 +138,7 @@ void addRace(CLI::App& app, RaceArguments& arguments)
         ->type_name("DIR")
         ->check(
             CLI::Validator([](std::string& folder) { return folder.empty() ? "the folder's name is empty" : ""; }, ""));
-    addThreads(*race, arguments.threads, "Training threads");
+    addThreadsOption(*race, arguments.threads, "Training threads");
     race->add_flag("--json", arguments.json, "Print race.json instead of the table");
     race->add_flag("--quiet", arguments.quiet, "No progress on standard error");
     race->footer(
@@ -152,10 +153,10 @@ void addRace(CLI::App& app, RaceArguments& arguments)
         "results/slow-one");
 }
 
-/// "2/8": the second of eight shares.
-void takeShard(const std::string& text, SweepArguments& arguments)
+/// Parses a shard such as "2/8", the second of eight. Throws CLI::ValidationError if it is invalid.
+void parseShard(const std::string& text, SweepArguments& arguments)
 {
-    constexpr Range kShards{1, 10000};
+    constexpr OptionRange kShards{1, 10000};
     const std::size_t slash = std::min(text.find('/'), text.size());
     const Result<double> shards = readNumber(text.substr(std::min(slash + 1, text.size())), kShards);
     const Result<double> shard = readNumber(text.substr(0, slash), {1, shards ? *shards : 1});
@@ -168,9 +169,9 @@ void takeShard(const std::string& text, SweepArguments& arguments)
     arguments.shards = int(*shards);
 }
 
-void addSweep(CLI::App& app, SweepArguments& arguments)
+void addSweepCommand(CLI::App& app, SweepArguments& arguments)
 {
-    constexpr Range kSideBySide{1, 256};
+    constexpr OptionRange kParallelRunsRange{1, 256};
     CLI::App* sweep = app.add_subcommand(
         "sweep", "Run a scenario with many settings to find the best; a table and what it shows to standard output");
     sweep
@@ -183,11 +184,11 @@ void addSweep(CLI::App& app, SweepArguments& arguments)
         "Go on with an interrupted sweep: what has ended stays, what broke off goes on from its checkpoint");
     sweep
         ->add_option_function<std::string>(
-            "--shard", [&arguments](const std::string& text) { takeShard(text, arguments); },
+            "--shard", [&arguments](const std::string& text) { parseShard(text, arguments); },
             "Do only the K-th of N shares, on this PC; the folders' runs/ put together are the whole sweep")
         ->type_name("K/N");
-    addNumber(*sweep, "--workers", arguments.workers, kSideBySide, "Runs side by side (default: 1)");
-    addThreads(*sweep, arguments.threads, "Training threads of all runs together");
+    addNumberOption(*sweep, "--workers", arguments.workers, kParallelRunsRange, "Runs side by side (default: 1)");
+    addThreadsOption(*sweep, arguments.threads, "Training threads of all runs together");
     sweep
         ->add_option("--out", arguments.folder,
                      "Folder for the results, new or empty (default: runs/<name>-sweep-<time>)")
@@ -199,30 +200,32 @@ void addSweep(CLI::App& app, SweepArguments& arguments)
     sweep->footer(kSweepHelp);
 }
 
-void addList(CLI::App& app, ListArguments& arguments)
+void addListCommand(CLI::App& app, ListArguments& arguments)
 {
     CLI::App* list = app.add_subcommand("list", "What there is to choose from");
     list->add_option("KIND", arguments.kind, "protocols, models, topologies or datasets")
         ->required()
         ->type_name("")
         ->check(CLI::IsMember({"protocols", "models", "topologies", "datasets"}).description(""));
-    addNumber(*list, "--workers", arguments.workers, kWorkersListed,
-              "Of topologies: the spectral gap with so many workers (1: all agree after one round)");
+    addNumberOption(*list, "--workers", arguments.workers, kListWorkersRange,
+                    "Of topologies: the spectral gap with so many workers (1: all agree after one round)");
     list->add_flag("--json", arguments.json, "Print JSON");
     list->footer("Examples:\n  gossiplab-cli list protocols\n  gossiplab-cli list topologies --workers 16");
 }
 
-void addPrices(CLI::App& command, Prices& prices, LineTerms& line)
+void addPriceOptions(CLI::App& command, Prices& prices, ProductionAssumptions& line)
 {
-    addNumber(command, "--machine-hour", prices.machineHour, kPrices, "Price of one machine for an hour (default: 0)",
-              "PRICE");
-    addNumber(command, "--gigabyte", prices.gigabyte, kPrices, "Price of a gigabyte sent (default: 0)", "PRICE");
-    addNumber(command, "--defects-per-thousand", line.defectsPerThousand, kDefects,
-              "Of an inspection: defective pieces among 1,000 on your line (default: as many as in the test)", "N");
-    addNumber(command, "--missed-defect", line.missPrice, kPrices, "Price of one defect that passes (default: 0)",
-              "PRICE");
-    addNumber(command, "--false-alarm", line.falseAlarmPrice, kPrices,
-              "Price of one good piece that is looked at again (default: 0)", "PRICE");
+    addNumberOption(command, "--machine-hour", prices.machineHour, kPriceRange,
+                    "Price of one machine for an hour (default: 0)", "PRICE");
+    addNumberOption(command, "--gigabyte", prices.gigabyte, kPriceRange, "Price of a gigabyte sent (default: 0)",
+                    "PRICE");
+    addNumberOption(command, "--defects-per-thousand", line.defectsPerThousand, kDefectsRange,
+                    "Of an inspection: defective pieces among 1,000 on your line (default: as many as in the test)",
+                    "N");
+    addNumberOption(command, "--missed-defect", line.missPrice, kPriceRange,
+                    "Price of one defect that passes (default: 0)", "PRICE");
+    addNumberOption(command, "--false-alarm", line.falseAlarmPrice, kPriceRange,
+                    "Price of one good piece that is looked at again (default: 0)", "PRICE");
     const auto isName = [](std::string& text) {
         const auto characters = decodeUtf8(text);
         const bool plain = characters && std::none_of(characters->begin(), characters->end(), isControl);
@@ -233,12 +236,12 @@ void addPrices(CLI::App& command, Prices& prices, LineTerms& line)
         ->check(CLI::Validator(isName, ""));
 }
 
-void addCost(CLI::App& app, CostArguments& arguments)
+void addCostCommand(CLI::App& app, CostArguments& arguments)
 {
     CLI::App* cost = app.add_subcommand(
         "cost", "What a run would cost with your prices: machines, data, outages, an inspection's mistakes");
     cost->add_option("RUN_FOLDER", arguments.folder, "Folder of a run")->required();
-    addPrices(*cost, arguments.prices, arguments.line);
+    addPriceOptions(*cost, arguments.prices, arguments.line);
     cost->add_flag("--json", arguments.json, "Print JSON");
     cost->footer("Seconds are the run's own: virtual ones on the simulated clock.\n\n"
                  "Examples:\n"
@@ -246,14 +249,14 @@ void addCost(CLI::App& app, CostArguments& arguments)
                  "  gossiplab-cli cost results/p002 --defects-per-thousand 10 --missed-defect 5000 --false-alarm 20");
 }
 
-void addLanguage(CLI::App& command, std::string& language)
+void addLanguageOption(CLI::App& command, std::string& language)
 {
     command.add_option("--language", language, "ja or en (default: the system's)")
         ->type_name("ja|en")
         ->check(CLI::IsMember({"ja", "en"}).description(""));
 }
 
-void addReport(CLI::App& app, ReportArguments& arguments)
+void addReportCommand(CLI::App& app, ReportArguments& arguments)
 {
     CLI::App* report = app.add_subcommand(
         "report",
@@ -261,17 +264,17 @@ void addReport(CLI::App& app, ReportArguments& arguments)
     report->add_option("FOLDER", arguments.folder, "Folder of a run, a race or a sweep, also of one that broke off")
         ->required();
     report->add_option("FILE", arguments.file, "What to write: a name that ends in .pdf or .html")->required();
-    addLanguage(*report, arguments.language);
-    report->add_flag("--pictures", arguments.pictures,
+    addLanguageOption(*report, arguments.language);
+    report->add_flag("--pictures", arguments.images,
                      "With the test pictures that the model gets wrong: they leave this machine with the file");
-    addPrices(*report, arguments.prices, arguments.line);
+    addPriceOptions(*report, arguments.prices, arguments.line);
     report->footer("Needs no display. The scenario is inside the file.\n\n"
                    "Examples:\n"
                    "  gossiplab-cli report results/p002 report.pdf --language ja\n"
                    "  gossiplab-cli report runs/slow-network-race-20261222-101500 comparison.html --machine-hour 50");
 }
 
-void addData(CLI::App& app, DataArguments& arguments)
+void addDataCommand(CLI::App& app, DataArguments& arguments)
 {
     CLI::App* data = app.add_subcommand("data", "Look through your own pictures or table before learning from them");
     data->add_option("PATH", arguments.path,
@@ -296,20 +299,23 @@ void addData(CLI::App& app, DataArguments& arguments)
                  "--set \"dataset.import.leave_out=[TWF, HDF]\"");
 }
 
-void addPredict(CLI::App& app, PredictArguments& arguments)
+void addPredictCommand(CLI::App& app, PredictArguments& arguments)
 {
     CLI::App* predict =
         app.add_subcommand("predict", "What a trained model says of pictures or tables, a line for each");
     predict->add_option("MODEL", arguments.model, "model.onnx of a run folder, or one that the window exported")
         ->required();
     predict->add_option("FILES", arguments.files, "Pictures, folders of them, or tables (CSV)")->required();
-    addNumber(*predict, "--threshold", arguments.threshold, kShares,
-              "How sure of a defect the model must be to call a piece NG, from 0 to 1 (default: the model's own)", "T");
+    addNumberOption(*predict, "--threshold", arguments.threshold, kFractionRange,
+                    "How sure of a defect the model must be to call a piece NG, from 0 to 1 (default: the model's own)",
+                    "T");
     CLI::Option* json = predict->add_flag_callback(
-        "--json", [&arguments] { arguments.form = AnswerForm::json; }, "Print JSON, with every class's probability");
+        "--json", [&arguments] { arguments.format = PredictionFormat::json; },
+        "Print JSON, with every class's probability");
     predict
         ->add_flag_callback(
-            "--csv", [&arguments] { arguments.form = AnswerForm::csv; }, "Print CSV, with every class's probability")
+            "--csv", [&arguments] { arguments.format = PredictionFormat::csv; },
+            "Print CSV, with every class's probability")
         ->excludes(json);
     predict->add_flag("--quiet", arguments.quiet, "No progress on standard error");
     predict->footer(
@@ -321,7 +327,7 @@ void addPredict(CLI::App& app, PredictArguments& arguments)
         "  gossiplab-cli predict model.onnx part-17.jpg part-18.jpg --threshold 0.3 --csv > answers.csv");
 }
 
-void addLesson(CLI::App& app, LessonArguments& arguments)
+void addLessonCommand(CLI::App& app, LessonArguments& arguments)
 {
     CLI::App* lesson =
         app.add_subcommand("lesson", "Check a lesson that you write, put it on paper, or count the guesses of a class");
@@ -335,7 +341,7 @@ void addLesson(CLI::App& app, LessonArguments& arguments)
     lesson->add_option("LESSON", arguments.lesson, "A lesson's name, such as 06-gossip, or its folder")->required();
     lesson->add_option("PATH", arguments.paths,
                        "worksheet, answers: the .pdf or .html to write; guesses: the pupils' files, or their folder");
-    addLanguage(*lesson, arguments.language);
+    addLanguageOption(*lesson, arguments.language);
     lesson->footer(
         "Put a lesson's folder into ~/.local/share/gossiplab/lessons, and the window has it on the page Learn.\n\n"
         "Examples:\n  gossiplab-cli lesson check my-lesson\n"
@@ -343,7 +349,7 @@ void addLesson(CLI::App& app, LessonArguments& arguments)
         "  gossiplab-cli lesson guesses 06-gossip /mnt/class");
 }
 
-void addDiagnostics(CLI::App& app, std::string& folder)
+void addDiagnosticsCommand(CLI::App& app, std::string& folder)
 {
     CLI::App* diagnostics = app.add_subcommand(
         "diagnostics", "Versions, machine, settings and newest messages, to paste where you ask for help");
@@ -351,11 +357,11 @@ void addDiagnostics(CLI::App& app, std::string& folder)
     diagnostics->footer("No pictures, and of folders and files only the last part of their names.");
 }
 
-void addBench(CLI::App& app, bench::Options& options, bool& json)
+void addBenchCommand(CLI::App& app, bench::BenchOptions& options, bool& json)
 {
     CLI::App* bench = app.add_subcommand(
         "bench", "How fast this machine trains and exchanges, beside its limits (two or three minutes)");
-    addThreads(*bench, options.threads, "Threads of the live runs");
+    addThreadsOption(*bench, options.threads, "Threads of the live runs");
     bench->add_flag("--steps-only", options.stepsOnly, "Only the training steps (a quarter of a minute)");
     bench->add_flag("--json", json, "Print JSON: seconds, bytes, and rates per second");
     bench->footer("The limit of a step is the sum of the fastest bare primitives known here (convolutions, products, "
@@ -371,7 +377,7 @@ int dispatch(int argc, char** argv)
     RunArguments run;
     RaceArguments race;
     SweepArguments sweep;
-    bench::Options measured;
+    bench::BenchOptions benchOptions;
     bool json = false;
     ListArguments list;
     CostArguments cost;
@@ -379,24 +385,24 @@ int dispatch(int argc, char** argv)
     DataArguments data;
     PredictArguments predict;
     ExportArguments exported;
-    std::string shown;
+    std::string showFile;
     LessonArguments lesson;
-    std::string diagnosed;
+    std::string diagnosticsFolder;
     ClusterArguments cluster;
-    addRun(app, run);
-    addRace(app, race);
-    addSweep(app, sweep);
-    addList(app, list);
-    addCost(app, cost);
-    addReport(app, report);
-    addData(app, data);
-    addPredict(app, predict);
-    addExport(app, exported);
-    addShow(app, shown);
-    addLesson(app, lesson);
+    addRunCommand(app, run);
+    addRaceCommand(app, race);
+    addSweepCommand(app, sweep);
+    addListCommand(app, list);
+    addCostCommand(app, cost);
+    addReportCommand(app, report);
+    addDataCommand(app, data);
+    addPredictCommand(app, predict);
+    addExportCommand(app, exported);
+    addShowCommand(app, showFile);
+    addLessonCommand(app, lesson);
     addClusterCommands(app, cluster);
-    addDiagnostics(app, diagnosed);
-    addBench(app, measured, json);
+    addDiagnosticsCommand(app, diagnosticsFolder);
+    addBenchCommand(app, benchOptions, json);
     app.set_version_flag("--version", versions());
     app.require_subcommand(1);
     app.footer("Examples:\n  gossiplab-cli run two-plants\n  gossiplab-cli list datasets\n  gossiplab-cli run --help");
@@ -404,25 +410,25 @@ int dispatch(int argc, char** argv)
         app.parse(argc, argv);
     } catch (const CLI::ParseError& stop) {
         if (stop.get_exit_code() == int(CLI::ExitCodes::Success)) {
-            std::ostringstream told;  // --help, --version
-            app.exit(stop, told, told);
-            return print(told.str());
+            std::ostringstream output;  // --help, --version
+            app.exit(stop, output, output);
+            return printOutput(output.str());
         }
         const std::vector<std::string> extra = app.remaining();
-        // CLI11 would only say that one is required
+        // Name the unknown command; CLI11 would only say that a subcommand is required.
         const bool noCommand = app.get_subcommands().empty() && !extra.empty();
         const std::string sentence = noCommand ? "\"" + extra.front() +
                                                      "\" is neither a command (run, race, sweep, list, cost, report, "
                                                      "data, predict, export, show, lesson, "
                                                      "net, node, observe, control, diagnostics, bench) nor an option"
                                                : stop.what();
-        return complain(sentence + "; see gossiplab-cli --help", kExitBadInput);
+        return printDiagnostic(sentence + "; see gossiplab-cli --help", kExitBadInput);
     }
     if (cluster.chosen) {
         return cluster.chosen(cluster);
     }
     if (app.got_subcommand("bench")) {
-        return benchCommand(measured, json);
+        return benchCommand(benchOptions, json);
     }
     if (app.got_subcommand("cost")) {
         return costCommand(cost);
@@ -437,13 +443,13 @@ int dispatch(int argc, char** argv)
         return exportCommand(exported);
     }
     if (app.got_subcommand("show")) {
-        return showCommand(shown);
+        return showCommand(showFile);
     }
     if (app.got_subcommand("lesson")) {
         return lessonCommand(lesson);
     }
     if (app.got_subcommand("diagnostics")) {
-        return diagnosticsCommand(diagnosed);
+        return diagnosticsCommand(diagnosticsFolder);
     }
     if (app.got_subcommand("race")) {
         return raceCommand(race);
@@ -466,6 +472,6 @@ int main(int argc, char** argv)
     try {
         return gossip::cli::dispatch(argc, argv);
     } catch (const std::exception& unexpected) {
-        return gossip::cli::complain(unexpected.what(), gossip::cli::kExitFailed);
+        return gossip::cli::printDiagnostic(unexpected.what(), gossip::cli::kExitFailed);
     }
 }

@@ -9,23 +9,24 @@
 
 namespace gossip::cli {
 
+/// Adds a numeric option that is parsed independently of the locale and checked against \p range.
 template <class Value>
-void addNumber(CLI::App& command, const std::string& name, Value& target, const Range& range, const std::string& help,
-               const char* typeName = "N")
+void addNumberOption(CLI::App& command, const std::string& name, Value& target, const OptionRange& range,
+                     const std::string& help, const char* typeName = "N")
 {
-    const auto take = [&target, name, range](const std::string& text) {
+    const auto setValue = [&target, name, range](const std::string& text) {
         const Result<double> number = readNumber(text, range);
         if (!number) {
             throw CLI::ValidationError(name, number.error().str());
         }
         target = Value(*number);
     };
-    command.add_option_function<std::string>(name, take, help)->type_name(typeName);
+    command.add_option_function<std::string>(name, setValue, help)->type_name(typeName);
 }
 
-inline void addThreads(CLI::App& command, int& threads, const std::string& help)
+inline void addThreadsOption(CLI::App& command, int& threads, const std::string& help)
 {
-    addNumber(command, "--threads", threads, {1, 1024}, help + " (default: one per processor core)");
+    addNumberOption(command, "--threads", threads, {1, 1024}, help + " (default: one per processor core)");
 }
 
 }  // namespace gossip::cli

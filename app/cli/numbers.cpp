@@ -13,7 +13,7 @@
 namespace gossip::cli {
 namespace {
 
-std::optional<double> numberIn(const std::string& text)
+std::optional<double> parseFiniteNumber(const std::string& text)
 {
     double value = 0.0;
     const char* const end = text.data() + text.size();
@@ -24,13 +24,15 @@ std::optional<double> numberIn(const std::string& text)
 
 }  // namespace
 
-Result<double> readNumber(const std::string& text, const Range& range)
+Result<double> readNumber(const std::string& text, const OptionRange& range)
 {
-    const std::optional<double> value = numberIn(text);
-    if (!value || *value < range.minimum || *value > range.maximum || (range.whole && *value != std::floor(*value))) {
-        return error("%1 is not allowed; allowed: " +
-                         std::string(range.whole ? "whole numbers" : "numbers such as 1.5") + " from %2 to %3",
-                     {text.empty() ? "nothing" : text, decimal(range.minimum, 0), decimal(range.maximum, 0)});
+    const std::optional<double> value = parseFiniteNumber(text);
+    if (!value || *value < range.minimum || *value > range.maximum ||
+        (range.isInteger && *value != std::floor(*value))) {
+        return error(
+            "%1 is not allowed; allowed: " + std::string(range.isInteger ? "whole numbers" : "numbers such as 1.5") +
+                " from %2 to %3",
+            {text.empty() ? "nothing" : text, formatDecimal(range.minimum, 0), formatDecimal(range.maximum, 0)});
     }
     return *value;
 }
@@ -40,14 +42,14 @@ Result<std::vector<std::uint64_t>> readSeeds(const std::vector<std::string>& par
     std::vector<std::uint64_t> seeds;
     for (const std::string& part : parts) {
         const std::size_t dash = part.find('-', 1);
-        const Result<double> first = readNumber(part.substr(0, dash), kSeeds);
-        const Result<double> last = dash == std::string::npos ? first : readNumber(part.substr(dash + 1), kSeeds);
+        const Result<double> first = readNumber(part.substr(0, dash), kSeedRange);
+        const Result<double> last = dash == std::string::npos ? first : readNumber(part.substr(dash + 1), kSeedRange);
         if (!first || !last || *last < *first) {
             return error("%1 is not allowed; allowed: whole numbers from 0 and ranges of them, such as 1,2,5-8",
                          {part});
         }
-        if (*last - *first >= double(kMostSeeds)) {
-            return error("%1 are too many; allowed: at most %2 seeds", {part, std::to_string(kMostSeeds)});
+        if (*last - *first >= double(kMaxSeeds)) {
+            return error("%1 are too many; allowed: at most %2 seeds", {part, std::to_string(kMaxSeeds)});
         }
         for (auto seed = std::uint64_t(*first); seed <= std::uint64_t(*last); ++seed) {
             seeds.push_back(seed);

@@ -7,22 +7,22 @@
 #include <string>
 #include <vector>
 
-/// Numbers as they are typed, read the same way whatever the locale.
+/// Locale-independent parsing of numbers on the command line.
 namespace gossip::cli {
 
-/// What an option's number may be.
-struct Range {
+/// The allowed values of a numeric option.
+struct OptionRange {
     double minimum = 0.0;
     double maximum = 0.0;
-    bool whole = true;
+    bool isInteger = true;
 };
 
-inline constexpr Range kSeeds{0.0, 9007199254740991.0};  ///< as the scenario's
+inline constexpr OptionRange kSeedRange{0.0, 9007199254740991.0};  ///< The same range as a scenario's `seed`.
 
-/// A finite number of the range, with a dot for its decimals; fails with what is allowed.
-Result<double> readNumber(const std::string& text, const Range& range);
+/// Parses a finite number within \p range, written with a decimal point. The error states what is allowed.
+Result<double> readNumber(const std::string& text, const OptionRange& range);
 
-/// Seeds and ranges of them: {"1", "5-7"} → 1, 5, 6, 7.
+/// Parses seeds and ranges of seeds: {"1", "5-7"} gives 1, 5, 6, 7.
 Result<std::vector<std::uint64_t>> readSeeds(const std::vector<std::string>& parts);
 
 }  // namespace gossip::cli

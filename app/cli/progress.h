@@ -13,30 +13,30 @@
 
 namespace gossip::cli {
 
-/// Tells on stderr how a run is getting on; disturbances get a line of their own. Not thread-safe.
-class Progress {
+/// Shows the progress of a run on stderr. Each fault is printed on a line of its own. Not thread-safe.
+class RunProgressPrinter {
 public:
-    Progress(const Scenario& scenario, bool terminal);
+    RunProgressPrinter(const Scenario& scenario, bool terminal);
 
-    /// What a resumed run has done before: known, but no news.
-    void begin(const RunUpdate& past);
-    /// A sentence of its own, before the first news.
-    void note(const Message& sentence) { m_status.tell(sentence.str()); }
+    /// Takes over the history of a resumed run without printing it.
+    void restoreHistory(const RunUpdate& past);
+    /// Prints a message on a line of its own.
+    void printNote(const LocalizedText& sentence) { m_status.printLine(sentence.str()); }
     void update(const RunUpdate& update);
     void stopping();
     void finish();
 
 private:
-    void take(const std::vector<Record>& records);
-    void tell(const Event& event);
-    [[nodiscard]] std::string line(const RunUpdate& update) const;
-    [[nodiscard]] std::string quality() const;
+    void updateLatestEvaluation(const std::vector<Record>& records);
+    void printEvent(const Event& event);
+    [[nodiscard]] std::string statusText(const RunUpdate& update) const;
+    [[nodiscard]] std::string qualityText() const;
 
     const Scenario& m_scenario;
     StatusLine m_status;
-    std::optional<Record>
-        m_evaluated;  ///< newest record with an accuracy, or with a distance for workloads without data
-    TimeLeft m_left;
+    /// The newest record with an accuracy or, for workloads without data, with a consensus distance.
+    std::optional<Record> m_latestEvaluation;
+    TimeLeft m_timeLeft;
 };
 
 }  // namespace gossip::cli

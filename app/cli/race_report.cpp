@@ -11,39 +11,41 @@ namespace {
 
 std::string wholePercent(double share)
 {
-    return decimal(100.0 * share, 0);
+    return formatDecimal(100.0 * share, 0);
 }
 
-/// When the goal was reached; if not by all, by how many.
+/// Formats the time to the target accuracy and, if some seeds missed it, how many reached it.
 std::string timeCell(const RaceStanding& standing, int width)
 {
     if (standing.runs == 0) {
         return padded("no run ended", width, true);
     }
     if (standing.reached == 0) {
-        return padded("not reached (" + seconds(standing.endS->maximum) + ")", width, true);
+        return padded("not reached (" + formatSeconds(standing.endS->maximum) + ")", width, true);
     }
     const std::string some = standing.reached < standing.runs ? " (" + std::to_string(standing.reached) + " of " +
                                                                     std::to_string(standing.runs) + ")"
                                                               : "";
-    return padded(spreadCell(standing.timeToTargetS, seconds, 0) + some, width, true);
+    return padded(seedStatsCell(standing.timeToTargetS, formatSeconds, 0) + some, width, true);
 }
 
-std::string rowOf(const RaceStanding& standing)
+std::string standingRow(const RaceStanding& standing)
 {
-    const Show size = [](double value) { return bytes(std::uint64_t(value)); };
-    return padded(standing.protocol, 16) + timeCell(standing, 22) + spreadCell(standing.bytesToTarget, size, 22) +
-           spreadCell(standing.accuracy, points, 15) + spreadCell(standing.workerAccuracyMean, points, 15) +
-           spreadCell(standing.workerAccuracyMin, points, 13) +
-           spreadCell(
-               standing.consensusDistance, [](double value) { return decimal(value, 2); }, 15) +
-           spreadCell(standing.waitedShare, wholePercent, 12) + spreadCell(standing.bottleneckShare, wholePercent, 12) +
-           spreadCell(standing.busiestNodeBytes, size, 22) + "\n";
+    const MetricFormatter size = [](double value) { return formatBytes(std::uint64_t(value)); };
+    return padded(standing.protocol, 16) + timeCell(standing, 22) + seedStatsCell(standing.bytesToTarget, size, 22) +
+           seedStatsCell(standing.accuracy, formatPercentagePoints, 15) +
+           seedStatsCell(standing.workerAccuracyMean, formatPercentagePoints, 15) +
+           seedStatsCell(standing.workerAccuracyMin, formatPercentagePoints, 13) +
+           seedStatsCell(
+               standing.consensusDistance, [](double value) { return formatDecimal(value, 2); }, 15) +
+           seedStatsCell(standing.waitedShare, wholePercent, 12) +
+           seedStatsCell(standing.bottleneckShare, wholePercent, 12) +
+           seedStatsCell(standing.busiestNodeBytes, size, 22) + "\n";
 }
 
-std::string heading(double goal)
+std::string standingsHeading(double goal)
 {
-    const std::string target = percent(goal);
+    const std::string target = formatPercent(goal);
     return padded("", 16) + padded(target + " after [s]", 22, true) + padded("traffic until then", 22, true) +
            padded("mean model %", 15, true) + padded("own models %", 15, true) + padded("worst one %", 13, true) +
            padded("divergence", 15, true) + padded("waiting %", 12, true) + padded("busiest %", 12, true) +
@@ -55,17 +57,17 @@ std::string heading(double goal)
 std::string raceText(const Scenario& scenario, const RaceResult& result, const std::string& folder)
 {
     std::string text = titleText(scenario) + "\n" + result.verdict.conditions.str() + "\n\n";
-    text += heading(result.goal);
+    text += standingsHeading(result.goal);
     for (const RaceStanding& standing : result.standings) {
-        text += rowOf(standing);
+        text += standingRow(standing);
     }
     const bool hasSpread =
         std::any_of(result.standings.begin(), result.standings.end(), [](const RaceStanding& s) { return s.runs > 1; });
     text += hasSpread ? "Mean over the seeds ± the seed furthest from it.\n\n" : "\n";
     text += result.verdict.headline.str() + "\n";
     for (const auto* part :
-         {&result.verdict.reasons, &result.verdict.costs, &result.verdict.others, &result.verdict.notes}) {
-        for (const Message& sentence : *part) {
+         {&result.verdict.reasons, &result.verdict.tradeOffs, &result.verdict.otherWinners, &result.verdict.notes}) {
+        for (const LocalizedText& sentence : *part) {
             text += sentence.str() + "\n";
         }
     }

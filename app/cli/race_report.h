@@ -7,7 +7,7 @@
 
 namespace gossip::cli {
 
-/// What a race came to, as a table and sentences for people.
+/// Formats the result of a race for the terminal: a table followed by the verdict.
 std::string raceText(const Scenario& scenario, const RaceResult& result, const std::string& folder);
 
 }  // namespace gossip::cli

@@ -12,17 +12,18 @@
 
 namespace gossip::cli {
 
-/// What results are headed by: the scenario's title or name, and whether its data are synthetic.
+/// Returns the heading for results: the scenario's title or name, with a remark if its data are synthetic.
 std::string titleText(const Scenario& scenario);
 
-using Show = std::function<std::string(double)>;  ///< a figure as text
+using MetricFormatter = std::function<std::string(double)>;  ///< Formats one metric value.
 
-/// A figure over all seeds in a table: "21.0 ± 1.3"; without a spread where there is one run.
-std::string spreadCell(const std::optional<Spread>& spread, const Show& show, int width);
+/// Formats a table cell such as "21.0 ± 1.3": the mean over the seeds and the largest deviation. The deviation is
+/// omitted for a single run.
+std::string seedStatsCell(const std::optional<SeedStats>& stats, const MetricFormatter& formatter, int width);
 
-/// What a run came to, as lines for people.
-/// \param data    that it learnt from; null for workloads without
-/// \param folder  where everything was written
+/// Formats the summary of a run for the terminal.
+/// \param data  The dataset that the run trained on, or null for workloads without one.
+/// \param folder  The run folder.
 std::string summaryText(const Scenario& resolved, const Summary& summary, const DatasetPtr& data,
                         const std::string& folder);
 

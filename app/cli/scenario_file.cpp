@@ -20,46 +20,46 @@
 namespace gossip::cli {
 namespace {
 
-// Paths are what the system knows, bytes on Linux, from the command line to the run folder.
+// Paths stay in the system's native encoding (bytes on Linux) from the command line to the run folder.
 namespace fs = std::filesystem;
 
-constexpr std::size_t kLargestText = 1 << 20;  // [bytes], as the limit of parseScenario and readSweep
-constexpr const char* kUnreadable = GOSSIP_TEXT("Cannot read the scenario %1: %2");
+constexpr std::size_t kMaxTextFileBytes = 1 << 20;  // The limit of parseScenario() and readSweep().
+constexpr const char* kUnreadableScenarioText = GOSSIP_TEXT("Cannot read the scenario %1: %2");
 
-fs::path shippedFolder()
+fs::path builtInScenarioFolder()
 {
-    return fs::path(sharedFolder()) / "scenarios";
+    return fs::path(resourceFolder()) / "scenarios";
 }
 
-/// The shipped scenario of that name; empty when there is none.
-fs::path shippedFile(const std::string& name)
+/// Returns the file of the built-in scenario \p name, or an empty path if there is none.
+fs::path builtInScenarioFile(const std::string& name)
 {
-    const fs::path file = shippedFolder() / (name + ".json");
+    const fs::path file = builtInScenarioFolder() / (name + ".json");
     std::error_code unreadable;
     return name.find('/') == std::string::npos && fs::is_regular_file(file, unreadable) ? file : fs::path();
 }
 
 }  // namespace
 
-Result<std::string> readTextFile(const std::string& path, const std::string& refusal)
+Result<std::string> readTextFile(const std::string& path, const std::string& errorFormat)
 {
     std::ifstream file(path, std::ios::binary);
-    std::string text(kLargestText + 1, '\0');
+    std::string text(kMaxTextFileBytes + 1, '\0');
     if (file) {
         file.read(text.data(), std::streamsize(text.size()));
     }
     if (!file.is_open() || file.bad()) {
-        return error(refusal, {path, std::generic_category().message(errno)});
+        return error(errorFormat, {path, std::generic_category().message(errno)});
     }
     text.resize(std::size_t(file.gcount()));
     return text;
 }
 
-std::string shippedScenarios()
+std::string builtInScenarioNames()
 {
     std::vector<std::string> names;
     std::error_code missing;
-    for (const fs::directory_entry& entry : fs::directory_iterator(shippedFolder(), missing)) {
+    for (const fs::directory_entry& entry : fs::directory_iterator(builtInScenarioFolder(), missing)) {
         if (entry.path().extension() == ".json") {
             names.push_back(entry.path().stem().string());
         }
@@ -77,20 +77,20 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
     std::error_code unreadable;
     const fs::file_status status = fs::status(nameOrPath, unreadable);
     if (fs::exists(status) && !fs::is_directory(status)) {
-        return readTextFile(nameOrPath, kUnreadable);
+        return readTextFile(nameOrPath, kUnreadableScenarioText);
     }
-    if (const fs::path shipped = shippedFile(nameOrPath); !shipped.empty()) {
-        return readTextFile(shipped.string(), kUnreadable);
+    if (const fs::path shipped = builtInScenarioFile(nameOrPath); !shipped.empty()) {
+        return readTextFile(shipped.string(), kUnreadableScenarioText);
     }
     if (fs::is_directory(status)) {
         return error(GOSSIP_TEXT("%1 is a folder; give a scenario file (JSON), for a run folder its scenario.json"),
                      {nameOrPath});
     }
     if (status.type() == fs::file_type::none) {
-        return error(kUnreadable, {nameOrPath, unreadable.message()});
+        return error(kUnreadableScenarioText, {nameOrPath, unreadable.message()});
     }
     return error(GOSSIP_TEXT("There is no scenario file %1, and no shipped scenario of that name; shipped are: %2"),
-                 {nameOrPath, shippedScenarios()});
+                 {nameOrPath, builtInScenarioNames()});
 }
 
 Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings)
@@ -101,7 +101,7 @@ Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<s
     }
     Result<Scenario> scenario = parseScenario(*text, settings, scenarioFolder(nameOrPath));
     if (scenario) {
-        // What a person types is relative to where they are; what stands in a file, to the file.
+        // A path on the command line is relative to the working directory; a path in a file is relative to that file.
         const bool typed = std::any_of(settings.begin(), settings.end(),
                                        [](const std::string& each) { return each.starts_with("dataset.path="); });
         makePathAbsolute(scenario->dataset, typed ? "." : scenarioFolder(nameOrPath));
@@ -114,17 +114,17 @@ Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet)
     if (scenario.workload != Workload::training) {
         return DatasetPtr{};
     }
-    StatusLine status(progressOnTerminal());
+    StatusLine status(isStderrTerminal());
     Result<DatasetPtr> data = datasets::load(scenario.dataset, [&](double share) {
         if (!quiet && status.onTerminal()) {
-            status.show("Loading the data set: " + percent(share));
+            status.show("Loading the data set: " + formatPercent(share));
         }
         return !stopRequested();
     });
     status.clear();
     if (data) {
-        if (const Result<void> kept = datasets::rememberTestSet(scenario.dataset, **data); !kept) {
-            complain(kept.error().str(), kExitDone);
+        if (const Result<void> kept = datasets::freezeTestSet(scenario.dataset, **data); !kept) {
+            printDiagnostic(kept.error().str(), kExitDone);
         }
     }
     return data;
@@ -134,7 +134,7 @@ std::string scenarioFolder(const std::string& nameOrPath)
 {
     std::error_code unreadable;
     return fs::exists(nameOrPath, unreadable) ? fs::absolute(nameOrPath).parent_path().string()
-                                              : shippedFolder().string();
+                                              : builtInScenarioFolder().string();
 }
 
 }  // namespace gossip::cli

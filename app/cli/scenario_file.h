@@ -10,25 +10,27 @@
 
 namespace gossip::cli {
 
-/// A text file; of one that is longer than parseScenario and readSweep take only one byte more, so that they notice.
-/// \param refusal  "Cannot read the scenario %1: %2"
-Result<std::string> readTextFile(const std::string& path, const std::string& refusal);
+/// Reads a text file. Of a file that exceeds the size limit of parseScenario() and readSweep(), only one byte more than
+/// the limit is read, so that they detect it.
+/// \param errorFormat  Error text with placeholders for the path and the cause, such as "Cannot read the scenario %1:
+/// %2".
+Result<std::string> readTextFile(const std::string& path, const std::string& errorFormat);
 
-/// The JSON text that SCENARIO on the command line stands for: a file, or a shipped scenario's name ("two-plants").
-/// Reads no more than a scenario may have (parseScenario refuses longer ones).
+/// Returns the JSON text for the SCENARIO argument, which is a file or the name of a built-in scenario such as
+/// "two-plants". The size is limited as in readTextFile().
 Result<std::string> readScenarioText(const std::string& nameOrPath);
 
-/// The folder that paths inside that scenario are relative to.
+/// Returns the folder that paths inside the scenario are relative to.
 std::string scenarioFolder(const std::string& nameOrPath);
 
-/// That scenario with the settings ("a.b=value") of the command line.
+/// Reads a scenario and applies the command-line overrides \p settings ("a.b=value").
 Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings);
 
-/// The scenario's data set; null for workloads without. A terminal is told how far it is, unless \p quiet. Ctrl-C ends
-/// loading with an error.
+/// Loads the scenario's dataset, or returns null for workloads without one. Shows progress on a terminal unless
+/// \p quiet is set. Ctrl-C aborts loading with an error.
 Result<DatasetPtr> loadData(const Scenario& scenario, bool quiet);
 
-/// Names of the shipped scenarios, "isolated, two-plants, …"; empty when their folder was not found.
-std::string shippedScenarios();
+/// Returns the comma-separated names of the built-in scenarios, or an empty string if their folder was not found.
+std::string builtInScenarioNames();
 
 }  // namespace gossip::cli

@@ -14,25 +14,25 @@
 namespace gossip::cli {
 namespace {
 
-/// Atomic, as the system may run the handler on any thread: it does after SIGCONT.
-std::atomic<bool> g_isRequested = false;
+/// Atomic because the system may run the handler on any thread, as it does after SIGCONT.
+std::atomic<bool> g_isStopRequested = false;
 static_assert(std::atomic<bool>::is_always_lock_free, "all else is forbidden to a signal handler");
 
 extern "C" void onSignal(int)
 {
-    if (g_isRequested.exchange(true)) {
+    if (g_isStopRequested.exchange(true)) {
         std::_Exit(130);
     }
 }
 
 }  // namespace
 
-void catchSignals()
+void installSignalHandlers()
 {
     std::signal(SIGINT, onSignal);
     std::signal(SIGTERM, onSignal);
 #ifdef SIGHUP
-    // A closed terminal stops the run cleanly too, unless started with nohup.
+    // Closing the terminal also stops the run cleanly, unless the process was started with nohup.
     if (std::signal(SIGHUP, onSignal) == SIG_IGN) {
         std::signal(SIGHUP, SIG_IGN);
     }
@@ -41,10 +41,10 @@ void catchSignals()
 
 bool stopRequested()
 {
-    return g_isRequested;
+    return g_isStopRequested;
 }
 
-bool progressOnTerminal()
+bool isStderrTerminal()
 {
 #ifdef _WIN32
     return _isatty(2) != 0;

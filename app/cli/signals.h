@@ -3,14 +3,14 @@
 
 namespace gossip::cli {
 
-/// From here on the first Ctrl-C (or request to end) only sets a flag; the second one ends the process at once (exit
-/// 130).
-void catchSignals();
+/// Installs signal handlers. The first Ctrl-C or termination request only sets the flag for stopRequested(); the second
+/// ends the process immediately with exit code 130.
+void installSignalHandlers();
 
-/// Whether the person or the system asked to stop.
+/// Returns true if the user or the system has asked the process to stop.
 bool stopRequested();
 
-/// Whether progress goes to a terminal, where a line can be rewritten.
-bool progressOnTerminal();
+/// Returns true if stderr is a terminal, where a progress line can be rewritten in place.
+bool isStderrTerminal();
 
 }  // namespace gossip::cli

@@ -6,34 +6,34 @@
 namespace gossip::cli {
 namespace {
 
-constexpr std::chrono::milliseconds kTerminalPause{200};
-constexpr std::chrono::milliseconds kLinePause{5000};
+constexpr std::chrono::milliseconds kTerminalRefreshInterval{200};
+constexpr std::chrono::milliseconds kLogLineInterval{5000};
 
 }  // namespace
 
-void StatusLine::show(const std::string& line, bool now)
+void StatusLine::show(const std::string& line, bool force)
 {
     const auto time = std::chrono::steady_clock::now();
-    if (!now && m_shown && time - *m_shown < (m_terminal ? kTerminalPause : kLinePause)) {
+    if (!force && m_lastShown && time - *m_lastShown < (m_terminal ? kTerminalRefreshInterval : kLogLineInterval)) {
         return;
     }
-    m_shown = time;
+    m_lastShown = time;
     std::fputs(m_terminal ? ("\r" + line + "\x1b[K").c_str() : (line + "\n").c_str(), stderr);
     std::fflush(stderr);
 }
 
-void StatusLine::tell(const std::string& line)
+void StatusLine::printLine(const std::string& line)
 {
     clear();
     std::fputs((line + "\n").c_str(), stderr);
     if (m_terminal) {
-        m_shown.reset();  // the rewritten line comes back at once
+        m_lastShown.reset();  // Lets the next show() redraw the status line immediately.
     }
 }
 
 void StatusLine::clear()
 {
-    if (m_terminal && m_shown) {
+    if (m_terminal && m_lastShown) {
         std::fputs("\r\x1b[K", stderr);
     }
 }

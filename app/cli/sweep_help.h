@@ -3,7 +3,7 @@
 
 namespace gossip::cli {
 
-/// What stands below the options of `gossiplab-cli sweep --help`.
+/// The text below the options in `gossiplab-cli sweep --help`.
 inline constexpr const char* kSweepHelp =
     R"(A specification: three protocols that exchange equally often, at four rates, each with three seeds.
 Keys that belong together change together; what is for one protocol stands under protocol_overrides.

@@ -14,14 +14,14 @@
 namespace gossip::cli {
 namespace {
 
-constexpr std::size_t kMostLines = 100;  // the files have all
+constexpr std::size_t kMaxTableRows = 100;  // The files contain all rows.
 
-/// "1 of 3 runs" where others have no such figure.
-std::string seedsCell(const std::optional<Spread>& spread, int runs, const Show& show, int width)
+/// Formats a metric over the seeds, or a text such as "1 of 3 runs" if some runs do not have the metric.
+std::string seedsCell(const std::optional<SeedStats>& spread, int runs, const MetricFormatter& show, int width)
 {
     return spread && spread->count < runs
                ? padded(std::to_string(spread->count) + " of " + std::to_string(runs) + " runs", width, true)
-               : spreadCell(spread, show, width);
+               : seedStatsCell(spread, show, width);
 }
 
 std::string settingName(const SweepPlan& plan, const SweepRun& run)
@@ -30,7 +30,7 @@ std::string settingName(const SweepPlan& plan, const SweepRun& run)
     return run.protocol + (values.empty() ? "" : ": " + values);
 }
 
-int widthOf(const std::vector<std::string>& names)
+int nameColumnWidth(const std::vector<std::string>& names)
 {
     std::size_t longest = 0;
     for (const std::string& name : names) {
@@ -39,63 +39,64 @@ int widthOf(const std::vector<std::string>& names)
     return int(std::min<std::size_t>(longest, 100)) + 2;
 }
 
-std::string size(double value)
+std::string formatByteSize(double value)
 {
-    return bytes(std::uint64_t(value));
+    return formatBytes(std::uint64_t(value));
 }
 
-/// Three digits, however small it is.
-std::string distance(double value)
+/// Formats a distance with three significant digits.
+std::string formatDistance(double value)
 {
     std::array<char, 32> text{};
     const auto end = std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::general, 3).ptr;
     return {text.data(), end};
 }
 
-struct Column {
+struct SweepTableColumn {
     std::string heading;
-    std::optional<Spread> SweepSetting::*figure;
-    Show show;
+    std::optional<SeedStats> SweepSetting::*metric;
+    MetricFormatter formatter;
     int width;
 };
 
-std::vector<Column> columnsFor(const Scenario& scenario)
+std::vector<SweepTableColumn> sweepTableColumns(const Scenario& scenario)
 {
-    std::vector<Column> columns;
+    std::vector<SweepTableColumn> columns;
     if (scenario.workload == Workload::training) {
-        columns = {{percent(scenario.goalInForce()) + " after [s]", &SweepSetting::timeToTargetS, seconds, 18},
-                   {"traffic until then", &SweepSetting::bytesToTarget, size, 21},
-                   {"accuracy %", &SweepSetting::accuracy, points, 14}};
+        columns = {{formatPercent(scenario.effectiveTargetAccuracy()) + " after [s]", &SweepSetting::timeToTargetS,
+                    formatSeconds, 18},
+                   {"traffic until then", &SweepSetting::bytesToTarget, formatByteSize, 21},
+                   {"accuracy %", &SweepSetting::accuracy, formatPercentagePoints, 14}};
     }
-    columns.push_back({"traffic", &SweepSetting::bytesSent, size, 21});
-    columns.push_back({"divergence", &SweepSetting::consensusDistance, distance, 20});
-    columns.push_back({"waiting %", &SweepSetting::waitedShare, points, 13});
+    columns.push_back({"traffic", &SweepSetting::bytesSent, formatByteSize, 21});
+    columns.push_back({"divergence", &SweepSetting::consensusDistance, formatDistance, 20});
+    columns.push_back({"waiting %", &SweepSetting::waitedShare, formatPercentagePoints, 13});
     return columns;
 }
 
-std::string table(const SweepOutcome& outcome)
+std::string sweepTable(const SweepOutcome& outcome)
 {
     const std::vector<SweepSetting> settings = sweepSettings(outcome.plan, outcome.rows);
-    const std::vector<Column> columns = columnsFor(outcome.plan.first);
+    const std::vector<SweepTableColumn> columns = sweepTableColumns(outcome.plan.firstScenario);
     std::vector<std::string> names;
     for (const SweepSetting& setting : settings) {
         names.push_back(settingName(outcome.plan, outcome.plan.runs[setting.run]));
     }
-    const int width = widthOf(names);
+    const int width = nameColumnWidth(names);
     std::string text = padded("", width) + padded("runs", 5, true);
-    for (const Column& column : columns) {
+    for (const SweepTableColumn& column : columns) {
         text += padded(column.heading, column.width, true);
     }
     text += "\n";
-    for (std::size_t i = 0; i < std::min(settings.size(), kMostLines); ++i) {
+    for (std::size_t i = 0; i < std::min(settings.size(), kMaxTableRows); ++i) {
         text += padded(names[i], width) + padded(std::to_string(settings[i].runs), 5, true);
-        for (const Column& column : columns) {
-            text += seedsCell(settings[i].*column.figure, settings[i].runs, column.show, column.width);
+        for (const SweepTableColumn& column : columns) {
+            text += seedsCell(settings[i].*column.metric, settings[i].runs, column.formatter, column.width);
         }
         text += "\n";
     }
-    if (settings.size() > kMostLines) {
-        text += "… and " + std::to_string(settings.size() - kMostLines) + " more settings in sweep.csv\n";
+    if (settings.size() > kMaxTableRows) {
+        text += "… and " + std::to_string(settings.size() - kMaxTableRows) + " more settings in sweep.csv\n";
     }
     const bool hasSpread =
         std::any_of(settings.begin(), settings.end(), [](const auto& each) { return each.runs > 1; });
@@ -107,24 +108,24 @@ std::string timeText(const SweepEstimate::Cost& cost)
     if (!cost.seconds) {
         return "until the target";
     }
-    return *cost.seconds < 9.95 ? decimal(*cost.seconds, 1) + " s" : duration(*cost.seconds);
+    return *cost.seconds < 9.95 ? formatDecimal(*cost.seconds, 1) + " s" : formatDuration(*cost.seconds);
 }
 
 }  // namespace
 
 std::string sweepText(const SweepOutcome& outcome, const std::string& folder)
 {
-    const Scenario& first = outcome.plan.first;
+    const Scenario& first = outcome.plan.firstScenario;
     std::string text = titleText(first) + (first.clock == Clock::simulated ? ", simulated clock: times are virtual\n\n"
                                                                            : ", live clock\n\n");
     if (!outcome.rows.empty()) {
-        text += table(outcome) + "\n";
+        text += sweepTable(outcome) + "\n";
     }
-    for (const Message& sentence : sweepFindings(outcome.plan, outcome.rows)) {
+    for (const LocalizedText& sentence : sweepFindings(outcome.plan, outcome.rows)) {
         text += sentence.str() + "\n";
     }
     if (!outcome.isComplete) {
-        text += std::to_string(outcome.rows.size()) + " of " + std::to_string(outcome.plan.allRuns) +
+        text += std::to_string(outcome.rows.size()) + " of " + std::to_string(outcome.plan.totalRuns) +
                 " runs have ended; gossiplab-cli sweep " + folder + " --resume does the others.\n";
     }
     return text + "Written to " + folder + "\n";
@@ -136,16 +137,16 @@ std::string estimateText(const SweepPlan& plan, const std::vector<std::size_t>& 
     for (const std::size_t run : runs) {
         names.push_back(plan.runs[run].name + "  " + sweepSettingText(plan, plan.runs[run]));
     }
-    const int width = widthOf(names);
+    const int width = nameColumnWidth(names);
     std::string text;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         text += padded(names[i], width) + padded(timeText(estimate.runs[i]), 18, true) +
-                padded(size(estimate.runs[i].bytes), 12, true) + "\n";
+                padded(formatByteSize(estimate.runs[i].bytes), 12, true) + "\n";
     }
-    const std::size_t later = plan.allRuns - plan.runs.size();
+    const std::size_t later = plan.totalRuns - plan.runs.size();
     text += later > 0 ? "and " + std::to_string(later) + " runs of the best settings for longer\n" : "";
-    return text + std::to_string(runs.size() + later) + " runs, about " + duration(estimate.seconds) + " and " +
-           size(estimate.bytes) + ". This is an estimate: " + std::to_string(estimate.tried) + " of " +
+    return text + std::to_string(runs.size() + later) + " runs, about " + formatDuration(estimate.seconds) + " and " +
+           formatByteSize(estimate.bytes) + ". This is an estimate: " + std::to_string(estimate.tried) + " of " +
            std::to_string(estimate.settings) +
            " settings were tried for a moment, on this machine as it is now. Runs that reach a target accuracy end "
            "sooner.\n";
@@ -161,7 +162,7 @@ std::string estimateJson(const SweepPlan& plan, const std::vector<std::size_t>& 
                                     {"seconds", cost.seconds ? nlohmann::ordered_json(*cost.seconds) : nullptr},
                                     {"bytes", cost.bytes}});
     }
-    document["all_runs"] = runs.size() + plan.allRuns - plan.runs.size();
+    document["all_runs"] = runs.size() + plan.totalRuns - plan.runs.size();
     document["seconds"] = estimate.seconds;
     document["bytes"] = estimate.bytes;
     document["settings"] = estimate.settings;

@@ -9,10 +9,10 @@
 
 namespace gossip::cli {
 
-/// What a sweep came to: a row for each setting, and what follows, as lines for people.
+/// Formats the result of a sweep for the terminal: one row per setting, followed by the findings.
 std::string sweepText(const SweepOutcome& outcome, const std::string& folder);
 
-/// What some of its runs would take.
+/// Formats the estimated time and disk space for the given runs, as text or as JSON.
 std::string estimateText(const SweepPlan& plan, const std::vector<std::size_t>& runs, const SweepEstimate& estimate);
 std::string estimateJson(const SweepPlan& plan, const std::vector<std::size_t>& runs, const SweepEstimate& estimate);
 

@@ -8,29 +8,29 @@
 
 namespace gossip::cli {
 
-std::string decimal(double value, int digits)
+std::string formatDecimal(double value, int digits)
 {
     std::array<char, 400> text{};  // the largest double has 309 digits before the dot
     const auto end = std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::fixed, digits).ptr;
     return {text.data(), end};
 }
 
-std::string percent(double share)
+std::string formatPercent(double share)
 {
-    return points(share) + " %";
+    return formatPercentagePoints(share) + " %";
 }
 
-std::string points(double share)
+std::string formatPercentagePoints(double share)
 {
-    return decimal(100.0 * share, 1);
+    return formatDecimal(100.0 * share, 1);
 }
 
-std::string seconds(double value)
+std::string formatSeconds(double value)
 {
-    return decimal(value, value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2);
+    return formatDecimal(value, value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2);
 }
 
-std::string count(std::uint64_t value)
+std::string formatCount(std::uint64_t value)
 {
     std::string text = std::to_string(value);
     for (int i = int(text.size()) - 3; i > 0; i -= 3) {
@@ -39,7 +39,7 @@ std::string count(std::uint64_t value)
     return text;
 }
 
-std::string bytes(std::uint64_t value)
+std::string formatBytes(std::uint64_t value)
 {
     if (value < 1000) {
         return std::to_string(value) + " B";
@@ -51,10 +51,10 @@ std::string bytes(std::uint64_t value)
         scaled /= 1000.0;
         ++unit;
     }
-    return decimal(scaled, 1) + kUnits[unit];
+    return formatDecimal(scaled, 1) + kUnits[unit];
 }
 
-std::string duration(double seconds)
+std::string formatDuration(double seconds)
 {
     const auto whole = std::uint64_t(std::llround(std::clamp(seconds, 0.0, 1e12)));
     const auto two = [](std::uint64_t value) {
@@ -69,11 +69,11 @@ std::string duration(double seconds)
     return std::to_string(whole / 3600) + " h " + two(whole / 60 % 60) + " min";
 }
 
-std::string padded(const std::string& text, int width, bool right)
+std::string padded(const std::string& text, int width, bool alignRight)
 {
     const auto characters = std::count_if(text.begin(), text.end(), [](char c) { return (c & 0xC0) != 0x80; });
     const std::string space(std::size_t(std::max<std::ptrdiff_t>(0, width - characters)), ' ');
-    return right ? space + text : text + space;
+    return alignRight ? space + text : text + space;
 }
 
 }  // namespace gossip::cli

@@ -21,8 +21,8 @@
 
 namespace {
 
-/// \return the exit code
-int leaveManual(gossip::ui::Language& language, const QString& folder)
+/// Writes the manual as web pages into \p folder. Returns the exit code.
+int exportManual(gossip::ui::Language& language, const QString& folder)
 {
     if (gossip::ui::writeManual(language, folder)) {
         return 0;
@@ -45,21 +45,22 @@ void addLessonOptions(QCommandLineParser& arguments)
           QStringLiteral("FOLDER")}});
 }
 
-/// Opens what the command line names. \return why it cannot be; empty: done
-QString openWanted(gossip::ui::MainWindow& window, const QCommandLineParser& arguments)
+/// Opens the scenario, folder or lesson named on the command line. Returns an error message, or an empty string on
+/// success.
+QString openFromCommandLine(gossip::ui::MainWindow& window, const QCommandLineParser& arguments)
 {
     const QString given = arguments.positionalArguments().value(0);
     const QString handIn = arguments.value(QStringLiteral("hand-in"));
-    const bool teaches = arguments.isSet(QStringLiteral("lesson"));
+    const bool hasLesson = arguments.isSet(QStringLiteral("lesson"));
     const bool isLocked = arguments.isSet(QStringLiteral("locked"));
-    if ((teaches ? !given.isEmpty() : isLocked) || (!isLocked && !handIn.isEmpty())) {
+    if ((hasLesson ? !given.isEmpty() : isLocked) || (!isLocked && !handIn.isEmpty())) {
         return QCoreApplication::translate("main",
                                            "A lesson is begun so: gossiplab --lesson ID [--locked [--hand-in FOLDER]]");
     }
-    if (!teaches) {
+    if (!hasLesson) {
         window.openAtStart(given);
         if (given.isEmpty()) {
-            window.greet();
+            window.startTourOnFirstLaunch();
         }
         return {};
     }
@@ -79,14 +80,15 @@ QString openWanted(gossip::ui::MainWindow& window, const QCommandLineParser& arg
 
 int main(int argc, char** argv)
 {
-    constexpr int kThreadsOfTheWindow = 4;  // the platform's own, and one that prepares a run
+    constexpr int kMinGuiThreads = 4;  // The Qt platform's own threads, and one that prepares a run.
     gossip::prepareProcess();
-    if (const auto enough = gossip::needThreads(kThreadsOfTheWindow); !enough) {  // Qt would wait for them for ever
+    // Qt would wait forever for a thread that cannot be created.
+    if (const auto enough = gossip::checkThreadsAvailable(kMinGuiThreads); !enough) {
         std::fprintf(stderr, "gossiplab: %s\n", enough.error().str().c_str());
         return 1;
     }
     QApplication application(argc, argv);
-    std::setlocale(LC_NUMERIC, "C");  // Qt took the system's: C libraries would write 0,5 into files
+    std::setlocale(LC_NUMERIC, "C");  // Qt has set the system locale, in which C libraries might write 0,5 into files.
     QCoreApplication::setOrganizationName(QStringLiteral("gossiplab"));
     QCoreApplication::setApplicationName(QStringLiteral("gossiplab"));
     QCoreApplication::setApplicationVersion(QStringLiteral(GOSSIP_VERSION));
@@ -113,20 +115,21 @@ int main(int argc, char** argv)
     if (arguments.positionalArguments().size() > 1) {
         arguments.showHelp(2);
     }
-    const QString lessons = gossip::ui::shippedPath(QStringLiteral("lessons"));
+    const QString lessons = gossip::ui::bundledPath(QStringLiteral("lessons"));
     if (!QFile::exists(lessons)) {
         std::fprintf(stderr, "gossiplab: %s is missing: install Gossip Lab again, or move bin and share together\n",
                      qPrintable(lessons));
         return 1;
     }
     if (arguments.isSet(manual)) {
-        return leaveManual(language, arguments.value(manual));
+        return exportManual(language, arguments.value(manual));
     }
 
-    const gossip::ui::SessionEnd sessionEnd;
+    const gossip::ui::TerminationNotifier sessionEnd;
     gossip::ui::MainWindow window(language);
-    QObject::connect(&sessionEnd, &gossip::ui::SessionEnd::wanted, &window, &gossip::ui::MainWindow::leaveUnasked);
-    if (const QString refusal = openWanted(window, arguments); !refusal.isEmpty()) {
+    QObject::connect(&sessionEnd, &gossip::ui::TerminationNotifier::terminationRequested, &window,
+                     &gossip::ui::MainWindow::quitWithoutPrompt);
+    if (const QString refusal = openFromCommandLine(window, arguments); !refusal.isEmpty()) {
         std::fprintf(stderr, "gossiplab: %s\n", qPrintable(refusal));
         return 2;
     }

@@ -21,76 +21,77 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kMostClasses = 1000;
-constexpr std::size_t kMostGroups = 100;  ///< more are no plants but parts or days
+constexpr std::size_t kMaxClasses = 1000;
+constexpr std::size_t kMaxGroups = 100;  ///< More groups than this are lots or days rather than sites.
 
 bool isUsed(const SampleReport& sample)
 {
     return sample.reason.text.empty();
 }
 
-void leaveOut(SampleReport& sample, const char* why, std::vector<std::string> arguments = {})
+void excludeSample(SampleReport& sample, const char* why, std::vector<std::string> arguments = {})
 {
-    sample.part = Part::leftOut;
+    sample.part = Split::excluded;
     sample.label = -1;
     sample.reason = {why, std::move(arguments)};
 }
 
-/// Everything on the way from OwnSamples to Arranged; one step a function, in the order of arrange().
-class Arrangement {
+/// Implements buildDataset() with one member function per step, declared in the order of execution.
+class DatasetBuilder {
 public:
-    Arrangement(OwnSamples own, const DatasetSpec& spec)
-        : m_own(std::move(own)),
+    DatasetBuilder(SourceSamples input, const DatasetSpec& spec)
+        : m_input(std::move(input)),
           m_spec(spec),
           m_excluded(excludedNames(spec.import))
     {
-        m_report.samples = std::move(m_own.samples);
+        m_report.samples = std::move(m_input.samples);
         for (SampleReport& sample : samples()) {
             sample.label = -1;
             sample.group = -1;
-            sample.part = Part::leftOut;
+            sample.part = Split::excluded;
         }
     }
 
     void findGroups();
-    void findCopies();
-    Result<void> split();
-    Result<void> nameClasses();
-    void leaveOutByHand();
-    void leaveOutLonely();
-    Result<void> numberAsListed();
-    void keepLimit(Part part, int limit);
-    void tellSharedLots();
-    Result<Arranged> finish();
+    void findDuplicates();
+    Result<void> assignSplits();
+    Result<void> assignLabels();
+    void applyManualExclusions();
+    void excludeSingletonClasses();
+    Result<void> renumberToScenarioClasses();
+    void applyLimit(Split part, int limit);
+    void warnAboutSharedLots();
+    Result<BuiltDataset> finish();
 
 private:
     std::vector<SampleReport>& samples() { return m_report.samples; }
-    void assume(const char* text, std::vector<std::string> arguments = {}, bool serious = false)
+    void reportAssumption(const char* text, std::vector<std::string> arguments = {}, bool serious = false)
     {
-        m_report.concerns.push_back({Concern::Kind::assumed, serious, {text, std::move(arguments)}});
+        m_report.concerns.push_back({DataWarning::Kind::assumed, serious, {text, std::move(arguments)}});
     }
     void countClasses();
-    LabelledImages gather(Part part);
+    LabeledSamples collectSplit(Split part);
 
-    OwnSamples m_own;
+    SourceSamples m_input;
     const DatasetSpec& m_spec;
     std::unordered_set<std::string> m_excluded;
-    std::unordered_set<std::string> m_tested;  ///< names by which runs have been judged
+    std::unordered_set<std::string> m_frozenTestNames;  ///< Samples on which earlier runs were evaluated.
     ImportReport m_report;
 };
 
-void Arrangement::findGroups()
+void DatasetBuilder::findGroups()
 {
     std::set<std::string> names;
     for (std::size_t i = 0; i < samples().size(); ++i) {
         if (isUsed(samples()[i])) {
-            names.insert(m_own.origins[i].group);
+            names.insert(m_input.origins[i].group);
         }
     }
     const bool some = names.erase("") > 0;
-    if (names.size() > kMostGroups) {
-        assume(GOSSIP_TEXT("The column of plants has %1 different values; these are no plants, and are not used"),
-               {std::to_string(names.size())});
+    if (names.size() > kMaxGroups) {
+        reportAssumption(
+            GOSSIP_TEXT("The column of plants has %1 different values; these are no plants, and are not used"),
+            {std::to_string(names.size())});
         return;
     }
     if (names.empty()) {
@@ -98,54 +99,54 @@ void Arrangement::findGroups()
     }
     m_report.groupNames.assign(names.begin(), names.end());
     if (some) {
-        m_report.groupNames.emplace_back("–");  // whoever is of no plant is of a plant without a name
+        m_report.groupNames.emplace_back("–");  // Samples without a site form an unnamed site.
     }
     for (std::size_t i = 0; i < samples().size(); ++i) {
         if (!isUsed(samples()[i])) {
             continue;
         }
-        const std::string& group = m_own.origins[i].group;
+        const std::string& group = m_input.origins[i].group;
         const auto end = m_report.groupNames.begin() + std::ptrdiff_t(names.size());
         const auto found = group.empty() ? end : std::lower_bound(m_report.groupNames.begin(), end, group);
         samples()[i].group = int(found - m_report.groupNames.begin());
     }
 }
 
-void Arrangement::findCopies()
+void DatasetBuilder::findDuplicates()
 {
     std::unordered_map<std::uint64_t, std::size_t> first;
     for (std::size_t i = 0; i < samples().size(); ++i) {
         if (isUsed(samples()[i])) {
-            const auto [place, isNew] = first.emplace(m_own.origins[i].content, i);
+            const auto [place, isNew] = first.emplace(m_input.origins[i].contentHash, i);
             samples()[i].copyOf = isNew ? -1 : std::int64_t(place->second);
         }
     }
 }
 
-/// Goes by what is there, not by what the scenario merges or leaves out: the same pictures are for testing whichever
-/// classes are made of them.
-Result<void> Arrangement::split()
+/// Splits by the classes as found, before merging and exclusion, so that the test set does not depend on those
+/// settings.
+Result<void> DatasetBuilder::assignSplits()
 {
-    if (const Result<void> found = findLots(m_spec.split, samples(), m_own.origins); !found) {
+    if (const Result<void> found = findLots(m_spec.split, samples(), m_input.origins); !found) {
         return found.error();
     }
     std::unordered_set<std::string_view> names;
     for (const SampleReport& sample : samples()) {
         names.insert(sample.name);
     }
-    m_tested = rememberedTest(m_spec, names);
+    m_frozenTestNames = loadFrozenTestSet(m_spec, names);
     const bool byGroups = m_spec.split.kind == SplitKind::group;
     std::vector<std::size_t> which;
-    std::vector<ToSplit> all;
+    std::vector<SplitCandidate> all;
     bool grouped = false;
     for (std::size_t i = 0; i < samples().size(); ++i) {
         const SampleReport& sample = samples()[i];
         if (isUsed(sample)) {
-            const SampleOrigin& origin = m_own.origins[i];
+            const SampleOrigin& origin = m_input.origins[i];
             which.push_back(i);
-            all.push_back({sample.name, sample.foundClass, byGroups ? std::string_view(origin.together) : "",
-                           origin.content, origin.given, m_tested.contains(sample.name)});
-            grouped = grouped || all.back().together != all.front().together;
+            all.push_back({sample.name, sample.foundClass, byGroups ? std::string_view(origin.lot) : "",
+                           origin.contentHash, origin.givenSplit, m_frozenTestNames.contains(sample.name)});
+            grouped = grouped || all.back().lot != all.front().lot;
         }
     }
     if (byGroups && !grouped) {
@@ -154,28 +155,29 @@ Result<void> Arrangement::split()
                         "folder of its own below its class, name a column of the list, or set group_from to "
                         "pattern and give a pattern that fits the files' names"));
     }
-    const Split split = splitSamples(all, m_spec.split);
-    std::unordered_map<std::uint64_t, std::size_t> kept;  // by content: the first one that is not left out
+    const SplitResult split = splitSamples(all, m_spec.split);
+    // Maps a content hash to the first sample that is not excluded.
+    std::unordered_map<std::uint64_t, std::size_t> kept;
     for (std::size_t k = 0; k < which.size(); ++k) {
-        samples()[which[k]].part = split.parts[k];
-        if (split.parts[k] != Part::leftOut) {
-            kept.emplace(all[k].content, which[k]);
+        samples()[which[k]].part = split.assignments[k];
+        if (split.assignments[k] != Split::excluded) {
+            kept.emplace(all[k].contentHash, which[k]);
         }
     }
     std::vector<std::size_t> leaks;
     for (std::size_t k = 0; k < which.size(); ++k) {
         SampleReport& sample = samples()[which[k]];
-        if (sample.part == Part::leftOut) {
-            leaveOut(sample, GOSSIP_TEXT("a copy of it is on the other side of the split"));
+        if (sample.part == Split::excluded) {
+            excludeSample(sample, GOSSIP_TEXT("a copy of it is on the other side of the split"));
             if (!m_excluded.contains(sample.name)) {
-                leaks.insert(leaks.end(), {kept.at(all[k].content), which[k]});
+                leaks.insert(leaks.end(), {kept.at(all[k].contentHash), which[k]});
             }
         }
     }
     if (!leaks.empty()) {
         const std::string count = std::to_string(leaks.size() / 2);
         m_report.concerns.push_back(
-            {Concern::Kind::leak,
+            {DataWarning::Kind::leak,
              true,
              {GOSSIP_TEXT(
                   "The same content for training and for testing: %1 times. What was learnt by heart would count as "
@@ -183,24 +185,24 @@ Result<void> Arrangement::split()
               {count}},
              std::move(leaks)});
     }
-    if (split.validationTests) {
-        assume(GOSSIP_TEXT("There is no test part; the validation part takes its place"));
+    if (split.validationUsedAsTest) {
+        reportAssumption(GOSSIP_TEXT("There is no test part; the validation part takes its place"));
     }
     if (split.givenIgnored) {
-        assume(GOSSIP_TEXT("The training part has only one class, from which nothing can be learnt to tell "
-                           "apart: training and test part were mixed anew"),
-               {}, true);
+        reportAssumption(GOSSIP_TEXT("The training part has only one class, from which nothing can be learnt to tell "
+                                     "apart: training and test part were mixed anew"),
+                         {}, true);
     }
-    if (!m_tested.empty()) {
-        assume(GOSSIP_TEXT("The test part keeps what earlier runs were judged by"));
+    if (!m_frozenTestNames.empty()) {
+        reportAssumption(GOSSIP_TEXT("The test part keeps what earlier runs were judged by"));
     }
     return {};
 }
 
-Result<void> Arrangement::nameClasses()
+Result<void> DatasetBuilder::assignLabels()
 {
-    m_report.foundClasses = m_own.foundClasses;
-    const std::set<std::string> found(m_own.foundClasses.begin(), m_own.foundClasses.end());
+    m_report.foundClasses = m_input.foundClasses;
+    const std::set<std::string> found(m_input.foundClasses.begin(), m_input.foundClasses.end());
     std::set<std::string> filled;
     for (const SampleReport& sample : samples()) {
         filled.insert(sample.foundClass);
@@ -208,33 +210,33 @@ Result<void> Arrangement::nameClasses()
     std::map<std::string, int> labels;
     for (const auto& [name, members] : m_spec.import.classes) {
         for (const std::string& member : members) {
-            if (!found.contains(composed(member)) && m_spec.classes.empty()) {
+            if (!found.contains(normalizeNfc(member)) && m_spec.classes.empty()) {
                 return error(
                     GOSSIP_TEXT("dataset.import.classes: there is no class \"%1\" in these data; there are: %2"),
-                    {member, namedList(m_own.foundClasses)});
+                    {member, formatNameList(m_input.foundClasses)});
             }
-            labels[composed(member)] = int(m_report.classNames.size());
+            labels[normalizeNfc(member)] = int(m_report.classNames.size());
         }
         m_report.classNames.push_back(name);
     }
     if (m_spec.import.classes.empty()) {
-        for (const std::string& name : m_own.foundClasses) {
+        for (const std::string& name : m_input.foundClasses) {
             if (filled.contains(name)) {
                 labels[name] = int(m_report.classNames.size());
                 m_report.classNames.push_back(name);
             }
         }
     }
-    if (m_report.classNames.size() > kMostClasses) {
+    if (m_report.classNames.size() > kMaxClasses) {
         return error(
             GOSSIP_TEXT("%1 has %2 classes, and at most %3 can be told apart. Are the folders parts or days? Then put "
                         "them into folders of classes"),
-            {m_spec.path, std::to_string(m_report.classNames.size()), std::to_string(kMostClasses)});
+            {m_spec.path, std::to_string(m_report.classNames.size()), std::to_string(kMaxClasses)});
     }
     for (SampleReport& sample : samples()) {
         const auto label = labels.find(sample.foundClass);
         if (isUsed(sample) && label == labels.end()) {
-            leaveOut(sample, GOSSIP_TEXT("its class is left out"));
+            excludeSample(sample, GOSSIP_TEXT("its class is left out"));
         } else if (isUsed(sample)) {
             sample.label = label->second;
         }
@@ -242,18 +244,19 @@ Result<void> Arrangement::nameClasses()
     return {};
 }
 
-/// Whatever else speaks against them: this is what can be taken back.
-void Arrangement::leaveOutByHand()
+/// Overrides any other reason for exclusion, because this is the one that the user can undo.
+void DatasetBuilder::applyManualExclusions()
 {
     for (SampleReport& sample : samples()) {
         if (m_excluded.contains(sample.name)) {
-            leaveOut(sample, GOSSIP_TEXT("left out by hand"));
+            excludeSample(sample, GOSSIP_TEXT("left out by hand"));
         }
     }
 }
 
-/// One sample cannot be learnt from and tested with: its class goes, by name, and the others are numbered anew.
-void Arrangement::leaveOutLonely()
+/// Drops, with a warning, each class that has a single sample, which cannot serve for both training and testing. The
+/// remaining classes are renumbered.
+void DatasetBuilder::excludeSingletonClasses()
 {
     std::vector<std::size_t> counts(m_report.classNames.size(), 0);
     for (const SampleReport& sample : samples()) {
@@ -267,7 +270,7 @@ void Arrangement::leaveOutLonely()
             kept.push_back(m_report.classNames[c]);
         } else if (counts[c] == 1) {
             m_report.concerns.push_back(
-                {Concern::Kind::smallClass,
+                {DataWarning::Kind::smallClass,
                  true,
                  {GOSSIP_TEXT("The class %1 has only one example and is left out: one to learn from and one to test "
                               "with are the least"),
@@ -276,7 +279,7 @@ void Arrangement::leaveOutLonely()
     }
     for (SampleReport& sample : samples()) {
         if (sample.label >= 0 && numbers[std::size_t(sample.label)] < 0) {
-            leaveOut(sample, GOSSIP_TEXT("it is the only one of its class"));
+            excludeSample(sample, GOSSIP_TEXT("it is the only one of its class"));
         } else if (sample.label >= 0) {
             sample.label = numbers[std::size_t(sample.label)];
         }
@@ -284,17 +287,17 @@ void Arrangement::leaveOutLonely()
     m_report.classNames = std::move(kept);
 }
 
-/// So that plants that see different defects can learn one model.
-Result<void> Arrangement::numberAsListed()
+/// Numbers the classes as in `dataset.classes`, so that sites that see different defects can train one model.
+Result<void> DatasetBuilder::renumberToScenarioClasses()
 {
     const std::vector<std::string>& listed = m_spec.classes;
     std::vector<int> numbers;
     for (const std::string& name : m_report.classNames) {
         const auto found =
-            std::ranges::find(listed, composed(name), [](const std::string& each) { return composed(each); });
+            std::ranges::find(listed, normalizeNfc(name), [](const std::string& each) { return normalizeNfc(each); });
         if (found == listed.end()) {
             return error(GOSSIP_TEXT("dataset.classes: these data also have the class \"%1\"; listed are: %2"),
-                         {name, namedList(listed)});
+                         {name, formatNameList(listed)});
         }
         numbers.push_back(int(found - listed.begin()));
     }
@@ -305,52 +308,53 @@ Result<void> Arrangement::numberAsListed()
     return {};
 }
 
-/// Keeps the classes' proportions, the same samples whatever the limit was before, and first of all those by which runs
-/// have been judged.
-void Arrangement::keepLimit(Part part, int limit)
+/// Reduces a split to \p limit samples by stratified sampling. The ranking does not depend on the limit, and samples of
+/// a frozen test set are kept first.
+void DatasetBuilder::applyLimit(Split part, int limit)
 {
-    struct Drawn {
-        bool isNew = false;  ///< no run has been judged by it
-        double place = 0.0;  ///< within its class, 0–1
+    struct Candidate {
+        bool isNew = false;     ///< True if the sample is not in a frozen test set.
+        double quantile = 0.0;  ///< Relative position within its class, 0–1.
         std::uint64_t rank = 0;
         std::size_t sample = 0;
     };
-    std::map<int, std::vector<Drawn>> classes;
-    std::vector<Drawn> all;
+    std::map<int, std::vector<Candidate>> classes;
+    std::vector<Candidate> all;
     for (std::size_t i = 0; i < samples().size(); ++i) {
         const SampleReport& sample = samples()[i];
         if (sample.part == part && sample.label >= 0) {
             classes[sample.label].push_back(
-                {!m_tested.contains(sample.name), 0.0, rankOf(sample.name, m_spec.split.seed), i});
+                {!m_frozenTestNames.contains(sample.name), 0.0, samplingRank(sample.name, m_spec.split.seed), i});
         }
     }
     for (auto& [label, members] : classes) {
-        std::sort(members.begin(), members.end(),
-                  [](const Drawn& a, const Drawn& b) { return std::tie(a.isNew, a.rank) < std::tie(b.isNew, b.rank); });
+        std::sort(members.begin(), members.end(), [](const Candidate& a, const Candidate& b) {
+            return std::tie(a.isNew, a.rank) < std::tie(b.isNew, b.rank);
+        });
         for (std::size_t k = 0; k < members.size(); ++k) {
-            members[k].place = (double(k) + 0.5) / double(members.size());
+            members[k].quantile = (double(k) + 0.5) / double(members.size());
         }
         all.insert(all.end(), members.begin(), members.end());
     }
     if (limit <= 0 || all.size() <= std::size_t(limit)) {
         return;
     }
-    std::sort(all.begin(), all.end(), [](const Drawn& a, const Drawn& b) {
-        return std::tie(a.isNew, a.place, a.rank) < std::tie(b.isNew, b.place, b.rank);
+    std::sort(all.begin(), all.end(), [](const Candidate& a, const Candidate& b) {
+        return std::tie(a.isNew, a.quantile, a.rank) < std::tie(b.isNew, b.quantile, b.rank);
     });
     for (std::size_t k = std::size_t(limit); k < all.size(); ++k) {
-        leaveOut(samples()[all[k].sample], GOSSIP_TEXT("more than the scenario's limit"));
+        excludeSample(samples()[all[k].sample], GOSSIP_TEXT("more than the scenario's limit"));
     }
 }
 
-void Arrangement::tellSharedLots()
+void DatasetBuilder::warnAboutSharedLots()
 {
-    if (std::optional<Concern> shared = sharedLots(m_spec.split, samples(), m_own.origins)) {
+    if (std::optional<DataWarning> shared = findSharedLots(m_spec.split, samples(), m_input.origins)) {
         m_report.concerns.push_back(std::move(*shared));
     }
 }
 
-void Arrangement::countClasses()
+void DatasetBuilder::countClasses()
 {
     for (const std::string& name : m_report.classNames) {
         m_report.classes.push_back({name, 0, 0, 0});
@@ -360,9 +364,9 @@ void Arrangement::countClasses()
             continue;
         }
         ClassReport& counts = m_report.classes[std::size_t(sample.label)];
-        ++(sample.part == Part::training     ? counts.training
-           : sample.part == Part::validation ? counts.validation
-                                             : counts.test);
+        ++(sample.part == Split::training     ? counts.training
+           : sample.part == Split::validation ? counts.validation
+                                              : counts.test);
     }
     std::set<std::string> filled;
     for (const SampleReport& sample : samples()) {
@@ -375,15 +379,16 @@ void Arrangement::countClasses()
     }
 }
 
-/// The chosen ones out of a store of so many values each, in their order; the store is used up when it is the last
-/// time, so that large sets need no memory for a second copy.
-std::vector<std::uint8_t> taken(std::vector<std::uint8_t>& store, std::size_t size,
-                                const std::vector<std::size_t>& chosen, bool last)
+/// Returns the \p chosen samples, each of \p size values, from \p store. If \p last is true, the store is compacted and
+/// moved out, so that large datasets need no second copy.
+std::vector<std::uint8_t> extractPixels(std::vector<std::uint8_t>& store, std::size_t size,
+                                        const std::vector<std::size_t>& chosen, bool last)
 {
     std::vector<std::uint8_t> other(last || store.empty() ? 0 : chosen.size() * size);
     std::vector<std::uint8_t>& to = last ? store : other;
     if (!store.empty()) {
-        for (std::size_t k = 0; k < chosen.size(); ++k) {  // rising, so nothing is overwritten before it is read
+        // Indices ascend, so nothing is overwritten before it is read.
+        for (std::size_t k = 0; k < chosen.size(); ++k) {
             std::copy_n(store.begin() + std::ptrdiff_t(chosen[k] * size), size, to.begin() + std::ptrdiff_t(k * size));
         }
         to.resize(chosen.size() * size);
@@ -391,16 +396,16 @@ std::vector<std::uint8_t> taken(std::vector<std::uint8_t>& store, std::size_t si
     return std::move(to);
 }
 
-LabelledImages Arrangement::gather(Part part)
+LabeledSamples DatasetBuilder::collectSplit(Split part)
 {
-    LabelledImages images;
+    LabeledSamples images;
     std::vector<std::size_t> chosen;
     for (std::size_t i = 0; i < samples().size(); ++i) {
         SampleReport& sample = samples()[i];
         if (sample.part != part || sample.label < 0) {
             continue;
         }
-        sample.place = chosen.size();
+        sample.indexInSplit = chosen.size();
         chosen.push_back(i);
         images.labels.push_back(std::uint16_t(sample.label));
         images.names.push_back(sample.name);
@@ -408,12 +413,12 @@ LabelledImages Arrangement::gather(Part part)
             images.groups.push_back(std::uint16_t(sample.group));
         }
     }
-    const bool last = part == Part::training;
-    images.pixels = taken(m_own.pixels, m_own.shape.size(), chosen, last);
+    const bool last = part == Split::training;
+    images.pixels = extractPixels(m_input.pixels, m_input.shape.size(), chosen, last);
     return images;
 }
 
-Result<Arranged> Arrangement::finish()
+Result<BuiltDataset> DatasetBuilder::finish()
 {
     countClasses();
     const auto counted = [&](std::size_t ClassReport::*part) {
@@ -437,19 +442,19 @@ Result<Arranged> Arrangement::finish()
     const std::string& wanted = m_spec.import.goodClass;
     if (!wanted.empty() && std::find(names.begin(), names.end(), wanted) == names.end()) {
         return error(GOSSIP_TEXT("dataset.import.good_class: there is no class \"%1\" in these data; there are: %2"),
-                     {wanted, namedList(names)});
+                     {wanted, formatNameList(names)});
     }
     const std::optional<int> good = findGoodClass(names, wanted);
     m_report.goodClass = good ? names[std::size_t(*good)] : "";
     Dataset data;
-    data.shape = m_own.shape;
+    data.shape = m_input.shape;
     data.classNames = m_report.classNames;
     data.groupNames = m_report.groupNames;
-    data.preprocessing = m_own.preprocessing;
-    data.test = gather(Part::test);
-    data.validation = gather(Part::validation);
-    data.train = gather(Part::training);  // the last one: it takes the store
-    return Arranged{std::move(m_report), std::move(data)};
+    data.preprocessing = m_input.preprocessing;
+    data.test = collectSplit(Split::test);
+    data.validation = collectSplit(Split::validation);
+    data.train = collectSplit(Split::training);  // Must come last, because it consumes the pixel store.
+    return BuiltDataset{std::move(m_report), std::move(data)};
 }
 
 }  // namespace
@@ -457,8 +462,8 @@ Result<Arranged> Arrangement::finish()
 void sortClasses(std::vector<std::string>& names, char decimal)
 {
     std::sort(names.begin(), names.end(), [decimal](const std::string& a, const std::string& b) {
-        const std::optional<double> first = numberIn(a, decimal);
-        const std::optional<double> second = numberIn(b, decimal);
+        const std::optional<double> first = parseCellNumber(a, decimal);
+        const std::optional<double> second = parseCellNumber(b, decimal);
         if (first.has_value() != second.has_value()) {
             return first.has_value();
         }
@@ -466,35 +471,36 @@ void sortClasses(std::vector<std::string>& names, char decimal)
     });
 }
 
-std::unordered_set<std::string> excludedNames(const ImportSpec& how)
+std::unordered_set<std::string> excludedNames(const ImportSpec& options)
 {
     std::unordered_set<std::string> names;
-    for (const std::string& name : how.exclude) {
-        names.insert(composed(name));
+    for (const std::string& name : options.exclude) {
+        names.insert(normalizeNfc(name));
     }
     return names;
 }
 
-Result<Arranged> arrange(OwnSamples own, const DatasetSpec& spec)
+Result<BuiltDataset> buildDataset(SourceSamples input, const DatasetSpec& spec)
 {
-    Arrangement arrangement(std::move(own), spec);
-    arrangement.findGroups();
-    arrangement.findCopies();
-    if (const Result<void> split = arrangement.split(); !split) {
+    DatasetBuilder builder(std::move(input), spec);
+    builder.findGroups();
+    builder.findDuplicates();
+    if (const Result<void> split = builder.assignSplits(); !split) {
         return split.error();
     }
-    if (const Result<void> named = arrangement.nameClasses(); !named) {
+    if (const Result<void> named = builder.assignLabels(); !named) {
         return named.error();
     }
-    arrangement.leaveOutByHand();
-    arrangement.leaveOutLonely();
-    if (const Result<void> listed = spec.classes.empty() ? Result<void>() : arrangement.numberAsListed(); !listed) {
+    builder.applyManualExclusions();
+    builder.excludeSingletonClasses();
+    if (const Result<void> listed = spec.classes.empty() ? Result<void>() : builder.renumberToScenarioClasses();
+        !listed) {
         return listed.error();
     }
-    arrangement.keepLimit(Part::training, spec.trainLimit);
-    arrangement.keepLimit(Part::test, spec.testLimit);
-    arrangement.tellSharedLots();
-    return arrangement.finish();
+    builder.applyLimit(Split::training, spec.trainLimit);
+    builder.applyLimit(Split::test, spec.testLimit);
+    builder.warnAboutSharedLots();
+    return builder.finish();
 }
 
 }  // namespace gossip::datasets

@@ -9,42 +9,44 @@
 #include <unordered_set>
 #include <vector>
 
-/// From samples as their source gives them, pictures or rows of a table, to a data set and the report of where each
-/// went.
+/// Turns the samples of a source (images or table rows) into a dataset and a report of where each sample went.
 namespace gossip::datasets {
 
-/// One sample beside its SampleReport.
+/// Source information about a sample that complements its SampleReport.
 struct SampleOrigin {
-    std::string group;          ///< its plant; empty: none
-    std::string together;       ///< its part or lot, which a split by groups keeps on one side; empty: none is known
-    std::optional<Part> given;  ///< as the source says
-    std::uint64_t content = 0;  ///< equal: copies
+    std::string group;  ///< The sample's site; empty if it has none.
+    std::string lot;    ///< The workpiece or lot, which a split by groups keeps together; empty if unknown.
+    std::optional<Split> givenSplit;  ///< The split that the source specifies, if any.
+    std::uint64_t contentHash = 0;    ///< Equal for duplicates.
 };
 
-struct OwnSamples {
-    /// Of each sample name, foundClass, likeness, and the reason when it cannot be used; the rest is filled in here.
+/// The samples of a user dataset before splitting; the input of buildDataset().
+struct SourceSamples {
+    /// The caller sets name, foundClass, perceptualHash and, for unusable samples, reason. buildDataset() fills in the
+    /// rest.
     std::vector<SampleReport> samples;
-    std::vector<SampleOrigin> origins;      ///< one a sample
-    std::vector<std::string> foundClasses;  ///< in the order in which they are shown; some may have no sample
+    std::vector<SampleOrigin> origins;      ///< One entry per sample.
+    std::vector<std::string> foundClasses;  ///< In display order; some classes may have no samples.
     ImageShape shape;
-    std::vector<std::uint8_t> pixels;  ///< of pictures: samples × shape; empty: of a table, whose values come later
-    std::string preprocessing;         ///< Dataset::preprocessing
+    std::vector<std::uint8_t> pixels;  ///< samples × shape for images; empty for a table, whose values are added later.
+    std::string preprocessing;         ///< See Dataset::preprocessing.
 };
 
-/// Numbers in their order, then words in the alphabet's.
+/// Sorts numbers first, in numeric order, followed by text in alphabetical order.
 void sortClasses(std::vector<std::string>& names, char decimal = '.');
 
-/// What is left out by hand, as SampleReport::name has it. Nothing needs to be said about these any more.
-std::unordered_set<std::string> excludedNames(const ImportSpec& how);
+/// Returns the manually excluded samples, normalized like SampleReport::name. No warnings should be raised about them.
+std::unordered_set<std::string> excludedNames(const ImportSpec& options);
 
-struct Arranged {
+/// The result of buildDataset().
+struct BuiltDataset {
     ImportReport report;
     Dataset data;
 };
 
-/// Splits them, merges classes and leaves out what the scenario says, and what cannot be learnt from. The report has
-/// what follows from that (foundClasses … classes, samples, and the concerns about it); `kind`, `source`, sizes and
-/// columns are the caller's. Fails when there is nothing to tell apart.
-Result<Arranged> arrange(OwnSamples own, const DatasetSpec& spec);
+/// Splits the samples, merges classes, and drops samples that the scenario excludes or that are unusable.
+/// Fills in the report's class and group lists, its samples and the related warnings; `kind`, `source`, `sizes` and
+/// `columns` are left to the caller. Fails if fewer than two classes remain or the training or test split is empty.
+Result<BuiltDataset> buildDataset(SourceSamples input, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

@@ -27,11 +27,12 @@ namespace fs = std::filesystem;
 
 namespace {
 
-constexpr const char* kExtension = ".pictures";
-constexpr const char* kUnfinished = ".part";
+constexpr const char* kCacheExtension = ".pictures";
+constexpr const char* kPartialCacheExtension = ".part";
 
-/// How a file begins. Then come `textBytes` of JSON, a FactsRecord for each picture, the pixels, and the CRC-32 of all.
-struct Head {
+/// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
+/// CRC-32 of all preceding bytes.
+struct CacheHeader {
     std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '2'};
     std::uint64_t key = 0;
     std::uint64_t files = 0;
@@ -39,34 +40,34 @@ struct Head {
     std::int32_t channels = 0;
     std::int32_t height = 0;
     std::int32_t width = 0;
-    std::int32_t unused = 0;  ///< in place of padding, whose bytes would be by chance
+    std::int32_t unused = 0;  ///< Explicit padding, so that no indeterminate bytes are written.
 };
 
-/// PictureFacts without the refusal, which few have.
-struct FactsRecord {
-    std::uint64_t content = 0;
-    std::uint64_t likeness = 0;
+/// ImageMetadata without the rejection reason, which is rare and stored in the JSON part.
+struct CachedImageRecord {
+    std::uint64_t contentHash = 0;
+    std::uint64_t perceptualHash = 0;
     std::int32_t height = 0;
     std::int32_t width = 0;
     float brightness = 0.0F;
     float sharpness = 0.0F;
-    std::uint64_t grey = 0;
+    std::uint64_t gray = 0;
 };
 
-fs::path fileOf(const std::string& source)
+fs::path cacheFilePath(const std::string& source)
 {
     std::error_code unknown;
     const std::string place = fs::absolute(source, unknown).lexically_normal().string();
-    Hash hash;
+    FastHash hash;
     hash.add(std::as_bytes(std::span(place)));
     const fs::path folder = cacheFolder();
-    return folder.empty() ? fs::path() : folder / (std::to_string(hash.value()) + kExtension);
+    return folder.empty() ? fs::path() : folder / (std::to_string(hash.value()) + kCacheExtension);
 }
 
-/// Reads or writes pieces and remembers the checksum of all.
-class CheckedFile {
+/// Reads or writes a file while maintaining a running CRC-32.
+class ChecksummedFile {
 public:
-    explicit CheckedFile(std::fstream& file) : m_file(file) {}
+    explicit ChecksummedFile(std::fstream& file) : m_file(file) {}
 
     template <class T>
     void read(std::span<T> piece)
@@ -92,142 +93,146 @@ private:
     std::uint32_t m_sum = 0;
 };
 
-std::string textOf(const DecodedPictures& pictures)
+std::string serializeCacheJson(const DecodedImages& images)
 {
     nlohmann::json refusals = nlohmann::json::array();
-    for (std::size_t i = 0; i < pictures.facts.size(); ++i) {
-        if (const Message& refusal = pictures.facts[i].refusal; !refusal.text.empty()) {
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        if (const LocalizedText& refusal = images.metadata[i].rejection; !refusal.text.empty()) {
             refusals.push_back({i, refusal.text, refusal.arguments});
         }
     }
-    return nlohmann::json{{"preprocessing", pictures.preprocessing}, {"refusals", refusals}}.dump();
+    return nlohmann::json{{"preprocessing", images.preprocessing}, {"refusals", refusals}}.dump();
 }
 
-/// Throws when the text is none of textOf().
-void takeText(const std::string& text, DecodedPictures& pictures)
+/// Parses the output of serializeCacheJson(). Throws if the text is malformed.
+void parseCacheJson(const std::string& text, DecodedImages& images)
 {
     const nlohmann::json json = nlohmann::json::parse(text);
-    json.at("preprocessing").get_to(pictures.preprocessing);
+    json.at("preprocessing").get_to(images.preprocessing);
     for (const nlohmann::json& refusal : json.at("refusals")) {
-        PictureFacts& facts = pictures.facts.at(wholeNumber(refusal.at(0)));
-        facts.refusal = {refusal.at(1).get<std::string>(), refusal.at(2).get<std::vector<std::string>>()};
+        ImageMetadata& facts = images.metadata.at(jsonUnsigned(refusal.at(0)));
+        facts.rejection = {refusal.at(1).get<std::string>(), refusal.at(2).get<std::vector<std::string>>()};
     }
 }
 
-/// Nothing when the file's size is not what its head says: only then is memory taken.
-std::optional<ImageShape> shapeOf(const Head& head, std::uint64_t fileBytes)
+/// Returns the image shape, or nullopt if the header is invalid or does not match the file size. This is checked before
+/// memory is allocated.
+std::optional<ImageShape> validatedCacheShape(const CacheHeader& head, std::uint64_t fileBytes)
 {
     const ImageShape shape{head.channels, head.height, head.width};
-    const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kLargestSampleSide; };
+    const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kMaxSampleSide; };
     if ((shape.channels != 1 && shape.channels != 3) || !isSide(shape.height) || !isSide(shape.width) ||
         head.textBytes > fileBytes) {
         return std::nullopt;
     }
-    const std::uint64_t each = sizeof(FactsRecord) + shape.size();
-    const std::uint64_t others = sizeof(Head) + head.textBytes + sizeof(std::uint32_t);
+    const std::uint64_t each = sizeof(CachedImageRecord) + shape.size();
+    const std::uint64_t others = sizeof(CacheHeader) + head.textBytes + sizeof(std::uint32_t);
     return fileBytes > others && (fileBytes - others) % each == 0 && (fileBytes - others) / each == head.files
                ? std::optional(shape)
                : std::nullopt;
 }
 
-std::optional<DecodedPictures> readFrom(std::fstream& file, std::uint64_t fileBytes, std::uint64_t key,
-                                        std::size_t files)
+std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fileBytes, std::uint64_t key,
+                                           std::size_t files)
 {
-    CheckedFile pieces(file);
-    Head head;
+    ChecksummedFile pieces(file);
+    CacheHeader head;
     pieces.read(std::span(&head, 1));
-    const std::optional<ImageShape> shape = shapeOf(head, fileBytes);
-    if (!file || head.format != Head().format || head.key != key || head.files != files || !shape) {
+    const std::optional<ImageShape> shape = validatedCacheShape(head, fileBytes);
+    if (!file || head.format != CacheHeader().format || head.key != key || head.files != files || !shape) {
         return std::nullopt;
     }
     std::string text(head.textBytes, '\0');
-    std::vector<FactsRecord> records(files);
-    DecodedPictures pictures;
-    pictures.shape = *shape;
-    pictures.facts.resize(files);
-    pictures.pixels.resize(files * shape->size());
+    std::vector<CachedImageRecord> records(files);
+    DecodedImages images;
+    images.shape = *shape;
+    images.metadata.resize(files);
+    images.pixels.resize(files * shape->size());
     pieces.read(std::span(text));
     pieces.read(std::span(records));
-    pieces.read(std::span(pictures.pixels));
+    pieces.read(std::span(images.pixels));
     const std::uint32_t sum = pieces.sum();
     std::uint32_t written = 0;
     pieces.read(std::span(&written, 1));
     if (!file || sum != written) {
         return std::nullopt;
     }
-    std::transform(records.begin(), records.end(), pictures.facts.begin(), [](const FactsRecord& record) {
-        return PictureFacts{{},
-                            record.height,
-                            record.width,
-                            record.grey != 0,
-                            record.content,
-                            record.likeness,
-                            record.brightness,
-                            record.sharpness};
+    std::transform(records.begin(), records.end(), images.metadata.begin(), [](const CachedImageRecord& record) {
+        return ImageMetadata{{},
+                             record.height,
+                             record.width,
+                             record.gray != 0,
+                             record.contentHash,
+                             record.perceptualHash,
+                             record.brightness,
+                             record.sharpness};
     });
-    takeText(text, pictures);
-    return pictures;
+    parseCacheJson(text, images);
+    return images;
 }
 
-void writeTo(std::fstream& file, std::uint64_t key, const DecodedPictures& pictures)
+void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& images)
 {
-    const std::string text = textOf(pictures);
-    Head head;
+    const std::string text = serializeCacheJson(images);
+    CacheHeader head;
     head.key = key;
-    head.files = pictures.facts.size();
+    head.files = images.metadata.size();
     head.textBytes = text.size();
-    head.channels = pictures.shape.channels;
-    head.height = pictures.shape.height;
-    head.width = pictures.shape.width;
-    std::vector<FactsRecord> records(pictures.facts.size());
-    std::transform(pictures.facts.begin(), pictures.facts.end(), records.begin(), [](const PictureFacts& facts) {
-        return FactsRecord{facts.content,    facts.likeness,  facts.height,        facts.width,
-                           facts.brightness, facts.sharpness, facts.grey ? 1U : 0U};
+    head.channels = images.shape.channels;
+    head.height = images.shape.height;
+    head.width = images.shape.width;
+    std::vector<CachedImageRecord> records(images.metadata.size());
+    std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& facts) {
+        return CachedImageRecord{facts.contentHash, facts.perceptualHash, facts.height,        facts.width,
+                                 facts.brightness,  facts.sharpness,      facts.gray ? 1U : 0U};
     });
-    CheckedFile pieces(file);
-    pieces.write(std::span<const Head>(&head, 1));
+    ChecksummedFile pieces(file);
+    pieces.write(std::span<const CacheHeader>(&head, 1));
     pieces.write(std::span<const char>(text));
-    pieces.write(std::span<const FactsRecord>(records));
-    pieces.write(std::span<const std::uint8_t>(pictures.pixels));
+    pieces.write(std::span<const CachedImageRecord>(records));
+    pieces.write(std::span<const std::uint8_t>(images.pixels));
     const std::uint32_t sum = pieces.sum();
     pieces.write(std::span<const std::uint32_t>(&sum, 1));
 }
 
-struct Kept {
+struct CacheFileInfo {
     fs::file_time_type opened;
     std::uint64_t bytes = 0;
     fs::path path;
 };
 
-/// Removes the oldest until the rest is small enough, and what a killed program has left half-written.
-void makeRoom(const fs::path& folder, std::uint64_t most)
+/// Removes the least recently used files until the rest fits into \p maxBytes, as well as partial files left by killed
+/// processes.
+void evictCacheFiles(const fs::path& folder, std::uint64_t maxBytes)
 {
-    constexpr auto kSurelyDead = std::chrono::hours(1);
-    std::vector<Kept> kept;
+    constexpr auto kStalePartialFileAge = std::chrono::hours(1);
+    std::vector<CacheFileInfo> kept;
     std::uint64_t bytes = 0;
-    std::error_code gone;  // another program may be tidying up, too
+    std::error_code gone;  // Another process may be evicting files too.
     for (fs::directory_iterator entry(folder, gone), end; !gone && entry != end; entry.increment(gone)) {
         const fs::path& path = entry->path();
         std::error_code unreadable;
-        const Kept file{fs::last_write_time(path, unreadable), fs::file_size(path, unreadable), path};
+        const CacheFileInfo file{fs::last_write_time(path, unreadable), fs::file_size(path, unreadable), path};
         if (unreadable) {
             continue;
         }
-        if (path.extension() == kUnfinished && fs::file_time_type::clock::now() - file.opened > kSurelyDead) {
+        if (path.extension() == kPartialCacheExtension &&
+            fs::file_time_type::clock::now() - file.opened > kStalePartialFileAge) {
             fs::remove(path, unreadable);
-        } else if (path.extension() == kExtension) {
+        } else if (path.extension() == kCacheExtension) {
             bytes += file.bytes;
             kept.push_back(file);
         }
     }
-    std::sort(kept.begin(), kept.end(), [](const Kept& a, const Kept& b) { return a.opened < b.opened; });
-    for (auto oldest = kept.begin(); bytes > most && oldest != kept.end(); ++oldest) {
+    std::sort(kept.begin(), kept.end(),
+              [](const CacheFileInfo& a, const CacheFileInfo& b) { return a.opened < b.opened; });
+    for (auto oldest = kept.begin(); bytes > maxBytes && oldest != kept.end(); ++oldest) {
         fs::remove(oldest->path, gone);
         bytes -= oldest->bytes;
     }
 }
 
-Error notKept(const std::string& why)
+Error cacheWriteError(const std::string& why)
 {
     return error(GOSSIP_TEXT("The decoded pictures could not be kept (%1): the next opening will take as long as this "
                              "one"),
@@ -236,9 +241,9 @@ Error notKept(const std::string& why)
 
 }  // namespace
 
-std::optional<DecodedPictures> readKept(const std::string& source, std::uint64_t key, std::size_t files)
+std::optional<DecodedImages> readImageCache(const std::string& source, std::uint64_t key, std::size_t files)
 {
-    const fs::path path = fileOf(source);
+    const fs::path path = cacheFilePath(source);
     std::error_code missing;
     const std::uint64_t bytes = fs::file_size(path, missing);
     std::fstream file(path, std::ios::in | std::ios::binary);
@@ -246,11 +251,11 @@ std::optional<DecodedPictures> readKept(const std::string& source, std::uint64_t
         return std::nullopt;
     }
     try {
-        std::optional<DecodedPictures> pictures = readFrom(file, bytes, key, files);
-        if (pictures) {
+        std::optional<DecodedImages> images = readCacheFile(file, bytes, key, files);
+        if (images) {
             fs::last_write_time(path, fs::file_time_type::clock::now(), missing);
         }
-        return pictures;
+        return images;
     } catch (const nlohmann::json::exception&) {
         return std::nullopt;
     } catch (const std::out_of_range&) {
@@ -258,23 +263,25 @@ std::optional<DecodedPictures> readKept(const std::string& source, std::uint64_t
     }
 }
 
-Result<void> keep(const std::string& source, std::uint64_t key, const DecodedPictures& pictures, std::uint64_t most)
+Result<void> writeImageCache(const std::string& source, std::uint64_t key, const DecodedImages& images,
+                             std::uint64_t maxBytes)
 {
-    const fs::path path = fileOf(source);
+    const fs::path path = cacheFilePath(source);
     if (path.empty()) {
-        return notKept("HOME");
+        return cacheWriteError("HOME");
     }
-    if (pictures.pixels.size() > most) {
-        return notKept(std::make_error_code(std::errc::file_too_large).message());
+    if (images.pixels.size() > maxBytes) {
+        return cacheWriteError(std::make_error_code(std::errc::file_too_large).message());
     }
     std::error_code failure;
     fs::create_directories(path.parent_path(), failure);
-    // Two programs may write at once. No fsync: after a power cut the checksum tells.
-    const fs::path unfinished = path.string() + "." + std::to_string(std::random_device()()) + kUnfinished;
+    // The name is random because two processes may write at once. No fsync is needed: the checksum detects a power
+    // failure.
+    const fs::path unfinished = path.string() + "." + std::to_string(std::random_device()()) + kPartialCacheExtension;
     errno = 0;
     std::fstream file(unfinished, std::ios::out | std::ios::binary);
     if (file) {
-        writeTo(file, key, pictures);
+        writeCacheFile(file, key, images);
         file.close();
     }
     if (!file) {
@@ -285,9 +292,9 @@ Result<void> keep(const std::string& source, std::uint64_t key, const DecodedPic
     if (failure) {
         std::error_code ignored;
         fs::remove(unfinished, ignored);
-        return notKept(failure.message());
+        return cacheWriteError(failure.message());
     }
-    makeRoom(path.parent_path(), most);
+    evictCacheFiles(path.parent_path(), maxBytes);
     return {};
 }
 

@@ -8,19 +8,19 @@
 #include <optional>
 #include <string>
 
-/// Decoded pictures from earlier openings: one file a source in the user's cache folder. Deleting any of them costs
-/// time only. Programs may read and write them at once: a file is there whole or not at all, and its checksum tells
-/// what a power cut or a bad disk did to it.
+/// Disk cache of decoded images, with one file per source in the user's cache folder. Deleting a file only costs time.
+/// Several processes may use the cache at once: files are replaced atomically, and a checksum detects damage from a
+/// power failure or a bad disk.
 namespace gossip::datasets {
 
-/// What was kept of this source, unless it is damaged or something has changed since.
-/// \param key    hash of all that the pixels depend on
-/// \param files  how many the source has
-std::optional<DecodedPictures> readKept(const std::string& source, std::uint64_t key, std::size_t files);
+/// Returns the cached images of \p source, or nullopt if the entry is missing, damaged or stale.
+/// \param key  Hash of everything that the pixels depend on.
+/// \param files  Number of files in the source.
+std::optional<DecodedImages> readImageCache(const std::string& source, std::uint64_t key, std::size_t files);
 
-/// Keeps them in place of what was kept of this source. The sources that were not opened for longest go when all
-/// together take more than \p most bytes. Fails, and leaves nothing, when the disk is full or may not be written.
-Result<void> keep(const std::string& source, std::uint64_t key, const DecodedPictures& pictures,
-                  std::uint64_t most = std::uint64_t{4} << 30U);
+/// Replaces the cache entry of \p source, then evicts the least recently used entries until the cache fits into
+/// \p maxBytes. Fails without leaving a partial file if the disk is full or not writable.
+Result<void> writeImageCache(const std::string& source, std::uint64_t key, const DecodedImages& images,
+                             std::uint64_t maxBytes = std::uint64_t{4} << 30U);
 
 }  // namespace gossip::datasets

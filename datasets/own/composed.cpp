@@ -10,16 +10,16 @@
 namespace gossip::datasets {
 namespace {
 
-/// A mark, its combining class, and pairs of characters: one that it may follow, and what the two are together.
-struct Mark {
+/// A combining mark, its canonical combining class, and its (base, composed) character pairs.
+struct CombiningMark {
     char32_t mark;
-    int order;
+    int combiningClass;
     std::u32string_view pairs;
 };
 
-/// Unicode's canonical compositions (UnicodeData.txt; no new ones can come, by its stability policy) by their mark.
+/// Unicode's canonical compositions, sorted by mark (from UnicodeData.txt; the stability policy rules out additions).
 // clang-format off
-constexpr Mark kMarks[] = {
+constexpr CombiningMark kCombiningMarks[] = {
     {0x0300, 230, U"AÀEÈIÌNǸOÒUÙWẀYỲaàeèiìnǹoòuùwẁyỳ¨῭ÂẦÊỀÔỒÜǛâầêềôồüǜĂẰăằĒḔēḕŌṐōṑƠỜơờƯỪưừΑᾺΕῈΗῊΙῚΟῸΥῪΩῺαὰεὲηὴιὶοὸ"
                   U"υὺωὼϊῒϋῢЕЀИЍеѐиѝἀἂἁἃἈἊἉἋἐἒἑἓἘἚἙἛἠἢἡἣἨἪἩἫἰἲἱἳἸἺἹἻὀὂὁὃὈὊὉὋὐὒὑὓὙὛὠὢὡὣὨὪὩὫ᾿῍῾῝"},
     {0x0301, 230, U"AÁCĆEÉGǴIÍKḰLĹMḾNŃOÓPṔRŔSŚUÚWẂYÝZŹaácćeégǵiíkḱlĺmḿnńoópṕrŕsśuúwẃyýzź¨΅ÂẤÅǺÆǼÇḈÊẾÏḮÔỐÕṌØǾÜǗâấåǻ"
@@ -92,34 +92,40 @@ constexpr Mark kMarks[] = {
 };
 // clang-format on
 
-constexpr char32_t kFirstSyllable = 0xAC00;  ///< Hangul: 19 leading consonants × 21 vowels × 28 endings, in this order
-constexpr char32_t kLeading = 0x1100;
-constexpr char32_t kVowel = 0x1161;
-constexpr char32_t kEnding = 0x11A7;  ///< one before the first: none
-constexpr char32_t kLeadings = 19;
-constexpr char32_t kVowels = 21;
-constexpr char32_t kEndings = 28;
+/// Hangul syllables: 19 leading consonants × 21 vowels × 28 trailing consonants, in this order.
+constexpr char32_t kHangulSyllableBase = 0xAC00;
+constexpr char32_t kHangulLeadingBase = 0x1100;
+constexpr char32_t kHangulVowelBase = 0x1161;
+/// One before the first trailing consonant, because index 0 means none.
+constexpr char32_t kHangulTrailingBase = 0x11A7;
+constexpr char32_t kHangulLeadingCount = 19;
+constexpr char32_t kHangulVowelCount = 21;
+constexpr char32_t kHangulTrailingCount = 28;
 
-/// The syllable of two parts; 0: they make none.
-char32_t syllable(char32_t first, char32_t second)
+/// Returns the Hangul syllable that two characters form, or 0 if they form none.
+char32_t composeHangul(char32_t first, char32_t second)
 {
-    if (first - kLeading < kLeadings && second - kVowel < kVowels) {
-        return kFirstSyllable + ((first - kLeading) * kVowels + second - kVowel) * kEndings;
+    if (first - kHangulLeadingBase < kHangulLeadingCount && second - kHangulVowelBase < kHangulVowelCount) {
+        return kHangulSyllableBase +
+               ((first - kHangulLeadingBase) * kHangulVowelCount + second - kHangulVowelBase) * kHangulTrailingCount;
     }
-    const bool open =
-        first - kFirstSyllable < kLeadings * kVowels * kEndings && (first - kFirstSyllable) % kEndings == 0;
-    return open && second > kEnding && second - kEnding < kEndings ? first + second - kEnding : 0;
+    const bool open = first - kHangulSyllableBase < kHangulLeadingCount * kHangulVowelCount * kHangulTrailingCount &&
+                      (first - kHangulSyllableBase) % kHangulTrailingCount == 0;
+    return open && second > kHangulTrailingBase && second - kHangulTrailingBase < kHangulTrailingCount
+               ? first + second - kHangulTrailingBase
+               : 0;
 }
 
-const Mark* findMark(char32_t character)
+const CombiningMark* findMark(char32_t character)
 {
-    const auto* const found = std::lower_bound(std::begin(kMarks), std::end(kMarks), character,
-                                               [](const Mark& mark, char32_t wanted) { return mark.mark < wanted; });
-    return found != std::end(kMarks) && found->mark == character ? found : nullptr;
+    const auto* const found =
+        std::lower_bound(std::begin(kCombiningMarks), std::end(kCombiningMarks), character,
+                         [](const CombiningMark& mark, char32_t wanted) { return mark.mark < wanted; });
+    return found != std::end(kCombiningMarks) && found->mark == character ? found : nullptr;
 }
 
-/// What the two are together; 0: nothing.
-char32_t together(char32_t base, const Mark& mark)
+/// Returns the composition of \p base and \p mark, or 0 if there is none.
+char32_t composeWithMark(char32_t base, const CombiningMark& mark)
 {
     for (std::size_t i = 0; i < mark.pairs.size(); i += 2) {
         if (mark.pairs[i] == base) {
@@ -137,9 +143,7 @@ std::string toUtf8(std::u32string_view characters)
             text += static_cast<char>(character);
             continue;
         }
-        const int tail = character < 0x800     ? 1
-                         : character < 0x10000 ? 2
-                                               : 3;  // bytes that follow the first, 6 bits each
+        const int tail = character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;  // Continuation bytes, 6 bits each.
         text += static_cast<char>((0xFF00U >> unsigned(tail + 1)) | (character >> unsigned(6 * tail)));
         for (int k = tail - 1; k >= 0; --k) {
             text += static_cast<char>(0x80U | ((character >> unsigned(6 * k)) & 0x3FU));
@@ -150,7 +154,7 @@ std::string toUtf8(std::u32string_view characters)
 
 }  // namespace
 
-std::string composed(std::string_view utf8)
+std::string normalizeNfc(std::string_view utf8)
 {
     const bool plain = std::all_of(utf8.begin(), utf8.end(), [](char c) { return static_cast<signed char>(c) >= 0; });
     const std::optional<std::vector<char32_t>> characters = plain ? std::nullopt : decodeUtf8(utf8);
@@ -158,22 +162,22 @@ std::string composed(std::string_view utf8)
         return std::string(utf8);
     }
     std::u32string out;
-    std::size_t base = 0;  // what marks join
-    int before = 0;        // combining class of the marks between that one and the next
+    std::size_t base = 0;  // Index of the character that marks combine with.
+    int before = 0;        // Combining class of the last uncombined mark after that character.
     for (const char32_t character : *characters) {
-        const Mark* const mark = findMark(character);
+        const CombiningMark* const mark = findMark(character);
         const bool adjoining = !out.empty() && out.size() == base + 1;
-        char32_t joined = adjoining ? syllable(out[base], character) : 0;
-        // A mark reaches past others, unless one of its own class or above stands between.
-        if (joined == 0 && mark != nullptr && !out.empty() && (adjoining || before < mark->order)) {
-            joined = together(out[base], *mark);
+        char32_t joined = adjoining ? composeHangul(out[base], character) : 0;
+        // A mark combines across other marks unless one of the same or a higher class is in between.
+        if (joined == 0 && mark != nullptr && !out.empty() && (adjoining || before < mark->combiningClass)) {
+            joined = composeWithMark(out[base], *mark);
         }
         if (joined != 0) {
             out[base] = joined;
             continue;
         }
-        if (mark != nullptr && mark->order > 0) {
-            before = mark->order;
+        if (mark != nullptr && mark->combiningClass > 0) {
+            before = mark->combiningClass;
         } else {
             base = out.size();
             before = 0;

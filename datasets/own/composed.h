@@ -6,9 +6,9 @@
 
 namespace gossip::datasets {
 
-/// A text as most systems write it: letters and their marks as one character where there is one (Unicode's form NFC).
-/// Names from a Mac come taken apart, "ガ" as "カ" and a mark; compared with a list that was typed elsewhere they would
-/// be other names. Text that is not valid UTF-8 stays as it is.
-std::string composed(std::string_view utf8);
+/// Composes base characters and combining marks into single characters where possible (Unicode form NFC).
+/// File names from macOS are decomposed ("ガ" is stored as "カ" plus a mark) and would otherwise not match a list typed
+/// on another system. Text that is not valid UTF-8 is returned unchanged.
+std::string normalizeNfc(std::string_view utf8);
 
 }  // namespace gossip::datasets

@@ -8,8 +8,8 @@
 
 namespace gossip::datasets {
 
-/// Adds what a person should know before learning from these data, in the order of how much it matters.
-/// \param traits  one a sample; empty for tables
-void addConcerns(ImportReport& report, std::span<const PictureTraits> traits);
+/// Adds warnings about duplicates, small classes and shortcuts, and sorts the serious warnings to the front.
+/// \param traits  One entry per sample; empty for tables.
+void addDataWarnings(ImportReport& report, std::span<const ImageTraits> traits);
 
 }  // namespace gossip::datasets

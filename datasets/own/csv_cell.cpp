@@ -9,7 +9,7 @@ namespace gossip::datasets {
 
 std::string csvCell(const std::string& text)
 {
-    // A spreadsheet takes what begins with these for a formula; a name from a stranger's archive must not command it.
+    // Prevent CSV injection: a file name from an untrusted archive must not run as a spreadsheet formula.
     const bool formula = !text.empty() && std::string_view("=+@").find(text.front()) != std::string_view::npos;
     return csvField(formula ? '\'' + text : text);
 }

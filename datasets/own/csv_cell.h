@@ -6,11 +6,11 @@
 
 namespace gossip::datasets {
 
-/// What a CSV text for people begins with: UTF-8's byte order mark, without which Excel takes Japanese for something
-/// else.
-inline constexpr std::string_view kCsvStart = "\xEF\xBB\xBF";
+/// Prefix for CSV files meant for spreadsheets: the UTF-8 byte order mark, without which Excel misreads Japanese text.
+inline constexpr std::string_view kCsvByteOrderMark = "\xEF\xBB\xBF";
 
-/// A text as one field of a CSV file: in quotation marks where it has to be, and never a formula.
+/// Formats text as a CSV field, quoted if necessary. A leading =, + or @ is escaped so that it does not start a
+/// formula.
 std::string csvCell(const std::string& text);
 
 }  // namespace gossip::datasets

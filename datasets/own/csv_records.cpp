@@ -19,7 +19,7 @@ bool isLineEnd(char c)
     return c == '\n' || c == '\r';
 }
 
-/// The first byte of a control character, or of a few others.
+/// Returns true if the byte can start a control character in UTF-8. A few other characters also match.
 bool mayBeControl(char c)
 {
     return (c >= 0 && c < ' ') || c == '\x7F' || c == '\xC2' || c == '\xE2';
@@ -31,7 +31,7 @@ std::string_view trimmed(std::string_view text)
 {
     const auto isPlain = [](char c) { return c > ' '; };
     if (!text.empty() && isPlain(text.front()) && isPlain(text.back())) {
-        return text;  // nearly all cells; the blanks of several bytes have none that is plain
+        return text;  // Fast path for most cells; no byte of a multi-byte space is printable ASCII.
     }
     const auto cut = [&text](std::string_view blank) {
         if (text.starts_with(blank)) {
@@ -72,94 +72,95 @@ void CsvRecord::add(std::string_view cell)
     } else {
         std::string line(cell);
         std::replace_if(line.begin(), line.end(), isLineEnd, ' ');
-        m_text += shortened(line, line.size());
+        m_text += truncateForDisplay(line, line.size());
     }
     m_filled = m_text.size() > (m_ends.empty() ? 0 : m_ends.back()) ? m_ends.size() + 1 : m_filled;
     m_ends.push_back(m_text.size());
 }
 
-CsvRecords::CsvRecords(std::string_view text, std::size_t start, char separator, const std::string& source)
+CsvRecordReader::CsvRecordReader(std::string_view text, std::size_t start, char separator, const std::string& source)
     : m_text(text),
       m_separator(separator),
       m_source(source),
-      m_at(start)
+      m_position(start)
 {}
 
-std::string CsvRecords::lineOf(std::size_t place) const
+std::string CsvRecordReader::lineNumberAt(std::size_t place) const
 {
     const std::string_view before = m_text.substr(0, place);
     return std::to_string(1 + std::count(before.begin(), before.end(), '\n'));
 }
 
-bool CsvRecords::isAtEnd() const
+bool CsvRecordReader::isAtRecordEnd() const
 {
-    return m_at == m_text.size() || isLineEnd(m_text[m_at]);
+    return m_position == m_text.size() || isLineEnd(m_text[m_position]);
 }
 
-/// Up to the separator or line end.
-std::string_view CsvRecords::plain()
+/// Reads up to the next separator or line end.
+std::string_view CsvRecordReader::readPlainCell()
 {
-    const std::size_t start = m_at;
-    while (!isAtEnd() && m_text[m_at] != m_separator) {
-        ++m_at;
+    const std::size_t start = m_position;
+    while (!isAtRecordEnd() && m_text[m_position] != m_separator) {
+        ++m_position;
     }
-    return m_text.substr(start, m_at - start);
+    return m_text.substr(start, m_position - start);
 }
 
-/// A cell that begins with a quote, which stands at the current place. What follows the closing one belongs to it, too.
-Result<std::string_view> CsvRecords::quoted()
+/// Reads a cell whose opening quote is at the current position. Text after the closing quote is appended to the cell.
+Result<std::string_view> CsvRecordReader::readQuotedCell()
 {
-    const std::size_t start = m_at++;
+    const std::size_t start = m_position++;
     m_unquoted.clear();
     for (;;) {
-        const std::size_t quote = m_text.find('"', m_at);
-        if (quote == std::string_view::npos || quote - start > 2 * kLongestCsvCell) {
+        const std::size_t quote = m_text.find('"', m_position);
+        if (quote == std::string_view::npos || quote - start > 2 * kMaxCsvCellBytes) {
             return error(GOSSIP_TEXT("%1, line %2: a quote opens a cell, and none closes it"),
-                         {m_source, lineOf(start)});
+                         {m_source, lineNumberAt(start)});
         }
-        m_unquoted += m_text.substr(m_at, quote - m_at);
-        m_at = quote + 1;
-        if (m_at == m_text.size() || m_text[m_at] != '"') {
+        m_unquoted += m_text.substr(m_position, quote - m_position);
+        m_position = quote + 1;
+        if (m_position == m_text.size() || m_text[m_position] != '"') {
             break;
         }
-        m_unquoted += m_text[m_at++];
+        m_unquoted += m_text[m_position++];
     }
-    m_unquoted += plain();
+    m_unquoted += readPlainCell();
     return std::string_view(m_unquoted);
 }
 
-Result<bool> CsvRecords::next(CsvRecord& record)
+Result<bool> CsvRecordReader::next(CsvRecord& record)
 {
     record.clear();
-    if (m_at == m_text.size()) {
+    if (m_position == m_text.size()) {
         return false;
     }
-    ++m_number;
+    ++m_recordNumber;
     for (;;) {
-        const std::size_t start = m_at;
-        while (m_at < m_text.size() && m_text[m_at] == ' ') {
-            ++m_at;
+        const std::size_t start = m_position;
+        while (m_position < m_text.size() && m_text[m_position] == ' ') {
+            ++m_position;
         }
-        const bool isQuoted = m_at < m_text.size() && m_text[m_at] == '"';
-        const Result<std::string_view> cell = isQuoted ? quoted() : plain();
+        const bool isQuoted = m_position < m_text.size() && m_text[m_position] == '"';
+        const Result<std::string_view> cell = isQuoted ? readQuotedCell() : readPlainCell();
         if (!cell) {
             return cell.error();
         }
-        if (cell->size() > kLongestCsvCell || record.size() == kMostCsvColumns) {
-            return error(GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),
-                         {m_source, lineOf(start), std::to_string(kMostCsvColumns), std::to_string(kLongestCsvCell)});
+        if (cell->size() > kMaxCsvCellBytes || record.size() == kMaxCsvColumns) {
+            return error(
+                GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),
+                {m_source, lineNumberAt(start), std::to_string(kMaxCsvColumns), std::to_string(kMaxCsvCellBytes)});
         }
         record.add(*cell);
-        if (isAtEnd()) {
+        if (isAtRecordEnd()) {
             break;
         }
-        ++m_at;
+        ++m_position;
     }
     // A line end may be \n, \r\n or, from old programs, \r.
-    if (m_text.substr(m_at).starts_with("\r\n")) {
-        ++m_at;
+    if (m_text.substr(m_position).starts_with("\r\n")) {
+        ++m_position;
     }
-    m_at += m_at < m_text.size() ? 1 : 0;
+    m_position += m_position < m_text.size() ? 1 : 0;
     return true;
 }
 

@@ -10,15 +10,15 @@
 
 namespace gossip::datasets {
 
-/// One row of a CSV text: a line, or several where a cell holds line breaks.
+/// One CSV row. It spans several lines if a cell contains line breaks.
 class CsvRecord {
 public:
     [[nodiscard]] std::size_t size() const { return m_ends.size(); }
-    /// Without quotes, the blanks around it, and control characters: it may become the name of a class. Empty behind
-    /// the last one.
+    /// Returns a cell without quotes, surrounding whitespace and control characters, because it may become a class
+    /// name. Cells past the last one are empty.
     [[nodiscard]] std::string_view operator[](std::size_t cell) const;
-    /// Cells up to the last that is not empty: spreadsheets leave separators behind.
-    [[nodiscard]] std::size_t filled() const { return m_filled; }
+    /// Returns the number of cells up to the last non-empty one. Spreadsheets often leave trailing separators.
+    [[nodiscard]] std::size_t filledCount() const { return m_filled; }
 
     void clear();
     void add(std::string_view cell);
@@ -29,33 +29,35 @@ private:
     std::size_t m_filled = 0;
 };
 
-/// Splits CSV text into records, from front to back.
-class CsvRecords {
+/// Splits CSV text into records sequentially.
+class CsvRecordReader {
 public:
-    /// \param text    UTF-8; must outlive the reader, as must \p source, what sentences call the table
-    /// \param start   where the first record begins
-    CsvRecords(std::string_view text, std::size_t start, char separator, const std::string& source);
+    /// \param text  UTF-8 text; must outlive the reader.
+    /// \param start  Offset of the first record.
+    /// \param source  Name of the table in error messages; must outlive the reader.
+    CsvRecordReader(std::string_view text, std::size_t start, char separator, const std::string& source);
 
-    /// The next record; false at the end. Fails when a quote is never closed, and where a cell is longer or there are
-    /// more of them than allowed.
+    /// Reads the next record and returns false at the end. Fails on an unclosed quote, an overlong cell or too many
+    /// columns.
     Result<bool> next(CsvRecord& record);
-    [[nodiscard]] std::size_t number() const { return m_number; }  ///< of the newest record, from 1
+    /// One-based number of the record last read.
+    [[nodiscard]] std::size_t recordNumber() const { return m_recordNumber; }
 
 private:
-    [[nodiscard]] bool isAtEnd() const;
-    Result<std::string_view> quoted();
-    std::string_view plain();
-    [[nodiscard]] std::string lineOf(std::size_t place) const;
+    [[nodiscard]] bool isAtRecordEnd() const;
+    Result<std::string_view> readQuotedCell();
+    std::string_view readPlainCell();
+    [[nodiscard]] std::string lineNumberAt(std::size_t place) const;
 
     std::string_view m_text;
     char m_separator;
     const std::string& m_source;
     std::string m_unquoted;
-    std::size_t m_at = 0;
-    std::size_t m_number = 0;
+    std::size_t m_position = 0;
+    std::size_t m_recordNumber = 0;
 };
 
-/// Without the blanks around it: also without non-breaking and Japanese ones, and line breaks.
+/// Removes surrounding whitespace, including line breaks and non-breaking and ideographic spaces.
 std::string_view trimmed(std::string_view text);
 
 }  // namespace gossip::datasets

@@ -15,53 +15,53 @@ namespace gossip::datasets {
 
 namespace {
 
-constexpr std::size_t kSampled = 200;  ///< first rows, by which separator, header and width are recognised
+constexpr std::size_t kSniffedRowCount = 200;  ///< Leading rows used to detect separator, header and width.
 
-struct Separator {
-    char sign;
-    std::string_view name;  ///< as TextFormat has it
+struct CsvSeparator {
+    char character;
+    std::string_view name;  ///< As written in TextFormat.
 };
-/// Rare ones in text and numbers first.
-constexpr std::array<Separator, 4> kSeparators{{{'\t', "tab"}, {';', ";"}, {'|', "|"}, {',', ","}}};
+/// Ordered so that the characters that are rarest in text and numbers come first.
+constexpr std::array<CsvSeparator, 4> kSeparators{{{'\t', "tab"}, {';', ";"}, {'|', "|"}, {',', ","}}};
 
 struct SampledRow {
     CsvRecord cells;
     std::size_t number = 0;
 };
 
-/// The first rows that are not empty. A quote without an end ends them; reading all rows then tells where it is.
-std::vector<SampledRow> sample(std::string_view text, std::size_t start, char separator)
+/// Returns the first non-empty rows. It stops at an unclosed quote, which the full pass reports later.
+std::vector<SampledRow> sampleLeadingRows(std::string_view text, std::size_t start, char separator)
 {
-    const std::string nobody;
-    CsvRecords records(text, start, separator, nobody);
+    const std::string noSourceName;
+    CsvRecordReader records(text, start, separator, noSourceName);
     std::vector<SampledRow> rows;
     SampledRow row;
-    for (Result<bool> more = records.next(row.cells); rows.size() < kSampled && more && *more;
+    for (Result<bool> more = records.next(row.cells); rows.size() < kSniffedRowCount && more && *more;
          more = records.next(row.cells)) {
-        row.number = records.number();
-        if (row.cells.filled() > 0) {
+        row.number = records.recordNumber();
+        if (row.cells.filledCount() > 0) {
             rows.push_back(row);
         }
     }
     return rows;
 }
 
-struct Width {
+struct RowWidth {
     std::size_t cells = 0;
-    std::size_t rows = 0;  ///< that have so many
+    std::size_t rows = 0;  ///< Number of rows with this many cells.
 };
 
-/// The most frequent width, of equally frequent ones the largest.
+/// Returns the most frequent row width; ties go to the larger width.
 template <class Count>
-Width commonWidth(std::span<const SampledRow> rows, Count count)
+RowWidth commonWidth(std::span<const SampledRow> rows, Count count)
 {
     std::map<std::size_t, std::size_t> widths;
     for (const SampledRow& row : rows) {
         ++widths[count(row.cells)];
     }
-    Width common;
+    RowWidth common;
     for (const auto& [cells, number] : widths) {
-        common = number >= common.rows ? Width{cells, number} : common;
+        common = number >= common.rows ? RowWidth{cells, number} : common;
     }
     return common;
 }
@@ -73,34 +73,34 @@ std::size_t allCells(const CsvRecord& row)
 
 std::size_t filledCells(const CsvRecord& row)
 {
-    return row.filled();
+    return row.filledCount();
 }
 
-/// The one that divides most rows alike. Where several do so equally well, the rarest in text and numbers is meant:
-/// 1,5;2,5 has two columns.
-char likeliestSeparator(std::string_view text, std::size_t start)
+/// Returns the separator that splits the most rows into the same number of cells. Ties go to the character that is
+/// rarest in text and numbers, so 1,5;2,5 has two columns.
+char detectSeparator(std::string_view text, std::size_t start)
 {
     char likeliest = ',';
     double best = 0.0;
-    for (const Separator& separator : kSeparators) {
-        const std::vector<SampledRow> rows = sample(text, start, separator.sign);
-        const Width common = commonWidth(rows, allCells);
+    for (const CsvSeparator& separator : kSeparators) {
+        const std::vector<SampledRow> rows = sampleLeadingRows(text, start, separator.character);
+        const RowWidth common = commonWidth(rows, allCells);
         const double share = common.cells > 1 ? double(common.rows) / double(rows.size()) : 0.0;
         if (share > best) {
             best = share;
-            likeliest = separator.sign;
+            likeliest = separator.character;
         }
     }
     return likeliest;
 }
 
 struct SeparatorLine {
-    char separator = 0;      ///< 0: there is no such line
-    std::size_t length = 0;  ///< [bytes] with its end
+    char separator = 0;      ///< 0 if there is no such line.
+    std::size_t length = 0;  ///< In bytes, including the line end.
 };
 
-/// Excel's own first line, which names the separator.
-SeparatorLine separatorLine(std::string_view text)
+/// Parses Excel's optional first line "sep=x", which names the separator.
+SeparatorLine parseSeparatorLine(std::string_view text)
 {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
     std::string_view line = text.substr(0, end);
@@ -114,18 +114,18 @@ SeparatorLine separatorLine(std::string_view text)
     return {line.back(), std::min(end + lineEnd, text.size())};
 }
 
-bool isNumber(std::string_view cell)
+bool isNumericCell(std::string_view cell)
 {
-    return numberIn(cell, '.') || numberIn(cell, ',');
+    return parseCellNumber(cell, '.') || parseCellNumber(cell, ',');
 }
 
-/// Whether the first row names the columns: it does where it is text above numbers, and where nothing speaks against
-/// it.
-bool beginsWithNames(std::span<const SampledRow> rows)
+/// Returns true if the first row looks like a header: it has text above numeric columns, or there is no evidence
+/// against it.
+bool detectHeaderRow(std::span<const SampledRow> rows)
 {
     const CsvRecord& first = rows.front().cells;
-    int speaksFor = 0;
-    int speaksAgainst = 0;
+    int votesFor = 0;
+    int votesAgainst = 0;
     for (std::size_t column = 0; column < first.size(); ++column) {
         std::size_t filled = 0;
         std::size_t numbers = 0;
@@ -133,21 +133,21 @@ bool beginsWithNames(std::span<const SampledRow> rows)
         for (const SampledRow& row : rows.subspan(1)) {
             const std::string_view cell = row.cells[column];
             filled += cell.empty() ? 0 : 1;
-            numbers += isNumber(cell) ? 1 : 0;
+            numbers += isNumericCell(cell) ? 1 : 0;
             equal += cell == first[column] ? 1 : 0;
         }
         if (first[column].empty()) {
             continue;
         }
-        const bool saysNumber = isNumber(first[column]);
+        const bool saysNumber = isNumericCell(first[column]);
         const bool isAboveNumbers = numbers * 2 > filled;
-        speaksFor += !saysNumber && isAboveNumbers ? 1 : 0;
-        speaksAgainst += saysNumber || (!isAboveNumbers && equal > 0) ? 1 : 0;
+        votesFor += !saysNumber && isAboveNumbers ? 1 : 0;
+        votesAgainst += saysNumber || (!isAboveNumbers && equal > 0) ? 1 : 0;
     }
-    return speaksFor > speaksAgainst || speaksAgainst == 0;
+    return votesFor > votesAgainst || votesAgainst == 0;
 }
 
-/// A column's name on one line.
+/// Returns a column's name with whitespace collapsed, or "column N" if the cell is empty.
 std::string columnName(std::string_view cell, std::size_t column)
 {
     std::string name;
@@ -177,95 +177,96 @@ std::vector<std::string> columnNames(const CsvRecord* header, std::size_t column
     return names;
 }
 
-/// '.' or ',', by the numbers that can be read in one way only: 12,5 but not 1,234.
-char decimalOf(const CsvTable& table)
+/// Detects the decimal separator from the unambiguous numbers, such as 12,5 but not 1,234.
+char detectDecimalSeparator(const CsvTable& table)
 {
-    constexpr std::size_t kLooked = 200'000;  // cells
+    constexpr std::size_t kInspectedCells = 200'000;
     std::size_t points = 0;
     std::size_t commas = 0;
-    std::size_t undecided = 0;  // with a comma
-    const std::size_t rows = std::min(table.rowCount(), 1 + kLooked / std::max<std::size_t>(1, table.columns.size()));
+    std::size_t undecided = 0;  // Ambiguous numbers that contain a comma.
+    const std::size_t rows =
+        std::min(table.rowCount(), 1 + kInspectedCells / std::max<std::size_t>(1, table.columns.size()));
     for (std::size_t row = 0; row < rows; ++row) {
         for (std::size_t column = 0; column < table.columns.size(); ++column) {
             const std::string_view cell = table.cell(row, column);
             if (cell.find_first_of(".,") == std::string_view::npos) {
                 continue;
             }
-            const bool withPoint = numberIn(cell, '.').has_value();
-            const bool withComma = numberIn(cell, ',').has_value();
+            const bool withPoint = parseCellNumber(cell, '.').has_value();
+            const bool withComma = parseCellNumber(cell, ',').has_value();
             points += withPoint && !withComma ? 1 : 0;
             commas += withComma && !withPoint ? 1 : 0;
             undecided += withComma && withPoint && cell.find(',') != std::string_view::npos ? 1 : 0;
         }
     }
-    // Where commas separate cells, those inside a number are of thousands.
+    // If commas separate the cells, commas inside numbers are thousands separators.
     return commas > points || (commas + points == 0 && undecided > 0 && table.separator != ',') ? ',' : '.';
 }
 
-std::string_view startOf(std::span<const std::uint8_t> bytes)
+std::string_view magicBytesOf(std::span<const std::uint8_t> bytes)
 {
     return {reinterpret_cast<const char*>(bytes.data()), std::min<std::size_t>(bytes.size(), 4)};
 }
 
-/// What is no text says so in its first bytes.
-Result<void> refusePacked(std::span<const std::uint8_t> bytes, const std::string& source)
+/// Rejects workbooks and archives, which their first bytes identify, and oversized input.
+Result<void> checkCsvInput(std::span<const std::uint8_t> bytes, const std::string& source)
 {
-    const std::string_view start = startOf(bytes);
+    const std::string_view start = magicBytesOf(bytes);
     if (start == "PK\x03\x04" || start == "\xD0\xCF\x11\xE0") {
         return error(GOSSIP_TEXT("%1 is a workbook or an archive, no text; open it in the spreadsheet program and save "
                                  "the table as CSV"),
                      {source});
     }
-    if (bytes.size() > kLargestCsv) {
+    if (bytes.size() > kMaxCsvBytes) {
         return error(GOSSIP_TEXT("%1 is larger than %2 MB; save a part of the table"),
-                     {source, std::to_string(kLargestCsv >> 20U)});
+                     {source, std::to_string(kMaxCsvBytes >> 20U)});
     }
     return {};
 }
 
 }  // namespace
 
-/// Puts a table together. One use each.
+/// Builds a CsvTable from decoded text. Each object can be used once.
 class CsvBuilder {
 public:
-    CsvBuilder(std::string_view text, const std::string& source, const TextFormat& how)
+    CsvBuilder(std::string_view text, const std::string& source, const TextFormat& options)
         : m_text(text),
           m_source(source),
-          m_how(how)
+          m_options(options)
     {}
 
     Result<CsvTable> build();
 
 private:
-    Result<void> findHead();
+    Result<void> findHeader();
     Result<void> addRows();
     void add(const CsvRecord& record, std::size_t number);
 
     std::string_view m_text;
     const std::string& m_source;
-    const TextFormat& m_how;
-    std::size_t m_start = 0;  ///< behind the line that names the separator
+    const TextFormat& m_options;
+    std::size_t m_start = 0;  ///< Offset after the "sep=" line, if any.
     CsvTable m_table;
-    std::size_t m_firstRow = 1;  ///< number of the first that holds data
+    std::size_t m_firstRow = 1;  ///< Record number of the first data row.
 };
 
-/// Where the table begins, and how wide it is. Machines write their settings above it, people a title: rows that fill
-/// less than half of the width.
-Result<void> CsvBuilder::findHead()
+/// Finds the first row and the width of the table. Leading rows that fill less than half the width, such as a title or
+/// equipment settings, are skipped.
+Result<void> CsvBuilder::findHeader()
 {
-    const std::vector<SampledRow> rows = sample(m_text, m_start, m_table.separator);
+    const std::vector<SampledRow> rows = sampleLeadingRows(m_text, m_start, m_table.separator);
     if (rows.empty()) {
         // An unclosed quote in the first row, or nothing at all.
         CsvRecord record;
-        const Result<bool> first = CsvRecords(m_text, m_start, m_table.separator, m_source).next(record);
+        const Result<bool> first = CsvRecordReader(m_text, m_start, m_table.separator, m_source).next(record);
         return first ? error(GOSSIP_TEXT("%1 is empty"), {m_source}) : first.error();
     }
     const std::size_t filled = commonWidth(rows, filledCells).cells;
-    const auto begin =
-        std::find_if(rows.begin(), rows.end(), [&](const SampledRow& row) { return row.cells.filled() * 2 >= filled; });
+    const auto begin = std::find_if(rows.begin(), rows.end(),
+                                    [&](const SampledRow& row) { return row.cells.filledCount() * 2 >= filled; });
     const std::span<const SampledRow> table(begin, rows.end());
     m_table.rowsAbove = table.front().number - 1;
-    m_table.hasHeader = m_how.header == "auto" ? beginsWithNames(table) : m_how.header == "yes";
+    m_table.hasHeader = m_options.header == "auto" ? detectHeaderRow(table) : m_options.header == "yes";
     m_firstRow = table.front().number + (m_table.hasHeader ? 1 : 0);
     if (!m_table.hasHeader) {
         m_table.columns = columnNames(nullptr, commonWidth(table, allCells).cells);
@@ -277,7 +278,7 @@ Result<void> CsvBuilder::findHead()
             GOSSIP_TEXT("%1, row %2 names %3 columns, but most rows below it have %4; name every column"),
             {m_source, std::to_string(table.front().number), std::to_string(header.size()), std::to_string(filled)});
     }
-    m_table.columns = columnNames(&header, std::max(header.filled(), filled));
+    m_table.columns = columnNames(&header, std::max(header.filledCount(), filled));
     return {};
 }
 
@@ -288,12 +289,12 @@ void CsvBuilder::add(const CsvRecord& record, std::size_t number)
         m_table.m_ends.push_back(std::uint32_t(m_table.m_text.size()));
     }
     m_table.m_rowNumbers.push_back(std::uint32_t(number));
-    m_table.m_cellsInFile.push_back(std::uint32_t(record.filled()));
+    m_table.m_cellsInFile.push_back(std::uint32_t(record.filledCount()));
 }
 
 Result<void> CsvBuilder::addRows()
 {
-    CsvRecords records(m_text, m_start, m_table.separator, m_source);
+    CsvRecordReader records(m_text, m_start, m_table.separator, m_source);
     CsvRecord record;
     for (;;) {
         const Result<bool> more = records.next(record);
@@ -303,27 +304,27 @@ Result<void> CsvBuilder::addRows()
         if (!*more) {
             return {};
         }
-        if (records.number() < m_firstRow || record.filled() == 0) {
+        if (records.recordNumber() < m_firstRow || record.filledCount() == 0) {
             continue;
         }
-        if (m_table.rowCount() == kMostCsvRows || m_table.m_ends.size() + m_table.columns.size() > kMostCsvCells) {
+        if (m_table.rowCount() == kMaxCsvRows || m_table.m_ends.size() + m_table.columns.size() > kMaxCsvCells) {
             return error(GOSSIP_TEXT("%1 has more than %2 rows or %3 cells; save a part of the table"),
-                         {m_source, std::to_string(kMostCsvRows), std::to_string(kMostCsvCells)});
+                         {m_source, std::to_string(kMaxCsvRows), std::to_string(kMaxCsvCells)});
         }
-        add(record, records.number());
+        add(record, records.recordNumber());
     }
 }
 
 Result<CsvTable> CsvBuilder::build()
 {
-    const SeparatorLine named = separatorLine(m_text);
+    const SeparatorLine named = parseSeparatorLine(m_text);
     m_start = named.length;
     const auto wanted = std::find_if(kSeparators.begin(), kSeparators.end(),
-                                     [this](const Separator& each) { return each.name == m_how.separator; });
-    m_table.separator = wanted != kSeparators.end() ? wanted->sign
+                                     [this](const CsvSeparator& each) { return each.name == m_options.separator; });
+    m_table.separator = wanted != kSeparators.end() ? wanted->character
                         : named.separator != 0      ? named.separator
-                                                    : likeliestSeparator(m_text, m_start);
-    if (Result<void> found = findHead(); !found) {
+                                                    : detectSeparator(m_text, m_start);
+    if (Result<void> found = findHeader(); !found) {
         return found.error();
     }
     if (Result<void> added = addRows(); !added) {
@@ -348,8 +349,8 @@ std::optional<std::size_t> CsvTable::columnNamed(std::string_view name) const
 TextFormat formatOf(const CsvTable& table)
 {
     const auto separator = std::find_if(kSeparators.begin(), kSeparators.end(),
-                                        [&](const Separator& each) { return each.sign == table.separator; });
-    // A file's own first line may name any other sign.
+                                        [&](const CsvSeparator& each) { return each.character == table.separator; });
+    // A "sep=" line may name any other character.
     return {table.encoding,
             separator == kSeparators.end() ? std::string(1, table.separator) : std::string(separator->name),
             std::string(1, table.decimal), table.hasHeader ? "yes" : "no"};
@@ -357,12 +358,13 @@ TextFormat formatOf(const CsvTable& table)
 
 namespace {
 
-Result<CsvTable> readPlain(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& how)
+Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const std::string& source,
+                                     const TextFormat& options)
 {
-    if (Result<void> isText = refusePacked(bytes, source); !isText) {
+    if (Result<void> isText = checkCsvInput(bytes, source); !isText) {
         return isText.error();
     }
-    const Result<DecodedText> decoded = decodeText(bytes, how.encoding, source);
+    const Result<DecodedText> decoded = decodeText(bytes, options.encoding, source);
     if (!decoded) {
         return decoded.error();
     }
@@ -372,26 +374,28 @@ Result<CsvTable> readPlain(std::span<const std::uint8_t> bytes, const std::strin
         return error(GOSSIP_TEXT("%1, line %2 holds a zero byte: it is no text, or was cut off while it was written"),
                      {source, std::to_string(line)});
     }
-    Result<CsvTable> table = CsvBuilder(text, source, how).build();
+    Result<CsvTable> table = CsvBuilder(text, source, options).build();
     if (table) {
         table->encoding = decoded->encoding;
         table->encodingAssumed = decoded->assumed;
-        table->decimal = how.decimal == "auto" ? decimalOf(*table) : how.decimal == "," ? ',' : '.';
+        table->decimal = options.decimal == "auto" ? detectDecimalSeparator(*table)
+                         : options.decimal == ","  ? ','
+                                                   : '.';
     }
     return table;
 }
 
 }  // namespace
 
-Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& how)
+Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& options)
 {
-    if (!startOf(bytes).starts_with("\x1F\x8B")) {
-        return readPlain(bytes, source, how);
+    if (!magicBytesOf(bytes).starts_with("\x1F\x8B")) {
+        return readUncompressedCsv(bytes, source, options);
     }
-    const auto content = gunzipped(bytes, kLargestCsv);
-    return content ? readPlain(*content, source, how)
+    const auto content = gunzip(bytes, kMaxCsvBytes);
+    return content ? readUncompressedCsv(*content, source, options)
                    : error(GOSSIP_TEXT("%1: its gzip data are damaged or cut off, or hold more than %2 MB"),
-                           {source, std::to_string(kLargestCsv >> 20U)});
+                           {source, std::to_string(kMaxCsvBytes >> 20U)});
 }
 
 }  // namespace gossip::datasets

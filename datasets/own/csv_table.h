@@ -12,56 +12,58 @@
 #include <string_view>
 #include <vector>
 
-/// Tables as text, as spreadsheets and machines save them: CSV (RFC 4180 and what Excel makes of it) and TSV.
+/// Reads tables as spreadsheets and measuring equipment save them: CSV (RFC 4180 and Excel's dialects) and TSV.
 namespace gossip::datasets {
 
-/// All cells of a table, as text. Every row has as many cells as there are columns; what a row lacks is empty.
+/// All cells of a table as text. Every row has one cell per column; missing cells are empty.
 class CsvTable {
 public:
-    std::string encoding;          ///< what the bytes were (DecodedText::encoding)
-    bool encodingAssumed = false;  ///< others would fit, too
-    char separator = ',';          ///< , ; | or tab
-    char decimal = '.';            ///< . or , : how numbers are written
-    bool hasHeader = true;         ///< the first row names the columns
-    std::size_t rowsAbove = 0;     ///< rows in front of the table that were passed over: a title, a machine's settings
-    std::vector<std::string> columns;  ///< their names, all different; "column 3" where there is none
+    std::string encoding;              ///< Original encoding (DecodedText::encoding).
+    bool encodingAssumed = false;      ///< True if other encodings would also fit.
+    char separator = ',';              ///< Comma, semicolon, vertical bar or tab.
+    char decimal = '.';                ///< Decimal separator: point or comma.
+    bool hasHeader = true;             ///< True if the first row names the columns.
+    std::size_t rowsAbove = 0;         ///< Rows skipped above the table, such as a title or equipment settings.
+    std::vector<std::string> columns;  ///< Unique column names; an unnamed column is called e.g. "column 3".
 
     [[nodiscard]] std::size_t rowCount() const { return m_rowNumbers.size(); }
-    /// Without blanks around it. Valid as long as the table.
+    /// Returns a cell without surrounding whitespace. The view is valid for the lifetime of the table.
     [[nodiscard]] std::string_view cell(std::size_t row, std::size_t column) const;
-    /// The row as a spreadsheet numbers it: from 1, the header and empty rows counted.
+    /// Returns the row number that a spreadsheet shows: one-based, counting the header and empty rows.
     [[nodiscard]] std::size_t rowNumber(std::size_t row) const { return m_rowNumbers[row]; }
-    /// Cells that the row has in the file; more than there are columns: something is wrong with its separators or
-    /// quotes, and which cell belongs where is unknown.
+    /// Returns the number of cells that the row has in the file. If it exceeds the number of columns, the row's
+    /// separators or quotes are wrong and its cells cannot be assigned.
     [[nodiscard]] std::size_t cellsInFile(std::size_t row) const { return m_cellsInFile[row]; }
-    /// Place of the column with this name; nothing when there is none.
+    /// Returns the index of the column with this name, or nullopt if there is none.
     [[nodiscard]] std::optional<std::size_t> columnNamed(std::string_view name) const;
 
 private:
     friend class CsvBuilder;
-    std::string m_text;                        ///< all cells behind one another
-    std::vector<std::uint32_t> m_ends;         ///< of each cell in m_text
-    std::vector<std::uint32_t> m_rowNumbers;   ///< one a row
-    std::vector<std::uint32_t> m_cellsInFile;  ///< one a row
+    std::string m_text;                        ///< All cells, concatenated.
+    std::vector<std::uint32_t> m_ends;         ///< End offset of each cell in m_text.
+    std::vector<std::uint32_t> m_rowNumbers;   ///< One entry per row.
+    std::vector<std::uint32_t> m_cellsInFile;  ///< One entry per row.
 };
 
-/// Bounds of what is read; a table beyond them is refused with the line.
-inline constexpr std::size_t kLargestCsv = std::size_t{1} << 30U;  ///< [bytes]
-inline constexpr std::size_t kMostCsvRows = 1'048'576;             ///< as many as a spreadsheet has
-inline constexpr std::size_t kMostCsvColumns = 4096;
-inline constexpr std::size_t kMostCsvCells = 100'000'000;
-inline constexpr std::size_t kLongestCsvCell = 65536;  ///< [bytes]
+/// Limits on the size of a table. Larger tables are rejected.
+inline constexpr std::size_t kMaxCsvBytes = std::size_t{1} << 30U;
+inline constexpr std::size_t kMaxCsvRows = 1'048'576;  ///< The row limit of spreadsheets.
+inline constexpr std::size_t kMaxCsvColumns = 4096;
+inline constexpr std::size_t kMaxCsvCells = 100'000'000;
+inline constexpr std::size_t kMaxCsvCellBytes = 65536;
 
-/// Reads a table, packed with gzip or not. Quotes and line ends are recognised, and so is what \p how leaves open.
-/// Fails, with the line, when a quote is never closed or a bound is passed, and for what is no text at all.
-/// \param source  what sentences call the table, e.g. the file's name
-Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source, const TextFormat& how = {});
+/// Reads a table, which may be gzipped. Quotes, line ends and all settings that \p options leaves on "auto" are
+/// detected.
+/// Fails on an unclosed quote (with the line number), if a limit is exceeded, or if the data is not text.
+/// \param source  Name of the table in error messages, e.g. the file name.
+Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source,
+                         const TextFormat& options = {});
 
-/// How it was read: nothing of it is "auto".
+/// Returns the format in which the table was read, with every "auto" resolved.
 TextFormat formatOf(const CsvTable& table);
 
-/// The number that a cell is, all of it: also with groups of thousands, a percent sign (ignored) and full-width digits.
-/// Nothing for other text, and for what is not finite.
-std::optional<double> numberIn(std::string_view cell, char decimal);
+/// Parses a whole cell as a number. Thousands separators, a percent sign (ignored) and full-width digits are accepted.
+/// Returns nullopt for other text and for non-finite values.
+std::optional<double> parseCellNumber(std::string_view cell, char decimal);
 
 }  // namespace gossip::datasets

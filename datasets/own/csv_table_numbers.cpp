@@ -12,8 +12,8 @@ namespace gossip::datasets {
 
 namespace {
 
-/// The ASCII form of the full-width characters that numbers are made of; others stay.
-std::string halfWidth(std::string_view cell)
+/// Converts the full-width characters used in numbers to ASCII and leaves others unchanged.
+std::string toHalfWidth(std::string_view cell)
 {
     std::string half;
     for (std::size_t i = 0; i < cell.size(); ++i) {
@@ -22,7 +22,7 @@ std::string halfWidth(std::string_view cell)
         if (rest.size() > 2 && rest.starts_with("\xEF\xBC") && last() >= 0x81) {  // U+FF01 to U+FF3F
             half += char(last() - 0x81 + '!');
             i += 2;
-        } else if (rest.starts_with("\xE2\x88\x92")) {  // the sign of subtraction
+        } else if (rest.starts_with("\xE2\x88\x92")) {  // U+2212, the minus sign.
             half += '-';
             i += 2;
         } else {
@@ -37,12 +37,12 @@ bool isDigit(char c)
     return c >= '0' && c <= '9';
 }
 
-/// Takes digits with signs between groups of thousands (1,234,567) from the text's beginning. \return without the
-/// signs; nothing when groups are not as they must be
-std::optional<std::string> takeWhole(std::string_view& text, char thousands)
+/// Consumes the integer part, which may have thousands separators (1,234,567), from the start of \p text.
+/// \return The digits alone, or nullopt if the grouping is invalid.
+std::optional<std::string> consumeIntegerPart(std::string_view& text, char thousands)
 {
     std::string digits;
-    std::size_t group = 0;  // digits since the last sign
+    std::size_t group = 0;  // Digits since the last separator.
     bool isGrouped = false;
     for (; !text.empty(); text.remove_prefix(1)) {
         if (isDigit(text.front())) {
@@ -64,20 +64,20 @@ std::optional<std::string> takeWhole(std::string_view& text, char thousands)
 
 }  // namespace
 
-std::optional<double> numberIn(std::string_view cell, char decimal)
+std::optional<double> parseCellNumber(std::string_view cell, char decimal)
 {
-    constexpr std::size_t kLongest = 100;  // [bytes]
-    if (cell.empty() || cell.size() > kLongest) {
+    constexpr std::size_t kMaxNumberBytes = 100;
+    if (cell.empty() || cell.size() > kMaxNumberBytes) {
         return std::nullopt;
     }
-    const std::string half = halfWidth(cell);
+    const std::string half = toHalfWidth(cell);
     std::string_view text = half;
-    std::string plain;  // as std::from_chars takes it
+    std::string plain;  // The number in the syntax of std::from_chars.
     if (text.front() == '-' || text.front() == '+') {
         plain = text.front() == '-' ? "-" : "";
         text.remove_prefix(1);
     }
-    const std::optional<std::string> whole = takeWhole(text, decimal == '.' ? ',' : '.');
+    const std::optional<std::string> whole = consumeIntegerPart(text, decimal == '.' ? ',' : '.');
     if (!whole) {
         return std::nullopt;
     }
@@ -89,7 +89,7 @@ std::optional<double> numberIn(std::string_view cell, char decimal)
     if (text.ends_with('%')) {
         text = trimmed(text.substr(0, text.size() - 1));
     }
-    // What is left are digits and an exponent; "inf" and "nan" would be numbers, too.
+    // Only digits and an exponent may remain; std::from_chars would also accept "inf" and "nan".
     if (!std::all_of(text.begin(), text.end(),
                      [](char c) { return isDigit(c) || std::strchr("eE+-", c) != nullptr; })) {
         return std::nullopt;

@@ -13,64 +13,64 @@ namespace {
 
 using Bytes = std::span<const std::uint8_t>;
 
-Error noPicture()
+Error unknownImageFormatError()
 {
     return error(GOSSIP_TEXT("It is no JPEG, PNG, BMP, PGM, PPM, TIFF or WebP picture, whatever its name says"));
 }
 
 }  // namespace
 
-Error cutOff()
+Error truncatedImageError()
 {
     return error(GOSSIP_TEXT("The file ends in the middle of the picture; copy it again"));
 }
 
-Error damaged()
+Error damagedImageError()
 {
     return error(GOSSIP_TEXT("The picture is damaged; save or copy it again"));
 }
 
-Result<void> checkMemory(PictureSize size, std::uint64_t memory)
+Result<void> checkDecodeMemory(ImageSize size, std::uint64_t memory)
 {
-    if (memory <= Picture::kMostMemory) {
+    if (memory <= ImageDecoder::kMaxMemory) {
         return {};
     }
     const auto megabytes = [](std::uint64_t bytes) { return std::to_string(bytes >> 20U); };
-    return error(
-        GOSSIP_TEXT("Its %1 × %2 pixels would take %3 MB of memory, and %4 MB are allowed; make it smaller or "
-                    "cut it into pieces"),
-        {std::to_string(size.width), std::to_string(size.height), megabytes(memory), megabytes(Picture::kMostMemory)});
+    return error(GOSSIP_TEXT("Its %1 × %2 pixels would take %3 MB of memory, and %4 MB are allowed; make it smaller or "
+                             "cut it into pieces"),
+                 {std::to_string(size.width), std::to_string(size.height), megabytes(memory),
+                  megabytes(ImageDecoder::kMaxMemory)});
 }
 
-Result<std::unique_ptr<Picture>> Picture::open(Bytes file)
+Result<std::unique_ptr<ImageDecoder>> ImageDecoder::open(Bytes file)
 {
     if (file.empty()) {
         return error(GOSSIP_TEXT("The file is empty"));
     }
-    const PictureKind kind = kindOf(file);
-    if (kind == PictureKind::gzip) {
-        // Some collections hold pictures that a web server had packed.
-        constexpr std::size_t kMost = std::size_t{1} << 28U;  // [bytes]
-        std::optional<std::vector<std::uint8_t>> content = gunzipped(file, kMost);
+    const ImageFileFormat kind = detectImageFormat(file);
+    if (kind == ImageFileFormat::gzip) {
+        // Some collections contain images that a web server compressed.
+        constexpr std::size_t kMaxDecompressedBytes = std::size_t{1} << 28U;
+        std::optional<std::vector<std::uint8_t>> content = gunzip(file, kMaxDecompressedBytes);
         if (!content) {
-            return damaged();
+            return damagedImageError();
         }
-        if (kindOf(*content) == PictureKind::gzip) {
-            return noPicture();
+        if (detectImageFormat(*content) == ImageFileFormat::gzip) {
+            return unknownImageFormatError();
         }
-        Result<std::unique_ptr<Picture>> picture = open(*content);
-        if (picture) {
-            (*picture)->m_unpacked = std::move(*content);  // stays where it is in memory
+        Result<std::unique_ptr<ImageDecoder>> image = open(*content);
+        if (image) {
+            (*image)->m_decompressed = std::move(*content);  // Moving the vector keeps its buffer address.
         }
-        return picture;
+        return image;
     }
-    if (kind == PictureKind::unknown) {
-        return noPicture();
+    if (kind == ImageFileFormat::unknown) {
+        return unknownImageFormatError();
     }
-    if (isCutOff(kind, file)) {
-        return cutOff();
+    if (isTruncated(kind, file)) {
+        return truncatedImageError();
     }
-    return kind == PictureKind::netpbm && isDeepNetpbm(file) ? openDeepNetpbm(file) : openByQt(kind, file);
+    return kind == ImageFileFormat::netpbm && isNetpbm16(file) ? openNetpbm16(file) : openWithQt(kind, file);
 }
 
 }  // namespace gossip::datasets

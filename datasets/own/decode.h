@@ -9,50 +9,52 @@
 #include <string>
 #include <vector>
 
-/// From the content of a picture file to its pixels. Nothing is trusted: the kind is told by the content, sizes are
-/// checked before memory is taken, and a picture that is cut off is refused.
+/// Decodes the content of an image file. Input is untrusted: the format is detected from the content, sizes are checked
+/// before memory is allocated, and truncated images are rejected.
 namespace gossip::datasets {
 
-/// [pixels]
-struct PictureSize {
+/// Size of an image in pixels.
+struct ImageSize {
     int height = 0;
     int width = 0;
-    bool operator==(const PictureSize&) const = default;
+    bool operator==(const ImageSize&) const = default;
 };
 
-/// One picture file. Threading: each object on one thread at a time, any number of them at once.
-class Picture {
+/// Decoder for one image file.
+/// Threading: use each object on one thread at a time; different objects may be used concurrently.
+class ImageDecoder {
 public:
-    /// Looks at the header only; for that, what is packed once more is unpacked, to 256 MB at most.
-    /// \param file  must outlive the picture
-    /// \return why it cannot be read, in a sentence without the file's name
-    static Result<std::unique_ptr<Picture>> open(std::span<const std::uint8_t> file);
-    virtual ~Picture() = default;
+    /// Reads only the header. A gzip-compressed file is first decompressed, up to 256 MB.
+    /// \param file  The file's content, which must outlive the decoder.
+    /// \return The decoder, or an error whose message does not include the file name.
+    static Result<std::unique_ptr<ImageDecoder>> open(std::span<const std::uint8_t> file);
+    virtual ~ImageDecoder() = default;
 
-    /// As the file says, upright.
-    [[nodiscard]] virtual PictureSize size() const = 0;
-    /// [bytes] that decode() takes; at most kMostMemory.
-    [[nodiscard]] virtual std::uint64_t memory() const = 0;
+    /// Returns the size given in the header, after applying the orientation.
+    [[nodiscard]] virtual ImageSize size() const = 0;
+    /// Returns the number of bytes that decode() needs, at most kMaxMemory.
+    [[nodiscard]] virtual std::uint64_t requiredMemory() const = 0;
 
     virtual Result<void> decode() = 0;
 
-    /// What follows is known after decode().
-    /// Height and width of the pixels: smaller than size() for large photographs, which are made smaller on the way.
-    [[nodiscard]] virtual PictureSize decodedSize() const = 0;
-    /// 16 bits a channel, not 8.
-    [[nodiscard]] virtual bool isDeep() const = 0;
-    /// Writes one row, upright: all red values, then the green ones, then the blue ones; transparent pixels lie on
-    /// white. \param planes  3 × width values
+    /// Returns the size of the decoded pixels, which is smaller than size() for large photographs that are downscaled
+    /// while decoding. This and the following functions are valid only after decode().
+    [[nodiscard]] virtual ImageSize decodedSize() const = 0;
+    /// Returns true if the image has 16 bits per channel instead of 8.
+    [[nodiscard]] virtual bool is16Bit() const = 0;
+    /// Writes one row of the upright image in planar order: red, green, then blue. Transparent pixels are composited
+    /// over white.
+    /// \param planes  Receives 3 × width values.
     virtual void readRow(int row, std::span<std::uint16_t> planes) const = 0;
 
-    static constexpr std::uint64_t kMostMemory = std::uint64_t{1} << 30U;  ///< [bytes]
+    static constexpr std::uint64_t kMaxMemory = std::uint64_t{1} << 30U;  ///< In bytes.
 
 private:
-    std::vector<std::uint8_t> m_unpacked;  ///< content of a file that was packed once more
+    std::vector<std::uint8_t> m_decompressed;  ///< Owns the content of a gzip-compressed file.
 };
 
-/// What reads pictures here, with its version and the kinds that it knows: other words, maybe other pixels.
-/// Fails when this program was built without anything that does.
-Result<std::string> pictureReader();
+/// Identifies the decoding library, its version and its formats. A different string means that decoded pixels may
+/// differ. Fails if the program was built without an image decoder.
+Result<std::string> imageDecoderVersion();
 
 }  // namespace gossip::datasets

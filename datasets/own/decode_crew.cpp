@@ -7,36 +7,36 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kMostJobs = 256;  ///< that wait
+constexpr std::size_t kMaxQueuedJobs = 256;
 
 }  // namespace
 
-void MemoryBudget::take(std::uint64_t bytes)
+void MemoryBudget::acquire(std::uint64_t bytes)
 {
     const Lock lock(m_mutex);
-    while (m_left < bytes) {
+    while (m_available < bytes) {
         m_changed.wait(m_mutex);
     }
-    m_left -= bytes;
+    m_available -= bytes;
 }
 
-void MemoryBudget::giveBack(std::uint64_t bytes)
+void MemoryBudget::release(std::uint64_t bytes)
 {
     const Lock lock(m_mutex);
-    m_left += bytes;
+    m_available += bytes;
     m_changed.notifyAll();
 }
 
-Crew::Crew(Work work, std::size_t bytes) : m_work(std::move(work))
+DecodePool::DecodePool(Work work, std::size_t bytes) : m_work(std::move(work))
 {
     const unsigned cores = std::max(1U, std::thread::hardware_concurrency());
-    m_mostBytes = cores * bytes;
+    m_maxBytes = cores * bytes;
     for (unsigned i = 0; i < cores; ++i) {
-        m_threads.emplace_back([this] { this->work(); });
+        m_threads.emplace_back([this] { this->threadLoop(); });
     }
 }
 
-Crew::~Crew()
+DecodePool::~DecodePool()
 {
     {
         const Lock lock(m_mutex);
@@ -45,10 +45,10 @@ Crew::~Crew()
     finish();
 }
 
-void Crew::add(std::size_t number, std::vector<std::uint8_t> content)
+void DecodePool::add(std::size_t number, std::vector<std::uint8_t> content)
 {
     const Lock lock(m_mutex);
-    while (m_jobs.size() >= kMostJobs || (m_bytes > 0 && m_bytes + content.size() > m_mostBytes)) {
+    while (m_jobs.size() >= kMaxQueuedJobs || (m_bytes > 0 && m_bytes + content.size() > m_maxBytes)) {
         m_changed.wait(m_mutex);
     }
     m_bytes += content.size();
@@ -56,11 +56,11 @@ void Crew::add(std::size_t number, std::vector<std::uint8_t> content)
     m_changed.notifyAll();
 }
 
-void Crew::finish()
+void DecodePool::finish()
 {
     {
         const Lock lock(m_mutex);
-        m_isOver = true;
+        m_isClosed = true;
         m_changed.notifyAll();
     }
     for (std::thread& thread : m_threads) {
@@ -69,11 +69,11 @@ void Crew::finish()
     m_threads.clear();
 }
 
-void Crew::work()
+void DecodePool::threadLoop()
 {
     const Lock lock(m_mutex);
     for (;;) {
-        while (m_jobs.empty() && !m_isOver) {
+        while (m_jobs.empty() && !m_isClosed) {
             m_changed.wait(m_mutex);
         }
         if (m_jobs.empty()) {
@@ -84,7 +84,7 @@ void Crew::work()
         m_changed.notifyAll();
         const std::size_t bytes = job.content.size();
         {
-            const Unlock unlocked(m_mutex);
+            const ScopedUnlock unlocked(m_mutex);
             m_work(job.number, job.content);
             job = {};
         }

@@ -12,33 +12,34 @@
 
 namespace gossip::datasets {
 
-/// Memory that several threads share by turns.
+/// A counting semaphore that limits the memory used by several threads together.
 class MemoryBudget {
 public:
-    explicit MemoryBudget(std::uint64_t bytes) : m_left(bytes) {}
+    explicit MemoryBudget(std::uint64_t bytes) : m_available(bytes) {}
 
-    /// Waits until so much is left. \param bytes  at most the whole budget
-    void take(std::uint64_t bytes);
-    void giveBack(std::uint64_t bytes);
+    /// Blocks until \p bytes are available and reserves them. \p bytes must not exceed the whole budget.
+    void acquire(std::uint64_t bytes);
+    void release(std::uint64_t bytes);
 
 private:
     Mutex m_mutex;
-    Condition m_changed;
-    std::uint64_t m_left GUARDED_BY(m_mutex);
+    ConditionVariable m_changed;
+    std::uint64_t m_available GUARDED_BY(m_mutex);
 };
 
-/// A part of a budget for as long as it lives.
-class MemoryShare {
+/// Holds a part of a MemoryBudget and releases it on destruction.
+class MemoryReservation {
 public:
-    explicit MemoryShare(MemoryBudget& budget) : m_budget(budget) {}
-    ~MemoryShare() { m_budget.giveBack(m_bytes); }
-    MemoryShare(const MemoryShare&) = delete;
-    MemoryShare& operator=(const MemoryShare&) = delete;
+    explicit MemoryReservation(MemoryBudget& budget) : m_budget(budget) {}
+    ~MemoryReservation() { m_budget.release(m_bytes); }
+    MemoryReservation(const MemoryReservation&) = delete;
+    MemoryReservation& operator=(const MemoryReservation&) = delete;
 
-    /// Once only: two that hold something and wait for more would wait for each other.
-    void take(std::uint64_t bytes)
+    /// Reserves \p bytes. Call it at most once: two threads that each hold memory while waiting for more could
+    /// deadlock.
+    void acquire(std::uint64_t bytes)
     {
-        m_budget.take(bytes);
+        m_budget.acquire(bytes);
         m_bytes = bytes;
     }
 
@@ -47,22 +48,23 @@ private:
     std::uint64_t m_bytes = 0;
 };
 
-/// Works on files on every core while the calling thread reads them. Few are in memory at a time.
-class Crew {
+/// A thread pool that processes files on all cores while the calling thread reads them. The number of bytes in memory
+/// is bounded.
+class DecodePool {
 public:
     using Work = std::function<void(std::size_t number, const std::vector<std::uint8_t>& content)>;
 
-    /// \param work   called from several threads at once; does not throw
-    /// \param bytes  of files that are waiting or worked on, for each core; a single file may be larger than all that
-    explicit Crew(Work work, std::size_t bytes = std::size_t{64} << 20U);
-    /// Forgets what nobody has begun.
-    ~Crew();
-    Crew(const Crew&) = delete;
-    Crew& operator=(const Crew&) = delete;
+    /// \param work  Called from several threads at once; must not throw.
+    /// \param bytes  Limit per core on the size of queued and running files. A single file may exceed the total limit.
+    explicit DecodePool(Work work, std::size_t bytes = std::size_t{64} << 20U);
+    /// Discards the jobs that have not started.
+    ~DecodePool();
+    DecodePool(const DecodePool&) = delete;
+    DecodePool& operator=(const DecodePool&) = delete;
 
-    /// Hands a file over; waits while enough of them lie there.
+    /// Queues a file. Blocks while the memory limit is reached.
     void add(std::size_t number, std::vector<std::uint8_t> content);
-    /// Waits until all is done. Nothing can be added any more.
+    /// Waits for all jobs to finish. No files may be added afterwards.
     void finish();
 
 private:
@@ -70,15 +72,15 @@ private:
         std::size_t number = 0;
         std::vector<std::uint8_t> content;
     };
-    void work();
+    void threadLoop();
 
     const Work m_work;
     Mutex m_mutex;
-    Condition m_changed;
+    ConditionVariable m_changed;
     std::deque<Job> m_jobs GUARDED_BY(m_mutex);
-    std::size_t m_mostBytes = 0;
-    std::size_t m_bytes GUARDED_BY(m_mutex) = 0;  ///< of all that are not finished
-    bool m_isOver GUARDED_BY(m_mutex) = false;
+    std::size_t m_maxBytes = 0;
+    std::size_t m_bytes GUARDED_BY(m_mutex) = 0;  ///< Total size of the unfinished jobs.
+    bool m_isClosed GUARDED_BY(m_mutex) = false;
     std::vector<std::thread> m_threads;
 };
 

@@ -9,13 +9,13 @@
 
 namespace gossip::datasets {
 
-/// 64-bit hash that runs at the speed of memory. Tells copies and changes, not forgeries.
-class Hash {
+/// A fast, non-cryptographic 64-bit hash. It detects duplicates and accidental changes, but not deliberate collisions.
+class FastHash {
 public:
     void add(std::uint64_t bits)
     {
-        m_value = (m_value ^ bits) * 0x9E3779B97F4A7C15U;  // carries differences upwards …
-        m_value ^= m_value >> 32U;                         // … and these down again
+        m_value = (m_value ^ bits) * 0x9E3779B97F4A7C15U;  // Propagates differences to the high bits.
+        m_value ^= m_value >> 32U;                         // Folds them back into the low bits.
     }
     void add(std::span<const std::byte> bytes)
     {

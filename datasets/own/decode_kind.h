@@ -4,24 +4,25 @@
 #include <cstdint>
 #include <span>
 
-/// What can be told of a picture file without decoding it.
+/// Inspects the structure of an image file without decoding it.
 namespace gossip::datasets {
 
-enum class PictureKind { unknown, jpeg, png, bmp, netpbm, tiff, webp, gzip };
+enum class ImageFileFormat { unknown, jpeg, png, bmp, netpbm, tiff, webp, gzip };
 
-/// By the first bytes, whatever the file is called.
-PictureKind kindOf(std::span<const std::uint8_t> file);
+/// Detects the format from the first bytes, regardless of the file name.
+ImageFileFormat detectImageFormat(std::span<const std::uint8_t> file);
 
-/// What a JPEG file's segments say.
+/// Properties of a JPEG file, read from its marker segments.
 struct JpegLayout {
-    bool isWhole = false;   ///< its end is there
-    bool inPasses = false;  ///< progressive, or one channel after another: the decoder holds all of it at once
+    bool hasEndMarker = false;
+    /// True if progressive or non-interleaved, so that the decoder must buffer the whole image.
+    bool isMultiScan = false;
     int channels = 0;
 };
 JpegLayout jpegLayout(std::span<const std::uint8_t> file);
 
-/// Whether the file ends before its picture does, as far as its structure tells: decoders are silent about some and
-/// noisy about others. Of JPEG only the pixels tell.
-bool isCutOff(PictureKind kind, std::span<const std::uint8_t> file);
+/// Returns true if the file's structure shows that it is truncated. Decoders report truncation inconsistently, so it is
+/// checked here. Always false for JPEG, whose truncation is detected while decoding.
+bool isTruncated(ImageFileFormat kind, std::span<const std::uint8_t> file);
 
 }  // namespace gossip::datasets

@@ -4,19 +4,20 @@
 #include "datasets/own/decode.h"
 #include "datasets/own/decode_kind.h"
 
-/// What Picture::open() chooses from.
+/// The backends behind ImageDecoder::open() and the errors that they share.
 namespace gossip::datasets {
 
-/// By Qt's image plug-ins, or the reason why not.
-Result<std::unique_ptr<Picture>> openByQt(PictureKind kind, std::span<const std::uint8_t> file);
+/// Opens a file with Qt's image plugins. Fails if the plugin is missing or the header is rejected.
+Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat kind, std::span<const std::uint8_t> file);
 
-/// PGM and PPM of 16 bits a value, which Qt cuts down to 8: industrial cameras put 10 or 12 there.
-bool isDeepNetpbm(std::span<const std::uint8_t> file);
-Result<std::unique_ptr<Picture>> openDeepNetpbm(std::span<const std::uint8_t> file);
+/// Returns true for PGM and PPM files with 16-bit values, which Qt would reduce to 8 bits. Industrial cameras store 10
+/// or 12 bits in them.
+bool isNetpbm16(std::span<const std::uint8_t> file);
+Result<std::unique_ptr<ImageDecoder>> openNetpbm16(std::span<const std::uint8_t> file);
 
-Error cutOff();
-Error damaged();
-/// Fails when a picture takes more memory than one may. \param memory  [bytes]
-Result<void> checkMemory(PictureSize size, std::uint64_t memory);
+Error truncatedImageError();
+Error damagedImageError();
+/// Fails if \p memory, in bytes, exceeds ImageDecoder::kMaxMemory.
+Result<void> checkDecodeMemory(ImageSize size, std::uint64_t memory);
 
 }  // namespace gossip::datasets

@@ -18,23 +18,23 @@ namespace {
 
 using Planes = std::span<const std::uint16_t>;
 
-/// Brightness as television counts it (ITU-R BT.601), in whole numbers: grey stays exactly what it is.
-std::uint32_t brightnessOf(std::uint32_t red, std::uint32_t green, std::uint32_t blue)
+/// Computes luma (ITU-R BT.601) in integer arithmetic, so that gray values are preserved exactly.
+std::uint32_t lumaOf(std::uint32_t red, std::uint32_t green, std::uint32_t blue)
 {
     return (299 * red + 587 * green + 114 * blue + 500) / 1000;
 }
 
-/// Mean brightness and the variance of its Laplacian, row by row.
-class Sharpness {
+/// Accumulates the mean brightness and the variance of the Laplacian row by row.
+class SharpnessAccumulator {
 public:
-    explicit Sharpness(int width) : m_rows(3, std::vector<float>(std::size_t(width))) {}
+    explicit SharpnessAccumulator(int width) : m_rows(3, std::vector<float>(std::size_t(width))) {}
 
     std::span<float> nextRow()
     {
         std::rotate(m_rows.begin(), m_rows.begin() + 1, m_rows.end());
         return m_rows.back();
     }
-    /// After nextRow() was filled.
+    /// Processes the row returned by nextRow() after the caller has filled it.
     void add()
     {
         const std::vector<float>& last = m_rows.back();
@@ -66,28 +66,30 @@ private:
     double m_squares = 0.0;
 };
 
-/// Whether each of 8 × 8 places is darker than its right neighbour ("dHash").
-std::uint64_t likenessOf(std::span<const double> nineAcrossEightDown)
+/// Computes the difference hash (dHash): one bit for each of 8 × 8 cells, set if the cell is darker than its right
+/// neighbor.
+std::uint64_t perceptualHashOf(std::span<const double> grid9x8)
 {
     std::uint64_t bits = 0;
     for (std::size_t row = 0; row < 8; ++row) {
         for (std::size_t x = 0; x < 8; ++x) {
-            const double* here = nineAcrossEightDown.data() + 9 * row + x;
+            const double* here = grid9x8.data() + 9 * row + x;
             bits = bits << 1U | std::uint64_t(here[0] < here[1] ? 1 : 0);
         }
     }
     return bits;
 }
 
-/// Where in a sample the picture lies.
-struct Frame {
+/// Position and size of the image within the sample.
+struct ImagePlacement {
     int top = 0;
     int left = 0;
-    PictureSize size;
+    ImageSize size;
 };
 
-/// Puts the picture in its place; around it comes the mean colour of its edge, which makes no edge of its own.
-std::vector<std::uint16_t> framed(const std::vector<std::uint16_t>& inner, const Frame& frame, PictureSize whole)
+/// Places the image in the sample and pads it with the mean color of its border, which avoids an artificial edge.
+std::vector<std::uint16_t> padImage(const std::vector<std::uint16_t>& inner, const ImagePlacement& frame,
+                                    ImageSize whole)
 {
     const auto height = std::size_t(frame.size.height);
     const auto width = std::size_t(frame.size.width);
@@ -116,7 +118,7 @@ std::vector<std::uint16_t> framed(const std::vector<std::uint16_t>& inner, const
     return outer;
 }
 
-std::vector<std::uint16_t> rounded(std::span<const double> values)
+std::vector<std::uint16_t> roundPixelValues(std::span<const double> values)
 {
     std::vector<std::uint16_t> whole(values.size());
     std::transform(values.begin(), values.end(), whole.begin(),
@@ -124,135 +126,139 @@ std::vector<std::uint16_t> rounded(std::span<const double> values)
     return whole;
 }
 
-Frame frameFor(PictureSize picture, PictureSize sample, ImportFit fit)
+ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit)
 {
     if (fit != ImportFit::pad) {
         return {0, 0, sample};
     }
     const double scale =
-        std::min(double(sample.height) / double(picture.height), double(sample.width) / double(picture.width));
+        std::min(double(sample.height) / double(image.height), double(sample.width) / double(image.width));
     const auto side = [scale](int length, int most) {
         return std::clamp(int(std::lround(scale * double(length))), 1, most);
     };
-    const PictureSize size{side(picture.height, sample.height), side(picture.width, sample.width)};
+    const ImageSize size{side(image.height, sample.height), side(image.width, sample.width)};
     return {(sample.height - size.height) / 2, (sample.width - size.width) / 2, size};
 }
 
-/// What of the picture is seen: all, or with `cut` the middle that has the sample's shape.
-std::pair<Stretch, Stretch> seen(PictureSize picture, PictureSize sample, ImportFit fit)
+/// Returns the source rows and columns to use: all of them or, for ImportFit::cut, a center crop with the sample's
+/// aspect ratio.
+std::pair<PixelRange, PixelRange> sourceRanges(ImageSize image, ImageSize sample, ImportFit fit)
 {
-    const double height = double(picture.height);
-    const double width = double(picture.width);
+    const double height = double(image.height);
+    const double width = double(image.width);
     if (fit != ImportFit::cut) {
         return {{0.0, height}, {0.0, width}};
     }
     const double scale = std::min(height / double(sample.height), width / double(sample.width));
     const auto middle = [scale](double length, int wanted) {
         const double part = std::min(length, scale * double(wanted));
-        const double from = std::floor((length - part) / 2.0);  // whole pixels stay sharp
-        return Stretch{from, from + part};
+        const double from = std::floor((length - part) / 2.0);  // An integer offset avoids blurring.
+        return PixelRange{from, from + part};
     };
     return {middle(height, sample.height), middle(width, sample.width)};
 }
 
 }  // namespace
 
-LookedAt lookAt(const Picture& picture, PictureSize size, ImportFit fit)
+ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit)
 {
-    const PictureSize decoded = picture.decodedSize();
+    const ImageSize decoded = image.decodedSize();
     const auto width = std::size_t(decoded.width);
-    const Frame frame = frameFor(decoded, size, fit);
-    const auto [rows, columns] = seen(decoded, size, fit);
-    Scaler small({rows, decoded.height, frame.size.height}, {columns, decoded.width, frame.size.width}, 3);
-    Scaler tiny({{0.0, double(decoded.height)}, decoded.height, 8}, {{0.0, double(decoded.width)}, decoded.width, 9},
-                1);
-    Sharpness sharpness(decoded.width);
-    Hash content;
+    const ImagePlacement frame = placementFor(decoded, size, fit);
+    const auto [rows, columns] = sourceRanges(decoded, size, fit);
+    ImageScaler scaled({rows, decoded.height, frame.size.height}, {columns, decoded.width, frame.size.width}, 3);
+    ImageScaler tiny({{0.0, double(decoded.height)}, decoded.height, 8},
+                     {{0.0, double(decoded.width)}, decoded.width, 9}, 1);
+    SharpnessAccumulator sharpness(decoded.width);
+    FastHash content;
     content.add(std::uint64_t(decoded.height) << 32U | std::uint64_t(decoded.width));
-    content.add(picture.isDeep() ? 1 : 0);
+    content.add(image.is16Bit() ? 1 : 0);
 
-    LookedAt result;
-    result.facts.grey = true;
+    ProcessedImage result;
+    result.metadata.gray = true;
     std::vector<std::uint16_t> planes(3 * width);
     std::vector<std::uint16_t> brightness(width);
-    const float full = picture.isDeep() ? 65535.0F : 255.0F;
+    const float full = image.is16Bit() ? 65535.0F : 255.0F;
     for (int y = 0; y < decoded.height; ++y) {
-        picture.readRow(y, planes);
+        image.readRow(y, planes);
         const auto plane = [&](std::size_t which) { return Planes(planes).subspan(which * width, width); };
-        const bool isGrey = std::equal(planes.begin(), planes.end() - std::ptrdiff_t(width),
-                                       planes.begin() + std::ptrdiff_t(width));  // each plane and the next
-        result.facts.grey = result.facts.grey && isGrey;
-        if (picture.isDeep()) {
+        const bool isGray = std::equal(planes.begin(), planes.end() - std::ptrdiff_t(width),
+                                       planes.begin() + std::ptrdiff_t(width));  // Compares each plane with the next.
+        result.metadata.gray = result.metadata.gray && isGray;
+        if (image.is16Bit()) {
             const auto [least, most] = std::minmax_element(planes.begin(), planes.end());
-            result.darkest = std::min(result.darkest, *least);
-            result.brightest = std::max(result.brightest, *most);
+            result.minValue = std::min(result.minValue, *least);
+            result.maxValue = std::max(result.maxValue, *most);
         }
-        content.add(
-            std::as_bytes(isGrey ? plane(0) : Planes(planes)));  // the same whether a grey file has 1 or 3 channels
+        // A gray image hashes the same with 1 or 3 channels.
+        content.add(std::as_bytes(isGray ? plane(0) : Planes(planes)));
         const std::span<float> shares = sharpness.nextRow();
         for (std::size_t x = 0; x < width; ++x) {
-            brightness[x] = std::uint16_t(brightnessOf(plane(0)[x], plane(1)[x], plane(2)[x]));
+            brightness[x] = std::uint16_t(lumaOf(plane(0)[x], plane(1)[x], plane(2)[x]));
             shares[x] = float(brightness[x]) / full;
         }
         sharpness.add();
-        tiny.add(y, brightness);
-        small.add(y, planes);
+        tiny.addRow(y, brightness);
+        scaled.addRow(y, planes);
     }
-    result.facts.height = picture.size().height;
-    result.facts.width = picture.size().width;
-    result.facts.content = content.value();
-    result.facts.likeness = likenessOf(tiny.values());
-    result.facts.brightness = float(sharpness.brightness());
-    result.facts.sharpness = float(sharpness.variance());
-    result.small.isDeep = picture.isDeep();
-    result.small.channels = result.facts.grey ? 1 : 3;
-    const std::span<const double> values = small.values();
-    result.small.values = framed(rounded(result.facts.grey ? values.first(values.size() / 3) : values), frame, size);
+    result.metadata.height = image.size().height;
+    result.metadata.width = image.size().width;
+    result.metadata.contentHash = content.value();
+    result.metadata.perceptualHash = perceptualHashOf(tiny.values());
+    result.metadata.brightness = float(sharpness.brightness());
+    result.metadata.sharpness = float(sharpness.variance());
+    result.scaled.is16Bit = image.is16Bit();
+    result.scaled.channels = result.metadata.gray ? 1 : 3;
+    const std::span<const double> values = scaled.values();
+    result.scaled.values =
+        padImage(roundPixelValues(result.metadata.gray ? values.first(values.size() / 3) : values), frame, size);
     return result;
 }
 
-Result<LookedAt> lookAt(std::span<const std::uint8_t> file, PictureSize size, ImportFit fit)
+Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit)
 {
-    static MemoryBudget budget(Picture::kMostMemory);
-    MemoryShare share(budget);
+    static MemoryBudget budget(ImageDecoder::kMaxMemory);
+    MemoryReservation share(budget);
     try {
-        // What is packed once more does not say how large it is before it is unpacked: it gets everything.
-        const bool isPacked = kindOf(file) == PictureKind::gzip;
+        // The size of a gzipped image is unknown until it is decompressed, so reserve the whole budget.
+        const bool isPacked = detectImageFormat(file) == ImageFileFormat::gzip;
         if (isPacked) {
-            share.take(Picture::kMostMemory);
+            share.acquire(ImageDecoder::kMaxMemory);
         }
-        const Result<std::unique_ptr<Picture>> picture = Picture::open(file);
-        if (!picture) {
-            return picture.error();
+        const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(file);
+        if (!image) {
+            return image.error();
         }
         if (!isPacked) {
-            share.take((*picture)->memory());
+            share.acquire((*image)->requiredMemory());
         }
-        const Result<void> decoded = (*picture)->decode();
-        return decoded ? Result<LookedAt>(lookAt(**picture, size, fit)) : decoded.error();
+        const Result<void> decoded = (*image)->decode();
+        return decoded ? Result<ProcessedImage>(processImage(**image, size, fit)) : decoded.error();
     } catch (const std::bad_alloc&) {
         return error(GOSSIP_TEXT("There is not enough memory for this picture"));
     }
 }
 
-void writeSample(const SmallPicture& small, const Preprocessing& how, std::span<std::uint8_t> sample)
+void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocessing, std::span<std::uint8_t> sample)
 {
-    const std::size_t plane = small.values.size() / std::size_t(small.channels);
+    const std::size_t plane = scaled.values.size() / std::size_t(scaled.channels);
     const auto inBytes = [&](std::uint32_t value) {
-        if (!small.isDeep) {
+        if (!scaled.is16Bit) {
             return std::uint8_t(value);
         }
-        const auto range = std::uint32_t(how.white - how.black);
-        const std::uint32_t above = std::clamp(value, std::uint32_t(how.black), std::uint32_t(how.white)) - how.black;
+        const auto range = std::uint32_t(preprocessing.white - preprocessing.black);
+        const std::uint32_t above =
+            std::clamp(value, std::uint32_t(preprocessing.black), std::uint32_t(preprocessing.white)) -
+            preprocessing.black;
         return std::uint8_t((255 * above + range / 2) / range);
     };
     const auto value = [&](std::size_t channel, std::size_t at) {
-        return std::uint32_t(small.values[(small.channels == 1 ? 0 : channel * plane) + at]);
+        return std::uint32_t(scaled.values[(scaled.channels == 1 ? 0 : channel * plane) + at]);
     };
     for (std::size_t at = 0; at < plane; ++at) {
-        if (how.shape.channels == 1) {
+        if (preprocessing.shape.channels == 1) {
             sample[at] =
-                inBytes(small.channels == 1 ? value(0, at) : brightnessOf(value(0, at), value(1, at), value(2, at)));
+                inBytes(scaled.channels == 1 ? value(0, at) : lumaOf(value(0, at), value(1, at), value(2, at)));
             continue;
         }
         for (std::size_t channel = 0; channel < 3; ++channel) {

@@ -13,47 +13,48 @@
 #include <string_view>
 #include <vector>
 
-/// From a decoded picture to a sample. Importing, showing and predicting go through here.
+/// Converts a decoded image to a sample. Import, preview and prediction all use this code.
 namespace gossip::datasets {
 
-inline constexpr int kLargestSampleSide = 1024;  ///< [pixels]
+inline constexpr int kMaxSampleSide = 1024;  ///< In pixels.
 
-/// How pictures become samples: what Dataset::preprocessing says as JSON.
-struct Preprocessing {
+/// Settings that turn an image into a sample. Dataset::preprocessing stores them as JSON.
+struct ImagePreprocessing {
     ImageShape shape;
     ImportFit fit = ImportFit::pad;
-    int black = 0;       ///< of files with 16 bits a channel: what becomes 0 …
-    int white = 0xFFFF;  ///< … and 255
+    int black = 0;       ///< The 16-bit value that is mapped to 0.
+    int white = 0xFFFF;  ///< The 16-bit value that is mapped to 255.
 };
 
-std::string toJson(const Preprocessing& preprocessing);
-/// \param json  not trusted
-Result<Preprocessing> parsePreprocessing(std::string_view json);
+std::string toJson(const ImagePreprocessing& preprocessing);
+/// Parses and validates untrusted JSON written by toJson().
+Result<ImagePreprocessing> parseImagePreprocessing(std::string_view json);
 
-/// A picture at the size of a sample, with as many bits a channel as its file has.
-struct SmallPicture {
-    bool isDeep = false;                ///< values up to 65535, not 255
-    int channels = 1;                   ///< 1: no pixel of the file has a colour
+/// An image scaled to the sample size that still has the bit depth of its file.
+struct ScaledImage {
+    bool is16Bit = false;               ///< True if values range up to 65535 instead of 255.
+    int channels = 1;                   ///< 1 if all pixels of the file are gray, otherwise 3.
     std::vector<std::uint16_t> values;  ///< channels × height × width, planar
 };
 
-/// What one pass over a picture's pixels finds out.
-struct LookedAt {
-    PictureFacts facts;
-    SmallPicture small;
-    std::uint16_t darkest = 0xFFFF;  ///< value of any channel; of deep pictures only
-    std::uint16_t brightest = 0;
+/// The result of one pass over an image's pixels.
+struct ProcessedImage {
+    ImageMetadata metadata;
+    ScaledImage scaled;
+    std::uint16_t minValue = 0xFFFF;  ///< Minimum over all channels; set for 16-bit images only, like maxValue.
+    std::uint16_t maxValue = 0;
 };
 
-/// \param picture  decoded
-/// \param size     that of the samples
-LookedAt lookAt(const Picture& picture, PictureSize size, ImportFit fit);
+/// Scales an image and computes its metadata in one pass.
+/// \param image  An image that has already been decoded.
+/// \param size  The sample size.
+ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit);
 
-/// Decodes a file and looks at it. All threads of the program together take no more memory for that than one picture
-/// may: this waits for its share.
-Result<LookedAt> lookAt(std::span<const std::uint8_t> file, PictureSize size, ImportFit fit);
+/// Decodes and processes a file. All threads share a budget of ImageDecoder::kMaxMemory, so this may block until enough
+/// memory is free.
+Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit);
 
-/// Writes the sample, C × H × W. A colour that `how` does not want becomes its brightness.
-void writeSample(const SmallPicture& small, const Preprocessing& how, std::span<std::uint8_t> sample);
+/// Writes the 8-bit sample, C × H × W. A color image is converted to luma if \p preprocessing has one channel.
+void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocessing, std::span<std::uint8_t> sample);
 
 }  // namespace gossip::datasets

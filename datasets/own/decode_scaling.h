@@ -8,46 +8,46 @@
 
 namespace gossip::datasets {
 
-/// Part of a row or column of pixels, from edge to edge: {0, n} is all n of them.
-struct Stretch {
+/// A range within a row or column, measured between pixel edges: {0, n} covers all n pixels.
+struct PixelRange {
     double from = 0.0;
     double to = 0.0;
 };
 
-/// One direction of scaling.
-struct Scaling {
-    Stretch part;    ///< of the pixels there are, what is seen
-    int pixels = 0;  ///< there are
-    int wanted = 0;  ///< pixels that the part becomes
+/// Scaling parameters for one axis.
+struct AxisScaling {
+    PixelRange sourceRange;  ///< The part of the source that is used.
+    int sourceSize = 0;      ///< In pixels.
+    int targetSize = 0;      ///< Number of pixels that sourceRange is scaled to.
 };
 
-/// Makes a picture smaller or larger while it is read row by row: smaller by the mean over the area that each new pixel
-/// covers, larger by linear interpolation, each direction by itself. A picture of the right size stays bit for bit.
-class Scaler {
+/// Resizes an image that is streamed row by row. Each axis is scaled independently, down by area averaging and up by
+/// linear interpolation. An image that already has the target size is unchanged.
+class ImageScaler {
 public:
-    Scaler(const Scaling& rows, const Scaling& columns, int planes);
+    ImageScaler(const AxisScaling& rows, const AxisScaling& columns, int planes);
 
-    /// \param row     0, 1, 2 … in this order, all of them
-    /// \param planes  as many rows of pixels as there are planes, one behind the other
-    void add(int row, std::span<const std::uint16_t> planes);
+    /// Adds a source row. All rows must be added, in ascending order.
+    /// \param planes  The row's pixels for each plane, concatenated.
+    void addRow(int row, std::span<const std::uint16_t> planes);
 
-    /// planes × rows wanted × columns wanted, after the last row.
+    /// Returns the result, planes × target rows × target columns. Valid after the last row has been added.
     [[nodiscard]] std::span<const double> values() const { return m_values; }
 
 private:
-    /// The pixels that make a new one.
-    struct Source {
+    /// The source pixels that contribute to one output pixel.
+    struct Taps {
         int first = 0;
-        std::vector<double> weights;  ///< of this pixel and those behind it; their sum is 1
+        std::vector<double> weights;  ///< Weights of the pixels from `first` on; they sum to 1.
     };
-    static std::vector<Source> sources(const Scaling& scaling);
+    static std::vector<Taps> computeTaps(const AxisScaling& scaling);
 
-    std::vector<Source> m_rows;
-    std::vector<Source> m_columns;
+    std::vector<Taps> m_rows;
+    std::vector<Taps> m_columns;
     std::size_t m_planes;
     std::size_t m_width;
-    std::size_t m_firstRow = 0;  ///< of the new ones: those before it are finished
-    std::vector<double> m_line;  ///< the row in hand, in its new width
+    std::size_t m_firstRow = 0;  ///< The first output row that is not finished yet.
+    std::vector<double> m_line;  ///< The current source row, scaled to the target width.
     std::vector<double> m_values;
 };
 

@@ -3,18 +3,18 @@
 
 #include "datasets/own/decode_parts.h"
 
-/// Stands in for decode_with_qt.cpp where there is no Qt.
+/// Replaces image_decoder_qt.cpp in builds without Qt.
 namespace gossip::datasets {
 
-Result<std::string> pictureReader()
+Result<std::string> imageDecoderVersion()
 {
     return error(GOSSIP_TEXT("This program was built without Qt, which reads pictures: install qt6-base-dev and build "
                              "it again"));
 }
 
-Result<std::unique_ptr<Picture>> openByQt(PictureKind /*kind*/, std::span<const std::uint8_t> /*file*/)
+Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat /*kind*/, std::span<const std::uint8_t> /*file*/)
 {
-    return pictureReader().error();
+    return imageDecoderVersion().error();
 }
 
 }  // namespace gossip::datasets

@@ -25,36 +25,36 @@ bool isAscii(char c)
     return static_cast<signed char>(c) >= 0;
 }
 
-std::string withoutUnknown(std::string name)
+std::string replaceNonAscii(std::string name)
 {
     std::replace_if(
         name.begin(), name.end(), [](char c) { return !isAscii(c); }, '?');
     return name;
 }
 
-/// In small letters, without the dot; empty: none.
-std::string endingOf(std::string_view name)
+/// Returns the extension in lower case without the dot, or an empty string if there is none.
+std::string lowercaseExtension(std::string_view name)
 {
     const std::size_t dot = name.rfind('.');
-    return dot == std::string_view::npos || dot == 0 ? "" : lowered(name.substr(dot + 1));
+    return dot == std::string_view::npos || dot == 0 ? "" : toLowerAscii(name.substr(dot + 1));
 }
 
-/// Lower case and without what people put between words.
-std::string plainWord(std::string_view name)
+/// Converts a name to lower case and removes word separators.
+std::string normalizeKeyword(std::string_view name)
 {
-    std::string word = lowered(name);
+    std::string word = toLowerAscii(name);
     std::erase_if(word, [](char c) { return c == ' ' || c == '-' || c == '_' || c == '.'; });
     return word;
 }
 
 }  // namespace
 
-void makeReadable(std::vector<std::string>& names, const std::string& source)
+void normalizeNames(std::vector<std::string>& names, const std::string& source)
 {
-    std::string unknown;  // one name a line
+    std::string unknown;  // The names that are not valid UTF-8, one per line.
     std::vector<std::size_t> which;
     for (std::size_t i = 0; i < names.size(); ++i) {
-        if (validUtf8(names[i]) < names[i].size()) {
+        if (validUtf8Length(names[i]) < names[i].size()) {
             std::replace(names[i].begin(), names[i].end(), '\n', '?');
             unknown += names[i] + '\n';
             which.push_back(i);
@@ -67,41 +67,41 @@ void makeReadable(std::vector<std::string>& names, const std::string& source)
         const bool whole = std::size_t(std::count(rest.begin(), rest.end(), '\n')) == which.size();
         for (const std::size_t i : which) {
             const std::size_t end = rest.find('\n');
-            names[i] = whole ? std::string(rest.substr(0, end)) : withoutUnknown(names[i]);
+            names[i] = whole ? std::string(rest.substr(0, end)) : replaceNonAscii(names[i]);
             rest.remove_prefix(whole ? end + 1 : 0);
         }
     }
     for (std::string& name : names) {
-        name = shortened(composed(name), std::numeric_limits<std::size_t>::max());
+        name = truncateForDisplay(normalizeNfc(name), std::numeric_limits<std::size_t>::max());
     }
 }
 
-bool isLeftLying(std::string_view name)
+bool isJunkFileName(std::string_view name)
 {
     static constexpr auto kNames = std::to_array<std::string_view>(
         {"thumbs.db", "ehthumbs.db", "desktop.ini", "__macosx", "$recycle.bin", "system volume information"});
-    return name.empty() || name.front() == '.' || isOneOf(lowered(name), kNames);
+    return name.empty() || name.front() == '.' || isOneOf(toLowerAscii(name), kNames);
 }
 
-bool looksLikePicture(std::string_view name)
+bool looksLikeImage(std::string_view name)
 {
-    // Also what telephones and cameras write and this program does not read: leaving it out quietly would mislead.
+    // Includes unsupported phone and camera formats, because skipping those files silently would mislead the user.
     static constexpr auto kEndings = std::to_array<std::string_view>(
         {"jpg", "jpeg", "jpe",  "jfif", "pjp", "pjpeg", "png", "bmp", "dib", "pgm", "ppm", "pbm", "pnm", "tif", "tiff",
          "gif", "webp", "heic", "heif", "hif", "avif",  "jp2", "j2k", "jxl", "dng", "cr2", "cr3", "nef", "arw", "tga"});
-    // "0012" is a picture of a program that gives no endings, "README" is none.
+    // Some programs write images without an extension: "0012" counts as an image, "README" does not.
     const bool number = std::all_of(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
-    return number || isOneOf(endingOf(name), kEndings);
+    return number || isOneOf(lowercaseExtension(name), kEndings);
 }
 
 bool looksLikeTable(std::string_view name)
 {
     static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "tab"});
-    const std::string ending = endingOf(name);
-    return isOneOf(ending == "gz" ? endingOf(name.substr(0, name.size() - 3)) : ending, kEndings);
+    const std::string ending = lowercaseExtension(name);
+    return isOneOf(ending == "gz" ? lowercaseExtension(name.substr(0, name.size() - 3)) : ending, kEndings);
 }
 
-std::optional<Part> partNamed(std::string_view name)
+std::optional<Split> splitFromName(std::string_view name)
 {
     static constexpr auto kTraining =
         std::to_array<std::string_view>({"train", "training", "trainset", "trainingset", "学習", "訓練"});
@@ -109,19 +109,19 @@ std::optional<Part> partNamed(std::string_view name)
         std::to_array<std::string_view>({"test", "testing", "testset", "評価", "テスト", "試験"});
     static constexpr auto kValidation =
         std::to_array<std::string_view>({"val", "valid", "validation", "validationset", "dev", "検証"});
-    std::string word = plainWord(name);
+    std::string word = normalizeKeyword(name);
     for (const std::string_view tail : {"用データ", "データ", "用"}) {
         if (word.size() > tail.size() && word.ends_with(tail)) {
             word.resize(word.size() - tail.size());
         }
     }
     if (isOneOf(word, kTraining)) {
-        return Part::training;
+        return Split::training;
     }
     if (isOneOf(word, kTest)) {
-        return Part::test;
+        return Split::test;
     }
-    return isOneOf(word, kValidation) ? std::optional(Part::validation) : std::nullopt;
+    return isOneOf(word, kValidation) ? std::optional(Split::validation) : std::nullopt;
 }
 
 bool looksLikeNumber(std::string_view name)
@@ -133,7 +133,7 @@ bool looksLikeNumber(std::string_view name)
     return plain && digits >= 4;
 }
 
-std::vector<std::string_view> partsOf(std::string_view path)
+std::vector<std::string_view> pathComponents(std::string_view path)
 {
     std::vector<std::string_view> parts;
     while (!path.empty()) {
@@ -144,7 +144,7 @@ std::vector<std::string_view> partsOf(std::string_view path)
     return parts;
 }
 
-std::string pathOf(const std::vector<std::string_view>& parts)
+std::string joinPathComponents(const std::vector<std::string_view>& parts)
 {
     std::string path;
     for (const std::string_view part : parts) {

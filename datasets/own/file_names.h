@@ -8,34 +8,35 @@
 #include <string_view>
 #include <vector>
 
-/// What the names of files, folders and columns tell about own data.
+/// Heuristics that interpret the file, folder and column names of a user dataset.
 namespace gossip::datasets {
 
-/// Names of unknown encoding as they are shown and compared: UTF-8, composed (NFC), without control characters. They
-/// come from one system, so all together say which encoding it was.
-void makeReadable(std::vector<std::string>& names, const std::string& source);
+/// Converts names of unknown encoding to the form in which they are displayed and compared: UTF-8, NFC, without control
+/// characters. The names come from one system, so the encoding is detected from all of them together.
+void normalizeNames(std::vector<std::string>& names, const std::string& source);
 
-/// What operating systems and people leave lying about: hidden files, Thumbs.db, __MACOSX, …
-/// \param name  of one file or folder, without those above it
-bool isLeftLying(std::string_view name);
+/// Returns true for hidden files and operating system clutter such as Thumbs.db and __MACOSX.
+/// \param name  A single file or folder name without its parent folders.
+bool isJunkFileName(std::string_view name);
 
-/// Whether a name promises a picture: by its ending, of formats that are not read, too; or it is just a number.
-bool looksLikePicture(std::string_view name);
+/// Returns true if the name has an image extension, including those of unsupported formats, or consists of digits only.
+bool looksLikeImage(std::string_view name);
 
-/// Whether a name promises a table or list: .csv, .tsv, also packed (.csv.gz).
+/// Returns true if the name has a table extension (.csv, .tsv, .tab), optionally followed by .gz.
 bool looksLikeTable(std::string_view name);
 
-/// The part that a folder or a cell names: "train", "Test", 学習, 検証, …
-std::optional<Part> partNamed(std::string_view name);
+/// Returns the split that a folder name or cell denotes ("train", "Test", 学習, 検証, …), or nullopt if it denotes
+/// none.
+std::optional<Split> splitFromName(std::string_view name);
 
-/// Whether a folder is called after a day or a lot rather than after a class: nothing but digits and signs, four
-/// digits or more.
+/// Returns true if a folder name looks like a date or lot number rather than a class: it has only digits and
+/// punctuation, with at least four digits.
 bool looksLikeNumber(std::string_view name);
 
-/// A path's parts; that of the file is the last one.
-std::vector<std::string_view> partsOf(std::string_view path);
+/// Splits a path at each slash. The last component is the file name.
+std::vector<std::string_view> pathComponents(std::string_view path);
 
-/// The other way round.
-std::string pathOf(const std::vector<std::string_view>& parts);
+/// Joins path components with slashes; the inverse of pathComponents().
+std::string joinPathComponents(const std::vector<std::string_view>& parts);
 
 }  // namespace gossip::datasets

@@ -15,20 +15,20 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::array<const Container*, 3> kContainers{&kFolder, &kZip, &kTar};
+constexpr std::array<const ContainerFormat*, 3> kContainerFormats{&kFolderFormat, &kZipFormat, &kTarFormat};
 
-/// The path without "." and empty parts; nothing when it leads out of the source or to what is left lying about.
-std::optional<std::string> tidied(std::string name, bool otherSeparators)
+/// Removes "." and empty components. Returns nullopt if the path leads out of the source or refers to a junk file.
+std::optional<std::string> sanitizeEntryPath(std::string name, bool allowBackslashes)
 {
-    if (otherSeparators) {
+    if (allowBackslashes) {
         std::replace(name.begin(), name.end(), '\\', '/');
     }
     std::string tidy;
-    for (const std::string_view part : partsOf(name)) {
+    for (const std::string_view part : pathComponents(name)) {
         if (part.empty() || part == ".") {
             continue;
         }
-        if (isLeftLying(part)) {  // ".." too
+        if (isJunkFileName(part)) {  // Also matches "..".
             return std::nullopt;
         }
         tidy.append(tidy.empty() ? "" : "/").append(part);
@@ -38,25 +38,25 @@ std::optional<std::string> tidied(std::string name, bool otherSeparators)
 
 }  // namespace
 
-Error tooLargeFile()
+Error fileTooLargeError()
 {
-    return error(GOSSIP_TEXT("it is larger than %1 bytes"), {std::to_string(kLargestFile)});
+    return error(GOSSIP_TEXT("it is larger than %1 bytes"), {std::to_string(kMaxSourceFileBytes)});
 }
 
-Result<void> ListingBuilder::add(Found found)
+Result<void> ListingBuilder::add(RawEntry found)
 {
-    if (m_found.size() >= kMostEntries) {
+    if (m_entries.size() >= kMaxEntries) {
         return error(GOSSIP_TEXT("There are more than %1 files; choose the folder that holds the pictures only"),
-                     {std::to_string(kMostEntries)});
+                     {std::to_string(kMaxEntries)});
     }
-    m_found.push_back(std::move(found));
+    m_entries.push_back(std::move(found));
     return {};
 }
 
-Result<void> ListingBuilder::addFile(const std::string& place, std::uint64_t bytes, std::int64_t changedNs,
+Result<void> ListingBuilder::addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs,
                                      std::size_t entry)
 {
-    return add({place, false, {{}, bytes, changedNs, entry}});
+    return add({place, false, {{}, bytes, modifiedNs, entry}});
 }
 
 Result<void> ListingBuilder::addFolder(const std::string& place)
@@ -64,39 +64,39 @@ Result<void> ListingBuilder::addFolder(const std::string& place)
     return add({place, true, {}});
 }
 
-Listing ListingBuilder::finish(const std::string& source, bool otherSeparators)
+FileListing ListingBuilder::finish(const std::string& source, bool allowBackslashes)
 {
     std::vector<std::string> names;
-    names.reserve(m_found.size());
-    for (Found& found : m_found) {
-        names.push_back(std::move(found.place));
+    names.reserve(m_entries.size());
+    for (RawEntry& found : m_entries) {
+        names.push_back(std::move(found.path));
     }
-    makeReadable(names, source);
-    Listing listing;
-    listing.closed = std::move(m_closed);
+    normalizeNames(names, source);
+    FileListing listing;
+    listing.folderErrors = std::move(m_folderErrors);
     std::set<std::string> folders;
     for (std::size_t i = 0; i < names.size(); ++i) {
-        std::optional<std::string> name = tidied(std::move(names[i]), otherSeparators);
+        std::optional<std::string> name = sanitizeEntryPath(std::move(names[i]), allowBackslashes);
         const std::string file = name ? name->substr(name->rfind('/') + 1) : "";
-        if (name && m_found[i].folder) {
+        if (name && m_entries[i].folder) {
             folders.insert(std::move(*name));
-        } else if (name && (looksLikePicture(file) || looksLikeTable(file))) {
-            listing.files.push_back(std::move(m_found[i].file));
+        } else if (name && (looksLikeImage(file) || looksLikeTable(file))) {
+            listing.files.push_back(std::move(m_entries[i].file));
             listing.files.back().name = std::move(*name);
-        } else if (!m_found[i].folder) {
-            ++m_passedOver;
+        } else if (!m_entries[i].folder) {
+            ++m_skippedCount;
         }
     }
-    listing.passedOver = m_passedOver;
+    listing.skippedCount = m_skippedCount;
     listing.folders.assign(folders.begin(), folders.end());
-    // Names that differ only in how they are composed are equal here: then the container's order decides.
+    // Names that differ only in Unicode normalization are equal here; the container's order breaks the tie.
     std::stable_sort(listing.files.begin(), listing.files.end(),
                      [](const TreeFile& a, const TreeFile& b) { return a.name < b.name; });
-    m_found.clear();
+    m_entries.clear();
     return listing;
 }
 
-Result<std::unique_ptr<FileTree>> openTree(const std::string& path, const LoadProgress& progress)
+Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const LoadProgress& progress)
 {
     std::array<char, 512> head{};
     std::size_t known = 0;
@@ -110,8 +110,8 @@ Result<std::unique_ptr<FileTree>> openTree(const std::string& path, const LoadPr
         known = std::size_t(file.gcount());
     }
     const std::span bytes(reinterpret_cast<const std::uint8_t*>(head.data()), known);
-    for (const Container* container : kContainers) {
-        if (container->recognise(path, bytes)) {
+    for (const ContainerFormat* container : kContainerFormats) {
+        if (container->recognize(path, bytes)) {
             return container->open(path, progress);
         }
     }
@@ -121,7 +121,7 @@ Result<std::unique_ptr<FileTree>> openTree(const std::string& path, const LoadPr
         {path});
 }
 
-Result<std::vector<std::uint8_t>> contentOf(const FileTree& tree, std::size_t number)
+Result<std::vector<std::uint8_t>> readTreeFile(const FileTree& tree, std::size_t number)
 {
     Result<std::vector<std::uint8_t>> content = std::vector<std::uint8_t>();
     const Result<void> visited = tree.visit(std::span(&number, 1), [&](std::size_t, auto bytes) {

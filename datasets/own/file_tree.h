@@ -10,91 +10,94 @@
 #include <string>
 #include <vector>
 
-/// Own data as people have them, a folder or an archive of one, listed before anything is read.
+/// Lists the files of a user dataset, a folder or an archive, before any content is read.
 namespace gossip::datasets {
 
-/// A file that may be a picture or a list of pictures.
+/// A file that may be an image or a list of images.
 struct TreeFile {
-    std::string name;  ///< relative: UTF-8, composed (NFC), with /
+    std::string name;  ///< Relative path: UTF-8, NFC, with forward slashes.
     std::uint64_t bytes = 0;
-    std::int64_t changedNs = 0;  ///< since 1970
-    std::size_t entry = 0;       ///< its number in the folder's or archive's own order
+    std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
+    std::size_t entry = 0;        ///< Index in the folder's or archive's own order.
 };
 
-/// What there is, and nothing of its content.
-struct Listing {
-    std::vector<TreeFile> files;       ///< by name
-    std::vector<std::string> folders;  ///< all below the source, by name; each once
-    std::size_t passedOver = 0;        ///< files of other kinds, and what systems leave lying about
-    std::vector<Message> closed;       ///< folders that could not be looked into, and why
+/// The files and folders of a source, without their content.
+struct FileListing {
+    std::vector<TreeFile> files;              ///< Sorted by name.
+    std::vector<std::string> folders;         ///< All folders below the source, sorted and unique.
+    std::size_t skippedCount = 0;             ///< Number of files of other types and of junk files.
+    std::vector<LocalizedText> folderErrors;  ///< One message for each folder that could not be read.
 };
 
+/// Uniform read access to the files of a folder or an archive.
 class FileTree {
 public:
     virtual ~FileTree() = default;
-    [[nodiscard]] const Listing& listing() const { return m_listing; }
-    /// As PictureFiles::visit; numbers are those of listing().files.
-    virtual Result<void> visit(std::span<const std::size_t> wanted, const PictureFiles::Visitor& visitor) const = 0;
+    [[nodiscard]] const FileListing& listing() const { return m_listing; }
+    /// Reads files like ImageFiles::visit(). \p wanted holds indices into listing().files.
+    virtual Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const = 0;
 
 protected:
-    explicit FileTree(Listing listing) : m_listing(std::move(listing)) {}
-    Listing m_listing;
+    explicit FileTree(FileListing listing) : m_listing(std::move(listing)) {}
+    FileListing m_listing;
 };
 
-/// Bounds of what is taken for own data; beyond them it is refused in a sentence.
-inline constexpr std::size_t kMostEntries = 1'000'000;                  ///< files and folders
-inline constexpr std::uint64_t kLargestFile = std::uint64_t{1} << 30U;  ///< [bytes] of one picture or list
-inline constexpr std::uint64_t kLargestTree = std::uint64_t{1} << 40U;  ///< [bytes] that an archive unpacks to
+/// Limits for user datasets. Input that exceeds them is rejected with an error message.
+inline constexpr std::size_t kMaxEntries = 1'000'000;                              ///< Number of files and folders.
+inline constexpr std::uint64_t kMaxSourceFileBytes = std::uint64_t{1} << 30U;      ///< Size of one image or list.
+inline constexpr std::uint64_t kMaxArchiveContentBytes = std::uint64_t{1} << 40U;  ///< Uncompressed size of an archive.
 
-/// Lists a folder, a zip, or a tar or tar.gz archive. Trusts nothing: names are decoded before they are looked at, what
-/// leads out of the source is passed over, links are followed to files and to folders that do not contain them.
-/// \param progress  asked now and then whether to go on; how far it is cannot be known
-Result<std::unique_ptr<FileTree>> openTree(const std::string& path, const LoadProgress& progress);
+/// Lists a folder or a zip, tar or tar.gz archive. Input is untrusted: names are decoded before they are inspected,
+/// paths that lead out of the source are skipped, and a folder's symbolic links are followed unless they form a cycle.
+/// \param progress  Polled for cancellation only; the fraction is unknown.
+Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const LoadProgress& progress);
 
-/// Of one file. \param number  in the tree's listing
-Result<std::vector<std::uint8_t>> contentOf(const FileTree& tree, std::size_t number);
+/// Reads the content of one file.
+/// \param number  Index into the tree's listing.
+Result<std::vector<std::uint8_t>> readTreeFile(const FileTree& tree, std::size_t number);
 
-/// One sort of container: whether a file or folder is one, by its first bytes (none of a folder) and its name; and
-/// opening it.
-struct Container {
-    bool (*recognise)(const std::string& path, std::span<const std::uint8_t> head);
+/// A container format: one function recognizes it from the path and the first bytes (empty for a folder), the other
+/// opens it.
+struct ContainerFormat {
+    bool (*recognize)(const std::string& path, std::span<const std::uint8_t> head);
     Result<std::unique_ptr<FileTree>> (*open)(const std::string& path, const LoadProgress& progress);
 };
-extern const Container kFolder;
-extern const Container kZip;
-extern const Container kTar;
+extern const ContainerFormat kFolderFormat;
+extern const ContainerFormat kZipFormat;
+extern const ContainerFormat kTarFormat;
 
-/// Puts a listing together from what a container holds, in its own order.
+/// Builds a FileListing from a container's entries, which are added in the container's own order.
 class ListingBuilder {
 public:
-    /// \param place  path in the container, as it stands there, in whatever encoding
-    /// \param entry  as TreeFile::entry
-    /// Fails beyond kMostEntries.
-    Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t changedNs, std::size_t entry);
+    /// Adds a file. Fails if there are more than kMaxEntries entries.
+    /// \param place  Raw path in the container, in any encoding.
+    /// \param entry  See TreeFile::entry.
+    Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry);
     Result<void> addFolder(const std::string& place);
-    void passOver() { ++m_passedOver; }
-    void addClosed(Message why) { m_closed.push_back(std::move(why)); }
-    /// \param source           what sentences call it
-    /// \param otherSeparators  names may have \ where / belongs
-    Listing finish(const std::string& source, bool otherSeparators = false);
+    void countSkipped() { ++m_skippedCount; }
+    void addFolderError(LocalizedText why) { m_folderErrors.push_back(std::move(why)); }
+    /// Normalizes and sorts the names and returns the listing.
+    /// \param source  Name of the source in error messages.
+    /// \param allowBackslashes  Whether backslashes in names are path separators.
+    FileListing finish(const std::string& source, bool allowBackslashes = false);
 
 private:
-    struct Found {
-        std::string place;
+    struct RawEntry {
+        std::string path;
         bool folder = false;
         TreeFile file;
     };
-    Result<void> add(Found found);
+    Result<void> add(RawEntry found);
 
-    std::vector<Found> m_found;
-    std::size_t m_passedOver = 0;
-    std::vector<Message> m_closed;
+    std::vector<RawEntry> m_entries;
+    std::size_t m_skippedCount = 0;
+    std::vector<LocalizedText> m_folderErrors;
 };
 
-/// A file's content; or why there is none, without its name.
-Result<std::vector<std::uint8_t>> readWhole(const std::string& path);
+/// Reads a whole file. The error message does not include the file name.
+Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path);
 
-/// The sentence for a file beyond kLargestFile, without its name.
-Error tooLargeFile();
+/// Returns the error for a file larger than kMaxSourceFileBytes. The message does not include the file name.
+Error fileTooLargeError();
 
 }  // namespace gossip::datasets

@@ -16,24 +16,24 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kTarAskEvery = 256;  ///< files between two looks at whether to go on
+constexpr std::size_t kTarCancelCheckInterval = 256;  ///< Number of files between checks for cancellation.
 
-constexpr std::int64_t kSecond = 1'000'000'000;  ///< [ns]
+constexpr std::int64_t kTarSecondNs = 1'000'000'000;
 
-constexpr TarLimits kLimits{std::int64_t(kMostEntries), std::int64_t(kLargestTree)};
+constexpr TarLimits kUserTarLimits{std::int64_t(kMaxEntries), std::int64_t(kMaxArchiveContentBytes)};
 
-/// A tar archive has no list of its files: it is gone through once to make one, and again to read them.
+/// A tar archive has no index, so it is scanned once to list its files and again to read them.
 class TarTree : public FileTree {
 public:
-    TarTree(std::string path, Listing listing) : FileTree(std::move(listing)), m_path(std::move(path)) {}
+    TarTree(std::string path, FileListing listing) : FileTree(std::move(listing)), m_path(std::move(path)) {}
 
-    Result<void> visit(std::span<const std::size_t> wanted, const PictureFiles::Visitor& visitor) const override
+    Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
     {
-        std::map<std::size_t, std::size_t> numbers;  // by the archive's order
+        std::map<std::size_t, std::size_t> numbers;  // Maps the position in the archive to the index in the listing.
         for (const std::size_t number : wanted) {
             numbers.emplace(m_listing.files[number].entry, number);
         }
-        const auto archive = TarReader::open(m_path, kLimits);
+        const auto archive = TarReader::open(m_path, kUserTarLimits);
         if (!archive) {
             return archive.error();
         }
@@ -55,11 +55,11 @@ public:
 private:
     static Result<std::vector<std::uint8_t>> content(TarReader& archive, std::uint64_t size)
     {
-        if (size > kLargestFile) {
-            return tooLargeFile();
+        if (size > kMaxSourceFileBytes) {
+            return fileTooLargeError();
         }
         std::vector<std::uint8_t> bytes;
-        // Grows with what is there: a size in the archive is only a claim.
+        // Grow the buffer as data arrives, because the size in the header is untrusted.
         constexpr std::size_t kStep = std::size_t{1} << 22U;
         while (bytes.size() < size) {
             const std::size_t before = bytes.size();
@@ -89,16 +89,16 @@ bool isTar(const std::string& path, std::span<const std::uint8_t> head)
 
 Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadProgress& progress)
 {
-    const auto archive = TarReader::open(path, kLimits);
+    const auto archive = TarReader::open(path, kUserTarLimits);
     if (!archive) {
         return archive.error();
     }
     std::error_code unknown;
     const auto written = std::filesystem::last_write_time(path, unknown).time_since_epoch();
-    const std::int64_t version = std::chrono::duration_cast<std::chrono::nanoseconds>(written).count() % kSecond;
+    const std::int64_t version = std::chrono::duration_cast<std::chrono::nanoseconds>(written).count() % kTarSecondNs;
     ListingBuilder builder;
     for (std::size_t entry = 0;; ++entry) {
-        if (entry % kTarAskEvery == 0 && progress && !progress(0.0)) {
+        if (entry % kTarCancelCheckInterval == 0 && progress && !progress(0.0)) {
             return loadCancelled();
         }
         const Result<std::optional<TarEntry>> next = (*archive)->nextEntry();
@@ -109,8 +109,8 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
             break;
         }
         const TarEntry& found = **next;
-        // The content may have changed and nothing else: the archive's own time tells.
-        const std::int64_t changed = found.changedNs / kSecond * kSecond + std::abs(version);
+        // Mix in the archive's own timestamp, because the content may have changed while the entry's metadata did not.
+        const std::int64_t changed = found.modifiedNs / kTarSecondNs * kTarSecondNs + std::abs(version);
         const Result<void> added =
             found.folder ? builder.addFolder(found.path) : builder.addFile(found.path, found.size, changed, entry);
         if (!added) {
@@ -122,6 +122,6 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
 
 }  // namespace
 
-const Container kTar{isTar, openTar};
+const ContainerFormat kTarFormat{isTar, openTar};
 
 }  // namespace gossip::datasets

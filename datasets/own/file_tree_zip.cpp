@@ -13,13 +13,13 @@ namespace {
 
 class ZipTree : public FileTree {
 public:
-    ZipTree(std::string path, std::vector<ZipEntry> entries, Listing listing)
+    ZipTree(std::string path, std::vector<ZipEntry> entries, FileListing listing)
         : FileTree(std::move(listing)),
           m_path(std::move(path)),
           m_entries(std::move(entries))
     {}
 
-    Result<void> visit(std::span<const std::size_t> wanted, const PictureFiles::Visitor& visitor) const override
+    Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
     {
         std::ifstream archive(m_path, std::ios::binary);
         if (!archive) {
@@ -27,8 +27,8 @@ public:
         }
         for (const std::size_t number : wanted) {
             const ZipEntry& entry = m_entries[m_listing.files[number].entry];
-            Result<std::vector<std::uint8_t>> content = tooLargeFile();
-            if (entry.size <= kLargestFile) {
+            Result<std::vector<std::uint8_t>> content = fileTooLargeError();
+            if (entry.size <= kMaxSourceFileBytes) {
                 content = readZipContent(archive, entry);
             }
             if (!visitor(number, std::move(content))) {
@@ -51,7 +51,7 @@ bool isZip(const std::string& path, std::span<const std::uint8_t> head)
 
 Result<std::unique_ptr<FileTree>> openZip(const std::string& path, const LoadProgress&)
 {
-    Result<std::vector<ZipEntry>> entries = readZipList(path, kMostEntries);
+    Result<std::vector<ZipEntry>> entries = readZipDirectory(path, kMaxEntries);
     if (!entries) {
         return entries.error();
     }
@@ -59,22 +59,22 @@ Result<std::unique_ptr<FileTree>> openZip(const std::string& path, const LoadPro
     for (std::size_t i = 0; i < entries->size(); ++i) {
         ZipEntry& entry = (*entries)[i];
         if (entry.link) {
-            builder.passOver();
+            builder.countSkipped();
             continue;
         }
         const Result<void> added =
-            entry.folder ? builder.addFolder(entry.name) : builder.addFile(entry.name, entry.size, entry.changedNs, i);
+            entry.folder ? builder.addFolder(entry.name) : builder.addFile(entry.name, entry.size, entry.modifiedNs, i);
         if (!added) {
             return added.error();
         }
-        entry.name = {};  // the listing has it
+        entry.name = {};  // The listing keeps the name.
     }
     return std::unique_ptr<FileTree>(
-        std::make_unique<ZipTree>(path, std::move(*entries), builder.finish(path, /*otherSeparators=*/true)));
+        std::make_unique<ZipTree>(path, std::move(*entries), builder.finish(path, /*allowBackslashes=*/true)));
 }
 
 }  // namespace
 
-const Container kZip{isZip, openZip};
+const ContainerFormat kZipFormat{isZip, openZip};
 
 }  // namespace gossip::datasets

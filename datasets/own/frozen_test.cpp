@@ -25,8 +25,8 @@ namespace fs = std::filesystem;
 
 using SortedJson = nlohmann::json;
 
-/// What was tested with these names: another split has another test set.
-SortedJson subjectOf(const DatasetSpec& spec)
+/// Returns the key of a test set: the source path and the split settings.
+SortedJson testSetKey(const DatasetSpec& spec)
 {
     std::error_code unknown;
     const fs::path place = fs::weakly_canonical(fs::absolute(spec.path, unknown), unknown);
@@ -37,39 +37,39 @@ SortedJson subjectOf(const DatasetSpec& spec)
          {int(split.kind), split.testShare, split.validationShare, split.seed, int(split.groupFrom), split.pattern}}};
 }
 
-std::string frozenText(const SortedJson& json)
+std::string canonicalJsonText(const SortedJson& json)
 {
-    return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);  // paths may be no UTF-8
+    return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);  // Paths may not be valid UTF-8.
 }
 
-std::string sumOf(const SortedJson& json)
+std::string jsonChecksum(const SortedJson& json)
 {
-    const std::string text = frozenText(json);
+    const std::string text = canonicalJsonText(json);
     const uLong sum = crc32_z(0, reinterpret_cast<const Bytef*>(text.data()), text.size());
     std::array<char, 16> digits{};
     std::snprintf(digits.data(), digits.size(), "%08lx", sum);
     return digits.data();
 }
 
-fs::path folder()
+fs::path frozenTestFolder()
 {
     return dataFolders().front() / "gossiplab" / "tested";
 }
 
-/// One test set by which a run has been judged.
-struct KeptTest {
+/// One recorded test set.
+struct FrozenTestSet {
     SortedJson subject;
     std::vector<std::string> names;
 };
 
-/// All whose file's name begins so.
-std::vector<KeptTest> keptSets(const std::string& beginning)
+/// Reads all test sets whose file name starts with \p prefix.
+std::vector<FrozenTestSet> readFrozenTestSets(const std::string& prefix)
 {
-    std::vector<KeptTest> sets;
+    std::vector<FrozenTestSet> sets;
     std::error_code none;
-    for (fs::directory_iterator entry(folder(), none), end; !none && entry != end; entry.increment(none)) {
+    for (fs::directory_iterator entry(frozenTestFolder(), none), end; !none && entry != end; entry.increment(none)) {
         const fs::path& path = entry->path();
-        if (path.extension() != ".json" || !path.filename().string().starts_with(beginning)) {
+        if (path.extension() != ".json" || !path.filename().string().starts_with(prefix)) {
             continue;
         }
         std::ifstream file(path, std::ios::binary);
@@ -78,7 +78,7 @@ std::vector<KeptTest> keptSets(const std::string& beginning)
         if (!json.is_object() || !json.contains("subject") || !json["subject"].is_object()) {
             continue;
         }
-        KeptTest kept{json["subject"], {}};
+        FrozenTestSet kept{json["subject"], {}};
         for (const SortedJson& name : json.value("names", SortedJson::array())) {
             if (name.is_string()) {
                 kept.names.push_back(name.get<std::string>());
@@ -89,12 +89,13 @@ std::vector<KeptTest> keptSets(const std::string& beginning)
     return sets;
 }
 
-/// Whether these are the same data in another place: a folder or file of this name is gone from its old one, and most
-/// of what was tested is here. Names like "ok/1.png" alone are those of many.
-bool isMoved(const KeptTest& kept, const SortedJson& subject, const std::unordered_set<std::string_view>& present)
+/// Returns true if the recorded source was moved here: it has the same file name, no longer exists at its old path, and
+/// most of its test samples are present. Sample names such as "ok/1.png" are too common to suffice alone.
+bool isMoved(const FrozenTestSet& kept, const SortedJson& subject, const std::unordered_set<std::string_view>& present)
 {
     const SortedJson source = kept.subject.value("source", SortedJson());
-    if (frozenText(kept.subject.value("split", SortedJson())) != frozenText(subject["split"]) || !source.is_string()) {
+    if (canonicalJsonText(kept.subject.value("split", SortedJson())) != canonicalJsonText(subject["split"]) ||
+        !source.is_string()) {
         return false;
     }
     const fs::path before(source.get<std::string>());
@@ -110,18 +111,18 @@ bool isMoved(const KeptTest& kept, const SortedJson& subject, const std::unorder
 
 }  // namespace
 
-std::unordered_set<std::string> rememberedTest(const DatasetSpec& spec,
-                                               const std::unordered_set<std::string_view>& present)
+std::unordered_set<std::string> loadFrozenTestSet(const DatasetSpec& spec,
+                                                  const std::unordered_set<std::string_view>& present)
 {
-    const SortedJson subject = subjectOf(spec);
+    const SortedJson subject = testSetKey(spec);
     std::unordered_set<std::string> names;
-    for (const KeptTest& kept : keptSets(sumOf(subject))) {
-        if (frozenText(kept.subject) == frozenText(subject)) {
+    for (const FrozenTestSet& kept : readFrozenTestSets(jsonChecksum(subject))) {
+        if (canonicalJsonText(kept.subject) == canonicalJsonText(subject)) {
             names.insert(kept.names.begin(), kept.names.end());
         }
     }
     if (names.empty() && !present.empty()) {
-        for (const KeptTest& kept : keptSets("")) {
+        for (const FrozenTestSet& kept : readFrozenTestSets("")) {
             if (isMoved(kept, subject, present)) {
                 names.insert(kept.names.begin(), kept.names.end());
             }
@@ -130,24 +131,24 @@ std::unordered_set<std::string> rememberedTest(const DatasetSpec& spec,
     return names;
 }
 
-Result<void> rememberTestSet(const DatasetSpec& spec, const Dataset& data)
+Result<void> freezeTestSet(const DatasetSpec& spec, const Dataset& data)
 {
     const std::vector<std::string>& tested = data.test.names;
     if (spec.path.empty()) {
         return {};
     }
-    const std::unordered_set<std::string> known = rememberedTest(spec);
+    const std::unordered_set<std::string> known = loadFrozenTestSet(spec);
     if (std::all_of(tested.begin(), tested.end(), [&known](const std::string& name) { return known.contains(name); })) {
         return {};
     }
-    // A file of its own for each set: two programs at once have nothing to overwrite.
-    const SortedJson subject = subjectOf(spec);
-    const fs::path file = folder() / (sumOf(subject) + '-' + sumOf(tested) + ".json");
-    std::error_code refused;  // writing says it better
+    // Each set has its own file, so concurrent processes cannot overwrite each other's sets.
+    const SortedJson subject = testSetKey(spec);
+    const fs::path file = frozenTestFolder() / (jsonChecksum(subject) + '-' + jsonChecksum(tested) + ".json");
+    std::error_code refused;  // The write below reports any failure.
     fs::create_directories(file.parent_path(), refused);
     const Result<void> written =
-        platform::writeFileAtomically(file.string(), frozenText({{"subject", subject}, {"names", tested}}));
-    return fs::exists(file, refused) ? Result<void>() : written;  // another program may have written the same
+        platform::writeFileAtomically(file.string(), canonicalJsonText({{"subject", subject}, {"names", tested}}));
+    return fs::exists(file, refused) ? Result<void>() : written;  // Another process may have written the same file.
 }
 
 }  // namespace gossip::datasets

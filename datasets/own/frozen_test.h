@@ -9,18 +9,20 @@
 #include <string_view>
 #include <unordered_set>
 
-/// Which own samples a run has been judged by. Whoever improves a network by its test results, adds pictures and lets
-/// them be divided anew would test with what it was chosen by, without noticing. So a later import of the same source
-/// with the same split keeps the members of such a test set. Kept in the user's data folder, one small file a test set.
+/// Records the samples of a user dataset on which runs have been evaluated.
+/// If a user tunes a model on test results, adds images and splits again, the test set would change unnoticed. A later
+/// import of the same source with the same split settings therefore keeps the recorded samples in the test set. Each
+/// test set is one small file in the user's data folder.
 namespace gossip::datasets {
 
-/// Names of the samples; none when no run has been judged by them, or the file is damaged.
-/// \param present  names of all samples that there are now: by these and its own name a source is known that was moved
-std::unordered_set<std::string> rememberedTest(const DatasetSpec& spec,
-                                               const std::unordered_set<std::string_view>& present = {});
+/// Returns the names of the frozen test samples. The set is empty if none were recorded or the file is damaged.
+/// \param present  Names of all current samples. Together with its file name, they identify a source that was moved.
+std::unordered_set<std::string> loadFrozenTestSet(const DatasetSpec& spec,
+                                                  const std::unordered_set<std::string_view>& present = {});
 
-/// Call when a run on these data begins, whose test result will be looked at. Does nothing for data without names
-/// of their own. Fails when the file cannot be written: the result is as good, but the next import may divide anew.
-Result<void> rememberTestSet(const DatasetSpec& spec, const Dataset& data);
+/// Records the test set. Call it when starting a run whose test results will be examined. Does nothing for datasets
+/// without sample names.
+/// Fails if the file cannot be written; the run remains valid, but the next import may split differently.
+Result<void> freezeTestSet(const DatasetSpec& spec, const Dataset& data);
 
 }  // namespace gossip::datasets

@@ -8,7 +8,7 @@
 
 namespace gossip::datasets {
 
-std::optional<std::vector<std::uint8_t>> gunzipped(std::span<const std::uint8_t> data, std::size_t most)
+std::optional<std::vector<std::uint8_t>> gunzip(std::span<const std::uint8_t> data, std::size_t maxBytes)
 {
     constexpr int kOnlyGzip = 16 + MAX_WBITS;
     z_stream stream{};
@@ -19,9 +19,9 @@ std::optional<std::vector<std::uint8_t>> gunzipped(std::span<const std::uint8_t>
     stream.avail_in = uInt(data.size());
     std::vector<std::uint8_t> content;
     int state = Z_OK;
-    while (state == Z_OK && content.size() <= most) {
+    while (state == Z_OK && content.size() <= maxBytes) {
         const std::size_t before = content.size();
-        content.resize(std::clamp<std::size_t>(2 * before, std::size_t{1} << 16U, most + 1));
+        content.resize(std::clamp<std::size_t>(2 * before, std::size_t{1} << 16U, maxBytes + 1));
         stream.next_out = content.data() + before;
         stream.avail_out = uInt(content.size() - before);
         state = inflate(&stream, Z_NO_FLUSH);
@@ -31,7 +31,7 @@ std::optional<std::vector<std::uint8_t>> gunzipped(std::span<const std::uint8_t>
         }
     }
     inflateEnd(&stream);
-    return state == Z_STREAM_END && content.size() <= most ? std::optional(std::move(content)) : std::nullopt;
+    return state == Z_STREAM_END && content.size() <= maxBytes ? std::optional(std::move(content)) : std::nullopt;
 }
 
 }  // namespace gossip::datasets

@@ -9,8 +9,8 @@
 
 namespace gossip::datasets {
 
-/// What gzip data hold, also of several members; nothing when they are damaged, cut off, or hold more than \p most
-/// bytes: a few kilobytes may claim to be gigabytes.
-std::optional<std::vector<std::uint8_t>> gunzipped(std::span<const std::uint8_t> data, std::size_t most);
+/// Decompresses gzip data, which may have several members. Returns nullopt if the data is damaged or truncated, or
+/// expands to more than \p maxBytes (a decompression bomb).
+std::optional<std::vector<std::uint8_t>> gunzip(std::span<const std::uint8_t> data, std::size_t maxBytes);
 
 }  // namespace gossip::datasets

@@ -5,10 +5,10 @@
 
 namespace gossip::datasets {
 
-/// A whole number, not negative, of a JSON text from outside. Throws what the library throws for another type: its own
-/// conversions would also take 1e37, for which C++ defines no result.
+/// Returns a non-negative integer from untrusted JSON. Throws the library's exception for any other type. The library's
+/// own conversion would accept values such as 1e37, which is undefined behavior.
 template <class Json>
-std::uint64_t wholeNumber(const Json& value)
+std::uint64_t jsonUnsigned(const Json& value)
 {
     return value.template get_ref<const std::uint64_t&>();
 }

@@ -7,16 +7,18 @@
 #include <optional>
 #include <span>
 
-/// Parts, lots and days. What belongs together looks alike: learnt from and tested with at once, it makes a test look
-/// better than the line will be.
+/// Lots: samples from the same workpiece, production lot or day. They look alike, so a lot that is in both the training
+/// and the test split makes test results too optimistic.
 namespace gossip::datasets {
 
-/// Fills in SampleOrigin::together where it is a pattern that tells lots. Fails with what is wrong with the pattern, if
-/// the split depends on it.
-Result<void> findLots(const SplitSpec& how, std::span<const SampleReport> samples, std::span<SampleOrigin> origins);
+/// Sets SampleOrigin::lot from the file names if the split settings specify a pattern. An invalid pattern is an error
+/// only for a split by groups.
+Result<void> findLots(const SplitSpec& splitSpec, std::span<const SampleReport> samples,
+                      std::span<SampleOrigin> origins);
 
-/// The lots that have samples in the test part and elsewhere; of each the first one here and there is shown.
-std::optional<Concern> sharedLots(const SplitSpec& how, std::span<const SampleReport> samples,
-                                  std::span<const SampleOrigin> origins);
+/// Returns a warning about the lots that are both in the test split and in another split, with one example pair per
+/// lot, or nullopt if there are none.
+std::optional<DataWarning> findSharedLots(const SplitSpec& splitSpec, std::span<const SampleReport> samples,
+                                          std::span<const SampleOrigin> origins);
 
 }  // namespace gossip::datasets

@@ -22,11 +22,11 @@
 namespace gossip::datasets {
 namespace {
 
-std::vector<SizeReport> sizesOf(const std::vector<PictureFacts>& facts)
+std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metadata)
 {
     std::map<std::pair<int, int>, std::size_t> counts;
-    for (const PictureFacts& each : facts) {
-        counts[{each.height, each.width}] += each.refusal.text.empty() ? 1 : 0;
+    for (const ImageMetadata& each : metadata) {
+        counts[{each.height, each.width}] += each.rejection.text.empty() ? 1 : 0;
     }
     std::vector<SizeReport> sizes;
     for (const auto& [size, count] : counts) {
@@ -39,44 +39,44 @@ std::vector<SizeReport> sizesOf(const std::vector<PictureFacts>& facts)
     return sizes;
 }
 
-/// The files with what decoding found out, and behind them those that have no class.
-OwnSamples samplesOf(PictureSource& source, DecodedPictures& decoded, std::vector<PictureTraits>& traits)
+/// Returns the decoded files as samples, followed by the files that have no class.
+SourceSamples collectImageSamples(ImageSource& source, DecodedImages& decoded, std::vector<ImageTraits>& traits)
 {
-    OwnSamples own;
+    SourceSamples input;
     std::set<std::string> classes(source.emptyClasses.begin(), source.emptyClasses.end());
-    const std::vector<PictureFile>& files = source.files->files();
+    const std::vector<ImageFile>& files = source.files->files();
     for (std::size_t i = 0; i < files.size(); ++i) {
-        const PictureFile& file = files[i];
-        const PictureFacts& facts = decoded.facts[i];
+        const ImageFile& file = files[i];
+        const ImageMetadata& metadata = decoded.metadata[i];
         classes.insert(file.foundClass);
         SampleReport sample;
         sample.name = file.name;
         sample.foundClass = file.foundClass;
-        sample.reason = facts.refusal;
-        sample.likeness = facts.likeness;
-        own.samples.push_back(std::move(sample));
-        own.origins.push_back({file.group, std::move(source.together[i]), file.part, facts.content});
-        traits.push_back({facts.brightness, facts.sharpness, facts.height, facts.width, file.changedNs});
+        sample.reason = metadata.rejection;
+        sample.perceptualHash = metadata.perceptualHash;
+        input.samples.push_back(std::move(sample));
+        input.origins.push_back({file.group, std::move(source.lots[i]), file.split, metadata.contentHash});
+        traits.push_back({metadata.brightness, metadata.sharpness, metadata.height, metadata.width, file.modifiedNs});
     }
-    for (auto& [name, reason] : source.unused) {
+    for (auto& [name, reason] : source.unlabeled) {
         SampleReport sample;
         sample.name = std::move(name);
         sample.reason = std::move(reason);
-        own.samples.push_back(std::move(sample));
-        own.origins.emplace_back();
+        input.samples.push_back(std::move(sample));
+        input.origins.emplace_back();
         traits.emplace_back();
     }
-    own.foundClasses.assign(classes.begin(), classes.end());
-    sortClasses(own.foundClasses);
-    own.shape = decoded.shape;
-    own.pixels = std::move(decoded.pixels);
-    own.preprocessing = std::move(decoded.preprocessing);
-    return own;
+    input.foundClasses.assign(classes.begin(), classes.end());
+    sortClasses(input.foundClasses);
+    input.shape = decoded.shape;
+    input.pixels = std::move(decoded.pixels);
+    input.preprocessing = std::move(decoded.preprocessing);
+    return input;
 }
 
-/// Those that are left out by hand do not count. Fails when none of the others could be read.
-Result<void> tellUnreadable(const std::vector<PictureFile>& files, const DecodedPictures& decoded,
-                            const DatasetSpec& spec, std::vector<Concern>& concerns)
+/// Warns about unreadable images, ignoring manually excluded ones. Fails if none of the others could be read.
+Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, const DecodedImages& decoded,
+                                       const DatasetSpec& spec, std::vector<DataWarning>& warnings)
 {
     const std::unordered_set<std::string> excluded = excludedNames(spec.import);
     std::size_t all = 0;
@@ -86,18 +86,18 @@ Result<void> tellUnreadable(const std::vector<PictureFile>& files, const Decoded
             continue;
         }
         ++all;
-        if (!decoded.facts[i].refusal.text.empty()) {
+        if (!decoded.metadata[i].rejection.text.empty()) {
             which.push_back(i);
         }
     }
     if (!which.empty() && which.size() == all) {
         return error(GOSSIP_TEXT("None of the %1 pictures in %2 could be read; the first one: %3"),
-                     {std::to_string(all), spec.path, decoded.facts[which.front()].refusal.str()});
+                     {std::to_string(all), spec.path, decoded.metadata[which.front()].rejection.str()});
     }
     if (!which.empty()) {
         const std::vector<std::string> counts{std::to_string(which.size()), std::to_string(all),
                                               std::to_string(all - which.size())};
-        concerns.push_back({Concern::Kind::unreadable,
+        warnings.push_back({DataWarning::Kind::unreadable,
                             which.size() * 10 > all,
                             {GOSSIP_TEXT("Pictures that could not be read: %1 of %2. The other %3 are used"), counts},
                             std::move(which)});
@@ -105,97 +105,99 @@ Result<void> tellUnreadable(const std::vector<PictureFile>& files, const Decoded
     return {};
 }
 
-/// Colours that go unseen are told.
-void tellColoured(const DecodedPictures& decoded, const ImportSpec& how, std::vector<Concern>& concerns)
+/// Warns if color images were automatically converted to grayscale.
+void warnAboutDiscardedColor(const DecodedImages& decoded, const ImportSpec& options,
+                             std::vector<DataWarning>& warnings)
 {
     std::vector<std::size_t> which;
-    for (std::size_t i = 0; i < decoded.facts.size(); ++i) {
-        if (decoded.facts[i].refusal.text.empty() && !decoded.facts[i].grey) {
+    for (std::size_t i = 0; i < decoded.metadata.size(); ++i) {
+        if (decoded.metadata[i].rejection.text.empty() && !decoded.metadata[i].gray) {
             which.push_back(i);
         }
     }
-    if (how.colour == ImportColour::automatic && decoded.shape.channels == 1 && !which.empty()) {
-        const std::vector<std::string> counts{std::to_string(which.size()), std::to_string(decoded.facts.size())};
-        concerns.push_back({Concern::Kind::assumed,
+    if (options.color == ImportColor::automatic && decoded.shape.channels == 1 && !which.empty()) {
+        const std::vector<std::string> counts{std::to_string(which.size()), std::to_string(decoded.metadata.size())};
+        warnings.push_back({DataWarning::Kind::assumed,
                             false,
                             {GOSSIP_TEXT("Pictures with colours: only %1 of %2. All are learnt in grey"), counts},
                             std::move(which)});
     }
 }
 
-Result<LoadedData> readPictures(PictureSource source, const DatasetSpec& spec, const LoadProgress& progress)
+Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec, const LoadProgress& progress)
 {
-    Result<DecodedPictures> decoded = decodePictures(*source.files, spec.path, spec.import, progress);
+    Result<DecodedImages> decoded = decodeImages(*source.files, spec.path, spec.import, progress);
     if (!decoded) {
         return decoded.error();
     }
-    std::vector<Concern> concerns = std::move(source.concerns);
-    if (const Result<void> told = tellUnreadable(source.files->files(), *decoded, spec, concerns); !told) {
-        return told.error();
+    std::vector<DataWarning> warnings = std::move(source.warnings);
+    if (const Result<void> checked = warnAboutUnreadableImages(source.files->files(), *decoded, spec, warnings);
+        !checked) {
+        return checked.error();
     }
-    tellColoured(*decoded, spec.import, concerns);
-    if (!decoded->notKept.text.empty()) {
-        concerns.push_back({Concern::Kind::assumed, false, decoded->notKept});
+    warnAboutDiscardedColor(*decoded, spec.import, warnings);
+    if (!decoded->cacheWarning.text.empty()) {
+        warnings.push_back({DataWarning::Kind::assumed, false, decoded->cacheWarning});
     }
     LoadedData loaded;
-    std::vector<SizeReport> sizes = sizesOf(decoded->facts);
-    OwnSamples own = samplesOf(source, *decoded, loaded.traits);
+    std::vector<SizeReport> sizes = countImageSizes(decoded->metadata);
+    SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
     *decoded = {};
-    Result<Arranged> arranged = arrange(std::move(own), spec);
-    if (!arranged) {
-        return arranged.error();
+    Result<BuiltDataset> built = buildDataset(std::move(input), spec);
+    if (!built) {
+        return built.error();
     }
-    loaded.data = std::move(arranged->data);
-    loaded.report = std::move(arranged->report);
+    loaded.data = std::move(built->data);
+    loaded.report = std::move(built->report);
     loaded.report.kind = source.kind;
     loaded.report.sizes = std::move(sizes);
     loaded.report.columns = std::move(source.columns);
     loaded.report.text = std::move(source.text);
-    loaded.report.passedOver = source.passedOver;
-    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(concerns.begin()),
-                                  std::make_move_iterator(concerns.end()));
+    loaded.report.passedOver = source.skippedCount;
+    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(warnings.begin()),
+                                  std::make_move_iterator(warnings.end()));
     return loaded;
 }
 
-Result<LoadedData> readRows(const CsvTable& table, const DatasetSpec& spec)
+Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& spec)
 {
-    Result<TableSamples> found = samplesOf(table, spec.path, spec);
+    Result<TableSamples> found = analyzeTable(table, spec.path, spec);
     if (!found) {
         return found.error();
     }
-    OwnSamples own;
-    own.samples = std::move(found->samples);
-    own.origins.resize(own.samples.size());
+    SourceSamples input;
+    input.samples = std::move(found->samples);
+    input.origins.resize(input.samples.size());
     for (std::size_t row = 0; row < found->sample.size(); ++row) {
         const std::size_t sample = found->sample[row];
-        const int group = own.samples[sample].group;
-        own.origins[sample] = {group < 0 ? "" : found->groupNames[std::size_t(group)], std::move(found->together[row]),
-                               partNamed(found->part[row]), found->content[row]};
+        const int group = input.samples[sample].group;
+        input.origins[sample] = {group < 0 ? "" : found->groupNames[std::size_t(group)], std::move(found->lots[row]),
+                                 splitFromName(found->splitNames[row]), found->contentHashes[row]};
     }
-    own.foundClasses = std::move(found->foundClasses);
-    Result<Arranged> arranged = arrange(std::move(own), spec);
-    if (!arranged) {
-        return arranged.error();
+    input.foundClasses = std::move(found->foundClasses);
+    Result<BuiltDataset> built = buildDataset(std::move(input), spec);
+    if (!built) {
+        return built.error();
     }
-    fillIn(arranged->data, table, found->columns, arranged->report.samples);
-    LoadedData loaded{std::move(arranged->data), std::move(arranged->report), {}};
+    encodeTableFeatures(built->data, table, found->columns, built->report.samples);
+    LoadedData loaded{std::move(built->data), std::move(built->report), {}};
     loaded.report.kind = SourceKind::table;
     loaded.report.columns = std::move(found->columns);
     loaded.report.text = formatOf(table);
-    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(found->concerns.begin()),
-                                  std::make_move_iterator(found->concerns.end()));
+    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(found->warnings.begin()),
+                                  std::make_move_iterator(found->warnings.end()));
     return loaded;
 }
 
-/// The one table in a folder or archive, which holds no pictures or is said to be a table.
-/// \param otherwise  why there is nothing else in it
-Result<CsvTable> tableWithin(const DatasetSpec& spec, const Error& otherwise, const LoadProgress& progress)
+/// Reads the only table in a folder or archive that contains no images or is declared to be a table.
+/// \param otherwise  The error to return if the source is not such a table.
+Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherwise, const LoadProgress& progress)
 {
     const ImportKind kind = spec.import.kind;
     if (kind != ImportKind::automatic && kind != ImportKind::table) {
         return otherwise;
     }
-    const Result<std::unique_ptr<FileTree>> tree = openTree(spec.path, progress);
+    const Result<std::unique_ptr<FileTree>> tree = openFileTree(spec.path, progress);
     if (!tree) {
         return otherwise;
     }
@@ -214,56 +216,56 @@ Result<CsvTable> tableWithin(const DatasetSpec& spec, const Error& otherwise, co
     if (tables.size() > 1) {
         return error(
             GOSSIP_TEXT("%1 holds several tables: %2. Choose one of them; an archive has to be unpacked first"),
-            {spec.path, namedList(tables)});
+            {spec.path, formatNameList(tables)});
     }
-    const Result<std::vector<std::uint8_t>> bytes = contentOf(**tree, last);
+    const Result<std::vector<std::uint8_t>> bytes = readTreeFile(**tree, last);
     return bytes ? readCsv(*bytes, tables.front(), spec.import.text) : bytes.error();
 }
 
 }  // namespace
 
-Result<LoadedData> readOwnData(const DatasetSpec& spec, const LoadProgress& progress)
+Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress)
 {
     std::error_code unreadable;
     const std::string name = std::filesystem::path(spec.path).filename().string();
     const bool folder = std::filesystem::is_directory(spec.path, unreadable);
-    if (looksLikePicture(name) && !folder) {
+    if (looksLikeImage(name) && !folder) {
         return error(GOSSIP_TEXT("%1 is a single picture; choose the folder above the folders of the classes"),
                      {spec.path});
     }
     const bool isText = !folder && looksLikeTable(name);
     if (isText) {
-        const Result<bool> isList = isPictureList(spec.path, spec.import);
+        const Result<bool> isList = isImageList(spec.path, spec.import);
         if (!isList) {
             return isList.error();
         }
         if (!*isList) {
             const Result<CsvTable> table = readTable(spec.path, spec.import.text, progress);
-            return table ? readRows(*table, spec) : table.error();
+            return table ? loadTableDataset(*table, spec) : table.error();
         }
     }
-    Result<PictureSource> pictures = openPictures(spec, progress);
-    if (pictures) {
-        return readPictures(std::move(*pictures), spec, progress);
+    Result<ImageSource> images = openImageSource(spec, progress);
+    if (images) {
+        return loadImageDataset(std::move(*images), spec, progress);
     }
-    const Result<CsvTable> table = isText ? pictures.error() : tableWithin(spec, pictures.error(), progress);
-    return table ? readRows(*table, spec) : table.error();
+    const Result<CsvTable> table = isText ? images.error() : readContainedTable(spec, images.error(), progress);
+    return table ? loadTableDataset(*table, spec) : table.error();
 }
 
-bool isOwnFile(const std::string& path)
+bool isUserDatasetFile(const std::string& path)
 {
     const std::string file = std::filesystem::path(path).filename().string();
-    if (looksLikeTable(file) || looksLikePicture(file) || lowered(file).ends_with(".zip")) {
+    if (looksLikeTable(file) || looksLikeImage(file) || toLowerAscii(file).ends_with(".zip")) {
         return true;
     }
-    constexpr int kEnough = 1000;  // entries without a picture
+    constexpr int kMaxProbedEntries = 1000;
     const auto tar = TarReader::open(path);
-    for (int i = 0; tar && i < kEnough; ++i) {
-        const Result<std::optional<std::string>> name = (*tar)->next();
+    for (int i = 0; tar && i < kMaxProbedEntries; ++i) {
+        const Result<std::optional<std::string>> name = (*tar)->nextFile();
         if (!name || !*name || (*name)->ends_with(".bin")) {
-            return false;  // damaged, at its end, or CIFAR-10
+            return false;  // The archive is damaged, has ended, or is CIFAR-10.
         }
-        if (!isLeftLying(**name) && (looksLikePicture(**name) || looksLikeTable(**name))) {
+        if (!isJunkFileName(**name) && (looksLikeImage(**name) || looksLikeTable(**name))) {
             return true;
         }
     }

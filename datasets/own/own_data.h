@@ -8,23 +8,24 @@
 
 #include <vector>
 
-/// What loading and looking through data have in common.
+/// The loading code shared by load() and inspectDataset().
 namespace gossip::datasets {
 
+/// A loaded dataset with the information that the import report is built from.
 struct LoadedData {
     Dataset data;
-    ImportReport report;                ///< of own data; without what only the import page wants to know
-    std::vector<PictureTraits> traits;  ///< of own pictures, one a sample of the report
+    ImportReport report;              ///< For user datasets only; lacks the parts that inspectDataset() adds.
+    std::vector<ImageTraits> traits;  ///< For user images only; one entry per sample of the report.
 };
 
-/// Reads the pictures or the table at `dataset.path`.
-Result<LoadedData> readOwnData(const DatasetSpec& spec, const LoadProgress& progress);
+/// Reads the images or the table at `dataset.path`.
+Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress);
 
-/// Whether a file is a zip archive, a list, a table, a tar archive with pictures, or a picture (which is refused), and
-/// not one of a known data set.
-bool isOwnFile(const std::string& path);
+/// Returns true if a file should be read as a user dataset rather than a standard one: a zip archive, a list, a table,
+/// a tar archive of images, or a single image (which is then rejected).
+bool isUserDatasetFile(const std::string& path);
 
-/// load() before the data are shared.
+/// Like load(), but returns the dataset by value together with its report.
 Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress);
 
 }  // namespace gossip::datasets

@@ -13,27 +13,29 @@
 
 namespace gossip::datasets {
 
-/// One file that looks like a picture, before it is read.
-struct PictureFile {
-    std::string name;          ///< relative to the source: UTF-8, composed (NFC), with /
-    std::string foundClass;    ///< empty: the source names none
-    std::string group;         ///< empty: none
-    std::optional<Part> part;  ///< that the source gives
+/// A file that looks like an image but has not been read yet.
+struct ImageFile {
+    std::string name;            ///< Path relative to the source: UTF-8, NFC, with forward slashes.
+    std::string foundClass;      ///< Class given by the source; empty if it gives none.
+    std::string group;           ///< Group given by the source; empty if it gives none.
+    std::optional<Split> split;  ///< Split given by the source, if any.
     std::uint64_t bytes = 0;
-    /// Time of its last change since 1970. In archives, which keep seconds, the rest tells versions apart.
-    std::int64_t changedNs = 0;
+    /// Modification time in nanoseconds since 1970. Archives store whole seconds, so there the fraction is used to
+    /// distinguish versions.
+    std::int64_t modifiedNs = 0;
 };
 
-/// The pictures of a folder, list or archive, found but not read.
-class PictureFiles {
+/// The images of a folder, list or archive, which are listed up front and read on demand.
+class ImageFiles {
 public:
-    virtual ~PictureFiles() = default;
-    /// Sorted by name, whatever the order on the disk.
-    [[nodiscard]] virtual const std::vector<PictureFile>& files() const = 0;
-    /// Takes a file's number and content; false ends the visit.
+    virtual ~ImageFiles() = default;
+    /// Returns the files sorted by name, regardless of their order on disk.
+    [[nodiscard]] virtual const std::vector<ImageFile>& files() const = 0;
+    /// Receives a file's index and content. It returns false to stop the visit.
     using Visitor = std::function<bool(std::size_t number, Result<std::vector<std::uint8_t>> content)>;
-    /// Hands over the content of the wanted files (ascending numbers) in the order that costs least, on the calling
-    /// thread. What cannot be read comes as an error of its own; a failure here ends the import.
+    /// Passes the content of the \p wanted files (ascending indices) to \p visitor on the calling thread, in whichever
+    /// order is cheapest.
+    /// An unreadable file is passed to the visitor as an error. An error returned by this function aborts the import.
     virtual Result<void> visit(std::span<const std::size_t> wanted, const Visitor& visitor) const = 0;
 };
 

@@ -10,55 +10,57 @@
 #include <utility>
 #include <vector>
 
-/// Which files of a folder or archive are pictures of which class: by folders, or by a list.
+/// Finds the images in a folder or archive and their classes, from the folder structure or from a CSV list.
 namespace gossip::datasets {
 
-struct PictureSource {
+/// The labeled image files of a source, before decoding.
+struct ImageSource {
     SourceKind kind = SourceKind::folders;
-    std::unique_ptr<PictureFiles> files;
-    std::vector<std::string> emptyClasses;  ///< folders of classes without a picture
-    /// One a file: its part or lot, from where SplitSpec::groupFrom says; empty: none is known. In a split that is not
-    /// by groups only what surely is one.
-    std::vector<std::string> together;
-    std::vector<std::pair<std::string, Message>> unused;  ///< pictures that have no class, and why; not among `files`
-    std::vector<ColumnReport> columns;                    ///< of a list
-    std::optional<TextFormat> text;                       ///< how the list was read
-    std::vector<Concern> concerns;                        ///< what was assumed, and what could not be looked into
-    std::size_t passedOver = 0;
+    std::unique_ptr<ImageFiles> files;
+    std::vector<std::string> emptyClasses;  ///< Class folders that contain no images.
+    /// The lot (or workpiece) of each file, taken from where SplitSpec::groupFrom specifies; empty if unknown. Unless
+    /// the split is by groups, it is set only where the name clearly denotes a lot.
+    std::vector<std::string> lots;
+    /// Images without a class, with the reason; they are not in `files`.
+    std::vector<std::pair<std::string, LocalizedText>> unlabeled;
+    std::vector<ColumnReport> columns;  ///< The columns of the list, if there is one.
+    std::optional<TextFormat> text;     ///< The format in which the list was read.
+    std::vector<DataWarning> warnings;  ///< Assumptions made and folders that could not be read.
+    std::size_t skippedCount = 0;
 };
 
-/// Looks through a folder, zip or tar archive, or a list (CSV) with the files beside it. Reads the list, and no
-/// picture. Fails with what to do when there are no pictures with classes.
-Result<PictureSource> openPictures(const DatasetSpec& spec, const LoadProgress& progress);
+/// Scans a folder, a zip or tar archive, or a CSV list and the files next to it. Reads the list but no images. Fails
+/// with advice if there are no labeled images.
+Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress& progress);
 
-/// Whether a CSV file names pictures, and so is a list and no table.
-Result<bool> isPictureList(const std::string& path, const ImportSpec& how);
+/// Returns true if a CSV file lists image files, as opposed to being tabular data.
+Result<bool> isImageList(const std::string& path, const ImportSpec& options);
 
-/// A tree, and the one list that the scenario names, if it does.
-struct NamedTree {
+/// A file tree together with the list that the scenario names, if any.
+struct SourceTree {
     std::shared_ptr<const FileTree> tree;
-    std::string list;  ///< name in the tree; empty: look for one
+    std::string list;  ///< Path of the list in the tree; empty to search for one.
 };
 
-/// One way to say which picture is what.
-struct Layout {
+/// A convention for assigning classes to images: class folders or a list.
+struct SourceLayout {
     ImportKind kind;
-    /// Nothing: it is not laid out so.
-    Result<std::optional<PictureSource>> (*open)(const NamedTree& source, const DatasetSpec& spec);
+    /// Returns nullopt if the source does not follow this layout.
+    Result<std::optional<ImageSource>> (*open)(const SourceTree& source, const DatasetSpec& spec);
 };
-extern const Layout kPictureList;
-extern const Layout kClassFolders;
+extern const SourceLayout kImageListLayout;
+extern const SourceLayout kClassFoldersLayout;
 
-/// Puts PictureFiles together from files of a tree.
-class PictureGatherer {
+/// Builds ImageFiles from selected files of a tree.
+class ImageFilesBuilder {
 public:
-    /// \param number  in the tree's listing; ascending from call to call
-    void add(std::size_t number, PictureFile file);
-    std::unique_ptr<PictureFiles> finish(std::shared_ptr<const FileTree> tree);
+    /// Adds a file. \p number is its index in the tree's listing and must increase from call to call.
+    void add(std::size_t number, ImageFile file);
+    std::unique_ptr<ImageFiles> finish(std::shared_ptr<const FileTree> tree);
 
 private:
     std::vector<std::size_t> m_numbers;
-    std::vector<PictureFile> m_files;
+    std::vector<ImageFile> m_files;
 };
 
 }  // namespace gossip::datasets

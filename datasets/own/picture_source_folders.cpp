@@ -13,55 +13,56 @@
 namespace gossip::datasets {
 namespace {
 
-using Folders = std::vector<std::string_view>;
+using FolderPath = std::vector<std::string_view>;
 
-/// Where in a path of folders the class, the plant and the part stand, once wrapping folders are taken off.
-struct Levels {
-    std::size_t wrapping = 0;  ///< folders that everything lies in
-    std::optional<std::size_t> part;
-    std::size_t classes = 0;           ///< among those that are left without the part
-    std::optional<std::size_t> group;  ///< the same
+/// The folder levels that hold the class, the site and the split.
+struct FolderLevels {
+    std::size_t wrapping = 0;  ///< Number of leading folders that all files share.
+    std::optional<std::size_t> split;
+    std::size_t classes = 0;           ///< Level after removing the wrapping folders and the split folder.
+    std::optional<std::size_t> group;  ///< Counted like `classes`.
 };
 
-Folders foldersOf(std::string_view name)
+FolderPath foldersOf(std::string_view name)
 {
-    Folders folders = partsOf(name);
+    FolderPath folders = pathComponents(name);
     folders.pop_back();
     return folders;
 }
 
-/// What is left without wrapping folders and the part.
-Folders inner(Folders folders, const Levels& levels)
+/// Removes the wrapping folders and the split folder.
+FolderPath innerFolders(FolderPath folders, const FolderLevels& levels)
 {
-    if (levels.part && *levels.part < folders.size()) {
-        folders.erase(folders.begin() + std::ptrdiff_t(*levels.part));
+    if (levels.split && *levels.split < folders.size()) {
+        folders.erase(folders.begin() + std::ptrdiff_t(*levels.split));
     }
     folders.erase(folders.begin(), folders.begin() + std::ptrdiff_t(std::min(levels.wrapping, folders.size())));
     return folders;
 }
 
-/// Archives mostly hold one folder with everything in it. One that tells something is none of these.
-std::size_t wrappingFolders(const std::vector<Folders>& all)
+/// Counts the leading folders that contain everything, as is common in archives. A folder named after a split or the
+/// good class does not count.
+std::size_t countWrappingFolders(const std::vector<FolderPath>& all)
 {
     for (std::size_t level = 0;; ++level) {
-        const auto isIn = [&](const Folders& folders) {
+        const auto isIn = [&](const FolderPath& folders) {
             return folders.size() > level && folders[level] == all.front()[level];
         };
         const bool deeper =
-            std::any_of(all.begin(), all.end(), [level](const Folders& each) { return each.size() > level + 1; });
-        if (!deeper || !std::all_of(all.begin(), all.end(), isIn) || partNamed(all.front()[level]) ||
-            isGoodName(all.front()[level])) {
+            std::any_of(all.begin(), all.end(), [level](const FolderPath& each) { return each.size() > level + 1; });
+        if (!deeper || !std::all_of(all.begin(), all.end(), isIn) || splitFromName(all.front()[level]) ||
+            isGoodClassName(all.front()[level])) {
             return level;
         }
     }
 }
 
-/// "test" may be the name of a class, "train" beside it tells that it is none.
-std::optional<std::size_t> partLevel(const std::vector<Folders>& all, std::size_t first)
+/// Finds the level of the split folders by looking for "train", because "test" alone could be a class name.
+std::optional<std::size_t> findSplitLevel(const std::vector<FolderPath>& all, std::size_t first)
 {
     for (std::size_t level = first; level < first + 2; ++level) {
-        if (std::any_of(all.begin(), all.end(), [level](const Folders& folders) {
-                return folders.size() > level && partNamed(folders[level]) == Part::training;
+        if (std::any_of(all.begin(), all.end(), [level](const FolderPath& folders) {
+                return folders.size() > level && splitFromName(folders[level]) == Split::training;
             })) {
             return level;
         }
@@ -69,14 +70,14 @@ std::optional<std::size_t> partLevel(const std::vector<Folders>& all, std::size_
     return std::nullopt;
 }
 
-/// Decides which of two levels of folders is that of classes. Plants have the same classes, so the names below them
-/// repeat; but so do days and lots below classes, and plants below "OK" and "NG".
-void findClasses(const std::vector<Folders>& all, Levels& levels)
+/// Decides which of two folder levels holds the classes. Sites share their classes, so the names below them repeat; but
+/// so do days and lots below classes, and sites below "OK" and "NG".
+void findClassLevel(const std::vector<FolderPath>& all, FolderLevels& levels)
 {
-    std::map<std::string_view, std::set<std::string_view>> above;  // the first level's names, by the second's
+    std::map<std::string_view, std::set<std::string_view>> above;  // Maps each second-level name to its parents.
     std::set<std::string_view> first;
-    bool deep = true;  // nothing lies directly in the first level
-    for (const Folders& folders : all) {
+    bool deep = true;  // True if no file is directly in a first-level folder.
+    for (const FolderPath& folders : all) {
         if (folders.empty()) {
             continue;
         }
@@ -91,9 +92,9 @@ void findClasses(const std::vector<Folders>& all, Levels& levels)
     const auto numbers =
         std::count_if(above.begin(), above.end(), [](const auto& name) { return looksLikeNumber(name.first); });
     const bool named = std::size_t(numbers) * 2 < above.size();
-    const bool goodAbove = std::any_of(first.begin(), first.end(), isGoodName);
+    const bool goodAbove = std::any_of(first.begin(), first.end(), isGoodClassName);
     const bool goodBelow =
-        std::any_of(above.begin(), above.end(), [](const auto& name) { return isGoodName(name.first); });
+        std::any_of(above.begin(), above.end(), [](const auto& name) { return isGoodClassName(name.first); });
     if (repeated && deep && named) {
         const bool classesAbove = goodAbove && !goodBelow;
         levels.classes = classesAbove ? 0 : 1;
@@ -101,63 +102,65 @@ void findClasses(const std::vector<Folders>& all, Levels& levels)
     }
 }
 
-Levels levelsOf(const std::vector<Folders>& all)
+FolderLevels detectFolderLevels(const std::vector<FolderPath>& all)
 {
-    Levels levels;
-    levels.wrapping = wrappingFolders(all);
-    levels.part = partLevel(all, levels.wrapping);
-    std::vector<Folders> left;
+    FolderLevels levels;
+    levels.wrapping = countWrappingFolders(all);
+    levels.split = findSplitLevel(all, levels.wrapping);
+    std::vector<FolderPath> left;
     left.reserve(all.size());
-    for (const Folders& folders : all) {
-        if (!levels.part || (*levels.part < folders.size() && partNamed(folders[*levels.part]))) {
-            left.push_back(inner(folders, levels));
+    for (const FolderPath& folders : all) {
+        if (!levels.split || (*levels.split < folders.size() && splitFromName(folders[*levels.split]))) {
+            left.push_back(innerFolders(folders, levels));
         }
     }
-    findClasses(left, levels);
+    findClassLevel(left, levels);
     return levels;
 }
 
-/// What one folder tells of the pictures in it.
-struct Told {
+/// The labels that a folder path gives to the images in it.
+struct FolderLabels {
     std::string foundClass;
     std::string group;
-    std::optional<Part> part;
-    std::string together;  ///< all that is not the class: a lot or day has good parts and others
-    bool isLot = false;    ///< below class and plant, and called after a number: "dent" may be a kind of NG
-    Message unused;        ///< why they have no class; empty: they have
+    std::optional<Split> split;
+    std::string lot;  ///< The path without the class, because a lot or day spans several classes.
+    /// True for a folder below class and site whose name has a digit; "dent" could be a subtype of NG.
+    bool isLot = false;
+    LocalizedText unlabeledReason;  ///< Why the images have no class; empty if they have one.
 };
 
-Told toldBy(const Folders& folders, const Levels& levels)
+FolderLabels labelsFromFolders(const FolderPath& folders, const FolderLevels& levels)
 {
-    Told told;
-    if (levels.part) {
-        told.part = *levels.part < folders.size() ? partNamed(folders[*levels.part]) : std::nullopt;
-        if (!told.part) {
-            told.unused.text = GOSSIP_TEXT("it lies beside the folders of the training and the test part");
-            return told;
+    FolderLabels labels;
+    if (levels.split) {
+        labels.split = *levels.split < folders.size() ? splitFromName(folders[*levels.split]) : std::nullopt;
+        if (!labels.split) {
+            labels.unlabeledReason.text = GOSSIP_TEXT("it lies beside the folders of the training and the test part");
+            return labels;
         }
     }
-    Folders left = inner(folders, levels);
+    FolderPath left = innerFolders(folders, levels);
     if (left.size() <= levels.classes) {
-        told.unused.text = GOSSIP_TEXT("it lies in no class's folder");
-        return told;
+        labels.unlabeledReason.text = GOSSIP_TEXT("it lies in no class's folder");
+        return labels;
     }
-    told.foundClass = left[levels.classes];
-    told.group = levels.group && *levels.group < left.size() ? left[*levels.group] : "";
-    told.isLot =
+    labels.foundClass = left[levels.classes];
+    labels.group = levels.group && *levels.group < left.size() ? left[*levels.group] : "";
+    labels.isLot =
         left.size() > (levels.group ? 2U : 1U) && left.back().find_first_of("0123456789") != std::string_view::npos;
     left.erase(left.begin() + std::ptrdiff_t(levels.classes));
-    told.together = pathOf(left);
-    return told;
+    labels.lot = joinPathComponents(left);
+    return labels;
 }
 
-std::vector<std::string> emptyClasses(const Listing& listing, const Levels& levels, const std::set<std::string>& found)
+std::vector<std::string> findEmptyClasses(const FileListing& listing, const FolderLevels& levels,
+                                          const std::set<std::string>& found)
 {
     std::set<std::string> empty;
     for (const std::string& folder : listing.folders) {
-        const Folders folders = partsOf(folder);
-        const Folders left = inner(folders, levels);
-        const bool inPart = !levels.part || (*levels.part < folders.size() && partNamed(folders[*levels.part]));
+        const FolderPath folders = pathComponents(folder);
+        const FolderPath left = innerFolders(folders, levels);
+        const bool inPart = !levels.split || (*levels.split < folders.size() && splitFromName(folders[*levels.split]));
         if (inPart && left.size() == levels.classes + 1 && folders.size() > levels.wrapping) {
             empty.emplace(left.back());
         }
@@ -167,11 +170,11 @@ std::vector<std::string> emptyClasses(const Listing& listing, const Levels& leve
     return names;
 }
 
-void tellLevels(const Levels& levels, const std::set<std::string>& groups, PictureSource& source)
+void reportFolderLevels(const FolderLevels& levels, const std::set<std::string>& groups, ImageSource& source)
 {
     if (levels.group) {
-        source.concerns.push_back(
-            {Concern::Kind::assumed,
+        source.warnings.push_back(
+            {DataWarning::Kind::assumed,
              false,
              {levels.classes == 1
                   ? GOSSIP_TEXT("The outer folders (%1, …) are taken for plants, those in them for classes")
@@ -180,52 +183,52 @@ void tellLevels(const Levels& levels, const std::set<std::string>& groups, Pictu
     }
 }
 
-Result<std::optional<PictureSource>> openFolders(const NamedTree& named, const DatasetSpec& spec)
+Result<std::optional<ImageSource>> openClassFolders(const SourceTree& named, const DatasetSpec& spec)
 {
     const std::vector<TreeFile>& files = named.tree->listing().files;
-    std::vector<std::size_t> pictures;
-    std::vector<Folders> folders;
+    std::vector<std::size_t> images;
+    std::vector<FolderPath> folders;
     for (std::size_t i = 0; i < files.size(); ++i) {
         if (!looksLikeTable(files[i].name)) {
-            pictures.push_back(i);
+            images.push_back(i);
             folders.push_back(foldersOf(files[i].name));
         }
     }
-    if (pictures.empty()) {
-        return std::optional<PictureSource>();
+    if (images.empty()) {
+        return std::optional<ImageSource>();
     }
-    const Levels levels = levelsOf(folders);
-    PictureSource source;
-    source.passedOver = files.size() - pictures.size();
-    PictureGatherer gatherer;
+    const FolderLevels levels = detectFolderLevels(folders);
+    ImageSource source;
+    source.skippedCount = files.size() - images.size();
+    ImageFilesBuilder builder;
     std::set<std::string> classes;
     std::set<std::string> groups;
     const bool byFolder = spec.split.groupFrom == GroupSource::folder;
     const bool byGroups = spec.split.kind == SplitKind::group;
-    for (std::size_t k = 0; k < pictures.size(); ++k) {
-        const TreeFile& file = files[pictures[k]];
-        Told told = toldBy(folders[k], levels);
-        if (!told.unused.text.empty()) {
-            source.unused.emplace_back(file.name, std::move(told.unused));
+    for (std::size_t k = 0; k < images.size(); ++k) {
+        const TreeFile& file = files[images[k]];
+        FolderLabels labels = labelsFromFolders(folders[k], levels);
+        if (!labels.unlabeledReason.text.empty()) {
+            source.unlabeled.emplace_back(file.name, std::move(labels.unlabeledReason));
             continue;
         }
-        classes.insert(told.foundClass);
-        groups.insert(told.group);
-        source.together.push_back(byFolder && (byGroups || told.isLot) ? std::move(told.together) : "");
-        gatherer.add(pictures[k], {file.name, std::move(told.foundClass), std::move(told.group), told.part, file.bytes,
-                                   file.changedNs});
+        classes.insert(labels.foundClass);
+        groups.insert(labels.group);
+        source.lots.push_back(byFolder && (byGroups || labels.isLot) ? std::move(labels.lot) : "");
+        builder.add(images[k], {file.name, std::move(labels.foundClass), std::move(labels.group), labels.split,
+                                file.bytes, file.modifiedNs});
     }
     if (classes.empty()) {
-        return std::optional<PictureSource>();
+        return std::optional<ImageSource>();
     }
-    source.files = gatherer.finish(named.tree);
-    source.emptyClasses = emptyClasses(named.tree->listing(), levels, classes);
-    tellLevels(levels, groups, source);
+    source.files = builder.finish(named.tree);
+    source.emptyClasses = findEmptyClasses(named.tree->listing(), levels, classes);
+    reportFolderLevels(levels, groups, source);
     return std::optional(std::move(source));
 }
 
 }  // namespace
 
-const Layout kClassFolders{ImportKind::folders, openFolders};
+const SourceLayout kClassFoldersLayout{ImportKind::folders, openClassFolders};
 
 }  // namespace gossip::datasets

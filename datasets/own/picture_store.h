@@ -5,33 +5,33 @@
 
 namespace gossip::datasets {
 
-/// What decoding found out about one file.
-struct PictureFacts {
-    Message refusal = {};  ///< why it cannot be used; empty: it can
-    int height = 0;        ///< [pixels], upright, before scaling
+/// Properties of one image file, computed while decoding it.
+struct ImageMetadata {
+    LocalizedText rejection = {};  ///< Why the file cannot be used; empty if it can.
+    int height = 0;                ///< In pixels, after orientation and before scaling.
     int width = 0;
-    bool grey = false;  ///< no pixel has a colour
-    /// Hash of the upright decoded pixels and their size. 64 bits: with 32, every third set of 60,000 pictures would
-    /// hold two that only seem to be copies.
-    std::uint64_t content = 0;
-    std::uint64_t likeness = 0;  ///< perceptual hash; near copies differ in few bits
-    float brightness = 0.0F;     ///< mean, 0–1
-    float sharpness = 0.0F;      ///< variance of the Laplacian, brightness being 0–1
+    bool gray = false;  ///< True if all pixels are gray.
+    /// Hash of the upright decoded pixels and their size. It has 64 bits because with 32, every third dataset of 60,000
+    /// images would contain a false duplicate.
+    std::uint64_t contentHash = 0;
+    std::uint64_t perceptualHash = 0;  ///< Near duplicates differ in only a few bits.
+    float brightness = 0.0F;           ///< Mean brightness, 0–1.
+    float sharpness = 0.0F;            ///< Variance of the Laplacian of the brightness (0–1).
 };
 
-/// All pictures of a source, decoded to one size.
-struct DecodedPictures {
+/// All images of a source, decoded to one size.
+struct DecodedImages {
     ImageShape shape;
-    std::vector<PictureFacts> facts;   ///< one a file
-    std::vector<std::uint8_t> pixels;  ///< files × C × H × W, planar; of refused ones zeros
-    std::string preprocessing;         ///< Dataset::preprocessing
-    Message notKept = {};              ///< why they could not be kept for the next opening; empty: no reason to tell
+    std::vector<ImageMetadata> metadata;  ///< One entry per file.
+    std::vector<std::uint8_t> pixels;     ///< files × C × H × W, planar; zeros for rejected files.
+    std::string preprocessing;            ///< See Dataset::preprocessing.
+    LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
 };
 
-/// Decodes in parallel, with a bounded number of pictures in flight, or takes what an earlier import of the same files
-/// with the same settings left in the cache. Size, colour and range that \p how leaves open are worked out from all
-/// files.
-Result<DecodedPictures> decodePictures(const PictureFiles& files, const std::string& source, const ImportSpec& how,
-                                       const LoadProgress& progress);
+/// Decodes all images in parallel with bounded memory, or loads them from the cache if the same files were imported
+/// with the same settings before. Size, color mode and value range that \p options leaves on automatic are derived from
+/// the files.
+Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& source, const ImportSpec& options,
+                                   const LoadProgress& progress);
 
 }  // namespace gossip::datasets

@@ -15,15 +15,15 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr int kUsualWorkers = 8;
-constexpr std::size_t kLeastPart = 20;       ///< training samples that a worker should hold
-constexpr double kLearntSamples = 120000.0;  ///< by all workers together, each as often as it is drawn
-constexpr double kStepMs = 10.0;             ///< of virtual time
-constexpr double kEvaluations = 12.0;        ///< at least; what a curve needs to be one
-constexpr double kUneven = 3.0;              ///< largest class ÷ the smallest
+constexpr int kDefaultWorkerCount = 8;
+constexpr std::size_t kMinShardSize = 20;           ///< Training samples that each worker should have.
+constexpr double kTrainingSampleBudget = 120000.0;  ///< Samples processed by all workers together, counting repeats.
+constexpr double kStepMs = 10.0;                    ///< In simulated time.
+constexpr double kMinEvaluations = 12.0;            ///< Enough points for a useful curve.
+constexpr double kImbalanceRatio = 3.0;             ///< Size of the largest class divided by that of the smallest.
 
-/// Training samples of each plant; one number when there are no plants.
-std::vector<std::size_t> plantSizes(const Dataset& data)
+/// Returns the number of training samples per site, or a single total if there are no sites.
+std::vector<std::size_t> siteSizes(const Dataset& data)
 {
     std::vector<std::size_t> sizes(std::max<std::size_t>(data.groupNames.size(), 1), 0);
     for (std::size_t i = 0; i < data.train.count(); ++i) {
@@ -32,27 +32,27 @@ std::vector<std::size_t> plantSizes(const Dataset& data)
     return sizes;
 }
 
-/// So many for each plant that has something to learn from.
-void setWorkers(Scenario& scenario, const Dataset& data, std::size_t& smallestPart)
+/// Gives every site that has training data the same number of workers.
+void setWorkers(Scenario& scenario, const Dataset& data, std::size_t& smallestShard)
 {
-    const std::vector<std::size_t> sizes = plantSizes(data);
-    const auto plants =
+    const std::vector<std::size_t> sizes = siteSizes(data);
+    const auto sites =
         std::size_t(std::count_if(sizes.begin(), sizes.end(), [](std::size_t size) { return size > 0; }));
     std::size_t smallest = std::numeric_limits<std::size_t>::max();
     for (const std::size_t size : sizes) {
         smallest = size > 0 ? std::min(smallest, size) : smallest;
     }
     const std::size_t each =
-        std::clamp<std::size_t>(smallest / kLeastPart, 1, std::max<std::size_t>(kUsualWorkers / plants, 1));
+        std::clamp<std::size_t>(smallest / kMinShardSize, 1, std::max<std::size_t>(kDefaultWorkerCount / sites, 1));
     WorkersSpec& workers = scenario.workers;
     workers.speed.clear();
     workers.names.clear();
     workers.groups.clear();
-    workers.count = int(std::max<std::size_t>(plants * each, 2));
-    smallestPart = smallest / each;
+    workers.count = int(std::max<std::size_t>(sites * each, 2));
+    smallestShard = smallest / each;
     scenario.dataset.partition = {};
-    if (plants < 2) {
-        smallestPart = smallest / std::size_t(workers.count);
+    if (sites < 2) {
+        smallestShard = smallest / std::size_t(workers.count);
         return;
     }
     scenario.dataset.partition.kind = PartitionKind::sites;
@@ -69,15 +69,15 @@ void setWorkers(Scenario& scenario, const Dataset& data, std::size_t& smallestPa
     }
 }
 
-bool isUneven(const ImportReport& report)
+bool isImbalanced(const ImportReport& report)
 {
     const auto [smallest, largest] =
         std::minmax_element(report.classes.begin(), report.classes.end(),
                             [](const ClassReport& a, const ClassReport& b) { return a.training < b.training; });
-    return largest != report.classes.end() && double(largest->training) > kUneven * double(smallest->training);
+    return largest != report.classes.end() && double(largest->training) > kImbalanceRatio * double(smallest->training);
 }
 
-/// The same seed gives the same figures, and the last steps are so small that they no longer throw them about.
+/// Makes results reproducible for a seed, and decays the learning rate so that the final metrics are stable.
 void makeRepeatable(Scenario& scenario, std::size_t samples)
 {
     scenario.clock = Clock::simulated;
@@ -86,10 +86,10 @@ void makeRepeatable(Scenario& scenario, std::size_t samples)
     scenario.training.schedule.kind = Schedule::cosine;
     scenario.stop = {};
     scenario.stop.epochs =
-        std::clamp(std::round(kLearntSamples / double(std::max<std::size_t>(samples, 1))), 10.0, 100.0);
+        std::clamp(std::round(kTrainingSampleBudget / double(std::max<std::size_t>(samples, 1))), 10.0, 100.0);
     const double steps =
         scenario.stop.epochs * double(samples) / double(scenario.training.batch * scenario.workers.count);
-    const double tenths = std::floor(10.0 * steps * kStepMs / 1000.0 / kEvaluations);
+    const double tenths = std::floor(10.0 * steps * kStepMs / 1000.0 / kMinEvaluations);
     scenario.evaluation.everyS = std::clamp(tenths / 10.0, 0.1, EvaluationSpec().everyS);
 }
 
@@ -97,22 +97,22 @@ void makeRepeatable(Scenario& scenario, std::size_t samples)
 
 double proposedValidationShare(const ImportReport& report)
 {
-    std::map<std::string_view, Pieces> found;  // the split takes its share of each class as it is found
+    std::map<std::string_view, PieceCounts> found;  // The split is stratified by the classes as found, before merging.
     for (const SampleReport& sample : report.samples) {
         if (sample.label >= 0) {
-            Pieces& pieces = found[sample.foundClass];
+            PieceCounts& pieces = found[sample.foundClass];
             ++(report.classNames[std::size_t(sample.label)] == report.goodClass ? pieces.good : pieces.defects);
         }
     }
-    Pieces held;
+    PieceCounts held;
     for (const auto& [name, pieces] : found) {
         held.good += std::uint64_t(kValidationShare * double(pieces.good));
         held.defects += std::uint64_t(kValidationShare * double(pieces.defects));
     }
-    return !report.goodClass.empty() && isEnough(held) ? kValidationShare : 0.0;
+    return !report.goodClass.empty() && hasEnoughPieces(held) ? kValidationShare : 0.0;
 }
 
-Scenario propose(const Scenario& base, const ImportReport& report, const Dataset& data)
+Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data)
 {
     Scenario scenario = base;
     scenario.workload = Workload::training;
@@ -120,7 +120,7 @@ Scenario propose(const Scenario& base, const ImportReport& report, const Dataset
     scenario.description.clear();
     scenario.scenes.clear();
     scenario.faults.clear();
-    std::string name = shortened(data.id, 60);
+    std::string name = truncateForDisplay(data.id, 60);
     std::replace_if(
         name.begin(), name.end(), [](char c) { return c == '/' || c == '\\'; }, '-');
     scenario.name = name.empty() || name.front() == '.' ? "own-data" : name;
@@ -136,13 +136,15 @@ Scenario propose(const Scenario& base, const ImportReport& report, const Dataset
     scenario.training.batch = batch;
     scenario.training.learningRate = 0.05;
     scenario.training.momentum = 0.9;
-    if (isUneven(report)) {
-        if (report.goodClass.empty()) {  // else twelve kinds of defects would outweigh the good pieces: all alarms
+    if (isImbalanced(report)) {
+        // Otherwise many defect classes would outweigh the good class and cause false alarms.
+        if (report.goodClass.empty()) {
             scenario.training.classWeights = ClassWeights::balanced;
         }
         scenario.evaluation.metric = Metric::balancedAccuracy;
     }
-    // So few steps need more exchanges than long runs do: 71 % instead of 67 % on 20,000 pictures in 12 classes.
+    // Short runs need more frequent gossip than long ones: 71 % instead of 67 % accuracy on 20,000 images in 12
+    // classes.
     if (const auto probability = scenario.protocol.parameters.find("probability");
         probability != scenario.protocol.parameters.end()) {
         probability->second = std::max(probability->second, 0.5);

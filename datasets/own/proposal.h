@@ -8,9 +8,10 @@
 
 namespace gossip::datasets {
 
-/// A scenario that learns from these data with the same protocol and network as \p base: model, workers (plants become
-/// their groups), batch, length and goal suit what is there. On the simulated clock, so that a seed's figures stay.
-/// What \p base says of other data is gone: its texts, faults, partition.
-Scenario propose(const Scenario& base, const ImportReport& report, const Dataset& data);
+/// Returns a scenario for this dataset with the protocol and network of \p base. Model, workers (one group per site),
+/// batch size, duration and target accuracy are chosen to suit the data.
+/// It uses the simulated clock, so results are reproducible for a seed. Parts of \p base that refer to other data
+/// (texts, faults, partition) are removed.
+Scenario proposeScenario(const Scenario& base, const ImportReport& report, const Dataset& data);
 
 }  // namespace gossip::datasets

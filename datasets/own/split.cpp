@@ -13,119 +13,122 @@
 namespace gossip::datasets {
 namespace {
 
-/// So many samples of a class, by its number.
-using Content = std::vector<std::pair<std::size_t, int>>;
+/// Pairs of class index and sample count.
+using ClassCountList = std::vector<std::pair<std::size_t, int>>;
 
-/// Samples that stay on one side: of one lot, or copies of one another.
-struct Unit {
-    std::string_view name;  ///< the lot's, or the first copy's in the alphabet
+/// Samples that must stay in the same split: one lot, or a set of duplicates.
+struct SplitUnit {
+    std::string_view name;  ///< The lot's name, or the alphabetically first duplicate's.
     std::uint64_t rank = 0;
     std::vector<std::size_t> samples;
-    Content classes;
-    bool tested = false;
+    ClassCountList classes;
+    bool inFrozenTest = false;
 };
 
+/// Draws stratified splits from the training samples without separating a SplitUnit.
 class Splitter {
 public:
-    Splitter(std::span<const ToSplit> samples, std::uint64_t seed)
-        : parts(samples.size(), Part::training),
+    Splitter(std::span<const SplitCandidate> samples, std::uint64_t seed)
+        : assignments(samples.size(), Split::training),
           m_samples(samples),
           m_seed(seed)
     {
         std::map<std::string_view, std::size_t> numbers;
-        for (const ToSplit& sample : samples) {
+        for (const SplitCandidate& sample : samples) {
             numbers.emplace(sample.foundClass, 0);
         }
         for (auto& [name, number] : numbers) {
             number = m_total.size();
             m_total.push_back(0);
         }
-        for (const ToSplit& sample : samples) {
+        for (const SplitCandidate& sample : samples) {
             m_classes.push_back(numbers.at(sample.foundClass));
             ++m_total[m_classes.back()];
         }
     }
 
-    std::vector<Part> parts;  ///< one a sample
+    std::vector<Split> assignments;  ///< One entry per sample.
 
-    /// Gives a share of each class to \p part, out of the samples for training that \p free allows. Every class keeps
-    /// something for training.
-    void draw(Part part, double share, const std::vector<bool>& free)
+    /// Moves \p share of each class to \p part, drawing from the training samples for which \p free is true. Every
+    /// class keeps some training samples.
+    void draw(Split part, double share, const std::vector<bool>& free)
     {
-        std::vector<Unit> units = unitsOf(free);
-        std::vector<int> left(m_total.size(), 0);  // units of each class that are still for training
-        for (const Unit& unit : units) {
+        std::vector<SplitUnit> units = unitsOf(free);
+        std::vector<int> left(m_total.size(), 0);  // Units per class that remain for training.
+        for (const SplitUnit& unit : units) {
             for (const auto& [number, count] : unit.classes) {
                 ++left[number];
             }
         }
-        std::vector<double> wanted;  // still, of each class; at least one sample in all
+        std::vector<double> wanted;  // Samples still needed per class; the target is at least one.
         std::transform(m_total.begin(), m_total.end(), std::back_inserter(wanted),
                        [share](int total) { return std::max(1.0, share * total); });
         std::vector<bool> has(m_total.size(), false);
-        for (std::size_t i = 0; i < parts.size(); ++i) {
-            if (parts[i] == part) {
+        for (std::size_t i = 0; i < assignments.size(); ++i) {
+            if (assignments[i] == part) {
                 has[m_classes[i]] = true;
                 wanted[m_classes[i]] -= 1.0;
             }
         }
-        const auto take = [&](Unit& unit) {
+        const auto assignUnit = [&](SplitUnit& unit) {
             for (const auto& [number, count] : unit.classes) {
                 wanted[number] -= count;
                 --left[number];
                 has[number] = true;
             }
             for (const std::size_t sample : unit.samples) {
-                parts[sample] = part;
+                assignments[sample] = part;
             }
             unit.samples.clear();
         };
-        for (Unit& unit : units) {
-            if (unit.tested && part == Part::test) {
-                take(unit);
+        for (SplitUnit& unit : units) {
+            if (unit.inFrozenTest && part == Split::test) {
+                assignUnit(unit);
             }
         }
-        for (Unit& unit : units) {
-            if (!unit.samples.empty() && !takesLast(unit, left) && worsening(unit, wanted) < -1e-9) {
-                take(unit);
+        for (SplitUnit& unit : units) {
+            if (!unit.samples.empty() && !isLastOfAnyClass(unit, left) && deviationChange(unit, wanted) < -1e-9) {
+                assignUnit(unit);
             }
         }
-        // Lots larger than twice the share were all refused: a class that has none yet gets the least bad one.
+        // Lots larger than twice the share were all rejected above. A class that has no unit yet gets the best-fitting
+        // one.
         for (std::size_t number = 0; number < has.size(); ++number) {
-            Unit* best = nullptr;
-            for (Unit& unit : units) {
-                if (!has[number] && !unit.samples.empty() && holds(unit, number) && !takesLast(unit, left) &&
-                    (best == nullptr || worsening(unit, wanted) < worsening(*best, wanted))) {
+            SplitUnit* best = nullptr;
+            for (SplitUnit& unit : units) {
+                if (!has[number] && !unit.samples.empty() && containsClass(unit, number) &&
+                    !isLastOfAnyClass(unit, left) &&
+                    (best == nullptr || deviationChange(unit, wanted) < deviationChange(*best, wanted))) {
                     best = &unit;
                 }
             }
             if (best != nullptr) {
-                take(*best);
+                assignUnit(*best);
             }
         }
     }
 
 private:
-    [[nodiscard]] std::vector<Unit> unitsOf(const std::vector<bool>& free) const
+    [[nodiscard]] std::vector<SplitUnit> unitsOf(const std::vector<bool>& free) const
     {
-        std::vector<Unit> units;
+        std::vector<SplitUnit> units;
         std::unordered_map<std::string_view, std::size_t> lots;
         std::unordered_map<std::uint64_t, std::size_t> copies;
         for (std::size_t i = 0; i < m_samples.size(); ++i) {
-            if (!free[i] || parts[i] != Part::training) {
+            if (!free[i] || assignments[i] != Split::training) {
                 continue;
             }
-            const ToSplit& sample = m_samples[i];
-            const std::size_t number = sample.together.empty()
-                                           ? copies.try_emplace(sample.content, units.size()).first->second
-                                           : lots.try_emplace(sample.together, units.size()).first->second;
+            const SplitCandidate& sample = m_samples[i];
+            const std::size_t number = sample.lot.empty()
+                                           ? copies.try_emplace(sample.contentHash, units.size()).first->second
+                                           : lots.try_emplace(sample.lot, units.size()).first->second;
             if (number == units.size()) {
-                units.push_back({sample.together.empty() ? sample.name : sample.together, 0, {}, {}, false});
+                units.push_back({sample.lot.empty() ? sample.name : sample.lot, 0, {}, {}, false});
             }
-            Unit& unit = units[number];
-            unit.name = sample.together.empty() ? std::min(unit.name, sample.name) : unit.name;
+            SplitUnit& unit = units[number];
+            unit.name = sample.lot.empty() ? std::min(unit.name, sample.name) : unit.name;
             unit.samples.push_back(i);
-            unit.tested = unit.tested || sample.tested;
+            unit.inFrozenTest = unit.inFrozenTest || sample.inFrozenTest;
             const auto known = std::find_if(unit.classes.begin(), unit.classes.end(),
                                             [&](const auto& each) { return each.first == m_classes[i]; });
             if (known == unit.classes.end()) {
@@ -134,29 +137,30 @@ private:
                 ++known->second;
             }
         }
-        for (Unit& unit : units) {
-            unit.rank = rankOf(unit.name, m_seed);
+        for (SplitUnit& unit : units) {
+            unit.rank = samplingRank(unit.name, m_seed);
         }
-        std::sort(units.begin(), units.end(),
-                  [](const Unit& a, const Unit& b) { return std::tie(a.rank, a.name) < std::tie(b.rank, b.name); });
+        std::sort(units.begin(), units.end(), [](const SplitUnit& a, const SplitUnit& b) {
+            return std::tie(a.rank, a.name) < std::tie(b.rank, b.name);
+        });
         return units;
     }
 
-    static bool takesLast(const Unit& unit, const std::vector<int>& left)
+    static bool isLastOfAnyClass(const SplitUnit& unit, const std::vector<int>& left)
     {
         return std::any_of(unit.classes.begin(), unit.classes.end(),
                            [&](const auto& each) { return left[each.first] <= 1; });
     }
 
-    static bool holds(const Unit& unit, std::size_t number)
+    static bool containsClass(const SplitUnit& unit, std::size_t number)
     {
         return std::any_of(unit.classes.begin(), unit.classes.end(),
                            [number](const auto& each) { return each.first == number; });
     }
 
-    /// How much further the classes' numbers come from what is wanted by it, small classes counting as much as large
-    /// ones; negative: nearer.
-    [[nodiscard]] double worsening(const Unit& unit, const std::vector<double>& wanted) const
+    /// Returns how much drawing the unit would increase the deviation from the wanted class counts, relative to class
+    /// size. A negative value is an improvement.
+    [[nodiscard]] double deviationChange(const SplitUnit& unit, const std::vector<double>& wanted) const
     {
         double further = 0.0;
         for (const auto& [number, count] : unit.classes) {
@@ -165,66 +169,68 @@ private:
         return further;
     }
 
-    std::span<const ToSplit> m_samples;
+    std::span<const SplitCandidate> m_samples;
     std::uint64_t m_seed;
-    std::vector<std::size_t> m_classes;  ///< by sample: the number of its class, in the alphabet's order
-    std::vector<int> m_total;            ///< samples of each class
+    std::vector<std::size_t> m_classes;  ///< Class index of each sample; classes are numbered alphabetically.
+    std::vector<int> m_total;            ///< Number of samples per class.
 };
 
-/// Test, then validation, then training: who meets copies of its own in a part above stands back.
-int standing(Part part)
+/// Returns the priority of a split (test, then validation, then training). Duplicates are kept only in the split of
+/// highest priority.
+int splitPriority(Split part)
 {
-    return part == Part::test ? 2 : part == Part::validation ? 1 : 0;
+    return part == Split::test ? 2 : part == Split::validation ? 1 : 0;
 }
 
-/// The highest part in which each content stands.
-std::unordered_map<std::uint64_t, Part> highestParts(std::span<const ToSplit> samples,
-                                                     const std::vector<std::optional<Part>>& parts)
+/// Returns the split of highest priority in which each content hash occurs.
+std::unordered_map<std::uint64_t, Split> highestSplitByContent(std::span<const SplitCandidate> samples,
+                                                               const std::vector<std::optional<Split>>& parts)
 {
-    std::unordered_map<std::uint64_t, Part> highest;
+    std::unordered_map<std::uint64_t, Split> highest;
     for (std::size_t i = 0; i < samples.size(); ++i) {
         if (parts[i]) {
-            Part& part = highest.try_emplace(samples[i].content, *parts[i]).first->second;
-            part = standing(*parts[i]) > standing(part) ? *parts[i] : part;
+            Split& part = highest.try_emplace(samples[i].contentHash, *parts[i]).first->second;
+            part = splitPriority(*parts[i]) > splitPriority(part) ? *parts[i] : part;
         }
     }
     return highest;
 }
 
-/// The parts that count as given: none where they would leave nothing to learn or nothing to test.
-std::vector<std::optional<Part>> givenParts(std::span<const ToSplit> samples, const SplitSpec& how, Split& split)
+/// Returns the splits that the source specifies, or none if they would leave nothing to train or test on.
+std::vector<std::optional<Split>> usableGivenSplits(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec,
+                                                    SplitResult& split)
 {
-    std::vector<std::optional<Part>> given(samples.size());
-    if (how.kind != SplitKind::given) {
+    std::vector<std::optional<Split>> given(samples.size());
+    if (splitSpec.kind != SplitKind::given) {
         return given;
     }
     std::set<std::string_view> all;
-    std::set<std::string_view> learnt;
-    const auto has = [&](Part part) {
+    std::set<std::string_view> trainingClasses;
+    const auto has = [&](Split part) {
         return std::any_of(samples.begin(), samples.end(),
-                           [part](const ToSplit& sample) { return sample.given == part; });
+                           [part](const SplitCandidate& sample) { return sample.givenSplit == part; });
     };
-    for (const ToSplit& sample : samples) {
+    for (const SplitCandidate& sample : samples) {
         all.insert(sample.foundClass);
-        if (!sample.given || sample.given == Part::training) {
-            learnt.insert(sample.foundClass);
+        if (!sample.givenSplit || sample.givenSplit == Split::training) {
+            trainingClasses.insert(sample.foundClass);
         }
     }
-    const bool tests = has(Part::test);
-    if (!has(Part::training) || !(tests || has(Part::validation))) {
+    const bool tests = has(Split::test);
+    if (!has(Split::training) || !(tests || has(Split::validation))) {
         return given;
     }
-    if (learnt.size() < 2 && all.size() > 1) {
+    if (trainingClasses.size() < 2 && all.size() > 1) {
         split.givenIgnored = true;
         return given;
     }
-    split.validationTests = !tests;
+    split.validationUsedAsTest = !tests;
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        given[i] = !tests && samples[i].given == Part::validation ? Part::test : samples[i].given;
+        given[i] = !tests && samples[i].givenSplit == Split::validation ? Split::test : samples[i].givenSplit;
     }
-    const std::unordered_map<std::uint64_t, Part> highest = highestParts(samples, given);
+    const std::unordered_map<std::uint64_t, Split> highest = highestSplitByContent(samples, given);
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (const auto copy = highest.find(samples[i].content); !given[i] && copy != highest.end()) {
+        if (const auto copy = highest.find(samples[i].contentHash); !given[i] && copy != highest.end()) {
             given[i] = copy->second;
         }
     }
@@ -233,9 +239,9 @@ std::vector<std::optional<Part>> givenParts(std::span<const ToSplit> samples, co
 
 }  // namespace
 
-std::uint64_t rankOf(std::string_view name, std::uint64_t seed)
+std::uint64_t samplingRank(std::string_view name, std::uint64_t seed)
 {
-    // FNV-1a, then the finaliser of SplitMix64
+    // FNV-1a followed by the SplitMix64 finalizer.
     std::uint64_t hash = 0xCBF29CE484222325U ^ (seed * 0x9E3779B97F4A7C15U);
     for (const char c : name) {
         hash = (hash ^ static_cast<unsigned char>(c)) * 0x100000001B3U;
@@ -245,28 +251,28 @@ std::uint64_t rankOf(std::string_view name, std::uint64_t seed)
     return hash ^ (hash >> 31U);
 }
 
-Split splitSamples(std::span<const ToSplit> samples, const SplitSpec& how)
+SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec)
 {
-    Split split;
-    const std::vector<std::optional<Part>> given = givenParts(samples, how, split);
-    Splitter splitter(samples, how.seed);
+    SplitResult split;
+    const std::vector<std::optional<Split>> given = usableGivenSplits(samples, splitSpec, split);
+    Splitter splitter(samples, splitSpec.seed);
     std::vector<bool> free(samples.size());
     bool validated = false;
     for (std::size_t i = 0; i < samples.size(); ++i) {
         free[i] = !given[i];
-        splitter.parts[i] = given[i].value_or(Part::training);
-        validated = validated || given[i] == Part::validation;
+        splitter.assignments[i] = given[i].value_or(Split::training);
+        validated = validated || given[i] == Split::validation;
     }
-    splitter.draw(Part::test, how.testShare, free);
-    if (how.validationShare > 0.0 && !validated) {
-        splitter.draw(Part::validation, how.validationShare, std::vector<bool>(samples.size(), true));
+    splitter.draw(Split::test, splitSpec.testShare, free);
+    if (splitSpec.validationShare > 0.0 && !validated) {
+        splitter.draw(Split::validation, splitSpec.validationShare, std::vector<bool>(samples.size(), true));
     }
-    split.parts = std::move(splitter.parts);
-    const std::unordered_map<std::uint64_t, Part> highest =
-        highestParts(samples, {split.parts.begin(), split.parts.end()});
+    split.assignments = std::move(splitter.assignments);
+    const std::unordered_map<std::uint64_t, Split> highest =
+        highestSplitByContent(samples, {split.assignments.begin(), split.assignments.end()});
     for (std::size_t i = 0; i < samples.size(); ++i) {
-        if (highest.at(samples[i].content) != split.parts[i]) {
-            split.parts[i] = Part::leftOut;
+        if (highest.at(samples[i].contentHash) != split.assignments[i]) {
+            split.assignments[i] = Split::excluded;
         }
     }
     return split;
@@ -275,8 +281,7 @@ Split splitSamples(std::span<const ToSplit> samples, const SplitSpec& how)
 Result<std::vector<std::string>> groupsByPattern(std::span<const std::string> names, const std::string& pattern)
 {
     auto flags = std::regex::ECMAScript | std::regex::optimize;
-#ifdef __GLIBCXX__
-    flags |= std::regex_constants::__polynomial;  // no pattern takes for ever, and none needs a deep stack
+#ifdef __GLIBCXX__ flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
 #endif
     try {
         const std::regex expression(pattern, flags);

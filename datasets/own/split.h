@@ -10,34 +10,39 @@
 #include <string_view>
 #include <vector>
 
-/// Who is for training, who for choosing a threshold, who for testing.
+/// Assigns samples to the training, validation and test splits.
 namespace gossip::datasets {
 
-/// A number that name and seed decide, the same on every machine: who is drawn first.
-std::uint64_t rankOf(std::string_view name, std::uint64_t seed);
+/// Returns a platform-independent hash of name and seed that determines the order in which samples are drawn.
+std::uint64_t samplingRank(std::string_view name, std::uint64_t seed);
 
-struct ToSplit {
-    std::string_view name;        ///< relative to the source
-    std::string_view foundClass;  ///< each class is divided in the same proportion
-    std::string_view together;    ///< what it must stay on one side with; empty: with its copies only
-    std::uint64_t content = 0;    ///< equal: copies
-    std::optional<Part> given;    ///< as the source says
-    bool tested = false;          ///< in a test set by which a run has been judged
+/// The properties of a sample that determine its split.
+struct SplitCandidate {
+    std::string_view name;            ///< Path relative to the source.
+    std::string_view foundClass;      ///< The split is stratified by this class.
+    std::string_view lot;             ///< Samples of one lot stay together; if empty, only duplicates do.
+    std::uint64_t contentHash = 0;    ///< Equal for duplicates.
+    std::optional<Split> givenSplit;  ///< The split that the source specifies, if any.
+    bool inFrozenTest = false;        ///< True if an earlier run was evaluated on this sample.
 };
 
-struct Split {
-    /// One a sample. leftOut: a copy of it is in the test part, or in the validation part while it is for training.
-    std::vector<Part> parts;
-    bool validationTests = false;  ///< the source has no test part: what it has for validation takes its place
-    bool givenIgnored = false;     ///< the source has only one class for training: its parts are mixed anew
+/// The result of splitSamples().
+struct SplitResult {
+    /// The split of each sample. A sample is `excluded` if it has a duplicate in a split of higher priority (test, then
+    /// validation, then training).
+    std::vector<Split> assignments;
+    /// True if the source has no test split and its validation split is used instead.
+    bool validationUsedAsTest = false;
+    /// True if the source's training split has only one class, so the samples were split anew.
+    bool givenIgnored = false;
 };
 
-/// Depends on names, classes, contents and the seed, never on the samples' order. What is added to a source later moves
-/// few others, and none that are `tested`.
-Split splitSamples(std::span<const ToSplit> samples, const SplitSpec& how);
+/// Computes a stratified split. It depends on names, classes, contents and the seed, but never on the order of the
+/// samples. Adding samples later moves few others, and none of a frozen test set.
+SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpec& splitSpec);
 
-/// What the pattern's one group finds in the name of each file, without its folders: "LOT12" is one lot, whatever class
-/// it is in. Empty where the pattern does not fit. Fails with what is wrong with the pattern.
+/// Returns the text that the pattern's single capture group matches in each file name, or an empty string if there is
+/// no match. Folders are ignored, so "LOT12" is one lot across all classes. Fails if the pattern is invalid.
 Result<std::vector<std::string>> groupsByPattern(std::span<const std::string> names, const std::string& pattern);
 
 }  // namespace gossip::datasets

@@ -14,18 +14,19 @@
 
 namespace gossip::datasets {
 
-/// What a table's rows are, for looking at one column after the other.
-struct LabelledRows {
+/// The usable rows of a table with their labels, as input to findTargetLeakage().
+struct LabeledRows {
     const CsvTable& table;
     std::span<const std::size_t> rows;
-    std::span<const std::uint16_t> labels;  ///< one for each of `rows`
+    std::span<const std::uint16_t> labels;  ///< One label per entry of `rows`.
     const std::vector<std::string>& classNames;
-    std::size_t columns = 1;  ///< that are looked at: the more there are, the more of them fit by chance
+    std::size_t columns = 1;  ///< Number of columns tested, used to correct for multiple comparisons.
 };
 
-/// A warning when a column alone tells the class, of nearly all rows or, by one of its values, of many of a class: such
-/// a column is often filled in after the class is known, and the model is worthless in use. Rows judge each other (each
-/// is left out of what judges it), and what chance could do in a small table is no reason to warn.
-std::optional<Concern> tellingColumn(const LabelledRows& samples, const LearntColumn& column);
+/// Returns a warning if a single column predicts the class of nearly all rows, or if one of its values identifies many
+/// rows of one class.
+/// Such a column is often filled in after the class is known (target leakage), which makes the model useless in
+/// production. The test uses leave-one-out prediction and ignores what chance could produce in a small table.
+std::optional<DataWarning> findTargetLeakage(const LabeledRows& samples, const FeatureColumn& column);
 
 }  // namespace gossip::datasets

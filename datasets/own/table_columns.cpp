@@ -12,13 +12,13 @@ namespace gossip::datasets {
 
 namespace {
 
-/// Digits that are a name: 007, 0815.
-bool isCode(std::string_view cell)
+/// Returns true for digits with a leading zero, such as 007, which are a code rather than a number.
+bool isZeroPaddedCode(std::string_view cell)
 {
     return cell.size() > 1 && cell[0] == '0' && cell[1] >= '0' && cell[1] <= '9';
 }
 
-/// What programs write where a number is missing.
+/// Returns true for an empty cell or a common marker for a missing value.
 bool isMissingNumber(std::string_view cell)
 {
     static constexpr auto kWords = std::to_array<std::string_view>(
@@ -26,13 +26,13 @@ bool isMissingNumber(std::string_view cell)
     return cell.empty() || std::find(kWords.begin(), kWords.end(), cell) != kWords.end();
 }
 
-using Counts = std::unordered_map<std::string_view, std::size_t>;
+using ValueCounts = std::unordered_map<std::string_view, std::size_t>;
 
-/// At most kMostCategories; of equally frequent ones the first in the alphabet.
-std::vector<std::pair<std::string_view, std::size_t>> mostFrequent(const Counts& counts)
+/// Returns up to kMaxCategories values by descending frequency; ties are broken alphabetically.
+std::vector<std::pair<std::string_view, std::size_t>> mostFrequent(const ValueCounts& counts)
 {
     std::vector<std::pair<std::string_view, std::size_t>> ranked(counts.begin(), counts.end());
-    const auto kept = std::min(ranked.size(), kMostCategories);
+    const auto kept = std::min(ranked.size(), kMaxCategories);
     std::partial_sort(
         ranked.begin(), ranked.begin() + std::ptrdiff_t(kept), ranked.end(),
         [](const auto& a, const auto& b) { return a.second != b.second ? a.second > b.second : a.first < b.first; });
@@ -41,14 +41,14 @@ std::vector<std::pair<std::string_view, std::size_t>> mostFrequent(const Counts&
 }
 
 /// Whether a column goes up by one from nearly every row to the next.
-bool countsRows(const std::vector<double>& numbers)
+bool isRowCounter(const std::vector<double>& numbers)
 {
-    constexpr std::size_t kFewest = 5;
+    constexpr std::size_t kMin = 5;
     std::size_t steps = 0;
     for (std::size_t i = 1; i < numbers.size(); ++i) {
         steps += numbers[i] - numbers[i - 1] == 1.0 ? 1 : 0;
     }
-    return numbers.size() >= kFewest && steps * 20 >= (numbers.size() - 1) * 19;
+    return numbers.size() >= kMin && steps * 20 >= (numbers.size() - 1) * 19;
 }
 
 double medianOf(std::vector<double>& numbers)
@@ -64,32 +64,32 @@ double medianOf(std::vector<double>& numbers)
     return *middle / 2.0 + *std::max_element(numbers.begin(), middle) / 2.0;
 }
 
-void addNumbers(ColumnFacts& facts, const CsvTable& table, std::size_t column)
+void addNumericStats(ColumnStats& facts, const CsvTable& table, std::size_t column)
 {
-    const LearntColumn asNumber;
+    const FeatureColumn asNumber;
     std::vector<double> numbers;
-    std::size_t odd = 0;
+    std::size_t malformedCount = 0;
     std::size_t codes = 0;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
         const std::string_view cell = table.cell(row, column);
-        codes += isCode(cell) ? 1 : 0;
+        codes += isZeroPaddedCode(cell) ? 1 : 0;
         if (const std::optional<double> number = asNumber.read(cell, table.decimal)) {
             numbers.push_back(*number);
         } else if (!isMissingNumber(cell)) {
-            facts.firstOdd = odd++ == 0 ? row : facts.firstOdd;
+            facts.firstMalformedRow = malformedCount++ == 0 ? row : facts.firstMalformedRow;
         }
     }
-    // A slip of the pen in twenty cells does not make words of numbers.
-    facts.isNumber = !numbers.empty() && (codes + odd) * 20 <= numbers.size();
+    // One malformed cell per twenty numbers is tolerated as a typo.
+    facts.isNumber = !numbers.empty() && (codes + malformedCount) * 20 <= numbers.size();
     if (facts.isNumber) {
         facts.missing = table.rowCount() - numbers.size();
-        facts.odd = odd;
-        facts.isCounter = countsRows(numbers);
+        facts.malformed = malformedCount;
+        facts.isCounter = isRowCounter(numbers);
     }
 }
 
-/// In small Latin letters, words between single blanks.
-std::string plainName(std::string_view name)
+/// Converts a name to lower case, with single spaces between and around its words.
+std::string normalizeColumnName(std::string_view name)
 {
     std::string plain = " ";
     for (const char c : name) {
@@ -105,7 +105,7 @@ std::string plainName(std::string_view name)
     return plain.ends_with(' ') ? plain : plain + ' ';
 }
 
-std::span<const std::string_view> wordsOf(ColumnWord word)
+std::span<const std::string_view> keywordsFor(ColumnKeyword word)
 {
     static constexpr auto kLabel = std::to_array<std::string_view>(
         {"label", "class",   "target", "category", "result", "verdict", "judgement", "judgment", "outcome",
@@ -116,13 +116,13 @@ std::span<const std::string_view> wordsOf(ColumnWord word)
     static constexpr auto kIdentifier =
         std::to_array<std::string_view>({"id", "no", "nr", "index", "serial", "番号", "連番", "通番", "シリアル", "№"});
     switch (word) {
-    case ColumnWord::label:
+    case ColumnKeyword::label:
         return kLabel;
-    case ColumnWord::group:
+    case ColumnKeyword::group:
         return kGroup;
-    case ColumnWord::split:
+    case ColumnKeyword::split:
         return kSplit;
-    case ColumnWord::identifier:
+    case ColumnKeyword::identifier:
         break;
     }
     return kIdentifier;
@@ -130,29 +130,29 @@ std::span<const std::string_view> wordsOf(ColumnWord word)
 
 }  // namespace
 
-bool ColumnFacts::isIdentifier() const
+bool ColumnStats::isIdentifier() const
 {
-    constexpr std::size_t kFewest = 10;  // rows, below which values may differ by chance
-    return !isNumber && filled >= kFewest && (distinct * 2 > filled || inCategories * 2 < filled);
+    constexpr std::size_t kMin = 10;  // With fewer rows, all values may differ by chance.
+    return !isNumber && filled >= kMin && (distinct * 2 > filled || inCategories * 2 < filled);
 }
 
-ColumnFacts examine(const CsvTable& table, std::size_t column)
+ColumnStats computeColumnStats(const CsvTable& table, std::size_t column)
 {
-    ColumnFacts facts;
-    Counts counts;
+    ColumnStats facts;
+    ValueCounts counts;
     for (std::size_t row = 0; row < table.rowCount(); ++row) {
         const std::string_view cell = table.cell(row, column);
         facts.filled += cell.empty() ? 0 : 1;
         const auto known = cell.empty() ? counts.end() : counts.find(cell);
         if (known != counts.end()) {
             ++known->second;
-        } else if (!cell.empty() && counts.size() < kMostDistinct) {
+        } else if (!cell.empty() && counts.size() < kMaxDistinctValues) {
             counts.emplace(cell, 1);
         }
     }
     facts.distinct = counts.size();
     facts.missing = table.rowCount() - facts.filled;
-    addNumbers(facts, table, column);
+    addNumericStats(facts, table, column);
     for (const auto& [text, count] : mostFrequent(counts)) {
         facts.inCategories += count;
     }
@@ -166,45 +166,47 @@ std::vector<std::size_t> allRows(const CsvTable& table)
     return rows;
 }
 
-LearntColumn learn(const CsvTable& table, std::size_t column, bool isNumber, std::span<const std::size_t> rows)
+FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool isNumber,
+                               std::span<const std::size_t> rows)
 {
-    LearntColumn learnt;
-    learnt.name = table.columns[column];
-    learnt.place = column;
+    FeatureColumn feature;
+    feature.name = table.columns[column];
+    feature.place = column;
     std::vector<double> numbers;
-    Counts counts;
+    ValueCounts counts;
     for (const std::size_t row : rows) {
         const std::string_view cell = table.cell(row, column);
         if (!isNumber && !cell.empty()) {
             ++counts[cell];
-        } else if (const std::optional<double> number = isNumber ? learnt.read(cell, table.decimal) : std::nullopt) {
+        } else if (const std::optional<double> number = isNumber ? feature.read(cell, table.decimal) : std::nullopt) {
             numbers.push_back(*number);
         }
     }
     if (isNumber) {
-        learnt.usual = medianOf(numbers);
-        return learnt;
+        feature.usual = medianOf(numbers);
+        return feature;
     }
     const auto frequent = mostFrequent(counts);
     for (const auto& [text, count] : frequent) {
-        learnt.categories.emplace_back(text);
+        feature.categories.emplace_back(text);
     }
     if (frequent.empty()) {
-        learnt.categories.emplace_back();  // these rows say nothing there: that is what is usual
+        // The column is empty in these rows, so the empty string is its only category.
+        feature.categories.emplace_back();
     }
-    const std::string usual = learnt.categories.front();
-    std::sort(learnt.categories.begin(), learnt.categories.end());
-    learnt.usual =
-        double(std::lower_bound(learnt.categories.begin(), learnt.categories.end(), usual) - learnt.categories.begin());
-    learnt.hasOthers = counts.size() > frequent.size();
-    return learnt;
+    const std::string usual = feature.categories.front();
+    std::sort(feature.categories.begin(), feature.categories.end());
+    feature.usual = double(std::lower_bound(feature.categories.begin(), feature.categories.end(), usual) -
+                           feature.categories.begin());
+    feature.hasOthers = counts.size() > frequent.size();
+    return feature;
 }
 
-int fit(std::string_view name, ColumnWord word)
+int keywordScore(std::string_view name, ColumnKeyword word)
 {
-    const std::string plain = plainName(name);
+    const std::string plain = normalizeColumnName(name);
     int best = 0;
-    for (const std::string_view each : wordsOf(word)) {
+    for (const std::string_view each : keywordsFor(word)) {
         const bool isLatin = static_cast<signed char>(each.front()) > 0;
         // Japanese has no blanks between words.
         const std::string wanted = isLatin ? " " + std::string(each) + " " : std::string(each);

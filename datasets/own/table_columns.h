@@ -10,35 +10,39 @@
 #include <string_view>
 #include <vector>
 
-/// What stands in the columns of a table, and what they are called.
+/// Analyzes the content and the names of a table's columns.
 namespace gossip::datasets {
 
-inline constexpr std::size_t kMostDistinct = 100'000;  ///< more values of a column are not told apart
+inline constexpr std::size_t kMaxDistinctValues = 100'000;  ///< Distinct values are counted only up to this limit.
 
-struct ColumnFacts {
-    std::size_t filled = 0;        ///< cells that are not empty
-    std::size_t missing = 0;       ///< empty cells; of numbers also those that hold none
-    std::size_t distinct = 0;      ///< different ones, up to kMostDistinct
-    bool isNumber = false;         ///< nearly all are numbers, and no codes such as 007
-    std::size_t odd = 0;           ///< missing numbers in whose place another text stands than "NA" or the like
-    std::size_t firstOdd = 0;      ///< the row of their first one
-    bool isCounter = false;        ///< whole numbers that only count the rows
-    std::size_t inCategories = 0;  ///< cells that hold one of the kMostCategories most frequent texts
+/// Statistics of one column, used to choose its role.
+struct ColumnStats {
+    std::size_t filled = 0;     ///< Number of non-empty cells.
+    std::size_t missing = 0;    ///< Empty cells and, in a numeric column, non-numeric cells.
+    std::size_t distinct = 0;   ///< Number of distinct values, up to kMaxDistinctValues.
+    bool isNumber = false;      ///< True if nearly all cells are numbers rather than text or codes such as 007.
+    std::size_t malformed = 0;  ///< Non-numeric cells of a numeric column, other than markers such as "NA".
+    std::size_t firstMalformedRow = 0;
+    bool isCounter = false;        ///< True if the column only numbers the rows.
+    std::size_t inCategories = 0;  ///< Cells that hold one of the kMaxCategories most frequent values.
 
-    /// Nearly every row has a value of its own: a serial number, a time, a remark. Nothing can be learnt from it.
+    /// Returns true if nearly every row has its own value, as with serial numbers, times or remarks. Such a column is
+    /// useless as a feature.
     [[nodiscard]] bool isIdentifier() const;
 };
 
-ColumnFacts examine(const CsvTable& table, std::size_t column);
+ColumnStats computeColumnStats(const CsvTable& table, std::size_t column);
 
 std::vector<std::size_t> allRows(const CsvTable& table);
 
-/// How empty cells and categories of a column are treated, by what stands in some rows.
-LearntColumn learn(const CsvTable& table, std::size_t column, bool isNumber, std::span<const std::size_t> rows);
+/// Fits a column's encoding to the given rows: its categories and its fill value (the median or the most frequent
+/// category).
+FeatureColumn fitFeatureColumn(const CsvTable& table, std::size_t column, bool isNumber,
+                               std::span<const std::size_t> rows);
 
-/// What people call the column that says what a row is, and others that are not learnt from.
-enum class ColumnWord { label, group, split, identifier };
-/// How well a name fits: 2: it is such a word, 1: it holds one, 0: neither.
-int fit(std::string_view name, ColumnWord word);
+/// Column roles that can be recognized from keywords in the column name.
+enum class ColumnKeyword { label, group, split, identifier };
+/// Returns 2 if the name is a keyword for the role, 1 if it contains one, and 0 otherwise.
+int keywordScore(std::string_view name, ColumnKeyword word);
 
 }  // namespace gossip::datasets

@@ -18,10 +18,10 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-constexpr std::size_t kLongestShownName = 60;
-constexpr std::size_t kLongestJson = std::size_t{1} << 26U;  // [bytes]
+constexpr std::size_t kMaxShownNameLength = 60;
+constexpr std::size_t kMaxPreprocessingJsonBytes = std::size_t{1} << 26U;
 
-Json documentOf(const LearntColumn& column)
+Json featureColumnToJson(const FeatureColumn& column)
 {
     Json document{{"name", column.name}, {"place", column.place}};
     if (!column.categories.empty()) {
@@ -32,12 +32,12 @@ Json documentOf(const LearntColumn& column)
     return document;
 }
 
-/// Throws where something is missing or of another type.
-LearntColumn columnFrom(const Json& document)
+/// Throws if a field is missing or has the wrong type.
+FeatureColumn featureColumnFromJson(const Json& document)
 {
-    LearntColumn column;
+    FeatureColumn column;
     document.at("name").get_to(column.name);
-    column.place = wholeNumber(document.at("place"));
+    column.place = jsonUnsigned(document.at("place"));
     document.at("usual").get_to(column.usual);
     if (document.contains("categories")) {
         document["categories"].get_to(column.categories);
@@ -46,23 +46,23 @@ LearntColumn columnFrom(const Json& document)
     return column;
 }
 
-TextFormat textFrom(const Json& document)
+TextFormat textFormatFromJson(const Json& document)
 {
     TextFormat text;
     if (document.contains("text")) {
-        const Json& said = document["text"];
-        said.at("encoding").get_to(text.encoding);
-        said.at("separator").get_to(text.separator);
-        said.at("decimal").get_to(text.decimal);
-        said.at("header").get_to(text.header);
+        const Json& fields = document["text"];
+        fields.at("encoding").get_to(text.encoding);
+        fields.at("separator").get_to(text.separator);
+        fields.at("decimal").get_to(text.decimal);
+        fields.at("header").get_to(text.header);
     }
     return text;
 }
 
-bool isPossible(const LearntColumn& column)
+bool isValidFeatureColumn(const FeatureColumn& column)
 {
     const bool isNumber = column.categories.empty();
-    return column.place < kMostCsvColumns && column.categories.size() <= kMostCategories &&
+    return column.place < kMaxCsvColumns && column.categories.size() <= kMaxCategories &&
            std::is_sorted(column.categories.begin(), column.categories.end()) &&
            std::abs(column.usual) <= double(std::numeric_limits<float>::max()) &&
            (isNumber || (column.usual >= 0.0 && column.usual < double(column.width())));
@@ -70,13 +70,13 @@ bool isPossible(const LearntColumn& column)
 
 }  // namespace
 
-std::optional<double> LearntColumn::read(std::string_view cell, char decimal) const
+std::optional<double> FeatureColumn::read(std::string_view cell, char decimal) const
 {
     if (cell.empty()) {
         return std::nullopt;
     }
     if (categories.empty()) {
-        const std::optional<double> number = numberIn(cell, decimal);
+        const std::optional<double> number = parseCellNumber(cell, decimal);
         return number && std::abs(*number) <= double(std::numeric_limits<float>::max()) ? number : std::nullopt;
     }
     const auto found = std::lower_bound(categories.begin(), categories.end(), cell);
@@ -87,27 +87,27 @@ std::optional<double> LearntColumn::read(std::string_view cell, char decimal) co
 std::size_t TablePreprocessing::width() const
 {
     return std::accumulate(columns.begin(), columns.end(), std::size_t{0},
-                           [](std::size_t sum, const LearntColumn& column) { return sum + column.width(); });
+                           [](std::size_t sum, const FeatureColumn& column) { return sum + column.width(); });
 }
 
-Result<std::vector<std::size_t>> TablePreprocessing::placesIn(const CsvTable& table) const
+Result<std::vector<std::size_t>> TablePreprocessing::columnIndicesIn(const CsvTable& table) const
 {
     std::vector<std::size_t> places;
-    for (const LearntColumn& column : columns) {
+    for (const FeatureColumn& column : columns) {
         const std::optional<std::size_t> place =
             table.hasHeader && text.header != "no" ? table.columnNamed(column.name) : std::optional(column.place);
         if (!place || *place >= table.columns.size()) {
             return error(GOSSIP_TEXT("The column \"%1\" is missing; the model was trained with it"),
-                         {shortened(column.name, kLongestShownName)});
+                         {truncateForDisplay(column.name, kMaxShownNameLength)});
         }
         places.push_back(*place);
     }
     return places;
 }
 
-std::size_t TablePreprocessing::unknownCells(const CsvTable& table) const
+std::size_t TablePreprocessing::countUnknownCells(const CsvTable& table) const
 {
-    const Result<std::vector<std::size_t>> places = placesIn(table);
+    const Result<std::vector<std::size_t>> places = columnIndicesIn(table);
     if (!places) {
         return std::numeric_limits<std::size_t>::max();
     }
@@ -124,18 +124,18 @@ std::size_t TablePreprocessing::unknownCells(const CsvTable& table) const
     return unknown;
 }
 
-std::vector<float> TablePreprocessing::valuesOf(const CsvTable& table, std::span<const std::size_t> places,
-                                                std::span<const std::size_t> rows) const
+std::vector<float> TablePreprocessing::encodeRows(const CsvTable& table, std::span<const std::size_t> places,
+                                                  std::span<const std::size_t> rows) const
 {
     std::vector<float> values(rows.size() * width(), 0.0F);
     float* sample = values.data();
     for (const std::size_t row : rows) {
         for (std::size_t i = 0; i < columns.size(); ++i) {
-            const LearntColumn& column = columns[i];
+            const FeatureColumn& column = columns[i];
             const double value = column.read(table.cell(row, places[i]), table.decimal).value_or(column.usual);
             if (column.categories.empty()) {
                 *sample = float(value);
-            } else if (value < double(column.width())) {  // else a category that nobody has seen: all are 0
+            } else if (value < double(column.width())) {  // An unseen category is encoded as all zeros.
                 sample[std::size_t(value)] = 1.0F;
             }
             sample += column.width();
@@ -144,42 +144,42 @@ std::vector<float> TablePreprocessing::valuesOf(const CsvTable& table, std::span
     return values;
 }
 
-std::string toJson(const TablePreprocessing& how)
+std::string toJson(const TablePreprocessing& preprocessing)
 {
     Json columns = Json::array();
-    for (const LearntColumn& column : how.columns) {
-        columns.push_back(documentOf(column));
+    for (const FeatureColumn& column : preprocessing.columns) {
+        columns.push_back(featureColumnToJson(column));
     }
-    const Json text{{"encoding", how.text.encoding},
-                    {"separator", how.text.separator},
-                    {"decimal", how.text.decimal},
-                    {"header", how.text.header}};
+    const Json text{{"encoding", preprocessing.text.encoding},
+                    {"separator", preprocessing.text.separator},
+                    {"decimal", preprocessing.text.decimal},
+                    {"header", preprocessing.text.header}};
     return Json{{"kind", "table"}, {"text", text}, {"columns", std::move(columns)}}.dump();
 }
 
 Result<TablePreprocessing> parseTablePreprocessing(std::string_view json)
 {
-    TablePreprocessing how;
+    TablePreprocessing preprocessing;
     try {
-        if (json.size() <= kLongestJson) {
+        if (json.size() <= kMaxPreprocessingJsonBytes) {
             const Json document = Json::parse(json);
             if (document.at("kind") == "table") {
-                how.text = textFrom(document);
+                preprocessing.text = textFormatFromJson(document);
                 for (const Json& column : document.at("columns")) {
-                    how.columns.push_back(columnFrom(column));
+                    preprocessing.columns.push_back(featureColumnFromJson(column));
                 }
             }
         }
     } catch (const Json::exception&) {
-        how.columns.clear();
+        preprocessing.columns.clear();
     }
-    if (how.columns.empty() || how.columns.size() > kMostCsvColumns ||
-        !std::all_of(how.columns.begin(), how.columns.end(), isPossible)) {
+    if (preprocessing.columns.empty() || preprocessing.columns.size() > kMaxCsvColumns ||
+        !std::all_of(preprocessing.columns.begin(), preprocessing.columns.end(), isValidFeatureColumn)) {
         return error(
             GOSSIP_TEXT("What the model says of its columns cannot be used; it was not trained with a table, or "
                         "was changed since"));
     }
-    return how;
+    return preprocessing;
 }
 
 }  // namespace gossip::datasets

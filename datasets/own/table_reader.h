@@ -13,34 +13,38 @@
 #include <string>
 #include <vector>
 
-/// Tables as training data: a row is a sample, one column is its class, the others are what it is recognised by.
+/// Reads tables as training data: each row is a sample, one column holds its class, and the others are features.
 namespace gossip::datasets {
 
-/// What the rows of a table are, before they are split. Their values come later: by what is usual in the training part.
+/// The rows of a table before splitting. Feature values are computed later, because the encoding is fitted to the
+/// training split.
 struct TableSamples {
-    std::vector<std::string> foundClasses;  ///< numbers in their order, words in the alphabet's
+    std::vector<std::string> foundClasses;  ///< Numbers in numeric order, then text in alphabetical order.
     std::vector<std::string> groupNames;
 
-    // One a row that can be used:
-    std::vector<std::size_t> sample;     ///< its number in `samples`
-    std::vector<std::string> part;       ///< what the split column says; empty: nothing
-    std::vector<std::string> together;   ///< what it must stay on one side of the split with; empty: nothing
-    std::vector<std::uint64_t> content;  ///< equal: copies. Where few values are possible, equal rows are none
+    // One entry per usable row:
+    std::vector<std::size_t> sample;      ///< Index into `samples`.
+    std::vector<std::string> splitNames;  ///< Value of the split column; empty if there is none.
+    std::vector<std::string> lots;        ///< Rows of one lot stay in the same split; empty if there is none.
+    /// Equal for duplicates, except in tables where rows can be equal by chance.
+    std::vector<std::uint64_t> contentHashes;
 
     // For the report:
     std::vector<ColumnReport> columns;
-    /// One a row of the table, called "row 17" as spreadsheets count: class and group as found, and why it is not used.
+    /// One report per table row, named by its spreadsheet number ("row 17"), with its class, its group and any reason
+    /// for excluding it.
     std::vector<SampleReport> samples;
-    std::vector<Concern> concerns;
+    std::vector<DataWarning> warnings;
 };
 
-/// Reads the text of a CSV file, packed with gzip or not.
-Result<CsvTable> readTable(const std::string& path, const TextFormat& how, const LoadProgress& progress = {});
+/// Reads a CSV file, which may be gzipped.
+Result<CsvTable> readTable(const std::string& path, const TextFormat& options, const LoadProgress& progress = {});
 
-/// Says what each column of a table is taken for and which rows can be used. `import` names columns, those that are
-/// left out, and what becomes of empty cells; classes are as found. In a split by group, `split.pattern` names the
-/// column of what stays together; empty: the groups' own. Fails with a sentence when there is no class to learn or
-/// nothing to learn it from. \param source  what sentences call the table
-Result<TableSamples> samplesOf(const CsvTable& table, const std::string& source, const DatasetSpec& spec);
+/// Assigns a role to each column and determines which rows are usable. Classes are returned as found, without merging.
+/// `spec.import` names columns, excludes columns and sets the handling of empty cells. For a split by group,
+/// `spec.split.pattern` names the lot column; if it is empty, the group column is used. Fails if there is no class
+/// column or no feature column.
+/// \param source  Name of the table in error messages.
+Result<TableSamples> analyzeTable(const CsvTable& table, const std::string& source, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

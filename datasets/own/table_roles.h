@@ -15,24 +15,24 @@
 
 namespace gossip::datasets {
 
-inline constexpr std::size_t kMostTableClasses = 1000;  ///< that a table may have
+inline constexpr std::size_t kMaxTableClasses = 1000;
 
-/// What the columns of a table are taken for.
+/// The role of each column of a table.
 struct ColumnRoles {
-    std::vector<ColumnReport::Role> roles;  ///< one a column, as `facts`
-    std::vector<ColumnFacts> facts;
+    std::vector<ColumnReport::Role> roles;  ///< One entry per column, like `stats`.
+    std::vector<ColumnStats> stats;
     std::size_t label = 0;
     std::optional<std::size_t> group;
     std::optional<std::size_t> split;
-    std::optional<std::size_t> together;  ///< rows that say the same here stay on one side of the split
-    std::vector<Concern> concerns;        ///< what was assumed and left out
+    std::optional<std::size_t> lot;     ///< Rows with the same value in this column stay in the same split.
+    std::vector<DataWarning> warnings;  ///< Assumptions made and columns excluded.
 
-    [[nodiscard]] std::vector<std::size_t> learnt() const;  ///< columns of numbers and categories
+    [[nodiscard]] std::vector<std::size_t> featureColumns() const;  ///< Indices of the numeric and categorical columns.
 };
 
-/// Takes the columns that the scenario names and recognises the others, by their names and by what stands in them.
-/// Fails when a column that is named is not there, when none can be the class, and when none is left to learn from.
-/// \param source  what sentences call the table
-Result<ColumnRoles> chooseRoles(const CsvTable& table, const std::string& source, const DatasetSpec& spec);
+/// Applies the column roles that the scenario specifies and detects the others from column names and content. Fails if
+/// a named column does not exist, no column can be the class, or no feature column remains.
+/// \param source  Name of the table in error messages.
+Result<ColumnRoles> chooseColumnRoles(const CsvTable& table, const std::string& source, const DatasetSpec& spec);
 
 }  // namespace gossip::datasets

@@ -14,26 +14,28 @@
 #include <string_view>
 #include <vector>
 
-/// From the cells of a table to the numbers that a network takes, when learning and ever after.
+/// Converts table cells to network inputs, for both training and prediction.
 namespace gossip::datasets {
 
-/// Gives the rows of a data set that was split their values, and says in `preprocessing` how. What empty cells count as
-/// and which categories there are is learnt from the training part alone.
-/// \param columns  as in TableSamples
-/// \param samples  one a row of the table, with its part
-void fillIn(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
-            const std::vector<SampleReport>& samples);
+/// Fills in the feature values and `preprocessing` of a dataset that has already been split. Fill values and categories
+/// are fitted to the training split only.
+/// \param columns  See TableSamples::columns.
+/// \param samples  One report per table row, with its split.
+void encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
+                         const std::vector<SampleReport>& samples);
 
+/// Table rows encoded for prediction.
 struct PreparedRows {
-    LabelledImages samples;            ///< labels are 0
-    std::vector<std::size_t> numbers;  ///< of each, as a spreadsheet numbers rows
+    LabeledSamples samples;               ///< All labels are 0.
+    std::vector<std::size_t> rowNumbers;  ///< The spreadsheet row number of each sample.
 };
 
-/// Makes of another table's rows what training made of its own: one sample each, in their order. Its text is read as
-/// the training's was, unless more of it makes sense as what it is recognised as: another program may have saved it.
-/// Columns are found by their names, or, in a table without any, by their places. Empty cells are filled.
-/// \param preprocessing  as in Dataset::preprocessing; not trusted
-/// \param source         what sentences call the table
+/// Encodes the rows of another table exactly like the training data, one sample per row and in order.
+/// The text is read in the training table's format unless automatic detection interprets more cells, since another
+/// program may have saved it. Columns are matched by name, or by position if there is no header. Empty cells get the
+/// fill values.
+/// \param preprocessing  See Dataset::preprocessing; untrusted.
+/// \param source  Name of the table in error messages.
 Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> bytes,
                                              const std::string& source);
 

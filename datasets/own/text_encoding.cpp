@@ -27,7 +27,7 @@ std::string_view charactersOf(Bytes bytes)
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
-std::string lineAt(std::string_view before)
+std::string lineNumberAfter(std::string_view before)
 {
     return std::to_string(1 + std::count(before.begin(), before.end(), '\n'));
 }
@@ -37,12 +37,12 @@ struct CloseConverter {
 };
 using Converter = std::unique_ptr<std::remove_pointer_t<iconv_t>, CloseConverter>;
 
-/// Null when there is no such encoding.
+/// Returns null if the encoding is unknown.
 Converter converterFrom(const std::string& encoding)
 {
-    constexpr std::size_t kLongestEncodingName = 40;
-    // A slash would begin iconv's own settings.
-    const bool isName = !encoding.empty() && encoding.size() <= kLongestEncodingName &&
+    constexpr std::size_t kMaxEncodingName = 40;
+    // A slash would introduce iconv options such as //IGNORE.
+    const bool isName = !encoding.empty() && encoding.size() <= kMaxEncodingName &&
                         std::all_of(encoding.begin(), encoding.end(), [](char c) {
                             return (c >= '0' && c <= '9') || (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') ||
                                    c == '-' || c == '_' || c == '.' || c == ':';
@@ -51,63 +51,64 @@ Converter converterFrom(const std::string& encoding)
     return Converter(converter == iconv_t(-1) ? nullptr : converter);
 }
 
-struct Converted {
+struct ConversionResult {
     std::string text;
-    bool isWhole = false;  ///< false: it ends before the first byte that is none of the encoding
+    bool isComplete = false;  ///< False if the text stops before the first invalid byte.
 };
 
-Converted convert(Bytes bytes, iconv_t converter)
+ConversionResult convertToUtf8(Bytes bytes, iconv_t converter)
 {
-    Converted converted;
+    ConversionResult converted;
     converted.text.reserve(bytes.size() + bytes.size() / 2);
-    // It does not write there, whatever its type says.
+    // iconv does not write to the input despite the non-const parameter.
     char* from = const_cast<char*>(charactersOf(bytes).data());
     std::size_t left = bytes.size();
     std::array<char, 65536> buffer{};
     while (left > 0) {
         char* to = buffer.data();
-        std::size_t room = buffer.size();
-        const std::size_t status = iconv(converter, &from, &left, &to, &room);
+        std::size_t outputLeft = buffer.size();
+        const std::size_t status = iconv(converter, &from, &left, &to, &outputLeft);
         const int problem = errno;
         converted.text.append(buffer.data(), std::size_t(to - buffer.data()));
         if (status == std::size_t(-1) && problem != E2BIG) {
             return converted;
         }
     }
-    converted.isWhole = true;
+    converted.isComplete = true;
     return converted;
 }
 
-/// "UTF-16LE" or "UTF-16BE" where every other byte is zero now and then, as in all text with line ends; else empty.
-std::string wideEncoding(Bytes bytes)
+/// Returns "UTF-16LE" or "UTF-16BE" if zero bytes occur only at odd or only at even offsets, as line breaks cause in
+/// any UTF-16 text. Otherwise returns an empty string.
+std::string detectUtf16(Bytes bytes)
 {
-    constexpr std::size_t kLooked = 65536;  // [bytes]
-    constexpr std::size_t kRarest = 32;     // one zero in so many characters at least
+    constexpr std::size_t kInspectedBytes = 65536;
+    constexpr std::size_t kMaxCharactersPerZero = 32;
     std::array<std::size_t, 2> zeros{};
-    const std::size_t looked = std::min(bytes.size(), kLooked);
+    const std::size_t looked = std::min(bytes.size(), kInspectedBytes);
     for (std::size_t i = 0; i < looked; ++i) {
         zeros[i % 2] += bytes[i] == 0 ? 1 : 0;
     }
-    const std::size_t least = std::max<std::size_t>(2, looked / 2 / kRarest);
+    const std::size_t least = std::max<std::size_t>(2, looked / 2 / kMaxCharactersPerZero);
     if (zeros[0] == 0 && zeros[1] >= least) {
         return "UTF-16LE";
     }
     return zeros[1] == 0 && zeros[0] >= least ? "UTF-16BE" : "";
 }
 
-/// Neighbouring characters of Shift_JIS that are not ASCII.
+/// Statistics of a run of consecutive non-ASCII Shift_JIS characters.
 struct JapaneseRun {
     int characters = 0;
-    int rare = 0;      ///< first byte 0xE0 or more: rare kanji, and Western letters with accents before another letter
-    int halfKana = 0;  ///< katakana of one byte; Western signs such as ° and ×, and capitals with accents
-    int certain = 0;   ///< two bytes that both are no letters of any Western text
+    int rare = 0;  ///< Lead byte 0xE0 or above: a rare kanji, or an accented Western letter followed by another letter.
+    int halfKana = 0;  ///< Half-width katakana, or Western signs such as ° and × and accented capitals.
+    int certain = 0;   ///< Two-byte characters that cannot be letters of a Western text.
 
-    /// Above 0: more likely Japanese than Western.
+    /// Returns a positive value if the run is more likely Japanese than Western.
     [[nodiscard]] int score() const { return characters > 1 ? characters - 2 * rare : certain - rare - halfKana; }
 };
 
-/// Whether bytes are valid Shift_JIS and its characters stand as Japanese writes them. Western text is valid now and
-/// then by chance; its accented letters then stand alone, or become rare kanji.
+/// Returns true if the bytes are valid Shift_JIS and the characters are distributed as in Japanese. Western text can be
+/// valid by chance, but its accented letters then decode to isolated characters or rare kanji.
 bool looksJapanese(Bytes bytes)
 {
     std::int64_t score = 0;
@@ -135,8 +136,8 @@ bool looksJapanese(Bytes bytes)
     return score + run.score() > 0;
 }
 
-/// What bytes without a name for their encoding are.
-DecodedText recognised(Bytes bytes)
+/// Detects the encoding. The text of the result is left empty.
+DecodedText detectEncoding(Bytes bytes)
 {
     const auto startsWith = [&](std::initializer_list<int> mark) {
         return bytes.size() >= mark.size() && std::equal(mark.begin(), mark.end(), bytes.begin());
@@ -147,17 +148,17 @@ DecodedText recognised(Bytes bytes)
     if (startsWith({0xFE, 0xFF})) {
         return {{}, "UTF-16BE"};
     }
-    if (std::string wide = wideEncoding(bytes); !wide.empty()) {
+    if (std::string wide = detectUtf16(bytes); !wide.empty()) {
         return {{}, std::move(wide)};
     }
-    if (startsWith({0xEF, 0xBB, 0xBF}) || validUtf8(charactersOf(bytes)) == bytes.size()) {
+    if (startsWith({0xEF, 0xBB, 0xBF}) || validUtf8Length(charactersOf(bytes)) == bytes.size()) {
         return {{}, "UTF-8"};
     }
     return {{}, looksJapanese(bytes) ? "CP932" : "CP1252", true};
 }
 
-/// What a person calls Shift_JIS is Microsoft's larger set in nearly every file.
-std::string usualEncoding(const std::string& name)
+/// Maps Shift_JIS to Microsoft's superset CP932, which nearly all such files really use.
+std::string resolveEncodingAlias(const std::string& name)
 {
     std::string plain;
     for (const char c : name) {
@@ -173,20 +174,20 @@ std::string usualEncoding(const std::string& name)
 Result<DecodedText> decodeText(Bytes bytes, const std::string& encoding, const std::string& source)
 {
     const bool known = encoding != "auto";
-    DecodedText decoded = known ? DecodedText{{}, usualEncoding(encoding)} : recognised(bytes);
+    DecodedText decoded = known ? DecodedText{{}, resolveEncodingAlias(encoding)} : detectEncoding(bytes);
     const Converter converter = converterFrom(decoded.encoding);
     if (!converter) {
         return error(GOSSIP_TEXT("dataset.import.encoding: \"%1\" is no encoding that this computer knows; allowed: "
                                  "auto, UTF-8, UTF-16, Shift_JIS, EUC-JP, CP1252 and others"),
-                     {shortened(decoded.encoding, 40)});
+                     {truncateForDisplay(decoded.encoding, 40)});
     }
-    Converted converted = convert(bytes, converter.get());
-    if (!converted.isWhole) {
+    ConversionResult converted = convertToUtf8(bytes, converter.get());
+    if (!converted.isComplete) {
         return error(GOSSIP_TEXT("%1, line %2: these bytes are no text in the encoding %3. Save the file as UTF-8, or "
                                  "name its encoding in dataset.import.encoding"),
-                     {source, lineAt(converted.text), decoded.encoding});
+                     {source, lineNumberAfter(converted.text), decoded.encoding});
     }
-    // Some files have several, as programs put one in front of what has one already.
+    // Some files have several byte order marks, because programs prepend one without checking.
     std::size_t marks = 0;
     while (std::string_view(converted.text).substr(marks).starts_with(kByteOrderMark)) {
         marks += kByteOrderMark.size();

@@ -8,20 +8,23 @@
 #include <string>
 #include <string_view>
 
-/// Text of unknown origin as UTF-8: files that spreadsheets save, names in archives.
+/// Converts text of unknown encoding, such as spreadsheet exports and names in archives, to UTF-8.
 namespace gossip::datasets {
 
+/// Text converted to UTF-8, together with its original encoding.
 struct DecodedText {
-    std::string text;      ///< UTF-8 without byte order mark
-    std::string encoding;  ///< what the bytes were: "UTF-8", "UTF-16LE", "UTF-16BE", "CP932" (Shift_JIS), "CP1252" …
-    bool assumed = false;  ///< the bytes fit several encodings and the likeliest was taken
+    std::string text;      ///< UTF-8 without a byte order mark.
+    std::string encoding;  ///< Original encoding: "UTF-8", "UTF-16LE", "UTF-16BE", "CP932" (Shift_JIS), "CP1252", …
+    bool assumed = false;  ///< True if several encodings fit and the most likely one was chosen.
 };
 
-/// Reads bytes as \p encoding, a name that iconv knows, or, with "auto", as what they are: a byte order mark decides,
-/// then zeros in every other byte (UTF-16), then whether they are valid UTF-8, then valid Shift_JIS with characters of
-/// Japanese; else Windows' Western letters.
-/// Fails with the line when bytes are none of the encoding, with what is allowed when there is no such encoding.
-/// \param source  what sentences call the text, e.g. the file's name
+/// Converts \p bytes to UTF-8.
+/// Detection tries, in order: a byte order mark, zeros in every other byte (UTF-16), valid UTF-8, valid Shift_JIS that
+/// looks Japanese, and finally CP1252.
+/// Fails with the line number if the bytes are invalid in the encoding, or with the allowed names if the encoding is
+/// unknown.
+/// \param encoding  A name that iconv knows, or "auto" to detect the encoding.
+/// \param source  Name of the text in error messages, e.g. the file name.
 Result<DecodedText> decodeText(std::span<const std::uint8_t> bytes, const std::string& encoding,
                                const std::string& source);
 

@@ -11,18 +11,18 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::size_t kMostSamples = 1000;  ///< looked at; more would not change the answer
-constexpr std::size_t kMostTraitClasses = 50;
+constexpr std::size_t kMaxShortcutSamples = 1000;  ///< More samples would not change the result.
+constexpr std::size_t kMaxTraitClasses = 50;
 constexpr int kFolds = 5;
-constexpr int kSteps = 150;
-constexpr double kRate = 0.5;
+constexpr int kShortcutTrainingSteps = 150;
+constexpr double kShortcutLearningRate = 0.5;
 
-/// Numbers of one picture; a trait may need two.
-constexpr std::size_t kFeatures = 5;
-using Features = std::array<double, kFeatures>;
+/// Number of features per image; the size trait uses two.
+constexpr std::size_t kTraitFeatureCount = 5;
+using TraitFeatures = std::array<double, kTraitFeatureCount>;
 
 struct Trait {
-    const char* text;  ///< Shortcut::text
+    const char* text;  ///< See ShortcutFinding::text.
     std::size_t first;
     std::size_t count;
 };
@@ -45,37 +45,37 @@ constexpr std::array<Trait, 5> kTraits{{
     {GOSSIP_TEXT(
          "Brightness, sharpness, size and day together tell the classes apart: %1 % right, where guessing gives "
          "%2 %. The network may learn lamp and camera instead of the defect"),
-     0, kFeatures},
+     0, kTraitFeatureCount},
 }};
 
-struct Example {
-    Features features{};
+struct TraitExample {
+    TraitFeatures features{};
     std::size_t label = 0;
     int fold = 0;
 };
 
-Features featuresOf(const PictureTraits& traits)
+TraitFeatures featuresOf(const ImageTraits& traits)
 {
     constexpr std::int64_t kDay = std::int64_t{86400} * 1'000'000'000;
-    // Days, not minutes: copying a folder after the other gives each class its own minutes.
-    const std::int64_t day = traits.changedNs / kDay;
+    // Use days rather than minutes, because copying folders one after another gives each class different minutes.
+    const std::int64_t day = traits.modifiedNs / kDay;
     return {traits.brightness, std::log(1e-6 + double(traits.sharpness)), std::log(1.0 + traits.height),
             std::log(1.0 + traits.width), double(day)};
 }
 
-/// Some of the used samples, drawn by their names, in turn for each fold of every class.
-std::vector<Example> examplesOf(const ImportReport& report, std::span<const PictureTraits> traits)
+/// Draws a deterministic subset of the used samples and assigns each class's samples to the folds in turn.
+std::vector<TraitExample> drawTraitExamples(const ImportReport& report, std::span<const ImageTraits> traits)
 {
     std::vector<std::pair<std::uint64_t, std::size_t>> drawn;
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         if (report.samples[i].label >= 0) {
-            drawn.emplace_back(rankOf(report.samples[i].name, 0), i);
+            drawn.emplace_back(samplingRank(report.samples[i].name, 0), i);
         }
     }
     std::sort(drawn.begin(), drawn.end());
-    drawn.resize(std::min(drawn.size(), kMostSamples));
+    drawn.resize(std::min(drawn.size(), kMaxShortcutSamples));
     std::vector<int> next(report.classNames.size(), 0);
-    std::vector<Example> examples;
+    std::vector<TraitExample> examples;
     for (const auto& [rank, i] : drawn) {
         const auto label = std::size_t(report.samples[i].label);
         examples.push_back({featuresOf(traits[i]), label, next[label]++ % kFolds});
@@ -83,42 +83,43 @@ std::vector<Example> examplesOf(const ImportReport& report, std::span<const Pict
     return examples;
 }
 
-/// Mean 0 and deviation 1; what is the same for all becomes 0.
-void standardise(std::vector<Example>& examples)
+/// Scales each feature to mean 0 and standard deviation 1. Constant features become 0.
+void standardizeFeatures(std::vector<TraitExample>& examples)
 {
     const auto count = double(examples.size());
-    for (std::size_t f = 0; f < kFeatures; ++f) {
+    for (std::size_t f = 0; f < kTraitFeatureCount; ++f) {
         double sum = 0.0;
         double squares = 0.0;
-        for (const Example& example : examples) {
+        for (const TraitExample& example : examples) {
             sum += example.features[f];
         }
-        for (const Example& example : examples) {
+        for (const TraitExample& example : examples) {
             squares += (example.features[f] - sum / count) * (example.features[f] - sum / count);
         }
         const double deviation = std::sqrt(squares / count);
-        for (Example& example : examples) {
+        for (TraitExample& example : examples) {
             example.features[f] = deviation > 1e-9 ? (example.features[f] - sum / count) / deviation : 0.0;
         }
     }
 }
 
-/// Softmax regression on some of the features, by plain gradient descent; classes count alike.
-class Model {
+/// Softmax regression on a subset of the features, trained by full-batch gradient descent with balanced class weights.
+class TraitClassifier {
 public:
-    Model(std::size_t classes, const Trait& used) : m_used(used), m_weights(classes * (used.count + 1), 0.0) {}
+    TraitClassifier(std::size_t classes, const Trait& used) : m_used(used), m_weights(classes * (used.count + 1), 0.0)
+    {}
 
-    void train(const std::vector<Example>& examples, int leftOut)
+    void train(const std::vector<TraitExample>& examples, int heldOutFold)
     {
         const std::size_t classes = m_weights.size() / (m_used.count + 1);
         std::vector<double> weight(classes, 0.0);
-        for (const Example& example : examples) {
-            weight[example.label] += example.fold != leftOut ? double(classes) : 0.0;
+        for (const TraitExample& example : examples) {
+            weight[example.label] += example.fold != heldOutFold ? double(classes) : 0.0;
         }
-        for (int step = 0; step < kSteps; ++step) {
+        for (int step = 0; step < kShortcutTrainingSteps; ++step) {
             std::vector<double> gradient(m_weights.size(), 0.0);
-            for (const Example& example : examples) {
-                if (example.fold == leftOut) {
+            for (const TraitExample& example : examples) {
+                if (example.fold == heldOutFold) {
                     continue;
                 }
                 std::vector<double> p = scores(example);
@@ -127,23 +128,23 @@ public:
                 const double sum = std::accumulate(p.begin(), p.end(), 0.0);
                 for (std::size_t c = 0; c < classes; ++c) {
                     const double error = (p[c] / sum - (c == example.label ? 1.0 : 0.0)) / weight[example.label];
-                    add(gradient, c, example, error);
+                    accumulateGradient(gradient, c, example, error);
                 }
             }
             for (std::size_t i = 0; i < m_weights.size(); ++i) {
-                m_weights[i] -= kRate * gradient[i];
+                m_weights[i] -= kShortcutLearningRate * gradient[i];
             }
         }
     }
 
-    [[nodiscard]] std::size_t classOf(const Example& example) const
+    [[nodiscard]] std::size_t predict(const TraitExample& example) const
     {
         const std::vector<double> all = scores(example);
         return std::size_t(std::max_element(all.begin(), all.end()) - all.begin());
     }
 
 private:
-    [[nodiscard]] std::vector<double> scores(const Example& example) const
+    [[nodiscard]] std::vector<double> scores(const TraitExample& example) const
     {
         std::vector<double> all;
         for (std::size_t i = 0; i < m_weights.size(); i += m_used.count + 1) {
@@ -156,7 +157,8 @@ private:
         return all;
     }
 
-    void add(std::vector<double>& gradient, std::size_t c, const Example& example, double error) const
+    void accumulateGradient(std::vector<double>& gradient, std::size_t c, const TraitExample& example,
+                            double error) const
     {
         const std::size_t i = c * (m_used.count + 1);
         gradient[i] += error;
@@ -166,20 +168,20 @@ private:
     }
 
     Trait m_used;
-    std::vector<double> m_weights;  ///< of each class a constant and one for each feature
+    std::vector<double> m_weights;  ///< For each class, a bias followed by one weight per feature.
 };
 
-/// Mean of the classes' recognised shares, each picture judged by a model that has not seen it.
-double crossValidated(const std::vector<Example>& examples, std::size_t classes, const Trait& used)
+/// Returns the cross-validated balanced accuracy.
+double crossValidate(const std::vector<TraitExample>& examples, std::size_t classes, const Trait& used)
 {
     std::vector<double> right(classes, 0.0);
     std::vector<double> all(classes, 0.0);
     for (int fold = 0; fold < kFolds; ++fold) {
-        Model model(classes, used);
+        TraitClassifier model(classes, used);
         model.train(examples, fold);
-        for (const Example& example : examples) {
+        for (const TraitExample& example : examples) {
             if (example.fold == fold) {
-                right[example.label] += model.classOf(example) == example.label ? 1.0 : 0.0;
+                right[example.label] += model.predict(example) == example.label ? 1.0 : 0.0;
                 all[example.label] += 1.0;
             }
         }
@@ -191,21 +193,22 @@ double crossValidated(const std::vector<Example>& examples, std::size_t classes,
     return sum / double(classes);
 }
 
-/// Classes of which too few were drawn to be learnt and tried are left out, the others numbered anew.
-std::size_t keepCommon(std::vector<Example>& examples, std::size_t classes)
+/// Removes classes with too few examples for cross-validation and renumbers the others. Returns the number of classes
+/// kept.
+std::size_t dropRareClasses(std::vector<TraitExample>& examples, std::size_t classes)
 {
     std::vector<int> counts(classes, 0);
-    for (const Example& example : examples) {
+    for (const TraitExample& example : examples) {
         ++counts[example.label];
     }
-    std::erase_if(examples, [&](const Example& example) { return counts[example.label] < 2 * kFolds; });
+    std::erase_if(examples, [&](const TraitExample& example) { return counts[example.label] < 2 * kFolds; });
     std::vector<std::size_t> numbers(classes, 0);
     std::size_t kept = 0;
     for (std::size_t c = 0; c < classes; ++c) {
         numbers[c] = kept;
         kept += counts[c] >= 2 * kFolds ? 1 : 0;
     }
-    for (Example& example : examples) {
+    for (TraitExample& example : examples) {
         example.label = numbers[example.label];
     }
     return kept;
@@ -213,26 +216,26 @@ std::size_t keepCommon(std::vector<Example>& examples, std::size_t classes)
 
 }  // namespace
 
-std::optional<Shortcut> findShortcut(const ImportReport& report, std::span<const PictureTraits> traits)
+std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits)
 {
-    std::vector<Example> examples = examplesOf(report, traits);
-    const std::size_t classes = keepCommon(examples, report.classNames.size());
-    if (classes < 2 || classes > kMostTraitClasses) {
+    std::vector<TraitExample> examples = drawTraitExamples(report, traits);
+    const std::size_t classes = dropRareClasses(examples, report.classNames.size());
+    if (classes < 2 || classes > kMaxTraitClasses) {
         return std::nullopt;
     }
-    standardise(examples);
+    standardizeFeatures(examples);
     const double chance = 1.0 / double(classes);
-    // Guessing has some luck: three deviations of it, were all classes as small as they are on average.
-    const double luck = 3.0 * std::sqrt(chance * (1.0 - chance) / double(examples.size()));
-    const double good = chance + std::max(luck, (1.0 - chance) / 2.0);
-    const double together = crossValidated(examples, classes, kTraits.back());
+    // Allow three standard deviations for chance, assuming classes of equal size.
+    const double chanceMargin = 3.0 * std::sqrt(chance * (1.0 - chance) / double(examples.size()));
+    const double good = chance + std::max(chanceMargin, (1.0 - chance) / 2.0);
+    const double together = crossValidate(examples, classes, kTraits.back());
     if (together < good) {
         return std::nullopt;
     }
-    Shortcut found{kTraits.back().text, together, chance};
+    ShortcutFinding found{kTraits.back().text, together, chance};
     double most = good;
     for (std::size_t t = 0; t + 1 < kTraits.size(); ++t) {
-        if (const double alone = crossValidated(examples, classes, kTraits[t]); alone >= most) {
+        if (const double alone = crossValidate(examples, classes, kTraits[t]); alone >= most) {
             most = alone;
             found = {kTraits[t].text, alone, chance};
         }

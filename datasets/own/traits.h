@@ -10,26 +10,27 @@
 
 namespace gossip::datasets {
 
-/// What can be said of a picture without looking at what it shows.
-struct PictureTraits {
-    float brightness = 0.0F;  ///< mean, 0–1
-    float sharpness = 0.0F;   ///< variance of the Laplacian
-    int height = 0;           ///< [pixels] before scaling
+/// Properties of an image that are independent of what it shows.
+struct ImageTraits {
+    float brightness = 0.0F;  ///< Mean brightness, 0–1.
+    float sharpness = 0.0F;   ///< Variance of the Laplacian.
+    int height = 0;           ///< In pixels, before scaling.
     int width = 0;
-    std::int64_t changedNs = 0;  ///< since 1970
+    std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
 };
 
-/// That classes can be told apart by traits alone.
-struct Shortcut {
-    const char* text = nullptr;  ///< GOSSIP_TEXT: a sentence with places for the two rates
-    double rate = 0.0;           ///< mean over the classes of the share that is recognised
-    double chance = 0.0;         ///< that guessing reaches
+/// Evidence that the classes can be predicted from ImageTraits alone.
+struct ShortcutFinding {
+    const char* text = nullptr;     ///< GOSSIP_TEXT with placeholders for the two accuracies.
+    double balancedAccuracy = 0.0;  ///< Mean recall over the classes.
+    double chance = 0.0;            ///< Accuracy of random guessing.
 };
 
-/// Trains a small model on brightness, sharpness, size and day alone and tries it on pictures that it was not trained
-/// on. Where it is good, a network may learn the lamp instead of the defect.
-/// \param traits  one a sample of \p report; those that are left out are not looked at
-/// \return nothing when it is no better than chance allows, or recognises less than half of what guessing misses
-std::optional<Shortcut> findShortcut(const ImportReport& report, std::span<const PictureTraits> traits);
+/// Cross-validates a small model that sees only brightness, sharpness, size and date. If it does well, a network may
+/// learn the lighting instead of the defect (shortcut learning).
+/// \param traits  One entry per sample of \p report; excluded samples are ignored.
+/// \return nullopt if the accuracy is within the range of chance or closes less than half of the gap between chance and
+/// 100 %.
+std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits);
 
 }  // namespace gossip::datasets

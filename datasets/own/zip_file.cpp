@@ -17,87 +17,92 @@
 namespace gossip::datasets {
 namespace {
 
-constexpr std::uint64_t kLargestPacking = 1032;  ///< the densest that deflate can pack
-constexpr std::size_t kLongestComment = 0xFFFF;
+constexpr std::uint64_t kMaxZipRatio = 1032;  ///< The maximum compression ratio of deflate.
+constexpr std::size_t kMaxZipCommentBytes = 0xFFFF;
 constexpr std::uint16_t kStored = 0;
 constexpr std::uint16_t kDeflated = 8;
 
-// Sizes and signatures of the parts ("PK" and two numbers).
-constexpr std::size_t kEndSize = 22;
-constexpr std::uint32_t kEnd = 0x06054B50;
-constexpr std::size_t kLargeEndSize = 56;
-constexpr std::uint32_t kLargeEnd = 0x06064B50;
-constexpr std::size_t kLocatorSize = 20;
-constexpr std::uint32_t kLocator = 0x07064B50;
-constexpr std::size_t kEntrySize = 46;
-constexpr std::uint32_t kEntry = 0x02014B50;
-constexpr std::size_t kHeaderSize = 30;
-constexpr std::uint32_t kHeader = 0x04034B50;
+// Sizes and signatures ("PK" and two more bytes) of the zip records.
+constexpr std::size_t kEndRecordSize = 22;
+constexpr std::uint32_t kEndRecordSignature = 0x06054B50;
+constexpr std::size_t kZip64EndRecordSize = 56;
+constexpr std::uint32_t kZip64EndRecordSignature = 0x06064B50;
+constexpr std::size_t kZip64LocatorSize = 20;
+constexpr std::uint32_t kZip64LocatorSignature = 0x07064B50;
+constexpr std::size_t kCentralHeaderSize = 46;
+constexpr std::uint32_t kCentralHeaderSignature = 0x02014B50;
+constexpr std::size_t kLocalHeaderSize = 30;
+constexpr std::uint32_t kLocalHeaderSignature = 0x04034B50;
 
-/// A little-endian number; 0 behind the end.
+/// Reads a little-endian number. Bytes past the end count as 0.
 template <class Number>
-Number at(std::span<const std::uint8_t> bytes, std::size_t place)
+Number readLe(std::span<const std::uint8_t> bytes, std::size_t offset)
 {
     Number value = 0;
-    for (std::size_t i = 0; i < sizeof(Number) && place + i < bytes.size(); ++i) {
-        value = Number(value | Number(Number(bytes[place + i]) << (8 * i)));
+    for (std::size_t i = 0; i < sizeof(Number) && offset + i < bytes.size(); ++i) {
+        value = Number(value | Number(Number(bytes[offset + i]) << (8 * i)));
     }
     return value;
 }
 
-Error damaged(const std::string& path)
+Error damagedZipError(const std::string& path)
 {
     return error(GOSSIP_TEXT("%1 is no zip archive, or it is damaged or cut off; copy or download it again"), {path});
 }
 
-/// So many bytes from a place; fewer at the end of the file.
-std::vector<std::uint8_t> read(std::istream& file, std::uint64_t place, std::size_t size)
+/// Reads \p size bytes at \p offset, or fewer at the end of the file.
+std::vector<std::uint8_t> readBytesAt(std::istream& file, std::uint64_t offset, std::size_t size)
 {
     std::vector<std::uint8_t> bytes(size);
     file.clear();
-    file.seekg(std::streamoff(place));
+    file.seekg(std::streamoff(offset));
     file.read(reinterpret_cast<char*>(bytes.data()), std::streamsize(size));
     bytes.resize(std::size_t(std::max<std::streamsize>(file.gcount(), 0)));
     return bytes;
 }
 
-/// Where the list of entries is.
-struct ListPlace {
+/// Location of the central directory.
+struct CentralDirectoryLocation {
     std::uint64_t begin = 0;
     std::uint64_t size = 0;
     std::uint64_t entries = 0;
-    std::uint64_t before =
-        0;  ///< bytes in front of the archive that its places do not count (a program that unpacks it)
+    /// Bytes in front of the archive that its offsets do not count, such as a self-extractor.
+    std::uint64_t prefixBytes = 0;
 };
 
-/// Finds the record at the archive's end, in front of an optional comment.
-std::optional<ListPlace> findList(std::istream& file, std::uint64_t fileSize)
+/// Locates the central directory through the end record, which an optional comment may follow.
+std::optional<CentralDirectoryLocation> findCentralDirectory(std::istream& file, std::uint64_t fileSize)
 {
-    const std::uint64_t tailBegin = fileSize - std::min<std::uint64_t>(fileSize, kEndSize + kLongestComment);
-    const std::vector<std::uint8_t> tail = read(file, tailBegin, std::size_t(fileSize - tailBegin));
-    for (std::size_t i = tail.size() >= kEndSize ? tail.size() - kEndSize + 1 : 0; i-- > 0;) {
+    const std::uint64_t tailBegin = fileSize - std::min<std::uint64_t>(fileSize, kEndRecordSize + kMaxZipCommentBytes);
+    const std::vector<std::uint8_t> tail = readBytesAt(file, tailBegin, std::size_t(fileSize - tailBegin));
+    for (std::size_t i = tail.size() >= kEndRecordSize ? tail.size() - kEndRecordSize + 1 : 0; i-- > 0;) {
         const auto end = std::span(tail).subspan(i);
-        if (at<std::uint32_t>(end, 0) != kEnd || kEndSize + at<std::uint16_t>(end, 20) > end.size()) {
+        if (readLe<std::uint32_t>(end, 0) != kEndRecordSignature ||
+            kEndRecordSize + readLe<std::uint16_t>(end, 20) > end.size()) {
             continue;
         }
-        ListPlace list{at<std::uint32_t>(end, 16), at<std::uint32_t>(end, 12), at<std::uint16_t>(end, 10), 0};
-        std::uint64_t behind = tailBegin + i;  // where the list ends
-        // Archives with larger numbers have another record in front of it.
+        CentralDirectoryLocation list{readLe<std::uint32_t>(end, 16), readLe<std::uint32_t>(end, 12),
+                                      readLe<std::uint16_t>(end, 10), 0};
+        std::uint64_t directoryEnd = tailBegin + i;  // End of the central directory.
+        // Zip64 archives have a locator and a second end record in front of this one.
         const std::vector<std::uint8_t> locator =
-            behind >= kLocatorSize ? read(file, behind - kLocatorSize, kLocatorSize) : std::vector<std::uint8_t>();
-        if (at<std::uint32_t>(locator, 0) == kLocator) {
-            const std::uint64_t place = at<std::uint64_t>(locator, 8);
-            const std::vector<std::uint8_t> large = place < fileSize ? read(file, place, kLargeEndSize) : locator;
-            if (at<std::uint32_t>(large, 0) != kLargeEnd) {
+            directoryEnd >= kZip64LocatorSize ? readBytesAt(file, directoryEnd - kZip64LocatorSize, kZip64LocatorSize)
+                                              : std::vector<std::uint8_t>();
+        if (readLe<std::uint32_t>(locator, 0) == kZip64LocatorSignature) {
+            const std::uint64_t offset = readLe<std::uint64_t>(locator, 8);
+            const std::vector<std::uint8_t> large =
+                offset < fileSize ? readBytesAt(file, offset, kZip64EndRecordSize) : locator;
+            if (readLe<std::uint32_t>(large, 0) != kZip64EndRecordSignature) {
                 return std::nullopt;
             }
-            list = {at<std::uint64_t>(large, 48), at<std::uint64_t>(large, 40), at<std::uint64_t>(large, 32), 0};
-            behind = place;
+            list = {readLe<std::uint64_t>(large, 48), readLe<std::uint64_t>(large, 40),
+                    readLe<std::uint64_t>(large, 32), 0};
+            directoryEnd = offset;
         }
-        if (list.size > behind || list.begin > behind - list.size) {
+        if (list.size > directoryEnd || list.begin > directoryEnd - list.size) {
             return std::nullopt;
         }
-        list.before = behind - list.size - list.begin;
+        list.prefixBytes = directoryEnd - list.size - list.begin;
         return list;
     }
     return std::nullopt;
@@ -111,19 +116,20 @@ std::int64_t fromDosTime(std::uint16_t date, std::uint16_t time)
     return day.ok() ? duration_cast<nanoseconds>(sys_days(day).time_since_epoch() + clock).count() : 0;
 }
 
-/// Sizes and place of large files stand in an extra field, those that did not fit into 32 bits, in this order.
-void takeLarge(ZipEntry& entry, std::span<const std::uint8_t> extra)
+/// Reads the Zip64 extra field, which holds those of the sizes and the offset that do not fit into 32 bits, in the
+/// order below.
+void applyZip64Extra(ZipEntry& entry, std::span<const std::uint8_t> extra)
 {
-    constexpr std::uint16_t kLarge = 1;
-    constexpr std::uint64_t kElsewhere = std::numeric_limits<std::uint32_t>::max();
+    constexpr std::uint16_t kZip64ExtraId = 1;
+    constexpr std::uint64_t kZip64Marker = std::numeric_limits<std::uint32_t>::max();
     while (extra.size() >= 4) {
-        const std::size_t size = std::min<std::size_t>(at<std::uint16_t>(extra, 2), extra.size() - 4);
-        if (at<std::uint16_t>(extra, 0) == kLarge) {
-            std::size_t place = 0;
-            for (std::uint64_t* value : {&entry.size, &entry.packedSize, &entry.place}) {
-                if (*value == kElsewhere && place + 8 <= size) {
-                    *value = at<std::uint64_t>(extra.subspan(4, size), place);
-                    place += 8;
+        const std::size_t size = std::min<std::size_t>(readLe<std::uint16_t>(extra, 2), extra.size() - 4);
+        if (readLe<std::uint16_t>(extra, 0) == kZip64ExtraId) {
+            std::size_t offset = 0;
+            for (std::uint64_t* value : {&entry.size, &entry.compressedSize, &entry.headerOffset}) {
+                if (*value == kZip64Marker && offset + 8 <= size) {
+                    *value = readLe<std::uint64_t>(extra.subspan(4, size), offset);
+                    offset += 8;
                 }
             }
         }
@@ -131,15 +137,15 @@ void takeLarge(ZipEntry& entry, std::span<const std::uint8_t> extra)
     }
 }
 
-/// One entry of the list; \p bytes begin with it and are moved behind it. Nothing: damaged.
-std::optional<ZipEntry> takeEntry(std::span<const std::uint8_t>& bytes)
+/// Parses the central directory entry at the start of \p bytes and advances past it. Returns nullopt if it is damaged.
+std::optional<ZipEntry> parseZipEntry(std::span<const std::uint8_t>& bytes)
 {
-    if (bytes.size() < kEntrySize || at<std::uint32_t>(bytes, 0) != kEntry) {
+    if (bytes.size() < kCentralHeaderSize || readLe<std::uint32_t>(bytes, 0) != kCentralHeaderSignature) {
         return std::nullopt;
     }
-    const std::size_t name = at<std::uint16_t>(bytes, 28);
-    const std::size_t extra = at<std::uint16_t>(bytes, 30);
-    const std::size_t whole = kEntrySize + name + extra + at<std::uint16_t>(bytes, 32);
+    const std::size_t name = readLe<std::uint16_t>(bytes, 28);
+    const std::size_t extra = readLe<std::uint16_t>(bytes, 30);
+    const std::size_t whole = kCentralHeaderSize + name + extra + readLe<std::uint16_t>(bytes, 32);
     if (whole > bytes.size()) {
         return std::nullopt;
     }
@@ -147,40 +153,41 @@ std::optional<ZipEntry> takeEntry(std::span<const std::uint8_t>& bytes)
     constexpr std::uint32_t kKind = 0xF000;
     constexpr std::uint32_t kLink = 0xA000;
     ZipEntry entry;
-    entry.name.assign(reinterpret_cast<const char*>(bytes.data()) + kEntrySize, name);
+    entry.name.assign(reinterpret_cast<const char*>(bytes.data()) + kCentralHeaderSize, name);
     entry.folder = entry.name.ends_with('/');
-    entry.link = at<std::uint16_t>(bytes, 4) >> 8U == kUnix && (at<std::uint32_t>(bytes, 38) >> 16U & kKind) == kLink;
-    entry.locked = (at<std::uint16_t>(bytes, 8) & 1U) != 0;
-    entry.method = at<std::uint16_t>(bytes, 10);
-    entry.changedNs = fromDosTime(at<std::uint16_t>(bytes, 14), at<std::uint16_t>(bytes, 12));
-    entry.checksum = at<std::uint32_t>(bytes, 16);
-    entry.changedNs += entry.checksum % 1'000'000'000;
-    entry.packedSize = at<std::uint32_t>(bytes, 20);
-    entry.size = at<std::uint32_t>(bytes, 24);
-    entry.place = at<std::uint32_t>(bytes, 42);
-    takeLarge(entry, bytes.subspan(kEntrySize + name, extra));
+    entry.link =
+        readLe<std::uint16_t>(bytes, 4) >> 8U == kUnix && (readLe<std::uint32_t>(bytes, 38) >> 16U & kKind) == kLink;
+    entry.encrypted = (readLe<std::uint16_t>(bytes, 8) & 1U) != 0;
+    entry.method = readLe<std::uint16_t>(bytes, 10);
+    entry.modifiedNs = fromDosTime(readLe<std::uint16_t>(bytes, 14), readLe<std::uint16_t>(bytes, 12));
+    entry.checksum = readLe<std::uint32_t>(bytes, 16);
+    entry.modifiedNs += entry.checksum % 1'000'000'000;
+    entry.compressedSize = readLe<std::uint32_t>(bytes, 20);
+    entry.size = readLe<std::uint32_t>(bytes, 24);
+    entry.headerOffset = readLe<std::uint32_t>(bytes, 42);
+    applyZip64Extra(entry, bytes.subspan(kCentralHeaderSize + name, extra));
     bytes = bytes.subspan(whole);
     return entry;
 }
 
-/// An inflater that ends with its scope.
+/// RAII wrapper for a zlib inflate stream.
 struct Inflater {
     z_stream stream{};
-    bool ready = inflateInit2(&stream, -MAX_WBITS) == Z_OK;  // without zlib's own header
+    bool ready = inflateInit2(&stream, -MAX_WBITS) == Z_OK;  // Raw deflate without a zlib header.
     Inflater() = default;
     Inflater(const Inflater&) = delete;
     Inflater& operator=(const Inflater&) = delete;
     ~Inflater() { inflateEnd(&stream); }
 };
 
-/// Unpacks no more than the claimed size, in memory that grows with what comes.
-std::vector<std::uint8_t> inflated(std::istream& archive, const ZipEntry& entry)
+/// Decompresses at most the claimed size. The buffer grows only as data arrives.
+std::vector<std::uint8_t> inflateZipEntry(std::istream& archive, const ZipEntry& entry)
 {
     constexpr std::uint64_t kStep = std::uint64_t{1} << 22U;
     Inflater inflater;
     z_stream& stream = inflater.stream;
     std::array<std::uint8_t, 65536> packed;
-    std::uint64_t left = entry.packedSize;
+    std::uint64_t left = entry.compressedSize;
     std::vector<std::uint8_t> content;
     std::size_t done = 0;
     for (int status = inflater.ready ? Z_OK : Z_MEM_ERROR; status == Z_OK && done < entry.size;) {
@@ -205,34 +212,34 @@ std::vector<std::uint8_t> inflated(std::istream& archive, const ZipEntry& entry)
 
 }  // namespace
 
-Result<std::vector<ZipEntry>> readZipList(const std::string& path, std::size_t most)
+Result<std::vector<ZipEntry>> readZipDirectory(const std::string& path, std::size_t maxEntries)
 {
     std::ifstream file(path, std::ios::binary | std::ios::ate);
     if (!file) {
         return error(GOSSIP_TEXT("Cannot read %1: %2"), {path, std::generic_category().message(errno)});
     }
     const auto fileSize = std::uint64_t(std::max<std::streamoff>(file.tellg(), 0));
-    const std::optional<ListPlace> list = findList(file, fileSize);
-    if (!list || list->entries > list->size / kEntrySize) {
-        return damaged(path);
+    const std::optional<CentralDirectoryLocation> list = findCentralDirectory(file, fileSize);
+    if (!list || list->entries > list->size / kCentralHeaderSize) {
+        return damagedZipError(path);
     }
-    if (list->entries > most) {
-        return error(GOSSIP_TEXT("%1 holds more than %2 files"), {path, std::to_string(most)});
+    if (list->entries > maxEntries) {
+        return error(GOSSIP_TEXT("%1 holds more than %2 files"), {path, std::to_string(maxEntries)});
     }
-    const std::vector<std::uint8_t> bytes = read(file, list->begin + list->before, std::size_t(list->size));
+    const std::vector<std::uint8_t> bytes = readBytesAt(file, list->begin + list->prefixBytes, std::size_t(list->size));
     std::span<const std::uint8_t> rest(bytes);
     std::vector<ZipEntry> entries;
-    std::uint64_t room = fileSize * kLargestPacking;  // for all contents together
+    std::uint64_t remainingBytes = fileSize * kMaxZipRatio;  // Limit for the content of all entries together.
     for (std::uint64_t i = 0; i < list->entries; ++i) {
-        std::optional<ZipEntry> entry = takeEntry(rest);
-        if (!entry || entry->place >= fileSize || entry->packedSize > fileSize) {
-            return damaged(path);
+        std::optional<ZipEntry> entry = parseZipEntry(rest);
+        if (!entry || entry->headerOffset >= fileSize || entry->compressedSize > fileSize) {
+            return damagedZipError(path);
         }
-        if (entry->size > room) {
+        if (entry->size > remainingBytes) {
             return error(GOSSIP_TEXT("%1 claims to hold more than can be in it; it is damaged or a trap"), {path});
         }
-        room -= entry->size;
-        entry->place += list->before;
+        remainingBytes -= entry->size;
+        entry->headerOffset += list->prefixBytes;
         entries.push_back(std::move(*entry));
     }
     return entries;
@@ -240,7 +247,7 @@ Result<std::vector<ZipEntry>> readZipList(const std::string& path, std::size_t m
 
 Result<std::vector<std::uint8_t>> readZipContent(std::istream& archive, const ZipEntry& entry)
 {
-    if (entry.locked) {
+    if (entry.encrypted) {
         return error(GOSSIP_TEXT("it is locked with a password; unpack the archive and choose the folder"));
     }
     if (entry.method != kStored && entry.method != kDeflated) {
@@ -249,17 +256,17 @@ Result<std::vector<std::uint8_t>> readZipContent(std::istream& archive, const Zi
                         "folder"),
             {std::to_string(entry.method)});
     }
-    const std::vector<std::uint8_t> header = read(archive, entry.place, kHeaderSize);
+    const std::vector<std::uint8_t> header = readBytesAt(archive, entry.headerOffset, kLocalHeaderSize);
     const std::uint64_t begin =
-        entry.place + kHeaderSize + at<std::uint16_t>(header, 26) + at<std::uint16_t>(header, 28);
+        entry.headerOffset + kLocalHeaderSize + readLe<std::uint16_t>(header, 26) + readLe<std::uint16_t>(header, 28);
     std::vector<std::uint8_t> content;
-    if (header.size() == kHeaderSize && at<std::uint32_t>(header, 0) == kHeader) {
-        if (entry.method == kStored && entry.size == entry.packedSize) {
-            content = read(archive, begin, std::size_t(entry.size));
+    if (header.size() == kLocalHeaderSize && readLe<std::uint32_t>(header, 0) == kLocalHeaderSignature) {
+        if (entry.method == kStored && entry.size == entry.compressedSize) {
+            content = readBytesAt(archive, begin, std::size_t(entry.size));
         } else if (entry.method == kDeflated) {
             archive.clear();
             archive.seekg(std::streamoff(begin));
-            content = inflated(archive, entry);
+            content = inflateZipEntry(archive, entry);
         }
     }
     const uLong sum = crc32_z(crc32_z(0, nullptr, 0), content.data(), content.size());

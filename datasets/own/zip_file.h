@@ -8,29 +8,34 @@
 #include <string>
 #include <vector>
 
-/// Zip archives (PKWARE's APPNOTE 6.3.10), read by the list of files at their end: stored and deflated files, more than
-/// 4 GB too. Names are handed on as bytes, which libarchive does not do: what it cannot convert to the locale's
-/// encoding has no name.
+/// Reads zip archives (PKWARE APPNOTE 6.3.10) through their central directory. Supports stored and deflated files and
+/// Zip64.
+/// Names are passed on as raw bytes. libarchive is not used because it drops names that it cannot convert to the
+/// locale's encoding.
 namespace gossip::datasets {
 
+/// An entry of a zip archive's central directory.
 struct ZipEntry {
-    std::string name;  ///< as it stands in the archive: UTF-8, or what the system that made it used
+    std::string name;  ///< Raw name: UTF-8 or the encoding of the system that created the archive.
     bool folder = false;
     bool link = false;
-    bool locked = false;           ///< needs a password
-    std::uint16_t method = 0;      ///< 0: stored, 8: deflated
-    std::uint32_t checksum = 0;    ///< CRC-32 of the content
-    std::uint64_t packedSize = 0;  ///< [bytes]
-    std::uint64_t size = 0;        ///< [bytes] of the content, as claimed
-    std::uint64_t place = 0;       ///< of its header in the file [bytes]
-    std::int64_t changedNs = 0;    ///< since 1970, by its maker's clock; below a second it follows from the checksum
+    bool encrypted = false;            ///< True if the entry needs a password.
+    std::uint16_t method = 0;          ///< Compression method: 0 is stored, 8 is deflated.
+    std::uint32_t checksum = 0;        ///< CRC-32 of the content
+    std::uint64_t compressedSize = 0;  ///< In bytes.
+    std::uint64_t size = 0;            ///< Uncompressed size in bytes, as claimed by the archive.
+    std::uint64_t headerOffset = 0;    ///< Byte offset of the local file header.
+    /// Nanoseconds since 1970 in the creator's local time; the fraction of a second is derived from the checksum.
+    std::int64_t modifiedNs = 0;
 };
 
-/// Lists an archive of at most \p most entries. Their sizes together are what so much packed data can hold.
-Result<std::vector<ZipEntry>> readZipList(const std::string& path, std::size_t most);
+/// Lists an archive. Fails if it has more than \p maxEntries entries or claims more content than a file of its size can
+/// hold.
+Result<std::vector<ZipEntry>> readZipDirectory(const std::string& path, std::size_t maxEntries);
 
-/// Reads one file's content. Fails with a sentence without its name when it is damaged, locked or packed otherwise.
-/// \param archive  the open file
+/// Reads one file's content. Fails if it is damaged, encrypted or compressed with an unsupported method; the message
+/// does not include the file name.
+/// \param archive  The open archive file.
 Result<std::vector<std::uint8_t>> readZipContent(std::istream& archive, const ZipEntry& entry);
 
 }  // namespace gossip::datasets

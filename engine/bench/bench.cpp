@@ -12,17 +12,18 @@
 namespace gossip::bench {
 namespace {
 
-constexpr double kSecondsInAll = 65.0;
-constexpr double kSecondsOfSteps = 13.0;
-constexpr std::size_t kLargeModel = 64'000'000;  // bytes: beyond every cache
+constexpr double kExpectedSecondsFull = 65.0;
+constexpr double kExpectedSecondsStepsOnly = 13.0;
+constexpr std::size_t kLargeModel = 64'000'000;  // In bytes; larger than any cache.
 
-Result<void> measureModel(Session& session, Report& report, const Subject& subject, double seconds, bool stepsOnly)
+Result<void> measureModel(BenchSession& session, BenchReport& report, const BenchCase& subject, double seconds,
+                          bool stepsOnly)
 {
     const std::string precision = subject.precision == Precision::bf16 ? " in bf16" : "";
     if (!session.begin("training step of " + subject.model + precision)) {
         return {};
     }
-    const Result<RunSetup> setup = prepare(subject);
+    const Result<RunSetup> setup = prepareBenchRun(subject);
     if (!setup) {
         return setup.error();
     }
@@ -41,9 +42,9 @@ Result<void> measureModel(Session& session, Report& report, const Subject& subje
     return {};
 }
 
-/// Runs a part of the report and hands its value to \p keep, unless it was stopped in the middle.
+/// Runs one measurement and passes its result to \p keep, unless the benchmark was canceled in the meantime.
 template <class Part, class Keep>
-Result<void> measurePart(Session& session, const std::string& what, Part part, Keep keep)
+Result<void> measurePart(BenchSession& session, const std::string& what, Part part, Keep keep)
 {
     if (!session.begin(what)) {
         return {};
@@ -52,28 +53,29 @@ Result<void> measurePart(Session& session, const std::string& what, Part part, K
     if (!measured) {
         return measured.error();
     }
-    if (session.goesOn()) {
+    if (session.shouldContinue()) {
         keep(std::move(*measured));
     }
     return {};
 }
 
-/// What the exchanges of a step cost by themselves, from the passes measured at the model's size.
-double exchangeShareOf(const Report& report)
+/// Estimates the cost of exchanges as a fraction of the step time, from the array throughput measured at the model's
+/// size.
+double exchangeShareOf(const BenchReport& report)
 {
-    const ExchangeTime& passes = report.exchanges.front();
+    const ExchangeThroughput& passes = report.exchanges.front();
     const double size = double(passes.bytes);
     return report.gossip->probability * (2.0 * size / passes.push + size / passes.check + 3.0 * size / passes.mix) /
            report.steps.front().stepS;
 }
 
-Result<void> measureAll(Session& session, Report& report, bool stepsOnly)
+Result<void> measureAll(BenchSession& session, BenchReport& report, bool stepsOnly)
 {
     Result<void> done;
     if (!stepsOnly) {
         done = measurePart(
             session, "memory", [&] { return measureMemory(session, report.threads); },
-            [&](Memory memory) { report.memory = std::move(memory); });
+            [&](MemoryReport memory) { report.memory = std::move(memory); });
     }
     if (done && session.begin("multiplications")) {
         report.multiplyAdds = measureMultiplyAdds(session, 0.2);
@@ -90,8 +92,8 @@ Result<void> measureAll(Session& session, Report& report, bool stepsOnly)
         }
     }
     done = measurePart(
-        session, "simulator", [&] { return Result<SimulatorTime>(measureSimulator(session, 2.0)); },
-        [&](SimulatorTime time) { report.simulator = time; });
+        session, "simulator", [&] { return Result<SimulatorThroughput>(measureSimulator(session, 2.0)); },
+        [&](SimulatorThroughput time) { report.simulator = time; });
     if (!done) {
         return done;
     }
@@ -101,11 +103,11 @@ Result<void> measureAll(Session& session, Report& report, bool stepsOnly)
     if (done && report.gossip) {
         report.gossip->exchangeShare = exchangeShareOf(report);
     }
-    for (const Subject& subject : {kEasgdCnn, kLenet5}) {
+    for (const BenchCase& subject : {kEasgdCnn, kLenet5}) {
         done = done ? measurePart(
                           session, "scaling of " + subject.model,
                           [&] { return measureScaling(session, subject, report.threads, 12.0); },
-                          [&](Scaling scaling) { report.scaling.push_back(std::move(scaling)); })
+                          [&](ScalingReport scaling) { report.scaling.push_back(std::move(scaling)); })
                     : done;
     }
     return done;
@@ -113,23 +115,23 @@ Result<void> measureAll(Session& session, Report& report, bool stepsOnly)
 
 }  // namespace
 
-Result<Report> measure(const Options& options, const Progress& progress)
+Result<BenchReport> runBenchmarks(const BenchOptions& options, const BenchProgress& progress)
 {
     nn::useOneThread();
-    Report report;
+    BenchReport report;
     report.threads = options.threads > 0 ? options.threads : platform::coreCount();
-    if (const Result<void> enough = needThreads(report.threads); !enough) {
+    if (const Result<void> enough = checkThreadsAvailable(report.threads); !enough) {
         return enough.error();
     }
-    report.machine = platform::machineName();
+    report.machine = platform::cpuDescription();
     report.versions = versions();
-    report.hasBf16 = nn::canComputeIn(Precision::bf16);
-    Session session(progress, options.stepsOnly ? kSecondsOfSteps : kSecondsInAll);
+    report.hasBf16 = nn::supportsPrecision(Precision::bf16);
+    BenchSession session(progress, options.stepsOnly ? kExpectedSecondsStepsOnly : kExpectedSecondsFull);
     if (const Result<void> done = measureAll(session, report, options.stepsOnly); !done) {
         return done.error();
     }
-    report.isComplete = session.goesOn();
-    report.quiet = session.quiet();
+    report.isComplete = session.shouldContinue();
+    report.quiet = session.backgroundLoad();
     return report;
 }
 

@@ -6,19 +6,19 @@
 
 namespace gossip::bench {
 
-// The parts of a measurement, in files of their names. Each returns early when the session does not go on.
+// The individual measurements. Each returns early if the session is canceled.
 
-Result<StepTime> measureStep(Session& session, const RunSetup& setup, double seconds);
-EvaluationTime measureEvaluation(Session& session, const RunSetup& setup, double seconds);
-ExchangeTime measureExchange(Session& session, std::size_t bytes, double seconds);
-SimulatorTime measureSimulator(Session& session, double seconds);
+Result<StepTime> measureStep(BenchSession& session, const RunSetup& setup, double seconds);
+EvaluationTime measureEvaluation(BenchSession& session, const RunSetup& setup, double seconds);
+ExchangeThroughput measureExchange(BenchSession& session, std::size_t bytes, double seconds);
+SimulatorThroughput measureSimulator(BenchSession& session, double seconds);
 
-/// What a live run reaches over about \p seconds, from its first steps on.
-Result<ScalingRow> measureRun(Session& session, const Scenario& scenario, const DatasetPtr& data, int threads,
+/// Measures the throughput of a live run for about \p seconds, after its warm-up steps.
+Result<ScalingRow> measureRun(BenchSession& session, const Scenario& scenario, const DatasetPtr& data, int threads,
                               double seconds);
-Result<GossipCost> measureGossip(Session& session, int threads, double seconds);
-Result<Scaling> measureScaling(Session& session, const Subject& subject, int threads, double seconds);
-/// To be called first: later on the process holds memory that earlier parts gave back to it.
-Result<Memory> measureMemory(Session& session, int threads);
+Result<GossipCost> measureGossip(BenchSession& session, int threads, double seconds);
+Result<ScalingReport> measureScaling(BenchSession& session, const BenchCase& subject, int threads, double seconds);
+/// Must be called first, because later the process reuses memory that earlier measurements have freed.
+Result<MemoryReport> measureMemory(BenchSession& session, int threads);
 
 }  // namespace gossip::bench

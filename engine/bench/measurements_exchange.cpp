@@ -20,22 +20,22 @@ void combine(std::span<float> y, std::span<const float> x, float a, float b)
 
 }  // namespace
 
-ExchangeTime measureExchange(Session& session, std::size_t bytes, double seconds)
+ExchangeThroughput measureExchange(BenchSession& session, std::size_t bytes, double seconds)
 {
     const std::size_t floats = bytes / sizeof(float);
     ArrayPool pool(floats);
     FlatArray x(floats, 0.5F);
     FlatArray y(floats, 0.25F);
-    Best push;
-    Best copy;
-    Best mix;
-    Best plain;
-    Best check;
+    BestTime push;
+    BestTime copy;
+    BestTime mix;
+    BestTime plain;
+    BestTime check;
     bool isFinite = true;
-    session.rounds(seconds, [&] {
+    session.runRounds(seconds, [&] {
         for (int i = 0; i < 4; ++i) {
             push.time([&] {
-                const ArrayPool::Loan loan = pool.take();
+                const ArrayPool::PooledArray loan = pool.acquire();
                 std::copy(x.begin(), x.end(), loan->begin());
             });
             copy.time([&] { std::memcpy(y.data(), x.data(), bytes); });
@@ -45,7 +45,7 @@ ExchangeTime measureExchange(Session& session, std::size_t bytes, double seconds
         }
     });
     const double size = double(bytes);
-    ExchangeTime time;
+    ExchangeThroughput time;
     time.bytes = bytes;
     time.push = 2.0 * size / push.seconds();
     time.copy = 2.0 * size / copy.seconds();

@@ -13,33 +13,33 @@ namespace gossip::bench {
 namespace {
 
 constexpr std::chrono::milliseconds kPoll{2};
-constexpr int kTestPictures = 10;  // a run evaluates once at its start
-// Steps of each worker before measuring: that evaluation and first touches of memory are over
-constexpr std::uint64_t kWarmUp = 2;
-constexpr std::uint64_t kLeastSteps = 5;  // of each, however long they take
+constexpr int kTestImages = 10;  // A run evaluates once at its start.
+// Steps per worker before measuring, so that the initial evaluation and the first page faults are over.
+constexpr std::uint64_t kWarmUpSteps = 2;
+constexpr std::uint64_t kMinSteps = 5;  // Per worker, however long they take.
 
-struct Progressed {
+struct ProgressSample {
     double timeS = 0.0;
     std::uint64_t steps = 0;
-    std::vector<std::uint64_t> stepsOf;  ///< each worker
+    std::vector<std::uint64_t> stepsOf;  ///< Indexed by worker.
 };
 
-/// Waits until the run has done more steps than before, or the session does not go on.
-Progressed nextStep(Session& session, Run& run, const Progressed& before)
+/// Waits until the run has done more steps than \p before, the run ends or the session is canceled.
+ProgressSample waitForNextStep(BenchSession& session, Run& run, const ProgressSample& before)
 {
     RunUpdate update;
     do {
         std::this_thread::sleep_for(kPoll);
         run.drain(update);
-    } while (update.now.steps <= before.steps && !run.hasEnded() && session.goesOn());
-    Progressed now{update.now.timeS, update.now.steps, {}};
-    for (const WorkerStatus& worker : update.now.workers) {
+    } while (update.status.steps <= before.steps && !run.hasEnded() && session.shouldContinue());
+    ProgressSample now{update.status.timeS, update.status.steps, {}};
+    for (const WorkerStatus& worker : update.status.workers) {
         now.stepsOf.push_back(worker.steps);
     }
     return now;
 }
 
-ScalingRow rowOf(const Scenario& scenario, int threads, const Progressed& first, const Progressed& last,
+ScalingRow rowOf(const Scenario& scenario, int threads, const ProgressSample& first, const ProgressSample& last,
                  double cpuSeconds)
 {
     ScalingRow row{.workers = scenario.workers.count, .threads = threads};
@@ -52,33 +52,34 @@ ScalingRow rowOf(const Scenario& scenario, int threads, const Progressed& first,
         steps.push_back(double(last.stepsOf[i] - first.stepsOf[i]));
     }
     const auto [fewest, most] = std::minmax_element(steps.begin(), steps.end());
-    row.picturesPerSecond = double(last.steps - first.steps) * scenario.training.batch / seconds;
+    row.imagesPerSecond = double(last.steps - first.steps) * scenario.training.batch / seconds;
     row.cores = cpuSeconds / seconds;
     row.stepsEach = double(last.steps - first.steps) / double(steps.size());
-    row.fewest = *most > 0.0 ? *fewest / *most : 0.0;
+    row.fairness = *most > 0.0 ? *fewest / *most : 0.0;
     return row;
 }
 
-/// Lets one copy of the bare training pass on each of \p threads run for so long. \return passes/s of all
-double barePasses(const std::shared_ptr<const nn::Net>& net, int threads, double seconds)
+/// Runs one copy of the standalone training pass on each of \p threads threads for \p seconds.
+/// \return the total number of passes per second
+double measureBaselinePasses(const std::shared_ptr<const nn::Net>& net, int threads, double seconds)
 {
     std::vector<double> rates(std::size_t(threads), 0.0);
-    std::vector<std::jthread> team;
+    std::vector<std::jthread> workerThreads;
     for (double& rate : rates) {
-        team.emplace_back([&rate, &net, seconds] {
+        workerThreads.emplace_back([&rate, &net, seconds] {
             nn::useOneThread();
             platform::lowerThreadPriority();
-            nn::Profile profile(net, true);
+            nn::Profiler profile(net, true);
             const auto start = Clock::now();
             int rounds = 0;
             while (rounds == 0 || secondsSince(start) < seconds) {
-                profile.round();
+                profile.runRound();
                 ++rounds;
             }
             rate = rounds / secondsSince(start);
         });
     }
-    team.clear();
+    workerThreads.clear();
     double sum = 0.0;
     for (const double rate : rates) {
         sum += rate;
@@ -88,7 +89,7 @@ double barePasses(const std::shared_ptr<const nn::Net>& net, int threads, double
 
 }  // namespace
 
-Result<ScalingRow> measureRun(Session& session, const Scenario& scenario, const DatasetPtr& data, int threads,
+Result<ScalingRow> measureRun(BenchSession& session, const Scenario& scenario, const DatasetPtr& data, int threads,
                               double seconds)
 {
     const auto run = Run::start(scenario, data, {.folder = {}, .threads = threads});
@@ -96,28 +97,28 @@ Result<ScalingRow> measureRun(Session& session, const Scenario& scenario, const 
         return run.error();
     }
     const auto workers = std::uint64_t(scenario.workers.count);
-    Progressed first = nextStep(session, **run, {});
-    while (session.goesOn() && first.steps < kWarmUp * workers) {
-        first = nextStep(session, **run, first);
+    ProgressSample first = waitForNextStep(session, **run, {});
+    while (session.shouldContinue() && first.steps < kWarmUpSteps * workers) {
+        first = waitForNextStep(session, **run, first);
     }
-    const double cpuSeconds = platform::processUse().cpuSeconds;
-    Progressed last = first;
-    while (session.goesOn() &&
-           (last.timeS - first.timeS < seconds || last.steps - first.steps < kLeastSteps * workers)) {
-        last = nextStep(session, **run, last);
+    const double cpuSeconds = platform::processUsage().cpuSeconds;
+    ProgressSample last = first;
+    while (session.shouldContinue() &&
+           (last.timeS - first.timeS < seconds || last.steps - first.steps < kMinSteps * workers)) {
+        last = waitForNextStep(session, **run, last);
     }
     (*run)->requestStop();
-    return rowOf(scenario, threads, first, last, platform::processUse().cpuSeconds - cpuSeconds);
+    return rowOf(scenario, threads, first, last, platform::processUsage().cpuSeconds - cpuSeconds);
 }
 
-Result<GossipCost> measureGossip(Session& session, int threads, double seconds)
+Result<GossipCost> measureGossip(BenchSession& session, int threads, double seconds)
 {
     constexpr int kTurns = 3;
     GossipCost cost;
-    cost.workers = std::max(2, threads);  // alone, nobody exchanges
+    cost.workers = std::max(2, threads);  // A single worker would not exchange.
     cost.probability = 0.1;
-    const DatasetPtr data = randomPictures(kEasgdCnn, kEasgdCnn.batch * cost.workers, kTestPictures);
-    for (int turn = 0; turn < kTurns && session.goesOn(); ++turn) {
+    const DatasetPtr data = makeRandomDataset(kEasgdCnn, kEasgdCnn.batch * cost.workers, kTestImages);
+    for (int turn = 0; turn < kTurns && session.shouldContinue(); ++turn) {
         const auto isolated =
             measureRun(session, scenarioOf(kEasgdCnn, cost.workers, 0.0), data, threads, seconds / (2 * kTurns));
         const auto gossip = measureRun(session, scenarioOf(kEasgdCnn, cost.workers, cost.probability), data, threads,
@@ -125,22 +126,22 @@ Result<GossipCost> measureGossip(Session& session, int threads, double seconds)
         if (!isolated || !gossip) {
             return isolated ? gossip.error() : isolated.error();
         }
-        cost.isolated = std::max(cost.isolated, isolated->picturesPerSecond);
-        cost.gossip = std::max(cost.gossip, gossip->picturesPerSecond);
+        cost.isolated = std::max(cost.isolated, isolated->imagesPerSecond);
+        cost.gossip = std::max(cost.gossip, gossip->imagesPerSecond);
     }
     return cost;
 }
 
-Result<Scaling> measureScaling(Session& session, const Subject& subject, int threads, double seconds)
+Result<ScalingReport> measureScaling(BenchSession& session, const BenchCase& subject, int threads, double seconds)
 {
     constexpr int kTurns = 2;
-    Scaling scaling;
+    ScalingReport scaling;
     scaling.model = subject.model;
     for (const int workers : {1, threads, 8, 64}) {
         scaling.rows.push_back({.workers = workers, .threads = std::min(workers, threads)});
     }
-    const DatasetPtr data = randomPictures(subject, subject.batch * 64, kTestPictures);
-    const auto setup = prepare(subject);
+    const DatasetPtr data = makeRandomDataset(subject, subject.batch * 64, kTestImages);
+    const auto setup = prepareBenchRun(subject);
     if (!setup) {
         return setup.error();
     }
@@ -153,52 +154,52 @@ Result<Scaling> measureScaling(Session& session, const Subject& subject, int thr
             if (!reached) {
                 return reached.error();
             }
-            if (reached->picturesPerSecond > row.picturesPerSecond) {
+            if (reached->imagesPerSecond > row.imagesPerSecond) {
                 row = *reached;
             }
         }
-        if (session.goesOn()) {
-            one = std::max(one, barePasses(setup->net, 1, turnS));
-            all = std::max(all, barePasses(setup->net, threads, turnS));
+        if (session.shouldContinue()) {
+            one = std::max(one, measureBaselinePasses(setup->net, 1, turnS));
+            all = std::max(all, measureBaselinePasses(setup->net, threads, turnS));
         }
     }
-    scaling.bareGain = one > 0.0 ? all / one : 0.0;
+    scaling.baselineSpeedup = one > 0.0 ? all / one : 0.0;
     return scaling;
 }
 
-Result<Memory> measureMemory(Session& session, int threads)
+Result<MemoryReport> measureMemory(BenchSession& session, int threads)
 {
     constexpr std::array kWorkers{8, 64};
-    Memory memory;
+    MemoryReport memory;
     memory.model = kEasgdCnn.model;
-    const DatasetPtr data = randomPictures(kEasgdCnn, kEasgdCnn.batch * kWorkers.back(), kTestPictures);
+    const DatasetPtr data = makeRandomDataset(kEasgdCnn, kEasgdCnn.batch * kWorkers.back(), kTestImages);
     {
         const auto setup = prepareRun(scenarioOf(kEasgdCnn, 1, 0.0), data, 1);
         if (!setup) {
             return setup.error();
         }
-        const std::size_t before = platform::processUse().residentBytes;
-        const nn::Slot slot(setup->net);
-        memory.slot = platform::processUse().residentBytes - before;
+        const std::size_t before = platform::processUsage().residentBytes;
+        const nn::ExecutionSlot slot(setup->net);
+        memory.slot = platform::processUsage().residentBytes - before;
         memory.slotComputed = setup->net->slotBytes();
         memory.parameters = setup->net->parameterCount();
         memory.workerComputed = 3 * setup->net->flatSize() * sizeof(float);
     }
     std::array<std::size_t, 2> resident{};
-    for (std::size_t i = 0; i < kWorkers.size() && session.goesOn(); ++i) {
+    for (std::size_t i = 0; i < kWorkers.size() && session.shouldContinue(); ++i) {
         const auto run = Run::start(scenarioOf(kEasgdCnn, kWorkers[i], 0.1), data, {.folder = {}, .threads = threads});
         if (!run) {
             return run.error();
         }
-        Progressed progressed;
-        while (session.goesOn() && progressed.steps < std::uint64_t(kWorkers[i] / 4)) {
-            progressed = nextStep(session, **run, progressed);
+        ProgressSample progressed;
+        while (session.shouldContinue() && progressed.steps < std::uint64_t(kWorkers[i] / 4)) {
+            progressed = waitForNextStep(session, **run, progressed);
         }
-        resident[i] = platform::processUse().residentBytes;
+        resident[i] = platform::processUsage().residentBytes;
     }
     memory.workers = kWorkers.back();
     memory.worker = (resident[1] - resident[0]) / std::size_t(kWorkers[1] - kWorkers[0]);
-    memory.peak = platform::processUse().peakResidentBytes;
+    memory.peak = platform::processUsage().peakResidentBytes;
     return memory;
 }
 

@@ -10,17 +10,17 @@ namespace gossip::bench {
 namespace {
 
 constexpr int kWorkers = 10'000;
-constexpr int kNumbers = 16;
-/// What nobody can do without: the next event of as many, and for a message a copy that is mixed into another vector.
-class BareOperations {
+constexpr int kVectorLength = 16;
+/// The minimum work of any simulator: a queue operation per event, and a copy and a mix per message.
+class BaselineOperations {
 public:
-    BareOperations() : m_vectors(kWorkers, FlatArray(kNumbers, 0.5F))
+    BaselineOperations() : m_vectors(kWorkers, FlatArray(kVectorLength, 0.5F))
     {
         for (std::uint32_t worker = 0; worker < kWorkers; ++worker) {
             m_events.push({toTicks(VectorCluster::kStepS * m_random.uniform()), worker, 0, worker, 0});
         }
     }
-    void turnEvents()
+    void cycleEvents()
     {
         for (int i = 0; i < kWorkers; ++i) {
             SimEvent event = m_events.pop();
@@ -31,7 +31,7 @@ public:
     void exchange()
     {
         for (int i = 0; i < kWorkers; ++i) {
-            const ArrayPool::Loan message = m_pool.take();
+            const ArrayPool::PooledArray message = m_pool.acquire();
             const FlatArray& from = m_vectors[m_random.below(kWorkers)];
             std::copy(from.begin(), from.end(), message->begin());
             mixInto(m_vectors[m_random.below(kWorkers)], *message, 0.3F);
@@ -39,32 +39,33 @@ public:
     }
 
 private:
-    RandomStream m_random{1, Purpose::exchange, 0};
+    RandomStream m_random{1, RandomPurpose::exchange, 0};
     EventQueue m_events;
-    ArrayPool m_pool{kNumbers};
+    ArrayPool m_pool{kVectorLength};
     std::vector<FlatArray> m_vectors;
 };
 
 }  // namespace
 
-SimulatorTime measureSimulator(Session& session, double seconds)
+SimulatorThroughput measureSimulator(BenchSession& session, double seconds)
 {
     constexpr double kStepS = VectorCluster::kStepS;
-    VectorCluster cluster(Workload::averaging, kWorkers, kNumbers);
-    cluster.runFor(20.0 * kStepS);  // everybody has begun, pools have grown
-    BareOperations bare;
-    Best events;
-    Best exchanges;
-    SimulatorTime time{kWorkers, kNumbers};
-    session.rounds(seconds, [&] {
+    VectorCluster cluster(Workload::averaging, kWorkers, kVectorLength);
+    cluster.runFor(20.0 * kStepS);  // Warm up until all workers have started and the pools have grown.
+    BaselineOperations bare;
+    BestTime events;
+    BestTime exchanges;
+    SimulatorThroughput time{kWorkers, kVectorLength};
+    session.runRounds(seconds, [&] {
         const std::uint64_t before = cluster.events();
         const auto start = Clock::now();
         cluster.runFor(2.0 * kStepS);
         time.rate = std::max(time.rate, double(cluster.events() - before) / secondsSince(start));
-        events.time([&] { bare.turnEvents(); });
+        events.time([&] { bare.cycleEvents(); });
         exchanges.time([&] { bare.exchange(); });
     });
-    constexpr double kMessages = VectorCluster::kProbability / (1.0 + VectorCluster::kProbability);  // of all events
+    // Fraction of events.
+    constexpr double kMessages = VectorCluster::kProbability / (1.0 + VectorCluster::kProbability);
     time.limit = kWorkers / (events.seconds() + kMessages * exchanges.seconds());
     return time;
 }

@@ -10,7 +10,7 @@
 namespace gossip::bench {
 namespace {
 
-constexpr int kTimes = 2;  // in a round: the first one pays for what the round before left in the caches
+constexpr int kRepetitions = 2;  // Per round. The first repetition refills the caches after the previous round.
 
 std::string nameOf(const LayerSpec& layer)
 {
@@ -39,22 +39,22 @@ std::string nameOf(Precision precision)
     return precision == Precision::bf16 ? "bf16" : "f32";
 }
 
-std::string nameOf(nn::Fastest fastest)
+std::string nameOf(nn::FastestKernel fastest)
 {
     switch (fastest) {
-    case nn::Fastest::own:
+    case nn::FastestKernel::custom:
         return "own";
-    case nn::Fastest::oneDnnAsUsed:
+    case nn::FastestKernel::oneDnnAsUsed:
         return "oneDNN";
-    case nn::Fastest::oneDnnFree:
+    case nn::FastestKernel::oneDnnAnyLayout:
         return "oneDNN, free layouts";
-    case nn::Fastest::nobody:
+    case nn::FastestKernel::none:
         break;
     }
     return "";
 }
 
-/// Leaves out what costs nothing, such as flatten.
+/// Converts pass timings to per-layer timings, omitting layers that cost nothing, such as flatten.
 std::vector<LayerTime> layersOf(const std::vector<LayerSpec>& specs, const std::vector<nn::PassTime>& passes)
 {
     std::vector<LayerTime> layers;
@@ -73,34 +73,34 @@ std::vector<LayerTime> layersOf(const std::vector<LayerSpec>& specs, const std::
 
 }  // namespace
 
-Result<StepTime> measureStep(Session& session, const RunSetup& setup, double seconds)
+Result<StepTime> measureStep(BenchSession& session, const RunSetup& setup, double seconds)
 {
     const nn::NetOptions& options = setup.net->options();
-    nn::Profile profile(setup.net, true);
-    nn::Slot slot(setup.net);
+    nn::Profiler profile(setup.net, true);
+    nn::ExecutionSlot slot(setup.net);
     FlatArray x(setup.net->flatSize());
-    setup.net->initialise(1, x);
+    setup.net->initialize(1, x);
     FlatArray velocity(x.size());
     FlatArray gradient(x.size());
     const auto work = setup.work->makeLocal(0);
-    std::vector<std::uint32_t> pictures(std::size_t(options.batch));
-    std::iota(pictures.begin(), pictures.end(), 0U);
-    Best step;
-    Best gather;
-    Best update;
+    std::vector<std::uint32_t> images(std::size_t(options.batch));
+    std::iota(images.begin(), images.end(), 0U);
+    BestTime step;
+    BestTime gather;
+    BestTime update;
     std::uint64_t steps = 0;
-    session.rounds(seconds, [&] {
-        for (int i = 0; i < kTimes; ++i) {
+    session.runRounds(seconds, [&] {
+        for (int i = 0; i < kRepetitions; ++i) {
             step.time([&] {
-                work->freeze({steps++, 0.0});
+                work->prepareStep({steps++, 0.0});
                 work->compute(x, &slot);
                 work->apply(x);
             });
         }
-        profile.take(x, slot.trainingInput());
-        gather.time([&] { setup.data->gather(setup.data->dataset->train, pictures, slot.trainingInput()); });
+        profile.setInputs(x, slot.trainingInput());
+        gather.time([&] { setup.data->gather(setup.data->dataset->train, images, slot.trainingInput()); });
         update.time([&] { nn::sgdUpdate(x, velocity, gradient, 0.001F, 0.9F, 0.0F, false); });
-        profile.round();
+        profile.runRound();
     });
     StepTime time;
     time.model = setup.scenario.model.id;
@@ -114,27 +114,27 @@ Result<StepTime> measureStep(Session& session, const RunSetup& setup, double sec
     return time;
 }
 
-EvaluationTime measureEvaluation(Session& session, const RunSetup& setup, double seconds)
+EvaluationTime measureEvaluation(BenchSession& session, const RunSetup& setup, double seconds)
 {
-    nn::Profile profile(setup.net, false);
-    nn::Slot slot(setup.net);
+    nn::Profiler profile(setup.net, false);
+    nn::ExecutionSlot slot(setup.net);
     FlatArray x(setup.net->flatSize());
-    setup.net->initialise(1, x);
-    Best chunk;
+    setup.net->initialize(1, x);
+    BestTime chunk;
     const int perChunk = setup.net->options().inferenceBatch;
-    session.rounds(seconds, [&] {
+    session.runRounds(seconds, [&] {
         EvaluationJob job(setup.net, setup.data);
-        job.add(x, {.samples = kTimes * perChunk});
-        for (int i = 0; i < kTimes; ++i) {
+        job.add(x, {.samples = kRepetitions * perChunk});
+        for (int i = 0; i < kRepetitions; ++i) {
             chunk.time([&] { job.runChunk(slot); });
         }
-        profile.round();
+        profile.runRound();
     });
     EvaluationTime time;
     time.model = setup.scenario.model.id;
     time.precision = nameOf(setup.net->options().precision);
-    time.pictures = setup.data->dataset->test.count();
-    const double chunks = double(time.pictures) / perChunk;
+    time.images = setup.data->dataset->test.count();
+    const double chunks = double(time.images) / perChunk;
     time.seconds = chunk.seconds() * chunks;
     time.limitS = profile.limit() * chunks;
     return time;

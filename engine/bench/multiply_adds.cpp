@@ -14,9 +14,9 @@ namespace {
 #ifdef __x86_64__
 
 constexpr int kRounds = 100'000;
-constexpr int kSums = 12;  // more than latency × units: none waits for its last addition
+constexpr int kSums = 12;  // More than latency × execution units, so that no accumulator stalls.
 
-/// \return what nobody needs, so that the compiler must compute it
+/// \return a value that depends on all operations, so that the compiler cannot remove them
 GOSSIP_AVX2 float runAvx2(float factor)
 {
     const __m256 x = _mm256_set1_ps(factor);
@@ -24,7 +24,7 @@ GOSSIP_AVX2 float runAvx2(float factor)
     GOSSIP_UNROLL
     for (__m256& sum : sums) {
         sum = x;
-        asm volatile("" : "+x"(sum));  // equal sums would become one: now the compiler cannot know that they are
+        asm volatile("" : "+x"(sum));  // Prevents the compiler from merging the identical accumulators.
     }
     for (int round = 0; round < kRounds; ++round) {
         GOSSIP_UNROLL
@@ -78,21 +78,22 @@ double multiplyAddsOfStep(const nn::NetOptions& options)
     return options.batch * (3.0 * sum - first);
 }
 
-std::vector<MultiplyAddRate> measureMultiplyAdds([[maybe_unused]] Session& session, [[maybe_unused]] double seconds)
+std::vector<MultiplyAddRate> measureMultiplyAdds([[maybe_unused]] BenchSession& session,
+                                                 [[maybe_unused]] double seconds)
 {
     std::vector<MultiplyAddRate> rates;
 #ifdef __x86_64__
-    const nn::Vectors widest = nn::vectorsInUse();
+    const nn::SimdLevel widest = nn::activeSimdLevel();
     const auto measure = [&](const char* name, int floats, float (*run)(float)) {
-        Best best;
+        BestTime best;
         volatile float factor = 0.5F;  // sums stay at 1
-        session.rounds(seconds, [&] { best.time([&] { factor = run(factor) > 0.0F ? 0.5F : 0.25F; }); });
+        session.runRounds(seconds, [&] { best.time([&] { factor = run(factor) > 0.0F ? 0.5F : 0.25F; }); });
         rates.push_back({name, double(kRounds) * kSums * floats / best.seconds()});
     };
-    if (widest >= nn::Vectors::avx2) {
+    if (widest >= nn::SimdLevel::avx2) {
         measure("AVX2", 8, runAvx2);
     }
-    if (widest >= nn::Vectors::avx512) {
+    if (widest >= nn::SimdLevel::avx512) {
         measure("AVX-512", 16, runAvx512);
     }
 #endif

@@ -8,13 +8,13 @@
 
 namespace gossip::bench {
 
-/// How many multiplications with addition a training step takes: each output value as many as it has inputs, forward,
-/// backward by weights and, but for the first layer that learns, backward by data. Places that lie in a convolution's
-/// padding count, too.
+/// Returns the number of multiply-adds in one training step. Each output value needs one per input in the forward pass,
+/// in the weight gradient and, except for the first trainable layer, in the input gradient. Positions in a
+/// convolution's padding are counted too.
 double multiplyAddsOfStep(const nn::NetOptions& options);
 
-/// Runs nothing but such operations on f32 in registers, for each kind of vector that processor and
-/// ONEDNN_MAX_CPU_ISA allow, the widest last; none where this program knows none of them.
-std::vector<MultiplyAddRate> measureMultiplyAdds(Session& session, double seconds);
+/// Measures the peak f32 multiply-add rate in registers for each vector width that the processor and ONEDNN_MAX_CPU_ISA
+/// allow, widest last. Returns an empty vector if none of them is supported.
+std::vector<MultiplyAddRate> measureMultiplyAdds(BenchSession& session, double seconds);
 
 }  // namespace gossip::bench

@@ -7,7 +7,8 @@
 namespace gossip::bench {
 namespace {
 
-/// Keeps the processor busy without memory; the result depends on every turn, so that none can be left out.
+/// Keeps the processor busy without memory accesses. The result depends on every iteration, so none can be optimized
+/// away.
 std::uint64_t spin(std::uint64_t state)
 {
     for (int i = 0; i < 200'000; ++i) {
@@ -18,7 +19,7 @@ std::uint64_t spin(std::uint64_t state)
 
 }  // namespace
 
-void Watch::look()
+void LoadMonitor::sample()
 {
     const auto start = std::chrono::steady_clock::now();
     volatile std::uint64_t kept = spin(m_loops.size());
@@ -26,11 +27,11 @@ void Watch::look()
     m_loops.push_back(std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count());
 }
 
-Quiet Watch::result() const
+BackgroundLoad LoadMonitor::result() const
 {
-    const platform::ProcessUse process = platform::processUse();
-    const platform::MachineUse machine = platform::machineUse();
-    Quiet quiet;
+    const platform::ProcessUsage process = platform::processUsage();
+    const platform::SystemCpuUsage machine = platform::systemCpuUsage();
+    BackgroundLoad quiet;
     quiet.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - m_start).count();
     quiet.switches = process.involuntarySwitches - m_process.involuntarySwitches;
     const double own = process.cpuSeconds - m_process.cpuSeconds;

@@ -10,17 +10,17 @@
 
 namespace gossip::bench {
 
-/// Watches from its construction on how much else goes on in the machine.
-class Watch {
+/// Monitors other activity on the computer, starting at its construction.
+class LoadMonitor {
 public:
     /// Times a fixed loop of about 0.2 ms.
-    void look();
-    [[nodiscard]] Quiet result() const;
+    void sample();
+    [[nodiscard]] BackgroundLoad result() const;
 
 private:
     std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
-    platform::ProcessUse m_process = platform::processUse();
-    platform::MachineUse m_machine = platform::machineUse();
+    platform::ProcessUsage m_process = platform::processUsage();
+    platform::SystemCpuUsage m_machine = platform::systemCpuUsage();
     std::vector<double> m_loops;
 };
 

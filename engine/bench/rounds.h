@@ -19,8 +19,8 @@ inline double secondsSince(Clock::time_point start)
     return std::chrono::duration<double>(Clock::now() - start).count();
 }
 
-/// The least time that something took.
-class Best {
+/// Records the shortest time of a repeatedly executed operation.
+class BestTime {
 public:
     template <class Work>
     void time(Work work)
@@ -35,41 +35,46 @@ private:
     double m_seconds = std::numeric_limits<double>::infinity();
 };
 
-/// What the parts of a measurement share: the way to report progress and to be stopped, and the watch on the machine.
-class Session {
+/// State shared by all measurements of a benchmark: progress reporting, cancellation and the load monitor.
+class BenchSession {
 public:
-    Session(const Progress& progress, double secondsInAll) : m_progress(progress), m_secondsInAll(secondsInAll) {}
+    BenchSession(const BenchProgress& progress, double expectedSeconds)
+        : m_progress(progress),
+          m_expectedSeconds(expectedSeconds)
+    {}
 
-    /// Says what comes now. \return false when it shall not come any more
+    /// Announces the next measurement.
+    /// \return false if the benchmark was canceled
     bool begin(const std::string& what)
     {
         m_what = what;
-        return goesOn();
+        return shouldContinue();
     }
-    [[nodiscard]] bool goesOn()
+    /// Reports progress and returns false if the benchmark was canceled.
+    [[nodiscard]] bool shouldContinue()
     {
-        m_stopped = m_stopped || !m_progress(m_what, std::min(0.99, secondsSince(m_start) / m_secondsInAll));
+        m_stopped = m_stopped || !m_progress(m_what, std::min(0.99, secondsSince(m_start) / m_expectedSeconds));
         return !m_stopped;
     }
-    /// Calls round() for so long, at least three times, looking at the machine in between.
+    /// Calls round() repeatedly for \p seconds, and at least three times, sampling the background load in between.
     template <class Round>
-    void rounds(double seconds, Round round)
+    void runRounds(double seconds, Round round)
     {
         const auto start = Clock::now();
-        for (int i = 0; goesOn() && (i < 3 || secondsSince(start) < seconds); ++i) {
-            m_watch.look();
+        for (int i = 0; shouldContinue() && (i < 3 || secondsSince(start) < seconds); ++i) {
+            m_loadMonitor.sample();
             round();
         }
     }
-    [[nodiscard]] Quiet quiet() const { return m_watch.result(); }
+    [[nodiscard]] BackgroundLoad backgroundLoad() const { return m_loadMonitor.result(); }
 
 private:
-    const Progress& m_progress;
-    double m_secondsInAll;
+    const BenchProgress& m_progress;
+    double m_expectedSeconds;
     Clock::time_point m_start = Clock::now();
     std::string m_what;
     bool m_stopped = false;
-    Watch m_watch;
+    LoadMonitor m_loadMonitor;
 };
 
 }  // namespace gossip::bench

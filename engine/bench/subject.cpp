@@ -9,12 +9,12 @@ namespace gossip::bench {
 namespace {
 
 constexpr int kClasses = 10;
-constexpr int kPictures = 10'000;
+constexpr int kImages = 10'000;
 
-LabelledImages randomImages(const ImageShape& shape, int count, std::uint32_t stream)
+LabeledSamples randomImages(const ImageShape& shape, int count, std::uint32_t stream)
 {
-    LabelledImages images;
-    RandomStream random(1, Purpose::noise, stream);
+    LabeledSamples images;
+    RandomStream random(1, RandomPurpose::noise, stream);
     images.pixels.resize(shape.size() * std::size_t(count));
     std::generate(images.pixels.begin(), images.pixels.end(), [&] { return std::uint8_t(random.next() >> 24U); });
     for (int i = 0; i < count; ++i) {
@@ -25,7 +25,7 @@ LabelledImages randomImages(const ImageShape& shape, int count, std::uint32_t st
 
 }  // namespace
 
-DatasetPtr randomPictures(const Subject& subject, int train, int test)
+DatasetPtr makeRandomDataset(const BenchCase& subject, int train, int test)
 {
     auto data = std::make_shared<Dataset>();
     data->id = "random";
@@ -38,7 +38,7 @@ DatasetPtr randomPictures(const Subject& subject, int train, int test)
     return data;
 }
 
-Scenario scenarioOf(const Subject& subject, int workers, double probability)
+Scenario scenarioOf(const BenchCase& subject, int workers, double probability)
 {
     constexpr double kNever = 1e4;  // seconds
     Scenario scenario;
@@ -59,9 +59,9 @@ Scenario scenarioOf(const Subject& subject, int workers, double probability)
     return scenario;
 }
 
-Result<RunSetup> prepare(const Subject& subject)
+Result<RunSetup> prepareBenchRun(const BenchCase& subject)
 {
-    return prepareRun(scenarioOf(subject, 1, 0.0), randomPictures(subject, kPictures, kPictures), 1);
+    return prepareRun(scenarioOf(subject, 1, 0.0), makeRandomDataset(subject, kImages, kImages), 1);
 }
 
 }  // namespace gossip::bench

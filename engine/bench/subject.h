@@ -7,24 +7,25 @@
 
 namespace gossip::bench {
 
-/// A model and the batch that it is measured with.
-struct Subject {
+/// A benchmark case: a model with the batch size and precision to measure it with.
+struct BenchCase {
     std::string model;
     int batch = 0;
     Precision precision = Precision::f32;
 };
-inline const Subject kEasgdCnn{"easgd-cnn", 64};
-inline const Subject kLenet5{"lenet5", 32};
-inline const Subject kEasgdCnnBf16{"easgd-cnn", 64, Precision::bf16};
+inline const BenchCase kEasgdCnn{"easgd-cnn", 64};
+inline const BenchCase kLenet5{"lenet5", 32};
+inline const BenchCase kEasgdCnnBf16{"easgd-cnn", 64, Precision::bf16};
 
-/// Pictures of random pixels. lenet5 gets 1 × 28 × 28, easgd-cnn 3 × 32 × 32, of which it is trained on random crops of
-/// 28 × 28, mirrored at random.
-DatasetPtr randomPictures(const Subject& subject, int train, int test);
+/// Creates a dataset of random pixels: 1 × 28 × 28 for lenet5 and 3 × 32 × 32 for easgd-cnn, which trains on randomly
+/// flipped random crops of 28 × 28.
+DatasetPtr makeRandomDataset(const BenchCase& subject, int train, int test);
 
-/// A run of this subject with SGD and momentum 0.9 that never ends by itself, nor evaluates in the first minutes.
-Scenario scenarioOf(const Subject& subject, int workers, double probability);
+/// Returns a scenario for this case that uses SGD with momentum 0.9, effectively never stops, and does not evaluate
+/// during its first minutes.
+Scenario scenarioOf(const BenchCase& subject, int workers, double probability);
 
-/// One worker's work of such a run, prepared.
-Result<RunSetup> prepare(const Subject& subject);
+/// Prepares a single-worker run of that scenario.
+Result<RunSetup> prepareBenchRun(const BenchCase& subject);
 
 }  // namespace gossip::bench

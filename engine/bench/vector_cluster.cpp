@@ -23,7 +23,7 @@ Scenario scenarioOf(Workload workload, int workers, int numbers)
 VectorCluster::VectorCluster(Workload workload, int workers, int numbers)
     : m_scenario(scenarioOf(workload, workers, numbers)),
       m_work(makeWorkFactory(m_scenario, nullptr, nullptr)),
-      m_simulated({m_scenario, m_work, m_deaf, m_ledger}, nullptr, {.threads = 1})
+      m_simulated({m_scenario, m_work, m_listener, m_ledger}, nullptr, {.threads = 1})
 {
     m_simulated.start();
 }

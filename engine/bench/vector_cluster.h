@@ -9,16 +9,16 @@
 
 namespace gossip::bench {
 
-/// Workers that hold vectors and exchange them on the simulated clock, on one thread and watched by nobody: what is
-/// left is the simulator itself.
+/// A single-threaded simulated cluster whose workers only hold and exchange vectors. Nothing is recorded, so that only
+/// the simulator itself is measured.
 class VectorCluster {
 public:
     static constexpr double kStepS = 0.01;
     static constexpr double kJitter = 0.1;
-    static constexpr double kProbability = 0.5;  ///< of an exchange after a step
+    static constexpr double kProbability = 0.5;  ///< Probability of an exchange after each step.
 
     /// \param workload  averaging or randomWalk
-    /// \param numbers  in a worker's vector
+    /// \param numbers  length of each worker's vector
     VectorCluster(Workload workload, int workers, int numbers);
 
     void runFor(double virtualS);
@@ -26,7 +26,7 @@ public:
     [[nodiscard]] std::uint64_t events();
 
 private:
-    struct Deaf : ClusterListener {
+    struct NullListener : ClusterListener {
         void onEvent(const Event&) override {}
         void onMessage(const MessageTrace&) override {}
         void onLoss(const LossSample&) override {}
@@ -34,8 +34,8 @@ private:
     };
     const Scenario m_scenario;
     const std::shared_ptr<const WorkFactory> m_work;
-    Deaf m_deaf;
-    WeightSums m_ledger;
+    NullListener m_listener;
+    LostWeightLedger m_ledger;
     SimulatedScheduler m_simulated;
 };
 

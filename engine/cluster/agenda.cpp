@@ -12,13 +12,13 @@ namespace gossip {
 
 namespace {
 
-constexpr std::uint64_t kAfterAll = std::uint64_t{1} << 63U;  // of orders: after all else of the instant
-constexpr unsigned kTokenBits = 40;                           // of a timer entry's detail; above: the life
-constexpr double kLastTickS = 9e9;                            // [s] what fits into ticks
+constexpr std::uint64_t kAfterAll = std::uint64_t{1} << 63U;  // Order flag that sorts an event last within its instant.
+constexpr unsigned kTokenBits = 40;  // Low bits of a timer event's detail; the high bits hold the incarnation.
+constexpr double kLastTickS = 9e9;   // Largest time that fits into Ticks [s].
 
 }  // namespace
 
-void Agenda::add(Ticks time, Due kind, std::uint32_t subject, std::uint64_t detail)
+void EventCalendar::add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail)
 {
     if (time <= m_now) {
         m_queue.pushDue({m_now, m_order++, std::uint32_t(kind), subject, detail});
@@ -27,14 +27,14 @@ void Agenda::add(Ticks time, Due kind, std::uint32_t subject, std::uint64_t deta
     }
 }
 
-void Agenda::addLast(Due kind, std::uint32_t subject)
+void EventCalendar::addLast(EventType kind, std::uint32_t subject)
 {
     m_queue.pushLast({m_now, kAfterAll | m_order++, std::uint32_t(kind), subject, 0});
 }
 
-void Agenda::add(Ticks time, const TimerTicket& ticket)
+void EventCalendar::add(Ticks time, const TimerTicket& ticket)
 {
-    add(time, Due::timer, std::uint32_t(ticket.node), ticket.life << kTokenBits | ticket.token);
+    add(time, EventType::timer, std::uint32_t(ticket.node), ticket.incarnation << kTokenBits | ticket.token);
 }
 
 TimerTicket timerOf(const SimEvent& entry)
@@ -42,55 +42,56 @@ TimerTicket timerOf(const SimEvent& entry)
     return {int(entry.subject), entry.detail >> kTokenBits, entry.detail & ((std::uint64_t{1} << kTokenBits) - 1)};
 }
 
-void Agenda::addTimeLimit(double atS)
+void EventCalendar::addTimeLimit(double atS)
 {
-    m_queue.push({toTicks(atS), std::numeric_limits<std::uint64_t>::max(), std::uint32_t(Due::timeLimit), 0, 0});
+    m_queue.push({toTicks(atS), std::numeric_limits<std::uint64_t>::max(), std::uint32_t(EventType::timeLimit), 0, 0});
 }
 
-void Agenda::addEnds(const std::vector<std::uint64_t>& begun, Ticks now)
+void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now)
 {
     if (begun.empty()) {
         return;
     }
-    const std::shared_ptr<const Disturbances> inForce = m_cluster.disturbances();
+    const std::shared_ptr<const ActiveFaults> active = m_cluster.activeFaults();
     for (const std::uint64_t id : begun) {
-        if (const std::optional<double>& forS = inForce->find(id)->fault.forS) {
-            m_queue.push({now + toTicks(*forS), kFirstEnd + id, std::uint32_t(Due::expiry), 0, id});
+        if (const std::optional<double>& forS = active->find(id)->fault.forS) {
+            m_queue.push({now + toTicks(*forS), kFirstExpiryOrder + id, std::uint32_t(EventType::expiry), 0, id});
         }
     }
 }
 
-void Agenda::plan(const std::vector<Fault>& faults, Ticks now)
+void EventCalendar::setTimeline(const std::vector<Fault>& faults, Ticks now)
 {
-    m_queue.remove([now](const SimEvent& entry) { return Due(entry.kind) == Due::timeline && entry.time > now; });
+    m_queue.remove(
+        [now](const SimEvent& entry) { return EventType(entry.kind) == EventType::timeline && entry.time > now; });
     std::erase_if(m_timeline, [now](const auto& entry) { return entry.first > now; });
     for (const Fault& fault : faults) {
         if (toTicks(fault.atS) > now) {
-            planOne(toTicks(fault.atS), fault);
+            addTimelineEntry(toTicks(fault.atS), fault);
         }
     }
 }
 
-void Agenda::planOne(Ticks time, const Fault& fault)
+void EventCalendar::addTimelineEntry(Ticks time, const Fault& fault)
 {
-    m_queue.push({time, std::uint64_t(m_timeline.size()), std::uint32_t(Due::timeline), 0, 0});
+    m_queue.push({time, std::uint64_t(m_timeline.size()), std::uint32_t(EventType::timeline), 0, 0});
     m_timeline.emplace(time, fault);
 }
 
-std::vector<std::uint64_t> Agenda::popEnds(const SimEvent& entry)
+std::vector<std::uint64_t> EventCalendar::popExpiries(const SimEvent& entry)
 {
     std::vector<std::uint64_t> ends{entry.detail};
-    while (next() == entry.time && Due(m_queue.top().kind) == Due::expiry) {
+    while (nextTime() == entry.time && EventType(m_queue.top().kind) == EventType::expiry) {
         ends.push_back(pop().detail);
     }
     return ends;
 }
 
-std::vector<int> Agenda::takeStepsDue()
+std::vector<int> EventCalendar::takeStepsDue()
 {
     std::vector<int> workers;
     m_queue.remove([&](const SimEvent& entry) {
-        const bool isStep = Due(entry.kind) == Due::stepDue;
+        const bool isStep = EventType(entry.kind) == EventType::stepDue;
         if (isStep) {
             workers.push_back(int(entry.subject));
         }
@@ -99,24 +100,24 @@ std::vector<int> Agenda::takeStepsDue()
     return workers;
 }
 
-void Agenda::fetchSoon(const Flight& flight, Nearness nearness) const
+void EventCalendar::prefetch(const Flight& flight, PrefetchDistance nearness) const
 {
     const ModelMessage& message = flight.message;
     switch (nearness) {
-    case Nearness::far:
-        gossip::fetchSoon(&flight, sizeof(flight));
+    case PrefetchDistance::far:
+        gossip::prefetch(&flight, sizeof(flight));
         break;
-    case Nearness::middle:
-        gossip::fetchSoon(message.parameters.get(), sizeof(FlatArray));
-        m_cluster.network().fetchSoon(message.from);  // counts what was delivered
+    case PrefetchDistance::middle:
+        gossip::prefetch(message.parameters.get(), sizeof(FlatArray));
+        m_cluster.network().prefetch(message.from);  // Delivery updates the sender's counters.
         break;
-    case Nearness::close:
-        gossip::fetchSoon(message.values().data(), 1);
+    case PrefetchDistance::close:
+        gossip::prefetch(message.values().data(), 1);
         break;
     }
 }
 
-std::uint32_t Agenda::keep(Flight&& flight)
+std::uint32_t EventCalendar::storeFlight(Flight&& flight)
 {
     if (m_freeFlights.empty()) {
         m_freeFlights.push_back(std::uint32_t(m_flights.size()));
@@ -128,43 +129,43 @@ std::uint32_t Agenda::keep(Flight&& flight)
     return place;
 }
 
-ModelMessage Agenda::release(const SimEvent& entry)
+ModelMessage EventCalendar::release(const SimEvent& entry)
 {
     m_freeFlights.push_back(entry.subject);
     return std::move(m_flights[entry.subject].message);
 }
 
-bool Agenda::willDisturb() const
+bool EventCalendar::hasPendingFaultEvents() const
 {
-    const std::shared_ptr<const Disturbances> now = m_cluster.disturbances();
+    const std::shared_ptr<const ActiveFaults> now = m_cluster.activeFaults();
     bool will = false;
     m_queue.visit([&](const SimEvent& entry) {
-        // What was ended before its time has nothing to end any more.
-        const Disturbance* ends = Due(entry.kind) == Due::expiry ? now->find(entry.detail) : nullptr;
-        will = will || Due(entry.kind) == Due::timeline || (ends != nullptr && ends->inForce());
+        // The expiry of a fault that was ended early has no effect.
+        const FaultInstance* ends = EventType(entry.kind) == EventType::expiry ? now->find(entry.detail) : nullptr;
+        will = will || EventType(entry.kind) == EventType::timeline || (ends != nullptr && ends->isActive());
     });
     return will;
 }
 
-bool Agenda::somethingMayArrive() const
+bool EventCalendar::mayDeliverMessage() const
 {
     bool may = false;
     m_queue.visit([&](const SimEvent& entry) {
-        const Due kind = Due(entry.kind);
-        may = may || kind == Due::firstBit || kind == Due::arrival ||
-              (kind == Due::timer && m_cluster.isLiving(int(entry.subject))) ||
-              (kind == Due::answerOverdue && !m_cluster.isLiving(int(entry.subject))) ||
-              (kind == Due::resend && m_cluster.mail().couldArrive(m_flights[entry.subject].message));
+        const EventType kind = EventType(entry.kind);
+        may = may || kind == EventType::firstBit || kind == EventType::arrival ||
+              (kind == EventType::timer && m_cluster.isAlive(int(entry.subject))) ||
+              (kind == EventType::rejoinTimeout && !m_cluster.isAlive(int(entry.subject))) ||
+              (kind == EventType::resend && m_cluster.router().couldArrive(m_flights[entry.subject].message));
     });
     return may;
 }
 
-void Agenda::save(StateWriter& out) const
+void EventCalendar::save(StateWriter& out) const
 {
     std::vector<SimEvent> entries;
     m_queue.visit([&](const SimEvent& entry) {
-        const Due kind = Due(entry.kind);
-        if (kind != Due::timeLimit && kind != Due::timeline && kind != Due::stepDue) {
+        const EventType kind = EventType(entry.kind);
+        if (kind != EventType::timeLimit && kind != EventType::timeline && kind != EventType::stepDue) {
             entries.push_back(entry);
         }
     });
@@ -178,7 +179,7 @@ void Agenda::save(StateWriter& out) const
         out.integer(entry.time);
         out.integer(entry.order);
         out.integer(entry.kind);
-        out.integer(carriesMessage(entry) ? 0 : entry.subject);  // else only the message's place in memory
+        out.integer(carriesMessage(entry) ? 0 : entry.subject);  // For a message, the subject is only a slot index.
         out.integer(entry.detail);
         if (carriesMessage(entry)) {
             const Flight& flight = m_flights[entry.subject];
@@ -196,7 +197,7 @@ void Agenda::save(StateWriter& out) const
     }
 }
 
-void Agenda::load(StateReader& in, ArrayPool& arrays)
+void EventCalendar::load(StateReader& in, ArrayPool& arrays)
 {
     in.section("agenda");
     m_order = in.integer<std::uint64_t>(0, std::uint64_t{1} << 62U);
@@ -207,32 +208,32 @@ void Agenda::load(StateReader& in, ArrayPool& arrays)
     const int nodes = m_cluster.workers() + (m_cluster.server() ? 1 : 0);
     for (std::size_t left = in.count(sizeof(Ticks)); left > 0 && !in.failed(); --left) {
         const Ticks time = in.integer<Ticks>(0);
-        planOne(time, loadFault(in, nodes, m_cluster.server().has_value()));
+        addTimelineEntry(time, loadFault(in, nodes, m_cluster.server().has_value()));
     }
 }
 
-void Agenda::loadEntry(StateReader& in, ArrayPool& arrays)
+void EventCalendar::loadEntry(StateReader& in, ArrayPool& arrays)
 {
     const auto workers = std::uint32_t(m_cluster.workers());
     const std::uint32_t nodes = workers + (m_cluster.server() ? 1 : 0);
     SimEvent entry;
     entry.time = in.integer<Ticks>(0);
     entry.order = in.integer<std::uint64_t>();
-    entry.kind = in.integer<std::uint32_t>(0, std::uint32_t(Due::timer));
+    entry.kind = in.integer<std::uint32_t>(0, std::uint32_t(EventType::timer));
     entry.subject = in.integer<std::uint32_t>();
     entry.detail = in.integer<std::uint64_t>();
-    const Due kind = Due(entry.kind);
+    const EventType kind = EventType(entry.kind);
     if (carriesMessage(entry)) {
         Flight flight;
         flight.message.load(in, arrays, int(nodes));
         flight.departure.firstBitS = in.number(0.0, kLastTickS);
         flight.departure.durationS = in.number(0.0, kLastTickS);
         flight.departure.leftS = in.number(0.0, kLastTickS);
-        entry.subject = keep(std::move(flight));
+        entry.subject = storeFlight(std::move(flight));
     } else {
-        const bool ofStep = kind == Due::stepStart || kind == Due::stepEnd;
-        const std::uint32_t subjects = kind == Due::expiry ? 1 : ofStep ? workers : nodes;
-        if (entry.subject >= subjects || kind == Due::timeline || kind == Due::stepDue) {
+        const bool ofStep = kind == EventType::stepStart || kind == EventType::stepEnd;
+        const std::uint32_t subjects = kind == EventType::expiry ? 1 : ofStep ? workers : nodes;
+        if (entry.subject >= subjects || kind == EventType::timeline || kind == EventType::stepDue) {
             in.fail();
             return;
         }

@@ -17,185 +17,191 @@
 
 namespace gossip {
 
-/// What an entry of the agenda is.
-enum class Due : std::uint32_t {
-    stepStart,  ///< these two are the simulated clock's
+/// The type of an entry in the EventCalendar.
+enum class EventType : std::uint32_t {
+    stepStart,  ///< stepStart and stepEnd are used by the simulated clock only.
     stepEnd,
-    stepDue,  ///< the live clock's: a worker's turn may come
-    firstBit,
-    arrival,
-    resend,
-    timeline,
-    expiry,
-    answerOverdue,
-    timer,
-    timeLimit,
+    stepDue,        ///< Live clock only: a paced worker may start its next step.
+    firstBit,       ///< The first bit of a message reaches the receiver's downlink.
+    arrival,        ///< A message is delivered.
+    resend,         ///< A lost message is retransmitted.
+    timeline,       ///< A fault on the timeline starts.
+    expiry,         ///< A timed fault ends.
+    rejoinTimeout,  ///< A rejoining node's state request has timed out.
+    timer,          ///< A protocol timer expires.
+    timeLimit,      ///< The run's time limit is reached.
 };
 
-/// What is to happen later in a cluster, by (time, order): the starts and ends of steps, messages on their way, timers,
-/// the ends of disturbances, the timeline. The order is that of being added, but for the timeline and the ends, which
-/// come first at their instant whenever they were planned, and the time limit, which comes last.
-/// Threading: none of its own.
-class Agenda {
+/// The future events of a cluster, ordered by (time, order): step starts and ends, messages in flight, timers, and the
+/// starts and ends of faults. Events at the same instant keep their insertion order, except that timeline entries and
+/// fault ends always come first and the time limit comes last.
+/// Threading: not thread-safe.
+class EventCalendar {
 public:
     static constexpr Ticks kNever = std::numeric_limits<Ticks>::max();
     static constexpr Ticks kBeforeAll = -1;
 
-    /// \param cluster  whose messages and disturbances these are
-    explicit Agenda(const Cluster& cluster) : m_cluster(cluster) {}
+    /// \param cluster  The cluster to which the messages and faults belong.
+    explicit EventCalendar(const Cluster& cluster) : m_cluster(cluster) {}
 
-    /// The present instant: what is added for it or for earlier happens within it, in constant time. Without one all
-    /// entries are in order of their time.
+    /// Sets the current instant. Events added for this instant or earlier are queued at it in constant time. If it is
+    /// never set, all events are ordered by their own time.
     void setNow(Ticks now) { m_now = now; }
-    void add(Ticks time, Due kind, std::uint32_t subject, std::uint64_t detail = 0);
-    /// At the present instant, after all else of it.
-    void addLast(Due kind, std::uint32_t subject);
-    void add(Ticks time, Due kind, Flight&& flight) { add(time, kind, keep(std::move(flight))); }
+    void add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail = 0);
+    /// Adds an event at the current instant, after all other events of that instant.
+    void addLast(EventType kind, std::uint32_t subject);
+    void add(Ticks time, EventType kind, Flight&& flight) { add(time, kind, storeFlight(std::move(flight))); }
     void add(Ticks time, const TimerTicket& ticket);
     void addTimeLimit(double atS);
-    /// The ends of those of \p begun that end by themselves.
-    void addEnds(const std::vector<std::uint64_t>& begun, Ticks now);
-    /// Puts \p faults in place of what the timeline still has to come; those whose time is over are left out. What is
-    /// due at this very instant stays.
-    void plan(const std::vector<Fault>& faults, Ticks now);
+    /// Schedules the expiry of those faults in \p begun that have a duration.
+    void scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now);
+    /// Replaces the future part of the timeline with \p faults, ignoring those whose time has passed. Entries due
+    /// exactly at \p now are kept.
+    void setTimeline(const std::vector<Fault>& faults, Ticks now);
 
-    [[nodiscard]] Ticks next() const { return m_queue.isEmpty() ? kNever : m_queue.top().time; }
-    /// Nothing but the time limit.
-    [[nodiscard]] bool hasNothingToCome() const
+    [[nodiscard]] Ticks nextTime() const { return m_queue.isEmpty() ? kNever : m_queue.top().time; }
+    /// Returns true if no event remains other than the time limit.
+    [[nodiscard]] bool isIdle() const
     {
-        return m_queue.isEmpty() || (m_queue.size() == 1 && Due(m_queue.top().kind) == Due::timeLimit);
+        return m_queue.isEmpty() || (m_queue.size() == 1 && EventType(m_queue.top().kind) == EventType::timeLimit);
     }
     SimEvent pop() { return m_queue.pop(); }
-    /// \param comesNear  called with the node that one of the next few entries is about, whether it ends a step, and
-    ///                   how near it is
+    /// Removes and returns the next event.
+    /// \param onUpcoming  Prefetch hook, called for upcoming events with the affected node, whether the event ends a
+    /// step, and how near it is.
     template <class ComesNear>
-    SimEvent pop(ComesNear comesNear)
+    SimEvent pop(ComesNear onUpcoming)
     {
-        return m_queue.pop([&](const SimEvent& entry, Nearness nearness) {
-            if (Due(entry.kind) == Due::stepEnd) {
-                comesNear(int(entry.subject), true, nearness);
+        return m_queue.pop([&](const SimEvent& entry, PrefetchDistance nearness) {
+            if (EventType(entry.kind) == EventType::stepEnd) {
+                onUpcoming(int(entry.subject), true, nearness);
             } else if (carriesMessage(entry)) {
                 const Flight& flight = m_flights[entry.subject];
-                fetchSoon(flight, nearness);
-                if (nearness != Nearness::far) {  // until then its receiver is not at hand
-                    comesNear(flight.message.to, false, nearness);
+                prefetch(flight, nearness);
+                // At the far stage the message is not cached yet, so its receiver is not read.
+                if (nearness != PrefetchDistance::far) {
+                    onUpcoming(flight.message.to, false, nearness);
                 }
             }
         });
     }
-    /// What a popped message's entry carries, until release().
+    /// Returns the message of a popped message event. It stays valid until release().
     [[nodiscard]] const Flight& flight(const SimEvent& entry) const { return m_flights[entry.subject]; }
     ModelMessage release(const SimEvent& entry);
-    /// Which disturbances end with a popped one: all of its instant.
-    std::vector<std::uint64_t> popEnds(const SimEvent& entry);
-    /// Takes out every worker whose step was to come later (Due::stepDue).
+    /// Given a popped expiry event, pops all other expiries of the same instant and returns the IDs of all these
+    /// faults.
+    std::vector<std::uint64_t> popExpiries(const SimEvent& entry);
+    /// Removes all EventType::stepDue events and returns their workers.
     std::vector<int> takeStepsDue();
-    /// Of a popped entry of the timeline.
-    [[nodiscard]] Fault takePlanned() { return m_timeline.extract(m_timeline.begin()).mapped(); }
+    /// Removes and returns the fault that belongs to a popped timeline event.
+    [[nodiscard]] Fault takeTimelineFault() { return m_timeline.extract(m_timeline.begin()).mapped(); }
 
-    /// Entries of the timeline, or ends of disturbances in force, are still to come. Like the next one, goes through
-    /// all.
-    [[nodiscard]] bool willDisturb() const;
-    /// A message, a timer that may send one, or a rejoiner's next question; tries that cannot succeed do not count.
-    [[nodiscard]] bool somethingMayArrive() const;
+    /// Returns true if a timeline entry or the expiry of an active fault is still scheduled. Takes linear time.
+    [[nodiscard]] bool hasPendingFaultEvents() const;
+    /// Returns true if a message, a timer that may send one, or a rejoin retry is scheduled. Retransmissions that
+    /// cannot succeed do not count. Takes linear time.
+    [[nodiscard]] bool mayDeliverMessage() const;
 
-    /// Calls \p visit with the kind of entry and the message for every message on its way, those that wait to be sent
-    /// again included.
+    /// Calls \p visit with the event type and the message for every message in flight or awaiting retransmission.
     template <class Visit>
     void visitMessages(Visit visit) const
     {
         m_queue.visit([&](const SimEvent& entry) {
             if (carriesMessage(entry)) {
-                visit(Due(entry.kind), m_flights[entry.subject].message);
+                visit(EventType(entry.kind), m_flights[entry.subject].message);
             }
         });
     }
 
-    /// Everything but what follows from the scenario and the workers: the time limit, whose turn it is.
+    /// Saves all events except those that can be reconstructed from the scenario and the workers: the time limit and
+    /// EventType::stepDue.
     void save(StateWriter& out) const;
     void load(StateReader& in, ArrayPool& arrays);
 
 private:
-    // Orders within an instant: the timeline's entries have the lowest, then come the ends, then all else.
-    static constexpr std::uint64_t kFirstEnd = std::uint64_t{1} << 20U;
+    // Order values within an instant: timeline entries come first, then fault expiries, then all other events.
+    static constexpr std::uint64_t kFirstExpiryOrder = std::uint64_t{1} << 20U;
     static constexpr std::uint64_t kFirstOrder = std::uint64_t{1} << 50U;
 
     static bool carriesMessage(const SimEvent& entry)
     {
-        return Due(entry.kind) == Due::firstBit || Due(entry.kind) == Due::arrival || Due(entry.kind) == Due::resend;
+        return EventType(entry.kind) == EventType::firstBit || EventType(entry.kind) == EventType::arrival ||
+               EventType(entry.kind) == EventType::resend;
     }
-    void fetchSoon(const Flight& flight, Nearness nearness) const;
-    std::uint32_t keep(Flight&& flight);
-    void planOne(Ticks time, const Fault& fault);
+    void prefetch(const Flight& flight, PrefetchDistance nearness) const;
+    std::uint32_t storeFlight(Flight&& flight);
+    void addTimelineEntry(Ticks time, const Fault& fault);
     void loadEntry(StateReader& in, ArrayPool& arrays);
 
     const Cluster& m_cluster;
     EventQueue m_queue;
     Ticks m_now = -1;
-    std::uint64_t m_order = kFirstOrder;  ///< of the next entry
-    std::vector<Flight> m_flights;        ///< on their way; entries point into it
+    std::uint64_t m_order = kFirstOrder;  ///< Order value of the next event.
+    std::vector<Flight> m_flights;        ///< Messages in flight, indexed by SimEvent::subject.
     std::vector<std::uint32_t> m_freeFlights;
-    std::multimap<Ticks, Fault> m_timeline;  ///< what is to come of it; an entry each
+    std::multimap<Ticks, Fault> m_timeline;  ///< Future faults; each has one event in the queue.
 };
 
-/// The timer that an entry stands for.
+/// Decodes the timer from an EventType::timer event.
 TimerTicket timerOf(const SimEvent& entry);
 
-/// For happen() and obey() where one thread alone uses the agenda.
-struct OwnAgenda {
-    Agenda& agenda;
+/// Calendar accessor without locking, for apply() and dispatch() when only one thread uses the calendar.
+struct UnlockedCalendarAccess {
+    EventCalendar& calendar;
     template <class Use>
     auto operator()(const Use& use) const
     {
-        return use(agenda);
+        return use(calendar);
     }
 };
 
-/// Obeys a command; what began with an end of its own stands in the agenda then.
-/// \param with  calls what it is given with the agenda while nobody else uses it, and returns its result
+/// Applies a command and schedules the expiry of any timed faults that it starts.
+/// \param withCalendar  Calls its argument with exclusive access to the calendar and returns the result.
 template <class With>
-void obey(const Command& command, Cluster& cluster, double nowS, Outbox& outbox, const With& with)
+void apply(const PostedCommand& command, Cluster& cluster, double nowS, Outbox& outbox, const With& withCalendar)
 {
-    const Disturbances::Change change = cluster.lives().obey(command, nowS, outbox);
-    with([&](Agenda& agenda) { agenda.addEnds(change.begun, toTicks(nowS)); });
+    const ActiveFaults::Change change = cluster.lifecycle().apply(command, nowS, outbox);
+    withCalendar([&](EventCalendar& calendar) { calendar.scheduleExpiries(change.begun, toTicks(nowS)); });
 }
 
-/// Does what an entry stands for, but for steps and the time limit, which are the scheduler's own.
+/// Handles an event. Steps and the time limit are ignored, because the scheduler handles them itself.
 template <class With>
-void happen(const SimEvent& entry, Cluster& cluster, double nowS, Outbox& outbox, const With& with)
+void dispatch(const SimEvent& entry, Cluster& cluster, double nowS, Outbox& outbox, const With& withCalendar)
 {
-    const auto message = [&] { return with([&](Agenda& agenda) { return agenda.release(entry); }); };
-    switch (Due(entry.kind)) {
-    case Due::firstBit: {
-        const auto [from, to, departure] = with([&](Agenda& agenda) {
-            const Flight& flight = agenda.flight(entry);
+    const auto message = [&] { return withCalendar([&](EventCalendar& calendar) { return calendar.release(entry); }); };
+    switch (EventType(entry.kind)) {
+    case EventType::firstBit: {
+        const auto [from, to, departure] = withCalendar([&](EventCalendar& calendar) {
+            const Flight& flight = calendar.flight(entry);
             return std::tuple(flight.message.from, flight.message.to, flight.departure);
         });
         const Ticks delivered = toTicks(cluster.network().arrive(from, to, departure));
         if (delivered > toTicks(nowS)) {
-            with([&](Agenda& agenda) { agenda.add(delivered, Due::arrival, entry.subject); });
+            withCalendar([&](EventCalendar& calendar) { calendar.add(delivered, EventType::arrival, entry.subject); });
         } else {
             cluster.deliver(message(), nowS, outbox);
         }
         break;
     }
-    case Due::arrival:
+    case EventType::arrival:
         cluster.deliver(message(), nowS, outbox);
         break;
-    case Due::resend:
+    case EventType::resend:
         outbox.push_back(message());
         break;
-    case Due::timeline:
-        obey({with([](Agenda& agenda) { return agenda.takePlanned(); })}, cluster, nowS, outbox, with);
+    case EventType::timeline:
+        apply({withCalendar([](EventCalendar& calendar) { return calendar.takeTimelineFault(); })}, cluster, nowS,
+              outbox, withCalendar);
         break;
-    case Due::expiry:
-        cluster.lives().expire(with([&](Agenda& agenda) { return agenda.popEnds(entry); }), nowS, outbox);
+    case EventType::expiry:
+        cluster.lifecycle().expire(withCalendar([&](EventCalendar& calendar) { return calendar.popExpiries(entry); }),
+                                   nowS, outbox);
         break;
-    case Due::answerOverdue:
-        cluster.lives().askAgain({int(entry.subject), entry.detail}, nowS, outbox);
+    case EventType::rejoinTimeout:
+        cluster.lifecycle().retryRejoin({int(entry.subject), entry.detail}, nowS, outbox);
         break;
-    case Due::timer:
-        cluster.timer(timerOf(entry), nowS, outbox);
+    case EventType::timer:
+        cluster.fireTimer(timerOf(entry), nowS, outbox);
         break;
     default:
         break;

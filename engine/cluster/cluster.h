@@ -11,70 +11,74 @@
 
 namespace gossip {
 
-/// A step between its start and its end.
+/// Identifies a step in progress.
 struct StepTicket {
     int worker = 0;
-    std::uint64_t life = 0;  ///< the worker's crash count when it started
+    std::uint64_t incarnation = 0;  ///< The worker's crash count when the step started.
 };
 
-/// Replicas that step and exchange. It has no threads and no clock of its own: its host calls it and passes the time.
+/// The replicas of a run and the operations that step them and deliver their messages. A cluster has no threads and no
+/// clock; its ClusterHost calls it and passes in the time.
 ///
-/// Threading: every member is safe from every thread.
+/// Threading: all members are thread-safe.
 class Cluster : public ClusterView {
 public:
     Cluster(const ClusterSetup& setup, ClusterHost& host);
 
-    // --- a step, in three parts (engine/DESIGN.md, section 2) ---
+    // --- The three phases of a step ---
 
-    /// It lives, waits for nobody and the run has steps left to start.
+    /// Returns true if the worker is alive, is not suspended, and the step limit allows another step.
     [[nodiscard]] bool isRunnable(int worker) const;
-    /// Mixes the inbox and freezes the step's input. Empty when the worker cannot step now or the run's step limit is
+    /// Mixes the inbox and freezes the step's input. Returns nullopt if the worker cannot step now or the step limit is
     /// reached.
-    std::optional<StepTicket> begin(int worker, double nowS, Outbox& outbox);
-    /// The gradient; holds no lock. \return the loss
-    float compute(const StepTicket& ticket, nn::Slot* slot);
-    /// Applies the update and lets the protocol send. \return false when the step was dropped (its worker crashed or
-    /// diverged)
-    bool finish(const StepTicket& ticket, float loss, double nowS, Outbox& outbox);
-    /// See Nodes::fetchSoon().
-    void fetchSoon(int node, bool isStep, Nearness nearness) const { m_nodes.fetchSoon(node, isStep, nearness); }
-    [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;  ///< false: the step was dropped, its worker crashed
-    /// How much longer than the fastest worker's the steps of this one take, as it is and as it was slowed down.
-    [[nodiscard]] bool hasSpeedTrace() const { return !m_nodes.scenario.measured.speeds.empty(); }
+    std::optional<StepTicket> beginStep(int worker, double nowS, Outbox& outbox);
+    /// Computes the gradient without holding a lock and returns the loss.
+    float computeStep(const StepTicket& ticket, nn::ExecutionSlot* slot);
+    /// Applies the update and lets the protocol send.
+    /// \return False if the step was dropped because its worker crashed or diverged.
+    bool finishStep(const StepTicket& ticket, float loss, double nowS, Outbox& outbox);
+    /// See Nodes::prefetch().
+    void prefetch(int node, bool isStep, PrefetchDistance nearness) const { m_nodes.prefetch(node, isStep, nearness); }
+    /// False if the worker has crashed since the step started.
+    [[nodiscard]] bool isCurrent(const StepTicket& ticket) const;
+    /// Returns true if the scenario has a trace of worker speeds, so that slowFactor() varies over time.
+    [[nodiscard]] bool hasSpeedTrace() const { return !m_nodes.scenario.traces.workerTrace.empty(); }
+    /// Returns the worker's step time relative to the fastest worker's, including slowdown faults.
     [[nodiscard]] double slowFactor(int worker) const { return m_nodes.slowFactor(worker); }
 
-    // --- between the nodes ---
+    // --- Communication between nodes ---
 
-    [[nodiscard]] Lives& lives() { return m_lives; }
-    [[nodiscard]] Directory directory() { return Directory(m_nodes); }
-    [[nodiscard]] Mail& mail() { return m_mail; }
-    [[nodiscard]] const Mail& mail() const { return m_mail; }
+    [[nodiscard]] NodeLifecycle& lifecycle() { return m_lifecycle; }
+    [[nodiscard]] NodeDirectory directory() { return NodeDirectory(m_nodes); }
+    [[nodiscard]] MessageRouter& router() { return m_router; }
+    [[nodiscard]] const MessageRouter& router() const { return m_router; }
     using ClusterView::network;
     [[nodiscard]] Network& network() { return m_nodes.network; }
-    [[nodiscard]] ArrayPool& arrays() { return m_nodes.arrays; }  ///< lends the messages' arrays
-    /// The message is there: mixed into the inbox, answered, adopted, rejected or (cut, crashed receiver) lost. One
-    /// for another process goes to the Transport.
+    [[nodiscard]] ArrayPool& arrays() { return m_nodes.arrays; }  ///< The pool from which messages borrow their arrays.
+    /// Delivers a message: it is passed to the protocol, answered, used to restore state, rejected, or lost (because of
+    /// a partition or a crashed receiver). A message for another process is passed to the Transport.
     void deliver(ModelMessage&& message, double nowS, Outbox& outbox);
-    /// Whether a message from another process is for a node that is here, and of a form that its protocol knows.
-    [[nodiscard]] bool admits(const ModelMessage& message) const;
-    /// Its receiver, which is here, takes it. \return false: it cannot now, and the message is as it was
+    /// Returns true if a message from another process is addressed to a local node and is valid for its protocol.
+    [[nodiscard]] bool isValidMessage(const ModelMessage& message) const;
+    /// Passes a message to its local receiver.
+    /// \return False if the receiver cannot accept it now; the message is then unchanged.
     bool receive(ModelMessage& message, double nowS, Outbox& outbox);
-    /// A timer is due.
-    void timer(const TimerTicket& ticket, double nowS, Outbox& outbox);
+    /// Fires a protocol timer, unless its node has crashed since the timer was set.
+    void fireTimer(const TimerTicket& ticket, double nowS, Outbox& outbox);
 
-    /// Everything that the scenario does not say, for going on later exactly from here. While no worker computes:
-    /// between two steps or, for those whose step is open, between compute() and finish(). What is to happen later is
-    /// the host's.
+    /// Saves all state that does not follow from the scenario, so that the run can resume exactly. No gradient may be
+    /// in computation: each worker must be between steps or between computeStep() and finishStep(). Future events are
+    /// saved by the host.
     void save(StateWriter& out) const;
-    /// Into a new cluster of the same scenario (stop limits may differ), before anything else is called.
+    /// Loads into a new cluster of the same scenario (stop limits may differ). Must be called before any other member.
     void load(StateReader& in);
 
 private:
-    void take(Replica& receiver, ModelMessage&& message, PeerView& view) REQUIRES(receiver.mutex);
-    void reject(Replica& receiver, ModelMessage&& message, PeerView& view) REQUIRES(receiver.mutex);
+    void handleMessage(Replica& receiver, ModelMessage&& message, ReplicaContext& view) REQUIRES(receiver.mutex);
+    void reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view) REQUIRES(receiver.mutex);
 
-    Mail m_mail;
-    Lives m_lives;
+    MessageRouter m_router;
+    NodeLifecycle m_lifecycle;
 };
 
 }  // namespace gossip

@@ -14,42 +14,43 @@ namespace gossip {
 
 bool ClusterView::allDiverged() const
 {
-    return std::all_of(m_nodes.trainers().begin(), m_nodes.trainers().end(),
-                       [](const auto& worker) { return worker->life == Life::diverged; });
+    return std::all_of(m_nodes.workerReplicas().begin(), m_nodes.workerReplicas().end(),
+                       [](const auto& worker) { return worker->state == ReplicaState::diverged; });
 }
 
-bool ClusterView::anyoneCanStep() const
+bool ClusterView::anyWorkerCanStep() const
 {
-    return std::any_of(m_nodes.trainers().begin(), m_nodes.trainers().end(), [](const auto& worker) {
-        return (worker->life == Life::running && !worker->held) || worker->life == Life::rejoining;
+    return std::any_of(m_nodes.workerReplicas().begin(), m_nodes.workerReplicas().end(), [](const auto& worker) {
+        return (worker->state == ReplicaState::running && !worker->suspended) ||
+               worker->state == ReplicaState::rejoining;
     });
 }
 
-void ClusterView::tellWaits(double nowS) const
+void ClusterView::reportOpenWaits(double nowS) const
 {
-    for (const auto& worker : m_nodes.trainers()) {
+    for (const auto& worker : m_nodes.workerReplicas()) {
         const Lock lock(worker->mutex);
-        if (worker->held) {
-            m_nodes.listener.onWait(worker->id, worker->heldSinceS, nowS);
+        if (worker->suspended) {
+            m_nodes.listener.onWait(worker->id, worker->suspendedSinceS, nowS);
         }
     }
 }
 
 RunStatus ClusterView::status(double nowS) const
 {
-    const Lock unchanged(m_nodes.changing);
+    const Lock unchanged(m_nodes.faultChangeMutex);
     RunStatus status;
     status.steps = stepsDone();
     status.epochs = m_nodes.epochsDone();
     status.workers = statuses();
     if (server()) {
-        status.server = ServerStatus{isLiving(*server()), m_nodes.network.waitingAtServer(nowS)};
+        status.server = ServerStatus{isAlive(*server()), m_nodes.network.waitingAtServer(nowS)};
     }
     status.islands = islands();
-    status.disturbances = disturbances();
-    status.network = status.disturbances->network();
-    status.probability = status.disturbances->highestProbability();
-    status.standstillS = anyoneCanStep() ? 0.0 : std::max(0.0, nowS - m_nodes.lastProgressS.load());
+    status.faults = activeFaults();
+    status.network = status.faults->network();
+    status.probability = status.faults->highestProbability();
+    status.standstillS = anyWorkerCanStep() ? 0.0 : std::max(0.0, nowS - m_nodes.lastProgressS.load());
     const Network::Totals totals = m_nodes.network.totals();
     status.messagesSent = totals.sent;
     status.bytesSent = totals.bytes;
@@ -59,20 +60,20 @@ RunStatus ClusterView::status(double nowS) const
 std::vector<WorkerStatus> ClusterView::statuses() const
 {
     std::vector<WorkerStatus> all;
-    for (const auto& worker : m_nodes.trainers()) {
+    for (const auto& worker : m_nodes.workerReplicas()) {
         const double slow = m_nodes.slowFactor(worker->id);
         const Lock lock(worker->mutex);
         WorkerStatus status;
-        status.state = worker->life == Life::crashed     ? WorkerState::crashed
-                       : worker->life == Life::rejoining ? WorkerState::rejoining
-                       : worker->life == Life::diverged  ? WorkerState::diverged
-                       : worker->held                    ? WorkerState::waiting
-                       : slow > 1.0                      ? WorkerState::slow
-                                                         : WorkerState::running;
+        status.state = worker->state == ReplicaState::crashed     ? WorkerState::crashed
+                       : worker->state == ReplicaState::rejoining ? WorkerState::rejoining
+                       : worker->state == ReplicaState::diverged  ? WorkerState::diverged
+                       : worker->suspended                        ? WorkerState::waiting
+                       : slow > 1.0                               ? WorkerState::slow
+                                                                  : WorkerState::running;
         status.steps = worker->steps.load();
         status.trainLoss = m_nodes.work->samplesPerStep() > 0 ? double(worker->newestLoss) : status.trainLoss;
         status.speed = 1.0 / slow;
-        status.inbox = worker->protocol->waitingModels();
+        status.inbox = worker->protocol->pendingModelCount();
         status.probability = worker->protocol->probability().value_or(status.probability);
         if (const auto weight = worker->protocol->sumWeight(); weight && !weight->isZero()) {
             status.log2SumWeight = weight->log2();
@@ -87,7 +88,7 @@ std::vector<std::vector<int>> ClusterView::islands() const
     return islandsOf(m_nodes);
 }
 
-double ClusterView::weightToBeSentAgain() const
+double ClusterView::weightAwaitingResend() const
 {
     SumWeight sum;
     for (const auto& worker : m_nodes.replicas) {
@@ -99,13 +100,13 @@ double ClusterView::weightToBeSentAgain() const
     return sum.value();
 }
 
-std::uint64_t ClusterView::halfExchanges() const
+std::uint64_t ClusterView::incompleteExchanges() const
 {
-    std::uint64_t count = m_nodes.halvesLost;
+    std::uint64_t count = m_nodes.lostExchangeReplies;
     for (const auto& worker : m_nodes.replicas) {
         const Lock lock(worker->mutex);
         count += std::uint64_t(std::count_if(worker->unsent.begin(), worker->unsent.end(), [](const auto& waiting) {
-            return waiting.second.merging == Merging::bySum;
+            return waiting.second.mergePolicy == MergePolicy::bySum;
         }));
     }
     return count;
@@ -115,42 +116,42 @@ void ClusterView::visitWeights(const WeightVisitor& visit) const
 {
     for (const auto& worker : m_nodes.replicas) {
         const Lock lock(worker->mutex);
-        if (const auto weight = worker->protocol->sumWeight(); weight && m_nodes.placement.isHere(worker->id)) {
+        if (const auto weight = worker->protocol->sumWeight(); weight && m_nodes.placement.isLocal(worker->id)) {
             visit(*weight, worker->x);
         }
-        worker->protocol->visitWaiting(visit);
+        worker->protocol->visitPending(visit);
         for (const auto& [receiver, message] : worker->unsent) {
-            visit(message.merging == Merging::bySum ? SumWeight(1.0) : message.weight, message.values());
+            visit(message.mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message.weight, message.values());
         }
-        if (worker->waitingAdoption) {
-            visit(worker->waitingAdoption->weight, *worker->waitingAdoption->parameters);
+        if (worker->pendingRestore) {
+            visit(worker->pendingRestore->weight, *worker->pendingRestore->parameters);
         }
     }
 }
 
-ClusterView::Altered ClusterView::altered() const
+ClusterView::RobustnessTotals ClusterView::robustnessTotals() const
 {
     std::vector<double> sum(m_nodes.work->flatSize(), 0.0);
     std::uint64_t messages = 0;
     for (const auto& node : m_nodes.replicas) {
         const Lock lock(node->mutex);
-        if (node->merge) {
-            messages += node->merge->altered();
-            addTo(std::span(sum).first(node->merge->moved().size()), node->merge->moved());
+        if (node->aggregator) {
+            messages += node->aggregator->alteredCount();
+            addTo(std::span(sum).first(node->aggregator->weightedShift().size()), node->aggregator->weightedShift());
         }
     }
     return {messages, std::sqrt(std::inner_product(sum.begin(), sum.end(), sum.begin(), 0.0))};
 }
 
-std::optional<double> ClusterView::meanMoved() const
+std::optional<double> ClusterView::meanDrift() const
 {
     std::vector<double> sum(m_nodes.work->flatSize(), 0.0);
     std::uint64_t leftOut = 0;
-    for (const auto& worker : m_nodes.trainers()) {
+    for (const auto& worker : m_nodes.workerReplicas()) {
         const Lock lock(worker->mutex);
-        if (const MixingAccount* account = worker->protocol->mixingAccount(); account && !account->change.empty()) {
+        if (const MixingBalance* account = worker->protocol->mixingBalance(); account && !account->change.empty()) {
             addTo(sum, account->change);
-            leftOut += account->leftOut;
+            leftOut += account->skippedCount;
         }
     }
     return leftOut == 0 ? std::nullopt
@@ -160,14 +161,14 @@ std::optional<double> ClusterView::meanMoved() const
 
 ClusterSnapshot ClusterView::snapshot(double nowS)
 {
-    ClusterSnapshot taken;
-    taken.timeS = nowS;
+    ClusterSnapshot result;
+    result.timeS = nowS;
     if (server()) {
-        copyParameters(*server(), taken.server.emplace());
+        copyParameters(*server(), result.server.emplace());
     }
-    taken.islands = islands();
-    Tally all;
-    for (const auto& owned : m_nodes.trainers()) {
+    result.islands = islands();
+    StepStatistics all;
+    for (const auto& owned : m_nodes.workerReplicas()) {
         Replica& worker = *owned;
         const double slow = m_nodes.slowFactor(worker.id);
         const Lock lock(worker.mutex);
@@ -175,9 +176,9 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
         row.timeS = nowS;
         row.worker = worker.id;
         row.steps = worker.steps.load();
-        row.alive = worker.life == Life::running;
+        row.alive = worker.state == ReplicaState::running;
         row.speed = 1.0 / slow;
-        row.inbox = worker.protocol->waitingModels();
+        row.inbox = worker.protocol->pendingModelCount();
         row.waitedS = worker.waitedUntil(nowS);
         if (worker.tally.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
             row.trainLoss = worker.tally.lossSum / double(worker.tally.lossCount);
@@ -191,29 +192,29 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
             row.log2SumWeight = weight->log2();
         }
         all += worker.tally;
-        worker.earlier += std::exchange(worker.tally, {});
-        taken.metrics.workersAlive += row.alive ? 1 : 0;
-        const bool isAtHand = m_nodes.placement.isHere(worker.id) || std::exchange(worker.isShown, false);
+        worker.earlierTally += std::exchange(worker.tally, {});
+        result.metrics.workersAlive += row.alive ? 1 : 0;
+        const bool isAtHand = m_nodes.placement.isLocal(worker.id) || std::exchange(worker.hasFreshModel, false);
         if (row.alive && isAtHand) {
             if (m_nodes.work->samplesPerStep() == 0) {
                 row.value = double(worker.x.front());
             }
-            taken.living.push_back(worker.id);
-            taken.parameters.push_back(worker.x);
+            result.living.push_back(worker.id);
+            result.parameters.push_back(worker.x);
         }
-        taken.rows.push_back(row);
+        result.rows.push_back(row);
     }
-    // On the live clock somebody may have gone down since the islands were looked at.
-    for (std::vector<int>& island : taken.islands) {
-        std::erase_if(island, [&](int worker) { return !taken.rows[std::size_t(worker)].alive; });
+    // On the live clock, a worker may have crashed since the islands were computed.
+    for (std::vector<int>& island : result.islands) {
+        std::erase_if(island, [&](int worker) { return !result.rows[std::size_t(worker)].alive; });
     }
-    std::erase_if(taken.islands, [](const std::vector<int>& island) { return island.empty(); });
-    taken.meanModelCouldExist = taken.islands.size() <= 1;
-    MetricsRow& metrics = taken.metrics;
+    std::erase_if(result.islands, [](const std::vector<int>& island) { return island.empty(); });
+    result.averagedModelCouldExist = result.islands.size() <= 1;
+    MetricsRow& metrics = result.metrics;
     metrics.timeS = nowS;
     metrics.steps = stepsDone();
     metrics.epochs = m_nodes.epochsDone();
-    taken.isWhole = metrics.workersAlive == int(taken.living.size()) && !(taken.server && taken.server->empty());
+    result.isComplete = metrics.workersAlive == int(result.living.size()) && !(result.server && result.server->empty());
     if (all.lossCount > 0 && m_nodes.work->samplesPerStep() > 0) {
         metrics.trainLoss = all.lossSum / double(all.lossCount);
     }
@@ -231,12 +232,12 @@ ClusterSnapshot ClusterView::snapshot(double nowS)
     metrics.bytesSent = totals.bytes;
     m_lastSnapshotS = nowS;
     m_stepsAtSnapshot = metrics.steps;
-    return taken;
+    return result;
 }
 
 std::vector<int> ClusterView::workersOfOutputModel() const
 {
-    std::vector<int> all(m_nodes.trainers().size());
+    std::vector<int> all(m_nodes.workerReplicas().size());
     std::iota(all.begin(), all.end(), 0);
     std::erase_if(all, [this](int worker) {
         const Replica& replica = m_nodes.at(worker);
@@ -244,7 +245,7 @@ std::vector<int> ClusterView::workersOfOutputModel() const
         return replica.x.empty();
     });
     std::vector<int> living;
-    std::copy_if(all.begin(), all.end(), std::back_inserter(living), [this](int worker) { return isLiving(worker); });
+    std::copy_if(all.begin(), all.end(), std::back_inserter(living), [this](int worker) { return isAlive(worker); });
     return living.empty() ? all : living;
 }
 

@@ -12,70 +12,75 @@
 
 namespace gossip {
 
-/// A copy of the workers' parameters and figures at one instant.
+/// A copy of the workers' parameters and metrics at one instant.
 struct ClusterSnapshot {
     double timeS = 0.0;
-    std::vector<int> living;            ///< workers whose parameters follow
-    std::vector<FlatArray> parameters;  ///< one per living worker
-    std::optional<FlatArray> server;    ///< the server's parameters, of protocols that have one
-    std::vector<WorkerRow> rows;        ///< one per worker; distance and accuracy still empty
-    MetricsRow metrics;                 ///< counts, loss and staleness since the previous snapshot
+    std::vector<int> living;            ///< Live workers whose parameters are included.
+    std::vector<FlatArray> parameters;  ///< One array per entry of `living`.
+    std::optional<FlatArray> server;    ///< The server's parameters, if the protocol has a server.
+    std::vector<WorkerRow> rows;        ///< One row per worker; distance and accuracy are not filled in yet.
+    MetricsRow metrics;                 ///< Counters, and the loss and staleness since the previous snapshot.
     std::vector<std::vector<int>> islands;
-    bool meanModelCouldExist = true;
-    bool isWhole = true;  ///< false: the parameters of some who live are with another process, and missing here
+    bool averagedModelCouldExist = true;  ///< False if the workers form more than one island.
+    bool isComplete = true;  ///< False if the parameters of some live nodes are in another process and missing here.
 };
 
-/// A cluster as those see it who measure, record and show it. Nothing here changes what happens.
-/// Threading: every member is safe from every thread, snapshot() from one at a time.
+/// The observer's interface to a cluster, used for measuring, recording and display. No member affects the training.
+/// Threading: all members are thread-safe, but only one thread at a time may call snapshot().
 class ClusterView {
 public:
     ClusterView(const ClusterView&) = delete;
     ClusterView& operator=(const ClusterView&) = delete;
 
     [[nodiscard]] int workers() const { return m_nodes.workers(); }
-    /// Node number of the server; empty: the protocol has none.
+    /// Returns the server's node number, or nullopt if the protocol has no server.
     [[nodiscard]] std::optional<int> server() const { return m_nodes.server(); }
     [[nodiscard]] const WorkFactory& work() const { return *m_nodes.work; }
     [[nodiscard]] const Network& network() const { return m_nodes.network; }
-    /// What is and was in force: another value whenever something has changed.
-    [[nodiscard]] std::shared_ptr<const Disturbances> disturbances() const { return m_nodes.disturbances(); }
+    /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
+    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const { return m_nodes.activeFaults(); }
 
-    [[nodiscard]] bool isHere(int node) const { return m_nodes.placement.isHere(node); }
-    [[nodiscard]] bool isLiving(int node) const { return m_nodes.at(node).isLiving(); }
+    [[nodiscard]] bool isLocal(int node) const { return m_nodes.placement.isLocal(node); }
+    [[nodiscard]] bool isAlive(int node) const { return m_nodes.at(node).isAlive(); }
     [[nodiscard]] bool allDiverged() const;
-    [[nodiscard]] bool anyoneCanStep() const;  ///< somebody runs and waits for nobody, or is about to rejoin
+    [[nodiscard]] bool anyWorkerCanStep() const;  ///< True if a worker is running and not suspended, or is rejoining.
     [[nodiscard]] std::uint64_t stepsDone() const { return m_nodes.steps.done(); }
-    [[nodiscard]] bool reachedLimit() const { return m_nodes.steps.isLimitReached(); }  ///< every step is done
-    /// Whether the step limit may keep somebody from starting at the next instant. Until then all is as it would be
-    /// with any higher limit.
+    /// True once all steps are done.
+    [[nodiscard]] bool reachedLimit() const { return m_nodes.steps.isLimitReached(); }
+    /// Returns true if the step limit may prevent a worker from starting at the next instant. Until then, the run is
+    /// identical to one with a higher limit.
     [[nodiscard]] bool isInLastSteps() const { return m_nodes.steps.mayRunOut(workers()); }
 
-    /// How all stands at a moment between two changes of what is in force. State, time and pace are the scheduler's.
+    /// Returns the status, consistent with one set of active faults. The caller fills in state, time and pace from the
+    /// scheduler.
     [[nodiscard]] RunStatus status(double nowS) const;
     [[nodiscard]] std::vector<WorkerStatus> statuses() const;
     [[nodiscard]] std::vector<std::vector<int>> islands() const;
     [[nodiscard]] std::uint64_t rejectedCount() const { return m_nodes.rejected.load(); }
-    /// How far neighbours that were left out have moved the mean of all; empty: nobody was.
-    [[nodiscard]] std::optional<double> meanMoved() const;
-    struct Altered {
-        std::uint64_t messages = 0;
-        double weightedSum = 0.0;  ///< how far Σ w·x has moved by it
+    /// Returns how far skipped neighbors have shifted the global mean, or nullopt if no neighbor was skipped.
+    [[nodiscard]] std::optional<double> meanDrift() const;
+    /// The total effect of robust aggregation.
+    struct RobustnessTotals {
+        std::uint64_t messages = 0;  ///< Number of modified messages.
+        double weightedSum = 0.0;    ///< Norm of the resulting change of Σ w·x.
     };
-    [[nodiscard]] Altered altered() const;  ///< by everybody's RobustMerge
-    [[nodiscard]] double weightToBeSentAgain() const;
-    /// Exchanges of which one side has moved, while what moves the other was lost for good or waits to be sent again.
-    [[nodiscard]] std::uint64_t halfExchanges() const;
-    /// Tells the listener of those who still wait.
-    void tellWaits(double nowS) const;
-    /// Calls \p visit with every sum-weight that workers hold, and what it stands for: their parameters, their inboxes
-    /// and what they have to send again (as Protocol::visitWaiting). For the invariant; under each worker's lock.
+    [[nodiscard]] RobustnessTotals robustnessTotals() const;  ///< Summed over the RobustAggregator of every node.
+    [[nodiscard]] double weightAwaitingResend() const;
+    /// Returns the number of pairwise exchanges applied on one side only, because the reply was lost permanently or
+    /// awaits retransmission.
+    [[nodiscard]] std::uint64_t incompleteExchanges() const;
+    /// Reports the waits that are still in progress to the listener.
+    void reportOpenWaits(double nowS) const;
+    /// Calls \p visit with every sum-weight that the nodes hold and its parameters: their models, inboxes and pending
+    /// retransmissions (see Protocol::visitPending()). Used to check the weight invariant. \p visit runs under each
+    /// node's lock.
     void visitWeights(const WeightVisitor& visit) const;
 
-    /// Copies everything and starts a new measuring interval.
+    /// Copies parameters and metrics, and starts a new measurement interval.
     ClusterSnapshot snapshot(double nowS);
-    /// The living workers, or all when none lives; only those whose parameters are at hand.
+    /// Returns the live workers whose parameters are available locally, or all such workers if none is alive.
     [[nodiscard]] std::vector<int> workersOfOutputModel() const;
-    /// Copies one node's parameters: of another process's the last that were shown, or none.
+    /// Copies one node's parameters. For a remote node these are the last ones received, or empty.
     void copyParameters(int node, FlatArray& out) const;
 
 protected:
@@ -87,7 +92,7 @@ protected:
     Nodes m_nodes;
 
 private:
-    double m_lastSnapshotS = 0.0;  ///< both only used by snapshot(), which one thread calls
+    double m_lastSnapshotS = 0.0;  ///< This and the next field are used only by snapshot(), so they need no lock.
     std::uint64_t m_stepsAtSnapshot = 0;
 };
 

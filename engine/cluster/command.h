@@ -10,26 +10,28 @@
 
 namespace gossip {
 
-/// Takes an earlier command back, exactly: what it began ends, and what it ended is in force again.
-struct TakeBack {
+/// Undoes an earlier command exactly: the faults that it started end, and those that it ended become active again.
+struct UndoCommand {
     std::uint64_t number = 0;
 };
 
-/// Ends disturbances, by Disturbance::id, that are still in force.
-struct End {
-    std::vector<std::uint64_t> disturbances;
+/// Ends the listed faults (by FaultInstance::id) if they are still active.
+struct EndFaults {
+    std::vector<std::uint64_t> faultIds;
 };
 
-/// Ends everything that disturbs, and brings everybody back.
+/// Ends all faults and revives all workers.
 struct RestoreAll {};
 
-using Wish = std::variant<Fault, TakeBack, End, RestoreAll>;
+/// An intervention in a run in progress.
+using Command = std::variant<Fault, UndoCommand, EndFaults, RestoreAll>;
 
-/// What somebody does to a run while it goes on.
-struct Command {
-    Wish what;
-    std::uint64_t number = 0;  ///< by which a later one may take it back; 0: none will
-    /// On several PCs: when it counts as given, the same for all of them; not later than the clock. Empty: now
+/// A Command as submitted to a scheduler, with its number and time.
+struct PostedCommand {
+    Command action;
+    std::uint64_t number = 0;  ///< Identifies the command for UndoCommand; 0 if it will never be undone.
+    /// In a distributed run, the time at which the command takes effect, identical in all processes and never ahead of
+    /// the clock. Nullopt means now.
     std::optional<double> atS = {};
 };
 

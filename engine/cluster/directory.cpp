@@ -7,29 +7,30 @@ namespace gossip {
 
 namespace {
 
-Tally growthOf(const Tally& before, const Tally& now)
+StepStatistics tallyIncrement(const StepStatistics& before, const StepStatistics& now)
 {
     const bool beganAnew = now.lossCount < before.lossCount;
-    return beganAnew ? now
-                     : Tally{now.lossSum - before.lossSum, now.lossCount - before.lossCount,
-                             now.stalenessSum - before.stalenessSum, now.stalenessShare - before.stalenessShare};
+    return beganAnew
+               ? now
+               : StepStatistics{now.lossSum - before.lossSum, now.lossCount - before.lossCount,
+                                now.stalenessSum - before.stalenessSum, now.stalenessShare - before.stalenessShare};
 }
 
 }  // namespace
 
-std::vector<NodeReport> Directory::tell(double nowS) const
+std::vector<NodeReport> NodeDirectory::localReports(double nowS) const
 {
     std::vector<NodeReport> reports;
     for (const auto& replica : m_nodes.replicas) {
-        if (m_nodes.placement.isHere(replica->id)) {
+        if (m_nodes.placement.isLocal(replica->id)) {
             const Lock lock(replica->mutex);
             reports.push_back({.node = replica->id,
-                               .life = replica->life,
-                               .held = replica->held,
+                               .state = replica->state,
+                               .suspended = replica->suspended,
                                .waitedS = replica->waitedUntil(nowS),
                                .newestLoss = replica->newestLoss,
-                               .tally = Tally(replica->earlier) += replica->tally,
-                               .inbox = replica->protocol->waitingModels(),
+                               .tally = StepStatistics(replica->earlierTally) += replica->tally,
+                               .inbox = replica->protocol->pendingModelCount(),
                                .weight = replica->protocol->sumWeight(),
                                .probability = replica->protocol->probability()});
         }
@@ -37,56 +38,56 @@ std::vector<NodeReport> Directory::tell(double nowS) const
     return reports;
 }
 
-std::vector<std::uint64_t> Directory::steps() const
+std::vector<std::uint64_t> NodeDirectory::steps() const
 {
-    return {m_nodes.stepsOf.begin(), m_nodes.stepsOf.end()};
+    return {m_nodes.stepsByNode.begin(), m_nodes.stepsByNode.end()};
 }
 
-void Directory::hear(const NodeReport& report, std::uint64_t deafTo, double nowS)
+void NodeDirectory::updateProxy(const NodeReport& report, std::uint64_t unreachableHosts, double nowS)
 {
-    Replica& standIn = m_nodes.at(report.node);
-    const Lock lock(standIn.mutex);
-    NodeReport& newest = static_cast<HeardProtocol&>(*standIn.protocol).newest;
-    standIn.tally += growthOf(newest.tally, report.tally);
+    Replica& proxy = m_nodes.at(report.node);
+    const Lock lock(proxy.mutex);
+    NodeReport& newest = static_cast<ProxyProtocol&>(*proxy.protocol).newest;
+    proxy.tally += tallyIncrement(newest.tally, report.tally);
     newest = report;
-    standIn.life = report.life;
-    standIn.held = report.held;
-    standIn.heldSinceS = nowS;
-    standIn.waitedS = report.waitedS;
-    standIn.newestLoss = report.newestLoss;
-    standIn.deafTo = deafTo;
+    proxy.state = report.state;
+    proxy.suspended = report.suspended;
+    proxy.suspendedSinceS = nowS;
+    proxy.waitedS = report.waitedS;
+    proxy.newestLoss = report.newestLoss;
+    proxy.unreachableHosts = unreachableHosts;
 }
 
-void Directory::hearSteps(int node, std::uint64_t steps, double nowS)
+void NodeDirectory::updateSteps(int node, std::uint64_t steps, double nowS)
 {
     Replica& replica = m_nodes.at(node);
     if (steps <= replica.steps) {
         return;
     }
     const Lock lock(replica.mutex);
-    if (steps > replica.steps && (!m_nodes.placement.isHere(node) || replica.life == Life::crashed)) {
-        m_nodes.steps.addElsewhere(steps - replica.steps.exchange(steps));
+    if (steps > replica.steps && (!m_nodes.placement.isLocal(node) || replica.state == ReplicaState::crashed)) {
+        m_nodes.steps.addRemote(steps - replica.steps.exchange(steps));
         m_nodes.lastProgressS = nowS;
     }
 }
 
-void Directory::lose(int host)
+void NodeDirectory::markHostDown(int host)
 {
     for (const auto& replica : m_nodes.replicas) {
         if (m_nodes.placement.host(replica->id) == host) {
             const Lock lock(replica->mutex);
-            replica->life = Life::crashed;
-            replica->held = false;
+            replica->state = ReplicaState::crashed;
+            replica->suspended = false;
         }
     }
 }
 
-void Directory::show(int node, FlatArray x)
+void NodeDirectory::setRemoteModel(int node, FlatArray x)
 {
-    Replica& standIn = m_nodes.at(node);
-    const Lock lock(standIn.mutex);
-    standIn.x = std::move(x);
-    standIn.isShown = true;
+    Replica& proxy = m_nodes.at(node);
+    const Lock lock(proxy.mutex);
+    proxy.x = std::move(x);
+    proxy.hasFreshModel = true;
 }
 
 }  // namespace gossip

@@ -9,49 +9,52 @@
 
 namespace gossip {
 
-/// What a process tells others of a node that it holds.
+/// The status of a node, which the process that hosts it reports to the other processes.
 struct NodeReport {
     int node = 0;
-    Life life = Life::running;
-    bool held = false;
+    ReplicaState state = ReplicaState::running;
+    bool suspended = false;
     double waitedS = 0.0;
     float newestLoss = 0.0F;
-    Tally tally;  ///< since the process began
+    StepStatistics tally;  ///< Cumulative since the process started.
     int inbox = 0;
     std::optional<SumWeight> weight;
     std::optional<double> probability;
 };
 
-/// Of a stand-in: does nothing, and answers what was heard last.
-class HeardProtocol : public Protocol {
+/// The protocol of a proxy for a remote node. It does nothing and answers queries from the latest NodeReport.
+class ProxyProtocol : public Protocol {
 public:
-    [[nodiscard]] int waitingModels() const override { return newest.inbox; }
+    [[nodiscard]] int pendingModelCount() const override { return newest.inbox; }
     [[nodiscard]] std::optional<SumWeight> sumWeight() const override { return newest.weight; }
     [[nodiscard]] std::optional<double> probability() const override { return newest.probability; }
 
     NodeReport newest;
 };
 
-/// Keeps the stand-ins of nodes that other processes hold. A stand-in has no work, and a model only where an observer
-/// was shown one; protocols and ClusterView ask it as any replica, and get what was heard last.
-/// Threading: one thread at a time, under no replica's lock.
-class Directory {
+/// Maintains the proxies of nodes that other processes host. A proxy is a Replica that does no work and has a model
+/// only if one was sent to an observer. Protocols and ClusterView query it like any other replica and get the last
+/// reported values.
+/// Threading: one thread at a time, which must not hold a replica's lock.
+class NodeDirectory {
 public:
-    explicit Directory(Nodes& nodes) : m_nodes(nodes) {}
+    explicit NodeDirectory(Nodes& nodes) : m_nodes(nodes) {}
 
-    /// Of the nodes that are here.
-    [[nodiscard]] std::vector<NodeReport> tell(double nowS) const;
-    /// Of all nodes, as far as known here.
+    /// Returns a report for each local node.
+    [[nodiscard]] std::vector<NodeReport> localReports(double nowS) const;
+    /// Returns the step count of every node, as far as this process knows it.
     [[nodiscard]] std::vector<std::uint64_t> steps() const;
 
-    /// \param report  of a node that is not here \param deafTo  see Replica
-    void hear(const NodeReport& report, std::uint64_t deafTo, double nowS);
-    /// A node has done at least so many. One that is here, and crashed, goes on from its predecessor's count.
-    void hearSteps(int node, std::uint64_t steps, double nowS);
-    /// Its nodes are as if crashed, until they are heard of again.
-    void lose(int host);
-    /// The next snapshot has this model of a node that is not here.
-    void show(int node, FlatArray x);
+    /// Updates the proxy of a remote node.
+    /// \param unreachableHosts  See Replica::unreachableHosts.
+    void updateProxy(const NodeReport& report, std::uint64_t unreachableHosts, double nowS);
+    /// Records that a node has done at least \p steps steps. A crashed local node continues from the count of the
+    /// process that hosted it before.
+    void updateSteps(int node, std::uint64_t steps, double nowS);
+    /// Marks all nodes of \p host as crashed until they are reported again.
+    void markHostDown(int host);
+    /// Sets the model of a remote node for the next snapshot.
+    void setRemoteModel(int node, FlatArray x);
 
 private:
     Nodes& m_nodes;

@@ -17,7 +17,7 @@
 
 namespace gossip {
 
-/// Virtual time: whole nanoseconds, so that sums of step times are exact and equal instants are equal.
+/// Virtual time in whole nanoseconds, so that sums of step times are exact and instants can be compared for equality.
 using Ticks = std::int64_t;
 inline constexpr double kTicksPerSecond = 1e9;
 
@@ -32,38 +32,40 @@ inline double toSeconds(Ticks ticks)
     return double(ticks) / kTicksPerSecond;
 }
 
-/// What happens at an instant; `kind` and `subject` are the scheduler's.
+/// An event in virtual time. The queue does not interpret `kind`, `subject` or `detail`.
 struct SimEvent {
     Ticks time = 0;
-    std::uint64_t order = 0;  ///< events of one instant happen in this order
+    std::uint64_t order = 0;  ///< Breaks ties between events at the same instant.
     std::uint32_t kind = 0;
     std::uint32_t subject = 0;
     std::uint64_t detail = 0;
 };
 
-/// The events to come, by (time, order): a radix heap (Ahuja, Mehlhorn, Orlin, Tarjan, "Faster algorithms for the
-/// shortest path problem", 1990). Events lie unsorted in a bucket for each highest digit in which their time differs
-/// from the one reached and for each value of it, and move to lower buckets as it comes nearer: a few appends each,
-/// however many there are. The next few hundred stand sorted in a row, so that it is known what comes; what is pushed
-/// among them is a four-way heap, and plain queues hold what is due at once, which is more than half.
+/// A priority queue of events ordered by (time, order), implemented as a radix heap (Ahuja, Mehlhorn, Orlin, Tarjan,
+/// "Faster algorithms for the shortest path problem", 1990). Distant events are stored unsorted in buckets, selected by
+/// the position and value of the highest digit in which their time differs from the time reached. They move to lower
+/// buckets as time advances, which costs a few appends per event regardless of the queue's size. The next few hundred
+/// events are kept sorted, which allows prefetching. Events pushed into that range go into a four-way heap, and events
+/// due immediately (more than half of all) go into plain FIFO queues.
 ///
-/// Threading: none of its own.
+/// Threading: not thread-safe.
 class EventQueue {
 public:
     [[nodiscard]] bool isEmpty() const { return m_size == 0; }
     [[nodiscard]] std::size_t size() const { return m_size; }
-    /// The first event. The queue is not empty.
+    /// Returns the earliest event. The queue must not be empty.
     [[nodiscard]] const SimEvent& top() const
     {
         const SimEvent* first = !m_near.isEmpty() ? &m_near.front() : m_laterCount > 0 ? &m_firstLater : nullptr;
         first = !m_heap.empty() && (!first || before(m_heap.front(), *first)) ? &m_heap.front() : first;
-        for (const Lane* lane : {&m_due, &m_last}) {
+        for (const Fifo* lane : {&m_due, &m_last}) {
             first = !lane->isEmpty() && (!first || before(lane->front(), *first)) ? &lane->front() : first;
         }
         return *first;
     }
     void push(const SimEvent& event) { push(event.time, event.order, event.kind, event.subject, event.detail); }
-    /// The same, for what is not in memory yet: reading it back while it is being written would take its time.
+    /// Overload that takes the fields directly, which avoids the stall of reading back a SimEvent that was just
+    /// written.
     void push(Ticks time, std::uint64_t order, std::uint32_t kind, std::uint32_t subject, std::uint64_t detail)
     {
         ++m_size;
@@ -74,15 +76,16 @@ public:
         if (m_near.isEmpty() && (m_laterCount == 0 || before({time, order}, m_firstLater))) {
             m_firstLater = {time, order, kind, subject, detail};
         }
-        keepForLater(time, order, kind, subject, detail);
+        pushToBucket(time, order, kind, subject, detail);
     }
-    /// For an event at the present instant with a greater order than all pushed so: goes on in constant time.
+    /// Pushes an event at the current instant in constant time. Its order must exceed that of all events pushed this
+    /// way before.
     void pushDue(const SimEvent& event)
     {
         ++m_size;
         m_due.push(event);
     }
-    /// For what comes last at the present instant, behind everything that pushDue() may still get. Constant time, too.
+    /// Pushes an event that comes last at the current instant, after any later pushDue() too. Takes constant time.
     void pushLast(const SimEvent& event)
     {
         ++m_size;
@@ -90,11 +93,12 @@ public:
     }
     SimEvent pop()
     {
-        return pop([](const SimEvent&, Nearness) {});
+        return pop([](const SimEvent&, PrefetchDistance) {});
     }
-    /// \param comesNear  where many events are to come, called with most of them once for each Nearness
+    /// \param onUpcoming  Prefetch hook. If the queue is large, it is called for most events once per PrefetchDistance
+    /// stage.
     template <class ComesNear>
-    SimEvent pop(ComesNear comesNear)
+    SimEvent pop(ComesNear onUpcoming)
     {
         const SimEvent* first = &top();
         const SimEvent taken = *first;
@@ -106,13 +110,13 @@ public:
         } else if (!m_last.isEmpty() && first == &m_last.front()) {
             m_last.pop();
         } else {
-            popNear(comesNear);
+            popNear(onUpcoming);
         }
         return taken;
     }
-    /// Takes out what was pushed for later and \p isMeant says yes to.
+    /// Removes the events added with push() for which \p predicate returns true.
     template <class IsMeant>
-    void remove(IsMeant isMeant)
+    void remove(IsMeant predicate)
     {
         std::vector<SimEvent> all = std::exchange(m_heap, {});
         for (std::vector<SimEvent>& bucket : m_later) {
@@ -125,7 +129,7 @@ public:
         m_laterCount = 0;
         m_filled = {};
         for (const SimEvent& event : all) {
-            if (!isMeant(event)) {
+            if (!predicate(event)) {
                 push(event);
             }
         }
@@ -138,13 +142,13 @@ public:
             std::for_each(bucket.begin(), bucket.end(), std::ref(visit));
         }
         std::for_each(m_heap.begin(), m_heap.end(), std::ref(visit));
-        for (const Lane* lane : {&m_near, &m_due, &m_last}) {
+        for (const Fifo* lane : {&m_near, &m_due, &m_last}) {
             std::for_each(lane->begin(), lane->events.end(), std::ref(visit));
         }
     }
 
 private:
-    struct Lane {
+    struct Fifo {
         [[nodiscard]] bool isEmpty() const { return next == events.size(); }
         [[nodiscard]] std::size_t size() const { return events.size() - next; }
         [[nodiscard]] const SimEvent& front() const { return events[next]; }
@@ -168,9 +172,10 @@ private:
     static constexpr unsigned kDigitBits = 6;
     static constexpr std::size_t kValues = std::size_t{1} << kDigitBits;
     static constexpr std::size_t kDigits = 64 / kDigitBits + 1;
-    static constexpr std::size_t kMostKept = 4096;   ///< room for events that an empty bucket keeps
-    static constexpr std::size_t kMostSorted = 512;  ///< a larger bucket is divided first
-    static constexpr std::size_t kMany = 256;        ///< with fewer events to come, what they touch stays in the cache
+    static constexpr std::size_t kMaxRetainedCapacity = 4096;  ///< Capacity that an empty bucket may keep.
+    static constexpr std::size_t kMaxSorted = 512;             ///< A larger bucket is split before sorting.
+    /// With fewer events, their data stays in the cache anyway.
+    static constexpr std::size_t kPrefetchThreshold = 256;
 
     static constexpr auto before = [](const SimEvent& a, const SimEvent& b) {
         return a.time != b.time ? a.time < b.time : a.order < b.order;
@@ -181,7 +186,7 @@ private:
         const auto digit = std::size_t(std::bit_width(std::uint64_t(time ^ m_reached)) - 1) / kDigitBits;
         return digit * kValues + (std::size_t(time) >> (digit * kDigitBits)) % kValues;
     }
-    /// Some bucket is filled.
+    /// At least one bucket must be non-empty.
     [[nodiscard]] std::size_t lowestBucket() const
     {
         std::size_t digit = 0;
@@ -190,7 +195,7 @@ private:
         }
         return digit * kValues + std::size_t(std::countr_zero(m_filled[digit]));
     }
-    void keepForLater(Ticks time, std::uint64_t order, std::uint32_t kind, std::uint32_t subject, std::uint64_t detail)
+    void pushToBucket(Ticks time, std::uint64_t order, std::uint32_t kind, std::uint32_t subject, std::uint64_t detail)
     {
         const std::size_t bucket = bucketOf(time);
         SimEvent& event = m_later[bucket].emplace_back();
@@ -203,14 +208,16 @@ private:
         ++m_laterCount;
     }
     template <class ComesNear>
-    void popNear(ComesNear comesNear)
+    void popNear(ComesNear onUpcoming)
     {
-        while (m_near.isEmpty() || (m_laterCount > kMany && m_near.size() <= std::size_t(Nearness::far))) {
+        while (m_near.isEmpty() ||
+               (m_laterCount > kPrefetchThreshold && m_near.size() <= std::size_t(PrefetchDistance::far))) {
             openLowestBucket();
         }
-        if (m_near.size() > std::size_t(Nearness::far)) {
-            for (const Nearness nearness : {Nearness::far, Nearness::middle, Nearness::close}) {
-                comesNear(m_near.begin()[std::ptrdiff_t(nearness)], nearness);
+        if (m_near.size() > std::size_t(PrefetchDistance::far)) {
+            for (const PrefetchDistance nearness :
+                 {PrefetchDistance::far, PrefetchDistance::middle, PrefetchDistance::close}) {
+                onUpcoming(m_near.begin()[std::ptrdiff_t(nearness)], nearness);
             }
         }
         m_near.pop();
@@ -218,7 +225,7 @@ private:
             m_firstLater = std::ranges::min(m_later[lowestBucket()], before);
         }
     }
-    /// A small one comes near as a whole; a large one is dealt out among lower ones.
+    /// Moves a small bucket to the sorted queue, or redistributes a large one among the lower buckets.
     void openLowestBucket()
     {
         const std::size_t bucket = lowestBucket();
@@ -229,46 +236,46 @@ private:
         m_near.next = 0;
         const std::size_t lowerBits = bucket / kValues * kDigitBits;
         m_reached = moving.front().time >> lowerBits << lowerBits;
-        if (moving.size() > kMostSorted) {
-            dealOut(moving);
+        if (moving.size() > kMaxSorted) {
+            redistribute(moving);
         } else {
-            bringNear(moving, lowerBits);
+            appendSorted(moving, lowerBits);
         }
         moving.clear();
-        if (moving.capacity() > kMostKept) {
+        if (moving.capacity() > kMaxRetainedCapacity) {
             moving.shrink_to_fit();
         }
         m_reached = m_near.isEmpty() ? m_reached : std::max(m_reached, m_near.events.back().time);
     }
-    void dealOut(const std::vector<SimEvent>& events)
+    void redistribute(const std::vector<SimEvent>& events)
     {
         const auto sorted = std::ptrdiff_t(m_near.size());
         for (const SimEvent& event : events) {
             if (event.time > m_reached) {
-                keepForLater(event.time, event.order, event.kind, event.subject, event.detail);
+                pushToBucket(event.time, event.order, event.kind, event.subject, event.detail);
             } else {
                 m_near.push(event);
             }
         }
         std::sort(m_near.events.begin() + sorted, m_near.events.end(), before);
     }
-    /// Sorts events whose times differ in their \p lowerBits only, behind those that are near: counted by the highest
-    /// of these bits they come to stand about right, and inserting does the rest.
-    void bringNear(const std::vector<SimEvent>& events, std::size_t lowerBits)
+    /// Appends events to the sorted queue; their times differ only in the \p lowerBits lowest bits. A counting sort on
+    /// the highest of these bits orders them roughly, and an insertion sort does the rest.
+    void appendSorted(const std::vector<SimEvent>& events, std::size_t lowerBits)
     {
         const std::size_t bits = std::min<std::size_t>(std::bit_width(events.size()), lowerBits);
         const auto groupOf = [&, begin = m_reached](const SimEvent& event) {
             return std::size_t(event.time - begin) >> (lowerBits - bits);
         };
-        m_places.assign((std::size_t{1} << bits) + 1, 0);
+        m_sortOffsets.assign((std::size_t{1} << bits) + 1, 0);
         for (const SimEvent& event : events) {
-            ++m_places[groupOf(event) + 1];
+            ++m_sortOffsets[groupOf(event) + 1];
         }
-        std::partial_sum(m_places.begin(), m_places.end(), m_places.begin());
+        std::partial_sum(m_sortOffsets.begin(), m_sortOffsets.end(), m_sortOffsets.begin());
         m_near.events.resize(m_near.size() + events.size());
         const std::span<SimEvent> row = std::span(m_near.events).last(events.size());
         for (const SimEvent& event : events) {
-            row[m_places[groupOf(event)]++] = event;
+            row[m_sortOffsets[groupOf(event)]++] = event;
         }
         for (std::size_t i = 1; i < row.size(); ++i) {
             for (std::size_t place = i; place > 0 && before(row[place], row[place - 1]); --place) {
@@ -299,7 +306,7 @@ private:
             siftDown(last);
         }
     }
-    /// Puts \p event, which takes the place of the first, where it belongs.
+    /// Replaces the root of the heap with \p event and restores the heap order.
     void siftDown(const SimEvent& event)
     {
         std::size_t place = 0;
@@ -319,16 +326,16 @@ private:
     }
 
     std::size_t m_size = 0;
-    Ticks m_reached = 0;           ///< what lies in the buckets is later, what has left them is not
-    Lane m_near;                   ///< what has, in its order
-    std::vector<SimEvent> m_heap;  ///< what was pushed for a time up to then
+    Ticks m_reached = 0;           ///< Events in the buckets are later than this; events that have left them are not.
+    Fifo m_near;                   ///< Events that have left the buckets, sorted.
+    std::vector<SimEvent> m_heap;  ///< Events pushed with a time up to m_reached.
     std::array<std::vector<SimEvent>, kDigits * kValues> m_later;
-    std::array<std::uint64_t, kDigits> m_filled{};  ///< a bit for each bucket that is not empty
+    std::array<std::uint64_t, kDigits> m_filled{};  ///< One bit per non-empty bucket.
     std::size_t m_laterCount = 0;
-    SimEvent m_firstLater;                ///< while there are any, and none is near
-    std::vector<std::uint32_t> m_places;  ///< room for bringNear()
-    Lane m_due;
-    Lane m_last;
+    SimEvent m_firstLater;  ///< Earliest event in the buckets; valid only while there is one and m_near is empty.
+    std::vector<std::uint32_t> m_sortOffsets;  ///< Scratch space for appendSorted().
+    Fifo m_due;
+    Fifo m_last;
 };
 
 }  // namespace gossip

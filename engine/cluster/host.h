@@ -9,43 +9,44 @@
 
 namespace gossip {
 
-/// Told what happens in a cluster, as it happens. Called on any engine thread, some calls under a worker's lock: must
-/// return quickly and must not call back.
+/// Receives notifications from a cluster as things happen.
+/// Threading: called on any engine thread, sometimes under a worker's lock. Implementations must return quickly and
+/// must not call back into the cluster.
 class ClusterListener {
 public:
     virtual ~ClusterListener() = default;
     virtual void onEvent(const Event& event) = 0;
     virtual void onMessage(const MessageTrace& trace) = 0;
     virtual void onLoss(const LossSample& sample) = 0;
-    /// A node has waited for others, for so long.
+    /// Reports that a node was suspended, waiting for other nodes, from \p sinceS to \p untilS.
     virtual void onWait(int node, double sinceS, double untilS) = 0;
 };
 
 /// A timer that a protocol has set.
 struct TimerTicket {
     int node = 0;
-    std::uint64_t life = 0;  ///< the node's crash count when it was set
+    std::uint64_t incarnation = 0;  ///< The node's crash count when the timer was set.
     std::uint64_t token = 0;
 };
 
-/// A rejoiner that waits for a peer's answer.
+/// Identifies a rejoining node that is waiting for a peer's reply.
 struct RejoinTicket {
     int node = 0;
-    std::uint64_t life = 0;
+    std::uint64_t incarnation = 0;
 };
 
-/// What a cluster, which has no clock of its own, asks of whoever schedules it. Called from within its members on the
-/// thread that called them, never under a worker's lock.
+/// The services that a cluster, which has no clock of its own, needs from its scheduler.
+/// Threading: called from within Cluster members on the caller's thread, never under a worker's lock.
 class ClusterHost {
 public:
-    /// The worker can step from now on.
-    virtual void mayStep(int worker) = 0;
-    /// At that time the message is to be given to Mail::depart() again.
-    virtual void sendAgain(ModelMessage message, double atS) = 0;
-    /// At that time the ticket is to be given to Cluster::timer().
-    virtual void wake(const TimerTicket& ticket, double atS) = 0;
-    /// At that time the ticket is to be given to Lives::askAgain().
-    virtual void expectAnswer(const RejoinTicket& ticket, double untilS) = 0;
+    /// Signals that the worker can step again.
+    virtual void onRunnable(int worker) = 0;
+    /// Schedules the message to be passed to MessageRouter::send() again at \p atS.
+    virtual void scheduleResend(ModelMessage message, double atS) = 0;
+    /// Schedules a call of Cluster::fireTimer() at \p atS.
+    virtual void scheduleTimer(const TimerTicket& ticket, double atS) = 0;
+    /// Schedules a call of NodeLifecycle::retryRejoin() at \p untilS.
+    virtual void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) = 0;
 
 protected:
     ~ClusterHost() = default;

@@ -7,8 +7,9 @@
 
 namespace gossip {
 
-/// Living workers that can reach each other now, by topology, cuts and dead links; each island ascending, by its first.
-/// While nobody exchanges, everybody is one.
+/// Returns the islands: the groups of live workers that can currently reach each other, given the topology, partitions
+/// and dead links. Each island is sorted, and the islands are ordered by their first worker. If no worker exchanges,
+/// each worker is its own island.
 std::vector<std::vector<int>> islandsOf(const Nodes& nodes);
 
 }  // namespace gossip

@@ -13,7 +13,7 @@ namespace gossip {
 namespace {
 
 constexpr double kSmoothing = 0.1;  // weight of the newest interval in a worker's running mean
-constexpr double kLongestWaitS = std::chrono::duration<double>(RunClock::kLongestUnseen).count();
+constexpr double kMaxWaitS = std::chrono::duration<double>(RunClock::kMaxPollInterval).count();
 
 }  // namespace
 
@@ -21,13 +21,13 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
                              const SchedulerOptions& options)
     : Scheduler(setup),
       m_stepS(setup.scenario.workers.stepMs * 1e-3),
-      m_isShared(setup.scenario.clock == Clock::distributed),
+      m_isDistributed(setup.scenario.clock == Clock::distributed),
       m_options(options),
       m_net(std::move(net)),
       m_schedules(std::size_t(m_cluster.workers())),
-      m_agenda(m_cluster),
-      m_slots(std::size_t(options.threads) + 1),  // TBB numbers the places of a single thread 0 and 1
-      // One more than the arena's threads: TBB keeps a place for this thread, which never works (enqueue only).
+      m_calendar(m_cluster),
+      m_slots(std::size_t(options.threads) + 1),  // TBB may give a single thread the index 0 or 1.
+      // One more than the arena's threads: TBB reserves a slot for the calling thread, which only enqueues.
       m_parallelism(tbb::global_control::max_allowed_parallelism, std::size_t(options.threads) + 1),
       m_arena(options.threads, 0)
 {
@@ -35,15 +35,15 @@ LiveScheduler::LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn
     if (options.saved) {
         m_cluster.load(*options.saved);
         options.saved->section("clock");
-        m_clock.catchUp(options.saved->number(0.0, kLongestS));
-        m_agenda.load(*options.saved, m_cluster.arrays());
+        m_clock.catchUp(options.saved->number(0.0, kMaxTimeS));
+        m_calendar.load(*options.saved, m_cluster.arrays());
     } else {
-        m_agenda.plan(setup.scenario.faults, Agenda::kBeforeAll);
+        m_calendar.setTimeline(setup.scenario.faults, EventCalendar::kBeforeAll);
     }
     if (setup.scenario.stop.seconds > 0.0) {
-        m_agenda.addTimeLimit(setup.scenario.stop.seconds);
+        m_calendar.addTimeLimit(setup.scenario.stop.seconds);
     }
-    m_control = std::jthread([this](const std::stop_token& stop) { control(stop); });
+    m_control = std::jthread([this](const std::stop_token& stop) { controlLoop(stop); });
 }
 
 LiveScheduler::~LiveScheduler()
@@ -52,7 +52,7 @@ LiveScheduler::~LiveScheduler()
     requestStop();
     m_control.join();
     const Lock lock(m_mutex);
-    m_ready.clear();  // the tasks already in the arena find nothing to do
+    m_ready.clear();  // Tasks already in the arena will find nothing to do.
     while (m_jobsQueued > 0) {
         m_wake.wait(m_mutex);
     }
@@ -65,8 +65,8 @@ void LiveScheduler::start()
     const Lock lock(m_mutex);
     if (m_mode == Mode::fresh) {
         finishInstant();
-        if (m_mode == Mode::fresh) {  // nobody else has begun or paused meanwhile
-            goOn(Mode::running);
+        if (m_mode == Mode::fresh) {  // No other thread has started or paused the run meanwhile.
+            startRunning(Mode::running);
         }
     }
 }
@@ -75,14 +75,14 @@ void LiveScheduler::pause()
 {
     const Lock lock(m_mutex);
     m_mode = Mode::paused;
-    m_clock.halt();
+    m_clock.stop();
 }
 
 void LiveScheduler::resume()
 {
     const Lock lock(m_mutex);
     finishInstant();
-    goOn(Mode::running);
+    startRunning(Mode::running);
 }
 
 void LiveScheduler::singleStep()
@@ -93,28 +93,28 @@ void LiveScheduler::singleStep()
         return;
     }
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        m_schedules[std::size_t(worker)].mayStep = m_cluster.isLiving(worker) && m_cluster.isHere(worker);
+        m_schedules[std::size_t(worker)].mayStep = m_cluster.isAlive(worker) && m_cluster.isLocal(worker);
     }
-    goOn(Mode::stepping);
+    startRunning(Mode::stepping);
 }
 
-/// What is due at the instant at which the clock stands (the timeline's beginning above all) happens before anybody
-/// steps.
+/// Waits until the events due at the stopped clock's instant (above all, the start of the timeline) have been handled,
+/// so that they precede any step.
 void LiveScheduler::finishInstant()
 {
-    while (stands() && m_end == ClusterEnd::none && (m_happening || m_agenda.next() <= nowTicks())) {
+    while (isClockStopped() && m_end == ClusterEnd::none && (m_handlingEvent || m_calendar.nextTime() <= nowTicks())) {
         m_wake.wait(m_mutex);
     }
 }
 
-void LiveScheduler::goOn(Mode mode)
+void LiveScheduler::startRunning(Mode mode)
 {
     if (m_end != ClusterEnd::none) {
         return;
     }
     m_mode = mode;
-    m_clock.run();
-    scheduleSleepers();
+    m_clock.start();
+    reschedulePacedWorkers();
     scheduleAll();
     m_wake.notifyAll();
 }
@@ -128,7 +128,7 @@ void LiveScheduler::requestStop()
     m_wake.notifyAll();
 }
 
-void LiveScheduler::post(Command command)
+void LiveScheduler::post(PostedCommand command)
 {
     const Lock lock(m_mutex);
     m_commands.push_back(std::move(command));
@@ -138,14 +138,15 @@ void LiveScheduler::post(Command command)
 void LiveScheduler::setTimeline(const std::vector<Fault>& faults)
 {
     const Lock lock(m_mutex);
-    m_agenda.plan(faults, nowTicks());
+    m_calendar.setTimeline(faults, nowTicks());
     m_wake.notifyAll();
 }
 
 void LiveScheduler::enqueue(Job job)
 {
     {
-        // Near the front, behind one step a thread: such jobs take turns with steps, however many workers there are.
+        // Insert near the front, behind one step per thread, so that jobs alternate with steps however many workers
+        // there are.
         const Lock lock(m_mutex);
         const std::size_t place = std::min(m_ready.size(), std::size_t(m_options.threads));
         m_ready.emplace(m_ready.begin() + std::ptrdiff_t(place), std::move(job));
@@ -153,32 +154,33 @@ void LiveScheduler::enqueue(Job job)
     enqueueTask();
 }
 
-void LiveScheduler::intervene(const std::function<void(Outbox&)>& act)
+void LiveScheduler::runOnCluster(const std::function<void(Outbox&)>& action)
 {
     const Lock lock(m_mutex);
-    ++m_intervening;
+    ++m_externalActions;
     {
-        const Unlock meanwhile(m_mutex);
+        const ScopedUnlock meanwhile(m_mutex);
         Outbox outbox;
-        act(outbox);
-        dispatch(outbox);
+        action(outbox);
+        flushOutbox(outbox);
     }
-    --m_intervening;
+    --m_externalActions;
     checkEnd();
-    if (m_holding) {
+    if (m_quiescing) {
         m_wake.notifyAll();
     }
 }
 
-void LiveScheduler::glimpse(const std::function<void()>& look)
+void LiveScheduler::runFrozen(const std::function<void()>& callback)
 {
     const Lock lock(m_mutex);
-    m_glimpsing = true;
-    while (m_running > m_computing || m_happening || m_intervening > 0) {
-        m_wake.waitFor(m_mutex, std::chrono::microseconds(100));  // too rare for every step to tell
+    m_frozen = true;
+    while (m_running > m_computing || m_handlingEvent || m_externalActions > 0) {
+        // Polls, because this is too rare to justify a notification from every step.
+        m_wake.waitFor(m_mutex, std::chrono::microseconds(100));
     }
-    look();
-    m_glimpsing = false;
+    callback();
+    m_frozen = false;
     m_wake.notifyAll();
 }
 
@@ -189,10 +191,10 @@ void LiveScheduler::catchUp(double nowS)
     m_wake.notifyAll();
 }
 
-void LiveScheduler::haltClock(bool halts)
+void LiveScheduler::setClockStopped(bool stopped)
 {
     const Lock lock(m_mutex);
-    halts || stands() ? m_clock.halt() : m_clock.run();
+    stopped || isClockStopped() ? m_clock.stop() : m_clock.start();
 }
 
 void LiveScheduler::advance(double)
@@ -200,7 +202,7 @@ void LiveScheduler::advance(double)
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
 }
 
-void LiveScheduler::work()
+void LiveScheduler::runPendingWork()
 {
     std::this_thread::sleep_for(std::chrono::milliseconds(2));
 }
@@ -211,7 +213,7 @@ bool LiveScheduler::isPaused() const
     return m_mode == Mode::paused && m_running == 0;
 }
 
-ClusterEnd LiveScheduler::end() const
+ClusterEnd LiveScheduler::endReason() const
 {
     const Lock lock(m_mutex);
     return m_end;
@@ -229,8 +231,8 @@ double LiveScheduler::paceShare() const
     double sum = 0.0;
     int count = 0;
     for (int worker = 0; m_stepS > 0.0 && worker < m_cluster.workers(); ++worker) {
-        const Schedule& entry = m_schedules[std::size_t(worker)];
-        if (entry.intervalS > 0.0 && entry.seat != Seat::idle && m_cluster.slowFactor(worker) <= 1.0) {
+        const WorkerSchedule& entry = m_schedules[std::size_t(worker)];
+        if (entry.intervalS > 0.0 && entry.phase != WorkerPhase::idle && m_cluster.slowFactor(worker) <= 1.0) {
             sum += std::min(1.0, m_stepS / entry.intervalS);
             ++count;
         }
@@ -238,120 +240,124 @@ double LiveScheduler::paceShare() const
     return count > 0 ? sum / count : 1.0;
 }
 
-// --- the control thread: what happens later ---
+// --- Control thread: timed events ---
 
 template <class Use>
-auto LiveScheduler::withAgenda(const Use& use)
+auto LiveScheduler::withCalendar(const Use& use)
 {
     const Lock lock(m_mutex);
-    m_wake.notifyAll();  // nobody looks before the lock is free
-    return use(m_agenda);
+    m_wake.notifyAll();  // Woken threads cannot run until the lock is released.
+    return use(m_calendar);
 }
 
-void LiveScheduler::control(const std::stop_token& stop)
+void LiveScheduler::controlLoop(const std::stop_token& stop)
 {
     const Lock lock(m_mutex);
     while (!stop.stop_requested()) {
-        const bool happened = !m_glimpsing && happenNext();
+        const bool happened = !m_frozen && processNext();
         checkEnd();
-        if (m_holding || stands()) {
+        if (m_quiescing || isClockStopped()) {
             m_wake.notifyAll();
         }
         if (!happened) {
-            const double waitS = stands() ? kLongestWaitS : toSeconds(m_agenda.next() - nowTicks());
-            m_wake.waitFor(m_mutex, std::chrono::duration<double>(std::min(waitS, kLongestWaitS)));
+            const double waitS = isClockStopped() ? kMaxWaitS : toSeconds(m_calendar.nextTime() - nowTicks());
+            m_wake.waitFor(m_mutex, std::chrono::duration<double>(std::min(waitS, kMaxWaitS)));
         }
     }
 }
 
-/// A command, else what is due first: where messages come faster than they are delivered, commands do not wait for
-/// them. \return whether there was anything
-bool LiveScheduler::happenNext()
+/// Handles the next command or, if there is none, the earliest due event. Commands take priority so that a backlog of
+/// messages cannot delay them.
+/// \return False if there was nothing to do.
+bool LiveScheduler::processNext()
 {
     const auto unlocked = [this](const auto& action) REQUIRES(m_mutex) {
-        m_happening = true;
+        m_handlingEvent = true;
         {
-            const Unlock meanwhile(m_mutex);
+            const ScopedUnlock meanwhile(m_mutex);
             action();
         }
-        m_happening = false;
+        m_handlingEvent = false;
     };
-    const bool hasFailed = m_end == ClusterEnd::diverged;  // whoever came back now would never step
+    const bool hasFailed = m_end == ClusterEnd::diverged;  // A worker revived now would never step.
     if (hasFailed) {
         m_commands.clear();
     }
-    const auto isNext = [this](const Command& command) REQUIRES(m_mutex) {
-        return !command.atS || m_agenda.next() > std::min(nowTicks(), toTicks(*command.atS));
+    const auto isNext = [this](const PostedCommand& command) REQUIRES(m_mutex) {
+        return !command.atS || m_calendar.nextTime() > std::min(nowTicks(), toTicks(*command.atS));
     };
     if (!m_commands.empty() && isNext(m_commands.front())) {
-        const Command command = std::move(m_commands.front());
+        const PostedCommand command = std::move(m_commands.front());
         m_commands.pop_front();
         unlocked([&] {
             Outbox outbox;
-            obey(command, m_cluster, command.atS.value_or(m_clock.now()), outbox,
-                 [this](const auto& use) { return withAgenda(use); });
-            dispatch(outbox);
+            apply(command, m_cluster, command.atS.value_or(m_clock.now()), outbox,
+                  [this](const auto& use) { return withCalendar(use); });
+            flushOutbox(outbox);
         });
-        scheduleSleepers();
+        reschedulePacedWorkers();
         return true;
     }
-    if (m_agenda.next() <= nowTicks()) {
-        const SimEvent entry = m_agenda.pop();
-        if (hasFailed && Due(entry.kind) == Due::timeline) {
+    if (m_calendar.nextTime() <= nowTicks()) {
+        const SimEvent entry = m_calendar.pop();
+        if (hasFailed && EventType(entry.kind) == EventType::timeline) {
             return true;
         }
-        unlocked([&] { happen(entry); });
-        if (Due(entry.kind) == Due::timeline || Due(entry.kind) == Due::expiry) {
-            scheduleSleepers();
+        unlocked([&] { handleEvent(entry); });
+        if (EventType(entry.kind) == EventType::timeline || EventType(entry.kind) == EventType::expiry) {
+            reschedulePacedWorkers();
         }
         return true;
     }
     return false;
 }
 
-void LiveScheduler::happen(const SimEvent& entry)
+void LiveScheduler::handleEvent(const SimEvent& entry)
 {
-    if (Due(entry.kind) == Due::stepDue) {
+    if (EventType(entry.kind) == EventType::stepDue) {
         const Lock lock(m_mutex);
         makeReady(int(entry.subject));
-    } else if (Due(entry.kind) == Due::timeLimit) {
+    } else if (EventType(entry.kind) == EventType::timeLimit) {
         const Lock lock(m_mutex);
         m_end = m_end == ClusterEnd::none ? ClusterEnd::seconds : m_end;
     } else {
         Outbox outbox;
-        const bool asPlanned = m_isShared && (Due(entry.kind) == Due::timeline || Due(entry.kind) == Due::expiry);
-        gossip::happen(entry, m_cluster, asPlanned ? toSeconds(entry.time) : m_clock.now(), outbox,
-                       [this](const auto& use) { return withAgenda(use); });
-        dispatch(outbox);
+        const bool asPlanned = m_isDistributed && (EventType(entry.kind) == EventType::timeline ||
+                                                   EventType(entry.kind) == EventType::expiry);
+        gossip::dispatch(entry, m_cluster, asPlanned ? toSeconds(entry.time) : m_clock.now(), outbox,
+                         [this](const auto& use) { return withCalendar(use); });
+        flushOutbox(outbox);
     }
 }
 
-// --- what the cluster asks for ---
+// --- ClusterHost ---
 
-void LiveScheduler::mayStep(int worker)
+void LiveScheduler::onRunnable(int worker)
 {
     const Lock lock(m_mutex);
     schedule(worker);
 }
 
-void LiveScheduler::sendAgain(ModelMessage message, double atS)
+void LiveScheduler::scheduleResend(ModelMessage message, double atS)
 {
-    withAgenda([&](Agenda& agenda) { agenda.add(toTicks(atS), Due::resend, Flight{std::move(message), {}}); });
-}
-
-void LiveScheduler::wake(const TimerTicket& ticket, double atS)
-{
-    withAgenda([&](Agenda& agenda) { agenda.add(toTicks(atS), ticket); });
-}
-
-void LiveScheduler::expectAnswer(const RejoinTicket& ticket, double untilS)
-{
-    withAgenda([&](Agenda& agenda) {
-        agenda.add(toTicks(untilS), Due::answerOverdue, std::uint32_t(ticket.node), ticket.life);
+    withCalendar([&](EventCalendar& calendar) {
+        calendar.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
     });
 }
 
-// --- the end ---
+void LiveScheduler::scheduleTimer(const TimerTicket& ticket, double atS)
+{
+    withCalendar([&](EventCalendar& calendar) { calendar.add(toTicks(atS), ticket); });
+}
+
+void LiveScheduler::scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS)
+{
+    withCalendar([&](EventCalendar& calendar) {
+        calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
+    });
+}
+
+// --- End of the run ---
 
 void LiveScheduler::checkEnd()
 {
@@ -361,22 +367,22 @@ void LiveScheduler::checkEnd()
     if (m_end == ClusterEnd::none && m_cluster.reachedLimit()) {
         m_end = ClusterEnd::limit;
     }
-    if (m_end == ClusterEnd::none && m_mode == Mode::running && !m_options.waitWhenStalled && nobodyGoesOn()) {
+    if (m_end == ClusterEnd::none && m_mode == Mode::running && !m_options.waitWhenStalled && cannotProgress()) {
         m_end = ClusterEnd::stalled;
     }
     closeStepIfDone();
 }
 
-bool LiveScheduler::nobodyGoesOn() const
+bool LiveScheduler::cannotProgress() const
 {
-    return !m_happening && m_running == 0 && !m_cluster.anyoneCanStep() && !m_agenda.somethingMayArrive() &&
-           !m_agenda.willDisturb();
+    return !m_handlingEvent && m_running == 0 && !m_cluster.anyWorkerCanStep() && !m_calendar.mayDeliverMessage() &&
+           !m_calendar.hasPendingFaultEvents();
 }
 
 bool LiveScheduler::isStalled() const
 {
     const Lock lock(m_mutex);
-    return nobodyGoesOn();
+    return cannotProgress();
 }
 
 void LiveScheduler::closeStepIfDone()
@@ -387,45 +393,46 @@ void LiveScheduler::closeStepIfDone()
     bool someWait = false;
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
         const bool open =
-            m_schedules[std::size_t(worker)].mayStep && m_cluster.isLiving(worker) && !m_cluster.reachedLimit();
+            m_schedules[std::size_t(worker)].mayStep && m_cluster.isAlive(worker) && !m_cluster.reachedLimit();
         if (open && m_cluster.isRunnable(worker)) {
             return;
         }
         someWait = someWait || open;
     }
-    if (someWait && m_agenda.somethingMayArrive()) {
+    if (someWait && m_calendar.mayDeliverMessage()) {
         return;
     }
     m_mode = Mode::paused;
-    m_clock.halt();
+    m_clock.stop();
 }
 
-// --- the threads: whose turn it is, steps and other jobs ---
+// --- Pool threads: scheduling, steps and other jobs ---
 
 void LiveScheduler::schedule(int worker)
 {
-    Schedule& entry = m_schedules[std::size_t(worker)];
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
     const bool open = m_mode == Mode::running || (m_mode == Mode::stepping && entry.mayStep);
-    if (entry.seat != Seat::idle || !open || m_holding || m_end != ClusterEnd::none || !m_cluster.isRunnable(worker)) {
+    if (entry.phase != WorkerPhase::idle || !open || m_quiescing || m_end != ClusterEnd::none ||
+        !m_cluster.isRunnable(worker)) {
         return;
     }
-    entry.seat = Seat::waiting;
-    entry.heldS = entry.startedS < 0.0 ? 0.0 : m_clock.now() - entry.startedS - entry.computeS;
-    const double dueS = entry.startedS < 0.0 ? 0.0 : entry.startedS + leastInterval(worker);
+    entry.phase = WorkerPhase::waiting;
+    entry.suspendedS = entry.startedS < 0.0 ? 0.0 : m_clock.now() - entry.startedS - entry.computeS;
+    const double dueS = entry.startedS < 0.0 ? 0.0 : entry.startedS + minStepInterval(worker);
     if (m_mode == Mode::running && dueS > m_clock.now()) {
-        m_agenda.add(toTicks(dueS), Due::stepDue, std::uint32_t(worker));
+        m_calendar.add(toTicks(dueS), EventType::stepDue, std::uint32_t(worker));
         m_wake.notifyAll();
     } else {
         makeReady(worker);
     }
 }
 
-/// Those who wait for their next step's time may step earlier by now: somebody made them faster, or wants a single
-/// step.
-void LiveScheduler::scheduleSleepers()
+/// Reschedules the workers that are waiting for their next step time. They may be due earlier now, because they were
+/// sped up or a single step was requested.
+void LiveScheduler::reschedulePacedWorkers()
 {
-    for (const int worker : m_agenda.takeStepsDue()) {
-        m_schedules[std::size_t(worker)].seat = Seat::idle;
+    for (const int worker : m_calendar.takeStepsDue()) {
+        m_schedules[std::size_t(worker)].phase = WorkerPhase::idle;
         schedule(worker);
     }
 }
@@ -449,18 +456,19 @@ void LiveScheduler::enqueueTask()
     m_arena.enqueue(OrderedTask([this] { runNextJob(); }));
 }
 
-double LiveScheduler::leastInterval(int worker) const
+double LiveScheduler::minStepInterval(int worker) const
 {
     const double factor = m_cluster.slowFactor(worker);
     if (factor <= 1.0) {
         return m_stepS;
     }
-    // With more workers than cores, merely sleeping would not show: measured against what the others really reach.
+    // With more workers than cores, a fixed delay would have no visible effect, so slow down relative to the step
+    // interval that the other workers actually achieve.
     double sum = 0.0;
     int count = 0;
     for (int other = 0; other < m_cluster.workers(); ++other) {
         const double intervalS = m_schedules[std::size_t(other)].intervalS;
-        if (intervalS > 0.0 && m_schedules[std::size_t(other)].seat != Seat::idle &&
+        if (intervalS > 0.0 && m_schedules[std::size_t(other)].phase != WorkerPhase::idle &&
             m_cluster.slowFactor(other) <= 1.0) {
             sum += intervalS;
             ++count;
@@ -476,34 +484,34 @@ void LiveScheduler::runNextJob()
     if (!m_ready.empty()) {
         std::variant<int, Job> next = std::move(m_ready.front());
         m_ready.pop_front();
-        const Unlock meanwhile(m_mutex);
+        const ScopedUnlock meanwhile(m_mutex);
         if (const int* worker = std::get_if<int>(&next)) {
-            tick(*worker);
+            runStep(*worker);
         } else {
             std::get<Job>(next)(slotOfThisThread());
         }
-        next = 0;  // a job's captures die before the count says that nobody needs them
+        next = 0;  // Destroy the job's captures before the counter signals completion.
     }
     if (--m_jobsQueued == 0) {
         m_wake.notifyAll();
     }
 }
 
-bool LiveScheduler::mayStart(int worker)
+bool LiveScheduler::tryStartStep(int worker)
 {
     const Lock lock(m_mutex);
-    Schedule& entry = m_schedules[std::size_t(worker)];
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
     const bool open = m_mode == Mode::running || (m_mode == Mode::stepping && entry.mayStep);
-    if (!open || m_holding || m_end != ClusterEnd::none) {
-        entry.seat = Seat::idle;
+    if (!open || m_quiescing || m_end != ClusterEnd::none) {
+        entry.phase = WorkerPhase::idle;
         return false;
     }
-    entry.seat = Seat::running;
+    entry.phase = WorkerPhase::running;
     entry.mayStep = false;
     ++m_running;
     const double nowS = m_clock.now();
     if (entry.startedS >= 0.0) {
-        const double intervalS = nowS - entry.startedS - entry.heldS;
+        const double intervalS = nowS - entry.startedS - entry.suspendedS;
         entry.intervalS =
             entry.intervalS > 0.0 ? entry.intervalS + kSmoothing * (intervalS - entry.intervalS) : intervalS;
     }
@@ -511,31 +519,31 @@ bool LiveScheduler::mayStart(int worker)
     return true;
 }
 
-void LiveScheduler::tick(int worker)
+void LiveScheduler::runStep(int worker)
 {
-    if (!mayStart(worker)) {
+    if (!tryStartStep(worker)) {
         return;
     }
     Outbox outbox;
     bool stepped = false;
-    const std::optional<StepTicket> ticket = m_cluster.begin(worker, m_clock.now(), outbox);
-    dispatch(outbox);
+    const std::optional<StepTicket> ticket = m_cluster.beginStep(worker, m_clock.now(), outbox);
+    flushOutbox(outbox);
     if (ticket) {
         const float loss = compute(*ticket);
-        stepped = m_cluster.finish(*ticket, loss, m_clock.now(), outbox);
-        dispatch(outbox);
+        stepped = m_cluster.finishStep(*ticket, loss, m_clock.now(), outbox);
+        flushOutbox(outbox);
     }
     const Lock lock(m_mutex);
-    Schedule& entry = m_schedules[std::size_t(worker)];
+    WorkerSchedule& entry = m_schedules[std::size_t(worker)];
     entry.computeS = m_clock.now() - entry.startedS;
-    entry.seat = Seat::idle;
+    entry.phase = WorkerPhase::idle;
     --m_running;
     schedule(worker);
     if (ticket && !stepped) {
-        scheduleAll();  // the dropped step may be anybody's now
+        scheduleAll();  // Any worker may now take over the dropped step.
     }
-    const bool last = m_running == 0 &&
-                      (m_holding || m_mode == Mode::stepping || m_cluster.reachedLimit() || !m_cluster.anyoneCanStep());
+    const bool last = m_running == 0 && (m_quiescing || m_mode == Mode::stepping || m_cluster.reachedLimit() ||
+                                         !m_cluster.anyWorkerCanStep());
     if (last || !stepped) {
         checkEnd();
         m_wake.notifyAll();
@@ -548,23 +556,23 @@ float LiveScheduler::compute(const StepTicket& ticket)
     ++m_computing;
     float loss = 0.0F;
     {
-        const Unlock meanwhile(m_mutex);
-        loss = m_cluster.compute(ticket, slotOfThisThread());
+        const ScopedUnlock meanwhile(m_mutex);
+        loss = m_cluster.computeStep(ticket, slotOfThisThread());
     }
-    while (m_glimpsing) {
+    while (m_frozen) {
         m_wake.wait(m_mutex);
     }
     --m_computing;
     return loss;
 }
 
-void LiveScheduler::dispatch(Outbox& outbox)
+void LiveScheduler::flushOutbox(Outbox& outbox)
 {
     while (!outbox.empty()) {
         Outbox answers;
         for (ModelMessage& message : outbox) {
             const double nowS = m_clock.now();
-            std::optional<Flight> flight = m_cluster.mail().depart(std::move(message), nowS);
+            std::optional<Flight> flight = m_cluster.router().send(std::move(message), nowS);
             if (!flight) {
                 continue;
             }
@@ -577,56 +585,56 @@ void LiveScheduler::dispatch(Outbox& outbox)
                 continue;
             }
             const bool isThere = firstBitS <= nowS;
-            withAgenda([&](Agenda& agenda) {
-                agenda.add(toTicks(isThere ? deliveredS : firstBitS), isThere ? Due::arrival : Due::firstBit,
-                           std::move(*flight));
+            withCalendar([&](EventCalendar& calendar) {
+                calendar.add(toTicks(isThere ? deliveredS : firstBitS),
+                             isThere ? EventType::arrival : EventType::firstBit, std::move(*flight));
             });
         }
         outbox = std::move(answers);
     }
 }
 
-nn::Slot* LiveScheduler::slotOfThisThread()
+nn::ExecutionSlot* LiveScheduler::slotOfThisThread()
 {
     if (!m_net) {
         return nullptr;
     }
     auto& slot = m_slots[std::size_t(tbb::this_task_arena::current_thread_index())];
     if (!slot) {
-        slot = std::make_unique<nn::Slot>(m_net);
+        slot = std::make_unique<nn::ExecutionSlot>(m_net);
     }
     return slot.get();
 }
 
 // --- checkpoints ---
 
-void LiveScheduler::hold(const std::function<void()>& look)
+void LiveScheduler::runQuiesced(const std::function<void()>& callback)
 {
     const Lock lock(m_mutex);
-    m_holding = true;
+    m_quiescing = true;
     m_wake.notifyAll();
-    while (m_running > 0 || m_happening || m_intervening > 0 || !m_commands.empty()) {
+    while (m_running > 0 || m_handlingEvent || m_externalActions > 0 || !m_commands.empty()) {
         m_wake.wait(m_mutex);
     }
-    look();
-    m_holding = false;
+    callback();
+    m_quiescing = false;
     scheduleAll();
     m_wake.notifyAll();
 }
 
 void LiveScheduler::save(StateWriter& out) const
 {
-    m_mutex.isHeld();  // by hold()
+    m_mutex.assertHeld();  // Locked by runQuiesced().
     m_cluster.save(out);
     out.section("clock");
     out.number(m_clock.now());
-    m_agenda.save(out);
+    m_calendar.save(out);
 }
 
 void LiveScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const
 {
-    m_mutex.isHeld();  // by hold() or glimpse()
-    m_agenda.visitMessages([&visit](Due, const ModelMessage& message) { visit(message); });
+    m_mutex.assertHeld();  // Locked by runQuiesced() or runFrozen().
+    m_calendar.visitMessages([&visit](EventType, const ModelMessage& message) { visit(message); });
 }
 
 }  // namespace gossip

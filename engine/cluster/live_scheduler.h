@@ -19,8 +19,8 @@ namespace gossip {
 
 class ThreadSetup;
 
-/// Runs its cluster in real time: ready workers share TBB threads first come first served, other jobs take turns with
-/// them, a control thread keeps what happens later (paced steps, messages on their way, the timeline).
+/// Runs a cluster in real time. Ready workers share TBB threads first come, first served, and other jobs take turns
+/// with them. A control thread handles timed events: paced steps, messages in flight and the timeline.
 class LiveScheduler : public Scheduler {
 public:
     LiveScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
@@ -31,110 +31,116 @@ public:
     void resume() override;
     void singleStep() override;
     void requestStop() override;
-    void post(Command command) override;
+    void post(PostedCommand command) override;
     void setTimeline(const std::vector<Fault>& faults) override;
-    void setPace(double) override {}  // real time
+    void setPace(double) override {}  // The live clock always runs in real time.
     void enqueue(Job job) override;
     void advance(double untilS) override;
-    void work() override;
+    void runPendingWork() override;
 
-    void hold(const std::function<void()>& look) override;
+    void runQuiesced(const std::function<void()>& callback) override;
     void save(StateWriter& out) const override;
     void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;
 
-    [[nodiscard]] bool waitsForCaller() const override { return false; }
+    [[nodiscard]] bool isCallerDriven() const override { return false; }
     [[nodiscard]] double now() const override { return m_clock.now(); }
     [[nodiscard]] int threads() const override { return m_options.threads; }
     [[nodiscard]] bool isPaused() const override;
-    [[nodiscard]] ClusterEnd end() const override;
+    [[nodiscard]] ClusterEnd endReason() const override;
     [[nodiscard]] bool isStalled() const override;
     [[nodiscard]] bool ended() const override;
-    /// Of paced workers, over the last seconds.
+    /// Measured over the paced workers' recent steps.
     [[nodiscard]] double paceShare() const override;
 
-    // --- for the Transport, on a thread of its own ---
+    // --- Called by the Transport on its own thread ---
 
-    /// Does something to the cluster, never during hold()'s look, and sends what comes of it.
-    void intervene(const std::function<void(Outbox&)>& act);
-    /// As hold(), but it waits for no gradient: while \p look runs, no parameter, weight or message moves. One at a
-    /// time.
-    void glimpse(const std::function<void()>& look);
-    /// Sets the clock forward to that of other PCs; what was due meanwhile happens.
+    /// Runs \p action on the cluster and sends the resulting messages. The callback of runQuiesced() does not start
+    /// while an action is running.
+    void runOnCluster(const std::function<void(Outbox&)>& action);
+    /// Like runQuiesced(), but does not wait for gradient computations. While \p callback runs, no parameter, weight or
+    /// message changes. Only one call may be active at a time.
+    void runFrozen(const std::function<void()>& callback);
+    /// Advances the clock to that of the other processes. Events that became due in between are then handled.
     void catchUp(double nowS);
-    /// The clock stands, or goes on, without a pause of the run.
-    void haltClock(bool halts);
+    /// Stops or restarts the clock without pausing the run.
+    void setClockStopped(bool stopped);
 
 private:
     enum class Mode { fresh, running, paused, stepping };
-    enum class Seat { idle, waiting, running };  ///< of a worker: not scheduled, scheduled, on a thread
+    enum class WorkerPhase { idle, waiting, running };  ///< Not scheduled, scheduled, or running on a thread.
 
-    struct Schedule {
-        Seat seat = Seat::idle;
-        double startedS = -1.0;  ///< its newest step's start; < 0: none yet
-        double heldS = 0.0;      ///< from its newest step's end until it might go on
-        /// Running mean from start to start, without being held: who waits for a slow one is not slow itself
+    struct WorkerSchedule {
+        WorkerPhase phase = WorkerPhase::idle;
+        double startedS = -1.0;   ///< Start of the latest step; negative before the first.
+        double suspendedS = 0.0;  ///< Time from the end of the latest step until the worker could continue.
+        /// Running mean of the time between step starts. Suspension is excluded, so that waiting for a straggler does
+        /// not make a worker look slow.
         double intervalS = 0.0;
-        double computeS = 0.0;  ///< its newest step's duration
-        bool mayStep = false;   ///< its turn of a single step is still open
+        double computeS = 0.0;  ///< Duration of the latest step.
+        bool mayStep = false;   ///< True if the worker has not yet taken its turn in a single step.
     };
-    void mayStep(int worker) override;
-    void sendAgain(ModelMessage message, double atS) override;
-    void wake(const TimerTicket& ticket, double atS) override;
-    void expectAnswer(const RejoinTicket& ticket, double untilS) override;
+    void onRunnable(int worker) override;
+    void scheduleResend(ModelMessage message, double atS) override;
+    void scheduleTimer(const TimerTicket& ticket, double atS) override;
+    void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
 
     void finishInstant() REQUIRES(m_mutex);
-    void goOn(Mode mode) REQUIRES(m_mutex);
-    [[nodiscard]] bool stands() const REQUIRES(m_mutex) { return m_mode == Mode::fresh || m_mode == Mode::paused; }
-    void control(const std::stop_token& stop);
-    bool happenNext() REQUIRES(m_mutex);
-    void happen(const SimEvent& entry);
-    /// Calls \p use with the agenda under the lock; who waits for what is due next looks again. \return its result
+    void startRunning(Mode mode) REQUIRES(m_mutex);
+    [[nodiscard]] bool isClockStopped() const REQUIRES(m_mutex)
+    {
+        return m_mode == Mode::fresh || m_mode == Mode::paused;
+    }
+    void controlLoop(const std::stop_token& stop);
+    bool processNext() REQUIRES(m_mutex);
+    void handleEvent(const SimEvent& entry);
+    /// Calls \p use with the calendar under the lock, wakes the threads that wait for the next event, and returns the
+    /// result of \p use.
     template <class Use>
-    auto withAgenda(const Use& use);
+    auto withCalendar(const Use& use);
     void enqueueTask();
     void runNextJob();
-    void tick(int worker);
+    void runStep(int worker);
     float compute(const StepTicket& ticket);
-    void dispatch(Outbox& outbox);
+    void flushOutbox(Outbox& outbox);
     void schedule(int worker) REQUIRES(m_mutex);
-    void scheduleSleepers() REQUIRES(m_mutex);
+    void reschedulePacedWorkers() REQUIRES(m_mutex);
     void scheduleAll() REQUIRES(m_mutex);
     void makeReady(int worker) REQUIRES(m_mutex);
-    [[nodiscard]] double leastInterval(int worker) const REQUIRES(m_mutex);
-    [[nodiscard]] bool nobodyGoesOn() const REQUIRES(m_mutex);
+    [[nodiscard]] double minStepInterval(int worker) const REQUIRES(m_mutex);
+    [[nodiscard]] bool cannotProgress() const REQUIRES(m_mutex);
     void checkEnd() REQUIRES(m_mutex);
     void closeStepIfDone() REQUIRES(m_mutex);
     [[nodiscard]] Ticks nowTicks() const { return toTicks(m_clock.now()); }
-    bool mayStart(int worker);
-    nn::Slot* slotOfThisThread();
+    bool tryStartStep(int worker);
+    nn::ExecutionSlot* slotOfThisThread();
 
     const double m_stepS;
-    const bool m_isShared;  ///< with other PCs: disturbances keep their planned times, however late they act here
+    const bool m_isDistributed;  ///< If true, faults keep their planned times, however late they are applied here.
     const SchedulerOptions m_options;
     std::shared_ptr<const nn::Net> m_net;
     RunClock m_clock;
 
     mutable Mutex m_mutex;
-    Condition m_wake;
+    ConditionVariable m_wake;
     Mode m_mode GUARDED_BY(m_mutex) = Mode::fresh;
     ClusterEnd m_end GUARDED_BY(m_mutex) = ClusterEnd::none;
-    std::vector<Schedule> m_schedules GUARDED_BY(m_mutex);
-    Agenda m_agenda GUARDED_BY(m_mutex);
-    std::deque<Command> m_commands GUARDED_BY(m_mutex);
+    std::vector<WorkerSchedule> m_schedules GUARDED_BY(m_mutex);
+    EventCalendar m_calendar GUARDED_BY(m_mutex);
+    std::deque<PostedCommand> m_commands GUARDED_BY(m_mutex);
     std::deque<std::variant<int, Job>> m_ready GUARDED_BY(m_mutex);
-    int m_running GUARDED_BY(m_mutex) = 0;    ///< steps in flight
-    int m_computing GUARDED_BY(m_mutex) = 0;  ///< of those, at their gradient
-    bool m_glimpsing GUARDED_BY(m_mutex) = false;
-    int m_intervening GUARDED_BY(m_mutex) = 0;
-    bool m_holding GUARDED_BY(m_mutex) = false;    ///< no further step starts for a moment
-    bool m_happening GUARDED_BY(m_mutex) = false;  ///< the control thread is at work outside the lock
+    int m_running GUARDED_BY(m_mutex) = 0;    ///< Number of steps in progress.
+    int m_computing GUARDED_BY(m_mutex) = 0;  ///< Number of those that are computing their gradient.
+    bool m_frozen GUARDED_BY(m_mutex) = false;
+    int m_externalActions GUARDED_BY(m_mutex) = 0;
+    bool m_quiescing GUARDED_BY(m_mutex) = false;      ///< While true, no new step starts.
+    bool m_handlingEvent GUARDED_BY(m_mutex) = false;  ///< True while the control thread works outside the lock.
 
-    std::vector<std::unique_ptr<nn::Slot>> m_slots;  // each used by one arena thread only
+    std::vector<std::unique_ptr<nn::ExecutionSlot>> m_slots;  // Each is used by only one arena thread.
     tbb::global_control m_parallelism;
     tbb::task_arena m_arena;
     std::unique_ptr<ThreadSetup> m_threadSetup;
-    std::atomic<int> m_jobsQueued{0};  // tasks in the arena that will call runNextJob()
-    std::jthread m_control;            // last: joined before anything above dies
+    std::atomic<int> m_jobsQueued{0};  // Tasks in the arena that will call runNextJob().
+    std::jthread m_control;            // Declared last, so that it is joined before the other members are destroyed.
 };
 
 }  // namespace gossip

@@ -15,136 +15,140 @@ namespace gossip {
 
 namespace {
 
-constexpr double kAnswerTimeoutS = 1.0;       // of a rejoiner, where waits have no end
-constexpr double kOverRealLinesS = 10.0;      // the same at least: a new process has no state worth going on from
-constexpr std::size_t kMostTakenBack = 1000;  // commands that can still be
+constexpr double kRejoinTimeoutS = 1.0;  // Used if the protocol has no timeout.
+// Generous, because a new process has no useful state of its own.
+constexpr double kMinDistributedRejoinTimeoutS = 10.0;
+constexpr std::size_t kMaxUndoHistory = 1000;  // Number of commands that can still be undone.
 
 }  // namespace
 
-Disturbances::Change Lives::obey(const Command& command, double nowS, Outbox& outbox)
+ActiveFaults::Change NodeLifecycle::apply(const PostedCommand& command, double nowS, Outbox& outbox)
 {
-    Disturbances::Change change;
-    if (const Fault* fault = std::get_if<Fault>(&command.what)) {
-        change = act(*fault, nowS, outbox);
-    } else if (const TakeBack* earlier = std::get_if<TakeBack>(&command.what)) {
-        change = takeBack(earlier->number, nowS, outbox);
-    } else if (const End* some = std::get_if<End>(&command.what)) {
-        change = expire(some->disturbances, nowS, outbox);
+    ActiveFaults::Change change;
+    if (const Fault* fault = std::get_if<Fault>(&command.action)) {
+        change = injectFault(*fault, nowS, outbox);
+    } else if (const UndoCommand* earlier = std::get_if<UndoCommand>(&command.action)) {
+        change = undo(earlier->number, nowS, outbox);
+    } else if (const EndFaults* some = std::get_if<EndFaults>(&command.action)) {
+        change = expire(some->faultIds, nowS, outbox);
     } else {
         change = restoreAll(nowS, outbox);
     }
     if (command.number > 0) {
-        const Lock lock(m_nodes.changing);
-        m_obeyed.emplace_back(command.number, change);
-        if (m_obeyed.size() > kMostTakenBack) {
-            m_obeyed.pop_front();
+        const Lock lock(m_nodes.faultChangeMutex);
+        m_undoHistory.emplace_back(command.number, change);
+        if (m_undoHistory.size() > kMaxUndoHistory) {
+            m_undoHistory.pop_front();
         }
     }
     return change;
 }
 
-/// Changes what is in force by \p act, which also logs it; then everybody follows.
-/// \param revived  come back also when they had diverged
+/// Changes the active faults with \p mutate, which also logs the change, and then updates all nodes.
+/// \param revived  Nodes that rejoin even if they have diverged.
 template <class Act>
-Disturbances::Change Lives::disturb(const Act& act, const std::vector<int>& revived, double nowS, Outbox& outbox)
+ActiveFaults::Change NodeLifecycle::changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS,
+                                                 Outbox& outbox)
 {
-    const Lock changing(m_nodes.changing);
-    auto next = std::make_shared<Disturbances>(*m_nodes.disturbances());
-    Disturbances::Change change = act(*next);
-    if (!change.isNothing()) {
-        m_nodes.setDisturbances(std::move(next));
+    const Lock changing(m_nodes.faultChangeMutex);
+    auto next = std::make_shared<ActiveFaults>(*m_nodes.activeFaults());
+    ActiveFaults::Change change = mutate(*next);
+    if (!change.isEmpty()) {
+        m_nodes.setActiveFaults(std::move(next));
     }
-    followDisturbances(revived, nowS, outbox);
+    syncNodesWithFaults(revived, nowS, outbox);
     return change;
 }
 
-Disturbances::Change Lives::act(const Fault& fault, double nowS, Outbox& outbox)
+ActiveFaults::Change NodeLifecycle::injectFault(const Fault& fault, double nowS, Outbox& outbox)
 {
-    const auto act = [&](Disturbances& all) {
-        Disturbances::Change change = all.act(fault, nowS);
-        m_nodes.listener.onEvent(exporters::eventOfAct(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
+    const auto mutate = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.apply(fault, nowS);
+        m_nodes.listener.onEvent(
+            exporters::makeFaultBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
         return change;
     };
-    return disturb(act, fault.kind == FaultKind::rejoin ? fault.workers : std::vector<int>(), nowS, outbox);
+    return changeFaults(mutate, fault.kind == FaultKind::rejoin ? fault.workers : std::vector<int>(), nowS, outbox);
 }
 
-Disturbances::Change Lives::expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox)
+ActiveFaults::Change NodeLifecycle::expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox)
 {
-    const auto end = [&](Disturbances& all) {
-        Disturbances::Change change = all.end(ids, nowS);
+    const auto end = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.end(ids, nowS);
         logChange(all, change);
         return change;
     };
-    return disturb(end, {}, nowS, outbox);
+    return changeFaults(end, {}, nowS, outbox);
 }
 
-Disturbances::Change Lives::takeBack(std::uint64_t number, double nowS, Outbox& outbox)
+ActiveFaults::Change NodeLifecycle::undo(std::uint64_t number, double nowS, Outbox& outbox)
 {
-    Disturbances::Change earlier;
+    ActiveFaults::Change earlier;
     {
-        const Lock lock(m_nodes.changing);
-        for (auto& [each, change] : m_obeyed) {
+        const Lock lock(m_nodes.faultChangeMutex);
+        for (auto& [each, change] : m_undoHistory) {
             if (each == number) {
-                earlier = std::exchange(change, {});  // once
+                earlier = std::exchange(change, {});  // A command can be undone only once.
             }
         }
     }
-    const auto undo = [&](Disturbances& all) {
-        Disturbances::Change change = all.undo(earlier, nowS);
+    const auto revert = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.undo(earlier, nowS);
         logChange(all, change);
         return change;
     };
-    return disturb(undo, {}, nowS, outbox);
+    return changeFaults(revert, {}, nowS, outbox);
 }
 
-Disturbances::Change Lives::restoreAll(double nowS, Outbox& outbox)
+ActiveFaults::Change NodeLifecycle::restoreAll(double nowS, Outbox& outbox)
 {
-    const auto endAll = [&](Disturbances& all) {
-        Disturbances::Change change = all.endAll(nowS);
+    const auto endAll = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.endAll(nowS);
         logChange(all, change);
         return change;
     };
-    Disturbances::Change change = disturb(endAll, {}, nowS, outbox);
+    ActiveFaults::Change change = changeFaults(endAll, {}, nowS, outbox);
     Fault rejoin;
     rejoin.kind = FaultKind::rejoin;
     for (const auto& worker : m_nodes.replicas) {
-        if (worker->life == Life::diverged) {
-            rejoin.workers.push_back(m_nodes.named(worker->id));
+        if (worker->state == ReplicaState::diverged) {
+            rejoin.workers.push_back(m_nodes.scenarioId(worker->id));
         }
     }
     if (!rejoin.workers.empty()) {
-        (void)act(rejoin, nowS, outbox);
+        (void)injectFault(rejoin, nowS, outbox);
     }
     return change;
 }
 
-void Lives::setAway(bool isAway, double nowS, Outbox& outbox)
+void NodeLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
 {
-    const Lock changing(m_nodes.changing);
+    const Lock changing(m_nodes.faultChangeMutex);
     m_isAway = isAway;
-    m_asksNobody = !findProtocol(m_nodes.scenario.protocol.id)->barrier &&  // who go in step need one round
-                   std::ranges::none_of(m_nodes.replicas, [](const auto& each) { return each->isLiving(); });
-    followDisturbances({}, nowS, outbox);
-    m_asksNobody = false;
+    // Synchronous protocols must agree on a round.
+    m_skipStateRequests = !findProtocol(m_nodes.scenario.protocol.id)->barrier &&
+                          std::ranges::none_of(m_nodes.replicas, [](const auto& each) { return each->isAlive(); });
+    syncNodesWithFaults({}, nowS, outbox);
+    m_skipStateRequests = false;
 }
 
-void Lives::logChange(const Disturbances& now, const Disturbances::Change& change)
+void NodeLifecycle::logChange(const ActiveFaults& now, const ActiveFaults::Change& change)
 {
     for (const std::uint64_t id : change.ended) {
-        m_nodes.listener.onEvent(exporters::eventOfEnd(*now.find(id)));
+        m_nodes.listener.onEvent(exporters::makeFaultEndEvent(*now.find(id)));
     }
     for (const std::uint64_t id : change.begun) {
-        m_nodes.listener.onEvent(exporters::eventOfReturn(*now.find(id)));
+        m_nodes.listener.onEvent(exporters::makeFaultResumeEvent(*now.find(id)));
     }
 }
 
-/// Whoever is down now and still lives crashes; whoever is down no more comes back.
-void Lives::followDisturbances(const std::vector<int>& revived, double nowS, Outbox& outbox)
+/// Crashes the live nodes that are now down and rejoins those that no longer are.
+void NodeLifecycle::syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox)
 {
-    const std::shared_ptr<const Disturbances> now = m_nodes.disturbances();
-    const bool hasProbability = startProbability(m_nodes.scenario.protocol).has_value();
+    const std::shared_ptr<const ActiveFaults> now = m_nodes.activeFaults();
+    const bool hasProbability = initialExchangeProbability(m_nodes.scenario.protocol).has_value();
     for (const auto& worker : m_nodes.replicas) {
-        if (!m_nodes.placement.isHere(worker->id)) {
+        if (!m_nodes.placement.isLocal(worker->id)) {
             continue;
         }
         const bool isDown = m_isAway || now->isDown(worker->id);
@@ -154,138 +158,143 @@ void Lives::followDisturbances(const std::vector<int>& revived, double nowS, Out
             if (hasProbability) {
                 worker->protocol->setProbability(now->probability(worker->id));
             }
-            if (isDown && worker->life != Life::crashed) {
-                leave(*worker, Life::crashed, nowS);
+            if (isDown && worker->state != ReplicaState::crashed) {
+                takeDown(*worker, ReplicaState::crashed, nowS);
             }
         }
-        const bool isRevived = std::find(revived.begin(), revived.end(), m_nodes.named(worker->id)) != revived.end();
-        if (!isDown && (worker->life == Life::crashed || (worker->life == Life::diverged && isRevived))) {
+        const bool isRevived =
+            std::find(revived.begin(), revived.end(), m_nodes.scenarioId(worker->id)) != revived.end();
+        if (!isDown &&
+            (worker->state == ReplicaState::crashed || (worker->state == ReplicaState::diverged && isRevived))) {
             rejoin(*worker, nowS, outbox);
         }
     }
 }
 
-void Lives::leave(Replica& worker, Life becomes, double nowS)
+void NodeLifecycle::takeDown(Replica& worker, ReplicaState newState, double nowS)
 {
-    if (worker.life == Life::running) {
-        Outbox none;  // what has left sends nothing
-        PeerView view(m_nodes, worker, nowS, none);
-        worker.protocol->leave(view);
-        if (worker.held) {
+    if (worker.state == ReplicaState::running) {
+        Outbox none;  // A crashed node sends nothing.
+        ReplicaContext view(m_nodes, worker, nowS, none);
+        worker.protocol->onCrash(view);
+        if (worker.suspended) {
             view.endWait();
         }
     }
-    if (worker.waitingAdoption) {
-        m_nodes.ledger.add(WeightLoss::dead, worker.waitingAdoption->weight, worker.waitingAdoption->values());
-        worker.waitingAdoption.reset();
+    if (worker.pendingRestore) {
+        m_nodes.ledger.add(WeightLoss::dead, worker.pendingRestore->weight, worker.pendingRestore->values());
+        worker.pendingRestore.reset();
     }
-    worker.life = becomes;
-    ++worker.lives;
+    worker.state = newState;
+    ++worker.incarnation;
 }
 
-void Lives::diverge(Replica& worker, double nowS)
+void NodeLifecycle::diverge(Replica& worker, double nowS)
 {
-    leave(worker, Life::diverged, nowS);
-    m_nodes.listener.onEvent(exporters::eventOfWorker(nowS, "diverged", m_nodes.named(worker.id)));
+    takeDown(worker, ReplicaState::diverged, nowS);
+    m_nodes.listener.onEvent(exporters::makeWorkerEvent(nowS, "diverged", m_nodes.scenarioId(worker.id)));
 }
 
-void Lives::rejoin(Replica& worker, double nowS, Outbox& outbox)
+void NodeLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox)
 {
     {
         const Lock lock(worker.mutex);
-        worker.life = Life::rejoining;
-        worker.asked.clear();
+        worker.state = ReplicaState::rejoining;
+        worker.askedPeers.clear();
     }
     askNextPeer(worker, nowS, outbox);
 }
 
-void Lives::askAgain(const RejoinTicket& ticket, double nowS, Outbox& outbox)
+void NodeLifecycle::retryRejoin(const RejoinTicket& ticket, double nowS, Outbox& outbox)
 {
     Replica& rejoiner = m_nodes.at(ticket.node);
     {
         const Lock lock(rejoiner.mutex);
-        if (rejoiner.life != Life::rejoining || rejoiner.lives != ticket.life || rejoiner.waitingAdoption) {
+        if (rejoiner.state != ReplicaState::rejoining || rejoiner.incarnation != ticket.incarnation ||
+            rejoiner.pendingRestore) {
             return;
         }
     }
     askNextPeer(rejoiner, nowS, outbox);
 }
 
-void Lives::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
+void NodeLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
 {
     std::optional<int> peer;
-    const double waitsS = timeoutInForce(m_nodes.scenario.protocol);
-    const double patienceS = std::max(waitsS > 0.0 ? waitsS : kAnswerTimeoutS,
-                                      m_nodes.scenario.clock == Clock::distributed ? kOverRealLinesS : 0.0);
-    PeerView view(m_nodes, rejoiner, nowS, outbox);
+    const double protocolTimeoutS = effectiveTimeout(m_nodes.scenario.protocol);
+    const double timeoutS =
+        std::max(protocolTimeoutS > 0.0 ? protocolTimeoutS : kRejoinTimeoutS,
+                 m_nodes.scenario.clock == Clock::distributed ? kMinDistributedRejoinTimeoutS : 0.0);
+    ReplicaContext view(m_nodes, rejoiner, nowS, outbox);
     {
         const Lock lock(rejoiner.mutex);
-        if (rejoiner.life != Life::rejoining || rejoiner.waitingAdoption) {
-            return;  // somebody's push came meanwhile
+        if (rejoiner.state != ReplicaState::rejoining || rejoiner.pendingRestore) {
+            return;  // A model has arrived meanwhile.
         }
-        peer = m_nodes.exchanges && !m_asksNobody ? nextPeerToAsk(rejoiner) : std::nullopt;
+        peer = m_nodes.exchanges && !m_skipStateRequests ? nextPeerToAsk(rejoiner) : std::nullopt;
         if (peer) {
-            rejoiner.asked.push_back(*peer);
-            view.send({.to = *peer, .content = Content::request, .patienceS = patienceS});
-        } else {  // alone, it goes on from its own last state
-            rejoiner.life = Life::running;
-            rejoiner.protocol->comeBack(view);
-            goOn(rejoiner, view, std::nullopt);
+            rejoiner.askedPeers.push_back(*peer);
+            view.send({.to = *peer, .content = MessageContent::stateRequest, .deliveryTimeoutS = timeoutS});
+        } else {  // With no peer to ask, the node continues from its own last state.
+            rejoiner.state = ReplicaState::running;
+            rejoiner.protocol->onRestart(view);
+            finishRejoin(rejoiner, view, std::nullopt);
         }
     }
-    view.settle();
+    view.flush();
     if (peer) {
-        m_nodes.host.expectAnswer({rejoiner.id, rejoiner.lives}, nowS + patienceS);
+        m_nodes.host.scheduleRejoinTimeout({rejoiner.id, rejoiner.incarnation}, nowS + timeoutS);
     }
 }
 
-std::vector<int> Lives::peersToAsk(int rejoiner) const
+std::vector<int> NodeLifecycle::peersToAsk(int rejoiner) const
 {
     const std::optional<int> server = m_nodes.server();
     if (server && rejoiner != *server) {
         return {*server};
     }
-    const Neighbours peers = server
-                                 ? Neighbours::everyoneBut(rejoiner, m_nodes.workers())
-                                 : m_nodes.topologyAt(m_nodes.lastProgressS).in(rejoiner);  // those who may send to it
+    const Neighbors peers = server ? Neighbors::allExcept(rejoiner, m_nodes.workers())
+                                   : m_nodes.topologyAt(m_nodes.lastProgressS).in(rejoiner);  // Its in-neighbors.
     return {peers.begin(), peers.end()};
 }
 
-std::optional<int> Lives::nextPeerToAsk(Replica& rejoiner)
+std::optional<int> NodeLifecycle::nextPeerToAsk(Replica& rejoiner)
 {
-    // A failed connection is noticed at once, so only peers that could answer are asked.
-    const auto isInVain = [&](int peer) {
-        rejoiner.mutex.isHeld();
-        return std::ranges::count(rejoiner.asked, peer) > 0 || !m_nodes.at(peer).isLiving() ||
+    // A failed connection is detected immediately, so only peers that could reply are asked.
+    const auto isIneligible = [&](int peer) {
+        rejoiner.mutex.assertHeld();
+        return std::ranges::count(rejoiner.askedPeers, peer) > 0 || !m_nodes.at(peer).isAlive() ||
                !m_nodes.network.connected(rejoiner.id, peer);
     };
     std::vector<int> candidates = peersToAsk(rejoiner.id);
-    std::erase_if(candidates, isInVain);
-    if (candidates.empty() && m_nodes.placement.transport) {  // its neighbours may have died with it, and its state too
+    std::erase_if(candidates, isIneligible);
+    // Its neighbors and its own state may have been lost with its process.
+    if (candidates.empty() && m_nodes.placement.transport) {
         candidates.resize(std::size_t(m_nodes.workers()));
         std::iota(candidates.begin(), candidates.end(), 0);
-        std::erase_if(candidates, isInVain);
+        std::erase_if(candidates, isIneligible);
     }
     if (candidates.empty()) {
         return std::nullopt;
     }
-    return candidates[rejoiner.choice.below(std::uint32_t(candidates.size()))];
+    return candidates[rejoiner.rejoinRandom.below(std::uint32_t(candidates.size()))];
 }
 
-void Lives::adopt(Replica& worker, const ModelMessage& message, PeerView& view)
+void NodeLifecycle::restoreState(Replica& worker, const ModelMessage& message, ReplicaContext& view)
 {
-    worker.life = Life::running;
-    worker.protocol->adopt(view, message);
-    goOn(worker, view, m_nodes.named(message.from));
+    worker.state = ReplicaState::running;
+    worker.protocol->restoreState(view, message);
+    finishRejoin(worker, view, m_nodes.scenarioId(message.from));
 }
 
-void Lives::goOn(Replica& worker, PeerView& view, std::optional<int> helper)
+void NodeLifecycle::finishRejoin(Replica& worker, ReplicaContext& view, std::optional<int> helper)
 {
     if (worker.work) {
         worker.work->reset();
     }
     view.makeRunnable();
-    m_nodes.listener.onEvent(exporters::eventOfWorker(view.nowS(), "rejoined", m_nodes.named(worker.id), helper));
+    m_nodes.listener.onEvent(
+        exporters::makeWorkerEvent(view.nowS(), "rejoined", m_nodes.scenarioId(worker.id), helper));
 }
 
 }  // namespace gossip

@@ -13,128 +13,130 @@ namespace gossip {
 
 namespace {
 
-constexpr double kLongestPauseS = 2.0;  // between two tries of a reliable message
+constexpr double kMaxRetryDelayS = 2.0;  // Between two attempts to send a reliable message.
 
 }  // namespace
 
-Mail::Mail(Nodes& nodes)
+MessageRouter::MessageRouter(Nodes& nodes)
     : m_nodes(nodes),
       m_reliable(isReliable(nodes.scenario.network.delivery, nodes.scenario.protocol)),
-      m_ids(nodes.scenario.clock == Clock::simulated)  // one thread does all there
+      m_ids(nodes.scenario.clock == Clock::simulated)  // The simulated clock sends from a single thread.
 {
-    constexpr unsigned kCounterBits = 48;  // above them the host, so that an observer tells all messages apart
-    m_ids.set(std::uint64_t(nodes.placement.here) << kCounterBits);
+    constexpr unsigned kCounterBits = 48;  // The high bits hold the host, so that IDs are unique across processes.
+    m_ids.set(std::uint64_t(nodes.placement.localHost) << kCounterBits);
 }
 
-std::optional<Flight> Mail::depart(ModelMessage&& message, double nowS)
+std::optional<Flight> MessageRouter::send(ModelMessage&& message, double nowS)
 {
-    if (message.tries > 0) {
-        if (!fetch(message) || !mayRetry(message, nowS)) {  // its sender crashed meanwhile
-            giveUp(message);
+    if (message.attempts > 0) {
+        if (!takeParked(message) || !mayRetry(message, nowS)) {  // The sender has crashed meanwhile.
+            drop(message);
             return std::nullopt;
         }
     }
-    ++message.tries;
+    ++message.attempts;
     message.id = m_ids.add(1) + 1;
     message.sentS = nowS;
     const Network::Departure departure = m_nodes.network.depart(
-        message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, !m_nodes.placement.isHere(message.to));
+        message.from, message.to, message.payloadBytes + kHeaderBytes, nowS, !m_nodes.placement.isLocal(message.to));
     message.retryS = departure.retryS;
-    trace(message, departure.lost ? MessageFate::lost : MessageFate::inFlight,
+    trace(message, departure.lost ? MessageStatus::lost : MessageStatus::inFlight,
           departure.firstBitS + departure.durationS);
     if (departure.lost) {
-        lose(std::move(message), nowS);
+        onLost(std::move(message), nowS);
         return std::nullopt;
     }
     return Flight{std::move(message), departure};
 }
 
-void Mail::lose(ModelMessage&& message, double nowS)
+void MessageRouter::onLost(ModelMessage&& message, double nowS)
 {
     m_nodes.network.countLost(message.from, message.to);
-    const double doubled = std::ldexp(message.retryS, int(std::min(message.tries, 20U)) - 1);
-    const double atS = std::max(nowS, message.sentS + std::max(message.retryS, std::min(doubled, kLongestPauseS)));
-    if (!message.weight.isZero() && message.giveUpS > 0.0 && atS > message.giveUpS) {
-        message.giveUpS = 0.0;  // nobody waits for it any more, but weight counts whenever it comes
-        message.merging = Merging::byWeight;
+    const double doubled = std::ldexp(message.retryS, int(std::min(message.attempts, 20U)) - 1);
+    const double atS = std::max(nowS, message.sentS + std::max(message.retryS, std::min(doubled, kMaxRetryDelayS)));
+    if (!message.weight.isZero() && message.deadlineS > 0.0 && atS > message.deadlineS) {
+        message.deadlineS = 0.0;  // The receiver no longer waits for it, but weight is valid whenever it arrives.
+        message.mergePolicy = MergePolicy::byWeight;
     }
     if (!m_reliable || !mayRetry(message, atS)) {
-        giveUp(message);
-    } else if (waitAtSender(message)) {
-        m_nodes.host.sendAgain(std::move(message), atS);
+        drop(message);
+    } else if (parkAtSender(message)) {
+        m_nodes.host.scheduleResend(std::move(message), atS);
     }
 }
 
-void Mail::arrived(const ModelMessage& message, double nowS)
+void MessageRouter::onDelivered(const ModelMessage& message, double nowS)
 {
-    trace(message, MessageFate::delivered, nowS);
+    trace(message, MessageStatus::delivered, nowS);
     m_nodes.network.add({.from = message.from, .to = message.to, .delivered = 1});
     m_nodes.network.addBytes(message.to, message.payloadBytes + kHeaderBytes);
 }
 
-void Mail::returned(ModelMessage&& message, double nowS)
+void MessageRouter::onUndeliverable(ModelMessage&& message, double nowS)
 {
-    trace(message, MessageFate::lost, nowS);
+    trace(message, MessageStatus::lost, nowS);
     if (!m_reliable && reclaim(message)) {
         m_nodes.network.countLost(message.from, message.to);
     } else {
-        lose(std::move(message), nowS);
+        onLost(std::move(message), nowS);
     }
 }
 
-bool Mail::reclaim(ModelMessage& message)
+bool MessageRouter::reclaim(ModelMessage& message)
 {
     Replica& sender = m_nodes.at(message.from);
     const Lock lock(sender.mutex);
-    return sender.isLiving() && sender.lives == message.senderLife && !sender.corruption &&
+    return sender.isAlive() && sender.incarnation == message.senderIncarnation && !sender.corruption &&
            sender.protocol->reclaim(message);
 }
 
-void Mail::vanished(ModelMessage&& message, double nowS)
+void MessageRouter::onReceiverLost(ModelMessage&& message, double nowS)
 {
     if (message.weight.isZero()) {
-        return returned(std::move(message), nowS);
+        return onUndeliverable(std::move(message), nowS);
     }
-    trace(message, MessageFate::lost, nowS);
+    trace(message, MessageStatus::lost, nowS);
     m_nodes.network.countLost(message.from, message.to);
 }
 
-/// Leaves what may merge with the sender; of messages with weights the newest says where all of it goes.
-/// \return false: it has joined what waits there, which will be fetched
-bool Mail::waitAtSender(ModelMessage& message)
+/// Parks a mergeable message at its sender and turns \p message into a placeholder. Merged weighted messages go to the
+/// newest one's receiver.
+/// \return False if it was merged into a parked message, whose retransmission is already scheduled.
+bool MessageRouter::parkAtSender(ModelMessage& message)
 {
-    if (message.merging == Merging::never) {
+    if (message.mergePolicy == MergePolicy::never) {
         return true;
     }
     Replica& sender = m_nodes.at(message.from);
     const Lock lock(sender.mutex);
-    const auto [waiting, isFirst] = sender.unsent.try_emplace(Replica::placeOfUnsent(message));
+    const auto [waiting, isFirst] = sender.unsent.try_emplace(Replica::unsentKey(message));
     ModelMessage& kept = waiting->second;
     if (!isFirst) {
         kept.merge(message);
         kept.to = message.to;
-        roundAsSent(*kept.parameters, m_nodes.scenario.network.compression);
+        quantizeInPlace(*kept.parameters, m_nodes.scenario.network.compression);
         return false;
     }
     kept = std::exchange(message, {});
     message.from = kept.from;
     message.to = kept.to;
-    message.content = Content::nothing;
-    message.merging = kept.merging;
-    message.senderLife = kept.senderLife;
-    message.tries = kept.tries;
+    message.content = MessageContent::headerOnly;
+    message.mergePolicy = kept.mergePolicy;
+    message.senderIncarnation = kept.senderIncarnation;
+    message.attempts = kept.attempts;
     return true;
 }
 
-/// Takes from the sender what waits there. \return false: nothing does
-bool Mail::fetch(ModelMessage& message)
+/// Replaces a placeholder with the message parked at the sender.
+/// \return False if no message is parked there.
+bool MessageRouter::takeParked(ModelMessage& message)
 {
-    if (message.merging == Merging::never) {
+    if (message.mergePolicy == MergePolicy::never) {
         return true;
     }
     Replica& sender = m_nodes.at(message.from);
     const Lock lock(sender.mutex);
-    const auto waiting = sender.unsent.find(Replica::placeOfUnsent(message));
+    const auto waiting = sender.unsent.find(Replica::unsentKey(message));
     if (waiting == sender.unsent.end()) {
         return false;
     }
@@ -143,58 +145,59 @@ bool Mail::fetch(ModelMessage& message)
     return true;
 }
 
-void Mail::giveUp(const ModelMessage& message)
+void MessageRouter::drop(const ModelMessage& message)
 {
     if (message.parameters) {
-        forget(WeightLoss::lost, message);
+        recordLoss(WeightLoss::lost, message);
     }
 }
 
-void Mail::forget(WeightLoss why, const ModelMessage& message)
+void MessageRouter::recordLoss(WeightLoss reason, const ModelMessage& message)
 {
-    m_nodes.ledger.add(why, message.weight, message.values());
-    m_nodes.halvesLost += message.merging == Merging::bySum ? 1 : 0;
+    m_nodes.ledger.add(reason, message.weight, message.values());
+    m_nodes.lostExchangeReplies += message.mergePolicy == MergePolicy::bySum ? 1 : 0;
 }
 
-bool Mail::mayRetry(const ModelMessage& message, double atS) const
+bool MessageRouter::mayRetry(const ModelMessage& message, double atS) const
 {
     const Replica& sender = m_nodes.at(message.from);
-    return sender.lives == message.senderLife &&
-           (message.giveUpS == 0.0 || atS <= message.giveUpS || !message.weight.isZero());
+    return sender.incarnation == message.senderIncarnation &&
+           (message.deadlineS == 0.0 || atS <= message.deadlineS || !message.weight.isZero());
 }
 
-bool Mail::couldArrive(const ModelMessage& message) const
+bool MessageRouter::couldArrive(const ModelMessage& message) const
 {
     const int to = receiverOf(message);
-    return mayRetry(message, message.sentS) && m_nodes.at(to).isLiving() &&
-           m_nodes.disturbances()->passes(message.from, to);
+    return mayRetry(message, message.sentS) && m_nodes.at(to).isAlive() &&
+           m_nodes.activeFaults()->canDeliver(message.from, to);
 }
 
-/// What comes for a message that waits at its sender does not know whom it is for by now.
-int Mail::receiverOf(const ModelMessage& message) const
+/// The receiver in a placeholder may be outdated, so this looks up the parked message.
+int MessageRouter::receiverOf(const ModelMessage& message) const
 {
-    if (message.merging == Merging::never) {
+    if (message.mergePolicy == MergePolicy::never) {
         return message.to;
     }
     const Replica& sender = m_nodes.at(message.from);
     const Lock lock(sender.mutex);
-    const auto waiting = sender.unsent.find(Replica::placeOfUnsent(message));
+    const auto waiting = sender.unsent.find(Replica::unsentKey(message));
     return waiting == sender.unsent.end() ? message.to : waiting->second.to;
 }
 
-void Mail::trace(const ModelMessage& message, MessageFate fate, double arrivesS)
+void MessageRouter::trace(const ModelMessage& message, MessageStatus fate, double arrivesS)
 {
-    m_nodes.listener.onMessage({.id = message.id,
-                                .from = message.from,
-                                .to = message.to,
-                                .fate = fate,
-                                .sentS = message.sentS,
-                                .arrivesS = arrivesS,
-                                .resent = message.tries > 1,
-                                .request = !message.parameters,
-                                .ageSteps = fate == MessageFate::delivered
-                                                ? m_nodes.stepsOf[std::size_t(message.from)].load() - message.senderStep
-                                                : 0});
+    m_nodes.listener.onMessage(
+        {.id = message.id,
+         .from = message.from,
+         .to = message.to,
+         .status = fate,
+         .sentS = message.sentS,
+         .arrivesS = arrivesS,
+         .resent = message.attempts > 1,
+         .request = !message.parameters,
+         .ageSteps = fate == MessageStatus::delivered
+                         ? m_nodes.stepsByNode[std::size_t(message.from)].load() - message.senderStep
+                         : 0});
 }
 
 }  // namespace gossip

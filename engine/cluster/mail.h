@@ -9,48 +9,50 @@
 
 namespace gossip {
 
-/// A message on its way through the network.
+/// A message in flight and its timing.
 struct Flight {
     ModelMessage message;
     Network::Departure departure;
 };
 
-/// Messages between nodes: handed to the modelled network, lost, sent again, given up.
-/// Threading: safe from every thread; not under a replica's lock, but for forget() and trace().
-class Mail {
+/// Hands messages to the modeled network and deals with loss, retransmission and expiry.
+/// Threading: thread-safe. The caller must not hold a replica's lock, except for recordLoss() and trace().
+class MessageRouter {
 public:
-    explicit Mail(Nodes& nodes);
+    explicit MessageRouter(Nodes& nodes);
 
-    /// Hands a message to the network. Empty when it was lost on the way (accounted, or given to the host to be sent
-    /// again).
-    std::optional<Flight> depart(ModelMessage&& message, double nowS);
-    /// It did not arrive: the host gets it back when it is to be sent again.
-    void lose(ModelMessage&& message, double nowS);
-    /// What a Transport tells: another process has taken the message.
-    void arrived(const ModelMessage& message, double nowS);
-    /// It is certain that none has or will. Its sender has its weight back, where it is not sent again.
-    void returned(ModelMessage&& message, double nowS);
-    /// The process that it was for is no more, and may have taken it: its weight is gone with that.
-    void vanished(ModelMessage&& message, double nowS);
-    /// Whether a message that waits to be sent again could arrive as things are now.
+    /// Hands a message to the network. Returns nullopt if it is lost, in which case it has been accounted for or
+    /// scheduled for retransmission.
+    std::optional<Flight> send(ModelMessage&& message, double nowS);
+    /// Handles a message that did not arrive: schedules its retransmission with the host, or drops it.
+    void onLost(ModelMessage&& message, double nowS);
+    /// Called by the Transport when another process has accepted the message.
+    void onDelivered(const ModelMessage& message, double nowS);
+    /// Called by the Transport when it is certain that no process has accepted or will accept the message. Unless it is
+    /// retransmitted, the sender gets its weight back.
+    void onUndeliverable(ModelMessage&& message, double nowS);
+    /// Called by the Transport when the receiving process is gone and may have accepted the message. Its weight is lost
+    /// with that process.
+    void onReceiverLost(ModelMessage&& message, double nowS);
+    /// Returns true if a message awaiting retransmission could be delivered under the current conditions.
     [[nodiscard]] bool couldArrive(const ModelMessage& message) const;
-    /// Notes what leaves the workers' sums with the message.
-    void forget(WeightLoss why, const ModelMessage& message);
-    void trace(const ModelMessage& message, MessageFate fate, double arrivesS);
+    /// Records the sum-weight, or the half of a pairwise exchange, that is lost with the message.
+    void recordLoss(WeightLoss reason, const ModelMessage& message);
+    void trace(const ModelMessage& message, MessageStatus fate, double arrivesS);
 
     void save(StateWriter& out) const { out.integer(m_ids.load()); }
     void load(StateReader& in) { m_ids.set(in.integer<std::uint64_t>()); }
 
 private:
     bool reclaim(ModelMessage& message);
-    bool waitAtSender(ModelMessage& message);
-    bool fetch(ModelMessage& message);
-    void giveUp(const ModelMessage& message);
+    bool parkAtSender(ModelMessage& message);
+    bool takeParked(ModelMessage& message);
+    void drop(const ModelMessage& message);
     [[nodiscard]] int receiverOf(const ModelMessage& message) const;
     [[nodiscard]] bool mayRetry(const ModelMessage& message, double atS) const;
 
     Nodes& m_nodes;
-    const bool m_reliable;  ///< lost messages are sent again
+    const bool m_reliable;  ///< True if lost messages are retransmitted.
     Counter m_ids;
 };
 

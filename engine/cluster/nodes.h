@@ -21,51 +21,57 @@
 
 namespace gossip {
 
-/// The highest of the workers' speeds.
-double fastestOf(const WorkersSpec& workers);
+/// Returns the highest worker speed.
+double maxWorkerSpeed(const WorkersSpec& workers);
 
-/// What a cluster is made of.
+/// The inputs from which a cluster is constructed.
 struct ClusterSetup {
-    const Scenario& scenario;  ///< copied
+    const Scenario& scenario;  ///< Copied by the cluster.
     std::shared_ptr<const WorkFactory> work;
     ClusterListener& listener;
     WeightLedger& ledger;
     Placement placement = {};
 };
 
-/// The nodes of a cluster and what lies between them: what all its parts work on.
+/// The state shared by all components of a Cluster: the replicas, the network between them, and the active faults.
 ///
-/// Threading: safe from every thread; what a replica guards needs its lock. One lock per replica, no call holds two.
+/// Threading: thread-safe, except that a replica's guarded fields need its lock. There is one lock per replica, and no
+/// call holds two.
 struct Nodes {
     Nodes(const ClusterSetup& setup, ClusterHost& owner);
 
     [[nodiscard]] int workers() const { return scenario.workers.count; }
-    /// Node number of the server; empty: the protocol has none.
+    /// Returns the server's node number, or nullopt if the protocol has no server.
     [[nodiscard]] std::optional<int> server() const
     {
         return int(replicas.size()) > workers() ? std::optional(workers()) : std::nullopt;
     }
-    /// As scenarios and events name it.
-    [[nodiscard]] int named(int node) const { return node == workers() ? kServerNode : node; }
+    /// Returns the number by which scenarios and events refer to a node (kServerNode for the server).
+    [[nodiscard]] int scenarioId(int node) const { return node == workers() ? kServerNode : node; }
     [[nodiscard]] Replica& at(int node) const { return *replicas[std::size_t(node)]; }
-    [[nodiscard]] std::span<const std::unique_ptr<Replica>> trainers() const
+    [[nodiscard]] std::span<const std::unique_ptr<Replica>> workerReplicas() const
     {
         return {replicas.data(), std::size_t(workers())};
     }
     [[nodiscard]] const Topology& topologyAt(double timeS) const
     {
-        return topologies[scenario.topologyChangesBy(timeS)];
+        return topologies[scenario.topologyChangeCountAt(timeS)];
     }
-    /// As far as real lines go.
-    [[nodiscard]] bool hears(int node, int other) const { return (at(node).deafTo >> placement.host(other) & 1U) == 0; }
+    /// Returns true if the process hosting \p node receives from the process hosting \p other over the real network.
+    [[nodiscard]] bool receivesFrom(int node, int other) const
+    {
+        return (at(node).unreachableHosts >> placement.host(other) & 1U) == 0;
+    }
     [[nodiscard]] double epochsDone() const;
-    /// Asks for what a step or a message will touch of a node: where there are many, it lies far away in memory.
-    void fetchSoon(int node, bool isStep, Nearness nearness) const;
+    /// Prefetches the data of a node that a step or a message will access. With many nodes, it is unlikely to be
+    /// cached.
+    void prefetch(int node, bool isStep, PrefetchDistance nearness) const;
 
-    /// What is and was in force: another value whenever something has changed.
-    [[nodiscard]] std::shared_ptr<const Disturbances> disturbances() const;
-    void setDisturbances(std::shared_ptr<const Disturbances> now);
-    /// 1: as fast as the others. A trace counts as of the newest step or message.
+    /// Returns an immutable snapshot of the active and past faults. The pointer changes whenever they do.
+    [[nodiscard]] std::shared_ptr<const ActiveFaults> activeFaults() const;
+    void setActiveFaults(std::shared_ptr<const ActiveFaults> now);
+    /// Returns the worker's step time relative to the fastest worker's. A speed trace is evaluated at the time of the
+    /// latest step or message.
     [[nodiscard]] double slowFactor(int worker) const;
 
     const Scenario scenario;
@@ -74,34 +80,35 @@ struct Nodes {
     ClusterListener& listener;
     WeightLedger& ledger;
     const Placement placement;
-    const std::vector<Topology> topologies;  ///< the first one, and that of each change
+    const std::vector<Topology> topologies;  ///< The initial topology, then one for each change.
     Network network;
-    ArrayPool arrays;                                ///< lends the messages' arrays; outlives the replicas' inboxes
-    std::vector<std::unique_ptr<Replica>> replicas;  ///< by node number: a server stands behind the workers
-    StepCount steps;
-    const bool exchanges;                             ///< the protocol ever sends
-    std::vector<std::atomic<std::uint64_t>> stepsOf;  ///< by node; side by side, as others look at them in passing
+    ArrayPool arrays;  ///< Provides the messages' arrays; must outlive the replicas' inboxes.
+    std::vector<std::unique_ptr<Replica>> replicas;  ///< Indexed by node number; the server, if any, is last.
+    StepCounter steps;
+    const bool exchanges;                                 ///< False if the protocol never sends.
+    std::vector<std::atomic<std::uint64_t>> stepsByNode;  ///< Stored contiguously, because other nodes read them often.
 
-    std::atomic<double> lastProgressS{0.0};  ///< when a step ended or a message arrived
-    std::atomic<std::uint64_t> rejected{0};  ///< messages whose values were not finite
-    std::atomic<std::uint64_t> halvesLost{0};
-    mutable Mutex changing;  ///< held while what is in force changes and all follow it; before any other lock
+    std::atomic<double> lastProgressS{0.0};  ///< Time of the latest step end or message arrival.
+    std::atomic<std::uint64_t> rejected{0};  ///< Number of messages with non-finite values.
+    std::atomic<std::uint64_t> lostExchangeReplies{0};
+    /// Held while the faults change and nodes are updated. Acquired before any other lock.
+    mutable Mutex faultChangeMutex;
 
 private:
-    [[nodiscard]] FlatArray startOf(int worker) const;
-    [[nodiscard]] FlatArray meanStart() const;
+    [[nodiscard]] FlatArray initialParameters(int worker) const;
+    [[nodiscard]] FlatArray meanInitialParameters() const;
 
-    /// Where a replica and what it points to are.
-    struct Parts {
+    /// The addresses of a replica and of the objects that it owns.
+    struct PrefetchTargets {
         const void* replica;
         const Protocol* protocol;
         const void* work;
         const void* x;
     };
-    std::vector<Parts> m_parts;
-    double m_fastest;              ///< of the workers' speeds
-    mutable Mutex m_inForceMutex;  ///< no other is taken meanwhile
-    std::shared_ptr<const Disturbances> m_inForce GUARDED_BY(m_inForceMutex);
+    std::vector<PrefetchTargets> m_prefetchTargets;
+    double m_maxSpeed;
+    mutable Mutex m_activeFaultsMutex;  ///< No other lock is acquired while this one is held.
+    std::shared_ptr<const ActiveFaults> m_activeFaults GUARDED_BY(m_activeFaultsMutex);
 };
 
 }  // namespace gossip

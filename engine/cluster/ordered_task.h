@@ -6,17 +6,17 @@
 
 namespace gossip {
 
-/// Global, so that it is older than every pool: how a member was made, the sanitizer could not see either.
+/// Global, so that it predates every thread pool. ThreadSanitizer could not see the construction of a member either.
 inline std::atomic<unsigned> orderedTasks{0};
 
-/// A function to enqueue in TBB that finds in order what was done before, its own captures included. TBB sees to that
-/// too, but inside a library that ThreadSanitizer cannot see into; with this the sanitizer can tell our own races from
-/// its ignorance.
+/// Wraps a function enqueued in TBB with an explicit happens-before edge from the enqueuing thread, covering its
+/// captures. TBB guarantees this too, but inside a library that ThreadSanitizer cannot see into, which would cause
+/// false reports.
 template <typename Function>
 class OrderedTask {
 public:
     explicit OrderedTask(Function function) : m_function(std::move(function)) {}
-    /// TBB copies the function into its task: only then is all of it there.
+    /// TBB copies the function into its task, so the release must come after that copy.
     OrderedTask(const OrderedTask& other) : m_function(other.m_function)
     {
         orderedTasks.fetch_add(1, std::memory_order_release);

@@ -12,7 +12,7 @@ namespace gossip {
 
 namespace {
 
-/// What a broken worker sends instead of its parameters.
+/// Corrupts the values that a Byzantine worker sends.
 void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
 {
     constexpr float kScale = 10.0F;
@@ -29,127 +29,128 @@ void corrupt(std::span<float> x, CorruptMode mode, RandomStream& noise)
     case CorruptMode::scale:
         return change([](float value) { return kScale * value; });
     case CorruptMode::labelFlip:
-        return;  // it sends what it has learnt
+        return;  // The worker sends its model unchanged; its training labels are wrong.
     }
 }
 
 }  // namespace
 
-Compression PeerView::compressionOf(const Parcel& parcel) const
+Compression ReplicaContext::compressionOf(const OutgoingMessage& outgoing) const
 {
-    return parcel.exact ? Compression::none : m_nodes.scenario.network.compression;
+    return outgoing.exact ? Compression::none : m_nodes.scenario.network.compression;
 }
 
-std::size_t PeerView::payloadOf(const Parcel& parcel) const
+std::size_t ReplicaContext::payloadSize(const OutgoingMessage& outgoing) const
 {
-    // The flat array has padding that nobody would send.
-    const double share = double(parcel.values.size()) / double(m_nodes.work->flatSize());
+    // The padding in the flat array does not count as payload.
+    const double share = double(outgoing.values.size()) / double(m_nodes.work->flatSize());
     const auto parameters = std::size_t(std::llround(share * double(m_nodes.work->parameterCount())));
-    return parcel.bytes.value_or(wireBytes(parameters, compressionOf(parcel)) +
-                                 (parcel.weight.isZero() ? 0 : kWeightBytes));
+    return outgoing.bytes.value_or(wireBytes(parameters, compressionOf(outgoing)) +
+                                   (outgoing.weight.isZero() ? 0 : kWeightBytes));
 }
 
-bool PeerView::reaches(int node) const
+bool ReplicaContext::canReach(int node) const
 {
-    return m_nodes.at(node).isLiving() && m_nodes.network.connected(m_replica.id, node);
+    return m_nodes.at(node).isAlive() && m_nodes.network.connected(m_replica.id, node);
 }
 
-int PeerView::messagesUnderWay() const
+int ReplicaContext::messagesInFlight() const
 {
     const Transport* transport = m_nodes.placement.transport;
-    return m_nodes.network.underWay(m_replica.id, m_nowS) + (transport ? transport->waiting(m_replica.id) : 0);
+    return m_nodes.network.messagesInFlight(m_replica.id, m_nowS) +
+           (transport ? transport->queuedCount(m_replica.id) : 0);
 }
 
-void PeerView::send(const Parcel& parcel)
+void ReplicaContext::send(const OutgoingMessage& outgoing)
 {
-    m_replica.mutex.isHeld();
+    m_replica.mutex.assertHeld();
     ModelMessage& message = m_outbox.emplace_back();
     message.from = m_replica.id;
-    message.to = parcel.to;
-    message.count = parcel.values.size();
-    message.weight = parcel.weight;
-    message.content = parcel.content;
-    message.kind = parcel.kind;
-    message.round = parcel.round;
-    message.mark = parcel.mark;
-    message.merging = parcel.merging;
-    message.members = parcel.members;
-    message.payloadBytes = payloadOf(parcel);
+    message.to = outgoing.to;
+    message.count = outgoing.values.size();
+    message.weight = outgoing.weight;
+    message.content = outgoing.content;
+    message.kind = outgoing.kind;
+    message.round = outgoing.round;
+    message.tag = outgoing.tag;
+    message.mergePolicy = outgoing.mergePolicy;
+    message.members = outgoing.members;
+    message.payloadBytes = payloadSize(outgoing);
     message.senderStep = m_replica.steps.load();
-    message.senderLife = m_replica.lives.load();
-    message.giveUpS = parcel.patienceS > 0.0 ? m_nowS + parcel.patienceS : 0.0;
-    if (!parcel.values.empty()) {
-        message.offset = parcel.offset;
-        message.parameters = m_nodes.arrays.take();
-        const auto carried = std::span<float>(*message.parameters).subspan(parcel.offset, parcel.values.size());
-        std::copy(parcel.values.begin(), parcel.values.end(), carried.begin());
+    message.senderIncarnation = m_replica.incarnation.load();
+    message.deadlineS = outgoing.deliveryTimeoutS > 0.0 ? m_nowS + outgoing.deliveryTimeoutS : 0.0;
+    if (!outgoing.values.empty()) {
+        message.offset = outgoing.offset;
+        message.parameters = m_nodes.arrays.acquire();
+        const auto carried = std::span<float>(*message.parameters).subspan(outgoing.offset, outgoing.values.size());
+        std::copy(outgoing.values.begin(), outgoing.values.end(), carried.begin());
         if (m_replica.corruption) {
             corrupt(carried, *m_replica.corruption, m_replica.corruptNoise);
         }
-        roundAsSent(carried, compressionOf(parcel));
+        quantizeInPlace(carried, compressionOf(outgoing));
     }
 }
 
-void PeerView::noteMixed(int from, std::uint64_t senderStep, double share)
+void ReplicaContext::recordMix(int from, std::uint64_t senderStep, double share)
 {
-    m_replica.mutex.isHeld();
-    const std::uint64_t now = m_nodes.stepsOf[std::size_t(from)].load();
+    m_replica.mutex.assertHeld();
+    const std::uint64_t now = m_nodes.stepsByNode[std::size_t(from)].load();
     m_replica.tally.stalenessSum += share * double(now - std::min(now, senderStep));
     m_replica.tally.stalenessShare += share;
 }
 
-void PeerView::vet(const Offered& offered, std::span<const float> own)
+void ReplicaContext::robustify(const ReceivedModel& received, std::span<const float> own)
 {
-    m_replica.mutex.isHeld();
-    if (m_replica.merge) {
-        m_replica.merge->apply(offered, own);
+    m_replica.mutex.assertHeld();
+    if (m_replica.aggregator) {
+        m_replica.aggregator->apply(received, own);
     }
 }
 
-void PeerView::noteCounted(std::uint32_t workers)
+void ReplicaContext::reportContributorCount(std::uint32_t workers)
 {
-    m_nodes.listener.onEvent(exporters::eventOfCount(m_nowS, m_replica.id, int(workers)));
+    m_nodes.listener.onEvent(exporters::makeCountedEvent(m_nowS, m_replica.id, int(workers)));
 }
 
-void PeerView::hold()
+void ReplicaContext::suspend()
 {
-    m_replica.mutex.isHeld();
-    if (!m_replica.held) {
-        m_replica.held = true;
-        m_replica.heldSinceS = m_nowS;
+    m_replica.mutex.assertHeld();
+    if (!m_replica.suspended) {
+        m_replica.suspended = true;
+        m_replica.suspendedSinceS = m_nowS;
     }
 }
 
-void PeerView::resume()
+void ReplicaContext::resume()
 {
-    m_replica.mutex.isHeld();
-    if (m_replica.held) {
+    m_replica.mutex.assertHeld();
+    if (m_replica.suspended) {
         endWait();
         makeRunnable();
     }
 }
 
-void PeerView::endWait()
+void ReplicaContext::endWait()
 {
-    m_replica.mutex.isHeld();
-    m_replica.held = false;
-    m_replica.waitedS += m_nowS - m_replica.heldSinceS;
-    m_nodes.listener.onWait(m_replica.id, m_replica.heldSinceS, m_nowS);
+    m_replica.mutex.assertHeld();
+    m_replica.suspended = false;
+    m_replica.waitedS += m_nowS - m_replica.suspendedSinceS;
+    m_nodes.listener.onWait(m_replica.id, m_replica.suspendedSinceS, m_nowS);
 }
 
-void PeerView::after(double delayS, std::uint64_t token)
+void ReplicaContext::startTimer(double delayS, std::uint64_t token)
 {
-    m_timers.emplace_back(m_nowS + delayS, TimerTicket{m_replica.id, m_replica.lives.load(), token});
+    m_timers.emplace_back(m_nowS + delayS, TimerTicket{m_replica.id, m_replica.incarnation.load(), token});
 }
 
-void PeerView::tellHost()
+void ReplicaContext::notifyHost()
 {
     for (const auto& [atS, ticket] : m_timers) {
-        m_nodes.host.wake(ticket, atS);
+        m_nodes.host.scheduleTimer(ticket, atS);
     }
     m_timers.clear();
     if (m_runnable && m_replica.id < m_nodes.workers()) {
-        m_nodes.host.mayStep(m_replica.id);
+        m_nodes.host.onRunnable(m_replica.id);
     }
     m_runnable = false;
 }

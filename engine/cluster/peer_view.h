@@ -8,14 +8,15 @@
 
 namespace gossip {
 
-/// Messages that a call produced; whoever made the call hands them to Mail::depart() after all locks are released.
+/// Messages produced by a call. The caller passes them to MessageRouter::send() after releasing all locks.
 using Outbox = std::vector<ModelMessage>;
 
-/// What a node's protocol may see and do, for the length of one call under the node's lock (of which protocols know
-/// nothing: isHeld() tells clang). What the host must be told is kept until settle(), when no lock is held.
-class PeerView : public Peer {
+/// The engine's implementation of NodeContext, valid for one protocol call under the node's lock. Protocols know
+/// nothing of that lock, so isHeld() asserts it for clang's thread-safety analysis. Notifications for the host are
+/// deferred until flush().
+class ReplicaContext : public NodeContext {
 public:
-    PeerView(Nodes& nodes, Replica& replica, double nowS, Outbox& outbox)
+    ReplicaContext(Nodes& nodes, Replica& replica, double nowS, Outbox& outbox)
         : m_nodes(nodes),
           m_replica(replica),
           m_nowS(nowS),
@@ -26,59 +27,59 @@ public:
     [[nodiscard]] double nowS() const override { return m_nowS; }
     std::span<float> parameters() override
     {
-        m_replica.mutex.isHeld();
+        m_replica.mutex.assertHeld();
         return m_replica.x;
     }
     [[nodiscard]] std::size_t parameterCount() const override { return m_nodes.work->parameterCount(); }
     RandomStream& random() override
     {
-        m_replica.mutex.isHeld();
+        m_replica.mutex.assertHeld();
         return m_replica.exchangeRandom;
     }
-    [[nodiscard]] Neighbours neighbours() const override
-    {
-        return topology().out(m_replica.id, m_replica.steps.load());
-    }
+    [[nodiscard]] Neighbors neighbors() const override { return topology().out(m_replica.id, m_replica.steps.load()); }
     [[nodiscard]] const Topology& topology() const override { return m_nodes.topologyAt(m_nowS); }
     WeightLedger& ledger() override { return m_nodes.ledger; }
-    [[nodiscard]] bool reaches(int node) const override;
+    [[nodiscard]] bool canReach(int node) const override;
     [[nodiscard]] double uplinkBusyS() const override { return m_nodes.network.uplinkBusyS(m_replica.id, m_nowS); }
     [[nodiscard]] std::uint64_t seed() const override { return m_nodes.scenario.seed; }
-    [[nodiscard]] std::size_t bytesOf(const Parcel& parcel) const override { return payloadOf(parcel) + kHeaderBytes; }
-    [[nodiscard]] double secondsToSend(const Parcel& parcel) const override
+    [[nodiscard]] std::size_t wireSize(const OutgoingMessage& outgoing) const override
     {
-        return m_nodes.network.secondsToSend(m_replica.id, parcel.to, bytesOf(parcel), m_nowS);
+        return payloadSize(outgoing) + kHeaderBytes;
     }
-    void send(const Parcel& parcel) override;
-    void vet(const Offered& offered, std::span<const float> own) override;
-    [[nodiscard]] bool vets() const override { return m_replica.merge != nullptr; }
-    void noteCounted(std::uint32_t workers) override;
-    [[nodiscard]] int messagesUnderWay() const override;
-    void noteMixed(int from, std::uint64_t senderStep, double share) override;
-    void hold() override;
+    [[nodiscard]] double secondsToSend(const OutgoingMessage& outgoing) const override
+    {
+        return m_nodes.network.secondsToSend(m_replica.id, outgoing.to, wireSize(outgoing), m_nowS);
+    }
+    void send(const OutgoingMessage& outgoing) override;
+    void robustify(const ReceivedModel& received, std::span<const float> own) override;
+    [[nodiscard]] bool hasRobustAggregator() const override { return m_replica.aggregator != nullptr; }
+    void reportContributorCount(std::uint32_t workers) override;
+    [[nodiscard]] int messagesInFlight() const override;
+    void recordMix(int from, std::uint64_t senderStep, double share) override;
+    void suspend() override;
     void resume() override;
-    /// It has waited, for whatever reason that ends.
+    /// Ends the node's suspension, for whatever reason, and records how long it waited.
     void endWait();
     [[nodiscard]] bool isStepping() const override
     {
-        m_replica.mutex.isHeld();
+        m_replica.mutex.assertHeld();
         return m_replica.stepping;
     }
-    void after(double delayS, std::uint64_t token) override;
-    /// The worker can step from now on.
+    void startTimer(double delayS, std::uint64_t token) override;
+    /// Makes flush() report to the host that the worker can step.
     void makeRunnable() { m_runnable = true; }
-    /// Tells the host. Call without any lock.
-    void settle()
+    /// Passes the deferred notifications to the host. Must be called without any lock held.
+    void flush()
     {
         if (m_runnable || !m_timers.empty()) {
-            tellHost();
+            notifyHost();
         }
     }
 
 private:
-    void tellHost();
-    [[nodiscard]] Compression compressionOf(const Parcel& parcel) const;
-    [[nodiscard]] std::size_t payloadOf(const Parcel& parcel) const;
+    void notifyHost();
+    [[nodiscard]] Compression compressionOf(const OutgoingMessage& outgoing) const;
+    [[nodiscard]] std::size_t payloadSize(const OutgoingMessage& outgoing) const;
 
     Nodes& m_nodes;
     Replica& m_replica;

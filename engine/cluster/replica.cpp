@@ -7,7 +7,7 @@
 
 namespace gossip {
 
-Tally& Tally::operator+=(const Tally& more)
+StepStatistics& StepStatistics::operator+=(const StepStatistics& more)
 {
     lossSum += more.lossSum;
     lossCount += more.lossCount;
@@ -16,7 +16,7 @@ Tally& Tally::operator+=(const Tally& more)
     return *this;
 }
 
-void Tally::save(StateWriter& out) const
+void StepStatistics::save(StateWriter& out) const
 {
     out.number(lossSum);
     out.integer(lossCount);
@@ -24,7 +24,7 @@ void Tally::save(StateWriter& out) const
     out.number(stalenessShare);
 }
 
-void Tally::load(StateReader& in)
+void StepStatistics::load(StateReader& in)
 {
     lossSum = in.number();
     lossCount = in.integer<std::uint64_t>();
@@ -39,27 +39,27 @@ Replica::Replica(int number, const Scenario& scenario, FlatArray start, std::uni
       x(std::move(start)),
       work(std::move(ownWork)),
       protocol(std::move(ownProtocol)),
-      merge(RobustMerge::of(scenario.protocol)),
-      exchangeRandom(scenario.seed, Purpose::exchange, std::uint32_t(number)),
-      choice(scenario.seed, Purpose::scheduler, std::uint32_t(number)),
-      corruptNoise(scenario.seed, Purpose::noise, std::uint32_t(number) | 0x80000000U)
+      aggregator(RobustAggregator::create(scenario.protocol)),
+      exchangeRandom(scenario.seed, RandomPurpose::exchange, std::uint32_t(number)),
+      rejoinRandom(scenario.seed, RandomPurpose::scheduler, std::uint32_t(number)),
+      corruptNoise(scenario.seed, RandomPurpose::noise, std::uint32_t(number) | 0x80000000U)
 {}
 
 void Replica::save(StateWriter& out) const
 {
     const Lock lock(mutex);
-    out.integer(std::uint8_t(life.load()));
-    out.integer(lives.load());
+    out.integer(std::uint8_t(state.load()));
+    out.integer(incarnation.load());
     out.flag(stepping);
     out.number(stepBeganS);
-    out.flag(held);
-    out.number(heldSinceS);
+    out.flag(suspended);
+    out.number(suspendedSinceS);
     out.number(waitedS);
-    out.flag(waitingAdoption.has_value());
-    if (waitingAdoption) {
-        waitingAdoption->save(out);
+    out.flag(pendingRestore.has_value());
+    if (pendingRestore) {
+        pendingRestore->save(out);
     }
-    for (const auto& list : {std::vector<int>(rejectedFrom.begin(), rejectedFrom.end()), asked}) {
+    for (const auto& list : {std::vector<int>(rejectedFrom.begin(), rejectedFrom.end()), askedPeers}) {
         out.integer(std::uint64_t(list.size()));
         for (const int peer : list) {
             out.integer(std::int32_t(peer));
@@ -74,10 +74,10 @@ void Replica::save(StateWriter& out) const
         work->save(out, stepping);
     }
     protocol->save(out);
-    if (merge) {
-        merge->save(out);
+    if (aggregator) {
+        aggregator->save(out);
     }
-    for (const RandomStream* stream : {&exchangeRandom, &choice, &corruptNoise}) {
+    for (const RandomStream* stream : {&exchangeRandom, &rejoinRandom, &corruptNoise}) {
         stream->save(out);
     }
     out.flag(corruption.has_value());
@@ -90,17 +90,17 @@ void Replica::save(StateWriter& out) const
 void Replica::load(StateReader& in, ArrayPool& arrays, int nodes)
 {
     const Lock lock(mutex);
-    life = Life(in.integer<std::uint8_t>(0, std::uint8_t(Life::diverged)));
-    lives = in.integer<std::uint64_t>();
+    state = ReplicaState(in.integer<std::uint8_t>(0, std::uint8_t(ReplicaState::diverged)));
+    incarnation = in.integer<std::uint64_t>();
     stepping = in.flag();
-    stepBeganS = in.number(0.0, kLongestS);
-    held = in.flag();
-    heldSinceS = in.number(0.0, kLongestS);
-    waitedS = in.number(0.0, kLongestS);
-    waitingAdoption.reset();
+    stepBeganS = in.number(0.0, kMaxTimeS);
+    suspended = in.flag();
+    suspendedSinceS = in.number(0.0, kMaxTimeS);
+    waitedS = in.number(0.0, kMaxTimeS);
+    pendingRestore.reset();
     if (in.flag()) {
-        waitingAdoption.emplace().load(in, arrays, nodes);
-        if (!waitingAdoption->parameters) {
+        pendingRestore.emplace().load(in, arrays, nodes);
+        if (!pendingRestore->parameters) {
             in.fail();
         }
     }
@@ -112,7 +112,7 @@ void Replica::load(StateReader& in, ArrayPool& arrays, int nodes)
         }
     }
     rejectedFrom = std::set<int>(lists[0].begin(), lists[0].end());
-    asked = std::move(lists[1]);
+    askedPeers = std::move(lists[1]);
     unsent.clear();
     for (std::size_t left = in.count(1); left > 0 && !in.failed(); --left) {
         ModelMessage message;
@@ -120,17 +120,17 @@ void Replica::load(StateReader& in, ArrayPool& arrays, int nodes)
         if (!message.parameters) {
             in.fail();
         }
-        unsent[placeOfUnsent(message)] = std::move(message);
+        unsent[unsentKey(message)] = std::move(message);
     }
     in.floats(x);
     if (work) {
         work->load(in, stepping);
     }
     protocol->load(in, arrays);
-    if (merge) {
-        merge->load(in, arrays);
+    if (aggregator) {
+        aggregator->load(in, arrays);
     }
-    for (RandomStream* stream : {&exchangeRandom, &choice, &corruptNoise}) {
+    for (RandomStream* stream : {&exchangeRandom, &rejoinRandom, &corruptNoise}) {
         stream->load(in);
     }
     const bool corrupted = in.flag();

@@ -23,78 +23,82 @@
 
 namespace gossip {
 
-enum class Life : std::uint8_t { running, crashed, rejoining, diverged };
+/// The lifecycle state of a replica.
+enum class ReplicaState : std::uint8_t { running, crashed, rejoining, diverged };
 
-/// What mean loss and staleness are made of.
-struct Tally {
+/// Running sums from which the mean loss and the mean staleness are computed.
+struct StepStatistics {
     double lossSum = 0.0;
     std::uint64_t lossCount = 0;
     double stalenessSum = 0.0;
     double stalenessShare = 0.0;
 
-    Tally& operator+=(const Tally& more);
+    StepStatistics& operator+=(const StepStatistics& more);
     void save(StateWriter& out) const;
     void load(StateReader& in);
 };
 
-/// One replica, the server (which has no work and never steps), or the stand-in of either where another process holds
-/// it (cluster/directory.h). Begins with a cache line, so that a step touches as few as can be.
+/// The state of one node: a worker, the server (which has no work and never steps), or a proxy for a node in another
+/// process (see NodeDirectory). Aligned to a cache line so that a step touches as few lines as possible.
 struct alignas(64) Replica {
     Replica(int number, const Scenario& scenario, FlatArray start, std::unique_ptr<LocalWork> ownWork,
             std::unique_ptr<Protocol> ownProtocol, std::atomic<std::uint64_t>& countOfSteps);
     void save(StateWriter& out) const;
-    /// \param nodes  how many there are, a server included
+    /// \param nodes  Number of nodes, including the server.
     void load(StateReader& in, ArrayPool& arrays, int nodes);
 
-    [[nodiscard]] bool isLiving() const { return life == Life::running; }
+    [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
     [[nodiscard]] double waitedUntil(double nowS) const REQUIRES(mutex)
     {
-        return waitedS + (held ? nowS - heldSinceS : 0.0);
+        return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
     }
-    /// Messages of the same place merge: those of one life with weights, which may go to anybody, else those for the
-    /// same receiver.
-    static std::pair<int, std::uint64_t> placeOfUnsent(const ModelMessage& message)
+    /// Returns the key in `unsent`; messages with equal keys are merged. Within one incarnation of the sender, all
+    /// weighted messages share a key, and other messages share one per receiver.
+    static std::pair<int, std::uint64_t> unsentKey(const ModelMessage& message)
     {
-        constexpr int kAnybody = -1;
-        return {message.merging == Merging::byWeight ? kAnybody : message.to, message.senderLife};
+        constexpr int kAnyReceiver = -1;
+        return {message.mergePolicy == MergePolicy::byWeight ? kAnyReceiver : message.to, message.senderIncarnation};
     }
 
     const int id;
-    std::atomic<Life> life{Life::running};  ///< written under the lock and read by anybody, as `lives` and `held`
-    std::atomic<bool> held{false};          ///< waits for others: starts no step
+    /// Like `suspended` and `incarnation`, written under the lock but readable without it.
+    std::atomic<ReplicaState> state{ReplicaState::running};
+    std::atomic<bool> suspended{false};  ///< True while the worker waits for other nodes and starts no step.
     bool stepping GUARDED_BY(mutex) = false;
     mutable Mutex mutex;
-    std::atomic<std::uint64_t> lives{0};  ///< grows with every crash, so that a step in flight is recognised as dropped
-    std::atomic<std::uint64_t>& steps;    ///< one of Nodes::stepsOf; read by receivers
+    std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
+    std::atomic<std::uint64_t>& steps;          ///< An element of Nodes::stepsByNode; read by receivers.
 
     FlatArray x GUARDED_BY(mutex);
-    const std::unique_ptr<LocalWork> work;  ///< its compute() runs without the lock, all else of it under it
+    const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
     const std::unique_ptr<Protocol> protocol PT_GUARDED_BY(mutex);
-    const std::unique_ptr<RobustMerge> merge PT_GUARDED_BY(mutex);  ///< null: models are mixed as they come
-    /// Where the step in flight takes its gradient, usually x. It reads there without the lock, so whoever holds the
-    /// lock leaves that alone until the step has ended.
-    std::span<const float> point;
+    /// Null if received models are mixed unmodified.
+    const std::unique_ptr<RobustAggregator> aggregator PT_GUARDED_BY(mutex);
+    /// The point at which the current step evaluates its gradient, usually x. The step reads it without the lock, so it
+    /// must not be modified until the step has ended.
+    std::span<const float> gradientPoint;
     std::optional<CorruptMode> corruption GUARDED_BY(mutex);
     double stepBeganS GUARDED_BY(mutex) = 0.0;
     float newestLoss GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
-    Tally tally GUARDED_BY(mutex);  ///< since the last snapshot
+    StepStatistics tally GUARDED_BY(mutex);  ///< Since the last snapshot.
     RandomStream exchangeRandom GUARDED_BY(mutex);
 
-    // What most steps do not need; what stands above lies side by side (Nodes::fetchSoon).
-    Tally earlier GUARDED_BY(mutex);         ///< up to the last snapshot, in this process
-    std::atomic<std::uint64_t> deafTo{0};    ///< a bit for each host that its own does not hear
-    bool isShown GUARDED_BY(mutex) = false;  ///< of a stand-in: x has come since the last snapshot
-    double heldSinceS GUARDED_BY(mutex) = 0.0;
-    double waitedS GUARDED_BY(mutex) = 0.0;  ///< before that
-    /// Answer to a rejoiner whose dropped step still computes.
-    std::optional<ModelMessage> waitingAdoption GUARDED_BY(mutex);
-    std::vector<int> asked GUARDED_BY(mutex);  ///< peers, since it rejoined
-    RandomStream choice GUARDED_BY(mutex);     ///< which peer a rejoiner asks
+    // Rarely used fields follow. The fields above are contiguous for Nodes::prefetch().
+    StepStatistics earlierTally GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
+    /// One bit for each host from which this node's host receives nothing.
+    std::atomic<std::uint64_t> unreachableHosts{0};
+    bool hasFreshModel GUARDED_BY(mutex) = false;  ///< For a proxy: x was received since the last snapshot.
+    double suspendedSinceS GUARDED_BY(mutex) = 0.0;
+    double waitedS GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
+    /// A state reply that is deferred because the rejoining worker's dropped step is still computing.
+    std::optional<ModelMessage> pendingRestore GUARDED_BY(mutex);
+    std::vector<int> askedPeers GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
+    RandomStream rejoinRandom GUARDED_BY(mutex);    ///< Selects the peer to ask.
     RandomStream corruptNoise GUARDED_BY(mutex);
-    /// What waits to be sent again and may merge, by placeOfUnsent(); the scheduler has a message without parameters
-    /// for each, which comes for it.
+    /// Mergeable messages awaiting retransmission, keyed by unsentKey(). For each, the scheduler holds a placeholder
+    /// without parameters that triggers the retransmission.
     std::map<std::pair<int, std::uint64_t>, ModelMessage> unsent GUARDED_BY(mutex);
-    std::set<int> rejectedFrom GUARDED_BY(mutex);  ///< senders whose first rejected message was logged
+    std::set<int> rejectedFrom GUARDED_BY(mutex);  ///< Senders whose first rejected message has been logged.
 };
 
 }  // namespace gossip

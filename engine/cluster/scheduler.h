@@ -14,60 +14,63 @@ enum class ClusterEnd { none, limit, seconds, stalled, diverged, requested };
 
 struct SchedulerOptions {
     int threads = 1;
-    bool waitWhenStalled = false;  ///< somebody watches who may still bring workers back
-    StateReader* saved = nullptr;  ///< goes on from what save() wrote; only used while it is constructed
+    bool waitWhenStalled = false;  ///< Keeps a stalled run open, because a user may still revive workers.
+    /// State written by Scheduler::save() to resume from; used only during construction.
+    StateReader* saved = nullptr;
 };
 
-/// Runs its cluster in the time of one clock: says when workers step, when messages arrive and when faults act.
+/// Drives a cluster on one clock: decides when workers step, when messages arrive and when faults take effect.
 ///
-/// Threading: advance(), work() and hold() are one thread's, which calls them in turn until ended(); all else is safe
-/// from every thread and never waits for training. The destructor stops; it may block for one minibatch.
+/// Threading: a single thread calls advance(), runPendingWork() and runQuiesced() in turn until ended(). All other
+/// members are thread-safe and never wait for training. The destructor stops the run and may block for one mini-batch.
 class Scheduler : private ClusterHost {
 public:
-    /// Work beside the workers' steps; gets the executing thread's slot (null for workloads without a network).
-    using Job = std::function<void(nn::Slot*)>;
+    /// A task that runs alongside the workers' steps. It receives the executing thread's slot, which is null for
+    /// workloads without a neural network.
+    using Job = std::function<void(nn::ExecutionSlot*)>;
 
     virtual ~Scheduler() = default;
     [[nodiscard]] Cluster& cluster() { return m_cluster; }
 
-    /// Begins, unless it was paused or stepped before.
+    /// Starts the run, unless it has already been paused or single-stepped.
     virtual void start() = 0;
-    /// No further step starts; isPaused() once the clock stands.
+    /// Prevents further steps from starting. isPaused() becomes true once the clock has stopped.
     virtual void pause() = 0;
     virtual void resume() = 0;
+    /// Lets every live worker take one step, then pauses.
     virtual void singleStep() = 0;
-    /// No further step starts. Does not block; ended() is true soon after.
+    /// Prevents further steps from starting. Does not block; ended() becomes true shortly afterward.
     virtual void requestStop() = 0;
-    virtual void post(Command command) = 0;
-    /// Puts \p faults in place of what the timeline still has to come; those whose time is over are left out.
+    virtual void post(PostedCommand command) = 0;
+    /// Replaces the future part of the timeline with \p faults, ignoring those whose time has passed.
     virtual void setTimeline(const std::vector<Fault>& faults) = 0;
-    /// Virtual seconds in a second of real time; 0: as fast as possible. The live clock has no other pace than 1.
+    /// Sets the number of virtual seconds per real second; 0 means as fast as possible. The live clock ignores it.
     virtual void setPace(double timesRealTime) = 0;
     virtual void enqueue(Job job) = 0;
 
-    /// Lets time go on for about 10 ms of real time, on a simulated clock at most to \p untilS and with all that is due
-    /// until then done. A simulated clock also returns when the run's last steps begin (Cluster::isInLastSteps).
+    /// Lets the run proceed for about 10 ms of real time. A simulated clock advances at most to \p untilS, handling all
+    /// events due by then, and also returns when the run's last steps begin (Cluster::isInLastSteps()).
     virtual void advance(double untilS) = 0;
-    /// Does a part of what was enqueued, or waits a moment for those who do.
-    virtual void work() = 0;
-    /// Calls \p look while nothing moves; then all goes on. Blocks for about a step. \p look may call save(),
-    /// visitMessages() and nothing else of this class but now().
-    virtual void hold(const std::function<void()>& look) = 0;
-    /// The cluster's state, the clock and all that is to happen later. Only within hold().
+    /// Runs some of the enqueued work, or waits briefly for the threads that are running it.
+    virtual void runPendingWork() = 0;
+    /// Calls \p callback while the cluster is quiescent, then continues. Blocks for about one step. Of this class,
+    /// \p callback may call only save(), visitMessages() and now().
+    virtual void runQuiesced(const std::function<void()>& callback) = 0;
+    /// Saves the cluster, the clock and all future events. Call only within runQuiesced().
     virtual void save(StateWriter& out) const = 0;
-    /// Calls \p visit with every message on its way, those that wait to be sent again included. Only within hold().
+    /// Calls \p visit with every message in flight or awaiting retransmission. Call only within runQuiesced().
     virtual void visitMessages(const std::function<void(const ModelMessage&)>& visit) const = 0;
-    /// Whether time stands still while the caller of advance() does something else.
-    [[nodiscard]] virtual bool waitsForCaller() const = 0;
+    /// Returns true if time advances only inside advance(), as on the simulated clock.
+    [[nodiscard]] virtual bool isCallerDriven() const = 0;
 
     [[nodiscard]] virtual double now() const = 0;
     [[nodiscard]] virtual int threads() const = 0;
     [[nodiscard]] virtual bool isPaused() const = 0;
-    [[nodiscard]] virtual ClusterEnd end() const = 0;
-    /// Nobody can step, and nothing is on its way or on the timeline that would change that.
+    [[nodiscard]] virtual ClusterEnd endReason() const = 0;
+    /// Returns true if no worker can step and no message in flight or timeline entry would change that.
     [[nodiscard]] virtual bool isStalled() const = 0;
-    [[nodiscard]] virtual bool ended() const = 0;  ///< end() is set and no step is in flight
-    /// Achieved ÷ asked pace, lately; 1 when none was asked.
+    [[nodiscard]] virtual bool ended() const = 0;  ///< True if endReason() is set and no step is in progress.
+    /// Returns the recent ratio of achieved to requested pace, or 1 if no pace was requested.
     [[nodiscard]] virtual double paceShare() const = 0;
 
 protected:
@@ -76,7 +79,7 @@ protected:
     Cluster m_cluster;
 };
 
-/// The scheduler of the scenario's clock, with its cluster.
+/// Creates the scheduler for the scenario's clock, along with its cluster.
 std::unique_ptr<Scheduler> makeScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net,
                                          const SchedulerOptions& options);
 

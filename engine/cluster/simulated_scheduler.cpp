@@ -12,8 +12,8 @@ namespace gossip {
 
 namespace {
 
-constexpr int kEventsPerLook = 256;  ///< between two looks at the clock on the wall
-constexpr double kLateS = 0.25;      ///< so far behind, the pace starts anew instead of catching up
+constexpr int kEventsPerClockCheck = 256;  ///< Events handled between two reads of the wall clock.
+constexpr double kMaxPaceLagS = 0.25;      ///< Beyond this lag, pacing restarts instead of catching up.
 
 }  // namespace
 
@@ -22,28 +22,28 @@ SimulatedScheduler::SimulatedScheduler(const ClusterSetup& setup, std::shared_pt
     : Scheduler(setup),
       m_jitterSigma(setup.scenario.workers.stepJitter),
       m_waitWhenStalled(options.waitWhenStalled),
-      m_stepS(setup.scenario.workers.stepMs * 1e-3 / fastestOf(setup.scenario.workers)),
+      m_stepS(setup.scenario.workers.stepMs * 1e-3 / maxWorkerSpeed(setup.scenario.workers)),
       m_pool(m_cluster, std::move(net), options.threads),
-      m_agenda(m_cluster)
+      m_calendar(m_cluster)
 {
-    m_places.reserve(std::size_t(m_cluster.workers()));
+    m_schedules.reserve(std::size_t(m_cluster.workers()));
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        m_places.push_back(
-            {.ticket = {worker, 0}, .jitter = {setup.scenario.seed, Purpose::jitter, std::uint32_t(worker)}});
+        m_schedules.push_back(
+            {.ticket = {worker, 0}, .jitter = {setup.scenario.seed, RandomPurpose::jitter, std::uint32_t(worker)}});
     }
     if (options.saved) {
         load(*options.saved);
     } else {
-        m_agenda.plan(setup.scenario.faults, Agenda::kBeforeAll);
+        m_calendar.setTimeline(setup.scenario.faults, EventCalendar::kBeforeAll);
     }
-    for (Place& place : m_places) {
-        drawStretch(place);
+    for (WorkerSchedule& slot : m_schedules) {
+        drawJitter(slot);
     }
     if (setup.scenario.stop.seconds > 0.0) {
-        m_agenda.addTimeLimit(setup.scenario.stop.seconds);
+        m_calendar.addTimeLimit(setup.scenario.stop.seconds);
     }
-    m_agenda.setNow(m_now);
-    noteSpeeds();
+    m_calendar.setNow(m_now);
+    updateSlowFactors();
 }
 
 // --- events ---
@@ -51,85 +51,88 @@ SimulatedScheduler::SimulatedScheduler(const ClusterSetup& setup, std::shared_pt
 void SimulatedScheduler::advance(double untilS)
 {
     const Ticks until = toTicks(untilS);
-    const auto deadline = Steady::now() + kLongestRest;
+    const auto deadline = Steady::now() + kTimeSlice;
     do {
-        takeOrders();
-        for (int i = 0; i < kEventsPerLook && !m_orders.load(std::memory_order_relaxed); ++i) {
-            if (!goOn(until)) {
+        pollRequests();
+        for (int i = 0; i < kEventsPerClockCheck && !m_hasRequests.load(std::memory_order_relaxed); ++i) {
+            if (!processNext(until)) {
                 return;
             }
         }
     } while (isMidInstant() || Steady::now() < deadline);
 }
 
-/// One event, or one command. \return false when there is nothing to do for the moment
-bool SimulatedScheduler::goOn(Ticks until)
+/// Handles one event or one command.
+/// \return False if there is nothing to do at the moment.
+bool SimulatedScheduler::processNext(Ticks until)
 {
-    if (const Ticks next = m_agenda.next(); next > m_now.load(std::memory_order_relaxed)) {
-        if ((m_waiting.empty() && endsNow()) || m_now.load(std::memory_order_relaxed) >= until) {
+    if (const Ticks next = m_calendar.nextTime(); next > m_now.load(std::memory_order_relaxed)) {
+        if ((m_pendingCommands.empty() && endsNow()) || m_now.load(std::memory_order_relaxed) >= until) {
             return false;
         }
         if (!m_inLastSteps && m_cluster.isInLastSteps()) {
             m_inLastSteps = true;
             return false;
         }
-        if (!m_waiting.empty()) {
-            goTo(m_now.load() + 1);
-            act(m_waiting.front());
-            m_waiting.pop_front();
+        if (!m_pendingCommands.empty()) {
+            setTime(m_now.load() + 1);
+            applyCommand(m_pendingCommands.front());
+            m_pendingCommands.pop_front();
             return true;
         }
-        if (!mayPass(next, until)) {
+        if (!mayAdvanceTime(next, until)) {
             return false;
         }
-        goTo(std::min(next, until));
+        setTime(std::min(next, until));
         if (next > until) {
             return false;
         }
     }
-    happen(m_agenda.pop([this](int node, bool isStep, Nearness nearness) { fetchSoon(node, isStep, nearness); }));
+    handleEvent(
+        m_calendar.pop([this](int node, bool isStep, PrefetchDistance nearness) { prefetch(node, isStep, nearness); }));
     return true;
 }
 
-/// Where there are many workers, what an event touches lies far away in memory: it is asked for a little earlier.
-void SimulatedScheduler::fetchSoon(int node, bool isStep, Nearness nearness) const
+/// With many workers, the data that an event accesses is unlikely to be cached, so it is prefetched a few events ahead.
+void SimulatedScheduler::prefetch(int node, bool isStep, PrefetchDistance nearness) const
 {
-    m_cluster.fetchSoon(node, isStep, nearness);
-    if (isStep && nearness == Nearness::middle) {
-        gossip::fetchSoon(&m_places[std::size_t(node)], sizeof(Place));
+    m_cluster.prefetch(node, isStep, nearness);
+    if (isStep && nearness == PrefetchDistance::middle) {
+        gossip::prefetch(&m_schedules[std::size_t(node)], sizeof(WorkerSchedule));
     }
 }
 
-/// Whether the run ends with this instant, all of which has happened.
+/// Returns true if the run ends at the current instant, all of whose events have been handled.
 bool SimulatedScheduler::endsNow()
 {
-    if (!m_mayHaveEnded && !m_agenda.hasNothingToCome()) {
+    if (!m_mayHaveEnded && !m_calendar.isIdle()) {
         return false;
     }
     m_mayHaveEnded = false;
-    m_stalled = nobodyGoesOn();
-    const ClusterEnd end = endByNow();
+    m_stalled = cannotProgress();
+    const ClusterEnd end = currentEndReason();
     const Lock lock(m_mutex);
     m_end = m_end == ClusterEnd::none ? end : m_end;
     return m_end != ClusterEnd::none;
 }
 
-/// Whether time may go on from this instant to the next, or to \p until if that is earlier.
-bool SimulatedScheduler::mayPass(Ticks next, Ticks until)
+/// Returns true if time may advance to \p next, or to \p until if that is earlier.
+bool SimulatedScheduler::mayAdvanceTime(Ticks next, Ticks until)
 {
-    if (m_inTurns && !m_stands && turnsAreOver()) {
+    if (m_inTurns && !m_clockStopped && turnsAreOver()) {
         const Lock lock(m_mutex);
-        m_mode = m_mode == Mode::stepping && !m_turnsAsked ? Mode::paused : m_mode;
-        m_stands = true;
+        m_mode = m_mode == Mode::stepping && !m_singleStepRequested ? Mode::paused : m_mode;
+        m_clockStopped = true;
     }
-    if (m_stands || m_agenda.hasNothingToCome() || m_stalled) {  // tries that cannot succeed do not make time pass
-        rest(kLongestRest);
+    // Retransmissions that cannot succeed do not advance time.
+    if (m_clockStopped || m_calendar.isIdle() || m_stalled) {
+        waitForRequest(kTimeSlice);
         return false;
     }
     return keepsPace(std::min(next, until));
 }
 
-ClusterEnd SimulatedScheduler::endByNow() const
+ClusterEnd SimulatedScheduler::currentEndReason() const
 {
     if (m_cluster.allDiverged()) {
         return ClusterEnd::diverged;
@@ -143,138 +146,139 @@ ClusterEnd SimulatedScheduler::endByNow() const
     return m_stalled && !m_waitWhenStalled ? ClusterEnd::stalled : ClusterEnd::none;
 }
 
-bool SimulatedScheduler::nobodyGoesOn() const
+bool SimulatedScheduler::cannotProgress() const
 {
-    const bool stuck = m_agenda.hasNothingToCome() && !m_inTurns && !m_stands;
-    return (stuck || (!m_cluster.anyoneCanStep() && !m_agenda.somethingMayArrive())) && !m_agenda.willDisturb();
+    const bool stuck = m_calendar.isIdle() && !m_inTurns && !m_clockStopped;
+    return (stuck || (!m_cluster.anyWorkerCanStep() && !m_calendar.mayDeliverMessage())) &&
+           !m_calendar.hasPendingFaultEvents();
 }
 
-void SimulatedScheduler::goTo(Ticks instant)
+void SimulatedScheduler::setTime(Ticks instant)
 {
     m_now.store(instant, std::memory_order_release);
-    m_agenda.setNow(instant);
+    m_calendar.setNow(instant);
 }
 
-void SimulatedScheduler::happen(const SimEvent& entry)
+void SimulatedScheduler::handleEvent(const SimEvent& entry)
 {
-    switch (Due(entry.kind)) {
-    case Due::stepStart:
+    switch (EventType(entry.kind)) {
+    case EventType::stepStart:
         startStep(int(entry.subject));
         break;
-    case Due::stepEnd:
-        if (entry.detail == m_places[entry.subject].number) {
+    case EventType::stepEnd:
+        if (entry.detail == m_schedules[entry.subject].stepNumber) {
             endStep(int(entry.subject), false);
         }
         break;
-    case Due::timeline:
-        act({m_agenda.takePlanned()});
+    case EventType::timeline:
+        applyCommand({m_calendar.takeTimelineFault()});
         break;
-    case Due::expiry:
-        gossip::happen(entry, m_cluster, now(), m_outbox, m_withAgenda);
-        noteSpeeds();
+    case EventType::expiry:
+        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
+        updateSlowFactors();
         m_mayHaveEnded = true;
         break;
-    case Due::answerOverdue:
-    case Due::resend:
-    case Due::timer:
-        gossip::happen(entry, m_cluster, now(), m_outbox, m_withAgenda);
-        m_mayHaveEnded = m_mayHaveEnded || !m_cluster.anyoneCanStep();
+    case EventType::rejoinTimeout:
+    case EventType::resend:
+    case EventType::timer:
+        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
+        m_mayHaveEnded = m_mayHaveEnded || !m_cluster.anyWorkerCanStep();
         break;
-    case Due::timeLimit:
+    case EventType::timeLimit:
         m_timeIsOver = true;
         m_mayHaveEnded = true;
         break;
     default:
-        gossip::happen(entry, m_cluster, now(), m_outbox, m_withAgenda);
+        gossip::dispatch(entry, m_cluster, now(), m_outbox, m_withCalendar);
     }
-    dispatch();
+    flushOutbox();
 }
 
 void SimulatedScheduler::startStep(int worker)
 {
-    Place& place = m_places[std::size_t(worker)];
-    place.seat = Seat::idle;
-    if (m_inTurns && place.turn != Turn::open) {
+    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+    slot.phase = WorkerPhase::idle;
+    if (m_inTurns && slot.turn != Turn::open) {
         return;
     }
-    const std::optional<StepTicket> ticket = m_cluster.begin(worker, now(), m_outbox);
+    const std::optional<StepTicket> ticket = m_cluster.beginStep(worker, now(), m_outbox);
     if (!ticket) {
-        place.turn = Turn::none;
+        slot.turn = Turn::none;
         return;
     }
-    place.seat = Seat::stepping;
-    place.turn = place.turn == Turn::open ? Turn::underWay : Turn::none;
-    place.ticket.life = ticket->life;
+    slot.phase = WorkerPhase::stepping;
+    slot.turn = slot.turn == Turn::open ? Turn::inProgress : Turn::none;
+    slot.ticket.incarnation = ticket->incarnation;
     m_pool.add(*ticket);
     if (m_cluster.hasSpeedTrace()) {
-        place.slowFactor = m_cluster.slowFactor(worker);
+        slot.slowFactor = m_cluster.slowFactor(worker);
     }
-    const Ticks ticks = std::max<Ticks>(1, toTicks(m_stepS * place.slowFactor * place.stretch));
-    m_agenda.add(m_now.load() + ticks, Due::stepEnd, std::uint32_t(worker), ++place.number);
-    drawStretch(place);
+    const Ticks ticks = std::max<Ticks>(1, toTicks(m_stepS * slot.slowFactor * slot.jitterFactor));
+    m_calendar.add(m_now.load() + ticks, EventType::stepEnd, std::uint32_t(worker), ++slot.stepNumber);
+    drawJitter(slot);
 }
 
 void SimulatedScheduler::endStep(int worker, bool dropped)
 {
-    Place& place = m_places[std::size_t(worker)];
+    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
     float loss = 0.0F;
     if (dropped) {
-        ++place.number;
-        m_pool.drop(place.ticket);
+        ++slot.stepNumber;
+        m_pool.drop(slot.ticket);
     } else {
-        loss = m_pool.take(place.ticket);
+        loss = m_pool.take(slot.ticket);
     }
-    const bool stepped = m_cluster.finish(place.ticket, loss, now(), m_outbox);
-    place.seat = Seat::idle;
-    place.turn = Turn::none;
-    m_mayHaveEnded = m_mayHaveEnded || !stepped || m_cluster.reachedLimit() || !m_cluster.anyoneCanStep();
+    const bool stepped = m_cluster.finishStep(slot.ticket, loss, now(), m_outbox);
+    slot.phase = WorkerPhase::idle;
+    slot.turn = Turn::none;
+    m_mayHaveEnded = m_mayHaveEnded || !stepped || m_cluster.reachedLimit() || !m_cluster.anyWorkerCanStep();
     if (!stepped) {
         schedule(worker);
-        return scheduleAll();  // the dropped step may be anybody's now
+        return scheduleAll();  // Any worker may now take over the dropped step.
     }
-    dispatch();
+    flushOutbox();
     if (isMidInstant()) {
         schedule(worker);
     } else {
-        startStep(worker);  // its entry would be the very next
+        startStep(worker);  // Its start event would be the very next one anyway.
     }
 }
 
-void SimulatedScheduler::act(const Command& command)
+void SimulatedScheduler::applyCommand(const PostedCommand& command)
 {
-    obey(command, m_cluster, now(), m_outbox, m_withAgenda);
-    noteSpeeds();
-    // A crash acts at once: whoever has no use for the step in flight need not wait for its end.
+    apply(command, m_cluster, now(), m_outbox, m_withCalendar);
+    updateSlowFactors();
+    // A crash takes effect immediately, so drop invalidated steps without waiting for their end.
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        const Place& place = m_places[std::size_t(worker)];
-        if (place.seat == Seat::stepping && !m_cluster.isCurrent(place.ticket)) {
+        const WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+        if (slot.phase == WorkerPhase::stepping && !m_cluster.isCurrent(slot.ticket)) {
             endStep(worker, true);
         }
     }
     m_mayHaveEnded = true;
-    dispatch();
+    flushOutbox();
 }
 
-void SimulatedScheduler::dispatch()
+void SimulatedScheduler::flushOutbox()
 {
     for (ModelMessage& message : m_outbox) {
-        std::optional<Flight> flight = m_cluster.mail().depart(std::move(message), now());
+        std::optional<Flight> flight = m_cluster.router().send(std::move(message), now());
         if (!flight) {
             continue;
         }
         const Ticks firstBit = toTicks(flight->departure.firstBitS);
-        m_agenda.add(firstBit, Due::firstBit, std::move(*flight));
+        m_calendar.add(firstBit, EventType::firstBit, std::move(*flight));
     }
     m_outbox.clear();
 }
 
 void SimulatedScheduler::schedule(int worker)
 {
-    Place& place = m_places[std::size_t(worker)];
-    const bool open = !m_inTurns || place.turn == Turn::open;
-    if (place.seat == Seat::idle && open && m_cluster.isRunnable(worker)) {
-        place.seat = Seat::starting;
-        m_agenda.addLast(Due::stepStart, std::uint32_t(worker));
+    WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+    const bool open = !m_inTurns || slot.turn == Turn::open;
+    if (slot.phase == WorkerPhase::idle && open && m_cluster.isRunnable(worker)) {
+        slot.phase = WorkerPhase::starting;
+        m_calendar.addLast(EventType::stepStart, std::uint32_t(worker));
     }
 }
 
@@ -285,44 +289,44 @@ void SimulatedScheduler::scheduleAll()
     }
 }
 
-/// After every change of what is in force.
-void SimulatedScheduler::noteSpeeds()
+/// Must be called after every change of the active faults.
+void SimulatedScheduler::updateSlowFactors()
 {
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        m_places[std::size_t(worker)].slowFactor = m_cluster.slowFactor(worker);
+        m_schedules[std::size_t(worker)].slowFactor = m_cluster.slowFactor(worker);
     }
 }
 
-void SimulatedScheduler::drawStretch(Place& place) const
+void SimulatedScheduler::drawJitter(WorkerSchedule& slot) const
 {
     if (m_jitterSigma > 0.0) {
-        place.stretch = std::exp(m_jitterSigma * place.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
+        slot.jitterFactor = std::exp(m_jitterSigma * slot.jitter.normal() - 0.5 * m_jitterSigma * m_jitterSigma);
     }
 }
 
-// --- what the cluster asks for ---
+// --- ClusterHost ---
 
-void SimulatedScheduler::mayStep(int worker)
+void SimulatedScheduler::onRunnable(int worker)
 {
     schedule(worker);
 }
 
-void SimulatedScheduler::sendAgain(ModelMessage message, double atS)
+void SimulatedScheduler::scheduleResend(ModelMessage message, double atS)
 {
-    m_agenda.add(toTicks(atS), Due::resend, Flight{std::move(message), {}});
+    m_calendar.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
 }
 
-void SimulatedScheduler::wake(const TimerTicket& ticket, double atS)
+void SimulatedScheduler::scheduleTimer(const TimerTicket& ticket, double atS)
 {
-    m_agenda.add(toTicks(atS), ticket);
+    m_calendar.add(toTicks(atS), ticket);
 }
 
-void SimulatedScheduler::expectAnswer(const RejoinTicket& ticket, double untilS)
+void SimulatedScheduler::scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS)
 {
-    m_agenda.add(toTicks(untilS), Due::answerOverdue, std::uint32_t(ticket.node), ticket.life);
+    m_calendar.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
 }
 
-// --- what other threads want, and how time keeps to a pace ---
+// --- Requests from other threads, and pacing ---
 
 void SimulatedScheduler::start()
 {
@@ -339,7 +343,7 @@ void SimulatedScheduler::pause()
 {
     const Lock lock(m_mutex);
     m_mode = Mode::paused;
-    m_orders = true;
+    m_hasRequests = true;
     m_wake.notifyAll();
 }
 
@@ -347,9 +351,9 @@ void SimulatedScheduler::resume()
 {
     const Lock lock(m_mutex);
     m_mode = Mode::running;
-    m_turnsAsked = false;
-    m_atRest = false;
-    m_orders = true;
+    m_singleStepRequested = false;
+    m_stopAcknowledged = false;
+    m_hasRequests = true;
     m_wake.notifyAll();
 }
 
@@ -359,10 +363,10 @@ void SimulatedScheduler::singleStep()
     if (m_mode == Mode::stepping) {
         return;
     }
-    m_turnsAsked = true;
+    m_singleStepRequested = true;
     m_mode = Mode::stepping;
-    m_atRest = false;
-    m_orders = true;
+    m_stopAcknowledged = false;
+    m_hasRequests = true;
     m_wake.notifyAll();
 }
 
@@ -370,15 +374,15 @@ void SimulatedScheduler::requestStop()
 {
     const Lock lock(m_mutex);
     m_end = m_end == ClusterEnd::none ? ClusterEnd::requested : m_end;
-    m_orders = true;
+    m_hasRequests = true;
     m_wake.notifyAll();
 }
 
-void SimulatedScheduler::post(Command command)
+void SimulatedScheduler::post(PostedCommand command)
 {
     const Lock lock(m_mutex);
     m_commands.push_back(std::move(command));
-    m_orders = true;
+    m_hasRequests = true;
     m_wake.notifyAll();
 }
 
@@ -386,7 +390,7 @@ void SimulatedScheduler::setTimeline(const std::vector<Fault>& faults)
 {
     const Lock lock(m_mutex);
     m_newTimeline = faults;
-    m_orders = true;
+    m_hasRequests = true;
     m_wake.notifyAll();
 }
 
@@ -394,17 +398,17 @@ void SimulatedScheduler::setPace(double timesRealTime)
 {
     const Lock lock(m_mutex);
     m_pace = timesRealTime;
-    m_orders = true;
+    m_hasRequests = true;
     m_wake.notifyAll();
 }
 
 bool SimulatedScheduler::isPaused() const
 {
     const Lock lock(m_mutex);
-    return m_mode == Mode::paused && m_atRest;
+    return m_mode == Mode::paused && m_stopAcknowledged;
 }
 
-ClusterEnd SimulatedScheduler::end() const
+ClusterEnd SimulatedScheduler::endReason() const
 {
     const Lock lock(m_mutex);
     return m_end;
@@ -416,20 +420,20 @@ double SimulatedScheduler::paceShare() const
     return m_paceShare;
 }
 
-void SimulatedScheduler::takeOrders()
+void SimulatedScheduler::pollRequests()
 {
-    if (!m_orders.exchange(false)) {
+    if (!m_hasRequests.exchange(false)) {
         return;
     }
-    const bool stoodStill = m_stands || m_inTurns;
+    const bool stoodStill = m_clockStopped || m_inTurns;
     bool turns = false;
-    takeTimeline();
+    applyNewTimeline();
     {
         const Lock lock(m_mutex);
-        std::move(m_commands.begin(), m_commands.end(), std::back_inserter(m_waiting));
+        std::move(m_commands.begin(), m_commands.end(), std::back_inserter(m_pendingCommands));
         m_commands.clear();
-        m_stands = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != ClusterEnd::none;
-        turns = std::exchange(m_turnsAsked, false);
+        m_clockStopped = m_mode == Mode::paused || m_mode == Mode::fresh || m_end != ClusterEnd::none;
+        turns = std::exchange(m_singleStepRequested, false);
         m_inTurns = m_mode == Mode::stepping || (m_mode == Mode::paused && m_inTurns);
         m_paceNow = m_pace;
     }
@@ -438,18 +442,18 @@ void SimulatedScheduler::takeOrders()
     m_paceFrom = m_now.load();
     if (turns) {
         beginTurns();
-    } else if (stoodStill && !m_stands && !m_inTurns) {
+    } else if (stoodStill && !m_clockStopped && !m_inTurns) {
         scheduleAll();
     }
 }
 
-/// Everybody who lives: whoever waits steps as soon as what it waits for is there.
+/// Gives every live worker a turn. A suspended worker takes its turn as soon as it is resumed.
 void SimulatedScheduler::beginTurns()
 {
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        Place& place = m_places[std::size_t(worker)];
-        const Turn turn = m_cluster.isLiving(worker) ? Turn::open : Turn::none;
-        place.turn = place.seat == Seat::stepping ? Turn::underWay : turn;
+        WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+        const Turn turn = m_cluster.isAlive(worker) ? Turn::open : Turn::none;
+        slot.turn = slot.phase == WorkerPhase::stepping ? Turn::inProgress : turn;
         schedule(worker);
     }
 }
@@ -458,16 +462,16 @@ bool SimulatedScheduler::turnsAreOver() const
 {
     bool someWait = false;
     for (int worker = 0; worker < m_cluster.workers(); ++worker) {
-        const Place& place = m_places[std::size_t(worker)];
-        if (place.turn == Turn::underWay || (place.turn == Turn::open && m_cluster.isRunnable(worker))) {
+        const WorkerSchedule& slot = m_schedules[std::size_t(worker)];
+        if (slot.turn == Turn::inProgress || (slot.turn == Turn::open && m_cluster.isRunnable(worker))) {
             return false;
         }
-        someWait = someWait || (place.turn == Turn::open && m_cluster.isLiving(worker));
+        someWait = someWait || (slot.turn == Turn::open && m_cluster.isAlive(worker));
     }
-    return !someWait || !m_agenda.somethingMayArrive();
+    return !someWait || !m_calendar.mayDeliverMessage();
 }
 
-/// Whether it is time for \p goal; else waits a little, while the clock that others see runs towards it.
+/// Returns true if real time has caught up with \p goal. Otherwise moves the visible clock toward it and waits briefly.
 bool SimulatedScheduler::keepsPace(Ticks goal)
 {
     if (m_paceNow <= 0.0 || goal == std::numeric_limits<Ticks>::max()) {
@@ -476,7 +480,7 @@ bool SimulatedScheduler::keepsPace(Ticks goal)
     const std::chrono::duration<double> passed = Steady::now() - m_paceSince;
     const double dueS = toSeconds(goal - m_paceFrom) / m_paceNow;
     const double lateS = passed.count() - dueS;
-    if (lateS >= 0.0 && lateS < kLateS) {
+    if (lateS >= 0.0 && lateS < kMaxPaceLagS) {
         return true;
     }
     {
@@ -488,23 +492,23 @@ bool SimulatedScheduler::keepsPace(Ticks goal)
         m_paceFrom = goal;
         return true;
     }
-    goTo(std::max(m_now.load(), std::min(goal - 1, m_paceFrom + toTicks(passed.count() * m_paceNow))));
-    rest(std::min<std::chrono::duration<double>>(kLongestRest, std::chrono::duration<double>(-lateS)));
+    setTime(std::max(m_now.load(), std::min(goal - 1, m_paceFrom + toTicks(passed.count() * m_paceNow))));
+    waitForRequest(std::min<std::chrono::duration<double>>(kTimeSlice, std::chrono::duration<double>(-lateS)));
     return false;
 }
 
-void SimulatedScheduler::rest(std::chrono::duration<double> longest)
+void SimulatedScheduler::waitForRequest(std::chrono::duration<double> timeout)
 {
     const Lock lock(m_mutex);
-    m_atRest = m_stands;
-    if (!m_orders) {
-        m_wake.waitFor(m_mutex, longest);
+    m_stopAcknowledged = m_clockStopped;
+    if (!m_hasRequests) {
+        m_wake.waitFor(m_mutex, timeout);
     }
 }
 
 // --- checkpoints ---
 
-void SimulatedScheduler::takeTimeline()
+void SimulatedScheduler::applyNewTimeline()
 {
     std::optional<std::vector<Fault>> timeline;
     {
@@ -512,16 +516,16 @@ void SimulatedScheduler::takeTimeline()
         timeline = std::exchange(m_newTimeline, std::nullopt);
     }
     if (timeline) {
-        m_agenda.plan(*timeline, m_now);
+        m_calendar.setTimeline(*timeline, m_now);
         m_mayHaveEnded = true;
     }
 }
 
-void SimulatedScheduler::hold(const std::function<void()>& look)
+void SimulatedScheduler::runQuiesced(const std::function<void()>& callback)
 {
-    takeTimeline();   // whoever looks knows of it already
-    m_pool.settle();  // advance() returns between two instants only
-    look();
+    applyNewTimeline();   // The callback must see the new timeline.
+    m_pool.computeAll();  // advance() returns only between instants.
+    callback();
 }
 
 void SimulatedScheduler::save(StateWriter& out) const
@@ -529,25 +533,25 @@ void SimulatedScheduler::save(StateWriter& out) const
     m_cluster.save(out);
     out.section("virtual time");
     out.integer(m_now.load());
-    for (const Place& place : m_places) {
-        out.integer(std::uint8_t(place.seat));
-        out.integer(place.number);
-        out.integer(place.ticket.life);
-        out.number(place.seat == Seat::stepping ? double(m_pool.loss(place.ticket)) : 0.0);
+    for (const WorkerSchedule& slot : m_schedules) {
+        out.integer(std::uint8_t(slot.phase));
+        out.integer(slot.stepNumber);
+        out.integer(slot.ticket.incarnation);
+        out.number(slot.phase == WorkerPhase::stepping ? double(m_pool.loss(slot.ticket)) : 0.0);
     }
-    for (const Place& place : m_places) {
+    for (const WorkerSchedule& slot : m_schedules) {
         if (m_jitterSigma > 0.0) {
-            RandomStream before = place.jitter;  // its stretch is drawn again
-            before.takeBackNormal();
+            RandomStream before = slot.jitter;  // The pre-drawn jitter factor is drawn again after loading.
+            before.undoNormal();
             before.save(out);
         }
     }
-    m_agenda.save(out);
+    m_calendar.save(out);
 }
 
 void SimulatedScheduler::visitMessages(const std::function<void(const ModelMessage&)>& visit) const
 {
-    m_agenda.visitMessages([&visit](Due, const ModelMessage& message) { visit(message); });
+    m_calendar.visitMessages([&visit](EventType, const ModelMessage& message) { visit(message); });
 }
 
 void SimulatedScheduler::load(StateReader& in)
@@ -555,22 +559,22 @@ void SimulatedScheduler::load(StateReader& in)
     m_cluster.load(in);
     in.section("virtual time");
     m_now = in.integer<Ticks>(0);
-    for (std::size_t worker = 0; worker < m_places.size(); ++worker) {
-        Place& place = m_places[worker];
-        place.seat = Seat(in.integer<std::uint8_t>(0, std::uint8_t(Seat::stepping)));
-        place.number = in.integer<std::uint32_t>();
-        place.ticket = {int(worker), in.integer<std::uint64_t>()};
+    for (std::size_t worker = 0; worker < m_schedules.size(); ++worker) {
+        WorkerSchedule& slot = m_schedules[worker];
+        slot.phase = WorkerPhase(in.integer<std::uint8_t>(0, std::uint8_t(WorkerPhase::stepping)));
+        slot.stepNumber = in.integer<std::uint32_t>();
+        slot.ticket = {int(worker), in.integer<std::uint64_t>()};
         const double loss = in.number();
-        if (place.seat == Seat::stepping) {
-            m_pool.restore(place.ticket, float(loss));
+        if (slot.phase == WorkerPhase::stepping) {
+            m_pool.restore(slot.ticket, float(loss));
         }
     }
-    for (Place& place : m_places) {
+    for (WorkerSchedule& slot : m_schedules) {
         if (m_jitterSigma > 0.0) {
-            place.jitter.load(in);
+            slot.jitter.load(in);
         }
     }
-    m_agenda.load(in, m_cluster.arrays());
+    m_calendar.load(in, m_cluster.arrays());
     m_mayHaveEnded = true;
 }
 

@@ -15,13 +15,13 @@
 
 namespace gossip {
 
-/// Runs its cluster in virtual time, event by event (engine/DESIGN.md, section 3). A step takes step_ms ÷ speed × the
-/// fault's factor, with log-normal jitter of mean 1; messages take what the network says; gradients are really
-/// computed, in parallel, while the events are applied by one thread in the order of (time, sequence). What happens
-/// depends on nothing else: not on the number of threads, the machine's load, the pace or who watches.
+/// Runs a cluster as a discrete-event simulation in virtual time. A step takes step_ms ÷ speed × the slowdown factor,
+/// with log-normal jitter of mean 1, and Network determines message delays. Gradients are really computed, in parallel,
+/// while a single thread applies the events in (time, sequence) order. The result is deterministic: it does not depend
+/// on the thread count, system load, pace or observers.
 ///
-/// A command acts a nanosecond after everything that has happened, before all that is to come, so that a scenario with
-/// the same fault at that time on its timeline does the very same.
+/// A command takes effect one nanosecond after all past events and before all future ones, so a scenario with the same
+/// fault on its timeline at that time gives an identical run.
 class SimulatedScheduler : public Scheduler {
 public:
     SimulatedScheduler(const ClusterSetup& setup, std::shared_ptr<const nn::Net> net, const SchedulerOptions& options);
@@ -31,110 +31,112 @@ public:
     void resume() override;
     void singleStep() override;
     void requestStop() override;
-    void post(Command command) override;
+    void post(PostedCommand command) override;
     void setTimeline(const std::vector<Fault>& faults) override;
     void setPace(double timesRealTime) override;
     void enqueue(Job job) override { m_pool.enqueue(std::move(job)); }
     void advance(double untilS) override;
-    void work() override { m_pool.work(); }
-    void hold(const std::function<void()>& look) override;
+    void runPendingWork() override { m_pool.runPendingWork(); }
+    void runQuiesced(const std::function<void()>& callback) override;
     void save(StateWriter& out) const override;
     void visitMessages(const std::function<void(const ModelMessage&)>& visit) const override;
 
-    [[nodiscard]] bool waitsForCaller() const override { return true; }
+    [[nodiscard]] bool isCallerDriven() const override { return true; }
     [[nodiscard]] double now() const override { return toSeconds(m_now.load()); }
     [[nodiscard]] int threads() const override { return m_pool.threads(); }
     [[nodiscard]] bool isPaused() const override;
-    [[nodiscard]] ClusterEnd end() const override;
-    [[nodiscard]] bool isStalled() const override { return m_stalled && !m_cluster.anyoneCanStep(); }
-    [[nodiscard]] bool ended() const override { return end() != ClusterEnd::none; }
+    [[nodiscard]] ClusterEnd endReason() const override;
+    [[nodiscard]] bool isStalled() const override { return m_stalled && !m_cluster.anyWorkerCanStep(); }
+    [[nodiscard]] bool ended() const override { return endReason() != ClusterEnd::none; }
     [[nodiscard]] double paceShare() const override;
-    /// What is to come. Only between two calls of advance().
-    [[nodiscard]] const Agenda& agenda() const { return m_agenda; }
+    /// Returns the future events. Call only between calls of advance().
+    [[nodiscard]] const EventCalendar& calendar() const { return m_calendar; }
 
 private:
     enum class Mode { fresh, running, paused, stepping };
-    enum class Seat : std::uint8_t { idle, starting, stepping };
+    enum class WorkerPhase : std::uint8_t { idle, starting, stepping };
     using Steady = std::chrono::steady_clock;
-    static constexpr std::chrono::milliseconds kLongestRest{10};  ///< advance() returns after so long
+    static constexpr std::chrono::milliseconds kTimeSlice{10};  ///< advance() returns after this much real time.
 
-    /// A worker's turn in a single step: over, still to start, or its step is in flight.
-    enum class Turn : std::uint8_t { none, open, underWay };
+    /// A worker's progress in a single step: finished, not yet started, or in progress.
+    enum class Turn : std::uint8_t { none, open, inProgress };
 
-    struct Place {
-        Seat seat = Seat::idle;
+    struct WorkerSchedule {
+        WorkerPhase phase = WorkerPhase::idle;
         Turn turn = Turn::none;
-        std::uint32_t number = 0;  ///< of its newest step, so that the end of a dropped one is recognised
+        /// Identifies the latest step, so that the end event of a dropped step is ignored.
+        std::uint32_t stepNumber = 0;
         StepTicket ticket = {};
-        double slowFactor = 1.0;  ///< as it is and as it was slowed down
+        double slowFactor = 1.0;  ///< Cached Cluster::slowFactor().
         RandomStream jitter;
-        /// Of its next step. Drawn a step ahead, when the processor can work it out beside other things.
-        double stretch = 1.0;
+        /// Jitter factor of the next step's duration. It is drawn one step ahead, so that the processor can overlap it
+        /// with other work.
+        double jitterFactor = 1.0;
     };
 
-    void mayStep(int worker) override;
-    void sendAgain(ModelMessage message, double atS) override;
-    void wake(const TimerTicket& ticket, double atS) override;
-    void expectAnswer(const RejoinTicket& ticket, double untilS) override;
+    void onRunnable(int worker) override;
+    void scheduleResend(ModelMessage message, double atS) override;
+    void scheduleTimer(const TimerTicket& ticket, double atS) override;
+    void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
 
-    bool goOn(Ticks until);
+    bool processNext(Ticks until);
     bool endsNow();
-    bool mayPass(Ticks next, Ticks until);
-    void happen(const SimEvent& entry);
+    bool mayAdvanceTime(Ticks next, Ticks until);
+    void handleEvent(const SimEvent& entry);
     void startStep(int worker);
     void endStep(int worker, bool dropped);
-    void act(const Command& command);
-    void dispatch();
+    void applyCommand(const PostedCommand& command);
+    void flushOutbox();
     void schedule(int worker);
     void scheduleAll();
-    void goTo(Ticks instant);
-    [[nodiscard]] bool isMidInstant() const { return m_agenda.next() <= m_now.load(std::memory_order_relaxed); }
-    void drawStretch(Place& place) const;
-    void noteSpeeds();
-    void fetchSoon(int node, bool isStep, Nearness nearness) const;
-    [[nodiscard]] ClusterEnd endByNow() const;
-    [[nodiscard]] bool nobodyGoesOn() const;
+    void setTime(Ticks instant);
+    [[nodiscard]] bool isMidInstant() const { return m_calendar.nextTime() <= m_now.load(std::memory_order_relaxed); }
+    void drawJitter(WorkerSchedule& slot) const;
+    void updateSlowFactors();
+    void prefetch(int node, bool isStep, PrefetchDistance nearness) const;
+    [[nodiscard]] ClusterEnd currentEndReason() const;
+    [[nodiscard]] bool cannotProgress() const;
     void load(StateReader& in);
-    void takeOrders();
-    void takeTimeline();
+    void pollRequests();
+    void applyNewTimeline();
     void beginTurns();
     [[nodiscard]] bool turnsAreOver() const;
     bool keepsPace(Ticks goal);
-    void rest(std::chrono::duration<double> longest);
+    void waitForRequest(std::chrono::duration<double> timeout);
 
     const double m_jitterSigma;
     const bool m_waitWhenStalled;
-    const double m_stepS;  // of the fastest worker
+    const double m_stepS;  // Step duration of the fastest worker.
     StepPool m_pool;
 
-    // The advancing thread's.
-    Agenda m_agenda;
-    const OwnAgenda m_withAgenda{m_agenda};
-    std::vector<Place> m_places;
+    // Used only by the thread that calls advance().
+    EventCalendar m_calendar;
+    const UnlockedCalendarAccess m_withCalendar{m_calendar};
+    std::vector<WorkerSchedule> m_schedules;
     Outbox m_outbox;
-    std::deque<Command> m_waiting;  // commands that act between this instant and the next
-    bool m_inTurns = false;         // since a single step: nobody starts without a turn
-    bool m_stands = true;
+    std::deque<PostedCommand> m_pendingCommands;  // Applied between this instant and the next.
+    bool m_inTurns = false;                       // Set by a single step: a worker starts only if its turn is open.
+    bool m_clockStopped = true;
     bool m_mayHaveEnded = false;
     bool m_timeIsOver = false;
-    bool m_inLastSteps = false;  // and advance() has returned since
+    bool m_inLastSteps = false;  // Set when advance() has returned at the start of the last steps.
     double m_paceNow = 0.0;
-    Steady::time_point m_paceSince;  // the pace is kept from here
+    Steady::time_point m_paceSince;  // Reference point for pacing.
     Ticks m_paceFrom = 0;
-    std::atomic<bool> m_stalled{false};  // when it was last looked at
-    std::atomic<Ticks> m_now{0};         // written by the advancing thread only
+    std::atomic<bool> m_stalled{false};  // Result of the latest check.
+    std::atomic<Ticks> m_now{0};         // Written only by the thread that calls advance().
 
     mutable Mutex m_mutex;
-    Condition m_wake;
+    ConditionVariable m_wake;
     Mode m_mode GUARDED_BY(m_mutex) = Mode::fresh;
     ClusterEnd m_end GUARDED_BY(m_mutex) = ClusterEnd::none;
-    bool m_atRest GUARDED_BY(m_mutex) = false;  // the advancing thread knows that the clock stands
-    bool m_turnsAsked GUARDED_BY(m_mutex) = false;
+    bool m_stopAcknowledged GUARDED_BY(m_mutex) = false;  // The advancing thread has seen that the clock is stopped.
+    bool m_singleStepRequested GUARDED_BY(m_mutex) = false;
     double m_pace GUARDED_BY(m_mutex) = 0.0;
     double m_paceShare GUARDED_BY(m_mutex) = 1.0;
-    std::deque<Command> m_commands GUARDED_BY(m_mutex);
+    std::deque<PostedCommand> m_commands GUARDED_BY(m_mutex);
     std::optional<std::vector<Fault>> m_newTimeline GUARDED_BY(m_mutex);
-    std::atomic<bool> m_orders{true};  // something of this has changed
+    std::atomic<bool> m_hasRequests{true};  // Set whenever another thread changes a guarded field above.
 };
 
 }  // namespace gossip

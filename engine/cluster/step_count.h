@@ -8,36 +8,41 @@
 
 namespace gossip {
 
-/// Steps of all workers together. Each takes a ticket when it starts, so that a run ends after exactly the set number;
-/// a dropped one gives it back. Threading: safe from every thread.
-class StepCount {
+/// Counts the steps of all workers. Each step takes a ticket when it starts and returns it if it is dropped, so a run
+/// ends after exactly the configured number of steps.
+/// Threading: thread-safe, unless constructed for a single thread.
+class StepCounter {
 public:
-    /// \param limit  0: none
-    /// \param byOneThread  alone starts, ends and drops them
-    StepCount(std::uint64_t limit, bool byOneThread) : m_limit(limit), m_started(byOneThread), m_done(byOneThread) {}
+    /// \param limit  Maximum number of steps; 0 means no limit.
+    /// \param singleThreaded  True if only one thread starts, ends and drops steps.
+    StepCounter(std::uint64_t limit, bool singleThreaded)
+        : m_limit(limit),
+          m_started(singleThreaded),
+          m_done(singleThreaded)
+    {}
 
-    /// \return false when no ticket is left
+    /// Takes a ticket. Returns false if none is left.
     bool start()
     {
         if (m_started.add(1) >= m_limit && m_limit > 0) {
-            m_started.takeBack(1);
+            m_started.subtract(1);
             return false;
         }
         return true;
     }
     void end() { m_done.add(1); }
-    /// So many more were done by other processes.
-    void addElsewhere(std::uint64_t steps)
+    /// Adds steps done by other processes.
+    void addRemote(std::uint64_t steps)
     {
         m_started.add(steps);
         m_done.add(steps);
     }
-    void drop() { m_started.takeBack(1); }
+    void drop() { m_started.subtract(1); }
 
     [[nodiscard]] std::uint64_t done() const { return m_done.load(); }
     [[nodiscard]] bool isTicketLeft() const { return m_limit == 0 || m_started.load() < m_limit; }
     [[nodiscard]] bool isLimitReached() const { return m_limit > 0 && m_done.load() >= m_limit; }
-    /// Whether so many workers, starting at once, might find no ticket.
+    /// Returns true if there are not enough tickets for \p workers more steps.
     [[nodiscard]] bool mayRunOut(int workers) const
     {
         return m_limit > 0 && m_started.load() + std::uint64_t(workers) > m_limit;

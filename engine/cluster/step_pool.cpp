@@ -17,9 +17,9 @@ StepPool::StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int thr
       m_steps(std::size_t(cluster.workers()))
 {
     if (m_net && threads > 1) {
-        m_helperSlots.resize(
-            std::size_t(threads));  // one more than helpers: TBB numbers the places of a single one 0 and 1
-        // One more than the arena's threads: TBB keeps a place for the owner, which never enters.
+        // One more than the helpers: TBB may give a single thread the index 0 or 1.
+        m_helperSlots.resize(std::size_t(threads));
+        // One more than the arena's threads: TBB reserves a slot for the owner, which never enters the arena.
         m_parallelism.emplace(tbb::global_control::max_allowed_parallelism, std::size_t(threads));
         m_arena.emplace(threads - 1, 0);
         m_threadSetup = std::make_unique<ThreadSetup>(*m_arena);
@@ -31,7 +31,7 @@ StepPool::~StepPool()
     const Lock lock(m_mutex);
     m_queue.clear();
     m_jobs.clear();
-    while (m_helpersCalled > 0) {
+    while (m_helperTasks > 0) {
         m_changed.wait(m_mutex);
     }
 }
@@ -48,13 +48,13 @@ void StepPool::add(const StepTicket& ticket)
             m_queue.push_back(ticket.worker);
         }
     }
-    callHelper();
+    enqueueHelperTask();
 }
 
 float StepPool::take(const StepTicket& ticket)
 {
     if (!m_net) {
-        return m_cluster.compute(ticket, nullptr);
+        return m_cluster.computeStep(ticket, nullptr);
     }
     const Lock lock(m_mutex);
     Step& step = stepOf(ticket);
@@ -75,7 +75,7 @@ void StepPool::finish(Step& step)
     }
 }
 
-void StepPool::settle()
+void StepPool::computeAll()
 {
     const Lock lock(m_mutex);
     for (Step& step : m_steps) {
@@ -113,10 +113,10 @@ void StepPool::enqueue(Scheduler::Job job)
         const Lock lock(m_mutex);
         m_jobs.push_back(std::move(job));
     }
-    callHelper();
+    enqueueHelperTask();
 }
 
-void StepPool::work()
+void StepPool::runPendingWork()
 {
     const Lock lock(m_mutex);
     if (!runNext(ownSlot())) {
@@ -124,16 +124,16 @@ void StepPool::work()
     }
 }
 
-/// Does the first job, or else the first step that waits. \return false when there is none
-bool StepPool::runNext(nn::Slot* slot)
+/// Runs the first job or, if there is none, the first queued step. Returns false if there is neither.
+bool StepPool::runNext(nn::ExecutionSlot* slot)
 {
     if (!m_jobs.empty()) {
         Scheduler::Job job = std::move(m_jobs.front());
         m_jobs.pop_front();
         {
-            const Unlock meanwhile(m_mutex);
+            const ScopedUnlock meanwhile(m_mutex);
             job(slot);
-            job = nullptr;  // its captures die before anybody is told
+            job = nullptr;  // Destroy its captures before notifying other threads.
         }
         m_changed.notifyAll();
         return true;
@@ -149,55 +149,55 @@ bool StepPool::runNext(nn::Slot* slot)
     return false;
 }
 
-void StepPool::compute(Step& step, nn::Slot* slot)
+void StepPool::compute(Step& step, nn::ExecutionSlot* slot)
 {
     step.stage = Stage::computing;
     const StepTicket ticket = step.ticket;
     float loss = 0.0F;
     {
-        const Unlock meanwhile(m_mutex);
-        loss = m_cluster.compute(ticket, slot);
+        const ScopedUnlock meanwhile(m_mutex);
+        loss = m_cluster.computeStep(ticket, slot);
     }
     step.loss = loss;
     step.stage = Stage::done;
     m_changed.notifyAll();
 }
 
-void StepPool::callHelper()
+void StepPool::enqueueHelperTask()
 {
     if (!m_arena) {
         return;
     }
     {
         const Lock lock(m_mutex);
-        ++m_helpersCalled;
+        ++m_helperTasks;
     }
     m_arena->enqueue(OrderedTask([this] {
         m_mutex.lock();
-        m_mutex.unlock();  // only to come after whoever used this slot before
-        nn::Slot* slot = helperSlot();
+        m_mutex.unlock();  // Synchronizes with the previous user of this slot.
+        nn::ExecutionSlot* slot = helperSlot();
         const Lock lock(m_mutex);
         runNext(slot);
-        if (--m_helpersCalled == 0) {
+        if (--m_helperTasks == 0) {
             m_changed.notifyAll();
         }
     }));
 }
 
-nn::Slot* StepPool::ownSlot()
+nn::ExecutionSlot* StepPool::ownSlot()
 {
     if (m_net && !m_ownSlot) {
         prepareThread();
-        m_ownSlot = std::make_unique<nn::Slot>(m_net);
+        m_ownSlot = std::make_unique<nn::ExecutionSlot>(m_net);
     }
     return m_ownSlot.get();
 }
 
-nn::Slot* StepPool::helperSlot()
+nn::ExecutionSlot* StepPool::helperSlot()
 {
     auto& slot = m_helperSlots[std::size_t(tbb::this_task_arena::current_thread_index())];
     if (!slot) {
-        slot = std::make_unique<nn::Slot>(m_net);
+        slot = std::make_unique<nn::ExecutionSlot>(m_net);
     }
     return slot.get();
 }

@@ -17,31 +17,32 @@ namespace gossip {
 
 class ThreadSetup;
 
-/// Computes steps that are in flight on all threads while their owner goes on: the owner adds a step when it starts and
-/// takes its loss when it ends, computing this or another step itself as long as that is not there. The owner is one of
-/// the threads, TBB's are the others; with one thread everything is computed when it is taken.
+/// Computes the gradients of steps in progress on a thread pool while the owning thread continues. The owner adds a
+/// step when it starts and takes its loss when it ends; while the result is not ready, the owner computes that step or
+/// another one itself. The owner counts as one of the threads, and TBB supplies the rest. With one thread, each step is
+/// computed when it is taken.
 ///
-/// Threading: the owner is one thread, which alone calls the members. The destructor waits for what is being computed.
+/// Threading: only the owning thread may call the members. The destructor waits for running computations.
 class StepPool {
 public:
-    /// \param net  null: steps cost nothing, and are computed when they are taken
+    /// \param net  If null, steps are assumed to be cheap and are computed when they are taken.
     StepPool(Cluster& cluster, std::shared_ptr<const nn::Net> net, int threads);
     ~StepPool();
 
     void add(const StepTicket& ticket);
-    /// The step's loss; its worker's gradient is there then.
+    /// Waits until the step's gradient is computed and returns its loss.
     float take(const StepTicket& ticket);
-    /// Computes what is not yet; every step in flight has its gradient then.
-    void settle();
-    /// As if the step had been added and computed.
+    /// Waits until every step in progress has its gradient.
+    void computeAll();
+    /// Registers a step as already computed, when resuming from a checkpoint.
     void restore(const StepTicket& ticket, float loss);
-    /// Of a step that settle() or restore() has seen.
+    /// Returns the loss of a step after computeAll() or restore().
     [[nodiscard]] float loss(const StepTicket& ticket) const;
-    /// The step is not wanted any more. Waits while it is being computed.
+    /// Discards a step. Blocks while it is being computed.
     void drop(const StepTicket& ticket);
     void enqueue(Scheduler::Job job);
-    /// Does one job or step, or waits a moment for those who do.
-    void work();
+    /// Runs one job or step, or waits briefly for the threads that are running them.
+    void runPendingWork();
     [[nodiscard]] int threads() const { return m_threads; }
 
 private:
@@ -53,28 +54,28 @@ private:
     };
 
     Step& stepOf(const StepTicket& ticket) REQUIRES(m_mutex) { return m_steps[std::size_t(ticket.worker)]; }
-    bool runNext(nn::Slot* slot) REQUIRES(m_mutex);
+    bool runNext(nn::ExecutionSlot* slot) REQUIRES(m_mutex);
     void finish(Step& step) REQUIRES(m_mutex);
-    void compute(Step& step, nn::Slot* slot) REQUIRES(m_mutex);
-    void callHelper();
-    nn::Slot* ownSlot();
-    nn::Slot* helperSlot();
+    void compute(Step& step, nn::ExecutionSlot* slot) REQUIRES(m_mutex);
+    void enqueueHelperTask();
+    nn::ExecutionSlot* ownSlot();
+    nn::ExecutionSlot* helperSlot();
 
     Cluster& m_cluster;
     std::shared_ptr<const nn::Net> m_net;
     const int m_threads;
 
     mutable Mutex m_mutex;
-    Condition m_changed;
-    std::vector<Step> m_steps GUARDED_BY(m_mutex);  // one per worker
-    std::deque<int> m_queue GUARDED_BY(m_mutex);    // workers whose step was added; some were taken meanwhile
+    ConditionVariable m_changed;
+    std::vector<Step> m_steps GUARDED_BY(m_mutex);  // One per worker.
+    std::deque<int> m_queue GUARDED_BY(m_mutex);    // Workers whose step was added; some may have been taken since.
     std::deque<Scheduler::Job> m_jobs GUARDED_BY(m_mutex);
-    int m_helpersCalled GUARDED_BY(m_mutex) = 0;  // tasks in the arena
+    int m_helperTasks GUARDED_BY(m_mutex) = 0;  // Number of tasks in the arena.
 
-    std::unique_ptr<nn::Slot> m_ownSlot;
-    std::vector<std::unique_ptr<nn::Slot>> m_helperSlots;  // each used by one arena thread only
+    std::unique_ptr<nn::ExecutionSlot> m_ownSlot;
+    std::vector<std::unique_ptr<nn::ExecutionSlot>> m_helperSlots;  // Each is used by only one arena thread.
     std::optional<tbb::global_control> m_parallelism;
-    std::optional<tbb::task_arena> m_arena;  // none with one thread
+    std::optional<tbb::task_arena> m_arena;  // Empty with a single thread.
     std::unique_ptr<ThreadSetup> m_threadSetup;
 };
 

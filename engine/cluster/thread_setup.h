@@ -9,14 +9,14 @@
 
 namespace gossip {
 
-/// Prepares a thread that computes steps: oneDNN alone on it, and below the window's priority.
+/// Prepares a compute thread: restricts oneDNN to this thread and lowers its priority below that of the UI.
 inline void prepareThread()
 {
     nn::useOneThread();
     platform::lowerThreadPriority();
 }
 
-/// Prepares every thread that enters the arena while this lives.
+/// Calls prepareThread() on every thread that enters the arena during this object's lifetime.
 class ThreadSetup : public tbb::task_scheduler_observer {
 public:
     explicit ThreadSetup(tbb::task_arena& arena) : tbb::task_scheduler_observer(arena) { observe(true); }

@@ -7,29 +7,30 @@
 
 namespace gossip {
 
-/// Takes messages to nodes that another process holds. Of each it tells its fate, once: Mail::arrived(),
-/// Mail::returned() or Mail::vanished().
+/// Carries messages to nodes hosted by other processes. It reports the outcome of each message exactly once, through
+/// MessageRouter::onDelivered(), MessageRouter::onUndeliverable() or MessageRouter::onReceiverLost().
 class Transport {
 public:
-    /// From any thread, under no lock; returns at once.
+    /// Queues a message and returns immediately. May be called from any thread, with no lock held.
     virtual void send(ModelMessage&& message) = 0;
-    /// How many of a node's messages wait for a line. From any thread, under any lock.
-    [[nodiscard]] virtual int waiting(int node) const = 0;
+    /// Returns the number of the node's messages that are queued for a link. May be called from any thread, under any
+    /// lock.
+    [[nodiscard]] virtual int queuedCount(int node) const = 0;
 
 protected:
     ~Transport() = default;
 };
 
-/// Which process holds which node. As it is made: this one holds all.
+/// The assignment of nodes to processes. By default, this process hosts all nodes.
 struct Placement {
     static constexpr int kObserver = -1;
 
-    std::vector<int> hostOf = {};  ///< by node number; hosts are counted from 0, below 64
-    int here = 0;                  ///< this process's number, or kObserver
+    std::vector<int> hostOf = {};  ///< Host of each node; hosts are numbered from 0 to at most 63.
+    int localHost = 0;             ///< This process's host number, or kObserver.
     Transport* transport = nullptr;
 
-    [[nodiscard]] int host(int node) const { return hostOf.empty() ? here : hostOf[std::size_t(node)]; }
-    [[nodiscard]] bool isHere(int node) const { return host(node) == here; }
+    [[nodiscard]] int host(int node) const { return hostOf.empty() ? localHost : hostOf[std::size_t(node)]; }
+    [[nodiscard]] bool isLocal(int node) const { return host(node) == localHost; }
 };
 
 }  // namespace gossip

@@ -7,34 +7,34 @@
 
 namespace gossip {
 
-/// The ledger of a run: how much sum-weight no living worker holds, and why.
-class WeightSums : public WeightLedger {
+/// The WeightLedger of a run. It keeps only the total sum-weight that no live worker holds.
+class LostWeightLedger : public WeightLedger {
 public:
     void add(WeightLoss, const SumWeight& weight, std::span<const float>) override
     {
         const Lock lock(m_mutex);
-        m_gone += weight.value();
+        m_lostWeight += weight.value();
     }
-    void takeBack(const SumWeight& weight, std::span<const float>) override
+    void restore(const SumWeight& weight, std::span<const float>) override
     {
         const Lock lock(m_mutex);
-        m_gone -= weight.value();
+        m_lostWeight -= weight.value();
     }
-    void save(StateWriter& out) const override { out.number(gone()); }
+    void save(StateWriter& out) const override { out.number(lostWeight()); }
     void load(StateReader& in) override
     {
         const Lock lock(m_mutex);
-        m_gone = in.number();
+        m_lostWeight = in.number();
     }
-    [[nodiscard]] double gone() const
+    [[nodiscard]] double lostWeight() const
     {
         const Lock lock(m_mutex);
-        return m_gone;
+        return m_lostWeight;
     }
 
 private:
     mutable Mutex m_mutex;
-    double m_gone GUARDED_BY(m_mutex) = 0.0;
+    double m_lostWeight GUARDED_BY(m_mutex) = 0.0;
 };
 
 }  // namespace gossip

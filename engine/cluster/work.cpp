@@ -15,7 +15,7 @@ namespace gossip {
 
 namespace {
 
-/// SGD on one worker's part of the pictures.
+/// Mini-batch training on one worker's shard of the data.
 class TrainingWork : public LocalWork {
 public:
     TrainingWork(const Scenario& scenario, const nn::Net& net, std::shared_ptr<const TrainingData> data, int worker)
@@ -25,47 +25,47 @@ public:
           m_worker(std::uint32_t(worker)),
           m_data(std::move(data)),
           m_order(m_data->parts[std::size_t(worker)], scenario.seed, m_worker),
-          m_pictures(std::size_t(net.options().batch)),
-          m_views(m_pictures.size()),
-          m_labels(m_pictures.size()),
+          m_images(std::size_t(net.options().batch)),
+          m_views(m_images.size()),
+          m_labels(m_images.size()),
           m_gradient(net.flatSize()),
           m_moments(m_training.optimizer == Optimizer::adamw ? 2 * net.flatSize()
                     : m_training.momentum > 0.0              ? net.flatSize()
                                                              : 0)
     {
-        if (data::altersMore(m_training.augment)) {
+        if (data::needsAugmenter(m_training.augment)) {
             m_augmenter.emplace(m_data->dataset->shape, m_data->gather.window());
-            m_looks.resize(m_pictures.size());
+            m_augmentations.resize(m_images.size());
         }
     }
 
-    void freeze(const StepInput& input) override
+    void prepareStep(const StepInput& input) override
     {
-        m_order.next(m_pictures);
-        for (std::size_t i = 0; i < m_pictures.size(); ++i) {
-            const std::uint16_t label = m_data->labels[m_pictures[i]];
+        m_order.next(m_images);
+        for (std::size_t i = 0; i < m_images.size(); ++i) {
+            const std::uint16_t label = m_data->labels[m_images[i]];
             m_labels[i] = input.flipsLabels ? std::uint16_t(m_data->dataset->classNames.size() - 1 - label) : label;
         }
-        const double stepEpochs = double(m_pictures.size()) / double(m_data->samplesPerEpoch);
-        m_rate = float(nn::learningRateAt(m_training, input.epoch, stepEpochs, m_stopEpochs));
+        const double stepEpochs = double(m_images.size()) / double(m_data->samplesPerEpoch);
+        m_learningRate = float(nn::learningRateAt(m_training, input.epoch, stepEpochs, m_stopEpochs));
         m_dropout = {m_seed, m_worker, input.step};
         const AugmentSpec& augment = m_training.augment;
-        const ImageShape& pictures = m_data->dataset->shape;
+        const ImageShape& images = m_data->dataset->shape;
         const ImageShape& window = m_data->gather.window();
         if (m_augmenter) {
-            data::drawLooks(augment, pictures, window, m_seed, m_worker, input.step, m_looks);
+            data::drawAugmentations(augment, images, window, m_seed, m_worker, input.step, m_augmentations);
         } else if (augment.crop > 0 || augment.flip) {
-            data::drawViews(pictures, window, augment.flip, m_seed, m_worker, input.step, m_views);
+            data::drawCrops(images, window, augment.flip, m_seed, m_worker, input.step, m_views);
         }
     }
 
-    float compute(std::span<const float> x, nn::Slot* slot) override
+    float compute(std::span<const float> x, nn::ExecutionSlot* slot) override
     {
-        const LabelledImages& train = m_data->dataset->train;
+        const LabeledSamples& train = m_data->dataset->train;
         if (m_augmenter) {
-            (*m_augmenter)(train, m_pictures, m_looks, m_data->scaling, slot->trainingInput());
+            (*m_augmenter)(train, m_images, m_augmentations, m_data->scaling, slot->trainingInput());
         } else {
-            m_data->gather(train, m_pictures, m_views, slot->trainingInput());
+            m_data->gather(train, m_images, m_views, slot->trainingInput());
         }
         return slot->gradient(x, m_gradient, m_labels, m_dropout);
     }
@@ -73,10 +73,11 @@ public:
     void apply(std::span<float> x) override
     {
         if (m_training.optimizer == Optimizer::adamw) {
-            return nn::adamwUpdate(x, m_moments, m_gradient, m_rate, float(m_training.weightDecay), ++m_updates);
+            return nn::adamwUpdate(x, m_moments, m_gradient, m_learningRate, float(m_training.weightDecay),
+                                   ++m_updates);
         }
-        nn::sgdUpdate(x, m_moments, m_gradient, m_rate, float(m_training.momentum), float(m_training.weightDecay),
-                      m_training.nesterov);
+        nn::sgdUpdate(x, m_moments, m_gradient, m_learningRate, float(m_training.momentum),
+                      float(m_training.weightDecay), m_training.nesterov);
     }
 
     void reset() override
@@ -92,7 +93,7 @@ public:
         out.integer(m_updates);
         if (computed) {
             out.floats(m_gradient);
-            out.number(double(m_rate));
+            out.number(double(m_learningRate));
         }
     }
     void load(StateReader& in, bool computed) override
@@ -102,7 +103,7 @@ public:
         m_updates = in.integer<std::uint64_t>();
         if (computed) {
             in.floats(m_gradient);
-            m_rate = float(in.number());
+            m_learningRate = float(in.number());
         }
     }
 
@@ -112,16 +113,16 @@ private:
     std::uint64_t m_seed;
     std::uint32_t m_worker;
     std::shared_ptr<const TrainingData> m_data;
-    data::BatchOrder m_order;
-    std::vector<std::uint32_t> m_pictures;
-    std::vector<data::View> m_views;  ///< without augmentation whole pictures as they are
+    data::BatchSampler m_order;
+    std::vector<std::uint32_t> m_images;
+    std::vector<data::ImageCrop> m_views;  ///< Without augmentation, these select the whole unmodified images.
     std::optional<data::Augmenter> m_augmenter;
-    std::vector<data::Look> m_looks;  ///< with m_augmenter, in place of m_views
+    std::vector<data::Augmentation> m_augmentations;  ///< Used with m_augmenter instead of m_views.
     std::vector<std::uint16_t> m_labels;
     FlatArray m_gradient;
-    FlatArray m_moments;          ///< SGD's velocity, or AdamW's two
-    std::uint64_t m_updates = 0;  ///< of AdamW that are in them
-    float m_rate = 0.0F;
+    FlatArray m_moments;          ///< The velocity of SGD, or the two moments of AdamW.
+    std::uint64_t m_updates = 0;  ///< Number of AdamW updates in m_moments.
+    float m_learningRate = 0.0F;
     nn::DropoutKey m_dropout;
 };
 
@@ -137,7 +138,7 @@ public:
     [[nodiscard]] std::size_t parameterCount() const override { return m_net->parameterCount(); }
     [[nodiscard]] int samplesPerStep() const override { return m_net->options().batch; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return m_data->samplesPerEpoch; }
-    void initialise(int /*worker*/, std::span<float> x) const override { m_net->initialise(m_scenario.seed, x); }
+    void initialize(int /*worker*/, std::span<float> x) const override { m_net->initialize(m_scenario.seed, x); }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
     {
         return std::make_unique<TrainingWork>(m_scenario, *m_net, m_data, worker);
@@ -149,19 +150,19 @@ private:
     std::shared_ptr<const TrainingData> m_data;
 };
 
-/// Nothing between exchanges, or one standard normal step in every dimension.
+/// Does nothing (averaging) or adds a standard normal step in every dimension (random walk).
 class VectorWork : public LocalWork {
 public:
     VectorWork(std::uint64_t seed, int worker, bool walks)
         : m_walks(walks),
-          m_noise(seed, Purpose::noise, std::uint32_t(worker))
+          m_noise(seed, RandomPurpose::noise, std::uint32_t(worker))
     {}
-    void freeze(const StepInput&) override {}
-    float compute(std::span<const float>, nn::Slot*) override { return 0.0F; }
+    void prepareStep(const StepInput&) override {}
+    float compute(std::span<const float>, nn::ExecutionSlot*) override { return 0.0F; }
     void apply(std::span<float> x) override
     {
         if (m_walks) {
-            addNormals(x, m_noise);
+            addGaussianNoise(x, m_noise);
         }
     }
     void save(StateWriter& out, bool /*computed*/) const override { m_noise.save(out); }
@@ -172,7 +173,7 @@ private:
     RandomStream m_noise;
 };
 
-/// A vector per worker and no data.
+/// The workloads without data, in which each worker holds a plain vector.
 class VectorWorkFactory : public WorkFactory {
 public:
     explicit VectorWorkFactory(Scenario scenario) : m_scenario(std::move(scenario)) {}
@@ -180,7 +181,7 @@ public:
     [[nodiscard]] std::size_t parameterCount() const override { return flatSize(); }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
-    void initialise(int worker, std::span<float> x) const override { data::startNumbers(m_scenario, worker, x); }
+    void initialize(int worker, std::span<float> x) const override { data::fillInitialVector(m_scenario, worker, x); }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
     {
         return std::make_unique<VectorWork>(m_scenario.seed, worker, m_scenario.workload == Workload::randomWalk);

@@ -11,7 +11,7 @@
 
 namespace gossip {
 
-/// Allocator of 64-byte aligned memory: a cache line, and the widest vector register.
+/// Allocates memory aligned to 64 bytes, the size of a cache line and of the widest vector register.
 template <class T>
 struct AlignedAllocator {
     using value_type = T;
@@ -26,34 +26,36 @@ struct AlignedAllocator {
     bool operator==(const AlignedAllocator&) const = default;
 };
 
-/// A flat parameter array: one worker's whole model.
+/// A flat parameter array that holds the whole model of one worker.
 using FlatArray = std::vector<float, AlignedAllocator<float>>;
 
-/// Lends flat arrays of one size for messages, so that the steady state allocates nothing.
-/// Threading: safe from every thread. Must outlive what it lends.
+/// A pool of equally sized flat arrays for message payloads, so that no allocation is needed in the steady state.
+/// Threading: thread-safe. The pool must outlive every array acquired from it.
 class ArrayPool {
 public:
     explicit ArrayPool(std::size_t size) : m_size(size) {}
 
-    struct Return {
+    /// Deleter that returns an array to its pool.
+    struct Deleter {
         ArrayPool* pool = nullptr;
-        void operator()(FlatArray* array) const { pool->giveBack(std::unique_ptr<FlatArray>(array)); }
+        void operator()(FlatArray* array) const { pool->recycle(std::unique_ptr<FlatArray>(array)); }
     };
-    using Loan = std::unique_ptr<FlatArray, Return>;
+    using PooledArray = std::unique_ptr<FlatArray, Deleter>;
 
-    [[nodiscard]] Loan take()
+    /// Returns a free array, allocating one if necessary. A reused array keeps its previous contents.
+    [[nodiscard]] PooledArray acquire()
     {
         const Lock lock(m_mutex);
         if (m_free.empty()) {
-            return Loan(new FlatArray(m_size), Return{this});
+            return PooledArray(new FlatArray(m_size), Deleter{this});
         }
-        Loan loan(m_free.back().release(), Return{this});
+        PooledArray loan(m_free.back().release(), Deleter{this});
         m_free.pop_back();
         return loan;
     }
 
 private:
-    void giveBack(std::unique_ptr<FlatArray> array)
+    void recycle(std::unique_ptr<FlatArray> array)
     {
         const Lock lock(m_mutex);
         m_free.push_back(std::move(array));

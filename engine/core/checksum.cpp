@@ -8,15 +8,15 @@
 
 namespace gossip {
 
-std::uint32_t checksum(std::string_view bytes, std::uint32_t before)
+std::uint32_t checksum(std::string_view bytes, std::uint32_t previous)
 {
     if (bytes.empty()) {
-        return before;  // zlib begins anew at a null pointer
+        return previous;  // zlib would reset the checksum for a null pointer.
     }
-    return std::uint32_t(::crc32_z(before, reinterpret_cast<const Bytef*>(bytes.data()), bytes.size()));
+    return std::uint32_t(::crc32_z(previous, reinterpret_cast<const Bytef*>(bytes.data()), bytes.size()));
 }
 
-std::string checksumText(std::uint32_t sum)
+std::string formatChecksum(std::uint32_t sum)
 {
     std::array<char, 9> digits{};
     std::snprintf(digits.data(), digits.size(), "%08x", unsigned(sum));

@@ -7,10 +7,11 @@
 
 namespace gossip {
 
-/// CRC-32, as in zip and PNG. \param before  that of the bytes in front of \p bytes
-[[nodiscard]] std::uint32_t checksum(std::string_view bytes, std::uint32_t before = 0);
+/// Returns the CRC-32 of \p bytes, as used by zip and PNG.
+/// \param previous  checksum of the preceding bytes, for incremental computation
+[[nodiscard]] std::uint32_t checksum(std::string_view bytes, std::uint32_t previous = 0);
 
-/// As files tell it: "0a1b2c3d".
-[[nodiscard]] std::string checksumText(std::uint32_t sum);
+/// Formats a checksum as it is written in files: eight hexadecimal digits, e.g. "0a1b2c3d".
+[[nodiscard]] std::string formatChecksum(std::uint32_t sum);
 
 }  // namespace gossip

@@ -16,8 +16,8 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kBlock = 256;
-constexpr float kSteps = 127.0F;  // of int8, up and down
+constexpr std::size_t kQuantizationBlock = 256;
+constexpr float kInt8Levels = 127.0F;  // Quantization levels on each side of zero.
 
 static_assert(std::endian::native == std::endian::little, "values are packed as they lie in memory");
 
@@ -38,7 +38,7 @@ void roundToInt8(std::span<float> block)
     for (const float value : block) {
         largest = std::max(largest, std::abs(value));
     }
-    const float step = largest / kSteps;
+    const float step = largest / kInt8Levels;
     if (step > 0.0F) {
         for (float& value : block) {
             value = std::nearbyint(value / step) * step;
@@ -46,20 +46,20 @@ void roundToInt8(std::span<float> block)
     }
 }
 
-/// NaN is larger than everything, so that it is seen.
+/// Returns |value|, treating NaN as infinite so that it is not silently dropped.
 float magnitudeOf(float value)
 {
     return std::isnan(value) ? std::numeric_limits<float>::infinity() : std::abs(value);
 }
 
-/// The step as a float, then so many steps for each value.
+/// Writes the quantization step as a float, followed by each value as a signed multiple of that step.
 char* packInt8(std::span<const float> block, char* to)
 {
     float largest = 0.0F;
     for (const float value : block) {
         largest = std::max(largest, magnitudeOf(value));
     }
-    const float step = largest / kSteps;
+    const float step = largest / kInt8Levels;
     std::memcpy(to, &step, sizeof step);
     return std::transform(block.begin(), block.end(), to + sizeof step,
                           [step](float value) { return char(std::isnormal(step) ? std::lrint(value / step) : 0); });
@@ -77,13 +77,13 @@ char* packBf16(std::span<const float> block, char* to)
 
 }  // namespace
 
-void roundAsSent(std::span<float> values, Compression compression)
+void quantizeInPlace(std::span<float> values, Compression compression)
 {
     if (compression == Compression::bf16) {
         roundToBf16(values);
     } else if (compression == Compression::int8) {
-        for (std::size_t first = 0; first < values.size(); first += kBlock) {
-            roundToInt8(values.subspan(first, std::min(kBlock, values.size() - first)));
+        for (std::size_t first = 0; first < values.size(); first += kQuantizationBlock) {
+            roundToInt8(values.subspan(first, std::min(kQuantizationBlock, values.size() - first)));
         }
     }
 }
@@ -94,7 +94,7 @@ std::size_t wireBytes(std::size_t numbers, Compression compression)
     case Compression::bf16:
         return numbers * sizeof(std::uint16_t);
     case Compression::int8:
-        return numbers + (numbers + kBlock - 1) / kBlock * sizeof(float);
+        return numbers + (numbers + kQuantizationBlock - 1) / kQuantizationBlock * sizeof(float);
     case Compression::none:
         break;
     }
@@ -109,8 +109,8 @@ void pack(std::span<const float> values, Compression compression, std::string& b
     }
     bytes.resize(wireBytes(values.size(), compression));
     char* to = bytes.data();
-    for (std::size_t first = 0; first < values.size(); first += kBlock) {
-        const auto block = values.subspan(first, std::min(kBlock, values.size() - first));
+    for (std::size_t first = 0; first < values.size(); first += kQuantizationBlock) {
+        const auto block = values.subspan(first, std::min(kQuantizationBlock, values.size() - first));
         to = compression == Compression::bf16 ? packBf16(block, to) : packInt8(block, to);
     }
 }
@@ -131,30 +131,30 @@ void unpack(std::string_view bytes, Compression compression, std::span<float> va
         if (compression == Compression::bf16) {
             values[i] = std::bit_cast<float>(std::uint32_t(next(std::uint16_t())) << 16U);
         } else {
-            step = i % kBlock == 0 ? next(step) : step;
+            step = i % kQuantizationBlock == 0 ? next(step) : step;
             values[i] = step * float(next(std::int8_t()));
         }
     }
 }
 
-std::size_t countKept(std::size_t values, double share)
+std::size_t topKCount(std::size_t values, double fraction)
 {
-    return std::clamp<std::size_t>(wholeUp(share * double(values)), 1, values);
+    return std::clamp<std::size_t>(ceilWithTolerance(fraction * double(values)), 1, values);
 }
 
-void keepLargest(std::span<float> values, std::size_t kept)
+void keepTopK(std::span<float> values, std::size_t kept)
 {
     std::vector<float> magnitudes(values.size());
     std::transform(values.begin(), values.end(), magnitudes.begin(), magnitudeOf);
     const auto last = magnitudes.begin() + std::ptrdiff_t(kept - 1);
     std::nth_element(magnitudes.begin(), last, magnitudes.end(), std::greater<>());
-    const float least = *last;
-    auto equalLeft = kept - std::size_t(std::count_if(magnitudes.begin(), last, [&](float m) { return m > least; }));
+    const float threshold = *last;
+    auto tiesLeft = kept - std::size_t(std::count_if(magnitudes.begin(), last, [&](float m) { return m > threshold; }));
     for (float& value : values) {
         const float magnitude = magnitudeOf(value);
-        if (magnitude == least && equalLeft > 0) {
-            --equalLeft;
-        } else if (!(magnitude > least)) {
+        if (magnitude == threshold && tiesLeft > 0) {
+            --tiesLeft;
+        } else if (!(magnitude > threshold)) {
             value = 0.0F;
         }
     }

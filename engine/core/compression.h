@@ -8,25 +8,28 @@
 #include <string>
 #include <string_view>
 
-/// Lossy forms of arrays on the wire: the values are replaced by what the receiver unpacks.
+/// Lossy compression of arrays for transmission: quantization and top-k sparsification.
 namespace gossip {
 
-/// bf16: to the nearest of 8 significant bits, |error| ≤ 2⁻⁸ |x|. int8: in blocks of 256 values to the nearest of 255
-/// equal steps between ± the block's largest magnitude m, |error| ≤ m / 254. What is not finite does not become finite.
-void roundAsSent(std::span<float> values, Compression compression);
-/// Bytes of so many numbers: 4 each; bf16: 2; int8: 1 each and 4 a block.
+/// Replaces \p values with what a receiver would decode. Non-finite values never become finite.
+/// bf16 rounds to 8 significant bits, so |error| ≤ 2⁻⁸ |x|.
+/// int8 rounds each block of 256 values to the nearest of 255 evenly spaced levels between ±m, where m is the largest
+/// magnitude in the block, so |error| ≤ m / 254.
+void quantizeInPlace(std::span<float> values, Compression compression);
+/// Returns the encoded size of an array: 4 bytes per value uncompressed, 2 for bf16, and 1 plus 4 per block for int8.
 std::size_t wireBytes(std::size_t numbers, Compression compression);
 
-/// The bytes that travel, wireBytes() of them, little-endian; unpacked they are the values as roundAsSent() leaves
-/// them, but that a block of int8 with a value that is not finite has no finite one.
+/// Encodes \p values as wireBytes() little-endian bytes. Decoding gives the same values as quantizeInPlace(), except
+/// that an int8 block with a non-finite value decodes to non-finite values throughout.
 void pack(std::span<const float> values, Compression compression, std::string& bytes);
-/// \param bytes  wireBytes() of as many values
+/// Decodes the output of pack().
+/// \param bytes  must have the size that wireBytes() returns for the number of \p values
 void unpack(std::string_view bytes, Compression compression, std::span<float> values);
 
-/// How many a \p share of so many values is, at least one.
-std::size_t countKept(std::size_t values, double share);
-/// Keeps the \p kept values of largest magnitude (of equals the first), the rest becomes zero.
-/// \param kept  1 to all
-void keepLargest(std::span<float> values, std::size_t kept);
+/// Returns how many of \p values entries top-k sparsification keeps for \p fraction: rounded up, and at least one.
+std::size_t topKCount(std::size_t values, double fraction);
+/// Keeps the \p kept values of largest magnitude and sets the rest to zero. Ties go to the lower index.
+/// \param kept  between 1 and the number of values
+void keepTopK(std::span<float> values, std::size_t kept);
 
 }  // namespace gossip

@@ -6,22 +6,22 @@
 
 namespace gossip {
 
-/// A count that every thread may read. Where only one ever changes it, it does so without a locked instruction, which
-/// would wait for all that the processor has still to write.
+/// An atomic counter that any thread may read. With a single writer it avoids locked instructions, which would wait for
+/// all pending stores of the processor.
 class Counter {
 public:
     explicit Counter(bool hasOneWriter) : m_hasOneWriter(hasOneWriter) {}
-    /// \return the count before
-    std::uint64_t add(std::uint64_t more)
+    /// Adds \p amount and returns the previous count.
+    std::uint64_t add(std::uint64_t amount)
     {
         if (!m_hasOneWriter) {
-            return m_count.fetch_add(more);
+            return m_count.fetch_add(amount);
         }
         const std::uint64_t before = m_count.load(std::memory_order_relaxed);
-        m_count.store(before + more, std::memory_order_release);
+        m_count.store(before + amount, std::memory_order_release);
         return before;
     }
-    void takeBack(std::uint64_t less) { add(0 - less); }
+    void subtract(std::uint64_t amount) { add(0 - amount); }
     void set(std::uint64_t count) { m_count = count; }
     [[nodiscard]] std::uint64_t load() const { return m_count.load(); }
 

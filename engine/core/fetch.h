@@ -6,20 +6,19 @@
 
 namespace gossip {
 
-/// How many events before its turn an event's memory is asked for. Three times, as it is found by pointers: what has
-/// come after one time says where the next lies.
-enum class Nearness : std::uint8_t { far = 16, middle = 8, close = 4 };
+/// How many events ahead the memory of an event is prefetched. There are three stages because the memory is reached
+/// through pointers: each stage loads the addresses that the next one needs.
+enum class PrefetchDistance : std::uint8_t { far = 16, middle = 8, close = 4 };
 
-/// Asks for memory that will be needed soon, so that it is in the processor's cache by then. Never wrong, at worst
-/// useless.
-inline void fetchSoon(const void* begin, std::size_t bytes)
+/// Hints the processor to load a memory range into its cache. This never affects correctness.
+inline void prefetch(const void* begin, std::size_t bytes)
 {
     constexpr std::size_t kCacheLine = 64;
-    asm volatile("");  // else GCC finds that a function which only fetches does nothing, and leaves its call out
+    asm volatile("");  // Without this, GCC considers the function free of side effects and removes the call.
     for (std::size_t at = 0; at < bytes; at += kCacheLine) {
         __builtin_prefetch(static_cast<const char*>(begin) + at);
     }
-    if (bytes > 1) {  // which need not begin where a line does
+    if (bytes > 1) {  // The range need not start on a cache line boundary.
         __builtin_prefetch(static_cast<const char*>(begin) + bytes - 1);
     }
 }

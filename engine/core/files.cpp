@@ -32,7 +32,7 @@ bool replaceFile(const std::string& from, const std::string& to)
 
 #else
 
-/// Renames and makes the new name itself durable: without the folder's fsync a power cut could bring the old name back.
+/// Renames a file and makes the rename durable. Without an fsync of the folder, a power failure could undo it.
 bool replaceFile(const std::string& from, const std::string& to)
 {
     if (::rename(from.c_str(), to.c_str()) != 0) {
@@ -51,24 +51,24 @@ bool replaceFile(const std::string& from, const std::string& to)
 
 }  // namespace
 
-std::optional<std::string> readFile(const std::string& path, std::size_t most)
+std::optional<std::string> readFile(const std::string& path, std::size_t maxBytes)
 {
     std::ifstream file(path, std::ios::binary);
     if (!file) {
         return std::nullopt;
     }
-    constexpr std::size_t kFirst = 1 << 16;  // most files are far smaller than what is allowed
+    constexpr std::size_t kInitialSize = 1 << 16;  // Most files are far smaller than the limit.
     std::string bytes;
-    while (file && bytes.size() <= most) {
-        const std::size_t had = bytes.size();
-        bytes.resize(std::min(most + 1, std::max(kFirst, 2 * had)));
-        file.read(bytes.data() + had, std::streamsize(bytes.size() - had));
-        bytes.resize(had + std::size_t(file.gcount()));
+    while (file && bytes.size() <= maxBytes) {
+        const std::size_t oldSize = bytes.size();
+        bytes.resize(std::min(maxBytes + 1, std::max(kInitialSize, 2 * oldSize)));
+        file.read(bytes.data() + oldSize, std::streamsize(bytes.size() - oldSize));
+        bytes.resize(oldSize + std::size_t(file.gcount()));
     }
     return bytes;
 }
 
-Result<void> writeFileAtomically(const std::string& path, const std::string& bytes, Readers readers)
+Result<void> writeFileAtomically(const std::string& path, const std::string& bytes, FileReaders readers)
 {
     const std::string temporary = path + ".part";
     const Handle handle = openNew(temporary, true, readers);
@@ -102,21 +102,21 @@ Result<AppendFile> AppendFile::create(const std::string& path)
     return AppendFile(path, handle);
 }
 
-Result<void> AppendFile::check(const std::string& path, const FileMark& mark)
+Result<void> AppendFile::verify(const std::string& path, const FileMark& mark)
 {
     std::ifstream file(path, std::ios::binary);
     if (!file) {
         return fileError(path, lastError());
     }
-    std::string piece(std::size_t{1} << 20U, '\0');
+    std::string chunk(std::size_t{1} << 20U, '\0');
     FileMark found;
     while (found.size < mark.size) {
-        file.read(piece.data(), std::streamsize(std::min<std::uint64_t>(piece.size(), mark.size - found.size)));
+        file.read(chunk.data(), std::streamsize(std::min<std::uint64_t>(chunk.size(), mark.size - found.size)));
         if (file.gcount() == 0) {
             return error(GOSSIP_TEXT("%1: it is shorter than at the checkpoint, so the run cannot go on"), {path});
         }
         found.size += std::uint64_t(file.gcount());
-        found.checksum = gossip::checksum({piece.data(), std::size_t(file.gcount())}, found.checksum);
+        found.checksum = gossip::checksum({chunk.data(), std::size_t(file.gcount())}, found.checksum);
     }
     if (found.checksum != mark.checksum) {
         return error(
@@ -127,7 +127,7 @@ Result<void> AppendFile::check(const std::string& path, const FileMark& mark)
     return {};
 }
 
-Result<AppendFile> AppendFile::goOn(const std::string& path, const FileMark& mark)
+Result<AppendFile> AppendFile::resume(const std::string& path, const FileMark& mark)
 {
     const Handle handle = openExisting(path);
     if (handle == kNoHandle) {
@@ -171,7 +171,8 @@ Result<void> AppendFile::append(std::string_view bytes)
         truncateTo(m_handle, m_mark.size);
         return fileError(m_path, failure);
     }
-    if (std::error_code ignored; !std::filesystem::exists(m_path, ignored)) {  // what is written goes nowhere
+    // The file was deleted, so the data would be lost.
+    if (std::error_code ignored; !std::filesystem::exists(m_path, ignored)) {
         return fileError(m_path, std::make_error_code(std::errc::no_such_file_or_directory));
     }
     m_mark.size += bytes.size();

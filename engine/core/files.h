@@ -10,44 +10,46 @@
 #include <string>
 #include <string_view>
 
-/// Files that are whole whatever happens to the program.
+/// File access that leaves files consistent even if the program is killed.
 namespace gossip::platform {
 
-/// A file's bytes; of one that is longer than \p most only one byte more, so that this is noticed. Empty: it cannot be
-/// opened.
-std::optional<std::string> readFile(const std::string& path, std::size_t most);
+/// Reads a file. At most \p maxBytes + 1 bytes are read, so that the caller can detect an oversized file. Returns
+/// nullopt if the file cannot be opened.
+std::optional<std::string> readFile(const std::string& path, std::size_t maxBytes);
 
-/// What a file holds up to some byte.
+/// Identifies the contents of a file up to a given offset.
 struct FileMark {
-    std::uint64_t size = 0;      ///< [bytes]
-    std::uint32_t checksum = 0;  ///< CRC-32 of them
+    std::uint64_t size = 0;      ///< Length of the prefix in bytes.
+    std::uint32_t checksum = 0;  ///< CRC-32 of the prefix.
 };
 
-/// A new file that only grows, in whole pieces.
+/// An append-only file that is written in whole chunks.
 ///
-/// A piece goes to the system with one call, so a killed process tears at most the newest (where it crosses a page).
-/// Should the disk fill up in the middle, the beginning of the piece is taken back. Threading: one thread at a time.
+/// Each chunk is passed to the operating system in one call, so killing the process can tear only the last chunk (at a
+/// page boundary). If the disk fills up during a write, the partial chunk is removed.
+/// Threading: use from one thread at a time.
 class AppendFile {
 public:
     /// Fails when the file exists already or cannot be created.
     static Result<AppendFile> create(const std::string& path);
-    /// Fails when the file is no longer what it was up to \p mark. Changes nothing.
-    static Result<void> check(const std::string& path, const FileMark& mark);
-    /// Goes on with an existing file behind \p mark, which check() has found; what else it holds is cut off.
-    static Result<AppendFile> goOn(const std::string& path, const FileMark& mark);
+    /// Verifies that the beginning of the file still matches \p mark. Does not modify the file.
+    static Result<void> verify(const std::string& path, const FileMark& mark);
+    /// Reopens an existing file to append after \p mark, which verify() must have accepted. Later contents are
+    /// truncated.
+    static Result<AppendFile> resume(const std::string& path, const FileMark& mark);
     ~AppendFile();
     AppendFile(AppendFile&& other) noexcept;
     AppendFile& operator=(AppendFile&& other) noexcept;
 
     Result<void> append(std::string_view bytes);
-    /// What was appended so far survives a power cut from here on.
+    /// Flushes everything appended so far to disk, so that it survives a power failure.
     Result<void> sync();
-    [[nodiscard]] const FileMark& mark() const { return m_mark; }  ///< behind what was written whole
+    [[nodiscard]] const FileMark& mark() const { return m_mark; }  ///< The end of the last completely written chunk.
 
 private:
     AppendFile(std::string path, std::intptr_t handle, const FileMark& mark = {});
     std::string m_path;
-    std::intptr_t m_handle;  ///< of the operating system
+    std::intptr_t m_handle;  ///< Operating system file handle.
     FileMark m_mark;
 };
 

@@ -26,12 +26,12 @@ namespace gossip::platform {
 
 namespace {
 
-constexpr int kLooks = 5;  ///< at a lock that is taken, 10 ms apart
+constexpr int kLockRetries = 5;  ///< Retries when the lock is held, 10 ms apart.
 
 #ifdef _WIN32
 
-/// A file that others may only read while it is open: there, that is a lock. \return kNoHandle when somebody has it or
-/// on failure
+/// Opens the file with read-only sharing, which acts as a lock on Windows.
+/// \return kNoHandle if the lock is already held or on failure
 Handle openLocked(const std::string& path, bool& isTaken)
 {
     const Handle handle = openNew(path, true);
@@ -49,7 +49,7 @@ bool isLocked(const std::string& path)
     return isTaken;
 }
 
-/// An open file cannot be removed there. Whoever takes the lock in between keeps it.
+/// Windows cannot delete an open file, so it is closed first. A process that locks it in between keeps the lock.
 void unlockAndRemove(Handle handle, const std::string& path)
 {
     close(handle);
@@ -77,13 +77,14 @@ std::tm localTime(std::time_t time)
 
 #else
 
-/// flock, not fcntl's record locks: those let the same process in again, and go with the first file of that name that
-/// it closes. \return kNoHandle when somebody has it or on failure
+/// Opens and locks the file. This uses flock because fcntl record locks do not exclude the same process and are
+/// released as soon as it closes any descriptor of the file.
+/// \return kNoHandle if the lock is already held or on failure
 Handle openLocked(const std::string& path, bool& isTaken)
 {
     for (;;) {
         const int file = ::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
-        // Other failures are those of file systems without locks: a run that nobody guards is better than none.
+        // Other errors indicate a file system without locks. An unguarded run is better than no run.
         isTaken = file >= 0 && ::flock(file, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK;
         struct stat opened {};
         struct stat named {};
@@ -96,7 +97,7 @@ Handle openLocked(const std::string& path, bool& isTaken)
         if (isTaken) {
             return kNoHandle;
         }
-        // Whoever had it has removed the file while it was opened here: the next one is at a new file of that name.
+        // The previous owner removed the file after it was opened here. Retry with a new file of the same name.
     }
 }
 
@@ -112,7 +113,7 @@ bool isLocked(const std::string& path)
 
 void unlockAndRemove(Handle handle, const std::string& path)
 {
-    ::unlink(path.c_str());  // while it is still locked: nobody else's can be meant
+    ::unlink(path.c_str());  // Unlink while still locked, so that another owner's file cannot be removed.
     ::close(int(handle));
 }
 
@@ -141,13 +142,13 @@ std::tm localTime(std::time_t time)
 
 }  // namespace
 
-Result<FolderLock> FolderLock::take(const std::string& folder)
+Result<FolderLock> FolderLock::acquire(const std::string& folder)
 {
-    const std::string path = (std::filesystem::path(folder) / kFile).string();
+    const std::string path = (std::filesystem::path(folder) / kLockFileName).string();
     bool isTaken = false;
     Handle handle = openLocked(path, isTaken);
-    // Whoever only looks whether it is taken has it for a moment.
-    for (int look = 0; isTaken && look < kLooks; ++look) {
+    // isHeld() takes the lock for a moment, so retry a few times.
+    for (int attempt = 0; isTaken && attempt < kLockRetries; ++attempt) {
         std::this_thread::sleep_for(std::chrono::milliseconds(10));
         handle = openLocked(path, isTaken);
     }
@@ -169,15 +170,15 @@ Result<FolderLock> FolderLock::take(const std::string& folder)
     const std::tm now = localTime(std::time(nullptr));
     std::array<char, 32> since{};
     std::strftime(since.data(), since.size(), "%Y-%m-%d %H:%M", &now);
-    // Best effort: the lock holds without it.
+    // Record the owner for error messages. This is best effort; the lock works without it.
     truncateTo(handle, 0);
     writeAll(handle, programName() + "\n" + std::to_string(processNumber()) + "\n" + since.data() + "\n");
     return FolderLock(path, handle);
 }
 
-bool FolderLock::isTaken(const std::string& folder)
+bool FolderLock::isHeld(const std::string& folder)
 {
-    return isLocked((std::filesystem::path(folder) / kFile).string());
+    return isLocked((std::filesystem::path(folder) / kLockFileName).string());
 }
 
 FolderLock::FolderLock(std::string path, Handle handle) : m_path(std::move(path)), m_handle(handle) {}

@@ -8,17 +8,20 @@
 
 namespace gossip::platform {
 
-/// Keeps a folder for one writer. Whoever else asks for it meanwhile, in this process or another, is refused and told
-/// who has it. It ends with the object and, however that ends, with the process; programs that it starts do not inherit
-/// it. Advisory: only who asks is kept out. Where the file system knows no locks (some network folders) nobody is.
+/// An advisory lock that reserves a folder for one writer. Other attempts to lock it, from this or another process,
+/// fail with an error that names the owner.
+///
+/// The lock is released when the object is destroyed or the process ends for any reason; child processes do not inherit
+/// it. On file systems without locks (some network shares) it excludes nothing.
 class FolderLock {
 public:
-    static constexpr const char* kFile = ".lock";  ///< in the folder, for as long as it is held
+    /// Name of the lock file, which exists in the folder while the lock is held.
+    static constexpr const char* kLockFileName = ".lock";
 
-    /// Fails when somebody else has it or the folder cannot be written.
-    static Result<FolderLock> take(const std::string& folder);
-    /// Whether somebody has it now.
-    static bool isTaken(const std::string& folder);
+    /// Locks \p folder. Fails if it is already locked or cannot be written.
+    static Result<FolderLock> acquire(const std::string& folder);
+    /// Returns true if \p folder is currently locked.
+    static bool isHeld(const std::string& folder);
     ~FolderLock();
     FolderLock(FolderLock&& other) noexcept;
     FolderLock& operator=(FolderLock&& other) noexcept;
@@ -26,7 +29,7 @@ public:
 private:
     FolderLock(std::string path, std::intptr_t handle);
     std::string m_path;
-    std::intptr_t m_handle;  ///< of the operating system
+    std::intptr_t m_handle;  ///< Operating system handle of the lock file.
 };
 
 }  // namespace gossip::platform

@@ -42,7 +42,7 @@ std::error_code lastError()
     return {int(::GetLastError()), std::system_category()};
 }
 
-Handle openNew(const std::string& path, bool mayExist, Readers /*as the folder says*/)
+Handle openNew(const std::string& path, bool mayExist, FileReaders /*as the folder says*/)
 {
     const std::filesystem::path native = std::filesystem::u8path(path);
     HANDLE handle = ::CreateFileW(native.c_str(), GENERIC_WRITE, FILE_SHARE_READ, nullptr,
@@ -96,11 +96,11 @@ std::error_code lastError()
     return {errno, std::generic_category()};
 }
 
-Handle openNew(const std::string& path, bool mayExist, Readers readers)
+Handle openNew(const std::string& path, bool mayExist, FileReaders readers)
 {
-    // O_APPEND: after a failed piece is taken back, the next one starts at the file's new end.
+    // With O_APPEND, the next write starts at the new end of the file after a failed chunk has been truncated.
     return ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC | (mayExist ? O_TRUNC : O_EXCL),
-                  readers == Readers::owner ? 0600 : 0666);
+                  readers == FileReaders::owner ? 0600 : 0666);
 }
 
 Handle openExisting(const std::string& path)

@@ -9,25 +9,26 @@
 #include <string_view>
 #include <system_error>
 
-/// What files and locks need of the operating system: the calls that differ.
+/// Thin wrappers around the platform-specific file calls that AppendFile and FolderLock need.
 namespace gossip::platform {
 
-/// A file that the operating system has opened; kNoHandle: it has not.
+/// An operating system file handle, or kNoHandle if no file is open.
 using Handle = std::intptr_t;
 inline constexpr Handle kNoHandle = -1;
 
-/// Why the last of these calls failed.
+/// Returns the reason why the last of these calls failed.
 std::error_code lastError();
-/// What the system said about a file, and what a person can do about it.
+/// Builds an error from a system error code, including advice on how to fix the problem.
 Error fileError(const std::string& path, const std::error_code& code);
 
-/// For writing, empty. \param mayExist  false: fails when there is such a file
-Handle openNew(const std::string& path, bool mayExist, Readers readers = Readers::anybody);
-/// For writing at its end.
+/// Opens an empty file for writing.
+/// \param mayExist  if true, an existing file is truncated; if false, the call fails for an existing file
+Handle openNew(const std::string& path, bool mayExist, FileReaders readers = FileReaders::everyone);
+/// Opens an existing file for appending.
 Handle openExisting(const std::string& path);
 bool writeAll(Handle handle, std::string_view bytes);
 void truncateTo(Handle handle, std::uint64_t size);
-/// What was written survives a power cut from here on.
+/// Flushes written data to disk, so that it survives a power failure.
 bool flush(Handle handle);
 bool close(Handle handle);
 

@@ -25,8 +25,8 @@ namespace gossip::platform {
 
 namespace {
 
-/// What the first line that begins with \p key says behind \p separator; empty: nothing.
-std::string lineOf(const char* path, std::string_view key, std::string_view separator)
+/// Returns the text after \p separator in the first line that starts with \p key, or an empty string if there is none.
+std::string readSystemFileValue(const char* path, std::string_view key, std::string_view separator)
 {
     std::ifstream file(path);
     for (std::string line; std::getline(file, line);) {
@@ -40,7 +40,7 @@ std::string lineOf(const char* path, std::string_view key, std::string_view sepa
 
 std::string processorName()
 {
-    const std::string name = lineOf("/proc/cpuinfo", "model name", ": ");
+    const std::string name = readSystemFileValue("/proc/cpuinfo", "model name", ": ");
     return name.empty() ? "unknown processor" : name;
 }
 
@@ -51,7 +51,7 @@ void lowerThreadPriority()
 #if defined(_WIN32)
     ::SetThreadPriority(::GetCurrentThread(), THREAD_PRIORITY_BELOW_NORMAL);
 #elif defined(__linux__)
-    // On Linux "who" may be a thread. A process that was started with a still lower priority keeps it.
+    // On Linux, setpriority() accepts a thread ID. A process started with an even lower priority keeps it.
     constexpr int kNice = 10;
     const id_t thread = id_t(::gettid());
     ::setpriority(PRIO_PROCESS, thread, std::max(kNice, ::getpriority(PRIO_PROCESS, thread)));
@@ -87,9 +87,9 @@ double threadCpuSeconds()
 #endif
 }
 
-ProcessUse processUse()
+ProcessUsage processUsage()
 {
-    ProcessUse use;
+    ProcessUsage use;
 #ifndef _WIN32
     rusage used{};
     ::getrusage(RUSAGE_SELF, &used);
@@ -106,9 +106,9 @@ ProcessUse processUse()
     return use;
 }
 
-MachineUse machineUse()
+SystemCpuUsage systemCpuUsage()
 {
-    MachineUse use;
+    SystemCpuUsage use;
 #ifndef _WIN32
     // "cpu user nice system idle iowait irq softirq steal …", in clock ticks
     std::ifstream stat("/proc/stat");
@@ -127,15 +127,16 @@ MachineUse machineUse()
     return use;
 }
 
-MachineMemory machineMemory()
+SystemMemory systemMemory()
 {
     const auto bytes = [](std::string_view key) {
-        return 1024.0 * std::strtod(lineOf("/proc/meminfo", key, ":").c_str(), nullptr);  // it counts kilobytes
+        // The file reports kilobytes.
+        return 1024.0 * std::strtod(readSystemFileValue("/proc/meminfo", key, ":").c_str(), nullptr);
     };
     return {bytes("MemTotal"), bytes("MemAvailable") + bytes("SwapFree")};
 }
 
-std::string machineName()
+std::string cpuDescription()
 {
     const int cores = coreCount();
     return processorName() + ", " + std::to_string(cores) + (cores == 1 ? " core" : " cores");
@@ -143,7 +144,7 @@ std::string machineName()
 
 std::string instructionSets()
 {
-    const std::string flags = " " + lineOf("/proc/cpuinfo", "flags", ": ") + " ";
+    const std::string flags = " " + readSystemFileValue("/proc/cpuinfo", "flags", ": ") + " ";
     std::string found;
     for (const char* each : {"sse4_2", "avx", "avx2", "fma", "avx512f", "avx512_vnni", "avx512_bf16", "amx_bf16"}) {
         if (flags.find(" " + std::string(each) + " ") != std::string::npos) {
@@ -155,7 +156,7 @@ std::string instructionSets()
 
 std::string systemName()
 {
-    std::string name = lineOf("/etc/os-release", "PRETTY_NAME", "=");
+    std::string name = readSystemFileValue("/etc/os-release", "PRETTY_NAME", "=");
     std::erase(name, '"');
 #ifndef _WIN32
     utsname kernel{};

@@ -5,10 +5,10 @@
 #include <cstdint>
 #include <string>
 
-/// Threads, processor time and memory, as the operating system counts them.
+/// Information about threads, processor time and memory, as reported by the operating system.
 namespace gossip::platform {
 
-/// Gives the calling thread a lower priority than the window's. Best effort.
+/// Lowers the priority of the calling thread below that of the GUI thread. Best effort.
 void lowerThreadPriority();
 
 /// Number of processor cores that this process may use; at least 1.
@@ -17,36 +17,36 @@ int coreCount();
 /// Seconds of processor time that the calling thread has used so far.
 double threadCpuSeconds();
 
-/// What this process has used so far.
-struct ProcessUse {
+/// Resources that this process has used so far.
+struct ProcessUsage {
     double cpuSeconds = 0.0;
-    std::uint64_t involuntarySwitches = 0;  ///< times that one of its threads had to make way for another process
-    std::size_t residentBytes = 0;          ///< memory it holds now; 0 where the system does not tell
-    std::size_t peakResidentBytes = 0;      ///< the most it held at any time
+    std::uint64_t involuntarySwitches = 0;  ///< Number of times one of its threads was preempted.
+    std::size_t residentBytes = 0;          ///< Current resident memory, or 0 if the system does not report it.
+    std::size_t peakResidentBytes = 0;      ///< Peak resident memory.
 };
-ProcessUse processUse();
+ProcessUsage processUsage();
 
-/// Processor seconds of the whole machine since it started, all cores together; zero where the system does not tell.
-struct MachineUse {
+/// Processor time of the whole system since boot, summed over all cores. Zero if the system does not report it.
+struct SystemCpuUsage {
     double busySeconds = 0.0;
-    double stolenSeconds = 0.0;  ///< wanted, but given to other virtual machines
+    double stolenSeconds = 0.0;  ///< Steal time, which the hypervisor gave to other virtual machines.
 };
-MachineUse machineUse();
+SystemCpuUsage systemCpuUsage();
 
-/// Memory of the whole machine [bytes]; zero where the system does not tell.
-struct MachineMemory {
+/// Memory of the whole system in bytes. Zero if the system does not report it.
+struct SystemMemory {
     double total = 0.0;
-    double available = 0.0;  ///< to programs that ask for more now, on disk (swap) included
+    double available = 0.0;  ///< Memory available for new allocations, including free swap space.
 };
-MachineMemory machineMemory();
+SystemMemory systemMemory();
 
 /// The processor's name and the number of cores, e.g. "AMD EPYC, 2 cores".
-std::string machineName();
+std::string cpuDescription();
 
-/// Which of the instructions that training gains from this processor has, e.g. "avx, avx2, fma".
+/// Lists the supported instruction set extensions that speed up training, e.g. "avx, avx2, fma".
 std::string instructionSets();
 
-/// The operating system's name and version; empty where it does not tell.
+/// Returns the name and version of the operating system, or an empty string if they are unknown.
 std::string systemName();
 
 }  // namespace gossip::platform

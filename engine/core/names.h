@@ -10,20 +10,21 @@
 #include <utility>
 #include <vector>
 
-/// The word of every enumerator, in JSON and in the run folder's files.
+/// The string names of enumerators, as used in JSON and in the files of a run folder.
 namespace gossip {
 
+/// Specialized for each enumeration; `kAll` lists its enumerators with their names.
 template <class E>
-struct Names;
+struct EnumNames;
 
 template <>
-struct Names<Workload> {
+struct EnumNames<Workload> {
     static constexpr std::array<std::pair<Workload, const char*>, 3> kAll{
         {{Workload::training, "training"}, {Workload::averaging, "averaging"}, {Workload::randomWalk, "random-walk"}}};
 };
 
 template <>
-struct Names<StartPattern> {
+struct EnumNames<StartPattern> {
     static constexpr std::array<std::pair<StartPattern, const char*>, 4> kAll{{{StartPattern::random, "random"},
                                                                                {StartPattern::spike, "spike"},
                                                                                {StartPattern::camps, "camps"},
@@ -31,7 +32,7 @@ struct Names<StartPattern> {
 };
 
 template <>
-struct Names<PartitionKind> {
+struct EnumNames<PartitionKind> {
     static constexpr std::array<std::pair<PartitionKind, const char*>, 7> kAll{{{PartitionKind::iid, "iid"},
                                                                                 {PartitionKind::dirichlet, "dirichlet"},
                                                                                 {PartitionKind::shards, "shards"},
@@ -42,13 +43,13 @@ struct Names<PartitionKind> {
 };
 
 template <>
-struct Names<Metric> {
+struct EnumNames<Metric> {
     static constexpr std::array<std::pair<Metric, const char*>, 2> kAll{
         {{Metric::accuracy, "accuracy"}, {Metric::balancedAccuracy, "balanced_accuracy"}}};
 };
 
 template <>
-struct Names<ImportKind> {
+struct EnumNames<ImportKind> {
     static constexpr std::array<std::pair<ImportKind, const char*>, 4> kAll{{{ImportKind::automatic, "auto"},
                                                                              {ImportKind::folders, "folders"},
                                                                              {ImportKind::list, "list"},
@@ -56,55 +57,55 @@ struct Names<ImportKind> {
 };
 
 template <>
-struct Names<ImportColour> {
-    static constexpr std::array<std::pair<ImportColour, const char*>, 3> kAll{
-        {{ImportColour::automatic, "auto"}, {ImportColour::grey, "grey"}, {ImportColour::rgb, "rgb"}}};
+struct EnumNames<ImportColor> {
+    static constexpr std::array<std::pair<ImportColor, const char*>, 3> kAll{
+        {{ImportColor::automatic, "auto"}, {ImportColor::gray, "grey"}, {ImportColor::rgb, "rgb"}}};
 };
 
 template <>
-struct Names<ImportFit> {
+struct EnumNames<ImportFit> {
     static constexpr std::array<std::pair<ImportFit, const char*>, 3> kAll{
         {{ImportFit::pad, "pad"}, {ImportFit::stretch, "stretch"}, {ImportFit::cut, "cut"}}};
 };
 
 template <>
-struct Names<ImportRange> {
+struct EnumNames<ImportRange> {
     static constexpr std::array<std::pair<ImportRange, const char*>, 2> kAll{
         {{ImportRange::automatic, "auto"}, {ImportRange::full, "full"}}};
 };
 
 template <>
-struct Names<MissingValues> {
+struct EnumNames<MissingValues> {
     static constexpr std::array<std::pair<MissingValues, const char*>, 2> kAll{
         {{MissingValues::fill, "fill"}, {MissingValues::drop, "drop"}}};
 };
 
 template <>
-struct Names<SplitKind> {
+struct EnumNames<SplitKind> {
     static constexpr std::array<std::pair<SplitKind, const char*>, 3> kAll{
         {{SplitKind::given, "given"}, {SplitKind::random, "random"}, {SplitKind::group, "group"}}};
 };
 
 template <>
-struct Names<GroupSource> {
+struct EnumNames<GroupSource> {
     static constexpr std::array<std::pair<GroupSource, const char*>, 3> kAll{
         {{GroupSource::column, "column"}, {GroupSource::folder, "folder"}, {GroupSource::pattern, "pattern"}}};
 };
 
 template <>
-struct Names<Schedule> {
+struct EnumNames<Schedule> {
     static constexpr std::array<std::pair<Schedule, const char*>, 3> kAll{
         {{Schedule::constant, "constant"}, {Schedule::step, "step"}, {Schedule::cosine, "cosine"}}};
 };
 
 template <>
-struct Names<Precision> {
+struct EnumNames<Precision> {
     static constexpr std::array<std::pair<Precision, const char*>, 3> kAll{
         {{Precision::f32, "f32"}, {Precision::bf16, "bf16"}, {Precision::automatic, "auto"}}};
 };
 
 template <>
-struct Names<FaultKind> {
+struct EnumNames<FaultKind> {
     static constexpr std::array<std::pair<FaultKind, const char*>, 9> kAll{{{FaultKind::crash, "crash"},
                                                                             {FaultKind::rejoin, "rejoin"},
                                                                             {FaultKind::slow, "slow"},
@@ -117,7 +118,7 @@ struct Names<FaultKind> {
 };
 
 template <>
-struct Names<CorruptMode> {
+struct EnumNames<CorruptMode> {
     static constexpr std::array<std::pair<CorruptMode, const char*>, 5> kAll{{{CorruptMode::nan, "nan"},
                                                                               {CorruptMode::noise, "noise"},
                                                                               {CorruptMode::signFlip, "sign-flip"},
@@ -126,13 +127,13 @@ struct Names<CorruptMode> {
 };
 
 template <>
-struct Names<Optimizer> {
+struct EnumNames<Optimizer> {
     static constexpr std::array<std::pair<Optimizer, const char*>, 2> kAll{
         {{Optimizer::sgd, "sgd"}, {Optimizer::adamw, "adamw"}}};
 };
 
 template <>
-struct Names<RunState> {
+struct EnumNames<RunState> {
     static constexpr std::array<std::pair<RunState, const char*>, 7> kAll{{{RunState::running, "running"},
                                                                            {RunState::paused, "paused"},
                                                                            {RunState::stopping, "stopping"},
@@ -143,7 +144,7 @@ struct Names<RunState> {
 };
 
 template <>
-struct Names<FailureKind> {
+struct EnumNames<FailureKind> {
     static constexpr std::array<std::pair<FailureKind, const char*>, 6> kAll{{{FailureKind::other, "other"},
                                                                               {FailureKind::diverged, "diverged"},
                                                                               {FailureKind::memory, "memory"},
@@ -153,25 +154,25 @@ struct Names<FailureKind> {
 };
 
 template <>
-struct Names<Compression> {
+struct EnumNames<Compression> {
     static constexpr std::array<std::pair<Compression, const char*>, 3> kAll{
         {{Compression::none, "none"}, {Compression::bf16, "bf16"}, {Compression::int8, "int8"}}};
 };
 
 template <>
-struct Names<Clock> {
+struct EnumNames<Clock> {
     static constexpr std::array<std::pair<Clock, const char*>, 3> kAll{
         {{Clock::live, "live"}, {Clock::simulated, "simulated"}, {Clock::distributed, "distributed"}}};
 };
 
 template <>
-struct Names<Evaluator> {
+struct EnumNames<Evaluator> {
     static constexpr std::array<std::pair<Evaluator, const char*>, 2> kAll{
         {{Evaluator::observer, "observer"}, {Evaluator::local, "local"}}};
 };
 
 template <>
-struct Names<LayerKind> {
+struct EnumNames<LayerKind> {
     static constexpr std::array<std::pair<LayerKind, const char*>, 7> kAll{{{LayerKind::linear, "linear"},
                                                                             {LayerKind::convolution, "convolution"},
                                                                             {LayerKind::relu, "relu"},
@@ -181,10 +182,11 @@ struct Names<LayerKind> {
                                                                             {LayerKind::dropout, "dropout"}}};
 };
 
+/// Returns the name of an enumerator, or an empty string if it has none.
 template <class E>
 std::string nameOf(E value)
 {
-    for (const auto& [each, name] : Names<E>::kAll) {
+    for (const auto& [each, name] : EnumNames<E>::kAll) {
         if (each == value) {
             return name;
         }
@@ -192,10 +194,11 @@ std::string nameOf(E value)
     return {};
 }
 
+/// Returns the enumerator with the given name, or nullopt if there is none.
 template <class E>
-std::optional<E> valueOf(const std::string& name)
+std::optional<E> enumFromName(const std::string& name)
 {
-    for (const auto& [each, eachName] : Names<E>::kAll) {
+    for (const auto& [each, eachName] : EnumNames<E>::kAll) {
         if (name == eachName) {
             return each;
         }
@@ -203,11 +206,12 @@ std::optional<E> valueOf(const std::string& name)
     return std::nullopt;
 }
 
+/// Returns the names of all enumerators of \p E.
 template <class E>
-std::vector<std::string> allNames()
+std::vector<std::string> allEnumNames()
 {
     std::vector<std::string> names;
-    for (const auto& [each, name] : Names<E>::kAll) {
+    for (const auto& [each, name] : EnumNames<E>::kAll) {
         names.emplace_back(name);
     }
     return names;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Compiled without errno for sqrt, so that the loops over lanes become vector code.
+// This file is compiled without errno support for sqrt, so that the loops over lanes can be vectorized.
 #include "core/normal.h"
 
 #include <algorithm>
@@ -14,10 +14,10 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kPairs = 8;  // lanes; each makes two deviates
+constexpr std::size_t kBoxMullerPairs = 8;  // Vector lanes; each lane produces two deviates.
 
 /// Natural logarithm of a normal positive float; relative error about 1e-7 (polynomial of Cephes' logf).
-inline float logarithm(float value)
+inline float fastLog(float value)
 {
     const auto bits = std::bit_cast<std::int32_t>(value);
     const std::int32_t exponent = (bits - 0x3F3504F3) >> 23;  // mantissa in [√½, √2)
@@ -30,13 +30,14 @@ inline float logarithm(float value)
     return float(exponent) * std::numbers::ln2_v<float> + (x + x * x * (p * x - 0.5F));
 }
 
-struct Pair {
+struct SinCos {
     float sine;
     float cosine;
 };
 
-/// Of 2π·turns, turns in [0, 1]: by the nearest quarter and a polynomial for the rest.
-inline Pair ofTurns(float turns)
+/// Returns the sine and cosine of 2π·turns for turns in [0, 1], by reducing to the nearest quarter turn and evaluating
+/// a polynomial for the remainder.
+inline SinCos sinCosOfTurns(float turns)
 {
     const auto quarter = std::int32_t(turns * 4.0F + 0.5F);
     const float x = (turns - float(quarter) * 0.25F) * (2.0F * std::numbers::pi_v<float>);
@@ -52,19 +53,19 @@ inline Pair ofTurns(float turns)
 
 }  // namespace
 
-void addNormals(std::span<float> x, RandomStream& random)
+void addGaussianNoise(std::span<float> x, RandomStream& random)
 {
-    std::array<std::uint32_t, 2 * kPairs> words{};
-    std::array<float, 2 * kPairs> normals{};
+    std::array<std::uint32_t, 2 * kBoxMullerPairs> words{};
+    std::array<float, 2 * kBoxMullerPairs> normals{};
     for (std::size_t first = 0; first < x.size(); first += normals.size()) {
         const std::size_t count = std::min(normals.size(), x.size() - first);
         std::generate(words.begin(), words.end(), std::ref(random));
-        for (std::size_t i = 0; i < kPairs; ++i) {
+        for (std::size_t i = 0; i < kBoxMullerPairs; ++i) {
             const float u = (float(std::int32_t(words[i] >> 8U)) + 0.5F) * 0x1p-24F;
-            const Pair direction = ofTurns(float(std::int32_t(words[kPairs + i] >> 8U)) * 0x1p-24F);
-            const float radius = std::sqrt(-2.0F * logarithm(u));
+            const SinCos direction = sinCosOfTurns(float(std::int32_t(words[kBoxMullerPairs + i] >> 8U)) * 0x1p-24F);
+            const float radius = std::sqrt(-2.0F * fastLog(u));
             normals[i] = radius * direction.cosine;
-            normals[kPairs + i] = radius * direction.sine;
+            normals[kBoxMullerPairs + i] = radius * direction.sine;
         }
         for (std::size_t i = 0; i < count; ++i) {
             x[first + i] += normals[i];

@@ -7,8 +7,8 @@
 
 namespace gossip {
 
-/// Adds a standard normal deviate to every value: Box–Muller in single precision from 24-bit uniforms, so that none is
-/// beyond 5.9. Draws 16 words for every 16 values or part of them.
-void addNormals(std::span<float> x, RandomStream& random);
+/// Adds standard normal noise to every value of \p x. Uses the Box–Muller transform in single precision on 24-bit
+/// uniforms, so no deviate exceeds 5.9 in magnitude. Consumes 16 random words for each started group of 16 values.
+void addGaussianNoise(std::span<float> x, RandomStream& random);
 
 }  // namespace gossip

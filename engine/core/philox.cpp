@@ -8,7 +8,7 @@
 
 namespace gossip {
 
-RandomStream::RandomStream(std::uint64_t seed, Purpose purpose, std::uint32_t worker, std::uint64_t counter)
+RandomStream::RandomStream(std::uint64_t seed, RandomPurpose purpose, std::uint32_t worker, std::uint64_t counter)
     : m_key{std::uint32_t(seed), std::uint32_t(seed >> 32)},
       m_worker(worker),
       m_purpose(std::uint32_t(purpose)),
@@ -41,9 +41,9 @@ double RandomStream::normal()
     return radius * std::cos(2.0 * std::numbers::pi * uniform());
 }
 
-void RandomStream::takeBackNormal()
+void RandomStream::undoNormal()
 {
-    if (m_left > 0) {  // these words lie ahead again, and are computed anew
+    if (m_left > 0) {  // The buffered words are ahead of the new position and will be recomputed.
         --m_block;
         m_left -= 4;
     }
@@ -66,7 +66,7 @@ void RandomStream::load(StateReader& in)
 {
     m_block = in.integer<std::uint64_t>();
     const int left = in.integer<std::uint8_t>(0, 4);
-    skipTo(left > 0 ? m_block - 1 : m_block);  // words of the block before may still be to be drawn
+    skipTo(left > 0 ? m_block - 1 : m_block);  // The previous block may still have unused words.
     discard((4 - left) % 4);
 }
 

@@ -10,8 +10,8 @@ namespace gossip {
 class StateReader;
 class StateWriter;
 
-/// What random numbers are drawn for; streams of different purposes never meet.
-enum class Purpose : std::uint32_t {
+/// What a random stream is used for. Streams with different purposes never overlap.
+enum class RandomPurpose : std::uint32_t {
     init = 1,
     partition,
     shuffle,
@@ -24,39 +24,40 @@ enum class Purpose : std::uint32_t {
     scheduler,
     topology,
     speed,
-    seating,
+    matching,
     fragments
 };
 
 /// Counter-based generator Philox4x32-10 (Salmon et al., "Parallel random numbers: as easy as 1, 2, 3", SC 2011).
 ///
-/// The n-th draw of (seed, purpose, worker) is a pure function of n: streams can be skipped, stored as one number and
-/// never depend on what else was drawn.
+/// The n-th draw for a given (seed, purpose, worker) is a pure function of n. A stream can therefore skip ahead, can be
+/// saved as a position, and does not depend on draws from other streams.
 class RandomStream {
 public:
-    static constexpr int kUniformWords = 2;  ///< what one call of uniform() takes
-    static constexpr int kNormalWords = 4;
+    static constexpr int kUniformWords = 2;  ///< Number of 32-bit words that one call of uniform() consumes.
+    static constexpr int kNormalWords = 4;   ///< Number of 32-bit words that one call of normal() consumes.
 
-    RandomStream(std::uint64_t seed, Purpose purpose, std::uint32_t worker, std::uint64_t counter = 0);
+    RandomStream(std::uint64_t seed, RandomPurpose purpose, std::uint32_t worker, std::uint64_t counter = 0);
 
-    std::uint32_t next()  ///< uniform 32 bits
+    std::uint32_t next()  ///< Returns 32 uniform random bits.
     {
         if (m_left <= 0) {
             refill();
         }
         return m_words[std::size_t(4 - m_left--)];
     }
-    double uniform()  ///< [0, 1), 53 bits
+    double uniform()  ///< Returns a uniform value in [0, 1) with 53 random bits.
     {
         const std::uint64_t high = next() >> 5;
         const std::uint64_t low = next() >> 6;
         return double(high * 67108864U + low) / 9007199254740992.0;
     }
-    std::uint32_t below(std::uint32_t bound);  ///< uniform in [0, bound), unbiased; bound ≥ 1
-    double normal();                           ///< standard normal (Box–Muller, one value a call)
-    void takeBackNormal();                     ///< as before the newest normal(), which was the last draw
-    void skipTo(std::uint64_t block);          ///< continue at the beginning of a 4-word block
-    /// As if next() had been called so often, but computes nothing.
+    /// Returns an unbiased uniform integer in [0, bound). Requires bound ≥ 1.
+    std::uint32_t below(std::uint32_t bound);
+    double normal();    ///< Returns a standard normal deviate (Box–Muller, one value per call).
+    void undoNormal();  ///< Rewinds the stream by one call of normal(), which must have been the last draw.
+    void skipTo(std::uint64_t block);  ///< Moves to the start of the given 4-word block.
+    /// Advances the stream as if next() had been called \p words times, without computing the values.
     void discard(int words)
     {
         m_left -= words;
@@ -65,10 +66,10 @@ public:
         }
     }
 
-    void save(StateWriter& out) const;  ///< the position; what the stream is for is known to whoever owns it
+    void save(StateWriter& out) const;  ///< Saves only the position. The owner must know the seed, purpose and worker.
     void load(StateReader& in);
 
-    using result_type = std::uint32_t;  ///< usable with <random> and std::shuffle
+    using result_type = std::uint32_t;  ///< Makes the class usable with <random> and std::shuffle.
     static constexpr result_type min() { return 0; }
     static constexpr result_type max() { return 0xFFFFFFFFU; }
     result_type operator()() { return next(); }
@@ -80,10 +81,10 @@ private:
     std::uint32_t m_purpose;
     std::uint64_t m_block;
     std::array<std::uint32_t, 4> m_words{};
-    int m_left = 0;  ///< of m_words; below 0: so many of the next block are discarded
+    int m_left = 0;  ///< Unused words in m_words. If negative, the number of words to discard from the next block.
 };
 
-/// One Philox4x32-10 block of the counter \p c and the key \p k. A loop over it can become vector code.
+/// Computes one Philox4x32-10 block for the counter \p c and the key \p k. Loops over this function can be vectorized.
 [[gnu::always_inline]] inline std::array<std::uint32_t, 4> philox4x32(std::array<std::uint32_t, 4> c,
                                                                       std::array<std::uint32_t, 2> k)
 {

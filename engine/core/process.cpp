@@ -22,10 +22,9 @@ namespace gossip {
 
 namespace {
 
-std::filesystem::path programFile()
+std::filesystem::path executablePath()
 {
-#ifdef _WIN32
-    std::wstring name(32768, L'\0');  // the longest path that there can be
+#ifdef _WIN32 std::wstring name(32768, L'\0');  // The maximum path length.
     name.resize(::GetModuleFileNameW(nullptr, name.data(), DWORD(name.size())));
     return name;
 #else
@@ -41,7 +40,8 @@ void prepareProcess()
 #ifndef _WIN32
     for (int stream = 0; stream <= 2; ++stream) {
         if (::fcntl(stream, F_GETFD) < 0 && errno == EBADF) {
-            [[maybe_unused]] const int same = ::open("/dev/null", O_RDWR);  // takes the lowest number that is free
+            // open() returns the lowest free descriptor.
+            [[maybe_unused]] const int same = ::open("/dev/null", O_RDWR);
         }
     }
     std::signal(SIGPIPE, SIG_IGN);
@@ -49,22 +49,22 @@ void prepareProcess()
 #endif
 }
 
-Result<void> needThreads(int count)
+Result<void> checkThreadsAvailable(int count)
 {
     Mutex gate;
     std::vector<std::jthread> threads;
-    const Lock closed(gate);  // until all are there; opens before they are joined
+    const Lock closed(gate);  // Keeps all threads alive at once; released before they are joined.
     try {
         for (int i = 0; i < count; ++i) {
             threads.emplace_back([&gate] { const Lock pass(gate); });
         }
     } catch (const std::system_error&) {
-        return threadRefused();
+        return threadLimitError();
     }
     return {};
 }
 
-Error threadRefused()
+Error threadLimitError()
 {
 #ifndef _WIN32
     rlimit limit{};
@@ -80,9 +80,9 @@ Error threadRefused()
                     "other programs, raise the limit, or use fewer threads."));
 }
 
-std::string sharedFolder()
+std::string resourceFolder()
 {
-    return (programFile().parent_path().parent_path() / "share" / "gossiplab").string();
+    return (executablePath().parent_path().parent_path() / "share" / "gossiplab").string();
 }
 
 }  // namespace gossip

@@ -11,7 +11,7 @@ namespace gossip {
 
 namespace {
 
-constexpr std::string_view kMagic = "GossipLabState\r\n";  // a transfer as text would change the line's end
+constexpr std::string_view kStateMagic = "GossipLabState\r\n";  // The CRLF detects a transfer in text mode.
 constexpr std::size_t kVersionBytes = sizeof(kStateVersion);
 constexpr std::size_t kChecksumBytes = 4;
 
@@ -29,7 +29,7 @@ std::uint64_t fromLittleEndian(std::string_view bytes)
 StateWriter::StateWriter(std::size_t expectedBytes)
 {
     m_bytes.reserve(expectedBytes);
-    m_bytes = kMagic;
+    m_bytes = kStateMagic;
     integer(kStateVersion);
 }
 
@@ -67,11 +67,11 @@ void StateWriter::floats(std::span<const float> values)
     }
 }
 
-void StateWriter::array(const ArrayPool::Loan& loan)
+void StateWriter::array(const ArrayPool::PooledArray& pooled)
 {
-    flag(loan != nullptr);
-    if (loan) {
-        floats(*loan);
+    flag(pooled != nullptr);
+    if (pooled) {
+        floats(*pooled);
     }
 }
 
@@ -81,13 +81,13 @@ std::string StateWriter::finish()
     return std::exchange(m_bytes, {});
 }
 
-StateReader::StateReader(std::string_view bytes) : m_left(bytes)
+StateReader::StateReader(std::string_view bytes) : m_remaining(bytes)
 {
-    if (!bytes.starts_with(kMagic) || bytes.size() < kMagic.size() + kVersionBytes + kChecksumBytes) {
+    if (!bytes.starts_with(kStateMagic) || bytes.size() < kStateMagic.size() + kVersionBytes + kChecksumBytes) {
         m_failure = error(GOSSIP_TEXT("it is no saved state"));
         return;
     }
-    const std::uint64_t version = fromLittleEndian(bytes.substr(kMagic.size(), kVersionBytes));
+    const std::uint64_t version = fromLittleEndian(bytes.substr(kStateMagic.size(), kVersionBytes));
     if (version != kStateVersion) {
         m_failure = error(
             GOSSIP_TEXT(
@@ -100,7 +100,7 @@ StateReader::StateReader(std::string_view bytes) : m_left(bytes)
         m_failure = error(GOSSIP_TEXT("it is damaged: its checksum is wrong"));
         return;
     }
-    m_left = content.substr(kMagic.size() + kVersionBytes);
+    m_remaining = content.substr(kStateMagic.size() + kVersionBytes);
 }
 
 void StateReader::fail()
@@ -110,20 +110,20 @@ void StateReader::fail()
     }
 }
 
-std::string_view StateReader::take(std::size_t bytes)
+std::string_view StateReader::readBytes(std::size_t bytes)
 {
-    if (m_failure || bytes > m_left.size()) {
+    if (m_failure || bytes > m_remaining.size()) {
         fail();
         return {};
     }
-    const std::string_view taken = m_left.substr(0, bytes);
-    m_left.remove_prefix(bytes);
+    const std::string_view taken = m_remaining.substr(0, bytes);
+    m_remaining.remove_prefix(bytes);
     return taken;
 }
 
 std::uint64_t StateReader::unsignedInteger(std::size_t bytes)
 {
-    return fromLittleEndian(take(bytes));
+    return fromLittleEndian(readBytes(bytes));
 }
 
 void StateReader::section(std::string_view name)
@@ -139,10 +139,10 @@ double StateReader::number()
     return std::bit_cast<double>(integer<std::uint64_t>());
 }
 
-double StateReader::number(double least, double most)
+double StateReader::number(double minimum, double maximum)
 {
     const double value = number();
-    if (m_failure || !(value >= least && value <= most)) {
+    if (m_failure || !(value >= minimum && value <= maximum)) {
         fail();
         return 0.0;
     }
@@ -151,12 +151,12 @@ double StateReader::number(double least, double most)
 
 std::string StateReader::text()
 {
-    return std::string(take(count(1)));
+    return std::string(readBytes(count(1)));
 }
 
 void StateReader::floats(std::span<float> values)
 {
-    const std::string_view bytes = take(values.size_bytes());
+    const std::string_view bytes = readBytes(values.size_bytes());
     if (values.empty() || bytes.size() < values.size_bytes()) {
         return;
     }
@@ -169,29 +169,29 @@ void StateReader::floats(std::span<float> values)
     }
 }
 
-ArrayPool::Loan StateReader::array(ArrayPool& arrays)
+ArrayPool::PooledArray StateReader::array(ArrayPool& arrays)
 {
     if (!flag()) {
         return {};
     }
-    ArrayPool::Loan loan = arrays.take();
-    floats(*loan);
-    return failed() ? ArrayPool::Loan{} : std::move(loan);
+    ArrayPool::PooledArray pooled = arrays.acquire();
+    floats(*pooled);
+    return failed() ? ArrayPool::PooledArray{} : std::move(pooled);
 }
 
 std::size_t StateReader::count(std::size_t bytesEach)
 {
-    const auto things = integer<std::uint64_t>();
-    if (things > m_left.size() / bytesEach) {
+    const auto elements = integer<std::uint64_t>();
+    if (elements > m_remaining.size() / bytesEach) {
         fail();
         return 0;
     }
-    return things;
+    return elements;
 }
 
 Result<void> StateReader::end()
 {
-    if (!m_left.empty()) {
+    if (!m_remaining.empty()) {
         fail();
     }
     return m_failure ? Result<void>(*m_failure) : Result<void>();

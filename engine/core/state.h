@@ -17,22 +17,22 @@
 
 namespace gossip {
 
-/// Number of the format that StateWriter writes and StateReader accepts; to be raised when anything's saved form
-/// changes.
+/// Version of the format that StateWriter writes and StateReader accepts. Increment it whenever the serialized form of
+/// any object changes.
 inline constexpr std::uint32_t kStateVersion = 14;
 
-/// [s] No time of a run is later.
-inline constexpr double kLongestS = 1e12;
+/// Upper bound on any time in a run, in seconds.
+inline constexpr double kMaxTimeS = 1e12;
 
-/// Writes state as one little-endian binary text: a head with the format's version, values one after the other, and
-/// their checksum (CRC-32). Nothing says what a value is: whatever saves and what loads it again must agree call by
-/// call.
+/// Serializes state into a little-endian byte string: a header with the format version, the values in sequence, and a
+/// CRC-32 checksum. Values carry no type tags, so the saving and the loading code must make matching calls in the same
+/// order.
 class StateWriter {
 public:
-    /// \param expectedBytes  reserved at once, so that large states are not copied while they grow
+    /// \param expectedBytes  capacity to reserve, so that a large state is not copied while it grows
     explicit StateWriter(std::size_t expectedBytes = 0);
 
-    /// Begins a part; loading it checks the name, so that an error can say where it is.
+    /// Starts a named section. StateReader checks the name and uses it in error messages.
     void section(std::string_view name);
     template <std::integral T>
     void integer(T value)
@@ -40,12 +40,12 @@ public:
         unsignedInteger(std::uint64_t(value), sizeof(T));
     }
     void flag(bool value) { integer(std::uint8_t(value)); }
-    void number(double value);  ///< by its bits: NaN and −0 come back as they were
+    void number(double value);  ///< Writes the bit pattern, so NaN and −0 are preserved.
     void text(std::string_view value);
-    void floats(std::span<const float> values);  ///< without their count, which the loading side must know
-    void array(const ArrayPool::Loan& loan);     ///< a lent array or null
+    void floats(std::span<const float> values);  ///< Writes the values without their count, which the reader must know.
+    void array(const ArrayPool::PooledArray& pooled);  ///< Writes a pooled array, which may be null.
 
-    /// The whole text; the writer is empty afterwards.
+    /// Appends the checksum and returns the serialized bytes. The writer is empty afterwards.
     [[nodiscard]] std::string finish();
 
 private:
@@ -53,22 +53,23 @@ private:
     std::string m_bytes;
 };
 
-/// Reads what StateWriter wrote. Bytes from outside are hostile: every value is bounded, nothing is read past the end
-/// and nothing is allocated that the bytes do not fill. The first failure is kept, and from then on every value read is
-/// zero or empty, so that loading code checks once, by end().
+/// Reads what StateWriter wrote. The input is untrusted: values are range-checked, nothing is read past the end, and
+/// allocations are bounded by the input size. The first failure is remembered and all later reads return zero or empty
+/// values, so loading code needs to check only once, by calling end().
 class StateReader {
 public:
-    /// \param bytes  must outlive the reader. Head, version and checksum are checked here.
+    /// Validates the header, version and checksum.
+    /// \param bytes  must outlive the reader
     explicit StateReader(std::string_view bytes);
 
     void section(std::string_view name);
-    /// A value outside [least, most] is a failure.
+    /// Reads an integer. A value outside [minimum, maximum] is a failure.
     template <std::integral T>
-    [[nodiscard]] T integer(std::type_identity_t<T> least = std::numeric_limits<T>::min(),
-                            std::type_identity_t<T> most = std::numeric_limits<T>::max())
+    [[nodiscard]] T integer(std::type_identity_t<T> minimum = std::numeric_limits<T>::min(),
+                            std::type_identity_t<T> maximum = std::numeric_limits<T>::max())
     {
         const T value = static_cast<T>(unsignedInteger(sizeof(T)));
-        if (m_failure || value < least || value > most) {
+        if (m_failure || value < minimum || value > maximum) {
             fail();
             return T{};
         }
@@ -76,25 +77,26 @@ public:
     }
     [[nodiscard]] bool flag() { return integer<std::uint8_t>(0, 1) != 0; }
     [[nodiscard]] double number();
-    /// NaN or a value outside [least, most] is a failure.
-    [[nodiscard]] double number(double least, double most);
+    /// Reads a double. NaN or a value outside [minimum, maximum] is a failure.
+    [[nodiscard]] double number(double minimum, double maximum);
     [[nodiscard]] std::string text();
     void floats(std::span<float> values);
-    [[nodiscard]] ArrayPool::Loan array(ArrayPool& arrays);
-    /// A count (saved as std::uint64_t) of things that follow and take at least \p bytesEach each.
+    [[nodiscard]] ArrayPool::PooledArray array(ArrayPool& arrays);
+    /// Reads an element count that was saved as std::uint64_t. Fails if the remaining input is too short for that many
+    /// elements of at least \p bytesEach bytes.
     [[nodiscard]] std::size_t count(std::size_t bytesEach);
 
-    /// What was read is impossible although the checksum is right.
+    /// Marks the input as invalid. Call this when a value is impossible even though the checksum is correct.
     void fail();
     [[nodiscard]] bool failed() const { return m_failure.has_value(); }
-    /// Whether everything was read and nothing failed.
+    /// Succeeds if the whole input was consumed and no read failed.
     [[nodiscard]] Result<void> end();
 
 private:
-    [[nodiscard]] std::string_view take(std::size_t bytes);
+    [[nodiscard]] std::string_view readBytes(std::size_t bytes);
     [[nodiscard]] std::uint64_t unsignedInteger(std::size_t bytes);
 
-    std::string_view m_left;
+    std::string_view m_remaining;
     std::string m_section;
     std::optional<Error> m_failure;
 };

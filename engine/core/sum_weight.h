@@ -10,8 +10,9 @@
 
 namespace gossip {
 
-/// GoSGD's sum-weight w ≥ 0: a float64 mantissa with its own integer exponent, so that halving for ever under message
-/// loss never underflows. Value semantics; no rounding beyond that of float64 addition.
+/// The sum-weight w ≥ 0 of GoSGD, stored as a float64 mantissa with a separate integer exponent so that repeated
+/// halving under message loss never underflows. It has value semantics and no rounding error beyond that of float64
+/// addition.
 class SumWeight {
 public:
     SumWeight() = default;
@@ -30,9 +31,10 @@ public:
     }
     SumWeight& operator+=(const SumWeight& other)
     {
-        const bool isGreater = isZero() || (!other.isZero() && m_exponent < other.m_exponent);
-        const SumWeight lesser = isGreater ? *this : other;  // scaled to the greater one, it can only vanish
-        *this = isGreater ? other : *this;
+        const bool isOtherGreater = isZero() || (!other.isZero() && m_exponent < other.m_exponent);
+        // Scaling to the larger exponent can underflow but not overflow.
+        const SumWeight lesser = isOtherGreater ? *this : other;
+        *this = isOtherGreater ? other : *this;
         m_mantissa += scaled(lesser.m_mantissa, lesser.m_exponent - m_exponent);
         const int carry = m_mantissa >= 1.0 ? 1 : 0;
         m_mantissa = scaled(m_mantissa, -carry);
@@ -41,7 +43,7 @@ public:
     }
     friend SumWeight operator+(SumWeight a, const SumWeight& b) { return a += b; }
 
-    /// part / (part + rest), in [0, 1]; both may be far below the smallest double.
+    /// Returns part / (part + rest), in [0, 1]. Both weights may be far below the smallest double.
     [[nodiscard]] static double share(const SumWeight& part, const SumWeight& rest)
     {
         if (part.isZero()) {
@@ -50,7 +52,7 @@ public:
         return 1.0 / (1.0 + scaled(rest.m_mantissa / part.m_mantissa, rest.m_exponent - part.m_exponent));
     }
     [[nodiscard]] bool isZero() const { return m_mantissa == 0.0; }
-    /// As a double; 0 where it is too small for one.
+    /// Returns the weight as a double, or 0 if it is too small to represent.
     [[nodiscard]] double value() const { return scaled(m_mantissa, m_exponent); }
     [[nodiscard]] double log2() const { return std::log2(m_mantissa) + double(m_exponent); }
 
@@ -62,7 +64,7 @@ public:
     void load(StateReader& in)
     {
         m_mantissa = in.number();
-        m_exponent = in.integer<std::int64_t>(-kMostExponent, kMostExponent);
+        m_exponent = in.integer<std::int64_t>(-kMaxExponent, kMaxExponent);
         if (m_mantissa != 0.0 && !(m_mantissa >= 0.5 && m_mantissa < 1.0)) {
             in.fail();
             *this = SumWeight();
@@ -70,8 +72,8 @@ public:
     }
 
 private:
-    static constexpr std::int64_t kMostExponent = std::int64_t{1} << 60;  // no run halves or adds so often
-    /// value · 2^exponent, as ldexp gives it; that is called only where the power is no double, as it takes its time.
+    static constexpr std::int64_t kMaxExponent = std::int64_t{1} << 60;  // No run halves or adds this many times.
+    /// Returns value · 2^exponent. The slow ldexp is called only if the power of two is not a normal double.
     static double scaled(double value, std::int64_t exponent)
     {
         constexpr std::int64_t kBias = 1023;

@@ -6,7 +6,7 @@
 
 namespace gossip {
 
-std::string namedList(std::span<const std::string> names)
+std::string formatNameList(std::span<const std::string> names)
 {
     constexpr std::size_t kShown = 20;
     std::string list;
@@ -31,7 +31,7 @@ std::string csvField(std::string_view text)
     return quoted + '"';
 }
 
-std::string lowered(std::string_view text)
+std::string toLowerAscii(std::string_view text)
 {
     std::string small(text);
     std::transform(small.begin(), small.end(), small.begin(),

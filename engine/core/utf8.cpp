@@ -12,7 +12,7 @@ bool isContinuation(char byte)
     return (static_cast<unsigned char>(byte) & 0xC0U) == 0x80U;
 }
 
-/// Length of the sequence that a first byte announces; 0: not a first byte.
+/// Returns the sequence length that a lead byte announces, or 0 if the byte is not a valid lead byte.
 std::size_t sequenceLength(unsigned char first)
 {
     if (first < 0x80U) {
@@ -30,12 +30,12 @@ std::size_t sequenceLength(unsigned char first)
     return first < 0xF5U ? 4 : 0;
 }
 
-struct First {
+struct DecodedCharacter {
     char32_t character = 0;
-    std::size_t length = 0;  ///< [bytes] 0: the text does not begin with a character
+    std::size_t length = 0;  ///< Length in bytes, or 0 if the text does not start with a valid character.
 };
 
-First firstOf(std::string_view text)
+DecodedCharacter decodeFirstCharacter(std::string_view text)
 {
     const auto byte = static_cast<unsigned char>(text[0]);
     const std::size_t length = sequenceLength(byte);
@@ -51,12 +51,12 @@ First firstOf(std::string_view text)
     }
     const bool overlong = (length == 3 && character < 0x800) || (length == 4 && character < 0x10000);
     const bool surrogate = character >= 0xD800 && character <= 0xDFFF;
-    return overlong || surrogate || character > 0x10FFFF ? First{} : First{character, length};
+    return overlong || surrogate || character > 0x10FFFF ? DecodedCharacter{} : DecodedCharacter{character, length};
 }
 
 constexpr char32_t kReplacement = 0xFFFD;
 
-void append(std::string& text, char32_t character)
+void appendUtf8(std::string& text, char32_t character)
 {
     const auto tail = [&](unsigned shift) { text += static_cast<char>(0x80U | ((character >> shift) & 0x3FU)); };
     if (character < 0x80) {
@@ -82,7 +82,7 @@ std::optional<std::vector<char32_t>> decodeUtf8(std::string_view text)
 {
     std::vector<char32_t> characters;
     while (!text.empty()) {
-        const First first = firstOf(text);
+        const DecodedCharacter first = decodeFirstCharacter(text);
         if (first.length == 0) {
             return std::nullopt;
         }
@@ -92,11 +92,11 @@ std::optional<std::vector<char32_t>> decodeUtf8(std::string_view text)
     return characters;
 }
 
-std::size_t validUtf8(std::string_view text)
+std::size_t validUtf8Length(std::string_view text)
 {
     std::size_t valid = 0;
     while (valid < text.size()) {
-        const First first = firstOf(text.substr(valid));
+        const DecodedCharacter first = decodeFirstCharacter(text.substr(valid));
         if (first.length == 0) {
             break;
         }
@@ -110,7 +110,7 @@ bool isControl(char32_t character)
     return character < 0x20 || (character >= 0x7F && character <= 0x9F) || character == 0x2028 || character == 0x2029;
 }
 
-std::string shortened(std::string_view text, std::size_t characters)
+std::string truncateForDisplay(std::string_view text, std::size_t characters)
 {
     const std::optional<std::vector<char32_t>> decoded = decodeUtf8(text);
     if (!decoded) {
@@ -118,7 +118,7 @@ std::string shortened(std::string_view text, std::size_t characters)
     }
     std::string out;
     for (std::size_t i = 0; i < std::min(characters, decoded->size()); ++i) {
-        append(out, isControl((*decoded)[i]) ? kReplacement : (*decoded)[i]);
+        appendUtf8(out, isControl((*decoded)[i]) ? kReplacement : (*decoded)[i]);
     }
     return decoded->size() > characters ? out + "…" : out;
 }

@@ -10,15 +10,16 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kLanes = 8;  // independent partial sums let the compiler vectorise without reordering them
+// Independent partial sums let the compiler vectorize without reordering additions.
+constexpr std::size_t kSumLanes = 8;
 
 template <class Term>
 double laneSum(std::size_t count, Term term)
 {
-    std::array<double, kLanes> lanes{};
-    const std::size_t whole = count - count % kLanes;
-    for (std::size_t i = 0; i < whole; i += kLanes) {
-        for (std::size_t lane = 0; lane < kLanes; ++lane) {
+    std::array<double, kSumLanes> lanes{};
+    const std::size_t whole = count - count % kSumLanes;
+    for (std::size_t i = 0; i < whole; i += kSumLanes) {
+        for (std::size_t lane = 0; lane < kSumLanes; ++lane) {
             lanes[lane] += term(i + lane);
         }
     }
@@ -70,7 +71,8 @@ double squaredNorm(std::span<const float> x)
 
 bool allFinite(std::span<const float> x)
 {
-    // A float is NaN or infinite exactly when all exponent bits are set; integer work vectorises, isfinite() does not.
+    // A float is NaN or infinite exactly when all exponent bits are set. The integer test vectorizes; isfinite() does
+    // not.
     constexpr std::uint32_t kExponent = 0x7F800000U;
     std::uint32_t bad = 0;
     for (const float value : x) {

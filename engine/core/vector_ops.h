@@ -3,8 +3,8 @@
 
 #include <span>
 
-/// Single passes over flat parameter arrays. All spans of one call have the same length; sums are taken in float64 in a
-/// fixed order, so that results do not depend on threads.
+/// Single-pass operations on flat parameter arrays. All spans of one call must have the same length. Sums are
+/// accumulated in float64 in a fixed order, so results do not depend on the number of threads.
 namespace gossip {
 
 /// y ← y + share · (x − y), share in [0, 1].

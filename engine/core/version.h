@@ -5,7 +5,7 @@
 
 namespace gossip {
 
-/// "0.2.0", as the top CMakeLists.txt says.
+/// Returns the version set in the top-level CMakeLists.txt, e.g. "0.2.0".
 std::string programVersion();
 
 }  // namespace gossip

@@ -7,12 +7,12 @@
 
 namespace gossip {
 
-/// The least whole number that is not below \p value ≥ 0, which a few roundings may have put above the number that is
-/// meant: 1.1 × 6000 ÷ 50 is 132 and not 133.
-inline std::uint64_t wholeUp(double value)
+/// Rounds \p value ≥ 0 up to an integer, tolerating a few floating-point rounding errors. For example, 1.1 × 6000 ÷ 50
+/// gives 132 rather than 133.
+inline std::uint64_t ceilWithTolerance(double value)
 {
-    constexpr double kRoundings = 4.0 * std::numeric_limits<double>::epsilon();
-    return std::uint64_t(std::ceil(value * (1.0 - kRoundings)));
+    constexpr double kRelativeTolerance = 4.0 * std::numeric_limits<double>::epsilon();
+    return std::uint64_t(std::ceil(value * (1.0 - kRelativeTolerance)));
 }
 
 }  // namespace gossip

@@ -14,50 +14,54 @@
 
 namespace gossip::data {
 
-/// What one look at a picture is made of, in the order in which it is done.
-struct Look {
-    View view;                ///< where the window lies, and whether it is mirrored left to right
-    int down = 0;             ///< [pixels] by which the content moves
-    int right = 0;            ///< [pixels]
-    bool upsideDown = false;  ///< mirrored top to bottom
-    int quarterTurns = 0;     ///< clockwise
-    double contrast = 1.0;    ///< factor around the middle of the range
-    double brightness = 0.0;  ///< added, as a share of full brightness
-    bool operator==(const Look&) const = default;
+/// The augmentation of one image. The members are listed in the order in which they are applied.
+struct Augmentation {
+    ImageCrop crop;             ///< Crop position and horizontal flip.
+    int shiftDown = 0;          ///< Downward shift of the content, in pixels.
+    int shiftRight = 0;         ///< Rightward shift of the content, in pixels.
+    bool flipVertical = false;  ///< Mirrors the image top to bottom.
+    int quarterTurns = 0;       ///< Number of clockwise 90° rotations.
+    double contrast = 1.0;      ///< Contrast factor around the middle of the value range.
+    double brightness = 0.0;    ///< Added brightness, as a fraction of the full range.
+    bool operator==(const Augmentation&) const = default;
 };
 
-/// Whether \p augment asks for more than windows and mirroring, which Gather does by itself.
-bool altersMore(const AugmentSpec& augment);
+/// Returns true if \p augment requests more than cropping and horizontal flipping, which BatchGatherer handles itself.
+bool needsAugmenter(const AugmentSpec& augment);
 
-/// Random looks (Philox, purpose augment): the views are those of drawViews(), and each further setting has a stream of
-/// its own, so that none changes what another one draws. \param window  no larger than \p pictures
-void drawLooks(const AugmentSpec& augment, const ImageShape& pictures, const ImageShape& window, std::uint64_t seed,
-               std::uint32_t worker, std::uint64_t step, std::span<Look> looks);
+/// Draws random augmentations for one batch (Philox, purpose augment). The crops are those of drawCrops(). Every other
+/// setting has its own stream, so enabling one does not change the draws of another.
+/// \param window  the crop shape, no larger than \p images
+void drawAugmentations(const AugmentSpec& augment, const ImageShape& images, const ImageShape& window,
+                       std::uint64_t seed, std::uint32_t worker, std::uint64_t step,
+                       std::span<Augmentation> augmentations);
 
-/// Copies looks at pictures into N × C × H × W; one pass, a table look-up a pixel. Places beyond the picture's edge
-/// show the edge. Used by one thread at a time.
+/// Copies augmented images into an N × C × H × W batch in one pass, with one table lookup per pixel. Positions outside
+/// the image repeat the edge pixel.
+/// Threading: use from one thread at a time.
 class Augmenter {
 public:
-    /// \param window  the same number of channels, no larger than \p pictures; square if anything is turned
-    Augmenter(const ImageShape& pictures, const ImageShape& window);
+    /// \param window  the crop shape: the same number of channels as \p images and no larger; it must be square if
+    /// images are rotated
+    Augmenter(const ImageShape& images, const ImageShape& window);
 
-    /// Standardised: \p scaling is that of the pictures, before they are altered.
-    void operator()(const LabelledImages& images, std::span<const std::uint32_t> pictures, std::span<const Look> looks,
-                    const Scaling& scaling, std::span<float> out);
-    /// One picture as pixels: what a person sees of that.
-    void operator()(std::span<const std::uint8_t> picture, const Look& look, std::span<std::uint8_t> out);
+    /// Writes a standardized batch. \p scaling holds the statistics of the unaugmented images.
+    void operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices,
+                    std::span<const Augmentation> augmentations, const Standardization& scaling, std::span<float> out);
+    /// Writes one augmented image as 8-bit pixels, for display.
+    void operator()(std::span<const std::uint8_t> image, const Augmentation& augmentation, std::span<std::uint8_t> out);
 
 private:
     using Levels = std::array<std::uint8_t, 256>;
-    static Levels levelsOf(const Look& look);
-    void place(const Look& look);
+    static Levels levelsOf(const Augmentation& augmentation);
+    void computeOffsets(const Augmentation& augmentation);
     template <class Value>
     void copy(const std::uint8_t* plane, const std::array<Value, 256>& table, Value* to) const;
 
-    ImageShape m_pictures;
+    ImageShape m_images;
     ImageShape m_window;
-    std::vector<std::size_t> m_rows;     ///< where a row of the window begins in a plane …
-    std::vector<std::size_t> m_columns;  ///< … and how far behind that its columns lie
+    std::vector<std::size_t> m_rows;     ///< Offset within a source plane for each output row.
+    std::vector<std::size_t> m_columns;  ///< Additional offset for each output column.
 };
 
 }  // namespace gossip::data

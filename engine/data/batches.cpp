@@ -12,9 +12,10 @@ namespace {
 
 using Histogram = std::array<std::uint64_t, 256>;
 
-Histogram countPixels(const LabelledImages& images, const ImageShape& shape, int channel)
+Histogram countPixels(const LabeledSamples& images, const ImageShape& shape, int channel)
 {
-    // Four tables in turn: most pixels are background, and counting the same cell again must wait for the last store.
+    // Alternate between four histograms. Most pixels are background, and incrementing the same bin again would wait for
+    // the previous store.
     std::array<Histogram, 4> counts{};
     const std::size_t plane = std::size_t(shape.height) * std::size_t(shape.width);
     for (std::size_t n = 0; n < images.count(); ++n) {
@@ -43,34 +44,36 @@ void mirrorRow(const std::uint8_t* from, std::size_t count, const float* table, 
     }
 }
 
-/// In two passes, as a column may hold large numbers that hardly differ. \param column  its first value
-void addColumn(Scaling& scaling, const float* column, std::size_t rows, std::size_t stride)
+/// Appends the statistics of one table column. Uses two passes, because a column may hold large values that barely
+/// differ.
+/// \param column  points to the first value of the column
+void addColumn(Standardization& scaling, const float* column, std::size_t rows, std::size_t stride)
 {
     double sum = 0.0;
-    bool isSwitch = true;
+    bool isBinary = true;
     for (std::size_t i = 0; i < rows; ++i) {
         const float value = column[i * stride];
         sum += double(value);
-        isSwitch = isSwitch && (value == 0.0F || value == 1.0F);
+        isBinary = isBinary && (value == 0.0F || value == 1.0F);
     }
-    const double mean = rows > 0 && !isSwitch ? sum / double(rows) : 0.0;
+    const double mean = rows > 0 && !isBinary ? sum / double(rows) : 0.0;
     double squares = 0.0;
     for (std::size_t i = 0; i < rows; ++i) {
         const double off = double(column[i * stride]) - mean;
         squares += off * off;
     }
     const auto deviation = float(std::sqrt(squares / double(std::max<std::size_t>(rows, 1))));
-    // What is left of a constant column is the rounding of its mean.
+    // For a constant column, the deviation is only the rounding error of the mean.
     const bool varies = deviation > 1e-6F * std::abs(float(mean)) && std::isnormal(deviation);
     scaling.mean.push_back(float(mean));
-    scaling.deviation.push_back(!isSwitch && varies ? deviation : 1.0F);
+    scaling.deviation.push_back(!isBinary && varies ? deviation : 1.0F);
 }
 
 }  // namespace
 
-Scaling measureScaling(const LabelledImages& images, const ImageShape& shape)
+Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape)
 {
-    Scaling scaling;
+    Standardization scaling;
     if (!images.values.empty()) {
         for (std::size_t column = 0; column < shape.size(); ++column) {
             addColumn(scaling, images.values.data() + column, images.count(), shape.size());
@@ -89,14 +92,14 @@ Scaling measureScaling(const LabelledImages& images, const ImageShape& shape)
         const double mean = count > 0.0 ? double(sum) / count : 0.0;
         const double variance = count > 0.0 ? double(squares) / count - mean * mean : 0.0;
         scaling.mean.push_back(float(mean));
-        // Pixels are whole numbers, so any two that differ give far more than this; below it is rounding of a constant
-        // channel.
+        // Pixels are integers, so any real variation is far above this threshold. Anything below it is the rounding
+        // error of a constant channel.
         scaling.deviation.push_back(variance > 1e-9 ? float(std::sqrt(variance)) : 1.0F);
     }
     return scaling;
 }
 
-BatchOrder::BatchOrder(std::vector<std::uint32_t> part, std::uint64_t seed, std::uint32_t worker)
+BatchSampler::BatchSampler(std::vector<std::uint32_t> part, std::uint64_t seed, std::uint32_t worker)
     : m_part(std::move(part)),
       m_seed(seed),
       m_worker(worker)
@@ -105,38 +108,38 @@ BatchOrder::BatchOrder(std::vector<std::uint32_t> part, std::uint64_t seed, std:
     shuffle();
 }
 
-void BatchOrder::next(std::span<std::uint32_t> pictures)
+void BatchSampler::next(std::span<std::uint32_t> images)
 {
-    for (std::uint32_t& picture : pictures) {
+    for (std::uint32_t& image : images) {
         if (m_position == m_part.size()) {
             ++m_pass;
             m_position = 0;
             shuffle();
         }
-        picture = m_part[m_position++];
+        image = m_part[m_position++];
     }
-    m_drawn += pictures.size();
+    m_drawn += images.size();
 }
 
-void BatchOrder::save(StateWriter& out) const
+void BatchSampler::save(StateWriter& out) const
 {
     out.integer(m_pass);
     out.integer(std::uint64_t(m_position));
     out.integer(m_drawn);
-    // Each pass shuffles the one before, so the order itself is part of the state.
-    for (const std::uint32_t picture : m_part) {
-        out.integer(picture);
+    // Each pass shuffles the previous order, so the order itself is part of the state.
+    for (const std::uint32_t image : m_part) {
+        out.integer(image);
     }
 }
 
-void BatchOrder::load(StateReader& in)
+void BatchSampler::load(StateReader& in)
 {
     std::vector<std::uint32_t> before = m_part;
     m_pass = in.integer<std::uint64_t>();
     m_position = in.integer<std::uint64_t>(0, m_part.size());
     m_drawn = in.integer<std::uint64_t>();
-    for (std::uint32_t& picture : m_part) {
-        picture = in.integer<std::uint32_t>();
+    for (std::uint32_t& image : m_part) {
+        image = in.integer<std::uint32_t>();
     }
     std::sort(before.begin(), before.end());
     std::vector<std::uint32_t> after = m_part;
@@ -147,37 +150,37 @@ void BatchOrder::load(StateReader& in)
     }
 }
 
-void BatchOrder::shuffle()
+void BatchSampler::shuffle()
 {
-    // A pass has its own stretch of the stream, so no pass depends on how many draws another one took.
-    RandomStream random(m_seed, Purpose::shuffle, m_worker, m_pass << 32U);
+    // Each pass uses its own counter range, so it does not depend on how many draws another pass consumed.
+    RandomStream random(m_seed, RandomPurpose::shuffle, m_worker, m_pass << 32U);
     for (std::size_t i = m_part.size(); i > 1; --i) {
         std::swap(m_part[i - 1], m_part[random.below(std::uint32_t(i))]);
     }
 }
 
-void drawViews(const ImageShape& pictures, const ImageShape& window, bool flip, std::uint64_t seed,
-               std::uint32_t worker, std::uint64_t step, std::span<View> views)
+void drawCrops(const ImageShape& images, const ImageShape& window, bool flip, std::uint64_t seed, std::uint32_t worker,
+               std::uint64_t step, std::span<ImageCrop> crops)
 {
     const auto places = [](int whole, int part) { return std::uint32_t(whole - part + 1); };
-    RandomStream random(seed, Purpose::augment, worker);
-    for (std::size_t i = 0; i < views.size(); ++i) {
-        // A block of draws for each picture: what one setting uses never shifts another picture's.
-        random.skipTo(step * views.size() + i);
-        const std::uint32_t top = random.below(places(pictures.height, window.height));
-        const std::uint32_t left = random.below(places(pictures.width, window.width));
+    RandomStream random(seed, RandomPurpose::augment, worker);
+    for (std::size_t i = 0; i < crops.size(); ++i) {
+        // Each image uses its own Philox block, so its draws never shift those of another image.
+        random.skipTo(step * crops.size() + i);
+        const std::uint32_t top = random.below(places(images.height, window.height));
+        const std::uint32_t left = random.below(places(images.width, window.width));
         const bool mirrored = random.below(2) == 1;
-        views[i] = {int(top), int(left), flip && mirrored};
+        crops[i] = {int(top), int(left), flip && mirrored};
     }
 }
 
-Gather::Gather(const ImageShape& pictures, const ImageShape& window, const Scaling& scaling)
-    : m_pictures(pictures),
+BatchGatherer::BatchGatherer(const ImageShape& images, const ImageShape& window, const Standardization& scaling)
+    : m_images(images),
       m_window(window),
       m_scaling(scaling)
 {
-    assert(scaling.mean.size() == std::size_t(pictures.channels) && scaling.deviation.size() == scaling.mean.size());
-    assert(window.channels == pictures.channels && window.height <= pictures.height && window.width <= pictures.width);
+    assert(scaling.mean.size() == std::size_t(images.channels) && scaling.deviation.size() == scaling.mean.size());
+    assert(window.channels == images.channels && window.height <= images.height && window.width <= images.width);
     m_table.reserve(scaling.mean.size() * 256);
     for (std::size_t channel = 0; channel < scaling.mean.size(); ++channel) {
         for (int value = 0; value < 256; ++value) {
@@ -186,17 +189,17 @@ Gather::Gather(const ImageShape& pictures, const ImageShape& window, const Scali
     }
 }
 
-void Gather::copy(const std::uint8_t* picture, const View& view, float* to) const
+void BatchGatherer::copy(const std::uint8_t* image, const ImageCrop& crop, float* to) const
 {
-    const auto rowBytes = std::size_t(m_pictures.width);
-    const auto planeBytes = std::size_t(m_pictures.height) * rowBytes;
+    const auto rowBytes = std::size_t(m_images.width);
+    const auto planeBytes = std::size_t(m_images.height) * rowBytes;
     const auto length = std::size_t(m_window.width);
-    for (std::size_t channel = 0; channel < std::size_t(m_pictures.channels); ++channel) {
+    for (std::size_t channel = 0; channel < std::size_t(m_images.channels); ++channel) {
         const float* table = m_table.data() + channel * 256;
         const std::uint8_t* from =
-            picture + channel * planeBytes + std::size_t(view.top) * rowBytes + std::size_t(view.left);
+            image + channel * planeBytes + std::size_t(crop.top) * rowBytes + std::size_t(crop.left);
         for (int row = 0; row < m_window.height; ++row, from += rowBytes, to += length) {
-            if (view.mirrored) {
+            if (crop.mirrored) {
                 mirrorRow(from, length, table, to);
             } else {
                 copyRow(from, length, table, to);
@@ -205,7 +208,8 @@ void Gather::copy(const std::uint8_t* picture, const View& view, float* to) cons
     }
 }
 
-void Gather::copyRows(const std::vector<float>& values, std::span<const std::uint32_t> rows, std::span<float> out) const
+void BatchGatherer::copyRows(const std::vector<float>& values, std::span<const std::uint32_t> rows,
+                             std::span<float> out) const
 {
     const std::size_t columns = m_scaling.mean.size();
     float* to = out.data();
@@ -217,28 +221,28 @@ void Gather::copyRows(const std::vector<float>& values, std::span<const std::uin
     }
 }
 
-void Gather::operator()(const LabelledImages& images, std::span<const std::uint32_t> pictures,
-                        std::span<const View> views, std::span<float> out) const
+void BatchGatherer::operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices,
+                               std::span<const ImageCrop> crops, std::span<float> out) const
 {
-    assert(views.size() >= pictures.size() && out.size() >= pictures.size() * m_window.size());
+    assert(crops.size() >= indices.size() && out.size() >= indices.size() * m_window.size());
     if (!images.values.empty()) {
-        return copyRows(images.values, pictures, out);
+        return copyRows(images.values, indices, out);
     }
-    for (std::size_t i = 0; i < pictures.size(); ++i) {
-        copy(images.pixels.data() + pictures[i] * m_pictures.size(), views[i], out.data() + i * m_window.size());
+    for (std::size_t i = 0; i < indices.size(); ++i) {
+        copy(images.pixels.data() + indices[i] * m_images.size(), crops[i], out.data() + i * m_window.size());
     }
 }
 
-void Gather::operator()(const LabelledImages& images, std::span<const std::uint32_t> pictures,
-                        std::span<float> out) const
+void BatchGatherer::operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices,
+                               std::span<float> out) const
 {
-    assert(out.size() >= pictures.size() * m_window.size());
+    assert(out.size() >= indices.size() * m_window.size());
     if (!images.values.empty()) {
-        return copyRows(images.values, pictures, out);
+        return copyRows(images.values, indices, out);
     }
-    const View centre{(m_pictures.height - m_window.height) / 2, (m_pictures.width - m_window.width) / 2, false};
-    for (std::size_t i = 0; i < pictures.size(); ++i) {
-        copy(images.pixels.data() + pictures[i] * m_pictures.size(), centre, out.data() + i * m_window.size());
+    const ImageCrop center{(m_images.height - m_window.height) / 2, (m_images.width - m_window.width) / 2, false};
+    for (std::size_t i = 0; i < indices.size(); ++i) {
+        copy(images.pixels.data() + indices[i] * m_images.size(), center, out.data() + i * m_window.size());
     }
 }
 

@@ -14,52 +14,57 @@
 
 namespace gossip::data {
 
-/// Training picture numbers of every worker, ascending; no picture is in two parts. Together they hold every picture,
-/// except that for partition kinds `groups` and `labels` the pictures of a class that nobody holds are used by nobody.
-using Parts = std::vector<std::vector<std::uint32_t>>;
+/// The indices of each worker's training samples, in ascending order. The parts are disjoint and cover all samples,
+/// except that the partition kinds `groups` and `labels` leave out classes that no worker holds.
+using WorkerParts = std::vector<std::vector<std::uint32_t>>;
 
-/// Divides the training set among workers as the scenario says; depends on seed, labels, the samples' plants and the
-/// workers only.
+/// Partitions the training set among the workers as the scenario specifies. The result depends only on the seed, the
+/// labels, the sites of the samples and the workers.
 ///
-/// `iid`: parts of equal size (± 1) at random.
-/// `dirichlet`: of each class, worker i gets the share q_i with q ~ Dir(alpha · 1), drawn once; a worker left with
-/// nothing takes one picture from the largest part.
-/// `shards`: sorted by class, cut into workers × shards_per_worker shards, dealt out at random.
-/// `labels`: each worker holds labels_per_worker classes; every class is held equally often (± 1) and divided among
-/// its holders.
-/// `quantity`: worker k has a share ∝ (k+1)^−exponent at random, at least one picture.
-/// `groups`: a class is divided equally among the workers of all groups that hold it.
-/// `sites`: the samples of a plant are divided equally, class by class, among the workers of the group with its name.
-/// Then the classes in `holders` go to those workers in equal parts, wherever their pictures were.
+/// - `iid`: random parts of equal size (± 1).
+/// - `dirichlet`: for each class, worker i gets the share q_i with q ~ Dir(alpha · 1), drawn once. A worker left
+///   without samples takes one from the largest part.
+/// - `shards`: the samples are sorted by class, cut into workers × shards_per_worker shards and assigned at random.
+/// - `labels`: each worker holds labels_per_worker classes. Every class is held equally often (± 1) and is divided
+///   among its holders.
+/// - `quantity`: worker k gets a random subset with a size ∝ (k+1)^−exponent, and at least one sample.
+/// - `groups`: each class is divided equally among the workers of all groups that hold it.
+/// - `sites`: the samples of a site are divided equally, class by class, among the workers of the group with the same
+///   name.
 ///
-/// Where the data are pooled, the one part is everything.
-/// Fails with a sentence when a worker would get no picture (it could not fill a batch), or a plant has no workers.
-Result<Parts> partition(const Scenario& scenario, const Dataset& dataset, int workers);
-/// The same from labels alone, which say nothing of plants: `sites` is refused.
-/// \param labels  each < \p classes
-Result<Parts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes, int workers);
+/// Afterwards, each class listed in `holders` is reassigned in equal parts to the listed workers.
+///
+/// For centralized (pooled) training there is a single part with all samples. Fails if a worker would get no sample and
+/// so could not fill a batch, or if a site has no workers.
+Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers);
+/// Like the overload above, but uses only the labels. The partition kind `sites` is rejected because it needs site
+/// information.
+/// \param labels  each less than \p classes
+Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
+                              int workers);
 
-/// Per-channel standardisation by the training set: (value − mean) / deviation; a pixel's value is 0–255.
-struct Scaling {
+/// Per-channel standardization, (value − mean) / deviation, with statistics from the training set. Pixel values are
+/// 0–255.
+struct Standardization {
     std::vector<float> mean;       ///< per channel
-    std::vector<float> deviation;  ///< per channel, of the population (÷ N); 1 for a constant channel, so never 0
+    std::vector<float> deviation;  ///< Population standard deviation per channel; 1 for a constant channel, so never 0.
 };
-/// A table's columns of nothing but 0 and 1 (categories, switches) stay as they are: a rare 1 would become a huge
-/// value.
-Scaling measureScaling(const LabelledImages& images, const ImageShape& shape);
+/// Computes the mean and standard deviation of each channel or table column. Binary columns (one-hot categories, flags)
+/// are left unscaled, because a rare 1 would become a huge value.
+Standardization computeStandardization(const LabeledSamples& images, const ImageShape& shape);
 
-/// Endless order of one worker's pictures: its part reshuffled each pass (Philox, purpose shuffle); batches run across
-/// passes.
-class BatchOrder {
+/// Produces an endless sequence of one worker's sample indices. The worker's part is reshuffled for each pass (Philox,
+/// purpose shuffle), and a batch may span two passes.
+class BatchSampler {
 public:
-    /// \param part  at least one picture
-    BatchOrder(std::vector<std::uint32_t> part, std::uint64_t seed, std::uint32_t worker);
-    /// Fills \p pictures with the next picture numbers. O(1) a picture, no allocation.
-    /// A new pass shuffles the part first, in its length's time.
-    void next(std::span<std::uint32_t> pictures);
-    [[nodiscard]] std::uint64_t drawn() const { return m_drawn; }  ///< pictures handed out so far
+    /// \param part  the worker's sample indices; must not be empty
+    BatchSampler(std::vector<std::uint32_t> part, std::uint64_t seed, std::uint32_t worker);
+    /// Fills \p images with the next sample indices in O(1) per sample, without allocating. Starting a new pass
+    /// shuffles the part in linear time.
+    void next(std::span<std::uint32_t> images);
+    [[nodiscard]] std::uint64_t drawn() const { return m_drawn; }  ///< Number of samples drawn so far.
     void save(StateWriter& out) const;
-    void load(StateReader& in);  ///< saved by an order of the same part, seed and worker
+    void load(StateReader& in);  ///< The state must come from a sampler with the same part, seed and worker.
 
 private:
     void shuffle();
@@ -71,39 +76,41 @@ private:
     std::uint64_t m_drawn = 0;
 };
 
-/// What is seen of one picture: the window's upper left corner, and whether it is mirrored left to right.
-struct View {
+/// The crop of one image: its upper left corner and whether it is flipped horizontally.
+struct ImageCrop {
     int top = 0;
     int left = 0;
     bool mirrored = false;
-    bool operator==(const View&) const = default;
+    bool operator==(const ImageCrop&) const = default;
 };
 
-/// Random views (Philox, purpose augment): picture i of a worker's step has its own draws, so they depend on nothing
-/// else. \param window  no larger than \p pictures \param views   of the step's batch
-void drawViews(const ImageShape& pictures, const ImageShape& window, bool flip, std::uint64_t seed,
-               std::uint32_t worker, std::uint64_t step, std::span<View> views);
+/// Draws random crops (Philox, purpose augment). Image i of a worker's step has its own random block, so its crop
+/// depends on no other draw.
+/// \param window  the crop shape, no larger than \p images
+/// \param crops  receives one crop for each image of the step's batch
+void drawCrops(const ImageShape& images, const ImageShape& window, bool flip, std::uint64_t seed, std::uint32_t worker,
+               std::uint64_t step, std::span<ImageCrop> crops);
 
-/// Copies windows of pictures, or rows of a table, into plain N × C × H × W floats, standardised; one pass, a table
-/// look-up a pixel.
-class Gather {
+/// Copies image crops or table rows into a standardized batch of plain N × C × H × W floats, in one pass with one table
+/// lookup per pixel.
+class BatchGatherer {
 public:
-    /// \param window  what is taken of a picture; the same number of channels, no larger than \p pictures
-    Gather(const ImageShape& pictures, const ImageShape& window, const Scaling& scaling);
-    /// One view a picture; rows have none.
-    void operator()(const LabelledImages& images, std::span<const std::uint32_t> pictures, std::span<const View> views,
-                    std::span<float> out) const;
-    /// The centre of every picture (of an odd margin the smaller half is above and to the left).
-    void operator()(const LabelledImages& images, std::span<const std::uint32_t> pictures, std::span<float> out) const;
+    /// \param window  the crop shape: the same number of channels as \p images and no larger
+    BatchGatherer(const ImageShape& images, const ImageShape& window, const Standardization& scaling);
+    /// Gathers a batch with one crop per image. Crops do not apply to table rows.
+    void operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices,
+                    std::span<const ImageCrop> crops, std::span<float> out) const;
+    /// Gathers a batch of center crops. If a margin is odd, its smaller half is at the top or left.
+    void operator()(const LabeledSamples& images, std::span<const std::uint32_t> indices, std::span<float> out) const;
     [[nodiscard]] const ImageShape& window() const { return m_window; }
 
 private:
-    void copy(const std::uint8_t* picture, const View& view, float* to) const;
+    void copy(const std::uint8_t* image, const ImageCrop& crop, float* to) const;
     void copyRows(const std::vector<float>& values, std::span<const std::uint32_t> rows, std::span<float> out) const;
 
-    ImageShape m_pictures;
+    ImageShape m_images;
     ImageShape m_window;
-    Scaling m_scaling;
+    Standardization m_scaling;
     std::vector<float> m_table;  ///< [channel][256]
 };
 

@@ -10,18 +10,18 @@ namespace gossip::data {
 
 namespace {
 
-constexpr std::array kParts{GOSSIP_TEXT("channels, rows and columns"), GOSSIP_TEXT("classes"),
-                            GOSSIP_TEXT("training data"), GOSSIP_TEXT("test data")};
+constexpr std::array kFingerprintFields{GOSSIP_TEXT("channels, rows and columns"), GOSSIP_TEXT("classes"),
+                                        GOSSIP_TEXT("training data"), GOSSIP_TEXT("test data")};
 
-/// "60000 (CRC 0a1b2c3d)"
-std::string part(std::size_t count, std::uint32_t sum)
+/// Formats a count and a checksum, e.g. "60000 (CRC 0a1b2c3d)".
+std::string formatCountAndChecksum(std::size_t count, std::uint32_t sum)
 {
-    return std::to_string(count) + " (CRC " + checksumText(sum) + ")";
+    return std::to_string(count) + " (CRC " + formatChecksum(sum) + ")";
 }
 
-std::string partOf(const LabelledImages& images)
+std::string fingerprintOfSplit(const LabeledSamples& images)
 {
-    std::string labels;  // two bytes each, the lower first, whatever the processor
+    std::string labels;  // Two bytes per label, little-endian on every processor.
     for (const std::uint16_t label : images.labels) {
         labels += char(label & 0xFFU);
         labels += char(label >> 8U);
@@ -29,56 +29,58 @@ std::string partOf(const LabelledImages& images)
     const std::string_view pixels(reinterpret_cast<const char*>(images.pixels.data()), images.pixels.size());
     const std::string_view values(reinterpret_cast<const char*>(images.values.data()),
                                   images.values.size() * sizeof(float));
-    return part(images.count(), checksum(labels, checksum(values, checksum(pixels))));
+    return formatCountAndChecksum(images.count(), checksum(labels, checksum(values, checksum(pixels))));
 }
 
 }  // namespace
 
-Fingerprint::Fingerprint(const Dataset& dataset)
+DatasetFingerprint::DatasetFingerprint(const Dataset& dataset)
 {
     const ImageShape& shape = dataset.shape;
     std::string names;
     for (const std::string& name : dataset.classNames) {
         names += name + '\n';
     }
-    m_parts = {std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " +
-                   std::to_string(shape.width),
-               part(dataset.classNames.size(), checksum(names)), partOf(dataset.train), partOf(dataset.test)};
+    m_fields = {std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " +
+                    std::to_string(shape.width),
+                formatCountAndChecksum(dataset.classNames.size(), checksum(names)), fingerprintOfSplit(dataset.train),
+                fingerprintOfSplit(dataset.test)};
 }
 
-Result<void> Fingerprint::accepts(const Fingerprint& now, const std::string& folder) const
+Result<void> DatasetFingerprint::verifyMatches(const DatasetFingerprint& current, const std::string& folder) const
 {
-    const auto [then, other] = std::mismatch(m_parts.begin(), m_parts.end(), now.m_parts.begin(), now.m_parts.end());
-    if (then == m_parts.end() || other == now.m_parts.end()) {
+    const auto [then, other] =
+        std::mismatch(m_fields.begin(), m_fields.end(), current.m_fields.begin(), current.m_fields.end());
+    if (then == m_fields.end() || other == current.m_fields.end()) {
         return {};
     }
     return error(GOSSIP_TEXT("The run in %1 was made with other data; its %2 were %3, these are %4"),
-                 {folder, kParts[std::size_t(then - m_parts.begin())], *then, *other}, FailureKind::data);
+                 {folder, kFingerprintFields[std::size_t(then - m_fields.begin())], *then, *other}, FailureKind::data);
 }
 
-std::string Fingerprint::str() const
+std::string DatasetFingerprint::str() const
 {
     std::string all;
-    for (const std::string& each : m_parts) {
+    for (const std::string& each : m_fields) {
         all += (all.empty() ? "" : ", ") + each;
     }
     return all;
 }
 
-void Fingerprint::save(StateWriter& out) const
+void DatasetFingerprint::save(StateWriter& out) const
 {
     out.section("data");
-    out.integer(std::uint8_t(m_parts.size()));
-    for (const std::string& each : m_parts) {
+    out.integer(std::uint8_t(m_fields.size()));
+    for (const std::string& each : m_fields) {
         out.text(each);
     }
 }
 
-void Fingerprint::load(StateReader& in)
+void DatasetFingerprint::load(StateReader& in)
 {
     in.section("data");
-    m_parts.resize(in.integer<std::uint8_t>(0, std::uint8_t(kParts.size())));
-    for (std::string& each : m_parts) {
+    m_fields.resize(in.integer<std::uint8_t>(0, std::uint8_t(kFingerprintFields.size())));
+    for (std::string& each : m_fields) {
         each = in.text();
     }
 }

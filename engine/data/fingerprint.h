@@ -11,23 +11,24 @@
 
 namespace gossip::data {
 
-/// Tells data sets apart by what is in them, wherever they lie: sizes, names and a CRC-32 of every picture and label.
-class Fingerprint {
+/// Identifies a dataset by its contents, regardless of its location: sizes, class names and a CRC-32 of all samples and
+/// labels.
+class DatasetFingerprint {
 public:
-    /// None: a run without data.
-    Fingerprint() = default;
-    /// Reads all pictures once, at more than a gigabyte in a second.
-    explicit Fingerprint(const Dataset& dataset);
+    /// Creates the empty fingerprint of a run without data.
+    DatasetFingerprint() = default;
+    /// Reads all samples once, at more than 1 GB/s.
+    explicit DatasetFingerprint(const Dataset& dataset);
 
-    /// Fails with what differs when the data now at hand are not those of the run in \p folder.
-    [[nodiscard]] Result<void> accepts(const Fingerprint& now, const std::string& folder) const;
-    /// On one line, for summary.json; empty without data.
+    /// Checks that \p current matches this fingerprint of the run in \p folder. The error describes the difference.
+    [[nodiscard]] Result<void> verifyMatches(const DatasetFingerprint& current, const std::string& folder) const;
+    /// Returns a one-line description for summary.json, or an empty string if there is no data.
     [[nodiscard]] std::string str() const;
     void save(StateWriter& out) const;
     void load(StateReader& in);
 
 private:
-    std::vector<std::string> m_parts;  ///< one for each of kParts, or none
+    std::vector<std::string> m_fields;  ///< One entry for each of kFingerprintFields, or empty.
 };
 
 }  // namespace gossip::data

@@ -11,29 +11,29 @@
 namespace gossip::data {
 namespace {
 
-/// Streams of purpose noise belong to workers; the labels' own stream takes a number that no worker has.
+/// The noise streams are keyed by worker, so label noise uses an index that no worker has.
 constexpr std::uint32_t kLabelNoiseStream = 0xFFFFFFFFU;
 
-/// Gives a share of \p pictures another class.
-void addNoise(std::vector<std::uint16_t>& labels, std::vector<std::uint32_t> pictures, int classes, double share,
+/// Assigns a different class to the fraction \p share of \p images.
+void addNoise(std::vector<std::uint16_t>& labels, std::vector<std::uint32_t> images, int classes, double share,
               RandomStream random)
 {
     if (classes < 2) {
         return;
     }
-    // A Fisher–Yates shuffle stopped early: exactly the share asked for, and a smaller share changes a subset of a
-    // larger one's.
-    const double count = double(pictures.size());
+    // A partial Fisher–Yates shuffle changes exactly the requested fraction, and a smaller fraction changes a subset of
+    // a larger one.
+    const double count = double(images.size());
     const auto changed = std::size_t(std::clamp(std::round(share * count), 0.0, count));
     for (std::size_t i = 0; i < changed; ++i) {
-        std::swap(pictures[i], pictures[i + random.below(std::uint32_t(pictures.size() - i))]);
+        std::swap(images[i], images[i + random.below(std::uint32_t(images.size() - i))]);
         const std::uint32_t step = 1 + random.below(std::uint32_t(classes - 1));
-        std::uint16_t& label = labels[pictures[i]];
+        std::uint16_t& label = labels[images[i]];
         label = std::uint16_t((label + step) % std::uint32_t(classes));
     }
 }
 
-/// The weights before they are scaled to a mean of 1.
+/// Returns the configured class weights before they are scaled to a mean of 1.
 Result<std::vector<double>> givenWeights(const std::map<std::string, double>& byName,
                                          const std::vector<std::string>& classNames)
 {
@@ -42,7 +42,7 @@ Result<std::vector<double>> givenWeights(const std::map<std::string, double>& by
         const auto found = std::find(classNames.begin(), classNames.end(), name);
         if (found == classNames.end()) {
             return error(GOSSIP_TEXT("training.class_weights: the data have no class \"%1\"; they have %2"),
-                         {name, namedList(classNames)});
+                         {name, formatNameList(classNames)});
         }
         weights[std::size_t(found - classNames.begin())] = weight;
     }
@@ -57,11 +57,11 @@ std::vector<std::uint16_t> noisyLabels(std::span<const std::uint16_t> labels, in
     std::vector<std::uint16_t> noisy(labels.begin(), labels.end());
     std::vector<std::uint32_t> all(labels.size());
     std::iota(all.begin(), all.end(), 0U);
-    addNoise(noisy, std::move(all), classes, share, RandomStream(seed, Purpose::noise, kLabelNoiseStream));
+    addNoise(noisy, std::move(all), classes, share, RandomStream(seed, RandomPurpose::noise, kLabelNoiseStream));
     return noisy;
 }
 
-Result<std::vector<std::uint16_t>> toldLabels(const Scenario& scenario, const Dataset& dataset)
+Result<std::vector<std::uint16_t>> trainingLabels(const Scenario& scenario, const Dataset& dataset)
 {
     const DatasetSpec& spec = scenario.dataset;
     const auto classes = int(dataset.classNames.size());
@@ -69,8 +69,8 @@ Result<std::vector<std::uint16_t>> toldLabels(const Scenario& scenario, const Da
         return noisyLabels(dataset.train.labels, classes, spec.labelNoise, scenario.seed);
     }
     Scenario divided = scenario;
-    divided.protocol = {};  // pooled data are those that the workers would have, wrong labels included
-    const Result<Parts> parts = partition(divided, dataset, scenario.workers.count);
+    divided.protocol = {};  // Pooled training uses the same data as the workers would, including the wrong labels.
+    const Result<WorkerParts> parts = partition(divided, dataset, scenario.workers.count);
     if (!parts) {
         return parts.error();
     }
@@ -78,15 +78,15 @@ Result<std::vector<std::uint16_t>> toldLabels(const Scenario& scenario, const Da
     for (std::size_t worker = 0; worker < parts->size(); ++worker) {
         const auto own = spec.labelNoiseByWorker.find(int(worker));
         const double share = own == spec.labelNoiseByWorker.end() ? spec.labelNoise : own->second;
-        const std::uint64_t stretch = (worker + 1) << 32U;  // of the stream, one for each worker
+        const std::uint64_t firstCounter = (worker + 1) << 32U;  // Each worker has its own counter range.
         addNoise(labels, (*parts)[worker], classes, share,
-                 RandomStream(scenario.seed, Purpose::noise, kLabelNoiseStream, stretch));
+                 RandomStream(scenario.seed, RandomPurpose::noise, kLabelNoiseStream, firstCounter));
     }
     return labels;
 }
 
 Result<std::vector<float>> classWeights(const TrainingSpec& training, const std::vector<std::string>& classNames,
-                                        std::span<const std::uint16_t> labels, const Parts& parts)
+                                        std::span<const std::uint16_t> labels, const WorkerParts& parts)
 {
     if (training.classWeights == ClassWeights::none) {
         return std::vector<float>{};

@@ -13,20 +13,21 @@
 
 namespace gossip::data {
 
-/// Labels with noise: exactly that share of pictures (rounded) gets a random other class. With the same seed, the
-/// pictures changed at a smaller share are among those changed at a larger one.
+/// Returns \p labels with exactly the fraction \p share (rounded) changed to a random other class. For the same seed,
+/// the samples changed at a smaller fraction are a subset of those changed at a larger one.
 std::vector<std::uint16_t> noisyLabels(std::span<const std::uint16_t> labels, int classes, double share,
                                        std::uint64_t seed);
 
-/// What the workers are told that the training pictures show: `dataset.label_noise` applied. With shares for single
-/// workers each one's own part has exactly its share, and so have the same pictures where the data are pooled.
-Result<std::vector<std::uint16_t>> toldLabels(const Scenario& scenario, const Dataset& dataset);
+/// Returns the labels that the workers train on, with `dataset.label_noise` applied. If noise is set per worker, each
+/// worker's part has exactly its own fraction, and centralized (pooled) training gets the same noisy labels.
+Result<std::vector<std::uint16_t>> trainingLabels(const Scenario& scenario, const Dataset& dataset);
 
-/// Factor on the loss of each class' samples, as `training.class_weights` says; empty: all 1. Their mean over the
-/// samples that somebody holds is 1, so that the learning rate means the same with and without them.
-/// \param labels  that the workers are told
-/// \param parts   of every worker, numbers of \p labels
+/// Returns the loss weight of each class according to `training.class_weights`, or an empty vector if all weights are
+/// 1. The weights are scaled to a mean of 1 over the samples that the workers hold, so that the learning rate means the
+/// same with and without them.
+/// \param labels  the labels that the workers train on
+/// \param parts  each worker's indices into \p labels
 Result<std::vector<float>> classWeights(const TrainingSpec& training, const std::vector<std::string>& classNames,
-                                        std::span<const std::uint16_t> labels, const Parts& parts);
+                                        std::span<const std::uint16_t> labels, const WorkerParts& parts);
 
 }  // namespace gossip::data

@@ -16,82 +16,83 @@
 namespace gossip::data {
 namespace {
 
-using Numbers = std::vector<std::uint32_t>;
+using SampleIndices = std::vector<std::uint32_t>;
 
-/// Fisher–Yates with our own draws: std::shuffle's are left to the library, and results must not depend on it.
-void shuffle(Numbers& numbers, RandomStream& random)
+/// Fisher–Yates shuffle. std::shuffle is avoided because its results depend on the standard library.
+void shuffle(SampleIndices& indices, RandomStream& random)
 {
-    for (std::size_t i = numbers.size(); i > 1; --i) {
-        std::swap(numbers[i - 1], numbers[random.below(std::uint32_t(i))]);
+    for (std::size_t i = indices.size(); i > 1; --i) {
+        std::swap(indices[i - 1], indices[random.below(std::uint32_t(i))]);
     }
 }
 
-Numbers shuffledNumbers(std::size_t count, RandomStream& random)
+SampleIndices shuffledIndices(std::size_t count, RandomStream& random)
 {
-    Numbers numbers(count);
-    std::iota(numbers.begin(), numbers.end(), 0U);
-    shuffle(numbers, random);
-    return numbers;
+    SampleIndices indices(count);
+    std::iota(indices.begin(), indices.end(), 0U);
+    shuffle(indices, random);
+    return indices;
 }
 
-/// The pictures of every class, each list in random order.
-std::vector<Numbers> byClass(std::span<const std::uint16_t> labels, int classes, RandomStream& random)
+/// Returns the sample indices of each class, in random order.
+std::vector<SampleIndices> indicesByClass(std::span<const std::uint16_t> labels, int classes, RandomStream& random)
 {
-    std::vector<Numbers> pictures(std::size_t(classes), Numbers{});
+    std::vector<SampleIndices> images(std::size_t(classes), SampleIndices{});
     for (std::size_t i = 0; i < labels.size(); ++i) {
-        pictures[labels[i]].push_back(std::uint32_t(i));
+        images[labels[i]].push_back(std::uint32_t(i));
     }
-    for (Numbers& ofClass : pictures) {
+    for (SampleIndices& ofClass : images) {
         shuffle(ofClass, random);
     }
-    return pictures;
+    return images;
 }
 
-/// Deals \p pictures to the parts in proportion to \p shares (which sum to 1): cuts at rounded cumulative shares.
-void dealByShare(const Numbers& pictures, const std::vector<double>& shares, Parts& parts)
+/// Distributes \p images to the parts in proportion to \p shares, which sum to 1, by cutting at the rounded cumulative
+/// shares.
+void distributeByShare(const SampleIndices& images, const std::vector<double>& shares, WorkerParts& parts)
 {
     double cumulative = 0.0;
     std::size_t begin = 0;
     for (std::size_t w = 0; w < shares.size(); ++w) {
         cumulative += shares[w];
         const bool last = w + 1 == shares.size();
-        const double cut = std::round(cumulative * double(pictures.size()));
-        const std::size_t end = last ? pictures.size() : std::clamp(std::size_t(cut), begin, pictures.size());
-        parts[w].insert(parts[w].end(), pictures.begin() + std::ptrdiff_t(begin),
-                        pictures.begin() + std::ptrdiff_t(end));
+        const double cut = std::round(cumulative * double(images.size()));
+        const std::size_t end = last ? images.size() : std::clamp(std::size_t(cut), begin, images.size());
+        parts[w].insert(parts[w].end(), images.begin() + std::ptrdiff_t(begin), images.begin() + std::ptrdiff_t(end));
         begin = end;
     }
 }
 
-/// Deals \p pictures equally to the workers of \p takers; where it does not divide, \p turn says who gets one more, so
-/// that the same worker is not favoured by every class.
-void dealEqually(const Numbers& pictures, const std::vector<int>& takers, std::size_t turn, Parts& parts)
+/// Distributes \p images round-robin to the workers in \p recipients. \p turn selects the first recipient, so that the
+/// remainder of every class does not go to the same worker.
+void distributeEqually(const SampleIndices& images, const std::vector<int>& recipients, std::size_t turn,
+                       WorkerParts& parts)
 {
-    for (std::size_t i = 0; i < pictures.size(); ++i) {
-        parts[std::size_t(takers[(i + turn) % takers.size()])].push_back(pictures[i]);
+    for (std::size_t i = 0; i < images.size(); ++i) {
+        parts[std::size_t(recipients[(i + turn) % recipients.size()])].push_back(images[i]);
     }
 }
 
-/// Who was left without a picture takes one from the largest part (the first of equals).
-void giveEveryoneOne(Parts& parts)
+/// Moves one sample from the largest part (the first, in a tie) to each empty part.
+void fillEmptyParts(WorkerParts& parts)
 {
-    const auto smaller = [](const Numbers& a, const Numbers& b) { return a.size() < b.size(); };
-    for (Numbers& part : parts) {
+    const auto smaller = [](const SampleIndices& a, const SampleIndices& b) { return a.size() < b.size(); };
+    for (SampleIndices& part : parts) {
         if (part.empty()) {
-            Numbers& largest = *std::max_element(parts.begin(), parts.end(), smaller);
+            SampleIndices& largest = *std::max_element(parts.begin(), parts.end(), smaller);
             part.push_back(largest.back());
             largest.pop_back();
         }
     }
 }
 
-/// Logarithm of a Gamma(alpha, 1) draw (Marsaglia and Tsang, "A simple method for generating gamma variables", 2000).
-/// In logarithms because draws for small alpha fall below the smallest double.
-double logGamma(double alpha, RandomStream& random)
+/// Returns the logarithm of a Gamma(alpha, 1) sample (Marsaglia and Tsang, "A simple method for generating gamma
+/// variables", 2000). Logarithms are used because samples for a small alpha underflow a double.
+double sampleLogGamma(double alpha, RandomStream& random)
 {
     if (alpha < 1.0) {
         const double boost = std::log(1.0 - random.uniform()) / alpha;
-        return logGamma(alpha + 1.0, random) + boost;
+        return sampleLogGamma(alpha + 1.0, random) + boost;
     }
     const double d = alpha - 1.0 / 3.0;
     const double c = 1.0 / std::sqrt(9.0 * d);
@@ -108,10 +109,10 @@ double logGamma(double alpha, RandomStream& random)
     }
 }
 
-std::vector<double> dirichlet(double alpha, int workers, RandomStream& random)
+std::vector<double> sampleDirichlet(double alpha, int workers, RandomStream& random)
 {
     std::vector<double> shares(std::size_t(workers), 0.0);
-    std::generate(shares.begin(), shares.end(), [&] { return logGamma(alpha, random); });
+    std::generate(shares.begin(), shares.end(), [&] { return sampleLogGamma(alpha, random); });
     const double largest = *std::max_element(shares.begin(), shares.end());
     double sum = 0.0;
     for (double& share : shares) {
@@ -124,17 +125,18 @@ std::vector<double> dirichlet(double alpha, int workers, RandomStream& random)
     return shares;
 }
 
-Parts byDirichlet(double alpha, std::span<const std::uint16_t> labels, int classes, int workers, RandomStream& random)
+WorkerParts partitionByDirichlet(double alpha, std::span<const std::uint16_t> labels, int classes, int workers,
+                                 RandomStream& random)
 {
-    Parts parts(std::size_t(workers), Numbers{});
-    for (const Numbers& ofClass : byClass(labels, classes, random)) {
-        dealByShare(ofClass, dirichlet(alpha, workers, random), parts);
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    for (const SampleIndices& ofClass : indicesByClass(labels, classes, random)) {
+        distributeByShare(ofClass, sampleDirichlet(alpha, workers, random), parts);
     }
-    giveEveryoneOne(parts);
+    fillEmptyParts(parts);
     return parts;
 }
 
-Parts byQuantity(double exponent, std::size_t count, int workers, RandomStream& random)
+WorkerParts partitionByQuantity(double exponent, std::size_t count, int workers, RandomStream& random)
 {
     std::vector<double> shares(std::size_t(workers), 0.0);
     double sum = 0.0;
@@ -145,15 +147,15 @@ Parts byQuantity(double exponent, std::size_t count, int workers, RandomStream& 
     for (double& share : shares) {
         share /= sum;
     }
-    Parts parts(std::size_t(workers), Numbers{});
-    dealByShare(shuffledNumbers(count, random), shares, parts);
-    giveEveryoneOne(parts);
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    distributeByShare(shuffledIndices(count, random), shares, parts);
+    fillEmptyParts(parts);
     return parts;
 }
 
 /// McMahan et al., "Communication-efficient learning of deep networks from decentralized data", 2017, section 3.
-Result<Parts> byShards(int perWorker, std::span<const std::uint16_t> labels, int classes, int workers,
-                       RandomStream& random)
+Result<WorkerParts> partitionByShards(int perWorker, std::span<const std::uint16_t> labels, int classes, int workers,
+                                      RandomStream& random)
 {
     const std::size_t shards = std::size_t(workers) * std::size_t(perWorker);
     if (labels.size() < shards) {
@@ -162,59 +164,60 @@ Result<Parts> byShards(int perWorker, std::span<const std::uint16_t> labels, int
                         "training pictures; use fewer shards or workers"),
             {std::to_string(perWorker), std::to_string(workers), std::to_string(labels.size())});
     }
-    Numbers sorted;
-    for (const Numbers& ofClass : byClass(labels, classes, random)) {
+    SampleIndices sorted;
+    for (const SampleIndices& ofClass : indicesByClass(labels, classes, random)) {
         sorted.insert(sorted.end(), ofClass.begin(), ofClass.end());
     }
-    const Numbers order = shuffledNumbers(shards, random);
-    Parts parts(std::size_t(workers), Numbers{});
+    const SampleIndices order = shuffledIndices(shards, random);
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
     for (std::size_t i = 0; i < shards; ++i) {
         const std::size_t begin = order[i] * sorted.size() / shards;
         const std::size_t end = (order[i] + std::size_t{1}) * sorted.size() / shards;
-        Numbers& part = parts[i / std::size_t(perWorker)];
+        SampleIndices& part = parts[i / std::size_t(perWorker)];
         part.insert(part.end(), sorted.begin() + std::ptrdiff_t(begin), sorted.begin() + std::ptrdiff_t(end));
     }
     return parts;
 }
 
-/// Who takes which class; deals every class among its takers. Classes without a taker are used by nobody.
-Parts dealClasses(const std::vector<Numbers>& pictures, const std::vector<std::vector<int>>& takers, int workers)
+/// Distributes each class equally among its recipients. Classes without a recipient are left unused.
+WorkerParts distributeClasses(const std::vector<SampleIndices>& images, const std::vector<std::vector<int>>& recipients,
+                              int workers)
 {
-    Parts parts(std::size_t(workers), Numbers{});
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
     std::size_t turn = 0;
-    for (std::size_t c = 0; c < pictures.size(); ++c) {
-        if (!takers[c].empty()) {
-            dealEqually(pictures[c], takers[c], turn++, parts);
+    for (std::size_t c = 0; c < images.size(); ++c) {
+        if (!recipients[c].empty()) {
+            distributeEqually(images[c], recipients[c], turn++, parts);
         }
     }
     return parts;
 }
 
-Result<Parts> byLabels(int perWorker, std::span<const std::uint16_t> labels, int classes, int workers,
-                       RandomStream& random)
+Result<WorkerParts> partitionByLabels(int perWorker, std::span<const std::uint16_t> labels, int classes, int workers,
+                                      RandomStream& random)
 {
     if (perWorker > classes) {
         return error(GOSSIP_TEXT("dataset.partition.labels_per_worker: %1 is more than the %2 classes of the data set"),
                      {std::to_string(perWorker), std::to_string(classes)});
     }
-    // Each worker takes the classes that fewest hold so far, ties at random: no class has two holders more than
-    // another.
-    std::vector<std::vector<int>> takers(std::size_t(classes), std::vector<int>{});
+    // Each worker takes the classes with the fewest holders so far, breaking ties at random. The holder counts
+    // therefore differ by at most one.
+    std::vector<std::vector<int>> recipients(std::size_t(classes), std::vector<int>{});
     for (int w = 0; w < workers; ++w) {
-        Numbers order = shuffledNumbers(std::size_t(classes), random);
+        SampleIndices order = shuffledIndices(std::size_t(classes), random);
         std::stable_sort(order.begin(), order.end(),
-                         [&](std::uint32_t a, std::uint32_t b) { return takers[a].size() < takers[b].size(); });
+                         [&](std::uint32_t a, std::uint32_t b) { return recipients[a].size() < recipients[b].size(); });
         for (int k = 0; k < perWorker; ++k) {
-            takers[order[std::size_t(k)]].push_back(w);
+            recipients[order[std::size_t(k)]].push_back(w);
         }
     }
-    return dealClasses(byClass(labels, classes, random), takers, workers);
+    return distributeClasses(indicesByClass(labels, classes, random), recipients, workers);
 }
 
 /// The workers that hold each class, in worker order.
 Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario, int classes, int workers)
 {
-    std::vector<std::vector<int>> takers(std::size_t(classes), std::vector<int>{});
+    std::vector<std::vector<int>> recipients(std::size_t(classes), std::vector<int>{});
     for (const auto& [name, held] : scenario.dataset.partition.classes) {
         const auto group = std::find_if(scenario.workers.groups.begin(), scenario.workers.groups.end(),
                                         [&name = name](const auto& entry) { return entry.first == name; });
@@ -228,97 +231,99 @@ Result<std::vector<std::vector<int>>> holdersOfClasses(const Scenario& scenario,
                         "dataset.partition.classes.%1: class %2 does not exist; the data set has classes 0 to %3"),
                     {name, std::to_string(c), std::to_string(classes - 1)});
             }
-            std::vector<int>& takersOfClass = takers[std::size_t(c)];
+            std::vector<int>& takersOfClass = recipients[std::size_t(c)];
             std::copy_if(group->second.begin(), group->second.end(), std::back_inserter(takersOfClass),
                          [&](int w) { return w >= 0 && w < workers; });
         }
     }
-    for (std::vector<int>& ofClass : takers) {
+    for (std::vector<int>& ofClass : recipients) {
         std::sort(ofClass.begin(), ofClass.end());
         ofClass.erase(std::unique(ofClass.begin(), ofClass.end()), ofClass.end());
     }
-    return takers;
+    return recipients;
 }
 
-/// The plants that training samples come from; without names where the data do not say.
-struct Origins {
+/// The site of each training sample. `names` is empty if the dataset has no site information.
+struct SampleSites {
     std::span<const std::uint16_t> ofSample;
     std::span<const std::string> names;
 };
 
-/// The pictures of every plant, class after class, each class in random order.
-std::vector<Numbers> byPlant(const Origins& origins, const std::vector<Numbers>& pictures)
+/// Returns the sample indices of each site, grouped by class and in random order within each class.
+std::vector<SampleIndices> indicesBySite(const SampleSites& sites, const std::vector<SampleIndices>& images)
 {
-    std::vector<Numbers> ofPlant(origins.names.size());
-    for (const Numbers& ofClass : pictures) {
-        for (const std::uint32_t picture : ofClass) {
-            ofPlant[origins.ofSample[picture]].push_back(picture);
+    std::vector<SampleIndices> ofSite(sites.names.size());
+    for (const SampleIndices& ofClass : images) {
+        for (const std::uint32_t image : ofClass) {
+            ofSite[sites.ofSample[image]].push_back(image);
         }
     }
-    return ofPlant;
+    return ofSite;
 }
 
-/// Every plant's pictures to the workers of the group with its name.
-Result<Parts> bySites(const Groups& groups, const Origins& origins, const std::vector<Numbers>& pictures, int workers)
+/// Assigns the samples of each site to the workers of the group with the same name.
+Result<WorkerParts> partitionBySites(const Groups& groups, const SampleSites& sites,
+                                     const std::vector<SampleIndices>& images, int workers)
 {
-    if (origins.names.empty()) {
+    if (sites.names.empty()) {
         return error(GOSSIP_TEXT("dataset.partition.kind: \"sites\" needs data that say from which plant each sample "
                                  "comes, and these do not; choose another way to divide them"));
     }
     for (const auto& [name, members] : groups) {
-        if (std::find(origins.names.begin(), origins.names.end(), name) == origins.names.end()) {
+        if (std::find(sites.names.begin(), sites.names.end(), name) == sites.names.end()) {
             return error(GOSSIP_TEXT("workers.groups: no sample comes from a plant \"%1\"; the data have %2"),
-                         {name, namedList(origins.names)});
+                         {name, formatNameList(sites.names)});
         }
     }
-    const std::vector<Numbers> ofPlant = byPlant(origins, pictures);
-    Parts parts(std::size_t(workers), Numbers{});
-    for (std::size_t plant = 0; plant < ofPlant.size(); ++plant) {
-        const std::string& name = origins.names[plant];
+    const std::vector<SampleIndices> ofSite = indicesBySite(sites, images);
+    WorkerParts parts(std::size_t(workers), SampleIndices{});
+    for (std::size_t site = 0; site < ofSite.size(); ++site) {
+        const std::string& name = sites.names[site];
         const auto group =
             std::find_if(groups.begin(), groups.end(), [&name](const auto& each) { return each.first == name; });
         if (group != groups.end()) {
-            dealEqually(ofPlant[plant], group->second, 0, parts);
-        } else if (!ofPlant[plant].empty()) {
+            distributeEqually(ofSite[site], group->second, 0, parts);
+        } else if (!ofSite[site].empty()) {
             return error(GOSSIP_TEXT("workers.groups: %1 training samples come from plant \"%2\", and no group of "
                                      "workers has that name; with partition kind sites every plant needs workers"),
-                         {std::to_string(ofPlant[plant].size()), name});
+                         {std::to_string(ofSite[site].size()), name});
         }
     }
     return parts;
 }
 
-Result<Parts> divide(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
-                     const Origins& origins, int workers)
+Result<WorkerParts> partitionByKind(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
+                                    const SampleSites& sites, int workers)
 {
-    RandomStream random(scenario.seed, Purpose::partition, 0);
+    RandomStream random(scenario.seed, RandomPurpose::partition, 0);
     const PartitionSpec& spec = scenario.dataset.partition;
     switch (spec.kind) {
     case PartitionKind::dirichlet:
-        return byDirichlet(spec.alpha, labels, classes, workers, random);
+        return partitionByDirichlet(spec.alpha, labels, classes, workers, random);
     case PartitionKind::shards:
-        return byShards(spec.shardsPerWorker, labels, classes, workers, random);
+        return partitionByShards(spec.shardsPerWorker, labels, classes, workers, random);
     case PartitionKind::labels:
-        return byLabels(spec.labelsPerWorker, labels, classes, workers, random);
+        return partitionByLabels(spec.labelsPerWorker, labels, classes, workers, random);
     case PartitionKind::quantity:
-        return byQuantity(spec.exponent, labels.size(), workers, random);
+        return partitionByQuantity(spec.exponent, labels.size(), workers, random);
     case PartitionKind::groups: {
-        const auto takers = holdersOfClasses(scenario, classes, workers);
-        if (!takers) {
-            return takers.error();
+        const auto recipients = holdersOfClasses(scenario, classes, workers);
+        if (!recipients) {
+            return recipients.error();
         }
-        return dealClasses(byClass(labels, classes, random), *takers, workers);
+        return distributeClasses(indicesByClass(labels, classes, random), *recipients, workers);
     }
     case PartitionKind::sites:
-        return bySites(scenario.workers.groups, origins, byClass(labels, classes, random), workers);
+        return partitionBySites(scenario.workers.groups, sites, indicesByClass(labels, classes, random), workers);
     case PartitionKind::iid:
         break;
     }
-    return byQuantity(0.0, labels.size(), workers, random);
+    return partitionByQuantity(0.0, labels.size(), workers, random);
 }
 
-/// Takes the classes that were given to workers by hand out of the parts and deals them to those workers.
-Result<void> giveByHand(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes, Parts& parts)
+/// Reassigns the classes listed in `holders` to the workers that are specified for them.
+Result<void> applyExplicitHolders(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
+                                  WorkerParts& parts)
 {
     const auto& holders = scenario.dataset.partition.holders;
     if (holders.empty()) {
@@ -329,39 +334,39 @@ Result<void> giveByHand(const Scenario& scenario, std::span<const std::uint16_t>
             GOSSIP_TEXT("dataset.partition.holders: class %1 does not exist; the data set has classes 0 to %2"),
             {std::to_string(last), std::to_string(classes - 1)});
     }
-    for (Numbers& part : parts) {
-        std::erase_if(part, [&](std::uint32_t picture) { return holders.contains(labels[picture]); });
+    for (SampleIndices& part : parts) {
+        std::erase_if(part, [&](std::uint32_t image) { return holders.contains(labels[image]); });
     }
-    std::map<int, Numbers> given;
+    std::map<int, SampleIndices> given;
     for (std::size_t i = 0; i < labels.size(); ++i) {
         if (holders.contains(labels[i])) {
             given[labels[i]].push_back(std::uint32_t(i));
         }
     }
     std::size_t turn = 0;
-    for (const auto& [label, pictures] : given) {
-        dealEqually(pictures, holders.at(label), turn++, parts);
+    for (const auto& [label, images] : given) {
+        distributeEqually(images, holders.at(label), turn++, parts);
     }
     return {};
 }
 
-Result<Parts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
-                        const Origins& origins, int workers)
+Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes,
+                              const SampleSites& sites, int workers)
 {
     if (labels.size() < std::size_t(workers)) {
         return error(GOSSIP_TEXT("%1 training pictures are too few for %2 workers; each needs at least one"),
                      {std::to_string(labels.size()), std::to_string(workers)});
     }
     if (isPooled(scenario.protocol)) {
-        Numbers all(labels.size());
+        SampleIndices all(labels.size());
         std::iota(all.begin(), all.end(), 0U);
-        return Parts{std::move(all)};
+        return WorkerParts{std::move(all)};
     }
-    Result<Parts> parts = divide(scenario, labels, classes, origins, workers);
+    Result<WorkerParts> parts = partitionByKind(scenario, labels, classes, sites, workers);
     if (!parts) {
         return parts;
     }
-    if (Result<void> given = giveByHand(scenario, labels, classes, *parts); !given) {
+    if (Result<void> given = applyExplicitHolders(scenario, labels, classes, *parts); !given) {
         return given.error();
     }
     for (std::size_t w = 0; w < parts->size(); ++w) {
@@ -378,14 +383,14 @@ Result<Parts> partition(const Scenario& scenario, std::span<const std::uint16_t>
 
 }  // namespace
 
-Result<Parts> partition(const Scenario& scenario, const Dataset& dataset, int workers)
+Result<WorkerParts> partition(const Scenario& scenario, const Dataset& dataset, int workers)
 {
     const bool isKnown = dataset.train.groups.size() >= dataset.train.count();
-    const Origins origins = isKnown ? Origins{dataset.train.groups, dataset.groupNames} : Origins{};
-    return partition(scenario, dataset.train.labels, int(dataset.classNames.size()), origins, workers);
+    const SampleSites sites = isKnown ? SampleSites{dataset.train.groups, dataset.groupNames} : SampleSites{};
+    return partition(scenario, dataset.train.labels, int(dataset.classNames.size()), sites, workers);
 }
 
-Result<Parts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes, int workers)
+Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes, int workers)
 {
     return partition(scenario, labels, classes, {}, workers);
 }

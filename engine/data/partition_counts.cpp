@@ -10,15 +10,16 @@ namespace gossip {
 
 namespace {
 
-Result<ClassCounts> countClasses(const Result<data::Parts>& parts, std::span<const std::uint16_t> labels, int classes)
+Result<ClassCounts> countClasses(const Result<data::WorkerParts>& parts, std::span<const std::uint16_t> labels,
+                                 int classes)
 {
     if (!parts) {
         return parts.error();
     }
     ClassCounts counts(parts->size(), std::vector<std::uint32_t>(std::size_t(classes), 0));
     for (std::size_t worker = 0; worker < parts->size(); ++worker) {
-        for (const std::uint32_t picture : (*parts)[worker]) {
-            ++counts[worker][labels[picture]];
+        for (const std::uint32_t image : (*parts)[worker]) {
+            ++counts[worker][labels[image]];
         }
     }
     return counts;
@@ -28,17 +29,17 @@ Result<ClassCounts> countClasses(const Result<data::Parts>& parts, std::span<con
 
 Result<ClassCounts> classCounts(const Scenario& scenario, const Dataset& dataset)
 {
-    return countClasses(data::partition(scenario, dataset, workersInForce(scenario)), dataset.train.labels,
+    return countClasses(data::partition(scenario, dataset, effectiveWorkerCount(scenario)), dataset.train.labels,
                         int(dataset.classNames.size()));
 }
 
 Result<ClassCounts> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes)
 {
-    return countClasses(data::partition(scenario, labels, classes, workersInForce(scenario)), labels, classes);
+    return countClasses(data::partition(scenario, labels, classes, effectiveWorkerCount(scenario)), labels, classes);
 }
 
-std::optional<Message> unusedClasses(const ClassCounts& counts, std::span<const std::uint16_t> labels,
-                                     std::span<const std::string> classNames)
+std::optional<LocalizedText> unusedClassesWarning(const ClassCounts& counts, std::span<const std::uint16_t> labels,
+                                                  std::span<const std::string> classNames)
 {
     std::vector<std::uint64_t> left(classNames.size(), 0);
     for (const std::uint16_t label : labels) {
@@ -50,18 +51,18 @@ std::optional<Message> unusedClasses(const ClassCounts& counts, std::span<const 
         }
     }
     std::vector<std::string> names;
-    std::uint64_t pictures = 0;
+    std::uint64_t images = 0;
     for (std::size_t label = 0; label < left.size(); ++label) {
         if (left[label] > 0) {
             names.push_back(classNames[label]);
-            pictures += left[label];
+            images += left[label];
         }
     }
     if (names.empty()) {
         return std::nullopt;
     }
-    return Message{GOSSIP_TEXT("Nobody holds %1: %2 of %3 training pictures are not used."),
-                   {namedList(names), std::to_string(pictures), std::to_string(labels.size())}};
+    return LocalizedText{GOSSIP_TEXT("Nobody holds %1: %2 of %3 training pictures are not used."),
+                         {formatNameList(names), std::to_string(images), std::to_string(labels.size())}};
 }
 
 }  // namespace gossip

@@ -11,17 +11,17 @@ namespace gossip {
 
 namespace {
 
-constexpr double kMost = 100.0;  // of the patterns, which begin at 0
+constexpr double kPatternMaximum = 100.0;  // The patterns range from 0 to this value.
 
 double patternAt(StartPattern pattern, int worker, int workers)
 {
     switch (pattern) {
     case StartPattern::spike:
-        return worker == 0 ? kMost : 0.0;
+        return worker == 0 ? kPatternMaximum : 0.0;
     case StartPattern::camps:
-        return 2 * worker < workers ? 0.0 : kMost;
+        return 2 * worker < workers ? 0.0 : kPatternMaximum;
     case StartPattern::ramp:
-        return workers > 1 ? kMost * worker / (workers - 1) : 0.0;
+        return workers > 1 ? kPatternMaximum * worker / (workers - 1) : 0.0;
     default:
         return 0.0;
     }
@@ -29,11 +29,11 @@ double patternAt(StartPattern pattern, int worker, int workers)
 
 }  // namespace
 
-void data::startNumbers(const Scenario& scenario, int worker, std::span<float> numbers)
+void data::fillInitialVector(const Scenario& scenario, int worker, std::span<float> numbers)
 {
     const bool walks = scenario.workload == Workload::randomWalk;
     if (!walks && scenario.startValues.empty() && scenario.start == StartPattern::random) {
-        RandomStream random(scenario.seed, Purpose::init, std::uint32_t(worker));
+        RandomStream random(scenario.seed, RandomPurpose::init, std::uint32_t(worker));
         std::generate(numbers.begin(), numbers.end(), [&random] { return float(random.normal()); });
         return;
     }
@@ -48,7 +48,7 @@ std::vector<double> startValues(const Scenario& scenario)
     std::vector<double> values;
     for (int worker = 0; scenario.workload != Workload::training && worker < scenario.workers.count; ++worker) {
         float first = 0.0F;
-        data::startNumbers(scenario, worker, {&first, 1});
+        data::fillInitialVector(scenario, worker, {&first, 1});
         values.push_back(double(first));
     }
     return values;

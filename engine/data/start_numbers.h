@@ -7,8 +7,9 @@
 
 namespace gossip::data {
 
-/// Fills \p numbers with what a worker of the workloads without pictures holds at the beginning: a random walk 0; for
-/// averaging `workload_options.start` says it, of all its numbers but random ones the same.
-void startNumbers(const Scenario& scenario, int worker, std::span<float> numbers);
+/// Fills \p numbers with a worker's initial vector for the workloads without data. A random walk starts at 0. For
+/// averaging, `workload_options.start` sets the values, which are all equal within a worker unless the pattern is
+/// random.
+void fillInitialVector(const Scenario& scenario, int worker, std::span<float> numbers);
 
 }  // namespace gossip::data

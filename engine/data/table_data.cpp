@@ -13,24 +13,24 @@ namespace gossip {
 
 namespace {
 
-bool slides(const LayerSpec& layer)
+bool isSpatialLayer(const LayerSpec& layer)
 {
     return layer.kind == LayerKind::convolution || layer.kind == LayerKind::maxPool ||
            layer.kind == LayerKind::averagePool;
 }
 
-bool isForRows(const ModelInfo& model)
+bool supportsTabularData(const ModelInfo& model)
 {
-    constexpr ImageShape kAnyPicture;
-    const auto layers = resolveModel({model.id, {}}, kAnyPicture, 2);
-    return layers && std::none_of(layers->begin(), layers->end(), slides);
+    constexpr ImageShape kAnyImage;
+    const auto layers = resolveModel({model.id, {}}, kAnyImage, 2);
+    return layers && std::none_of(layers->begin(), layers->end(), isSpatialLayer);
 }
 
-std::string modelsForRows()
+std::string tabularModelNames()
 {
     std::string names;
     for (const ModelInfo& model : models()) {
-        if (isForRows(model)) {
+        if (supportsTabularData(model)) {
             names += (names.empty() ? "" : ", ") + model.id;
         }
     }
@@ -39,23 +39,23 @@ std::string modelsForRows()
 
 }  // namespace
 
-Result<void> fitsTable(const Scenario& scenario)
+Result<void> checkTableCompatibility(const Scenario& scenario)
 {
     const std::vector<LayerSpec>& layers = scenario.model.layers;
-    if (const auto sliding = std::find_if(layers.begin(), layers.end(), slides); sliding != layers.end()) {
+    if (const auto sliding = std::find_if(layers.begin(), layers.end(), isSpatialLayer); sliding != layers.end()) {
         return error(GOSSIP_TEXT("model.layers[%1] slides over pictures, but the data are a table; allowed are linear, "
                                  "relu and dropout layers"),
                      {std::to_string(sliding - layers.begin())});
     }
     const bool known = std::any_of(models().begin(), models().end(), [&](const ModelInfo& model) {
-        return model.id == scenario.model.id && isForRows(model);
+        return model.id == scenario.model.id && supportsTabularData(model);
     });
     if (layers.empty() && !known) {
         return error(GOSSIP_TEXT("model.id: %1 is made for pictures, but the data are a table; allowed: %2"),
-                     {scenario.model.id, modelsForRows()});
+                     {scenario.model.id, tabularModelNames()});
     }
     const AugmentSpec& augment = scenario.training.augment;
-    if (augment.crop > 0 || augment.flip || data::altersMore(augment)) {
+    if (augment.crop > 0 || augment.flip || data::needsAugmenter(augment)) {
         return error(GOSSIP_TEXT("training.augment changes pictures, but the data are a table; leave it out"));
     }
     return {};

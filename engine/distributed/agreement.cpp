@@ -15,7 +15,7 @@ namespace gossip::distributed {
 
 namespace {
 
-Groups dealt(const Scenario& scenario, const std::vector<std::string>& pcs)
+Groups assignWorkersToPcs(const Scenario& scenario, const std::vector<std::string>& pcs)
 {
     const Groups& groups = scenario.workers.groups;
     const std::vector<int> groupOf = scenario.groupOfWorker();
@@ -36,8 +36,9 @@ Groups dealt(const Scenario& scenario, const std::vector<std::string>& pcs)
     return hosts;
 }
 
-/// Of names and categories; what fills a gap is each PC's own.
-std::vector<std::uint32_t> columnsOf(const Dataset& dataset)
+/// Returns a checksum of each table column's name and categories. The value that replaces missing cells is left out,
+/// because each PC chooses its own.
+std::vector<std::uint32_t> columnChecksums(const Dataset& dataset)
 {
     const auto json = nlohmann::json::parse(dataset.preprocessing, nullptr, false);
     std::vector<std::uint32_t> sums;
@@ -50,35 +51,36 @@ std::vector<std::uint32_t> columnsOf(const Dataset& dataset)
     return sums;
 }
 
-/// A column that is constant or a switch here has a stand-in for its scaling, and may be neither elsewhere.
-void measurePlainly(const std::vector<float>& values, std::uint32_t column, DataFacts& facts)
+/// Replaces the placeholder scaling of a constant or binary column by its true mean and deviation, because the same
+/// column may be neither constant nor binary on another PC. Also records binary columns.
+void measureDegenerateColumn(const std::vector<float>& values, std::uint32_t column, DatasetProfile& profile)
 {
     bool isConstant = true;
-    bool isSwitch = true;
+    bool isBinary = true;
     double mean = 0.0;
-    for (std::size_t i = column; i < values.size(); i += facts.shape.size()) {
+    for (std::size_t i = column; i < values.size(); i += profile.shape.size()) {
         isConstant = isConstant && values[i] == values[column];
-        isSwitch = isSwitch && (values[i] == 0.0F || values[i] == 1.0F);
+        isBinary = isBinary && (values[i] == 0.0F || values[i] == 1.0F);
         mean += double(values[i]);
     }
-    mean /= double(facts.samples);
-    if (isConstant || isSwitch) {
-        facts.scaling.mean[column] = float(mean);
-        facts.scaling.deviation[column] = isConstant ? 0.0F : float(std::sqrt(mean * (1.0 - mean)));
+    mean /= double(profile.samples);
+    if (isConstant || isBinary) {
+        profile.scaling.mean[column] = float(mean);
+        profile.scaling.deviation[column] = isConstant ? 0.0F : float(std::sqrt(mean * (1.0 - mean)));
     }
-    if (isSwitch) {
-        facts.switches.push_back(column);
+    if (isBinary) {
+        profile.binaryColumns.push_back(column);
     }
 }
 
-std::string shapeText(const ImageShape& shape)
+std::string formatSampleShape(const ImageShape& shape)
 {
     return std::to_string(shape.channels) + " × " + std::to_string(shape.height) + " × " + std::to_string(shape.width);
 }
 
 }  // namespace
 
-Result<Scenario> spread(Scenario scenario, const std::vector<std::string>& pcs)
+Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs)
 {
     if (scenario.clock == Clock::simulated) {
         if (Result<void> set = setFieldValue(scenario, "clock", "\"live\""); !set) {
@@ -90,7 +92,7 @@ Result<Scenario> spread(Scenario scenario, const std::vector<std::string>& pcs)
     scenario.dataset.import.exclude.clear();
     Groups& hosts = scenario.nodes.hosts;
     if (hosts.empty()) {
-        hosts = dealt(scenario, pcs);
+        hosts = assignWorkersToPcs(scenario, pcs);
     }
     const auto holdsServer = [](const auto& host) {
         return std::count(host.second.begin(), host.second.end(), kServerNode) > 0;
@@ -102,23 +104,24 @@ Result<Scenario> spread(Scenario scenario, const std::vector<std::string>& pcs)
     return checkScenario(scenario);
 }
 
-DataFacts factsOf(const Dataset& set)
+DatasetProfile profileDataset(const Dataset& set)
 {
-    DataFacts facts{
-        set.classNames, set.shape, columnsOf(set), 0, set.train.count(), data::measureScaling(set.train, set.shape)};
+    DatasetProfile profile{set.classNames,       set.shape,
+                           columnChecksums(set), 0,
+                           set.train.count(),    data::computeStandardization(set.train, set.shape)};
     for (std::uint32_t column = 0; !set.train.values.empty() && column < set.shape.size(); ++column) {
-        measurePlainly(set.train.values, column, facts);
+        measureDegenerateColumn(set.train.values, column, profile);
     }
-    return facts;
+    return profile;
 }
 
-Result<void> checkFit(const std::string& name, const DataFacts& own, const std::string& other, const DataFacts& theirs,
-                      bool isOnOwnData)
+Result<void> checkCompatible(const std::string& name, const DatasetProfile& own, const std::string& other,
+                             const DatasetProfile& theirs, bool usesUserDataset)
 {
     if (own.classes != theirs.classes) {
         return error(GOSSIP_TEXT("Other classes: %1 has %2; %3 has %4. Give them the same names, or list the classes "
                                  "of all PCs in dataset.classes."),
-                     {name, namedList(own.classes), other, namedList(theirs.classes)});
+                     {name, formatNameList(own.classes), other, formatNameList(theirs.classes)});
     }
     if (own.columns != theirs.columns) {
         const auto first = std::ranges::mismatch(own.columns, theirs.columns).in1 - own.columns.begin();
@@ -132,9 +135,9 @@ Result<void> checkFit(const std::string& name, const DataFacts& own, const std::
         own.scaling.mean.size() != own.scaling.deviation.size()) {
         return error(GOSSIP_TEXT("Other sizes: the samples of %1 are %2, those of %3 are %4. For pictures set "
                                  "dataset.import.size and dataset.import.colour."),
-                     {name, shapeText(own.shape), other, shapeText(theirs.shape)});
+                     {name, formatSampleShape(own.shape), other, formatSampleShape(theirs.shape)});
     }
-    if (!isOnOwnData && own.samples != theirs.samples) {
+    if (!usesUserDataset && own.samples != theirs.samples) {
         return error(GOSSIP_TEXT("Other data: the shipped set has %2 training samples on %1, and %4 on %3."),
                      {name, std::to_string(own.samples), other, std::to_string(theirs.samples)});
     }
@@ -147,28 +150,29 @@ Result<void> checkFit(const std::string& name, const DataFacts& own, const std::
     return {};
 }
 
-DataFacts pooled(const std::vector<DataFacts>& all)
+DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all)
 {
-    DataFacts whole = all.front();
+    DatasetProfile whole = all.front();
     whole.samples = 0;
-    for (const DataFacts& each : all) {
+    for (const DatasetProfile& each : all) {
         whole.samples += each.samples;
     }
-    const auto meanOf = [&](const auto& figure) {
+    const auto meanOf = [&](const auto& statistic) {
         double sum = 0.0;
-        for (const DataFacts& each : all) {
-            sum += double(each.samples) * figure(each.scaling);
+        for (const DatasetProfile& each : all) {
+            sum += double(each.samples) * statistic(each.scaling);
         }
         return sum / double(whole.samples);
     };
     for (std::size_t i = 0; i < whole.scaling.mean.size(); ++i) {
-        const double mean = meanOf([i](const data::Scaling& own) { return double(own.mean[i]); });
-        const double variance = meanOf(
-            [&](const data::Scaling& own) { return std::pow(own.deviation[i], 2) + std::pow(own.mean[i] - mean, 2); });
-        const bool isSwitch = std::ranges::all_of(
-            all, [i](const DataFacts& each) { return std::ranges::binary_search(each.switches, i); });
-        whole.scaling.mean[i] = isSwitch ? 0.0F : float(mean);
-        whole.scaling.deviation[i] = isSwitch || variance == 0.0 ? 1.0F : float(std::sqrt(variance));
+        const double mean = meanOf([i](const data::Standardization& own) { return double(own.mean[i]); });
+        const double variance = meanOf([&](const data::Standardization& own) {
+            return std::pow(own.deviation[i], 2) + std::pow(own.mean[i] - mean, 2);
+        });
+        const bool isBinary = std::ranges::all_of(
+            all, [i](const DatasetProfile& each) { return std::ranges::binary_search(each.binaryColumns, i); });
+        whole.scaling.mean[i] = isBinary ? 0.0F : float(mean);
+        whole.scaling.deviation[i] = isBinary || variance == 0.0 ? 1.0F : float(std::sqrt(variance));
     }
     return whole;
 }

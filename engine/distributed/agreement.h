@@ -3,22 +3,26 @@
 
 #include "distributed/letters.h"
 
-/// What PCs settle before a run: who holds which worker, and that their data fit together.
+/// Negotiation before a distributed run: assigns workers to PCs and checks that the PCs' datasets are compatible.
 namespace gossip::distributed {
 
-/// The scenario as it is sent: on the distributed clock, with hosts, without anything that names a file.
-/// \param pcs  among which the workers are dealt out, unless the scenario names hosts: a group goes to the PC of its
-/// name where each has one, else all get runs of equal length
-Result<Scenario> spread(Scenario scenario, const std::vector<std::string>& pcs);
+/// Returns the scenario in the form that is sent to the nodes: on the distributed clock, with `nodes.hosts` filled in,
+/// and with everything that names a file removed.
+/// \param pcs  Names of the PCs to assign workers to, unless the scenario already names hosts. If the worker groups and
+/// the PCs match one to one by name, each group goes to its PC. Otherwise the PCs get contiguous blocks of equal size.
+Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs);
 
-/// Of one PC's data; `layout` is left to the Codec.
-DataFacts factsOf(const Dataset& set);
+/// Computes the profile of one PC's dataset. DatasetProfile::layout is left at 0; it comes from ModelCodec::layout().
+DatasetProfile profileDataset(const Dataset& set);
 
-/// Fails with what differs, of both sides. \param other  whose \p theirs are
-Result<void> checkFit(const std::string& name, const DataFacts& own, const std::string& other, const DataFacts& theirs,
-                      bool isOnOwnData);
+/// Checks that two PCs' datasets can be used in the same run. The error describes the first difference on both sides.
+/// \param name  Name of the PC that has \p own.
+/// \param other  Name of the PC that has \p theirs.
+Result<void> checkCompatible(const std::string& name, const DatasetProfile& own, const std::string& other,
+                             const DatasetProfile& theirs, bool usesUserDataset);
 
-/// The facts of all samples together, as if they lay in one place. \param all  which fit each other, not empty
-DataFacts pooled(const std::vector<DataFacts>& all);
+/// Returns the profile that the union of all datasets would have (total sample count, pooled mean and deviation).
+/// \param all  Mutually compatible profiles. Must not be empty.
+DatasetProfile mergeProfiles(const std::vector<DatasetProfile>& all);
 
 }  // namespace gossip::distributed

@@ -7,22 +7,22 @@
 
 namespace gossip::distributed {
 
-Result<std::shared_ptr<Chronicle>> Chronicle::of(std::uint64_t id, Charter charter)
+Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunManifest runManifest)
 {
-    Result<Scenario> scenario = parseScenario(charter.scenario);
+    Result<Scenario> scenario = parseScenario(runManifest.scenario);
     if (!scenario) {
         return scenario.error();
     }
-    // With a path another PC could make this one read any folder.
+    // A dataset path is refused: it would let another PC make this one read any folder.
     if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
         !scenario->dataset.path.empty()) {
         return error(GOSSIP_TEXT("This is no run for several PCs."));
     }
-    SharedRun run{id, std::move(*scenario), charter.isOnOwnData};
-    return std::shared_ptr<Chronicle>(new Chronicle(std::move(charter), std::move(run)));
+    SharedRun run{id, std::move(*scenario), runManifest.usesUserDataset};
+    return std::shared_ptr<CommandLog>(new CommandLog(std::move(runManifest), std::move(run)));
 }
 
-std::optional<int> Chronicle::hostNamed(const std::string& name) const
+std::optional<int> CommandLog::findHost(const std::string& name) const
 {
     const Groups& hosts = run.scenario.nodes.hosts;
     const auto found =
@@ -30,7 +30,7 @@ std::optional<int> Chronicle::hostNamed(const std::string& name) const
     return found == hosts.end() ? std::nullopt : std::optional(int(found - hosts.begin()));
 }
 
-std::vector<int> Chronicle::hostOf() const
+std::vector<int> CommandLog::hostByNode() const
 {
     const Scenario& scenario = run.scenario;
     std::vector<int> hosts(std::size_t(scenario.workers.count) + 1, 0);
@@ -45,9 +45,9 @@ std::vector<int> Chronicle::hostOf() const
     return hosts;
 }
 
-PcShare Chronicle::shareOf(int host) const
+NodeShare CommandLog::shareOf(int host) const
 {
-    PcShare share{{}, charter.isOnOwnData, charter.data.scaling, charter.data.samples};
+    NodeShare share{{}, manifest.usesUserDataset, manifest.data.scaling, manifest.data.samples};
     if (host != Placement::kObserver) {
         share.workers = run.scenario.nodes.hosts[std::size_t(host)].second;
         std::erase(share.workers, kServerNode);
@@ -55,7 +55,7 @@ PcShare Chronicle::shareOf(int host) const
     return share;
 }
 
-Result<void> Chronicle::check(std::span<Fault> faults) const
+Result<void> CommandLog::validateFaults(std::span<Fault> faults) const
 {
     Scenario scenario = run.scenario;
     scenario.faults.assign(faults.begin(), faults.end());
@@ -67,59 +67,59 @@ Result<void> Chronicle::check(std::span<Fault> faults) const
     return {};
 }
 
-Result<std::uint64_t> Chronicle::give(double atS, Instruction what)
+Result<std::uint64_t> CommandLog::issue(double atS, LoggedCommand command)
 {
-    Order order{transport::randomId(), atS, std::move(what)};
-    if (const Lock lock(m_mutex); !m_orders.empty()) {
-        order.after = m_orders.back().id;
+    LogEntry entry{transport::randomId(), atS, std::move(command)};
+    if (const Lock lock(m_mutex); !m_entries.empty()) {
+        entry.predecessor = m_entries.back().id;
     }
-    const Result<void> added = add(order);
-    return added ? Result<std::uint64_t>(order.id) : added.error();
+    const Result<void> added = add(entry);
+    return added ? Result<std::uint64_t>(entry.id) : added.error();
 }
 
-Result<void> Chronicle::add(Order order)
+Result<void> CommandLog::add(LogEntry entry)
 {
     const Lock lock(m_mutex);
-    if (m_ids.contains(order.id) || (order.after != 0 && !m_ids.contains(order.after))) {
+    if (m_ids.contains(entry.id) || (entry.predecessor != 0 && !m_ids.contains(entry.predecessor))) {
         return {};
     }
-    const Flow* flow = std::get_if<Flow>(&order.what);
-    if (m_orders.size() >= kMostOrders + (flow && *flow >= Flow::stop ? kMostMembers : 0)) {
-        return error(GOSSIP_TEXT("This run has had %1 commands and takes no more."), {std::to_string(kMostOrders)});
+    const FlowCommand* flow = std::get_if<FlowCommand>(&entry.command);
+    if (m_entries.size() >= kMaxEntries + (flow && *flow >= FlowCommand::stop ? kMaxMembers : 0)) {
+        return error(GOSSIP_TEXT("This run has had %1 commands and takes no more."), {std::to_string(kMaxEntries)});
     }
     Result<void> checked;
-    if (auto* timeline = std::get_if<std::vector<Fault>>(&order.what)) {
-        checked = check(*timeline);
-    } else if (auto* fault = std::get_if<Fault>(std::get_if<Wish>(&order.what))) {
-        checked = check({fault, 1});
+    if (auto* timeline = std::get_if<std::vector<Fault>>(&entry.command)) {
+        checked = validateFaults(*timeline);
+    } else if (auto* fault = std::get_if<Fault>(std::get_if<Command>(&entry.command))) {
+        checked = validateFaults({fault, 1});
     }
     if (checked) {
-        order.atS = std::clamp(order.atS, 0.0, kLatestS);
-        m_ids.insert(order.id);
-        m_digest += order.id;
-        m_orders.push_back(std::move(order));
+        entry.atS = std::clamp(entry.atS, 0.0, kMaxMessageTimeS);
+        m_ids.insert(entry.id);
+        m_digest += entry.id;
+        m_entries.push_back(std::move(entry));
     }
     return checked;
 }
 
-Orders Chronicle::orders(std::size_t skipped) const
+LogEntries CommandLog::entries(std::size_t skipped) const
 {
     const Lock lock(m_mutex);
-    return {m_orders.begin() + std::ptrdiff_t(skipped), m_orders.end()};
+    return {m_entries.begin() + std::ptrdiff_t(skipped), m_entries.end()};
 }
 
-bool Chronicle::isPaused() const
+bool CommandLog::isPaused() const
 {
     const Lock lock(m_mutex);
-    for (auto order = m_orders.rbegin(); order != m_orders.rend(); ++order) {
-        if (const Flow* flow = std::get_if<Flow>(&order->what)) {
-            return *flow == Flow::pause || *flow == Flow::step;
+    for (auto entry = m_entries.rbegin(); entry != m_entries.rend(); ++entry) {
+        if (const FlowCommand* flow = std::get_if<FlowCommand>(&entry->command)) {
+            return *flow == FlowCommand::pause || *flow == FlowCommand::step;
         }
     }
     return false;
 }
 
-std::uint64_t Chronicle::digest() const
+std::uint64_t CommandLog::digest() const
 {
     const Lock lock(m_mutex);
     return m_digest;

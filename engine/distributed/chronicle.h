@@ -10,42 +10,48 @@
 
 namespace gossip::distributed {
 
-/// A run's charter and the orders given since: from these two, whoever comes late or was cut off works out what is in
-/// force. Threading: safe from every thread.
-class Chronicle {
+/// The manifest of a distributed run and the commands issued since it started. A process that joins late or was
+/// disconnected reconstructs the current state (active faults, pause) from these two.
+/// Threading: thread-safe.
+class CommandLog {
 public:
-    static constexpr std::size_t kMostOrders = 10000;  ///< beyond them a run can only be stopped
+    static constexpr std::size_t kMaxEntries = 10000;  ///< A full log accepts only commands that end the run.
 
-    /// Fails when the charter is of no run on several PCs.
-    static Result<std::shared_ptr<Chronicle>> of(std::uint64_t id, Charter charter);
+    /// Creates an empty log for the run \p id. Fails if the manifest does not describe a valid distributed run.
+    static Result<std::shared_ptr<CommandLog>> create(std::uint64_t id, RunManifest runManifest);
 
-    const Charter charter;
+    const RunManifest manifest;
     const SharedRun run;
 
-    /// Place in nodes.hosts; empty: it holds nothing.
-    [[nodiscard]] std::optional<int> hostNamed(const std::string& name) const;
-    /// \param host  or Placement::kObserver
-    [[nodiscard]] PcShare shareOf(int host) const;
-    /// See Placement.
-    [[nodiscard]] std::vector<int> hostOf() const;
+    /// Returns the index of the PC \p name in `nodes.hosts`, or nullopt if that PC holds no workers.
+    [[nodiscard]] std::optional<int> findHost(const std::string& name) const;
+    /// Returns the workers and data settings of one host.
+    /// \param host  Index in `nodes.hosts`, or Placement::kObserver.
+    [[nodiscard]] NodeShare shareOf(int host) const;
+    /// Returns the host index of each node (the workers, then the server if there is one); see Placement.
+    [[nodiscard]] std::vector<int> hostByNode() const;
 
-    /// A new order. \return its id
-    Result<std::uint64_t> give(double atS, Instruction what);
-    /// One that is known already, or comes after one that is not, changes nothing. Fails for what the scenario would
-    /// not take.
-    Result<void> add(Order order);
-    /// In the order of being added, but for the first so many.
-    [[nodiscard]] Orders orders(std::size_t skipped = 0) const;
+    /// Creates a new entry that follows the newest known one, and adds it.
+    /// \return The id of the entry.
+    Result<std::uint64_t> issue(double atS, LoggedCommand command);
+    /// Adds an entry. An entry that is already known, or whose predecessor is unknown, is ignored. Fails if the log is
+    /// full or the entry contains a fault that is invalid for the scenario.
+    Result<void> add(LogEntry entry);
+    /// Returns the entries in the order in which they were added, leaving out the first \p skipped.
+    [[nodiscard]] LogEntries entries(std::size_t skipped = 0) const;
     [[nodiscard]] bool isPaused() const;
-    /// The same for who has the same orders.
+    /// Returns a value that is equal for all logs with the same set of entries.
     [[nodiscard]] std::uint64_t digest() const;
 
 private:
-    Chronicle(Charter told, SharedRun read) : charter(std::move(told)), run(std::move(read)) {}
-    Result<void> check(std::span<Fault> faults) const;
+    CommandLog(RunManifest givenManifest, SharedRun sharedRun)
+        : manifest(std::move(givenManifest)),
+          run(std::move(sharedRun))
+    {}
+    Result<void> validateFaults(std::span<Fault> faults) const;
 
     mutable Mutex m_mutex;
-    Orders m_orders GUARDED_BY(m_mutex);
+    LogEntries m_entries GUARDED_BY(m_mutex);
     std::set<std::uint64_t> m_ids GUARDED_BY(m_mutex);
     std::uint64_t m_digest GUARDED_BY(m_mutex) = 0;
 };

@@ -7,36 +7,43 @@
 
 namespace gossip::distributed {
 
-/// Parameters as they travel. Whole models do so as plain tensors, which are the same on every processor; parts of the
-/// array, and int8's blocks, as they lie in memory. Threading: safe from every thread.
-class Codec {
+/// Encodes and decodes model parameters for transmission between PCs. Whole models are sent as plain tensors, whose
+/// layout is the same on every processor. Slices of the parameter array and int8 blocks are sent in their in-memory
+/// layout.
+/// Threading: thread-safe.
+class ModelCodec {
 public:
-    static constexpr std::size_t kSketch = 1024;  ///< numbers
+    static constexpr std::size_t kSketchSize = 1024;  ///< Number of floats in a sketch.
 
-    /// \param net  null for workloads without
-    Codec(const Scenario& scenario, std::shared_ptr<const nn::Net> net);
+    /// \param net  The network, or null for workloads that have none.
+    ModelCodec(const Scenario& scenario, std::shared_ptr<const nn::Net> net);
 
-    /// See DataFacts.
+    /// Returns the checksum of the in-memory parameter layout, or 0 if the layout does not matter; see
+    /// DatasetProfile::layout.
     [[nodiscard]] std::uint32_t layout() const;
-    [[nodiscard]] std::size_t largestBody() const;
+    /// Returns the size in bytes of the largest valid message body.
+    [[nodiscard]] std::size_t maxBodyBytes() const;
 
-    [[nodiscard]] static std::string headOf(const ModelMessage& message);
-    [[nodiscard]] Body bodyOf(const ModelMessage& message) const;
-    /// Empty: they are of no message.
-    [[nodiscard]] std::optional<ModelMessage> messageOf(std::string_view head, const Body& body,
-                                                        ArrayPool& arrays) const;
+    [[nodiscard]] static std::string encodeHeader(const ModelMessage& message);
+    [[nodiscard]] MessageBody encodeBody(const ModelMessage& message) const;
+    /// Decodes the output of encodeHeader() and encodeBody(). Returns nullopt if they do not form a valid message.
+    [[nodiscard]] std::optional<ModelMessage> decodeMessage(std::string_view header, const MessageBody& body,
+                                                            ArrayPool& arrays) const;
 
-    [[nodiscard]] Body packed(std::span<const float> values, Compression compression = Compression::none) const;
-    /// A model for an observer, exactly.
-    [[nodiscard]] Body plain(std::span<const float> x) const { return plain(x, Compression::none); }
-    [[nodiscard]] std::optional<FlatArray> modelOf(const Body& body) const;
-    /// A count sketch (Charikar et al. 2002): linear, so that the squared distance of two sketches is that of their
-    /// models, with a standard deviation of at most √(2 / kSketch) = 4.4 %.
+    [[nodiscard]] MessageBody encodeValues(std::span<const float> values,
+                                           Compression compression = Compression::none) const;
+    /// Encodes a whole model without loss, for an observer.
+    [[nodiscard]] MessageBody encodeModel(std::span<const float> x) const { return encodeModel(x, Compression::none); }
+    /// Decodes the output of encodeModel(). Returns nullopt if the body has the wrong size.
+    [[nodiscard]] std::optional<FlatArray> decodeModel(const MessageBody& body) const;
+    /// Computes a count sketch of a model (Charikar et al. 2002). The sketch is linear, so the squared distance of two
+    /// sketches estimates that of their models, with a relative standard deviation of at most √(2 / kSketchSize) = 4.4
+    /// %.
     [[nodiscard]] FlatArray sketch(std::span<const float> x) const;
 
 private:
-    [[nodiscard]] Body plain(std::span<const float> x, Compression compression) const;
-    void fromPlain(std::string_view bytes, Compression compression, std::span<float> x) const;
+    [[nodiscard]] MessageBody encodeModel(std::span<const float> x, Compression compression) const;
+    void decodePlain(std::string_view bytes, Compression compression, std::span<float> x) const;
 
     std::shared_ptr<const nn::Net> m_net;
     std::size_t m_flatSize;
@@ -44,8 +51,8 @@ private:
     int m_nodes;
     std::uint64_t m_seed;
     Compression m_compression;
-    bool m_isFlat;
-    transport::Buffers m_buffers;
+    bool m_usesMemoryLayout;
+    transport::BufferPool m_buffers;
 };
 
 }  // namespace gossip::distributed

@@ -7,25 +7,25 @@ namespace gossip::distributed {
 
 using transport::Lane;
 
-Courier::Courier(Post post, std::vector<int> hostOf, int inboxModels)
-    : m_post(post),
+ReliableChannel::ReliableChannel(MessageSender sender, std::vector<int> hostOf, int inboxModels)
+    : m_sender(sender),
       m_hostOf(std::move(hostOf)),
       m_inboxModels(std::size_t(inboxModels)),
-      m_hosts(kMostMembers),
+      m_hosts(kMaxMembers),
       m_waiting(m_hostOf.size())
 {}
 
-void Courier::send(ModelMessage&& message)
+void ReliableChannel::send(ModelMessage&& message)
 {
     const Lock lock(m_mutex);
     if (!m_isClosed) {
         ++m_waiting[std::size_t(message.from)];
         m_posted.push_back(std::move(message));
-        m_post.wire.wake();
+        m_sender.wire.wake();
     }
 }
 
-void Courier::close()
+void ReliableChannel::close()
 {
     const Lock lock(m_mutex);
     m_isClosed = true;
@@ -34,32 +34,32 @@ void Courier::close()
     m_links.clear();
 }
 
-void Courier::reach(int number, ProcessId process, const Turn& turn)
+void ReliableChannel::onHostUp(int hostIndex, ProcessId process, const CallContext& context)
 {
-    Host& host = m_hosts[std::size_t(number)];
+    Host& host = m_hosts[std::size_t(hostIndex)];
     if (host.process != process && host.process != 0) {
-        lose(number, turn);
-        for (auto& [push, message] : std::exchange(m_links[host.process].unsettled, {})) {
-            turn.cluster.mail().vanished(std::move(message), turn.nowS);
+        onHostDown(hostIndex, context);
+        for (auto& [push, message] : std::exchange(m_links[host.process].unacknowledged, {})) {
+            context.cluster.router().onReceiverLost(std::move(message), context.nowS);
         }
     }
     host.process = process;
     host.isUp = true;
-    fence(process);
+    sendFence(process);
 }
 
-void Courier::lose(int number, const Turn& turn)
+void ReliableChannel::onHostDown(int hostIndex, const CallContext& context)
 {
-    Host& host = m_hosts[std::size_t(number)];
+    Host& host = m_hosts[std::size_t(hostIndex)];
     host.isUp = false;
-    flush(host, turn);
-    std::erase_if(m_offers, [&host](const Offered& offer) { return offer.from == host.process; });
-    grant(false);
+    flush(host, context);
+    std::erase_if(m_offers, [&host](const PendingOffer& offer) { return offer.from == host.process; });
+    sendGrants(false);
 }
 
 // --- sending ---
 
-void Courier::work(const Turn& turn)
+void ReliableChannel::processOutgoing(const CallContext& context)
 {
     Outbox posted;
     {
@@ -68,16 +68,16 @@ void Courier::work(const Turn& turn)
     }
     for (ModelMessage& message : posted) {
         Host& host = m_hosts[std::size_t(m_hostOf[std::size_t(message.to)])];
-        enqueue(host, std::move(message), turn);
-        flush(host, turn);
+        enqueue(host, std::move(message), context);
+        flush(host, context);
     }
 }
 
-void Courier::enqueue(Host& host, ModelMessage&& message, const Turn& turn)
+void ReliableChannel::enqueue(Host& host, ModelMessage&& message, const CallContext& context)
 {
     const auto earlier = std::find_if(host.queue.begin(), host.queue.end(), [&message](const ModelMessage& other) {
-        return message.merging != Merging::never && other.merging == message.merging && other.from == message.from &&
-               Replica::placeOfUnsent(other) == Replica::placeOfUnsent(message);
+        return message.mergePolicy != MergePolicy::never && other.mergePolicy == message.mergePolicy &&
+               other.from == message.from && Replica::unsentKey(other) == Replica::unsentKey(message);
     });
     if (earlier == host.queue.end()) {
         host.queue.push_back(std::move(message));
@@ -85,39 +85,41 @@ void Courier::enqueue(Host& host, ModelMessage&& message, const Turn& turn)
     }
     earlier->merge(message);
     --m_waiting[std::size_t(message.from)];
-    turn.cluster.mail().trace(message, MessageFate::lost, turn.nowS);  // as a message; what it carried is not
-    turn.cluster.network().countLost(message.from, message.to);
+    // It counts as a lost message, although its content was merged.
+    context.cluster.router().trace(message, MessageStatus::lost, context.nowS);
+    context.cluster.network().countLost(message.from, message.to);
 }
 
-void Courier::flush(Host& host, const Turn& turn)
+void ReliableChannel::flush(Host& host, const CallContext& context)
 {
-    while (!host.queue.empty() && (!host.isUp || mayLeave(host, m_links[host.process]))) {
+    while (!host.queue.empty() && (!host.isUp || canSendNext(host, m_links[host.process]))) {
         ModelMessage message = std::move(host.queue.front());
         host.queue.pop_front();
         --m_waiting[std::size_t(message.from)];
         if (!host.isUp) {
-            turn.cluster.mail().returned(std::move(message), turn.nowS);
+            context.cluster.router().onUndeliverable(std::move(message), context.nowS);
             continue;
         }
-        Link& link = m_links[host.process];
-        turn.cluster.network().add(
+        PeerState& link = m_links[host.process];
+        context.cluster.network().add(
             {.from = message.from, .to = message.to, .bytes = message.payloadBytes + kHeaderBytes});
-        turn.cluster.network().addBytes(message.from, message.payloadBytes + kHeaderBytes);
-        link.given.add(message.weight.value(), message.values());
-        const ModelMessage& kept = link.unsettled[++link.sent] = std::move(message);
-        m_post.send(host.process, Push{link.sent, link.unsettled.begin()->first, Codec::headOf(kept), cut}, Lane::bulk,
-                    turn.codec.bodyOf(kept));
+        context.cluster.network().addBytes(message.from, message.payloadBytes + kHeaderBytes);
+        link.netSent.add(message.weight.value(), message.values());
+        const ModelMessage& kept = link.unacknowledged[++link.sent] = std::move(message);
+        m_sender.send(host.process,
+                      Push{link.sent, link.unacknowledged.begin()->first, ModelCodec::encodeHeader(kept), cutNumber},
+                      Lane::bulk, context.codec.encodeBody(kept));
     }
 }
 
-/// Of the first in the queue; asks where it has to.
-bool Courier::mayLeave(const Host& host, Link& link)
+/// Returns whether flow control allows sending the first queued message. Sends an offer if that message needs a grant.
+bool ReliableChannel::canSendNext(const Host& host, PeerState& link)
 {
     std::size_t bytes = 0;
-    for (const auto& [push, message] : link.unsettled) {
+    for (const auto& [push, message] : link.unacknowledged) {
         bytes += message.payloadBytes;
     }
-    if (bytes >= kWindowBytes || link.unsettled.size() >= kWindowPushes) {
+    if (bytes >= kWindowBytes || link.unacknowledged.size() >= kWindowPushes) {
         return false;
     }
     const std::uint64_t next = link.sent + 1;
@@ -125,116 +127,119 @@ bool Courier::mayLeave(const Host& host, Link& link)
         return true;
     }
     if (std::exchange(link.offered, next) != next) {
-        m_post.send(host.process, Offer{next});
+        m_sender.send(host.process, Offer{next});
     }
     return false;
 }
 
-/// Behind the pushes on their lane: it overtakes only what a broken connection has lost.
-void Courier::fence(ProcessId to)
+/// The fence uses the same lane as the pushes, so it overtakes only pushes that a broken connection has lost.
+void ReliableChannel::sendFence(ProcessId to)
 {
-    m_post.send(to, Fence{m_links[to].sent}, Lane::bulk);
+    m_sender.send(to, Fence{m_links[to].sent}, Lane::bulk);
 }
 
-void Courier::remind()
+void ReliableChannel::resendControlMessages()
 {
     for (const Host& host : m_hosts) {
-        if (host.isUp && !m_links[host.process].unsettled.empty()) {
-            fence(host.process);
+        if (host.isUp && !m_links[host.process].unacknowledged.empty()) {
+            sendFence(host.process);
         } else if (host.isUp && !host.queue.empty()) {
-            m_post.send(host.process, Offer{m_links[host.process].sent + 1});
+            m_sender.send(host.process, Offer{m_links[host.process].sent + 1});
         }
     }
-    grant(true);
+    sendGrants(true);
 }
 
-void Courier::settle(Link& link, const Receipt& receipt, const Turn& turn)
+void ReliableChannel::handleAck(PeerState& link, const Ack& ack, const CallContext& context)
 {
-    while (!link.unsettled.empty() && link.unsettled.begin()->first <= receipt.seen) {
-        auto push = link.unsettled.extract(link.unsettled.begin());
-        if (std::find(receipt.taken.begin(), receipt.taken.end(), push.key()) != receipt.taken.end()) {
-            turn.cluster.mail().arrived(push.mapped(), turn.nowS);
+    while (!link.unacknowledged.empty() && link.unacknowledged.begin()->first <= ack.seen) {
+        auto push = link.unacknowledged.extract(link.unacknowledged.begin());
+        if (std::find(ack.accepted.begin(), ack.accepted.end(), push.key()) != ack.accepted.end()) {
+            context.cluster.router().onDelivered(push.mapped(), context.nowS);
         } else {
-            link.given.add(-push.mapped().weight.value(), push.mapped().values());
-            turn.cluster.mail().returned(std::move(push.mapped()), turn.nowS);
+            link.netSent.add(-push.mapped().weight.value(), push.mapped().values());
+            context.cluster.router().onUndeliverable(std::move(push.mapped()), context.nowS);
         }
     }
 }
 
 // --- receiving ---
 
-Refusal Courier::take(int number, ProcessId from, const Dispatch& dispatch, const Body& body, const Turn& turn)
+RejectReason ReliableChannel::handleMessage(int hostIndex, ProcessId from, const ChannelMessage& channelMessage,
+                                            const MessageBody& body, const CallContext& context)
 {
-    Host& host = m_hosts[std::size_t(number)];
-    Link& link = m_links[from];
-    Refusal refusal = nullptr;
-    if (const auto* push = std::get_if<Push>(&dispatch)) {
-        refusal = receive(number, from, *push, body, turn);
-        m_post.send(from, link.receipt);
-    } else if (const auto* fenced = std::get_if<Fence>(&dispatch)) {
-        link.receipt.seen = std::max(link.receipt.seen, fenced->number);
-        m_post.send(from, link.receipt);
-    } else if (const auto* receipt = std::get_if<Receipt>(&dispatch)) {
-        settle(link, *receipt, turn);
-    } else if (const auto* offer = std::get_if<Offer>(&dispatch)) {
+    Host& host = m_hosts[std::size_t(hostIndex)];
+    PeerState& link = m_links[from];
+    RejectReason refusal = nullptr;
+    if (const auto* push = std::get_if<Push>(&channelMessage)) {
+        refusal = receivePush(hostIndex, from, *push, body, context);
+        m_sender.send(from, link.ack);
+    } else if (const auto* fenced = std::get_if<Fence>(&channelMessage)) {
+        link.ack.seen = std::max(link.ack.seen, fenced->number);
+        m_sender.send(from, link.ack);
+    } else if (const auto* ack = std::get_if<Ack>(&channelMessage)) {
+        handleAck(link, *ack, context);
+    } else if (const auto* offer = std::get_if<Offer>(&channelMessage)) {
         if (host.isUp && host.process == from &&
             std::none_of(m_offers.begin(), m_offers.end(),
-                         [from](const Offered& other) { return other.from == from; })) {
+                         [from](const PendingOffer& other) { return other.from == from; })) {
             m_offers.push_back({from, offer->number});
         }
-    } else if (link.granted = std::get<Grant>(dispatch).number; host.queue.empty() || link.granted <= link.sent) {
-        link.sent += link.granted == link.sent + 1 ? 1 : 0;  // not needed any more: the place is another's
-        fence(from);
+    } else if (link.granted = std::get<Grant>(channelMessage).number; host.queue.empty() || link.granted <= link.sent) {
+        // The grant is no longer needed: skip its number to free the receiver's slot.
+        link.sent += link.granted == link.sent + 1 ? 1 : 0;
+        sendFence(from);
     }
-    flush(host, turn);
-    grant(false);
+    flush(host, context);
+    sendGrants(false);
     return refusal;
 }
 
-Refusal Courier::receive(int host, ProcessId from, const Push& push, const Body& body, const Turn& turn)
+RejectReason ReliableChannel::receivePush(int host, ProcessId from, const Push& push, const MessageBody& body,
+                                          const CallContext& context)
 {
-    Link& link = m_links[from];
-    std::vector<std::uint64_t>& taken = link.receipt.taken;
-    if (push.number <= link.receipt.seen) {
+    PeerState& link = m_links[from];
+    std::vector<std::uint64_t>& taken = link.ack.accepted;
+    if (push.number <= link.ack.seen) {
         return "replayed";
     }
-    link.receipt.seen = push.number;
-    std::erase_if(taken, [&push](std::uint64_t number) { return number < push.oldest; });
-    std::optional<ModelMessage> message = turn.codec.messageOf(push.message, body, turn.cluster.arrays());
+    link.ack.seen = push.number;
+    std::erase_if(taken, [&push](std::uint64_t hostIndex) { return hostIndex < push.oldestUnacknowledged; });
+    std::optional<ModelMessage> message = context.codec.decodeMessage(push.message, body, context.cluster.arrays());
     if (!message || m_hostOf[std::size_t(message->from)] != host || taken.size() >= kWindowPushes ||
-        !turn.cluster.admits(*message)) {
+        !context.cluster.isValidMessage(*message)) {
         return kMalformed;
     }
-    message->sentS = std::clamp(message->sentS, 0.0, turn.nowS);
-    turn.cluster.directory().hearSteps(message->from, message->senderStep, turn.nowS);
-    Mass given = link.given;
+    message->sentS = std::clamp(message->sentS, 0.0, context.nowS);
+    context.cluster.directory().updateSteps(message->from, message->senderStep, context.nowS);
+    WeightMass given = link.netSent;
     given.add(-message->weight.value(), message->values());
-    if (turn.cluster.receive(*message, turn.nowS, turn.outbox)) {
-        link.given = given;
+    if (context.cluster.receive(*message, context.nowS, context.outbox)) {
+        link.netSent = given;
         taken.push_back(push.number);
     }
     return nullptr;
 }
 
-void Courier::grant(bool again)
+void ReliableChannel::sendGrants(bool resend)
 {
-    std::erase_if(m_offers, [this](const Offered& offer) { return offer.number <= m_links[offer.from].receipt.seen; });
+    std::erase_if(m_offers, [this](const PendingOffer& offer) { return offer.number <= m_links[offer.from].ack.seen; });
     for (std::size_t i = 0; i < std::min(m_inboxModels, m_offers.size()); ++i) {
-        if (!std::exchange(m_offers[i].isGranted, true) || again) {
-            m_post.send(m_offers[i].from, Grant{m_offers[i].number});
+        if (!std::exchange(m_offers[i].isGranted, true) || resend) {
+            m_sender.send(m_offers[i].from, Grant{m_offers[i].number});
         }
     }
 }
 
-bool Courier::isIdle() const
+bool ReliableChannel::isIdle() const
 {
     const Lock lock(m_mutex);
     return m_posted.empty() && std::all_of(m_hosts.begin(), m_hosts.end(), [this](const Host& host) {
-               return !host.isUp || (host.queue.empty() && m_links.at(host.process).unsettled.empty());
+               return !host.isUp || (host.queue.empty() && m_links.at(host.process).unacknowledged.empty());
            });
 }
 
-void Courier::weigh(Balance& balance) const
+void ReliableChannel::addToBalance(WeightBalance& balance) const
 {
     const auto add = [&balance](const ModelMessage& message) {
         balance.held.add(message.weight.value(), message.values());
@@ -245,37 +250,38 @@ void Courier::weigh(Balance& balance) const
         std::for_each(host.queue.begin(), host.queue.end(), add);
     }
     for (const auto& [process, link] : m_links) {
-        balance.given[process] = link.given;
+        balance.netSent[process] = link.netSent;
     }
 }
 
-WeightAccount accountOf(const std::map<ProcessId, Balance>& balances)
+WeightAccount computeWeightAccount(const std::map<ProcessId, WeightBalance>& balances)
 {
     WeightAccount account{.vanished = 1.0};
     for (const auto& [process, balance] : balances) {
         account.living += balance.held.weight;
-        (balance.gone < 0.0 ? account.vanished : account.givenUp) += balance.gone;  // taken back from a predecessor
+        // A negative amount was reclaimed from a predecessor process.
+        (balance.gone < 0.0 ? account.vanished : account.givenUp) += balance.gone;
         account.vanished -= balance.initial;
-        for (const auto& [other, given] : balance.given) {
+        for (const auto& [other, given] : balance.netSent) {
             (balances.contains(other) ? account.inFlight : account.vanished) += given.weight;
         }
     }
     return account;
 }
 
-std::optional<double> valueMeanOf(const std::map<ProcessId, Balance>& balances)
+std::optional<double> computeValueMean(const std::map<ProcessId, WeightBalance>& balances)
 {
-    constexpr double kLeastWeight = 1e-9;  // below it the sums are their rounding
+    constexpr double kMinWeight = 1e-9;  // Below this weight, the sums are mostly rounding error.
     double sum = 0.0;
     for (const auto& [process, balance] : balances) {
         sum += balance.held.value;
-        for (const auto& [other, given] : balance.given) {
+        for (const auto& [other, given] : balance.netSent) {
             sum += balances.contains(other) ? given.value : 0.0;
         }
     }
-    const WeightAccount account = accountOf(balances);
+    const WeightAccount account = computeWeightAccount(balances);
     const double weight = account.living + account.inFlight;
-    return weight > kLeastWeight ? std::optional(sum / weight) : std::nullopt;
+    return weight > kMinWeight ? std::optional(sum / weight) : std::nullopt;
 }
 
 }  // namespace gossip::distributed

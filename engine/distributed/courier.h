@@ -10,61 +10,66 @@
 
 namespace gossip::distributed {
 
-/// The Transport over a Wire. Whatever that loses, repeats or reorders, each message is either taken once or returned
-/// to its sender, which keeps it until it knows which.
+/// Implements Transport on top of a Wire. Even if the wire loses, duplicates or reorders data, each model message is
+/// either accepted exactly once or returned to its sender. The sender keeps the message until it knows which happened.
 ///
-/// Bounded: to one process no further push leaves while kWindowBytes are unsettled; a larger one leaves alone, when the
-/// receiver grants it. What waits behind them merges where its protocol allows, else keeps its sender from sending
-/// more.
+/// Flow control: no further push is sent to a process while kWindowBytes are unacknowledged. A push larger than the
+/// window is sent only after the receiver has granted it. Queued messages are merged if their protocol allows it;
+/// otherwise they keep their sender from sending more.
 ///
-/// Threading: the Transport's members from any thread, all others from one at a time.
-class Courier final : public Transport {
+/// Threading: the members of Transport may be called from any thread, all others from one thread at a time.
+class ReliableChannel final : public Transport {
 public:
     static constexpr std::size_t kWindowBytes = std::size_t{2} << 20U;
     static constexpr std::size_t kWindowPushes = 64;
 
-    /// \param hostOf  see Placement \param inboxModels  large pushes that are granted at once
-    Courier(Post post, std::vector<int> hostOf, int inboxModels);
+    /// \param hostOf  Host index of each node; see Placement.
+    /// \param inboxModels  Maximum number of large pushes that are granted at the same time.
+    ReliableChannel(MessageSender sender, std::vector<int> hostOf, int inboxModels);
 
     void send(ModelMessage&& message) override;
-    [[nodiscard]] int waiting(int node) const override { return m_waiting[std::size_t(node)]; }
+    [[nodiscard]] int queuedCount(int node) const override { return m_waiting[std::size_t(node)]; }
 
-    /// What a call works on.
-    struct Turn {
+    /// The objects that a call operates on. Valid only during that call.
+    struct CallContext {
         Cluster& cluster;
-        const Codec& codec;
+        const ModelCodec& codec;
         double nowS;
         Outbox& outbox;
     };
-    /// A host is there, as this process; an earlier one of it is no more.
-    void reach(int host, ProcessId process, const Turn& turn);
-    /// What waits for it is returned, and so is all further until it is reached again.
-    void lose(int host, const Turn& turn);
-    Refusal take(int host, ProcessId from, const Dispatch& dispatch, const Body& body, const Turn& turn);
-    /// Passes on what was sent.
-    void work(const Turn& turn);
-    /// With every heartbeat: says again what may have been lost.
-    void remind();
-    /// Lets go of the cluster's arrays, and takes none any more.
+    /// Marks \p host as reachable through \p process. If the host had another process before, that process is treated
+    /// as gone, together with the pushes that it never acknowledged.
+    void onHostUp(int host, ProcessId process, const CallContext& context);
+    /// Marks \p host as unreachable. Its queued messages, and all later ones until onHostUp(), are returned to their
+    /// senders.
+    void onHostDown(int host, const CallContext& context);
+    /// Handles a message from the channel of another host. Returns the reason for rejecting it, or null.
+    RejectReason handleMessage(int host, ProcessId from, const ChannelMessage& channelMessage, const MessageBody& body,
+                               const CallContext& context);
+    /// Queues the messages passed to send() since the last call and transmits as many as flow control allows.
+    void processOutgoing(const CallContext& context);
+    /// Repeats the fences, offers and grants that may have been lost. Called on every heartbeat.
+    void resendControlMessages();
+    /// Releases all parameter arrays of the cluster and makes send() ignore further messages.
     void close();
 
-    /// Nothing waits or is unsettled for hosts that are there.
+    /// Returns true if no message to a reachable host is queued or unacknowledged.
     [[nodiscard]] bool isIdle() const;
-    /// Adds what waits to `held`, and fills in `given`.
-    void weigh(Balance& balance) const;
-    [[nodiscard]] std::uint64_t bytes() const { return m_post.bytes; }
+    /// Adds the sum-weight of the queued messages to `balance.held` and fills in `balance.netSent`.
+    void addToBalance(WeightBalance& balance) const;
+    [[nodiscard]] std::uint64_t bytesSent() const { return m_sender.bytes; }
 
-    std::uint64_t cut = 0;  ///< that pushes carry
+    std::uint64_t cutNumber = 0;  ///< Number of the newest snapshot cut; outgoing pushes carry it.
 
 private:
-    /// With one process, both ways.
-    struct Link {
+    /// State of the exchange with one process, in both directions.
+    struct PeerState {
         std::uint64_t sent = 0;
-        std::map<std::uint64_t, ModelMessage> unsettled;
+        std::map<std::uint64_t, ModelMessage> unacknowledged;
         std::uint64_t offered = 0;
         std::uint64_t granted = 0;
-        Receipt receipt;
-        Mass given;
+        Ack ack;
+        WeightMass netSent;
     };
     struct Host {
         ProcessId process = 0;
@@ -72,34 +77,38 @@ private:
         std::deque<ModelMessage> queue;
     };
 
-    void enqueue(Host& host, ModelMessage&& message, const Turn& turn);
-    void flush(Host& host, const Turn& turn);
-    bool mayLeave(const Host& host, Link& link);
-    Refusal receive(int host, ProcessId from, const Push& push, const Body& body, const Turn& turn);
-    void settle(Link& link, const Receipt& receipt, const Turn& turn);
-    void grant(bool again);
-    void fence(ProcessId to);
+    void enqueue(Host& host, ModelMessage&& message, const CallContext& context);
+    void flush(Host& host, const CallContext& context);
+    bool canSendNext(const Host& host, PeerState& link);
+    RejectReason receivePush(int host, ProcessId from, const Push& push, const MessageBody& body,
+                             const CallContext& context);
+    void handleAck(PeerState& link, const Ack& ack, const CallContext& context);
+    void sendGrants(bool resend);
+    void sendFence(ProcessId to);
 
-    Post m_post;
+    MessageSender m_sender;
     const std::vector<int> m_hostOf;
     const std::size_t m_inboxModels;
     std::vector<Host> m_hosts;
-    std::map<ProcessId, Link> m_links;
-    struct Offered {
+    std::map<ProcessId, PeerState> m_links;
+    struct PendingOffer {
         ProcessId from;
         std::uint64_t number;
         bool isGranted = false;
     };
-    std::deque<Offered> m_offers;  ///< first come, first granted
+    std::deque<PendingOffer> m_offers;  ///< Granted in order of arrival.
     std::vector<std::atomic<int>> m_waiting;
     mutable Mutex m_mutex;
     Outbox m_posted GUARDED_BY(m_mutex);
     bool m_isClosed GUARDED_BY(m_mutex) = false;
 };
 
-/// From the processes that are left. Of the others they know what those began with, were sent, and have sent.
-WeightAccount accountOf(const std::map<ProcessId, Balance>& balances);
-/// MetricsRow::valueMean, of what they hold and what is between them.
-std::optional<double> valueMeanOf(const std::map<ProcessId, Balance>& balances);
+/// Computes the sum-weight account of the whole run from the balances of the surviving processes. The weight of the
+/// other processes is inferred from the initial weights and from what the survivors sent to them and received from
+/// them.
+WeightAccount computeWeightAccount(const std::map<ProcessId, WeightBalance>& balances);
+/// Computes MetricsRow::valueMean from what the processes hold and what is in flight between them. Returns nullopt if
+/// almost no weight is left.
+std::optional<double> computeValueMean(const std::map<ProcessId, WeightBalance>& balances);
 
 }  // namespace gossip::distributed

@@ -9,65 +9,74 @@
 
 namespace gossip::distributed {
 
-/// Models for measuring: shows those of this process to who asks, and collects those of others, whole or as sketches.
+/// Exchanges model snapshots for evaluation. It answers requests for the models of this process and collects the models
+/// of other processes, either whole or as sketches.
 /// Threading: one thread at a time.
-class Gallery {
+class SnapshotCollector {
 public:
-    /// \param freshS  so long all who ask for sketches get the same ones
-    Gallery(Post& post, Cluster& cluster, const Codec& codec, double freshS)
-        : m_post(post),
+    /// \param sketchMaxAgeS  Time in seconds for which computed sketches are reused for all requests.
+    SnapshotCollector(MessageSender& sender, Cluster& cluster, const ModelCodec& codec, double sketchMaxAgeS)
+        : m_sender(sender),
           m_cluster(cluster),
           m_codec(codec),
-          m_freshS(freshS)
+          m_sketchMaxAgeS(sketchMaxAgeS)
     {}
 
-    /// Keeps how things stand now for who will ask for that cut, or for one that was passed over.
-    void cut(std::uint64_t number, Balance balance, bool withModels);
-    void show(ProcessId to, const Look& look);
-    /// The workers do not change any more: older sketches are of no use.
-    void refresh() { m_sketchedS.reset(); }
+    /// Saves the current balance, and optionally the models, for later requests for cut \p number or for any cut that
+    /// was skipped since the previous one.
+    void recordCut(std::uint64_t number, WeightBalance balance, bool withModels);
+    /// Sends the requested models or sketches, followed by a final reply that carries the balance.
+    void answerRequest(ProcessId to, const SnapshotRequest& request);
+    /// Discards the cached sketches. Called once the workers have stopped changing, so that the next sketches are
+    /// final.
+    void invalidateSketches() { m_sketchedS.reset(); }
 
-    /// Begins to collect from these; ask() says so to them, again with every heartbeat.
-    void begin(std::set<ProcessId> from, bool wantsModels, std::uint64_t cut);
-    void ask(bool again);
-    /// \param sight  of a node that the sender holds
-    Refusal take(ProcessId from, const Sight& sight, const Body& body);
-    /// A process is not there any more.
-    void forget(ProcessId process);
-    [[nodiscard]] bool isCollecting() const { return m_look.has_value(); }
+    /// Starts collecting from the processes \p from. The requests are sent by sendRequests().
+    void beginCollecting(std::set<ProcessId> from, bool wantsModels, std::uint64_t cut);
+    /// Sends the request to all processes that have not answered yet: on the first call, and whenever \p resend is set
+    /// (on every heartbeat).
+    void sendRequests(bool resend);
+    /// Stores one reply. Returns the reason for rejecting it, or null.
+    /// \param reply  The caller must have checked that the sender holds the node named in the reply.
+    RejectReason handleReply(ProcessId from, const SnapshotReply& reply, const MessageBody& body);
+    /// Stops waiting for a process that is gone and drops its state.
+    void removeProcess(ProcessId process);
+    [[nodiscard]] bool isCollecting() const { return m_request.has_value(); }
     [[nodiscard]] bool isComplete() const { return m_awaited.empty(); }
-    /// At the cut, of all who were asked and are there; else of none.
-    [[nodiscard]] std::map<ProcessId, Balance> balances() const;
-    /// Models go to their stand-ins. \return else the sketches, by worker, this process's too
+    /// Returns the balance of every connected process that was asked, all taken at the same consistent cut. Returns an
+    /// empty map if any of them is missing.
+    [[nodiscard]] std::map<ProcessId, WeightBalance> balances() const;
+    /// Ends the collection. Whole models are passed to the cluster's directory of remote nodes.
+    /// \return The sketches by worker, including those of this process; empty if whole models were collected.
     std::map<int, FlatArray> finish();
 
 private:
     const std::map<int, FlatArray>& sketches();
-    [[nodiscard]] std::map<int, Body> models() const;
+    [[nodiscard]] std::map<int, MessageBody> models() const;
 
-    Post& m_post;
+    MessageSender& m_sender;
     Cluster& m_cluster;
-    const Codec& m_codec;
-    const double m_freshS;
+    const ModelCodec& m_codec;
+    const double m_sketchMaxAgeS;
     std::map<int, FlatArray> m_sketches;
     std::optional<double> m_sketchedS;
-    struct Shown {
-        std::uint64_t look = 0;
-        std::weak_ptr<const std::string> last;  ///< lives while it waits for the line
+    struct AnsweredRequest {
+        std::uint64_t requestId = 0;
+        std::weak_ptr<const std::string> lastBody;  ///< Stays alive while the body is waiting to be transmitted.
     };
-    std::map<ProcessId, Shown> m_shown;
+    std::map<ProcessId, AnsweredRequest> m_answered;
     struct Cut {
-        std::uint64_t before = 0;
+        std::uint64_t previousNumber = 0;
         std::uint64_t number = 0;
-        Balance balance;
-        std::map<int, Body> models;  ///< until they are shown
+        WeightBalance balance;
+        std::map<int, MessageBody> models;  ///< Kept until they have been sent once.
     } m_cut;
 
-    std::optional<Look> m_look;
-    bool m_hasAsked = false;
+    std::optional<SnapshotRequest> m_request;
+    bool m_hasSentRequests = false;
     std::set<ProcessId> m_awaited;
     std::map<int, FlatArray> m_collected;
-    std::map<ProcessId, std::optional<Balance>> m_balances;
+    std::map<ProcessId, std::optional<WeightBalance>> m_balances;
 };
 
 }  // namespace gossip::distributed

@@ -16,95 +16,103 @@
 #include <variant>
 #include <vector>
 
-/// All that PCs say to each other. None of it has a place for a sample, a file's name or a path.
+/// All messages that PCs exchange. None of them has a field for a training sample, a file name or a path.
 namespace gossip::distributed {
 
 using transport::ProcessId;
 
-/// [s] No time in a letter is later.
-inline constexpr double kLatestS = 1e9;
-/// Of one worker.
-inline constexpr std::uint64_t kMostSteps = 1'000'000'000'000;
+/// Upper bound in seconds for any time in a message.
+inline constexpr double kMaxMessageTimeS = 1e9;
+/// Upper bound for the step count of one worker in a message.
+inline constexpr std::uint64_t kMaxReportedSteps = 1'000'000'000'000;
 
-// --- of stations ---
+// --- Messages between node agents ---
 
-/// Heartbeat of a member's process; its letter names the newest run that it knows.
-struct Presence {
-    PcFigures figures{PcState::idle, {}, 0, 0, 0, {}};
-    std::uint64_t serial = 0;  ///< of that run
-    std::uint64_t orders = 0;  ///< Chronicle::digest()
+/// Periodic status of a member's process. Its envelope names the newest run that the process knows.
+struct Heartbeat {
+    PcMetrics metrics{PcState::idle, {}, 0, 0, 0, {}};
+    std::uint64_t serial = 0;     ///< RunManifest::serial of that run.
+    std::uint64_t logDigest = 0;  ///< CommandLog::digest() of that run.
     double timeS = 0.0;
 };
 
-/// What has to agree between PCs, and what is pooled.
-struct DataFacts {
+/// The properties of a dataset that must match between PCs, and the statistics that are pooled over all PCs.
+struct DatasetProfile {
     std::vector<std::string> classes;
     ImageShape shape;
-    std::vector<std::uint32_t> columns;  ///< of a table, a checksum of what each means
-    std::uint32_t layout = 0;            ///< checksum of where each parameter lies in memory; 0: it does not matter
-    std::uint64_t samples = 0;           ///< for training
-    data::Scaling scaling;               ///< of one PC's table as measured, so maybe 0
-    std::vector<std::uint32_t> switches = {};  ///< columns of nothing but 0 and 1
+    std::vector<std::uint32_t> columns;  ///< For tables: a checksum of each column's name and categories.
+    std::uint32_t layout = 0;            ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
+    std::uint64_t samples = 0;           ///< Number of training samples.
+    data::Standardization scaling;       ///< For one PC's table these are the measured values, so a deviation may be 0.
+    std::vector<std::uint32_t> binaryColumns = {};  ///< Indices of the columns that contain only 0 and 1.
 };
 
-/// What defines a run. Without founders it is a proposal, which nodes answer.
-struct Charter {
-    std::uint64_t serial = 0;  ///< a later run has a higher one
-    std::string scenario;      ///< JSON
-    bool isOnOwnData = false;
-    DataFacts data = {};
-    std::map<std::string, ProcessId> founders = {};  ///< whose workers begin with a sum-weight; all others rejoin
-    std::string signature = {};  ///< a controller's, of its letter without this: nodes only pass it on
+/// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.
+struct RunManifest {
+    std::uint64_t serial = 0;  ///< Increases from run to run.
+    std::string scenario;      ///< The scenario as JSON.
+    bool usesUserDataset = false;
+    DatasetProfile data = {};
+    /// The processes, by PC name, whose workers start with a sum-weight. The workers of all others rejoin.
+    std::map<std::string, ProcessId> initialNodes = {};
+    /// A controller's signature of the serialized message with this field empty. Nodes only forward it.
+    std::string signature = {};
 };
-struct Answer {
-    std::variant<DataFacts, Message> factsOrProblem;
+/// A node's answer to a proposed run: the profile of its dataset, or the reason why it cannot take part.
+struct ProposalReply {
+    std::variant<DatasetProfile, LocalizedText> profileOrProblem;
 };
-/// Another process of the receiver's member is a node already.
-struct Taken {};
+/// Informs the receiver that another process with the same member file is already running as a node.
+struct DuplicateNode {};
 
-enum class Flow : std::uint8_t { pause, resume, step, stop, reached };
-using Instruction = std::variant<Wish, Flow, std::vector<Fault>>;  ///< the last: a new timeline
-struct Order {
+/// Commands that control the progress of a run. `stop` and `reached` (the target accuracy) end it.
+enum class FlowCommand : std::uint8_t { pause, resume, step, stop, reached };
+/// A list of faults replaces the fault timeline.
+using LoggedCommand = std::variant<Command, FlowCommand, std::vector<Fault>>;
+/// One entry of a CommandLog: a command and the run time at which it takes effect.
+struct LogEntry {
     std::uint64_t id = 0;
     double atS = 0.0;
-    Instruction what;
-    std::uint64_t after = 0;  ///< the newest that its giver knew: none is obeyed before that
+    LoggedCommand command;
+    /// Id of the newest entry that the issuer knew. This entry is never applied before that one.
+    std::uint64_t predecessor = 0;
 };
-using Orders = std::vector<Order>;
+using LogEntries = std::vector<LogEntry>;
 
-// --- of couriers: pushes are numbered from 1 for each pair of processes ---
+// --- Messages between reliable channels. Pushes are numbered from 1 for each pair of processes. ---
 
-/// The values are the letter's body.
+/// Carries one ModelMessage. The parameter values are in the body of the wire message.
 struct Push {
     std::uint64_t number = 0;
-    std::uint64_t oldest = 0;  ///< unsettled number: the receiver may forget earlier ones
-    std::string message;       ///< Codec
-    std::uint64_t cut = 0;     ///< the newest that its sender had made, see Look
+    std::uint64_t oldestUnacknowledged = 0;  ///< The receiver may forget all pushes before this one.
+    std::string message;                     ///< Output of ModelCodec::encodeHeader().
+    std::uint64_t cut = 0;                   ///< The newest cut that the sender had taken; see SnapshotRequest.
 };
-/// What has not come of the pushes up to this one is to be refused.
+/// Makes the receiver reject any push with a sequence number up to this one that has not arrived yet.
 struct Fence {
     std::uint64_t number = 0;
 };
-/// Of the pushes up to `seen` these were taken, and no other ever will be.
-struct Receipt {
+/// Acknowledgment: of the pushes up to `seen`, those in `accepted` were accepted, and no other ever will be.
+struct Ack {
     std::uint64_t seen = 0;
-    std::vector<std::uint64_t> taken;
+    std::vector<std::uint64_t> accepted;
 };
-/// Before a large push.
+/// Asks for permission to send a push that is larger than the flow-control window.
 struct Offer {
     std::uint64_t number = 0;
 };
+/// Permits the push announced by an Offer.
 struct Grant {
     std::uint64_t number = 0;
 };
-using Dispatch = std::variant<Push, Fence, Receipt, Offer, Grant>;
+using ChannelMessage = std::variant<Push, Fence, Ack, Offer, Grant>;
 
-// --- of parts ---
+// --- Messages between distributed sessions ---
 
-/// Sum-weight, and what it stands for.
-struct Mass {
+/// An amount of sum-weight together with the weighted parameter value that it carries.
+struct WeightMass {
     double weight = 0.0;
-    double value = 0.0;  ///< Σ w·x of the first parameter, where that is finite
+    double value = 0.0;  ///< Σ w·x of the first parameter, over the finite values.
 
     void add(double w, std::span<const float> x)
     {
@@ -113,81 +121,87 @@ struct Mass {
     }
 };
 
-/// A process's sum-weight at one instant: held + gone = initial + received − sent.
-struct Balance {
+/// The sum-weight of one process at one instant. Invariant: held + gone = initial + received − sent.
+struct WeightBalance {
     double initial = 0.0;
-    Mass held;
+    WeightMass held;
     double gone = 0.0;
-    std::map<ProcessId, Mass> given;  ///< sent − received
+    std::map<ProcessId, WeightMass> netSent;  ///< Sent minus received, for each other process.
 };
 
-/// What only observers are told.
-struct Details {
-    std::vector<ExchangeRow> exchanges;  ///< from its nodes, so far
+/// The part of a StatusReport that is sent only to observers.
+struct ObserverDetails {
+    std::vector<ExchangeRow> exchanges;  ///< Cumulative traffic from the sender's nodes.
     std::vector<std::uint64_t> bytesByNode;
-    std::map<int, double> accuracies;  ///< of its workers on its own test pictures
+    std::map<int, double> accuracies;  ///< Accuracy of each of the sender's workers on the sender's own test set.
     std::uint64_t rejected = 0;
-    std::vector<Event> events;  ///< these three since the last report
+    std::vector<Event> events;  ///< Events, losses and messages cover the time since the last report.
     std::vector<LossSample> losses;
     std::vector<MessageTrace> messages;
 };
 
-/// drained: it steps no more, and all that it has sent is settled. left: it has ended, while the run goes on.
-enum class Phase : std::uint8_t { waiting, running, drained, ended, left };
+/// The phase of one process in a run. `drained`: it takes no more steps and everything it sent is acknowledged. `left`:
+/// it has ended while the run continues on the other PCs.
+enum class SessionPhase : std::uint8_t { waiting, running, drained, ended, left };
 
-struct Report {
-    Phase phase = Phase::waiting;
+/// The periodic report of one DistributedSession to the other processes of the run.
+struct StatusReport {
+    SessionPhase phase = SessionPhase::waiting;
     double timeS = 0.0;
-    std::uint64_t orders = 0;
-    double stampS = 0.0;          ///< by the sender's steady clock
-    std::optional<double> echoS;  ///< the receiver's newest stamp, and the time since that came
-    std::uint64_t deafTo = 0;
+    std::uint64_t logDigest = 0;
+    double stampS = 0.0;  ///< Send time on the sender's steady clock.
+    /// The newest stamp from the receiver plus the time since it arrived; gives the round-trip time.
+    std::optional<double> echoS;
+    std::uint64_t unreachableHosts = 0;  ///< Bit mask of the hosts that the sender does not hear from.
     std::uint64_t cut = 0;
     std::vector<NodeReport> nodes;
     std::vector<std::uint64_t> steps;
-    std::optional<Balance> balance;  ///< once it has ended
-    std::optional<Details> details;
+    std::optional<WeightBalance> balance;  ///< Set once the sender has ended.
+    std::optional<ObserverDetails> details;
 };
 
-/// Asks for the models of a process's nodes, or for their sketches.
-struct Look {
+/// Requests the models of a process's nodes, or their sketches.
+struct SnapshotRequest {
     std::uint64_t id = 0;
     bool wantsModels = false;
-    /// Of an observer, higher than any before; 0: none. A node takes models and balance now, unless it has done so
-    /// before it took a push with that number: so nothing counts as received that does not count as sent (Lai and Yang
-    /// 1987).
+    /// Number of a consistent cut, chosen by an observer and higher than any before, or 0 for no cut. A node records
+    /// its models and balance on this request, unless it already did so before accepting a push that carried this
+    /// number. Thus nothing counts as received that does not also count as sent (Lai and Yang 1987).
     std::uint64_t cut = 0;
 };
-/// One of them, as the letter's body.
-struct Sight {
-    std::uint64_t look = 0;
-    std::optional<int> node;              ///< empty: no more will come
-    std::optional<Balance> balance = {};  ///< then, at the cut
+/// Answers a SnapshotRequest. The body of the wire message holds one model or sketch.
+struct SnapshotReply {
+    std::uint64_t requestId = 0;
+    std::optional<int> node;                    ///< Nullopt marks the final reply.
+    std::optional<WeightBalance> balance = {};  ///< In the final reply: the balance at the cut.
 };
 
-using Text = std::variant<Presence, Charter, Answer, Taken, Orders, Dispatch, Report, Look, Sight>;
-struct Head {
+using Payload = std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage,
+                             StatusReport, SnapshotRequest, SnapshotReply>;
+/// The header of a wire message: a payload and the id of the run that it belongs to.
+struct Envelope {
     std::uint64_t run = 0;
-    Text text;
+    Payload payload;
 };
-std::string write(const Head& head);
-/// Empty: it is none. What numbers stand for is still to be checked.
-std::optional<Head> readHead(std::string_view bytes);
+std::string encodeEnvelope(const Envelope& header);
+/// Returns nullopt if \p bytes are not a valid envelope. The caller must still validate the values, such as node
+/// indices.
+std::optional<Envelope> decodeEnvelope(std::string_view bytes);
 
-/// Why a letter was refused, as it is counted; null: it was not.
-using Refusal = const char*;
-inline constexpr Refusal kMalformed = "malformed";
-inline constexpr Refusal kNotAllowed = "not-allowed";
+/// The name under which a rejected message is counted, or null if the message was not rejected.
+using RejectReason = const char*;
+inline constexpr RejectReason kMalformed = "malformed";
+inline constexpr RejectReason kNotAllowed = "not-allowed";
 
-using Body = std::shared_ptr<const std::string>;
+using MessageBody = std::shared_ptr<const std::string>;
 
-/// Sends the letters of one run, and counts their bytes.
-struct Post {
+/// Sends the messages of one run and counts their bytes.
+struct MessageSender {
     transport::Wire& wire;
     std::uint64_t run = 0;
     std::uint64_t bytes = 0;
 
-    void send(ProcessId to, Text text, transport::Lane lane = transport::Lane::control, Body body = {});
+    void send(ProcessId to, Payload payload, transport::Lane lane = transport::Lane::control, MessageBody body = {});
 };
 
 }  // namespace gossip::distributed

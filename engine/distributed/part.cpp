@@ -11,89 +11,94 @@ using transport::steadyS;
 
 namespace {
 
-constexpr std::chrono::milliseconds kLookAgain{20};
+constexpr std::chrono::milliseconds kSessionPollInterval{20};
 
 }  // namespace
 
-Part::Part(std::shared_ptr<transport::Wire> wire, std::shared_ptr<Chronicle> chronicle, const Role& role)
+DistributedSession::DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog,
+                                       const Role& role)
     : m_wire(std::move(wire)),
-      m_chronicle(std::move(chronicle)),
+      m_commandLog(std::move(commandLog)),
       m_role(role),
-      m_hostOf(m_chronicle->hostOf()),
-      m_courier({*m_wire, m_chronicle->run.id}, m_hostOf, spec().inboxModels),
-      m_post{*m_wire, m_chronicle->run.id},
+      m_hostOf(m_commandLog->hostByNode()),
+      m_channel({*m_wire, m_commandLog->run.id}, m_hostOf, spec().inboxModels),
+      m_sender{*m_wire, m_commandLog->run.id},
       m_hosts(spec().hosts.size())
 {}
 
-bool Part::holds(int host, int node) const
+bool DistributedSession::holds(int host, int node) const
 {
     return std::size_t(node) < m_hostOf.size() && m_hostOf[std::size_t(node)] == host;
 }
 
-bool Part::isFounder() const
+bool DistributedSession::isInitialNode() const
 {
-    const auto& founders = m_chronicle->charter.founders;
+    const auto& founders = m_commandLog->manifest.initialNodes;
     return std::any_of(founders.begin(), founders.end(),
                        [this](const auto& each) { return each.second == m_role.process; });
 }
 
-Cluster& Part::cluster() const
+Cluster& DistributedSession::cluster() const
 {
     return m_run->scheduler.cluster();
 }
 
-void Part::inTurn(const std::function<void(const Courier::Turn&)>& act)
+void DistributedSession::withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act)
 {
     const Attachment& run = *m_run;
-    run.scheduler.intervene([&](Outbox& outbox) {
+    run.scheduler.runOnCluster([&](Outbox& outbox) {
         act({run.scheduler.cluster(), run.codec, run.scheduler.now(), outbox});
     });
 }
 
-// --- beginning ---
+// --- Starting ---
 
-std::set<std::uint64_t> Part::ordersInState() const
+std::set<std::uint64_t> DistributedSession::appliedEntryIds() const
 {
     const Lock lock(m_mutex);
-    return m_inState;
+    return m_appliedIds;
 }
 
-void Part::attach(Attachment run, std::set<std::uint64_t> ordersInState)
+void DistributedSession::attach(Attachment run, std::set<std::uint64_t> appliedIds)
 {
     const Lock lock(m_mutex);
-    m_inState = std::move(ordersInState);
+    m_appliedIds = std::move(appliedIds);
     m_run.emplace(std::move(run));
-    m_gallery.emplace(m_post, cluster(), m_run->codec, m_chronicle->run.scenario.evaluation.everyS / 2);
+    m_snapshots.emplace(m_sender, cluster(), m_run->codec, m_commandLog->run.scenario.evaluation.everyS / 2);
     m_resumedS = m_run->scheduler.now();
-    inTurn([this](const Courier::Turn& turn) { turn.cluster.lives().setAway(!isFounder(), turn.nowS, turn.outbox); });
-    const Balance first = weigh();
-    m_weightAtFirst = first.held.weight + first.gone;
+    withChannelContext([this](const ReliableChannel::CallContext& context) {
+        context.cluster.lifecycle().setAway(!isInitialNode(), context.nowS, context.outbox);
+    });
+    const WeightBalance first = computeBalance();
+    m_initialWeight = first.held.weight + first.gone;
     if (m_isAbandoned) {
         m_run->scheduler.requestStop();
     }
 }
 
-void Part::detach()
+void DistributedSession::detach()
 {
     const Lock lock(m_mutex);
-    m_courier.close();
-    m_gallery.reset();
+    m_channel.close();
+    m_snapshots.reset();
     m_run.reset();
 }
 
-void Part::join()
+void DistributedSession::join()
 {
     const Lock lock(m_mutex);
     const double sinceS = steadyS();
-    // Also of a run that is over all have to be heard, or its result would be that of some.
+    // Wait for all processes even if the run is over, or its result would cover only some of them.
     while (!isLeaving() && !mayJoin(steadyS() - sinceS)) {
-        m_ticked.waitFor(m_mutex, kLookAgain);
+        m_ticked.waitFor(m_mutex, kSessionPollInterval);
     }
-    if (m_run->scheduler.end() == ClusterEnd::none) {
-        inTurn([](const Courier::Turn& turn) { turn.cluster.lives().setAway(false, turn.nowS, turn.outbox); });
+    if (m_run->scheduler.endReason() == ClusterEnd::none) {
+        withChannelContext([](const ReliableChannel::CallContext& context) {
+            context.cluster.lifecycle().setAway(false, context.nowS, context.outbox);
+        });
     }
-    enter(Phase::running);
-    m_allHeardS = steadyS();
+    setPhase(SessionPhase::running);
+    m_lastFullyConnectedS = steadyS();
     for (int host = 0; host < int(m_hosts.size()); ++host) {
         if (host != m_role.host && !m_hosts[std::size_t(host)].isUp()) {
             m_run->listener.onEvent({m_run->scheduler.now(), "pc-silent", nameOf(host), {}});
@@ -101,294 +106,303 @@ void Part::join()
     }
 }
 
-bool Part::isLeaving() const
+bool DistributedSession::isLeaving() const
 {
-    return m_run->scheduler.end() == ClusterEnd::requested && !m_isStopped;
+    return m_run->scheduler.endReason() == ClusterEnd::requested && !m_isStopped;
 }
 
-bool Part::mayJoin(double waitedS) const
+bool DistributedSession::mayJoin(double waitedS) const
 {
-    constexpr double kForFounders = 5.0;  // times as long: they have promised to come
+    // Initial nodes wait longer, because the others have agreed to take part.
+    constexpr double kInitialNodeTimeoutFactor = 5.0;
     bool allAreHeard = true;
     bool hasBegun = false;
-    bool yields = false;  // when all come back at once, one goes first
-    for (int number = 0; number < int(m_hosts.size()); ++number) {
-        const Partner& host = m_hosts[std::size_t(number)];
-        const bool isHeard = host.isUp() && host.report.orders == m_chronicle->digest();
-        const bool isExpected = number != m_role.host && m_chronicle->charter.founders.contains(nameOf(number));
+    bool yields = false;  // If all hosts restart at once, the one with the lowest index goes first.
+    for (int hostIndex = 0; hostIndex < int(m_hosts.size()); ++hostIndex) {
+        const RemoteProcess& host = m_hosts[std::size_t(hostIndex)];
+        const bool isHeard = host.isUp() && host.report.logDigest == m_commandLog->digest();
+        const bool isExpected =
+            hostIndex != m_role.host && m_commandLog->manifest.initialNodes.contains(nameOf(hostIndex));
         allAreHeard = allAreHeard && (isHeard || !isExpected);
-        hasBegun = hasBegun || (isHeard && host.report.phase != Phase::waiting);
-        yields = yields || (isHeard && number < m_role.host);
+        hasBegun = hasBegun || (isHeard && host.report.phase != SessionPhase::waiting);
+        yields = yields || (isHeard && hostIndex < m_role.host);
     }
-    if (isFounder()) {
-        return allAreHeard || waitedS > kForFounders * spec().silentS;
+    if (isInitialNode()) {
+        return allAreHeard || waitedS > kInitialNodeTimeoutFactor * spec().silentS;
     }
-    const bool mayBeFirst = (!isObserver() && !yields) || m_run->scheduler.end() != ClusterEnd::none;
+    const bool mayBeFirst = (!isObserver() && !yields) || m_run->scheduler.endReason() != ClusterEnd::none;
     return (hasBegun && allAreHeard) || (waitedS > spec().silentS && (hasBegun || mayBeFirst));
 }
 
-void Part::enter(Phase phase)
+void DistributedSession::setPhase(SessionPhase phase)
 {
     m_phase = phase;
-    m_toldLiving.clear();
+    m_reportedLiving.clear();
     m_wire->wake();
 }
 
-// --- going on ---
+// --- Running ---
 
-std::uint64_t Part::order(Instruction what)
+std::uint64_t DistributedSession::issueCommand(LoggedCommand command)
 {
     const Lock lock(m_mutex);
-    if (!m_run || m_run->scheduler.end() != ClusterEnd::none || !m_role.controls) {
+    if (!m_run || m_run->scheduler.endReason() != ClusterEnd::none || !m_role.isController) {
         return 0;
     }
-    const Result<std::uint64_t> id = m_chronicle->give(m_run->scheduler.now(), std::move(what));
-    obeyOrders();
+    const Result<std::uint64_t> id = m_commandLog->issue(m_run->scheduler.now(), std::move(command));
+    applyNewEntries();
     m_wire->wake();
     return id ? *id : 0;
 }
 
-void Part::obeyOrders()
+void DistributedSession::applyNewEntries()
 {
-    for (const Order& order : m_chronicle->orders(m_obeyed)) {
-        ++m_obeyed;
-        const Flow* flow = std::get_if<Flow>(&order.what);
-        if (m_run->scheduler.end() == ClusterEnd::none && (flow || m_inState.insert(order.id).second)) {
-            m_isStopped = flow && *flow >= Flow::stop;
-            m_run->scheduler.catchUp(order.atS);
-            m_run->obey(order);
+    for (const LogEntry& entry : m_commandLog->entries(m_appliedCount)) {
+        ++m_appliedCount;
+        const FlowCommand* flow = std::get_if<FlowCommand>(&entry.command);
+        if (m_run->scheduler.endReason() == ClusterEnd::none && (flow || m_appliedIds.insert(entry.id).second)) {
+            m_isStopped = flow && *flow >= FlowCommand::stop;
+            m_run->scheduler.catchUp(entry.atS);
+            m_run->applyEntry(entry);
         }
     }
 }
 
-Refusal Part::take(const transport::Contact& from, const Text& text, const Body& body)
+RejectReason DistributedSession::handleMessage(const transport::PeerInfo& from, const Payload& payload,
+                                               const MessageBody& body)
 {
     const Lock lock(m_mutex);
     if (!m_run || m_isAbandoned) {
         return nullptr;
     }
-    const std::optional<int> host = from.isNode ? m_chronicle->hostNamed(from.name) : std::nullopt;
+    const std::optional<int> host = from.isNode ? m_commandLog->findHost(from.name) : std::nullopt;
     const bool isHost = host && *host != m_role.host;
     const bool observes = !from.isNode && from.roles.observer;
-    const auto* report = std::get_if<Report>(&text);
-    const auto* look = std::get_if<Look>(&text);
-    Refusal refusal = nullptr;
-    if (report && observes && report->phase == Phase::left) {
+    const auto* report = std::get_if<StatusReport>(&payload);
+    const auto* request = std::get_if<SnapshotRequest>(&payload);
+    RejectReason refusal = nullptr;
+    if (report && observes && report->phase == SessionPhase::left) {
         m_observers.erase(from.process);
     } else if (report && observes) {
-        if (from.roles.controller) {  // after all were resumed, it is ahead by what they have lost
+        // After all nodes have resumed from checkpoints, the controller's clock is ahead by the time they lost.
+        if (from.roles.controller) {
             catchUpWith(*report);
         }
-        Partner& observer = m_observers[from.process];
-        observer.heardS = steadyS();
+        RemoteProcess& observer = m_observers[from.process];
+        observer.lastReportS = steadyS();
         observer.report.stampS = report->stampS;
-    } else if (look &&
-               (look->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
-        cut(look->cut);
-        m_gallery->show(from.process, *look);
-    } else if (look || !isHost) {
+    } else if (request &&
+               (request->wantsModels ? observes && spec().evaluation == Evaluator::observer : observes || isHost)) {
+        recordCut(request->cut);
+        m_snapshots->answerRequest(from.process, *request);
+    } else if (request || !isHost) {
         refusal = kNotAllowed;
-    } else if (report && isSound(*host, *report)) {
-        hear(*host, from.process, *report);
-    } else if (const auto* sight = std::get_if<Sight>(&text); sight && (!sight->node || holds(*host, *sight->node))) {
-        refusal = m_gallery->take(from.process, *sight, body);
-    } else if (const auto* dispatch = std::get_if<Dispatch>(&text)) {
-        if (const auto* push = std::get_if<Push>(dispatch)) {
-            cut(push->cut);
+    } else if (report && isValid(*host, *report)) {
+        handleReport(*host, from.process, *report);
+    } else if (const auto* reply = std::get_if<SnapshotReply>(&payload);
+               reply && (!reply->node || holds(*host, *reply->node))) {
+        refusal = m_snapshots->handleReply(from.process, *reply, body);
+    } else if (const auto* channelMessage = std::get_if<ChannelMessage>(&payload)) {
+        if (const auto* push = std::get_if<Push>(channelMessage)) {
+            recordCut(push->cut);
         }
-        inTurn(
-            [&](const Courier::Turn& turn) { refusal = m_courier.take(*host, from.process, *dispatch, body, turn); });
+        withChannelContext([&](const ReliableChannel::CallContext& context) {
+            refusal = m_channel.handleMessage(*host, from.process, *channelMessage, body, context);
+        });
     } else {
         refusal = kMalformed;
     }
     return refusal;
 }
 
-void Part::cut(std::uint64_t number)
+void DistributedSession::recordCut(std::uint64_t hostIndex)
 {
-    if (number > m_courier.cut) {
-        m_courier.cut = number;
-        m_gallery->cut(number, weigh(), !m_observers.empty() && spec().evaluation == Evaluator::observer);
+    if (hostIndex > m_channel.cutNumber) {
+        m_channel.cutNumber = hostIndex;
+        m_snapshots->recordCut(hostIndex, computeBalance(),
+                               !m_observers.empty() && spec().evaluation == Evaluator::observer);
     }
 }
 
-void Part::tick(const std::map<ProcessId, transport::Contact>& contacts)
+void DistributedSession::tick(const std::map<ProcessId, transport::PeerInfo>& peers)
 {
     const Lock lock(m_mutex);
     if (!m_run || m_isAbandoned) {
         return;
     }
     const double nowS = steadyS();
-    const auto isGone = [&](ProcessId process, const Partner& partner) {
-        return !contacts.contains(process) || nowS - partner.heardS > spec().deadAfterS;
+    const auto isGone = [&](ProcessId process, const RemoteProcess& partner) {
+        return !peers.contains(process) || nowS - partner.lastReportS > spec().deadAfterS;
     };
-    for (int number = 0; number < int(m_hosts.size()); ++number) {
-        const Partner& host = m_hosts[std::size_t(number)];
+    for (int hostIndex = 0; hostIndex < int(m_hosts.size()); ++hostIndex) {
+        const RemoteProcess& host = m_hosts[std::size_t(hostIndex)];
         if (host.isUp() && isGone(host.process, host)) {
-            change(number, PcState::silent);
-        } else if (host.state == PcState::silent && nowS - host.heardS > spec().deadAfterS) {
-            change(number, PcState::dead);
+            setHostState(hostIndex, PcState::silent);
+        } else if (host.state == PcState::silent && nowS - host.lastReportS > spec().deadAfterS) {
+            setHostState(hostIndex, PcState::dead);
         }
     }
     std::erase_if(m_observers, [&](const auto& each) { return isGone(each.first, each.second); });
-    if (isObserver() && m_phase == Phase::running) {
-        watchLines();
+    if (isObserver() && m_phase == SessionPhase::running) {
+        detectPartition();
     }
-    obeyOrders();
-    inTurn([this](const Courier::Turn& turn) { m_courier.work(turn); });
-    const bool isBeat = nowS - m_beatS >= 1e-3 * spec().heartbeatMs;
-    if (isBeat) {
-        m_beatS = nowS;
-        m_courier.remind();
+    applyNewEntries();
+    withChannelContext([this](const ReliableChannel::CallContext& context) { m_channel.processOutgoing(context); });
+    const bool isHeartbeatDue = nowS - m_lastHeartbeatS >= 1e-3 * spec().heartbeatMs;
+    if (isHeartbeatDue) {
+        m_lastHeartbeatS = nowS;
+        m_channel.resendControlMessages();
     }
-    m_gallery->ask(isBeat);
-    report(contacts, isBeat);
+    m_snapshots->sendRequests(isHeartbeatDue);
+    sendReports(peers, isHeartbeatDue);
     m_ticked.notifyAll();
 }
 
-/// Not at once: of a PC that comes or goes, some hear a little later than others.
-void Part::watchLines()
+/// Reports a partition only after a delay, because hosts notice a PC joining or leaving at slightly different times.
+void DistributedSession::detectPartition()
 {
     std::uint64_t there = 0;
     std::uint64_t unheard = 0;
-    for (std::size_t number = 0; number < m_hosts.size(); ++number) {
-        if (const Partner& host = m_hosts[number]; host.isUp() && host.report.phase == Phase::running) {
-            there |= std::uint64_t{1} << number;
-            unheard |= host.report.deafTo;
+    for (std::size_t hostIndex = 0; hostIndex < m_hosts.size(); ++hostIndex) {
+        if (const RemoteProcess& host = m_hosts[hostIndex]; host.isUp() && host.report.phase == SessionPhase::running) {
+            there |= std::uint64_t{1} << hostIndex;
+            unheard |= host.report.unreachableHosts;
         }
     }
-    m_allHeardS = (there & unheard) == 0 ? steadyS() : m_allHeardS;
-    if (const bool apart = steadyS() - m_allHeardS > spec().silentS / 2; std::exchange(m_areApart, apart) != apart) {
+    m_lastFullyConnectedS = (there & unheard) == 0 ? steadyS() : m_lastFullyConnectedS;
+    if (const bool apart = steadyS() - m_lastFullyConnectedS > spec().silentS / 2;
+        std::exchange(m_isPartitioned, apart) != apart) {
         m_run->listener.onEvent({m_run->scheduler.now(), apart ? "pc-cut" : "pc-healed", "network", {}});
     }
 }
 
-void Part::change(int number, PcState state)
+void DistributedSession::setHostState(int hostIndex, PcState state)
 {
-    Partner& host = m_hosts[std::size_t(number)];
-    const bool isNews = m_phase == Phase::running;
+    RemoteProcess& host = m_hosts[std::size_t(hostIndex)];
+    const bool isNews = m_phase == SessionPhase::running;
     host.state = state;
-    inTurn([&](const Courier::Turn& turn) {
+    withChannelContext([&](const ReliableChannel::CallContext& context) {
         if (!host.isUp()) {
-            turn.cluster.directory().lose(number);
-            m_courier.lose(number, turn);
+            context.cluster.directory().markHostDown(hostIndex);
+            m_channel.onHostDown(hostIndex, context);
         } else if (!isObserver()) {
-            m_courier.reach(number, host.process, turn);
+            m_channel.onHostUp(hostIndex, host.process, context);
         }
     });
-    m_gallery->forget(host.process);
-    if (isObserver()) {  // else a run that nobody is left in would seem to reach its end
-        m_run->scheduler.haltClock(std::ranges::none_of(m_hosts, &Partner::isUp));
+    m_snapshots->removeProcess(host.process);
+    if (isObserver()) {  // Otherwise a run without any remaining host would appear to reach its end.
+        m_run->scheduler.setClockStopped(std::ranges::none_of(m_hosts, &RemoteProcess::isUp));
     }
-    m_toldLiving.clear();
+    m_reportedLiving.clear();
     if (isNews) {
         m_run->listener.onEvent(
-            {m_run->scheduler.now(), "pc-" + (host.isUp() ? "up" : gossip::nameOf(state)), nameOf(number), {}});
+            {m_run->scheduler.now(), "pc-" + (host.isUp() ? "up" : gossip::nameOf(state)), nameOf(hostIndex), {}});
     }
 }
 
-bool Part::isEvaluatedElsewhere() const
+bool DistributedSession::isEvaluatedElsewhere() const
 {
     const Lock lock(m_mutex);
-    return !m_observers.empty() && spec().evaluation == Evaluator::observer && !m_gallery->isCollecting();
+    return !m_observers.empty() && spec().evaluation == Evaluator::observer && !m_snapshots->isCollecting();
 }
 
-void Part::beginGlance()
+void DistributedSession::beginSnapshot()
 {
     std::set<ProcessId> there;
-    for (const Partner& host : m_hosts) {
+    for (const RemoteProcess& host : m_hosts) {
         if (host.isUp()) {
             there.insert(host.process);
-            m_cutAskedFor = std::max(m_cutAskedFor, host.report.cut);
+            m_requestedCut = std::max(m_requestedCut, host.report.cut);
         }
     }
-    m_gallery->begin(std::move(there), isObserver() && spec().evaluation == Evaluator::observer,
-                     isObserver() && !m_balance ? ++m_cutAskedFor : 0);
-    m_glancedS = steadyS();
+    m_snapshots->beginCollecting(std::move(there), isObserver() && spec().evaluation == Evaluator::observer,
+                                 isObserver() && !m_balance ? ++m_requestedCut : 0);
+    m_snapshotStartS = steadyS();
     m_wire->wake();
 }
 
-std::optional<Glance> Part::glance()
+std::optional<Snapshot> DistributedSession::pollSnapshot()
 {
-    constexpr double kLongestGlanceS = 600.0;  // for who says that it is there, and never answers
+    constexpr double kSnapshotTimeoutS = 600.0;  // Covers a host that keeps reporting but never answers the request.
     const Lock lock(m_mutex);
-    if (!m_gallery->isCollecting()) {
-        beginGlance();
+    if (!m_snapshots->isCollecting()) {
+        beginSnapshot();
     }
-    const double patienceS = m_phase == Phase::left ? spec().silentS
-                             : isObserver()         ? kLongestGlanceS
-                                                    : spec().deadAfterS;
-    if (!m_gallery->isComplete() && !m_isAbandoned && steadyS() - m_glancedS < patienceS) {
+    const double timeoutS = m_phase == SessionPhase::left ? spec().silentS
+                            : isObserver()                ? kSnapshotTimeoutS
+                                                          : spec().deadAfterS;
+    if (!m_snapshots->isComplete() && !m_isAbandoned && steadyS() - m_snapshotStartS < timeoutS) {
         return std::nullopt;
     }
-    Glance seen{m_gallery->finish(), {}};
-    const Scenario& scenario = m_chronicle->run.scenario;
-    const std::map<ProcessId, Balance> balances = m_balance ? lastBalances() : m_gallery->balances();
+    Snapshot snapshot{m_snapshots->finish(), {}};
+    const Scenario& scenario = m_commandLog->run.scenario;
+    const std::map<ProcessId, WeightBalance> balances = m_balance ? finalBalances() : m_snapshots->balances();
     if (!balances.empty() && makeProtocol(scenario.protocol, scenario.workers.count)->sumWeight()) {
-        seen.weights = accountOf(balances);
-        seen.valueMean = scenario.workload == Workload::training ? std::nullopt : valueMeanOf(balances);
+        snapshot.weights = computeWeightAccount(balances);
+        snapshot.valueMean = scenario.workload == Workload::training ? std::nullopt : computeValueMean(balances);
     }
-    for (const Partner& host : m_hosts) {
-        if (host.counted && spec().evaluation == Evaluator::local) {
-            seen.accuracies.insert(host.counted->accuracies.begin(), host.counted->accuracies.end());
+    for (const RemoteProcess& host : m_hosts) {
+        if (host.lastDetails && spec().evaluation == Evaluator::local) {
+            snapshot.accuracies.insert(host.lastDetails->accuracies.begin(), host.lastDetails->accuracies.end());
         }
     }
-    return seen;
+    return snapshot;
 }
 
-// --- the end ---
+// --- Ending ---
 
-Balance Part::weigh()
+WeightBalance DistributedSession::computeBalance()
 {
-    Balance balance;
+    WeightBalance balance;
     const Attachment& run = *m_run;
-    run.scheduler.glimpse([&] {
+    run.scheduler.runFrozen([&] {
         run.scheduler.cluster().visitWeights(
             [&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
         run.scheduler.visitMessages(
             [&](const ModelMessage& each) { balance.held.add(each.weight.value(), each.values()); });
-        m_courier.weigh(balance);
-        balance.gone = run.ledger.gone();
+        m_channel.addToBalance(balance);
+        balance.gone = run.ledger.lostWeight();
     });
-    // Who comes late brings no weight: what its workers were made or loaded with is its predecessor's.
-    balance.initial = isFounder() ? m_weightAtFirst : 0.0;
-    balance.gone -= m_weightAtFirst - balance.initial;
+    // A late process contributes no weight: the weight that its workers were created or loaded with belongs to its
+    // predecessor.
+    balance.initial = isInitialNode() ? m_initialWeight : 0.0;
+    balance.gone -= m_initialWeight - balance.initial;
     return balance;
 }
 
-bool Part::allHaveReached(Phase phase) const
+bool DistributedSession::allHaveReached(SessionPhase phase) const
 {
     return std::all_of(m_hosts.begin(), m_hosts.end(),
-                       [phase](const Partner& host) { return !host.isUp() || host.report.phase >= phase; });
+                       [phase](const RemoteProcess& host) { return !host.isUp() || host.report.phase >= phase; });
 }
 
-void Part::settle()
+void DistributedSession::drain()
 {
     const Lock lock(m_mutex);
     const bool leaves = isLeaving();
     const double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
-    const auto waitFor = [&](Phase ofOthers) REQUIRES(m_mutex) {
-        while (!(m_courier.isIdle() && allHaveReached(ofOthers)) && !m_isAbandoned && steadyS() < untilS) {
-            m_ticked.waitFor(m_mutex, kLookAgain);
+    const auto waitFor = [&](SessionPhase ofOthers) REQUIRES(m_mutex) {
+        while (!(m_channel.isIdle() && allHaveReached(ofOthers)) && !m_isAbandoned && steadyS() < untilS) {
+            m_ticked.waitFor(m_mutex, kSessionPollInterval);
         }
     };
-    waitFor(Phase::waiting);
-    enter(leaves ? Phase::left : Phase::drained);
+    waitFor(SessionPhase::waiting);
+    setPhase(leaves ? SessionPhase::left : SessionPhase::drained);
     if (leaves) {
         return;
     }
-    waitFor(Phase::drained);
-    m_balance = weigh();
-    m_gallery->refresh();
-    enter(Phase::ended);
-    waitFor(Phase::ended);
-    beginGlance();  // one that is under way is of before the end
+    waitFor(SessionPhase::drained);
+    m_balance = computeBalance();
+    m_snapshots->invalidateSketches();
+    setPhase(SessionPhase::ended);
+    waitFor(SessionPhase::ended);
+    beginSnapshot();  // A snapshot that is already being collected predates the end.
 }
 
-std::map<ProcessId, Balance> Part::lastBalances() const
+std::map<ProcessId, WeightBalance> DistributedSession::finalBalances() const
 {
-    std::map<ProcessId, Balance> balances{{m_role.process, *m_balance}};
-    for (const Partner& host : m_hosts) {
+    std::map<ProcessId, WeightBalance> balances{{m_role.process, *m_balance}};
+    for (const RemoteProcess& host : m_hosts) {
         if (host.report.balance) {
             balances[host.process] = *host.report.balance;
         }
@@ -396,7 +410,7 @@ std::map<ProcessId, Balance> Part::lastBalances() const
     return balances;
 }
 
-void Part::abandon()
+void DistributedSession::abandon()
 {
     const Lock lock(m_mutex);
     m_isAbandoned = true;
@@ -405,67 +419,67 @@ void Part::abandon()
     }
 }
 
-// --- figures ---
+// --- Status ---
 
-void Part::describe(Presence& presence) const
+void DistributedSession::fillHeartbeat(Heartbeat& heartbeat) const
 {
     const Lock lock(m_mutex);
-    presence.timeS = m_run ? m_run->scheduler.now() : 0.0;
-    presence.figures.exchangeBytes = m_courier.bytes();
-    presence.figures.measuringBytes = m_post.bytes;
+    heartbeat.timeS = m_run ? m_run->scheduler.now() : 0.0;
+    heartbeat.metrics.exchangeBytes = m_channel.bytesSent();
+    heartbeat.metrics.measuringBytes = m_sender.bytes;
 }
 
-void Part::complete(std::vector<PcStatus>& pcs)
+void DistributedSession::completePcStatus(std::vector<PcStatus>& pcs)
 {
     const Lock lock(m_mutex);
     for (PcStatus& pc : pcs) {
-        const std::optional<int> number = m_chronicle->hostNamed(pc.name);
-        const Partner* host = number ? &m_hosts[std::size_t(*number)] : nullptr;
-        if (host && !host->clocks.empty()) {
-            const auto [errorS, offsetS] = *std::min_element(host->clocks.begin(), host->clocks.end());
+        const std::optional<int> hostIndex = m_commandLog->findHost(pc.name);
+        const RemoteProcess* host = hostIndex ? &m_hosts[std::size_t(*hostIndex)] : nullptr;
+        if (host && !host->clockSamples.empty()) {
+            const auto [errorS, offsetS] = *std::min_element(host->clockSamples.begin(), host->clockSamples.end());
             pc.clockErrorMs = 1e3 * errorS;
             pc.clockOffsetMs = 1e3 * offsetS;
         }
-        if (host && host->counted) {
+        if (host && host->lastDetails) {
             pc.modelledBytes = 0;
-            for (const ExchangeRow& row : host->counted->exchanges) {
-                *pc.modelledBytes += holds(*number, row.to) ? 0 : row.bytes;
+            for (const ExchangeRow& row : host->lastDetails->exchanges) {
+                *pc.modelledBytes += holds(*hostIndex, row.to) ? 0 : row.bytes;
             }
         }
     }
     m_pcs = pcs;
 }
 
-std::vector<PcStatus> Part::pcs() const
+std::vector<PcStatus> DistributedSession::pcs() const
 {
     const Lock lock(m_mutex);
     std::vector<PcStatus> all = m_pcs;
-    for (PcStatus& pc : all) {  // their stations say so only when their files are written
-        const std::optional<int> host = m_chronicle->hostNamed(pc.name);
-        if (host && (host == m_role.host ? m_phase : m_hosts[std::size_t(*host)].report.phase) == Phase::ended) {
-            pc.figures.state = PcState::ended;
+    for (PcStatus& pc : all) {  // The agents of the PCs report the end only after their files are written.
+        const std::optional<int> host = m_commandLog->findHost(pc.name);
+        if (host && (host == m_role.host ? m_phase : m_hosts[std::size_t(*host)].report.phase) == SessionPhase::ended) {
+            pc.metrics.state = PcState::ended;
         }
     }
     return all;
 }
 
-std::uint64_t Part::rejectedElsewhere() const
+std::uint64_t DistributedSession::rejectedElsewhere() const
 {
     const Lock lock(m_mutex);
     std::uint64_t sum = 0;
-    for (const Partner& host : m_hosts) {
-        sum += host.counted ? host.counted->rejected : 0;
+    for (const RemoteProcess& host : m_hosts) {
+        sum += host.lastDetails ? host.lastDetails->rejected : 0;
     }
     return sum;
 }
 
-std::size_t Part::largestBody() const
+std::size_t DistributedSession::maxBodyBytes() const
 {
     const Lock lock(m_mutex);
-    return m_run ? m_run->codec.largestBody() : 0;
+    return m_run ? m_run->codec.maxBodyBytes() : 0;
 }
 
-Phase Part::phase() const
+SessionPhase DistributedSession::phase() const
 {
     const Lock lock(m_mutex);
     return m_phase;

@@ -15,150 +15,161 @@ class LiveScheduler;
 
 namespace gossip::distributed {
 
-/// What is known of all workers where their models are not at hand.
-struct Glance {
+/// What is known about all workers of a distributed run when their full models are not available locally.
+struct Snapshot {
     std::map<int, FlatArray> sketches;
-    std::map<int, double> accuracies;  ///< as their own PCs found last
+    std::map<int, double> accuracies;  ///< By worker: the latest accuracy measured on the worker's own PC.
     std::optional<WeightAccount> weights = {};
-    std::optional<double> valueMean = {};  ///< see MetricsRow
+    std::optional<double> valueMean = {};  ///< See MetricsRow::valueMean.
 };
 
-/// One process's part in a run on several PCs: between its Run, which holds some of the workers or none, and its
-/// Station, which brings letters. Keeps the cluster's directory by reports, its clock with the others', and has the
-/// run obey what the chronicle says.
+/// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
+/// none, to its NodeAgent, which delivers messages. It updates the cluster's directory from status reports,
+/// synchronizes the run's clock with the other processes, and applies the entries of the CommandLog to the run.
 ///
-/// Threading: safe from every thread; only take() and tick() send. Its lock comes before the scheduler's.
-class Part {
+/// Threading: thread-safe; only handleMessage() and tick() send. Its lock must be taken before the scheduler's.
+class DistributedSession {
 public:
+    /// The identity and permissions of this process in the run.
     struct Role {
         ProcessId process = 0;
         int host = Placement::kObserver;
-        bool controls = false;
+        bool isController = false;
     };
-    Part(std::shared_ptr<transport::Wire> wire, std::shared_ptr<Chronicle> chronicle, const Role& role);
+    DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog, const Role& role);
 
-    [[nodiscard]] PcShare share() const { return m_chronicle->shareOf(m_role.host); }
+    [[nodiscard]] NodeShare share() const { return m_commandLog->shareOf(m_role.host); }
     [[nodiscard]] const Role& role() const { return m_role; }
 
-    // --- for the Run ---
+    // --- Called by the Run ---
 
-    [[nodiscard]] Placement placement() { return {m_hostOf, m_role.host, &m_courier}; }
+    [[nodiscard]] Placement placement() { return {m_hostOf, m_role.host, &m_channel}; }
+    /// The parts of the Run that the session operates on between attach() and detach().
     struct Attachment {
         LiveScheduler& scheduler;
         ClusterListener& listener;
-        const WeightSums& ledger;
-        Codec codec;
-        std::function<void(const Order&)> obey;
+        const LostWeightLedger& ledger;
+        ModelCodec codec;
+        std::function<void(const LogEntry&)> applyEntry;
     };
-    /// \param ordersInState  of the checkpoint that the run was loaded from: they are not obeyed again
-    void attach(Attachment run, std::set<std::uint64_t> ordersInState);
-    [[nodiscard]] std::set<std::uint64_t> ordersInState() const;
-    /// Before the scheduler dies. Nothing happens any more.
+    /// Connects the session to its run.
+    /// \param appliedIds  Ids of the log entries that the run's checkpoint already contains. They are not applied
+    /// again.
+    void attach(Attachment run, std::set<std::uint64_t> appliedIds);
+    /// Returns the ids of the log entries whose effects are part of the run's state.
+    [[nodiscard]] std::set<std::uint64_t> appliedEntryIds() const;
+    /// Disconnects the session from its run, after which it does nothing. Must be called before the scheduler is
+    /// destroyed.
     void detach();
-    /// Waits for the others, or until it is known that they do not come. Workers that are late rejoin.
+    /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
     void join();
-    /// For all PCs, this one too. \return its id; 0: not taken
-    std::uint64_t order(Instruction what);
-    /// An observer is there who evaluates all models, so that this node need not.
+    /// Issues a command to all PCs, including this one.
+    /// \return The id of the log entry, or 0 if the command was not accepted.
+    std::uint64_t issueCommand(LoggedCommand command);
+    /// Returns true if a connected observer evaluates all models, so that this node does not have to.
     [[nodiscard]] bool isEvaluatedElsewhere() const;
-    /// Asks the others for models or sketches, unless it has. Empty: they are not there yet.
-    std::optional<Glance> glance();
-    /// After the last step: waits until what is under way is settled. The next glance has the last ledger, unless the
-    /// run goes on without this process.
-    void settle();
-    /// Messages that other PCs have rejected, as an observer knows.
+    /// Requests models or sketches from the other processes, unless a request is pending. Returns nullopt while the
+    /// replies are still being awaited.
+    std::optional<Snapshot> pollSnapshot();
+    /// Called after the last step. Blocks until the messages in flight are acknowledged. The next snapshot then
+    /// contains the final weight account, unless the run continues without this process.
+    void drain();
+    /// Returns the number of messages that other PCs have rejected. Only an observer knows it.
     [[nodiscard]] std::uint64_t rejectedElsewhere() const;
     [[nodiscard]] std::vector<PcStatus> pcs() const;
 
-    // --- for the Station ---
+    // --- Called by the NodeAgent ---
 
-    Refusal take(const transport::Contact& from, const Text& text, const Body& body);
-    void tick(const std::map<ProcessId, transport::Contact>& contacts);
-    /// What a node's Run has produced, for observers.
-    void pass(const RunNews& news);
-    /// No letter will come any more: the Run ends here.
+    /// Handles a message for this run. Returns the reason for rejecting it, or null.
+    RejectReason handleMessage(const transport::PeerInfo& from, const Payload& payload, const MessageBody& body);
+    /// Does the periodic work: detects silent hosts, applies new log entries, and sends queued messages and reports.
+    void tick(const std::map<ProcessId, transport::PeerInfo>& peers);
+    /// Buffers what a node's Run has produced, for the next report to observers.
+    void forwardToObservers(const RunDelta& delta);
+    /// Stops the local Run because no more messages will be delivered.
     void abandon();
-    /// Fills in time and bytes.
-    void describe(Presence& presence) const;
-    /// Fills in what only it knows, and keeps all for pcs().
-    void complete(std::vector<PcStatus>& pcs);
-    [[nodiscard]] std::size_t largestBody() const;
-    [[nodiscard]] Phase phase() const;
+    /// Fills in the run time and the byte counters of \p heartbeat.
+    void fillHeartbeat(Heartbeat& heartbeat) const;
+    /// Adds the clock offsets and modeled byte counts to \p pcs and stores a copy for pcs().
+    void completePcStatus(std::vector<PcStatus>& pcs);
+    [[nodiscard]] std::size_t maxBodyBytes() const;
+    [[nodiscard]] SessionPhase phase() const;
 
 private:
-    /// Another process in the run.
-    struct Partner {
-        ProcessId process = 0;            ///< 0: never heard of
-        PcState state = PcState::absent;  ///< running: it is there
-        double heardS = 0.0;
-        Report report;
-        std::optional<Details> counted;
-        ProcessId countedOf = 0;
-        std::deque<std::pair<double, double>> clocks;  ///< error and offset [s], of the newest reports
+    /// The state of another process in the run.
+    struct RemoteProcess {
+        ProcessId process = 0;            ///< 0 until the first report arrives.
+        PcState state = PcState::absent;  ///< PcState::running while the process is reachable.
+        double lastReportS = 0.0;
+        StatusReport report;
+        std::optional<ObserverDetails> lastDetails;
+        ProcessId lastDetailsProcess = 0;
+        /// Clock error and offset in seconds, from the newest reports.
+        std::deque<std::pair<double, double>> clockSamples;
 
         [[nodiscard]] bool isUp() const { return state == PcState::running; }
     };
 
     [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
-    [[nodiscard]] const NodesSpec& spec() const { return m_chronicle->run.scenario.nodes; }
+    [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
     [[nodiscard]] const std::string& nameOf(int host) const { return spec().hosts[std::size_t(host)].first; }
     [[nodiscard]] bool holds(int host, int node) const;
-    [[nodiscard]] bool isFounder() const;
+    [[nodiscard]] bool isInitialNode() const;
     [[nodiscard]] Cluster& cluster() const REQUIRES(m_mutex);
-    void inTurn(const std::function<void(const Courier::Turn&)>& act) REQUIRES(m_mutex);
-    void obeyOrders() REQUIRES(m_mutex);
-    void change(int host, PcState state) REQUIRES(m_mutex);
-    void enter(Phase phase) REQUIRES(m_mutex);
+    void withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act) REQUIRES(m_mutex);
+    void applyNewEntries() REQUIRES(m_mutex);
+    void setHostState(int host, PcState state) REQUIRES(m_mutex);
+    void setPhase(SessionPhase phase) REQUIRES(m_mutex);
     [[nodiscard]] bool isLeaving() const REQUIRES(m_mutex);
     [[nodiscard]] bool mayJoin(double waitedS) const REQUIRES(m_mutex);
-    [[nodiscard]] bool allHaveReached(Phase phase) const REQUIRES(m_mutex);
-    [[nodiscard]] Balance weigh() REQUIRES(m_mutex);
-    [[nodiscard]] std::map<ProcessId, Balance> lastBalances() const REQUIRES(m_mutex);
-    void cut(std::uint64_t number) REQUIRES(m_mutex);
-    void watchLines() REQUIRES(m_mutex);
-    void beginGlance() REQUIRES(m_mutex);
+    [[nodiscard]] bool allHaveReached(SessionPhase phase) const REQUIRES(m_mutex);
+    [[nodiscard]] WeightBalance computeBalance() REQUIRES(m_mutex);
+    [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances() const REQUIRES(m_mutex);
+    void recordCut(std::uint64_t hostIndex) REQUIRES(m_mutex);
+    void detectPartition() REQUIRES(m_mutex);
+    void beginSnapshot() REQUIRES(m_mutex);
 
-    // part_reports.cpp
-    void report(const std::map<ProcessId, transport::Contact>& contacts, bool isBeat) REQUIRES(m_mutex);
-    [[nodiscard]] Report ownReport() const REQUIRES(m_mutex);
-    [[nodiscard]] Details takeDetails() REQUIRES(m_mutex);
-    [[nodiscard]] bool isSound(int host, const Report& report) const;
-    [[nodiscard]] bool isSound(int host, const Details& details) const;
-    void hear(int host, ProcessId from, const Report& report) REQUIRES(m_mutex);
-    bool catchUpWith(const Report& report) REQUIRES(m_mutex);
-    void keepTime(Partner& host) REQUIRES(m_mutex);
-    void count(Partner& host, const Details& details) REQUIRES(m_mutex);
-    void retell(const Details& details) REQUIRES(m_mutex);
+    // Sending and receiving status reports.
+    void sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue) REQUIRES(m_mutex);
+    [[nodiscard]] StatusReport makeReport() const REQUIRES(m_mutex);
+    [[nodiscard]] ObserverDetails takeDetails() REQUIRES(m_mutex);
+    [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
+    [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
+    void handleReport(int host, ProcessId from, const StatusReport& report) REQUIRES(m_mutex);
+    bool catchUpWith(const StatusReport& report) REQUIRES(m_mutex);
+    void synchronizeClock(RemoteProcess& host) REQUIRES(m_mutex);
+    void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) REQUIRES(m_mutex);
+    void forwardToListener(const ObserverDetails& details) REQUIRES(m_mutex);
 
     const std::shared_ptr<transport::Wire> m_wire;
-    const std::shared_ptr<Chronicle> m_chronicle;
+    const std::shared_ptr<CommandLog> m_commandLog;
     const Role m_role;
     const std::vector<int> m_hostOf;
-    Courier m_courier;  ///< under the lock, but as a Transport
+    ReliableChannel m_channel;  ///< Guarded by m_mutex, except for its Transport interface.
 
     mutable Mutex m_mutex;
-    Condition m_ticked;
-    Post m_post GUARDED_BY(m_mutex);
+    ConditionVariable m_ticked;
+    MessageSender m_sender GUARDED_BY(m_mutex);
     std::optional<Attachment> m_run GUARDED_BY(m_mutex);
-    std::optional<Gallery> m_gallery GUARDED_BY(m_mutex);
-    std::vector<Partner> m_hosts GUARDED_BY(m_mutex);
-    std::map<ProcessId, Partner> m_observers GUARDED_BY(m_mutex);
-    Phase m_phase GUARDED_BY(m_mutex) = Phase::waiting;
+    std::optional<SnapshotCollector> m_snapshots GUARDED_BY(m_mutex);
+    std::vector<RemoteProcess> m_hosts GUARDED_BY(m_mutex);
+    std::map<ProcessId, RemoteProcess> m_observers GUARDED_BY(m_mutex);
+    SessionPhase m_phase GUARDED_BY(m_mutex) = SessionPhase::waiting;
     bool m_isAbandoned GUARDED_BY(m_mutex) = false;
-    bool m_isStopped GUARDED_BY(m_mutex) = false;  ///< by an order
-    std::size_t m_obeyed GUARDED_BY(m_mutex) = 0;
-    std::set<std::uint64_t> m_inState GUARDED_BY(m_mutex);
+    bool m_isStopped GUARDED_BY(m_mutex) = false;  ///< Stopped by a log entry.
+    std::size_t m_appliedCount GUARDED_BY(m_mutex) = 0;
+    std::set<std::uint64_t> m_appliedIds GUARDED_BY(m_mutex);
     double m_resumedS GUARDED_BY(m_mutex) = 0.0;
-    double m_weightAtFirst GUARDED_BY(m_mutex) = 0.0;
-    std::optional<Balance> m_balance GUARDED_BY(m_mutex);
-    Details m_news GUARDED_BY(m_mutex);
-    std::vector<bool> m_toldLiving GUARDED_BY(m_mutex);  ///< by node; empty: there is news for everybody
-    double m_beatS GUARDED_BY(m_mutex) = 0.0;
-    double m_glancedS GUARDED_BY(m_mutex) = 0.0;
-    std::uint64_t m_cutAskedFor GUARDED_BY(m_mutex) = 0;
-    double m_allHeardS GUARDED_BY(m_mutex) = 0.0;  ///< when the PCs that are there last heard each other
-    bool m_areApart GUARDED_BY(m_mutex) = false;
-    double m_detailedS GUARDED_BY(m_mutex) = 0.0;
+    double m_initialWeight GUARDED_BY(m_mutex) = 0.0;
+    std::optional<WeightBalance> m_balance GUARDED_BY(m_mutex);
+    ObserverDetails m_pendingDetails GUARDED_BY(m_mutex);
+    std::vector<bool> m_reportedLiving GUARDED_BY(m_mutex);  ///< By node. Clearing it forces a report to all processes.
+    double m_lastHeartbeatS GUARDED_BY(m_mutex) = 0.0;
+    double m_snapshotStartS GUARDED_BY(m_mutex) = 0.0;
+    std::uint64_t m_requestedCut GUARDED_BY(m_mutex) = 0;
+    double m_lastFullyConnectedS GUARDED_BY(m_mutex) = 0.0;  ///< When the reachable PCs last all heard from each other.
+    bool m_isPartitioned GUARDED_BY(m_mutex) = false;
+    double m_lastDetailsS GUARDED_BY(m_mutex) = 0.0;
     std::vector<PcStatus> m_pcs GUARDED_BY(m_mutex);
 };
 

@@ -11,59 +11,61 @@ namespace gossip::distributed {
 namespace {
 
 constexpr double kDetailsEveryS = 0.1;
-constexpr std::size_t kMostNews = 1024;  // of each kind in a report; they are only drawn
-constexpr std::size_t kClocksKept = 16;
+constexpr std::size_t kMaxDetailItems = 1024;  // Per kind and report. The items are only used for display.
+constexpr std::size_t kMaxClockSamples = 16;
 
-bool isTime(double seconds)
+bool isValidMessageTime(double seconds)
 {
-    return seconds >= 0.0 && seconds <= kLatestS;
+    return seconds >= 0.0 && seconds <= kMaxMessageTimeS;
 }
 
-/// All others every process logs by itself.
-bool isOfAWorker(const Event& event)
+/// Returns true for the events that are forwarded to observers. Every process logs all other events itself.
+bool isWorkerEvent(const Event& event)
 {
     return event.worker && (event.kind == "rejoined" || event.kind == "diverged" || event.kind == "rejected" ||
                             (event.kind == "counted" && event.counted));
 }
 
 template <class Item>
-void appendSome(std::vector<Item>& kept, const std::vector<Item>& more)
+void appendUpToLimit(std::vector<Item>& kept, const std::vector<Item>& more)
 {
     kept.insert(kept.end(), more.begin(),
-                more.begin() + std::ptrdiff_t(std::min(more.size(), kMostNews - kept.size())));
+                more.begin() + std::ptrdiff_t(std::min(more.size(), kMaxDetailItems - kept.size())));
 }
 
 }  // namespace
 
-// --- telling ---
+// --- Sending reports ---
 
-void Part::pass(const RunNews& news)
+void DistributedSession::forwardToObservers(const RunDelta& delta)
 {
     const Lock lock(m_mutex);
-    for (const Record& record : news.records) {
+    for (const Record& record : delta.records) {
         for (const WorkerRow& row : record.workers) {
             if (row.testAccuracy) {
-                m_news.accuracies[row.worker] = *row.testAccuracy;
+                m_pendingDetails.accuracies[row.worker] = *row.testAccuracy;
             }
         }
     }
     std::vector<Event> events;
-    std::copy_if(news.events.begin(), news.events.end(), std::back_inserter(events),
-                 [resumedS = m_resumedS](const Event& event) { return isOfAWorker(event) && event.timeS >= resumedS; });
-    std::vector<MessageTrace> messages;  // by their senders, so that none arrives before it has left
-    std::ranges::copy_if(news.messages, std::back_inserter(messages),
+    std::copy_if(
+        delta.events.begin(), delta.events.end(), std::back_inserter(events),
+        [resumedS = m_resumedS](const Event& event) { return isWorkerEvent(event) && event.timeS >= resumedS; });
+    // Only the sender's host reports a message, so it never appears to arrive before it was sent.
+    std::vector<MessageTrace> messages;
+    std::ranges::copy_if(delta.messages, std::back_inserter(messages),
                          [this](const MessageTrace& trace) { return holds(m_role.host, trace.from); });
     if (!m_observers.empty()) {
-        appendSome(m_news.events, events);
-        appendSome(m_news.losses, news.losses);
-        appendSome(m_news.messages, messages);
+        appendUpToLimit(m_pendingDetails.events, events);
+        appendUpToLimit(m_pendingDetails.losses, delta.losses);
+        appendUpToLimit(m_pendingDetails.messages, messages);
     }
 }
 
-Details Part::takeDetails()
+ObserverDetails DistributedSession::takeDetails()
 {
-    Details details = std::exchange(m_news, {});
-    m_news.accuracies = details.accuracies;
+    ObserverDetails details = std::exchange(m_pendingDetails, {});
+    m_pendingDetails.accuracies = details.accuracies;
     details.exchanges = cluster().network().exchanges();
     for (ExchangeRow& row : details.exchanges) {
         for (int* node : {&row.from, &row.to}) {
@@ -75,68 +77,70 @@ Details Part::takeDetails()
     return details;
 }
 
-Report Part::ownReport() const
+StatusReport DistributedSession::makeReport() const
 {
-    Report report;
+    StatusReport report;
     report.phase = m_phase;
-    report.nodes = cluster().directory().tell(m_run->scheduler.now());
+    report.nodes = cluster().directory().localReports(m_run->scheduler.now());
     report.steps = cluster().directory().steps();
     report.timeS = m_run->scheduler.now();
     report.stampS = transport::steadyS();
-    report.orders = m_chronicle->digest();
-    report.cut = m_courier.cut;
+    report.logDigest = m_commandLog->digest();
+    report.cut = m_channel.cutNumber;
     report.balance = m_balance;
     for (std::size_t host = 0; host < m_hosts.size(); ++host) {
-        report.deafTo |= std::uint64_t(!m_hosts[host].isUp() && int(host) != m_role.host) << host;
+        report.unreachableHosts |= std::uint64_t(!m_hosts[host].isUp() && int(host) != m_role.host) << host;
     }
     return report;
 }
 
-/// To nodes with every heartbeat and when somebody has come or gone; to observers more often.
-void Part::report(const std::map<ProcessId, transport::Contact>& contacts, bool isBeat)
+/// Reports to the other nodes on every heartbeat and whenever a node or host comes or goes. Observers get reports more
+/// often.
+void DistributedSession::sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue)
 {
     std::vector<bool> living(m_hostOf.size());
     for (std::size_t node = 0; node < living.size(); ++node) {
-        living[node] = cluster().isHere(int(node)) && cluster().isLiving(int(node));
+        living[node] = cluster().isLocal(int(node)) && cluster().isAlive(int(node));
     }
-    const bool isForAll = std::exchange(m_toldLiving, living) != living || isBeat;
-    if (!isForAll && (m_observers.empty() || transport::steadyS() - m_detailedS < kDetailsEveryS)) {
+    const bool isForAll = std::exchange(m_reportedLiving, living) != living || isHeartbeatDue;
+    if (!isForAll && (m_observers.empty() || transport::steadyS() - m_lastDetailsS < kDetailsEveryS)) {
         return;
     }
-    Report told = ownReport();
-    const auto send = [&](ProcessId to, const Partner& partner) REQUIRES(m_mutex) {
-        told.echoS =
-            partner.heardS > 0.0 ? std::optional(partner.report.stampS + told.stampS - partner.heardS) : std::nullopt;
-        m_post.send(to, told);
+    StatusReport outgoing = makeReport();
+    const auto send = [&](ProcessId to, const RemoteProcess& partner) REQUIRES(m_mutex) {
+        outgoing.echoS = partner.lastReportS > 0.0
+                             ? std::optional(partner.report.stampS + outgoing.stampS - partner.lastReportS)
+                             : std::nullopt;
+        m_sender.send(to, outgoing);
     };
-    for (const auto& [process, contact] : contacts) {
-        if (const auto host = m_chronicle->hostNamed(contact.name);
+    for (const auto& [process, contact] : peers) {
+        if (const auto host = m_commandLog->findHost(contact.name);
             isForAll && contact.isNode && host && host != m_role.host) {
             send(process, m_hosts[std::size_t(*host)]);
         }
     }
-    m_detailedS = told.stampS;
-    told.details = takeDetails();
+    m_lastDetailsS = outgoing.stampS;
+    outgoing.details = takeDetails();
     for (const auto& [process, observer] : m_observers) {
         send(process, observer);
     }
 }
 
-// --- hearing ---
+// --- Receiving reports ---
 
-bool Part::isSound(int host, const Report& report) const
+bool DistributedSession::isValid(int host, const StatusReport& report) const
 {
     using std::ranges::all_of;
-    return isTime(report.timeS) && report.steps.size() == m_hostOf.size() &&
-           all_of(report.steps, [](std::uint64_t steps) { return steps <= kMostSteps; }) &&
+    return isValidMessageTime(report.timeS) && report.steps.size() == m_hostOf.size() &&
+           all_of(report.steps, [](std::uint64_t steps) { return steps <= kMaxReportedSteps; }) &&
            all_of(report.nodes, [&](const NodeReport& node) { return holds(host, node.node); }) &&
-           (!report.details || (isObserver() && isSound(host, *report.details)));
+           (!report.details || (isObserver() && isValid(host, *report.details)));
 }
 
-bool Part::isSound(int host, const Details& details) const
+bool DistributedSession::isValid(int host, const ObserverDetails& details) const
 {
     using std::ranges::all_of;
-    const int workers = m_chronicle->run.scenario.workers.count;
+    const int workers = m_commandLog->run.scenario.workers.count;
     const auto isNode = [this](int node) { return std::size_t(node) < m_hostOf.size(); };
     const auto isNamed = [&](int node) {
         return node == kServerNode ? isNode(workers) : isNode(node) && node < workers;
@@ -149,80 +153,85 @@ bool Part::isSound(int host, const Details& details) const
                [&](const auto& each) { return isItsWorker(each.first) && each.second >= 0.0 && each.second <= 1.0; }) &&
            all_of(details.events,
                   [&](const Event& event) {
-                      return isOfAWorker(event) && isNamed(*event.worker) && isNamed(event.from.value_or(0));
+                      return isWorkerEvent(event) && isNamed(*event.worker) && isNamed(event.from.value_or(0));
                   }) &&
            all_of(details.losses,
                   [&](const LossSample& step) {
-                      return isItsWorker(step.worker) && isTime(step.timeS) && isTime(step.beganS);
+                      return isItsWorker(step.worker) && isValidMessageTime(step.timeS) &&
+                             isValidMessageTime(step.beganS);
                   }) &&
            all_of(details.messages, [&](const MessageTrace& trace) {
-               return isNode(trace.from) && isNode(trace.to) && isTime(trace.sentS) && isTime(trace.arrivesS);
+               return isNode(trace.from) && isNode(trace.to) && isValidMessageTime(trace.sentS) &&
+                      isValidMessageTime(trace.arrivesS);
            });
 }
 
-void Part::hear(int number, ProcessId from, const Report& report)
+void DistributedSession::handleReport(int hostIndex, ProcessId from, const StatusReport& report)
 {
-    Partner& host = m_hosts[std::size_t(number)];
+    RemoteProcess& host = m_hosts[std::size_t(hostIndex)];
     if (host.process == from && report.stampS < host.report.stampS) {
-        return;  // overtaken
+        return;  // A newer report has already arrived.
     }
-    if (host.isUp() && (host.process != from || report.phase == Phase::left)) {
-        change(number, PcState::silent);
+    if (host.isUp() && (host.process != from || report.phase == SessionPhase::left)) {
+        setHostState(hostIndex, PcState::silent);
     }
-    if (report.phase == Phase::left) {
+    if (report.phase == SessionPhase::left) {
         return;
     }
     host.process = from;
-    host.heardS = transport::steadyS();
+    host.lastReportS = transport::steadyS();
     host.report = report;
-    keepTime(host);
+    synchronizeClock(host);
     if (!host.isUp()) {
-        change(number, PcState::running);
+        setHostState(hostIndex, PcState::running);
     }
-    inTurn([&report](const Courier::Turn& turn) {
+    withChannelContext([&report](const ReliableChannel::CallContext& turn) {
         for (const NodeReport& node : report.nodes) {
-            turn.cluster.directory().hear(node, report.deafTo, turn.nowS);
+            turn.cluster.directory().updateProxy(node, report.unreachableHosts, turn.nowS);
         }
         for (std::size_t node = 0; node < report.steps.size(); ++node) {
-            turn.cluster.directory().hearSteps(int(node), report.steps[node], turn.nowS);
+            turn.cluster.directory().updateSteps(int(node), report.steps[node], turn.nowS);
         }
     });
     if (report.details) {
-        count(host, *report.details);
-        retell(*report.details);
+        addTrafficCounts(host, *report.details);
+        forwardToListener(*report.details);
     }
 }
 
-/// Nobody's clock stays behind what another's has shown; but orders come first, each at its own time.
-bool Part::catchUpWith(const Report& report)
+/// Advances the local clock to the time in \p report, so that no clock stays behind another. Log entries are applied
+/// first, each at its own time. Returns false if the logs differ, the time is invalid or the run has ended.
+bool DistributedSession::catchUpWith(const StatusReport& report)
 {
-    obeyOrders();
-    const bool may =
-        report.orders == m_chronicle->digest() && isTime(report.timeS) && m_run->scheduler.end() == ClusterEnd::none;
+    applyNewEntries();
+    const bool may = report.logDigest == m_commandLog->digest() && isValidMessageTime(report.timeS) &&
+                     m_run->scheduler.endReason() == ClusterEnd::none;
     if (may) {
         m_run->scheduler.catchUp(report.timeS);
     }
     return may;
 }
 
-void Part::keepTime(Partner& host)
+void DistributedSession::synchronizeClock(RemoteProcess& host)
 {
-    const Report& report = host.report;
-    if (catchUpWith(report) && report.echoS && report.phase == Phase::running && m_phase == Phase::running) {
-        const double oneWayS = std::abs(host.heardS - *report.echoS) / 2;
-        host.clocks.emplace_back(oneWayS, report.timeS + oneWayS - m_run->scheduler.now());
-        if (host.clocks.size() > kClocksKept) {
-            host.clocks.pop_front();
+    const StatusReport& report = host.report;
+    if (catchUpWith(report) && report.echoS && report.phase == SessionPhase::running &&
+        m_phase == SessionPhase::running) {
+        const double oneWayS = std::abs(host.lastReportS - *report.echoS) / 2;
+        host.clockSamples.emplace_back(oneWayS, report.timeS + oneWayS - m_run->scheduler.now());
+        if (host.clockSamples.size() > kMaxClockSamples) {
+            host.clockSamples.pop_front();
         }
     }
 }
 
-void Part::count(Partner& host, const Details& details)
+void DistributedSession::addTrafficCounts(RemoteProcess& host, const ObserverDetails& details)
 {
-    if (std::exchange(host.countedOf, host.process) != host.process && host.counted) {
-        host.counted = details;  // a successor's first: what it has from a checkpoint is counted already
+    if (std::exchange(host.lastDetailsProcess, host.process) != host.process && host.lastDetails) {
+        // First report of a restarted process: the counts from its checkpoint are already included.
+        host.lastDetails = details;
     }
-    Details before = std::exchange(host.counted, details).value_or(Details());
+    ObserverDetails before = std::exchange(host.lastDetails, details).value_or(ObserverDetails());
     before.bytesByNode.resize(details.bytesByNode.size());
     std::map<std::pair<int, int>, ExchangeRow> rows;
     for (const ExchangeRow& row : before.exchanges) {
@@ -239,13 +248,13 @@ void Part::count(Partner& host, const Details& details)
     }
 }
 
-void Part::retell(const Details& details)
+void DistributedSession::forwardToListener(const ObserverDetails& details)
 {
     ClusterListener& listener = m_run->listener;
-    const double nowS = m_run->scheduler.now();  // as it is heard, so that events stay in order
+    const double nowS = m_run->scheduler.now();  // Use the time of arrival, so that events stay in order.
     for (const Event& event : details.events) {
-        listener.onEvent(event.counted ? exporters::eventOfCount(nowS, *event.worker, *event.counted)
-                                       : exporters::eventOfWorker(nowS, event.kind, *event.worker, event.from));
+        listener.onEvent(event.counted ? exporters::makeCountedEvent(nowS, *event.worker, *event.counted)
+                                       : exporters::makeWorkerEvent(nowS, event.kind, *event.worker, event.from));
     }
     for (const LossSample& sample : details.losses) {
         listener.onLoss(sample);

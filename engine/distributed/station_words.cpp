@@ -29,32 +29,32 @@ std::string nameOf(PcState state)
     return kPcStates[std::size_t(state)].first;
 }
 
-Message wordsFor(PcState state)
+LocalizedText pcStateLabel(PcState state)
 {
     return {kPcStates[std::size_t(state)].second, {}};
 }
 
-std::string refusalsOf(const PcFigures& figures)
+std::string formatRejections(const PcMetrics& metrics)
 {
     std::string text;
-    for (const auto& [why, count] : figures.refused) {
+    for (const auto& [why, count] : metrics.refused) {
         text += (text.empty() ? "" : ", ") + why + " " + std::to_string(count);
     }
     return text;
 }
 
-std::vector<std::string> ClusterStatus::present() const
+std::vector<std::string> ClusterStatus::connectedNodes() const
 {
     std::vector<std::string> names;
     for (const PcStatus& pc : pcs) {
-        if (pc.figures.state < PcState::absent) {
+        if (pc.metrics.state < PcState::absent) {
             names.push_back(pc.name);
         }
     }
     return names;
 }
 
-Result<void> needWholeRun(const Scenario& scenario, const std::string& folder)
+Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& folder)
 {
     std::error_code ignored;
     if (scenario.clock == Clock::distributed && std::filesystem::exists(folder + "/checkpoint", ignored)) {
@@ -66,14 +66,15 @@ Result<void> needWholeRun(const Scenario& scenario, const std::string& folder)
     return {};
 }
 
-std::optional<Message> lateNote(const Scenario& scenario, double firstS)
+std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS)
 {
     if (scenario.clock != Clock::distributed || firstS <= scenario.evaluation.everyS) {
         return std::nullopt;
     }
-    return Message{GOSSIP_TEXT("Recording began %1 s into the run: the goal may have been reached earlier, and what "
-                               "PCs that failed before had sent is not counted."),
-                   {std::to_string(std::llround(std::ceil(firstS)))}};
+    return LocalizedText{
+        GOSSIP_TEXT("Recording began %1 s into the run: the goal may have been reached earlier, and what "
+                    "PCs that failed before had sent is not counted."),
+        {std::to_string(std::llround(std::ceil(firstS)))}};
 }
 
 std::string toJson(const std::vector<PcStatus>& pcs)
@@ -84,18 +85,18 @@ std::string toJson(const std::vector<PcStatus>& pcs)
     for (const PcStatus& pc : pcs) {
         Json workers = pc.workers;
         std::replace(workers.begin(), workers.end(), Json(kServerNode), Json("server"));
-        all[pc.name] = {{"state", nameOf(pc.figures.state)},
-                        {"problem", pc.figures.problem.str()},
+        all[pc.name] = {{"state", nameOf(pc.metrics.state)},
+                        {"problem", pc.metrics.problem.str()},
                         {"host", pc.host},
                         {"workers", workers},
                         {"heard_ago_s", orNull(pc.heardAgoS)},
                         {"clock_offset_ms", orNull(pc.clockOffsetMs)},
                         {"clock_error_ms", orNull(pc.clockErrorMs)},
-                        {"resident_bytes", pc.figures.residentBytes},
-                        {"exchange_bytes", pc.figures.exchangeBytes},
+                        {"resident_bytes", pc.metrics.residentBytes},
+                        {"exchange_bytes", pc.metrics.exchangeBytes},
                         {"modelled_bytes", orNull(pc.modelledBytes)},
-                        {"measuring_bytes", pc.figures.measuringBytes},
-                        {"refused", pc.figures.refused}};
+                        {"measuring_bytes", pc.metrics.measuringBytes},
+                        {"refused", pc.metrics.refused}};
     }
     return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }

@@ -5,21 +5,21 @@
 
 namespace gossip::exporters {
 
-Awaited::Awaited(const std::vector<Stretch>& stretches, int workers)
+WaitAttribution::WaitAttribution(const std::vector<TimelineSpan>& spans, int workers)
     : m_workers(workers),
       m_arrivals(std::size_t(workers) + 1),
       m_stepEnds(std::size_t(workers) + 1)
 {
-    for (const Stretch& stretch : stretches) {
-        if (stretch.activity == Activity::step) {
-            m_stepEnds[std::size_t(stretch.node)].insert(stretch.untilS);
-        } else if (stretch.activity == Activity::model || stretch.activity == Activity::request) {
-            m_arrivals[std::size_t(stretch.peer)][stretch.untilS] = {stretch.node, stretch.sinceS};
+    for (const TimelineSpan& span : spans) {
+        if (span.activity == Activity::step) {
+            m_stepEnds[std::size_t(span.node)].insert(span.untilS);
+        } else if (span.activity == Activity::model || span.activity == Activity::request) {
+            m_arrivals[std::size_t(span.peer)][span.untilS] = {span.node, span.sinceS};
         }
     }
 }
 
-std::optional<int> Awaited::in(const Stretch& wait) const
+std::optional<int> WaitAttribution::causeOf(const TimelineSpan& wait) const
 {
     const auto& received = m_arrivals[std::size_t(wait.node)];
     const auto last = received.find(wait.untilS);
@@ -27,20 +27,22 @@ std::optional<int> Awaited::in(const Stretch& wait) const
         return std::nullopt;
     }
     const int direct = last->second.from;
-    Sending sending = last->second;
-    for (int hops = 0; hops < 4 * m_workers && sending.from != m_workers; ++hops) {  // a ring goes round twice
+    SendEvent sending = last->second;
+    // Ring all-reduce goes around twice.
+    for (int hops = 0; hops < 4 * m_workers && sending.from != m_workers; ++hops) {
         const auto& steps = m_stepEnds[std::size_t(sending.from)];
         const auto& arrivals = m_arrivals[std::size_t(sending.from)];
         const auto step = steps.upper_bound(sending.atS);
         const auto arrival = arrivals.upper_bound(sending.atS);
-        const bool passedOn =
+        const bool forwarded =
             arrival != arrivals.begin() && (step == steps.begin() || std::prev(arrival)->first > *std::prev(step));
-        if (!passedOn) {
+        if (!forwarded) {
             break;
         }
         sending = std::prev(arrival)->second;
     }
-    return sending.from == wait.node ? direct : sending.from;  // it was answered at once: the way took the time
+    // If the chain leads back to the waiting node, the reply was immediate and the time was spent in transit.
+    return sending.from == wait.node ? direct : sending.from;
 }
 
 }  // namespace gossip::exporters

@@ -10,24 +10,27 @@
 
 namespace gossip::exporters {
 
-/// For whom everybody waited. A wait ends with a message; whoever sent that may only have passed on what came to it at
-/// that moment, as in a ring. So the way goes back from message to message to the one who had computed until then.
-class Awaited {
+/// Determines which node caused a wait. A wait ends when a message arrives, but its sender may only have forwarded a
+/// message that it had just received, as in a ring. The chain of messages is therefore followed back to the node that
+/// had been computing until then.
+class WaitAttribution {
 public:
-    /// \param workers  how many there are: the number of a server, which is waited for whoever kept it busy
-    Awaited(const std::vector<Stretch>& stretches, int workers);
+    /// \param workers  The number of workers, which is also the server's index. The chain always ends at the server,
+    /// regardless of what kept it busy.
+    WaitAttribution(const std::vector<TimelineSpan>& spans, int workers);
 
-    /// Empty: no message ended it (a time-out did, a crash, or the run).
-    [[nodiscard]] std::optional<int> in(const Stretch& wait) const;
+    /// Returns the node that caused \p wait, or nullopt if no message ended it (but a timeout, a crash or the end of
+    /// the run).
+    [[nodiscard]] std::optional<int> causeOf(const TimelineSpan& wait) const;
 
 private:
-    struct Sending {
+    struct SendEvent {
         int from = 0;
         double atS = 0.0;
     };
     int m_workers;
-    std::vector<std::map<double, Sending>> m_arrivals;  ///< by receiver, by time
-    std::vector<std::set<double>> m_stepEnds;           ///< by node
+    std::vector<std::map<double, SendEvent>> m_arrivals;  ///< Per receiver, keyed by arrival time.
+    std::vector<std::set<double>> m_stepEnds;             ///< Per node.
 };
 
 }  // namespace gossip::exporters

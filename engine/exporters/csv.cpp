@@ -9,41 +9,41 @@
 
 namespace gossip::exporters {
 
-CsvText& CsvText::plain(std::string_view text)
+CsvBuilder& CsvBuilder::appendRawField(std::string_view text)
 {
-    if (!m_atStart) {
+    if (!m_atLineStart) {
         m_text += ',';
     }
     m_text += text;
-    m_atStart = false;
+    m_atLineStart = false;
     return *this;
 }
 
-CsvText& CsvText::field(std::string_view text)
+CsvBuilder& CsvBuilder::field(std::string_view text)
 {
-    return plain(csvField(text));
+    return appendRawField(csvField(text));
 }
 
-CsvText& CsvText::field(double value)
+CsvBuilder& CsvBuilder::field(double value)
 {
     if (std::isnan(value)) {
-        return plain("nan");  // to_chars would tell the sign of a NaN
+        return appendRawField("nan");  // to_chars would include the sign of the NaN.
     }
     std::array<char, 32> digits{};
     const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr;
-    return plain({digits.data(), std::size_t(end - digits.data())});
+    return appendRawField({digits.data(), std::size_t(end - digits.data())});
 }
 
-void CsvText::endLine()
+void CsvBuilder::endLine()
 {
     m_text += '\n';
-    m_atStart = true;
+    m_atLineStart = true;
 }
 
-void CsvText::clear()
+void CsvBuilder::clear()
 {
     m_text.clear();
-    m_atStart = true;
+    m_atLineStart = true;
 }
 
 }  // namespace gossip::exporters

@@ -8,23 +8,24 @@
 
 namespace gossip::exporters {
 
-/// Builds CSV lines (RFC 4180 quoting, UTF-8, dot decimals, "\n"). Numbers are the shortest text that reads back
-/// exactly; "nan", "inf" and "-inf" are what they say; an empty field is "not measured".
-class CsvText {
+/// Builds CSV text with RFC 4180 quoting, UTF-8, a decimal point and "\n" line endings. A number is written as the
+/// shortest text that round-trips exactly, or as "nan", "inf" or "-inf". An empty field means that the value was not
+/// measured.
+class CsvBuilder {
 public:
-    CsvText& field(std::string_view text);
-    CsvText& field(double value);
-    CsvText& field(std::integral auto value) { return plain(std::to_string(value)); }
-    CsvText& field(const std::optional<double>& value) { return value ? field(*value) : plain({}); }
+    CsvBuilder& field(std::string_view text);
+    CsvBuilder& field(double value);
+    CsvBuilder& field(std::integral auto value) { return appendRawField(std::to_string(value)); }
+    CsvBuilder& field(const std::optional<double>& value) { return value ? field(*value) : appendRawField({}); }
     void endLine();
 
     [[nodiscard]] const std::string& text() const { return m_text; }
     void clear();
 
 private:
-    CsvText& plain(std::string_view text);
+    CsvBuilder& appendRawField(std::string_view text);
     std::string m_text;
-    bool m_atStart = true;  ///< of a line
+    bool m_atLineStart = true;
 };
 
 }  // namespace gossip::exporters

@@ -4,7 +4,7 @@
 #include <array>
 #include <string_view>
 
-/// First lines of a run folder's CSV files, as they are written and as they are expected.
+/// The header lines of the CSV files in a run directory, shared by the writer and the readers.
 namespace gossip::exporters {
 
 inline constexpr const char* kMetricsHeader =
@@ -18,7 +18,7 @@ inline constexpr const char* kGroupsHeader = "time_s,group,workers,test_accuracy
 inline constexpr const char* kLedgerHeader = "time_s,living,in_flight,given_up,vanished";
 inline constexpr const char* kExchangesHeader = "from,to,sent,delivered,lost,bytes";
 
-/// Columns that versions since 0.2 have put behind all others, the newest first.
+/// Trailing columns that were added after version 0.2, newest first. Older files may lack them.
 inline constexpr std::array<std::string_view, 3> kAddedColumns{",value", ",value_mean", ",balanced_accuracy"};
 
 inline constexpr const char* kInstrumentsHeader = "time_s,contraction_per_round,predicted_contraction_per_round,mean_"

@@ -15,20 +15,20 @@ constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
 
 }  // namespace
 
-CsvReader::CsvReader(const std::string& path) : m_file(path, std::ios::binary), m_buffer(kLongestLine) {}
+CsvReader::CsvReader(const std::string& path) : m_file(path, std::ios::binary), m_buffer(kMaxLineBytes) {}
 
 bool CsvReader::next()
 {
-    if (m_damaged || !m_file.is_open()) {
+    if (m_malformed || !m_file.is_open()) {
         return false;
     }
     m_file.getline(m_buffer.data(), std::streamsize(m_buffer.size()));
     if (m_file.eof()) {
-        return false;  // at the end, or in a torn line
+        return false;  // End of file, or a truncated last line.
     }
     ++m_line;
     if (m_file.fail() || m_file.gcount() < 1) {
-        m_damaged = true;
+        m_malformed = true;
         return false;
     }
     std::string_view text(m_buffer.data(), std::size_t(m_file.gcount()) - 1);
@@ -38,8 +38,8 @@ bool CsvReader::next()
     if (text.ends_with('\r')) {
         text.remove_suffix(1);
     }
-    m_damaged = !split(text);
-    return !m_damaged;
+    m_malformed = !split(text);
+    return !m_malformed;
 }
 
 bool CsvReader::split(std::string_view text)
@@ -51,7 +51,7 @@ bool CsvReader::split(std::string_view text)
         if (at < text.size() && text[at] == '"') {
             for (++at;; ++at) {
                 if (at >= text.size()) {
-                    return false;  // no quote that ends it
+                    return false;  // The closing quote is missing.
                 }
                 if (text[at] != '"') {
                     field += text[at];
@@ -92,7 +92,7 @@ bool CsvReader::isHeader(std::string_view names) const
     return joined == names;
 }
 
-std::optional<double> numberOf(std::string_view text)
+std::optional<double> parseCsvNumber(std::string_view text)
 {
     if (text == "nan") {
         return std::numeric_limits<double>::quiet_NaN();
@@ -110,18 +110,18 @@ std::string FieldReader::text()
 
 double FieldReader::number()
 {
-    const auto value = numberOf(text());
+    const auto value = parseCsvNumber(text());
     m_ok = m_ok && value && std::isfinite(*value);
     return m_ok ? *value : 0.0;
 }
 
-std::optional<double> FieldReader::optional()
+std::optional<double> FieldReader::optionalNumber()
 {
     const std::string field = text();
     if (field.empty()) {
         return std::nullopt;
     }
-    const auto value = numberOf(field);
+    const auto value = parseCsvNumber(field);
     m_ok = m_ok && value;
     return value;
 }
@@ -135,13 +135,13 @@ std::uint64_t FieldReader::count()
     return m_ok ? value : 0;
 }
 
-std::int64_t FieldReader::integer(std::int64_t least, std::int64_t most)
+std::int64_t FieldReader::integer(std::int64_t minimum, std::int64_t maximum)
 {
     const std::string field = text();
     std::int64_t value = 0;
     const auto [end, code] = std::from_chars(field.data(), field.data() + field.size(), value);
-    m_ok = m_ok && code == std::errc() && end == field.data() + field.size() && value >= least && value <= most;
-    return m_ok ? value : least;
+    m_ok = m_ok && code == std::errc() && end == field.data() + field.size() && value >= minimum && value <= maximum;
+    return m_ok ? value : minimum;
 }
 
 }  // namespace gossip::exporters

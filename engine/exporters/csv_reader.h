@@ -10,24 +10,27 @@
 
 namespace gossip::exporters {
 
-/// Reads a CSV file of a run folder line by line. The file is hostile: lines and fields are bounded, a last line
-/// without its end is torn and left out. Spreadsheets and editors may have saved it with a byte order mark and CR LF.
+/// Reads a CSV file of a run directory line by line. The file is untrusted, so the line length is limited. A last line
+/// without a line ending is considered truncated and is skipped. A byte order mark and CR LF line endings, which
+/// spreadsheets and editors may add, are accepted.
 class CsvReader {
 public:
-    static constexpr std::size_t kLongestLine = 1 << 18;  ///< bytes: a group of all workers' numbers
+    static constexpr std::size_t kMaxLineBytes = 1 << 18;  ///< Large enough for a group that lists every worker.
 
-    /// isOpen() is false when there is no such file; then next() gives nothing.
+    /// Opens the file. If that fails, isOpen() and next() return false.
     explicit CsvReader(const std::string& path);
     [[nodiscard]] bool isOpen() const { return m_file.is_open(); }
 
-    /// The next line's fields. False at the end, at a torn line, and from the first line on that is no CSV.
+    /// Reads the next line into fields(). Returns false at the end of the file, at a truncated last line, and from the
+    /// first malformed line onward.
     bool next();
-    /// Whether next() gave up at a line that is no CSV.
-    [[nodiscard]] bool isDamaged() const { return m_damaged; }
-    [[nodiscard]] std::size_t line() const { return m_line; }  ///< of what next() gave, from 1
+    /// Returns true if next() stopped at a malformed line.
+    [[nodiscard]] bool isMalformed() const { return m_malformed; }
+    [[nodiscard]] std::size_t lineNumber() const { return m_line; }  ///< Of the current line, counted from 1.
 
     [[nodiscard]] const std::vector<std::string>& fields() const { return m_fields; }
-    /// Whether the line has exactly these fields, or those of them that earlier versions wrote.
+    /// Returns true if the current line equals the header \p names, or an older version of it that lacks the
+    /// kAddedColumns.
     [[nodiscard]] bool isHeader(std::string_view names) const;
 
 private:
@@ -37,26 +40,24 @@ private:
     std::vector<char> m_buffer;
     std::vector<std::string> m_fields;
     std::size_t m_line = 0;
-    bool m_damaged = false;
+    bool m_malformed = false;
 };
 
-/// Takes a line's fields one after the other. A field that is not what was asked for makes ok() false for good.
+/// Parses the fields of one line in sequence. Once a field fails to parse as the requested type, ok() stays false.
 class FieldReader {
 public:
     explicit FieldReader(const std::vector<std::string>& fields) : m_fields(fields) {}
 
     std::string text();
-    double number();                   ///< finite
-    std::optional<double> optional();  ///< empty field: not measured; nan and inf are values
+    double number();                         ///< Requires a finite value.
+    std::optional<double> optionalNumber();  ///< An empty field yields nullopt. "nan" and "inf" are valid values.
     std::uint64_t count();
-    std::int64_t integer(std::int64_t least, std::int64_t most);
-    /// Everything was taken and all of it was right.
+    std::int64_t integer(std::int64_t minimum, std::int64_t maximum);
+    /// Returns true if all fields were consumed and all of them were valid.
     [[nodiscard]] bool isDone() const { return m_ok && m_next == m_fields.size(); }
     [[nodiscard]] bool ok() const { return m_ok; }
-    [[nodiscard]] bool isEmpty() const
-    {
-        return m_next < m_fields.size() && m_fields[m_next].empty();
-    }  ///< the next one
+    /// Returns true if the next field exists and is empty.
+    [[nodiscard]] bool isEmpty() const { return m_next < m_fields.size() && m_fields[m_next].empty(); }
 
 private:
     const std::vector<std::string>& m_fields;
@@ -64,7 +65,8 @@ private:
     bool m_ok = true;
 };
 
-/// The number that a text is, all of it; "nan", "inf" and "-inf" as CsvText writes them.
-std::optional<double> numberOf(std::string_view text);
+/// Parses all of \p text as a number, including "nan", "inf" and "-inf" as CsvBuilder writes them. Returns nullopt on
+/// failure.
+std::optional<double> parseCsvNumber(std::string_view text);
 
 }  // namespace gossip::exporters

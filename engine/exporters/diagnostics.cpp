@@ -17,11 +17,11 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kMostLog = 4'000'000;  // [bytes], more than one of its files has
-constexpr int kNewestLines = 30;
+constexpr std::size_t kMaxLogBytes = 4'000'000;  // Larger than any single log file.
+constexpr int kLogTailLines = 30;
 
-/// Puts the last part of its name in a path's place.
-void shorten(std::string& text, const std::string& path)
+/// Replaces every occurrence of \p path in \p text with its last component.
+void redactPath(std::string& text, const std::string& path)
 {
     const std::string name = std::filesystem::path(path).filename().string();
     if (name.empty() || name == path) {
@@ -32,35 +32,35 @@ void shorten(std::string& text, const std::string& path)
     }
 }
 
-/// Of every absolute path only what stands behind its last slash. Where it ends cannot be told from a sentence around
-/// it: so words are rather lost than folders told.
-std::string withoutFolders(const std::string& text)
+/// Reduces every absolute path in \p text to what follows its last slash. The end of a path within a sentence is
+/// ambiguous, so this prefers dropping words to revealing directories.
+std::string stripDirectories(const std::string& text)
 {
-    constexpr std::string_view kBefore = " \t\n\"'(=:[,;";
-    constexpr std::string_view kBehind = "\n\":,;";
-    std::string told;
+    constexpr std::string_view kPathOpeners = " \t\n\"'(=:[,;";
+    constexpr std::string_view kPathTerminators = "\n\":,;";
+    std::string redacted;
     for (std::size_t i = 0; i < text.size(); ++i) {
-        const bool mayBegin = i == 0 || kBefore.find(text[i - 1]) != std::string_view::npos;
+        const bool mayBegin = i == 0 || kPathOpeners.find(text[i - 1]) != std::string_view::npos;
         const std::string_view rest = std::string_view(text).substr(i);
         if (mayBegin && (rest.starts_with('/') || rest.starts_with("~/"))) {
-            i = text.rfind('/', std::min(text.find_first_of(kBehind, i), text.size()) - 1);
+            i = text.rfind('/', std::min(text.find_first_of(kPathTerminators, i), text.size()) - 1);
         } else {
-            told += text[i];
+            redacted += text[i];
         }
     }
-    return told;
+    return redacted;
 }
 
-std::string newestLines(const std::string& folder)
+std::string logTail(const std::string& folder)
 {
-    const auto log = platform::readFile((std::filesystem::path(folder) / "log.jsonl").string(), kMostLog);
+    const auto log = platform::readFile((std::filesystem::path(folder) / "log.jsonl").string(), kMaxLogBytes);
     if (!log) {
         return {};
     }
     std::string_view lines(*log);
     lines.remove_suffix(lines.ends_with('\n') ? 1 : 0);
     std::size_t from = lines.size();
-    for (int line = 0; line < kNewestLines && from != std::string::npos; ++line) {
+    for (int line = 0; line < kLogTailLines && from != std::string::npos; ++line) {
         from = from == 0 ? std::string::npos : lines.rfind('\n', from - 1);
     }
     lines.remove_prefix(from == std::string::npos ? 0 : from + 1);
@@ -69,7 +69,7 @@ std::string newestLines(const std::string& folder)
 
 std::string memoryText()
 {
-    const platform::MachineMemory memory = platform::machineMemory();
+    const platform::SystemMemory memory = platform::systemMemory();
     char text[80];
     std::snprintf(text, sizeof(text), "%.1f GB, %.1f GB free", memory.total * 1e-9, memory.available * 1e-9);
     return text;
@@ -77,31 +77,31 @@ std::string memoryText()
 
 }  // namespace
 
-std::string diagnosticsText(const DiagnosticsSubject& about)
+std::string supportReportText(const SupportReportContext& context)
 {
     std::string text;
-    const auto tell = [&text](const char* what, const std::string& value) {
+    const auto addField = [&text](const char* what, const std::string& value) {
         text += value.empty() ? "" : std::string(what) + ": " + value + "\n";
     };
-    tell("Program", versions());
-    tell("Window", about.window);
-    tell("System", platform::systemName());
-    tell("Processor", platform::machineName());
-    tell("Instructions", platform::instructionSets());
-    tell("Memory", memoryText());
-    tell("Message", about.sentence);
-    tell("Log", about.folder.empty() ? "" : newestLines(about.folder));
-    shorten(text, about.folder);
-    if (about.scenario) {
-        Scenario told = *about.scenario;
-        shorten(text, told.dataset.path);
-        told.dataset.path = std::filesystem::path(told.dataset.path).filename().string();
-        told.dataset.import.exclude.clear();  // names of pictures
-        told.description.clear();
-        told.scenes.clear();
-        tell("Scenario", nlohmann::ordered_json::parse(toJson(told)).dump());
+    addField("Program", versions());
+    addField("Window", context.window);
+    addField("System", platform::systemName());
+    addField("Processor", platform::cpuDescription());
+    addField("Instructions", platform::instructionSets());
+    addField("Memory", memoryText());
+    addField("Message", context.message);
+    addField("Log", context.folder.empty() ? "" : logTail(context.folder));
+    redactPath(text, context.folder);
+    if (context.scenario) {
+        Scenario redacted = *context.scenario;
+        redactPath(text, redacted.dataset.path);
+        redacted.dataset.path = std::filesystem::path(redacted.dataset.path).filename().string();
+        redacted.dataset.import.exclude.clear();  // These are image file names.
+        redacted.description.clear();
+        redacted.scenes.clear();
+        addField("Scenario", nlohmann::ordered_json::parse(toJson(redacted)).dump());
     }
-    return withoutFolders(text);
+    return stripDirectories(text);
 }
 
 }  // namespace gossip

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Format: tensorflow/core/lib/io/record_writer.h (records) and tensorflow/core/util/event.proto (what is in them). The
-// few fields are written by hand: the library that we link knows Protocol Buffers, but not these messages.
+// Format: tensorflow/core/lib/io/record_writer.h (records) and tensorflow/core/util/event.proto (their contents). The
+// few fields are encoded by hand, because the linked Protocol BufferPool library does not include these message types.
 #include "exporters/event_file.h"
 
 #include "exporters/csv_headers.h"
@@ -24,7 +24,7 @@ namespace gossip::exporters {
 namespace {
 
 /// CRC-32C (Castagnoli), bit-reversed.
-std::uint32_t castagnoli(std::string_view bytes)
+std::uint32_t crc32c(std::string_view bytes)
 {
     static const std::array<std::uint32_t, 256> kTable = [] {
         std::array<std::uint32_t, 256> table{};
@@ -54,34 +54,37 @@ std::string littleEndian(Number value)
     return bytes;
 }
 
-std::string record(const std::string& data)
+std::string tfRecord(const std::string& data)
 {
     const auto masked = [](std::string_view bytes) {
-        const std::uint32_t crc = castagnoli(bytes);
+        const std::uint32_t crc = crc32c(bytes);
         return littleEndian(((crc >> 15U) | (crc << 17U)) + 0xA282EAD8U);
     };
     const std::string length = littleEndian(std::uint64_t(data.size()));
     return length + masked(length) + data + masked(data);
 }
 
-/// Fields of Protocol Buffers.
-class Fields {
+/// Encodes the fields of one Protocol BufferPool message.
+class ProtobufWriter {
 public:
-    Fields& integer(unsigned number, std::uint64_t value) { return tag(number, 0).varint(value); }
-    Fields& number(unsigned number, double value)
+    ProtobufWriter& integer(unsigned number, std::uint64_t value) { return tag(number, 0).varint(value); }
+    ProtobufWriter& number(unsigned number, double value)
     {
         return tag(number, 1).raw(littleEndian(std::bit_cast<std::uint64_t>(value)));
     }
-    Fields& number(unsigned number, float value)
+    ProtobufWriter& number(unsigned number, float value)
     {
         return tag(number, 5).raw(littleEndian(std::bit_cast<std::uint32_t>(value)));
     }
-    Fields& bytes(unsigned number, std::string_view value) { return tag(number, 2).varint(value.size()).raw(value); }
+    ProtobufWriter& bytes(unsigned number, std::string_view value)
+    {
+        return tag(number, 2).varint(value.size()).raw(value);
+    }
     [[nodiscard]] const std::string& text() const { return m_text; }
 
 private:
-    Fields& tag(unsigned number, unsigned kind) { return varint(number << 3U | kind); }
-    Fields& varint(std::uint64_t value)
+    ProtobufWriter& tag(unsigned number, unsigned kind) { return varint(number << 3U | kind); }
+    ProtobufWriter& varint(std::uint64_t value)
     {
         for (; value > 0x7FU; value >>= 7U) {
             m_text += char((value & 0x7FU) | 0x80U);
@@ -89,7 +92,7 @@ private:
         m_text += char(value);
         return *this;
     }
-    Fields& raw(std::string_view bytes)
+    ProtobufWriter& raw(std::string_view bytes)
     {
         m_text += bytes;
         return *this;
@@ -97,23 +100,23 @@ private:
     std::string m_text;
 };
 
-/// Summary.Value that the text page shows.
-std::string textValue(std::string_view tag, std::string_view text)
+/// Encodes a Summary.Value for TensorBoard's text dashboard.
+std::string textSummaryValue(std::string_view tag, std::string_view text)
 {
     constexpr std::uint64_t kString = 7;  // DT_STRING
-    const std::string plugin = Fields().bytes(1, "text").text();
-    const std::string metadata = Fields().bytes(1, plugin).text();
-    const std::string tensor = Fields().integer(1, kString).bytes(2, {}).bytes(8, text).text();
-    return Fields().bytes(1, tag).bytes(8, tensor).bytes(9, metadata).text();
+    const std::string plugin = ProtobufWriter().bytes(1, "text").text();
+    const std::string metadata = ProtobufWriter().bytes(1, plugin).text();
+    const std::string tensor = ProtobufWriter().integer(1, kString).bytes(2, {}).bytes(8, text).text();
+    return ProtobufWriter().bytes(1, tag).bytes(8, tensor).bytes(9, metadata).text();
 }
 
-std::string event(double wallS, std::uint64_t step, const Fields& summary)
+std::string tfEventRecord(double wallS, std::uint64_t step, const ProtobufWriter& summary)
 {
-    return record(Fields().number(1, wallS).integer(2, step).bytes(5, summary.text()).text());
+    return tfRecord(ProtobufWriter().number(1, wallS).integer(2, step).bytes(5, summary.text()).text());
 }
 
-/// [s since 1970] When the run began, as far as its files tell.
-double startOf(const std::string& folder)
+/// Estimates the start of the run, in seconds since 1970, from the modification time of scenario.json.
+double runStartTime(const std::string& folder)
 {
     std::error_code unknown;
     const auto written = std::filesystem::last_write_time(std::filesystem::path(folder) / "scenario.json", unknown);
@@ -123,7 +126,7 @@ double startOf(const std::string& folder)
 
 }  // namespace
 
-Result<std::vector<Message>> writeEventFile(const std::string& folder, const std::string& path)
+Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& folder, const std::string& path)
 {
     const Result<Scenario> scenario = readFolderScenario(folder);
     if (!scenario) {
@@ -134,24 +137,24 @@ Result<std::vector<Message>> writeEventFile(const std::string& folder, const std
         return error(GOSSIP_TEXT("%1 holds no figures of a run (metrics.csv)."), {folder});
     }
     const std::vector<std::string> names = reader.fields();
-    const double startS = startOf(folder);
-    std::string bytes = record(Fields().number(1, startS).bytes(3, "brain.Event:2").text());
-    const std::string origin = provenanceJson(*scenario, std::filesystem::path(path).parent_path().string());
-    bytes += event(startS, 0, Fields().bytes(1, textValue(kProvenanceName, origin)));
+    const double startS = runStartTime(folder);
+    std::string bytes = tfRecord(ProtobufWriter().number(1, startS).bytes(3, "brain.Event:2").text());
+    const std::string provenance = provenanceJson(*scenario, std::filesystem::path(path).parent_path().string());
+    bytes += tfEventRecord(startS, 0, ProtobufWriter().bytes(1, textSummaryValue(kProvenanceName, provenance)));
     while (reader.next() && reader.fields().size() == names.size()) {
         const std::vector<std::string>& fields = reader.fields();
-        Fields summary;
-        for (std::size_t i = 2; i < fields.size(); ++i) {  // behind time and steps
-            if (const auto value = numberOf(fields[i])) {
-                summary.bytes(1, Fields().bytes(1, names[i]).number(2, float(*value)).text());
+        ProtobufWriter summary;
+        for (std::size_t i = 2; i < fields.size(); ++i) {  // Skip the time and steps columns.
+            if (const auto value = parseCsvNumber(fields[i])) {
+                summary.bytes(1, ProtobufWriter().bytes(1, names[i]).number(2, float(*value)).text());
             }
         }
-        const double timeS = numberOf(fields[0]).value_or(0.0);
-        const double steps = numberOf(fields[1]).value_or(0.0);
-        bytes += event(startS + timeS, steps >= 0.0 && steps < 1e15 ? std::uint64_t(steps) : 0, summary);
+        const double timeS = parseCsvNumber(fields[0]).value_or(0.0);
+        const double steps = parseCsvNumber(fields[1]).value_or(0.0);
+        bytes += tfEventRecord(startS + timeS, steps >= 0.0 && steps < 1e15 ? std::uint64_t(steps) : 0, summary);
     }
     const Result<void> written = platform::writeFileAtomically(path, bytes);
-    return written ? Result<std::vector<Message>>(std::vector<Message>()) : written.error();
+    return written ? Result<std::vector<LocalizedText>>(std::vector<LocalizedText>()) : written.error();
 }
 
 }  // namespace gossip::exporters

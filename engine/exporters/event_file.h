@@ -8,8 +8,9 @@
 
 namespace gossip::exporters {
 
-/// metrics.csv as an event file of TensorBoard: each column a scalar by that name, the step that of all workers
-/// together. \return nothing to tell
-Result<std::vector<Message>> writeEventFile(const std::string& folder, const std::string& path);
+/// Converts a run's metrics.csv to a TensorBoard event file. Each column becomes a scalar of the same name, and the
+/// step is the total over all workers.
+/// \return An empty list of notes on success.
+Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& folder, const std::string& path);
 
 }  // namespace gossip::exporters

@@ -15,25 +15,26 @@ namespace gossip::exporters {
 
 namespace {
 
-constexpr int kHighestNode = 1'000'000;
-constexpr std::string_view kServer = "server";
-constexpr std::string_view kAllLinks = "network";
+constexpr int kNodeIndexLimit = 1'000'000;
+constexpr std::string_view kServerSubject = "server";
+constexpr std::string_view kNetworkSubject = "network";
 
-/// How the kind of an event of a disturbance ends.
-constexpr std::array<std::pair<Event::Course, std::string_view>, 2> kEndings = {
-    {{Event::Course::ends, "-end"}, {Event::Course::goesOn, "-again"}}};
+/// The suffixes of a fault event's kind, by phase.
+constexpr std::array<std::pair<Event::Phase, std::string_view>, 2> kPhaseSuffixes = {
+    {{Event::Phase::ends, "-end"}, {Event::Phase::resumes, "-again"}}};
 
-using Setting = std::optional<double> Fault::*;
-constexpr std::array<std::pair<std::string_view, Setting>, 5> kSettings = {{{"latency_ms", &Fault::latencyMs},
-                                                                            {"jitter_ms", &Fault::jitterMs},
-                                                                            {"bandwidth_mbps", &Fault::bandwidthMbps},
-                                                                            {"loss", &Fault::loss},
-                                                                            {"for_s", &Fault::forS}}};
+using OptionalFaultField = std::optional<double> Fault::*;
+constexpr std::array<std::pair<std::string_view, OptionalFaultField>, 5> kOptionalFaultFields = {
+    {{"latency_ms", &Fault::latencyMs},
+     {"jitter_ms", &Fault::jitterMs},
+     {"bandwidth_mbps", &Fault::bandwidthMbps},
+     {"loss", &Fault::loss},
+     {"for_s", &Fault::forS}}};
 
 // --- writing ---
 
-/// The shortest text that reads back exactly, without an exponent where it fits.
-std::string numberText(double value)
+/// Returns the shortest text that round-trips exactly, in fixed notation if that fits the buffer.
+std::string formatEventNumber(double value)
 {
     std::array<char, 32> digits{};
     char* const last = digits.data() + digits.size();
@@ -44,7 +45,7 @@ std::string numberText(double value)
     return {digits.data(), written.ptr};
 }
 
-std::string joined(const std::vector<int>& nodes)
+std::string joinNodes(const std::vector<int>& nodes)
 {
     std::string text;
     for (const int node : nodes) {
@@ -58,86 +59,87 @@ std::string subjectOf(const Fault& fault)
     if (fault.from >= kServerNode) {
         return nodeText(fault.from) + ">" + nodeText(fault.to);
     }
-    return fault.workers.empty() ? std::string(kAllLinks) : joined(fault.workers);
+    return fault.workers.empty() ? std::string(kNetworkSubject) : joinNodes(fault.workers);
 }
 
-void add(std::string& detail, std::string_view key, const std::string& value)
+void appendDetail(std::string& detail, std::string_view key, const std::string& value)
 {
     detail += (detail.empty() ? "" : ";") + std::string(key) + "=" + value;
 }
 
-std::string settingsOf(const Fault& fault)
+std::string formatFaultSettings(const Fault& fault)
 {
     std::string detail;
     if (fault.kind == FaultKind::slow) {
-        add(detail, "factor", numberText(fault.factor));
+        appendDetail(detail, "factor", formatEventNumber(fault.factor));
     }
     if (fault.kind == FaultKind::probability) {
-        add(detail, "probability", numberText(fault.probability));
+        appendDetail(detail, "probability", formatEventNumber(fault.probability));
     }
     if (fault.kind == FaultKind::corrupt) {
-        add(detail, "mode", nameOf(fault.mode));
+        appendDetail(detail, "mode", nameOf(fault.mode));
     }
     for (const auto& group : fault.groups) {
-        add(detail, "group", joined(group));
+        appendDetail(detail, "group", joinNodes(group));
     }
-    for (const auto& [key, setting] : kSettings) {
+    for (const auto& [key, setting] : kOptionalFaultFields) {
         if (const auto& value = fault.*setting) {
-            add(detail, key, numberText(*value));
+            appendDetail(detail, key, formatEventNumber(*value));
         }
     }
     return detail;
 }
 
-Event eventOf(const Fault& fault, double timeS, Event::Course course, std::uint64_t id, std::uint64_t continues)
+Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::uint64_t id, std::uint64_t resumedId)
 {
     Event event;
     event.timeS = timeS;
     event.kind = nameOf(fault.kind);
-    for (const auto& [each, ending] : kEndings) {
-        event.kind += each == course ? ending : "";
+    for (const auto& [each, suffix] : kPhaseSuffixes) {
+        event.kind += each == phase ? suffix : "";
     }
     event.subject = subjectOf(fault);
-    event.detail = course == Event::Course::ends ? "" : settingsOf(fault);
+    event.detail = phase == Event::Phase::ends ? "" : formatFaultSettings(fault);
     if (id > 0) {
-        add(event.detail, "id", std::to_string(id));
+        appendDetail(event.detail, "id", std::to_string(id));
     }
-    if (continues > 0) {
-        add(event.detail, "continues", std::to_string(continues));
+    if (resumedId > 0) {
+        appendDetail(event.detail, "continues", std::to_string(resumedId));
     }
     event.fault = fault;
-    event.course = course;
+    event.phase = phase;
     event.id = id;
-    event.continues = continues;
+    event.resumedId = resumedId;
     return event;
 }
 
 // --- reading ---
 
 template <class Number>
-std::optional<Number> wholeNumberOf(std::string_view text)
+std::optional<Number> parseEventInteger(std::string_view text)
 {
     Number number = 0;
     const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), number);
     return code == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
 }
 
-std::optional<int> nodeOf(std::string_view text)
+std::optional<int> parseEventNode(std::string_view text)
 {
-    if (text == kServer) {
+    if (text == kServerSubject) {
         return kServerNode;
     }
-    const auto node = wholeNumberOf<int>(text);
-    return node && *node >= 0 && *node < kHighestNode ? node : std::nullopt;
+    const auto node = parseEventInteger<int>(text);
+    return node && *node >= 0 && *node < kNodeIndexLimit ? node : std::nullopt;
 }
 
-/// Calls \p take with each part between separators until it says false. \return whether it never did
-template <class Take>
-bool eachPart(std::string_view text, char separator, const Take& take)
+/// Splits \p text at \p separator and calls \p visit for each token. Stops and returns false as soon as \p visit
+/// returns false.
+template <class Visitor>
+bool forEachToken(std::string_view text, char separator, const Visitor& visit)
 {
     while (!text.empty()) {
         const std::size_t end = std::min(text.find(separator), text.size());
-        if (!take(text.substr(0, end))) {
+        if (!visit(text.substr(0, end))) {
             return false;
         }
         text.remove_prefix(std::min(end + 1, text.size()));
@@ -147,8 +149,8 @@ bool eachPart(std::string_view text, char separator, const Take& take)
 
 bool readNodes(std::string_view text, std::vector<int>& nodes)
 {
-    return eachPart(text, ' ', [&nodes](std::string_view part) {
-        const auto node = nodeOf(part);
+    return forEachToken(text, ' ', [&nodes](std::string_view part) {
+        const auto node = parseEventNode(part);
         if (node) {
             nodes.push_back(*node);
         }
@@ -158,12 +160,12 @@ bool readNodes(std::string_view text, std::vector<int>& nodes)
 
 bool readSubject(std::string_view subject, Fault& fault)
 {
-    if (subject == kAllLinks) {
+    if (subject == kNetworkSubject) {
         return true;
     }
     if (const std::size_t arrow = subject.find('>'); arrow != std::string_view::npos) {
-        const auto from = nodeOf(subject.substr(0, arrow));
-        const auto to = nodeOf(subject.substr(arrow + 1));
+        const auto from = parseEventNode(subject.substr(0, arrow));
+        const auto to = parseEventNode(subject.substr(arrow + 1));
         fault.from = from.value_or(fault.from);
         fault.to = to.value_or(fault.to);
         return from && to;
@@ -177,16 +179,16 @@ bool readSetting(std::string_view key, std::string_view value, Event& event, Fau
         return readNodes(value, fault.groups.emplace_back());
     }
     if (key == "mode") {
-        const auto mode = valueOf<CorruptMode>(std::string(value));
+        const auto mode = enumFromName<CorruptMode>(std::string(value));
         fault.mode = mode.value_or(fault.mode);
         return mode.has_value();
     }
     if (key == "id" || key == "continues") {
-        const auto id = wholeNumberOf<std::uint64_t>(value);
-        (key == "id" ? event.id : event.continues) = id.value_or(0);
+        const auto id = parseEventInteger<std::uint64_t>(value);
+        (key == "id" ? event.id : event.resumedId) = id.value_or(0);
         return id.has_value();
     }
-    const auto number = numberOf(value);
+    const auto number = parseCsvNumber(value);
     if (!number || !std::isfinite(*number)) {
         return false;
     }
@@ -194,7 +196,7 @@ bool readSetting(std::string_view key, std::string_view value, Event& event, Fau
         (key == "factor" ? fault.factor : fault.probability) = *number;
         return true;
     }
-    for (const auto& [name, setting] : kSettings) {
+    for (const auto& [name, setting] : kOptionalFaultFields) {
         if (name == key) {
             fault.*setting = *number;
             return true;
@@ -203,13 +205,13 @@ bool readSetting(std::string_view key, std::string_view value, Event& event, Fau
     return false;
 }
 
-void interpretDisturbance(Event& event, FaultKind kind)
+void parseFaultEventFields(Event& event, FaultKind kind)
 {
     Fault fault;
     fault.kind = kind;
     fault.atS = event.timeS;
     const bool read =
-        readSubject(event.subject, fault) && eachPart(event.detail, ';', [&](std::string_view part) {
+        readSubject(event.subject, fault) && forEachToken(event.detail, ';', [&](std::string_view part) {
             const std::size_t equals = std::min(part.find('='), part.size());
             return equals < part.size() && readSetting(part.substr(0, equals), part.substr(equals + 1), event, fault);
         });
@@ -220,28 +222,27 @@ void interpretDisturbance(Event& event, FaultKind kind)
 
 std::string nodeText(int node)
 {
-    return node == kServerNode ? std::string(kServer) : std::to_string(node);
+    return node == kServerNode ? std::string(kServerSubject) : std::to_string(node);
 }
 
-Event eventOfAct(const Fault& fault, double nowS, std::uint64_t id)
+Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id)
 {
-    Event event = eventOf(fault, nowS, Event::Course::acts, id, 0);
+    Event event = makeFaultEvent(fault, nowS, Event::Phase::begins, id, 0);
     event.fault->atS = nowS;
     return event;
 }
 
-Event eventOfEnd(const Disturbance& disturbance)
+Event makeFaultEndEvent(const FaultInstance& fault)
 {
-    return eventOf(disturbance.fault, disturbance.endedS, Event::Course::ends, disturbance.id, 0);
+    return makeFaultEvent(fault.fault, fault.endedS, Event::Phase::ends, fault.id, 0);
 }
 
-Event eventOfReturn(const Disturbance& disturbance)
+Event makeFaultResumeEvent(const FaultInstance& fault)
 {
-    return eventOf(disturbance.fault, disturbance.fault.atS, Event::Course::goesOn, disturbance.id,
-                   disturbance.continues);
+    return makeFaultEvent(fault.fault, fault.fault.atS, Event::Phase::resumes, fault.id, fault.continues);
 }
 
-Event eventOfWorker(double nowS, std::string kind, int worker, std::optional<int> from)
+Event makeWorkerEvent(double nowS, std::string kind, int worker, std::optional<int> from)
 {
     const std::string alone = kind == "rejoined" ? "alone" : "";
     Event event{nowS, std::move(kind), nodeText(worker), from ? "from=" + nodeText(*from) : alone};
@@ -250,36 +251,37 @@ Event eventOfWorker(double nowS, std::string kind, int worker, std::optional<int
     return event;
 }
 
-Event eventOfCount(double nowS, int worker, int counted)
+Event makeCountedEvent(double nowS, int worker, int counted)
 {
     Event event{nowS, "counted", nodeText(worker), "workers=" + std::to_string(counted)};
-    interpret(event);
+    parseEventFields(event);
     return event;
 }
 
-void interpret(Event& event)
+void parseEventFields(Event& event)
 {
     if (event.kind == "counted") {
-        event.worker = nodeOf(event.subject);
-        event.counted = nodeOf(std::string_view(event.detail).substr(event.detail.find('=') + 1));
+        event.worker = parseEventNode(event.subject);
+        event.counted = parseEventNode(std::string_view(event.detail).substr(event.detail.find('=') + 1));
         return;
     }
     constexpr std::string_view kFrom = "from=";
     if (event.kind == "rejoined" || event.kind == "diverged" || event.kind == "rejected") {
-        event.worker = nodeOf(event.subject);
-        event.from = event.detail.starts_with(kFrom) ? nodeOf(std::string_view(event.detail).substr(kFrom.size()))
-                                                     : std::nullopt;
+        event.worker = parseEventNode(event.subject);
+        event.from = event.detail.starts_with(kFrom)
+                         ? parseEventNode(std::string_view(event.detail).substr(kFrom.size()))
+                         : std::nullopt;
         return;
     }
     std::string_view kind = event.kind;
-    for (const auto& [course, ending] : kEndings) {
-        if (kind.ends_with(ending)) {
-            kind.remove_suffix(ending.size());
-            event.course = course;
+    for (const auto& [phase, suffix] : kPhaseSuffixes) {
+        if (kind.ends_with(suffix)) {
+            kind.remove_suffix(suffix.size());
+            event.phase = phase;
         }
     }
-    if (const auto known = valueOf<FaultKind>(std::string(kind))) {
-        interpretDisturbance(event, *known);
+    if (const auto known = enumFromName<FaultKind>(std::string(kind))) {
+        parseFaultEventFields(event, *known);
     }
 }
 

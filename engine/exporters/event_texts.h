@@ -7,26 +7,28 @@
 #include <optional>
 #include <string>
 
-/// The texts of events.csv and what they mean: written and read here only.
+/// Creates and parses the text fields of events.csv. No other code depends on their format.
 namespace gossip::exporters {
 
-/// "3", or "server" for kServerNode.
+/// Returns the node's index as text, or "server" for kServerNode.
 std::string nodeText(int node);
 
-/// A disturbance acts. \param id  of the one that it began; 0: it began none
-Event eventOfAct(const Fault& fault, double nowS, std::uint64_t id);
-/// A disturbance has ended, by itself or because somebody took it back.
-Event eventOfEnd(const Disturbance& disturbance);
-/// A disturbance whose end was taken back goes on.
-Event eventOfReturn(const Disturbance& disturbance);
-/// "counted": from now on a worker's parameters are the mean of so many workers' (RelaySGD).
-Event eventOfCount(double nowS, int worker, int counted);
+/// Creates the event for a fault that takes effect.
+/// \param id  The id of the active fault that it started, or 0 if it started none.
+Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id);
+/// Creates the event for a fault that has expired or was undone.
+Event makeFaultEndEvent(const FaultInstance& fault);
+/// Creates the event for a fault that resumes because its end was undone.
+Event makeFaultResumeEvent(const FaultInstance& fault);
+/// Creates a "counted" event: from now on, the worker's parameters are the average over \p counted workers (RelaySGD).
+Event makeCountedEvent(double nowS, int worker, int counted);
 
-/// Something happened to a worker: "rejoined", "diverged", "rejected". \param from  who else had to do with it
-Event eventOfWorker(double nowS, std::string kind, int worker, std::optional<int> from = {});
+/// Creates a worker event of kind "rejoined", "diverged" or "rejected".
+/// \param from  The peer involved, if any.
+Event makeWorkerEvent(double nowS, std::string kind, int worker, std::optional<int> from = {});
 
-/// Fills in what an event's texts say: the other fields are the caller's, or as they stand in events.csv. Texts that no
-/// run writes mean nothing.
-void interpret(Event& event);
+/// Parses the `kind`, `subject` and `detail` of \p event and fills in its structured fields. Text in an unknown format
+/// is ignored.
+void parseEventFields(Event& event);
 
 }  // namespace gossip::exporters

@@ -33,7 +33,7 @@ Json orNull(const std::optional<T>& value)
     return value ? Json(*value) : Json();
 }
 
-/// The last row of metrics.csv under its column names.
+/// Returns the last row of metrics.csv as an object keyed by column name.
 Json finalMetrics(const MetricsRow& row)
 {
     return Json{{"time_s", row.timeS},
@@ -87,8 +87,8 @@ Json exchangeTotals(const std::vector<ExchangeRow>& rows)
                 {"bytes", total.bytes}};
 }
 
-/// Who could send to whom, how fast that should mix and how fast it did; null for a protocol that sends nothing.
-Json topologyFacts(const Scenario& scenario, const Summary& summary)
+/// Describes the topology and its predicted and measured mixing rates. Returns null for a protocol that sends nothing.
+Json topologySummaryJson(const Scenario& scenario, const Summary& summary)
 {
     const ProtocolInfo* protocol = findProtocol(scenario.protocol.id);
     const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
@@ -104,13 +104,13 @@ Json topologyFacts(const Scenario& scenario, const Summary& summary)
                 {"measured_contraction_per_round", orNull(summary.consensusContraction)}};
 }
 
-/// How precision was settled; null where f32 was asked for.
-Json precisionFacts(const std::optional<PrecisionFinding>& found)
+/// Describes how the precision was chosen. Returns null if f32 was requested.
+Json precisionSummaryJson(const std::optional<PrecisionChoice>& found)
 {
     if (!found) {
         return {};
     }
-    const std::optional<Message> note = precisionNote(*found);
+    const std::optional<LocalizedText> note = precisionNote(*found);
     return Json{{"used", nameOf(found->used)},
                 {"was_automatic", found->wasAutomatic},
                 {"f32_step_ms", found->f32Ms},
@@ -118,24 +118,25 @@ Json precisionFacts(const std::optional<PrecisionFinding>& found)
                 {"note", note ? note->str() : ""}};
 }
 
-/// The scenario's name as a file name that every system takes, at most kLongestName bytes of UTF-8.
-std::string fileName(const std::string& name)
+/// Converts a scenario name to a portable file name of at most kMaxNameBytes bytes of UTF-8.
+std::string sanitizedFileName(const std::string& name)
 {
-    constexpr std::size_t kLongestName = 100;
-    std::string fit;
+    constexpr std::size_t kMaxNameBytes = 100;
+    std::string result;
     for (const char c : name) {
-        const bool unfit = (c >= 0 && c < ' ') || std::string_view("/\\:*?\"<>| ").find(c) != std::string_view::npos;
-        fit += unfit || (fit.empty() && c == '.') ? '-' : c;
+        const bool isInvalid =
+            (c >= 0 && c < ' ') || std::string_view("/\\:*?\"<>| ").find(c) != std::string_view::npos;
+        result += isInvalid || (result.empty() && c == '.') ? '-' : c;
     }
-    std::size_t end = std::min(fit.size(), kLongestName);
-    while (end > 0 && end < fit.size() && (static_cast<unsigned char>(fit[end]) & 0xC0U) == 0x80U) {
-        --end;  // never inside a character
+    std::size_t end = std::min(result.size(), kMaxNameBytes);
+    while (end > 0 && end < result.size() && (static_cast<unsigned char>(result[end]) & 0xC0U) == 0x80U) {
+        --end;  // Never cut inside a UTF-8 sequence.
     }
-    fit.resize(end);
-    return fit;
+    result.resize(end);
+    return result;
 }
 
-/// Now in UTC, "20260131T235959Z".
+/// Returns the current UTC time in the form "20260131T235959Z".
 std::string utcStamp()
 {
     using namespace std::chrono;
@@ -172,7 +173,7 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
               {"reason", summary.reason.str()},
               {"failure", summary.outcome == RunState::failed ? Json(nameOf(summary.failure)) : Json()},
               {"final", finalMetrics(summary.final.metrics)},
-              {"mean_model_could_exist", summary.final.meanModelCouldExist},
+              {"mean_model_could_exist", summary.final.averagedModelAttainable},
               {"target", summary.target},
               {"target_metric", nameOf(resolved.evaluation.metric)},
               {"time_to_target_s", orNull(summary.timeToTargetS)},
@@ -184,11 +185,11 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
                               {"test_accuracy", summary.evaluation->accuracy},
                               {"balanced_accuracy", summary.evaluation->balancedAccuracy}};
     }
-    json["topology"] = topologyFacts(resolved, summary);
+    json["topology"] = topologySummaryJson(resolved, summary);
     if (summary.meanModelAccuracy) {
         json["mean_model_accuracy"] = *summary.meanModelAccuracy;
     }
-    json["waited_s"] = Json::array();  // time that each worker lost waiting for others
+    json["waited_s"] = Json::array();  // Time that each worker spent waiting for others.
     for (const WorkerRow& row : summary.final.workers) {
         json["waited_s"].push_back(row.waitedS);
     }
@@ -220,18 +221,18 @@ std::string summaryJson(const Scenario& resolved, const Summary& summary, const 
     json["expected_messages"] = summary.expectedMessages;
     json["expected_bytes"] = summary.expectedBytes;
     json["group_limit"] = orNull(summary.groupLimit);
-    json["precision"] = precisionFacts(summary.precision);
+    json["precision"] = precisionSummaryJson(summary.precision);
     json["data"] = summary.data;
     json["threads"] = summary.threads;
     json["versions"] = versions();
-    json["machine"] = platform::machineName();
-    // Names come from folders and files: bytes that are no UTF-8 are replaced, not refused.
+    json["machine"] = platform::cpuDescription();
+    // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
 std::string defaultRunFolder(const Scenario& scenario)
 {
-    const std::string folder = "runs/" + fileName(scenario.name) + "-" + utcStamp();
+    const std::string folder = "runs/" + sanitizedFileName(scenario.name) + "-" + utcStamp();
     std::string unused = folder;
     std::error_code ignored;
     for (int i = 2; std::filesystem::exists(unused, ignored); ++i) {

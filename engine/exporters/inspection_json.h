@@ -7,7 +7,7 @@
 
 namespace gossip::exporters {
 
-/// summary.json's object `inspection`.
+/// Returns the `inspection` object of summary.json.
 nlohmann::ordered_json inspectionJson(const Inspection& inspection);
 
 }  // namespace gossip::exporters

@@ -8,84 +8,86 @@ namespace gossip::exporters {
 
 namespace {
 
-/// Of all pairs of different workers that live; empty without any.
-struct PairFigures {
+/// Statistics over all pairs of distinct live workers. They are unset if there is no such pair.
+struct PairDistanceStats {
     std::optional<double> mean;
     std::optional<double> largest;
 };
 
-PairFigures figuresOf(const Instruments& taken)
+PairDistanceStats pairDistanceStats(const Diagnostics& diagnostics)
 {
-    PairFigures figures;
+    PairDistanceStats stats;
     double sum = 0.0;
     std::size_t pairs = 0;
-    const std::size_t count = taken.workers.size();
-    for (std::size_t at = 0; at < taken.distances.size(); ++at) {
-        const double distance = taken.distances[at];
+    const std::size_t count = diagnostics.workers.size();
+    for (std::size_t at = 0; at < diagnostics.distances.size(); ++at) {
+        const double distance = diagnostics.distances[at];
         if (at / count < at % count && !std::isnan(distance)) {
             sum += distance;
-            figures.largest = std::max(figures.largest.value_or(0.0), distance);
+            stats.largest = std::max(stats.largest.value_or(0.0), distance);
             ++pairs;
         }
     }
     if (pairs > 0) {
-        figures.mean = sum / double(pairs);
+        stats.mean = sum / double(pairs);
     }
-    return figures;
+    return stats;
 }
 
-std::optional<double> measured(float value)
+std::optional<double> unlessNan(float value)
 {
     return std::isnan(value) ? std::nullopt : std::optional(double(value));
 }
 
 }  // namespace
 
-void addInstruments(CsvText& csv, const Instruments& taken)
+void appendDiagnosticsRow(CsvBuilder& csv, const Diagnostics& diagnostics)
 {
-    const PairFigures pairs = figuresOf(taken);
-    csv.field(taken.timeS)
-        .field(taken.contraction)
-        .field(taken.predictedContraction)
+    const PairDistanceStats pairs = pairDistanceStats(diagnostics);
+    csv.field(diagnostics.timeS)
+        .field(diagnostics.contraction)
+        .field(diagnostics.predictedContraction)
         .field(pairs.mean)
         .field(pairs.largest);
-    csv.field(taken.paths ? std::optional(taken.paths->shownShare) : std::nullopt).endLine();
+    csv.field(diagnostics.trajectories ? std::optional(diagnostics.trajectories->explainedVariance) : std::nullopt)
+        .endLine();
 }
 
-void addLayers(CsvText& csv, const Instruments& taken)
+void appendLayerRows(CsvBuilder& csv, const Diagnostics& diagnostics)
 {
-    for (const LayerDistance& layer : taken.layers) {
-        csv.field(taken.timeS).field(layer.name).field(layer.parameters).field(layer.distance).endLine();
+    for (const LayerDistance& layer : diagnostics.layers) {
+        csv.field(diagnostics.timeS).field(layer.name).field(layer.parameters).field(layer.distance).endLine();
     }
 }
 
-void addPairs(CsvText& csv, const Instruments& taken)
+void appendPairRows(CsvBuilder& csv, const Diagnostics& diagnostics)
 {
-    const std::size_t count = taken.workers.size();
-    for (std::size_t at = 0; at < taken.distances.size(); ++at) {
+    const std::size_t count = diagnostics.workers.size();
+    for (std::size_t at = 0; at < diagnostics.distances.size(); ++at) {
         const std::size_t from = at / count;
         const std::size_t to = at % count;
         if (from == to) {
             continue;
         }
-        csv.field(taken.workers[from])
-            .field(taken.workers[to])
-            .field(measured(taken.distances[at]))
-            .field(double(taken.sentPerStep[at]));
-        csv.field(taken.expectedPerStep.empty() ? std::nullopt : measured(taken.expectedPerStep[at])).endLine();
+        csv.field(diagnostics.workers[from])
+            .field(diagnostics.workers[to])
+            .field(unlessNan(diagnostics.distances[at]))
+            .field(double(diagnostics.sentPerStep[at]));
+        csv.field(diagnostics.expectedPerStep.empty() ? std::nullopt : unlessNan(diagnostics.expectedPerStep[at]))
+            .endLine();
     }
 }
 
-void addPaths(CsvText& csv, const Instruments& taken)
+void appendTrajectoryRows(CsvBuilder& csv, const Diagnostics& diagnostics)
 {
-    const std::size_t count = taken.workers.size();
-    for (std::size_t at = 0; at < taken.paths->places.size(); ++at) {
-        const PathPlane::Place& place = taken.paths->places[at];
-        if (!std::isnan(place.x)) {
-            csv.field(taken.paths->timesS[at / count])
-                .field(taken.workers[at % count])
-                .field(double(place.x))
-                .field(double(place.y))
+    const std::size_t count = diagnostics.workers.size();
+    for (std::size_t at = 0; at < diagnostics.trajectories->points.size(); ++at) {
+        const TrajectoryProjection::Point& point = diagnostics.trajectories->points[at];
+        if (!std::isnan(point.x)) {
+            csv.field(diagnostics.trajectories->timesS[at / count])
+                .field(diagnostics.workers[at % count])
+                .field(double(point.x))
+                .field(double(point.y))
                 .endLine();
         }
     }

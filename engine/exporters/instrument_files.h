@@ -7,13 +7,13 @@
 
 namespace gossip::exporters {
 
-/// A line of instruments.csv.
-void addInstruments(CsvText& csv, const Instruments& taken);
-/// Lines of layers.csv, one per layer.
-void addLayers(CsvText& csv, const Instruments& taken);
-/// All lines of pairs.csv: every pair of compared workers as last evaluated.
-void addPairs(CsvText& csv, const Instruments& taken);
-/// All lines of paths.csv: the whole course on its plane; workers that did not live are left out.
-void addPaths(CsvText& csv, const Instruments& taken);
+/// Appends one line of instruments.csv.
+void appendDiagnosticsRow(CsvBuilder& csv, const Diagnostics& diagnostics);
+/// Appends the lines of layers.csv, one per layer.
+void appendLayerRows(CsvBuilder& csv, const Diagnostics& diagnostics);
+/// Appends all lines of pairs.csv: one per ordered pair of compared workers.
+void appendPairRows(CsvBuilder& csv, const Diagnostics& diagnostics);
+/// Appends all lines of paths.csv: the complete projected trajectories, without the points at which a worker was down.
+void appendTrajectoryRows(CsvBuilder& csv, const Diagnostics& diagnostics);
 
 }  // namespace gossip::exporters

@@ -26,19 +26,20 @@ namespace gossip {
 
 namespace {
 
-/// [bytes] No model that a run can train is larger: its parameters, and room for names and scenario.
-constexpr std::size_t kLargestFile = sizeof(float) * nn::kMaxParameters + (std::size_t{16} << 20U);
-constexpr int kPatchesAcross = 7;  // that would cover a picture side by side; they overlap by half
+/// An upper bound for the file of any model that a run can train: its parameters plus space for the names and the
+/// scenario.
+constexpr std::size_t kMaxModelFileBytes = sizeof(float) * nn::kMaxParameters + (std::size_t{16} << 20U);
+constexpr int kPatchesAcross = 7;  // Patches that would fit side by side. The actual patches overlap by half.
 
-Result<std::string> contentOf(const std::string& path)
+Result<std::string> readModelBytes(const std::string& path)
 {
-    std::error_code unknown;  // reading says it better
+    std::error_code unknown;  // Ignored: the read below reports a better error.
     if (std::filesystem::is_other(path, unknown)) {
-        return error(GOSSIP_TEXT("%1 is not a file"), {path});  // whoever opened a pipe might wait for ever
+        return error(GOSSIP_TEXT("%1 is not a file"), {path});  // Opening a pipe could block forever.
     }
     std::ifstream file(path, std::ios::binary | std::ios::ate);
     const std::streamoff size = file ? std::streamoff(file.tellg()) : -1;
-    if (size > std::streamoff(kLargestFile)) {
+    if (size > std::streamoff(kMaxModelFileBytes)) {
         return error(GOSSIP_TEXT("%1 is larger than any model that Gossip Lab writes."), {path});
     }
     std::string bytes(std::size_t(std::max<std::streamoff>(size, 0)), '\0');
@@ -48,33 +49,34 @@ Result<std::string> contentOf(const std::string& path)
     return bytes;
 }
 
-Result<exporters::TrainedModel> modelIn(const std::string& path)
+Result<exporters::TrainedModel> loadTrainedModel(const std::string& path)
 {
-    const Result<std::string> bytes = contentOf(path);
+    const Result<std::string> bytes = readModelBytes(path);
     return bytes ? exporters::fromOnnx(*bytes, path) : Result<exporters::TrainedModel>(bytes.error());
 }
 
-/// How much more speaks for a class than for the others: its logit less the mean of all, which is the same for logits
-/// that differ by a constant and so mean the same.
-float scoreOf(std::span<const float> logits, int label)
+/// Returns the logit of \p label minus the mean logit. Like the softmax, it does not change if a constant is added to
+/// all logits.
+float centeredLogit(std::span<const float> logits, int label)
 {
     const double mean = std::accumulate(logits.begin(), logits.end(), 0.0) / double(logits.size());
     return float(double(logits[std::size_t(label)]) - mean);
 }
 
-/// Places of a window of \p side along \p length, each half a window further, the last one at the end.
-std::vector<int> placesAlong(int length, int side)
+/// Returns the offsets of a window of size \p side along \p length. The stride is half a window, and the last window is
+/// aligned with the end.
+std::vector<int> windowOffsets(int length, int side)
 {
-    std::vector<int> places;
+    std::vector<int> offsets;
     for (int at = 0; at + side < length; at += std::max(1, side / 2)) {
-        places.push_back(at);
+        offsets.push_back(at);
     }
-    places.push_back(length - side);
-    return places;
+    offsets.push_back(length - side);
+    return offsets;
 }
 
-/// Sets a square of every channel to 0, the training pictures' mean.
-void cover(std::span<float> planes, const ImageShape& shape, int top, int left, int side)
+/// Sets a square in every channel to 0, which is the mean of the training images after normalization.
+void occludePatch(std::span<float> planes, const ImageShape& shape, int top, int left, int side)
 {
     for (int channel = 0; channel < shape.channels; ++channel) {
         for (int y = top; y < top + side; ++y) {
@@ -84,9 +86,9 @@ void cover(std::span<float> planes, const ImageShape& shape, int top, int left, 
     }
 }
 
-/// Mean drop of the patches on each pixel. The nearer a pixel is to a patch's middle, the more the patch counts: so the
-/// map has no edges where only patches end.
-std::vector<float> spread(const OcclusionMap& map, const ImageShape& shape)
+/// Returns, for each pixel, the weighted mean drop of the patches that cover it. The weight decreases with the distance
+/// from the patch's center, so that patch borders leave no edges in the map.
+std::vector<float> blendPatchDrops(const OcclusionMap& map, const ImageShape& shape)
 {
     std::vector<float> sums(std::size_t(shape.height) * std::size_t(shape.width), 0.0F);
     std::vector<float> weights(sums.size(), 0.0F);
@@ -110,42 +112,42 @@ std::vector<float> spread(const OcclusionMap& map, const ImageShape& shape)
 }  // namespace
 
 struct ModelFile::Impl {
-    /// Hands \p use memory for one pass through the network, of no other thread meanwhile.
+    /// Calls \p use with the memory for one forward pass, which no other thread uses during the call.
     template <class Use>
     auto withSlot(const Use& use)
     {
         nn::useOneThread();
-        std::unique_ptr<nn::Slot> slot = takeSlot();
+        std::unique_ptr<nn::ExecutionSlot> slot = acquireSlot();
         auto result = use(*slot);
         const Lock lock(mutex);
-        idle.push_back(std::move(slot));
+        idleSlots.push_back(std::move(slot));
         return result;
     }
 
-    std::unique_ptr<nn::Slot> takeSlot()
+    std::unique_ptr<nn::ExecutionSlot> acquireSlot()
     {
         {
             const Lock lock(mutex);
-            if (!idle.empty()) {
-                std::unique_ptr<nn::Slot> slot = std::move(idle.back());
-                idle.pop_back();
+            if (!idleSlots.empty()) {
+                std::unique_ptr<nn::ExecutionSlot> slot = std::move(idleSlots.back());
+                idleSlots.pop_back();
                 return slot;
             }
         }
-        return std::make_unique<nn::Slot>(net);
+        return std::make_unique<nn::ExecutionSlot>(net);
     }
 
-    void gatherInto(std::span<float> input, const LabelledImages& samples, std::size_t number) const
+    void gatherInto(std::span<float> input, const LabeledSamples& samples, std::size_t index) const
     {
-        gather(samples, std::array{std::uint32_t(number)}, input);
+        gather(samples, std::array{std::uint32_t(index)}, input);
     }
 
-    exporters::TrainedModel model;  ///< without its parameters
+    exporters::TrainedModel model;  ///< Its parameters have been moved to `parameters`.
     std::shared_ptr<const nn::Net> net;
-    data::Gather gather;
+    data::BatchGatherer gather;
     FlatArray parameters;
     Mutex mutex;
-    std::vector<std::unique_ptr<nn::Slot>> idle GUARDED_BY(mutex);
+    std::vector<std::unique_ptr<nn::ExecutionSlot>> idleSlots GUARDED_BY(mutex);
 };
 
 ModelFile::ModelFile(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -153,7 +155,7 @@ ModelFile::~ModelFile() = default;
 
 Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path)
 {
-    Result<exporters::TrainedModel> model = modelIn(path);
+    Result<exporters::TrainedModel> model = loadTrainedModel(path);
     if (!model) {
         return model.error();
     }
@@ -164,14 +166,14 @@ Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path
     }
     FlatArray parameters((*net)->flatSize());
     (*net)->importPlain(std::exchange(model->parameters, {}), parameters);
-    data::Gather gather(model->pictures, model->input, {model->mean, model->deviation});
+    data::BatchGatherer gather(model->sampleShape, model->input, {model->mean, model->deviation});
     return std::shared_ptr<const ModelFile>(new ModelFile(std::unique_ptr<Impl>(
         new Impl{std::move(*model), std::move(*net), std::move(gather), std::move(parameters), {}, {}})));
 }
 
 Result<void> ModelFile::setInspection(const std::string& path, const InspectionRule& rule)
 {
-    Result<exporters::TrainedModel> model = modelIn(path);
+    Result<exporters::TrainedModel> model = loadTrainedModel(path);
     if (!model) {
         return model.error();
     }
@@ -182,7 +184,7 @@ Result<void> ModelFile::setInspection(const std::string& path, const InspectionR
 
 Result<void> ModelFile::convert(const std::string& from, const std::string& to)
 {
-    const Result<exporters::TrainedModel> model = modelIn(from);
+    const Result<exporters::TrainedModel> model = loadTrainedModel(from);
     return model ? exporters::writeModel(*model, to) : Result<void>(model.error());
 }
 
@@ -192,9 +194,9 @@ const std::vector<std::string>& ModelFile::classNames() const
 }
 const ImageShape& ModelFile::shape() const
 {
-    return m_impl->model.pictures;
+    return m_impl->model.sampleShape;
 }
-bool ModelFile::isForTables() const
+bool ModelFile::isTabular() const
 {
     return m_impl->model.isTable;
 }
@@ -207,44 +209,44 @@ const InspectionRule& ModelFile::inspection() const
     return m_impl->model.inspection;
 }
 
-Answer ModelFile::answer(const LabelledImages& samples, std::size_t number) const
+Prediction ModelFile::predict(const LabeledSamples& samples, std::size_t index) const
 {
-    return m_impl->withSlot([&](nn::Slot& slot) {
-        m_impl->gatherInto(slot.inferenceInput(), samples, number);
+    return m_impl->withSlot([&](nn::ExecutionSlot& slot) {
+        m_impl->gatherInto(slot.inferenceInput(), samples, index);
         const std::span<const float> logits = slot.infer(m_impl->parameters, 1);
-        Answer answer;
-        answer.label = int(std::max_element(logits.begin(), logits.end()) - logits.begin());
-        metrics::addProbabilities(logits, answer.probabilities);
-        return answer;
+        Prediction prediction;
+        prediction.label = int(std::max_element(logits.begin(), logits.end()) - logits.begin());
+        metrics::appendSoftmax(logits, prediction.probabilities);
+        return prediction;
     });
 }
 
-OcclusionMap ModelFile::explain(const LabelledImages& samples, std::size_t number, int label) const
+OcclusionMap ModelFile::explain(const LabeledSamples& samples, std::size_t index, int label) const
 {
-    const ImageShape& whole = m_impl->model.pictures;
-    const ImageShape& seen = m_impl->model.input;
-    const int top = (whole.height - seen.height) / 2;
-    const int left = (whole.width - seen.width) / 2;
-    const int shorter = std::min(seen.height, seen.width);
+    const ImageShape& imageShape = m_impl->model.sampleShape;
+    const ImageShape& inputShape = m_impl->model.input;
+    const int top = (imageShape.height - inputShape.height) / 2;
+    const int left = (imageShape.width - inputShape.width) / 2;
+    const int shorter = std::min(inputShape.height, inputShape.width);
     OcclusionMap map{label, (shorter + kPatchesAcross - 1) / kPatchesAcross, {}, {}};
-    std::vector<float> picture(seen.size());
-    m_impl->gatherInto(picture, samples, number);
-    map.patches = m_impl->withSlot([&](nn::Slot& slot) {
+    std::vector<float> image(inputShape.size());
+    m_impl->gatherInto(image, samples, index);
+    map.patches = m_impl->withSlot([&](nn::ExecutionSlot& slot) {
         const std::span<float> input = slot.inferenceInput();
-        std::copy(picture.begin(), picture.end(), input.begin());
-        const float score = scoreOf(slot.infer(m_impl->parameters, 1), label);
+        std::copy(image.begin(), image.end(), input.begin());
+        const float score = centeredLogit(slot.infer(m_impl->parameters, 1), label);
         std::vector<OcclusionMap::Patch> patches;
-        for (const int y : placesAlong(seen.height, map.side)) {
-            for (const int x : placesAlong(seen.width, map.side)) {
-                std::copy(picture.begin(), picture.end(), input.begin());
-                cover(input, seen, y, x, map.side);
-                const float covered = scoreOf(slot.infer(m_impl->parameters, 1), label);
+        for (const int y : windowOffsets(inputShape.height, map.side)) {
+            for (const int x : windowOffsets(inputShape.width, map.side)) {
+                std::copy(image.begin(), image.end(), input.begin());
+                occludePatch(input, inputShape, y, x, map.side);
+                const float covered = centeredLogit(slot.infer(m_impl->parameters, 1), label);
                 patches.push_back({top + y, left + x, score - covered});
             }
         }
         return patches;
     });
-    map.pixels = spread(map, whole);
+    map.pixels = blendPatchDrops(map, imageShape);
     return map;
 }
 

@@ -22,25 +22,25 @@ namespace {
 
 using Dims = std::vector<std::int64_t>;
 
-constexpr int kIrVersion = 8;  // of ONNX 1.10 to 1.12
-constexpr int kOpset = 13;     // read by every runtime since 2020
-constexpr const char* kPictures = "pictures";
-constexpr const char* kRows = "rows";
-constexpr const char* kLogits = "logits";
-constexpr const char* kProbabilities = "probabilities";
+constexpr int kIrVersion = 8;  // The IR version of ONNX 1.10 to 1.12.
+constexpr int kOpset = 13;     // Supported by every runtime since 2020.
+constexpr const char* kImageInputName = "pictures";
+constexpr const char* kTableInputName = "rows";
+constexpr const char* kLogitsOutputName = "logits";
+constexpr const char* kProbabilitiesOutputName = "probabilities";
 
-Error mismatch(const std::string& what)
+Error onnxExportError(const std::string& what)
 {
     return error(GOSSIP_TEXT("The model cannot be written as ONNX: %1"), {what});
 }
 
-/// Appends one node after another; every node reads what the one before it wrote.
+/// Builds the ONNX graph as a chain in which every node consumes the output of the previous one.
 class GraphBuilder {
 public:
     GraphBuilder(onnx::GraphProto& graph, const TrainedModel& model)
         : m_graph(graph),
           m_model(model),
-          m_current(model.isTable ? kRows : kPictures),
+          m_current(model.isTable ? kTableInputName : kImageInputName),
           m_shape(model.input),
           m_flat(model.isTable)
     {}
@@ -48,30 +48,31 @@ public:
     Result<void> build();
 
 private:
-    void addInterface();
-    void addCentreCrop();
-    void addScaling();
+    void addInputsAndOutputs();
+    void addCenterCrop();
+    void addNormalization();
     Result<void> addLayer(const LayerSpec& layer);
     Result<void> addLinear(const LayerSpec& layer);
     Result<void> addConvolution(const LayerSpec& layer);
     Result<void> addPooling(const LayerSpec& layer);
-    bool slide(int kernel, int stride, int padding);
+    bool applyWindowToShape(int kernel, int stride, int padding);
     void flattenOnce();
 
     onnx::NodeProto& addNode(const char* type, std::initializer_list<std::string> constants = {});
     void addInitializer(const std::string& name, const Dims& dims, std::span<const float> values);
     void addInitializer(const std::string& name, const Dims& values);
-    /// The next weight and bias as initializers, checked against the shape that the layer needs.
+    /// Adds the next weight and bias tensors as initializers, after checking them against the shape \p weight. Returns
+    /// their names.
     Result<std::pair<std::string, std::string>> addParameters(const Dims& weight);
     std::optional<std::span<const float>> nextTensor(const Dims& dims);
 
     onnx::GraphProto& m_graph;
     const TrainedModel& m_model;
-    std::string m_current;     // name of the newest value
-    ImageShape m_shape;        // of one picture's part of it; flat: values × 1 × 1
-    bool m_flat;               // is it N × values already?
-    std::size_t m_tensor = 0;  // next of the model's parameter tensors
-    std::size_t m_offset = 0;  // where it begins
+    std::string m_current;     // Name of the latest node's output.
+    ImageShape m_shape;        // Shape of that output for one sample; values × 1 × 1 once flattened.
+    bool m_flat;               // True once the output has the shape N × values.
+    std::size_t m_tensor = 0;  // Index of the next parameter tensor.
+    std::size_t m_offset = 0;  // Offset of that tensor in the parameters.
     int m_layer = 0;
 };
 
@@ -93,8 +94,8 @@ void addAttribute(onnx::NodeProto& node, const char* name, const Dims& values)
     }
 }
 
-/// A float value with \p dims after the free number of pictures, "N".
-void describe(onnx::ValueInfoProto& value, const char* name, const Dims& dims)
+/// Declares a float tensor with the dynamic batch dimension "N" followed by \p dims.
+void declareFloatTensor(onnx::ValueInfoProto& value, const char* name, const Dims& dims)
 {
     value.set_name(name);
     onnx::TypeProto::Tensor& tensor = *value.mutable_type()->mutable_tensor_type();
@@ -160,39 +161,39 @@ Result<std::pair<std::string, std::string>> GraphBuilder::addParameters(const Di
     const auto weights = nextTensor(weight);
     const auto biases = weights ? nextTensor({weight[0]}) : std::nullopt;
     if (!biases) {
-        return mismatch("the parameters of layer " + std::to_string(m_layer) + " do not fit its shape");
+        return onnxExportError("the parameters of layer " + std::to_string(m_layer) + " do not fit its shape");
     }
     addInitializer(prefix + ".weight", weight, *weights);
     addInitializer(prefix + ".bias", {weight[0]}, *biases);
     return std::pair(prefix + ".weight", prefix + ".bias");
 }
 
-void GraphBuilder::addInterface()
+void GraphBuilder::addInputsAndOutputs()
 {
-    const ImageShape& shape = m_model.pictures;
-    describe(*m_graph.add_input(), m_current.c_str(),
-             m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width});
-    for (const char* output : {kLogits, kProbabilities}) {
-        describe(*m_graph.add_output(), output, {std::int64_t(m_model.classNames.size())});
+    const ImageShape& shape = m_model.sampleShape;
+    declareFloatTensor(*m_graph.add_input(), m_current.c_str(),
+                       m_flat ? Dims{shape.channels} : Dims{shape.channels, shape.height, shape.width});
+    for (const char* output : {kLogitsOutputName, kProbabilitiesOutputName}) {
+        declareFloatTensor(*m_graph.add_output(), output, {std::int64_t(m_model.classNames.size())});
     }
 }
 
-void GraphBuilder::addCentreCrop()
+void GraphBuilder::addCenterCrop()
 {
-    const ImageShape& whole = m_model.pictures;
-    const ImageShape& part = m_model.input;
-    if (whole == part) {
+    const ImageShape& full = m_model.sampleShape;
+    const ImageShape& cropped = m_model.input;
+    if (full == cropped) {
         return;
     }
-    const std::int64_t top = (whole.height - part.height) / 2;
-    const std::int64_t left = (whole.width - part.width) / 2;
+    const std::int64_t top = (full.height - cropped.height) / 2;
+    const std::int64_t left = (full.width - cropped.width) / 2;
     addInitializer("crop_starts", {top, left});
-    addInitializer("crop_ends", {top + part.height, left + part.width});
+    addInitializer("crop_ends", {top + cropped.height, left + cropped.width});
     addInitializer("crop_axes", {2, 3});
     addNode("Slice", {"crop_starts", "crop_ends", "crop_axes"});
 }
 
-void GraphBuilder::addScaling()
+void GraphBuilder::addNormalization()
 {
     const Dims perChannel = m_flat ? Dims{1, m_model.input.channels} : Dims{1, m_model.input.channels, 1, 1};
     addInitializer("pixel_mean", perChannel, m_model.mean);
@@ -221,8 +222,8 @@ Result<void> GraphBuilder::addLinear(const LayerSpec& layer)
     return {};
 }
 
-/// Moves a window over the picture: updates its size. \return false when the window does not fit
-bool GraphBuilder::slide(int kernel, int stride, int padding)
+/// Updates the current shape for a sliding window. Returns false if the window does not fit.
+bool GraphBuilder::applyWindowToShape(int kernel, int stride, int padding)
 {
     const int height = m_shape.height + 2 * padding - kernel;
     const int width = m_shape.width + 2 * padding - kernel;
@@ -240,8 +241,8 @@ Result<void> GraphBuilder::addConvolution(const LayerSpec& layer)
     if (!names) {
         return names.error();
     }
-    if (!slide(layer.kernel, layer.stride, layer.padding)) {
-        return mismatch("layer " + std::to_string(m_layer) + " does not fit its input");
+    if (!applyWindowToShape(layer.kernel, layer.stride, layer.padding)) {
+        return onnxExportError("layer " + std::to_string(m_layer) + " does not fit its input");
     }
     onnx::NodeProto& node = addNode("Conv", {names->first, names->second});
     addAttribute(node, "kernel_shape", Dims(2, layer.kernel));
@@ -254,8 +255,8 @@ Result<void> GraphBuilder::addConvolution(const LayerSpec& layer)
 Result<void> GraphBuilder::addPooling(const LayerSpec& layer)
 {
     const int stride = layer.stride > 0 ? layer.stride : layer.kernel;
-    if (!slide(layer.kernel, stride, layer.padding)) {
-        return mismatch("layer " + std::to_string(m_layer) + " does not fit its input");
+    if (!applyWindowToShape(layer.kernel, stride, layer.padding)) {
+        return onnxExportError("layer " + std::to_string(m_layer) + " does not fit its input");
     }
     const bool average = layer.kind == LayerKind::averagePool;
     onnx::NodeProto& node = addNode(average ? "AveragePool" : "MaxPool");
@@ -285,7 +286,7 @@ Result<void> GraphBuilder::addLayer(const LayerSpec& layer)
         flattenOnce();
         break;
     case LayerKind::dropout:
-        break;  // only trains
+        break;  // Dropout is active only during training.
     }
     return {};
 }
@@ -294,16 +295,16 @@ Result<void> GraphBuilder::build()
 {
     const auto channels = std::size_t(m_model.input.channels);
     if (m_model.mean.size() != channels || m_model.deviation.size() != channels) {
-        return mismatch("its scaling does not fit " + std::to_string(channels) + " channels");
+        return onnxExportError("its scaling does not fit " + std::to_string(channels) + " channels");
     }
-    const ImageShape& whole = m_model.pictures;
-    const ImageShape& part = m_model.input;
-    if (whole.channels != part.channels || whole.height < part.height || whole.width < part.width) {
-        return mismatch("its first layer takes more than the pictures hold");
+    const ImageShape& full = m_model.sampleShape;
+    const ImageShape& cropped = m_model.input;
+    if (full.channels != cropped.channels || full.height < cropped.height || full.width < cropped.width) {
+        return onnxExportError("its first layer takes more than the pictures hold");
     }
-    addInterface();
-    addCentreCrop();
-    addScaling();
+    addInputsAndOutputs();
+    addCenterCrop();
+    addNormalization();
     for (const LayerSpec& layer : m_model.layers) {
         const Result<void> added = addLayer(layer);
         if (!added) {
@@ -312,14 +313,14 @@ Result<void> GraphBuilder::build()
         ++m_layer;
     }
     if (m_tensor != m_model.dims.size() || m_offset != m_model.parameters.size()) {
-        return mismatch("it has more parameters than its layers take");
+        return onnxExportError("it has more parameters than its layers take");
     }
     flattenOnce();
-    m_graph.mutable_node()->rbegin()->set_output(0, kLogits);
-    m_current = kLogits;
+    m_graph.mutable_node()->rbegin()->set_output(0, kLogitsOutputName);
+    m_current = kLogitsOutputName;
     onnx::NodeProto& softmax = addNode("Softmax");
     addAttribute(softmax, "axis", 1);
-    softmax.set_output(0, kProbabilities);
+    softmax.set_output(0, kProbabilitiesOutputName);
     return {};
 }
 
@@ -348,17 +349,17 @@ Result<std::string> toOnnx(const TrainedModel& model)
     }
     try {
         onnx::checker::check_model(proto);
-        // Strict (1): also that the outputs have the shape that the file declares.
+        // Strict mode (1) also verifies that the outputs have the declared shapes.
         onnx::shape_inference::InferShapes(proto, onnx::OpSchemaRegistry::Instance(),
                                            onnx::ShapeInferenceOptions(true, 1));
-    } catch (const std::exception& wrong) {
-        return mismatch(wrong.what());
+    } catch (const std::exception& exception) {
+        return onnxExportError(exception.what());
     }
     std::string bytes;
     if (!proto.SerializeToString(&bytes)) {
-        return mismatch("it is larger than the 2 GB that the format allows");
+        return onnxExportError("it is larger than the 2 GB that the format allows");
     }
-    return bytes + sealOf(bytes);
+    return bytes + checksumTrailer(bytes);
 }
 
 }  // namespace gossip::exporters

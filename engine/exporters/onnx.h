@@ -11,26 +11,27 @@
 
 namespace gossip::exporters {
 
-/// All that an ONNX file needs to be used elsewhere without us.
+/// A trained model with everything that is needed to use it outside Gossip Workspace.
 struct TrainedModel {
-    std::vector<LayerSpec> layers;       ///< resolved
-    ImageShape pictures;                 ///< as they are handed in; of a table: columns × 1 × 1
-    bool isTable = false;                ///< rows of a table, no pictures
-    ImageShape input;                    ///< what the first layer sees of them: the centre
-    std::vector<std::vector<int>> dims;  ///< of each parameter tensor, PyTorch layout (nn::ParameterView::dims)
-    std::vector<float> parameters;       ///< plain tensors concatenated in that order
-    std::vector<float> mean;             ///< per channel, of 0–255 pixels; of a table per column
+    std::vector<LayerSpec> layers;  ///< The resolved layers.
+    ImageShape sampleShape;         ///< The shape of an input sample; columns × 1 × 1 for a table.
+    bool isTable = false;           ///< True if the samples are table rows instead of images.
+    ImageShape input;               ///< The shape of the first layer's input, which is the center crop of a sample.
+    /// The dimensions of each parameter tensor in PyTorch layout (nn::ParameterView::dims).
+    std::vector<std::vector<int>> dims;
+    std::vector<float> parameters;  ///< The tensors without padding, concatenated in the order of `dims`.
+    std::vector<float> mean;        ///< Per channel, for pixel values from 0 to 255. For a table, per column.
     std::vector<float> deviation;
     std::vector<std::string> classNames;
-    std::string provenance;     ///< provenanceJson()
-    std::string preprocessing;  ///< Dataset::preprocessing; empty: of a set that is no own data
-    InspectionRule inspection;  ///< without a good class: none
+    std::string provenance;     ///< The result of provenanceJson().
+    std::string preprocessing;  ///< Dataset::preprocessing. Empty unless the model was trained on a user dataset.
+    InspectionRule inspection;  ///< Its good class is empty if there is no rule.
 };
 
-/// The model as ONNX bytes (opset 13): input "pictures" N×C×H×W of 0–255 floats with N free, the centre crop and
-/// scaling inside the graph, output "logits" N×classes and "probabilities"; class names and provenance in the metadata.
-/// For tables the input is "rows", N×columns. What else fromOnnx() needs is in the metadata, too. Passes ONNX\'s own
-/// checker.
+/// Serializes the model as ONNX (opset 13). The input "pictures" holds N×C×H×W floats from 0 to 255, with a dynamic N;
+/// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The outputs are
+/// "logits" (N×classes) and "probabilities". The metadata hold the class names, the provenance and everything else that
+/// fromOnnx() needs. The result passes the ONNX checker.
 Result<std::string> toOnnx(const TrainedModel& model);
 
 }  // namespace gossip::exporters

@@ -17,37 +17,37 @@ namespace {
 
 using SortedJson = nlohmann::json;
 
-constexpr std::size_t kMostClasses = 65535;  // labels are 16 bits
+constexpr std::size_t kMaxModelClasses = 65535;  // Labels are stored in 16 bits.
 
-std::string textOf(const SortedJson& json)
+std::string dumpCompactJson(const SortedJson& json)
 {
-    // Names come from folders and files: bytes that are no UTF-8 are replaced, not refused.
+    // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
     return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);
 }
 
-std::array<int, 3> listOf(const ImageShape& shape)
+std::array<int, 3> shapeToArray(const ImageShape& shape)
 {
     return {shape.channels, shape.height, shape.width};
 }
 
-ImageShape shapeOf(const SortedJson& list)
+ImageShape shapeFromJson(const SortedJson& list)
 {
     const auto sides = list.get<std::array<int, 3>>();
     return {sides[0], sides[1], sides[2]};
 }
 
-std::string inputOf(const TrainedModel& model)
+std::string inputMetadataJson(const TrainedModel& model)
 {
-    return textOf({{"table", model.isTable},
-                   {"shape", listOf(model.pictures)},
-                   {"window", listOf(model.input)},
-                   {"mean", model.mean},
-                   {"deviation", model.deviation}});
+    return dumpCompactJson({{"table", model.isTable},
+                            {"shape", shapeToArray(model.sampleShape)},
+                            {"window", shapeToArray(model.input)},
+                            {"mean", model.mean},
+                            {"deviation", model.deviation}});
 }
 
-bool scales(const TrainedModel& model)
+bool hasValidNormalization(const TrainedModel& model)
 {
-    const auto channels = std::size_t(std::max(model.pictures.channels, 0));
+    const auto channels = std::size_t(std::max(model.sampleShape.channels, 0));
     const auto finite = [](float value) { return std::isfinite(value); };
     return model.mean.size() == channels && model.deviation.size() == channels &&
            std::all_of(model.mean.begin(), model.mean.end(), finite) &&
@@ -55,19 +55,20 @@ bool scales(const TrainedModel& model)
                        [&](float value) { return finite(value) && value > 0.0F; });
 }
 
-/// The text of one entry; empty where there is none.
-std::string entry(const Metadata& metadata, const char* key)
+/// Returns the value of a metadata entry, or an empty string if it is missing.
+std::string metadataValue(const Metadata& metadata, const char* key)
 {
     const auto found = metadata.find(key);
     return found == metadata.end() ? std::string() : found->second;
 }
 
-/// Hands an entry's JSON to \p take. \return false when it is none, or not what take() expects
-template <class Take>
-bool readJson(const std::string& text, const Take& take)
+/// Parses \p text and passes the JSON to \p consume. Returns false if the text is not JSON or \p consume throws a JSON
+/// error.
+template <class Consumer>
+bool tryReadJson(const std::string& text, const Consumer& consume)
 {
     try {
-        take(SortedJson::parse(text));
+        consume(SortedJson::parse(text));
         return true;
     } catch (const SortedJson::exception&) {
         return false;
@@ -80,60 +81,62 @@ Metadata metadataOf(const TrainedModel& model)
 {
     Scenario layers;
     layers.model = {"", model.layers};
-    Metadata metadata{{"class_names", textOf(model.classNames)},
+    Metadata metadata{{"class_names", dumpCompactJson(model.classNames)},
                       {kProvenanceName, model.provenance},
                       {"layers", fieldValue(layers, "model.layers")},
-                      {"input", inputOf(model)}};
+                      {"input", inputMetadataJson(model)}};
     if (!model.preprocessing.empty()) {
         metadata["preprocessing"] = model.preprocessing;
     }
     if (!model.inspection.goodClass.empty()) {
         metadata["inspection"] =
-            textOf({{"good_class", model.inspection.goodClass}, {"threshold", model.inspection.threshold}});
+            dumpCompactJson({{"good_class", model.inspection.goodClass}, {"threshold", model.inspection.threshold}});
     }
     return metadata;
 }
 
 std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
 {
-    if (!readJson(entry(metadata, "class_names"), [&](const SortedJson& json) { json.get_to(model.classNames); }) ||
-        model.classNames.empty() || model.classNames.size() > kMostClasses) {
+    if (!tryReadJson(metadataValue(metadata, "class_names"),
+                     [&](const SortedJson& json) { json.get_to(model.classNames); }) ||
+        model.classNames.empty() || model.classNames.size() > kMaxModelClasses) {
         return "class_names";
     }
     const auto readInput = [&](const SortedJson& json) {
         json.at("table").get_to(model.isTable);
-        model.pictures = shapeOf(json.at("shape"));
-        model.input = shapeOf(json.at("window"));
+        model.sampleShape = shapeFromJson(json.at("shape"));
+        model.input = shapeFromJson(json.at("window"));
         json.at("mean").get_to(model.mean);
         json.at("deviation").get_to(model.deviation);
     };
-    if (!readJson(entry(metadata, "input"), readInput) || !scales(model)) {
+    if (!tryReadJson(metadataValue(metadata, "input"), readInput) || !hasValidNormalization(model)) {
         return "input";
     }
-    const auto layers = parseScenario(R"({"schema_version": 1})", {"model.layers=" + entry(metadata, "layers")});
+    const auto layers =
+        parseScenario(R"({"schema_version": 1})", {"model.layers=" + metadataValue(metadata, "layers")});
     if (!layers) {
         return "layers";
     }
     model.layers = layers->model.layers;
-    model.provenance = entry(metadata, kProvenanceName);
-    model.preprocessing = entry(metadata, "preprocessing");
+    model.provenance = metadataValue(metadata, kProvenanceName);
+    model.preprocessing = metadataValue(metadata, "preprocessing");
     const auto readInspection = [&](const SortedJson& json) {
         json.at("good_class").get_to(model.inspection.goodClass);
         json.at("threshold").get_to(model.inspection.threshold);
     };
-    if (metadata.count("inspection") != 0 && !readJson(entry(metadata, "inspection"), readInspection)) {
+    if (metadata.count("inspection") != 0 && !tryReadJson(metadataValue(metadata, "inspection"), readInspection)) {
         return "inspection";
     }
     return {};
 }
 
-std::string sealOf(std::string_view bytes)
+std::string checksumTrailer(std::string_view bytes)
 {
-    // metadata_props { key: "checksum" value: "0123abcd" } as the format writes it.
+    // The wire encoding of metadata_props { key: "checksum" value: "0123abcd" }.
     return std::string("\x72\x14\x0A\x08"
                        "checksum"
                        "\x12\x08") +
-           checksumText(checksum(bytes));
+           formatChecksum(checksum(bytes));
 }
 
 }  // namespace gossip::exporters

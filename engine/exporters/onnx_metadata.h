@@ -7,22 +7,22 @@
 #include <string>
 #include <string_view>
 
-/// What a model file says beside its graph, so that this program can use it again.
+/// The metadata that a model file stores next to its graph, so that this program can load it again.
 namespace gossip::exporters {
 
-using Metadata = std::map<std::string, std::string>;  ///< values are text or JSON
+using Metadata = std::map<std::string, std::string>;  ///< The values are plain text or JSON.
 
-/// `class_names`, `gossiplab` (gossip/provenance.h), `layers` (as in a scenario), `input` (what becomes of a sample
-/// before the first layer: size, window, scaling; the graph does the same) and, where there are such, `preprocessing`
+/// Returns the entries `class_names`, `gossiplab` (see provenanceJson()), `layers` (as in a scenario), `input` (the
+/// size, crop and normalization that the graph also applies before the first layer) and, if present, `preprocessing`
 /// and `inspection`.
 Metadata metadataOf(const TrainedModel& model);
 
-/// Fills in what metadataOf() told; dims and parameters are left alone.
-/// \return the entry that is missing or holds what no model has; empty: all is well
+/// Restores the fields of \p model that metadataOf() stored. `dims` and `parameters` are not changed.
+/// \return The name of the first missing or invalid entry, or an empty string on success.
 std::string applyMetadata(const Metadata& metadata, TrainedModel& model);
 
-/// A last entry of metadata, `checksum`, for an ONNX file that so far consists of \p bytes: whatever stands behind a
-/// message of Protocol Buffers is a part of it.
-std::string sealOf(std::string_view bytes);
+/// Returns a serialized `checksum` metadata entry to append to the ONNX file \p bytes. This works because fields
+/// appended to a Protocol BufferPool message become part of it.
+std::string checksumTrailer(std::string_view bytes);
 
 }  // namespace gossip::exporters

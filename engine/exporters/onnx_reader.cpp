@@ -17,7 +17,7 @@ namespace gossip::exporters {
 
 namespace {
 
-// Numbers of fields in onnx.proto.
+// Field numbers from onnx.proto.
 constexpr std::uint32_t kModelGraph = 7;
 constexpr std::uint32_t kModelMetadata = 14;
 constexpr std::uint32_t kGraphInitializer = 5;
@@ -26,35 +26,35 @@ constexpr std::uint32_t kTensorDims = 1;
 constexpr std::uint32_t kTensorFloats = 4;
 constexpr std::uint32_t kTensorName = 8;
 
-constexpr std::size_t kMostDims = 4;
-constexpr std::size_t kProducerWithin = 32;  // [bytes] of the file's beginning
+constexpr std::size_t kMaxDims = 4;
+constexpr std::size_t kProducerSearchBytes = 32;  // The producer name must appear this close to the start of the file.
 
-/// The fields of one message of Protocol Buffers, one after another, as they lie in memory. The library's own classes
-/// would make objects of whatever a file claims to hold: forty bytes for every two.
-class Fields {
+/// Iterates over the fields of one Protocol BufferPool message without copying. The library's generated classes would
+/// allocate an object for everything that a file claims to contain, about forty bytes for every two bytes of input.
+class ProtobufFieldReader {
 public:
-    explicit Fields(std::string_view message)
+    explicit ProtobufFieldReader(std::string_view message)
         : m_message(message),
           m_in(reinterpret_cast<const std::uint8_t*>(message.data()), int(message.size()))
     {}
 
-    /// \return false at the end, and where it breaks off
+    /// Advances to the next field. Returns false at the end of the message or if it is malformed.
     bool next()
     {
-        constexpr std::uint32_t kWhole = 0;
-        constexpr std::uint32_t kEightBytes = 1;
-        constexpr std::uint32_t kBytes = 2;
-        constexpr std::uint32_t kFourBytes = 5;
+        constexpr std::uint32_t kVarint = 0;
+        constexpr std::uint32_t kFixed64 = 1;
+        constexpr std::uint32_t kLengthDelimited = 2;
+        constexpr std::uint32_t kFixed32 = 5;
         const std::uint32_t tag = m_in.ReadTag();
         number = tag >> 3U;
         switch (tag & 7U) {
-        case kWhole:
+        case kVarint:
             return tag != 0 && m_in.ReadVarint64(&value);
-        case kEightBytes:
+        case kFixed64:
             return m_in.Skip(8);
-        case kBytes:
-            return takeBytes();
-        case kFourBytes:
+        case kLengthDelimited:
+            return readLengthDelimited();
+        case kFixed32:
             return m_in.Skip(4);
         default:
             return false;
@@ -62,11 +62,11 @@ public:
     }
 
     std::uint32_t number = 0;
-    std::uint64_t value = 0;  ///< of a whole number
-    std::string_view bytes;   ///< of text, a list or a message; else that of the field before
+    std::uint64_t value = 0;  ///< The value of a varint field.
+    std::string_view bytes;   ///< The payload of a length-delimited field. Other fields leave it unchanged.
 
 private:
-    bool takeBytes()
+    bool readLengthDelimited()
     {
         std::uint32_t size = 0;
         if (!m_in.ReadVarint32(&size) || size > m_message.size() - std::size_t(m_in.CurrentPosition())) {
@@ -80,17 +80,17 @@ private:
     google::protobuf::io::CodedInputStream m_in;
 };
 
-struct Tensor {
+struct OnnxTensorView {
     std::string_view name;
     std::vector<int> dims;
-    std::string_view floats;  ///< little-endian
+    std::string_view floats;  ///< Little-endian.
 };
 
-Tensor tensorIn(std::string_view message)
+OnnxTensorView parseTensor(std::string_view message)
 {
-    Tensor tensor;
-    for (Fields fields(message); fields.next();) {
-        if (fields.number == kTensorDims && tensor.dims.size() <= kMostDims) {
+    OnnxTensorView tensor;
+    for (ProtobufFieldReader fields(message); fields.next();) {
+        if (fields.number == kTensorDims && tensor.dims.size() <= kMaxDims) {
             tensor.dims.push_back(int(fields.value));
         } else if (fields.number == kTensorFloats) {
             tensor.floats = fields.bytes;
@@ -101,14 +101,15 @@ Tensor tensorIn(std::string_view message)
     return tensor;
 }
 
-/// Appends the tensors of layers; the others are constants that follow from the metadata.
-void takeParameters(std::string_view graph, TrainedModel& model)
+/// Appends the layers' parameter tensors to \p model. The other initializers are constants that follow from the
+/// metadata.
+void readGraphParameters(std::string_view graph, TrainedModel& model)
 {
-    for (Fields fields(graph); fields.next();) {
+    for (ProtobufFieldReader fields(graph); fields.next();) {
         if (fields.number != kGraphInitializer) {
             continue;
         }
-        Tensor tensor = tensorIn(fields.bytes);
+        OnnxTensorView tensor = parseTensor(fields.bytes);
         if (tensor.name.starts_with("layer") && model.dims.size() < 2 * nn::kMaxLayers) {
             const std::size_t before = model.parameters.size();
             model.parameters.resize(before + tensor.floats.size() / sizeof(float));
@@ -119,18 +120,19 @@ void takeParameters(std::string_view graph, TrainedModel& model)
     }
 }
 
-void takeEntry(std::string_view message, Metadata& metadata)
+void readMetadataEntry(std::string_view message, Metadata& metadata)
 {
     std::string_view key;
     std::string_view value;
-    for (Fields fields(message); fields.next();) {
+    for (ProtobufFieldReader fields(message); fields.next();) {
         (fields.number == kEntryKey ? key : value) = fields.bytes;
     }
     metadata[std::string(key)] = value;
 }
 
-/// Dims of all parameter tensors that such layers have.
-std::vector<std::vector<int>> dimsOf(const std::vector<LayerSpec>& layers, const std::vector<nn::LayerShape>& shapes)
+/// Returns the dimensions of all parameter tensors of \p layers.
+std::vector<std::vector<int>> expectedTensorDims(const std::vector<LayerSpec>& layers,
+                                                 const std::vector<nn::LayerShape>& shapes)
 {
     std::vector<std::vector<int>> dims;
     for (std::size_t i = 0; i < layers.size(); ++i) {
@@ -146,20 +148,20 @@ std::vector<std::vector<int>> dimsOf(const std::vector<LayerSpec>& layers, const
     return dims;
 }
 
-/// Whether layers, classes and parameters fit together, and none is larger than a run's may be.
-bool fits(const TrainedModel& model)
+/// Returns true if the layers, classes and parameters are consistent and within the size limits of a run.
+bool isConsistentModel(const TrainedModel& model)
 {
-    const ImageShape& whole = model.pictures;
-    const ImageShape& part = model.input;
-    const auto shapes = nn::layerShapes(model.layers, part);
-    if (!shapes || whole.channels != part.channels || whole.height < part.height || whole.width < part.width ||
-        std::size_t(whole.height) > nn::kMaxActivations / std::size_t(whole.width)) {
+    const ImageShape& full = model.sampleShape;
+    const ImageShape& cropped = model.input;
+    const auto shapes = nn::layerShapes(model.layers, cropped);
+    if (!shapes || full.channels != cropped.channels || full.height < cropped.height || full.width < cropped.width ||
+        std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
         return false;
     }
     const std::size_t parameters = std::accumulate(
         shapes->begin(), shapes->end(), std::size_t{0},
         [](std::size_t sum, const nn::LayerShape& shape) { return sum + shape.weights + shape.biases; });
-    return model.dims == dimsOf(model.layers, *shapes) && model.parameters.size() == parameters &&
+    return model.dims == expectedTensorDims(model.layers, *shapes) && model.parameters.size() == parameters &&
            std::size_t(shapes->back().out.channels) == model.classNames.size();
 }
 
@@ -167,34 +169,34 @@ bool fits(const TrainedModel& model)
 
 Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
 {
-    if (bytes.substr(0, kProducerWithin).find("gossiplab") == std::string_view::npos) {
+    if (bytes.substr(0, kProducerSearchBytes).find("gossiplab") == std::string_view::npos) {
         return error(GOSSIP_TEXT("%1 is no model that Gossip Lab wrote. Only those can be tried here: they say how a "
                                  "file becomes their input."),
                      {source});
     }
-    const std::size_t sealed = bytes.size() - std::min(bytes.size(), sealOf({}).size());
-    if (bytes.substr(sealed) != sealOf(bytes.substr(0, sealed))) {
+    const std::size_t payloadSize = bytes.size() - std::min(bytes.size(), checksumTrailer({}).size());
+    if (bytes.substr(payloadSize) != checksumTrailer(bytes.substr(0, payloadSize))) {
         return error(GOSSIP_TEXT("%1 is not as Gossip Lab wrote it: it was changed or cut off, or is from version 0.2 "
                                  "or before. Export the model again."),
                      {source});
     }
     TrainedModel model;
     Metadata metadata;
-    for (Fields fields(bytes); fields.next();) {
+    for (ProtobufFieldReader fields(bytes); fields.next();) {
         if (fields.number == kModelGraph) {
-            takeParameters(fields.bytes, model);
+            readGraphParameters(fields.bytes, model);
         } else if (fields.number == kModelMetadata) {
-            takeEntry(fields.bytes, metadata);
+            readMetadataEntry(fields.bytes, metadata);
         }
     }
-    std::string strange = applyMetadata(metadata, model);
-    if (strange.empty() && !fits(model)) {
-        strange = "parameters";
+    std::string invalidEntry = applyMetadata(metadata, model);
+    if (invalidEntry.empty() && !isConsistentModel(model)) {
+        invalidEntry = "parameters";
     }
-    if (!strange.empty()) {
+    if (!invalidEntry.empty()) {
         return error(GOSSIP_TEXT("The model %1 holds something that this version of Gossip Lab does not know (%2). "
                                  "Use the version that wrote it."),
-                     {source, strange});
+                     {source, invalidEntry});
     }
     if (!std::all_of(model.parameters.begin(), model.parameters.end(),
                      [](float value) { return std::isfinite(value); })) {

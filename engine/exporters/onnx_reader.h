@@ -10,11 +10,11 @@
 
 namespace gossip::exporters {
 
-/// The value from which toOnnx() made these bytes. Takes no more memory than twice their size.
+/// Restores the model that toOnnx() serialized. Uses at most twice as much memory as \p bytes.
 ///
-/// Fails, with a sentence, for models that other programs wrote, that were cut off or changed since (by their
-/// checksum), and whose parts do not fit together.
-/// \param source  what sentences call the file
+/// Fails for models that other programs wrote, for truncated or modified files (detected by the checksum), for
+/// inconsistent contents and for non-finite parameters.
+/// \param source  The file name to use in error messages.
 Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source);
 
 }  // namespace gossip::exporters

@@ -5,14 +5,14 @@
 #include <optional>
 #include <string>
 
-/// Texts that lie packed in files of other formats. Nothing comes back when a file is of another format or damaged, has
-/// no such text, or one of more than \p most bytes.
+/// Extracts compressed text from zip and PNG files. The functions return nullopt if the file has another format or is
+/// damaged, if it does not contain the text, or if the text is longer than \p maxBytes.
 namespace gossip::exporters {
 
-/// One file out of a zip archive (which .xlsx is).
-std::optional<std::string> zipMember(const std::string& path, const std::string& name, std::size_t most);
+/// Returns the contents of the member \p name of a zip archive, such as an .xlsx file.
+std::optional<std::string> readZipMember(const std::string& path, const std::string& name, std::size_t maxBytes);
 
-/// A text of a PNG picture that whoever wrote it has packed.
-std::optional<std::string> pngText(const std::string& path, const std::string& keyword, std::size_t most);
+/// Returns the compressed text chunk (zTXt) of a PNG image that has the given keyword.
+std::optional<std::string> readPngText(const std::string& path, const std::string& keyword, std::size_t maxBytes);
 
 }  // namespace gossip::exporters

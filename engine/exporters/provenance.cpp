@@ -17,70 +17,74 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kLongestWord = 40;
+constexpr std::size_t kMaxProvenanceStringLength = 40;
 
-/// The scenario as one line of ASCII that means the same in JSON, XML and HTML.
-std::string plainText(const std::string& json)
+/// Converts \p json to one line of ASCII that needs no further escaping in JSON, XML or HTML.
+std::string toEmbeddableJson(const std::string& json)
 {
     const std::string line = nlohmann::ordered_json::parse(json).dump(-1, ' ', true);
     std::string plain;
     plain.reserve(line.size());
-    for (const char c : line) {  // these stand in texts only, where JSON lets them be written like this
+    for (const char c : line) {  // These characters occur only inside strings, where JSON allows such escapes.
         plain += c == '<' ? "\\u003c" : c == '>' ? "\\u003e" : c == '&' ? "\\u0026" : std::string(1, c);
     }
     return plain;
 }
 
-std::string seal(std::string_view version, std::string_view scenario)
+std::string provenanceChecksum(std::string_view version, std::string_view scenario)
 {
-    return checksumText(checksum(scenario, checksum(version)));
+    return formatChecksum(checksum(scenario, checksum(version)));
 }
 
-/// Takes the document apart without building anything: what is inside is left to parseScenario(), which trusts nobody.
-class Cursor {
+/// A minimal scanner for the outer object of a provenance document. The scenario inside it is left to parseScenario(),
+/// which validates untrusted input.
+class ProvenanceScanner {
 public:
-    explicit Cursor(std::string_view text) : m_left(text) {}
+    explicit ProvenanceScanner(std::string_view text) : m_remaining(text) {}
 
-    Cursor& sign(char c)
+    ProvenanceScanner& expect(char c)
     {
-        skipBlanks();
-        m_ok = m_ok && m_left.starts_with(c);
-        m_left.remove_prefix(m_ok ? 1 : 0);
+        skipWhitespace();
+        m_ok = m_ok && m_remaining.starts_with(c);
+        m_remaining.remove_prefix(m_ok ? 1 : 0);
         return *this;
     }
-    std::string word()
+    std::string readString()
     {
-        sign('"');
-        const std::size_t end = std::min(m_left.find('"'), m_left.size());
-        const std::string found(m_left.substr(0, std::min(end, kLongestWord)));
-        m_left.remove_prefix(end);
-        sign('"');
-        m_ok = m_ok && end <= kLongestWord;
+        expect('"');
+        const std::size_t end = std::min(m_remaining.find('"'), m_remaining.size());
+        const std::string found(m_remaining.substr(0, std::min(end, kMaxProvenanceStringLength)));
+        m_remaining.remove_prefix(end);
+        expect('"');
+        m_ok = m_ok && end <= kMaxProvenanceStringLength;
         return found;
     }
-    std::string valueOf(std::string_view key)
+    std::string readStringMember(std::string_view key)
     {
-        m_ok = word() == key && m_ok;
-        return sign(':').word();
+        m_ok = readString() == key && m_ok;
+        return expect(':').readString();
     }
-    /// All that is left but the document's last bracket.
+    /// Returns the remaining text without the document's closing brace.
     std::string_view rest()
     {
-        skipBlanks();
-        const std::size_t end = m_left.rfind('}');
+        skipWhitespace();
+        const std::size_t end = m_remaining.rfind('}');
         m_ok = m_ok && end != std::string_view::npos;
-        return m_left.substr(0, m_ok ? end : 0);
+        return m_remaining.substr(0, m_ok ? end : 0);
     }
     [[nodiscard]] bool ok() const { return m_ok; }
 
 private:
-    void skipBlanks() { m_left.remove_prefix(std::min(m_left.find_first_not_of(" \t\r\n"), m_left.size())); }
-    std::string_view m_left;
+    void skipWhitespace()
+    {
+        m_remaining.remove_prefix(std::min(m_remaining.find_first_not_of(" \t\r\n"), m_remaining.size()));
+    }
+    std::string_view m_remaining;
     bool m_ok = true;
 };
 
-/// "0.2.0" as numbers; what is none counts as 0.
-std::array<int, 3> numbersOf(std::string_view version)
+/// Parses a version such as "0.2.0". Missing or non-numeric components count as 0.
+std::array<int, 3> parseVersion(std::string_view version)
 {
     std::array<int, 3> numbers{};
     for (int& number : numbers) {
@@ -95,9 +99,9 @@ std::array<int, 3> numbersOf(std::string_view version)
 
 std::string provenanceJson(const Scenario& resolved, const std::string& folder)
 {
-    const std::string scenario = plainText(toPortableJson(resolved, folder.empty() ? "." : folder));
+    const std::string scenario = toEmbeddableJson(toPortableJson(resolved, folder.empty() ? "." : folder));
     return "{\"" + std::string(kProvenanceName) + "\":\"" + programVersion() + "\",\"checksum\":\"" +
-           seal(programVersion(), scenario) + "\",\"scenario\":" + scenario + "}";
+           provenanceChecksum(programVersion(), scenario) + "\",\"scenario\":" + scenario + "}";
 }
 
 std::string provenanceXmp(std::string_view document)
@@ -110,20 +114,21 @@ std::string provenanceXmp(std::string_view document)
 
 Result<Provenance> readProvenance(std::string_view document, const std::string& folder)
 {
-    Cursor in(document);
+    ProvenanceScanner in(document);
     Provenance found;
-    found.version = in.sign('{').valueOf(kProvenanceName);
-    const std::string written = in.sign(',').valueOf("checksum");
-    const bool leadsToScenario = in.sign(',').word() == "scenario";
-    const std::string_view text = in.sign(':').rest();
+    found.version = in.expect('{').readStringMember(kProvenanceName);
+    const std::string written = in.expect(',').readStringMember("checksum");
+    const bool leadsToScenario = in.expect(',').readString() == "scenario";
+    const std::string_view text = in.expect(':').rest();
     if (!in.ok() || !leadsToScenario) {
         return error(GOSSIP_TEXT("What it says of its scenario was changed and cannot be read any more."));
     }
-    const bool isNewer = numbersOf(found.version) > numbersOf(programVersion());
+    const bool isNewer = parseVersion(found.version) > parseVersion(programVersion());
     Result<Scenario> scenario = parseScenario(text);
     if (!scenario && isNewer) {
-        return error(GOSSIP_TEXT("It comes from Gossip Lab %1, which is newer than this one (%2): %3"),
-                     {shortened(found.version, kLongestWord), programVersion(), scenario.error().str()});
+        return error(
+            GOSSIP_TEXT("It comes from Gossip Lab %1, which is newer than this one (%2): %3"),
+            {truncateForDisplay(found.version, kMaxProvenanceStringLength), programVersion(), scenario.error().str()});
     }
     if (!scenario) {
         return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {scenario.error().str()});
@@ -131,22 +136,22 @@ Result<Provenance> readProvenance(std::string_view document, const std::string& 
     found.scenario = std::move(*scenario);
     makePathAbsolute(found.scenario.dataset, folder);
     using State = Provenance::State;
-    found.state = written != seal(found.version, text) ? State::changed
-                  : isNewer                            ? State::ofNewerVersion
-                                                       : State::unchanged;
+    found.state = written != provenanceChecksum(found.version, text) ? State::changed
+                  : isNewer                                          ? State::fromNewerVersion
+                                                                     : State::unchanged;
     return found;
 }
 
-std::optional<Message> provenanceWarning(const Provenance& provenance)
+std::optional<LocalizedText> provenanceWarning(const Provenance& provenance)
 {
     switch (provenance.state) {
     case Provenance::State::unchanged:
         break;
     case Provenance::State::changed:
-        return Message{GOSSIP_TEXT("The scenario in this file was changed after Gossip Lab had written it."), {}};
-    case Provenance::State::ofNewerVersion:
-        return Message{GOSSIP_TEXT("This file comes from Gossip Lab %1, which is newer than this one (%2)."),
-                       {shortened(provenance.version, kLongestWord), programVersion()}};
+        return LocalizedText{GOSSIP_TEXT("The scenario in this file was changed after Gossip Lab had written it."), {}};
+    case Provenance::State::fromNewerVersion:
+        return LocalizedText{GOSSIP_TEXT("This file comes from Gossip Lab %1, which is newer than this one (%2)."),
+                             {truncateForDisplay(provenance.version, kMaxProvenanceStringLength), programVersion()}};
     }
     return std::nullopt;
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Finds the document of provenance.h in a file of whatever format: it begins with the same signs in all of them, stands
-// there as it is or, where it is a text inside JSON, with a backslash before each quotation mark. Only .xlsx and
-// pictures pack it.
+// Finds the provenance document in a file of any format. The document always starts with the same characters. It is
+// embedded verbatim or, inside a JSON string, with its quotation marks escaped. Only .xlsx files and images store it
+// compressed.
 #include <gossip/provenance.h>
 
 #include "exporters/packed_text.h"
@@ -20,13 +20,13 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kLongestDocument = 4 << 20;  // [bytes] a scenario has at most 1 MiB, and escapes
-constexpr std::size_t kPiece = 1 << 20;
+constexpr std::size_t kMaxProvenanceBytes = 4 << 20;  // A scenario has at most 1 MiB, plus escapes.
+constexpr std::size_t kScanChunkBytes = 1 << 20;
 constexpr std::string_view kPlainStart = "{\"gossiplab\":\"";
 constexpr std::string_view kQuotedStart = "{\\\"gossiplab\\\":\\\"";
 
-/// The JSON object at the text's beginning; empty when it does not end.
-std::string_view objectAt(std::string_view text)
+/// Returns the JSON object at the start of \p text, or an empty view if it is not closed.
+std::string_view leadingJsonObject(std::string_view text)
 {
     int depth = 0;
     bool isQuoted = false;
@@ -45,7 +45,7 @@ std::string_view objectAt(std::string_view text)
     return {};
 }
 
-std::string unquoted(std::string_view text)
+std::string unescapeJsonString(std::string_view text)
 {
     std::string plain;
     for (std::size_t i = 0; i < text.size() && text[i] != '"'; ++i) {
@@ -55,8 +55,9 @@ std::string unquoted(std::string_view text)
     return plain;
 }
 
-/// The document that begins in \p text, which goes on for kLongestDocument behind that or to the end of the file.
-std::optional<std::string> documentIn(std::string_view text)
+/// Returns the provenance document that starts somewhere in \p text. The text must extend kMaxProvenanceBytes beyond
+/// that start, or to the end of the file.
+std::optional<std::string> findProvenanceInText(std::string_view text)
 {
     const std::size_t plain = text.find(kPlainStart);
     const std::size_t quoted = text.find(kQuotedStart);
@@ -64,30 +65,31 @@ std::optional<std::string> documentIn(std::string_view text)
         return std::nullopt;
     }
     if (plain < quoted) {
-        return std::string(objectAt(text.substr(plain, kLongestDocument)));
+        return std::string(leadingJsonObject(text.substr(plain, kMaxProvenanceBytes)));
     }
-    return std::string(objectAt(unquoted(text.substr(quoted, kLongestDocument))));
+    return std::string(leadingJsonObject(unescapeJsonString(text.substr(quoted, kMaxProvenanceBytes))));
 }
 
-/// Looks through a file of any size with little memory.
-std::optional<std::string> documentOf(std::ifstream& file)
+/// Searches a file of any size for the provenance document, using bounded memory.
+std::optional<std::string> findProvenanceInFile(std::ifstream& file)
 {
     std::string text;
-    std::string piece(kPiece, '\0');
+    std::string chunk(kScanChunkBytes, '\0');
     while (file) {
-        file.read(piece.data(), std::streamsize(piece.size()));
-        text.append(piece, 0, std::size_t(file.gcount()));
+        file.read(chunk.data(), std::streamsize(chunk.size()));
+        text.append(chunk, 0, std::size_t(file.gcount()));
         const std::size_t start = std::min(text.find(kPlainStart), text.find(kQuotedStart));
         if (start == std::string::npos) {
-            text.erase(0, text.size() - std::min(text.size(), kQuotedStart.size()));  // it may begin at the seam
-        } else if (text.size() - start >= kLongestDocument) {
+            // Keep the tail, because the marker may span two chunks.
+            text.erase(0, text.size() - std::min(text.size(), kQuotedStart.size()));
+        } else if (text.size() - start >= kMaxProvenanceBytes) {
             break;
         }
     }
-    return documentIn(text);
+    return findProvenanceInText(text);
 }
 
-Result<Provenance> ofFolder(const std::string& folder)
+Result<Provenance> provenanceOfFolder(const std::string& folder)
 {
     Result<Scenario> scenario = readFolderScenario(folder);
     return scenario ? Result<Provenance>(Provenance{std::move(*scenario), {}}) : scenario.error();
@@ -97,32 +99,32 @@ Result<Provenance> ofFolder(const std::string& folder)
 
 Result<Provenance> provenanceOf(const std::string& path)
 {
-    std::error_code unknown;  // reading says it better
+    std::error_code unknown;  // Ignored: opening the file reports a better error.
     if (fs::is_directory(path, unknown)) {
-        return ofFolder(path);
+        return provenanceOfFolder(path);
     }
     std::ifstream file;
-    if (!fs::is_other(path, unknown)) {  // whoever opened a pipe might wait for ever
+    if (!fs::is_other(path, unknown)) {  // Opening a pipe could block forever.
         file.open(path, std::ios::binary);
     }
     if (!file) {
         return error(GOSSIP_TEXT("Cannot read %1"), {path});
     }
     const std::string folder = fs::absolute(path).parent_path().string();
-    std::optional<std::string> document = documentOf(file);
+    std::optional<std::string> document = findProvenanceInFile(file);
     if (!document) {
-        std::optional<std::string> unpacked = exporters::pngText(path, kProvenanceName, kLongestDocument);
+        std::optional<std::string> unpacked = exporters::readPngText(path, kProvenanceName, kMaxProvenanceBytes);
         if (!unpacked) {
-            unpacked = exporters::zipMember(path, "docProps/core.xml", kLongestDocument);
+            unpacked = exporters::readZipMember(path, "docProps/core.xml", kMaxProvenanceBytes);
         }
-        document = unpacked ? documentIn(*unpacked) : std::nullopt;
+        document = unpacked ? findProvenanceInText(*unpacked) : std::nullopt;
     }
     if (document) {
         Result<Provenance> found = readProvenance(*document, folder);
         return found ? found : error(GOSSIP_TEXT("%1: %2"), {path, found.error().str()});
     }
     if (fs::path(path).extension() == ".csv" && fs::exists(fs::path(folder) / "scenario.json", unknown)) {
-        return ofFolder(folder);  // tables have no place for it: their folder is it
+        return provenanceOfFolder(folder);  // CSV has no metadata, so use the scenario of its directory.
     }
     return error(GOSSIP_TEXT("%1 does not say what scenario it comes from."), {path});
 }

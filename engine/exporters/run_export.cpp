@@ -16,34 +16,34 @@ namespace gossip {
 
 namespace {
 
-using Notes = std::vector<Message>;
+using ExportNotes = std::vector<LocalizedText>;
 
-struct Format {
-    ExportFormat told;
-    Result<Notes> (*write)(const std::string& folder, const std::string& path);  ///< null: a model
+struct ExporterEntry {
+    ExportFormat info;
+    Result<ExportNotes> (*write)(const std::string& folder, const std::string& path);  ///< Null for model formats.
 };
 
-const std::vector<Format>& formats()
+const std::vector<ExporterEntry>& exporterTable()
 {
-    static const std::vector<Format> all{
+    static const std::vector<ExporterEntry> all{
         {{".xlsx", "Excel and LibreOffice: every table of the folder on a sheet of its own, with charts"},
          exporters::writeWorkbook},
         {{".onnx", "The trained model, for every runtime that reads ONNX"}, nullptr},
         {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
-        {{".tfevents", "TensorBoard: the figures over time"}, exporters::writeEventFile},
+        {{".tfevents", "TensorBoard: the figures over time"}, exporters::writeTensorBoardEvents},
         {{".json", "Perfetto (ui.perfetto.dev): who computed, waited and sent when; the run must have "
                    "recorded it (recording.timeline)"},
-         exporters::writeTrace},
+         exporters::writeChromeTrace},
     };
     return all;
 }
 
-const Format* formatOf(const std::string& path)
+const ExporterEntry* findExporter(const std::string& path)
 {
-    const std::string ending = lowered(std::filesystem::path(path).extension().string());
-    const auto found = std::find_if(formats().begin(), formats().end(),
-                                    [&](const Format& format) { return format.told.ending == ending; });
-    return found == formats().end() ? nullptr : &*found;
+    const std::string extension = toLowerAscii(std::filesystem::path(path).extension().string());
+    const auto found = std::find_if(exporterTable().begin(), exporterTable().end(),
+                                    [&](const ExporterEntry& format) { return format.info.extension == extension; });
+    return found == exporterTable().end() ? nullptr : &*found;
 }
 
 }  // namespace
@@ -51,17 +51,17 @@ const Format* formatOf(const std::string& path)
 const std::vector<ExportFormat>& exportFormats()
 {
     static const std::vector<ExportFormat> all = [] {
-        std::vector<ExportFormat> told;
-        std::transform(formats().begin(), formats().end(), std::back_inserter(told),
-                       [](const Format& format) { return format.told; });
-        return told;
+        std::vector<ExportFormat> infos;
+        std::transform(exporterTable().begin(), exporterTable().end(), std::back_inserter(infos),
+                       [](const ExporterEntry& format) { return format.info; });
+        return infos;
     }();
     return all;
 }
 
 bool isModelFormat(const std::string& path)
 {
-    const Format* format = formatOf(path);
+    const ExporterEntry* format = findExporter(path);
     return format != nullptr && format->write == nullptr;
 }
 
@@ -76,16 +76,16 @@ std::string modelFileIn(const std::string& folder, ModelChoice model)
         return {};
     }
     const std::string best = model.worker == ModelChoice::kBest ? existing("best.onnx") : std::string();
-    return best.empty() ? existing("model.onnx") : best;  // the last one was the best
+    return best.empty() ? existing("model.onnx") : best;  // Without best.onnx, the final model was the best.
 }
 
-Result<std::vector<Message>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model)
+Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model)
 {
-    const Format* format = formatOf(path);
+    const ExporterEntry* format = findExporter(path);
     if (format == nullptr) {
         std::string known;
-        for (const Format& each : formats()) {
-            known += (known.empty() ? "" : ", ") + each.told.ending;
+        for (const ExporterEntry& each : exporterTable()) {
+            known += (known.empty() ? "" : ", ") + each.info.extension;
         }
         return error(GOSSIP_TEXT("%1: the file's ending says what is written; allowed: %2"), {path, known});
     }
@@ -97,7 +97,7 @@ Result<std::vector<Message>> exportFolder(const std::string& folder, const std::
         return error(GOSSIP_TEXT("%1 holds no trained model: the run has not ended, or trained none."), {folder});
     }
     const Result<void> written = ModelFile::convert(source, path);
-    return written ? Result<Notes>(Notes()) : written.error();
+    return written ? Result<ExportNotes>(ExportNotes()) : written.error();
 }
 
 }  // namespace gossip

@@ -25,22 +25,22 @@ namespace {
 using exporters::CsvReader;
 using exporters::FieldReader;
 
-constexpr std::size_t kMostRecords = 20'000;
-constexpr std::size_t kMostWorkerRows = 400'000;  // 60 MB
-constexpr std::size_t kFewestRecords = 20;
-constexpr std::size_t kMostLines = 5'000'000;  // of metrics.csv: 28 days with a record every half second
-constexpr std::size_t kMostEvents = 20'000;
-constexpr std::size_t kMostExchanges = 100'000;
-constexpr std::size_t kMostGroups = 200'000;
-constexpr std::size_t kMostScenarioBytes = 1 << 20;
+constexpr std::size_t kMaxRecords = 20'000;
+constexpr std::size_t kMaxWorkerRows = 400'000;  // About 60 MB.
+constexpr std::size_t kMinRecords = 20;
+constexpr std::size_t kMaxMetricsLines = 5'000'000;  // 28 days at two records per second.
+constexpr std::size_t kMaxEvents = 20'000;
+constexpr std::size_t kMaxExchanges = 100'000;
+constexpr std::size_t kMaxGroupRows = 200'000;
+constexpr std::size_t kMaxScenarioBytes = 1 << 20;
 
-/// A last field that earlier versions did not write.
-std::optional<double> lastOptional(FieldReader& in)
+/// Reads an optional trailing column that older versions did not write.
+std::optional<double> readTrailingOptional(FieldReader& in)
 {
-    return in.isDone() ? std::nullopt : in.optional();
+    return in.isDone() ? std::nullopt : in.optionalNumber();
 }
 
-std::optional<MetricsRow> metricsOf(const std::vector<std::string>& fields)
+std::optional<MetricsRow> parseMetricsRow(const std::vector<std::string>& fields)
 {
     FieldReader in(fields);
     MetricsRow row;
@@ -49,41 +49,41 @@ std::optional<MetricsRow> metricsOf(const std::vector<std::string>& fields)
     row.epochs = in.number();
     for (auto* value : {&row.trainLoss, &row.testLoss, &row.testAccuracy, &row.workerAccuracyMin,
                         &row.workerAccuracyMean, &row.consensusDistance, &row.relativeConsensusDistance}) {
-        *value = in.optional();
+        *value = in.optionalNumber();
     }
     for (std::uint64_t* value : {&row.messagesSent, &row.messagesDelivered, &row.messagesLost, &row.bytesSent}) {
         *value = in.count();
     }
-    row.stalenessMean = in.optional();
+    row.stalenessMean = in.optionalNumber();
     row.workersAlive = int(in.integer(0, 1'000'000));
-    row.samplesPerSecond = in.optional();
-    row.balancedAccuracy = lastOptional(in);
-    row.valueMean = lastOptional(in);
+    row.samplesPerSecond = in.optionalNumber();
+    row.balancedAccuracy = readTrailingOptional(in);
+    row.valueMean = readTrailingOptional(in);
     return in.isDone() && row.timeS >= 0.0 ? std::optional(row) : std::nullopt;
 }
 
-std::optional<WorkerRow> workerOf(const std::vector<std::string>& fields, int workers)
+std::optional<WorkerRow> parseWorkerRow(const std::vector<std::string>& fields, int workers)
 {
     FieldReader in(fields);
     WorkerRow row;
     row.timeS = in.number();
     row.worker = int(in.integer(0, workers - 1));
     row.steps = in.count();
-    row.trainLoss = in.optional();
-    row.distanceToMean = in.optional();
-    row.sumWeight = in.optional();
+    row.trainLoss = in.optionalNumber();
+    row.distanceToMean = in.optionalNumber();
+    row.sumWeight = in.optionalNumber();
     row.inbox = int(in.integer(0, 1'000'000));
-    row.staleness = in.optional();
+    row.staleness = in.optionalNumber();
     row.alive = in.integer(0, 1) == 1;
     row.speed = in.number();
-    row.log2SumWeight = in.optional();
-    row.testAccuracy = in.optional();
-    row.probability = in.optional();
-    row.value = lastOptional(in);
+    row.log2SumWeight = in.optionalNumber();
+    row.testAccuracy = in.optionalNumber();
+    row.probability = in.optionalNumber();
+    row.value = readTrailingOptional(in);
     return in.isDone() ? std::optional(row) : std::nullopt;
 }
 
-std::optional<GroupRow> groupOf(const std::vector<std::string>& fields, int workers)
+std::optional<GroupRow> parseGroupRow(const std::vector<std::string>& fields, int workers)
 {
     FieldReader in(fields);
     GroupRow row;
@@ -91,7 +91,7 @@ std::optional<GroupRow> groupOf(const std::vector<std::string>& fields, int work
     row.group = in.text();
     std::string members = in.text();
     row.testAccuracy = in.number();
-    row.balancedAccuracy = lastOptional(in);
+    row.balancedAccuracy = readTrailingOptional(in);
     for (const char* at = members.data(); at < members.data() + members.size();) {
         int worker = -1;
         const auto [end, code] = std::from_chars(at, members.data() + members.size(), worker);
@@ -99,12 +99,12 @@ std::optional<GroupRow> groupOf(const std::vector<std::string>& fields, int work
             return std::nullopt;
         }
         row.workers.push_back(worker);
-        at = end + 1;  // a blank
+        at = end + 1;  // Skip the space.
     }
     return in.isDone() ? std::optional(row) : std::nullopt;
 }
 
-std::optional<Event> eventOf(const std::vector<std::string>& fields)
+std::optional<Event> parseEventRow(const std::vector<std::string>& fields)
 {
     FieldReader in(fields);
     Event event;
@@ -115,12 +115,12 @@ std::optional<Event> eventOf(const std::vector<std::string>& fields)
     if (!in.isDone()) {
         return std::nullopt;
     }
-    exporters::interpret(event);
+    exporters::parseEventFields(event);
     return event;
 }
 
-/// Who sent or was sent to; earlier versions called the server by its number, that behind the workers'.
-std::optional<int> exchangeNode(const std::string& name, int workers)
+/// Parses a sender or receiver in exchanges.csv. Older versions wrote the server as the index after the last worker.
+std::optional<int> parseExchangeNode(const std::string& name, int workers)
 {
     int node = kServerNode;
     if (name == "server") {
@@ -133,12 +133,12 @@ std::optional<int> exchangeNode(const std::string& name, int workers)
     return node == workers ? kServerNode : node;
 }
 
-std::optional<ExchangeRow> exchangeOf(const std::vector<std::string>& fields, int workers)
+std::optional<ExchangeRow> parseExchangeRow(const std::vector<std::string>& fields, int workers)
 {
     FieldReader in(fields);
-    const auto from = exchangeNode(in.text(), workers);
+    const auto from = parseExchangeNode(in.text(), workers);
     const std::string receiver = in.text();
-    const auto to = receiver.empty() ? std::optional(kAllPeers) : exchangeNode(receiver, workers);
+    const auto to = receiver.empty() ? std::optional(kAllPeers) : parseExchangeNode(receiver, workers);
     if (!from || !to) {
         return std::nullopt;
     }
@@ -149,14 +149,13 @@ std::optional<ExchangeRow> exchangeOf(const std::vector<std::string>& fields, in
     return in.isDone() ? std::optional(row) : std::nullopt;
 }
 
-/// One folder being read.
-class FolderReading {
+/// Reads the CSV files of one run directory into a RunFiles.
+class RunCsvLoader {
 public:
-    FolderReading(const std::string& folder, RunFiles& files)
+    RunCsvLoader(const std::string& folder, RunFiles& files)
         : m_folder(folder),
           m_files(files),
-          m_mostRecords(
-              std::clamp(kMostWorkerRows / std::size_t(files.scenario.workers.count), kFewestRecords, kMostRecords))
+          m_maxRecords(std::clamp(kMaxWorkerRows / std::size_t(files.scenario.workers.count), kMinRecords, kMaxRecords))
     {}
 
     Result<void> readAll()
@@ -165,7 +164,7 @@ public:
             return read;
         }
         readRows("workers.csv", exporters::kWorkersHeader, [this](const auto& fields) {
-            auto row = workerOf(fields, workers());
+            auto row = parseWorkerRow(fields, workers());
             Record* record = row ? recordAt(row->timeS) : nullptr;
             if (record != nullptr && int(record->workers.size()) < workers()) {
                 record->workers.push_back(std::move(*row));
@@ -174,17 +173,17 @@ public:
         });
         std::size_t groups = 0;
         readRows("groups.csv", exporters::kGroupsHeader, [this, &groups](const auto& fields) {
-            auto row = groupOf(fields, workers());
+            auto row = parseGroupRow(fields, workers());
             Record* record = row ? recordAt(row->timeS) : nullptr;
-            if (record != nullptr && ++groups < kMostGroups && int(record->groups.size()) < workers()) {
+            if (record != nullptr && ++groups < kMaxGroupRows && int(record->groups.size()) < workers()) {
                 record->groups.push_back(std::move(*row));
-                record->meanModelCouldExist = false;
+                record->averagedModelAttainable = false;
             }
             return row.has_value();
         });
-        keepRows("events.csv", exporters::kEventsHeader, eventOf, m_files.events, kMostEvents);
-        const auto exchange = [this](const auto& fields) { return exchangeOf(fields, workers()); };
-        keepRows("exchanges.csv", exporters::kExchangesHeader, exchange, m_files.exchanges, kMostExchanges);
+        collectRows("events.csv", exporters::kEventsHeader, parseEventRow, m_files.events, kMaxEvents);
+        const auto exchange = [this](const auto& fields) { return parseExchangeRow(fields, workers()); };
+        collectRows("exchanges.csv", exporters::kExchangesHeader, exchange, m_files.exchanges, kMaxExchanges);
         return {};
     }
 
@@ -192,36 +191,37 @@ private:
     [[nodiscard]] int workers() const { return m_files.scenario.workers.count; }
     [[nodiscard]] std::string path(const char* name) const { return (std::filesystem::path(m_folder) / name).string(); }
 
-    void damaged(const char* name, std::size_t line)
+    void reportMalformedLine(const char* name, std::size_t line)
     {
-        m_files.damages.push_back(
+        m_files.readWarnings.push_back(
             {GOSSIP_TEXT("%1, line %2: this is no line that a run writes; it and what follows was left out."),
              {name, std::to_string(line)}});
     }
 
-    /// Calls \p take with every line's fields until it says that they are no row.
-    template <class Take>
-    void readRows(const char* name, const char* header, const Take& take)
+    /// Calls \p handleRow with the fields of each line. Stops and reports a malformed line if it returns false.
+    template <class RowHandler>
+    void readRows(const char* name, const char* header, const RowHandler& handleRow)
     {
         CsvReader reader(path(name));
         if (!reader.isOpen()) {
-            return;  // of an older version, or a run that wrote none yet
+            return;  // The directory is from an older version, or the run has not written this file yet.
         }
-        bool right = !reader.next() || reader.isHeader(header);
-        while (right && reader.next()) {
-            right = take(reader.fields());
+        bool valid = !reader.next() || reader.isHeader(header);
+        while (valid && reader.next()) {
+            valid = handleRow(reader.fields());
         }
-        if (!right || reader.isDamaged()) {
-            damaged(name, reader.line());
+        if (!valid || reader.isMalformed()) {
+            reportMalformedLine(name, reader.lineNumber());
         }
     }
 
     template <class Row, class Read>
-    void keepRows(const char* name, const char* header, const Read& read, std::vector<Row>& rows, std::size_t most)
+    void collectRows(const char* name, const char* header, const Read& read, std::vector<Row>& rows,
+                     std::size_t maxRows)
     {
         readRows(name, header, [&](const auto& fields) {
             auto row = read(fields);
-            if (row && rows.size() < most) {
+            if (row && rows.size() < maxRows) {
                 rows.push_back(std::move(*row));
             }
             return row.has_value();
@@ -236,41 +236,41 @@ private:
                          {m_folder});
         }
         double lastS = -1.0;
-        bool right = true;
+        bool valid = true;
         std::size_t lines = 0;
-        while (right && lines < kMostLines && reader.next()) {
-            const auto row = metricsOf(reader.fields());
-            right = row && row->timeS > lastS;
-            if (right) {
+        while (valid && lines < kMaxMetricsLines && reader.next()) {
+            const auto row = parseMetricsRow(reader.fields());
+            valid = row && row->timeS > lastS;
+            if (valid) {
                 lastS = row->timeS;
                 ++lines;
-                keep(*row);
+                addDownsampled(*row);
             }
         }
-        if (!right || reader.isDamaged()) {
-            damaged("metrics.csv", reader.line());
+        if (!valid || reader.isMalformed()) {
+            reportMalformedLine("metrics.csv", reader.lineNumber());
         }
-        m_files.recordsLeftOut = lines - m_files.records.size();
+        m_files.droppedRecords = lines - m_files.records.size();
         return {};
     }
 
-    /// Every m_every lines share one place; an evaluation is kept before others.
-    void keep(const MetricsRow& row)
+    /// Downsamples the rows: each bucket of m_stride rows yields one record, preferably one with an evaluation.
+    void addDownsampled(const MetricsRow& row)
     {
         auto& records = m_files.records;
-        const bool newPlace = m_inPlace == 0 || records.empty();
-        if (newPlace) {
+        const bool newBucket = m_rowsInBucket == 0 || records.empty();
+        if (newBucket) {
             records.emplace_back().metrics = row;
         } else if (row.testAccuracy || !records.back().metrics.testAccuracy) {
             records.back().metrics = row;
         }
-        m_inPlace = (m_inPlace + 1) % m_every;
-        if (newPlace && records.size() > m_mostRecords) {
-            thin();
+        m_rowsInBucket = (m_rowsInBucket + 1) % m_stride;
+        if (newBucket && records.size() > m_maxRecords) {
+            halveRecords();
         }
     }
 
-    void thin()
+    void halveRecords()
     {
         auto& records = m_files.records;
         std::vector<Record> kept;
@@ -282,8 +282,8 @@ private:
             }
         }
         records = std::move(kept);
-        m_every *= 2;
-        m_inPlace = 1 % m_every;
+        m_stride *= 2;
+        m_rowsInBucket = 1 % m_stride;
     }
 
     Record* recordAt(double timeS)
@@ -296,9 +296,9 @@ private:
 
     const std::string& m_folder;
     RunFiles& m_files;
-    std::size_t m_mostRecords;
-    std::size_t m_every = 1;
-    std::size_t m_inPlace = 0;
+    std::size_t m_maxRecords;
+    std::size_t m_stride = 1;
+    std::size_t m_rowsInBucket = 0;
 };
 
 }  // namespace
@@ -312,7 +312,7 @@ RunFolderState runFolderState(const std::string& folder)
     if (!has("scenario.json") || !has("metrics.csv")) {
         return RunFolderState::none;
     }
-    if (platform::FolderLock::isTaken(folder)) {
+    if (platform::FolderLock::isHeld(folder)) {
         return RunFolderState::beingWritten;
     }
     if (has("summary.json")) {
@@ -323,8 +323,7 @@ RunFolderState runFolderState(const std::string& folder)
 
 Result<Scenario> readFolderScenario(const std::string& folder)
 {
-    const auto json =
-        platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMostScenarioBytes);
+    const auto json = platform::readFile((std::filesystem::path(folder) / "scenario.json").string(), kMaxScenarioBytes);
     if (!json) {
         return error(GOSSIP_TEXT("%1 has no scenario.json; choose a folder that a run has written."), {folder});
     }
@@ -343,12 +342,12 @@ Result<RunFiles> readRunFolder(const std::string& folder)
     }
     RunFiles files;
     files.scenario = std::move(*scenario);
-    files.scenario.workers.count = workersInForce(files.scenario);
-    if (Result<void> read = FolderReading(folder, files).readAll(); !read) {
+    files.scenario.workers.count = effectiveWorkerCount(files.scenario);
+    if (Result<void> read = RunCsvLoader(folder, files).readAll(); !read) {
         return read.error();
     }
     if (const auto summary = platform::readFile((std::filesystem::path(folder) / "summary.json").string(),
-                                                exporters::kMostSummaryBytes)) {
+                                                exporters::kMaxSummaryBytes)) {
         exporters::readSummary(*summary, files);
     }
     return files;

@@ -23,7 +23,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void addLine(CsvText& csv, const MetricsRow& row)
+void appendCsvRow(CsvBuilder& csv, const MetricsRow& row)
 {
     csv.field(row.timeS)
         .field(row.steps)
@@ -44,7 +44,7 @@ void addLine(CsvText& csv, const MetricsRow& row)
         .endLine();
 }
 
-void addLine(CsvText& csv, const WorkerRow& row)
+void appendCsvRow(CsvBuilder& csv, const WorkerRow& row)
 {
     csv.field(row.timeS)
         .field(row.worker)
@@ -56,7 +56,7 @@ void addLine(CsvText& csv, const WorkerRow& row)
     csv.field(row.log2SumWeight).field(row.testAccuracy).field(row.probability).field(row.value).endLine();
 }
 
-void addLine(CsvText& csv, const GroupRow& row)
+void appendCsvRow(CsvBuilder& csv, const GroupRow& row)
 {
     std::string workers;
     for (const int worker : row.workers) {
@@ -65,7 +65,7 @@ void addLine(CsvText& csv, const GroupRow& row)
     csv.field(row.timeS).field(row.group).field(workers).field(row.testAccuracy).field(row.balancedAccuracy).endLine();
 }
 
-void addLine(CsvText& csv, const std::pair<double, WeightAccount>& row)
+void appendCsvRow(CsvBuilder& csv, const std::pair<double, WeightAccount>& row)
 {
     const auto& [timeS, account] = row;
     csv.field(timeS)
@@ -76,15 +76,15 @@ void addLine(CsvText& csv, const std::pair<double, WeightAccount>& row)
         .endLine();
 }
 
-std::string nodeName(int node)
+std::string exchangeNodeName(int node)
 {
     return node == kAllPeers ? "" : node == kServerNode ? "server" : std::to_string(node);
 }
 
-void addLine(CsvText& csv, const ExchangeRow& row)
+void appendCsvRow(CsvBuilder& csv, const ExchangeRow& row)
 {
-    csv.field(nodeName(row.from))
-        .field(nodeName(row.to))
+    csv.field(exchangeNodeName(row.from))
+        .field(exchangeNodeName(row.to))
         .field(row.sent)
         .field(row.delivered)
         .field(row.lost)
@@ -94,7 +94,7 @@ void addLine(CsvText& csv, const ExchangeRow& row)
 
 }  // namespace
 
-Result<OwnFolder> makeFolder(const std::string& folder)
+Result<LockedFolder> createLockedFolder(const std::string& folder)
 {
     std::error_code code;
     const bool isNew = fs::create_directories(folder, code);
@@ -102,43 +102,43 @@ Result<OwnFolder> makeFolder(const std::string& folder)
         return error(GOSSIP_TEXT("The run folder %1 cannot be created: %2; choose another place"),
                      {folder, code.message()}, FailureKind::folder);
     }
-    Result<platform::FolderLock> lock = platform::FolderLock::take(folder);
+    Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
     if (!lock) {
         return lock.error();
     }
     const bool empty =
         std::all_of(fs::directory_iterator(folder, code), fs::directory_iterator(),
-                    [](const auto& entry) { return entry.path().filename() == platform::FolderLock::kFile; });
+                    [](const auto& entry) { return entry.path().filename() == platform::FolderLock::kLockFileName; });
     if (code || !empty) {
         return error(
             GOSSIP_TEXT("The run folder %1 is not empty; a run overwrites nothing, so choose a new or an empty folder"),
             {folder});
     }
-    return OwnFolder{std::move(*lock), isNew};
+    return LockedFolder{std::move(*lock), isNew};
 }
 
 struct RunFolder::Impl {
-    Impl(std::string path, platform::FolderLock taken, LogLevel level)
+    Impl(std::string path, platform::FolderLock folderLock, LogLevel level)
         : folder(std::move(path)),
-          lock(std::move(taken)),
+          lock(std::move(folderLock)),
           logLevel(level)
     {}
 
     std::string folder;
     std::optional<platform::FolderLock> lock;
     const LogLevel logLevel;
-    std::optional<RunLog> log;  // once the other files are there
+    std::optional<RunLog> log;  // Created after the other files.
     std::optional<platform::AppendFile> metrics, workers, events, groups, instruments, layers, timeline, ledger;
-    bool hasInstruments = false;  // the scenario records them
+    bool hasDiagnostics = false;  // True if the scenario records diagnostics.
     bool hasTimeline = false;
     bool hasLedger = false;
     int workerCount = 0;
-    CsvText csv;  // reused: no allocation per record once it has grown
+    CsvBuilder csv;  // Reused to avoid an allocation per record.
     std::optional<Error> failure;
 
     std::string file(const std::string& name) const { return (fs::path(folder) / name).string(); }
 
-    Result<void> keep(Result<void> result)
+    Result<void> latchError(Result<void> result)
     {
         if (!result && !failure) {
             failure = result.error();
@@ -146,19 +146,19 @@ struct RunFolder::Impl {
         return failure ? Result<void>(*failure) : Result<void>();
     }
 
-    /// A file of lines that only grows.
-    struct Csv {
+    /// Describes one append-only CSV file.
+    struct CsvFile {
         const char* name;
         const char* header;
         std::optional<platform::AppendFile>* file;
     };
-    std::vector<Csv> files()
+    std::vector<CsvFile> files()
     {
-        std::vector<Csv> all{{"metrics.csv", kMetricsHeader, &metrics},
-                             {"workers.csv", kWorkersHeader, &workers},
-                             {"events.csv", kEventsHeader, &events},
-                             {"groups.csv", kGroupsHeader, &groups}};
-        if (hasInstruments) {
+        std::vector<CsvFile> all{{"metrics.csv", kMetricsHeader, &metrics},
+                                 {"workers.csv", kWorkersHeader, &workers},
+                                 {"events.csv", kEventsHeader, &events},
+                                 {"groups.csv", kGroupsHeader, &groups}};
+        if (hasDiagnostics) {
             all.push_back({"instruments.csv", kInstrumentsHeader, &instruments});
             all.push_back({"layers.csv", kLayersHeader, &layers});
         }
@@ -171,7 +171,8 @@ struct RunFolder::Impl {
         return all;
     }
 
-    static Result<void> use(Result<platform::AppendFile> opened, std::optional<platform::AppendFile>& target)
+    static Result<void> storeOpenedFile(Result<platform::AppendFile> opened,
+                                        std::optional<platform::AppendFile>& target)
     {
         if (!opened) {
             return opened.error();
@@ -180,22 +181,22 @@ struct RunFolder::Impl {
         return {};
     }
 
-    void heed(const Scenario& resolved)
+    void configure(const Scenario& resolved)
     {
-        hasInstruments = resolved.recordInstruments;
+        hasDiagnostics = resolved.recordInstruments;
         hasTimeline = resolved.recordTimeline;
         hasLedger = resolved.clock == Clock::distributed;
         workerCount = resolved.workers.count;
     }
 
-    Result<void> beginAll(const Scenario& resolved)
+    Result<void> createFiles(const Scenario& resolved)
     {
-        heed(resolved);
+        configure(resolved);
         const std::string scenario = toPortableJson(resolved, folder);
         Result<void> result = platform::writeFileAtomically(file("scenario.json"), scenario);
-        for (const Csv& csvFile : files()) {
+        for (const CsvFile& csvFile : files()) {
             if (result) {
-                result = use(platform::AppendFile::create(file(csvFile.name)), *csvFile.file);
+                result = storeOpenedFile(platform::AppendFile::create(file(csvFile.name)), *csvFile.file);
             }
             if (result) {
                 result = (*csvFile.file)->append(std::string(csvFile.header) + "\n");
@@ -207,10 +208,10 @@ struct RunFolder::Impl {
         return result;
     }
 
-    void removeAll(bool folderToo)
+    void removeFiles(bool folderToo)
     {
         std::error_code ignored;
-        for (const Csv& csvFile : files()) {
+        for (const CsvFile& csvFile : files()) {
             csvFile.file->reset();
             fs::remove(file(csvFile.name), ignored);
         }
@@ -221,13 +222,13 @@ struct RunFolder::Impl {
         }
     }
 
-    /// One call for all the lines of one instant.
+    /// Appends all \p rows with a single write.
     template <class Row>
     Result<void> appendLines(platform::AppendFile& target, const std::vector<Row>& rows)
     {
         csv.clear();
         for (const Row& row : rows) {
-            addLine(csv, row);
+            appendCsvRow(csv, row);
         }
         return rows.empty() ? Result<void>() : target.append(csv.text());
     }
@@ -240,14 +241,14 @@ RunFolder::~RunFolder() = default;
 Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, const Scenario& resolved,
                                                      LogLevel level)
 {
-    Result<OwnFolder> made = makeFolder(folder);
+    Result<LockedFolder> made = createLockedFolder(folder);
     if (!made) {
         return made.error();
     }
     auto impl = std::make_unique<Impl>(folder, std::move(made->lock), level);
-    const Result<void> begun = impl->beginAll(resolved);
+    const Result<void> begun = impl->createFiles(resolved);
     if (!begun) {
-        impl->removeAll(made->isNew);
+        impl->removeFiles(made->isNew);
         return begun.error();
     }
     return std::unique_ptr<RunFolder>(new RunFolder(std::move(impl)));
@@ -255,14 +256,14 @@ Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, 
 
 Result<std::unique_ptr<RunFolder>> RunFolder::reopen(const std::string& folder, LogLevel level)
 {
-    Result<platform::FolderLock> lock = platform::FolderLock::take(folder);
+    Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
     if (!lock) {
         return lock.error();
     }
     return std::unique_ptr<RunFolder>(new RunFolder(std::make_unique<Impl>(folder, std::move(*lock), level)));
 }
 
-void RunFolder::letGo()
+void RunFolder::unlock()
 {
     m_impl->lock.reset();
 }
@@ -278,30 +279,31 @@ RunFolder::Marks RunFolder::marks() const
     Marks marks{};
     const auto files = m_impl->files();
     std::transform(files.begin(), files.end(), marks.begin(),
-                   [](const Impl::Csv& csvFile) { return (*csvFile.file)->mark(); });
+                   [](const Impl::CsvFile& csvFile) { return (*csvFile.file)->mark(); });
     return marks;
 }
 
 Result<void> RunFolder::sync()
 {
-    for (const Impl::Csv& csvFile : m_impl->files()) {
+    for (const Impl::CsvFile& csvFile : m_impl->files()) {
         if (Result<void> synced = (*csvFile.file)->sync(); !synced) {
-            return m_impl->keep(std::move(synced));
+            return m_impl->latchError(std::move(synced));
         }
     }
     return {};
 }
 
-Result<void> RunFolder::goOn(const Marks& marks, const Scenario& resolved)
+Result<void> RunFolder::resume(const Marks& marks, const Scenario& resolved)
 {
     Result<void> result;
-    m_impl->heed(resolved);
+    m_impl->configure(resolved);
     const auto files = m_impl->files();
     for (std::size_t i = 0; i < files.size() && result; ++i) {
-        result = platform::AppendFile::check(m_impl->file(files[i].name), marks[i]);
+        result = platform::AppendFile::verify(m_impl->file(files[i].name), marks[i]);
     }
     for (std::size_t i = 0; i < files.size() && result; ++i) {
-        result = Impl::use(platform::AppendFile::goOn(m_impl->file(files[i].name), marks[i]), *files[i].file);
+        result =
+            Impl::storeOpenedFile(platform::AppendFile::resume(m_impl->file(files[i].name), marks[i]), *files[i].file);
     }
     if (!result) {
         return result;
@@ -321,7 +323,7 @@ Result<void> RunFolder::append(const Record& record)
     if (m_impl->failure) {
         return *m_impl->failure;
     }
-    // metrics.csv last: an instant that it lists has its rows in the other files.
+    // Write metrics.csv last, so that every time it lists already has its rows in the other files.
     Result<void> result = m_impl->appendLines(*m_impl->workers, record.workers);
     if (result) {
         result = m_impl->appendLines(*m_impl->groups, record.groups);
@@ -329,34 +331,34 @@ Result<void> RunFolder::append(const Record& record)
     if (result && record.weights && m_impl->hasLedger) {
         result = m_impl->appendLines(*m_impl->ledger, std::vector{std::pair(record.metrics.timeS, *record.weights)});
     }
-    if (result && record.instruments && m_impl->hasInstruments) {
-        result = appendInstruments(*record.instruments);
+    if (result && record.diagnostics && m_impl->hasDiagnostics) {
+        result = appendDiagnostics(*record.diagnostics);
     }
     if (result) {
         result = m_impl->appendLines(*m_impl->metrics, std::vector<MetricsRow>{record.metrics});
     }
-    return m_impl->keep(std::move(result));
+    return m_impl->latchError(std::move(result));
 }
 
-Result<void> RunFolder::appendInstruments(const Instruments& taken)
+Result<void> RunFolder::appendDiagnostics(const Diagnostics& diagnostics)
 {
-    CsvText& csv = m_impl->csv;
+    CsvBuilder& csv = m_impl->csv;
     csv.clear();
-    addLayers(csv, taken);
+    appendLayerRows(csv, diagnostics);
     Result<void> result = m_impl->layers->append(csv.text());
     csv.clear();
-    addInstruments(csv, taken);
+    appendDiagnosticsRow(csv, diagnostics);
     if (result) {
         result = m_impl->instruments->append(csv.text());
     }
-    if (!result || !taken.paths) {
+    if (!result || !diagnostics.trajectories) {
         return result;
     }
     csv.clear();
-    addPairs(csv, taken);
+    appendPairRows(csv, diagnostics);
     result = writeFile("pairs.csv", std::string(kPairsHeader) + "\n" + csv.text());
     csv.clear();
-    addPaths(csv, taken);
+    appendTrajectoryRows(csv, diagnostics);
     return result ? writeFile("paths.csv", std::string(kPathsHeader) + "\n" + csv.text()) : result;
 }
 
@@ -368,34 +370,34 @@ Result<void> RunFolder::append(const Event& event)
     }
     m_impl->csv.clear();
     m_impl->csv.field(event.timeS).field(event.kind).field(event.subject).field(event.detail).endLine();
-    return m_impl->keep(m_impl->events->append(m_impl->csv.text()));
+    return m_impl->latchError(m_impl->events->append(m_impl->csv.text()));
 }
 
-Result<void> RunFolder::append(const std::vector<Stretch>& stretches)
+Result<void> RunFolder::append(const std::vector<TimelineSpan>& spans)
 {
     if (m_impl->failure) {
         return *m_impl->failure;
     }
-    if (!m_impl->hasTimeline || stretches.empty()) {
+    if (!m_impl->hasTimeline || spans.empty()) {
         return {};
     }
-    CsvText& csv = m_impl->csv;
+    CsvBuilder& csv = m_impl->csv;
     csv.clear();
     const std::size_t written = m_impl->timeline->mark().size;
-    for (const Stretch& stretch : stretches) {
-        if (written + csv.text().size() >= kLongestTimeline) {
+    for (const TimelineSpan& span : spans) {
+        if (written + csv.text().size() >= kMaxTimelineBytes) {
             break;
         }
-        addLine(csv, stretch, m_impl->workerCount);
+        appendTimelineRow(csv, span, m_impl->workerCount);
     }
-    return m_impl->keep(csv.text().empty() ? Result<void>() : m_impl->timeline->append(csv.text()));
+    return m_impl->latchError(csv.text().empty() ? Result<void>() : m_impl->timeline->append(csv.text()));
 }
 
 Result<void> RunFolder::writeExchanges(const std::vector<ExchangeRow>& rows)
 {
     m_impl->csv.clear();
     for (const ExchangeRow& row : rows) {
-        addLine(m_impl->csv, row);
+        appendCsvRow(m_impl->csv, row);
     }
     return writeFile("exchanges.csv", std::string(kExchangesHeader) + "\n" + m_impl->csv.text());
 }
@@ -404,9 +406,9 @@ Result<void> RunFolder::writeSummary(const Scenario& resolved, const Summary& su
                                      const std::vector<std::string>& classNames,
                                      const std::optional<Inspection>& inspection)
 {
-    m_impl->log->end(summary);
-    return m_impl->keep(platform::writeFileAtomically(m_impl->file("summary.json"),
-                                                      summaryJson(resolved, summary, classNames, inspection)));
+    m_impl->log->addSummary(summary);
+    return m_impl->latchError(platform::writeFileAtomically(m_impl->file("summary.json"),
+                                                            summaryJson(resolved, summary, classNames, inspection)));
 }
 
 Result<void> RunFolder::writeFile(const std::string& name, const std::string& bytes)
@@ -414,7 +416,7 @@ Result<void> RunFolder::writeFile(const std::string& name, const std::string& by
     if (m_impl->failure) {
         return *m_impl->failure;
     }
-    return m_impl->keep(platform::writeFileAtomically(m_impl->file(name), bytes));
+    return m_impl->latchError(platform::writeFileAtomically(m_impl->file(name), bytes));
 }
 
 const std::string& RunFolder::path() const

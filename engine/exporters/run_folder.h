@@ -20,58 +20,61 @@
 
 namespace gossip::exporters {
 
-/// A folder that nobody else writes while this lives.
-struct OwnFolder {
+/// A directory that is locked against other writers for the lifetime of this object.
+struct LockedFolder {
     platform::FolderLock lock;
     bool isNew = false;
 };
-/// Makes the folder (parents too), or accepts an empty one.
-Result<OwnFolder> makeFolder(const std::string& folder);
+/// Creates the directory and its parents, or accepts an existing empty one, and locks it.
+Result<LockedFolder> createLockedFolder(const std::string& folder);
 
-/// The folder of one run (contract: engine/README.md, "Run folder"). CSV lines are written whole, each with one
-/// write(), so that a kill at any moment leaves what was recorded readable; the other files appear atomically
-/// (temporary file, fsync, rename).
+/// Writes the directory of one run (the format is described in the engine's README, "Run folder"). CSV lines are
+/// appended whole, with a single write(), so that the files remain readable if the process is killed. All other files
+/// are written atomically (temporary file, fsync, rename).
 ///
-/// Nobody else can write into it until letGo(). Threading: one thread at a time. Errors (disk full, folder removed) are
-/// kept: the first is returned by every later call.
+/// The directory is locked against other writers until unlock(). Errors such as a full disk or a removed directory are
+/// sticky: every later call returns the first one.
+/// Threading: one thread at a time.
 class RunFolder {
 public:
-    /// Creates the folder (parents too) with scenario.json and the CSV headers. Refuses a folder that exists and is not
-    /// empty.
+    /// Creates the directory and its parents, and writes scenario.json and the CSV headers. Fails if the directory
+    /// exists and is not empty.
     static Result<std::unique_ptr<RunFolder>> create(const std::string& folder, const Scenario& resolved,
                                                      LogLevel level = LogLevel::info);
-    /// The folder of a run that stopped; goOn() makes it ready.
+    /// Locks the directory of an earlier run. Call resume() before writing to it.
     static Result<std::unique_ptr<RunFolder>> reopen(const std::string& folder, LogLevel level);
     ~RunFolder();
 
-    /// What is in metrics.csv, workers.csv, events.csv, groups.csv, instruments.csv, layers.csv and timeline.csv;
-    /// nothing for those that are not written.
+    /// The write positions of the append-only CSV files that the run writes, in this order: metrics.csv, workers.csv,
+    /// events.csv, groups.csv and, if enabled, instruments.csv, layers.csv, timeline.csv and ledger.csv. Unused entries
+    /// are empty.
     using Marks = std::array<platform::FileMark, 7>;
     [[nodiscard]] Marks marks() const;
-    /// What was appended so far survives a power cut from here on.
+    /// Flushes everything appended so far to disk, so that it survives a power failure.
     Result<void> sync();
-    /// Cuts the CSV files off behind \p marks, takes away what the run left when it stopped, and appends from there.
-    /// Fails, and changes nothing, when one of them is not what it was.
-    Result<void> goOn(const Marks& marks, const Scenario& resolved);
-    /// All is written; somebody else may go on with the run.
-    void letGo();
+    /// Truncates the CSV files at \p marks, removes the summary and the model files of the earlier run, and continues
+    /// appending from there. Fails without changing anything if a file does not match its mark.
+    Result<void> resume(const Marks& marks, const Scenario& resolved);
+    /// Releases the lock after everything has been written, so that the run can be resumed elsewhere.
+    void unlock();
 
-    Result<void> append(const Record& record);  ///< metrics.csv, workers.csv, groups.csv
-    Result<void> append(const Event& event);    ///< events.csv; after a failure still the log
-    /// timeline.csv, until that is full.
-    Result<void> append(const std::vector<Stretch>& stretches);
+    Result<void> append(const Record& record);  ///< Appends to metrics.csv, workers.csv and groups.csv.
+    Result<void> append(const Event& event);    ///< Appends to events.csv. The log is written even after an error.
+    /// Appends to timeline.csv until the file reaches its size limit.
+    Result<void> append(const std::vector<TimelineSpan>& spans);
     Result<void> writeExchanges(const std::vector<ExchangeRow>& rows);
-    /// After a failure, too, where there is room for it: so that the folder tells why the run failed.
+    /// Writes summary.json. This is attempted even after an error, so that the directory records why the run failed.
     Result<void> writeSummary(const Scenario& resolved, const Summary& summary,
                               const std::vector<std::string>& classNames,
                               const std::optional<Inspection>& inspection = {});
-    Result<void> writeFile(const std::string& name, const std::string& bytes);  ///< model.onnx and the like, atomic
+    /// Atomically writes a file such as model.onnx.
+    Result<void> writeFile(const std::string& name, const std::string& bytes);
     [[nodiscard]] const std::string& path() const;
-    /// A run writes it last: with it, the folder is complete.
+    /// Returns true if summary.json exists. A run writes it last, so the directory is then complete.
     [[nodiscard]] bool hasSummary() const;
 
 private:
-    Result<void> appendInstruments(const Instruments& taken);
+    Result<void> appendDiagnostics(const Diagnostics& diagnostics);
     struct Impl;
     explicit RunFolder(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;

@@ -27,14 +27,14 @@ using spdlog::level::level_enum;
 
 constexpr std::array kLevels{level_enum::debug, level_enum::info, level_enum::warn, level_enum::err, level_enum::off};
 
-/// A number where it is one.
-Json fieldOf(std::string_view text)
+/// Returns \p text as a JSON number if it is numeric, and otherwise as a string.
+Json numberOrString(std::string_view text)
 {
     const Json value = Json::parse(text, nullptr, false);
     return value.is_number() ? value : Json(text);
 }
 
-/// An event's "key=value;key=value" as fields of their own.
+/// Adds each pair of an event's "key=value;key=value" detail to \p line as a separate field.
 void addDetail(Json& line, std::string_view detail)
 {
     while (!detail.empty()) {
@@ -43,10 +43,10 @@ void addDetail(Json& line, std::string_view detail)
         const std::size_t equals = part.find('=');
         const std::string key(equals == std::string_view::npos ? "detail" : part.substr(0, equals));
         const std::string_view value = part.substr(equals == std::string_view::npos ? 0 : equals + 1);
-        if (line.contains(key)) {  // the groups of a cut
+        if (line.contains(key)) {  // A partition has one "group" entry per group.
             line[key] = line[key].get<std::string>() + " | " + std::string(value);
         } else {
-            line[key] = key == "group" ? Json(value) : fieldOf(value);
+            line[key] = key == "group" ? Json(value) : numberOrString(value);
         }
     }
 }
@@ -61,7 +61,7 @@ level_enum levelOf(const Event& event)
 }  // namespace
 
 struct RunLog::Impl {
-    std::unique_ptr<spdlog::logger> logger;  // null: nothing is written
+    std::unique_ptr<spdlog::logger> logger;  // Null if logging is off or the file cannot be opened.
 
     Impl(const std::string& folder, LogLevel level)
     {
@@ -71,14 +71,15 @@ struct RunLog::Impl {
         try {
             const std::string path = (std::filesystem::path(folder) / "log.jsonl").string();
             logger = std::make_unique<spdlog::logger>(
-                "run", std::make_shared<spdlog::sinks::rotating_file_sink_st>(path, kLongest, 1));
+                "run", std::make_shared<spdlog::sinks::rotating_file_sink_st>(path, kMaxFileBytes, 1));
         } catch (const spdlog::spdlog_ex&) {
             return;
         }
         logger->set_formatter(std::make_unique<spdlog::pattern_formatter>(
             R"({"at":"%Y-%m-%dT%H:%M:%S.%eZ","level":"%l",%v)", spdlog::pattern_time_type::utc, "\n"));
         logger->set_level(kLevels[std::size_t(level)]);
-        logger->flush_on(level_enum::trace);  // whoever is killed has told all until then
+        // Flush every entry, so that the log is complete if the process is killed.
+        logger->flush_on(level_enum::trace);
         logger->set_error_handler([](const std::string&) {});
     }
 
@@ -86,8 +87,8 @@ struct RunLog::Impl {
     {
         if (logger && logger->should_log(level)) {
             const std::string text = line.dump(-1, ' ', false, Json::error_handler_t::replace);
-            logger->log(level,
-                        spdlog::string_view_t(text.data() + 1, text.size() - 1));  // the pattern opens the bracket
+            logger->log(level, spdlog::string_view_t(
+                                   text.data() + 1, text.size() - 1));  // The pattern already writes the opening brace.
         }
     }
 };
@@ -97,8 +98,8 @@ RunLog::RunLog(const std::string& folder, LogLevel level, const std::string& sce
 {
     m_impl->write(level_enum::info, {{"what", "program.began"},
                                      {"versions", versions()},
-                                     {"machine", platform::machineName()},
-                                     {"scenario", checksumText(checksum(scenario))}});
+                                     {"machine", platform::cpuDescription()},
+                                     {"scenario", formatChecksum(checksum(scenario))}});
 }
 
 RunLog::~RunLog() = default;
@@ -106,8 +107,8 @@ RunLog::~RunLog() = default;
 void RunLog::add(const Event& event)
 {
     const bool isOfRun = event.subject == "run";
-    if (isOfRun && valueOf<RunState>(event.kind) >= RunState::finished) {
-        return;  // end() tells more
+    if (isOfRun && enumFromName<RunState>(event.kind) >= RunState::finished) {
+        return;  // addSummary() logs the end in more detail.
     }
     Json line{{"time_s", event.timeS}, {"what", (isOfRun ? "run." : event.fault ? "fault." : "worker.") + event.kind}};
     if (!isOfRun) {
@@ -130,7 +131,7 @@ void RunLog::add(const MetricsRow& row)
     }
 }
 
-void RunLog::end(const Summary& summary)
+void RunLog::addSummary(const Summary& summary)
 {
     Json line{{"time_s", summary.final.metrics.timeS}, {"what", "run.ended"},
               {"outcome", nameOf(summary.outcome)},    {"stopped_by", summary.stoppedBy},

@@ -8,24 +8,25 @@
 
 namespace gossip::exporters {
 
-/// log.jsonl of a run folder: what happened and when, one JSON object a line (engine/README.md, "Log"). Who goes on
-/// with a run goes on with its log.
+/// Writes log.jsonl in a run directory: one JSON object per line, stating what happened and when (see the engine's
+/// README, "Log"). A resumed run appends to the existing log.
 ///
-/// No run fails for its log: where it cannot be written, nothing is. Threading: one thread at a time.
+/// Logging never fails a run: if the file cannot be written, the entries are dropped.
+/// Threading: one thread at a time.
 class RunLog {
 public:
-    /// A full file becomes log.1.jsonl, in place of the one before: so much and little more a file [bytes].
-    static constexpr std::size_t kLongest = 2'000'000;
+    /// The approximate size at which the log is rotated to log.1.jsonl, which replaces the previous backup.
+    static constexpr std::size_t kMaxFileBytes = 2'000'000;
 
-    /// \param scenario  the text of scenario.json
+    /// \param scenario  The text of scenario.json, whose checksum is logged.
     RunLog(const std::string& folder, LogLevel level, const std::string& scenario);
     ~RunLog();
     RunLog(const RunLog&) = delete;
     RunLog& operator=(const RunLog&) = delete;
 
     void add(const Event& event);
-    void add(const MetricsRow& row);  ///< if something was evaluated
-    void end(const Summary& summary);
+    void add(const MetricsRow& row);  ///< Logs the row only if it has an evaluation.
+    void addSummary(const Summary& summary);
 
 private:
     struct Impl;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Format: https://github.com/huggingface/safetensors, "Format": length of the head (64 bits, little-endian), the head
-// (JSON), then the values of all tensors without gaps.
+// Format (https://github.com/huggingface/safetensors, "Format"): the header length (64 bits, little-endian), the JSON
+// header, and then the values of all tensors without gaps.
 #include "exporters/safetensors.h"
 
 #include "exporters/onnx_metadata.h"
@@ -18,14 +18,14 @@ namespace gossip::exporters {
 
 namespace {
 
-constexpr std::size_t kAlignment = 8;  // [bytes] at which readers that map the file expect the values
+constexpr std::size_t kAlignment = 8;  // In bytes. Readers that map the file expect aligned values.
 
 bool hasParameters(const LayerSpec& layer)
 {
     return layer.kind == LayerKind::linear || layer.kind == LayerKind::convolution;
 }
 
-/// In the order of the model's tensors.
+/// Returns the names of the parameter tensors, in the model's order.
 std::vector<std::string> tensorNames(const std::vector<LayerSpec>& layers)
 {
     std::vector<std::string> names;
@@ -42,19 +42,19 @@ std::vector<std::string> tensorNames(const std::vector<LayerSpec>& layers)
 
 std::string toSafetensors(const TrainedModel& model)
 {
-    nlohmann::ordered_json head;
-    head["__metadata__"] = metadataOf(model);
-    head["__metadata__"]["format"] = "pt";
+    nlohmann::ordered_json header;
+    header["__metadata__"] = metadataOf(model);
+    header["__metadata__"]["format"] = "pt";
     const std::vector<std::string> names = tensorNames(model.layers);
     std::size_t offset = 0;
     for (std::size_t i = 0; i < model.dims.size(); ++i) {
         const std::vector<int>& dims = model.dims[i];
         const std::size_t end =
             offset + sizeof(float) * std::accumulate(dims.begin(), dims.end(), std::size_t{1}, std::multiplies<>());
-        head[names[i]] = {{"dtype", "F32"}, {"shape", dims}, {"data_offsets", {offset, end}}};
+        header[names[i]] = {{"dtype", "F32"}, {"shape", dims}, {"data_offsets", {offset, end}}};
         offset = end;
     }
-    std::string text = head.dump(-1, ' ', true, nlohmann::ordered_json::error_handler_t::replace);
+    std::string text = header.dump(-1, ' ', true, nlohmann::ordered_json::error_handler_t::replace);
     text.resize((text.size() + kAlignment - 1) / kAlignment * kAlignment, ' ');
     std::string bytes;
     bytes.reserve(sizeof(std::uint64_t) + text.size() + offset);
@@ -68,7 +68,7 @@ std::string toSafetensors(const TrainedModel& model)
 
 Result<void> writeModel(const TrainedModel& model, const std::string& path)
 {
-    if (lowered(path).ends_with(".safetensors")) {
+    if (toLowerAscii(path).ends_with(".safetensors")) {
         return platform::writeFileAtomically(path, toSafetensors(model));
     }
     const Result<std::string> bytes = toOnnx(model);

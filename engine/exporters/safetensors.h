@@ -9,10 +9,11 @@
 
 namespace gossip::exporters {
 
-/// The model's tensors as ONNX names them ("layer0.weight", PyTorch's layout, f32), and the same metadata.
+/// Serializes the model as safetensors, with the same tensor names ("layer0.weight") and metadata as the ONNX file. The
+/// tensors are f32 in PyTorch layout.
 std::string toSafetensors(const TrainedModel& model);
 
-/// Writes a model in the format that the file's ending says: safetensors, else ONNX. Atomic.
+/// Atomically writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as ONNX.
 Result<void> writeModel(const TrainedModel& model, const std::string& path);
 
 }  // namespace gossip::exporters

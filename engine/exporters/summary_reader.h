@@ -8,10 +8,10 @@
 
 namespace gossip::exporters {
 
-inline constexpr std::size_t kMostSummaryBytes = 16 << 20;
+inline constexpr std::size_t kMaxSummaryBytes = 16 << 20;
 
-/// Takes from summary.json's text what a Summary holds, and the classes' names; a note among the damages when it is
-/// none. The last record is that of \p files.
+/// Parses the text of summary.json into the summary, class names, versions and machine of \p files. If the text is not
+/// a valid summary, it adds a warning to \p files instead. Summary::final is taken from the last record in \p files.
 void readSummary(const std::string& text, RunFiles& files);
 
 }  // namespace gossip::exporters

@@ -13,7 +13,7 @@
 namespace gossip {
 
 template <>
-struct Names<exporters::Activity> {
+struct EnumNames<exporters::Activity> {
     using Activity = exporters::Activity;
     static constexpr std::array<std::pair<Activity, const char*>, 6> kAll{{{Activity::step, "step"},
                                                                            {Activity::wait, "wait"},
@@ -30,21 +30,22 @@ namespace gossip::exporters {
 namespace {
 
 constexpr const char* kServerName = "server";
-constexpr double kLatestS = 1e9;
+constexpr double kMaxTimelineS = 1e9;
 
-/// To the microsecond, which is what traces count in; live clocks would fill the file with digits.
-double microseconds(double seconds)
+/// Rounds to whole microseconds, the resolution of traces. Otherwise live clocks would fill the file with meaningless
+/// digits.
+double roundToMicroseconds(double seconds)
 {
     return std::round(seconds * 1e6) / 1e6;
 }
 
-std::string nameOfNode(int node, int workers)
+std::string timelineNodeName(int node, int workers)
 {
     return node == workers ? kServerName : std::to_string(node);
 }
 
-/// A worker's number, or that of workers for a server.
-int readNode(FieldReader& in, const std::string& field, int workers)
+/// Reads a node field and returns the worker's index, or \p workers for the server.
+int readTimelineNode(FieldReader& in, const std::string& field, int workers)
 {
     if (field == kServerName) {
         (void)in.text();
@@ -53,37 +54,37 @@ int readNode(FieldReader& in, const std::string& field, int workers)
     return int(in.integer(0, workers - 1));
 }
 
-std::optional<Stretch> stretchOf(const std::vector<std::string>& fields, int workers)
+std::optional<TimelineSpan> parseTimelineRow(const std::vector<std::string>& fields, int workers)
 {
     FieldReader in(fields);
-    Stretch stretch;
-    stretch.sinceS = in.number();
-    stretch.untilS = in.number();
+    TimelineSpan span;
+    span.sinceS = in.number();
+    span.untilS = in.number();
     if (fields.size() != 5) {
         return std::nullopt;
     }
-    stretch.node = readNode(in, fields[2], workers);
-    const std::optional<Activity> activity = valueOf<Activity>(in.text());
-    stretch.activity = activity.value_or(Activity::step);
-    const bool isMessage = stretch.activity != Activity::step && stretch.activity != Activity::wait;
+    span.node = readTimelineNode(in, fields[2], workers);
+    const std::optional<Activity> activity = enumFromName<Activity>(in.text());
+    span.activity = activity.value_or(Activity::step);
+    const bool isMessage = span.activity != Activity::step && span.activity != Activity::wait;
     if (isMessage) {
-        stretch.peer = readNode(in, fields[4], workers);
+        span.peer = readTimelineNode(in, fields[4], workers);
     } else {
         (void)in.text();
     }
-    const bool inOrder = stretch.sinceS >= 0.0 && stretch.sinceS <= stretch.untilS && stretch.untilS <= kLatestS;
-    return activity && in.isDone() && inOrder ? std::optional(stretch) : std::nullopt;
+    const bool inOrder = span.sinceS >= 0.0 && span.sinceS <= span.untilS && span.untilS <= kMaxTimelineS;
+    return activity && in.isDone() && inOrder ? std::optional(span) : std::nullopt;
 }
 
 }  // namespace
 
-void addLine(CsvText& csv, const Stretch& stretch, int workers)
+void appendTimelineRow(CsvBuilder& csv, const TimelineSpan& span, int workers)
 {
-    csv.field(microseconds(stretch.sinceS))
-        .field(microseconds(stretch.untilS))
-        .field(nameOfNode(stretch.node, workers))
-        .field(nameOf(stretch.activity))
-        .field(stretch.peer < 0 ? "" : nameOfNode(stretch.peer, workers))
+    csv.field(roundToMicroseconds(span.sinceS))
+        .field(roundToMicroseconds(span.untilS))
+        .field(timelineNodeName(span.node, workers))
+        .field(nameOf(span.activity))
+        .field(span.peer < 0 ? "" : timelineNodeName(span.peer, workers))
         .endLine();
 }
 
@@ -95,15 +96,15 @@ Timeline readTimeline(const std::string& path, int workers)
         return timeline;
     }
     while (reader.next()) {
-        const std::optional<Stretch> stretch = stretchOf(reader.fields(), workers);
-        if (!stretch || timeline.stretches.size() > kLongestTimeline / 10) {  // no line is shorter
+        const std::optional<TimelineSpan> span = parseTimelineRow(reader.fields(), workers);
+        if (!span || timeline.spans.size() > kMaxTimelineBytes / 10) {  // No line is shorter than 10 bytes.
             break;
         }
-        timeline.stretches.push_back(*stretch);
+        timeline.spans.push_back(*span);
     }
     std::error_code unknown;
     const auto bytes = std::filesystem::file_size(path, unknown);
-    timeline.isFull = !unknown && bytes >= kLongestTimeline;
+    timeline.isTruncated = !unknown && bytes >= kMaxTimelineBytes;
     return timeline;
 }
 

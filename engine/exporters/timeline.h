@@ -7,32 +7,34 @@
 #include <string>
 #include <vector>
 
-/// timeline.csv: what every node did when.
+/// Reads and writes timeline.csv, which records what each node did and when.
 namespace gossip::exporters {
 
 enum class Activity { step, wait, model, request, lost, rejected };
 
-/// A step or wait of a node, or one of its messages from leaving until its fate was known. A server's number is that of
-/// workers.
-struct Stretch {
+/// One step or wait of a node, or one of its messages from the time it was sent until its final status was known. The
+/// server's index equals the number of workers.
+struct TimelineSpan {
     double sinceS = 0.0;
     double untilS = 0.0;
     int node = 0;
     Activity activity = Activity::step;
-    int peer = -1;  ///< of messages: the receiver
+    int peer = -1;  ///< The receiver of a message; -1 for a step or wait.
 };
 
-/// [bytes] The file does not grow beyond this: some 250,000 lines.
-inline constexpr std::size_t kLongestTimeline = 8'000'000;
+/// The size limit of timeline.csv, which corresponds to about 250,000 lines.
+inline constexpr std::size_t kMaxTimelineBytes = 8'000'000;
 
-/// \param workers  how many there are: the number of a server
-void addLine(CsvText& csv, const Stretch& stretch, int workers);
+/// Appends one line of timeline.csv.
+/// \param workers  The number of workers, which is also the index of the server.
+void appendTimelineRow(CsvBuilder& csv, const TimelineSpan& span, int workers);
 
+/// The contents of timeline.csv.
 struct Timeline {
-    std::vector<Stretch> stretches;  ///< as they ended
-    bool isFull = false;             ///< the run went on longer than the file grew
+    std::vector<TimelineSpan> spans;  ///< In the order in which they ended.
+    bool isTruncated = false;         ///< True if the file reached its size limit before the run ended.
 };
-/// Reads it back, whatever it holds; empty when there is none.
+/// Reads timeline.csv up to its first invalid line. Returns an empty timeline if the file is missing.
 Timeline readTimeline(const std::string& path, int workers);
 
 }  // namespace gossip::exporters

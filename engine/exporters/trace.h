@@ -8,9 +8,10 @@
 
 namespace gossip::exporters {
 
-/// A run's timeline.csv as Chrome's trace JSON, which Perfetto opens: a thread for each node with its steps, waits (and
-/// for whom) and breakdowns; messages as arrows from where they left to the step that mixed them, and
-/// on tracks of their own. \return what is missing in it
-Result<std::vector<Message>> writeTrace(const std::string& folder, const std::string& path);
+/// Converts a run's timeline.csv to Chrome's trace JSON, which Perfetto can open. Each node is a thread that shows its
+/// steps, its waits (and their causes) and its downtime. Messages appear on their own tracks and as arrows from the
+/// sender to the step that mixed them.
+/// \return ExportNotes on what is missing from the trace.
+Result<std::vector<LocalizedText>> writeChromeTrace(const std::string& folder, const std::string& path);
 
 }  // namespace gossip::exporters

@@ -26,20 +26,20 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kLongestCell = 32767;  // characters, as the next two limits of Excel's
-constexpr std::size_t kLongestSheetName = 31;
-constexpr lxw_row_t kMostRows = LXW_ROW_MAX;
+constexpr std::size_t kMaxCellLength = 32767;  // In characters. This and the next two are limits of Excel.
+constexpr std::size_t kMaxSheetNameLength = 31;
+constexpr lxw_row_t kMaxSheetRows = LXW_ROW_MAX;
 
-/// A table that has been written.
-struct Sheet {
+/// Describes a worksheet that has been written.
+struct SheetInfo {
     std::string name;
     std::map<std::string, lxw_col_t> columns;
-    lxw_row_t rows = 0;  ///< the header included
-    bool isCutOff = false;
+    lxw_row_t rows = 0;  ///< Including the header row.
+    bool isTruncated = false;
 };
 
-/// The folder's tables: first what is looked at first, then by name.
-std::vector<fs::path> tablesIn(const std::string& folder)
+/// Returns the directory's CSV files: the most important ones first, then the rest by name.
+std::vector<fs::path> listCsvFiles(const std::string& folder)
 {
     constexpr std::array<std::string_view, 8> kFirst{"metrics", "standings", "sweep",  "race",
                                                      "curves",  "workers",   "events", "exchanges"};
@@ -60,18 +60,18 @@ std::vector<fs::path> tablesIn(const std::string& folder)
 
 void writeCell(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, const std::string& text)
 {
-    const std::optional<double> number = numberOf(text);
+    const std::optional<double> number = parseCsvNumber(text);
     if (number && std::isfinite(*number)) {
         worksheet_write_number(sheet, row, column, *number, nullptr);
     } else if (!text.empty()) {
-        worksheet_write_string(sheet, row, column, shortened(text, kLongestCell - 1).c_str(), nullptr);
+        worksheet_write_string(sheet, row, column, truncateForDisplay(text, kMaxCellLength - 1).c_str(), nullptr);
     }
 }
 
-Sheet writeTable(lxw_workbook* book, const fs::path& path, lxw_format* heading)
+SheetInfo writeTable(lxw_workbook* book, const fs::path& path, lxw_format* heading)
 {
     constexpr double kWidth = 14.0;
-    Sheet written{shortened(path.stem().string(), kLongestSheetName - 1), {}, 0, false};
+    SheetInfo written{truncateForDisplay(path.stem().string(), kMaxSheetNameLength - 1), {}, 0, false};
     lxw_worksheet* sheet = workbook_add_worksheet(book, written.name.c_str());
     CsvReader reader(path.string());
     if (sheet == nullptr || !reader.next()) {
@@ -80,13 +80,13 @@ Sheet writeTable(lxw_workbook* book, const fs::path& path, lxw_format* heading)
     for (const std::string& name : reader.fields()) {
         const auto column = lxw_col_t(written.columns.size());
         written.columns.emplace(name, column);
-        worksheet_write_string(sheet, 0, column, shortened(name, kLongestCell - 1).c_str(), heading);
+        worksheet_write_string(sheet, 0, column, truncateForDisplay(name, kMaxCellLength - 1).c_str(), heading);
     }
     worksheet_set_column(sheet, 0, lxw_col_t(std::max<std::size_t>(written.columns.size(), 1) - 1), kWidth, nullptr);
     worksheet_freeze_panes(sheet, 1, 0);
     for (written.rows = 1; reader.next(); ++written.rows) {
-        if (written.rows == kMostRows) {
-            written.isCutOff = true;
+        if (written.rows == kMaxSheetRows) {
+            written.isTruncated = true;
             break;
         }
         const std::vector<std::string>& fields = reader.fields();
@@ -97,8 +97,8 @@ Sheet writeTable(lxw_workbook* book, const fs::path& path, lxw_format* heading)
     return written;
 }
 
-/// Columns of metrics.csv over time, below the charts that are there already.
-void addChart(lxw_workbook* book, lxw_worksheet* page, int place, const Sheet& metrics, const char* title,
+/// Adds a chart of \p columns of metrics.csv over time. \p position is its vertical slot on the sheet.
+void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const SheetInfo& metrics, const char* title,
               std::initializer_list<const char*> columns)
 {
     constexpr int kRowsEach = 22;
@@ -118,10 +118,10 @@ void addChart(lxw_workbook* book, lxw_worksheet* page, int place, const Sheet& m
     lxw_chart_options size{};
     size.x_scale = 1.6;
     size.y_scale = 1.4;
-    worksheet_insert_chart_opt(page, lxw_row_t(place * kRowsEach), 0, chart, &size);
+    worksheet_insert_chart_opt(page, lxw_row_t(position * kRowsEach), 0, chart, &size);
 }
 
-/// The scenario's simple keys, for people; all of it is in the file's properties.
+/// Writes a sheet with the scenario's scalar keys for readers. The complete scenario is in the workbook's properties.
 void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* heading)
 {
     constexpr double kWidth = 32.0;
@@ -139,32 +139,32 @@ void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* hea
         add(field.path, fieldValue(scenario, field.path));
     }
     for (const auto& [name, value] : scenario.protocol.parameters) {
-        add("protocol." + name, CsvText().field(value).text());
+        add("protocol." + name, CsvBuilder().field(value).text());
     }
 }
 
-/// Writes the file, which nobody else sees yet.
-/// \param scenario  null: the folder is of many
-Result<std::vector<Message>> writeAll(const std::vector<fs::path>& tables, const Scenario* scenario,
-                                      const std::string& origin, const std::string& path)
+/// Writes the workbook to the temporary file \p path.
+/// \param scenario  Null if the directory has no single scenario.
+Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>& tables, const Scenario* scenario,
+                                                     const std::string& provenance, const std::string& path)
 {
     lxw_workbook_options options{};
     options.constant_memory = LXW_TRUE;
     lxw_workbook* book = workbook_new_opt(path.c_str(), &options);
     lxw_doc_properties properties{};
-    std::string comments = origin;
+    std::string comments = provenance;
     properties.comments = comments.data();
     workbook_set_properties(book, &properties);
     lxw_format* heading = workbook_add_format(book);
     format_set_bold(heading);
     const bool isRun = tables.front().stem() == "metrics";
     lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
-    std::vector<Message> notes;
+    std::vector<LocalizedText> notes;
     for (const fs::path& table : tables) {
-        const Sheet sheet = writeTable(book, table, heading);
-        if (sheet.isCutOff) {
+        const SheetInfo sheet = writeTable(book, table, heading);
+        if (sheet.isTruncated) {
             notes.push_back({GOSSIP_TEXT("%1 is longer than a sheet of Excel; its first %2 rows are in the file."),
-                             {table.filename().string(), std::to_string(kMostRows - 1)}});
+                             {table.filename().string(), std::to_string(kMaxSheetRows - 1)}});
         }
         if (sheet.name == "metrics" && page != nullptr && sheet.rows > 1) {
             addChart(book, page, 0, sheet, "Accuracy",
@@ -177,32 +177,33 @@ Result<std::vector<Message>> writeAll(const std::vector<fs::path>& tables, const
     }
     const lxw_error failure = workbook_close(book);
     return failure == LXW_NO_ERROR
-               ? Result<std::vector<Message>>(notes)
+               ? Result<std::vector<LocalizedText>>(notes)
                : error(GOSSIP_TEXT("The Excel file cannot be written: %1"), {lxw_strerror(failure)});
 }
 
 }  // namespace
 
-Result<std::vector<Message>> writeWorkbook(const std::string& folder, const std::string& path)
+Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path)
 {
-    const std::vector<fs::path> tables = tablesIn(folder);
+    const std::vector<fs::path> tables = listCsvFiles(folder);
     if (tables.empty()) {
         return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
     }
-    const Result<Scenario> scenario = readFolderScenario(folder);  // a sweep has many
-    const std::string origin = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
-    const std::string unfinished = path + ".part";
-    if (Result<void> can = platform::writeFileAtomically(unfinished, {}); !can) {  // the library would print it
-        return can.error();
+    const Result<Scenario> scenario = readFolderScenario(folder);  // Fails for a sweep, which has many scenarios.
+    const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
+    const std::string temporaryPath = path + ".part";
+    // Check this first, because the library would print the error itself.
+    if (Result<void> writable = platform::writeFileAtomically(temporaryPath, {}); !writable) {
+        return writable.error();
     }
-    auto written = writeAll(tables, scenario ? &*scenario : nullptr, origin, unfinished);
+    auto written = writeWorkbookFile(tables, scenario ? &*scenario : nullptr, provenance, temporaryPath);
     std::error_code code;
     if (written) {
-        fs::rename(unfinished, path, code);
+        fs::rename(temporaryPath, path, code);
     }
     if (!written || code) {
         std::error_code ignored;
-        fs::remove(unfinished, ignored);
+        fs::remove(temporaryPath, ignored);
     }
     return code ? error(GOSSIP_TEXT("%1 cannot be written: %2"), {path, code.message()}) : written;
 }

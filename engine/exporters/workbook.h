@@ -8,8 +8,9 @@
 
 namespace gossip::exporters {
 
-/// Every CSV file of a folder as a sheet of one Excel workbook, numbers as numbers; of a run also charts of accuracy
-/// and divergence, on the first sheet, and the settings on the last. \return which tables are longer than a sheet
-Result<std::vector<Message>> writeWorkbook(const std::string& folder, const std::string& path);
+/// Writes every CSV file of a directory as one sheet of an Excel workbook, with numeric cells stored as numbers. For a
+/// run, the first sheet has charts of accuracy and consensus distance, and the last sheet lists the settings.
+/// \return A note for each table that was too long for a sheet.
+Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path);
 
 }  // namespace gossip::exporters

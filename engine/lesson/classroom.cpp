@@ -18,14 +18,16 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::Json;
 
-constexpr std::size_t kMostFiles = 1000;
-constexpr std::size_t kLargestFile = 16384;
-constexpr std::size_t kBins = 10;
-/// Processors round differently, and training makes more of it; but no more than another seed would.
-constexpr double kRounding = 0.03;
+constexpr std::size_t kMaxGuessFiles = 1000;
+constexpr std::size_t kMaxGuessFileBytes = 16384;
+constexpr std::size_t kPercentBins = 10;
+/// Tolerance for results from other PCs. Processors round differently and training amplifies that, but by no more than
+/// a different seed would.
+constexpr double kResultTolerance = 0.03;
 
-/// Changes with the experiments, their seeds and what is asked of them; not with their words or where they lie.
-std::string editionOf(const Lesson& lesson)
+/// Returns a checksum of the lesson's experiments, seeds and questions. It does not depend on the lesson's texts or
+/// location.
+std::string editionChecksum(const Lesson& lesson)
 {
     std::uint32_t sum = 0;
     for (const LessonStep& step : lesson.steps) {
@@ -36,47 +38,47 @@ std::string editionOf(const Lesson& lesson)
             sum = checksum(Json::array({step.id, step.observed, step.limits, toJson(bare)}).dump(), sum);
         }
     }
-    return checksumText(sum);
+    return formatChecksum(sum);
 }
 
-Error damaged()
+Error damagedGuessFileError()
 {
     return error(GOSSIP_TEXT("It cannot be read, or was changed after it was handed in."));
 }
 
-/// An object whose checksum fits, and that names a lesson and a pupil.
-Result<Json> readHandedIn(const std::string& file)
+/// Reads a .guesses file and verifies its checksum and that it names a lesson and a student.
+Result<Json> readGuessFile(const std::string& file)
 {
     std::error_code missing;
-    const auto text = fs::is_regular_file(file, missing) ? platform::readFile(file, kLargestFile) : std::nullopt;
-    Result<Json> json = scenario::parseText(text.value_or(""));
+    const auto text = fs::is_regular_file(file, missing) ? platform::readFile(file, kMaxGuessFileBytes) : std::nullopt;
+    Result<Json> json = scenario::parseStrictJson(text.value_or(""));
     if (!json || !json->is_object()) {
-        return damaged();
+        return damagedGuessFileError();
     }
-    const Json told = (*json)["checksum"];
+    const Json storedChecksum = (*json)["checksum"];
     json->erase("checksum");
-    const bool isWhole = told == checksumText(checksum(json->dump())) &&
-                         scenario::readText((*json)["lesson"], "", 1, 255) && (*json)["pupil"].is_string() &&
-                         (*json)["steps"].is_object();
-    return isWhole ? json : damaged();
+    const bool isIntact = storedChecksum == formatChecksum(checksum(json->dump())) &&
+                          scenario::readText((*json)["lesson"], "", 1, 255) && (*json)["pupil"].is_string() &&
+                          (*json)["steps"].is_object();
+    return isIntact ? json : damagedGuessFileError();
 }
 
 Result<Guess> readGuess(const Json& json, const LessonStep& step, double truth)
 {
     if (!json.is_object()) {
-        return damaged();
+        return damagedGuessFileError();
     }
     Guess guess;
     if (json.contains("guess")) {
         const auto value =
             scenario::readInteger(json["guess"], "", 0, step.limits.empty() ? 100.0 : double(step.limits.size()));
         if (!value) {
-            return damaged();
+            return damagedGuessFileError();
         }
         guess.value = int(*value);
     }
     if (json.contains("measured")) {
-        const double allowed = std::max(kRounding, step.chance);
+        const double allowed = std::max(kResultTolerance, step.chance);
         const auto measured = scenario::readNumber(json["measured"], "", truth - allowed, truth + allowed);
         if (!measured) {
             return error(GOSSIP_TEXT("What it says of the step \"%1\" is not what the seed %2 gives on this PC."),
@@ -87,10 +89,10 @@ Result<Guess> readGuess(const Json& json, const LessonStep& step, double truth)
     return guess;
 }
 
-Result<PupilGuesses> readGuesses(const std::string& file, const Lesson& lesson, const std::string& edition,
-                                 const std::vector<StepTally>& asked)
+Result<StudentGuesses> readGuesses(const std::string& file, const Lesson& lesson, const std::string& edition,
+                                   const std::vector<StepTally>& asked)
 {
-    Result<Json> json = readHandedIn(file);
+    Result<Json> json = readGuessFile(file);
     if (!json) {
         return json.error();
     }
@@ -100,7 +102,7 @@ Result<PupilGuesses> readGuesses(const std::string& file, const Lesson& lesson, 
     if ((*json)["edition"] != edition) {
         return error(GOSSIP_TEXT("It is of another version of this lesson or of the program."));
     }
-    PupilGuesses guesses{(*json)["pupil"]};
+    StudentGuesses guesses{(*json)["pupil"]};
     for (const StepTally& each : asked) {
         const LessonStep& step = lesson.steps[each.step];
         const Result<Guess> guess = readGuess((*json)["steps"].value(step.id, Json::object()), step, each.truth);
@@ -114,7 +116,7 @@ Result<PupilGuesses> readGuesses(const std::string& file, const Lesson& lesson, 
 
 std::size_t binOfPercent(long percent)
 {
-    return std::min(kBins - 1, std::size_t(percent) * kBins / 100);
+    return std::min(kPercentBins - 1, std::size_t(percent) * kPercentBins / 100);
 }
 
 std::vector<StepTally> emptyTallies(const Lesson& lesson, const LessonAnswers& answers)
@@ -124,14 +126,14 @@ std::vector<StepTally> emptyTallies(const Lesson& lesson, const LessonAnswers& a
         if (const LessonStep& step = lesson.steps[i]; step.hasAnswer()) {
             const double truth = answers.at(step.id).front().at(step.observed);
             const bool onChart = step.limits.empty();
-            steps.push_back({i, truth, std::vector<int>(onChart ? kBins : step.answers.size()),
-                             onChart ? binOfPercent(std::lround(100.0 * truth)) : rightAnswer(step, truth)});
+            steps.push_back({i, truth, std::vector<int>(onChart ? kPercentBins : step.answers.size()),
+                             onChart ? binOfPercent(std::lround(100.0 * truth)) : correctAnswerIndex(step, truth)});
         }
     }
     return steps;
 }
 
-void countIn(ClassTally& tally, const Lesson& lesson, const PupilGuesses& guesses)
+void addToTally(ClassTally& tally, const Lesson& lesson, const StudentGuesses& guesses)
 {
     bool ranAll = true;
     for (StepTally& each : tally.steps) {
@@ -142,18 +144,18 @@ void countIn(ClassTally& tally, const Lesson& lesson, const PupilGuesses& guesse
         }
         ranAll = ranAll && guess.measured;
     }
-    ++tally.pupils;
+    ++tally.students;
     tally.confirmed += ranAll ? 1 : 0;
 }
 
 }  // namespace
 
-Result<std::string> handIn(const Lesson& lesson, const PupilGuesses& guesses, const std::string& folder)
+Result<std::string> submitGuesses(const Lesson& lesson, const StudentGuesses& guesses, const std::string& folder)
 {
     Json json = {{"schema_version", 1},
                  {"lesson", lesson.id},
-                 {"edition", editionOf(lesson)},
-                 {"pupil", guesses.pupil},
+                 {"edition", editionChecksum(lesson)},
+                 {"pupil", guesses.studentId},
                  {"steps", Json::object()}};
     for (const LessonStep& step : lesson.steps) {
         if (const auto found = guesses.steps.find(step.id); found != guesses.steps.end()) {
@@ -166,38 +168,38 @@ Result<std::string> handIn(const Lesson& lesson, const PupilGuesses& guesses, co
             }
         }
     }
-    json["checksum"] = checksumText(checksum(json.dump()));
-    std::error_code toldByWriting;
-    fs::create_directories(folder, toldByWriting);
-    const std::string path = (fs::path(folder) / (lesson.id + "-" + guesses.pupil + kGuessesEnding)).string();
+    json["checksum"] = formatChecksum(checksum(json.dump()));
+    std::error_code ignored;
+    fs::create_directories(folder, ignored);
+    const std::string path = (fs::path(folder) / (lesson.id + "-" + guesses.studentId + kGuessesExtension)).string();
     const Result<void> written = platform::writeFileAtomically(path, json.dump(2) + "\n");
     return written ? Result<std::string>(path) : written.error();
 }
 
-std::vector<std::string> findGuesses(const std::vector<std::string>& paths)
+std::vector<std::string> findGuessFiles(const std::vector<std::string>& paths)
 {
     std::set<std::string> found;
-    const auto take = [&found](const fs::path& path) {
-        if (path.extension() == kGuessesEnding && found.size() < kMostFiles) {
+    const auto addIfGuessFile = [&found](const fs::path& path) {
+        if (path.extension() == kGuessesExtension && found.size() < kMaxGuessFiles) {
             found.insert(path.lexically_normal().string());
         }
     };
     for (const std::string& path : paths) {
         std::error_code failed;
         if (!fs::is_directory(path, failed)) {
-            take(path);
+            addIfGuessFile(path);
         }
         for (fs::directory_iterator each(path, failed); !failed && each != fs::directory_iterator();
              each.increment(failed)) {
-            take(each->path());
+            addIfGuessFile(each->path());
         }
     }
     return {found.begin(), found.end()};
 }
 
-Result<std::string> lessonOfGuesses(const std::string& file)
+Result<std::string> lessonIdOfGuessFile(const std::string& file)
 {
-    const Result<Json> json = readHandedIn(file);
+    const Result<Json> json = readGuessFile(file);
     return json ? Result<std::string>(json->at("lesson").get<std::string>()) : json.error();
 }
 
@@ -205,17 +207,17 @@ ClassTally tallyGuesses(const Lesson& lesson, const LessonAnswers& answers, cons
 {
     ClassTally tally;
     tally.steps = emptyTallies(lesson, answers);
-    const std::string edition = editionOf(lesson);
-    std::map<std::string, std::string> fileOfPupil;
+    const std::string edition = editionChecksum(lesson);
+    std::map<std::string, std::string> fileOfStudent;
     for (const std::string& file : files) {
         const std::string name = fs::path(file).filename().string();
-        const Result<PupilGuesses> guesses = readGuesses(file, lesson, edition, tally.steps);
+        const Result<StudentGuesses> guesses = readGuesses(file, lesson, edition, tally.steps);
         if (!guesses) {
-            tally.leftOut.push_back({name, guesses.error().message});
-        } else if (const auto [first, isNew] = fileOfPupil.try_emplace(guesses->pupil, name); !isNew) {
-            tally.leftOut.push_back({name, {GOSSIP_TEXT("It is a copy of %1."), {first->second}}});
+            tally.rejectedFiles.push_back({name, guesses.error().message});
+        } else if (const auto [first, isNew] = fileOfStudent.try_emplace(guesses->studentId, name); !isNew) {
+            tally.rejectedFiles.push_back({name, {GOSSIP_TEXT("It is a copy of %1."), {first->second}}});
         } else {
-            countIn(tally, lesson, *guesses);
+            addToTally(tally, lesson, *guesses);
         }
     }
     return tally;
@@ -226,8 +228,8 @@ LessonText binName(const LessonStep& step, std::size_t bin)
     if (!step.limits.empty()) {
         return step.answers[bin];
     }
-    const std::size_t last = bin + 1 == kBins ? 100 : (bin + 1) * 100 / kBins - 1;
-    return {{"en", std::to_string(bin * 100 / kBins) + "–" + std::to_string(last)}};
+    const std::size_t last = bin + 1 == kPercentBins ? 100 : (bin + 1) * 100 / kPercentBins - 1;
+    return {{"en", std::to_string(bin * 100 / kPercentBins) + "–" + std::to_string(last)}};
 }
 
 }  // namespace gossip

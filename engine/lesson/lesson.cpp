@@ -25,16 +25,17 @@ using scenario::pathTo;
 
 constexpr const char* kStepsFile = "lesson.json";
 constexpr const char* kExperimentFile = "scenario.json";
-constexpr std::size_t kMostSteps = 10;
-constexpr std::size_t kMostAnswers = 4;
-constexpr std::size_t kMostReading = 4;
+constexpr std::size_t kMaxLessonSteps = 10;
+constexpr std::size_t kMaxAnswers = 4;
+constexpr std::size_t kMaxReadingLinks = 4;
 
 using NameList = std::vector<std::string>;
-const NameList kAccuracies = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst};
-const NameList kOfLearning = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst, lesson::kStepsDone,
-                              lesson::kTrafficShare};
-const NameList kOfNumbers = {lesson::kDifferencesLeft, lesson::kVoices, lesson::kStepsDone, lesson::kTrafficShare};
-/// What the page Run has to point at.
+const NameList kAccuracyMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst};
+const NameList kTrainingMetrics = {lesson::kAccuracy, lesson::kAccuracyMean, lesson::kAccuracyWorst, lesson::kStepsDone,
+                                   lesson::kTrafficShare};
+const NameList kDatalessMetrics = {lesson::kDifferencesLeft, lesson::kVoices, lesson::kStepsDone,
+                                   lesson::kTrafficShare};
+/// The object names of the widgets on the Run page that a step can highlight.
 const NameList kControls = {"probability", "latency", "loss",          "crash",           "slow",    "cut",
                             "restore",     "map",     "accuracyChart", "divergenceChart", "timeline"};
 
@@ -43,12 +44,12 @@ bool isOneOf(const NameList& names, const std::string& name)
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-Result<std::string> readFile(const fs::path& folder, const std::string& name)
+Result<std::string> readLessonFile(const fs::path& folder, const std::string& name)
 {
     std::error_code missing;
     const std::string path = (folder / name).string();
     const std::optional<std::string> bytes =
-        fs::is_regular_file(path, missing) ? platform::readFile(path, scenario::kMaxBytes) : std::nullopt;
+        fs::is_regular_file(path, missing) ? platform::readFile(path, scenario::kMaxDocumentBytes) : std::nullopt;
     if (!bytes) {
         return error(
             GOSSIP_TEXT("%1 cannot be read; a lesson's folder has lesson.json, scenario.json, and its words in "
@@ -58,14 +59,14 @@ Result<std::string> readFile(const fs::path& folder, const std::string& name)
     return *bytes;
 }
 
-Error inFile(const std::string& place, const Error& reason)
+Error errorInFile(const std::string& place, const Error& reason)
 {
     return error(GOSSIP_TEXT("%1: %2"), {place, reason.str()});
 }
 
 Result<std::vector<double>> readLimits(const Json& json, const std::string& path)
 {
-    if (Result<void> list = scenario::needList(json, path, kMostAnswers - 1); !list) {
+    if (Result<void> list = scenario::requireList(json, path, kMaxAnswers - 1); !list) {
         return list.error();
     }
     std::vector<double> limits;
@@ -80,10 +81,10 @@ Result<std::vector<double>> readLimits(const Json& json, const std::string& path
     return limits;
 }
 
-/// The lesson's experiment with what the step changes in it.
-Result<Scenario> changed(const std::string& experiment, const Json& changes, const std::string& path)
+/// Returns the lesson's scenario with the step's \p changes applied.
+Result<Scenario> scenarioWithChanges(const std::string& experiment, const Json& changes, const std::string& path)
 {
-    if (Result<void> object = scenario::needObject(changes, path); !object) {
+    if (Result<void> object = scenario::requireObject(changes, path); !object) {
         return object.error();
     }
     std::vector<std::string> settings;
@@ -91,13 +92,13 @@ Result<Scenario> changed(const std::string& experiment, const Json& changes, con
         settings.push_back(key + "=" + value.dump());
     }
     Result<Scenario> read = parseScenario(experiment, settings);
-    return read ? read : inFile(path, read.error());
+    return read ? read : errorInFile(path, read.error());
 }
 
-Result<void> readKey(const std::string& key, const Json& value, const std::string& path, const std::string& experiment,
-                     LessonStep& step)
+Result<void> readStepKey(const std::string& key, const Json& value, const std::string& path,
+                         const std::string& experiment, LessonStep& step)
 {
-    const auto take = [](const auto& read, auto& target) -> Result<void> {
+    const auto assign = [](const auto& read, auto& target) -> Result<void> {
         if (!read) {
             return read.error();
         }
@@ -105,34 +106,34 @@ Result<void> readKey(const std::string& key, const Json& value, const std::strin
         return {};
     };
     if (key == "id") {
-        return take(scenario::readText(value, path, 1, 40), step.id);
+        return assign(scenario::readText(value, path, 1, 40), step.id);
     }
     if (key == "do") {
-        return take(changed(experiment, value, path), step.scenario);
+        return assign(scenarioWithChanges(experiment, value, path), step.scenario);
     }
     if (key == "show") {
-        Result<void> read = take(scenario::readText(value, path, 1, 40), step.control);
+        Result<void> read = assign(scenario::readText(value, path, 1, 40), step.control);
         return !read || isOneOf(kControls, step.control) ? read : scenario::notAllowed(path, value, kControls);
     }
     if (key == "observe") {
-        return take(scenario::readText(value, path, 1, 40), step.observed);
+        return assign(scenario::readText(value, path, 1, 40), step.observed);
     }
     if (key == "limits") {
-        return take(readLimits(value, path), step.limits);
+        return assign(readLimits(value, path), step.limits);
     }
     if (key == "keep") {
-        return take(scenario::readBoolean(value, path), step.keeps);
+        return assign(scenario::readBoolean(value, path), step.keepsExperiment);
     }
     if (key == "draw") {
-        return take(scenario::readBoolean(value, path), step.isDrawn);
+        return assign(scenario::readBoolean(value, path), step.isDrawn);
     }
     if (key == "chance") {
-        return take(scenario::readNumber(value, path, 0.0, 1.0), step.chance);
+        return assign(scenario::readNumber(value, path, 0.0, 1.0), step.chance);
     }
     return scenario::unknownKey(path, key, {"id", "do", "show", "observe", "limits", "keep", "draw", "chance"});
 }
 
-/// What a step observes must exist in its experiment, which must come out alike on every PC.
+/// Checks that the step's experiment is reproducible on every PC and provides the metric that the step observes.
 Result<void> checkStep(const LessonStep& step, const std::string& path)
 {
     if (step.id.empty()) {
@@ -144,11 +145,11 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
                         "\"simulated\" and a time in stop.seconds"),
             {path});
     }
-    const NameList& figures = step.scenario.workload == Workload::training ? kOfLearning : kOfNumbers;
-    if (!step.observed.empty() && !isOneOf(figures, step.observed)) {
-        return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), figures);
+    const NameList& metricNames = step.scenario.workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
+    if (!step.observed.empty() && !isOneOf(metricNames, step.observed)) {
+        return scenario::notAllowed(pathTo(path, "observe"), Json(step.observed), metricNames);
     }
-    if (!step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracies, step.observed)) {
+    if (!step.observed.empty() && step.limits.empty() && !isOneOf(kAccuracyMetrics, step.observed)) {
         return error(
             GOSSIP_TEXT("%1: only accuracies are guessed on the chart; allowed: limits between answers, such as "
                         "[0.1, 0.5]"),
@@ -160,52 +161,54 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
 Result<LessonStep> readStep(const Json& json, const std::string& path, const std::string& experiment,
                             const Scenario& common)
 {
-    if (Result<void> object = scenario::needObject(json, path); !object) {
+    if (Result<void> object = scenario::requireObject(json, path); !object) {
         return object.error();
     }
     LessonStep step;
     step.scenario = common;
     for (const auto& [key, value] : json.items()) {
-        if (Result<void> read = readKey(key, value, pathTo(path, key), experiment, step); !read) {
+        if (Result<void> read = readStepKey(key, value, pathTo(path, key), experiment, step); !read) {
             return read.error();
         }
     }
-    if (Result<void> sound = checkStep(step, path); !sound) {
-        return sound.error();
+    if (Result<void> checked = checkStep(step, path); !checked) {
+        return checked.error();
     }
     return step;
 }
 
-/// "lesson.json, line 5: steps[1]" for each entry of one of its lists. \param text  is JSON
-NameList placesOf(const std::string& text, const std::string& list)
+/// Returns a location such as "lesson.json, line 5: steps[1]" for each entry of the top-level list \p list. \p text
+/// must be valid JSON.
+NameList entryLocations(const std::string& text, const std::string& list)
 {
     using Event = Json::parse_event_t;
     std::istringstream stream(text);
-    NameList places;
+    NameList locations;
     bool isInList = false;
     std::ignore = Json::parse(stream, [&](int depth, Event event, const Json& value) {
         if (depth == 1 && event == Event::key) {
             isInList = value == list;
         } else if (depth == 2 && isInList && event != Event::object_end && event != Event::array_end) {
             const auto line = 1 + std::count(text.begin(), text.begin() + (std::streamoff(stream.tellg()) - 1), '\n');
-            places.push_back(pathTo(kStepsFile + (", line " + std::to_string(line) + ": ") + list, places.size()));
+            locations.push_back(
+                pathTo(kStepsFile + (", line " + std::to_string(line) + ": ") + list, locations.size()));
         }
         return true;
     });
-    return places;
+    return locations;
 }
 
-/// One of the lists in lesson.json, each entry by \p read.
+/// Reads the list \p key of lesson.json, parsing each entry with \p read.
 template <class Entry, class Read>
-Result<std::vector<Entry>> readList(const std::string& text, const Json& json, const std::string& key, std::size_t most,
-                                    const Read& read)
+Result<std::vector<Entry>> readLessonList(const std::string& text, const Json& json, const std::string& key,
+                                          std::size_t maxEntries, const Read& read)
 {
     const Json list = json.value(key, Json::array());
-    if (Result<void> allowed = scenario::needList(list, kStepsFile + (": " + key), most); !allowed) {
+    if (Result<void> allowed = scenario::requireList(list, kStepsFile + (": " + key), maxEntries); !allowed) {
         return allowed.error();
     }
     std::vector<Entry> entries;
-    for (const std::string& place : placesOf(text, key)) {
+    for (const std::string& place : entryLocations(text, key)) {
         Result<Entry> entry = read(list[entries.size()], place);
         if (!entry) {
             return entry.error();
@@ -215,9 +218,9 @@ Result<std::vector<Entry>> readList(const std::string& text, const Json& json, c
     return entries;
 }
 
-Result<Reading> readReading(const Json& json, const std::string& path)
+Result<FurtherReading> readFurtherReading(const Json& json, const std::string& path)
 {
-    if (Result<void> object = scenario::needObject(json, path, {"title", "address"}); !object) {
+    if (Result<void> object = scenario::requireObject(json, path, {"title", "address"}); !object) {
         return object.error();
     }
     const Result<std::string> title = scenario::readText(json.value("title", Json()), pathTo(path, "title"), 1, 160);
@@ -226,29 +229,29 @@ Result<Reading> readReading(const Json& json, const std::string& path)
     if (!title || !address) {
         return title ? address.error() : title.error();
     }
-    if (!address->starts_with("https://")) {  // a click must start nothing but a browser
+    if (!address->starts_with("https://")) {  // A click must not launch anything but a browser.
         return scenario::notAllowed(pathTo(path, "address"), Json(*address), {"https://…"});
     }
-    return Reading{*title, *address};
+    return FurtherReading{*title, *address};
 }
 
-Result<Lesson> readWithoutWords(const fs::path& folder)
+Result<Lesson> readLessonStructure(const fs::path& folder)
 {
-    const Result<std::string> text = readFile(folder, kStepsFile);
-    const Result<std::string> experiment = readFile(folder, kExperimentFile);
+    const Result<std::string> text = readLessonFile(folder, kStepsFile);
+    const Result<std::string> experiment = readLessonFile(folder, kExperimentFile);
     if (!text || !experiment) {
         return text ? experiment.error() : text.error();
     }
     const Result<Scenario> common = parseScenario(*experiment);
     if (!common) {
-        return inFile(kExperimentFile, common.error());
+        return errorInFile(kExperimentFile, common.error());
     }
-    const Result<Json> json = scenario::parseText(*text);
+    const Result<Json> json = scenario::parseStrictJson(*text);
     if (!json) {
-        return inFile(kStepsFile, json.error());
+        return errorInFile(kStepsFile, json.error());
     }
     const std::string top = std::string(kStepsFile) + ": ";
-    if (Result<void> object = scenario::needObject(*json, kStepsFile); !object) {
+    if (Result<void> object = scenario::requireObject(*json, kStepsFile); !object) {
         return object.error();
     }
     for (const auto& [key, value] : json->items()) {
@@ -261,8 +264,8 @@ Result<Lesson> readWithoutWords(const fs::path& folder)
         return known.error();
     }
     NameList ids;
-    const auto steps =
-        readList<LessonStep>(*text, *json, "steps", kMostSteps, [&](const Json& entry, const std::string& path) {
+    const auto steps = readLessonList<LessonStep>(
+        *text, *json, "steps", kMaxLessonSteps, [&](const Json& entry, const std::string& path) {
             Result<LessonStep> step = readStep(entry, path, *experiment, *common);
             if (step && isOneOf(ids, step->id)) {
                 step = scenario::listedTwice(pathTo(path, "id"), Json(step->id));
@@ -271,7 +274,7 @@ Result<Lesson> readWithoutWords(const fs::path& folder)
             }
             return step;
         });
-    const auto reading = readList<Reading>(*text, *json, "reading", kMostReading, readReading);
+    const auto reading = readLessonList<FurtherReading>(*text, *json, "reading", kMaxReadingLinks, readFurtherReading);
     if (!steps || !reading) {
         return steps ? reading.error() : steps.error();
     }
@@ -281,29 +284,31 @@ Result<Lesson> readWithoutWords(const fs::path& folder)
     return Lesson{.id = {}, .title = {}, .summary = {}, .steps = *steps, .reading = *reading, .folder = {}};
 }
 
-/// The first gap of a reason that is neither a figure of its step nor what an earlier one observed.
-std::optional<std::string> unknownGap(const std::vector<LessonStep>& steps, std::size_t index, const std::string& why)
+/// Returns the first placeholder in \p explanation that is neither a metric of the step nor the id of an earlier step.
+std::optional<std::string> findUnknownPlaceholder(const std::vector<LessonStep>& steps, std::size_t index,
+                                                  const std::string& explanation)
 {
-    NameList known = steps[index].scenario.workload == Workload::training ? kOfLearning : kOfNumbers;
+    NameList known = steps[index].scenario.workload == Workload::training ? kTrainingMetrics : kDatalessMetrics;
     for (std::size_t i = 0; i < index; ++i) {
         known.push_back(steps[i].id);
     }
     std::optional<std::string> unknown;
-    withFigures(why, [&](const std::string& gap) {
-        unknown = unknown || isOneOf(known, gap) ? unknown : gap;
+    fillPlaceholders(explanation, [&](const std::string& placeholder) {
+        unknown = unknown || isOneOf(known, placeholder) ? unknown : placeholder;
         return std::string();
     });
     return unknown;
 }
 
-/// Gives every step its words in one language.
-Result<void> addWords(Lesson& lesson, const std::string& language, const lesson::Words& words, const std::string& file)
+/// Adds the texts of one language to the lesson and its steps.
+Result<void> addLessonTexts(Lesson& lesson, const std::string& language, const lesson::LessonContent& content,
+                            const std::string& file)
 {
-    lesson.title[language] = words.title;
-    lesson.summary[language] = words.summary;
-    for (std::size_t i = 0; i < std::max(lesson.steps.size(), words.steps.size()); ++i) {
+    lesson.title[language] = content.title;
+    lesson.summary[language] = content.summary;
+    for (std::size_t i = 0; i < std::max(lesson.steps.size(), content.steps.size()); ++i) {
         const std::string wanted = i < lesson.steps.size() ? lesson.steps[i].id : "";
-        const std::string found = i < words.steps.size() ? words.steps[i].id : "";
+        const std::string found = i < content.steps.size() ? content.steps[i].id : "";
         if (wanted != found) {
             return error(
                 GOSSIP_TEXT("%1: step %2 is \"%3\" here and \"%4\" in lesson.json; allowed: the same steps in the "
@@ -311,28 +316,29 @@ Result<void> addWords(Lesson& lesson, const std::string& language, const lesson:
                 {file, std::to_string(i + 1), found, wanted});
         }
         LessonStep& step = lesson.steps[i];
-        const lesson::StepWords& said = words.steps[i];
-        const std::string line = std::to_string(said.line);
+        const lesson::StepContent& stepContent = content.steps[i];
+        const std::string line = std::to_string(stepContent.line);
         const std::size_t answers = step.limits.empty() ? 0 : step.limits.size() + 1;
-        if (said.answers.size() != answers) {
+        if (stepContent.answers.size() != answers) {
             return error(GOSSIP_TEXT("%1, line %2: this step has %3 answers; allowed: %4, one more than limits"),
-                         {file, line, std::to_string(said.answers.size()), std::to_string(answers)});
+                         {file, line, std::to_string(stepContent.answers.size()), std::to_string(answers)});
         }
-        if (const std::optional<std::string> gap = unknownGap(lesson.steps, i, said.why)) {
+        if (const std::optional<std::string> placeholder =
+                findUnknownPlaceholder(lesson.steps, i, stepContent.explanation)) {
             return error(
                 GOSSIP_TEXT("%1, line %2: {%3} is no figure; allowed: what lesson.json may observe, or the id of an "
                             "earlier step"),
-                {file, line, *gap});
+                {file, line, *placeholder});
         }
-        step.scenario.title[language] = words.title;
-        step.scenario.description[language] = said.shown;
-        step.question[language] = said.question;
+        step.scenario.title[language] = content.title;
+        step.scenario.description[language] = stepContent.description;
+        step.question[language] = stepContent.question;
         step.answers.resize(answers);
         for (std::size_t k = 0; k < answers; ++k) {
-            step.answers[k][language] = said.answers[k];
+            step.answers[k][language] = stepContent.answers[k];
         }
-        if (!said.why.empty()) {
-            step.why[language] = said.why;
+        if (!stepContent.explanation.empty()) {
+            step.explanation[language] = stepContent.explanation;
         }
     }
     return {};
@@ -343,7 +349,7 @@ Result<void> addWords(Lesson& lesson, const std::string& language, const lesson:
 Result<Lesson> readLesson(const std::string& folder)
 {
     const fs::path path = fs::absolute(folder).lexically_normal();
-    Result<Lesson> read = readWithoutWords(path);
+    Result<Lesson> read = readLessonStructure(path);
     if (!read) {
         return read;
     }
@@ -354,24 +360,25 @@ Result<Lesson> readLesson(const std::string& folder)
     for (const auto& [language, own, other] :
          {std::tuple("en", "en.md", "ja.md"), std::tuple("ja", "ja.md", "en.md")}) {
         const bool isOnlyOther = !fs::exists(path / own, missing) && fs::exists(path / other, missing);
-        const std::string file = isOnlyOther ? other : own;  // who writes one language only is read in both
-        const Result<std::string> text = readFile(path, file);
-        const Result<lesson::Words> words = text ? lesson::readWords(*text, file) : text.error();
-        if (!words) {
-            return words.error();
+        // A lesson written in only one language uses that text for both.
+        const std::string file = isOnlyOther ? other : own;
+        const Result<std::string> text = readLessonFile(path, file);
+        const Result<lesson::LessonContent> content = text ? lesson::parseLessonMarkdown(*text, file) : text.error();
+        if (!content) {
+            return content.error();
         }
-        if (Result<void> added = addWords(lesson, language, *words, file); !added) {
+        if (Result<void> added = addLessonTexts(lesson, language, *content, file); !added) {
             return added.error();
         }
     }
     for (LessonStep& step : lesson.steps) {
         step.scenario.name = lesson.id;
         makePathAbsolute(step.scenario.dataset, path.string());
-        Result<Scenario> sound = checkScenario(step.scenario);
-        if (!sound) {
-            return inFile(kExperimentFile, sound.error());
+        Result<Scenario> checked = checkScenario(step.scenario);
+        if (!checked) {
+            return errorInFile(kExperimentFile, checked.error());
         }
-        step.scenario = std::move(*sound);
+        step.scenario = std::move(*checked);
     }
     return lesson;
 }

@@ -23,23 +23,24 @@ MaybeNumber ratio(MaybeNumber part, MaybeNumber whole)
     return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? MaybeNumber(*part / *whole) : std::nullopt;
 }
 
-/// ‖x̄‖, which the distances are relative to.
-MaybeNumber lengthOfMean(const MetricsRow& row)
+/// Returns ‖x̄‖, the norm by which the relative consensus distance is divided.
+MaybeNumber normOfAverage(const MetricsRow& row)
 {
     return ratio(row.consensusDistance, row.relativeConsensusDistance);
 }
 
-/// Numbers drawn independently for every worker: a mean of n of them has 1/n of their variance. So the length of what
-/// they agree on tells of how many it is the mean.
-MaybeNumber voices(const MetricsRow& first, const MetricsRow& last)
+/// Estimates the effective sample size of the consensus value as a fraction of the workers. The initial vectors are
+/// independent, so an average of n of them has 1/n of their variance, and the norm of the consensus reveals n.
+MaybeNumber effectiveSampleFraction(const MetricsRow& first, const MetricsRow& last)
 {
-    const MaybeNumber shorter = ratio(lengthOfMean(first), lengthOfMean(last));
-    return shorter ? MaybeNumber(std::min(1.0, *shorter * *shorter)) : std::nullopt;
+    const MaybeNumber normRatio = ratio(normOfAverage(first), normOfAverage(last));
+    return normRatio ? MaybeNumber(std::min(1.0, *normRatio * *normRatio)) : std::nullopt;
 }
 
 MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
 {
-    const double possible = workersInForce(scenario) * last.timeS * 1000.0 / std::max(scenario.workers.stepMs, 1e-9);
+    const double possible =
+        effectiveWorkerCount(scenario) * last.timeS * 1000.0 / std::max(scenario.workers.stepMs, 1e-9);
     return ratio(double(last.steps), possible);
 }
 
@@ -50,63 +51,65 @@ MaybeNumber trafficShare(const Scenario& scenario, const Summary& summary)
     return ratio(double(last.bytesSent), allReduceBytes(scenario.workers.count, model, last.steps));
 }
 
-Result<LessonFigures> tryStep(const LessonStep& step, int laterSeed, DatasetPtr data, const std::stop_token& stop)
+Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, DatasetPtr data,
+                                    const std::stop_token& stop)
 {
     Scenario scenario = step.scenario;
-    scenario.seed += std::uint64_t(laterSeed);
+    scenario.seed += std::uint64_t(seedOffset);
     Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
     if (!run) {
         return run.error();
     }
-    const std::stop_callback giveUp(stop, [&run] { (*run)->requestStop(); });
+    const std::stop_callback onStop(stop, [&run] { (*run)->requestStop(); });
     const Summary& summary = (*run)->wait();
     RunUpdate update;
     (*run)->drain(update);
-    if (summary.outcome != RunState::finished || update.news.records.empty()) {
+    if (summary.outcome != RunState::finished || update.delta.records.empty()) {
         return Error{summary.reason};
     }
-    LessonFigures figures = lessonFigures(scenario, update.news.records.front().metrics, summary);
-    if (!figures.contains(step.observed)) {
+    LessonMetrics values = lessonMetrics(scenario, update.delta.records.front().metrics, summary);
+    if (!values.contains(step.observed)) {
         return error(GOSSIP_TEXT("The step \"%1\" observes %2, which its experiment does not measure."),
                      {step.id, step.observed});
     }
-    return figures;
+    return values;
 }
 
 }  // namespace
 
-LessonFigures lessonFigures(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
+LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
 {
     const MetricsRow& last = summary.final.metrics;
-    const bool learns = scenario.workload == Workload::training;
+    const bool isTraining = scenario.workload == Workload::training;
     const std::pair<const char*, MaybeNumber> all[] = {
         {lesson::kAccuracy, last.testAccuracy},
         {lesson::kAccuracyMean, last.workerAccuracyMean},
         {lesson::kAccuracyWorst, last.workerAccuracyMin},
-        {lesson::kDifferencesLeft, learns ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
-        {lesson::kVoices, learns ? std::nullopt : voices(first, last)},
+        {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
+        {lesson::kVoices, isTraining ? std::nullopt : effectiveSampleFraction(first, last)},
         {lesson::kStepsDone, stepsDone(scenario, last)},
         {lesson::kTrafficShare, trafficShare(scenario, summary)}};
-    LessonFigures figures;
+    LessonMetrics values;
     for (const auto& [name, measured] : all) {
         if (measured) {
-            figures[name] = *measured;
+            values[name] = *measured;
         }
     }
-    return figures;
+    return values;
 }
 
-bool LessonStep::isOfOwnModels() const
+bool LessonStep::observesLocalModels() const
 {
     return observed == lesson::kAccuracyMean || observed == lesson::kAccuracyWorst;
 }
 
-std::size_t rightAnswer(const LessonStep& step, double measured)
+std::size_t correctAnswerIndex(const LessonStep& step, double measured)
 {
     return std::size_t(std::upper_bound(step.limits.begin(), step.limits.end(), measured) - step.limits.begin());
 }
 
-std::string withFigures(const std::string& text, const std::function<std::string(const std::string& gap)>& figure)
+std::string fillPlaceholders(const std::string& text,
+                             const std::function<std::string(const std::string& placeholder)>& lookup)
 {
     std::string filled;
     std::size_t done = 0;
@@ -115,18 +118,18 @@ std::string withFigures(const std::string& text, const std::function<std::string
         if (close == std::string::npos) {
             break;
         }
-        filled.append(text, done, open - done).append(figure(text.substr(open + 1, close - open - 1)));
+        filled.append(text, done, open - done).append(lookup(text.substr(open + 1, close - open - 1)));
         done = close + 1;
     }
     return filled.append(text, done);
 }
 
-std::string withFigures(const std::string& text, const LessonFigures& own, const LessonFigures& observed)
+std::string fillPlaceholders(const std::string& text, const LessonMetrics& own, const LessonMetrics& observed)
 {
-    LessonFigures known = own;
-    known.insert(observed.begin(), observed.end());  // of equal names the run's own figure counts
-    return withFigures(text, [&known](const std::string& gap) -> std::string {
-        const auto found = known.find(gap);
+    LessonMetrics known = own;
+    known.insert(observed.begin(), observed.end());  // On a name clash, the run's own metric wins.
+    return fillPlaceholders(text, [&known](const std::string& placeholder) -> std::string {
+        const auto found = known.find(placeholder);
         if (found == known.end()) {
             return "–";
         }
@@ -136,7 +139,7 @@ std::string withFigures(const std::string& text, const LessonFigures& own, const
     });
 }
 
-Result<LessonAnswers> answersOf(const Lesson& lesson, const AnswerOptions& options)
+Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options)
 {
     const auto runs =
         options.seeds * std::count_if(lesson.steps.begin(), lesson.steps.end(), std::mem_fn(&LessonStep::hasAnswer));
@@ -148,12 +151,13 @@ Result<LessonAnswers> answersOf(const Lesson& lesson, const AnswerOptions& optio
         }
         const Result<DatasetPtr> data =
             step.scenario.workload == Workload::training ? options.load(step.scenario) : DatasetPtr();
-        for (int later = 0; later < options.seeds; ++later) {
-            const Result<LessonFigures> figures = data ? tryStep(step, later, *data, options.stop) : data.error();
-            if (!figures) {
-                return figures.error();
+        for (int seedOffset = 0; seedOffset < options.seeds; ++seedOffset) {
+            const Result<LessonMetrics> values =
+                data ? runLessonStep(step, seedOffset, *data, options.stop) : data.error();
+            if (!values) {
+                return values.error();
             }
-            answers[step.id].push_back(*figures);
+            answers[step.id].push_back(*values);
             if (options.progress) {
                 options.progress(++done / double(runs));
             }

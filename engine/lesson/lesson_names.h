@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-/// What lessons call the figures of a run.
+/// The names by which lessons refer to the metrics of a run.
 namespace gossip::lesson {
 
-inline constexpr const char* kAccuracy = "accuracy";             ///< of the mean model
-inline constexpr const char* kAccuracyMean = "accuracy_mean";    ///< of the workers' own models
-inline constexpr const char* kAccuracyWorst = "accuracy_worst";  ///< of the worst worker's
-/// How far the workers' numbers are apart, of how far they were.
+inline constexpr const char* kAccuracy = "accuracy";             ///< Accuracy of the averaged model.
+inline constexpr const char* kAccuracyMean = "accuracy_mean";    ///< Mean accuracy of the local models.
+inline constexpr const char* kAccuracyWorst = "accuracy_worst";  ///< Accuracy of the worst local model.
+/// The final consensus distance as a fraction of the initial one.
 inline constexpr const char* kDifferencesLeft = "differences_left";
-/// Of how many of the workers the common numbers might be the plain mean.
+/// The effective sample size of the consensus value, as a fraction of the number of workers.
 inline constexpr const char* kVoices = "voices";
-inline constexpr const char* kStepsDone = "steps_done";        ///< of those that workers do who never wait nor fail
-inline constexpr const char* kTrafficShare = "traffic_share";  ///< of what all-reduce would have sent for them
+inline constexpr const char* kStepsDone = "steps_done";  ///< Steps made, relative to workers that never wait or fail.
+/// Bytes sent, relative to all-reduce for the same steps.
+inline constexpr const char* kTrafficShare = "traffic_share";
 
 }  // namespace gossip::lesson

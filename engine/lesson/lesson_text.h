@@ -7,25 +7,28 @@
 #include <string_view>
 #include <vector>
 
-/// A lesson's words in one language: a Markdown file of headings, paragraphs and lists.
+/// Parses the texts of a lesson in one language from a Markdown file of headings, paragraphs and lists.
 namespace gossip::lesson {
 
-struct StepWords {
+/// The texts of one lesson step in one language.
+struct StepContent {
     std::string id;
-    int line = 0;  ///< of its heading
-    std::string shown;
+    int line = 0;  ///< Line number of the step's heading.
+    std::string description;
     std::string question;
     std::vector<std::string> answers;
-    std::string why;
+    std::string explanation;
 };
 
-struct Words {
+/// The texts of a lesson in one language.
+struct LessonContent {
     std::string title;
     std::string summary;
-    std::vector<StepWords> steps;
+    std::vector<StepContent> steps;
 };
 
-/// \param file  the name that errors give
-Result<Words> readWords(std::string_view markdown, const std::string& file);
+/// Parses \p markdown and checks the length of each text.
+/// \param file  The file name to use in error messages.
+Result<LessonContent> parseLessonMarkdown(std::string_view markdown, const std::string& file);
 
 }  // namespace gossip::lesson

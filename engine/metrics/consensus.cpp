@@ -7,7 +7,7 @@
 
 namespace gossip::metrics {
 
-FlatArray meanModel(std::span<const FlatArray> models, std::span<const std::size_t> members)
+FlatArray averageModels(std::span<const FlatArray> models, std::span<const std::size_t> members)
 {
     std::vector<double> sum(models[members.front()].size(), 0.0);
     for (const std::size_t member : members) {
@@ -31,7 +31,8 @@ Consensus consensus(std::span<const FlatArray> models, std::span<const float> me
     }
     found.distance = std::sqrt(sum / double(models.size()));
     const double norm = std::sqrt(squaredNorm(mean));
-    found.relative = found.distance == 0.0 ? 0.0 : found.distance / norm;  // of broken models no number: not agreement
+    // Non-finite models yield NaN, so that they do not look like agreement.
+    found.relative = found.distance == 0.0 ? 0.0 : found.distance / norm;
     return found;
 }
 

@@ -10,12 +10,13 @@
 
 namespace gossip::metrics {
 
-/// How fast workers that only exchange come to agree: the geometric mean factor on the consensus distance per round (as
-/// many steps as there are workers), from the first row to the last one before the distance falls below 1/10,000 of the
-/// first, where rounding begins to show.
+/// Measures how fast workers converge to consensus when they only communicate. The result is the geometric mean of the
+/// factor by which the consensus distance shrinks per round, where a round is as many steps as there are workers. It
+/// covers the rows from the first one until the distance falls below 1/10,000 of its initial value, where rounding
+/// errors start to matter.
 class ConsensusRate {
 public:
-    /// Rows come in order of time.
+    /// Adds a row. Rows must be added in chronological order.
     void add(const MetricsRow& row, int workers)
     {
         if (m_ended || !row.consensusDistance) {
@@ -26,12 +27,13 @@ public:
             m_first = m_last = now;
             return;
         }
-        m_ended = !(now.distance > kRounding * m_first->distance);  // NaN ends it too
+        m_ended = !(now.distance > kRelativeCutoff * m_first->distance);  // NaN also ends the measurement.
         if (!m_ended) {
             m_last = now;
         }
     }
-    /// Empty when it did not fall, or fell that far before the second row.
+    /// Returns the contraction factor per round, or nullopt if the distance did not decrease or had already fallen
+    /// below the cutoff in the second row.
     [[nodiscard]] std::optional<double> perRound() const
     {
         if (!m_first || !(m_last.distance < m_first->distance) || m_last.round <= m_first->round) {
@@ -67,7 +69,7 @@ private:
         double round = 0.0;
         double distance = 0.0;
     };
-    static constexpr double kRounding = 1e-4;
+    static constexpr double kRelativeCutoff = 1e-4;
     std::optional<Point> m_first;
     Point m_last;
     bool m_ended = false;

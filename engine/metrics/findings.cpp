@@ -15,12 +15,12 @@ namespace {
 
 constexpr int kNoGroup = -1;
 
-/// The group whose living workers an island is, or kNoGroup.
+/// Returns, for each island, the index of the group whose live workers it consists of, or kNoGroup.
 std::vector<int> groupsOfIslands(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
 {
     const std::vector<int> groups = scenario.groupOfWorker();
     std::vector<std::set<int>> members(islands.size());
-    std::map<int, int> parts;  // into how many islands a group has fallen
+    std::map<int, int> parts;  // Number of islands that each group is split into.
     for (std::size_t i = 0; i < islands.size(); ++i) {
         for (const int worker : islands[i]) {
             members[i].insert(std::size_t(worker) < groups.size() ? groups[std::size_t(worker)] : kNoGroup);
@@ -38,7 +38,7 @@ std::vector<int> groupsOfIslands(const std::vector<std::vector<int>>& islands, c
     return found;
 }
 
-double heldShare(const std::set<int>& held, const LabelledImages& test, std::size_t limit)
+double fractionOfHeldClasses(const std::set<int>& held, const LabeledSamples& test, std::size_t limit)
 {
     const std::size_t count = limit == 0 ? test.count() : std::min(limit, test.count());
     if (count == 0) {
@@ -49,8 +49,8 @@ double heldShare(const std::set<int>& held, const LabelledImages& test, std::siz
     return double(known) / double(count);
 }
 
-/// The classes of a group's workers: those \p own to the group, but for what was given to workers by hand.
-std::set<int> withHolders(std::set<int> own, const std::vector<int>& members, const PartitionSpec& partition)
+/// Returns the classes that a group's workers hold: \p own, adjusted by the manual assignments in `partition.holders`.
+std::set<int> applyClassHolders(std::set<int> own, const std::vector<int>& members, const PartitionSpec& partition)
 {
     for (const auto& [label, workers] : partition.holders) {
         const bool isHeld = std::any_of(workers.begin(), workers.end(), [&members](int worker) {
@@ -65,10 +65,10 @@ std::set<int> withHolders(std::set<int> own, const std::vector<int>& members, co
     return own;
 }
 
-/// onePlantLimit() where each plant has its own samples: by the classes among them.
-std::optional<double> oneSiteLimit(const Scenario& scenario, const Dataset& dataset)
+/// Computes singleSiteAccuracyLimit() for a partition by sites, from the classes that occur among each site's samples.
+std::optional<double> accuracyLimitBySites(const Scenario& scenario, const Dataset& dataset)
 {
-    const LabelledImages& train = dataset.train;
+    const LabeledSamples& train = dataset.train;
     if (train.groups.size() < train.count()) {
         return std::nullopt;
     }
@@ -78,18 +78,18 @@ std::optional<double> oneSiteLimit(const Scenario& scenario, const Dataset& data
     }
     double best = 0.0;
     for (const auto& [name, members] : scenario.workers.groups) {
-        const std::set<int> held = withHolders(own[name], members, scenario.dataset.partition);
-        best = std::max(best, heldShare(held, dataset.test, std::size_t(scenario.dataset.testLimit)));
+        const std::set<int> held = applyClassHolders(own[name], members, scenario.dataset.partition);
+        best = std::max(best, fractionOfHeldClasses(held, dataset.test, std::size_t(scenario.dataset.testLimit)));
     }
     return best < 1.0 ? std::optional(best) : std::nullopt;
 }
 
 }  // namespace
 
-bool exchanges(const ProtocolSpec& protocol)
+bool communicates(const ProtocolSpec& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol.id);
-    return (info == nullptr || info->exchanges) && startProbability(protocol).value_or(1.0) > 0.0;
+    return (info == nullptr || info->exchanges) && initialExchangeProbability(protocol).value_or(1.0) > 0.0;
 }
 
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
@@ -100,17 +100,17 @@ std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
         const auto own = std::find_if(partition.classes.begin(), partition.classes.end(),
                                       [&name = name](const auto& each) { return each.first == name; });
         const bool hasOwn = own != partition.classes.end();
-        held.push_back(withHolders(hasOwn ? std::set<int>(own->second.begin(), own->second.end()) : std::set<int>(),
-                                   members, partition));
+        held.push_back(applyClassHolders(
+            hasOwn ? std::set<int>(own->second.begin(), own->second.end()) : std::set<int>(), members, partition));
     }
     return held;
 }
 
-std::optional<double> onePlantLimit(const Scenario& scenario, const DatasetPtr& dataset)
+std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
 {
     const PartitionSpec& partition = scenario.dataset.partition;
     if (scenario.workload == Workload::training && partition.kind == PartitionKind::sites) {
-        return dataset ? oneSiteLimit(scenario, *dataset) : std::nullopt;
+        return dataset ? accuracyLimitBySites(scenario, *dataset) : std::nullopt;
     }
     if (scenario.workload != Workload::training || partition.kind != PartitionKind::groups) {
         return std::nullopt;
@@ -122,16 +122,17 @@ std::optional<double> onePlantLimit(const Scenario& scenario, const DatasetPtr& 
     }
     double best = 0.0;
     for (const std::set<int>& held : heldBy) {
-        best = std::max(best, dataset ? heldShare(held, dataset->test, std::size_t(scenario.dataset.testLimit))
-                                      : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
+        best =
+            std::max(best, dataset ? fractionOfHeldClasses(held, dataset->test, std::size_t(scenario.dataset.testLimit))
+                                   : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
     }
     return best;
 }
 
 std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
 {
-    const bool learnsAlone = !exchanges(scenario.protocol) && !isPooled(scenario.protocol);
-    return learnsAlone ? onePlantLimit(scenario, dataset) : std::nullopt;
+    const bool learnsAlone = !communicates(scenario.protocol) && !isPooled(scenario.protocol);
+    return learnsAlone ? singleSiteAccuracyLimit(scenario, dataset) : std::nullopt;
 }
 
 std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
@@ -156,21 +157,19 @@ std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const
     return islandNames(workers, scenario);
 }
 
-bool areGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
+bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
 {
     const std::vector<int> groups = groupsOfIslands(islands, scenario);
     return std::none_of(groups.begin(), groups.end(), [](int group) { return group == kNoGroup; });
 }
 
-TestedPictures testedPictures(const EvaluationSpec& evaluation, int testPictures)
+EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, int testImages)
 {
-    const auto of = [testPictures](int samples) {
-        return samples == 0 ? testPictures : std::min(samples, testPictures);
-    };
-    return {of(evaluation.samples), of(evaluation.workerSamples)};
+    const auto capped = [testImages](int samples) { return samples == 0 ? testImages : std::min(samples, testImages); };
+    return {capped(evaluation.samples), capped(evaluation.workerSamples)};
 }
 
-std::optional<Message> precisionNote(const PrecisionFinding& found)
+std::optional<LocalizedText> precisionNote(const PrecisionChoice& found)
 {
     const auto ms = [](double value) {
         std::array<char, 400> text{};
@@ -179,25 +178,26 @@ std::optional<Message> precisionNote(const PrecisionFinding& found)
         return std::string(text.data(), std::to_chars(text.data(), end, value, std::chars_format::fixed, digits).ptr);
     };
     if (found.wasAutomatic && found.bf16Ms == 0.0) {
-        return Message{GOSSIP_TEXT("f32 was chosen, as this processor does not compute in bf16."), {}};
+        return LocalizedText{GOSSIP_TEXT("f32 was chosen, as this processor does not compute in bf16."), {}};
     }
     if (found.wasAutomatic && found.used == Precision::bf16) {
-        return Message{GOSSIP_TEXT("bf16 was chosen: a step takes %1 ms, in f32 %2 ms."),
-                       {ms(found.bf16Ms), ms(found.f32Ms)}};
+        return LocalizedText{GOSSIP_TEXT("bf16 was chosen: a step takes %1 ms, in f32 %2 ms."),
+                             {ms(found.bf16Ms), ms(found.f32Ms)}};
     }
     if (found.wasAutomatic) {
-        return Message{GOSSIP_TEXT("f32 was chosen: a step takes %1 ms, in bf16 %2 ms."),
-                       {ms(found.f32Ms), ms(found.bf16Ms)}};
+        return LocalizedText{GOSSIP_TEXT("f32 was chosen: a step takes %1 ms, in bf16 %2 ms."),
+                             {ms(found.f32Ms), ms(found.bf16Ms)}};
     }
     if (found.bf16Ms > found.f32Ms) {
-        return Message{GOSSIP_TEXT("bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 ms. "
-                                   "Set the precision to f32 or auto."),
-                       {ms(found.bf16Ms), ms(found.f32Ms)}};
+        return LocalizedText{
+            GOSSIP_TEXT("bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 ms. "
+                        "Set the precision to f32 or auto."),
+            {ms(found.bf16Ms), ms(found.f32Ms)}};
     }
     return std::nullopt;
 }
 
-std::optional<Message> mergeNote(const Summary& summary)
+std::optional<LocalizedText> mergeNote(const Summary& summary)
 {
     if (summary.alteredMessages == 0) {
         return std::nullopt;
@@ -206,7 +206,7 @@ std::optional<Message> mergeNote(const Summary& summary)
     char* const end = std::to_chars(moved.data(), moved.data() + moved.size(), summary.weightedSumMoved,
                                     std::chars_format::general, 3)
                           .ptr;
-    return Message{
+    return LocalizedText{
         summary.weightedSumMoved > 0.0
             ? GOSSIP_TEXT(
                   "Messages altered by the defence: %1. That moved the weighted sum of the models by a distance of %2.")
@@ -214,31 +214,31 @@ std::optional<Message> mergeNote(const Summary& summary)
         {std::to_string(summary.alteredMessages), std::string(moved.data(), end)}};
 }
 
-GoalWatch::GoalWatch(const Scenario& scenario)
-    : m_goal(scenario.workload == Workload::training ? scenario.goalInForce() : 0.0),
+TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
+    : m_target(scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0),
       m_metric(scenario.evaluation.metric)
 {}
 
-void GoalWatch::add(const Record& record)
+void TargetAccuracyMonitor::add(const Record& record)
 {
     const std::optional<double> accuracy = attainableAccuracy(record, m_metric);
     if (!accuracy) {
         return;
     }
-    if (m_newest) {
-        const double both = std::min(m_newest->accuracy, *accuracy);
+    if (m_latest) {
+        const double both = std::min(m_latest->accuracy, *accuracy);
         if (m_confirmed.empty() || both > m_confirmed.back().accuracy) {
-            m_confirmed.push_back({both, m_newest->row});
+            m_confirmed.push_back({both, m_latest->row});
         }
     }
-    m_newest = {*accuracy, record.metrics};
+    m_latest = {*accuracy, record.metrics};
 }
 
-std::optional<MetricsRow> GoalWatch::reached() const
+std::optional<MetricsRow> TargetAccuracyMonitor::reached() const
 {
     const auto found = std::find_if(m_confirmed.begin(), m_confirmed.end(),
-                                    [this](const Reached& each) { return each.accuracy >= m_goal; });
-    return m_goal > 0.0 && found != m_confirmed.end() ? std::optional(found->row) : std::nullopt;
+                                    [this](const Reached& each) { return each.accuracy >= m_target; });
+    return m_target > 0.0 && found != m_confirmed.end() ? std::optional(found->row) : std::nullopt;
 }
 
 }  // namespace gossip

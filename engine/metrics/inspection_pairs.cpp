@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Answers picture by picture: which are wrong, and which of two models gives the better ones.
+// Per-image analysis of predictions: misclassifications, accuracy per site, and the paired comparison of two models.
 #include <gossip/inspection.h>
 
 #include <algorithm>
@@ -10,22 +10,23 @@ namespace gossip {
 
 namespace {
 
-/// Answers of one evaluation, by the order of looking.
-class Answers {
+/// A view of the predictions of one evaluation, indexed by row in evaluation order.
+class PredictionView {
 public:
-    explicit Answers(const Evaluation& evaluation)
+    explicit PredictionView(const Evaluation& evaluation)
         : m_evaluation(evaluation),
-          m_classes(evaluation.looked.empty() ? 0 : evaluation.probabilities.size() / evaluation.looked.size())
+          m_classes(
+              evaluation.sampleIndices.empty() ? 0 : evaluation.probabilities.size() / evaluation.sampleIndices.size())
     {}
-    /// The surest class.
-    [[nodiscard]] int taken(std::size_t row) const
+    /// Returns the class with the highest probability.
+    [[nodiscard]] int predictedClass(std::size_t row) const
     {
         const auto first = m_evaluation.probabilities.begin() + std::ptrdiff_t(row * m_classes);
         return int(std::max_element(first, first + std::ptrdiff_t(m_classes)) - first);
     }
-    [[nodiscard]] float probability(std::size_t row, int of) const
+    [[nodiscard]] float probability(std::size_t row, int classIndex) const
     {
-        return m_evaluation.probabilities[row * m_classes + std::size_t(of)];
+        return m_evaluation.probabilities[row * m_classes + std::size_t(classIndex)];
     }
 
 private:
@@ -35,12 +36,12 @@ private:
 
 }  // namespace
 
-PairedModels pairedModels(std::uint64_t onlyFirst, std::uint64_t onlySecond)
+McNemarResult mcNemarTest(std::uint64_t onlyFirst, std::uint64_t onlySecond)
 {
-    // Where both are equally good, each of the n pictures falls to either of them like a coin.
+    // Under the null hypothesis, each of the n images favors either model with probability 1/2.
     const std::uint64_t n = onlyFirst + onlySecond;
     const std::uint64_t fewer = std::min(onlyFirst, onlySecond);
-    double logarithm = -double(n) * std::numbers::ln2;  // of the chance that exactly k fall to one
+    double logarithm = -double(n) * std::numbers::ln2;  // Log of the binomial probability of exactly k.
     double sum = 0.0;
     for (std::uint64_t k = 0; k <= fewer; ++k) {
         sum += std::exp(logarithm);
@@ -49,28 +50,29 @@ PairedModels pairedModels(std::uint64_t onlyFirst, std::uint64_t onlySecond)
     return {onlyFirst, onlySecond, std::min(1.0, 2.0 * sum)};
 }
 
-PairedModels pairedModels(const Evaluation& first, const Evaluation& second, const LabelledImages& pictures)
+McNemarResult mcNemarTest(const Evaluation& first, const Evaluation& second, const LabeledSamples& images)
 {
-    const Answers ofFirst(first);
-    const Answers ofSecond(second);
-    const std::size_t common = std::min(first.looked.size(), second.looked.size());  // all look in the same order
+    const PredictionView ofFirst(first);
+    const PredictionView ofSecond(second);
+    // All evaluations visit the images in the same order.
+    const std::size_t common = std::min(first.sampleIndices.size(), second.sampleIndices.size());
     std::uint64_t onlyFirst = 0;
     std::uint64_t onlySecond = 0;
     for (std::size_t row = 0; row < common; ++row) {
-        const int truth = pictures.labels[first.looked[row]];
-        const bool firstIsRight = ofFirst.taken(row) == truth;
-        const bool secondIsRight = ofSecond.taken(row) == truth;
+        const int truth = images.labels[first.sampleIndices[row]];
+        const bool firstIsRight = ofFirst.predictedClass(row) == truth;
+        const bool secondIsRight = ofSecond.predictedClass(row) == truth;
         onlyFirst += firstIsRight && !secondIsRight ? 1 : 0;
         onlySecond += secondIsRight && !firstIsRight ? 1 : 0;
     }
-    return pairedModels(onlyFirst, onlySecond);
+    return mcNemarTest(onlyFirst, onlySecond);
 }
 
-Message sentenceOf(const PairedModels& models, const std::string& first, const std::string& second)
+LocalizedText describeMcNemarResult(const McNemarResult& models, const std::string& first, const std::string& second)
 {
     const std::string ofFirst = std::to_string(models.onlyFirst);
     const std::string ofSecond = std::to_string(models.onlySecond);
-    if (!models.differ()) {
+    if (!models.isSignificant()) {
         return {GOSSIP_TEXT("On these pictures nobody can tell which is better: %1 alone is right on %2, %3 alone on "
                             "%4. That may be chance."),
                 {first, ofFirst, second, ofSecond}};
@@ -81,37 +83,38 @@ Message sentenceOf(const PairedModels& models, const std::string& first, const s
              firstIsBetter ? ofSecond : ofFirst}};
 }
 
-std::vector<PlantScore> plantScores(const Evaluation& evaluation, const Dataset& dataset)
+std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset)
 {
-    const LabelledImages& test = dataset.test;
+    const LabeledSamples& test = dataset.test;
     if (test.groups.size() < test.count()) {
         return {};
     }
-    std::vector<PlantScore> scores;
+    std::vector<SiteScore> scores;
     for (const std::string& name : dataset.groupNames) {
         scores.push_back({name, {0, 0}});
     }
-    const Answers answers(evaluation);
-    for (std::size_t row = 0; row < evaluation.looked.size(); ++row) {
-        const std::uint32_t picture = evaluation.looked[row];
-        Share& right = scores[test.groups[picture]].right;
-        ++right.of;
-        right.count += answers.taken(row) == test.labels[picture] ? 1 : 0;
+    const PredictionView predictions(evaluation);
+    for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
+        const std::uint32_t image = evaluation.sampleIndices[row];
+        Proportion& correct = scores[test.groups[image]].correct;
+        ++correct.total;
+        correct.count += predictions.predictedClass(row) == test.labels[image] ? 1 : 0;
     }
-    std::erase_if(scores, [](const PlantScore& score) { return score.right.of == 0; });
+    std::erase_if(scores, [](const SiteScore& score) { return score.correct.total == 0; });
     return scores;
 }
 
-std::vector<SureMistake> sureMistakes(const Evaluation& evaluation, const LabelledImages& pictures)
+std::vector<ConfidentMistake> mistakesByConfidence(const Evaluation& evaluation, const LabeledSamples& images)
 {
-    const Answers answers(evaluation);
-    std::vector<SureMistake> found;
-    for (std::size_t row = 0; row < evaluation.looked.size(); ++row) {
-        const std::uint32_t picture = evaluation.looked[row];
-        const int truth = pictures.labels[picture];
-        const int taken = answers.taken(row);
-        if (const float probability = answers.probability(row, taken); taken != truth && std::isfinite(probability)) {
-            found.push_back({{picture, truth, taken}, probability});
+    const PredictionView predictions(evaluation);
+    std::vector<ConfidentMistake> found;
+    for (std::size_t row = 0; row < evaluation.sampleIndices.size(); ++row) {
+        const std::uint32_t image = evaluation.sampleIndices[row];
+        const int truth = images.labels[image];
+        const int predicted = predictions.predictedClass(row);
+        if (const float probability = predictions.probability(row, predicted);
+            predicted != truth && std::isfinite(probability)) {
+            found.push_back({{image, truth, predicted}, probability});
         }
     }
     std::stable_sort(found.begin(), found.end(),

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What so many pieces show, and what they do not.
+// Confidence intervals for inspection error rates, and the conclusions that the sample sizes support.
 #include <gossip/inspection.h>
 
 #include <algorithm>
@@ -10,12 +10,12 @@ namespace gossip {
 
 namespace {
 
-constexpr double kDeviations = 1.959963984540054;  // of a normal variable: within them in 95 of 100 cases
-constexpr double kRare = 0.05;                     // what happens less often counts as shown to be otherwise
-constexpr double kWishedRate = 0.01;               // of misses, that people ask for
+constexpr double kZ95 = 1.959963984540054;  // Two-sided 95 % quantile of the standard normal distribution.
+constexpr double kSignificanceLevel = 0.05;
+constexpr double kDesiredMissRate = 0.01;  // The miss rate that users typically ask for.
 
-/// Two digits that tell: "43 %", "7.1 %", "0.95 %".
-std::string percentText(double rate)
+/// Formats a rate as a percentage with about two significant digits: "43 %", "7.1 %", "0.95 %".
+std::string formatRatePercent(double rate)
 {
     const double percent = 100.0 * rate;
     char text[32];
@@ -27,55 +27,58 @@ std::string percentText(double rate)
     return text;
 }
 
-/// "0.5", "0.032".
-std::string thresholdText(double threshold)
+/// Formats a threshold with two significant digits: "0.5", "0.032".
+std::string formatThreshold(double threshold)
 {
     char text[32];
     std::snprintf(text, sizeof(text), "%.2g", threshold);
     return text;
 }
 
-/// To the next ten: "about 300".
-std::string aboutText(std::uint64_t count)
+/// Formats \p count rounded up to a multiple of ten.
+std::string formatRoundedUpCount(std::uint64_t count)
 {
     return std::to_string((count + 9) / 10 * 10);
 }
 
-Message ofDefects(const Share& misses)
+LocalizedText missRateConclusion(const Proportion& misses)
 {
-    const std::string tested = std::to_string(misses.of);
-    const Limits limits = limitsOf(misses);
-    const std::uint64_t needed = neededWithoutHit(kWishedRate);
-    if (misses.count == 0 && misses.of >= needed) {
+    const std::string tested = std::to_string(misses.total);
+    const ConfidenceInterval limits = confidenceIntervalOf(misses);
+    const std::uint64_t needed = zeroCountSampleSize(kDesiredMissRate);
+    if (misses.count == 0 && misses.total >= needed) {
         return {GOSSIP_TEXT("None of %1 defects was missed: in use it will be fewer than %2 (95 % certain)."),
-                {tested, percentText(limits.high)}};
+                {tested, formatRatePercent(limits.high)}};
     }
     if (misses.count == 0) {
         return {GOSSIP_TEXT("None of %1 defects was missed, but in use it may be up to %2 of them. To show that it is "
                             "below %3, about %4 defects without a miss are needed."),
-                {tested, percentText(limits.high), percentText(kWishedRate), aboutText(needed)}};
+                {tested, formatRatePercent(limits.high), formatRatePercent(kDesiredMissRate),
+                 formatRoundedUpCount(needed)}};
     }
     return {GOSSIP_TEXT("Only %1 defects were tested: in use anything from %2 to %3 of the defects may be missed."),
-            {tested, percentText(limits.low), percentText(limits.high)}};
+            {tested, formatRatePercent(limits.low), formatRatePercent(limits.high)}};
 }
 
-/// What the most careful threshold leads to among the tested pieces, whichever ones it was found by.
-Message ofNoMiss(const Inspection& inspection)
+/// Describes the effect on the test set of the zero-miss threshold, regardless of the split on which that threshold was
+/// found.
+LocalizedText zeroMissAdvice(const Inspection& inspection)
 {
-    const ThresholdPoint& careful = inspection.curve[placeWithoutMiss(inspection)];
+    const ThresholdPoint& careful = inspection.curve[zeroMissIndex(inspection)];
     return {
         GOSSIP_TEXT("To let no defect pass, lower the threshold to %1: among the tested pieces that misses %2 of %3 "
                     "defects, and %4 of %5 good ones are looked at again."),
-        {thresholdText(careful.threshold), std::to_string(careful.test.misses), std::to_string(inspection.test.defects),
-         std::to_string(careful.test.falseAlarms), std::to_string(inspection.test.good)}};
+        {formatThreshold(careful.threshold), std::to_string(careful.test.misses),
+         std::to_string(inspection.test.defects), std::to_string(careful.test.falseAlarms),
+         std::to_string(inspection.test.good)}};
 }
 
-Message ofThreshold(const Inspection& inspection, const ThresholdPoint& at)
+LocalizedText thresholdSelectionNote(const Inspection& inspection, const ThresholdPoint& at)
 {
-    const std::string few = std::to_string(kFewPieces);
+    const std::string few = std::to_string(kMinPiecesPerClass);
     if (inspection.validation) {
         const std::string others = std::to_string(inspection.validation->defects + inspection.validation->good);
-        const double proposed = inspection.curve[cheapestPlace(inspection, {})].threshold;
+        const double proposed = inspection.curve[lowestCostIndex(inspection, {})].threshold;
         if (at.threshold == proposed) {
             return {GOSSIP_TEXT("The threshold was chosen by %1 other pieces, so the tested ones judge it fairly."),
                     {others}};
@@ -83,7 +86,7 @@ Message ofThreshold(const Inspection& inspection, const ThresholdPoint& at)
         return {
             GOSSIP_TEXT("By %1 other pieces the threshold would be %2. One that is chosen by the figures shown here "
                         "will do a little worse in use."),
-            {others, thresholdText(proposed)}};
+            {others, formatThreshold(proposed)}};
     }
     if (at.threshold == InspectionRule().threshold) {
         return {
@@ -98,52 +101,54 @@ Message ofThreshold(const Inspection& inspection, const ThresholdPoint& at)
 
 }  // namespace
 
-Limits wilsonLimits(const Share& share)
+ConfidenceInterval wilsonInterval(const Proportion& proportion)
 {
-    if (share.of == 0) {
+    if (proportion.total == 0) {
         return {};
     }
-    const auto n = double(share.of);
-    const double square = kDeviations * kDeviations;
-    const double rate = share.rate();
+    const auto n = double(proportion.total);
+    const double square = kZ95 * kZ95;
+    const double rate = proportion.rate();
     const double middle = (rate + square / (2.0 * n)) / (1.0 + square / n);
-    const double half = kDeviations / (1.0 + square / n) * std::sqrt(rate * (1.0 - rate) / n + square / (4.0 * n * n));
-    return {share.count == 0 ? 0.0 : middle - half, share.count == share.of ? 1.0 : middle + half};
+    const double half = kZ95 / (1.0 + square / n) * std::sqrt(rate * (1.0 - rate) / n + square / (4.0 * n * n));
+    return {proportion.count == 0 ? 0.0 : middle - half, proportion.count == proportion.total ? 1.0 : middle + half};
 }
 
-double limitOfNone(std::uint64_t of)
+double zeroCountUpperBound(std::uint64_t total)
 {
-    return of == 0 ? 1.0 : 1.0 - std::pow(kRare, 1.0 / double(of));
+    return total == 0 ? 1.0 : 1.0 - std::pow(kSignificanceLevel, 1.0 / double(total));
 }
 
-Limits limitsOf(const Share& share)
+ConfidenceInterval confidenceIntervalOf(const Proportion& proportion)
 {
-    return share.count == 0 ? Limits{0.0, limitOfNone(share.of)} : wilsonLimits(share);
+    return proportion.count == 0 ? ConfidenceInterval{0.0, zeroCountUpperBound(proportion.total)}
+                                 : wilsonInterval(proportion);
 }
 
-std::uint64_t neededWithoutHit(double rate)
+std::uint64_t zeroCountSampleSize(double rate)
 {
-    return std::uint64_t(std::ceil(std::log(kRare) / std::log1p(-rate)));
+    return std::uint64_t(std::ceil(std::log(kSignificanceLevel) / std::log1p(-rate)));
 }
 
-std::vector<Message> conclusions(const Inspection& inspection, const ThresholdPoint& at)
+std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at)
 {
-    const Share misses = inspection.misses(at);
-    const Share falseAlarms = inspection.falseAlarms(at);
-    std::vector<Message> sentences;
-    if (misses.count == 0 || misses.of < kFewPieces) {
-        sentences.push_back(ofDefects(misses));
+    const Proportion misses = inspection.misses(at);
+    const Proportion falseAlarms = inspection.falseAlarms(at);
+    std::vector<LocalizedText> sentences;
+    if (misses.count == 0 || misses.total < kMinPiecesPerClass) {
+        sentences.push_back(missRateConclusion(misses));
     }
-    if (falseAlarms.of < kFewPieces) {
-        const Limits limits = limitsOf(falseAlarms);
-        sentences.push_back({GOSSIP_TEXT("Only %1 good pieces were tested: in use anything from %2 to %3 of the good "
-                                         "ones may be false alarms."),
-                             {std::to_string(falseAlarms.of), percentText(limits.low), percentText(limits.high)}});
+    if (falseAlarms.total < kMinPiecesPerClass) {
+        const ConfidenceInterval limits = confidenceIntervalOf(falseAlarms);
+        sentences.push_back(
+            {GOSSIP_TEXT("Only %1 good pieces were tested: in use anything from %2 to %3 of the good "
+                         "ones may be false alarms."),
+             {std::to_string(falseAlarms.total), formatRatePercent(limits.low), formatRatePercent(limits.high)}});
     }
-    if (at.test.misses > 0 && at.threshold > inspection.curve[placeWithoutMiss(inspection)].threshold) {
-        sentences.push_back(ofNoMiss(inspection));
+    if (at.test.misses > 0 && at.threshold > inspection.curve[zeroMissIndex(inspection)].threshold) {
+        sentences.push_back(zeroMissAdvice(inspection));
     }
-    sentences.push_back(ofThreshold(inspection, at));
+    sentences.push_back(thresholdSelectionNote(inspection, at));
     sentences.push_back({GOSSIP_TEXT("The ranges in use hold for this very model and for pieces like the tested ones; "
                                      "training again gives another model with other figures."),
                          {}});

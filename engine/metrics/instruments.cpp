@@ -41,9 +41,9 @@ std::vector<float> pairDistances(std::span<const FlatArray* const> models)
     return distances;
 }
 
-std::vector<int> comparedWorkers(int workers, int most)
+std::vector<int> comparedWorkers(int workers, int maxCount)
 {
-    const int count = std::min(workers, most);
+    const int count = std::min(workers, maxCount);
     std::vector<int> chosen;
     for (int i = 0; i < count; ++i) {
         chosen.push_back(int(std::int64_t(i) * workers / count));

@@ -12,23 +12,24 @@
 
 namespace gossip::metrics {
 
-/// One layer's numbers within a flat array of parameters. Padding between them is zero in every model, so it may be
-/// counted.
+/// The range of one layer within a flat parameter array. The range may include padding, which is zero in every model
+/// and therefore does not affect distances.
 struct LayerSpan {
     std::string name;
     std::size_t offset = 0;
-    std::size_t length = 0;      ///< floats in the array
-    std::size_t parameters = 0;  ///< without padding
+    std::size_t length = 0;      ///< Number of floats in the array, including padding.
+    std::size_t parameters = 0;  ///< Number of parameters, excluding padding.
 };
 
-/// Consensus distance √((1/M) Σ‖xᵢ − x̄‖²) of each layer's parameters alone; their squares sum to that of the whole.
+/// Returns the consensus distance √((1/M) Σ‖xᵢ − x̄‖²) of each layer separately. Their squares sum to the squared
+/// consensus distance of the whole model.
 std::vector<LayerDistance> layerDistances(std::span<const FlatArray> models, std::span<const float> mean,
                                           std::span<const LayerSpan> layers);
 
-/// ‖xᵢ − xⱼ‖ of every pair, row by row; NaN in the rows and columns of models that are null.
+/// Returns the row-major matrix of all pairwise distances ‖xᵢ − xⱼ‖. The rows and columns of null models are NaN.
 std::vector<float> pairDistances(std::span<const FlatArray* const> models);
 
-/// Which of \p workers to compare: all, or \p most of them evenly spread over their numbers.
-std::vector<int> comparedWorkers(int workers, int most);
+/// Selects the workers to compare: all of them, or \p maxCount evenly spaced indices if there are more.
+std::vector<int> comparedWorkers(int workers, int maxCount);
 
 }  // namespace gossip::metrics

@@ -9,10 +9,11 @@ namespace gossip::metrics {
 
 namespace {
 
-constexpr int kIterations = 300;
+constexpr int kPowerIterations = 300;
 
-/// Signs of 64 parameters in a row (SplitMix64, Steele, Lea, Flood 2014).
-std::uint64_t signsOf(std::uint64_t block)
+/// Returns the random signs of one block of 64 consecutive parameters, one per bit (SplitMix64; Steele, Lea, Flood
+/// 2014).
+std::uint64_t signBitsOf(std::uint64_t block)
 {
     std::uint64_t z = (block + 1) * 0x9E3779B97F4A7C15ULL;
     z = (z ^ (z >> 30U)) * 0xBF58476D1CE4E5B9ULL;
@@ -20,7 +21,7 @@ std::uint64_t signsOf(std::uint64_t block)
     return z ^ (z >> 31U);
 }
 
-bool isLiving(const Sketch& sketch)
+bool isValidSketch(const Sketch& sketch)
 {
     return std::isfinite(sketch[0]);
 }
@@ -30,9 +31,11 @@ double dot(const std::array<double, kSketchSize>& a, const std::array<double, kS
     return std::inner_product(a.begin(), a.end(), b.begin(), 0.0);
 }
 
-/// The eigenvector of the largest eigenvalue by power iteration, its sense that of \p before (or its largest number
-/// positive), and the eigenvalue. From a fixed start, so that the same matrix always gives the same.
-double largestAxis(const std::vector<std::array<double, kSketchSize>>& matrix, std::array<double, kSketchSize>& axis)
+/// Computes the dominant eigenvector of \p matrix by power iteration, stores it in \p axis and returns the eigenvalue.
+/// The vector is oriented like the previous \p axis or, if that is zero, so that its largest component is positive. The
+/// start vector is fixed, so the result is deterministic.
+double dominantEigenvector(const std::vector<std::array<double, kSketchSize>>& matrix,
+                           std::array<double, kSketchSize>& axis)
 {
     const auto before = axis;
     std::array<double, kSketchSize> now{};
@@ -40,7 +43,7 @@ double largestAxis(const std::vector<std::array<double, kSketchSize>>& matrix, s
         now[i] = 1.0 + 0.01 * double(i);
     }
     double value = 0.0;
-    for (int round = 0; round < kIterations; ++round) {
+    for (int round = 0; round < kPowerIterations; ++round) {
         std::array<double, kSketchSize> next{};
         for (std::size_t i = 0; i < kSketchSize; ++i) {
             next[i] = dot(matrix[i], now);
@@ -54,9 +57,9 @@ double largestAxis(const std::vector<std::array<double, kSketchSize>>& matrix, s
     const double length = std::sqrt(dot(now, now));
     const auto largest =
         std::max_element(now.begin(), now.end(), [](double a, double b) { return std::abs(a) < std::abs(b); });
-    const double sense = dot(before, before) > 0.0 ? dot(before, now) : *largest;
+    const double orientation = dot(before, before) > 0.0 ? dot(before, now) : *largest;
     std::transform(now.begin(), now.end(), axis.begin(),
-                   [&](double number) { return (sense < 0.0 ? -number : number) / length; });
+                   [&](double number) { return (orientation < 0.0 ? -number : number) / length; });
     return value;
 }
 
@@ -66,7 +69,7 @@ Sketch sketchOf(std::span<const float> model)
 {
     Sketch sums{};
     for (std::size_t first = 0; first < model.size(); first += kSketchSize) {
-        const std::uint64_t signs = signsOf(first / kSketchSize);
+        const std::uint64_t signs = signBitsOf(first / kSketchSize);
         const std::size_t count = std::min(kSketchSize, model.size() - first);
         for (std::size_t j = 0; j < count; ++j) {
             sums[j] += (signs >> j) & 1U ? model[first + j] : -model[first + j];
@@ -75,31 +78,31 @@ Sketch sketchOf(std::span<const float> model)
     return sums;
 }
 
-void Paths::add(double timeS, std::vector<Sketch> sketches)
+void TrajectoryProjector::add(double timeS, std::vector<Sketch> sketches)
 {
-    if (m_offered++ % m_every != 0) {
+    if (m_offeredCount++ % m_stride != 0) {
         return;
     }
-    m_instants.push_back({timeS, std::move(sketches)});
-    if (m_instants.size() <= kMostInstants) {
+    m_frames.push_back({timeS, std::move(sketches)});
+    if (m_frames.size() <= kMaxFrames) {
         return;
     }
-    std::vector<Instant> kept;
-    for (std::size_t i = 0; i < m_instants.size(); i += 2) {
-        kept.push_back(std::move(m_instants[i]));
+    std::vector<Frame> kept;
+    for (std::size_t i = 0; i < m_frames.size(); i += 2) {
+        kept.push_back(std::move(m_frames[i]));
     }
-    m_instants = std::move(kept);
-    m_every *= 2;
-    m_offered = 1;
+    m_frames = std::move(kept);
+    m_stride *= 2;
+    m_offeredCount = 1;
 }
 
-Paths::Axis Paths::mean() const
+TrajectoryProjector::Axis TrajectoryProjector::mean() const
 {
     Axis sum{};
     std::size_t count = 0;
-    for (const Instant& instant : m_instants) {
-        for (const Sketch& sketch : instant.sketches) {
-            if (isLiving(sketch)) {
+    for (const Frame& frame : m_frames) {
+        for (const Sketch& sketch : frame.sketches) {
+            if (isValidSketch(sketch)) {
                 std::transform(sum.begin(), sum.end(), sketch.begin(), sum.begin(),
                                [](double a, float b) { return a + double(b); });
                 ++count;
@@ -111,20 +114,20 @@ Paths::Axis Paths::mean() const
     return sum;
 }
 
-Paths::Matrix Paths::covariance(const Axis& mean) const
+TrajectoryProjector::Matrix TrajectoryProjector::covariance(const Axis& mean) const
 {
     Matrix sums(kSketchSize, Axis{});
-    for (const Instant& instant : m_instants) {
-        for (const Sketch& sketch : instant.sketches) {
-            if (!isLiving(sketch)) {
+    for (const Frame& frame : m_frames) {
+        for (const Sketch& sketch : frame.sketches) {
+            if (!isValidSketch(sketch)) {
                 continue;
             }
-            Axis away{};
-            std::transform(sketch.begin(), sketch.end(), mean.begin(), away.begin(),
+            Axis centered{};
+            std::transform(sketch.begin(), sketch.end(), mean.begin(), centered.begin(),
                            [](float a, double b) { return double(a) - b; });
             for (std::size_t i = 0; i < kSketchSize; ++i) {
                 for (std::size_t j = 0; j < kSketchSize; ++j) {
-                    sums[i][j] += away[i] * away[j];
+                    sums[i][j] += centered[i] * centered[j];
                 }
             }
         }
@@ -132,77 +135,78 @@ Paths::Matrix Paths::covariance(const Axis& mean) const
     return sums;
 }
 
-PathPlane Paths::fit()
+TrajectoryProjection TrajectoryProjector::fit()
 {
-    PathPlane plane;
-    const Axis centre = mean();
-    Matrix matrix = covariance(centre);
-    double whole = 0.0;
+    TrajectoryProjection plane;
+    const Axis center = mean();
+    Matrix matrix = covariance(center);
+    double totalVariance = 0.0;
     for (std::size_t i = 0; i < kSketchSize; ++i) {
-        whole += matrix[i][i];
+        totalVariance += matrix[i][i];
     }
-    if (!(whole > 0.0)) {
+    if (!(totalVariance > 0.0)) {
         return plane;
     }
-    double shown = 0.0;
+    double explained = 0.0;
     for (Axis& axis : m_axes) {
-        const double value = largestAxis(matrix, axis);
-        shown += value;
+        const double value = dominantEigenvector(matrix, axis);
+        explained += value;
         for (std::size_t i = 0; i < kSketchSize; ++i) {
             for (std::size_t j = 0; j < kSketchSize; ++j) {
                 matrix[i][j] -= value * axis[i] * axis[j];
             }
         }
     }
-    plane.shownShare = std::min(1.0, shown / whole);
-    for (const Instant& instant : m_instants) {
-        plane.timesS.push_back(instant.timeS);
-        for (const Sketch& sketch : instant.sketches) {
-            Axis away{};
-            std::transform(sketch.begin(), sketch.end(), centre.begin(), away.begin(),
+    plane.explainedVariance = std::min(1.0, explained / totalVariance);
+    for (const Frame& frame : m_frames) {
+        plane.timesS.push_back(frame.timeS);
+        for (const Sketch& sketch : frame.sketches) {
+            Axis centered{};
+            std::transform(sketch.begin(), sketch.end(), center.begin(), centered.begin(),
                            [](float a, double b) { return double(a) - b; });
-            plane.places.push_back({float(dot(away, m_axes[0])), float(dot(away, m_axes[1]))});  // NaN stays NaN
+            // NaN propagates.
+            plane.points.push_back({float(dot(centered, m_axes[0])), float(dot(centered, m_axes[1]))});
         }
     }
     return plane;
 }
 
-void Paths::save(StateWriter& out) const
+void TrajectoryProjector::save(StateWriter& out) const
 {
     out.section("paths");
-    out.integer(std::uint64_t(m_every));
-    out.integer(std::uint64_t(m_offered));
+    out.integer(std::uint64_t(m_stride));
+    out.integer(std::uint64_t(m_offeredCount));
     for (const Axis& axis : m_axes) {
         for (const double number : axis) {
             out.number(number);
         }
     }
-    out.integer(std::uint64_t(m_instants.size()));
-    for (const Instant& instant : m_instants) {
-        out.number(instant.timeS);
-        for (const Sketch& sketch : instant.sketches) {
+    out.integer(std::uint64_t(m_frames.size()));
+    for (const Frame& frame : m_frames) {
+        out.number(frame.timeS);
+        for (const Sketch& sketch : frame.sketches) {
             out.floats(sketch);
         }
     }
 }
 
-void Paths::load(StateReader& in, std::size_t workers)
+void TrajectoryProjector::load(StateReader& in, std::size_t workers)
 {
     in.section("paths");
-    m_every = std::size_t(in.integer<std::uint64_t>());
-    m_every = std::max<std::size_t>(1, m_every);
-    m_offered = std::size_t(in.integer<std::uint64_t>());
+    m_stride = std::size_t(in.integer<std::uint64_t>());
+    m_stride = std::max<std::size_t>(1, m_stride);
+    m_offeredCount = std::size_t(in.integer<std::uint64_t>());
     for (Axis& axis : m_axes) {
         for (double& number : axis) {
             number = in.number();
         }
     }
-    m_instants.clear();
+    m_frames.clear();
     for (std::size_t left = in.count(sizeof(double)); left > 0 && !in.failed(); --left) {
-        Instant& instant = m_instants.emplace_back();
-        instant.timeS = in.number();
-        instant.sketches.resize(workers);
-        for (Sketch& sketch : instant.sketches) {
+        Frame& frame = m_frames.emplace_back();
+        frame.timeS = in.number();
+        frame.sketches.resize(workers);
+        for (Sketch& sketch : frame.sketches) {
             in.floats(sketch);
         }
     }

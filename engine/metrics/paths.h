@@ -12,35 +12,36 @@
 
 namespace gossip::metrics {
 
-/// A model of any size as 64 numbers: number j is the sum of every 64th parameter from j on, each with a random sign of
-/// its own (a sparse random projection; Charikar, Chen, Farach-Colton 2004; Achlioptas 2003). It is linear, and squared
-/// distances between sketches are those between models in the mean over the signs, within about 18 % (√(2/64)) in any
-/// one case.
+/// A sketch reduces a model of any size to 64 numbers. Element j is the sum of every 64th parameter starting at j, each
+/// with its own random sign (a sparse random projection; Charikar, Chen, Farach-Colton 2004; Achlioptas 2003). The map
+/// is linear. Squared distances between sketches equal those between the models in expectation, with a relative error
+/// of about 18 % (√(2/64)).
 constexpr std::size_t kSketchSize = 64;
 using Sketch = std::array<float, kSketchSize>;
 Sketch sketchOf(std::span<const float> model);
 
-/// Where workers' models went, seen on the plane in which they move most: the first two principal components of all
-/// sketches so far. The plane is fitted anew each time over the whole course, so that all of it lies in one plane,
-/// newest and oldest alike. Bounded: at kMostInstants every second instant goes, and from then on only every second
-/// (fourth, …) is taken.
-class Paths {
+/// Records the trajectories of the workers' models and projects them onto the first two principal components of all
+/// sketches so far. Each fit uses the whole history, so that old and new points lie in the same plane. Memory is
+/// bounded: when there are more than kMaxFrames frames, every second one is dropped and the sampling interval doubles.
+class TrajectoryProjector {
 public:
-    static constexpr std::size_t kMostInstants = 256;
+    static constexpr std::size_t kMaxFrames = 256;
 
-    /// \param sketches  one per compared worker, always the same workers; NaN: not living. Times ascend.
+    /// Offers the sketches of one point in time. Times must increase from call to call.
+    /// \param sketches  One per compared worker, always for the same workers. The sketch of a worker that is down is
+    /// NaN.
     void add(double timeS, std::vector<Sketch> sketches);
-    /// Everybody's course on the plane fitted now. Empty until something has moved. Directions keep their sense from
-    /// fit to fit.
-    PathPlane fit();
+    /// Fits the plane and returns all trajectories projected onto it. The result is empty as long as all sketches are
+    /// equal. The axes keep their orientation from one fit to the next.
+    TrajectoryProjection fit();
 
     void save(StateWriter& out) const;
-    /// \param workers  how many are compared
+    /// \param workers  The number of compared workers.
     void load(StateReader& in, std::size_t workers);
 
 private:
     using Axis = std::array<double, kSketchSize>;
-    struct Instant {
+    struct Frame {
         double timeS = 0.0;
         std::vector<Sketch> sketches;
     };
@@ -48,10 +49,10 @@ private:
     [[nodiscard]] Axis mean() const;
     [[nodiscard]] Matrix covariance(const Axis& mean) const;
 
-    std::vector<Instant> m_instants;
-    std::size_t m_every = 1;
-    std::size_t m_offered = 0;
-    std::array<Axis, 2> m_axes{};  ///< of the last fit; zero before
+    std::vector<Frame> m_frames;
+    std::size_t m_stride = 1;
+    std::size_t m_offeredCount = 0;
+    std::array<Axis, 2> m_axes{};  ///< From the last fit; zero before the first.
 };
 
 }  // namespace gossip::metrics

@@ -8,16 +8,16 @@ namespace gossip::metrics {
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap)
 {
     const bool undisturbed = scenario.faults.empty() && scenario.network.loss == 0.0 &&
-                             scenario.topologyChanges.empty() && scenario.measured.isEmpty();
+                             scenario.topologyChanges.empty() && scenario.traces.isEmpty();
     if (scenario.workload != Workload::averaging || !undisturbed || topology.workers() < 2) {
         return std::nullopt;
     }
     switch (findProtocol(scenario.protocol.id)->mixing) {
-    case Mixing::neighbours:
+    case MixingModel::neighbors:
         return 1.0 - gap.gap;
-    case Mixing::pushes:
-        return contractionOfPushes(topology, gap, startProbability(scenario.protocol).value_or(0.0));
-    case Mixing::unpredicted:
+    case MixingModel::pushes:
+        return pushGossipContraction(topology, gap, initialExchangeProbability(scenario.protocol).value_or(0.0));
+    case MixingModel::unpredicted:
         break;
     }
     return std::nullopt;
@@ -27,8 +27,8 @@ std::optional<double> predictedContraction(const Scenario& scenario, const Topol
 
 std::optional<double> gossip::predictedContraction(const Scenario& scenario)
 {
-    constexpr int kMostAtOnce = 128;
-    if (scenario.workload != Workload::averaging || scenario.workers.count > kMostAtOnce) {
+    constexpr int kMaxWorkersForPrediction = 128;
+    if (scenario.workload != Workload::averaging || scenario.workers.count > kMaxWorkersForPrediction) {
         return std::nullopt;
     }
     const Result<Topology> topology = Topology::make(scenario.topology, scenario.workers.count, scenario.seed);

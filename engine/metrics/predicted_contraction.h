@@ -8,10 +8,11 @@
 
 namespace gossip::metrics {
 
-/// By what factor one round (a step of every worker) shrinks the consensus distance when workers only exchange:
-/// max_{k≥2} |λₖ| of W in the long run where neighbours mix in every step, contractionOfPushes() for random pushes.
-/// Empty for other protocols and workloads, with faults and with loss.
-/// \param scenario  resolved
+/// Predicts the factor by which one round (one step of every worker) shrinks the consensus distance when workers only
+/// communicate. For protocols that mix with their neighbors in every step, this is the asymptotic value max_{k≥2} |λₖ|
+/// of W. For random pushes it is pushGossipContraction().
+/// \param scenario  A resolved scenario.
+/// \return nullopt for other protocols and workloads, and with faults, message loss, topology changes or traces.
 std::optional<double> predictedContraction(const Scenario& scenario, const Topology& topology, const SpectralGap& gap);
 
 }  // namespace gossip::metrics

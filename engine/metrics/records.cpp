@@ -6,7 +6,7 @@ namespace gossip {
 std::optional<double> attainableAccuracy(const Record& record, Metric metric)
 {
     const bool isBalanced = metric == Metric::balancedAccuracy;
-    if (record.meanModelCouldExist || record.groups.empty()) {
+    if (record.averagedModelAttainable || record.groups.empty()) {
         return isBalanced ? record.metrics.balancedAccuracy : record.metrics.testAccuracy;
     }
     double sum = 0.0;

@@ -7,7 +7,7 @@ namespace gossip {
 
 namespace {
 
-std::optional<double> share(std::uint64_t part, std::uint64_t whole)
+std::optional<double> ratioIfDefined(std::uint64_t part, std::uint64_t whole)
 {
     return whole == 0 ? std::nullopt : std::optional(double(part) / double(whole));
 }
@@ -31,10 +31,10 @@ std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>
         const std::uint64_t right = confusion[k].at(k);
         scores[k].name = k < classNames.size() ? classNames[k] : std::to_string(k);
         scores[k].samples = samples;
-        scores[k].precision = share(right, predicted[k]);
-        scores[k].recall = share(right, samples);
-        scores[k].falseAlarmRate = share(predicted[k] - right, all - samples);
-        scores[k].missRate = share(samples - right, samples);
+        scores[k].precision = ratioIfDefined(right, predicted[k]);
+        scores[k].recall = ratioIfDefined(right, samples);
+        scores[k].falseAlarmRate = ratioIfDefined(predicted[k] - right, all - samples);
+        scores[k].missRate = ratioIfDefined(samples - right, samples);
     }
     return scores;
 }

@@ -7,25 +7,25 @@
 
 namespace gossip::metrics {
 
-void addProbabilities(std::span<const float> logits, std::vector<float>& to)
+void appendSoftmax(std::span<const float> logits, std::vector<float>& to)
 {
-    const double most = *std::max_element(logits.begin(), logits.end());
+    const double maxLogit = *std::max_element(logits.begin(), logits.end());
     double sum = 0.0;
     for (const float logit : logits) {
-        sum += std::exp(double(logit) - most);
+        sum += std::exp(double(logit) - maxLogit);
     }
     for (const float logit : logits) {
-        to.push_back(float(std::exp(double(logit) - most) / sum));
+        to.push_back(float(std::exp(double(logit) - maxLogit) / sum));
     }
 }
 
-Scoring::Scoring(int classes)
+ScoreAccumulator::ScoreAccumulator(int classes)
     : m_confusion(std::size_t(classes), std::vector<std::uint64_t>(std::size_t(classes), 0)),
       m_correct(std::size_t(classes), 0),
       m_count(std::size_t(classes), 0)
 {}
 
-int Scoring::add(std::span<const float> logits, int label)
+int ScoreAccumulator::add(std::span<const float> logits, int label)
 {
     const auto best = std::max_element(logits.begin(), logits.end());
     double exponentials = 0.0;
@@ -33,14 +33,14 @@ int Scoring::add(std::span<const float> logits, int label)
         exponentials += std::exp(double(logit) - double(*best));
     }
     m_lossSum += std::log(exponentials) + double(*best) - double(logits[std::size_t(label)]);
-    const auto answer = std::size_t(best - logits.begin());
-    ++m_confusion[std::size_t(label)][answer];
-    m_correct[std::size_t(label)] += std::isfinite(exponentials) && answer == std::size_t(label) ? 1 : 0;
+    const auto predicted = std::size_t(best - logits.begin());
+    ++m_confusion[std::size_t(label)][predicted];
+    m_correct[std::size_t(label)] += std::isfinite(exponentials) && predicted == std::size_t(label) ? 1 : 0;
     ++m_count[std::size_t(label)];
-    return int(answer);
+    return int(predicted);
 }
 
-void Scoring::add(const Scoring& other)
+void ScoreAccumulator::add(const ScoreAccumulator& other)
 {
     const auto addTo = [](std::vector<std::uint64_t>& counts, const std::vector<std::uint64_t>& more) {
         std::transform(counts.begin(), counts.end(), more.begin(), counts.begin(), std::plus<>());
@@ -53,13 +53,13 @@ void Scoring::add(const Scoring& other)
     addTo(m_count, other.m_count);
 }
 
-Evaluation Scoring::result() const
+Evaluation ScoreAccumulator::result() const
 {
     const auto sum = [](const std::vector<std::uint64_t>& counts) {
         return double(std::accumulate(counts.begin(), counts.end(), std::uint64_t{0}));
     };
     double recalls = 0.0;
-    double classes = 0.0;  // that were looked at
+    double classes = 0.0;  // Number of classes that occurred.
     for (std::size_t c = 0; c < m_count.size(); ++c) {
         if (m_count[c] > 0) {
             recalls += double(m_correct[c]) / double(m_count[c]);

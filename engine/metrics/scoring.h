@@ -9,24 +9,25 @@
 
 namespace gossip::metrics {
 
-/// Appends the softmax of one sample's logits.
-void addProbabilities(std::span<const float> logits, std::vector<float>& to);
+/// Appends the softmax of one sample's logits to \p to.
+void appendSoftmax(std::span<const float> logits, std::vector<float>& to);
 
-/// Counts right and wrong answers of one model from its logits.
-class Scoring {
+/// Accumulates the loss, the accuracy and the confusion matrix of one model from its logits.
+class ScoreAccumulator {
 public:
-    explicit Scoring(int classes);
-    /// \param logits  one picture's, one per class; a NaN among them makes the loss NaN and the answer wrong
-    /// \return the class that they say
+    explicit ScoreAccumulator(int classes);
+    /// Adds one sample.
+    /// \param logits  One value per class. A NaN makes the loss NaN and counts as a wrong prediction.
+    /// \return The predicted class.
     int add(std::span<const float> logits, int label);
-    void add(const Scoring& other);
-    /// Loss and accuracies are NaN when nothing was added.
+    void add(const ScoreAccumulator& other);
+    /// Returns the result so far. The loss and the accuracies are NaN if nothing was added.
     [[nodiscard]] Evaluation result() const;
 
 private:
     std::vector<std::vector<std::uint64_t>> m_confusion;
     double m_lossSum = 0.0;
-    std::vector<std::uint64_t> m_correct;  ///< of each class
+    std::vector<std::uint64_t> m_correct;  ///< Per class.
     std::vector<std::uint64_t> m_count;
 };
 

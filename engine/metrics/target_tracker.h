@@ -7,10 +7,11 @@
 
 namespace gossip::metrics {
 
-/// A GoalWatch that goes on after a resume, also with another goal.
-class TargetTracker : public GoalWatch {
+/// A TargetAccuracyMonitor that can be saved in a checkpoint and restored, even if the resumed run has a different
+/// target.
+class TargetTracker : public TargetAccuracyMonitor {
 public:
-    using GoalWatch::GoalWatch;
+    using TargetAccuracyMonitor::TargetAccuracyMonitor;
 
     void save(StateWriter& out) const
     {
@@ -18,9 +19,9 @@ public:
         for (const Reached& each : m_confirmed) {
             saveOne(out, each);
         }
-        out.flag(m_newest.has_value());
-        if (m_newest) {
-            saveOne(out, *m_newest);
+        out.flag(m_latest.has_value());
+        if (m_latest) {
+            saveOne(out, *m_latest);
         }
     }
     void load(StateReader& in)
@@ -29,7 +30,7 @@ public:
         for (Reached& each : m_confirmed) {
             each = loadOne(in);
         }
-        m_newest = in.flag() ? std::optional(loadOne(in)) : std::nullopt;
+        m_latest = in.flag() ? std::optional(loadOne(in)) : std::nullopt;
     }
 
 private:

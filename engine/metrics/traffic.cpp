@@ -12,8 +12,9 @@ namespace gossip {
 
 namespace {
 
-/// Two digits, with a dot whatever the locale; from ten on whole numbers.
-std::string twoDigits(double value)
+/// Formats \p value with two significant digits, or as an integer from 10 upward. The decimal separator is always a
+/// dot.
+std::string formatTwoDigits(double value)
 {
     std::array<char, 400> text{};
     char* const end = text.data() + text.size();
@@ -31,7 +32,7 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
         return sizeof(float) * double(scenario.dimension);
     }
     if (dataset) {
-        const auto input = networkInput(scenario.training.augment, dataset->shape);
+        const auto input = networkInputShape(scenario.training.augment, dataset->shape);
         const auto layers =
             input ? resolveModel(scenario.model, *input, int(dataset->classNames.size())) : input.error();
         if (layers) {
@@ -49,9 +50,9 @@ double allReduceBytes(int workers, double modelBytes, std::uint64_t steps)
     return 2.0 * (workers - 1.0) * (modelBytes / workers + kHeaderBytes) * double(steps);
 }
 
-std::string ratioText(double ratio)
+std::string formatRatio(double ratio)
 {
-    const std::string text = twoDigits(ratio < 1.0 ? 1.0 / ratio : ratio);
+    const std::string text = formatTwoDigits(ratio < 1.0 ? 1.0 / ratio : ratio);
     return ratio < 1.0 && text != "1" ? "1/" + text : text;
 }
 

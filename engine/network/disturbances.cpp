@@ -20,31 +20,31 @@ constexpr std::array<std::pair<Setting, double NetworkSpec::*>, 4> kLinkSettings
      {&Fault::bandwidthMbps, &NetworkSpec::bandwidthMbps},
      {&Fault::loss, &NetworkSpec::loss}}};
 
-bool changes(const Fault& fault, const NetworkSpec& spec)
+bool changesLinkSettings(const Fault& fault, const NetworkSpec& spec)
 {
     return std::any_of(kLinkSettings.begin(), kLinkSettings.end(), [&](const auto& setting) {
         return (fault.*setting.first).value_or(spec.*setting.second) != spec.*setting.second;
     });
 }
 
-bool isOfLinks(FaultKind kind)
+bool affectsLinks(FaultKind kind)
 {
     return kind == FaultKind::link || kind == FaultKind::network;
 }
 
-bool lists(const std::vector<int>& nodes, int node)
+bool containsNode(const std::vector<int>& nodes, int node)
 {
     return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
-/// Whether a worker's fault touches a node; an exchange probability without workers is everybody's.
-bool touches(const Fault& fault, int node)
+/// Returns true if a worker fault affects \p node. A probability fault without workers affects all of them.
+bool affectsNode(const Fault& fault, int node)
 {
-    return lists(fault.workers, node) || (fault.kind == FaultKind::probability && fault.workers.empty());
+    return containsNode(fault.workers, node) || (fault.kind == FaultKind::probability && fault.workers.empty());
 }
 
-/// Whether nothing of \p before would show while \p later is in force.
-bool hides(const Fault& later, const Fault& before)
+/// Returns true if \p before has no visible effect while \p later is active.
+bool fullyOverrides(const Fault& later, const Fault& before)
 {
     if (later.kind != before.kind) {
         return false;
@@ -52,30 +52,31 @@ bool hides(const Fault& later, const Fault& before)
     if (later.kind == FaultKind::partition) {
         return true;
     }
-    if (isOfLinks(later.kind)) {
+    if (affectsLinks(later.kind)) {
         const bool same = later.workers == before.workers && later.from == before.from && later.to == before.to;
         return same && std::all_of(kLinkSettings.begin(), kLinkSettings.end(), [&](const auto& setting) {
                    return (later.*setting.first).has_value() || !(before.*setting.first).has_value();
                });
     }
     const bool everybody = later.kind == FaultKind::probability && later.workers.empty();
-    return everybody || (!before.workers.empty() && std::all_of(before.workers.begin(), before.workers.end(),
-                                                                [&](int node) { return lists(later.workers, node); }));
+    return everybody ||
+           (!before.workers.empty() && std::all_of(before.workers.begin(), before.workers.end(),
+                                                   [&](int node) { return containsNode(later.workers, node); }));
 }
 
 }  // namespace
 
-double Disturbance::untilS() const
+double FaultInstance::untilS() const
 {
-    return inForce() && fault.forS ? fault.atS + *fault.forS : endedS;
+    return isActive() && fault.forS ? fault.atS + *fault.forS : endedS;
 }
 
-Disturbances::Disturbances(const Scenario& scenario, bool hasServer)
-    : Disturbances(scenario.network, scenario.workers.count, hasServer,
-                   startProbability(scenario.protocol).value_or(0.0))
+ActiveFaults::ActiveFaults(const Scenario& scenario, bool hasServer)
+    : ActiveFaults(scenario.network, scenario.workers.count, hasServer,
+                   initialExchangeProbability(scenario.protocol).value_or(0.0))
 {}
 
-Disturbances::Disturbances(const NetworkSpec& network, int workers, bool hasServer, double probability)
+ActiveFaults::ActiveFaults(const NetworkSpec& network, int workers, bool hasServer, double probability)
     : m_network(network),
       m_probability(probability),
       m_workers(workers),
@@ -86,9 +87,9 @@ Disturbances::Disturbances(const NetworkSpec& network, int workers, bool hasServ
     refresh();
 }
 
-Disturbances::Change Disturbances::act(const Fault& fault, double nowS)
+ActiveFaults::Change ActiveFaults::apply(const Fault& fault, double nowS)
 {
-    forgetOldest();
+    pruneEnded();
     Change change;
     switch (fault.kind) {
     case FaultKind::rejoin:
@@ -111,22 +112,23 @@ Disturbances::Change Disturbances::act(const Fault& fault, double nowS)
     return change;
 }
 
-/// Before a change, not after it: whoever is told of what has ended finds it.
-void Disturbances::forgetOldest()
+/// Called before a change rather than after it, so that the faults that it reports as ended can still be found.
+void ActiveFaults::pruneEnded()
 {
-    while (m_all.size() > m_inForce.size() + kMostEnded) {
-        m_all.erase(std::min_element(m_all.begin(), m_all.end(),
-                                     [](const Disturbance& a, const Disturbance& b) { return a.endedS < b.endedS; }));
+    while (m_all.size() > m_activeIndices.size() + kMaxEnded) {
+        m_all.erase(std::min_element(m_all.begin(), m_all.end(), [](const FaultInstance& a, const FaultInstance& b) {
+            return a.endedS < b.endedS;
+        }));
         refresh();
     }
 }
 
-void Disturbances::begin(const Fault& fault, double nowS, Change& change)
+void ActiveFaults::begin(const Fault& fault, double nowS, Change& change)
 {
     if (!fault.forS) {
-        endIf([&](const Fault& other) { return !other.forS && hides(fault, other); }, nowS, change);
+        endIf([&](const Fault& other) { return !other.forS && fullyOverrides(fault, other); }, nowS, change);
         refresh();
-        if (saysWhatIsSo(fault)) {
+        if (isRedundant(fault)) {
             return;
         }
     }
@@ -135,19 +137,19 @@ void Disturbances::begin(const Fault& fault, double nowS, Change& change)
     change.begun.push_back(m_lastId);
 }
 
-/// Whether a lasting fault changes nothing, now or when a timed one below it ends.
-bool Disturbances::saysWhatIsSo(const Fault& fault) const
+/// Returns true if a fault without a duration changes nothing, either now or when an underlying timed fault ends.
+bool ActiveFaults::isRedundant(const Fault& fault) const
 {
-    const bool ofLinks = isOfLinks(fault.kind);
-    const bool willChange = std::any_of(m_inForce.begin(), m_inForce.end(), [&](std::size_t place) {
+    const bool ofLinks = affectsLinks(fault.kind);
+    const bool willChange = std::any_of(m_activeIndices.begin(), m_activeIndices.end(), [&](std::size_t place) {
         const Fault& other = m_all[place].fault;
-        return other.forS && (ofLinks ? isOfLinks(other.kind) : other.kind == fault.kind);
+        return other.forS && (ofLinks ? affectsLinks(other.kind) : other.kind == fault.kind);
     });
     if (willChange) {
         return false;
     }
     if (fault.kind == FaultKind::network) {
-        return !disturbsSingleLinks() && !changes(fault, m_everywhere);
+        return !hasLinkFaults() && !changesLinkSettings(fault, m_globalSpec);
     }
     const auto everyNode = [this](const auto& isSo) {
         for (int node = 0; node < int(m_sides.size()); ++node) {
@@ -158,24 +160,28 @@ bool Disturbances::saysWhatIsSo(const Fault& fault) const
         return true;
     };
     if (fault.kind == FaultKind::link && fault.workers.empty()) {
-        return !changes(fault, link(fault.from, fault.to));
+        return !changesLinkSettings(fault, link(fault.from, fault.to));
     }
     if (fault.kind == FaultKind::link) {
         return std::all_of(fault.workers.begin(), fault.workers.end(), [&](int worker) {
-            return everyNode(
-                [&](int node) { return !changes(fault, link(worker, node)) && !changes(fault, link(node, worker)); });
+            return everyNode([&](int node) {
+                return !changesLinkSettings(fault, link(worker, node)) &&
+                       !changesLinkSettings(fault, link(node, worker));
+            });
         });
     }
-    return fault.kind == FaultKind::probability &&
-           everyNode([&](int node) { return !touches(fault, named(node)) || probability(node) == fault.probability; });
+    return fault.kind == FaultKind::probability && everyNode([&](int node) {
+               return !affectsNode(fault, scenarioId(node)) || probability(node) == fault.probability;
+           });
 }
 
-Disturbances::Change Disturbances::end(const std::vector<std::uint64_t>& ids, double nowS)
+ActiveFaults::Change ActiveFaults::end(const std::vector<std::uint64_t>& ids, double nowS)
 {
     Change change;
     for (const std::uint64_t id : ids) {
-        const auto found = std::find_if(m_all.begin(), m_all.end(), [id](const Disturbance& d) { return d.id == id; });
-        if (found != m_all.end() && found->inForce()) {
+        const auto found =
+            std::find_if(m_all.begin(), m_all.end(), [id](const FaultInstance& d) { return d.id == id; });
+        if (found != m_all.end() && found->isActive()) {
             found->endedS = nowS;
             change.ended.push_back(id);
         }
@@ -184,7 +190,7 @@ Disturbances::Change Disturbances::end(const std::vector<std::uint64_t>& ids, do
     return change;
 }
 
-Disturbances::Change Disturbances::endAll(double nowS)
+ActiveFaults::Change ActiveFaults::endAll(double nowS)
 {
     Change change;
     endIf([](const Fault&) { return true; }, nowS, change);
@@ -192,15 +198,16 @@ Disturbances::Change Disturbances::endAll(double nowS)
     return change;
 }
 
-Disturbances::Change Disturbances::again(const std::vector<std::uint64_t>& ids, double nowS)
+ActiveFaults::Change ActiveFaults::reactivate(const std::vector<std::uint64_t>& ids, double nowS)
 {
     Change change;
     for (const std::uint64_t id : ids) {
-        const auto found = std::find_if(m_all.begin(), m_all.end(), [id](const Disturbance& d) { return d.id == id; });
-        if (found == m_all.end() || found->inForce()) {
+        const auto found =
+            std::find_if(m_all.begin(), m_all.end(), [id](const FaultInstance& d) { return d.id == id; });
+        if (found == m_all.end() || found->isActive()) {
             continue;
         }
-        Disturbance next{m_lastId + 1, found->fault};
+        FaultInstance next{m_lastId + 1, found->fault};
         next.continues = id;
         next.fault.atS = nowS;
         if (next.fault.forS) {
@@ -208,7 +215,7 @@ Disturbances::Change Disturbances::again(const std::vector<std::uint64_t>& ids, 
         }
         if (next.fault.forS.value_or(1.0) > 0.0) {
             m_lastId = next.id;
-            m_all.insert(found + 1, next);  // in its old place, so that whatever won over it still does
+            m_all.insert(found + 1, next);  // Keep the old position, and thus the old precedence.
             change.begun.push_back(next.id);
         }
     }
@@ -216,60 +223,60 @@ Disturbances::Change Disturbances::again(const std::vector<std::uint64_t>& ids, 
     return change;
 }
 
-Disturbances::Change Disturbances::undo(const Change& change, double nowS)
+ActiveFaults::Change ActiveFaults::undo(const Change& change, double nowS)
 {
-    // What the act began may have ended and been taken up again since: it goes on under other numbers.
+    // Faults that the change started may since have been ended and reactivated under new IDs.
     std::vector<std::uint64_t> itsOwn;
-    for (const std::size_t place : m_inForce) {
+    for (const std::size_t place : m_activeIndices) {
         if (stemsFrom(m_all[place], change.begun)) {
             itsOwn.push_back(m_all[place].id);
         }
     }
     Change undone = end(itsOwn, nowS);
-    undone.begun = again(change.ended, nowS).begun;
+    undone.begun = reactivate(change.ended, nowS).begun;
     return undone;
 }
 
-bool Disturbances::stemsFrom(const Disturbance& disturbance, const std::vector<std::uint64_t>& ids) const
+bool ActiveFaults::stemsFrom(const FaultInstance& instance, const std::vector<std::uint64_t>& ids) const
 {
-    const Disturbance* at = &disturbance;
+    const FaultInstance* at = &instance;
     while (at != nullptr && std::find(ids.begin(), ids.end(), at->id) == ids.end()) {
         at = at->continues > 0 ? find(at->continues) : nullptr;
     }
     return at != nullptr;
 }
 
-Disturbances::Change Disturbances::take(const Event& event)
+ActiveFaults::Change ActiveFaults::replay(const Event& event)
 {
     if (!event.fault) {
         return {};
     }
-    switch (event.course) {
-    case Event::Course::acts: {
-        const std::optional<Fault> fault = fitted(*event.fault);
-        return fault ? act(*fault, event.timeS) : Change();
+    switch (event.phase) {
+    case Event::Phase::begins: {
+        const std::optional<Fault> fault = restrictedToExistingNodes(*event.fault);
+        return fault ? apply(*fault, event.timeS) : Change();
     }
-    case Event::Course::ends:
-        return end(event.id > 0 ? std::vector{event.id} : timedLike(*event.fault), event.timeS);
-    case Event::Course::goesOn:
-        return again({event.continues}, event.timeS);
+    case Event::Phase::ends:
+        return end(event.id > 0 ? std::vector{event.id} : findTimedMatch(*event.fault), event.timeS);
+    case Event::Phase::resumes:
+        return reactivate({event.resumedId}, event.timeS);
     }
     return {};
 }
 
-/// What an end without a number means, as run folders of earlier versions have it: the oldest timed one of the same
-/// nodes.
-std::vector<std::uint64_t> Disturbances::timedLike(const Fault& fault) const
+/// Resolves an end event without an ID, as found in run folders of earlier versions: it refers to the oldest timed
+/// fault on the same nodes.
+std::vector<std::uint64_t> ActiveFaults::findTimedMatch(const Fault& fault) const
 {
-    const auto found = std::find_if(m_inForce.begin(), m_inForce.end(), [&](std::size_t place) {
+    const auto found = std::find_if(m_activeIndices.begin(), m_activeIndices.end(), [&](std::size_t place) {
         const Fault& other = m_all[place].fault;
         return other.forS && other.kind == fault.kind && other.workers == fault.workers && other.from == fault.from &&
                other.to == fault.to;
     });
-    return found == m_inForce.end() ? std::vector<std::uint64_t>() : std::vector{m_all[*found].id};
+    return found == m_activeIndices.end() ? std::vector<std::uint64_t>() : std::vector{m_all[*found].id};
 }
 
-std::optional<Fault> Disturbances::fitted(const Fault& fault) const
+std::optional<Fault> ActiveFaults::restrictedToExistingNodes(const Fault& fault) const
 {
     const auto missing = [this](int node) {
         return node >= m_workers || (node < 0 && !(m_hasServer && node == kServerNode));
@@ -288,39 +295,40 @@ std::optional<Fault> Disturbances::fitted(const Fault& fault) const
 }
 
 template <class Which>
-void Disturbances::endIf(const Which& which, double nowS, Change& change)
+void ActiveFaults::endIf(const Which& which, double nowS, Change& change)
 {
-    for (const std::size_t place : m_inForce) {
-        if (m_all[place].inForce() && which(m_all[place].fault)) {
+    for (const std::size_t place : m_activeIndices) {
+        if (m_all[place].isActive() && which(m_all[place].fault)) {
             m_all[place].endedS = nowS;
             change.ended.push_back(m_all[place].id);
         }
     }
 }
 
-/// Where a disturbance goes on for others it is divided: those for whom it ends get a number of their own.
-void Disturbances::endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change)
+/// Ends faults of one kind for the given workers. A fault that continues for other workers is split, and the ended part
+/// gets a new ID.
+void ActiveFaults::endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change)
 {
-    std::vector<std::pair<std::size_t, Disturbance>> parts;
-    for (const std::size_t place : m_inForce) {
-        Disturbance& disturbance = m_all[place];
-        if (disturbance.fault.kind != kind) {
+    std::vector<std::pair<std::size_t, FaultInstance>> parts;
+    for (const std::size_t place : m_activeIndices) {
+        FaultInstance& instance = m_all[place];
+        if (instance.fault.kind != kind) {
             continue;
         }
-        std::vector<int>& touched = disturbance.fault.workers;
+        std::vector<int>& touched = instance.fault.workers;
         const auto over =
-            std::stable_partition(touched.begin(), touched.end(), [&](int w) { return !lists(workers, w); });
+            std::stable_partition(touched.begin(), touched.end(), [&](int w) { return !containsNode(workers, w); });
         if (over == touched.end()) {
             continue;
         }
         if (over == touched.begin()) {
-            disturbance.endedS = nowS;
-            change.ended.push_back(disturbance.id);
+            instance.endedS = nowS;
+            change.ended.push_back(instance.id);
             continue;
         }
-        Disturbance part = disturbance;
+        FaultInstance part = instance;
         part.id = ++m_lastId;
-        part.continues = disturbance.id;
+        part.continues = instance.id;
         part.endedS = nowS;
         part.fault.workers.assign(over, touched.end());
         touched.erase(over, touched.end());
@@ -333,38 +341,38 @@ void Disturbances::endFor(FaultKind kind, const std::vector<int>& workers, doubl
     refresh();
 }
 
-void Disturbances::restore(std::vector<Disturbance> all)
+void ActiveFaults::restore(std::vector<FaultInstance> all)
 {
     m_all = std::move(all);
     m_lastId = 0;
-    for (const Disturbance& disturbance : m_all) {
-        m_lastId = std::max(m_lastId, disturbance.id);
+    for (const FaultInstance& instance : m_all) {
+        m_lastId = std::max(m_lastId, instance.id);
     }
     refresh();
 }
 
-/// Works out anew what is kept ready for queries.
-void Disturbances::refresh()
+/// Recomputes the cached values used by the queries.
+void ActiveFaults::refresh()
 {
-    Node calm;
-    calm.probability = m_probability;
-    std::fill(m_nodes.begin(), m_nodes.end(), calm);
+    Node baseline;
+    baseline.probability = m_probability;
+    std::fill(m_nodes.begin(), m_nodes.end(), baseline);
     std::fill(m_sides.begin(), m_sides.end(), 0);
-    m_ofAllLinks = {};
+    m_globalOverrides = {};
     m_links.clear();
-    m_inForce.clear();
+    m_activeIndices.clear();
     for (std::size_t place = 0; place < m_all.size(); ++place) {
-        if (!m_all[place].inForce()) {
+        if (!m_all[place].isActive()) {
             continue;
         }
-        m_inForce.push_back(place);
-        lay(m_all[place].fault);
+        m_activeIndices.push_back(place);
+        overlay(m_all[place].fault);
     }
-    m_everywhere = networkWith(m_network, m_ofAllLinks);
+    m_globalSpec = networkWith(m_network, m_globalOverrides);
 }
 
-/// Lays a fault over what is in force for nodes and for all links.
-void Disturbances::lay(const Fault& fault)
+/// Applies one fault on top of the cached node and link state.
+void ActiveFaults::overlay(const Fault& fault)
 {
     const auto each = [&](const auto& change) {
         for (const int worker : fault.workers) {
@@ -384,12 +392,12 @@ void Disturbances::lay(const Fault& fault)
         }
         return each([&](Node& node) { node.probability = fault.probability; });
     case FaultKind::partition:
-        return divide(fault);
+        return applyPartition(fault);
     case FaultKind::network:
-        return set(m_ofAllLinks, fault);
+        return set(m_globalOverrides, fault);
     case FaultKind::link:
         for (const int worker : fault.workers) {
-            set(m_links[keyOf(nodeOf(worker), kEverybody)], fault);
+            set(m_links[keyOf(nodeOf(worker), kAnyNode)], fault);
         }
         if (fault.workers.empty()) {
             set(m_links[keyOf(nodeOf(fault.from), nodeOf(fault.to))], fault);
@@ -400,13 +408,13 @@ void Disturbances::lay(const Fault& fault)
     }
 }
 
-/// Workers of no list form one more side, a server of no list stays with worker 0.
-void Disturbances::divide(const Fault& cut)
+/// Unlisted workers form one additional side. An unlisted server stays with worker 0.
+void ActiveFaults::applyPartition(const Fault& partition)
 {
     std::fill(m_sides.begin(), m_sides.end(), 0);
     bool serverListed = false;
-    for (std::size_t side = 0; side < cut.groups.size(); ++side) {
-        for (const int node : cut.groups[side]) {
+    for (std::size_t side = 0; side < partition.groups.size(); ++side) {
+        for (const int node : partition.groups[side]) {
             serverListed = serverListed || node == kServerNode;
             m_sides[std::size_t(node == kServerNode ? m_workers : node)] = int(side) + 1;
         }
@@ -416,22 +424,22 @@ void Disturbances::divide(const Fault& cut)
     }
 }
 
-std::vector<Disturbance> Disturbances::inForce() const
+std::vector<FaultInstance> ActiveFaults::active() const
 {
-    std::vector<Disturbance> found;
-    for (const std::size_t place : m_inForce) {
+    std::vector<FaultInstance> found;
+    for (const std::size_t place : m_activeIndices) {
         found.push_back(m_all[place]);
     }
     return found;
 }
 
-const Disturbance* Disturbances::find(std::uint64_t id) const
+const FaultInstance* ActiveFaults::find(std::uint64_t id) const
 {
-    const auto found = std::find_if(m_all.begin(), m_all.end(), [id](const Disturbance& d) { return d.id == id; });
+    const auto found = std::find_if(m_all.begin(), m_all.end(), [id](const FaultInstance& d) { return d.id == id; });
     return found == m_all.end() ? nullptr : &*found;
 }
 
-double Disturbances::highestProbability() const
+double ActiveFaults::highestProbability() const
 {
     double highest = 0.0;
     for (int worker = 0; worker < m_workers; ++worker) {
@@ -440,30 +448,30 @@ double Disturbances::highestProbability() const
     return highest;
 }
 
-/// The newest disturbance in force says so.
-void Disturbances::set(LinkSettings& settings, const Fault& fault) const
+/// Overwrites the settings that \p fault specifies. It must be the latest entry in m_activeIndices.
+void ActiveFaults::set(LinkSettings& settings, const Fault& fault) const
 {
     for (std::size_t i = 0; i < settings.size(); ++i) {
         if (const std::optional<double>& given = fault.*kLinkSettings[i].first) {
-            settings[i] = {m_inForce.size(), *given};
+            settings[i] = {m_activeIndices.size(), *given};
         }
     }
 }
 
-NetworkSpec Disturbances::link(int from, int to, const NetworkSpec& calm) const
+NetworkSpec ActiveFaults::link(int from, int to, const NetworkSpec& baseline) const
 {
-    LinkSettings latest = m_ofAllLinks;
+    LinkSettings latest = m_globalOverrides;
     for (const std::uint64_t key :
-         {keyOf(nodeOf(from), nodeOf(to)), keyOf(nodeOf(from), kEverybody), keyOf(nodeOf(to), kEverybody)}) {
+         {keyOf(nodeOf(from), nodeOf(to)), keyOf(nodeOf(from), kAnyNode), keyOf(nodeOf(to), kAnyNode)}) {
         const auto found = m_links.find(key);
         for (std::size_t i = 0; found != m_links.end() && i < latest.size(); ++i) {
             latest[i] = found->second[i].since > latest[i].since ? found->second[i] : latest[i];
         }
     }
-    return networkWith(calm, latest);
+    return networkWith(baseline, latest);
 }
 
-NetworkSpec Disturbances::networkWith(NetworkSpec spec, const LinkSettings& settings)
+NetworkSpec ActiveFaults::networkWith(NetworkSpec spec, const LinkSettings& settings)
 {
     for (std::size_t i = 0; i < settings.size(); ++i) {
         if (settings[i].since > 0) {
@@ -473,7 +481,7 @@ NetworkSpec Disturbances::networkWith(NetworkSpec spec, const LinkSettings& sett
     return spec;
 }
 
-bool Disturbances::isCut() const
+bool ActiveFaults::isPartitioned() const
 {
     return std::adjacent_find(m_sides.begin(), m_sides.end(), std::not_equal_to<>()) != m_sides.end();
 }

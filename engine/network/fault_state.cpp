@@ -7,7 +7,7 @@ namespace gossip {
 
 namespace {
 
-constexpr int kNoNode = -2;  // Fault::from and to of faults that are not of one link
+constexpr int kNoNode = -2;  // Fault::from and Fault::to of faults that do not target a single link.
 
 void saveWorkers(StateWriter& out, const std::vector<int>& workers)
 {
@@ -26,7 +26,7 @@ std::vector<int> loadWorkers(StateReader& in, int least, int most)
     return loaded;
 }
 
-/// The settings that a fault may leave out, in the order in which they are saved.
+/// Visits the optional settings of a fault in the order in which they are saved.
 template <class AnyFault, class Visit>
 void visitOptional(AnyFault& fault, Visit visit)
 {
@@ -61,11 +61,11 @@ Fault loadFault(StateReader& in, int nodes, bool hasServer)
 {
     const int least = hasServer ? kServerNode : 0;
     Fault fault;
-    fault.atS = in.number(0.0, kLongestS);
+    fault.atS = in.number(0.0, kMaxTimeS);
     fault.kind = FaultKind(in.integer<std::uint8_t>(0, std::uint8_t(FaultKind::probability)));
     visitOptional(fault, [&](std::optional<double>& value) {
         const bool given = in.flag();
-        const double number = in.number(0.0, kLongestS);
+        const double number = in.number(0.0, kMaxTimeS);
         value = given ? std::optional(number) : std::nullopt;
     });
     fault.workers = loadWorkers(in, least, nodes - 1);
@@ -79,7 +79,7 @@ Fault loadFault(StateReader& in, int nodes, bool hasServer)
     for (std::vector<int>& group : fault.groups) {
         group = loadWorkers(in, least, nodes - 1);
     }
-    fault.factor = in.number(0.0, kLongestS);
+    fault.factor = in.number(0.0, kMaxTimeS);
     fault.probability = in.number(0.0, 1.0);
     fault.mode = CorruptMode(in.integer<std::uint8_t>(0, std::uint8_t(CorruptMode::labelFlip)));
     return fault;
@@ -102,32 +102,32 @@ std::vector<Fault> loadFaults(StateReader& in, int nodes, bool hasServer)
     return faults;
 }
 
-void saveDisturbances(StateWriter& out, const Disturbances& disturbances)
+void saveActiveFaults(StateWriter& out, const ActiveFaults& activeFaults)
 {
-    out.integer(std::uint64_t(disturbances.all().size()));
-    for (const Disturbance& each : disturbances.all()) {
+    out.integer(std::uint64_t(activeFaults.all().size()));
+    for (const FaultInstance& each : activeFaults.all()) {
         out.integer(each.id);
         out.integer(each.continues);
-        out.flag(each.inForce());
-        out.number(each.inForce() ? 0.0 : each.endedS);
+        out.flag(each.isActive());
+        out.number(each.isActive() ? 0.0 : each.endedS);
         saveFault(out, each.fault);
     }
 }
 
-void loadDisturbances(StateReader& in, Disturbances& disturbances, int nodes, bool hasServer)
+void loadActiveFaults(StateReader& in, ActiveFaults& activeFaults, int nodes, bool hasServer)
 {
-    std::vector<Disturbance> all;
+    std::vector<FaultInstance> all;
     for (std::size_t left = in.count(2 * sizeof(std::uint64_t)); left > 0 && !in.failed(); --left) {
-        Disturbance& each = all.emplace_back();
+        FaultInstance& each = all.emplace_back();
         each.id = in.integer<std::uint64_t>();
         each.continues = in.integer<std::uint64_t>();
-        const bool inForce = in.flag();
-        const double endedS = in.number(0.0, kLongestS);
-        each.endedS = inForce ? each.endedS : endedS;
+        const bool isActive = in.flag();
+        const double endedS = in.number(0.0, kMaxTimeS);
+        each.endedS = isActive ? each.endedS : endedS;
         each.fault = loadFault(in, nodes, hasServer);
     }
     if (!in.failed()) {
-        disturbances.restore(std::move(all));
+        activeFaults.restore(std::move(all));
     }
 }
 

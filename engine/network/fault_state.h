@@ -11,14 +11,14 @@
 namespace gossip {
 
 void saveFault(StateWriter& out, const Fault& fault);
-/// \param nodes  how many there are, a server included
+/// \param nodes  Number of nodes, including the server.
 Fault loadFault(StateReader& in, int nodes, bool hasServer);
 
 void saveFaults(StateWriter& out, const std::vector<Fault>& faults);
 std::vector<Fault> loadFaults(StateReader& in, int nodes, bool hasServer);
 
-void saveDisturbances(StateWriter& out, const Disturbances& disturbances);
-/// \param disturbances  of the same scenario
-void loadDisturbances(StateReader& in, Disturbances& disturbances, int nodes, bool hasServer);
+void saveActiveFaults(StateWriter& out, const ActiveFaults& activeFaults);
+/// \param activeFaults  Must have been constructed from the same scenario.
+void loadActiveFaults(StateReader& in, ActiveFaults& activeFaults, int nodes, bool hasServer);
 
 }  // namespace gossip

@@ -12,8 +12,8 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kMostPaired = 1024;  ///< nodes; a hundred million pairs would be no table any more
-constexpr double kLeastRetryS = 0.01;
+constexpr std::size_t kMaxNodesForPairCounts = 1024;  ///< Above this, a table of all pairs would be too large.
+constexpr double kMinRetryS = 0.01;
 
 double durationOn(const NetworkSpec& link, std::size_t bytes)
 {
@@ -22,24 +22,25 @@ double durationOn(const NetworkSpec& link, std::size_t bytes)
 
 }  // namespace
 
-Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer, Measured measured)
-    : m_measured(std::move(measured)),
-      m_inForce(std::make_shared<const Disturbances>(base, workers, hasServer)),
+Network::Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer, NetworkTrace trace)
+    : m_trace(std::move(trace)),
+      m_activeFaults(std::make_shared<const ActiveFaults>(base, workers, hasServer)),
       m_serverS(base.serverMs * 1e-3),
       m_server(hasServer ? workers : -1),
-      m_countsPairs(std::size_t(workers) + (hasServer ? 1 : 0) <= kMostPaired)
+      m_countsPairs(std::size_t(workers) + (hasServer ? 1 : 0) <= kMaxNodesForPairCounts)
 {
     const int nodes = workers + (hasServer ? 1 : 0);
     m_nodes.reserve(std::size_t(nodes));
     for (int node = 0; node < nodes; ++node) {
-        m_nodes.push_back({{seed, Purpose::link, std::uint32_t(node)}, {}, {}, 0, {}, {.from = node, .to = kAllPeers}});
+        m_nodes.push_back(
+            {{seed, RandomPurpose::link, std::uint32_t(node)}, {}, {}, 0, {}, {.from = node, .to = kAllPeers}});
     }
 }
 
 NetworkSpec Network::linkNow(int from, int to, double nowS) const
 {
-    return m_measured.hasLines() ? m_inForce->link(from, to, m_measured.link(from, to, nowS))
-                                 : m_inForce->link(from, to);
+    return m_trace.hasLinkData() ? m_activeFaults->link(from, to, m_trace.link(from, to, nowS))
+                                 : m_activeFaults->link(from, to);
 }
 
 double Network::secondsToSend(int from, int to, std::size_t bytes, double nowS) const
@@ -48,11 +49,12 @@ double Network::secondsToSend(int from, int to, std::size_t bytes, double nowS) 
     return durationOn(linkNow(from, to, nowS), bytes);
 }
 
-Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isForALine)
+Network::Departure Network::depart(int from, int to, std::size_t bytes, double nowS, bool isRemote)
 {
     const Lock lock(m_mutex);
     const NetworkSpec link = linkNow(from, to, nowS);
-    // Both have their draws in every message, so that one setting never shifts those of another.
+    // Loss and jitter consume their random numbers for every message, so that one setting never shifts the other's
+    // draws.
     Node& sender = m_nodes[std::size_t(from)];
     RandomStream& random = sender.random;
     bool isDropped = false;
@@ -78,10 +80,10 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
         occupied.push_back(departure.leftS);
     }
     departure.firstBitS = txS + link.latencyMs * 1e-3 + jitterS;
-    departure.retryS = std::max(kLeastRetryS, 2.0 * (link.latencyMs * 1e-3 + departure.durationS));
-    departure.lost = isDropped || m_inForce->isCutBetween(from, to);
+    departure.retryS = std::max(kMinRetryS, 2.0 * (link.latencyMs * 1e-3 + departure.durationS));
+    departure.lost = isDropped || m_activeFaults->isPartitionedBetween(from, to);
 
-    bytes = isForALine && !departure.lost ? 0 : bytes;
+    bytes = isRemote && !departure.lost ? 0 : bytes;
     ++m_totals.sent;
     m_totals.bytes += bytes;
     ExchangeRow& pair = row(from, to);
@@ -94,7 +96,7 @@ Network::Departure Network::depart(int from, int to, std::size_t bytes, double n
 double Network::arrive(int from, int to, const Departure& departure)
 {
     const Lock lock(m_mutex);
-    Line& downlink = m_nodes[std::size_t(to)].downlink;
+    SerialResource& downlink = m_nodes[std::size_t(to)].downlink;
     downlink.serve(departure.firstBitS, departure.durationS);
     double deliveredS = downlink.freeS;
     if (to == m_server) {
@@ -109,7 +111,7 @@ double Network::arrive(int from, int to, const Departure& departure)
     }
     if (deliveredS > departure.firstBitS) {
         std::vector<double>& occupied = m_nodes[std::size_t(from)].occupiedUntilS;
-        // Only one: where workers go in step, several messages leave at the same instant.
+        // Erase only one entry: synchronous workers may have several messages that leave at the same instant.
         const auto uplink = std::find(occupied.begin(), occupied.end(), departure.leftS);
         if (uplink != occupied.end()) {
             occupied.erase(uplink);
@@ -119,7 +121,7 @@ double Network::arrive(int from, int to, const Departure& departure)
     return deliveredS;
 }
 
-int Network::underWay(int node, double nowS) const
+int Network::messagesInFlight(int node, double nowS) const
 {
     const Lock lock(m_mutex);
     const std::vector<double>& untilS = m_nodes[std::size_t(node)].occupiedUntilS;
@@ -142,7 +144,7 @@ double Network::uplinkBusyS(int node, double nowS) const
 bool Network::deliver(int from, int to, std::size_t bytes)
 {
     const Lock lock(m_mutex);
-    if (m_inForce->isCutBetween(from, to)) {
+    if (m_activeFaults->isPartitionedBetween(from, to)) {
         return false;
     }
     m_nodes[std::size_t(to)].bytes += bytes;
@@ -175,21 +177,21 @@ void Network::addBytes(int node, std::uint64_t bytes)
     m_nodes[std::size_t(node)].bytes += bytes;
 }
 
-void Network::fetchSoon(int node) const
+void Network::prefetch(int node) const
 {
-    gossip::fetchSoon(&m_nodes[std::size_t(node)], sizeof(Node));
+    gossip::prefetch(&m_nodes[std::size_t(node)], sizeof(Node));
 }
 
-void Network::follow(std::shared_ptr<const Disturbances> inForce)
+void Network::setActiveFaults(std::shared_ptr<const ActiveFaults> active)
 {
     const Lock lock(m_mutex);
-    m_inForce = std::move(inForce);
+    m_activeFaults = std::move(active);
 }
 
 bool Network::connected(int a, int b) const
 {
     const Lock lock(m_mutex);
-    return !m_inForce->isCutBetween(a, b);
+    return !m_activeFaults->isPartitionedBetween(a, b);
 }
 
 ExchangeRow& Network::row(int from, int to)
@@ -221,7 +223,7 @@ std::vector<ExchangeRow> Network::exchanges() const
     return rows;
 }
 
-/// The server under its node number, not yet as kServerNode.
+/// In these rows the server still has its node number rather than kServerNode.
 std::vector<ExchangeRow> Network::countedRows() const
 {
     std::vector<ExchangeRow> rows;
@@ -260,7 +262,7 @@ std::vector<double> Network::busyByNode(double nowS) const
     return busy;
 }
 
-double Network::Line::serve(double fromS, double durationS)
+double Network::SerialResource::serve(double fromS, double durationS)
 {
     const double beginS = std::max(fromS, freeS);
     freeS = beginS + durationS;
@@ -268,9 +270,9 @@ double Network::Line::serve(double fromS, double durationS)
     return beginS;
 }
 
-double Network::Line::busyUntil(double nowS) const
+double Network::SerialResource::busyUntil(double nowS) const
 {
-    return busyS - std::max(0.0, freeS - nowS);  // what it is still to do, it does without a pause
+    return busyS - std::max(0.0, freeS - nowS);  // The remaining work is contiguous.
 }
 
 }  // namespace gossip

@@ -19,70 +19,79 @@
 
 namespace gossip {
 
-/// What a message adds to its payload on the wire [bytes].
+/// The per-message overhead on the wire [bytes].
 inline constexpr std::size_t kHeaderBytes = 64;
 
-/// The modelled network between workers: links with latency, jitter, bandwidth and loss, cuts, and the count of all
-/// traffic.
+/// The modeled network between the nodes: links with latency, jitter, bandwidth and loss, network partitions, and
+/// traffic counters.
 ///
-/// Every node has one uplink and one downlink, which carry one message after the other (engine/DESIGN.md, section 4):
-/// a message leaves when the uplink is free, its first bit comes after latency and jitter, and it is delivered once the
-/// downlink was free for as long as its bytes take. Times are seconds of the run's clock, given by the caller, so that
-/// both clocks share this class. Random draws are keyed by sender and by how many messages it sent before: strength 0
-/// is exactly no disturbance. Threading: safe from every thread.
+/// Every node has one uplink and one downlink, each of which carries one message at a time. A message leaves when the
+/// uplink is free, its first bit arrives after latency and jitter, and it is delivered once it has occupied the
+/// downlink for its serialization time. The caller passes in times in seconds of the run's clock, so both clocks share
+/// this class. Random draws are keyed by sender and message count, so a fault of strength 0 is exactly equivalent to no
+/// fault.
+/// Threading: thread-safe.
 class Network {
 public:
-    /// \param hasServer  one more node, numbered \p workers, which handles one message at a time (`server_ms`)
-    Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false, Measured measured = {});
+    /// \param hasServer  Adds a node numbered \p workers that handles one message at a time (`server_ms`).
+    Network(const NetworkSpec& base, int workers, std::uint64_t seed, bool hasServer = false, NetworkTrace trace = {});
 
-    [[nodiscard]] const Measured& measured() const { return m_measured; }
-    /// How long so many bytes would occupy that link now.
+    [[nodiscard]] const NetworkTrace& networkTrace() const { return m_trace; }
+    /// Returns how long \p bytes would occupy the link at its current bandwidth [s].
     [[nodiscard]] double secondsToSend(int from, int to, std::size_t bytes, double nowS) const;
 
+    /// The timing and outcome of one transmission.
     struct Departure {
-        bool lost = false;       ///< dropped on the way; the uplink was busy all the same
-        double firstBitS = 0.0;  ///< when its first bit reaches the receiver's downlink
-        double durationS = 0.0;  ///< serialisation time
-        double leftS = 0.0;      ///< when its last bit has left the sender
-        double retryS = 0.0;  ///< how long a reliable sender waits before it sends again: 2 × (latency + serialisation)
+        bool lost = false;       ///< True if the message is dropped; it occupies the uplink regardless.
+        double firstBitS = 0.0;  ///< Time at which the first bit reaches the receiver's downlink.
+        double durationS = 0.0;  ///< Serialization time.
+        double leftS = 0.0;      ///< Time at which the last bit has left the sender.
+        /// Retransmission delay for reliable delivery: 2 × (latency + serialization), at least 10 ms.
+        double retryS = 0.0;
     };
-    /// A message leaves now. Counts it as sent.
-    /// \param isForALine  unless it is lost here a Transport counts its bytes, if they ever leave
-    Departure depart(int from, int to, std::size_t bytes, double nowS, bool isForALine = false);
-    /// Its first bit is there: occupies the downlink, and the server. Call in the order of first bits. \return when it
-    /// is delivered
+    /// Transmits a message at \p nowS and counts it as sent.
+    /// \param isRemote  True if a Transport carries the message. Unless it is lost here, the Transport then counts its
+    /// bytes when they are really sent.
+    Departure depart(int from, int to, std::size_t bytes, double nowS, bool isRemote = false);
+    /// Handles the arrival of a message's first bit by occupying the downlink and, if it is the receiver, the server.
+    /// Calls must be made in order of first-bit time.
+    /// \return The delivery time.
     double arrive(int from, int to, const Departure& departure);
-    /// How long a node's uplink is still busy with what has left so far [s].
+    /// Returns how long the node's uplink remains busy with messages already sent [s].
     [[nodiscard]] double uplinkBusyS(int node, double nowS) const;
-    /// How many messages of a node's are on a link of limited bandwidth or wait for one, or for the server.
-    [[nodiscard]] int underWay(int node, double nowS) const;
-    /// Messages whose first bit has reached the server and that it has not handled at \p nowS. For looking: no part of
-    /// the state.
+    /// Returns the number of the node's messages that occupy a bandwidth-limited link, or are queued for one or for the
+    /// server.
+    [[nodiscard]] int messagesInFlight(int node, double nowS) const;
+    /// Returns the number of messages whose first bit has reached the server but which it has not handled by \p nowS.
+    /// For display only; it does not affect the run.
     [[nodiscard]] int waitingAtServer(double nowS) const;
-    /// \return false when a cut is between them: it does not arrive, and nothing is counted
+    /// Counts a message as delivered. Returns false, and counts nothing, if a partition separates the nodes.
     bool deliver(int from, int to, std::size_t bytes);
     void countLost(int from, int to);
-    /// Counts what happened on real lines. Nodes by their numbers, the server too.
+    /// Adds traffic that occurred on real links to the counters. The server is identified by its node number.
     void add(const ExchangeRow& more);
-    void addBytes(int node, std::uint64_t bytes);  ///< to bytesByNode()
+    void addBytes(int node, std::uint64_t bytes);  ///< Adds to bytesByNode().
 
-    /// Asks for what a node's messages will touch (core/fetch.h).
-    void fetchSoon(int node) const GOSSIP_THREAD_ANNOTATION(no_thread_safety_analysis);  // reads nothing
-    /// What is in force from now on for links and cuts. It starts with \p base.
-    void follow(std::shared_ptr<const Disturbances> inForce);
-    [[nodiscard]] bool connected(int a, int b) const;  ///< no cut between them
+    /// Prefetches the data that the node's messages will access.
+    void prefetch(int node) const GOSSIP_THREAD_ANNOTATION(no_thread_safety_analysis);  // It reads no guarded data.
+    /// Sets the faults that apply to links and partitions from now on. Initially only the constructor's base settings
+    /// apply.
+    void setActiveFaults(std::shared_ptr<const ActiveFaults> active);
+    [[nodiscard]] bool connected(int a, int b) const;  ///< True unless a partition separates the nodes.
 
     struct Totals {
         std::uint64_t sent = 0, delivered = 0, lost = 0, bytes = 0;
     };
     [[nodiscard]] Totals totals() const;
-    [[nodiscard]] std::vector<ExchangeRow> exchanges() const;      ///< ordered by (from, to), the server last
-    [[nodiscard]] std::vector<std::uint64_t> bytesByNode() const;  ///< sent, and delivered to it
-    /// How long [s] the busiest part of each node (uplink, downlink, a server's handling) was in use up to \p nowS.
+    [[nodiscard]] std::vector<ExchangeRow> exchanges() const;      ///< Ordered by (from, to), with the server last.
+    [[nodiscard]] std::vector<std::uint64_t> bytesByNode() const;  ///< Bytes sent plus bytes received, per node.
+    /// Returns, per node, how long its busiest resource (uplink, downlink or server handling) was in use up to \p nowS
+    /// [s].
     [[nodiscard]] std::vector<double> busyByNode(double nowS) const;
 
     void save(StateWriter& out) const;
-    /// Saved by a network of as many workers and the same seed; what is in force comes by follow().
+    /// Loads the state of a network with the same worker count and seed. Faults are restored separately with
+    /// setActiveFaults().
     void load(StateReader& in);
 
 private:
@@ -91,11 +100,11 @@ private:
     ExchangeRow& row(int from, int to) REQUIRES(m_mutex);
     [[nodiscard]] std::vector<ExchangeRow> countedRows() const REQUIRES(m_mutex);
 
-    /// Something that serves one message after the other.
-    struct Line {
-        double freeS = 0.0;  ///< when it is done with all that it was given
-        double busyS = 0.0;  ///< how long all that takes, together
-        /// Serves from \p fromS on, or as soon as it is free. \return when it begins
+    /// A resource that serves one message at a time.
+    struct SerialResource {
+        double freeS = 0.0;  ///< Time at which all accepted work is finished.
+        double busyS = 0.0;  ///< Total duration of all accepted work.
+        /// Reserves the resource from \p fromS or as soon as it is free, and returns the start time.
         double serve(double fromS, double durationS);
         [[nodiscard]] double busyUntil(double nowS) const;
         void save(StateWriter& out) const;
@@ -103,21 +112,21 @@ private:
     };
 
     mutable Mutex m_mutex;
-    const Measured m_measured;
-    std::shared_ptr<const Disturbances> m_inForce GUARDED_BY(m_mutex);
-    double m_serverS;                     ///< how long a server takes for a message
-    int m_server;                         ///< its node number; -1: none
-    Line m_handling GUARDED_BY(m_mutex);  ///< of the server
-    std::deque<double>
-        m_serverDueS GUARDED_BY(m_mutex);  ///< when it will have handled each message that is with it; ascending
-    /// Side by side what a node's messages need.
+    const NetworkTrace m_trace;
+    std::shared_ptr<const ActiveFaults> m_activeFaults GUARDED_BY(m_mutex);
+    double m_serverS;                                     ///< The server's handling time per message.
+    int m_server;                                         ///< The server's node number, or −1.
+    SerialResource m_handling GUARDED_BY(m_mutex);        ///< The server's message processing.
+    std::deque<double> m_serverDueS GUARDED_BY(m_mutex);  ///< Completion time of each message at the server, ascending.
+    /// The per-node state, kept together for cache locality.
     struct Node {
         RandomStream random;
-        Line uplink;
-        Line downlink;
-        std::uint64_t bytes = 0;             ///< sent, and delivered to it
-        std::vector<double> occupiedUntilS;  ///< of every message: when it leaves the link that it is on
-        ExchangeRow sent;                    ///< all that it sent; only where there are too many nodes for pairs
+        SerialResource uplink;
+        SerialResource downlink;
+        std::uint64_t bytes = 0;  ///< Bytes sent plus bytes received.
+        /// For each of its messages, the time at which it leaves its current link.
+        std::vector<double> occupiedUntilS;
+        ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many nodes to count per pair.
     };
     std::vector<Node> m_nodes GUARDED_BY(m_mutex);
     bool m_countsPairs;

@@ -16,16 +16,16 @@ auto countsOf(Row& row)
 
 }  // namespace
 
-void Network::Line::save(StateWriter& out) const
+void Network::SerialResource::save(StateWriter& out) const
 {
     out.number(freeS);
     out.number(busyS);
 }
 
-void Network::Line::load(StateReader& in)
+void Network::SerialResource::load(StateReader& in)
 {
-    freeS = in.number(0.0, kLongestS);
-    busyS = in.number(0.0, kLongestS);
+    freeS = in.number(0.0, kMaxTimeS);
+    busyS = in.number(0.0, kMaxTimeS);
 }
 
 void Network::save(StateWriter& out) const
@@ -74,12 +74,12 @@ void Network::load(StateReader& in)
         node.bytes = in.integer<std::uint64_t>();
         node.occupiedUntilS.resize(in.count(sizeof(double)));
         for (double& untilS : node.occupiedUntilS) {
-            untilS = in.number(0.0, kLongestS);
+            untilS = in.number(0.0, kMaxTimeS);
         }
     }
     m_serverDueS.resize(in.count(sizeof(double)));
     for (double& dueS : m_serverDueS) {
-        dueS = in.number(0.0, kLongestS);
+        dueS = in.number(0.0, kMaxTimeS);
     }
     m_byPair.clear();
     for (std::size_t left = in.count(2 * sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {

@@ -6,9 +6,9 @@
 namespace gossip::nn {
 namespace {
 
-/// Whatever order oneDNN likes best, for each of a product's three passes.
-struct Free {
-    explicit Free(const ProductShape& s)
+/// Layouts for the three passes of a convolution or inner product that leave the choice to oneDNN.
+struct UnconstrainedLayouts {
+    explicit UnconstrainedLayouts(const ProductShape& s)
         : forward{anyLayout(s.src, s.type), anyLayout(s.weights, s.type), anyLayout(s.dst)},
           weights{anyLayout(s.src, s.type), anyLayout(s.weights), anyLayout(s.dst, s.type)},
           data{anyLayout(s.src), anyLayout(s.weights, s.type), anyLayout(s.dst, s.type)}
@@ -16,12 +16,12 @@ struct Free {
     Layouts forward, weights, data;
 };
 
-using Arguments = std::vector<std::pair<int, Tensor>>;
+using PrimitiveArguments = std::vector<std::pair<int, Tensor>>;
 
-/// Writes the programs one after the other; \p layout is that of the newest layer's output.
-class BareLayers {
+/// Builds the baseline programs layer by layer, tracking the output layout of the most recent layer.
+class BaselineBuilder {
 public:
-    BareLayers(const CompiledNet& net, Pass pass)
+    BaselineBuilder(const CompiledNet& net, Pass pass)
         : m_net(net),
           m_pass(pass),
           m_specs(net.options.layers),
@@ -32,11 +32,11 @@ public:
     std::vector<Program> make()
     {
         for (std::size_t i = 0; i < m_specs.size(); ++i) {
-            Builder builder(m_net.engine, m_pass, m_net.factors, m_notes);
-            builder.enter({int(i), false});
+            ProgramBuilder builder(m_net.engine, m_pass, m_net.operandType, m_implementations);
+            builder.setLayerPass({int(i), false});
             append(builder, i);
             m_programs.push_back(builder.finish({}));
-            m_kept.clear();
+            m_retained.clear();
         }
         return std::move(m_programs);
     }
@@ -50,7 +50,7 @@ private:
                (m_specs[i].kind == LayerKind::maxPool || m_specs[i].kind == LayerKind::averagePool);
     }
 
-    void append(Builder& builder, std::size_t i)
+    void append(ProgramBuilder& builder, std::size_t i)
     {
         switch (m_specs[i].kind) {
         case LayerKind::convolution:
@@ -71,25 +71,25 @@ private:
         }
     }
 
-    /// Tensors keep their memory until the program is finished, so that none is overwritten by a later step.
-    Tensor fresh(Builder& builder, const Layout& layout)
+    /// Allocates a tensor that keeps its memory until the program is finished, so that no later step overwrites it.
+    Tensor allocateRetained(ProgramBuilder& builder, const Layout& layout)
     {
-        m_kept.push_back(builder.allocate(layout));
-        return m_kept.back();
+        m_retained.push_back(builder.allocate(layout));
+        return m_retained.back();
     }
 
     template <class Primitive>
-    void run(Builder& builder, const typename Primitive::primitive_desc& descriptor,
+    void run(ProgramBuilder& builder, const typename Primitive::primitive_desc& descriptor,
              const std::vector<std::pair<int, Layout>>& layouts)
     {
-        Arguments arguments;
+        PrimitiveArguments arguments;
         for (const auto& [role, layout] : layouts) {
-            arguments.emplace_back(role, fresh(builder, layout));
+            arguments.emplace_back(role, allocateRetained(builder, layout));
         }
-        builder.run(Primitive(descriptor), descriptor.scratchpad_desc(), arguments);
+        builder.addStep(Primitive(descriptor), descriptor.scratchpad_desc(), arguments);
     }
 
-    void convolution(Builder& builder, std::size_t i)
+    void convolution(ProgramBuilder& builder, std::size_t i)
     {
         const LayerSpec& spec = m_specs[i];
         const LayerShape& shape = m_shapes[i];
@@ -99,12 +99,12 @@ private:
                                  {m_batch, shape.out.channels, shape.out.height, shape.out.width},
                                  {spec.stride, spec.stride},
                                  {spec.padding, spec.padding},
-                                 m_net.factors};
-        const Free free(sizes);
+                                 m_net.operandType};
+        const UnconstrainedLayouts free(sizes);
         const auto forward = convolutionForward(builder.engine(), sizes, m_pass, isRelu(i + 1), {free.forward});
         forwardStep<dnnl::convolution_forward>(builder, forward, sizes);
         if (isTraining()) {
-            builder.enter({int(i), true});
+            builder.setLayerPass({int(i), true});
             weightsStep<dnnl::convolution_backward_weights>(
                 builder, convolutionBackwardWeights(builder.engine(), sizes, forward, {free.weights}), sizes);
             if (std::exchange(m_hasParameters, true)) {
@@ -114,18 +114,18 @@ private:
         }
     }
 
-    void product(Builder& builder, std::size_t i)
+    void product(ProgramBuilder& builder, std::size_t i)
     {
         const LayerShape& shape = m_shapes[i];
         const Dims::value_type inputs = Dims::value_type(shape.in.size());
         const ProductShape sizes{
             {m_batch, inputs}, {m_specs[i].units, inputs}, {m_specs[i].units}, {m_batch, m_specs[i].units}, {}, {},
-            m_net.factors};
-        const Free free(sizes);
+            m_net.operandType};
+        const UnconstrainedLayouts free(sizes);
         const auto forward = productForward(builder.engine(), sizes, m_pass, isRelu(i + 1), {free.forward});
         forwardStep<dnnl::inner_product_forward>(builder, forward, sizes);
         if (isTraining()) {
-            builder.enter({int(i), true});
+            builder.setLayerPass({int(i), true});
             weightsStep<dnnl::inner_product_backward_weights>(
                 builder, productBackwardWeights(builder.engine(), sizes, forward, {free.weights}), sizes);
             if (std::exchange(m_hasParameters, true)) {
@@ -136,7 +136,8 @@ private:
     }
 
     template <class Primitive>
-    void forwardStep(Builder& builder, const typename Primitive::primitive_desc& forward, const ProductShape& sizes)
+    void forwardStep(ProgramBuilder& builder, const typename Primitive::primitive_desc& forward,
+                     const ProductShape& sizes)
     {
         run<Primitive>(builder, forward,
                        {{DNNL_ARG_SRC, forward.src_desc()},
@@ -147,7 +148,8 @@ private:
     }
 
     template <class Primitive>
-    void weightsStep(Builder& builder, const typename Primitive::primitive_desc& weights, const ProductShape& sizes)
+    void weightsStep(ProgramBuilder& builder, const typename Primitive::primitive_desc& weights,
+                     const ProductShape& sizes)
     {
         run<Primitive>(builder, weights,
                        {{DNNL_ARG_SRC, weights.src_desc()},
@@ -157,7 +159,7 @@ private:
     }
 
     template <class Primitive>
-    void dataStep(Builder& builder, const typename Primitive::primitive_desc& data)
+    void dataStep(ProgramBuilder& builder, const typename Primitive::primitive_desc& data)
     {
         run<Primitive>(builder, data,
                        {{DNNL_ARG_DIFF_DST, data.diff_dst_desc()},
@@ -165,8 +167,9 @@ private:
                         {DNNL_ARG_DIFF_SRC, data.diff_src_desc()}});
     }
 
-    /// Forward a product in front has done it. Backward where it is cheapest: behind a pooling, if one follows.
-    void relu(Builder& builder, std::size_t i)
+    /// The forward ReLU is fused into a preceding convolution or linear layer. The backward ReLU runs where it is
+    /// cheapest, which is after the pooling if one follows.
+    void relu(ProgramBuilder& builder, std::size_t i)
     {
         if (i == 0 || (m_specs[i - 1].kind != LayerKind::convolution && m_specs[i - 1].kind != LayerKind::linear)) {
             const auto forward = reluForward(builder.engine(), m_pass, m_layout);
@@ -174,7 +177,7 @@ private:
         }
         if (isTraining()) {
             const Layout layout = isPooling(i + 1) ? poolingOf(builder, i + 1).dst_desc() : m_layout;
-            builder.enter({int(i), true});
+            builder.setLayerPass({int(i), true});
             run<dnnl::eltwise_backward>(
                 builder, reluBackward(builder.engine(), layout),
                 {{DNNL_ARG_DST, layout}, {DNNL_ARG_DIFF_DST, layout}, {DNNL_ARG_DIFF_SRC, layout}});
@@ -192,35 +195,35 @@ private:
                 {spec.padding, spec.padding}};
     }
 
-    [[nodiscard]] dnnl::pooling_forward::primitive_desc poolingOf(Builder& builder, std::size_t i) const
+    [[nodiscard]] dnnl::pooling_forward::primitive_desc poolingOf(ProgramBuilder& builder, std::size_t i) const
     {
         const auto describe = m_specs[i].kind == LayerKind::maxPool ? maxPoolingForward : averagePoolingForward;
         return describe(builder.engine(), poolingSizes(i), m_pass, m_layout);
     }
 
-    void pooling(Builder& builder, std::size_t i)
+    void pooling(ProgramBuilder& builder, std::size_t i)
     {
         const bool isMax = m_specs[i].kind == LayerKind::maxPool;
         const auto forward = poolingOf(builder, i);
         const bool hasOrigins = isMax && isTraining();
-        Arguments arguments{{DNNL_ARG_SRC, fresh(builder, m_layout)},
-                            {DNNL_ARG_DST, fresh(builder, forward.dst_desc())}};
+        PrimitiveArguments arguments{{DNNL_ARG_SRC, allocateRetained(builder, m_layout)},
+                                     {DNNL_ARG_DST, allocateRetained(builder, forward.dst_desc())}};
         Tensor origins;
         if (hasOrigins) {
-            origins = fresh(builder, forward.workspace_desc());
+            origins = allocateRetained(builder, forward.workspace_desc());
             arguments.emplace_back(DNNL_ARG_WORKSPACE, origins);
         }
-        builder.run(dnnl::pooling_forward(forward), forward.scratchpad_desc(), arguments);
+        builder.addStep(dnnl::pooling_forward(forward), forward.scratchpad_desc(), arguments);
         if (isTraining()) {
-            builder.enter({int(i), true});
+            builder.setLayerPass({int(i), true});
             const auto describe = isMax ? maxPoolingBackward : averagePoolingBackward;
             const auto backward = describe(builder.engine(), poolingSizes(i), forward);
-            Arguments back{{DNNL_ARG_DIFF_DST, fresh(builder, backward.diff_dst_desc())},
-                           {DNNL_ARG_DIFF_SRC, fresh(builder, backward.diff_src_desc())}};
+            PrimitiveArguments back{{DNNL_ARG_DIFF_DST, allocateRetained(builder, backward.diff_dst_desc())},
+                                    {DNNL_ARG_DIFF_SRC, allocateRetained(builder, backward.diff_src_desc())}};
             if (hasOrigins) {
                 back.emplace_back(DNNL_ARG_WORKSPACE, origins);
             }
-            builder.run(dnnl::pooling_backward(backward), backward.scratchpad_desc(), back);
+            builder.addStep(dnnl::pooling_backward(backward), backward.scratchpad_desc(), back);
         }
         m_layout = forward.dst_desc();
     }
@@ -230,18 +233,19 @@ private:
     const std::vector<LayerSpec>& m_specs;
     std::vector<LayerShape> m_shapes;
     Dims::value_type m_batch;
-    std::vector<std::string> m_notes;
-    std::vector<Tensor> m_kept;  ///< of the program in work
+    std::vector<std::string> m_implementations;
+    std::vector<Tensor> m_retained;  ///< Tensors of the program being built.
     std::vector<Program> m_programs;
     Layout m_layout;
-    bool m_hasParameters = false;  ///< some layer so far has: the next one's input has a gradient
+    /// True if an earlier layer has parameters, so the next layer needs an input gradient.
+    bool m_hasParameters = false;
 };
 
 }  // namespace
 
-std::vector<Program> barePrimitives(const CompiledNet& net, Pass pass)
+std::vector<Program> buildBaselinePrograms(const CompiledNet& net, Pass pass)
 {
-    return BareLayers(net, pass).make();
+    return BaselineBuilder(net, pass).make();
 }
 
 }  // namespace gossip::nn

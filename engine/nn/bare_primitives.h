@@ -5,9 +5,9 @@
 
 namespace gossip::nn {
 
-/// The primitives of every convolution, product, pooling and ReLU of a network as oneDNN would have them: in layouts of
-/// its own choice and unconnected, so that nothing is reordered. Each program is one layer's; its steps work on the
-/// arena, whatever is in there, and have their layer and direction as Part.
-std::vector<Program> barePrimitives(const CompiledNet& net, Pass pass);
+/// Builds the profiling baseline: standalone oneDNN primitives for every convolution, inner product, pooling and ReLU
+/// of a network. They use the layouts that oneDNN prefers and are not connected, so no reorders are needed.
+/// \return one program per layer, whose steps operate on arbitrary arena contents and are tagged with their LayerPass
+std::vector<Program> buildBaselinePrograms(const CompiledNet& net, Pass pass);
 
 }  // namespace gossip::nn

@@ -35,7 +35,7 @@ LayerSpec maxPool(int kernel)
     return layer;
 }
 
-LayerSpec plain(LayerKind kind)
+LayerSpec layerOfKind(LayerKind kind)
 {
     LayerSpec layer;
     layer.kind = kind;
@@ -47,55 +47,66 @@ using Layers = std::vector<LayerSpec>;
 /// LeCun et al., "Gradient-based learning applied to document recognition", 1998, with ReLU and max pooling.
 Layers lenet5()
 {
-    const LayerSpec relu = plain(LayerKind::relu);
-    return {convolution(6, 5, 2),      relu,        maxPool(2), convolution(16, 5), relu, maxPool(2),
-            plain(LayerKind::flatten), linear(120), relu,       linear(84),         relu, linear(10)};
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
+    return {convolution(6, 5, 2),
+            relu,
+            maxPool(2),
+            convolution(16, 5),
+            relu,
+            maxPool(2),
+            layerOfKind(LayerKind::flatten),
+            linear(120),
+            relu,
+            linear(84),
+            relu,
+            linear(10)};
 }
 
 /// Zhang et al., arXiv 1412.6651, section 5.
 Layers easgdCnn()
 {
-    const LayerSpec relu = plain(LayerKind::relu);
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
     return {convolution(64, 5),  relu, maxPool(2),
             convolution(128, 5), relu, maxPool(2),
-            convolution(64, 3),  relu, plain(LayerKind::flatten),
-            linear(256),         relu, plain(LayerKind::dropout),
+            convolution(64, 3),  relu, layerOfKind(LayerKind::flatten),
+            linear(256),         relu, layerOfKind(LayerKind::dropout),
             linear(10)};
 }
 
-/// Convolutions, each with half the side and twice the width of the one before, until so little is left that one hidden
-/// layer sees all of it.
+/// Stacks convolution blocks, each halving the resolution and doubling the filters, until the feature map is small
+/// enough for one hidden layer.
 Layers smallCnn(const ImageShape& input)
 {
-    constexpr int kLeft = 4;           // pixels a side
-    constexpr int kLargePicture = 64;  // from there on the first layers would cost more than all others
+    constexpr int kFinalSide = 4;    // In pixels.
+    constexpr int kLargeImage = 64;  // Above this size, the first layers would dominate the cost.
     constexpr int kHidden = 128;
-    const LayerSpec relu = plain(LayerKind::relu);
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
     Layers layers;
     int height = input.height;
     int width = input.width;
-    int filters = std::max(height, width) > kLargePicture ? 8 : 16;
+    int filters = std::max(height, width) > kLargeImage ? 8 : 16;
     do {
         layers.insert(layers.end(), {convolution(filters, 3, 1), relu, maxPool(2)});
         height /= 2;
         width /= 2;
         filters *= 2;
-    } while (std::max(height, width) > kLeft && std::min(height, width) > 1);
-    layers.insert(layers.end(),
-                  {plain(LayerKind::flatten), linear(kHidden), relu, plain(LayerKind::dropout), linear(10)});
+    } while (std::max(height, width) > kFinalSide && std::min(height, width) > 1);
+    layers.insert(layers.end(), {layerOfKind(LayerKind::flatten), linear(kHidden), relu,
+                                 layerOfKind(LayerKind::dropout), linear(10)});
     return layers;
 }
 
 struct NamedModel {
     ModelInfo info;
-    std::function<Layers(const ImageShape& input)> layersFor;  ///< 10 classes: the last layer follows the data later
+    /// Assumes 10 classes; resolveModel() adapts the last layer.
+    std::function<Layers(const ImageShape& input)> layersFor;
 };
 
 const std::vector<NamedModel>& namedModels()
 {
     const auto always = [](Layers layers) { return [layers](const ImageShape&) { return layers; }; };
-    const LayerSpec relu = plain(LayerKind::relu);
-    const LayerSpec flatten = plain(LayerKind::flatten);
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
+    const LayerSpec flatten = layerOfKind(LayerKind::flatten);
     static const std::vector<NamedModel> all{
         {{"softmax", GOSSIP_TEXT("One linear layer: softmax regression. The fastest, and convex.")},
          always({flatten, linear(10)})},
@@ -125,7 +136,7 @@ std::string knownModels()
     return names;
 }
 
-/// Puts a flatten in front of the first linear layer where the list has none: what is meant is beyond doubt.
+/// Inserts a flatten layer before the first linear layer if the list has none there.
 void insertFlatten(std::vector<LayerSpec>& layers)
 {
     const auto isEither = [](const LayerSpec& layer) {
@@ -133,11 +144,11 @@ void insertFlatten(std::vector<LayerSpec>& layers)
     };
     const auto first = std::find_if(layers.begin(), layers.end(), isEither);
     if (first != layers.end() && first->kind == LayerKind::linear) {
-        layers.insert(first, plain(LayerKind::flatten));
+        layers.insert(first, layerOfKind(LayerKind::flatten));
     }
 }
 
-void spellOutStrides(std::vector<LayerSpec>& layers)
+void resolvePoolingStrides(std::vector<LayerSpec>& layers)
 {
     for (LayerSpec& layer : layers) {
         if (layer.kind == LayerKind::maxPool || layer.kind == LayerKind::averagePool) {
@@ -180,23 +191,23 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
         layers.back().units = classes;
     }
     insertFlatten(layers);
-    spellOutStrides(layers);
+    resolvePoolingStrides(layers);
     if (const auto shapes = nn::layerShapes(layers, input); !shapes) {
         return shapes.error();
     }
     return layers;
 }
 
-Result<ImageShape> networkInput(const AugmentSpec& augment, const ImageShape& pictures)
+Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images)
 {
-    const int largest = std::min(pictures.height, pictures.width);
+    const int largest = std::min(images.height, images.width);
     if (augment.crop > largest) {
         return error(GOSSIP_TEXT("training.augment.crop: %1 is not possible with pictures of %2 × %3 pixels; allowed: "
                                  "0 (whole pictures) to %4"),
-                     {std::to_string(augment.crop), std::to_string(pictures.width), std::to_string(pictures.height),
+                     {std::to_string(augment.crop), std::to_string(images.width), std::to_string(images.height),
                       std::to_string(largest)});
     }
-    const ImageShape window = augment.crop == 0 ? pictures : ImageShape{pictures.channels, augment.crop, augment.crop};
+    const ImageShape window = augment.crop == 0 ? images : ImageShape{images.channels, augment.crop, augment.crop};
     if (augment.quarterTurns && window.height != window.width) {
         return error(
             GOSSIP_TEXT("training.augment.quarter_turns: pictures of %1 × %2 pixels are not square and cannot be "

@@ -12,7 +12,7 @@ Convolution::Convolution(std::string name, const LayerSpec& spec, const LayerSha
       m_table(table)
 {}
 
-ProductShape Convolution::sizes(const Builder& builder, const Tensor& src) const
+ProductShape Convolution::sizes(const ProgramBuilder& builder, const Tensor& src) const
 {
     const Dims batch = dimsOf(src.layout);
     return {batch,
@@ -21,33 +21,33 @@ ProductShape Convolution::sizes(const Builder& builder, const Tensor& src) const
             {batch[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width},
             {m_spec.stride, m_spec.stride},
             {m_spec.padding, m_spec.padding},
-            builder.factors()};
+            builder.operandType()};
 }
 
-Tensor Convolution::forward(Builder& builder, const Tensor& src)
+Tensor Convolution::forward(ProgramBuilder& builder, const Tensor& src)
 {
     if (builder.isTraining()) {
         return forwardTraining(builder, src);
     }
     const ProductShape shape = sizes(builder, src);
     const Layout dst = anyLayout(shape.dst);
-    // The weights stay as training wants them, unless that would cost the optimised implementation.
+    // Keep the weight layout of the training pass unless it has no optimized implementation.
     const auto descriptor =
         convolutionForward(builder.engine(), shape, Pass::inference, m_relu,
                            {{anyLayout(shape.src, shape.type), m_parameters.weights.layout, dst},
                             {anyLayout(shape.src, shape.type), anyLayout(shape.weights, shape.type), dst}});
-    builder.note(m_name + " forward", descriptor.impl_info_str());
+    builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
     return runForward<dnnl::convolution_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
                                                  m_parameters);
 }
 
-Tensor Convolution::forwardTraining(Builder& builder, const Tensor& src)
+Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
 {
     m_sizes = sizes(builder, src);
     m_forward = convolutionForward(
         builder.engine(), m_sizes, Pass::training, m_relu,
         {{anyLayout(m_sizes.src, m_sizes.type), anyLayout(m_sizes.weights, m_sizes.type), anyLayout(m_sizes.dst)}});
-    builder.note(m_name + " forward", m_forward.impl_info_str());
+    builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
     m_parameters.weights =
         m_table.add(m_name + ".weight", {m_spec.filters, m_shape.in.channels, m_spec.kernel, m_spec.kernel},
                     m_shape.fanIn, masterLayout(m_forward.weights_desc()));
@@ -57,7 +57,7 @@ Tensor Convolution::forwardTraining(Builder& builder, const Tensor& src)
     return runForward<dnnl::convolution_forward>(builder, m_forward, m_src, m_parameters);
 }
 
-void Convolution::backwardWeights(Builder& builder, const Tensor& diffDst)
+void Convolution::backwardWeights(ProgramBuilder& builder, const Tensor& diffDst)
 {
     const std::string what = m_name + " backward weights";
     const Layout anyWeights = anyLayout(m_sizes.weights);
@@ -65,13 +65,13 @@ void Convolution::backwardWeights(Builder& builder, const Tensor& diffDst)
         builder.engine(), m_sizes, m_forward,
         {{m_src.layout, anyWeights, diffDst.layout},
          {anyLayout(m_sizes.src, m_sizes.type), anyWeights, anyLayout(m_sizes.dst, m_sizes.type)}});
-    builder.note(what, descriptor.impl_info_str());
+    builder.recordImplementation(what, descriptor.impl_info_str());
     runBackwardWeights<dnnl::convolution_backward_weights>(builder, descriptor, m_src, diffDst, m_parameters);
 }
 
-Tensor Convolution::backward(Builder& builder, const Tensor& sums, bool wantsDiffSrc)
+Tensor Convolution::backward(ProgramBuilder& builder, const Tensor& sums, bool wantsDiffSrc)
 {
-    const Tensor diffDst = builder.reordered(sums, inType(sums.layout, m_sizes.type));
+    const Tensor diffDst = builder.reordered(sums, withDataType(sums.layout, m_sizes.type));
     backwardWeights(builder, diffDst);
     m_src = {};
     if (!wantsDiffSrc) {
@@ -84,7 +84,7 @@ Tensor Convolution::backward(Builder& builder, const Tensor& sums, bool wantsDif
                                                   {{m_srcLayout, anyWeights, diffDst.layout},
                                                    {anySrc, anyWeights, diffDst.layout},
                                                    {anySrc, anyWeights, anyLayout(m_sizes.dst, m_sizes.type)}});
-    builder.note(what, dataPass.impl_info_str());
+    builder.recordImplementation(what, dataPass.impl_info_str());
     return runBackwardData<dnnl::convolution_backward_data>(builder, dataPass, diffDst, m_parameters);
 }
 

@@ -3,22 +3,24 @@
 
 #include "nn/convolution_sizes.h"
 
-/// The gradients of an OwnConvolution's weights and input, in two ways that compute the same.
+/// Two equivalent algorithms, dense and sparse, for the weight and input gradients of a FusedConvolution.
 namespace gossip::nn {
 
-struct BackwardPlaces {
-    Place src, weights, origin;
-    Place diffDst;  ///< behind the pooling, and zero where ReLU lets nothing through
-    Place diffWeights;
-    std::optional<Place> diffSrc;
+/// Memory locations of the tensors that the backward pass reads and writes.
+struct BackwardLocations {
+    MemoryLocation src, weights, argmax;
+    MemoryLocation diffDst;  ///< Gradient of the pooled output, already zeroed where ReLU was inactive.
+    MemoryLocation diffWeights;
+    std::optional<MemoryLocation> diffSrc;
 };
 
-/// Multiplies every value of the gradient behind the convolution.
-void appendDenseBackward(Builder& builder, const ConvolutionSizes& sizes, const BackwardPlaces& places);
+/// Appends a backward pass that multiplies every element of the convolution's output gradient.
+void appendDenseBackward(ProgramBuilder& builder, const ConvolutionSizes& sizes, const BackwardLocations& locations);
 
-/// Multiplies only those that are not zero: behind a max pooling of 2 × 2 at most one in four, with ReLU fewer.
-/// Only where isSparseSooner().
-void appendSparseBackward(Builder& builder, const ConvolutionSizes& sizes, const BackwardPlaces& places);
-bool isSparseSooner(const ConvolutionSizes& sizes);
+/// Appends a backward pass that multiplies only the nonzero gradient elements. After 2 × 2 max pooling at most one in
+/// four is nonzero, and fewer with ReLU. Requires isSparseFaster().
+void appendSparseBackward(ProgramBuilder& builder, const ConvolutionSizes& sizes, const BackwardLocations& locations);
+/// Returns true if the sparse backward pass supports these sizes and is estimated to be faster.
+bool isSparseFaster(const ConvolutionSizes& sizes);
 
 }  // namespace gossip::nn

@@ -5,38 +5,38 @@
 #include <algorithm>
 #include <bit>
 
-// The gradient behind the convolution is a sparse matrix G of filters × windows. With the windows of the input as rows
-// of X and the filters' weights as rows of W, the weights' gradient is G X, and Gᵀ W is what each window gets back.
-// A window is known by the pixel of the padded group at which it begins.
+// The gradient of the convolution output is a sparse matrix G of filters × windows. If the input windows are the rows
+// of X and the filter weights are the rows of W, then the weight gradient is G X and the gradient of the windows is Gᵀ
+// W. A window is identified by the index of its first pixel in the padded image group.
 namespace gossip::nn {
 namespace {
 
-/// Where the vectors of a window lie; each of its rows is filled up to whole ones.
+/// The offsets of the SIMD vectors that cover one window. Each window row is padded to whole vectors.
 struct WindowVectors {
     explicit WindowVectors(const ConvolutionSizes& s)
-        : kernels(s.isPadded() ? s.in.kernels  // which never end behind the input
+        : kernels(s.isPadded() ? s.in.kernels  // Never read past the input.
                                : *convolutionKernels(s.kernel * s.in.channels)),
-          places(std::size_t(s.kernel) * std::size_t(s.in.channels)),
-          row((places + kernels.lanes - 1) / kernels.lanes * kernels.lanes),
+          rowValues(std::size_t(s.kernel) * std::size_t(s.in.channels)),
+          row((rowValues + kernels.lanes - 1) / kernels.lanes * kernels.lanes),
           floats(std::size_t(s.kernel) * row)
     {
         for (std::size_t i = 0; i < floats; i += kernels.lanes) {
             inFilter.push_back(std::uint32_t(i));
-            inPicture.push_back(std::uint32_t(i / row * s.paddedRow() + i % row));
+            inImage.push_back(std::uint32_t(i / row * s.paddedRow() + i % row));
         }
     }
 
     const ConvolutionKernels& kernels;
-    std::size_t places;  ///< of a row, without what fills it up
+    std::size_t rowValues;  ///< Values in one window row, excluding the vector padding.
     std::size_t row, floats;
-    std::vector<std::uint32_t> inFilter, inPicture;
+    std::vector<std::uint32_t> inFilter, inImage;
 };
 
-/// to[column][row] = from[row][column], four by four where it can.
+/// Computes to[column][row] = from[row][column], in 4 × 4 tiles where possible.
 void copyTransposed(const float* from, std::size_t fromStep, float* to, std::size_t toStep, std::size_t rows,
                     std::size_t columns)
 {
-    using Four [[gnu::aligned(alignof(float))]] = Lanes<4>::Floats;
+    using Four [[gnu::alignArenaSize(alignof(float))]] = Lanes<4>::Floats;
     const std::size_t wholeRows = rows / 4 * 4;
     const std::size_t wholeColumns = columns / 4 * 4;
     for (std::size_t y = 0; y < wholeRows; y += 4) {
@@ -58,75 +58,78 @@ void copyTransposed(const float* from, std::size_t fromStep, float* to, std::siz
     }
 }
 
-struct SparseRooms {
-    Place padded, diffFilters, byFilter, filterCounts;
-    Place filters, sum, byWindow, windowCounts;  ///< for the input's gradient
+struct SparseScratch {
+    MemoryLocation padded, diffFilters, byFilter, filterCounts;
+    MemoryLocation filters, sum, byWindow, windowCounts;  ///< Used only for the input gradient.
 };
 
 class SparseBackward final : public Kernel {
 public:
-    SparseBackward(const ConvolutionSizes& sizes, const BackwardPlaces& places, const SparseRooms& rooms)
+    SparseBackward(const ConvolutionSizes& sizes, const BackwardLocations& places, const SparseScratch& scratch)
         : m_sizes(sizes),
-          m_places(places),
-          m_rooms(rooms),
+          m_locations(places),
+          m_scratch(scratch),
           m_window(sizes)
     {
-        const auto windowAt = [&](int y, int x) { return std::uint32_t((y * sizes.around.width + x) * sizes.stride); };
+        const auto windowAt = [&](int y, int x) {
+            return std::uint32_t((y * sizes.paddedIn.width + x) * sizes.stride);
+        };
         const MaxPoolingShape& pooling = *sizes.pooling;
         for (int i = 0; i < sizes.out.pixels(); ++i) {
             m_corners.push_back(windowAt(i / sizes.out.width * pooling.stride, i % sizes.out.width * pooling.stride));
         }
         for (int i = 0; i < pooling.kernel * pooling.kernel; ++i) {
-            m_origins.push_back(windowAt(i / pooling.kernel, i % pooling.kernel));
+            m_argmaxOffsets.push_back(windowAt(i / pooling.kernel, i % pooling.kernel));
         }
     }
 
     void run(Frame& frame) const override
     {
         const ConvolutionSizes& s = m_sizes;
-        const std::size_t lanes = s.middle.kernels.lanes;
-        float* room = frame.at(m_rooms.padded);
-        float* diffFilters = frame.at(m_rooms.diffFilters);
-        std::fill_n(room, s.paddedRoom(), 0.0F);
+        const std::size_t lanes = s.convOut.kernels.lanes;
+        float* buffer = frame.at(m_scratch.padded);
+        float* diffFilters = frame.at(m_scratch.diffFilters);
+        std::fill_n(buffer, s.paddedScratchFloats(), 0.0F);
         std::fill_n(diffFilters, filters() * m_window.floats, 0.0F);
-        if (m_places.diffSrc) {
-            const float* weights = frame.at(m_places.weights);
-            float* rows = frame.at(m_rooms.filters);
-            std::fill_n(rows, m_window.row > m_window.places ? filters() * m_window.floats : 0, 0.0F);
-            overWeights([&](std::size_t inWeights, std::size_t inRows, std::size_t count) {
-                copyTransposed(weights + inWeights, lanes, rows + inRows, m_window.floats, m_window.places, count);
+        if (m_locations.diffSrc) {
+            const float* weights = frame.at(m_locations.weights);
+            float* rows = frame.at(m_scratch.filters);
+            std::fill_n(rows, m_window.row > m_window.rowValues ? filters() * m_window.floats : 0, 0.0F);
+            forEachWeightBlock([&](std::size_t inWeights, std::size_t inRows, std::size_t count) {
+                copyTransposed(weights + inWeights, lanes, rows + inRows, m_window.floats, m_window.rowValues, count);
             });
         }
-        s.overGroups([&](std::size_t first, int count) {
+        s.forEachGroup([&](std::size_t first, int count) {
             const SparseRows gradient = byFilter(frame, first, count);
-            m_window.kernels.addProduct(gradient, ofPictures(), s.padded(frame.at(m_places.src), first, count, room),
-                                        ofFilters(), diffFilters);
-            if (m_places.diffSrc) {
+            m_window.kernels.addProduct(gradient, imageRows(),
+                                        s.padded(frame.at(m_locations.src), first, count, buffer), filterRows(),
+                                        diffFilters);
+            if (m_locations.diffSrc) {
                 sumInput(frame, transposed(frame, gradient, count), count,
-                         frame.at(*m_places.diffSrc) + first * s.in.picture());
+                         frame.at(*m_locations.diffSrc) + first * s.in.imageFloats());
             }
         });
-        float* diffWeights = frame.at(m_places.diffWeights);
-        overWeights([&](std::size_t inWeights, std::size_t inRows, std::size_t count) {
+        float* diffWeights = frame.at(m_locations.diffWeights);
+        forEachWeightBlock([&](std::size_t inWeights, std::size_t inRows, std::size_t count) {
             copyTransposed(diffFilters + inRows, m_window.floats, diffWeights + inWeights, lanes, count,
-                           m_window.places);
+                           m_window.rowValues);
         });
     }
 
 private:
-    [[nodiscard]] std::size_t filters() const { return std::size_t(m_sizes.middle.channels); }
-    [[nodiscard]] DenseRows ofFilters() const { return {m_window.floats, m_window.inFilter}; }
-    [[nodiscard]] DenseRows ofPictures() const { return {std::size_t(m_sizes.in.channels), m_window.inPicture}; }
+    [[nodiscard]] std::size_t filters() const { return std::size_t(m_sizes.convOut.channels); }
+    [[nodiscard]] DenseRows filterRows() const { return {m_window.floats, m_window.inFilter}; }
+    [[nodiscard]] DenseRows imageRows() const { return {std::size_t(m_sizes.in.channels), m_window.inImage}; }
 
-    /// For a row of the kernel and a block of filters at a time, calls visit(their place among the parameters, their
-    /// place in a row for each filter, how many filters).
+    /// For each kernel row and block of filters, calls visit(offset in the parameters, offset in the matrix with one
+    /// row per filter, number of filters).
     template <class Visit>
-    void overWeights(Visit visit) const
+    void forEachWeightBlock(Visit visit) const
     {
-        const std::size_t n = m_sizes.middle.kernels.lanes;
+        const std::size_t n = m_sizes.convOut.kernels.lanes;
         for (std::size_t filter = 0; filter < filters(); filter += n) {
             for (std::size_t row = 0; row < std::size_t(m_sizes.kernel); ++row) {
-                visit(filter * m_sizes.terms() + row * m_window.places * n,
+                visit(filter * m_sizes.terms() + row * m_window.rowValues * n,
                       filter * m_window.floats + row * m_window.row, std::min(n, filters() - filter));
             }
         }
@@ -134,24 +137,25 @@ private:
 
     [[nodiscard]] SparseRows byFilter(const Frame& frame, std::size_t first, int count) const
     {
-        const Grid& out = m_sizes.out;
-        const SparseRows rows{filters(), std::size_t(count) * m_corners.size(), frame.at<SparseEntry>(m_rooms.byFilter),
-                              frame.at<std::uint32_t>(m_rooms.filterCounts)};
-        const std::uint32_t* const origins = m_origins.data();
+        const FeatureMapLayout& out = m_sizes.out;
+        const SparseRows rows{filters(), std::size_t(count) * m_corners.size(),
+                              frame.at<SparseEntry>(m_scratch.byFilter),
+                              frame.at<std::uint32_t>(m_scratch.filterCounts)};
+        const std::uint32_t* const origins = m_argmaxOffsets.data();
         const std::size_t step = out.lanes;
         std::fill_n(rows.counts, rows.rows, 0U);
-        for (std::size_t picture = 0; picture < std::size_t(count); ++picture) {
-            const auto begin = std::uint32_t(picture * std::size_t(m_sizes.around.pixels()));
+        for (std::size_t image = 0; image < std::size_t(count); ++image) {
+            const auto begin = std::uint32_t(image * std::size_t(m_sizes.paddedIn.pixels()));
             for (std::size_t filter = 0; filter < rows.rows; ++filter) {
-                const std::size_t at = (first + picture) * out.picture() + filter / step * out.plane + filter % step;
-                const float* diff = frame.at(m_places.diffDst) + at;
-                const auto* origin = frame.at<MaxPoolingPasses::Origin>(m_places.origin) + at;
-                SparseEntry* const row = rows.entries + filter * rows.room;
+                const std::size_t at = (first + image) * out.imageFloats() + filter / step * out.plane + filter % step;
+                const float* diff = frame.at(m_locations.diffDst) + at;
+                const auto* origin = frame.at<MaxPoolingPasses::ArgmaxIndex>(m_locations.argmax) + at;
+                SparseEntry* const row = rows.entries + filter * rows.rowCapacity;
                 SparseEntry* next = row + rows.counts[filter];
                 for (const std::uint32_t corner : m_corners) {
                     const float value = *diff;
                     *next = {value, begin + corner + origins[*origin]};
-                    next += std::bit_cast<std::uint32_t>(value) << 1U != 0 ? 1 : 0;  // a branch would be guessed wrong
+                    next += std::bit_cast<std::uint32_t>(value) << 1U != 0 ? 1 : 0;  // Avoids an unpredictable branch.
                     diff += step;
                     origin += step;
                 }
@@ -163,12 +167,13 @@ private:
 
     [[nodiscard]] SparseRows transposed(const Frame& frame, const SparseRows& byFilter, int count) const
     {
-        const SparseRows rows{std::size_t(count) * std::size_t(m_sizes.around.pixels()), filters(),
-                              frame.at<SparseEntry>(m_rooms.byWindow), frame.at<std::uint32_t>(m_rooms.windowCounts)};
+        const SparseRows rows{std::size_t(count) * std::size_t(m_sizes.paddedIn.pixels()), filters(),
+                              frame.at<SparseEntry>(m_scratch.byWindow),
+                              frame.at<std::uint32_t>(m_scratch.windowCounts)};
         std::fill_n(rows.counts, rows.rows, 0U);
         for (std::size_t filter = 0; filter < byFilter.rows; ++filter) {
             for (const auto [value, window] : byFilter.row(filter)) {
-                rows.entries[window * rows.room + rows.counts[window]++] = {value, std::uint32_t(filter)};
+                rows.entries[window * rows.rowCapacity + rows.counts[window]++] = {value, std::uint32_t(filter)};
             }
         }
         return rows;
@@ -177,12 +182,12 @@ private:
     void sumInput(const Frame& frame, const SparseRows& byWindow, int count, float* diffSrc) const
     {
         const ConvolutionSizes& s = m_sizes;
-        std::fill_n(diffSrc, std::size_t(count) * s.in.picture(), 0.0F);
-        std::fill_n(frame.at(m_rooms.sum), s.paddedRoom(), 0.0F);
-        float* sum = s.isPadded() ? diffSrc : frame.at(m_rooms.sum);
-        m_window.kernels.addProduct(byWindow, ofFilters(), frame.at(m_rooms.filters), ofPictures(), sum);
+        std::fill_n(diffSrc, std::size_t(count) * s.in.imageFloats(), 0.0F);
+        std::fill_n(frame.at(m_scratch.sum), s.paddedScratchFloats(), 0.0F);
+        float* sum = s.isPadded() ? diffSrc : frame.at(m_scratch.sum);
+        m_window.kernels.addProduct(byWindow, filterRows(), frame.at(m_scratch.filters), imageRows(), sum);
         if (!s.isPadded()) {
-            s.overRows(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {
+            s.forEachRow(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {
                 copyPixels(sum + inPadded, std::size_t(s.in.channels), diffSrc + inInput, s.inLanes(), s.in.width,
                            channels);
             });
@@ -190,47 +195,47 @@ private:
     }
 
     ConvolutionSizes m_sizes;
-    BackwardPlaces m_places;
-    SparseRooms m_rooms;
+    BackwardLocations m_locations;
+    SparseScratch m_scratch;
     WindowVectors m_window;
-    std::vector<std::uint32_t> m_corners;  ///< for each pooled pixel the first window that it sees
-    std::vector<std::uint32_t> m_origins;  ///< how far behind that the one is from which a maximum came
+    std::vector<std::uint32_t> m_corners;        ///< Index of the first window that each pooled pixel covers.
+    std::vector<std::uint32_t> m_argmaxOffsets;  ///< Offset from that first window for each argmax position.
 };
 
 }  // namespace
 
-bool isSparseSooner(const ConvolutionSizes& s)
+bool isSparseFaster(const ConvolutionSizes& s)
 {
-    // Finding a value and beginning with it costs about as much as this many multiply-adds of whole vectors.
+    // The fixed cost of locating and loading one nonzero value, in vector multiply-adds.
     constexpr double kOverhead = 8.0;
-    // Where poolings overlap, a window may stand in a filter's row more than once.
+    // With overlapping pooling, a window could appear more than once in a filter's row.
     if (!s.pooling || s.pooling->kernel < 2 || s.pooling->stride < s.pooling->kernel || s.pooling->padding > 0) {
         return false;
     }
-    const double dense = double(s.middle.pixels()) * s.middle.blocks() * double(s.terms());
+    const double dense = double(s.convOut.pixels()) * s.convOut.blocks() * double(s.terms());
     return dense > double(s.out.pixels()) * s.out.channels * (kOverhead + double(WindowVectors(s).inFilter.size()));
 }
 
-void appendSparseBackward(Builder& builder, const ConvolutionSizes& s, const BackwardPlaces& places)
+void appendSparseBackward(ProgramBuilder& builder, const ConvolutionSizes& s, const BackwardLocations& places)
 {
-    const auto filters = std::size_t(s.middle.channels);
+    const auto filters = std::size_t(s.convOut.channels);
     const std::size_t filterFloats = filters * WindowVectors(s).floats;
-    const Tensor padded = roomFor(builder, s.paddedRoom());
-    const Tensor diffFilters = roomFor(builder, filterFloats);
-    const Tensor byFilter = roomFor<SparseEntry>(builder, filters * std::size_t(s.together * s.out.pixels()));
-    const Tensor filterCounts = roomFor<std::uint32_t>(builder, filters);
+    const Tensor padded = allocateScratch(builder, s.paddedScratchFloats());
+    const Tensor diffFilters = allocateScratch(builder, filterFloats);
+    const Tensor byFilter = allocateScratch<SparseEntry>(builder, filters * std::size_t(s.groupSize * s.out.pixels()));
+    const Tensor filterCounts = allocateScratch<std::uint32_t>(builder, filters);
     Tensor rows, sum, byWindow, windowCounts;
     if (places.diffSrc) {
-        const std::size_t windows = std::size_t(s.together) * std::size_t(s.around.pixels());
-        rows = roomFor(builder, filterFloats);
-        sum = roomFor(builder, s.paddedRoom());
-        byWindow = roomFor<SparseEntry>(builder, windows * filters);
-        windowCounts = roomFor<std::uint32_t>(builder, windows);
+        const std::size_t windows = std::size_t(s.groupSize) * std::size_t(s.paddedIn.pixels());
+        rows = allocateScratch(builder, filterFloats);
+        sum = allocateScratch(builder, s.paddedScratchFloats());
+        byWindow = allocateScratch<SparseEntry>(builder, windows * filters);
+        windowCounts = allocateScratch<std::uint32_t>(builder, windows);
     }
-    builder.run(std::make_shared<SparseBackward>(s, places,
-                                                 SparseRooms{padded.place, diffFilters.place, byFilter.place,
-                                                             filterCounts.place, rows.place, sum.place, byWindow.place,
-                                                             windowCounts.place}));
+    builder.addStep(std::make_shared<SparseBackward>(
+        s, places,
+        SparseScratch{padded.location, diffFilters.location, byFilter.location, filterCounts.location, rows.location,
+                      sum.location, byWindow.location, windowCounts.location}));
 }
 
 }  // namespace gossip::nn

@@ -14,18 +14,19 @@ constexpr int kBlocks = ConvolutionKernels::kBlocks;
 constexpr int kPixels = 8;
 constexpr int kPlaces = 16;
 
-/// Sums that stay in registers, beside weights and a value: processors with AVX2 have 16, those with AVX-512 32.
+/// Number of accumulators that fit in registers next to the weights and one input value. AVX2 has 16 registers and
+/// AVX-512 has 32.
 template <std::size_t N>
 constexpr int kSums = N == 16 ? 24 : 12;
 
 template <std::size_t N>
-constexpr int mostPixels(int blocks)
+constexpr int maxPixels(int blocks)
 {
     return std::min(kPixels, kSums<N> / blocks);
 }
 
 template <std::size_t N>
-constexpr int mostPlaces(int blocks)
+constexpr int maxPlaces(int blocks)
 {
     return std::min(kPlaces, kSums<N> / blocks);
 }
@@ -62,8 +63,8 @@ GOSSIP_KERNEL void addTerm(const float* const (&read)[Pixels], std::size_t place
 }
 
 template <std::size_t N, int Pixels, int Blocks>
-GOSSIP_KERNEL void sumSomePixels(const PixelSums& s, const PixelPair* pixels, const float* from, const float* weights,
-                                 float* to)
+GOSSIP_KERNEL void sumSomePixels(const PixelSumArgs& s, const PixelPair* pixels, const float* from,
+                                 const float* weights, float* to)
 {
     using Floats = typename Lanes<N>::Floats;
     const float* read[Pixels];
@@ -76,7 +77,7 @@ GOSSIP_KERNEL void sumSomePixels(const PixelSums& s, const PixelPair* pixels, co
             sums[p][b] = vectorAt<N>(s.bias ? s.bias + b * N : to + pixels[p].to + b * s.toBlock);
         }
     }
-    // Few sums at a time would wait for each other: two lots take turns.
+    // With few accumulators the additions would wait for each other, so alternate between two sets.
     constexpr std::size_t kTurns = Pixels * Blocks * 2 <= kSums<N> ? 2 : 1;
     Floats others[Pixels][Blocks]{};
     const std::uint32_t* term = s.terms.data();
@@ -101,14 +102,15 @@ GOSSIP_KERNEL void sumSomePixels(const PixelSums& s, const PixelPair* pixels, co
     for (std::size_t p = 0; p < Pixels; ++p) {
         GOSSIP_UNROLL
         for (std::size_t b = 0; b < Blocks; ++b) {
-            // What is not a number stays so, that it is noticed.
-            vectorAt<N>(to + pixels[p].to + b * s.toBlock) = sums[p][b] < s.least ? s.least - Floats{} : sums[p][b];
+            // The comparison preserves NaN, so that divergence is detected.
+            vectorAt<N>(to + pixels[p].to + b * s.toBlock) =
+                sums[p][b] < s.lowerBound ? s.lowerBound - Floats{} : sums[p][b];
         }
     }
 }
 
 template <std::size_t N, int TapRows, int Places, int Blocks>
-GOSSIP_KERNEL void sumSomeWeights(const WeightSums& s, const float* src, const float* diff, float* weights)
+GOSSIP_KERNEL void sumSomeWeights(const WeightGradientArgs& s, const float* src, const float* diff, float* weights)
 {
     using Floats = typename Lanes<N>::Floats;
     Floats sums[TapRows][Places][Blocks];
@@ -122,10 +124,10 @@ GOSSIP_KERNEL void sumSomeWeights(const WeightSums& s, const float* src, const f
             }
         }
     }
-    for (std::size_t picture = 0; picture < s.pictures; ++picture) {
+    for (std::size_t image = 0; image < s.images; ++image) {
         for (std::size_t y = 0; y < s.rows; ++y) {
-            const float* pixel = src + picture * s.srcPicture + y * s.srcRow;
-            const float* gradient = diff + picture * s.diffPicture + y * s.diffRow;
+            const float* pixel = src + image * s.srcImage + y * s.srcRow;
+            const float* gradient = diff + image * s.diffImage + y * s.diffRow;
             for (std::size_t x = 0; x < s.columns; ++x, pixel += s.srcPixel, gradient += s.diffPixel) {
                 Floats d[Blocks];
                 GOSSIP_UNROLL
@@ -158,26 +160,25 @@ GOSSIP_KERNEL void sumSomeWeights(const WeightSums& s, const float* src, const f
     }
 }
 
-/// By pixels and blocks, each less one.
+/// Builds the dispatch table of sumSomePixels(), indexed by (pixels − 1) × kBlocks + blocks − 1.
 template <std::size_t N, std::size_t... Index>
 constexpr auto pixelTable(std::index_sequence<Index...>)
 {
     return std::array{
-        compiledFor<N, &sumSomePixels<N, std::min(int(Index) / kBlocks + 1, mostPixels<N>(int(Index) % kBlocks + 1)),
+        compiledFor<N, &sumSomePixels<N, std::min(int(Index) / kBlocks + 1, maxPixels<N>(int(Index) % kBlocks + 1)),
                                       int(Index) % kBlocks + 1>>()...};
 }
 
-/// By places and blocks, each less one.
+/// Builds the dispatch table of sumSomeWeights(), indexed by (places − 1) × kBlocks + blocks − 1.
 template <std::size_t N, std::size_t... Index>
 constexpr auto placeTable(std::index_sequence<Index...>)
 {
     return std::array{
-        compiledFor<N,
-                    &sumSomeWeights<N, 1, std::min(int(Index) / kBlocks + 1, mostPlaces<N>(int(Index) % kBlocks + 1)),
-                                    int(Index) % kBlocks + 1>>()...};
+        compiledFor<N, &sumSomeWeights<N, 1, std::min(int(Index) / kBlocks + 1, maxPlaces<N>(int(Index) % kBlocks + 1)),
+                                       int(Index) % kBlocks + 1>>()...};
 }
 
-/// Of one block, where a row has few places: by places, less one.
+/// Builds the dispatch table for one block and several short kernel rows, indexed by places − 1.
 template <std::size_t N, int TapRows, std::size_t... Index>
 constexpr auto rowsTable(std::index_sequence<Index...>)
 {
@@ -185,19 +186,19 @@ constexpr auto rowsTable(std::index_sequence<Index...>)
 }
 
 template <std::size_t N>
-void sumPixels(const PixelSums& sums, std::span<const PixelPair> pixels, int blocks, const float* from,
+void sumPixels(const PixelSumArgs& sums, std::span<const PixelPair> pixels, int blocks, const float* from,
                const float* weights, float* to)
 {
     static constexpr auto kTable = pixelTable<N>(std::make_index_sequence<std::size_t(kPixels * kBlocks)>());
     while (!pixels.empty()) {
-        const int count = evenShare(int(pixels.size()), mostPixels<N>(blocks));
+        const int count = nextChunkSize(int(pixels.size()), maxPixels<N>(blocks));
         kTable[std::size_t((count - 1) * kBlocks + blocks - 1)](sums, pixels.data(), from, weights, to);
         pixels = pixels.subspan(std::size_t(count));
     }
 }
 
 template <std::size_t N>
-void sumWeights(const WeightSums& s, int blocks, const float* src, const float* diff, float* weights)
+void sumWeights(const WeightGradientArgs& s, int blocks, const float* src, const float* diff, float* weights)
 {
     static constexpr auto kTable = placeTable<N>(std::make_index_sequence<std::size_t(kPlaces * kBlocks)>());
     static constexpr auto kTwoRows = rowsTable<N, 2>(std::make_index_sequence<std::size_t(kSums<N> / 3)>());
@@ -205,9 +206,9 @@ void sumWeights(const WeightSums& s, int blocks, const float* src, const float* 
     for (int row = 0, rows = 0; row < int(s.kernelRows); row += rows) {
         rows = blocks > 1 || s.places > kTwoRows.size()
                    ? 1
-                   : evenShare(int(s.kernelRows) - row, s.places > kThreeRows.size() ? 2 : 3);
+                   : nextChunkSize(int(s.kernelRows) - row, s.places > kThreeRows.size() ? 2 : 3);
         for (int place = 0, places = 0; place < int(s.places); place += places) {
-            places = rows > 1 ? int(s.places) : evenShare(int(s.places) - place, mostPlaces<N>(blocks));
+            places = rows > 1 ? int(s.places) : nextChunkSize(int(s.places) - place, maxPlaces<N>(blocks));
             const auto sum = rows == 3   ? kThreeRows[std::size_t(places - 1)]
                              : rows == 2 ? kTwoRows[std::size_t(places - 1)]
                                          : kTable[std::size_t((places - 1) * kBlocks + blocks - 1)];
@@ -222,7 +223,7 @@ GOSSIP_KERNEL void addSomeOfProduct(const SparseRows& sparse, const DenseRows& f
                                     const DenseRows& toRows, float* to)
 {
     using Floats = typename Lanes<N>::Floats;
-    using Anywhere [[gnu::aligned(alignof(float))]] = Floats;
+    using Anywhere [[gnu::alignArenaSize(alignof(float))]] = Floats;
     const float* read[Count];
     GOSSIP_UNROLL
     for (std::size_t v = 0; v < Count; ++v) {
@@ -249,7 +250,7 @@ GOSSIP_KERNEL void addSomeOfProduct(const SparseRows& sparse, const DenseRows& f
     }
 }
 
-/// By vectors, less one.
+/// Builds the dispatch table of addSomeOfProduct(), indexed by the number of vectors − 1.
 template <std::size_t N, std::size_t... Index>
 constexpr auto productTable(std::index_sequence<Index...>)
 {
@@ -260,10 +261,10 @@ template <std::size_t N>
 void addProduct(const SparseRows& sparse, const DenseRows& fromRows, const float* from, const DenseRows& toRows,
                 float* to)
 {
-    // Each vector's address takes a register, too.
+    // The count is limited because the address of each vector also takes a register.
     static constexpr auto kTable = productTable<N>(std::make_index_sequence<10>());
     for (std::size_t first = 0, count = 0; first < fromRows.vectors.size(); first += count) {
-        count = std::size_t(evenShare(int(fromRows.vectors.size() - first), int(kTable.size())));
+        count = std::size_t(nextChunkSize(int(fromRows.vectors.size() - first), int(kTable.size())));
         kTable[count - 1](sparse, {fromRows.step, fromRows.vectors.subspan(first)}, from,
                           {toRows.step, toRows.vectors.subspan(first)}, to);
     }
@@ -300,12 +301,12 @@ constexpr ConvolutionKernels kKernels{N,
 
 const ConvolutionKernels* convolutionKernels(int floats)
 {
-    switch (vectorsInUse()) {
-    case Vectors::avx512:
+    switch (activeSimdLevel()) {
+    case SimdLevel::avx512:
         return floats > 8 ? &kKernels<16> : &kKernels<8>;
-    case Vectors::avx2:
+    case SimdLevel::avx2:
         return &kKernels<8>;
-    case Vectors::narrower:
+    case SimdLevel::baseline:
         break;
     }
     return nullptr;

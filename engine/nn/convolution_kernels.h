@@ -6,24 +6,24 @@
 #include <limits>
 #include <span>
 
-/// The sums that a convolution consists of, in vector code. Steps and offsets are in floats; what is written, and
-/// weights, lies in blocks of as many channels as a vector has lanes.
+/// SIMD micro-kernels for convolution. Strides and offsets are in floats. Outputs and weights are stored in blocks of
+/// as many channels as a vector has lanes.
 namespace gossip::nn {
 
-/// Where a pixel that is read and one that is written begin.
+/// The offsets of a source pixel and of the corresponding destination pixel.
 struct PixelPair {
     std::uint32_t from;
     std::uint32_t to;
 };
 
-inline constexpr float kNoLeast = -std::numeric_limits<float>::infinity();
+inline constexpr float kNoLowerBound = -std::numeric_limits<float>::infinity();
 
-/// to = Σ from × weights over some numbers of each pixel that is read.
-struct PixelSums {
-    std::span<const std::uint32_t> terms;  ///< how far each lies behind the pixel's beginning
-    std::size_t toBlock = 0;
-    const float* bias = nullptr;  ///< what the sums begin with; null: with what is there
-    float least = kNoLeast;       ///< for a sum below it; 0 is ReLU
+/// Arguments of ConvolutionKernels::sumPixels, which computes to = Σ from × weights for each pixel.
+struct PixelSumArgs {
+    std::span<const std::uint32_t> terms;  ///< Offsets of the summed inputs, relative to the source pixel.
+    std::size_t toBlock = 0;               ///< Stride between output channel blocks.
+    const float* bias = nullptr;  ///< Initial value of the sums. If null, the sums are added to the existing output.
+    float lowerBound = kNoLowerBound;  ///< Results are clamped to this minimum; 0 gives ReLU.
 };
 
 struct SparseEntry {
@@ -31,62 +31,69 @@ struct SparseEntry {
     std::uint32_t column;
 };
 
-/// A matrix of which only what is not zero is kept, row by row.
+/// A sparse matrix that stores the nonzero entries of each row.
 struct SparseRows {
     std::size_t rows;
-    std::size_t room;  ///< entries from a row to the next
+    std::size_t rowCapacity;  ///< Stride between rows, in entries.
     SparseEntry* entries;
     std::uint32_t* counts;
 
-    [[nodiscard]] std::span<const SparseEntry> row(std::size_t i) const { return {entries + i * room, counts[i]}; }
+    [[nodiscard]] std::span<const SparseEntry> row(std::size_t i) const
+    {
+        return {entries + i * rowCapacity, counts[i]};
+    }
 };
 
-/// A matrix whose rows consist of vectors that may lie at any float, and may overlap.
+/// A dense matrix whose rows consist of vectors that may be unaligned and may overlap.
 struct DenseRows {
-    std::size_t step;                        ///< from a row to the next
-    std::span<const std::uint32_t> vectors;  ///< how far each lies behind its row's beginning
+    std::size_t step;                        ///< Stride between rows.
+    std::span<const std::uint32_t> vectors;  ///< Offset of each vector from the start of its row.
 };
 
-/// weights += Σ over output pixels of src × diff, for every place of the kernel.
-struct WeightSums {
-    std::size_t kernelRows, places;  ///< places: those in a row of the kernel × channels, side by side
-    std::size_t pictures, rows, columns;
-    std::size_t srcPicture, srcRow, srcPixel;  ///< from one output's first place to the next one's
+/// Arguments of ConvolutionKernels::sumWeights, which computes weights += Σ over output pixels of src × diff for every
+/// kernel position.
+struct WeightGradientArgs {
+    std::size_t kernelRows, places;  ///< `places` is the number of contiguous values per kernel row: width × channels.
+    std::size_t images, rows, columns;
+    std::size_t srcImage, srcRow, srcPixel;  ///< Input strides between the windows of consecutive outputs.
     std::size_t srcKernelRow;
-    std::size_t diffPicture, diffRow, diffPixel, diffBlock;
+    std::size_t diffImage, diffRow, diffPixel, diffBlock;
     std::size_t weightsBlock;
 };
 
+/// A table of convolution micro-kernels compiled for one vector width.
 struct ConvolutionKernels {
     std::size_t lanes;
-    /// Blocks of channels that are written at a time.
+    /// Maximum number of channel blocks that are computed at once.
     static constexpr int kBlocks = 3;
 
-    /// \param weights  for each term `blocks` vectors
-    void (*sumPixels)(const PixelSums& sums, std::span<const PixelPair> pixels, int blocks, const float* from,
+    /// Computes the output pixels described by PixelSumArgs.
+    /// \param weights  `blocks` vectors for each term
+    void (*sumPixels)(const PixelSumArgs& sums, std::span<const PixelPair> pixels, int blocks, const float* from,
                       const float* weights, float* to);
-    /// \param weights  a vector for each place, row by row
-    void (*sumWeights)(const WeightSums& sums, int blocks, const float* src, const float* diff, float* weights);
+    /// Accumulates the weight gradient described by WeightGradientArgs.
+    /// \param weights  one vector for each kernel position and input channel, row by row
+    void (*sumWeights)(const WeightGradientArgs& sums, int blocks, const float* src, const float* diff, float* weights);
     /// to += sparse × from
     void (*addProduct)(const SparseRows& sparse, const DenseRows& fromRows, const float* from, const DenseRows& toRows,
                        float* to);
-    /// sum += Σ of `count` vectors that lie `step` apart
+    /// Adds `count` vectors, spaced `step` floats apart, to `sum`.
     void (*sumVectors)(std::size_t count, std::size_t step, const float* from, float* sum);
-    /// ReLU's backward pass: no gradient where the output was not positive
+    /// Backward pass of ReLU: zeroes the gradient wherever the output was not positive.
     void (*dropNegative)(std::size_t floats, const float* dst, float* diff);
 };
 
-inline constexpr std::size_t kMostLanes = 16;
+inline constexpr std::size_t kMaxLanes = 16;
 
-/// For the widest vectors that are in use and that so many \p floats side by side fill more than half of; null where
-/// the processor's are too narrow for us to be faster than oneDNN.
+/// Returns the kernels for the widest enabled vectors that \p floats contiguous values fill more than half, using at
+/// least AVX2. Returns null if the processor's vectors are too narrow to outperform oneDNN.
 const ConvolutionKernels* convolutionKernels(int floats);
 
-/// How many of \p left things to do next, at most \p most, so that the last turns are about equally large: few sums at
-/// a time would wait for each other.
-constexpr int evenShare(int left, int most)
+/// Returns the size of the next chunk of \p left remaining items, at most \p maxChunk. The last chunks are balanced,
+/// because a small chunk has too few independent sums to hide the instruction latency.
+constexpr int nextChunkSize(int left, int maxChunk)
 {
-    return left >= 2 * most ? most : left > most ? (left + 1) / 2 : left;
+    return left >= 2 * maxChunk ? maxChunk : left > maxChunk ? (left + 1) / 2 : left;
 }
 
 }  // namespace gossip::nn

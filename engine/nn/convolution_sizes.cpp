@@ -7,9 +7,9 @@
 namespace gossip::nn {
 namespace {
 
-constexpr std::size_t kGroupBytes = 256 * 1024;  // what a group of pictures may take between the layers
+constexpr std::size_t kGroupBytes = 256 * 1024;  // Memory budget for the intermediate data of one image group.
 
-/// In two pieces of fixed size, which may overlap: a call of memcpy for so few would cost more than the copy.
+/// Copies each pixel as two fixed-size pieces, which may overlap. A real memcpy call would cost more than the copy.
 template <int Floats>
 void copyShort(const float* from, std::size_t fromStep, float* to, std::size_t toStep, int pixels, int channels)
 {
@@ -21,7 +21,7 @@ void copyShort(const float* from, std::size_t fromStep, float* to, std::size_t t
 
 }  // namespace
 
-Grid::Grid(const ImageShape& shape)
+FeatureMapLayout::FeatureMapLayout(const ImageShape& shape)
     : kernels(*convolutionKernels(shape.channels)),
       channels(shape.channels),
       height(shape.height),
@@ -32,56 +32,57 @@ Grid::Grid(const ImageShape& shape)
       block(lanes == kernels.lanes ? plane : kernels.lanes)
 {}
 
-Layout Grid::layout(int pictures) const
+Layout FeatureMapLayout::layout(int images) const
 {
     using Tag = dnnl::memory::format_tag;
     const Tag tag = lanes == std::size_t(channels) ? Tag::nhwc : lanes == 16 ? Tag::nChw16c : Tag::nChw8c;
-    return {{pictures, channels, height, width}, dnnl::memory::data_type::f32, tag};
+    return {{images, channels, height, width}, dnnl::memory::data_type::f32, tag};
 }
 
-ConvolutionSizes::ConvolutionSizes(const OwnConvolution::Parts& parts, int batch, bool plain)
-    : pictures(batch),
+ConvolutionSizes::ConvolutionSizes(const FusedConvolution::FusedLayers& parts, int batch, bool plain)
+    : images(batch),
       kernel(parts.convolution.kernel),
       stride(parts.convolution.stride),
       padding(parts.convolution.padding),
       relu(parts.relu),
       isPlain(plain),
       in(parts.shape.in),
-      around({in.channels, in.height + 2 * padding, in.width + 2 * padding}),
-      middle(parts.shape.out),
+      paddedIn({in.channels, in.height + 2 * padding, in.width + 2 * padding}),
+      convOut(parts.shape.out),
       out(parts.out)
 {
     if (parts.pooling) {
         pooling = MaxPoolingShape{0,
-                                  middle.lanes,
-                                  middle.height,
-                                  middle.width,
+                                  convOut.lanes,
+                                  convOut.height,
+                                  convOut.width,
                                   out.height,
                                   out.width,
                                   parts.pooling->kernel,
                                   poolingStride(*parts.pooling),
                                   parts.pooling->padding};
     }
-    together = std::clamp(int(kGroupBytes / ((paddedFloats() + middle.picture()) * sizeof(float))), 1, batch);
+    groupSize = std::clamp(int(kGroupBytes / ((paddedFloats() + convOut.imageFloats()) * sizeof(float))), 1, batch);
 }
 
-const float* ConvolutionSizes::padded(const float* src, std::size_t first, int count, float* room) const
+const float* ConvolutionSizes::padded(const float* src, std::size_t first, int count, float* scratch) const
 {
-    src += first * (isPlain ? std::size_t(in.channels) * std::size_t(in.pixels()) : in.picture());
+    src += first * (isPlain ? std::size_t(in.channels) * std::size_t(in.pixels()) : in.imageFloats());
     if (isPadded()) {
         return src;
     }
-    overRows(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {
-        copyPixels(src + inInput, inLanes(), room + inPadded, std::size_t(in.channels), in.width, channels);
+    forEachRow(count, [&](std::size_t inInput, std::size_t inPadded, int channels) {
+        copyPixels(src + inInput, inLanes(), scratch + inPadded, std::size_t(in.channels), in.width, channels);
     });
-    return room;
+    return scratch;
 }
 
-PixelPair ConvolutionSizes::windowAndOutput(int picture, int y, int x) const
+PixelPair ConvolutionSizes::windowAndOutput(int image, int y, int x) const
 {
-    return {std::uint32_t(std::size_t(picture) * paddedFloats() + std::size_t(y * stride) * paddedRow() +
-                          std::size_t(x * stride * in.channels)),
-            std::uint32_t(std::size_t(picture) * middle.picture() + std::size_t(y * middle.width + x) * middle.lanes)};
+    return {
+        std::uint32_t(std::size_t(image) * paddedFloats() + std::size_t(y * stride) * paddedRow() +
+                      std::size_t(x * stride * in.channels)),
+        std::uint32_t(std::size_t(image) * convOut.imageFloats() + std::size_t(y * convOut.width + x) * convOut.lanes)};
 }
 
 void copyPixels(const float* from, std::size_t fromStep, float* to, std::size_t toStep, int pixels, int channels)

@@ -5,71 +5,76 @@
 #include "nn/own_convolution.h"
 #include "nn/pooling.h"
 
-/// What the passes of an OwnConvolution have in common: how pictures lie, and how they are gone through.
+/// Memory layouts and iteration helpers shared by the passes of a FusedConvolution.
 namespace gossip::nn {
 
-/// Pictures in memory; steps in floats. Channels that fill vectors lie all side by side, others in blocks of a vector.
-struct Grid {
-    explicit Grid(const ImageShape& shape);
+/// The memory layout of a batch of feature maps, with strides in floats. If the channels fill whole vectors they are
+/// all contiguous (NHWC); otherwise they are split into blocks of one vector.
+struct FeatureMapLayout {
+    explicit FeatureMapLayout(const ImageShape& shape);
 
-    [[nodiscard]] std::size_t picture() const { return planes * plane; }
+    [[nodiscard]] std::size_t imageFloats() const { return planes * plane; }
     [[nodiscard]] int pixels() const { return height * width; }
     [[nodiscard]] int blocks() const { return int((std::size_t(channels) + kernels.lanes - 1) / kernels.lanes); }
-    [[nodiscard]] Layout layout(int pictures) const;
+    [[nodiscard]] Layout layout(int images) const;
 
-    const ConvolutionKernels& kernels;  ///< that write such pictures
+    const ConvolutionKernels& kernels;  ///< The kernels that write this layout.
     int channels, height, width;
-    std::size_t lanes;   ///< channels side by side: the step from pixel to pixel
-    std::size_t planes;  ///< of a picture
-    std::size_t plane;
-    std::size_t block;  ///< from the first channels that fill a vector to the next ones
+    std::size_t lanes;   ///< Number of contiguous channels, which is the stride between pixels.
+    std::size_t planes;  ///< Number of planes per image.
+    std::size_t plane;   ///< Stride between planes.
+    std::size_t block;   ///< Stride between consecutive vector-sized channel blocks.
 };
 
+/// The sizes and layouts of one FusedConvolution. The batch is processed in groups of images small enough to stay in
+/// the cache.
 struct ConvolutionSizes {
-    /// \param plain  the input lies as the net's own pictures do
-    ConvolutionSizes(const OwnConvolution::Parts& parts, int batch, bool plain);
+    /// \param plain  true if the input has the plain NCHW layout of the network input
+    ConvolutionSizes(const FusedConvolution::FusedLayers& parts, int batch, bool plain);
 
-    /// Pictures of the input as the kernels read them: with the padding around, all channels of a pixel side by side.
-    [[nodiscard]] std::size_t paddedRow() const { return std::size_t(around.width) * std::size_t(in.channels); }
-    [[nodiscard]] std::size_t paddedFloats() const { return std::size_t(around.height) * paddedRow(); }
-    /// Whether the input lies so already.
+    /// Row stride of the padded input, which is what the kernels read: zero padding on all sides and contiguous
+    /// channels.
+    [[nodiscard]] std::size_t paddedRow() const { return std::size_t(paddedIn.width) * std::size_t(in.channels); }
+    [[nodiscard]] std::size_t paddedFloats() const { return std::size_t(paddedIn.height) * paddedRow(); }
+    /// Returns true if the input already has the padded layout and needs no copy.
     [[nodiscard]] bool isPadded() const { return padding == 0 && !isPlain && in.lanes == std::size_t(in.channels); }
-    /// Of a group of such pictures, and of a vector that may end behind it; 0 where the input itself will do.
-    [[nodiscard]] std::size_t paddedRoom() const
+    /// Returns the scratch size for one group of padded images plus a vector that may extend past the end, or 0 if no
+    /// copy is needed.
+    [[nodiscard]] std::size_t paddedScratchFloats() const
     {
-        return isPadded() ? 0 : std::size_t(together) * paddedFloats() + kMostLanes;
+        return isPadded() ? 0 : std::size_t(groupSize) * paddedFloats() + kMaxLanes;
     }
-    /// \return the pictures of a group with the padding around; copied into \p room, whose borders are zero, unless
-    ///         they lie so
-    const float* padded(const float* src, std::size_t first, int count, float* room) const;
-    /// Where the window of an output begins in a group of padded pictures, and where the output lies in the middle.
-    [[nodiscard]] PixelPair windowAndOutput(int picture, int y, int x) const;
-    /// What a sum is raised to.
-    [[nodiscard]] float least() const { return relu ? 0.0F : kNoLeast; }
+    /// Returns a group of images in the padded layout. Unless isPadded(), they are copied into \p scratch, whose
+    /// borders must be zero.
+    const float* padded(const float* src, std::size_t first, int count, float* scratch) const;
+    /// Returns the offset of an output pixel's window in the padded group and the offset of that pixel in `convOut`.
+    [[nodiscard]] PixelPair windowAndOutput(int image, int y, int x) const;
+    /// Returns the minimum that outputs are clamped to: 0 with ReLU, otherwise −∞.
+    [[nodiscard]] float lowerBound() const { return relu ? 0.0F : kNoLowerBound; }
     [[nodiscard]] std::size_t taps() const { return std::size_t(kernel) * std::size_t(kernel); }
-    /// Weights of a filter.
+    /// Returns the number of weights of one filter.
     [[nodiscard]] std::size_t terms() const { return taps() * std::size_t(in.channels); }
 
-    /// Calls visit(first picture, how many) for each group.
+    /// Calls visit(index of the first image, number of images) for each group.
     template <class Visit>
-    void overGroups(Visit visit) const
+    void forEachGroup(Visit visit) const
     {
-        for (int first = 0; first < pictures; first += together) {
-            visit(std::size_t(first), std::min(together, pictures - first));
+        for (int first = 0; first < images; first += groupSize) {
+            visit(std::size_t(first), std::min(groupSize, images - first));
         }
     }
 
-    /// Channels that lie side by side in the input.
+    /// Returns the number of contiguous channels in the input.
     [[nodiscard]] std::size_t inLanes() const { return isPlain ? 1 : in.lanes; }
-    /// For each row of each plane of \p count pictures, calls visit(its place in the input, its place in the padded
-    /// pictures, its channels).
+    /// For each row of each plane of \p count images, calls visit(offset in the input, offset in the padded images,
+    /// number of channels).
     template <class Visit>
-    void overRows(int count, Visit visit) const
+    void forEachRow(int count, Visit visit) const
     {
         std::size_t inInput = 0;
-        for (std::size_t picture = 0; picture < std::size_t(count); ++picture) {
+        for (std::size_t image = 0; image < std::size_t(count); ++image) {
             const std::size_t corner =
-                picture * paddedFloats() + std::size_t(padding) * (paddedRow() + std::size_t(in.channels));
+                image * paddedFloats() + std::size_t(padding) * (paddedRow() + std::size_t(in.channels));
             for (int channel = 0; channel < in.channels; channel += int(inLanes())) {
                 for (int y = 0; y < in.height; ++y, inInput += std::size_t(in.width) * inLanes()) {
                     visit(inInput, corner + std::size_t(y) * paddedRow() + std::size_t(channel),
@@ -79,33 +84,33 @@ struct ConvolutionSizes {
         }
     }
 
-    int pictures, kernel, stride, padding;
+    int images, kernel, stride, padding;
     bool relu;
     bool isPlain;
-    Grid in;
-    Grid around;  ///< the input with its padding
-    Grid middle;  ///< between convolution and pooling
-    Grid out;
+    FeatureMapLayout in;
+    FeatureMapLayout paddedIn;  ///< The input including its padding.
+    FeatureMapLayout convOut;   ///< The convolution output, before pooling.
+    FeatureMapLayout out;
     std::optional<MaxPoolingShape> pooling;
-    int together = 1;  ///< pictures of a group
+    int groupSize = 1;  ///< Number of images per group.
 };
 
-/// Calls visit(first block, how many) for what is computed at a time.
+/// Calls visit(first block, number of blocks) for each chunk of channel blocks that is computed at once.
 template <class Visit>
-void overBlocks(const Grid& grid, Visit visit)
+void forEachBlockChunk(const FeatureMapLayout& grid, Visit visit)
 {
     for (int block = 0, blocks = 0; block < grid.blocks(); block += blocks) {
-        blocks = evenShare(grid.blocks() - block, ConvolutionKernels::kBlocks);
+        blocks = nextChunkSize(grid.blocks() - block, ConvolutionKernels::kBlocks);
         visit(block, blocks);
     }
 }
 
-/// Copies a channel, or some side by side.
+/// Copies \p channels contiguous channels of each of \p pixels pixels.
 void copyPixels(const float* from, std::size_t fromStep, float* to, std::size_t toStep, int pixels, int channels);
 
-/// Memory for a kernel to work in: \p count values of type T.
+/// Allocates scratch memory for \p count values of type T.
 template <class T = float>
-Tensor roomFor(Builder& builder, std::size_t count)
+Tensor allocateScratch(ProgramBuilder& builder, std::size_t count)
 {
     return builder.allocate(plainLayout({Dims::value_type(count * sizeof(T) / sizeof(float) + 1)}));
 }

@@ -11,8 +11,8 @@ namespace {
 class CrossEntropy final : public Kernel {
 public:
     CrossEntropy(const Tensor& logits, const Tensor& gradient, std::vector<float> weights)
-        : m_logits(logits.place),
-          m_gradient(gradient.place),
+        : m_logits(logits.location),
+          m_gradient(gradient.location),
           m_batch(std::size_t(dimsOf(logits.layout)[0])),
           m_classes(std::size_t(dimsOf(logits.layout)[1])),
           m_weights(std::move(weights))
@@ -26,14 +26,15 @@ public:
         float* gradient = frame.at(m_gradient);
         double loss = 0.0;
         for (std::size_t n = 0; n < m_batch; ++n, logits += m_classes, gradient += m_classes) {
-            loss += row(logits, gradient, frame.labels[n]);
+            loss += sampleLoss(logits, gradient, frame.labels[n]);
         }
         frame.loss = loss / double(m_batch);
     }
 
 private:
-    /// Loss of one picture, −weight · log softmax(logits)[label], shifted by the largest logit against overflow.
-    double row(const float* logits, float* gradient, std::size_t label) const
+    /// Returns the loss of one sample, −weight · log softmax(logits)[label], and writes its gradient. The largest logit
+    /// is subtracted to avoid overflow.
+    double sampleLoss(const float* logits, float* gradient, std::size_t label) const
     {
         const float largest = *std::max_element(logits, logits + m_classes);
         double sum = 0.0;
@@ -50,8 +51,8 @@ private:
         return double(weight) * (std::log(sum) - double(logits[label] - largest));
     }
 
-    Place m_logits;
-    Place m_gradient;
+    MemoryLocation m_logits;
+    MemoryLocation m_gradient;
     std::size_t m_batch;
     std::size_t m_classes;
     std::vector<float> m_weights;
@@ -59,10 +60,10 @@ private:
 
 }  // namespace
 
-Tensor appendCrossEntropy(Builder& builder, const Tensor& logits, std::vector<float> weights)
+Tensor appendCrossEntropy(ProgramBuilder& builder, const Tensor& logits, std::vector<float> weights)
 {
     Tensor gradient = builder.allocate(logits.layout);
-    builder.run(std::make_shared<CrossEntropy>(logits, gradient, std::move(weights)));
+    builder.addStep(std::make_shared<CrossEntropy>(logits, gradient, std::move(weights)));
     return gradient;
 }
 

@@ -8,9 +8,9 @@
 namespace gossip::nn {
 
 /// Appends softmax and mean cross-entropy over the batch: sets Frame::loss [nat] from Frame::labels.
-/// \param logits   plain batch × classes
-/// \param weights  factor on the loss of each class' samples; empty: all 1
-/// \return gradient of the mean with respect to the logits, weight × (softmax − one-hot) / batch
-Tensor appendCrossEntropy(Builder& builder, const Tensor& logits, std::vector<float> weights);
+/// \param logits  batch × classes, in plain layout
+/// \param weights  loss weight of each class; if empty, all weights are 1
+/// \return gradient of the mean loss with respect to the logits: weight × (softmax − one-hot) / batch
+Tensor appendCrossEntropy(ProgramBuilder& builder, const Tensor& logits, std::vector<float> weights);
 
 }  // namespace gossip::nn

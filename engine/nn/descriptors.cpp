@@ -27,7 +27,7 @@ dnnl::primitive_attr attributes(bool relu = false)
 }
 
 template <class Descriptor>
-Descriptor existing(Descriptor descriptor)
+Descriptor requireImplementation(Descriptor descriptor)
 {
     if (!descriptor) {
         throw dnnl::error(dnnl_unimplemented, "no implementation of a layer");
@@ -37,7 +37,7 @@ Descriptor existing(Descriptor descriptor)
 
 /// Tries the candidates in turn; \p describeWith returns an empty descriptor where oneDNN has no implementation.
 template <class Describe>
-auto firstOptimised(const std::vector<Layouts>& candidates, Describe describeWith)
+auto firstOptimized(const std::vector<Layouts>& candidates, Describe describeWith)
 {
     decltype(describeWith(candidates.front())) fallback;
     for (const Layouts& layouts : candidates) {
@@ -52,24 +52,24 @@ auto firstOptimised(const std::vector<Layouts>& candidates, Describe describeWit
             fallback = descriptor;
         }
     }
-    return existing(fallback);
+    return requireImplementation(fallback);
 }
 
 dnnl::pooling_forward::primitive_desc poolingForward(const dnnl::engine& engine, algorithm kind,
                                                      const PoolingShape& shape, Pass pass, const Layout& src)
 {
-    return existing(describe<dnnl::pooling_forward>(engine, attributes(), forwardKind(pass), kind, src,
-                                                    anyLayout(shape.dst), shape.strides, shape.kernel, Dims{0, 0},
-                                                    shape.padding, shape.padding));
+    return requireImplementation(describe<dnnl::pooling_forward>(engine, attributes(), forwardKind(pass), kind, src,
+                                                                 anyLayout(shape.dst), shape.strides, shape.kernel,
+                                                                 Dims{0, 0}, shape.padding, shape.padding));
 }
 
 dnnl::pooling_backward::primitive_desc poolingBackward(const dnnl::engine& engine, algorithm kind,
                                                        const PoolingShape& shape,
                                                        const dnnl::pooling_forward::primitive_desc& forward)
 {
-    return existing(describeBackward<dnnl::pooling_backward>(engine, attributes(), forward, kind, forward.src_desc(),
-                                                             forward.dst_desc(), shape.strides, shape.kernel,
-                                                             Dims{0, 0}, shape.padding, shape.padding));
+    return requireImplementation(describeBackward<dnnl::pooling_backward>(
+        engine, attributes(), forward, kind, forward.src_desc(), forward.dst_desc(), shape.strides, shape.kernel,
+        Dims{0, 0}, shape.padding, shape.padding));
 }
 
 }  // namespace
@@ -79,7 +79,7 @@ Layout anyLayout(const Dims& dims, Type type)
     return {dims, type, dnnl::memory::format_tag::any};
 }
 
-Layout inType(const Layout& layout, Type type)
+Layout withDataType(const Layout& layout, Type type)
 {
     if (typeOf(layout) == type) {
         return layout;
@@ -88,7 +88,7 @@ Layout inType(const Layout& layout, Type type)
     return dims.size() == 4 ? Layout{dims, type, pixelOrder(layout).tag} : plainLayout(dims, type);
 }
 
-bool computesIn(const dnnl::engine& engine, Type type)
+bool supportsDataType(const dnnl::engine& engine, Type type)
 {
     const Dims dims{16, 16};
     return bool(describe<dnnl::inner_product_forward>(engine, attributes(), prop_kind::forward_training,
@@ -109,16 +109,16 @@ PixelOrder pixelOrder(const Layout& layout)
 {
     using Tag = dnnl::memory::format_tag;
     const Dims dims = dimsOf(layout);
-    const auto pictures = std::size_t(dims[0]);
+    const auto images = std::size_t(dims[0]);
     const auto channels = std::size_t(dims[1]);
     for (const auto& [tag, lanes] :
          {std::pair{Tag::nChw16c, std::size_t{16}}, {Tag::nChw8c, 8}, {Tag::nChw4c, 4}, {Tag::nhwc, channels}}) {
-        const PixelOrder order{tag, pictures * ((channels + lanes - 1) / lanes), lanes};
+        const PixelOrder order{tag, images * ((channels + lanes - 1) / lanes), lanes};
         if (order.layout(dims) == layout) {
             return order;
         }
     }
-    return {Tag::nchw, pictures * channels, 1};
+    return {Tag::nchw, images * channels, 1};
 }
 
 bool isReference(std::string_view implementation)
@@ -130,7 +130,7 @@ dnnl::convolution_forward::primitive_desc convolutionForward(const dnnl::engine&
                                                              Pass pass, bool relu,
                                                              const std::vector<Layouts>& candidates)
 {
-    return firstOptimised(candidates, [&](const Layouts& l) {
+    return firstOptimized(candidates, [&](const Layouts& l) {
         return describe<dnnl::convolution_forward>(
             engine, attributes(relu), forwardKind(pass), algorithm::convolution_direct, l.src, l.weights,
             plainLayout(shape.bias), l.dst, shape.strides, shape.padding, shape.padding);
@@ -142,7 +142,7 @@ convolutionBackwardData(const dnnl::engine& engine, const ProductShape& shape,
                         const dnnl::convolution_forward::primitive_desc& forward,
                         const std::vector<Layouts>& candidates)
 {
-    return firstOptimised(candidates, [&](const Layouts& l) {
+    return firstOptimized(candidates, [&](const Layouts& l) {
         return describeBackward<dnnl::convolution_backward_data>(engine, attributes(), forward,
                                                                  algorithm::convolution_direct, l.src, l.weights, l.dst,
                                                                  shape.strides, shape.padding, shape.padding);
@@ -154,7 +154,7 @@ convolutionBackwardWeights(const dnnl::engine& engine, const ProductShape& shape
                            const dnnl::convolution_forward::primitive_desc& forward,
                            const std::vector<Layouts>& candidates)
 {
-    return firstOptimised(candidates, [&](const Layouts& l) {
+    return firstOptimized(candidates, [&](const Layouts& l) {
         return describeBackward<dnnl::convolution_backward_weights>(
             engine, attributes(), forward, algorithm::convolution_direct, l.src, l.weights, plainLayout(shape.bias),
             l.dst, shape.strides, shape.padding, shape.padding);
@@ -164,7 +164,7 @@ convolutionBackwardWeights(const dnnl::engine& engine, const ProductShape& shape
 dnnl::inner_product_forward::primitive_desc productForward(const dnnl::engine& engine, const ProductShape& shape,
                                                            Pass pass, bool relu, const std::vector<Layouts>& candidates)
 {
-    return firstOptimised(candidates, [&](const Layouts& l) {
+    return firstOptimized(candidates, [&](const Layouts& l) {
         return describe<dnnl::inner_product_forward>(engine, attributes(relu), forwardKind(pass), l.src, l.weights,
                                                      plainLayout(shape.bias), l.dst);
     });
@@ -174,7 +174,7 @@ dnnl::inner_product_backward_data::primitive_desc
 productBackwardData(const dnnl::engine& engine, const dnnl::inner_product_forward::primitive_desc& forward,
                     const std::vector<Layouts>& candidates)
 {
-    return firstOptimised(candidates, [&](const Layouts& l) {
+    return firstOptimized(candidates, [&](const Layouts& l) {
         return describeBackward<dnnl::inner_product_backward_data>(engine, attributes(), forward, l.src, l.weights,
                                                                    l.dst);
     });
@@ -185,7 +185,7 @@ productBackwardWeights(const dnnl::engine& engine, const ProductShape& shape,
                        const dnnl::inner_product_forward::primitive_desc& forward,
                        const std::vector<Layouts>& candidates)
 {
-    return firstOptimised(candidates, [&](const Layouts& l) {
+    return firstOptimized(candidates, [&](const Layouts& l) {
         return describeBackward<dnnl::inner_product_backward_weights>(engine, attributes(), forward, l.src, l.weights,
                                                                       plainLayout(shape.bias), l.dst);
     });
@@ -217,13 +217,13 @@ dnnl::pooling_backward::primitive_desc maxPoolingBackward(const dnnl::engine& en
 
 dnnl::eltwise_forward::primitive_desc reluForward(const dnnl::engine& engine, Pass pass, const Layout& layout)
 {
-    return existing(describe<dnnl::eltwise_forward>(engine, attributes(), forwardKind(pass),
-                                                    algorithm::eltwise_relu_use_dst_for_bwd, layout, layout));
+    return requireImplementation(describe<dnnl::eltwise_forward>(
+        engine, attributes(), forwardKind(pass), algorithm::eltwise_relu_use_dst_for_bwd, layout, layout));
 }
 
 dnnl::eltwise_backward::primitive_desc reluBackward(const dnnl::engine& engine, const Layout& layout)
 {
-    return existing(
+    return requireImplementation(
         describeBackward<dnnl::eltwise_backward>(engine, attributes(), reluForward(engine, Pass::training, layout),
                                                  algorithm::eltwise_relu_use_dst_for_bwd, layout, layout, layout));
 }

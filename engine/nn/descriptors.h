@@ -6,12 +6,12 @@
 #include <string_view>
 #include <vector>
 
-/// How primitive descriptors are made. Every descriptor asks for a user scratchpad, so that a primitive may run on
-/// another thread than it was made on.
+/// Factories for oneDNN primitive descriptors. Every descriptor requests a user-provided scratchpad, so that a
+/// primitive can run on a different thread than the one that created it.
 namespace gossip::nn {
 
-/// Layouts of one pass' tensors; `any` where oneDNN may choose. In a backward pass they are those of the gradients
-/// that it reads or writes (diff_src, diff_weights, diff_dst) and of the plain tensors otherwise.
+/// The tensor layouts of one pass; `any` lets oneDNN choose. In a backward pass, a member describes the gradient
+/// (diff_src, diff_weights, diff_dst) if the pass reads or writes it, and the forward tensor otherwise.
 struct Layouts {
     Layout src;
     Layout weights;
@@ -26,9 +26,10 @@ struct ProductShape {
     Dims dst;
     Dims strides;
     Dims padding;
-    Type type = Type::f32;  ///< of the factors; sums and results are f32
+    Type type = Type::f32;  ///< Data type of the multiplied operands. Sums and results are always f32.
 };
 
+/// Sizes of a oneDNN pooling primitive.
 struct PoolingShape {
     Dims dst;
     Dims kernel;
@@ -38,15 +39,17 @@ struct PoolingShape {
 
 enum class Pass { training, inference };
 
+/// Returns a layout that lets oneDNN choose the memory format.
 Layout anyLayout(const Dims& dims, Type type = Type::f32);
-/// The order in memory of an f32 \p layout with other numbers; one that pixelOrder() does not know becomes plain.
-Layout inType(const Layout& layout, Type type);
-/// Whether oneDNN multiplies numbers of \p type on this processor.
-bool computesIn(const dnnl::engine& engine, Type type);
-/// Row-major.
+/// Returns the f32 \p layout with its data type changed. A memory format that pixelOrder() does not know becomes plain.
+Layout withDataType(const Layout& layout, Type type);
+/// Returns true if oneDNN can multiply values of \p type on this processor.
+bool supportsDataType(const dnnl::engine& engine, Type type);
+/// Returns the row-major layout.
 Layout plainLayout(const Dims& dims, Type type = Type::f32);
 
-/// How pixels lie in memory: planes, each row-major, of pixels with `lanes` channels side by side (padding included).
+/// The memory order of a 4-D tensor: row-major planes of pixels, each with `lanes` contiguous channels (including
+/// padding).
 struct PixelOrder {
     dnnl::memory::format_tag tag;
     std::size_t planes = 0;
@@ -55,15 +58,15 @@ struct PixelOrder {
     [[nodiscard]] Layout layout(const Dims& dims) const { return {dims, dnnl::memory::data_type::f32, tag}; }
 };
 
-/// The order of an N × C × H × W layout; of a layout that is none of the known ones, the plain order.
+/// Returns the order of an N × C × H × W layout, or the plain order if the layout is not a known one.
 PixelOrder pixelOrder(const Layout& layout);
 
-/// Whether oneDNN's name of an implementation is that of a reference one.
+/// Returns true if \p implementation names one of oneDNN's slow reference implementations.
 bool isReference(std::string_view implementation);
 
-// Each takes the first of the candidate layouts that has an optimised implementation (engine/DESIGN.md, section 8:
-// forced layouts can fall to a reference implementation that is a thousand times slower), else the first that has any;
-// dnnl::error if none.
+// Each of the following functions picks the first candidate layouts that have an optimized implementation, or else the
+// first that have any implementation, and throws dnnl::error if there is none. Forcing a layout can select a reference
+// implementation that is a thousand times slower.
 
 dnnl::convolution_forward::primitive_desc convolutionForward(const dnnl::engine& engine, const ProductShape& shape,
                                                              Pass pass, bool relu,
@@ -92,14 +95,14 @@ dnnl::pooling_forward::primitive_desc averagePoolingForward(const dnnl::engine& 
                                                             Pass pass, const Layout& src);
 dnnl::pooling_backward::primitive_desc averagePoolingBackward(const dnnl::engine& engine, const PoolingShape& shape,
                                                               const dnnl::pooling_forward::primitive_desc& forward);
-// Max pooling for comparison only: the net has its own (pooling_max.cpp).
+// oneDNN's max pooling serves only as a profiling baseline. The network uses MaxPooling.
 dnnl::pooling_forward::primitive_desc maxPoolingForward(const dnnl::engine& engine, const PoolingShape& shape,
                                                         Pass pass, const Layout& src);
 dnnl::pooling_backward::primitive_desc maxPoolingBackward(const dnnl::engine& engine, const PoolingShape& shape,
                                                           const dnnl::pooling_forward::primitive_desc& forward);
 
 dnnl::eltwise_forward::primitive_desc reluForward(const dnnl::engine& engine, Pass pass, const Layout& layout);
-/// From the forward pass' output, so that the input need not be kept.
+/// Computes the gradient from the output of the forward pass, so that the input need not be kept.
 dnnl::eltwise_backward::primitive_desc reluBackward(const dnnl::engine& engine, const Layout& layout);
 
 dnnl::reorder::primitive_desc reorder(const dnnl::engine& engine, const Layout& from, const Layout& to);

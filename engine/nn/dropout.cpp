@@ -10,25 +10,25 @@
 namespace gossip::nn {
 namespace {
 
-constexpr std::size_t kBlock = 4;  // 32-bit words that one Philox block gives
+constexpr std::size_t kPhiloxWords = 4;  // 32-bit words per Philox block.
 
 std::size_t blocksFor(std::size_t values)
 {
-    return (values + kBlock - 1) / kBlock;
+    return (values + kPhiloxWords - 1) / kPhiloxWords;
 }
 
-/// Whole blocks: a tensor's memory ends with a cache line.
+/// Writes whole Philox blocks. This is safe because tensor memory is padded to a cache line.
 GOSSIP_KERNEL void drawMask(DropoutKey key, std::uint64_t first, std::size_t blocks, std::uint32_t threshold,
                             float scale, float* mask)
 {
     for (std::size_t i = 0; i < blocks; ++i) {
         const std::uint64_t block = first + i;
-        const auto words =
-            philox4x32({std::uint32_t(block), std::uint32_t(block >> 32), key.worker, std::uint32_t(Purpose::dropout)},
-                       {std::uint32_t(key.seed), std::uint32_t(key.seed >> 32)});
+        const auto words = philox4x32(
+            {std::uint32_t(block), std::uint32_t(block >> 32), key.worker, std::uint32_t(RandomPurpose::dropout)},
+            {std::uint32_t(key.seed), std::uint32_t(key.seed >> 32)});
         GOSSIP_UNROLL
-        for (std::size_t k = 0; k < kBlock; ++k) {
-            mask[i * kBlock + k] = words[k] < threshold ? 0.0F : scale;
+        for (std::size_t k = 0; k < kPhiloxWords; ++k) {
+            mask[i * kPhiloxWords + k] = words[k] < threshold ? 0.0F : scale;
         }
     }
 }
@@ -40,9 +40,9 @@ public:
                    std::shared_ptr<const DropoutCounter> counter, std::uint64_t firstBlock)
         : m_scale(float(1.0 / (1.0 - rate))),
           m_threshold(std::uint32_t(std::min(std::round(rate * 0x1p32), 0x1p32 - 1.0))),
-          m_src(src.place),
-          m_mask(mask.place),
-          m_dst(dst.place),
+          m_src(src.location),
+          m_mask(mask.location),
+          m_dst(dst.location),
           m_count(dst.layout.get_size() / sizeof(float)),
           m_counter(std::move(counter)),
           m_firstBlock(firstBlock)
@@ -53,7 +53,7 @@ public:
         const float* src = frame.at(m_src);
         float* mask = frame.at(m_mask);
         float* dst = frame.at(m_dst);
-        vectorised<drawMask>()(frame.dropout, frame.dropout.step * m_counter->blocksPerStep + m_firstBlock,
+        vectorized<drawMask>()(frame.dropout, frame.dropout.step * m_counter->blocksPerStep + m_firstBlock,
                                blocksFor(m_count), m_threshold, m_scale, mask);
         for (std::size_t i = 0; i < m_count; ++i) {
             dst[i] = src[i] * mask[i];
@@ -63,9 +63,9 @@ public:
 private:
     float m_scale;
     std::uint32_t m_threshold;
-    Place m_src;
-    Place m_mask;
-    Place m_dst;
+    MemoryLocation m_src;
+    MemoryLocation m_mask;
+    MemoryLocation m_dst;
     std::size_t m_count;
     std::shared_ptr<const DropoutCounter> m_counter;
     std::uint64_t m_firstBlock;
@@ -74,8 +74,8 @@ private:
 class DropoutBackward final : public Kernel {
 public:
     DropoutBackward(const Tensor& mask, const Tensor& gradient)
-        : m_mask(mask.place),
-          m_gradient(gradient.place),
+        : m_mask(mask.location),
+          m_gradient(gradient.location),
           m_count(gradient.layout.get_size() / sizeof(float))
     {}
 
@@ -89,8 +89,8 @@ public:
     }
 
 private:
-    Place m_mask;
-    Place m_gradient;
+    MemoryLocation m_mask;
+    MemoryLocation m_gradient;
     std::size_t m_count;
 };
 
@@ -98,25 +98,25 @@ private:
 
 Dropout::Dropout(double rate, std::shared_ptr<DropoutCounter> counter) : m_rate(rate), m_counter(std::move(counter)) {}
 
-Tensor Dropout::forward(Builder& builder, const Tensor& src)
+Tensor Dropout::forward(ProgramBuilder& builder, const Tensor& src)
 {
     if (!builder.isTraining()) {
         return src;
     }
     m_mask = builder.allocate(src.layout);
     Tensor dst = builder.allocate(src.layout);
-    builder.run(std::make_shared<DropoutForward>(m_rate, src, m_mask, dst, m_counter, m_counter->blocksPerStep));
+    builder.addStep(std::make_shared<DropoutForward>(m_rate, src, m_mask, dst, m_counter, m_counter->blocksPerStep));
     m_counter->blocksPerStep += blocksFor(src.layout.get_size() / sizeof(float));
     return dst;
 }
 
-Tensor Dropout::backward(Builder& builder, const Tensor& diffDst, bool wantsDiffSrc)
+Tensor Dropout::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
 {
     if (!wantsDiffSrc) {
         return {};
     }
     Tensor gradient = builder.reordered(diffDst, m_mask.layout);
-    builder.run(std::make_shared<DropoutBackward>(m_mask, gradient));
+    builder.addStep(std::make_shared<DropoutBackward>(m_mask, gradient));
     m_mask = {};
     return gradient;
 }

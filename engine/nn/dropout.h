@@ -6,23 +6,23 @@
 
 namespace gossip::nn {
 
-/// Counter blocks that the dropout layers of one training step use; each layer takes its own range.
+/// Counts the Philox blocks that the dropout layers use in one training step. Each layer reserves its own range.
 struct DropoutCounter {
     std::uint64_t blocksPerStep = 0;
 };
 
-/// Inverted dropout: training zeroes each value with probability rate and divides the others by 1 − rate; inference
-/// does nothing. The mask is a pure function of the key of the step and the value's place in memory.
+/// Inverted dropout. Training zeroes each value with probability `rate` and divides the others by 1 − rate; inference
+/// does nothing. The mask is a pure function of the step's DropoutKey and the value's position in memory.
 class Dropout final : public Layer {
 public:
     Dropout(double rate, std::shared_ptr<DropoutCounter> counter);
 
-    Tensor forward(Builder& builder, const Tensor& src) override;
-    Tensor backward(Builder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
 
 private:
     double m_rate;
-    std::shared_ptr<DropoutCounter> m_counter;  ///< shared with the kernels, complete once the network is compiled
+    std::shared_ptr<DropoutCounter> m_counter;  ///< Shared with the kernels; final once the network is compiled.
     Tensor m_mask;
 };
 

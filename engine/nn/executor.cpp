@@ -8,14 +8,14 @@
 namespace gossip::nn {
 namespace {
 
-bool isVisitor(Home home)
+bool isCallerOwned(MemoryRegion slotFrame)
 {
-    return home == Home::parameters || home == Home::gradient;
+    return slotFrame == MemoryRegion::parameters || slotFrame == MemoryRegion::gradient;
 }
 
 }  // namespace
 
-Buffer::Buffer(std::size_t bytes)
+AlignedBuffer::AlignedBuffer(std::size_t bytes)
 {
     constexpr std::size_t kAlignment = 64;
     const std::size_t size = (std::max<std::size_t>(bytes, 1) + kAlignment - 1) / kAlignment * kAlignment;
@@ -26,17 +26,18 @@ Buffer::Buffer(std::size_t bytes)
     std::memset(m_data.get(), 0, size);
 }
 
-BoundProgram::BoundProgram(const Program& program, const dnnl::engine& engine, const Frame& home) : m_program(program)
+BoundProgram::BoundProgram(const Program& program, const dnnl::engine& engine, const Frame& slotFrame)
+    : m_program(program)
 {
     for (const Step& step : program.steps) {
-        m_spans.push_back({m_arguments.size(), step.arguments.size()});
+        m_argumentRanges.push_back({m_arguments.size(), step.arguments.size()});
         for (const Argument& argument : step.arguments) {
-            const bool visits = isVisitor(argument.place.home);
+            const bool isExternal = isCallerOwned(argument.location.region);
             dnnl::memory memory(argument.layout, engine,
-                                visits ? DNNL_MEMORY_NONE : static_cast<void*>(home.at(argument.place)));
+                                isExternal ? DNNL_MEMORY_NONE : static_cast<void*>(slotFrame.at(argument.location)));
             m_arguments.push_back({argument.role, memory.get()});
-            if (visits) {
-                m_visitors.push_back({memory, argument.place});
+            if (isExternal) {
+                m_externalTensors.push_back({memory, argument.location});
             }
             m_memories.push_back(std::move(memory));
         }
@@ -45,17 +46,17 @@ BoundProgram::BoundProgram(const Program& program, const dnnl::engine& engine, c
 
 void BoundProgram::run(Frame& frame, dnnl::stream& stream)
 {
-    point(frame);
-    for (std::size_t i = 0; i < m_spans.size(); ++i) {
+    bindArrays(frame);
+    for (std::size_t i = 0; i < m_argumentRanges.size(); ++i) {
         runStep(i, frame, stream);
     }
     stream.wait();
 }
 
-void BoundProgram::point(Frame& frame)
+void BoundProgram::bindArrays(Frame& frame)
 {
-    for (Visitor& visitor : m_visitors) {
-        visitor.memory.set_data_handle(frame.at(visitor.place));
+    for (ExternalTensor& external : m_externalTensors) {
+        external.memory.set_data_handle(frame.at(external.place));
     }
 }
 
@@ -66,8 +67,8 @@ void BoundProgram::runStep(std::size_t i, Frame& frame, dnnl::stream& stream)
         step.kernel->run(frame);
         return;
     }
-    // The C call takes the arguments as they lie; the C++ one would copy them to the heap on every step.
-    const Span& span = m_spans[i];
+    // The C API takes the argument array directly. The C++ API would copy it to the heap on every step.
+    const ArgumentRange& span = m_argumentRanges[i];
     dnnl::error::wrap_c_api(
         dnnl_primitive_execute(step.primitive.get(), stream.get(), int(span.count), m_arguments.data() + span.first),
         "a layer could not be computed");

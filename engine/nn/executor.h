@@ -7,10 +7,10 @@
 
 namespace gossip::nn {
 
-/// Zeroed memory at a 64-byte boundary.
-class Buffer {
+/// A zero-initialized memory block aligned to 64 bytes.
+class AlignedBuffer {
 public:
-    explicit Buffer(std::size_t bytes);
+    explicit AlignedBuffer(std::size_t bytes);
     [[nodiscard]] std::byte* data() const { return m_data.get(); }
     [[nodiscard]] std::span<float> floats(std::size_t count) const
     {
@@ -24,34 +24,36 @@ private:
     std::unique_ptr<std::byte[], Free> m_data;
 };
 
-/// A program bound to one slot's memory. Everything is allocated by the constructor.
+/// A Program bound to the memory of one ExecutionSlot. The constructor performs all allocations.
 ///
-/// Threading: run() by one thread at a time. The program must outlive it.
+/// Threading: run() may be called by one thread at a time. The Program must outlive this object.
 class BoundProgram {
 public:
-    /// \param home  base addresses of the slot's own blocks; those of parameters and gradient come with each run
-    BoundProgram(const Program& program, const dnnl::engine& engine, const Frame& home);
+    /// \param slotFrame  base addresses of the slot's own memory regions; the parameters and the gradient are supplied
+    /// with each run
+    BoundProgram(const Program& program, const dnnl::engine& engine, const Frame& slotFrame);
 
     void run(Frame& frame, dnnl::stream& stream);
 
-    /// The two halves of run(), for measuring: points the program at the frame's arrays, then runs one step of it.
-    void point(Frame& frame);
+    /// The two phases of run(), exposed for profiling. bindArrays() points the program at the frame's parameters and
+    /// gradient; runStep() executes one step.
+    void bindArrays(Frame& frame);
     void runStep(std::size_t step, Frame& frame, dnnl::stream& stream);
 
 private:
-    struct Span {
+    struct ArgumentRange {
         std::size_t first = 0;
         std::size_t count = 0;
     };
-    struct Visitor {
+    struct ExternalTensor {
         dnnl::memory memory;
-        Place place;
+        MemoryLocation place;
     };
     const Program& m_program;
     std::vector<dnnl::memory> m_memories;
-    std::vector<Visitor> m_visitors;           ///< tensors in the caller's arrays, pointed at them for each run
-    std::vector<dnnl_exec_arg_t> m_arguments;  ///< of all steps, one behind the other
-    std::vector<Span> m_spans;                 ///< each step's arguments
+    std::vector<ExternalTensor> m_externalTensors;  ///< Tensors in the caller's arrays, rebound for each run.
+    std::vector<dnnl_exec_arg_t> m_arguments;       ///< The arguments of all steps, concatenated.
+    std::vector<ArgumentRange> m_argumentRanges;    ///< The range of m_arguments for each step.
 };
 
 }  // namespace gossip::nn

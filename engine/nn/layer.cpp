@@ -5,13 +5,13 @@ namespace gossip::nn {
 
 Tensor ParameterTable::add(const std::string& name, const std::vector<int>& dims, int fanIn, const Layout& layout)
 {
-    constexpr std::size_t kLine = 16;  // floats in 64 bytes
+    constexpr std::size_t kFloatsPerCacheLine = 16;
     Parameter parameter;
     parameter.layout = layout;
     parameter.view = {name, dims, m_floats, layout.get_size() / sizeof(float), fanIn};
-    m_floats += (parameter.view.storage + kLine - 1) / kLine * kLine;
+    m_floats += (parameter.view.storage + kFloatsPerCacheLine - 1) / kFloatsPerCacheLine * kFloatsPerCacheLine;
     m_all.push_back(parameter);
-    return {layout, {Home::parameters, parameter.view.offset * sizeof(float)}, nullptr};
+    return {layout, {MemoryRegion::parameters, parameter.view.offset * sizeof(float)}, nullptr};
 }
 
 }  // namespace gossip::nn

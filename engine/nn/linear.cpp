@@ -7,15 +7,16 @@
 namespace gossip::nn {
 namespace {
 
-/// The net's own pictures lie plain, and so are vectors already.
+/// Reinterprets the network input as flat vectors if oneDNN prefers that. The input has a plain layout, so no copy is
+/// needed.
 Tensor flattened(const Tensor& src)
 {
-    if (!kPrefersVectors || src.place.home != Home::input) {
+    if (!kPrefersVectors || src.location.region != MemoryRegion::input) {
         return src;
     }
     const Dims dims = dimsOf(src.layout);
     const auto values = std::accumulate(dims.begin() + 1, dims.end(), Dims::value_type{1}, std::multiplies<>());
-    return {plainLayout({dims[0], values}), src.place, src.claim};
+    return {plainLayout({dims[0], values}), src.location, src.allocation};
 }
 
 }  // namespace
@@ -28,15 +29,15 @@ Linear::Linear(std::string name, const LayerSpec& spec, const LayerShape& shape,
       m_table(table)
 {}
 
-ProductShape Linear::sizes(const Builder& builder, const Tensor& src) const
+ProductShape Linear::sizes(const ProgramBuilder& builder, const Tensor& src) const
 {
     const Dims dims = dimsOf(src.layout);
     Dims weights = dims;
     weights[0] = m_spec.units;
-    return {dims, weights, {m_spec.units}, {dims[0], m_spec.units}, {}, {}, builder.factors()};
+    return {dims, weights, {m_spec.units}, {dims[0], m_spec.units}, {}, {}, builder.operandType()};
 }
 
-Tensor Linear::forward(Builder& builder, const Tensor& given)
+Tensor Linear::forward(ProgramBuilder& builder, const Tensor& given)
 {
     const Tensor src = flattened(given);
     if (builder.isTraining()) {
@@ -44,28 +45,28 @@ Tensor Linear::forward(Builder& builder, const Tensor& given)
     }
     const ProductShape shape = sizes(builder, src);
     const Layout& weights = m_parameters.weights.layout;
-    const Layout asIs = inType(src.layout, shape.type);
+    const Layout asIs = withDataType(src.layout, shape.type);
     const Layout anyWeights = anyLayout(shape.weights, shape.type);
     const Layout anySrc = anyLayout(shape.src, shape.type);
     const Layout dst = anyLayout(shape.dst);
-    // The weights stay as training wants them, unless that would cost the optimised implementation.
+    // Keep the weight layout of the training pass unless it has no optimized implementation.
     const auto descriptor = productForward(
         builder.engine(), shape, Pass::inference, m_relu,
         {{asIs, weights, dst}, {anySrc, weights, dst}, {asIs, anyWeights, dst}, {anySrc, anyWeights, dst}});
-    builder.note(m_name + " forward", descriptor.impl_info_str());
+    builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
     return runForward<dnnl::inner_product_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
                                                    m_parameters);
 }
 
-Tensor Linear::forwardTraining(Builder& builder, const Tensor& src)
+Tensor Linear::forwardTraining(ProgramBuilder& builder, const Tensor& src)
 {
     m_sizes = sizes(builder, src);
     const Layout anyWeights = anyLayout(m_sizes.weights, m_sizes.type);
     const Layout anyDst = anyLayout(m_sizes.dst);
     m_forward = productForward(builder.engine(), m_sizes, Pass::training, m_relu,
-                               {{inType(src.layout, m_sizes.type), anyWeights, anyDst},
+                               {{withDataType(src.layout, m_sizes.type), anyWeights, anyDst},
                                 {anyLayout(m_sizes.src, m_sizes.type), anyWeights, anyDst}});
-    builder.note(m_name + " forward", m_forward.impl_info_str());
+    builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
     m_parameters.weights = m_table.add(m_name + ".weight", {m_spec.units, int(m_shape.in.size())}, m_shape.fanIn,
                                        masterLayout(m_forward.weights_desc()));
     m_parameters.bias = m_table.add(m_name + ".bias", {m_spec.units}, m_shape.fanIn, plainLayout(m_sizes.bias));
@@ -74,9 +75,9 @@ Tensor Linear::forwardTraining(Builder& builder, const Tensor& src)
     return runForward<dnnl::inner_product_forward>(builder, m_forward, m_src, m_parameters);
 }
 
-Tensor Linear::backward(Builder& builder, const Tensor& sums, bool wantsDiffSrc)
+Tensor Linear::backward(ProgramBuilder& builder, const Tensor& sums, bool wantsDiffSrc)
 {
-    const Tensor diffDst = builder.reordered(sums, inType(sums.layout, m_sizes.type));
+    const Tensor diffDst = builder.reordered(sums, withDataType(sums.layout, m_sizes.type));
     const Layout& weights = m_parameters.weights.layout;
     const Layout anyDst = anyLayout(m_sizes.dst, m_sizes.type);
     const Layout anyGradient = anyLayout(m_sizes.weights);
@@ -85,7 +86,7 @@ Tensor Linear::backward(Builder& builder, const Tensor& sums, bool wantsDiffSrc)
                                                     {{m_src.layout, weights, diffDst.layout},
                                                      {m_src.layout, anyGradient, diffDst.layout},
                                                      {anyLayout(m_sizes.src, m_sizes.type), anyGradient, anyDst}});
-    builder.note(m_name + " backward weights", weightsPass.impl_info_str());
+    builder.recordImplementation(m_name + " backward weights", weightsPass.impl_info_str());
     runBackwardWeights<dnnl::inner_product_backward_weights>(builder, weightsPass, m_src, diffDst, m_parameters);
     m_src = {};
     if (!wantsDiffSrc) {
@@ -95,7 +96,7 @@ Tensor Linear::backward(Builder& builder, const Tensor& sums, bool wantsDiffSrc)
                                               {{m_srcLayout, weights, diffDst.layout},
                                                {m_srcLayout, anyWeights, diffDst.layout},
                                                {anyLayout(m_sizes.src), anyWeights, anyDst}});
-    builder.note(m_name + " backward data", dataPass.impl_info_str());
+    builder.recordImplementation(m_name + " backward data", dataPass.impl_info_str());
     return runBackwardData<dnnl::inner_product_backward_data>(builder, dataPass, diffDst, m_parameters);
 }
 

@@ -17,35 +17,37 @@
 #include <cmath>
 #include <numeric>
 
-// Of libgomp, on which oneDNN runs. Not from omp.h: under clang that is another runtime's, and not always installed.
+// Provided by libgomp, which oneDNN uses. omp.h is avoided because with clang it belongs to another runtime and may not
+// be installed.
 extern "C" void omp_set_num_threads(int);
 
 namespace gossip::nn {
 namespace {
 
-constexpr std::size_t kMaxBatchActivations = 500'000'000;  // floats of one pass: 2 GB
+constexpr std::size_t kMaxBatchActivations = 500'000'000;  // Floats per pass (2 GB).
 
-/// A layer and its place in NetOptions::layers.
-struct PlacedLayer {
-    int place = 0;
+/// A layer and its index in NetOptions::layers.
+struct IndexedLayer {
+    int index = 0;
     std::unique_ptr<Layer> layer;
 };
-using Layers = std::vector<PlacedLayer>;
+using Layers = std::vector<IndexedLayer>;
 
 bool isProduct(LayerKind kind)
 {
     return kind == LayerKind::linear || kind == LayerKind::convolution;
 }
 
-/// Makes the layers. A ReLU behind a product is fused into it; if a max pooling follows, its backward pass moves
-/// behind the pooling, where the tensors are smaller: a maximum is positive if and only if the value it came from is.
-class LayerMaker {
+/// Creates the Layer objects of a network. A ReLU after a convolution or linear layer is fused into it. If max pooling
+/// follows, the backward ReLU moves after the pooling, where the tensors are smaller. This is valid because a maximum
+/// is positive exactly when the value it came from is.
+class LayerFactory {
 public:
-    LayerMaker(const std::vector<LayerSpec>& specs, const std::vector<LayerShape>& shapes, Type factors,
-               ParameterTable& table)
+    LayerFactory(const std::vector<LayerSpec>& specs, const std::vector<LayerShape>& shapes, Type operandType,
+                 ParameterTable& table)
         : m_specs(specs),
           m_shapes(shapes),
-          m_hasOwnConvolutions(OwnConvolution::isFor(factors)),
+          m_usesFusedConvolutions(FusedConvolution::isSupported(operandType)),
           m_table(table),
           m_counter(std::make_shared<DropoutCounter>()),
           m_computedBy(specs.size())
@@ -60,25 +62,25 @@ public:
         }
         return std::move(m_layers);
     }
-    /// For each layer the one that computes it.
+    /// Returns, for each layer, the index of the layer that computes it after fusion.
     [[nodiscard]] const std::vector<int>& computedBy() const { return m_computedBy; }
 
 private:
-    [[nodiscard]] bool follows(std::size_t i, LayerKind kind) const
+    [[nodiscard]] bool isKindAt(std::size_t i, LayerKind kind) const
     {
         return i < m_specs.size() && m_specs[i].kind == kind;
     }
 
-    void add(std::size_t place, std::unique_ptr<Layer> layer) { m_layers.push_back({int(place), std::move(layer)}); }
+    void add(std::size_t index, std::unique_ptr<Layer> layer) { m_layers.push_back({int(index), std::move(layer)}); }
 
     void append(std::size_t& i)
     {
         const LayerSpec& spec = m_specs[i];
         const std::string name = "layer" + std::to_string(i);
-        if (spec.kind == LayerKind::convolution && m_hasOwnConvolutions) {
-            appendOwnConvolution(i);
+        if (spec.kind == LayerKind::convolution && m_usesFusedConvolutions) {
+            appendFusedConvolution(i);
         } else if (isProduct(spec.kind)) {
-            const bool fuses = follows(i + 1, LayerKind::relu);
+            const bool fuses = isKindAt(i + 1, LayerKind::relu);
             if (spec.kind == LayerKind::linear) {
                 add(i, std::make_unique<Linear>(name, spec, m_shapes[i], fuses, m_table));
             } else {
@@ -86,7 +88,7 @@ private:
             }
             if (fuses) {
                 const std::size_t relu = ++i;
-                if (follows(i + 1, LayerKind::maxPool)) {
+                if (isKindAt(i + 1, LayerKind::maxPool)) {
                     ++i;
                     add(i, std::make_unique<MaxPooling>(m_specs[i], m_shapes[i]));
                 }
@@ -100,77 +102,77 @@ private:
             add(i, std::make_unique<MaxPooling>(spec, m_shapes[i]));
         } else if (spec.kind == LayerKind::averagePool) {
             add(i, std::make_unique<AveragePooling>(spec, m_shapes[i]));
-        }  // flatten is nothing to do: linear layers read pictures as they lie
+        }  // Flatten needs no step, because linear layers read images in place.
     }
 
-    void appendOwnConvolution(std::size_t& i)
+    void appendFusedConvolution(std::size_t& i)
     {
         const std::size_t first = i;
-        OwnConvolution::Parts parts;
+        FusedConvolution::FusedLayers parts;
         parts.convolution = m_specs[i];
         parts.shape = m_shapes[i];
-        if (follows(i + 1, LayerKind::relu)) {
+        if (isKindAt(i + 1, LayerKind::relu)) {
             parts.relu = true;
             ++i;
         }
-        if (follows(i + 1, LayerKind::maxPool)) {
+        if (isKindAt(i + 1, LayerKind::maxPool)) {
             parts.pooling = m_specs[++i];
         }
         parts.out = m_shapes[i].out;
         std::fill(m_computedBy.begin() + std::ptrdiff_t(first), m_computedBy.begin() + std::ptrdiff_t(i + 1),
                   int(first));
-        add(first, std::make_unique<OwnConvolution>("layer" + std::to_string(first), parts, m_table));
+        add(first, std::make_unique<FusedConvolution>("layer" + std::to_string(first), parts, m_table));
     }
 
     const std::vector<LayerSpec>& m_specs;
     const std::vector<LayerShape>& m_shapes;
-    bool m_hasOwnConvolutions;
+    bool m_usesFusedConvolutions;
     ParameterTable& m_table;
     std::shared_ptr<DropoutCounter> m_counter;
     std::vector<int> m_computedBy;
     Layers m_layers;
 };
 
-Type factorsOf(Precision precision)
+Type operandTypeOf(Precision precision)
 {
     return precision == Precision::bf16 ? Type::bf16 : Type::f32;
 }
 
 Tensor inputTensor(int batch, const ImageShape& shape)
 {
-    return {plainLayout({batch, shape.channels, shape.height, shape.width}), {Home::input, 0}, nullptr};
+    return {plainLayout({batch, shape.channels, shape.height, shape.width}), {MemoryRegion::input, 0}, nullptr};
 }
 
-Tensor forwardThrough(Builder& builder, const Layers& layers, Tensor tensor)
+Tensor forwardThrough(ProgramBuilder& builder, const Layers& layers, Tensor tensor)
 {
-    for (const auto& [place, layer] : layers) {
-        builder.enter({place, false});
+    for (const auto& [index, layer] : layers) {
+        builder.setLayerPass({index, false});
         tensor = layer->forward(builder, tensor);
     }
-    builder.enter({});
+    builder.setLayerPass({});
     return builder.reordered(tensor, plainLayout(dimsOf(tensor.layout)));
 }
 
 Program trainingProgram(CompiledNet& impl, const Layers& layers)
 {
-    Builder builder(impl.engine, Pass::training, impl.factors, impl.implementations);
+    ProgramBuilder builder(impl.engine, Pass::training, impl.operandType, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.batch, impl.options.input));
     Tensor gradient = appendCrossEntropy(builder, logits, impl.options.classWeights);
     const auto first = std::find_if(layers.begin(), layers.end(),
-                                    [](const PlacedLayer& placed) { return placed.layer->hasParameters(); });
+                                    [](const IndexedLayer& placed) { return placed.layer->hasParameters(); });
     for (auto it = layers.end(); it != first;) {
         --it;
-        builder.enter({it->place, true});
+        builder.setLayerPass({it->index, true});
         gradient = it->layer->backward(builder, gradient, it != first);
     }
-    return builder.finish(logits.place);
+    return builder.finish(logits.location);
 }
 
 Program inferenceProgram(CompiledNet& impl, const Layers& layers)
 {
-    Builder builder(impl.engine, Pass::inference, impl.factors, impl.implementations);
+    ProgramBuilder builder(impl.engine, Pass::inference, impl.operandType, impl.implementations);
     const Tensor logits = forwardThrough(builder, layers, inputTensor(impl.options.inferenceBatch, impl.options.input));
-    return builder.finish(logits.place);
+    return builder.finish(logits.location);
 }
 
 void describeParameters(CompiledNet& impl, const ParameterTable& table)
@@ -186,7 +188,7 @@ void describeParameters(CompiledNet& impl, const ParameterTable& table)
         impl.plainLayouts.push_back(plainLayout(dimsOf(parameter.layout)));
     }
     impl.gaps.push_back({end, impl.flatSize - end});
-    std::erase_if(impl.gaps, [](const Gap& gap) { return gap.count == 0; });
+    std::erase_if(impl.gaps, [](const PaddingRange& gap) { return gap.count == 0; });
 }
 
 Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShape>& shapes)
@@ -206,12 +208,12 @@ Result<void> checkBatches(const NetOptions& options, const std::vector<LayerShap
     return {};
 }
 
-/// Runs a reorder on memory of the caller's.
+/// Immediately executes a reorder between two buffers owned by the caller.
 void reorderNow(const dnnl::engine& engine, const Layout& from, const float* source, const Layout& to, float* target)
 {
     const auto descriptor = reorder(engine, from, to);
     dnnl::stream stream(engine);
-    // oneDNN takes sources as void* too; it only reads them.
+    // oneDNN takes sources as non-const void*, but only reads them.
     const dnnl::memory src(from, engine, const_cast<float*>(source));
     const dnnl::memory dst(to, engine, target);
     const dnnl::memory scratchpad(descriptor.scratchpad_desc(), engine);
@@ -244,22 +246,22 @@ Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
         auto impl = std::make_unique<Impl>();
         impl->options = options;
         impl->classes = shapes->back().out.channels;
-        impl->factors = factorsOf(options.precision);
-        if (!canComputeIn(options.precision)) {
+        impl->operandType = operandTypeOf(options.precision);
+        if (!supportsPrecision(options.precision)) {
             return error(GOSSIP_TEXT("training.precision: oneDNN does not compute in bf16 on this processor; it needs "
                                      "AVX-512. Choose f32 or auto."));
         }
         ParameterTable table;
-        LayerMaker maker(options.layers, *shapes, impl->factors, table);
+        LayerFactory maker(options.layers, *shapes, impl->operandType, table);
         const Layers layers = maker.make();
         impl->computedBy = maker.computedBy();
         impl->training = trainingProgram(*impl, layers);
         impl->inference = inferenceProgram(*impl, layers);
         describeParameters(*impl, table);
         return std::shared_ptr<const Net>(new Net(std::move(impl)));
-    } catch (const std::exception& foreign) {
+    } catch (const std::exception& exception) {
         return error(GOSSIP_TEXT("The network could not be prepared for this computer: oneDNN says \"%1\"."),
-                     {foreign.what()});
+                     {exception.what()});
     }
 }
 
@@ -296,12 +298,12 @@ std::vector<std::string> Net::implementations() const
     return m_impl->implementations;
 }
 
-void Net::initialise(std::uint64_t seed, std::span<float> flat) const
+void Net::initialize(std::uint64_t seed, std::span<float> flat) const
 {
-    // Drawn in the plain order, so that the values do not depend on the layouts that this processor gets.
+    // Draw in plain order, so that the values do not depend on the layouts chosen for this processor.
     std::vector<float> plain;
     plain.reserve(parameterCount());
-    RandomStream random(seed, Purpose::init, 0);
+    RandomStream random(seed, RandomPurpose::init, 0);
     for (const ParameterView& view : parameters()) {
         const double bound = 1.0 / std::sqrt(double(view.fanIn));
         for (std::size_t i = 0; i < view.count(); ++i) {
@@ -334,15 +336,15 @@ std::uint32_t Net::layoutChecksum() const
 {
     FlatArray x(flatSize());
     useOneThread();
-    initialise(1, x);  // the same plain numbers everywhere
+    initialize(1, x);  // Gives the same plain values on every processor.
     std::string signs(x.size(), '0');
     std::transform(x.begin(), x.end(), signs.begin(), [](float value) { return value < 0.0F ? '-' : '+'; });
     return checksum(signs);
 }
 
-bool canComputeIn(Precision precision)
+bool supportsPrecision(Precision precision)
 {
-    return computesIn(dnnl::engine(dnnl::engine::kind::cpu, 0), factorsOf(precision));
+    return supportsDataType(dnnl::engine(dnnl::engine::kind::cpu, 0), operandTypeOf(precision));
 }
 
 void useOneThread()

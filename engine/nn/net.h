@@ -14,35 +14,39 @@
 
 namespace gossip::nn {
 
-/// Where one parameter tensor lies in a worker's flat parameter array.
+/// Describes the position and shape of one parameter tensor in a worker's flat parameter array.
 struct ParameterView {
-    std::string name;         ///< "layer0.weight", "layer0.bias"
-    std::vector<int> dims;    ///< logical: linear [out][in], convolution [out][in][kh][kw], bias [out]
-    std::size_t offset = 0;   ///< first float in the flat array
-    std::size_t storage = 0;  ///< floats it takes there: ≥ the product of dims (blocked layouts pad with zeros)
-    int fanIn = 1;            ///< of its layer; a bias has its layer's
+    std::string name;        ///< "layer0.weight", "layer0.bias"
+    std::vector<int> dims;   ///< logical: linear [out][in], convolution [out][in][kh][kw], bias [out]
+    std::size_t offset = 0;  ///< Index of the first float in the flat array.
+    /// Floats occupied in the flat array. Can exceed count(), because blocked layouts pad with zeros.
+    std::size_t storage = 0;
+    int fanIn = 1;  ///< Fan-in of the layer, for both weights and bias.
 
     [[nodiscard]] std::size_t count() const;  ///< product of dims
 };
 
+/// Options for Net::compile().
 struct NetOptions {
-    std::vector<LayerSpec> layers;  ///< resolved: the last linear layer gives the classes
+    std::vector<LayerSpec> layers;  ///< Resolved layers; the last linear layer has one unit per class.
     ImageShape input;
-    int batch = 32;  ///< pictures of a training step
-    /// Pictures of one inference call at most; so few stay in the L2 cache from layer to layer
+    int batch = 32;  ///< Images per training step.
+    /// Maximum number of images per inference call. The default keeps the activations in the L2 cache between layers.
     int inferenceBatch = 50;
     Precision precision = Precision::f32;
-    std::vector<float> classWeights = {};  ///< factor on the training loss of each class' samples; empty: all 1
+    std::vector<float> classWeights = {};  ///< Training loss weight of each class. If empty, all weights are 1.
 };
 
 /// A network compiled for fixed batch sizes: oneDNN primitives and the layout of the parameters, but no values.
 ///
-/// Weights lie in oneDNN's own blocked layout inside the flat array, biases plain; padding is zero and stays zero
-/// under any linear combination of arrays. Threading: immutable, shared by all slots; compile() and every thread that
-/// uses a Slot must have called useOneThread() first.
+/// Within the flat array, weights use oneDNN's blocked layouts and biases are plain. Padding is zero and stays zero
+/// under any linear combination of arrays.
+/// Threading: immutable and shared by all slots. Every thread that calls compile() or uses an ExecutionSlot must call
+/// useOneThread() first.
 class Net {
 public:
-    /// Fails when the layers do not fit the input, and where oneDNN cannot compute in bf16 on this processor.
+    /// Fails if the layers do not fit the input, or if bf16 is requested and oneDNN does not support it on this
+    /// processor.
     static Result<std::shared_ptr<const Net>> compile(const NetOptions& options);
     ~Net();
 
@@ -51,25 +55,28 @@ public:
     [[nodiscard]] const std::vector<ParameterView>& parameters() const;
     [[nodiscard]] std::size_t parameterCount() const;  ///< learnable values, without padding
     [[nodiscard]] std::size_t flatSize() const;        ///< floats of a flat array, padding included; a multiple of 16
-    /// Of a slot's own memory: input, activations, scratchpad of both passes.
+    /// Returns the memory that one ExecutionSlot needs for the inputs, activations and scratchpads of both passes.
     [[nodiscard]] std::size_t slotBytes() const;
 
-    /// Fills a flat array with U(±1/√fan_in), keyed by \p seed only: the same for all workers.
-    void initialise(std::uint64_t seed, std::span<float> flat) const;
-    /// Between the flat array and plain row-major tensors concatenated in parameters() order (parameterCount() floats).
+    /// Fills a flat array with values from U(±1/√fan_in). They depend only on \p seed, so all workers start out
+    /// identical.
+    void initialize(std::uint64_t seed, std::span<float> flat) const;
+    /// Convert between the flat array and row-major tensors concatenated in parameters() order (parameterCount()
+    /// floats).
     void importPlain(std::span<const float> plain, std::span<float> flat) const;
     void exportPlain(std::span<const float> flat, std::span<float> plain) const;
-    /// Tells how values lie in the flat array, which depends on the processor and on oneDNN: only nets with the same
-    /// one can read each other's. Takes as long as initialise(), on any thread.
+    /// Returns a checksum of the flat array's layout, which depends on the processor and on oneDNN. Two networks can
+    /// exchange flat arrays only if their checksums match. Takes as long as initialize() and can be called on any
+    /// thread.
     [[nodiscard]] std::uint32_t layoutChecksum() const;
 
-    /// oneDNN's name of the implementation of every pass of a convolution or product, for tests: "layer0 forward:
-    /// jit:avx2"; "own" or "own, sparse" where it is ours.
+    /// For tests: lists the implementation of every pass of each convolution and linear layer, e.g. "layer0 forward:
+    /// jit:avx2". The engine's custom kernels are reported as "own", "own, Winograd" or "own, sparse".
     [[nodiscard]] std::vector<std::string> implementations() const;
 
 private:
-    friend class Slot;
-    friend class Profile;
+    friend class ExecutionSlot;
+    friend class Profiler;
     struct Impl;
     explicit Net(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;
@@ -82,27 +89,29 @@ struct DropoutKey {
     std::uint64_t step = 0;
 };
 
-/// Activations and scratchpads of one executing thread. No allocation after construction.
+/// Executes a Net and holds the activations and scratchpads of one thread. It allocates nothing after construction.
 ///
-/// Threading: used by one thread at a time; any worker's parameters may pass through it.
-class Slot {
+/// Threading: use from one thread at a time. A slot can process the parameters of any worker.
+class ExecutionSlot {
 public:
-    explicit Slot(std::shared_ptr<const Net> net);
-    ~Slot();
-    Slot(Slot&&) noexcept;
+    explicit ExecutionSlot(std::shared_ptr<const Net> net);
+    ~ExecutionSlot();
+    ExecutionSlot(ExecutionSlot&&) noexcept;
 
-    /// Where the caller writes the next batch: plain N × C × H × W, standardised. batch × input floats for training,
-    /// inferenceBatch × input floats for inference.
+    /// The buffers into which the caller writes the next batch, as standardized values in plain N × C × H × W order. N
+    /// is NetOptions::batch for training and NetOptions::inferenceBatch for inference.
     [[nodiscard]] std::span<float> trainingInput();
     [[nodiscard]] std::span<float> inferenceInput();
 
-    /// Forward and backward pass over trainingInput().
-    /// \param parameters, gradient  flat arrays (flatSize(), 64-byte aligned); gradient is overwritten, its padding is
-    /// 0 \param labels  batch classes \return mean cross-entropy of the batch [nat]
+    /// Runs the forward and backward pass over trainingInput().
+    /// \param parameters, gradient  flat arrays of flatSize() floats, aligned to 64 bytes. The gradient is overwritten,
+    /// and its padding is set to 0.
+    /// \param labels  the class of each sample in the batch
+    /// \return mean cross-entropy of the batch in nats
     float gradient(std::span<const float> parameters, std::span<float> gradient, std::span<const std::uint16_t> labels,
                    const DropoutKey& dropout);
 
-    /// Forward pass over the first \p count pictures of inferenceInput(), dropout off.
+    /// Forward pass over the first \p count images of inferenceInput(), dropout off.
     /// \return logits, count × classes, row-major; valid until the next call
     std::span<const float> infer(std::span<const float> parameters, int count);
 
@@ -111,11 +120,11 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-/// Whether oneDNN computes in it on this processor.
-bool canComputeIn(Precision precision);
+/// Returns true if oneDNN supports \p precision on this processor.
+bool supportsPrecision(Precision precision);
 
-/// Restricts oneDNN's OpenMP runtime to the calling thread. To be called on every thread that compiles a Net or uses
-/// a Slot (the setting is per thread).
+/// Restricts oneDNN's OpenMP runtime to the calling thread. The setting is per thread, so call this on every thread
+/// that compiles a Net or uses an ExecutionSlot.
 void useOneThread();
 
 }  // namespace gossip::nn

@@ -5,28 +5,28 @@
 
 namespace gossip::nn {
 
-/// Floats of the flat array that belong to no tensor; zero in every gradient.
-struct Gap {
+/// A range of the flat array that belongs to no tensor. It is zero in every gradient.
+struct PaddingRange {
     std::size_t offset = 0;
     std::size_t count = 0;
 };
 
-/// What compile() makes; nothing in it changes afterwards.
+/// The immutable result of Net::compile().
 struct CompiledNet {
     NetOptions options;
     int classes = 0;
-    Type factors = Type::f32;
+    Type operandType = Type::f32;
     dnnl::engine engine{dnnl::engine::kind::cpu, 0};
     std::vector<ParameterView> views;
-    std::vector<Layout> layouts;       ///< of the parameters
+    std::vector<Layout> layouts;       ///< Layouts of the parameter tensors.
     std::vector<Layout> plainLayouts;  ///< row-major, with the same logical dimensions as in `layouts`
     std::size_t parameterCount = 0;
     std::size_t flatSize = 0;
-    std::vector<Gap> gaps;
+    std::vector<PaddingRange> gaps;
     Program training;
     Program inference;
     std::vector<std::string> implementations;
-    std::vector<int> computedBy;  ///< for each of options.layers its own place, or that of the one it is fused into
+    std::vector<int> computedBy;  ///< For each of options.layers, its own index or that of the layer it is fused into.
 };
 
 struct Net::Impl : CompiledNet {};

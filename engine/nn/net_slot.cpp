@@ -11,22 +11,22 @@ namespace {
 
 std::byte* bytes(std::span<const float> floats)
 {
-    // oneDNN has one memory type for what it reads and what it writes; parameters are only read.
+    // oneDNN uses the same memory type for inputs and outputs. The parameters are only read.
     return reinterpret_cast<std::byte*>(const_cast<float*>(floats.data()));
 }
 
-Frame frameOf(const Buffer& input, const Buffer& arena, const Buffer& scratchpad)
+Frame frameOf(const AlignedBuffer& input, const AlignedBuffer& arena, const AlignedBuffer& scratchpad)
 {
     Frame frame;
-    frame.base[std::size_t(Home::input)] = input.data();
-    frame.base[std::size_t(Home::arena)] = arena.data();
-    frame.base[std::size_t(Home::scratchpad)] = scratchpad.data();
+    frame.base[std::size_t(MemoryRegion::input)] = input.data();
+    frame.base[std::size_t(MemoryRegion::arena)] = arena.data();
+    frame.base[std::size_t(MemoryRegion::scratchpad)] = scratchpad.data();
     return frame;
 }
 
 }  // namespace
 
-struct Slot::Impl {
+struct ExecutionSlot::Impl {
     explicit Impl(std::shared_ptr<const Net> shared)
         : net(std::move(shared)),
           data(*net->m_impl),
@@ -48,49 +48,49 @@ struct Slot::Impl {
     dnnl::stream stream;
     std::size_t trainingFloats;
     std::size_t inferenceFloats;
-    Buffer trainingInput;
-    Buffer inferenceInput;
-    Buffer arena;  ///< training and inference take turns in it
-    Buffer scratchpad;
+    AlignedBuffer trainingInput;
+    AlignedBuffer inferenceInput;
+    AlignedBuffer arena;  ///< Shared by training and inference, which never run at the same time.
+    AlignedBuffer scratchpad;
     Frame trainingFrame;
     Frame inferenceFrame;
     BoundProgram training;
     BoundProgram inference;
 };
 
-Slot::Slot(std::shared_ptr<const Net> net) : m_impl(std::make_unique<Impl>(std::move(net))) {}
-Slot::~Slot() = default;
-Slot::Slot(Slot&&) noexcept = default;
+ExecutionSlot::ExecutionSlot(std::shared_ptr<const Net> net) : m_impl(std::make_unique<Impl>(std::move(net))) {}
+ExecutionSlot::~ExecutionSlot() = default;
+ExecutionSlot::ExecutionSlot(ExecutionSlot&&) noexcept = default;
 
-std::span<float> Slot::trainingInput()
+std::span<float> ExecutionSlot::trainingInput()
 {
     return m_impl->trainingInput.floats(m_impl->trainingFloats);
 }
 
-std::span<float> Slot::inferenceInput()
+std::span<float> ExecutionSlot::inferenceInput()
 {
     return m_impl->inferenceInput.floats(m_impl->inferenceFloats);
 }
 
-float Slot::gradient(std::span<const float> parameters, std::span<float> gradient,
-                     std::span<const std::uint16_t> labels, const DropoutKey& dropout)
+float ExecutionSlot::gradient(std::span<const float> parameters, std::span<float> gradient,
+                              std::span<const std::uint16_t> labels, const DropoutKey& dropout)
 {
     Frame& frame = m_impl->trainingFrame;
-    frame.base[std::size_t(Home::parameters)] = bytes(parameters);
-    frame.base[std::size_t(Home::gradient)] = bytes(gradient);
+    frame.base[std::size_t(MemoryRegion::parameters)] = bytes(parameters);
+    frame.base[std::size_t(MemoryRegion::gradient)] = bytes(gradient);
     frame.labels = labels;
     frame.dropout = dropout;
     m_impl->training.run(frame, m_impl->stream);
-    for (const Gap& gap : m_impl->data.gaps) {
+    for (const PaddingRange& gap : m_impl->data.gaps) {
         std::fill_n(gradient.data() + gap.offset, gap.count, 0.0F);
     }
     return float(frame.loss);
 }
 
-std::span<const float> Slot::infer(std::span<const float> parameters, int count)
+std::span<const float> ExecutionSlot::infer(std::span<const float> parameters, int count)
 {
     Frame& frame = m_impl->inferenceFrame;
-    frame.base[std::size_t(Home::parameters)] = bytes(parameters);
+    frame.base[std::size_t(MemoryRegion::parameters)] = bytes(parameters);
     m_impl->inference.run(frame, m_impl->stream);
     return {frame.at(m_impl->data.inference.output), std::size_t(count) * std::size_t(m_impl->data.classes)};
 }

@@ -3,9 +3,9 @@
 
 #include <dnnl.hpp>
 
-/// What differs between oneDNN 2.x and 3.x, and nothing else. Everybody speaks the newer one's way: a primitive
-/// descriptor is made of sizes and layouts at once, an eltwise names what it reads and what it writes, and pooling has
-/// a dilation. Where 2.x is no longer wanted, its half goes.
+/// Compatibility layer for the differences between oneDNN 2.x and 3.x. All other code uses the 3.x conventions: a
+/// primitive descriptor is created directly from sizes and layouts, an eltwise operation names both source and
+/// destination, and pooling has a dilation. To drop support for 2.x, delete its branch.
 namespace gossip::nn {
 
 using Layout = dnnl::memory::desc;
@@ -14,7 +14,8 @@ using Type = dnnl::memory::data_type;
 
 #if DNNL_VERSION_MAJOR >= 3
 
-/// Whether a product reads plain pictures ten times slower than the same numbers as vectors. Its name does not tell.
+/// True if an inner product reads plain 4-D images ten times slower than the same values as flat vectors. The name of
+/// the implementation does not reveal this.
 inline constexpr bool kPrefersVectors = true;
 
 inline Dims dimsOf(const Layout& layout)
@@ -32,7 +33,7 @@ inline void appendRelu(dnnl::post_ops& operations)
     operations.append_eltwise(dnnl::algorithm::eltwise_relu, 0.0F, 0.0F);
 }
 
-/// Both return an empty descriptor where oneDNN has no implementation.
+/// describe() and describeBackward() return an empty descriptor if oneDNN has no implementation.
 template <class Primitive, class... Sizes>
 typename Primitive::primitive_desc describe(const dnnl::engine& engine, const dnnl::primitive_attr& attributes,
                                             const Sizes&... sizes)
@@ -66,7 +67,7 @@ inline void appendRelu(dnnl::post_ops& operations)
     operations.append_eltwise(1.0F, dnnl::algorithm::eltwise_relu, 0.0F, 0.0F);
 }
 
-/// What 2.x makes a primitive descriptor of, from the newer one's arguments.
+/// Builds the operation descriptor that oneDNN 2.x needs from 3.x-style arguments.
 template <class Primitive>
 struct Operation : Primitive::desc {
     using Primitive::desc::desc;

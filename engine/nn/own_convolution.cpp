@@ -9,18 +9,18 @@
 namespace gossip::nn {
 namespace {
 
-struct ForwardPlaces {
-    Place src, weights, bias, dst, origin;
-    Place padded, sums, wholeBias, middle;  ///< room to work in
+struct ForwardLocations {
+    MemoryLocation src, weights, bias, dst, argmax;
+    MemoryLocation padded, sums, paddedBias, convOut;  ///< Scratch buffers.
 };
 
-class Forward final : public Kernel {
+class FusedConvolutionForward final : public Kernel {
 public:
-    Forward(const ConvolutionSizes& sizes, std::unique_ptr<ForwardSums> sums, const ForwardPlaces& places,
-            bool isTraining)
+    FusedConvolutionForward(const ConvolutionSizes& sizes, std::unique_ptr<ForwardAlgorithm> sums,
+                            const ForwardLocations& locations, bool isTraining)
         : m_sizes(sizes),
-          m_sums(std::move(sums)),
-          m_places(places)
+          m_algorithm(std::move(sums)),
+          m_locations(locations)
     {
         if (sizes.pooling) {
             m_pooling.emplace(*sizes.pooling, isTraining);
@@ -30,53 +30,56 @@ public:
     void run(Frame& frame) const override
     {
         const ConvolutionSizes& s = m_sizes;
-        m_sums->prepare(frame.at(m_places.weights), frame.at(m_places.sums));
-        float* bias = frame.at(m_places.wholeBias);
-        std::fill_n(bias, std::size_t(s.middle.blocks()) * s.middle.kernels.lanes, 0.0F);
-        std::copy_n(frame.at(m_places.bias), s.middle.channels, bias);
-        float* room = frame.at(m_places.padded);
-        std::fill_n(room, s.paddedRoom(), 0.0F);
-        s.overGroups([&](std::size_t first, int count) {
-            const float* from = s.padded(frame.at(m_places.src), first, count, room);
-            float* dst = frame.at(m_places.dst) + first * s.out.picture();
-            float* to = m_pooling ? frame.at(m_places.middle) : dst;
-            m_sums->sum(bias, from, count, frame.at(m_places.sums), to);
+        m_algorithm->prepare(frame.at(m_locations.weights), frame.at(m_locations.sums));
+        float* bias = frame.at(m_locations.paddedBias);
+        std::fill_n(bias, std::size_t(s.convOut.blocks()) * s.convOut.kernels.lanes, 0.0F);
+        std::copy_n(frame.at(m_locations.bias), s.convOut.channels, bias);
+        float* scratch = frame.at(m_locations.padded);
+        std::fill_n(scratch, s.paddedScratchFloats(), 0.0F);
+        s.forEachGroup([&](std::size_t first, int count) {
+            const float* from = s.padded(frame.at(m_locations.src), first, count, scratch);
+            float* dst = frame.at(m_locations.dst) + first * s.out.imageFloats();
+            float* to = m_pooling ? frame.at(m_locations.convOut) : dst;
+            m_algorithm->compute(bias, from, count, frame.at(m_locations.sums), to);
             if (m_pooling) {
-                auto* origin = frame.at<MaxPoolingPasses::Origin>(m_places.origin) + first * s.out.picture();
-                m_pooling->forward(std::size_t(count) * s.middle.planes, to, dst, origin);
+                auto* argmax =
+                    frame.at<MaxPoolingPasses::ArgmaxIndex>(m_locations.argmax) + first * s.out.imageFloats();
+                m_pooling->forward(std::size_t(count) * s.convOut.planes, to, dst, argmax);
             }
         });
     }
 
 private:
     ConvolutionSizes m_sizes;
-    std::unique_ptr<ForwardSums> m_sums;
-    ForwardPlaces m_places;
+    std::unique_ptr<ForwardAlgorithm> m_algorithm;
+    ForwardLocations m_locations;
     std::optional<MaxPoolingPasses> m_pooling;
 };
 
-/// What comes before the sums of the backward pass: ReLU's, the bias' gradient, and zeros for the weights'. All behind
-/// the pooling: a maximum is positive if and only if the value it came from is, and gives that all of its gradient.
-class BackwardBegin final : public Kernel {
+/// The first step of the backward pass: applies the backward ReLU, computes the bias gradient and zeroes the weight
+/// gradient. It works on the pooled tensor, because a maximum is positive exactly when the value it came from is, and
+/// that value receives its whole gradient.
+class BackwardPrologue final : public Kernel {
 public:
-    BackwardBegin(const ConvolutionSizes& sizes, const BackwardPlaces& places, const Place& dst, const Place& diffBias)
+    BackwardPrologue(const ConvolutionSizes& sizes, const BackwardLocations& locations, const MemoryLocation& dst,
+                     const MemoryLocation& diffBias)
         : m_sizes(sizes),
-          m_places(places),
+          m_locations(locations),
           m_dst(dst),
           m_diffBias(diffBias)
     {}
 
     void run(Frame& frame) const override
     {
-        const Grid& out = m_sizes.out;
+        const FeatureMapLayout& out = m_sizes.out;
         const std::size_t n = out.kernels.lanes;
         const auto blocks = std::size_t(out.blocks());
-        std::fill_n(frame.at(m_places.diffWeights), blocks * m_sizes.terms() * n, 0.0F);
+        std::fill_n(frame.at(m_locations.diffWeights), blocks * m_sizes.terms() * n, 0.0F);
         std::fill_n(frame.at(m_diffBias), blocks * n, 0.0F);
-        for (std::size_t picture = 0; picture < std::size_t(m_sizes.pictures); ++picture) {
-            float* diff = frame.at(m_places.diffDst) + picture * out.picture();
+        for (std::size_t image = 0; image < std::size_t(m_sizes.images); ++image) {
+            float* diff = frame.at(m_locations.diffDst) + image * out.imageFloats();
             if (m_sizes.relu) {
-                out.kernels.dropNegative(out.picture(), frame.at(m_dst) + picture * out.picture(), diff);
+                out.kernels.dropNegative(out.imageFloats(), frame.at(m_dst) + image * out.imageFloats(), diff);
             }
             for (std::size_t b = 0; b < blocks; ++b) {
                 out.kernels.sumVectors(std::size_t(out.pixels()), out.lanes, diff + b * out.block,
@@ -87,80 +90,83 @@ public:
 
 private:
     ConvolutionSizes m_sizes;
-    BackwardPlaces m_places;
-    Place m_dst;
-    Place m_diffBias;
+    BackwardLocations m_locations;
+    MemoryLocation m_dst;
+    MemoryLocation m_diffBias;
 };
 
 }  // namespace
 
-OwnConvolution::OwnConvolution(std::string name, const Parts& parts, ParameterTable& table)
+FusedConvolution::FusedConvolution(std::string name, const FusedLayers& parts, ParameterTable& table)
     : m_name(std::move(name)),
-      m_parts(parts),
+      m_fused(parts),
       m_table(table)
 {}
 
-Tensor OwnConvolution::forward(Builder& builder, const Tensor& given)
+Tensor FusedConvolution::forward(ProgramBuilder& builder, const Tensor& given)
 {
-    const auto pictures = int(dimsOf(given.layout)[0]);
-    const bool isPlain = given.place.home == Home::input;
-    const ConvolutionSizes s(m_parts, pictures, isPlain);
-    const Tensor src = isPlain ? given : builder.reordered(given, s.in.layout(pictures));
-    const LayerSpec& spec = m_parts.convolution;
+    const auto images = int(dimsOf(given.layout)[0]);
+    const bool isPlain = given.location.region == MemoryRegion::input;
+    const ConvolutionSizes s(m_fused, images, isPlain);
+    const Tensor src = isPlain ? given : builder.reordered(given, s.in.layout(images));
+    const LayerSpec& spec = m_fused.convolution;
     if (builder.isTraining()) {
         using Tag = dnnl::memory::format_tag;
         const Dims dims{spec.filters, s.in.channels, spec.kernel, spec.kernel};
         const Layout weights{dims, dnnl::memory::data_type::f32,
-                             s.middle.kernels.lanes == 16 ? Tag::Ohwi16o : Tag::Ohwi8o};
+                             s.convOut.kernels.lanes == 16 ? Tag::Ohwi16o : Tag::Ohwi8o};
         m_weights = m_table.add(m_name + ".weight", {spec.filters, s.in.channels, spec.kernel, spec.kernel},
-                                m_parts.shape.fanIn, weights);
-        m_bias = m_table.add(m_name + ".bias", {spec.filters}, m_parts.shape.fanIn, plainLayout({spec.filters}));
+                                m_fused.shape.fanIn, weights);
+        m_bias = m_table.add(m_name + ".bias", {spec.filters}, m_fused.shape.fanIn, plainLayout({spec.filters}));
     }
-    Tensor dst = builder.allocate(s.out.layout(pictures));
-    const Tensor padded = roomFor(builder, s.paddedRoom());
-    const bool isWinograd = isWinogradSooner(s);
-    std::unique_ptr<ForwardSums> sums = isWinograd ? winogradSums(s) : directSums(s);
-    const Tensor room = roomFor(builder, sums->roomFloats());
-    const Tensor bias = roomFor(builder, std::size_t(s.middle.blocks()) * s.middle.kernels.lanes);
-    const Tensor middle = roomFor(builder, s.pooling ? std::size_t(s.together) * s.middle.picture() : 0);
-    Tensor origin;
+    Tensor dst = builder.allocate(s.out.layout(images));
+    const Tensor padded = allocateScratch(builder, s.paddedScratchFloats());
+    const bool isWinograd = isWinogradFaster(s);
+    std::unique_ptr<ForwardAlgorithm> sums = isWinograd ? makeWinogradForward(s) : makeDirectForward(s);
+    const Tensor scratch = allocateScratch(builder, sums->scratchFloats());
+    const Tensor bias = allocateScratch(builder, std::size_t(s.convOut.blocks()) * s.convOut.kernels.lanes);
+    const Tensor middle = allocateScratch(builder, s.pooling ? std::size_t(s.groupSize) * s.convOut.imageFloats() : 0);
+    Tensor argmax;
     if (s.pooling && builder.isTraining()) {
-        origin = roomFor<MaxPoolingPasses::Origin>(builder, std::size_t(pictures) * s.out.picture());
+        argmax = allocateScratch<MaxPoolingPasses::ArgmaxIndex>(builder, std::size_t(images) * s.out.imageFloats());
     }
-    builder.run(
-        std::make_shared<Forward>(s, std::move(sums),
-                                  ForwardPlaces{src.place, m_weights.place, m_bias.place, dst.place, origin.place,
-                                                padded.place, room.place, bias.place, middle.place},
-                                  builder.isTraining()));
-    builder.note(m_name + " forward", isWinograd ? "own, Winograd" : "own");
+    builder.addStep(std::make_shared<FusedConvolutionForward>(
+        s, std::move(sums),
+        ForwardLocations{src.location, m_weights.location, m_bias.location, dst.location, argmax.location,
+                         padded.location, scratch.location, bias.location, middle.location},
+        builder.isTraining()));
+    builder.recordImplementation(m_name + " forward", isWinograd ? "own, Winograd" : "own");
     if (builder.isTraining()) {
         m_src = src;
         m_dst = s.relu ? dst : Tensor();
-        m_origin = origin;
+        m_argmax = argmax;
     }
     return dst;
 }
 
-Tensor OwnConvolution::backward(Builder& builder, const Tensor& given, bool wantsDiffSrc)
+Tensor FusedConvolution::backward(ProgramBuilder& builder, const Tensor& given, bool wantsDiffSrc)
 {
-    const auto pictures = int(dimsOf(given.layout)[0]);
-    const ConvolutionSizes s(m_parts, pictures, m_src.place.home == Home::input);
-    const Tensor diffDst = builder.reordered(given, s.out.layout(pictures));
-    Tensor diffSrc = wantsDiffSrc ? builder.allocate(s.in.layout(pictures)) : Tensor();
-    const BackwardPlaces places{m_src.place,           m_weights.place,
-                                m_origin.place,        diffDst.place,
-                                diff(m_weights).place, wantsDiffSrc ? std::optional(diffSrc.place) : std::nullopt};
-    builder.run(std::make_shared<BackwardBegin>(s, places, m_dst.place, diff(m_bias).place));
-    const bool isSparse = isSparseSooner(s);
-    (isSparse ? appendSparseBackward : appendDenseBackward)(builder, s, places);
-    const char* const way = isSparse ? "own, sparse" : "own";
-    builder.note(m_name + " backward weights", way);
+    const auto images = int(dimsOf(given.layout)[0]);
+    const ConvolutionSizes s(m_fused, images, m_src.location.region == MemoryRegion::input);
+    const Tensor diffDst = builder.reordered(given, s.out.layout(images));
+    Tensor diffSrc = wantsDiffSrc ? builder.allocate(s.in.layout(images)) : Tensor();
+    const BackwardLocations locations{m_src.location,
+                                      m_weights.location,
+                                      m_argmax.location,
+                                      diffDst.location,
+                                      gradientOf(m_weights).location,
+                                      wantsDiffSrc ? std::optional(diffSrc.location) : std::nullopt};
+    builder.addStep(std::make_shared<BackwardPrologue>(s, locations, m_dst.location, gradientOf(m_bias).location));
+    const bool isSparse = isSparseFaster(s);
+    (isSparse ? appendSparseBackward : appendDenseBackward)(builder, s, locations);
+    const char* const implementation = isSparse ? "own, sparse" : "own";
+    builder.recordImplementation(m_name + " backward weights", implementation);
     if (wantsDiffSrc) {
-        builder.note(m_name + " backward data", way);
+        builder.recordImplementation(m_name + " backward data", implementation);
     }
     m_src = {};
     m_dst = {};
-    m_origin = {};
+    m_argmax = {};
     return diffSrc;
 }
 

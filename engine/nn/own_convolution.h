@@ -9,38 +9,42 @@
 
 namespace gossip::nn {
 
-/// A convolution of ours with the ReLU and the max pooling behind it, for f32 on processors with AVX2 or AVX-512, where
-/// oneDNN 2.6 reaches two thirds to four fifths of what the processor can do. A few pictures at a time go through all
-/// three, forward as backward, so that what lies between them stays in the cache and takes no memory of its own.
-class OwnConvolution final : public Layer {
+/// A custom f32 convolution fused with the following ReLU and max pooling, for processors with AVX2 or AVX-512, where
+/// oneDNN 2.6 reaches only two thirds to four fifths of peak throughput. In both directions, small groups of images
+/// pass through all three operations, so the intermediate results stay in the cache and need no full-size tensors.
+class FusedConvolution final : public Layer {
 public:
-    struct Parts {
+    /// The layers that are fused.
+    struct FusedLayers {
         LayerSpec convolution;
-        LayerShape shape;  ///< of the convolution
+        LayerShape shape;  ///< Shape of the convolution alone.
         bool relu = false;
         std::optional<LayerSpec> pooling;
-        ImageShape out;  ///< of all
+        ImageShape out;  ///< Output shape after all fused layers.
     };
 
-    static bool isFor(Type factors) { return factors == Type::f32 && vectorsInUse() != Vectors::narrower; }
+    static bool isSupported(Type operandType)
+    {
+        return operandType == Type::f32 && activeSimdLevel() != SimdLevel::baseline;
+    }
 
-    /// \param name  prefix of the parameters' names
-    OwnConvolution(std::string name, const Parts& parts, ParameterTable& table);
+    /// \param name  prefix of the parameter names
+    FusedConvolution(std::string name, const FusedLayers& parts, ParameterTable& table);
 
-    Tensor forward(Builder& builder, const Tensor& src) override;
-    Tensor backward(Builder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
     [[nodiscard]] bool hasParameters() const override { return true; }
 
 private:
     std::string m_name;
-    Parts m_parts;
+    FusedLayers m_fused;
     ParameterTable& m_table;
     Tensor m_weights;
     Tensor m_bias;
-    // Of the training pass:
+    // Tensors of the training pass that backward() needs.
     Tensor m_src;
     Tensor m_dst;     ///< empty without ReLU
-    Tensor m_origin;  ///< empty without pooling
+    Tensor m_argmax;  ///< empty without pooling
 };
 
 }  // namespace gossip::nn

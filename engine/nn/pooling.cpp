@@ -12,7 +12,7 @@ PoolingShape AveragePooling::sizes(const Tensor& src) const
             {m_spec.padding, m_spec.padding}};
 }
 
-Tensor AveragePooling::forward(Builder& builder, const Tensor& src)
+Tensor AveragePooling::forward(ProgramBuilder& builder, const Tensor& src)
 {
     const PoolingShape shape = sizes(src);
     const auto descriptor = averagePoolingForward(builder.engine(), shape, builder.pass(), src.layout);
@@ -21,12 +21,12 @@ Tensor AveragePooling::forward(Builder& builder, const Tensor& src)
         m_sizes = shape;
     }
     Tensor dst = builder.allocate(descriptor.dst_desc());
-    builder.run(dnnl::pooling_forward(descriptor), descriptor.scratchpad_desc(),
-                {{DNNL_ARG_SRC, src}, {DNNL_ARG_DST, dst}});
+    builder.addStep(dnnl::pooling_forward(descriptor), descriptor.scratchpad_desc(),
+                    {{DNNL_ARG_SRC, src}, {DNNL_ARG_DST, dst}});
     return dst;
 }
 
-Tensor AveragePooling::backward(Builder& builder, const Tensor& diffDst, bool wantsDiffSrc)
+Tensor AveragePooling::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
 {
     if (!wantsDiffSrc) {
         return {};
@@ -34,8 +34,8 @@ Tensor AveragePooling::backward(Builder& builder, const Tensor& diffDst, bool wa
     const auto descriptor = averagePoolingBackward(builder.engine(), m_sizes, m_forward);
     const Tensor wanted = builder.reordered(diffDst, descriptor.diff_dst_desc());
     Tensor diffSrc = builder.allocate(descriptor.diff_src_desc());
-    builder.run(dnnl::pooling_backward(descriptor), descriptor.scratchpad_desc(),
-                {{DNNL_ARG_DIFF_DST, wanted}, {DNNL_ARG_DIFF_SRC, diffSrc}});
+    builder.addStep(dnnl::pooling_backward(descriptor), descriptor.scratchpad_desc(),
+                    {{DNNL_ARG_DIFF_DST, wanted}, {DNNL_ARG_DIFF_SRC, diffSrc}});
     return diffSrc;
 }
 

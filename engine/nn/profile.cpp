@@ -23,19 +23,19 @@ double secondsBetween(Clock::time_point start, Clock::time_point end)
 
 void fillRandomly(std::span<float> values)
 {
-    RandomStream random(1, Purpose::noise, 0);
+    RandomStream random(1, RandomPurpose::noise, 0);
     for (float& value : values) {
         value = float(random.next()) * 0x1p-32F - 0.5F;
     }
 }
 
-struct StepTime {
+struct ProgramStepTime {
     double chained = std::numeric_limits<double>::infinity();
     double alone = std::numeric_limits<double>::infinity();
 };
 
-/// A program with memory of its own, each step of which is run twice in place: first as it comes, then with its data in
-/// the cache.
+/// A program with its own memory for timing. Each step runs twice in a row: first in its normal context, then with its
+/// data in the cache.
 class TimedProgram {
 public:
     TimedProgram(const Program& program, const dnnl::engine& engine, std::size_t inputFloats, std::size_t flatSize)
@@ -53,11 +53,11 @@ public:
         m_bound = std::make_unique<BoundProgram>(program, engine, m_frame);
     }
 
-    void round(std::byte* parameters, std::span<const std::uint16_t> labels)
+    void runRound(std::byte* parameters, std::span<const std::uint16_t> labels)
     {
-        m_frame.base[std::size_t(Home::parameters)] = parameters;
+        m_frame.base[std::size_t(MemoryRegion::parameters)] = parameters;
         m_frame.labels = labels;
-        m_bound->point(m_frame);
+        m_bound->bindArrays(m_frame);
         for (std::size_t i = 0; i < m_times.size(); ++i) {
             const auto start = Clock::now();
             m_bound->runStep(i, m_frame, m_stream);
@@ -69,7 +69,7 @@ public:
         }
     }
 
-    void take(std::span<const float> input) { std::ranges::copy(input, m_input.floats(input.size()).begin()); }
+    void setInput(std::span<const float> input) { std::ranges::copy(input, m_input.floats(input.size()).begin()); }
 
     /// Calls visit(step, its times).
     template <class Visit>
@@ -83,16 +83,16 @@ public:
 private:
     const Program& m_program;
     dnnl::stream m_stream;
-    Buffer m_input;
-    Buffer m_arena;
-    Buffer m_scratchpad;
-    Buffer m_gradient;
+    AlignedBuffer m_input;
+    AlignedBuffer m_arena;
+    AlignedBuffer m_scratchpad;
+    AlignedBuffer m_gradient;
     Frame m_frame;
     std::unique_ptr<BoundProgram> m_bound;
-    std::vector<StepTime> m_times;
+    std::vector<ProgramStepTime> m_times;
 };
 
-bool counts(LayerKind kind)
+bool countsTowardLimit(LayerKind kind)
 {
     return kind == LayerKind::convolution || kind == LayerKind::linear || kind == LayerKind::relu ||
            kind == LayerKind::maxPool || kind == LayerKind::averagePool;
@@ -105,60 +105,60 @@ bool isReorder(const Step& step)
 
 }  // namespace
 
-struct Profile::Impl {
+struct Profiler::Impl {
     Impl(std::shared_ptr<const Net> shared, const CompiledNet& data, bool isTraining)
         : net(std::move(shared)),
           layers(data.options.layers),
           computedBy(data.computedBy),
-          bare(barePrimitives(data, isTraining ? Pass::training : Pass::inference)),
+          baselinePrograms(buildBaselinePrograms(data, isTraining ? Pass::training : Pass::inference)),
           parameters(data.flatSize * sizeof(float)),
           labels(std::size_t(data.options.batch)),
           whole(isTraining ? data.training : data.inference, data.engine,
                 data.options.input.size() * std::size_t(isTraining ? data.options.batch : data.options.inferenceBatch),
                 data.flatSize)
     {
-        net->initialise(1, parameters.floats(data.flatSize));
+        net->initialize(1, parameters.floats(data.flatSize));
         for (std::size_t i = 0; i < labels.size(); ++i) {
             labels[i] = std::uint16_t(i % std::size_t(data.classes));
         }
-        for (const Program& program : bare) {
-            alone.emplace_back(program, data.engine, 0, 0);
+        for (const Program& program : baselinePrograms) {
+            timedBaselines.emplace_back(program, data.engine, 0, 0);
         }
     }
 
     std::shared_ptr<const Net> net;
     const std::vector<LayerSpec>& layers;
     const std::vector<int>& computedBy;
-    std::vector<Program> bare;  ///< one per layer
-    Buffer parameters;
+    std::vector<Program> baselinePrograms;  ///< one per layer
+    AlignedBuffer parameters;
     std::vector<std::uint16_t> labels;
     TimedProgram whole;
-    std::vector<TimedProgram> alone;  ///< of `bare`
+    std::vector<TimedProgram> timedBaselines;  ///< Timed versions of `baselinePrograms`.
 };
 
-Profile::Profile(std::shared_ptr<const Net> net, bool isTraining)
+Profiler::Profiler(std::shared_ptr<const Net> net, bool isTraining)
 {
     const CompiledNet& data = *net->m_impl;
     m_impl = std::make_unique<Impl>(std::move(net), data, isTraining);
 }
-Profile::~Profile() = default;
-Profile::Profile(Profile&&) noexcept = default;
+Profiler::~Profiler() = default;
+Profiler::Profiler(Profiler&&) noexcept = default;
 
-void Profile::take(std::span<const float> parameters, std::span<const float> pictures)
+void Profiler::setInputs(std::span<const float> parameters, std::span<const float> images)
 {
     std::ranges::copy(parameters, m_impl->parameters.floats(parameters.size()).begin());
-    m_impl->whole.take(pictures);
+    m_impl->whole.setInput(images);
 }
 
-void Profile::round()
+void Profiler::runRound()
 {
-    m_impl->whole.round(m_impl->parameters.data(), m_impl->labels);
-    for (TimedProgram& program : m_impl->alone) {
-        program.round(nullptr, {});
+    m_impl->whole.runRound(m_impl->parameters.data(), m_impl->labels);
+    for (TimedProgram& program : m_impl->timedBaselines) {
+        program.runRound(nullptr, {});
     }
 }
 
-std::vector<PassTime> Profile::times() const
+std::vector<PassTime> Profiler::times() const
 {
     struct Candidate {
         double asUsed = 0.0;
@@ -168,36 +168,39 @@ std::vector<PassTime> Profile::times() const
     const std::size_t layers = m_impl->layers.size();
     std::vector<PassTime> times(2 * layers + 1);
     std::vector<Candidate> candidates(times.size());
-    const auto rowOf = [&](const Part& part) {
+    const auto rowOf = [&](const LayerPass& part) {
         return part.layer < 0
                    ? 2 * layers
                    : 2 * std::size_t(m_impl->computedBy[std::size_t(part.layer)]) + (part.isBackward ? 1 : 0);
     };
-    m_impl->whole.visitSteps([&](const Step& step, const StepTime& time) {
-        const std::size_t row = rowOf(step.part);
+    m_impl->whole.visitSteps([&](const Step& step, const ProgramStepTime& time) {
+        const std::size_t row = rowOf(step.layerPass);
         times[row].chained += time.chained;
         candidates[row].asUsed += isReorder(step) ? 0.0 : time.alone;
         candidates[row].hasKernel |= bool(step.kernel);
     });
-    for (const TimedProgram& program : m_impl->alone) {
-        program.visitSteps(
-            [&](const Step& step, const StepTime& time) { candidates[rowOf(step.part)].free += time.alone; });
+    for (const TimedProgram& program : m_impl->timedBaselines) {
+        program.visitSteps([&](const Step& step, const ProgramStepTime& time) {
+            candidates[rowOf(step.layerPass)].free += time.alone;
+        });
     }
     for (std::size_t row = 0; row < 2 * layers; ++row) {
         PassTime& time = times[row];
         const Candidate& candidate = candidates[row];
         time.layer = int(row / 2);
         time.isBackward = row % 2 == 1;
-        if (candidate.asUsed > 0.0 && counts(m_impl->layers[row / 2].kind)) {
+        if (candidate.asUsed > 0.0 && countsTowardLimit(m_impl->layers[row / 2].kind)) {
             const bool isFree = candidate.free > 0.0 && candidate.free < candidate.asUsed;
             time.limit = isFree ? candidate.free : candidate.asUsed;
-            time.fastest = isFree ? Fastest::oneDnnFree : candidate.hasKernel ? Fastest::own : Fastest::oneDnnAsUsed;
+            time.fastest = isFree                ? FastestKernel::oneDnnAnyLayout
+                           : candidate.hasKernel ? FastestKernel::custom
+                                                 : FastestKernel::oneDnnAsUsed;
         }
     }
     return times;
 }
 
-double Profile::limit() const
+double Profiler::limit() const
 {
     const std::vector<PassTime> all = times();
     return std::accumulate(all.begin(), all.end(), 0.0,

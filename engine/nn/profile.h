@@ -8,37 +8,40 @@
 
 namespace gossip::nn {
 
-/// Who computes a layer's pass fastest when it is timed alone.
-enum class Fastest { nobody, own, oneDnnAsUsed, oneDnnFree };
+/// The implementation that computes a layer's pass fastest when timed in isolation.
+enum class FastestKernel { none, custom, oneDnnAsUsed, oneDnnAnyLayout };
 
-/// One layer's pass; times are the least of all rounds [s].
+/// Timing of one pass of one layer. Times are in seconds and are the minimum over all rounds.
 struct PassTime {
-    int layer = -1;  ///< place in NetOptions::layers; -1: what belongs to none (the loss, a last reorder)
+    int layer = -1;  ///< Index in NetOptions::layers, or -1 for work outside any layer (the loss, a final reorder).
     bool isBackward = false;
-    double chained = 0.0;  ///< inside the whole pass, reorders included
-    double limit = 0.0;    ///< see Profile; 0 where nothing counts
-    Fastest fastest = Fastest::nobody;
+    double chained = 0.0;  ///< Time within the complete pass, including reorders.
+    double limit = 0.0;    ///< Lower bound as defined by Profiler, or 0 if the layer is not counted.
+    FastestKernel fastest = FastestKernel::none;
 };
 
-/// Times a network's training or inference pass layer by layer, and its limit: the sum of the fastest bare primitives
-/// known here. Convolutions, products, pooling and ReLU count; reorders, dropout, loss, gathering and update do not.
-/// Each layer's pass is timed alone with its data in the cache, once as the network runs it (oneDNN's primitive or our
-/// own kernel, in the network's layouts) and once as oneDNN does it with layouts of its own choice; the faster counts.
-/// A pass that the network has fused into another one counts there.
+/// Times the training or inference pass of a network layer by layer and computes a lower bound, the limit: the sum of
+/// the fastest known standalone primitives. The limit counts convolutions, inner products, pooling and ReLU, but not
+/// reorders, dropout, the loss, batch gathering or the update.
+/// Each pass of a layer is timed in isolation with its data in the cache, once as the network runs it (a oneDNN
+/// primitive or a custom kernel, in the network's layouts) and once with oneDNN's preferred layouts. The faster time
+/// counts. A fused pass is attributed to the layer that it is fused into.
 ///
 /// Threading: one thread, which must have called useOneThread() first. The constructor throws dnnl::error.
-class Profile {
+class Profiler {
 public:
-    Profile(std::shared_ptr<const Net> net, bool isTraining);
-    ~Profile();
-    Profile(Profile&&) noexcept;
+    Profiler(std::shared_ptr<const Net> net, bool isTraining);
+    ~Profiler();
+    Profiler(Profiler&&) noexcept;
 
-    /// From now on with these instead of random ones: the more zeros they make, the sooner a backward pass is done.
-    /// \param parameters  Net::flatSize() floats \param pictures  as a slot's input
-    void take(std::span<const float> parameters, std::span<const float> pictures);
-    /// Runs everything once more; takes about five whole passes.
-    void round();
-    /// Layer by layer, forward before backward.
+    /// Replaces the random parameters and input with real ones. This matters because the backward pass is faster when
+    /// there are more zeros.
+    /// \param parameters  Net::flatSize() floats
+    /// \param images  in the input format of an ExecutionSlot
+    void setInputs(std::span<const float> parameters, std::span<const float> images);
+    /// Runs one more round of measurements, which takes about as long as five complete passes.
+    void runRound();
+    /// Returns the timings in layer order, forward before backward.
     [[nodiscard]] std::vector<PassTime> times() const;
     /// Sum of the layers' limits for one pass [s].
     [[nodiscard]] double limit() const;

@@ -6,16 +6,16 @@
 namespace gossip::nn {
 namespace {
 
-constexpr std::size_t kAlignment = 64;  // bytes: a cache line, and the widest vector register
+constexpr std::size_t kArenaAlignment = 64;  // bytes: a cache line, and the widest vector register
 
-std::size_t aligned(std::size_t bytes)
+std::size_t alignArenaSize(std::size_t bytes)
 {
-    return (bytes + kAlignment - 1) / kAlignment * kAlignment;
+    return (bytes + kArenaAlignment - 1) / kArenaAlignment * kArenaAlignment;
 }
 
 }  // namespace
 
-std::size_t ArenaPlan::take(std::size_t bytes)
+std::size_t ArenaPlan::allocate(std::size_t bytes)
 {
     // Best fit keeps the large gaps for the large tensors.
     auto best = m_free.end();
@@ -51,23 +51,23 @@ void ArenaPlan::release(std::size_t offset, std::size_t bytes)
     }
 }
 
-Builder::Builder(dnnl::engine engine, Pass pass, Type factors, std::vector<std::string>& implementations)
+ProgramBuilder::ProgramBuilder(dnnl::engine engine, Pass pass, Type type, std::vector<std::string>& implementations)
     : m_engine(std::move(engine)),
       m_pass(pass),
-      m_factors(factors),
+      m_operandType(type),
       m_implementations(implementations),
       m_arena(std::make_shared<ArenaPlan>())
 {}
 
-Tensor Builder::allocate(const Layout& layout)
+Tensor ProgramBuilder::allocate(const Layout& layout)
 {
-    const std::size_t bytes = aligned(std::max<std::size_t>(layout.get_size(), 1));
-    const std::size_t offset = m_arena->take(bytes);
+    const std::size_t bytes = alignArenaSize(std::max<std::size_t>(layout.get_size(), 1));
+    const std::size_t offset = m_arena->allocate(bytes);
     const auto release = [arena = m_arena, offset, bytes](void*) { arena->release(offset, bytes); };
-    return {layout, {Home::arena, offset}, std::shared_ptr<void>(nullptr, release)};
+    return {layout, {MemoryRegion::arena, offset}, std::shared_ptr<void>(nullptr, release)};
 }
 
-Tensor Builder::reordered(const Tensor& tensor, const Layout& layout)
+Tensor ProgramBuilder::reordered(const Tensor& tensor, const Layout& layout)
 {
     if (tensor.layout == layout) {
         return tensor;
@@ -77,37 +77,37 @@ Tensor Builder::reordered(const Tensor& tensor, const Layout& layout)
     return result;
 }
 
-void Builder::reorderInto(const Tensor& from, const Tensor& to)
+void ProgramBuilder::reorderInto(const Tensor& from, const Tensor& to)
 {
     const auto descriptor = reorder(m_engine, from.layout, to.layout);
-    run(dnnl::reorder(descriptor), descriptor.scratchpad_desc(), {{DNNL_ARG_FROM, from}, {DNNL_ARG_TO, to}});
+    addStep(dnnl::reorder(descriptor), descriptor.scratchpad_desc(), {{DNNL_ARG_FROM, from}, {DNNL_ARG_TO, to}});
 }
 
-void Builder::run(const dnnl::primitive& primitive, const Layout& scratchpad,
-                  const std::vector<std::pair<int, Tensor>>& arguments)
+void ProgramBuilder::addStep(const dnnl::primitive& primitive, const Layout& scratchpad,
+                             const std::vector<std::pair<int, Tensor>>& arguments)
 {
     Step step;
     step.primitive = primitive;
-    step.part = m_part;
+    step.layerPass = m_layerPass;
     for (const auto& [role, tensor] : arguments) {
-        step.arguments.push_back({role, tensor.layout, tensor.place});
+        step.arguments.push_back({role, tensor.layout, tensor.location});
     }
-    step.arguments.push_back({DNNL_ARG_SCRATCHPAD, scratchpad, {Home::scratchpad, 0}});
-    m_program.scratchpadBytes = std::max(m_program.scratchpadBytes, aligned(scratchpad.get_size()));
+    step.arguments.push_back({DNNL_ARG_SCRATCHPAD, scratchpad, {MemoryRegion::scratchpad, 0}});
+    m_program.scratchpadBytes = std::max(m_program.scratchpadBytes, alignArenaSize(scratchpad.get_size()));
     m_program.steps.push_back(std::move(step));
 }
 
-void Builder::run(std::shared_ptr<const Kernel> kernel)
+void ProgramBuilder::addStep(std::shared_ptr<const Kernel> kernel)
 {
-    m_program.steps.push_back({{}, {}, std::move(kernel), m_part});
+    m_program.steps.push_back({{}, {}, std::move(kernel), m_layerPass});
 }
 
-void Builder::note(const std::string& what, const char* implementation)
+void ProgramBuilder::recordImplementation(const std::string& what, const char* implementation)
 {
     m_implementations.push_back(what + (isTraining() ? ": " : " (inference): ") + implementation);
 }
 
-Program Builder::finish(const Place& output)
+Program ProgramBuilder::finish(const MemoryLocation& output)
 {
     m_program.output = output;
     m_program.arenaBytes = m_arena->size();

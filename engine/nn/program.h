@@ -8,125 +8,131 @@
 #include <memory>
 #include <utility>
 
-/// A network pass as a list of steps over places in memory, made once and then run by any slot.
+/// A network pass represented as a list of steps on memory locations. It is built once and can be run by any slot.
 namespace gossip::nn {
 
-/// The memory blocks that a pass works on. Parameters and gradient are the caller's, the others the slot's.
-enum class Home { input, arena, scratchpad, parameters, gradient };
-inline constexpr std::size_t kHomes = 5;
+/// The memory regions that a pass uses. The caller owns the parameters and the gradient; the slot owns the others.
+enum class MemoryRegion { input, arena, scratchpad, parameters, gradient };
+inline constexpr std::size_t kMemoryRegionCount = 5;
 
-struct Place {
-    Home home = Home::arena;
+/// An address expressed as an offset into a memory region, so that it is valid for any slot.
+struct MemoryLocation {
+    MemoryRegion region = MemoryRegion::arena;
     std::size_t offset = 0;  ///< bytes
 };
 
-/// A tensor while a program is being built. Its memory in the arena is given to others once all copies are gone.
+/// A tensor during program construction. Its arena memory becomes reusable once all copies are destroyed.
 struct Tensor {
     Layout layout;
-    Place place;
-    std::shared_ptr<void> claim;
+    MemoryLocation location;
+    std::shared_ptr<void> allocation;
 
-    /// As default-constructed: there is none. (A layout as a condition says that in oneDNN 2.x only.)
+    /// Returns true for a default-constructed tensor. Converting the layout to bool would work only in oneDNN 2.x.
     [[nodiscard]] bool isEmpty() const { return layout.is_zero(); }
 };
 
-/// What own kernels see while a pass runs.
+/// The run-time context of a pass: the base address of each memory region, the labels, the dropout key and the loss.
 struct Frame {
-    std::array<std::byte*, kHomes> base{};
+    std::array<std::byte*, kMemoryRegionCount> base{};
     std::span<const std::uint16_t> labels;
     DropoutKey dropout;
     double loss = 0.0;
 
     template <class T = float>
-    [[nodiscard]] T* at(const Place& place) const
+    [[nodiscard]] T* at(const MemoryLocation& location) const
     {
-        return reinterpret_cast<T*>(base[std::size_t(place.home)] + place.offset);
+        return reinterpret_cast<T*>(base[std::size_t(location.region)] + location.offset);
     }
 };
 
-/// A step of our own. Immutable, shared by all slots.
+/// A program step implemented by the engine rather than by oneDNN. Immutable and shared by all slots.
 class Kernel {
 public:
     virtual ~Kernel() = default;
     virtual void run(Frame& frame) const = 0;
 };
 
+/// One tensor argument of a oneDNN primitive.
 struct Argument {
     int role = 0;  ///< DNNL_ARG_…
     Layout layout;
-    Place place;
+    MemoryLocation location;
 };
 
-/// What a step is done for, so that measuring can tell the layers apart.
-struct Part {
-    int layer = -1;  ///< place in NetOptions::layers; -1: none, e.g. the loss
+/// Identifies the layer and direction that a step belongs to, for profiling.
+struct LayerPass {
+    int layer = -1;  ///< Index in NetOptions::layers, or -1 for work outside any layer, such as the loss.
     bool isBackward = false;
 };
 
-/// A oneDNN primitive with its arguments, or else a kernel.
+/// One step of a program: either a oneDNN primitive with its arguments or a Kernel.
 struct Step {
     dnnl::primitive primitive;
     std::vector<Argument> arguments;
     std::shared_ptr<const Kernel> kernel;
-    Part part;
+    LayerPass layerPass;
 };
 
+/// The steps of a training or inference pass and the memory that they need.
 struct Program {
     std::vector<Step> steps;
     std::size_t arenaBytes = 0;
     std::size_t scratchpadBytes = 0;
-    Place output;  ///< logits, plain
+    MemoryLocation output;  ///< Location of the logits, in plain layout.
 };
 
-/// A parameter tensor: what the world sees, and where and how it lies.
+/// A parameter tensor: its public description and its oneDNN layout.
 struct Parameter {
     ParameterView view;
     Layout layout;
 };
 
-/// Hands out places in the arena; a freed range is used again by what is built later, which is also what runs later.
+/// Assigns offsets in the arena at build time. A released range can be reused by later steps, because steps run in the
+/// order in which they are built.
 class ArenaPlan {
 public:
-    std::size_t take(std::size_t bytes);
+    std::size_t allocate(std::size_t bytes);
     void release(std::size_t offset, std::size_t bytes);
     [[nodiscard]] std::size_t size() const { return m_size; }
 
 private:
-    std::vector<std::pair<std::size_t, std::size_t>> m_free;  ///< offset, bytes; by offset, never adjacent
+    /// Free ranges (offset, bytes), sorted and never adjacent.
+    std::vector<std::pair<std::size_t, std::size_t>> m_free;
     std::size_t m_size = 0;
 };
 
 /// Collects the steps of one program in the order in which they run.
-class Builder {
+class ProgramBuilder {
 public:
-    /// \param factors  type of what products multiply
-    Builder(dnnl::engine engine, Pass pass, Type factors, std::vector<std::string>& implementations);
+    /// \param type  data type of the operands of convolutions and inner products
+    ProgramBuilder(dnnl::engine engine, Pass pass, Type type, std::vector<std::string>& implementations);
 
     [[nodiscard]] const dnnl::engine& engine() const { return m_engine; }
     [[nodiscard]] Pass pass() const { return m_pass; }
-    [[nodiscard]] Type factors() const { return m_factors; }
+    [[nodiscard]] Type operandType() const { return m_operandType; }
     [[nodiscard]] bool isTraining() const { return m_pass == Pass::training; }
 
-    /// What the steps from here on are done for.
-    void enter(const Part& part) { m_part = part; }
+    /// Sets the layer and direction to which subsequent steps are attributed.
+    void setLayerPass(const LayerPass& layerPass) { m_layerPass = layerPass; }
     Tensor allocate(const Layout& layout);
-    /// The same values in another layout; the tensor itself where it has it already.
+    /// Returns \p tensor in the given layout, appending a reorder step only if the layout differs.
     Tensor reordered(const Tensor& tensor, const Layout& layout);
     void reorderInto(const Tensor& from, const Tensor& to);
-    void run(const dnnl::primitive& primitive, const Layout& scratchpad,
-             const std::vector<std::pair<int, Tensor>>& arguments);
-    void run(std::shared_ptr<const Kernel> kernel);
-    /// Notes which implementation a product got, for Net::implementations().
-    void note(const std::string& what, const char* implementation);
-    Program finish(const Place& output);
+    /// Appends a step to the program. Nothing is executed yet.
+    void addStep(const dnnl::primitive& primitive, const Layout& scratchpad,
+                 const std::vector<std::pair<int, Tensor>>& arguments);
+    void addStep(std::shared_ptr<const Kernel> kernel);
+    /// Records which implementation a convolution or inner product uses, for Net::implementations().
+    void recordImplementation(const std::string& what, const char* implementation);
+    Program finish(const MemoryLocation& output);
 
 private:
     dnnl::engine m_engine;
     Pass m_pass;
-    Type m_factors;
+    Type m_operandType;
     std::vector<std::string>& m_implementations;
     std::shared_ptr<ArenaPlan> m_arena;
-    Part m_part;
+    LayerPass m_layerPass;
     Program m_program;
 };
 

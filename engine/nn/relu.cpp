@@ -3,14 +3,14 @@
 
 namespace gossip::nn {
 
-Tensor Relu::forward(Builder& builder, const Tensor& src)
+Tensor Relu::forward(ProgramBuilder& builder, const Tensor& src)
 {
     Tensor dst = src;
-    if (!m_isDone) {
+    if (!m_isFused) {
         dst = builder.allocate(src.layout);
         const auto descriptor = reluForward(builder.engine(), builder.pass(), src.layout);
-        builder.run(dnnl::eltwise_forward(descriptor), descriptor.scratchpad_desc(),
-                    {{DNNL_ARG_SRC, src}, {DNNL_ARG_DST, dst}});
+        builder.addStep(dnnl::eltwise_forward(descriptor), descriptor.scratchpad_desc(),
+                        {{DNNL_ARG_SRC, src}, {DNNL_ARG_DST, dst}});
     }
     if (builder.isTraining()) {
         m_dst = dst;
@@ -18,15 +18,15 @@ Tensor Relu::forward(Builder& builder, const Tensor& src)
     return dst;
 }
 
-Tensor Relu::backward(Builder& builder, const Tensor& diffDst, bool wantsDiffSrc)
+Tensor Relu::backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc)
 {
     if (!wantsDiffSrc) {
         return {};
     }
     Tensor gradient = builder.reordered(diffDst, m_dst.layout);
     const auto descriptor = reluBackward(builder.engine(), m_dst.layout);
-    builder.run(dnnl::eltwise_backward(descriptor), descriptor.scratchpad_desc(),
-                {{DNNL_ARG_DST, m_dst}, {DNNL_ARG_DIFF_DST, gradient}, {DNNL_ARG_DIFF_SRC, gradient}});
+    builder.addStep(dnnl::eltwise_backward(descriptor), descriptor.scratchpad_desc(),
+                    {{DNNL_ARG_DST, m_dst}, {DNNL_ARG_DIFF_DST, gradient}, {DNNL_ARG_DIFF_SRC, gradient}});
     m_dst = {};
     return gradient;
 }

@@ -8,14 +8,14 @@ namespace gossip::nn {
 /// max(x, 0), with gradient 0 at 0. The backward pass needs the output only and works in place.
 class Relu final : public Layer {
 public:
-    /// \param isDone  the layer before has applied it already: only the backward pass is left
-    explicit Relu(bool isDone) : m_isDone(isDone) {}
+    /// \param isFused  the previous layer has already applied ReLU, so only the backward pass remains
+    explicit Relu(bool isFused) : m_isFused(isFused) {}
 
-    Tensor forward(Builder& builder, const Tensor& src) override;
-    Tensor backward(Builder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
+    Tensor forward(ProgramBuilder& builder, const Tensor& src) override;
+    Tensor backward(ProgramBuilder& builder, const Tensor& diffDst, bool wantsDiffSrc) override;
 
 private:
-    bool m_isDone;
+    bool m_isFused;
     Tensor m_dst;
 };
 

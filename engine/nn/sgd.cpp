@@ -11,10 +11,11 @@
 namespace gossip::nn {
 namespace {
 
-GOSSIP_KERNEL void descend(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
-                           float momentum, float weightDecay, bool nesterov)
+GOSSIP_KERNEL void sgdKernel(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
+                             float momentum, float weightDecay, bool nesterov)
 {
-    // The arrays of one worker never overlap; without the promise the compiler would check for it, or not vectorise.
+    // The arrays of one worker never overlap. Without __restrict the compiler would add run-time checks or not
+    // vectorize.
     float* __restrict px = x.data();
     float* __restrict pv = velocity.data();
     const float* __restrict pg = gradient.data();
@@ -25,14 +26,14 @@ GOSSIP_KERNEL void descend(std::span<float> x, std::span<float> velocity, std::s
         }
         return;
     }
-    // v counts in the step as a · g + b · v: b = momentum with Nesterov, else v alone.
-    const float own = nesterov ? 1.0F : 0.0F;
-    const float carried = nesterov ? momentum : 1.0F;
+    // The step direction is g + momentum · v with Nesterov momentum, and v otherwise.
+    const float gradientWeight = nesterov ? 1.0F : 0.0F;
+    const float velocityWeight = nesterov ? momentum : 1.0F;
     for (std::size_t i = 0; i < n; ++i) {
         const float g = pg[i] + weightDecay * px[i];
         const float v = momentum * pv[i] + g;
         pv[i] = v;
-        px[i] -= rate * (own * g + carried * v);
+        px[i] -= rate * (gradientWeight * g + velocityWeight * v);
     }
 }
 
@@ -41,7 +42,7 @@ GOSSIP_KERNEL void descend(std::span<float> x, std::span<float> velocity, std::s
 void sgdUpdate(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
                float momentum, float weightDecay, bool nesterov)
 {
-    vectorised<descend>()(x, velocity, gradient, rate, momentum, weightDecay, nesterov);
+    vectorized<sgdKernel>()(x, velocity, gradient, rate, momentum, weightDecay, nesterov);
 }
 
 double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs)
@@ -55,8 +56,8 @@ double learningRateAt(const TrainingSpec& training, double epoch, double stepEpo
     } else if (schedule.kind == Schedule::cosine) {
         // Loshchilov & Hutter, "SGDR", arXiv 1608.03983, equation 5 without restarts.
         const double end = schedule.epochs > 0.0 ? schedule.epochs : stopEpochs;
-        const double share = end > 0.0 ? std::clamp(epoch / end, 0.0, 1.0) : 0.0;
-        rate *= 0.5 * (1.0 + std::cos(std::numbers::pi * share));
+        const double progress = end > 0.0 ? std::clamp(epoch / end, 0.0, 1.0) : 0.0;
+        rate *= 0.5 * (1.0 + std::cos(std::numbers::pi * progress));
     }
     if (epoch + stepEpochs < schedule.warmupEpochs) {
         rate *= (epoch + stepEpochs) / schedule.warmupEpochs;

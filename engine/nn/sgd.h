@@ -13,9 +13,9 @@ namespace gossip::nn {
 void sgdUpdate(std::span<float> x, std::span<float> velocity, std::span<const float> gradient, float rate,
                float momentum, float weightDecay, bool nesterov);
 
-/// Learning rate of a step that begins at a global epoch. \param stepEpochs  how much of an epoch it takes: a warm-up's
-/// n-th step has n times the rate of its first. \param stopEpochs  end of the run in epochs (cosine without its own
-/// end)
+/// Returns the scheduled learning rate for a step that begins at the given global epoch.
+/// \param stepEpochs  length of one step in epochs; during warm-up, step n has n times the learning rate of the first
+/// \param stopEpochs  end of the run in epochs, used by a cosine schedule that has no end of its own
 double learningRateAt(const TrainingSpec& training, double epoch, double stepEpochs, double stopEpochs);
 
 }  // namespace gossip::nn

@@ -8,8 +8,8 @@
 namespace gossip::nn {
 namespace {
 
-constexpr int kMaxChannels = 65'536;  // filters and units: with kMaxKernel no product below overflows 64 bits
-constexpr int kMaxKernel = 255;       // max pooling notes a place in its window in 16 bits
+constexpr int kMaxChannels = 65'536;  // For filters and units. With kMaxKernel, no product below overflows 64 bits.
+constexpr int kMaxKernel = 255;       // Max pooling stores the position within a window in 16 bits.
 
 const char* kindName(LayerKind kind)
 {
@@ -17,8 +17,8 @@ const char* kindName(LayerKind kind)
     return names.at(std::size_t(kind));
 }
 
-/// One layer under examination: where errors say they are.
-struct Site {
+/// The layer being validated, with helpers that build error messages naming it.
+struct LayerContext {
     std::size_t index;
     const LayerSpec& layer;
 
@@ -26,73 +26,73 @@ struct Site {
     {
         return "model.layers[" + std::to_string(index) + "]" + (key.empty() ? "" : "." + key);
     }
-    [[nodiscard]] std::optional<Error> outside(const char* key, int value, int least, int most) const
+    [[nodiscard]] std::optional<Error> checkRange(const char* key, int value, int minimum, int maximum) const
     {
-        if (value >= least && value <= most) {
+        if (value >= minimum && value <= maximum) {
             return std::nullopt;
         }
         return error(
             GOSSIP_TEXT("%1 of the %2 layer is %3; allowed is %4 to %5."),
-            {path(key), kindName(layer.kind), std::to_string(value), std::to_string(least), std::to_string(most)});
+            {path(key), kindName(layer.kind), std::to_string(value), std::to_string(minimum), std::to_string(maximum)});
     }
 };
 
-std::optional<Error> checkWindow(const Site& site, const LayerShape& before, int stride, int maxPadding)
+std::optional<Error> checkWindow(const LayerContext& context, const LayerShape& before, int stride, int maxPadding)
 {
-    const LayerSpec& layer = site.layer;
+    const LayerSpec& layer = context.layer;
     if (before.isFlat) {
         return error(GOSSIP_TEXT("%1: a %2 layer needs pictures, but the layers before it end in a flat vector. "
                                  "Put it before the flatten and linear layers."),
-                     {site.path(""), kindName(layer.kind)});
+                     {context.path(""), kindName(layer.kind)});
     }
-    if (auto bad = site.outside("kernel", layer.kernel, 1, kMaxKernel)) {
-        return bad;
+    if (auto failure = context.checkRange("kernel", layer.kernel, 1, kMaxKernel)) {
+        return failure;
     }
-    if (auto bad = site.outside("stride", stride, 1, kMaxKernel)) {
-        return bad;
+    if (auto failure = context.checkRange("stride", stride, 1, kMaxKernel)) {
+        return failure;
     }
-    if (auto bad = site.outside("padding", layer.padding, 0, maxPadding)) {
-        return bad;
+    if (auto failure = context.checkRange("padding", layer.padding, 0, maxPadding)) {
+        return failure;
     }
     if (layer.kernel > before.out.height + 2 * layer.padding || layer.kernel > before.out.width + 2 * layer.padding) {
         const std::string kernel = std::to_string(layer.kernel);
         return error(
             GOSSIP_TEXT("%1: the kernel of %2 × %2 pixels is larger than its input of %3 × %4 pixels. "
                         "Use a smaller kernel, fewer layers before it, or larger pictures."),
-            {site.path("kernel"), kernel, std::to_string(before.out.height), std::to_string(before.out.width)});
+            {context.path("kernel"), kernel, std::to_string(before.out.height), std::to_string(before.out.width)});
     }
     return std::nullopt;
 }
 
-ImageShape windowed(const LayerSpec& layer, const ImageShape& in, int channels, int stride)
+ImageShape slidingWindowShape(const LayerSpec& layer, const ImageShape& in, int channels, int stride)
 {
     const auto side = [&](int pixels) { return (pixels + 2 * layer.padding - layer.kernel) / stride + 1; };
     return {channels, side(in.height), side(in.width)};
 }
 
-Result<LayerShape> linearShape(const Site& site, LayerShape shape)
+Result<LayerShape> linearShape(const LayerContext& context, LayerShape shape)
 {
-    if (auto bad = site.outside("units", site.layer.units, 1, kMaxChannels)) {
-        return *bad;
+    if (auto failure = context.checkRange("units", context.layer.units, 1, kMaxChannels)) {
+        return *failure;
     }
-    shape.weights = shape.in.size() * std::size_t(site.layer.units);
-    shape.biases = std::size_t(site.layer.units);
+    shape.weights = shape.in.size() * std::size_t(context.layer.units);
+    shape.biases = std::size_t(context.layer.units);
     shape.fanIn = int(shape.in.size());
-    shape.out = {site.layer.units, 1, 1};
+    shape.out = {context.layer.units, 1, 1};
     shape.isFlat = true;
     return shape;
 }
 
-Result<LayerShape> convolutionShape(const Site& site, const LayerShape& before, LayerShape shape)
+Result<LayerShape> convolutionShape(const LayerContext& context, const LayerShape& before, LayerShape shape)
 {
-    const LayerSpec& layer = site.layer;
-    if (auto bad = site.outside("filters", layer.filters, 1, kMaxChannels)) {
-        return *bad;
+    const LayerSpec& layer = context.layer;
+    if (auto failure = context.checkRange("filters", layer.filters, 1, kMaxChannels)) {
+        return *failure;
     }
-    if (auto bad = checkWindow(site, before, layer.stride, layer.kernel - 1)) {
-        return *bad;
+    if (auto failure = checkWindow(context, before, layer.stride, layer.kernel - 1)) {
+        return *failure;
     }
-    shape.out = windowed(layer, shape.in, layer.filters, layer.stride);
+    shape.out = slidingWindowShape(layer, shape.in, layer.filters, layer.stride);
     shape.fanIn = shape.in.channels * layer.kernel * layer.kernel;
     shape.weights =
         std::size_t(shape.in.channels) * std::size_t(layer.kernel * layer.kernel) * std::size_t(layer.filters);
@@ -100,38 +100,38 @@ Result<LayerShape> convolutionShape(const Site& site, const LayerShape& before, 
     return shape;
 }
 
-Result<LayerShape> poolingShape(const Site& site, const LayerShape& before, LayerShape shape)
+Result<LayerShape> poolingShape(const LayerContext& context, const LayerShape& before, LayerShape shape)
 {
-    // More padding than half the kernel would make windows that see no pixel at all.
-    if (auto bad = checkWindow(site, before, poolingStride(site.layer), site.layer.kernel / 2)) {
-        return *bad;
+    // With padding of more than half the kernel, some windows would cover no input pixel.
+    if (auto failure = checkWindow(context, before, poolingStride(context.layer), context.layer.kernel / 2)) {
+        return *failure;
     }
-    shape.out = windowed(site.layer, shape.in, shape.in.channels, poolingStride(site.layer));
+    shape.out = slidingWindowShape(context.layer, shape.in, shape.in.channels, poolingStride(context.layer));
     return shape;
 }
 
-Result<LayerShape> shapeOf(const Site& site, const LayerShape& before)
+Result<LayerShape> shapeOf(const LayerContext& context, const LayerShape& before)
 {
     LayerShape shape;
     shape.in = before.out;
     shape.out = before.out;
     shape.isFlat = before.isFlat;
-    switch (site.layer.kind) {
+    switch (context.layer.kind) {
     case LayerKind::linear:
-        return linearShape(site, shape);
+        return linearShape(context, shape);
     case LayerKind::convolution:
-        return convolutionShape(site, before, shape);
+        return convolutionShape(context, before, shape);
     case LayerKind::maxPool:
     case LayerKind::averagePool:
-        return poolingShape(site, before, shape);
+        return poolingShape(context, before, shape);
     case LayerKind::flatten:
         shape.out = {int(shape.in.size()), 1, 1};
         shape.isFlat = true;
         return shape;
     case LayerKind::dropout:
-        if (!(site.layer.rate >= 0.0 && site.layer.rate < 1.0)) {
+        if (!(context.layer.rate >= 0.0 && context.layer.rate < 1.0)) {
             return error(GOSSIP_TEXT("%1 is %2; allowed is 0 to less than 1 (the share of values dropped)."),
-                         {site.path("rate"), std::to_string(site.layer.rate)});
+                         {context.path("rate"), std::to_string(context.layer.rate)});
         }
         return shape;
     case LayerKind::relu:
@@ -140,7 +140,7 @@ Result<LayerShape> shapeOf(const Site& site, const LayerShape& before)
     return shape;
 }
 
-std::optional<Error> checkEnds(const std::vector<LayerSpec>& layers, const ImageShape& input)
+std::optional<Error> checkLayerListAndInput(const std::vector<LayerSpec>& layers, const ImageShape& input)
 {
     if (layers.empty() || layers.size() > kMaxLayers) {
         return error(GOSSIP_TEXT("model.layers has %1 entries; allowed is 1 to %2."),
@@ -170,8 +170,8 @@ int poolingStride(const LayerSpec& layer)
 
 Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers, const ImageShape& input)
 {
-    if (auto bad = checkEnds(layers, input)) {
-        return *bad;
+    if (auto failure = checkLayerListAndInput(layers, input)) {
+        return *failure;
     }
     std::vector<LayerShape> shapes;
     LayerShape before;

@@ -10,7 +10,7 @@
 
 namespace gossip::nn {
 
-/// What one layer takes and gives for one picture. A flat vector of n values is the shape n × 1 × 1.
+/// The input and output shapes of one layer for one sample. A flat vector of n values has the shape n × 1 × 1.
 struct LayerShape {
     ImageShape in;
     ImageShape out;
@@ -20,14 +20,14 @@ struct LayerShape {
     int fanIn = 1;  ///< inputs of one output value
 };
 
-/// Stride of a pooling layer: that of the layer, or its kernel where it is 0 ("not given").
+/// Returns the stride of a pooling layer. A stride of 0 means unspecified and defaults to the kernel size.
 int poolingStride(const LayerSpec& layer);
 
-/// Sizes of all layers. A linear layer takes spatial input too: it reads it as flattened.
+/// Computes the shapes of all layers. A linear layer also accepts spatial input, which it treats as flattened.
 ///
-/// Fails with a sentence that names the layer when a kernel is larger than its (padded) input, a number is out of
-/// range, a convolution or pooling follows a flat layer, the last layer is not linear, or the network is absurdly
-/// large (more than kMaxParameters learnable values or kMaxActivations values for one picture).
+/// Fails with a message that names the layer if a kernel is larger than its padded input, a value is out of range, a
+/// convolution or pooling follows a flat layer, the last layer is not linear, or the network is too large (more than
+/// kMaxParameters parameters or kMaxActivations activations per sample).
 Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers, const ImageShape& input);
 
 inline constexpr std::size_t kMaxLayers = 100;

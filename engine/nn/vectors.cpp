@@ -5,21 +5,21 @@
 
 namespace gossip::nn {
 
-Vectors vectorsInUse()
+SimdLevel activeSimdLevel()
 {
 #if defined(__x86_64__) && defined(__GNUC__)
-    // Its numbers are sets of bits: what a newer one adds to an older one's.
+    // The cpu_isa values are bit sets, and a newer instruction set includes the bits of the older ones.
     const auto allows = [](dnnl::cpu_isa isa) {
         return (unsigned(dnnl::get_effective_cpu_isa()) & unsigned(isa)) == unsigned(isa);
     };
     if (allows(dnnl::cpu_isa::avx512_core)) {
-        return Vectors::avx512;
+        return SimdLevel::avx512;
     }
     if (allows(dnnl::cpu_isa::avx2) && __builtin_cpu_supports("fma")) {
-        return Vectors::avx2;
+        return SimdLevel::avx2;
     }
 #endif
-    return Vectors::narrower;
+    return SimdLevel::baseline;
 }
 
 }  // namespace gossip::nn

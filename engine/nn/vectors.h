@@ -4,11 +4,12 @@
 #include <cstddef>
 #include <cstdint>
 
-/// Vectors for our own kernels, by the vector extension of GCC and Clang: a kernel is written once, in plain C++ for
-/// vectors of any width, and compiled for each width by compiledFor().
+/// SIMD support for the custom kernels, based on the vector extensions of GCC and Clang. A kernel is written once in
+/// plain C++ for any vector width, and compiledFor() instantiates it for each instruction set.
 namespace gossip::nn {
 
-/// \tparam N  floats of a vector, to whose size all addresses are aligned
+/// The vector types of one SIMD width.
+/// \tparam N  floats per vector; addresses must be aligned to the vector size
 template <std::size_t N>
 struct Lanes {
     using Floats [[gnu::vector_size(N * sizeof(float)), gnu::may_alias]] = float;
@@ -18,15 +19,16 @@ struct Lanes {
     static constexpr std::size_t kCount = N;
 };
 
-/// The widest kind of vector that this processor has and that ONEDNN_MAX_CPU_ISA, oneDNN's own switch, allows: one
-/// switch for its kernels and ours.
-enum class Vectors { narrower, avx2, avx512 };
-Vectors vectorsInUse();
+/// The widest SIMD instruction set that the processor supports and ONEDNN_MAX_CPU_ISA allows. That environment variable
+/// therefore controls both oneDNN's kernels and the custom ones.
+enum class SimdLevel { baseline, avx2, avx512 };
+SimdLevel activeSimdLevel();
 
-/// In front of a short loop: without it GCC 12 keeps arrays of vectors in memory instead of registers.
+/// Fully unrolls the short loop that follows. Without it, GCC 12 keeps arrays of vectors in memory instead of
+/// registers.
 #define GOSSIP_UNROLL _Pragma("GCC unroll 32")
-/// A kernel that is to be compiled for several widths, and whatever it calls: code that is not inlined would be
-/// compiled for the narrowest one.
+/// Marks a kernel that is compiled for several vector widths, and every function that it calls. Code that is not
+/// inlined would be compiled for the narrowest width only.
 #define GOSSIP_KERNEL [[gnu::always_inline]] inline
 
 #if defined(__x86_64__) && defined(__GNUC__)
@@ -37,6 +39,7 @@ Vectors vectorsInUse();
 #define GOSSIP_AVX512
 #endif
 
+/// Wraps the kernel \p Body in one entry point per instruction set.
 template <auto Body>
 struct Compiled;
 
@@ -47,7 +50,7 @@ struct Compiled<Body> {
     GOSSIP_AVX512 static void avx512(Arguments... arguments) { Body(arguments...); }
 };
 
-/// \return the kernel \p Body in the machine code of processors that have vectors of \p N floats
+/// Returns the kernel \p Body compiled for the instruction set with vectors of \p N floats.
 template <std::size_t N, auto Body>
 constexpr auto compiledFor()
 {
@@ -60,12 +63,13 @@ constexpr auto compiledFor()
     }
 }
 
-/// \return \p Body, whose plain loops the compiler makes vector code of, for this processor. They wait for memory
-///         rather than for sums, so AVX2 will do.
+/// Returns the auto-vectorized version of \p Body for this processor. Such loops are memory-bound, so AVX2 is
+/// sufficient.
 template <auto Body>
-auto vectorised()
+auto vectorized()
 {
-    static const auto chosen = vectorsInUse() == Vectors::narrower ? &Compiled<Body>::plain : &Compiled<Body>::avx2;
+    static const auto chosen =
+        activeSimdLevel() == SimdLevel::baseline ? &Compiled<Body>::plain : &Compiled<Body>::avx2;
     return chosen;
 }
 

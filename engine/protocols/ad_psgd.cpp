@@ -3,23 +3,23 @@
 
 namespace gossip {
 
-void AdPsgd::mix(Peer& peer)
+void AdPsgd::mix(NodeContext& context)
 {
-    if (const auto partner = randomNeighbour(peer)) {
-        offer(peer, *partner);
+    if (const auto partner = randomNeighbor(context)) {
+        offer(context, *partner);
     }
 }
 
 std::span<const float> AdPsgd::gradientPoint(std::span<const float> x)
 {
-    m_point.assign(x.begin(), x.end());
-    return m_point;
+    m_gradientPoint.assign(x.begin(), x.end());
+    return m_gradientPoint;
 }
 
-void AdPsgd::afterStep(Peer& peer)
+void AdPsgd::afterStep(NodeContext& context)
 {
     if (isWaiting()) {
-        peer.hold();
+        context.suspend();
     }
 }
 

@@ -11,12 +11,12 @@ namespace gossip {
 
 namespace {
 
-using protocol::Entry;
+using protocol::CatalogEntry;
 
-const std::vector<Entry>& registry()
+const std::vector<CatalogEntry>& registry()
 {
-    static const std::vector<Entry> entries = [] {
-        std::vector<Entry> all;
+    static const std::vector<CatalogEntry> entries = [] {
+        std::vector<CatalogEntry> all;
         for (auto& some : {protocol::gossipEntries(), protocol::synchronousEntries(), protocol::serverEntries(),
                            protocol::outerStepEntries(), protocol::referenceEntries()}) {
             all.insert(all.end(), some.begin(), some.end());
@@ -33,7 +33,7 @@ const std::vector<ProtocolInfo>& protocols()
     static const std::vector<ProtocolInfo> infos = [] {
         std::vector<ProtocolInfo> all;
         std::transform(registry().begin(), registry().end(), std::back_inserter(all),
-                       [](const Entry& e) { return e.info; });
+                       [](const CatalogEntry& e) { return e.info; });
         return all;
     }();
     return infos;
@@ -46,10 +46,10 @@ const ProtocolInfo* findProtocol(const std::string& id)
     return found == protocols().end() ? nullptr : &*found;
 }
 
-double timeoutInForce(const ProtocolSpec& spec)
+double effectiveTimeout(const ProtocolSpec& spec)
 {
-    constexpr double kUsualS = 1.0;
-    return spec.timeoutS.value_or(findProtocol(spec.id)->barrier ? 0.0 : kUsualS);
+    constexpr double kDefaultTimeoutS = 1.0;
+    return spec.timeoutS.value_or(findProtocol(spec.id)->barrier ? 0.0 : kDefaultTimeoutS);
 }
 
 bool isReliable(Delivery delivery, const ProtocolSpec& spec)
@@ -57,7 +57,7 @@ bool isReliable(Delivery delivery, const ProtocolSpec& spec)
     return delivery == Delivery::protocolDefault ? findProtocol(spec.id)->reliable : delivery == Delivery::reliable;
 }
 
-std::optional<double> startProbability(const ProtocolSpec& spec)
+std::optional<double> initialExchangeProbability(const ProtocolSpec& spec)
 {
     const auto found = spec.parameters.find("probability");
     return found == spec.parameters.end() ? std::nullopt : std::optional(found->second);
@@ -69,32 +69,33 @@ bool isPooled(const ProtocolSpec& spec)
     return info != nullptr && info->family == ProtocolFamily::pooled;
 }
 
-int workersInForce(const Scenario& scenario)
+int effectiveWorkerCount(const Scenario& scenario)
 {
     return isPooled(scenario.protocol) ? 1 : scenario.workers.count;
 }
 
 namespace {
 
-const Entry& entryOf(const ProtocolSpec& spec)
+const CatalogEntry& entryOf(const ProtocolSpec& spec)
 {
-    return *std::find_if(registry().begin(), registry().end(), [&](const Entry& e) { return e.info.id == spec.id; });
+    return *std::find_if(registry().begin(), registry().end(),
+                         [&](const CatalogEntry& e) { return e.info.id == spec.id; });
 }
 
 }  // namespace
 
-void letProtocolChoose(Scenario& scenario)
+void applyProtocolOverrides(Scenario& scenario)
 {
-    if (const Entry& entry = entryOf(scenario.protocol); entry.choose) {
-        entry.choose(scenario);
+    if (const CatalogEntry& entry = entryOf(scenario.protocol); entry.applyOverrides) {
+        entry.applyOverrides(scenario);
     }
 }
 
 ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters)
 {
-    const int workers = workersInForce(scenario);
+    const int workers = effectiveWorkerCount(scenario);
     const Result<Topology> topology = Topology::make(scenario.topology, workers, scenario.seed);
-    const Entry& entry = entryOf(scenario.protocol);
+    const CatalogEntry& entry = entryOf(scenario.protocol);
     if (workers < 2 || !topology || !entry.traffic) {
         return {};
     }
@@ -102,8 +103,8 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
     for (const ParameterInfo& parameter : entry.info.parameters) {
         given.emplace(parameter.key, parameter.defaultValue);
     }
-    const double allNeighbours = double(topology->linkCount()) / workers;
-    const auto neighboursUpTo = [&](double most) {
+    const double allNeighbors = double(topology->linkCount()) / workers;
+    const auto cappedNeighbors = [&](double most) {
         double sum = 0.0;
         for (int worker = 0; worker < workers; ++worker) {
             sum += std::min(most, double(topology->out(worker, 0).size()));
@@ -111,14 +112,14 @@ ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParam
         return sum / workers;
     };
     ExpectedTraffic sent =
-        entry.traffic({.given = given,
+        entry.traffic({.parameters = given,
                        .workers = workers,
-                       .neighbours = allNeighbours / topology->period(),
-                       .allNeighbours = allNeighbours,
+                       .neighbors = allNeighbors / topology->period(),
+                       .allNeighbors = allNeighbors,
                        .modelParameters = modelParameters,
                        .modelBytes = double(wireBytes(modelParameters, scenario.network.compression)),
                        .stepS = scenario.workers.stepMs * 1e-3,
-                       .neighboursUpTo = neighboursUpTo});
+                       .cappedNeighbors = cappedNeighbors});
     sent.bytes += sent.messages * double(kHeaderBytes);
     return sent;
 }
@@ -130,7 +131,7 @@ std::unique_ptr<Protocol> makeProtocol(const ProtocolSpec& spec, int workers)
 
 std::unique_ptr<Protocol> makeServer(const ProtocolSpec& spec, int workers)
 {
-    const Entry& entry = entryOf(spec);
+    const CatalogEntry& entry = entryOf(spec);
     return entry.makeServer ? entry.makeServer(spec, workers) : nullptr;
 }
 

@@ -14,141 +14,144 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kDifference, kWhole, kGreeting, kAsk, kWelcome };
+enum Kind : std::uint8_t { kDifference, kFullCopy, kGreeting, kRequest, kRejoinState };
 
 }  // namespace
 
-/// One on, or where the neighbours are that have left this worker behind.
-std::uint32_t Choco::nextRound(const Peer& peer) const
+/// Returns the next round, or the round of neighbors that have left this worker behind.
+std::uint32_t Choco::nextRound(const NodeContext& context) const
 {
     const std::uint32_t next = m_round + 1;
     std::uint32_t newest = next;
-    for (const auto& [from, link] : m_links) {
+    for (const auto& [from, link] : m_neighbors) {
         newest = std::max({newest, link.round, link.early.empty() ? 0 : link.early.back().round});
     }
-    return m_options.timeoutS > 0.0 && newest > next + mostRoundsAhead(peer.topology()) ? newest : next;
+    return m_options.timeoutS > 0.0 && newest > next + maxRoundsAhead(context.topology()) ? newest : next;
 }
 
-void Choco::afterStep(Peer& peer)
+void Choco::afterStep(NodeContext& context)
 {
-    const std::uint32_t before = std::exchange(m_round, nextRound(peer));
-    const std::span<const float> x = peer.parameters();
-    if (m_own.empty()) {
-        m_own.assign(x.begin(), x.end());
-        for (const int to : peer.topology().out(peer.id())) {
-            sendWhole(peer, to, kWhole);
+    const std::uint32_t before = std::exchange(m_round, nextRound(context));
+    const std::span<const float> x = context.parameters();
+    if (m_publicCopy.empty()) {
+        m_publicCopy.assign(x.begin(), x.end());
+        for (const int to : context.topology().out(context.id())) {
+            sendFullCopy(context, to, kFullCopy);
         }
     } else {
         m_difference.assign(x.begin(), x.end());
-        addScaled(m_difference, m_own, -1.0F);
-        publish(peer, before);
+        addScaled(m_difference, m_publicCopy, -1.0F);
+        publish(context, before);
     }
-    m_waits = true;
-    peer.hold();
+    m_waiting = true;
+    context.suspend();
     if (m_options.timeoutS > 0.0) {
-        peer.after(m_options.timeoutS, m_round);
+        context.startTimer(m_options.timeoutS, m_round);
     }
-    goOn(peer);
+    tryFinishRound(context);
 }
 
-/// \param numbers  how many of the values are parameters: nobody sends padding
-/// \return the bytes that it takes; empty: as usual
-std::optional<std::size_t> Choco::compress(std::span<float> values, std::size_t numbers) const
+/// Compresses \p values in place.
+/// \param parameterCount  Number of values that are parameters; padding is never sent.
+/// \return The size on the wire, or nullopt for the default size.
+std::optional<std::size_t> Choco::compress(std::span<float> values, std::size_t parameterCount) const
 {
     switch (m_options.compressor) {
     case Compressor::topK: {
-        const std::size_t kept = countKept(numbers, m_options.keep);
-        keepLargest(values, kept);
-        return kept * kBytesOfKept;
+        const std::size_t kept = topKCount(parameterCount, m_options.keep);
+        keepTopK(values, kept);
+        return kept * kTopKEntryBytes;
     }
     case Compressor::int8:
-        roundAsSent(values, Compression::int8);
-        return wireBytes(numbers, Compression::int8);
+        quantizeInPlace(values, Compression::int8);
+        return wireBytes(parameterCount, Compression::int8);
     case Compressor::none:
         break;
     }
     return std::nullopt;
 }
 
-void Choco::publish(Peer& peer, std::uint32_t before)
+void Choco::publish(NodeContext& context, std::uint32_t before)
 {
-    const std::optional<std::size_t> bytes = compress(m_difference, peer.parameterCount());
-    addScaled(m_own, m_difference, 1.0F);
-    const bool busy = isBusy(peer);
-    for (const int to : peer.topology().out(peer.id())) {
-        if (busy || (m_options.timeoutS > 0.0 && !peer.reaches(to))) {
-            m_wants.insert(to);
-        } else if (m_wants.erase(to) > 0) {
-            sendWhole(peer, to, kWhole);
+    const std::optional<std::size_t> bytes = compress(m_difference, context.parameterCount());
+    addScaled(m_publicCopy, m_difference, 1.0F);
+    const bool busy = isBusy(context);
+    for (const int to : context.topology().out(context.id())) {
+        if (busy || (m_options.timeoutS > 0.0 && !context.canReach(to))) {
+            m_needFullCopy.insert(to);
+        } else if (m_needFullCopy.erase(to) > 0) {
+            sendFullCopy(context, to, kFullCopy);
         } else {
-            peer.send({.to = to,
-                       .values = m_difference,
-                       .content = Content::part,
-                       .kind = kDifference,
-                       .round = m_round,
-                       .mark = before,
-                       .bytes = bytes,
-                       .exact = true,
-                       .patienceS = m_options.timeoutS});
+            context.send({.to = to,
+                          .values = m_difference,
+                          .content = MessageContent::part,
+                          .kind = kDifference,
+                          .round = m_round,
+                          .tag = before,
+                          .bytes = bytes,
+                          .exact = true,
+                          .deliveryTimeoutS = m_options.timeoutS});
         }
     }
 }
 
-void Choco::sendWhole(Peer& peer, int to, std::uint8_t kind)
+void Choco::sendFullCopy(NodeContext& context, int to, std::uint8_t kind)
 {
-    peer.send({.to = to,
-               .values = m_own,
-               .content = Content::part,
-               .kind = kind,
-               .round = m_round,
-               .exact = true,
-               .patienceS = m_options.timeoutS});
+    context.send({.to = to,
+                  .values = m_publicCopy,
+                  .content = MessageContent::part,
+                  .kind = kind,
+                  .round = m_round,
+                  .exact = true,
+                  .deliveryTimeoutS = m_options.timeoutS});
 }
 
-/// Now, or with the next difference where the link is busy.
-void Choco::giveWhole(Peer& peer, int to)
+/// Sends the full copy now or, if the link is busy, in place of the next difference.
+void Choco::sendOrQueueFullCopy(NodeContext& context, int to)
 {
-    if (isBusy(peer)) {
-        m_wants.insert(to);
+    if (isBusy(context)) {
+        m_needFullCopy.insert(to);
     } else {
-        sendWhole(peer, to, kWhole);
+        sendFullCopy(context, to, kFullCopy);
     }
 }
 
-/// Whether what was sent to those who gave up waiting is still under way.
-bool Choco::isBusy(const Peer& peer) const
+/// Returns true if messages to neighbors that have timed out are still in flight.
+bool Choco::isBusy(const NodeContext& context) const
 {
-    return m_options.timeoutS > 0.0 && !peer.linkIsFree(peer.topology().out(peer.id()).size());
+    return m_options.timeoutS > 0.0 && !context.linkIsFree(context.topology().out(context.id()).size());
 }
 
-void Choco::ask(Peer& peer, int from)
+void Choco::requestFullCopy(NodeContext& context, int from)
 {
-    peer.send({.to = from, .content = Content::nothing, .kind = kAsk, .patienceS = m_options.timeoutS});
+    context.send(
+        {.to = from, .content = MessageContent::headerOnly, .kind = kRequest, .deliveryTimeoutS = m_options.timeoutS});
 }
 
-void Choco::receive(Peer& peer, ModelMessage message)
+void Choco::receive(NodeContext& context, ModelMessage message)
 {
-    if ((message.kind == kAsk || message.kind == kGreeting) && !m_own.empty()) {
-        giveWhole(peer, message.from);
+    if ((message.kind == kRequest || message.kind == kGreeting) && !m_publicCopy.empty()) {
+        sendOrQueueFullCopy(context, message.from);
     }
-    if (message.kind == kAsk || message.kind == kWelcome || !message.parameters) {
-        return;  // a welcome: somebody else's answer was adopted already
+    if (message.kind == kRequest || message.kind == kRejoinState || !message.parameters) {
+        return;  // A rejoin reply is obsolete: the state was restored from another peer.
     }
-    Link& link = m_links[message.from];
+    NeighborState& link = m_neighbors[message.from];
     link.absent = false;
     if (message.kind == kDifference) {
-        // A first copy that is merely late will come; and with one peer a round differences wait for their turn.
+        // A first copy that is merely late will still arrive, and with one peer per round, differences are buffered
+        // until their turn.
         const bool lost = (link.copy.empty() && link.round > 0) ||
-                          link.early.size() > 2 * std::size_t(mostRoundsAhead(peer.topology()));
+                          link.early.size() > 2 * std::size_t(maxRoundsAhead(context.topology()));
         if (lost) {
             link.early.clear();
-            ask(peer, message.from);
+            requestFullCopy(context, message.from);
         }
         const auto later = [](std::uint32_t round, const ModelMessage& m) { return round < m.round; };
         link.early.insert(std::upper_bound(link.early.begin(), link.early.end(), message.round, later),
                           std::move(message));
     } else if (message.senderStep < link.senderStep) {
-        // overtaken by what was sent later
+        // The copy was overtaken by a later message.
     } else if (message.kind == kGreeting || link.copy.empty() || message.round >= link.round) {
         link.copy = *message.parameters;
         link.round = message.round;
@@ -157,17 +160,17 @@ void Choco::receive(Peer& peer, ModelMessage message)
             std::erase_if(link.early, [&](const ModelMessage& m) { return m.senderStep <= message.senderStep; });
         }
     }
-    goOn(peer);
+    tryFinishRound(context);
 }
 
-/// Moves the copy on, up to the round under way.
-void Choco::follow(Link& link) const
+/// Applies buffered differences to the neighbor's copy, up to the current round.
+void Choco::applyDifferences(NeighborState& link) const
 {
     std::size_t used = 0;
     for (; used < link.early.size(); ++used) {
         const ModelMessage& message = link.early[used];
         if (message.round > link.round) {
-            if (link.copy.empty() || message.mark != link.round || link.round >= m_round) {
+            if (link.copy.empty() || message.tag != link.round || link.round >= m_round) {
                 break;
             }
             addScaled(link.copy, *message.parameters, 1.0F);
@@ -178,121 +181,122 @@ void Choco::follow(Link& link) const
     link.early.erase(link.early.begin(), link.early.begin() + std::ptrdiff_t(used));
 }
 
-void Choco::goOn(Peer& peer)
+void Choco::tryFinishRound(NodeContext& context)
 {
-    if (!m_waits) {
+    if (!m_waiting) {
         return;
     }
-    const std::vector<Topology::Weight> row = neighbourWeights(peer, m_round);
+    const std::vector<Topology::Weight> row = neighborWeights(context, m_round);
     for (const Topology::Weight& column : row) {
-        Link& link = m_links[column.worker];
-        follow(link);
+        NeighborState& link = m_neighbors[column.worker];
+        applyDifferences(link);
         if (link.round < m_round && !link.absent) {
             return;
         }
     }
-    const std::span<float> x = peer.parameters();
+    const std::span<float> x = context.parameters();
     if (m_options.timeoutS > 0.0) {
-        m_account.begin(x);
+        m_balance.begin(x);
     }
     for (const Topology::Weight& column : row) {
-        const Link& link = m_links[column.worker];
+        const NeighborState& link = m_neighbors[column.worker];
         if (link.round < m_round || link.copy.empty()) {
-            ++m_account.leftOut;
+            ++m_balance.skippedCount;
             continue;
         }
-        FlatArray vetted;  // the copy itself must stay what its owner has published
-        if (peer.vets()) {
-            vetted = link.copy;
-            peer.vet({column.worker, vetted}, m_own);
+        FlatArray robustified;  // The stored copy must remain exactly what its owner published.
+        if (context.hasRobustAggregator()) {
+            robustified = link.copy;
+            context.robustify({column.worker, robustified}, m_publicCopy);
         }
-        const FlatArray& other = peer.vets() ? vetted : link.copy;
+        const FlatArray& other = context.hasRobustAggregator() ? robustified : link.copy;
         const auto pull = float(m_options.gamma * column.weight);
         for (std::size_t i = 0; i < x.size(); ++i) {
-            x[i] += pull * (other[i] - m_own[i]);
+            x[i] += pull * (other[i] - m_publicCopy[i]);
         }
-        peer.noteMixed(column.worker, link.senderStep, double(pull));
+        context.recordMix(column.worker, link.senderStep, double(pull));
     }
     if (m_options.timeoutS > 0.0) {
-        m_account.end(x);
+        m_balance.end(x);
     }
-    m_waits = false;
-    peer.resume();
+    m_waiting = false;
+    context.resume();
 }
 
-void Choco::onTimer(Peer& peer, std::uint64_t token)
+void Choco::onTimer(NodeContext& context, std::uint64_t token)
 {
-    if (!m_waits || token != m_round) {
+    if (!m_waiting || token != m_round) {
         return;
     }
-    for (const Topology::Weight& column : neighbourWeights(peer, m_round)) {
-        if (Link& link = m_links[column.worker]; link.round < m_round) {
+    for (const Topology::Weight& column : neighborWeights(context, m_round)) {
+        if (NeighborState& link = m_neighbors[column.worker]; link.round < m_round) {
             link.absent = true;
             link.early.clear();
-            ask(peer, column.worker);
+            requestFullCopy(context, column.worker);
         }
     }
-    goOn(peer);
+    tryFinishRound(context);
 }
 
-void Choco::rejected(Peer& peer, ModelMessage message)
+void Choco::onRejected(NodeContext& context, ModelMessage message)
 {
-    Link& link = m_links[message.from];  // whatever comes next does not follow: the copy is asked for then
+    // The next difference will not apply, which triggers a request for the full copy.
+    NeighborState& link = m_neighbors[message.from];
     link.copy.clear();
     link.early.clear();
     link.round = std::max(link.round, message.round);
-    if (message.kind == kGreeting && !m_own.empty()) {
-        giveWhole(peer, message.from);
+    if (message.kind == kGreeting && !m_publicCopy.empty()) {
+        sendOrQueueFullCopy(context, message.from);
     }
-    goOn(peer);
+    tryFinishRound(context);
 }
 
-void Choco::adopt(Peer& peer, const ModelMessage& message)
+void Choco::restoreState(NodeContext& context, const ModelMessage& message)
 {
-    Protocol::adopt(peer, message);
+    Protocol::restoreState(context, message);
     m_round = std::max(m_round, message.round);
-    greet(peer);
+    announceRestart(context);
 }
 
-void Choco::greet(Peer& peer)
+void Choco::announceRestart(NodeContext& context)
 {
-    const std::span<const float> x = peer.parameters();
-    m_own.assign(x.begin(), x.end());
-    for (const int node : neighboursBothWays(peer)) {
-        sendWhole(peer, node, kGreeting);
+    const std::span<const float> x = context.parameters();
+    m_publicCopy.assign(x.begin(), x.end());
+    for (const int node : inAndOutNeighbors(context)) {
+        sendFullCopy(context, node, kGreeting);
     }
 }
 
-bool Choco::welcome(Peer& peer, int rejoiner)
+bool Choco::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters(), .kind = kWelcome, .round = m_round});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState, .round = m_round});
     return true;
 }
 
-void Choco::leave(Peer&)
+void Choco::onCrash(NodeContext&)
 {
-    m_waits = false;
-    m_links.clear();
-    m_wants.clear();
+    m_waiting = false;
+    m_neighbors.clear();
+    m_needFullCopy.clear();
 }
 
-int Choco::waitingModels() const
+int Choco::pendingModelCount() const
 {
-    return std::accumulate(m_links.begin(), m_links.end(), 0,
+    return std::accumulate(m_neighbors.begin(), m_neighbors.end(), 0,
                            [](int sum, const auto& link) { return sum + int(link.second.early.size()); });
 }
 
 void Choco::save(StateWriter& out) const
 {
-    saveFlat(out, m_own);
+    saveFlat(out, m_publicCopy);
     out.integer(m_round);
-    out.flag(m_waits);
-    out.integer(std::uint64_t(m_wants.size()));
-    for (const int node : m_wants) {
+    out.flag(m_waiting);
+    out.integer(std::uint64_t(m_needFullCopy.size()));
+    for (const int node : m_needFullCopy) {
         out.integer(std::int32_t(node));
     }
-    out.integer(std::uint64_t(m_links.size()));
-    for (const auto& [from, link] : m_links) {
+    out.integer(std::uint64_t(m_neighbors.size()));
+    for (const auto& [from, link] : m_neighbors) {
         out.integer(std::int32_t(from));
         saveFlat(out, link.copy);
         out.integer(link.round);
@@ -300,21 +304,21 @@ void Choco::save(StateWriter& out) const
         saveMessages(out, link.early);
         out.flag(link.absent);
     }
-    m_account.save(out);
+    m_balance.save(out);
 }
 
 void Choco::load(StateReader& in, ArrayPool& arrays)
 {
-    loadFlat(in, arrays, m_own);
+    loadFlat(in, arrays, m_publicCopy);
     m_round = in.integer<std::uint32_t>();
-    m_waits = in.flag();
-    m_wants.clear();
+    m_waiting = in.flag();
+    m_needFullCopy.clear();
     for (std::size_t left = in.count(sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
-        m_wants.insert(in.integer<std::int32_t>(0, m_options.workers - 1));
+        m_needFullCopy.insert(in.integer<std::int32_t>(0, m_options.workers - 1));
     }
-    m_links.clear();
+    m_neighbors.clear();
     for (std::size_t left = in.count(sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
-        Link& link = m_links[in.integer<std::int32_t>(0, m_options.workers - 1)];
+        NeighborState& link = m_neighbors[in.integer<std::int32_t>(0, m_options.workers - 1)];
         loadFlat(in, arrays, link.copy);
         link.round = in.integer<std::uint32_t>();
         link.senderStep = in.integer<std::uint64_t>();
@@ -325,10 +329,10 @@ void Choco::load(StateReader& in, ArrayPool& arrays)
             link.early.clear();
         }
     }
-    m_account.load(in, arrays);
-    if (m_waits && m_own.empty()) {
+    m_balance.load(in, arrays);
+    if (m_waiting && m_publicCopy.empty()) {
         in.fail();
-        m_waits = false;
+        m_waiting = false;
     }
 }
 

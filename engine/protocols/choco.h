@@ -9,72 +9,74 @@
 namespace gossip {
 
 /// CHOCO-SGD (Koloskova, Stich, Jaggi: "Decentralized Stochastic Optimization and Gossip Algorithms with Compressed
-/// Communication", ICML 2019, arXiv 1902.00340, algorithm 2): everybody keeps a public copy x̂ of its own and of each
-/// neighbour's parameters. After an update q_i = Q(x_i − x̂_i) goes to all neighbours and every copy moves, x̂_i ← x̂_i +
-/// q_i; then x_i ← x_i + γ Σ_j W_ij (x̂_j − x̂_i). Q keeps the largest values (top-k), rounds to 8 bits or changes
-/// nothing; what it leaves out is caught up later, as it stays in the difference. Matrix form: X ← X + γ (W − I) X̂; the
-/// mean stays whatever Q is. Messages: one compressed to each neighbour a step.
+/// Communication", ICML 2019, arXiv 1902.00340, algorithm 2). Every worker keeps a public copy x̂ of its own parameters
+/// and of each neighbor's. After an update it sends q_i = Q(x_i − x̂_i) to all neighbors, and every copy is advanced,
+/// x̂_i ← x̂_i + q_i. Then x_i ← x_i + γ Σ_j W_ij (x̂_j − x̂_i). The compressor Q is top-k, 8-bit quantization or the
+/// identity; whatever it drops remains in the difference and is sent later.
+/// Matrix form: X ← X + γ (W − I) X̂, which preserves the mean for any Q. Messages: one compressed message per neighbor
+/// and step.
 ///
-/// A worker waits at a step's end for its neighbours' differences of that very step, until a time-out. The first
-/// message, and the first after a crash, a cut, a busy link or a gap, is the whole copy; what overtakes it waits for
-/// it. Who is left out by a time-out is asked for it, and waited for again when heard. A sender that spoils its
-/// differences (noise) leaves its neighbours' copies spoilt until it comes back from a crash. With one peer a round,
-/// differences still go to all peers, as their copies must follow. Memory: one array for each neighbour.
+/// At the end of a step, a worker waits for its neighbors' differences of the same round, or until the timeout. The
+/// first message, and the first after a crash, a partition, a busy link or a gap, carries the full copy; differences
+/// that overtake it are buffered. A neighbor that is skipped after a timeout is asked for its full copy and is waited
+/// for again once it is heard from. A sender that adds noise to its differences leaves its neighbors' copies corrupt
+/// until it restarts after a crash. In topologies with one peer per round, differences still go to all peers, because
+/// their copies must stay current. Memory: one array per neighbor.
 class Choco : public Protocol {
 public:
     enum class Compressor { none, topK, int8 };
-    /// Top-k: a value and its place
-    static constexpr std::size_t kBytesOfKept = sizeof(float) + sizeof(std::uint32_t);
+    /// Size of one top-k entry: a value and its index.
+    static constexpr std::size_t kTopKEntryBytes = sizeof(float) + sizeof(std::uint32_t);
     struct Options {
-        double gamma = 0.3;  ///< step of the consensus, 0–1
+        double gamma = 0.3;  ///< Consensus step size γ, 0–1.
         Compressor compressor = Compressor::topK;
-        double keep = 0.1;  ///< share of the values that top-k sends
+        double keep = 0.1;  ///< Fraction of the values that top-k sends.
         int workers = 1;
         double timeoutS = 1.0;
     };
     explicit Choco(const Options& options) : m_options(options) {}
 
-    void afterStep(Peer& peer) override;
-    void receive(Peer& peer, ModelMessage message) override;
-    void rejected(Peer& peer, ModelMessage message) override;
-    void onTimer(Peer& peer, std::uint64_t token) override;
-    void adopt(Peer& peer, const ModelMessage& message) override;
-    bool welcome(Peer& peer, int rejoiner) override;
-    void leave(Peer& peer) override;
-    void comeBack(Peer& peer) override { greet(peer); }
+    void afterStep(NodeContext& context) override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    void onRejected(NodeContext& context, ModelMessage message) override;
+    void onTimer(NodeContext& context, std::uint64_t token) override;
+    void restoreState(NodeContext& context, const ModelMessage& message) override;
+    bool sendState(NodeContext& context, int rejoiner) override;
+    void onCrash(NodeContext& context) override;
+    void onRestart(NodeContext& context) override { announceRestart(context); }
 
-    [[nodiscard]] int waitingModels() const override;
-    [[nodiscard]] const MixingAccount* mixingAccount() const override { return &m_account; }
+    [[nodiscard]] int pendingModelCount() const override;
+    [[nodiscard]] const MixingBalance* mixingBalance() const override { return &m_balance; }
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 private:
-    struct Link {
-        FlatArray copy;                   ///< x̂ of the neighbour; empty: not heard yet, or spoilt
-        std::uint32_t round = 0;          ///< of the newest difference in it, or of what spoilt it; 0: not heard yet
-        std::uint64_t senderStep = 0;     ///< when that one was sent
-        std::vector<ModelMessage> early;  ///< differences of later rounds, or behind a gap
-        bool absent = false;              ///< left out until it is heard again
+    struct NeighborState {
+        FlatArray copy;           ///< The neighbor's x̂; empty if not received yet or invalidated.
+        std::uint32_t round = 0;  ///< Round of the latest applied difference or rejected message; 0 if there was none.
+        std::uint64_t senderStep = 0;     ///< The sender's step count when that message was sent.
+        std::vector<ModelMessage> early;  ///< Buffered differences of later rounds or after a gap.
+        bool absent = false;              ///< True if the neighbor is skipped until it is heard from again.
     };
-    [[nodiscard]] std::uint32_t nextRound(const Peer& peer) const;
-    [[nodiscard]] std::optional<std::size_t> compress(std::span<float> values, std::size_t numbers) const;
-    void publish(Peer& peer, std::uint32_t before);
-    void sendWhole(Peer& peer, int to, std::uint8_t kind);
-    void giveWhole(Peer& peer, int to);
-    [[nodiscard]] bool isBusy(const Peer& peer) const;
-    void ask(Peer& peer, int from);
-    void greet(Peer& peer);
-    void follow(Link& link) const;
-    void goOn(Peer& peer);
+    [[nodiscard]] std::uint32_t nextRound(const NodeContext& context) const;
+    [[nodiscard]] std::optional<std::size_t> compress(std::span<float> values, std::size_t parameterCount) const;
+    void publish(NodeContext& context, std::uint32_t before);
+    void sendFullCopy(NodeContext& context, int to, std::uint8_t kind);
+    void sendOrQueueFullCopy(NodeContext& context, int to);
+    [[nodiscard]] bool isBusy(const NodeContext& context) const;
+    void requestFullCopy(NodeContext& context, int from);
+    void announceRestart(NodeContext& context);
+    void applyDifferences(NeighborState& link) const;
+    void tryFinishRound(NodeContext& context);
 
     Options m_options;
-    FlatArray m_own;            ///< x̂ of this worker; empty before its first step
-    std::uint32_t m_round = 0;  ///< of the newest difference in it
-    bool m_waits = false;
-    std::set<int> m_wants;  ///< neighbours that missed a difference: they get the whole copy next
-    std::map<int, Link> m_links;
+    FlatArray m_publicCopy;     ///< This worker's x̂; empty before its first step.
+    std::uint32_t m_round = 0;  ///< Round of the latest difference applied to m_publicCopy.
+    bool m_waiting = false;
+    std::set<int> m_needFullCopy;  ///< Neighbors that missed a difference and get the full copy next.
+    std::map<int, NeighborState> m_neighbors;
     FlatArray m_difference;
-    MixingAccount m_account;
+    MixingBalance m_balance;
 };
 
 }  // namespace gossip

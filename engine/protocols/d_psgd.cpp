@@ -10,7 +10,7 @@ namespace gossip {
 
 namespace {
 
-constexpr std::uint8_t kWelcome = 0;
+constexpr std::uint8_t kRejoinState = 0;
 
 std::shared_ptr<const Membership> groupOf(const WorkerSet& nodes)
 {
@@ -22,155 +22,156 @@ std::shared_ptr<const Membership> groupOf(const WorkerSet& nodes)
 DPsgd::DPsgd(int workers, double timeoutS)
     : m_workers(workers),
       m_timeoutS(timeoutS),
-      m_group(groupOf(WorkerSet::everybody(workers))),
-      m_there(m_group->nodes),
+      m_group(groupOf(WorkerSet::allWorkers(workers))),
+      m_reachable(m_group->nodes),
       m_rounds(timeoutS, workers)
 {}
 
-void DPsgd::mix(Peer& peer)
+void DPsgd::mix(NodeContext& context)
 {
-    notice(peer);
-    m_round = m_rounds.caughtUp(peer, m_round);
-    m_rounds.begin(peer, m_round, m_group);
+    updateGroup(context);
+    m_round = m_rounds.catchUpRound(context, m_round);
+    m_rounds.begin(context, m_round, m_group);
 }
 
-/// Somebody is gone: from now on the state is that of who is left.
-void DPsgd::notice(Peer& peer)
+/// If a worker has become unreachable, the state from now on belongs to the remaining workers.
+void DPsgd::updateGroup(NodeContext& context)
 {
     if (m_timeoutS <= 0.0) {
         return;
     }
-    WorkerSet there = reachableFrom(peer);
-    if (!there.includes(m_there)) {
-        m_group = groupOf(there);
+    WorkerSet reachable = reachableWorkers(context);
+    if (!reachable.includes(m_reachable)) {
+        m_group = groupOf(reachable);
     }
-    m_there = std::move(there);
+    m_reachable = std::move(reachable);
 }
 
-void DPsgd::afterStep(Peer& peer)
+void DPsgd::afterStep(NodeContext& context)
 {
-    if (!m_taken.empty()) {
-        takeOver(peer);
+    if (!m_pendingState.empty()) {
+        adoptPendingState(context);
         return;
     }
-    m_waits = true;
-    peer.hold();
-    m_rounds.wait(peer);
-    goOn(peer);
+    m_waiting = true;
+    context.suspend();
+    m_rounds.startWaiting(context);
+    tryFinishRound(context);
 }
 
-void DPsgd::goOn(Peer& peer)
+void DPsgd::tryFinishRound(NodeContext& context)
 {
-    if (m_waits && m_rounds.mix(peer)) {
-        m_waits = false;
+    if (m_waiting && m_rounds.tryMix(context)) {
+        m_waiting = false;
         ++m_round;
-        peer.resume();
+        context.resume();
     }
 }
 
-bool DPsgd::isForeign(const Peer& peer, const ModelMessage& message) const
+bool DPsgd::isForeign(const NodeContext& context, const ModelMessage& message) const
 {
-    // Two of one group that notice a crash at different times still name each other.
-    const bool shared = message.members->nodes.has(peer.id()) && m_group->nodes.has(message.from);
+    // Two members of one group that detect a crash at different times still list each other.
+    const bool shared = message.members->nodes.contains(context.id()) && m_group->nodes.contains(message.from);
     return !shared && message.members->nodes != m_group->nodes;
 }
 
-bool DPsgd::isWorthMore(const Membership& other) const
+bool DPsgd::isOutrankedBy(const Membership& other) const
 {
     return other.rank != m_group->rank ? other.rank > m_group->rank : other.nodes < m_group->nodes;
 }
 
-void DPsgd::receive(Peer& peer, ModelMessage message)
+void DPsgd::receive(NodeContext& context, ModelMessage message)
 {
-    if (!NeighbourRounds::isOurs(message) || !message.members || !message.parameters) {
-        return;  // an answer to a rejoiner that has gone on already
+    if (!NeighborRounds::handles(message) || !message.members || !message.parameters) {
+        return;  // A late reply to a rejoin that has already completed.
     }
-    if (isForeign(peer, message)) {
-        if (!isWorthMore(*message.members)) {
-            return;  // it will take over ours
+    if (isForeign(context, message)) {
+        if (!isOutrankedBy(*message.members)) {
+            return;  // The sender will adopt this group's state.
         }
         m_group = message.members;
         m_round = message.round;
-        m_taken = *message.parameters;
+        m_pendingState = *message.parameters;
         m_rounds.restart(m_round);
-        m_rounds.receive(peer, std::move(message));
-        if (!peer.isStepping()) {
-            takeOver(peer);
+        m_rounds.receive(context, std::move(message));
+        if (!context.isStepping()) {
+            adoptPendingState(context);
         }
         return;
     }
-    peer.vet(message, peer.parameters());
-    m_rounds.receive(peer, std::move(message));
-    goOn(peer);
+    context.robustify(message, context.parameters());
+    m_rounds.receive(context, std::move(message));
+    tryFinishRound(context);
 }
 
-void DPsgd::takeOver(Peer& peer)
+void DPsgd::adoptPendingState(NodeContext& context)
 {
-    std::copy(m_taken.begin(), m_taken.end(), peer.parameters().begin());
-    m_taken.clear();
-    m_waits = false;
-    peer.resume();
+    std::copy(m_pendingState.begin(), m_pendingState.end(), context.parameters().begin());
+    m_pendingState.clear();
+    m_waiting = false;
+    context.resume();
 }
 
-void DPsgd::rejected(Peer& peer, ModelMessage message)
+void DPsgd::onRejected(NodeContext& context, ModelMessage message)
 {
-    if (NeighbourRounds::isOurs(message) && message.members && !isForeign(peer, message)) {
-        m_rounds.rejected(peer, std::move(message));
-        goOn(peer);
+    if (NeighborRounds::handles(message) && message.members && !isForeign(context, message)) {
+        m_rounds.onRejected(context, std::move(message));
+        tryFinishRound(context);
     }
 }
 
-void DPsgd::onTimer(Peer& peer, std::uint64_t token)
+void DPsgd::onTimer(NodeContext& context, std::uint64_t token)
 {
-    m_rounds.onTimer(peer, token);
-    goOn(peer);
+    m_rounds.onTimer(context, token);
+    tryFinishRound(context);
 }
 
-void DPsgd::adopt(Peer& peer, const ModelMessage& message)
+void DPsgd::restoreState(NodeContext& context, const ModelMessage& message)
 {
-    Protocol::adopt(peer, message);
+    Protocol::restoreState(context, message);
     m_round = message.round;
     m_group = message.members ? message.members : m_group;
-    m_there = reachableFrom(peer);
-    m_rounds.greet(peer, m_round, m_group);
+    m_reachable = reachableWorkers(context);
+    m_rounds.announceRestart(context, m_round, m_group);
 }
 
-bool DPsgd::welcome(Peer& peer, int rejoiner)
+bool DPsgd::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters(), .kind = kWelcome, .round = m_round, .members = m_group});
+    context.send(
+        {.to = rejoiner, .values = context.parameters(), .kind = kRejoinState, .round = m_round, .members = m_group});
     return true;
 }
 
-void DPsgd::leave(Peer&)
+void DPsgd::onCrash(NodeContext&)
 {
-    m_waits = false;
-    m_taken.clear();
+    m_waiting = false;
+    m_pendingState.clear();
     m_rounds.restart(m_round);
 }
 
-void DPsgd::comeBack(Peer& peer)
+void DPsgd::onRestart(NodeContext& context)
 {
-    notice(peer);
-    m_rounds.greet(peer, m_round, m_group);
+    updateGroup(context);
+    m_rounds.announceRestart(context, m_round, m_group);
 }
 
 void DPsgd::save(StateWriter& out) const
 {
     out.integer(m_round);
-    out.flag(m_waits);
+    out.flag(m_waiting);
     saveMembership(out, m_group);
-    m_there.save(out);
-    saveFlat(out, m_taken);
+    m_reachable.save(out);
+    saveFlat(out, m_pendingState);
     m_rounds.save(out);
 }
 
 void DPsgd::load(StateReader& in, ArrayPool& arrays)
 {
     m_round = in.integer<std::uint32_t>();
-    m_waits = in.flag();
+    m_waiting = in.flag();
     auto group = loadMembership(in, m_workers);
-    m_there.load(in, m_workers);
-    loadFlat(in, arrays, m_taken);
+    m_reachable.load(in, m_workers);
+    loadFlat(in, arrays, m_pendingState);
     m_rounds.load(in, arrays);
     if (!group) {
         in.fail();

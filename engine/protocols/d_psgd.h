@@ -6,48 +6,48 @@
 namespace gossip {
 
 /// D-PSGD (Lian, Zhang, Zhang, Hsieh, Zhang, Liu: "Can Decentralized Algorithms Outperform Centralized Algorithms?",
-/// NIPS 2017, arXiv 1705.09056, algorithm 1): x_i ← Σ_j W_ij x_j − η g_i(x_i) with the mixing matrix of the topology.
-/// Parameters are sent at a step's start, so they travel while the gradient is computed; at its end the worker waits
-/// for its neighbours'. Matrix form: X ← W X − η G; on the complete graph W takes the mean. Messages: one to each
-/// neighbour a step.
+/// NIPS 2017, arXiv 1705.09056, algorithm 1): x_i ← Σ_j W_ij x_j − η g_i(x_i), where W is the topology's mixing matrix.
+/// Parameters are sent at the start of a step, so they travel while the gradient is computed; at the end of the step
+/// the worker waits for its neighbors' parameters.
+/// Matrix form: X ← W X − η G; on the complete graph W takes the mean. Messages: one per neighbor and step.
 ///
-/// With a time-out workers that are cut off go on with whom they reach. A state belongs to the group that last went on
-/// so; when a worker hears of another group's that is worth more (RingAverage's rank: more workers, of equals the one
-/// with worker 0), it takes that over with its round, and its neighbours take it from there.
+/// With a timeout, partitioned workers continue with the workers that they can reach, and their state then belongs to
+/// that group. A worker that receives a state from a higher-ranked group (see Membership::rankOf()) adopts it along
+/// with its round, and its neighbors in turn adopt it from that worker.
 class DPsgd : public Protocol {
 public:
     DPsgd(int workers, double timeoutS);
 
-    void mix(Peer& peer) override;
-    void afterStep(Peer& peer) override;
-    void receive(Peer& peer, ModelMessage message) override;
-    void rejected(Peer& peer, ModelMessage message) override;
-    void onTimer(Peer& peer, std::uint64_t token) override;
-    void adopt(Peer& peer, const ModelMessage& message) override;
-    bool welcome(Peer& peer, int rejoiner) override;
-    void leave(Peer& peer) override;
-    void comeBack(Peer& peer) override;
+    void mix(NodeContext& context) override;
+    void afterStep(NodeContext& context) override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    void onRejected(NodeContext& context, ModelMessage message) override;
+    void onTimer(NodeContext& context, std::uint64_t token) override;
+    void restoreState(NodeContext& context, const ModelMessage& message) override;
+    bool sendState(NodeContext& context, int rejoiner) override;
+    void onCrash(NodeContext& context) override;
+    void onRestart(NodeContext& context) override;
 
-    [[nodiscard]] int waitingModels() const override { return m_rounds.waiting(); }
-    [[nodiscard]] const MixingAccount* mixingAccount() const override { return &m_rounds.account(); }
+    [[nodiscard]] int pendingModelCount() const override { return m_rounds.pendingCount(); }
+    [[nodiscard]] const MixingBalance* mixingBalance() const override { return &m_rounds.balance(); }
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 private:
-    void notice(Peer& peer);
-    void goOn(Peer& peer);
-    void takeOver(Peer& peer);
-    [[nodiscard]] bool isForeign(const Peer& peer, const ModelMessage& message) const;
-    [[nodiscard]] bool isWorthMore(const Membership& other) const;
+    void updateGroup(NodeContext& context);
+    void tryFinishRound(NodeContext& context);
+    void adoptPendingState(NodeContext& context);
+    [[nodiscard]] bool isForeign(const NodeContext& context, const ModelMessage& message) const;
+    [[nodiscard]] bool isOutrankedBy(const Membership& other) const;
 
     int m_workers;
     double m_timeoutS;
     std::uint32_t m_round = 0;
-    bool m_waits = false;                       ///< for neighbours, at a step's end
-    std::shared_ptr<const Membership> m_group;  ///< whom the state was last shared with
-    WorkerSet m_there;                          ///< who could be reached at the last step's start; only with a time-out
-    FlatArray m_taken;                          ///< another group's state that waits for the step's end; empty: none
-    NeighbourRounds m_rounds;
+    bool m_waiting = false;                     ///< True while waiting for neighbors at the end of a step.
+    std::shared_ptr<const Membership> m_group;  ///< The workers with which the state was last shared.
+    WorkerSet m_reachable;     ///< Workers reachable at the start of the last step; tracked only with a timeout.
+    FlatArray m_pendingState;  ///< Another group's state, to be adopted when the step ends; empty if there is none.
+    NeighborRounds m_rounds;
 };
 
 }  // namespace gossip

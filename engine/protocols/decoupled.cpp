@@ -7,28 +7,28 @@
 
 namespace gossip {
 
-// Of a fragment's message `kind` is its number, `round` how many of its merges the sender knows, and of a report `mark`
-// the steps behind it.
+// Header fields: `kind` is the fragment index, `round` the number of its merges that the sender knows of and, in a
+// report, `tag` the number of local steps that it covers.
 
 namespace {
 
-/// The weighted mean of the reports. Sums go in the order of RingAverage, each chunk from another learner on, so that
-/// equal weights give its very bits.
+/// Computes the weighted mean of the reports. It sums in the same order as RingAverage (each chunk starting at a
+/// different learner), so that equal weights give bit-identical results.
 void meanOfReports(std::span<float> mean, const FragmentInbox::BySender& reports)
 {
     std::vector<const FragmentInbox::Fragment*> all;
-    float most = 1.0F;
+    float maxSteps = 1.0F;
     for (const auto& [from, report] : reports) {
         all.push_back(&report);
-        most = std::max(most, float(report.mark));
+        maxSteps = std::max(maxSteps, float(report.tag));
     }
     std::fill(mean.begin(), mean.end(), 0.0F);
     for (std::size_t first = 0; first < all.size(); ++first) {
-        const Stretch chunk = Stretch::of(mean.size(), first, all.size());
+        const ParameterSlice chunk = ParameterSlice::of(mean.size(), first, all.size());
         float total = 0.0F;
         for (std::size_t k = 0; k < all.size() && chunk.count > 0; ++k) {
             const FragmentInbox::Fragment& report = *all[(first + k) % all.size()];
-            const float weight = std::max(1.0F, float(report.mark)) / most;
+            const float weight = std::max(1.0F, float(report.tag)) / maxSteps;
             addScaled(chunk.in(mean), chunk.in(std::span(report.values)), weight);
             total += weight;
         }
@@ -40,65 +40,65 @@ void meanOfReports(std::span<float> mean, const FragmentInbox::BySender& reports
 
 }  // namespace
 
-bool DecoupledOptions::admits(const ModelMessage& message, std::size_t size) const
+bool DecoupledOptions::isValidMessage(const ModelMessage& message, std::size_t size) const
 {
-    const Stretch stretch = Stretch::of(size, message.kind, fragments);
-    return message.content == Content::model ||
-           (message.kind < fragments && message.offset == stretch.offset && message.count == stretch.count);
+    const ParameterSlice slice = ParameterSlice::of(size, message.kind, fragments);
+    return message.content == MessageContent::model ||
+           (message.kind < fragments && message.offset == slice.offset && message.count == slice.count);
 }
 
-void DecoupledLearner::mix(Peer& peer)
+void DecoupledLearner::mix(NodeContext& context)
 {
     for (const auto& [offset, part] : m_inbox.takeAll()) {
         const FlatArray& values = part.begin()->second.values;
-        std::copy(values.begin(), values.end(), peer.parameters().subspan(offset).begin());
+        std::copy(values.begin(), values.end(), context.parameters().subspan(offset).begin());
     }
 }
 
-void DecoupledLearner::afterStep(Peer& peer)
+void DecoupledLearner::afterStep(NodeContext& context)
 {
-    mix(peer);
+    mix(context);
     const std::uint32_t phase = ++m_steps % m_options.tau;
-    const int server = peer.workers();
+    const int server = context.workers();
     for (std::uint32_t fragment = 0; fragment < m_options.fragments; ++fragment) {
-        const Stretch stretch = Stretch::of(peer.parameters().size(), fragment, m_options.fragments);
+        const ParameterSlice slice = ParameterSlice::of(context.parameters().size(), fragment, m_options.fragments);
         const bool isDue = phase == (fragment + 1) * m_options.tau / m_options.fragments % m_options.tau;
-        if (isDue && stretch.count > 0 && peer.reaches(server) && peer.linkIsFree(m_options.fragments)) {
-            peer.send({.to = server,
-                       .values = stretch.in(peer.parameters()),
-                       .content = Content::part,
-                       .kind = std::uint8_t(fragment),
-                       .round = m_taken[fragment].merges,
-                       .mark = m_steps - m_taken[fragment].atStep,
-                       .offset = stretch.offset,
-                       .patienceS = m_options.patienceS});
+        if (isDue && slice.count > 0 && context.canReach(server) && context.linkIsFree(m_options.fragments)) {
+            context.send({.to = server,
+                          .values = slice.in(context.parameters()),
+                          .content = MessageContent::part,
+                          .kind = std::uint8_t(fragment),
+                          .round = m_versions[fragment].merges,
+                          .tag = m_steps - m_versions[fragment].atStep,
+                          .offset = slice.offset,
+                          .deliveryTimeoutS = m_options.deliveryTimeoutS});
         }
     }
 }
 
-void DecoupledLearner::receive(Peer& peer, ModelMessage message)
+void DecoupledLearner::receive(NodeContext& context, ModelMessage message)
 {
-    if (message.content != Content::part || message.kind >= m_taken.size() ||
-        message.round <= m_taken[message.kind].merges) {
-        return;  // for a rejoiner that has gone on already, or overtaken
+    if (message.content != MessageContent::part || message.kind >= m_versions.size() ||
+        message.round <= m_versions[message.kind].merges) {
+        return;  // A late reply to a completed rejoin, or an outdated version.
     }
-    m_taken[message.kind] = {message.round, m_steps};
-    m_inbox.keep(message);
-    if (!peer.isStepping()) {
-        mix(peer);
+    m_versions[message.kind] = {message.round, m_steps};
+    m_inbox.store(message);
+    if (!context.isStepping()) {
+        mix(context);
     }
 }
 
-bool DecoupledLearner::welcome(Peer& peer, int rejoiner)
+bool DecoupledLearner::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters()});
+    context.send({.to = rejoiner, .values = context.parameters()});
     return true;
 }
 
-void DecoupledLearner::leave(Peer&)
+void DecoupledLearner::onCrash(NodeContext&)
 {
     m_inbox.clear();
-    for (Taken& each : m_taken) {
+    for (FragmentVersion& each : m_versions) {
         each.atStep = m_steps;
     }
 }
@@ -106,7 +106,7 @@ void DecoupledLearner::leave(Peer&)
 void DecoupledLearner::save(StateWriter& out) const
 {
     out.integer(m_steps);
-    for (const Taken& each : m_taken) {
+    for (const FragmentVersion& each : m_versions) {
         out.integer(each.merges);
         out.integer(each.atStep);
     }
@@ -116,70 +116,70 @@ void DecoupledLearner::save(StateWriter& out) const
 void DecoupledLearner::load(StateReader& in, ArrayPool& arrays)
 {
     m_steps = in.integer<std::uint32_t>();
-    for (Taken& each : m_taken) {
+    for (FragmentVersion& each : m_versions) {
         each = {in.integer<std::uint32_t>(), in.integer<std::uint32_t>()};
     }
     m_inbox.load(in, arrays, m_options.workers + 1);
 }
 
-void DecoupledServer::receive(Peer& peer, ModelMessage message)
+void DecoupledServer::receive(NodeContext& context, ModelMessage message)
 {
-    if (message.content != Content::part || message.kind >= m_merges.size()) {
+    if (message.content != MessageContent::part || message.kind >= m_merges.size()) {
         return;
     }
-    peer.vet(message, peer.parameters().subspan(message.offset, message.count));
-    const std::size_t reported = m_reports.keep(message);
+    context.robustify(message, context.parameters().subspan(message.offset, message.count));
+    const std::size_t reported = m_reports.store(message);
     if (reported == std::size_t(m_options.workers)) {
-        merge(peer, message.kind);
+        merge(context, message.kind);
     } else if (reported == m_options.quorum) {
-        peer.after(m_options.graceS, tokenOf(message.kind));
+        context.startTimer(m_options.graceS, tokenOf(message.kind));
     }
 }
 
-void DecoupledServer::onTimer(Peer& peer, std::uint64_t token)
+void DecoupledServer::onTimer(NodeContext& context, std::uint64_t token)
 {
     if (const auto fragment = std::uint8_t(token); fragment < m_merges.size() && token == tokenOf(fragment)) {
-        merge(peer, fragment);
+        merge(context, fragment);
     }
 }
 
-void DecoupledServer::merge(Peer& peer, std::uint8_t fragment)
+void DecoupledServer::merge(NodeContext& context, std::uint8_t fragment)
 {
-    const std::size_t offset = Stretch::of(peer.parameters().size(), fragment, m_options.fragments).offset;
+    const std::size_t offset = ParameterSlice::of(context.parameters().size(), fragment, m_options.fragments).offset;
     const FragmentInbox::BySender reports = m_reports.take(offset);
     const std::span<float> x =
-        peer.parameters().subspan(offset, reports.empty() ? 0 : reports.begin()->second.values.size());
-    m_outer.begin(peer.parameters());
+        context.parameters().subspan(offset, reports.empty() ? 0 : reports.begin()->second.values.size());
+    m_outer.initializeOnce(context.parameters());
     meanOfReports(x, reports);
-    m_outer.scale(x, offset);
+    m_outer.applyLearningRate(x, offset);
     const auto fresh = std::count_if(reports.begin(), reports.end(),
                                      [&](const auto& each) { return each.second.round == m_merges[fragment]; });
-    m_outer.carry(x, x, offset, float(fresh) / float(reports.size()));
+    m_outer.applyMomentum(x, x, offset, float(fresh) / float(reports.size()));
     ++m_merges[fragment];
-    const bool isFree = peer.linkIsFree(std::size_t(m_options.workers) * m_options.fragments);
+    const bool isFree = context.linkIsFree(std::size_t(m_options.workers) * m_options.fragments);
     for (int learner = 0; isFree && learner < m_options.workers; ++learner) {
-        if (peer.reaches(learner)) {
-            peer.send({.to = learner,
-                       .values = x,
-                       .content = Content::part,
-                       .kind = fragment,
-                       .round = m_merges[fragment],
-                       .offset = offset,
-                       .patienceS = m_options.patienceS});
+        if (context.canReach(learner)) {
+            context.send({.to = learner,
+                          .values = x,
+                          .content = MessageContent::part,
+                          .kind = fragment,
+                          .round = m_merges[fragment],
+                          .offset = offset,
+                          .deliveryTimeoutS = m_options.deliveryTimeoutS});
         }
     }
 }
 
-bool DecoupledServer::welcome(Peer& peer, int rejoiner)
+bool DecoupledServer::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters()});
+    context.send({.to = rejoiner, .values = context.parameters()});
     return true;
 }
 
-void DecoupledServer::leave(Peer&)
+void DecoupledServer::onCrash(NodeContext&)
 {
     m_reports.clear();
-    m_outer.forget();
+    m_outer.reset();
 }
 
 void DecoupledServer::save(StateWriter& out) const

@@ -3,18 +3,18 @@
 
 namespace gossip {
 
-void Diloco::mix(Peer& peer)
+void Diloco::mix(NodeContext& context)
 {
-    LocalSgd::mix(peer);
-    m_outer.begin(peer.parameters());
+    LocalSgd::mix(context);
+    m_outer.initializeOnce(context.parameters());
 }
 
-void Diloco::averaged(Peer& peer)
+void Diloco::onAveraged(NodeContext& context)
 {
-    const std::span<float> x = peer.parameters();
-    m_outer.begin(x);
-    m_outer.scale(x);
-    m_outer.carry(x, x);
+    const std::span<float> x = context.parameters();
+    m_outer.initializeOnce(x);
+    m_outer.applyLearningRate(x);
+    m_outer.applyMomentum(x, x);
 }
 
 void Diloco::save(StateWriter& out) const

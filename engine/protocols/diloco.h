@@ -9,11 +9,12 @@
 namespace gossip {
 
 /// DiLoCo (Douillard et al.: "DiLoCo: Distributed Low-Communication Training of Language Models", arXiv 2311.08105):
-/// local SGD whose mean goes through an OuterStep. It is Gasloc on the complete graph, with the mean taken by the ring,
-/// which needs 2/M of the traffic. The inner optimiser's state stays with each worker.
-/// Matrix form: U = Θ + η (11ᵀX/M − Θ), Θ' = U + γ (U − U_before). Messages: as LocalSgd.
+/// local SGD whose mean is passed through an OuterStep. It equals Gasloc on the complete graph, but computes the mean
+/// by ring all-reduce, which needs only 2/M of the traffic. Each worker keeps its own inner optimizer state.
+/// Matrix form: U = Θ + η (11ᵀX/M − Θ), Θ' = U + γ (U − U_before). Messages: as for LocalSgd.
 ///
-/// Who takes over another's parameters has no momentum; its θ then comes to the others' by about √(γ (1 − η)) a round.
+/// A worker that adopts another worker's parameters starts without outer momentum; the gap between its θ and the
+/// others' then shrinks by a factor of about √(γ (1 − η)) per round.
 class Diloco : public LocalSgd {
 public:
     Diloco(int tau, OuterStep outer, int workers, double timeoutS)
@@ -21,13 +22,13 @@ public:
           m_outer(std::move(outer))
     {}
 
-    void mix(Peer& peer) override;
+    void mix(NodeContext& context) override;
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 private:
-    void averaged(Peer& peer) override;
-    void replaced(Peer&) override { m_outer.forget(); }
+    void onAveraged(NodeContext& context) override;
+    void onStateReplaced(NodeContext&) override { m_outer.reset(); }
 
     OuterStep m_outer;
 };

@@ -6,11 +6,12 @@
 namespace gossip {
 
 /// DivShare (Biswas et al.: "Boosting Asynchronous Decentralized Learning with Model Fragmentation", WWW 2025, arXiv
-/// 2410.12918): Epidemic Learning by fragments. Every tau local steps the parameters are cut into F random fragments,
-/// the same for all workers, and each is queued for J random neighbours, in random order. The line takes what it can;
-/// what is left when the next model is ready is dropped. So a slow line carries a little to many instead of all to few.
-/// Matrix form: Epidemic's, another for each fragment; with one fragment and lines without limit it is EL-Local.
-/// Messages: at most J F/tau a step, of 1/F of the parameters.
+/// 2410.12918): Epidemic Learning on fragments. Every tau local steps, the parameters are split into F random
+/// fragments, identical for all workers, and each is queued for J random neighbors in random order. The link sends as
+/// much as it can; whatever is still queued when the next model is ready is dropped. A slow link thus carries a little
+/// to many workers instead of everything to a few.
+/// Matrix form: that of Epidemic, separately for each fragment; with one fragment and unlimited bandwidth it is
+/// EL-Local. Messages: at most J F/tau per step, each 1/F of the parameters.
 class DivShare : public Epidemic {
 public:
     DivShare(int tau, int receivers, int fragments, int workers)
@@ -18,27 +19,27 @@ public:
           m_fragments(std::uint32_t(fragments))
     {}
 
-    void mix(Peer& peer) override;
-    void afterStep(Peer& peer) override;
-    void receive(Peer& peer, ModelMessage message) override;
-    void leave(Peer& peer) override;
+    void mix(NodeContext& context) override;
+    void afterStep(NodeContext& context) override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    void onCrash(NodeContext& context) override;
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 private:
-    struct Queued {
+    struct QueuedFragment {
         int to = 0;
         std::uint32_t fragment = 0;
     };
-    void share(Peer& peer) override;
-    /// A stretch of the parameters in the order in which fragments are stretches.
-    FlatArray shuffled(Peer& peer, Stretch stretch);
+    void share(NodeContext& context) override;
+    /// Returns a slice of the permuted parameters. Fragments are contiguous in the permuted order.
+    FlatArray shuffled(NodeContext& context, ParameterSlice slice);
 
     std::uint32_t m_fragments;
-    std::vector<std::uint32_t> m_places;  ///< of that order in the parameters; follows from the seed
-    FlatArray m_model;                    ///< that is being sent, shuffled
-    std::vector<Queued> m_queue;          ///< the last one next
-    std::uint32_t m_queued = 0;           ///< at the round's end
+    std::vector<std::uint32_t> m_permutation;  ///< Maps permuted positions to parameter indices; derived from the seed.
+    FlatArray m_model;                         ///< The model being sent, permuted.
+    std::vector<QueuedFragment> m_queue;       ///< Consumed from the back.
+    std::uint32_t m_queued = 0;                ///< Length of the queue when it was filled.
     double m_stepBeganS = 0.0;
 };
 

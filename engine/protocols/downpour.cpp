@@ -8,27 +8,27 @@
 
 namespace gossip {
 
-void Downpour::mix(Peer& peer)
+void Downpour::mix(NodeContext& context)
 {
-    if (m_base.empty()) {  // the first step: everybody's start is the server's
-        restarted(peer.parameters());
+    if (m_base.empty()) {  // First step: all workers start from the server's parameters.
+        onStateRestored(context.parameters());
     }
-    ServerClient::mix(peer);
+    ServerClient::mix(context);
 }
 
-std::span<const float> Downpour::toServer(Peer& peer)
+std::span<const float> Downpour::valuesToPush(NodeContext& context)
 {
-    const std::span<const float> x = peer.parameters();
+    const std::span<const float> x = context.parameters();
     m_sum.assign(x.begin(), x.end());
     addScaled(m_sum, m_base, -1.0F);
-    restarted(x);
+    onStateRestored(x);
     return m_sum;
 }
 
-void Downpour::take(Peer& peer, std::span<const float> answer, bool)
+void Downpour::applyReply(NodeContext& context, std::span<const float> answer, bool)
 {
-    // What was done since the push stays: nothing when the worker waited for the answer.
-    const std::span<float> x = peer.parameters();
+    // Keep the local progress since the push, which is zero if the worker waited for the reply.
+    const std::span<float> x = context.parameters();
     for (std::size_t i = 0; i < x.size(); ++i) {
         x[i] = answer[i] + (x[i] - m_base[i]);
         m_base[i] = answer[i];
@@ -47,17 +47,17 @@ void Downpour::load(StateReader& in, ArrayPool& arrays)
     loadFlat(in, arrays, m_base);
 }
 
-void DownpourServer::vet(Peer& peer, ModelMessage& pushed) const
+void DownpourServer::robustifyPush(NodeContext& context, ModelMessage& pushed) const
 {
-    if (peer.vets()) {
-        peer.vet(pushed, FlatArray(pushed.count));
+    if (context.hasRobustAggregator()) {
+        context.robustify(pushed, FlatArray(pushed.count));
     }
 }
 
-void DownpourServer::answer(std::span<float> centre, std::span<float> message)
+void DownpourServer::handlePush(std::span<float> center, std::span<float> message)
 {
-    addScaled(centre, message, 1.0F);
-    std::copy(centre.begin(), centre.end(), message.begin());
+    addScaled(center, message, 1.0F);
+    std::copy(center.begin(), center.end(), message.begin());
 }
 
 }  // namespace gossip

@@ -8,27 +8,27 @@ namespace gossip {
 
 std::span<const float> Easgd::gradientPoint(std::span<const float> x)
 {
-    return m_fromBefore ? std::span<const float>(m_before) : x;
+    return m_useBefore ? std::span<const float>(m_before) : x;
 }
 
-void Easgd::afterStep(Peer& peer)
+void Easgd::afterStep(NodeContext& context)
 {
-    m_fromBefore = false;
-    ServerClient::afterStep(peer);
+    m_useBefore = false;
+    ServerClient::afterStep(context);
 }
 
-void Easgd::leave(Peer& peer)
+void Easgd::onCrash(NodeContext& context)
 {
-    m_fromBefore = false;
-    ServerClient::leave(peer);
+    m_useBefore = false;
+    ServerClient::onCrash(context);
 }
 
-void Easgd::take(Peer& peer, std::span<const float> answer, bool late)
+void Easgd::applyReply(NodeContext& context, std::span<const float> answer, bool late)
 {
-    const std::span<float> x = peer.parameters();
+    const std::span<float> x = context.parameters();
     if (!late) {
         m_before.assign(x.begin(), x.end());
-        m_fromBefore = true;
+        m_useBefore = true;
     }
     addScaled(x, answer, -1.0F);
 }
@@ -37,21 +37,21 @@ void Easgd::save(StateWriter& out) const
 {
     ServerClient::save(out);
     saveFlat(out, m_before);
-    out.flag(m_fromBefore);
+    out.flag(m_useBefore);
 }
 
 void Easgd::load(StateReader& in, ArrayPool& arrays)
 {
     ServerClient::load(in, arrays);
     loadFlat(in, arrays, m_before);
-    m_fromBefore = in.flag() && !m_before.empty();
+    m_useBefore = in.flag() && !m_before.empty();
 }
 
-void EasgdServer::answer(std::span<float> centre, std::span<float> message)
+void EasgdServer::handlePush(std::span<float> center, std::span<float> message)
 {
-    for (std::size_t i = 0; i < centre.size(); ++i) {
-        message[i] = m_alpha * (message[i] - centre[i]);
-        centre[i] += message[i];
+    for (std::size_t i = 0; i < center.size(); ++i) {
+        message[i] = m_alpha * (message[i] - center[i]);
+        center[i] += message[i];
     }
 }
 

@@ -6,38 +6,39 @@
 namespace gossip {
 
 /// Asynchronous EASGD (Zhang, Choromanska, LeCun: "Deep learning with Elastic Averaging SGD", arXiv 1412.6651,
-/// algorithm 1): every tau local steps worker and server pull on each other, e = α (x − x̃), x̃ ← x̃ + e, and x ← x − η
-/// g(x) − e with the gradient at the x before; α = η ρ. Matrix form of an exchange: row of x̃ (1 − α, α), row of x (α, 1
-/// − α). Messages: 2/tau a step, x there and e back.
+/// algorithm 1). Every tau local steps, the worker and the server move toward each other: e = α (x − x̃), x̃ ← x̃ + e
+/// and x ← x − η g(x) − e, where the gradient is taken at x before the move and α = η ρ.
+/// Matrix form of an exchange: the row of x̃ is (1 − α, α), the row of x is (α, 1 − α). Messages: 2/tau per step (x to
+/// the server, e back).
 ///
-/// EAMSGD (algorithm 2) is the same with Nesterov momentum δ in the worker. Our SGD keeps Nesterov's look-ahead point
-/// x + δ v as its parameters, as PyTorch does, so the elastic pull acts on that one.
+/// EAMSGD (algorithm 2) adds Nesterov momentum δ in the worker. Like PyTorch, our SGD stores Nesterov's look-ahead
+/// point x + δ v as its parameters, so the elastic move acts on that point.
 class Easgd : public ServerClient {
 public:
     using ServerClient::ServerClient;
     std::span<const float> gradientPoint(std::span<const float> x) override;
-    void afterStep(Peer& peer) override;
-    void leave(Peer& peer) override;
+    void afterStep(NodeContext& context) override;
+    void onCrash(NodeContext& context) override;
 
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 protected:
-    std::span<const float> toServer(Peer& peer) override { return peer.parameters(); }
-    void take(Peer& peer, std::span<const float> answer, bool late) override;
+    std::span<const float> valuesToPush(NodeContext& context) override { return context.parameters(); }
+    void applyReply(NodeContext& context, std::span<const float> answer, bool late) override;
 
 private:
-    FlatArray m_before;  ///< x before the elastic pull: where the next gradient is taken
-    bool m_fromBefore = false;
+    FlatArray m_before;  ///< x before the elastic move, where the next gradient is taken.
+    bool m_useBefore = false;
 };
 
-/// The centre of EASGD: pulls and is pulled.
-class EasgdServer : public Server {
+/// The EASGD server, which holds the center variable x̃.
+class EasgdServer : public ParameterServer {
 public:
-    EasgdServer(double alpha, double timeoutS) : Server(timeoutS, Merging::bySum), m_alpha(float(alpha)) {}
+    EasgdServer(double alpha, double timeoutS) : ParameterServer(timeoutS, MergePolicy::bySum), m_alpha(float(alpha)) {}
 
 private:
-    void answer(std::span<float> centre, std::span<float> message) override;
+    void handlePush(std::span<float> center, std::span<float> message) override;
     float m_alpha;
 };
 

@@ -3,14 +3,14 @@
 
 namespace gossip {
 
-void ElasticGossip::afterStep(Peer& peer)
+void ElasticGossip::afterStep(NodeContext& context)
 {
-    workOff(peer);
-    const bool exchange = peer.random().uniform() < m_probability;
-    if (const auto partner = exchange ? randomNeighbour(peer) : std::nullopt) {
-        offer(peer, *partner);
+    processDeferred(context);
+    const bool exchange = context.random().uniform() < m_probability;
+    if (const auto partner = exchange ? randomNeighbor(context) : std::nullopt) {
+        offer(context, *partner);
         if (isWaiting()) {
-            peer.hold();
+            context.suspend();
         }
     }
 }

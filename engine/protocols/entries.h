@@ -13,56 +13,60 @@
 #include <string>
 #include <vector>
 
-/// The registered protocols: each one's description, and how a node's instance is made.
+/// The protocol catalog: for each protocol, its description and the factories for its instances.
 namespace gossip::protocol {
 
-/// What a protocol's traffic depends on.
-struct Conditions {
-    const std::map<std::string, double>& given;  ///< all of the protocol's parameters
-    int workers;                                 ///< at least two
-    double neighbours;                           ///< that a worker may send to in one of its rounds, in the mean
-    double allNeighbours;                        ///< in any round
+/// The inputs from which a protocol's expected traffic is computed.
+struct TrafficInputs {
+    const std::map<std::string, double>& parameters;  ///< All protocol parameters, including defaults.
+    int workers;                                      ///< At least two.
+    double neighbors;                                 ///< Mean number of out-neighbors in one round.
+    double allNeighbors;                              ///< Mean number of out-neighbors over all rounds together.
     std::size_t modelParameters;
-    double modelBytes;                                  ///< of one model as it travels
-    double stepS;                                       ///< 0: not known
-    std::function<double(double most)> neighboursUpTo;  ///< as `neighbours`, where nobody sends to more than so many
+    double modelBytes;  ///< Size of one model on the wire.
+    double stepS;       ///< Duration of a step [s]; 0 if unknown.
+    /// Like `neighbors`, with each worker's count capped at the argument.
+    std::function<double(double limit)> cappedNeighbors;
 };
 
-struct Entry {
+/// One registered protocol.
+struct CatalogEntry {
     ProtocolInfo info;
-    /// What a worker's step sends in the mean, without headers; empty: nothing.
-    std::function<ExpectedTraffic(const Conditions&)> traffic;
+    /// Returns the mean traffic of one worker step, without headers. Empty if the protocol never sends.
+    std::function<ExpectedTraffic(const TrafficInputs&)> traffic;
     std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> make;
-    std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> makeServer = {};  ///< empty: no server
-    /// What the parameters mean for other settings of the scenario; empty: nothing.
-    std::function<void(Scenario&)> choose = {};
+    /// Empty if there is no server.
+    std::function<std::unique_ptr<Protocol>(const ProtocolSpec&, int workers)> makeServer = {};
+    /// Overrides other scenario settings that the protocol's parameters determine. May be empty.
+    std::function<void(Scenario&)> applyOverrides = {};
 };
 
-std::vector<Entry> gossipEntries();       ///< nobody waits for all
-std::vector<Entry> synchronousEntries();  ///< everybody waits for everybody, or for the neighbours
-std::vector<Entry> outerStepEntries();    ///< DiLoCo and its kin
-std::vector<Entry> serverEntries();       ///< one node in the middle
-std::vector<Entry> referenceEntries();    ///< nobody sends
+std::vector<CatalogEntry> gossipEntries();       ///< Gossip protocols without a global barrier.
+std::vector<CatalogEntry> synchronousEntries();  ///< Protocols that wait for all workers or all neighbors.
+std::vector<CatalogEntry> outerStepEntries();    ///< DiLoCo and related protocols.
+std::vector<CatalogEntry> serverEntries();       ///< Protocols with a central server.
+std::vector<CatalogEntry> referenceEntries();    ///< Baselines without communication.
 
-/// Parameters that several protocols have.
+/// Parameter descriptions shared by several protocols.
 ParameterInfo exchangeProbability();
-ParameterInfo localSteps(double usual);
-ParameterInfo fragmentCount(double usual);
-/// With those of RobustMerge behind them.
-std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own);
-/// Only a fixed radius, where sums go round a ring or along a tree: one sender speaks for many there, and must not be
-/// outvoted.
+ParameterInfo localSteps(double defaultValue);
+ParameterInfo fragmentCount(double defaultValue);
+/// Returns \p own followed by the parameters of RobustAggregator.
+std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own);
+/// Returns \p own followed by the parameters for clipping with a fixed radius. This is the only defense for protocols
+/// that pass sums around a ring or along a tree, where one sender represents many workers and must not be outvoted.
 std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own);
 
-inline ExpectedTraffic messages(double count, double bytesOfOne)
+inline ExpectedTraffic trafficOf(double count, double bytesPerMessage)
 {
-    return {count, count * bytesOfOne};
+    return {count, count * bytesPerMessage};
 }
 
-/// A ring all-reduce every so many steps: 2(M − 1) chunks of 1/M of the model from every worker.
-inline ExpectedTraffic ringAverage(const Conditions& c, double steps)
+/// Returns the traffic of one ring all-reduce every \p steps steps: each worker sends 2(M − 1) chunks of 1/M of the
+/// model.
+inline ExpectedTraffic ringAllReduceTraffic(const TrafficInputs& c, double steps)
 {
-    return messages(2.0 * (c.workers - 1) / steps, c.modelBytes / c.workers);
+    return trafficOf(2.0 * (c.workers - 1) / steps, c.modelBytes / c.workers);
 }
 
 }  // namespace gossip::protocol

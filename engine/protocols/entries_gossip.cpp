@@ -17,10 +17,15 @@ namespace gossip::protocol {
 
 namespace {
 
-ParameterInfo probabilityParameter(const char* key, double usual, const char* label, const char* help,
+ParameterInfo probabilityParameter(const char* key, double defaultValue, const char* label, const char* help,
                                    std::vector<std::string> onlyFor)
 {
-    return {.key = key, .defaultValue = usual, .unit = {}, .label = label, .help = help, .onlyFor = std::move(onlyFor)};
+    return {.key = key,
+            .defaultValue = defaultValue,
+            .unit = {},
+            .label = label,
+            .help = help,
+            .onlyFor = std::move(onlyFor)};
 }
 
 std::vector<ParameterInfo> gosgdParameters()
@@ -83,23 +88,24 @@ std::vector<ParameterInfo> gosgdParameters()
              .onlyFor = {"tokens"}}};
 }
 
-double budgetPerS(const std::map<std::string, double>& given)
+double budgetPerS(const std::map<std::string, double>& parameters)
 {
-    return given.at("budget_mb_per_h") * 1e6 / 3600.0;
+    return parameters.at("budget_mb_per_h") * 1e6 / 3600.0;
 }
 
-/// A budget is used up; any other p is taken as it begins.
-ExpectedTraffic pushesOfAStep(const Conditions& c)
+/// Assumes that a token budget is used in full, and that any other p keeps its initial value.
+ExpectedTraffic gosgdTraffic(const TrafficInputs& c)
 {
     const double bytes = c.modelBytes + double(kWeightBytes);
-    const double p = c.given.at("probability");
-    const double paid = budgetPerS(c.given) * c.stepS / (bytes + double(kHeaderBytes));
+    const double p = c.parameters.at("probability");
+    const double paid = budgetPerS(c.parameters) * c.stepS / (bytes + double(kHeaderBytes));
     const bool isByBudget =
-        Adaptation::Kind(int(c.given.at("adapt"))) == Adaptation::Kind::tokens && paid > 0.0 && p > 0.0;
-    return messages(isByBudget ? std::min(paid, c.given.at("p_max")) : p, bytes);
+        AdaptiveProbability::Kind(int(c.parameters.at("adapt"))) == AdaptiveProbability::Kind::tokens && paid > 0.0 &&
+        p > 0.0;
+    return trafficOf(isByBudget ? std::min(paid, c.parameters.at("p_max")) : p, bytes);
 }
 
-Entry gosgd()
+CatalogEntry gosgd()
 {
     return {{.id = "gosgd",
              .label = GOSSIP_TEXT("Gossip (GoSGD)"),
@@ -107,25 +113,26 @@ Entry gosgd()
                  "Every worker trains on its own and now and then pushes its parameters to one random peer. "
                  "Nobody waits and there is no server."),
              .source = "Blot, Picard, Cord, Thome 2016, arXiv 1611.09726",
-             .parameters = withMerge(gosgdParameters()),
-             .mixing = Mixing::pushes},
-            pushesOfAStep,
+             .parameters = withRobustAggregation(gosgdParameters()),
+             .mixing = MixingModel::pushes},
+            gosgdTraffic,
             [](const ProtocolSpec& spec, int workers) {
-                const auto& given = spec.parameters;
-                return std::make_unique<GoSgd>(Adaptation::Options{.probability = given.at("probability"),
-                                                                   .kind = Adaptation::Kind(int(given.at("adapt"))),
-                                                                   .least = given.at("p_min"),
-                                                                   .most = given.at("p_max"),
-                                                                   .target = given.at("target"),
-                                                                   .end = given.at("p_end"),
-                                                                   .steps = given.at("schedule_steps"),
-                                                                   .bytesPerS = budgetPerS(given),
-                                                                   .capacity = given.at("tokens")},
-                                               workers);
+                const auto& parameters = spec.parameters;
+                return std::make_unique<GoSgd>(
+                    AdaptiveProbability::Options{.probability = parameters.at("probability"),
+                                                 .kind = AdaptiveProbability::Kind(int(parameters.at("adapt"))),
+                                                 .minimum = parameters.at("p_min"),
+                                                 .maximum = parameters.at("p_max"),
+                                                 .target = parameters.at("target"),
+                                                 .end = parameters.at("p_end"),
+                                                 .steps = parameters.at("schedule_steps"),
+                                                 .bytesPerS = budgetPerS(parameters),
+                                                 .capacity = parameters.at("tokens")},
+                    workers);
             }};
 }
 
-Entry gossipAverage()
+CatalogEntry gossipAverage()
 {
     return {
         {.id = "gossip-average",
@@ -134,14 +141,14 @@ Entry gossipAverage()
              "As gossip, but the receiver simply takes the middle of both models. Nobody waits; without weights the "
              "mean of all workers wanders a little with every push."),
          .source = "Jin, Yuan, Iandola, Keutzer 2016, arXiv 1611.04581",
-         .parameters = withMerge({exchangeProbability()})},
-        [](const Conditions& c) { return messages(c.given.at("probability"), c.modelBytes); },
+         .parameters = withRobustAggregation({exchangeProbability()})},
+        [](const TrafficInputs& c) { return trafficOf(c.parameters.at("probability"), c.modelBytes); },
         [](const ProtocolSpec& spec, int workers) {
             return std::make_unique<GossipAverage>(spec.parameters.at("probability"), workers);
         }};
 }
 
-Entry elasticGossip()
+CatalogEntry elasticGossip()
 {
     return {{.id = "elastic-gossip",
              .label = GOSSIP_TEXT("Gossip in pairs (Elastic Gossip)"),
@@ -149,24 +156,24 @@ Entry elasticGossip()
                                  "together than one-way gossip "
                                  "at the same rate, but twice the traffic, and the one who asks waits for the answer."),
              .source = "Pramod 2018, arXiv 1812.02407",
-             .parameters =
-                 withMerge({exchangeProbability(),
-                            {.key = "rho",
-                             .minimum = 0.01,
-                             .maximum = 1.0,
-                             .defaultValue = 0.5,
-                             .unit = {},
-                             .label = GOSSIP_TEXT("Pull rho"),
-                             .help = GOSSIP_TEXT("How far both move towards each other: 0.5 meets in the middle.")}}),
+             .parameters = withRobustAggregation(
+                 {exchangeProbability(),
+                  {.key = "rho",
+                   .minimum = 0.01,
+                   .maximum = 1.0,
+                   .defaultValue = 0.5,
+                   .unit = {},
+                   .label = GOSSIP_TEXT("Pull rho"),
+                   .help = GOSSIP_TEXT("How far both move towards each other: 0.5 meets in the middle.")}}),
              .reliable = true},
-            [](const Conditions& c) { return messages(2.0 * c.given.at("probability"), c.modelBytes); },
+            [](const TrafficInputs& c) { return trafficOf(2.0 * c.parameters.at("probability"), c.modelBytes); },
             [](const ProtocolSpec& spec, int workers) {
                 return std::make_unique<ElasticGossip>(spec.parameters.at("probability"), spec.parameters.at("rho"),
-                                                       workers, timeoutInForce(spec));
+                                                       workers, effectiveTimeout(spec));
             }};
 }
 
-Entry adPsgd()
+CatalogEntry adPsgd()
 {
     return {
         {.id = "ad-psgd",
@@ -175,13 +182,15 @@ Entry adPsgd()
              "In every step each worker averages with one random peer while it computes. Stands slow workers well and "
              "keeps the models close, but sends two models a step."),
          .source = "Lian, Zhang, Zhang, Liu 2018, arXiv 1710.06952",
-         .parameters = withMerge({}),
+         .parameters = withRobustAggregation({}),
          .reliable = true},
-        [](const Conditions& c) { return messages(2.0, c.modelBytes); },
-        [](const ProtocolSpec& spec, int workers) { return std::make_unique<AdPsgd>(workers, timeoutInForce(spec)); }};
+        [](const TrafficInputs& c) { return trafficOf(2.0, c.modelBytes); },
+        [](const ProtocolSpec& spec, int workers) {
+            return std::make_unique<AdPsgd>(workers, effectiveTimeout(spec));
+        }};
 }
 
-Entry pushSum()
+CatalogEntry pushSum()
 {
     return {{.id = "push-sum",
              .label = GOSSIP_TEXT("Pushes in turn (SGP)"),
@@ -190,21 +199,21 @@ Entry pushSum()
                  "right even "
                  "over one-way links; one model a step, and a short wait unless transfers overlap with the next step."),
              .source = "Assran, Loizou, Ballas, Rabbat 2019, arXiv 1811.10792",
-             .parameters =
-                 withMerge({{.key = "overlap",
-                             .minimum = 0,
-                             .maximum = 1,
-                             .defaultValue = 0,
-                             .integer = true,
-                             .unit = {},
-                             .label = GOSSIP_TEXT("Overlap transfers"),
-                             .help = GOSSIP_TEXT("1 (OSGP): nobody waits, what arrives is mixed at the next step. 0 "
-                                                 "(SGP): each step waits for its push.")}}),
+             .parameters = withRobustAggregation(
+                 {{.key = "overlap",
+                   .minimum = 0,
+                   .maximum = 1,
+                   .defaultValue = 0,
+                   .integer = true,
+                   .unit = {},
+                   .label = GOSSIP_TEXT("Overlap transfers"),
+                   .help = GOSSIP_TEXT("1 (OSGP): nobody waits, what arrives is mixed at the next step. 0 "
+                                       "(SGP): each step waits for its push.")}}),
              .reliable = true,
              .needsFixedLinks = true},
-            [](const Conditions& c) { return messages(1.0, c.modelBytes + double(kWeightBytes)); },
+            [](const TrafficInputs& c) { return trafficOf(1.0, c.modelBytes + double(kWeightBytes)); },
             [](const ProtocolSpec& spec, int workers) {
-                return std::make_unique<PushSum>(spec.parameters.at("overlap") > 0.0, workers, timeoutInForce(spec));
+                return std::make_unique<PushSum>(spec.parameters.at("overlap") > 0.0, workers, effectiveTimeout(spec));
             }};
 }
 
@@ -239,11 +248,11 @@ std::vector<ParameterInfo> chocoParameters()
          .onlyFor = {"top-k"}}};
 }
 
-std::size_t bytesOfDifference(const Conditions& c)
+std::size_t chocoMessageBytes(const TrafficInputs& c)
 {
-    switch (Choco::Compressor(int(c.given.at("compressor")))) {
+    switch (Choco::Compressor(int(c.parameters.at("compressor")))) {
     case Choco::Compressor::topK:
-        return countKept(c.modelParameters, c.given.at("keep")) * Choco::kBytesOfKept;
+        return topKCount(c.modelParameters, c.parameters.at("keep")) * Choco::kTopKEntryBytes;
     case Choco::Compressor::int8:
         return wireBytes(c.modelParameters, Compression::int8);
     case Choco::Compressor::none:
@@ -252,7 +261,7 @@ std::size_t bytesOfDifference(const Conditions& c)
     return wireBytes(c.modelParameters, Compression::none);
 }
 
-Entry choco()
+CatalogEntry choco()
 {
     return {
         {.id = "choco",
@@ -261,19 +270,21 @@ Entry choco()
                              "up later, so the mean "
                              "stays exact with a fraction of the traffic; needs memory for a copy of every neighbour."),
          .source = "Koloskova, Stich, Jaggi 2019, arXiv 1902.00340",
-         .parameters = withMerge(chocoParameters()),
+         .parameters = withRobustAggregation(chocoParameters()),
          .reliable = true,
          .needsFixedLinks = true,
-         .whyOnOnePc = GOSSIP_TEXT("choco runs on one PC only: its sparse differences have no form for real lines, "
-                                   "where they would travel as whole models. Try d-psgd with network.compression.")},
-        [](const Conditions& c) { return messages(c.allNeighbours, double(bytesOfDifference(c))); },
+         .singleNodeReason =
+             GOSSIP_TEXT("choco runs on one PC only: its sparse differences have no form for real lines, "
+                         "where they would travel as whole models. Try d-psgd with network.compression.")},
+        [](const TrafficInputs& c) { return trafficOf(c.allNeighbors, double(chocoMessageBytes(c))); },
         [](const ProtocolSpec& spec, int workers) {
-            const auto& given = spec.parameters;
-            return std::make_unique<Choco>(Choco::Options{.gamma = given.at("gamma"),
-                                                          .compressor = Choco::Compressor(int(given.at("compressor"))),
-                                                          .keep = given.at("keep"),
-                                                          .workers = workers,
-                                                          .timeoutS = timeoutInForce(spec)});
+            const auto& parameters = spec.parameters;
+            return std::make_unique<Choco>(
+                Choco::Options{.gamma = parameters.at("gamma"),
+                               .compressor = Choco::Compressor(int(parameters.at("compressor"))),
+                               .keep = parameters.at("keep"),
+                               .workers = workers,
+                               .timeoutS = effectiveTimeout(spec)});
         }};
 }
 
@@ -289,59 +300,60 @@ ParameterInfo receiverCount()
             .help = GOSSIP_TEXT("To so many random peers goes each model, or each of its fragments.")};
 }
 
-Entry epidemic()
+CatalogEntry epidemic()
 {
     return {{.id = "epidemic",
              .label = GOSSIP_TEXT("Plain means (Epidemic Learning)"),
              .help = GOSSIP_TEXT("Every worker sends its model to a few random peers and takes the plain mean of what "
                                  "came. Nobody waits and news spreads fast; without weights the mean of all wanders."),
              .source = "de Vos et al. 2023, arXiv 2310.01972",
-             .parameters =
-                 withMerge({localSteps(10),
-                            receiverCount(),
-                            {.key = "draw",
-                             .minimum = 0,
-                             .maximum = 1,
-                             .defaultValue = 0,
-                             .integer = true,
-                             .unit = {},
-                             .label = GOSSIP_TEXT("Who draws the receivers"),
-                             .help = GOSSIP_TEXT("local: each sender, among its neighbours. oracle: all together, "
-                                                 "whatever the topology, so that everybody gets equally many."),
-                             .choices = {"local", "oracle"}}})},
-            [](const Conditions& c) {
-                const bool isLocal = Epidemic::Draw(int(c.given.at("draw"))) == Epidemic::Draw::local;
-                const double receivers = c.given.at("receivers");
-                return messages((isLocal ? c.neighboursUpTo(receivers) : std::min(receivers, c.workers - 1.0)) /
-                                    c.given.at("tau"),
-                                c.modelBytes);
+             .parameters = withRobustAggregation(
+                 {localSteps(10),
+                  receiverCount(),
+                  {.key = "draw",
+                   .minimum = 0,
+                   .maximum = 1,
+                   .defaultValue = 0,
+                   .integer = true,
+                   .unit = {},
+                   .label = GOSSIP_TEXT("Who draws the receivers"),
+                   .help = GOSSIP_TEXT("local: each sender, among its neighbours. oracle: all together, "
+                                       "whatever the topology, so that everybody gets equally many."),
+                   .choices = {"local", "oracle"}}})},
+            [](const TrafficInputs& c) {
+                const bool isLocal = Epidemic::Draw(int(c.parameters.at("draw"))) == Epidemic::Draw::local;
+                const double receivers = c.parameters.at("receivers");
+                return trafficOf((isLocal ? c.cappedNeighbors(receivers) : std::min(receivers, c.workers - 1.0)) /
+                                     c.parameters.at("tau"),
+                                 c.modelBytes);
             },
             [](const ProtocolSpec& spec, int workers) {
-                const auto& given = spec.parameters;
-                return std::make_unique<Epidemic>(int(given.at("tau")), int(given.at("receivers")),
-                                                  Epidemic::Draw(int(given.at("draw"))), workers);
+                const auto& parameters = spec.parameters;
+                return std::make_unique<Epidemic>(int(parameters.at("tau")), int(parameters.at("receivers")),
+                                                  Epidemic::Draw(int(parameters.at("draw"))), workers);
             }};
 }
 
-Entry divShare()
+CatalogEntry divShare()
 {
     return {{.id = "divshare",
              .label = GOSSIP_TEXT("Gossip in fragments (DivShare)"),
              .help = GOSSIP_TEXT("The model is cut into random fragments, each for other peers; what is not sent in "
                                  "time is dropped. Nobody waits, and even a slow line carries a little to many."),
              .source = "Biswas et al. 2025, arXiv 2410.12918",
-             .parameters = withMerge({localSteps(10), receiverCount(), fragmentCount(8)}),
-             .whyOnOnePc = GOSSIP_TEXT("divshare runs on one PC only: it plans its fragments by the rate of each line, "
-                                       "which is not known of real ones. Try epidemic.")},
-            [](const Conditions& c) {
-                const double fragments = c.given.at("fragments");
-                return messages(c.neighboursUpTo(c.given.at("receivers")) * fragments / c.given.at("tau"),
-                                c.modelBytes / fragments);
+             .parameters = withRobustAggregation({localSteps(10), receiverCount(), fragmentCount(8)}),
+             .singleNodeReason =
+                 GOSSIP_TEXT("divshare runs on one PC only: it plans its fragments by the rate of each line, "
+                             "which is not known of real ones. Try epidemic.")},
+            [](const TrafficInputs& c) {
+                const double fragments = c.parameters.at("fragments");
+                return trafficOf(c.cappedNeighbors(c.parameters.at("receivers")) * fragments / c.parameters.at("tau"),
+                                 c.modelBytes / fragments);
             },
             [](const ProtocolSpec& spec, int workers) {
-                const auto& given = spec.parameters;
-                return std::make_unique<DivShare>(int(given.at("tau")), int(given.at("receivers")),
-                                                  int(given.at("fragments")), workers);
+                const auto& parameters = spec.parameters;
+                return std::make_unique<DivShare>(int(parameters.at("tau")), int(parameters.at("receivers")),
+                                                  int(parameters.at("fragments")), workers);
             }};
 }
 
@@ -359,12 +371,12 @@ ParameterInfo exchangeProbability()
                                 "Higher keeps the models closer together and costs more traffic.")};
 }
 
-ParameterInfo localSteps(double usual)
+ParameterInfo localSteps(double defaultValue)
 {
     return {.key = "tau",
             .minimum = 1,
             .maximum = 1e6,
-            .defaultValue = usual,
+            .defaultValue = defaultValue,
             .integer = true,
             .unit = {},
             .label = GOSSIP_TEXT("Local steps tau"),
@@ -372,12 +384,12 @@ ParameterInfo localSteps(double usual)
                                 "lets the models drift apart.")};
 }
 
-ParameterInfo fragmentCount(double usual)
+ParameterInfo fragmentCount(double defaultValue)
 {
     return {.key = "fragments",
             .minimum = 1,
             .maximum = 64,
-            .defaultValue = usual,
+            .defaultValue = defaultValue,
             .integer = true,
             .unit = {},
             .label = GOSSIP_TEXT("Fragments"),
@@ -386,7 +398,7 @@ ParameterInfo fragmentCount(double usual)
 
 std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own)
 {
-    const std::vector<ParameterInfo> all = withMerge({});
+    const std::vector<ParameterInfo> all = withRobustAggregation({});
     ParameterInfo& kind = own.emplace_back(all[0]);
     kind.maximum = 1;
     kind.choices.resize(2);
@@ -397,7 +409,7 @@ std::vector<ParameterInfo> withClipping(std::vector<ParameterInfo> own)
     return own;
 }
 
-std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own)
+std::vector<ParameterInfo> withRobustAggregation(std::vector<ParameterInfo> own)
 {
     own.push_back(
         {.key = "merge",
@@ -446,7 +458,7 @@ std::vector<ParameterInfo> withMerge(std::vector<ParameterInfo> own)
     return own;
 }
 
-std::vector<Entry> gossipEntries()
+std::vector<CatalogEntry> gossipEntries()
 {
     return {gosgd(), gossipAverage(), elasticGossip(), adPsgd(), pushSum(), choco(), epidemic(), divShare()};
 }

@@ -44,16 +44,16 @@ std::unique_ptr<Protocol> makeGasloc(const ProtocolSpec& spec, int workers, Gasl
                                      Gasloc::Momentum momentum)
 {
     return std::make_unique<Gasloc>(
-        Gasloc::Options{int(spec.parameters.at("tau")), partners, momentum, workers, timeoutInForce(spec)},
+        Gasloc::Options{int(spec.parameters.at("tau")), partners, momentum, workers, effectiveTimeout(spec)},
         outerStepOf(spec));
 }
 
-ExpectedTraffic inPairs(const Conditions& c)
+ExpectedTraffic randomPairsTraffic(const TrafficInputs& c)
 {
-    return messages(double(c.workers - c.workers % 2) / c.workers / c.given.at("tau"), c.modelBytes);
+    return trafficOf(double(c.workers - c.workers % 2) / c.workers / c.parameters.at("tau"), c.modelBytes);
 }
 
-Entry diloco()
+CatalogEntry diloco()
 {
     return {{.id = "diloco",
              .label = GOSSIP_TEXT("Mean with momentum (DiLoCo)"),
@@ -65,15 +65,15 @@ Entry diloco()
              .reliable = true,
              .barrier = true,
              .family = ProtocolFamily::localSgd,
-             .sendsParts = true},
-            [](const Conditions& c) { return ringAverage(c, c.given.at("tau")); },
+             .sendsFragments = true},
+            [](const TrafficInputs& c) { return ringAllReduceTraffic(c, c.parameters.at("tau")); },
             [](const ProtocolSpec& spec, int workers) {
                 return std::make_unique<Diloco>(int(spec.parameters.at("tau")), outerStepOf(spec), workers,
-                                                timeoutInForce(spec));
+                                                effectiveTimeout(spec));
             }};
 }
 
-Entry gasloc()
+CatalogEntry gasloc()
 {
     const ParameterInfo partners{
         .key = "partners",
@@ -91,13 +91,13 @@ Entry gasloc()
              .help = GOSSIP_TEXT("DiLoCo's rounds and momentum, but a worker meets only one random partner or its "
                                  "neighbours. Little traffic and no centre; partners wait for each other."),
              .source = "arXiv 2606.11081",
-             .parameters = withMerge(outerParameters(0.3, {partners})),
+             .parameters = withRobustAggregation(outerParameters(0.3, {partners})),
              .reliable = true,
              .needsFixedLinks = true},
-            [](const Conditions& c) {
-                return Gasloc::Partners(int(c.given.at("partners"))) == Gasloc::Partners::pairs
-                           ? inPairs(c)
-                           : messages(c.neighbours / c.given.at("tau"), c.modelBytes);
+            [](const TrafficInputs& c) {
+                return Gasloc::Partners(int(c.parameters.at("partners"))) == Gasloc::Partners::pairs
+                           ? randomPairsTraffic(c)
+                           : trafficOf(c.neighbors / c.parameters.at("tau"), c.modelBytes);
             },
             [](const ProtocolSpec& spec, int workers) {
                 return makeGasloc(spec, workers, Gasloc::Partners(int(spec.parameters.at("partners"))),
@@ -105,16 +105,16 @@ Entry gasloc()
             }};
 }
 
-Entry noloco()
+CatalogEntry noloco()
 {
     return {{.id = "noloco",
              .label = GOSSIP_TEXT("Pairs with momentum (NoLoCo)"),
              .help = GOSSIP_TEXT("After each round of local steps random pairs move towards their middle, with a "
                                  "momentum. One message a round and never a mean of all; the two wait for each other."),
              .source = "Kolehmainen et al. 2025, arXiv 2506.10911",
-             .parameters = withMerge(outerParameters(0.5)),
+             .parameters = withRobustAggregation(outerParameters(0.5)),
              .reliable = true},
-            inPairs,
+            randomPairsTraffic,
             [](const ProtocolSpec& spec, int workers) {
                 return makeGasloc(spec, workers, Gasloc::Partners::pairs, Gasloc::Momentum::heavyBall);
             }};
@@ -122,16 +122,16 @@ Entry noloco()
 
 DecoupledOptions decoupledOptions(const ProtocolSpec& spec, int workers)
 {
-    const auto& given = spec.parameters;
-    return {.tau = std::uint32_t(given.at("tau")),
-            .fragments = std::uint32_t(given.at("fragments")),
-            .quorum = std::max<std::size_t>(1, wholeUp(given.at("quorum") * workers)),
-            .graceS = given.at("grace_ms") * 1e-3,
+    const auto& parameters = spec.parameters;
+    return {.tau = std::uint32_t(parameters.at("tau")),
+            .fragments = std::uint32_t(parameters.at("fragments")),
+            .quorum = std::max<std::size_t>(1, ceilWithTolerance(parameters.at("quorum") * workers)),
+            .graceS = parameters.at("grace_ms") * 1e-3,
             .workers = workers,
-            .patienceS = timeoutInForce(spec)};
+            .deliveryTimeoutS = effectiveTimeout(spec)};
 }
 
-Entry decoupled()
+CatalogEntry decoupled()
 {
     const ParameterInfo quorum{.key = "quorum",
                                .minimum = 0.0,
@@ -155,13 +155,14 @@ Entry decoupled()
          .help = GOSSIP_TEXT("Workers send fragments to a server and never wait; it merges as soon as enough of them "
                              "are there. Slow and dead workers stop nobody, but without the server nobody exchanges."),
          .source = "arXiv 2604.21428",
-         .parameters = withMerge(outerParameters(0.5, {fragmentCount(4), quorum, grace})),
+         .parameters = withRobustAggregation(outerParameters(0.5, {fragmentCount(4), quorum, grace})),
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server,
-         .sendsParts = true},
-        [](const Conditions& c) {
-            return messages(2.0 * c.given.at("fragments") / c.given.at("tau"), c.modelBytes / c.given.at("fragments"));
+         .sendsFragments = true},
+        [](const TrafficInputs& c) {
+            return trafficOf(2.0 * c.parameters.at("fragments") / c.parameters.at("tau"),
+                             c.modelBytes / c.parameters.at("fragments"));
         },
         [](const ProtocolSpec& spec, int workers) {
             return std::make_unique<DecoupledLearner>(decoupledOptions(spec, workers));
@@ -173,7 +174,7 @@ Entry decoupled()
 
 }  // namespace
 
-std::vector<Entry> outerStepEntries()
+std::vector<CatalogEntry> outerStepEntries()
 {
     return {diloco(), gasloc(), noloco(), decoupled()};
 }

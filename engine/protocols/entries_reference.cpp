@@ -3,7 +3,7 @@
 
 namespace gossip::protocol {
 
-std::vector<Entry> referenceEntries()
+std::vector<CatalogEntry> referenceEntries()
 {
     return {
         {{.id = "isolated",
@@ -34,7 +34,7 @@ std::vector<Entry> referenceEntries()
                     "The batch is this many times the scenario's, to compare with as many workers in step.")}},
           .exchanges = false,
           .family = ProtocolFamily::pooled,
-          .whyOnOnePc =
+          .singleNodeReason =
               GOSSIP_TEXT("pooled runs on one PC only: it needs all pictures in one place, and none leaves its PC.")},
          {},
          [](const ProtocolSpec&, int) { return std::make_unique<Protocol>(); },
@@ -42,7 +42,7 @@ std::vector<Entry> referenceEntries()
          [](Scenario& scenario) {
              scenario.workers.count = 1;
              scenario.workers.speed.clear();
-             scenario.measured = {};
+             scenario.traces = {};
              scenario.training.batch *= int(scenario.protocol.parameters.at("batch_multiple"));
          }},
     };

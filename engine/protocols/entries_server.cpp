@@ -10,9 +10,9 @@ namespace gossip::protocol {
 
 namespace {
 
-ExpectedTraffic thereAndBack(const Conditions& c)
+ExpectedTraffic serverRoundTripTraffic(const TrafficInputs& c)
 {
-    return messages(2.0 / c.given.at("tau"), c.modelBytes);
+    return trafficOf(2.0 / c.parameters.at("tau"), c.modelBytes);
 }
 
 std::vector<ParameterInfo> elasticParameters()
@@ -38,18 +38,18 @@ std::vector<ParameterInfo> elasticParameters()
 
 std::unique_ptr<Protocol> makeEasgd(const ProtocolSpec& spec, int)
 {
-    return std::make_unique<Easgd>(int(spec.parameters.at("tau")), timeoutInForce(spec));
+    return std::make_unique<Easgd>(int(spec.parameters.at("tau")), effectiveTimeout(spec));
 }
 
 std::unique_ptr<Protocol> makeEasgdServer(const ProtocolSpec& spec, int workers)
 {
-    constexpr double kUsualBeta = 0.9;  // β = M α in the paper
+    constexpr double kDefaultBeta = 0.9;  // β = M α in the paper
     const double alpha = spec.parameters.at("alpha");
-    return std::make_unique<EasgdServer>(alpha > 0.0 ? alpha : kUsualBeta / workers, timeoutInForce(spec));
+    return std::make_unique<EasgdServer>(alpha > 0.0 ? alpha : kDefaultBeta / workers, effectiveTimeout(spec));
 }
 
-/// The paper's α = η ρ.
-void pullByRho(Scenario& scenario)
+/// If rho is given, sets α = η ρ as in the paper.
+void deriveAlphaFromRho(Scenario& scenario)
 {
     auto& parameters = scenario.protocol.parameters;
     if (const double rho = parameters.at("rho"); rho > 0.0) {
@@ -57,7 +57,7 @@ void pullByRho(Scenario& scenario)
     }
 }
 
-Entry easgd()
+CatalogEntry easgd()
 {
     return {
         {.id = "easgd",
@@ -66,17 +66,17 @@ Entry easgd()
              "A server holds a centre; now and then each worker and the centre pull on each other like springs. Steady "
              "with few exchanges, but all traffic meets at the server, and without it nobody exchanges."),
          .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
-         .parameters = withMerge(elasticParameters()),
+         .parameters = withRobustAggregation(elasticParameters()),
          .reliable = true,
          .hasServer = true,
          .family = ProtocolFamily::server},
-        thereAndBack,
+        serverRoundTripTraffic,
         makeEasgd,
         makeEasgdServer,
-        pullByRho};
+        deriveAlphaFromRho};
 }
 
-Entry eamsgd()
+CatalogEntry eamsgd()
 {
     std::vector<ParameterInfo> parameters = elasticParameters();
     parameters.push_back(
@@ -95,21 +95,21 @@ Entry eamsgd()
                  "EASGD whose workers have Nesterov momentum. Stands long times between exchanges best of the server's "
                  "methods, but wants its own small learning rate; the server stays the bottleneck."),
              .source = "Zhang, Choromanska, LeCun 2015, arXiv 1412.6651",
-             .parameters = withMerge(std::move(parameters)),
+             .parameters = withRobustAggregation(std::move(parameters)),
              .reliable = true,
              .hasServer = true,
              .family = ProtocolFamily::server},
-            thereAndBack,
+            serverRoundTripTraffic,
             makeEasgd,
             makeEasgdServer,
             [](Scenario& scenario) {
-                pullByRho(scenario);
+                deriveAlphaFromRho(scenario);
                 scenario.training.momentum = scenario.protocol.parameters.at("delta");
                 scenario.training.nesterov = scenario.training.momentum > 0.0;
             }};
 }
 
-Entry downpour()
+CatalogEntry downpour()
 {
     return {{.id = "downpour",
              .label = GOSSIP_TEXT("Parameter server (Downpour)"),
@@ -117,20 +117,20 @@ Entry downpour()
                  "Workers push the sum of their steps to a server and go on from its parameters. Simple and quick with "
                  "frequent exchanges, unstable with rare ones; the server is the bottleneck and what breaks."),
              .source = "Dean et al. 2012",
-             .parameters = withMerge({localSteps(1)}),
+             .parameters = withRobustAggregation({localSteps(1)}),
              .reliable = true,
              .hasServer = true,
              .family = ProtocolFamily::server},
-            thereAndBack,
+            serverRoundTripTraffic,
             [](const ProtocolSpec& spec, int) {
-                return std::make_unique<Downpour>(int(spec.parameters.at("tau")), timeoutInForce(spec));
+                return std::make_unique<Downpour>(int(spec.parameters.at("tau")), effectiveTimeout(spec));
             },
-            [](const ProtocolSpec& spec, int) { return std::make_unique<DownpourServer>(timeoutInForce(spec)); }};
+            [](const ProtocolSpec& spec, int) { return std::make_unique<DownpourServer>(effectiveTimeout(spec)); }};
 }
 
 }  // namespace
 
-std::vector<Entry> serverEntries()
+std::vector<CatalogEntry> serverEntries()
 {
     return {easgd(), eamsgd(), downpour()};
 }

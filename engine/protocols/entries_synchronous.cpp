@@ -10,7 +10,7 @@ namespace gossip::protocol {
 
 namespace {
 
-Entry allReduce()
+CatalogEntry allReduce()
 {
     return {
         {.id = "allreduce",
@@ -23,14 +23,14 @@ Entry allReduce()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::allReduce,
-         .sendsParts = true},
-        [](const Conditions& c) { return ringAverage(c, 1.0); },
+         .sendsFragments = true},
+        [](const TrafficInputs& c) { return ringAllReduceTraffic(c, 1.0); },
         [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<LocalSgd>(1, workers, timeoutInForce(spec));
+            return std::make_unique<LocalSgd>(1, workers, effectiveTimeout(spec));
         }};
 }
 
-Entry localSgd()
+CatalogEntry localSgd()
 {
     return {
         {.id = "local-sgd",
@@ -43,14 +43,14 @@ Entry localSgd()
          .reliable = true,
          .barrier = true,
          .family = ProtocolFamily::localSgd,
-         .sendsParts = true},
-        [](const Conditions& c) { return ringAverage(c, c.given.at("tau")); },
+         .sendsFragments = true},
+        [](const TrafficInputs& c) { return ringAllReduceTraffic(c, c.parameters.at("tau")); },
         [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<LocalSgd>(int(spec.parameters.at("tau")), workers, timeoutInForce(spec));
+            return std::make_unique<LocalSgd>(int(spec.parameters.at("tau")), workers, effectiveTimeout(spec));
         }};
 }
 
-Entry dPsgd()
+CatalogEntry dPsgd()
 {
     return {
         {.id = "d-psgd",
@@ -59,16 +59,16 @@ Entry dPsgd()
                              "computes. Exact and "
                              "without a centre, but neighbours wait for each other, and one crash soon stops all."),
          .source = "Lian et al. 2017, arXiv 1705.09056",
-         .parameters = withMerge({}),
+         .parameters = withRobustAggregation({}),
          .reliable = true,
          .barrier = true,
-         .mixing = Mixing::neighbours,
+         .mixing = MixingModel::neighbors,
          .needsFixedLinks = true},
-        [](const Conditions& c) { return messages(c.neighbours, c.modelBytes); },
-        [](const ProtocolSpec& spec, int workers) { return std::make_unique<DPsgd>(workers, timeoutInForce(spec)); }};
+        [](const TrafficInputs& c) { return trafficOf(c.neighbors, c.modelBytes); },
+        [](const ProtocolSpec& spec, int workers) { return std::make_unique<DPsgd>(workers, effectiveTimeout(spec)); }};
 }
 
-Entry gossipPga()
+CatalogEntry gossipPga()
 {
     return {
         {.id = "gossip-pga",
@@ -90,19 +90,19 @@ Entry gossipPga()
          .reliable = true,
          .barrier = true,
          .needsFixedLinks = true,
-         .sendsParts = true},
-        [](const Conditions& c) {
-            const double period = c.given.at("period");
-            const ExpectedTraffic mixing = messages(c.neighbours * (period - 1.0) / period, c.modelBytes);
-            const ExpectedTraffic average = ringAverage(c, period);
+         .sendsFragments = true},
+        [](const TrafficInputs& c) {
+            const double period = c.parameters.at("period");
+            const ExpectedTraffic mixing = trafficOf(c.neighbors * (period - 1.0) / period, c.modelBytes);
+            const ExpectedTraffic average = ringAllReduceTraffic(c, period);
             return ExpectedTraffic{mixing.messages + average.messages, mixing.bytes + average.bytes};
         },
         [](const ProtocolSpec& spec, int workers) {
-            return std::make_unique<GossipPga>(int(spec.parameters.at("period")), workers, timeoutInForce(spec));
+            return std::make_unique<GossipPga>(int(spec.parameters.at("period")), workers, effectiveTimeout(spec));
         }};
 }
 
-Entry relay()
+CatalogEntry relay()
 {
     return {
         {.id = "relay",
@@ -114,13 +114,13 @@ Entry relay()
          .parameters = withClipping({}),
          .reliable = true,
          .needsFixedLinks = true},
-        [](const Conditions& c) { return messages(2.0 * (c.workers - 1) / c.workers, c.modelBytes); },
-        [](const ProtocolSpec& spec, int workers) { return std::make_unique<Relay>(workers, timeoutInForce(spec)); }};
+        [](const TrafficInputs& c) { return trafficOf(2.0 * (c.workers - 1) / c.workers, c.modelBytes); },
+        [](const ProtocolSpec& spec, int workers) { return std::make_unique<Relay>(workers, effectiveTimeout(spec)); }};
 }
 
 }  // namespace
 
-std::vector<Entry> synchronousEntries()
+std::vector<CatalogEntry> synchronousEntries()
 {
     return {allReduce(), localSgd(), dPsgd(), gossipPga(), relay()};
 }

@@ -8,66 +8,66 @@
 
 namespace gossip {
 
-std::vector<int> Epidemic::drawReceivers(Peer& peer) const
+std::vector<int> Epidemic::drawReceivers(NodeContext& context) const
 {
     std::vector<int> drawn;
     if (m_draw == Draw::oracle) {
-        const Seating seating{peer.seed(), round(), m_workers};
-        const int own = seating.seatOf(peer.id());
+        const RandomMatching matching{context.seed(), round(), m_workers};
+        const int own = matching.positionOf(context.id());
         for (int ahead = 1; ahead < m_workers && drawn.size() < m_receivers; ++ahead) {
-            drawn.push_back(seating.workerAt((own + ahead) % m_workers));
+            drawn.push_back(matching.workerAt((own + ahead) % m_workers));
         }
         return drawn;
     }
-    const Neighbours all = peer.neighbours();
+    const Neighbors all = context.neighbors();
     for (std::size_t last = all.size() - std::min(m_receivers, all.size()); last < all.size();
-         ++last) {  // Floyd's sample
-        const int one = all[peer.random().below(std::uint32_t(last) + 1)];
+         ++last) {  // Floyd's sampling algorithm.
+        const int one = all[context.random().below(std::uint32_t(last) + 1)];
         drawn.push_back(std::find(drawn.begin(), drawn.end(), one) == drawn.end() ? one : all[last]);
     }
     return drawn;
 }
 
-void Epidemic::afterStep(Peer& peer)
+void Epidemic::afterStep(NodeContext& context)
 {
     if (++m_steps % m_tau == 0) {
-        share(peer);
+        share(context);
     }
 }
 
-void Epidemic::share(Peer& peer)
+void Epidemic::share(NodeContext& context)
 {
-    const std::vector<int> receivers = drawReceivers(peer);
-    for (const int to : peer.linkIsFree(receivers.size()) ? receivers : std::vector<int>()) {
-        peer.send({.to = to, .values = peer.parameters(), .round = round()});
+    const std::vector<int> receivers = drawReceivers(context);
+    for (const int to : context.linkIsFree(receivers.size()) ? receivers : std::vector<int>()) {
+        context.send({.to = to, .values = context.parameters(), .round = round()});
     }
 }
 
-void Epidemic::receive(Peer& peer, ModelMessage message)
+void Epidemic::receive(NodeContext& context, ModelMessage message)
 {
-    keep(peer, message, peer.parameters().subspan(message.offset, message.count));
+    store(context, message, context.parameters().subspan(message.offset, message.count));
 }
 
-void Epidemic::keep(Peer& peer, ModelMessage& message, std::span<const float> own)
+void Epidemic::store(NodeContext& context, ModelMessage& message, std::span<const float> own)
 {
-    peer.vet(message, own);
-    m_inbox.keep(message);
+    context.robustify(message, own);
+    m_inbox.store(message);
 }
 
-void Epidemic::average(Peer& peer, std::span<float> x)
+void Epidemic::average(NodeContext& context, std::span<float> x)
 {
     for (const auto& [offset, part] : m_inbox.takeAll()) {
         float count = 1.0F;
         for (const auto& [from, fragment] : part) {
             mixInto(x.subspan(offset, fragment.values.size()), fragment.values, 1.0F / ++count);
-            peer.noteMixed(from, fragment.senderStep, 1.0 / double(1 + part.size()));
+            context.recordMix(from, fragment.senderStep, 1.0 / double(1 + part.size()));
         }
     }
 }
 
-bool Epidemic::welcome(Peer& peer, int rejoiner)
+bool Epidemic::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters(), .round = round()});
+    context.send({.to = rejoiner, .values = context.parameters(), .round = round()});
     return true;
 }
 

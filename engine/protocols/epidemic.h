@@ -8,16 +8,16 @@
 namespace gossip {
 
 /// Epidemic Learning (de Vos et al.: "Epidemic Learning: Boosting Decentralized Learning with Randomized
-/// Communication", NeurIPS 2023, arXiv 2310.01972): every tau local steps a worker sends its parameters to s random
-/// others, and takes the plain mean of its own and all that came. Matrix form: row i has 1/(1 + kᵢ) for i and its kᵢ
-/// senders. Messages: s/tau a step.
+/// Communication", NeurIPS 2023, arXiv 2310.01972). Every tau local steps, a worker sends its parameters to s random
+/// workers; it takes the unweighted mean of its own model and all models received.
+/// Matrix form: row i has 1/(1 + kᵢ) for i and each of its kᵢ senders. Messages: s/tau per step.
 ///
-/// EL-Local: each sender draws among its neighbours. Rows sum to 1 but columns do not, so the mean of all wanders,
-/// which is what GoSGD's weights mend. EL-Oracle: all draw one random s-regular graph (Seating), and in step they keep
-/// the mean.
+/// In EL-Local, each sender samples among its neighbors. Rows sum to 1 but columns do not, so the global mean drifts;
+/// GoSGD's sum-weights correct exactly this. In EL-Oracle, all workers draw the same random s-regular graph (see
+/// RandomMatching), which preserves the mean as long as they stay in step.
 ///
-/// The paper's workers wait for the round's end. Ours mix what has come at their next step, which is the same where
-/// steps are equally long and messages take no time.
+/// In the paper, workers wait for the end of the round. Here they mix what has arrived at their next step, which is
+/// equivalent if steps take equally long and messages are instantaneous.
 class Epidemic : public Protocol {
 public:
     enum class Draw { local, oracle };
@@ -28,27 +28,28 @@ public:
           m_workers(workers)
     {}
 
-    void mix(Peer& peer) override { average(peer, peer.parameters()); }
-    void afterStep(Peer& peer) override;
-    void receive(Peer& peer, ModelMessage message) override;
-    bool welcome(Peer& peer, int rejoiner) override;
-    void leave(Peer&) override { m_inbox.clear(); }
+    void mix(NodeContext& context) override { average(context, context.parameters()); }
+    void afterStep(NodeContext& context) override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    bool sendState(NodeContext& context, int rejoiner) override;
+    void onCrash(NodeContext&) override { m_inbox.clear(); }
 
-    [[nodiscard]] int waitingModels() const override { return m_inbox.size(); }
+    [[nodiscard]] int pendingModelCount() const override { return m_inbox.size(); }
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 protected:
     [[nodiscard]] std::uint32_t round() const { return std::uint32_t(m_steps / m_tau); }
     [[nodiscard]] int workers() const { return m_workers; }
-    [[nodiscard]] std::vector<int> drawReceivers(Peer& peer) const;
-    /// \param own  what the message's values will be averaged with
-    void keep(Peer& peer, ModelMessage& message, std::span<const float> own);
-    /// Each number of \p x becomes the mean of itself and what has come for it.
-    void average(Peer& peer, std::span<float> x);
+    [[nodiscard]] std::vector<int> drawReceivers(NodeContext& context) const;
+    /// Robustifies a message and stores it in the inbox.
+    /// \param own  The values with which the message will be averaged.
+    void store(NodeContext& context, ModelMessage& message, std::span<const float> own);
+    /// Replaces each element of \p x with the mean of itself and the values received for it, and empties the inbox.
+    void average(NodeContext& context, std::span<float> x);
 
 private:
-    virtual void share(Peer& peer);  ///< at a round's end
+    virtual void share(NodeContext& context);  ///< Sends the model at the end of a round.
 
     std::uint32_t m_tau;
     std::size_t m_receivers;

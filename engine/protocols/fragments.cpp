@@ -8,13 +8,13 @@
 
 namespace gossip {
 
-std::size_t FragmentInbox::keep(const ModelMessage& message)
+std::size_t FragmentInbox::store(const ModelMessage& message)
 {
     const std::span<const float> values = message.values();
     BySender& part = m_parts[message.offset];
     std::erase_if(part, [&](const auto& other) { return other.second.values.size() != values.size(); });
-    if (Fragment& kept = part[message.from]; message.round >= kept.round) {  // else it was overtaken
-        kept = {{values.begin(), values.end()}, message.round, message.mark, message.senderStep};
+    if (Fragment& kept = part[message.from]; message.round >= kept.round) {  // Otherwise the message is outdated.
+        kept = {{values.begin(), values.end()}, message.round, message.tag, message.senderStep};
     }
     return part.size();
 }
@@ -43,9 +43,9 @@ void FragmentInbox::save(StateWriter& out) const
         for (const auto& [from, fragment] : part) {
             out.integer(std::uint64_t(offset));
             out.integer(std::int32_t(from));
-            savePiece(out, fragment.values);
+            saveSlice(out, fragment.values);
             out.integer(fragment.round);
-            out.integer(fragment.mark);
+            out.integer(fragment.tag);
             out.integer(fragment.senderStep);
         }
     }
@@ -53,11 +53,11 @@ void FragmentInbox::save(StateWriter& out) const
 
 void FragmentInbox::load(StateReader& in, ArrayPool& arrays, int nodes)
 {
-    const std::size_t length = arrays.take()->size();
+    const std::size_t length = arrays.acquire()->size();
     for (std::size_t left = in.count(1); left > 0 && !in.failed(); --left) {
         const auto offset = in.integer<std::uint64_t>(0, length);
         const int from = in.integer<std::int32_t>(0, nodes - 1);
-        Fragment fragment{loadPiece(in), in.integer<std::uint32_t>(), in.integer<std::uint32_t>(),
+        Fragment fragment{loadSlice(in), in.integer<std::uint32_t>(), in.integer<std::uint32_t>(),
                           in.integer<std::uint64_t>()};
         BySender& part = m_parts[offset];
         const std::size_t count = fragment.values.size();

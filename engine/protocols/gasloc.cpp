@@ -6,81 +6,81 @@
 
 namespace gossip {
 
-std::vector<Topology::Weight> Gasloc::row(const Peer& peer) const
+std::vector<Topology::Weight> Gasloc::mixingRow(const NodeContext& context) const
 {
-    if (m_partners == Partners::neighbours) {
-        return neighbourWeights(peer, round());
+    if (m_partners == Partners::neighbors) {
+        return neighborWeights(context, round());
     }
-    const Seating seating{peer.seed(), round(), workers()};
-    const int beside = seating.seatOf(peer.id()) ^ 1;
-    return beside < workers() ? std::vector{Topology::Weight{seating.workerAt(beside), 0.5}}
-                              : std::vector<Topology::Weight>();
+    const RandomMatching matching{context.seed(), round(), workers()};
+    const int partnerPosition = matching.positionOf(context.id()) ^ 1;
+    return partnerPosition < workers() ? std::vector{Topology::Weight{matching.workerAt(partnerPosition), 0.5}}
+                                       : std::vector<Topology::Weight>();
 }
 
-std::vector<int> Gasloc::senders(const Peer& peer) const
+std::vector<int> Gasloc::senders(const NodeContext& context) const
 {
     std::vector<int> all;
-    for (const Topology::Weight& column : row(peer)) {
+    for (const Topology::Weight& column : mixingRow(context)) {
         all.push_back(column.worker);
     }
     return all;
 }
 
-void Gasloc::offer(Peer& peer)
+void Gasloc::sendToPartners(NodeContext& context)
 {
-    const std::span<float> x = peer.parameters();
-    m_outer.begin(x);
+    const std::span<float> x = context.parameters();
+    m_outer.initializeOnce(x);
     if (m_momentum == Momentum::nesterov) {
-        m_outer.scale(x);
+        m_outer.applyLearningRate(x);
     }
-    const std::vector<int> pair = m_partners == Partners::pairs ? senders(peer) : std::vector<int>();
-    const Neighbours receivers =
-        m_partners == Partners::pairs ? Neighbours(pair) : peer.topology().out(peer.id(), round());
+    const std::vector<int> pair = m_partners == Partners::pairs ? senders(context) : std::vector<int>();
+    const Neighbors receivers =
+        m_partners == Partners::pairs ? Neighbors(pair) : context.topology().out(context.id(), round());
     for (const int to : receivers) {
-        send(peer, to, receivers.size(), x);
+        send(context, to, receivers.size(), x);
     }
 }
 
-void Gasloc::combine(Peer& peer, std::vector<ModelMessage> heard)
+void Gasloc::combine(NodeContext& context, std::vector<ModelMessage> received)
 {
-    const std::span<float> x = peer.parameters();
-    m_outer.begin(x);
+    const std::span<float> x = context.parameters();
+    m_outer.initializeOnce(x);
     const FlatArray own(x.begin(), x.end());
-    auto message = heard.begin();
-    for (const Topology::Weight& column : row(peer)) {
-        if (message == heard.end() || message->from != column.worker) {
+    auto message = received.begin();
+    for (const Topology::Weight& column : mixingRow(context)) {
+        if (message == received.end() || message->from != column.worker) {
             continue;
         }
-        peer.vet(*message, own);
+        context.robustify(*message, own);
         for (std::size_t i = 0; i < x.size(); ++i) {
             x[i] += float(column.weight) * ((*message->parameters)[i] - own[i]);
         }
-        peer.noteMixed(message->from, message->senderStep, column.weight);
+        context.recordMix(message->from, message->senderStep, column.weight);
         ++message;
     }
     if (m_momentum == Momentum::nesterov) {
-        m_outer.carry(x, own);
+        m_outer.applyMomentum(x, own);
     } else {
-        m_outer.scale(x);
-        m_outer.carry(x, m_outer.anchor());
+        m_outer.applyLearningRate(x);
+        m_outer.applyMomentum(x, m_outer.anchor());
     }
 }
 
-void Gasloc::leave(Peer& peer)
+void Gasloc::onCrash(NodeContext& context)
 {
-    Meetings::leave(peer);
-    m_outer.forget();
+    PartnerRounds::onCrash(context);
+    m_outer.reset();
 }
 
 void Gasloc::save(StateWriter& out) const
 {
-    Meetings::save(out);
+    PartnerRounds::save(out);
     m_outer.save(out);
 }
 
 void Gasloc::load(StateReader& in, ArrayPool& arrays)
 {
-    Meetings::load(in, arrays);
+    PartnerRounds::load(in, arrays);
     m_outer.load(in, arrays);
 }
 

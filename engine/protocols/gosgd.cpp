@@ -9,26 +9,26 @@
 
 namespace gossip {
 
-GoSgd::GoSgd(const Adaptation::Options& probability, int workers)
+GoSgd::GoSgd(const AdaptiveProbability::Options& probability, int workers)
     : m_workers(workers),
       m_weight(1.0 / workers),
       m_adaptation(probability)
 {}
 
-void GoSgd::mix(Peer& peer)
+void GoSgd::mix(NodeContext& context)
 {
     if (!m_inbox) {
         return;
     }
-    m_adaptation.met(peer.parameters(), *m_inbox);
+    m_adaptation.onMix(context.parameters(), *m_inbox);
     const double share = SumWeight::share(m_inboxWeight, m_weight);
-    mixInto(peer.parameters(), *m_inbox, float(share));
+    mixInto(context.parameters(), *m_inbox, float(share));
     for (const Origin& origin : m_origins) {
         SumWeight others = m_weight;
         for (const Origin& other : m_origins) {
             others += &other == &origin ? SumWeight() : other.weight;
         }
-        peer.noteMixed(origin.from, std::uint64_t(origin.senderStep), SumWeight::share(origin.weight, others));
+        context.recordMix(origin.from, std::uint64_t(origin.senderStep), SumWeight::share(origin.weight, others));
     }
     m_weight += m_inboxWeight;
     m_inboxWeight = SumWeight();
@@ -36,53 +36,53 @@ void GoSgd::mix(Peer& peer)
     m_origins.clear();
 }
 
-void GoSgd::fetchSoon() const
+void GoSgd::prefetch() const
 {
-    gossip::fetchSoon(m_inbox.get(), sizeof(FlatArray));
-    gossip::fetchSoon(m_origins.data(), 1);
+    gossip::prefetch(m_inbox.get(), sizeof(FlatArray));
+    gossip::prefetch(m_origins.data(), 1);
 }
 
-void GoSgd::afterStep(Peer& peer)
+void GoSgd::afterStep(NodeContext& context)
 {
-    if (m_inbox) {  // the next step begins with it
-        gossip::fetchSoon(m_inbox->data(), 1);
+    if (m_inbox) {  // The next step starts by mixing the inbox.
+        gossip::prefetch(m_inbox->data(), 1);
     }
-    // Drawn even where p is 0 or 1, so that a worker's choices of peers do not depend on p's history.
-    const bool exchange = peer.random().uniform() < m_adaptation.stepped(peer);
-    const auto to = exchange ? randomNeighbour(peer) : std::nullopt;
-    if (to && peer.linkIsFree()) {
-        push(peer, {.to = *to, .merging = Merging::byWeight});
-        m_adaptation.pushed(peer);
+    // Draw even if p is 0 or 1, so that a worker's choice of peers does not depend on the history of p.
+    const bool exchange = context.random().uniform() < m_adaptation.onStep(context);
+    const auto to = exchange ? randomNeighbor(context) : std::nullopt;
+    if (to && context.linkIsFree()) {
+        push(context, {.to = *to, .mergePolicy = MergePolicy::byWeight});
+        m_adaptation.onPush(context);
     }
 }
 
-void GoSgd::push(Peer& peer, Parcel parcel)
+void GoSgd::push(NodeContext& context, OutgoingMessage outgoing)
 {
     m_weight = m_weight.half();
-    parcel.values = peer.parameters();
-    parcel.weight = m_weight;
-    peer.send(parcel);
-    m_adaptation.pay();
+    outgoing.values = context.parameters();
+    outgoing.weight = m_weight;
+    context.send(outgoing);
+    m_adaptation.spendToken();
 }
 
-void GoSgd::receive(Peer& peer, ModelMessage message)
+void GoSgd::receive(NodeContext& context, ModelMessage message)
 {
-    peer.vet(message, peer.parameters());
-    keep(message);
+    context.robustify(message, context.parameters());
+    mergeIntoInbox(message);
 }
 
 bool GoSgd::reclaim(ModelMessage& message)
 {
-    const bool isSound = message.parameters && allFinite(message.values());
-    if (isSound) {
-        keep(message);
+    const bool isUsable = message.parameters && allFinite(message.values());
+    if (isUsable) {
+        mergeIntoInbox(message);
     }
-    return isSound;
+    return isUsable;
 }
 
-void GoSgd::keep(ModelMessage& message)
+void GoSgd::mergeIntoInbox(ModelMessage& message)
 {
-    noteOrigin(message);
+    recordOrigin(message);
     if (!m_inbox) {
         m_inbox = std::move(message.parameters);
     } else {
@@ -91,7 +91,7 @@ void GoSgd::keep(ModelMessage& message)
     m_inboxWeight += message.weight;
 }
 
-void GoSgd::noteOrigin(const ModelMessage& message)
+void GoSgd::recordOrigin(const ModelMessage& message)
 {
     const auto known =
         std::find_if(m_origins.begin(), m_origins.end(), [&](const Origin& o) { return o.from == message.from; });
@@ -104,26 +104,26 @@ void GoSgd::noteOrigin(const ModelMessage& message)
     known->weight += message.weight;
 }
 
-void GoSgd::adopt(Peer& peer, const ModelMessage& message)
+void GoSgd::restoreState(NodeContext& context, const ModelMessage& message)
 {
-    Protocol::adopt(peer, message);
+    Protocol::restoreState(context, message);
     m_weight = message.weight;
     m_weightAtCrash = SumWeight();
 }
 
-bool GoSgd::welcome(Peer& peer, int rejoiner)
+bool GoSgd::sendState(NodeContext& context, int rejoiner)
 {
-    if (m_adaptation.canPay(peer)) {
-        push(peer, {.to = rejoiner});
+    if (m_adaptation.hasToken(context)) {
+        push(context, {.to = rejoiner});
     }
     return true;
 }
 
-void GoSgd::leave(Peer& peer)
+void GoSgd::onCrash(NodeContext& context)
 {
-    peer.ledger().add(WeightLoss::dead, m_weight, peer.parameters());
+    context.ledger().add(WeightLoss::dead, m_weight, context.parameters());
     if (m_inbox) {
-        peer.ledger().add(WeightLoss::dead, m_inboxWeight, *m_inbox);
+        context.ledger().add(WeightLoss::dead, m_inboxWeight, *m_inbox);
     }
     m_weightAtCrash = std::exchange(m_weight, SumWeight());
     m_inboxWeight = SumWeight();
@@ -131,9 +131,9 @@ void GoSgd::leave(Peer& peer)
     m_origins.clear();
 }
 
-void GoSgd::comeBack(Peer& peer)
+void GoSgd::onRestart(NodeContext& context)
 {
-    peer.ledger().takeBack(m_weightAtCrash, peer.parameters());
+    context.ledger().restore(m_weightAtCrash, context.parameters());
     m_weight = std::exchange(m_weightAtCrash, SumWeight());
 }
 
@@ -167,7 +167,7 @@ void GoSgd::load(StateReader& in, ArrayPool& arrays)
     }
 }
 
-void GoSgd::visitWaiting(const WeightVisitor& visit) const
+void GoSgd::visitPending(const WeightVisitor& visit) const
 {
     if (m_inbox) {
         visit(m_inboxWeight, *m_inbox);

@@ -7,56 +7,55 @@
 namespace gossip {
 
 /// GoSGD (Blot, Picard, Cord, Thome: "Gossip training for deep learning", arXiv 1611.09726): after a step, with
-/// probability p, half of the sum-weight w and a copy of the parameters are pushed to one uniformly random neighbour;
-/// the receiver mixes by weight, x ← (w x + w_s x_s)/(w + w_s), w ← w + w_s. Nobody waits. p may follow what the worker
-/// sees (Adaptation).
+/// probability p, half of the sum-weight w and a copy of the parameters are pushed to one uniformly random neighbor;
+/// the receiver mixes by weight, x ← (w x + w_s x_s)/(w + w_s), w ← w + w_s. No worker ever waits. p may adapt to local
+/// observations (see AdaptiveProbability).
 ///
-/// Messages that wait are merged by weight on arrival (Σw and Σw·x unchanged), so the inbox holds at most one model.
-/// While the sender's link is busy (Peer::linkIsFree) nothing is pushed: what it would carry stays with the sender,
-/// weight and all.
+/// Pending messages are merged by weight on arrival (Σw and Σw·x unchanged), so the inbox holds at most one model.
+/// While the sender's link is busy (NodeContext::linkIsFree()), nothing is pushed and the sender keeps its full weight.
 class GoSgd : public Protocol {
 public:
-    GoSgd(const Adaptation::Options& probability, int workers);
+    GoSgd(const AdaptiveProbability::Options& probability, int workers);
 
-    void mix(Peer& peer) override;
-    void afterStep(Peer& peer) override;
-    void receive(Peer& peer, ModelMessage message) override;
-    void adopt(Peer& peer, const ModelMessage& message) override;
-    bool welcome(Peer& peer, int rejoiner) override;
+    void mix(NodeContext& context) override;
+    void afterStep(NodeContext& context) override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    void restoreState(NodeContext& context, const ModelMessage& message) override;
+    bool sendState(NodeContext& context, int rejoiner) override;
     bool reclaim(ModelMessage& message) override;
-    void leave(Peer& peer) override;
-    void comeBack(Peer& peer) override;
-    void setProbability(double probability) override { m_adaptation.command(probability); }
+    void onCrash(NodeContext& context) override;
+    void onRestart(NodeContext& context) override;
+    void setProbability(double probability) override { m_adaptation.setProbability(probability); }
 
-    [[nodiscard]] int waitingModels() const override { return m_inbox ? 1 : 0; }
+    [[nodiscard]] int pendingModelCount() const override { return m_inbox ? 1 : 0; }
     [[nodiscard]] std::optional<SumWeight> sumWeight() const override { return m_weight; }
-    void visitWaiting(const WeightVisitor& visit) const override;
+    void visitPending(const WeightVisitor& visit) const override;
     [[nodiscard]] std::optional<double> probability() const override { return m_adaptation.probability(); }
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
-    void fetchSoon() const override;
+    void prefetch() const override;
 
 protected:
-    /// Sends half of the weight and the parameters; the parcel says to whom and the rest.
-    void push(Peer& peer, Parcel parcel);
+    /// Sends the parameters with half of the weight. \p outgoing supplies the receiver and the other fields.
+    void push(NodeContext& context, OutgoingMessage outgoing);
     [[nodiscard]] const SumWeight& weight() const { return m_weight; }
 
 private:
-    /// Where a waiting model came from; one entry per sender however long the receiver is away.
+    /// A sender that contributed to the inbox. There is one entry per sender, however many messages it has sent.
     struct Origin {
         int from = 0;
-        double senderStep = 0.0;  ///< mean over that sender's merged messages, by weight
+        double senderStep = 0.0;  ///< Weighted mean over that sender's merged messages.
         SumWeight weight;
     };
-    void keep(ModelMessage& message);
-    void noteOrigin(const ModelMessage& message);
+    void mergeIntoInbox(ModelMessage& message);
+    void recordOrigin(const ModelMessage& message);
 
     int m_workers;
     SumWeight m_weight;
-    ArrayPool::Loan m_inbox;
+    ArrayPool::PooledArray m_inbox;
     SumWeight m_inboxWeight;
     std::vector<Origin> m_origins;
-    Adaptation m_adaptation;
+    AdaptiveProbability m_adaptation;
     SumWeight m_weightAtCrash;
 };
 

@@ -7,32 +7,32 @@
 
 namespace gossip {
 
-void GossipAverage::mix(Peer& peer)
+void GossipAverage::mix(NodeContext& context)
 {
     if (!m_inbox) {
         return;
     }
-    mixInto(peer.parameters(), *m_inbox, float(m_share));
+    mixInto(context.parameters(), *m_inbox, float(m_share));
     for (const Origin& origin : m_origins) {
-        peer.noteMixed(origin.from, origin.senderStep, origin.share);
+        context.recordMix(origin.from, origin.senderStep, origin.share);
     }
-    forget();
+    clearInbox();
 }
 
-void GossipAverage::afterStep(Peer& peer)
+void GossipAverage::afterStep(NodeContext& context)
 {
-    const bool exchange = peer.random().uniform() < m_probability;
-    const auto to = exchange ? randomNeighbour(peer) : std::nullopt;
-    if (to && peer.linkIsFree()) {
-        peer.send({.to = *to, .values = peer.parameters()});
+    const bool exchange = context.random().uniform() < m_probability;
+    const auto to = exchange ? randomNeighbor(context) : std::nullopt;
+    if (to && context.linkIsFree()) {
+        context.send({.to = *to, .values = context.parameters()});
     }
 }
 
-void GossipAverage::receive(Peer& peer, ModelMessage message)
+void GossipAverage::receive(NodeContext& context, ModelMessage message)
 {
-    peer.vet(message, peer.parameters());
+    context.robustify(message, context.parameters());
     constexpr double kHalf = 0.5;
-    // x ← ½((1−c) x + c m) + ½ b: the earlier ones count half as much as before, the newest a half.
+    // x ← ½((1−c) x + c m) + ½ b: the weights of earlier messages are halved, and the new message b gets ½.
     for (Origin& origin : m_origins) {
         origin.share *= kHalf;
     }
@@ -45,15 +45,15 @@ void GossipAverage::receive(Peer& peer, ModelMessage message)
     }
 }
 
-bool GossipAverage::welcome(Peer& peer, int rejoiner)
+bool GossipAverage::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters()});
+    context.send({.to = rejoiner, .values = context.parameters()});
     return true;
 }
 
-void GossipAverage::leave(Peer&)
+void GossipAverage::onCrash(NodeContext&)
 {
-    forget();
+    clearInbox();
 }
 
 void GossipAverage::save(StateWriter& out) const
@@ -82,7 +82,7 @@ void GossipAverage::load(StateReader& in, ArrayPool& arrays)
     }
 }
 
-void GossipAverage::forget()
+void GossipAverage::clearInbox()
 {
     m_inbox.reset();
     m_share = 0.0;

@@ -7,26 +7,26 @@
 
 namespace gossip {
 
-/// One-way half averaging, the push form of Gossiping SGD (Jin, Yuan, Iandola, Keutzer: "How to scale distributed deep
-/// learning?", arXiv 1611.04581): after a step, with probability p, a copy of the parameters is pushed to one uniformly
-/// random neighbour, which takes the middle, x_r ← (x_r + x_s)/2. Nobody waits. Unlike GoSGD no weights travel: the
-/// mean of all workers is kept only on average, every single push shifts it. Matrix form: K = I + ½ e_r (e_s − e_r)ᵀ.
-/// Messages: p a step.
+/// Unweighted push gossip, the push form of Gossiping SGD (Jin, Yuan, Iandola, Keutzer: "How to scale distributed deep
+/// learning?", arXiv 1611.04581). After a step, with probability p, a worker pushes a copy of its parameters to one
+/// uniformly random neighbor, which averages the two: x_r ← (x_r + x_s)/2. No worker ever waits. Unlike in GoSGD there
+/// are no sum-weights, so each push shifts the global mean, which is preserved only in expectation.
+/// Matrix form: K = I + ½ e_r (e_s − e_r)ᵀ. Messages: p per step.
 ///
-/// Messages that wait are merged on arrival so that mixing once equals mixing them one after the other.
+/// Pending messages are merged on arrival in such a way that mixing the result equals mixing them in sequence.
 class GossipAverage : public Protocol {
 public:
     GossipAverage(double probability, int workers) : m_workers(workers), m_probability(probability) {}
 
-    void mix(Peer& peer) override;
-    void afterStep(Peer& peer) override;
-    void receive(Peer& peer, ModelMessage message) override;
-    bool welcome(Peer& peer, int rejoiner) override;
-    void leave(Peer& peer) override;
+    void mix(NodeContext& context) override;
+    void afterStep(NodeContext& context) override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    bool sendState(NodeContext& context, int rejoiner) override;
+    void onCrash(NodeContext& context) override;
     void setProbability(double probability) override { m_probability = probability; }
     [[nodiscard]] std::optional<double> probability() const override { return m_probability; }
 
-    [[nodiscard]] int waitingModels() const override { return m_inbox ? 1 : 0; }
+    [[nodiscard]] int pendingModelCount() const override { return m_inbox ? 1 : 0; }
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
@@ -34,14 +34,14 @@ private:
     struct Origin {
         int from = 0;
         std::uint64_t senderStep = 0;
-        double share = 0.0;  ///< of the parameters after mixing
+        double share = 0.0;  ///< Weight of this message in the parameters after mixing.
     };
-    void forget();
+    void clearInbox();
 
     int m_workers;
     double m_probability;
-    ArrayPool::Loan m_inbox;
-    double m_share = 0.0;  ///< of the inbox in the parameters after mixing
+    ArrayPool::PooledArray m_inbox;
+    double m_share = 0.0;  ///< Weight of the inbox in the parameters after mixing.
     std::vector<Origin> m_origins;
 };
 

@@ -7,105 +7,105 @@ namespace gossip {
 
 GossipPga::GossipPga(int period, int workers, double timeoutS)
     : m_period(std::uint32_t(period)),
-      m_neighbours(timeoutS, workers),
+      m_neighbors(timeoutS, workers),
       m_ring(workers, timeoutS,
              {.phase = [this] { return m_phase; },
-              .taken = [this](Peer& peer, std::uint32_t phase) { goOnFrom(peer, phase); },
-              .done = [this](Peer&) { m_phase = 0; }})
+              .onStateReplaced = [this](NodeContext& context, std::uint32_t phase) { resumeAtPhase(context, phase); },
+              .onAveraged = [this](NodeContext&) { m_phase = 0; }})
 {}
 
-void GossipPga::afterStep(Peer& peer)
+void GossipPga::afterStep(NodeContext& context)
 {
-    m_ring.workOff(peer);
+    m_ring.processDeferred(context);
     if (m_ring.isActive()) {
         return;
     }
     ++m_phase;
     if (m_phase >= m_period) {
-        m_ring.begin(peer);
+        m_ring.begin(context);
         return;
     }
     m_mixing = true;
-    peer.hold();
-    m_neighbours.begin(peer, round());
-    m_neighbours.wait(peer);
-    goOn(peer);
+    context.suspend();
+    m_neighbors.begin(context, round());
+    m_neighbors.startWaiting(context);
+    tryFinishMixing(context);
 }
 
-void GossipPga::goOn(Peer& peer)
+void GossipPga::tryFinishMixing(NodeContext& context)
 {
-    if (m_mixing && m_neighbours.mix(peer)) {
+    if (m_mixing && m_neighbors.tryMix(context)) {
         m_mixing = false;
-        peer.resume();
+        context.resume();
     }
 }
 
-bool GossipPga::admits(const ModelMessage& message, std::size_t size) const
+bool GossipPga::isValidMessage(const ModelMessage& message, std::size_t size) const
 {
-    return NeighbourRounds::isOurs(message) ? message.isWhole() && message.content == Content::part
-                                            : RingAverage::admits(message, size);
+    return NeighborRounds::handles(message) ? message.isWhole() && message.content == MessageContent::part
+                                            : RingAverage::isValidMessage(message, size);
 }
 
-void GossipPga::receive(Peer& peer, ModelMessage message)
+void GossipPga::receive(NodeContext& context, ModelMessage message)
 {
-    if (RingAverage::isOurs(message)) {
-        m_ring.receive(peer, std::move(message));
-    } else if (NeighbourRounds::isOurs(message)) {
-        peer.vet(message, peer.parameters());
-        m_neighbours.receive(peer, std::move(message));
-        goOn(peer);
+    if (RingAverage::handles(message)) {
+        m_ring.receive(context, std::move(message));
+    } else if (NeighborRounds::handles(message)) {
+        context.robustify(message, context.parameters());
+        m_neighbors.receive(context, std::move(message));
+        tryFinishMixing(context);
     }
 }
 
-void GossipPga::rejected(Peer& peer, ModelMessage message)
+void GossipPga::onRejected(NodeContext& context, ModelMessage message)
 {
-    if (RingAverage::isOurs(message)) {
-        m_ring.rejected(peer, std::move(message));
-    } else if (NeighbourRounds::isOurs(message)) {
-        m_neighbours.rejected(peer, std::move(message));
-        goOn(peer);
+    if (RingAverage::handles(message)) {
+        m_ring.onRejected(context, std::move(message));
+    } else if (NeighborRounds::handles(message)) {
+        m_neighbors.onRejected(context, std::move(message));
+        tryFinishMixing(context);
     }
 }
 
-void GossipPga::onTimer(Peer& peer, std::uint64_t token)
+void GossipPga::onTimer(NodeContext& context, std::uint64_t token)
 {
-    m_ring.onTimer(peer, token);
-    m_neighbours.onTimer(peer, token);
-    goOn(peer);
+    m_ring.onTimer(context, token);
+    m_neighbors.onTimer(context, token);
+    tryFinishMixing(context);
 }
 
-/// With another's state. Neighbours must hear of it even if this worker waits for the average of all now, lest they
-/// wait for it; and whoever still waits for an average that others have finished, as this worker may have to wait for
-/// them.
-void GossipPga::goOnFrom(Peer& peer, std::uint32_t phase)
+/// Continues after the state was replaced. Neighbors are notified even if this worker goes straight into a global
+/// average, so that they do not wait for it. Members still waiting in an average that others have finished are notified
+/// too, because this worker may have to wait for them.
+void GossipPga::resumeAtPhase(NodeContext& context, std::uint32_t phase)
 {
     m_mixing = false;
     m_phase = phase;
-    m_neighbours.greet(peer, round());
-    m_ring.announce(peer);
+    m_neighbors.announceRestart(context, round());
+    m_ring.announce(context);
     if (m_phase >= m_period) {
-        m_ring.begin(peer);
+        m_ring.begin(context);
     }
 }
 
-bool GossipPga::welcome(Peer& peer, int rejoiner)
+bool GossipPga::sendState(NodeContext& context, int rejoiner)
 {
-    m_ring.welcome(peer, rejoiner);
+    m_ring.answerRejoin(context, rejoiner);
     return true;
 }
 
-void GossipPga::leave(Peer&)
+void GossipPga::onCrash(NodeContext&)
 {
     m_mixing = false;
-    m_neighbours.restart(round());
-    m_ring.leave();
+    m_neighbors.restart(round());
+    m_ring.onCrash();
 }
 
 void GossipPga::save(StateWriter& out) const
 {
     out.integer(m_phase);
     out.flag(m_mixing);
-    m_neighbours.save(out);
+    m_neighbors.save(out);
     m_ring.save(out);
 }
 
@@ -113,7 +113,7 @@ void GossipPga::load(StateReader& in, ArrayPool& arrays)
 {
     m_phase = in.integer<std::uint32_t>();
     m_mixing = in.flag();
-    m_neighbours.load(in, arrays);
+    m_neighbors.load(in, arrays);
     m_ring.load(in, arrays);
 }
 

@@ -7,38 +7,38 @@ LocalSgd::LocalSgd(int tau, int workers, double timeoutS)
     : m_tau(std::uint32_t(tau)),
       m_ring(workers, timeoutS,
              {.phase = [this] { return m_phase; },
-              .taken = [this](Peer& peer, std::uint32_t phase) { goOnFrom(peer, phase); },
-              .done =
-                  [this](Peer& peer) {
+              .onStateReplaced = [this](NodeContext& context, std::uint32_t phase) { resumeAtPhase(context, phase); },
+              .onAveraged =
+                  [this](NodeContext& context) {
                       m_phase = 0;
-                      averaged(peer);
+                      onAveraged(context);
                   }})
 {}
 
-void LocalSgd::afterStep(Peer& peer)
+void LocalSgd::afterStep(NodeContext& context)
 {
-    m_ring.workOff(peer);
+    m_ring.processDeferred(context);
     if (m_ring.isActive()) {
         return;
     }
     ++m_phase;
     if (m_phase >= m_tau) {
-        m_ring.begin(peer);
+        m_ring.begin(context);
     }
 }
 
-bool LocalSgd::welcome(Peer& peer, int rejoiner)
+bool LocalSgd::sendState(NodeContext& context, int rejoiner)
 {
-    m_ring.welcome(peer, rejoiner);
+    m_ring.answerRejoin(context, rejoiner);
     return true;
 }
 
-void LocalSgd::goOnFrom(Peer& peer, std::uint32_t phase)
+void LocalSgd::resumeAtPhase(NodeContext& context, std::uint32_t phase)
 {
-    replaced(peer);
+    onStateReplaced(context);
     m_phase = phase;
     if (m_phase >= m_tau) {
-        m_ring.begin(peer);
+        m_ring.begin(context);
     }
 }
 

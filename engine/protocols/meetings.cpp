@@ -12,208 +12,213 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kValues, kLeftBehind, kWelcome };
+enum Kind : std::uint8_t { kValues, kCurrentRound, kRejoinState };
 
-constexpr std::uint8_t kMostLonger = 6;  // doublings
+constexpr std::uint8_t kMaxTimeoutDoublings = 6;
 
 }  // namespace
 
-double Meetings::patienceS() const
+double PartnerRounds::currentTimeoutS() const
 {
     return std::ldexp(m_timeoutS, m_doublings);
 }
 
-void Meetings::afterStep(Peer& peer)
+void PartnerRounds::afterStep(NodeContext& context)
 {
     if (++m_phase < m_tau) {
         return;
     }
-    offer(peer);
-    m_waits = true;
-    peer.hold();
-    closeIfComplete(peer);
-    if (m_waits && m_timeoutS > 0.0) {
-        peer.after(patienceS(), m_round);
+    sendToPartners(context);
+    m_waiting = true;
+    context.suspend();
+    tryFinishRound(context);
+    if (m_waiting && m_timeoutS > 0.0) {
+        context.startTimer(currentTimeoutS(), m_round);
     }
 }
 
-void Meetings::send(Peer& peer, int to, std::size_t receivers, std::span<const float> values, std::uint32_t mark)
+void PartnerRounds::send(NodeContext& context, int to, std::size_t receivers, std::span<const float> values,
+                         std::uint32_t tag)
 {
-    if (peer.reaches(to) && (m_timeoutS <= 0.0 || peer.linkIsFree(receivers))) {
-        peer.send({.to = to,
-                   .values = values,
-                   .content = Content::part,
-                   .kind = kValues,
-                   .round = m_round,
-                   .mark = mark,
-                   .patienceS = patienceS()});
+    if (context.canReach(to) && (m_timeoutS <= 0.0 || context.linkIsFree(receivers))) {
+        context.send({.to = to,
+                      .values = values,
+                      .content = MessageContent::part,
+                      .kind = kValues,
+                      .round = m_round,
+                      .tag = tag,
+                      .deliveryTimeoutS = currentTimeoutS()});
     } else {
         m_skipped.insert(to);
     }
 }
 
-void Meetings::tellRound(Peer& peer, int to) const
+void PartnerRounds::sendCurrentRound(NodeContext& context, int to) const
 {
-    peer.send({.to = to, .content = Content::nothing, .kind = kLeftBehind, .round = m_round, .patienceS = m_timeoutS});
+    context.send({.to = to,
+                  .content = MessageContent::headerOnly,
+                  .kind = kCurrentRound,
+                  .round = m_round,
+                  .deliveryTimeoutS = m_timeoutS});
 }
 
-bool Meetings::admits(const ModelMessage& message, std::size_t) const
+bool PartnerRounds::isValidMessage(const ModelMessage& message, std::size_t) const
 {
-    return message.kind == kLeftBehind ? !message.parameters : message.isWhole();
+    return message.kind == kCurrentRound ? !message.parameters : message.isWhole();
 }
 
-void Meetings::receive(Peer& peer, ModelMessage message)
+void PartnerRounds::receive(NodeContext& context, ModelMessage message)
 {
-    if (message.kind == kLeftBehind && message.round > m_round) {
-        if (m_waits) {
-            close(peer);
+    if (message.kind == kCurrentRound && message.round > m_round) {
+        if (m_waiting) {
+            finishRound(context);
         }
-        jumpTo(peer, message.round);
+        jumpTo(context, message.round);
     } else if (message.kind == kValues && message.round < m_round) {
-        if (std::exchange(m_gaveUp, false) && m_doublings < kMostLonger) {
+        if (std::exchange(m_timedOut, false) && m_doublings < kMaxTimeoutDoublings) {
             ++m_doublings;
         }
-        tellRound(peer, message.from);
+        sendCurrentRound(context, message.from);
     } else if (message.kind == kValues) {
-        // Who does not wait for us any more may send without end.
+        // A sender that no longer waits for this worker may keep sending, so the inbox is bounded per sender.
         const auto isOfSender = [&message](const ModelMessage& kept) { return kept.from == message.from; };
-        if (std::count_if(m_inbox.begin(), m_inbox.end(), isOfSender) > mostRoundsAhead(peer.topology())) {
+        if (std::count_if(m_inbox.begin(), m_inbox.end(), isOfSender) > maxRoundsAhead(context.topology())) {
             m_inbox.erase(std::find_if(m_inbox.begin(), m_inbox.end(), isOfSender));
         }
         m_inbox.push_back(std::move(message));
-        closeIfComplete(peer);
+        tryFinishRound(context);
     }
 }
 
-void Meetings::rejected(Peer& peer, ModelMessage message)
+void PartnerRounds::onRejected(NodeContext& context, ModelMessage message)
 {
     message.parameters.reset();
     message.count = 0;
-    receive(peer, std::move(message));
+    receive(context, std::move(message));
 }
 
-std::vector<ModelMessage>::iterator Meetings::from(int sender)
+std::vector<ModelMessage>::iterator PartnerRounds::messageFrom(int sender)
 {
     return std::find_if(m_inbox.begin(), m_inbox.end(),
                         [&](const ModelMessage& kept) { return kept.from == sender && kept.round == m_round; });
 }
 
-void Meetings::closeIfComplete(Peer& peer)
+void PartnerRounds::tryFinishRound(NodeContext& context)
 {
-    if (!m_waits) {
+    if (!m_waiting) {
         return;
     }
-    const std::vector<int> all = senders(peer);
+    const std::vector<int> all = senders(context);
     if (std::all_of(all.begin(), all.end(), [&](int sender) {
-            return from(sender) != m_inbox.end() || m_skipped.contains(sender) || !peer.reaches(sender);
+            return messageFrom(sender) != m_inbox.end() || m_skipped.contains(sender) || !context.canReach(sender);
         })) {
-        close(peer);
+        finishRound(context);
     }
 }
 
-void Meetings::close(Peer& peer)
+void PartnerRounds::finishRound(NodeContext& context)
 {
-    std::vector<ModelMessage> heard;
-    for (const int sender : senders(peer)) {
-        if (const auto found = from(sender); found != m_inbox.end()) {
-            if (found->values().size() == peer.parameters().size()) {
-                heard.push_back(std::move(*found));
+    std::vector<ModelMessage> received;
+    for (const int sender : senders(context)) {
+        if (const auto found = messageFrom(sender); found != m_inbox.end()) {
+            if (found->values().size() == context.parameters().size()) {
+                received.push_back(std::move(*found));
             }
             m_inbox.erase(found);
         }
     }
-    combine(peer, std::move(heard));
-    m_waits = false;
+    combine(context, std::move(received));
+    m_waiting = false;
     m_phase = 0;
-    peer.resume();
-    m_gaveUp = false;
-    goOnAt(peer, m_round + 1);
+    context.resume();
+    m_timedOut = false;
+    advanceToRound(context, m_round + 1);
     for (const int skipped : std::exchange(m_skipped, {})) {
-        if (peer.reaches(skipped)) {
-            tellRound(peer, skipped);
+        if (context.canReach(skipped)) {
+            sendCurrentRound(context, skipped);
         }
     }
 }
 
-void Meetings::goOnAt(Peer& peer, std::uint32_t round)
+void PartnerRounds::advanceToRound(NodeContext& context, std::uint32_t round)
 {
     m_round = round;
     for (const ModelMessage& kept : m_inbox) {
         if (kept.round < m_round) {
-            tellRound(peer, kept.from);
+            sendCurrentRound(context, kept.from);
         }
     }
     std::erase_if(m_inbox, [this](const ModelMessage& kept) { return kept.round < m_round; });
 }
 
-void Meetings::onTimer(Peer& peer, std::uint64_t token)
+void PartnerRounds::onTimer(NodeContext& context, std::uint64_t token)
 {
-    if (m_waits && token == m_round) {
-        close(peer);
-        m_gaveUp = true;
+    if (m_waiting && token == m_round) {
+        finishRound(context);
+        m_timedOut = true;
     }
 }
 
-bool Meetings::welcome(Peer& peer, int rejoiner)
+bool PartnerRounds::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner,
-               .values = peer.parameters(),
-               .kind = kWelcome,
-               .round = m_round,
-               .mark = m_waits ? 0 : m_phase});
+    context.send({.to = rejoiner,
+                  .values = context.parameters(),
+                  .kind = kRejoinState,
+                  .round = m_round,
+                  .tag = m_waiting ? 0 : m_phase});
     return true;
 }
 
-void Meetings::adopt(Peer& peer, const ModelMessage& message)
+void PartnerRounds::restoreState(NodeContext& context, const ModelMessage& message)
 {
-    Protocol::adopt(peer, message);
+    Protocol::restoreState(context, message);
     m_round = message.round;
-    m_phase = message.mark;
-    comeBack(peer);
+    m_phase = message.tag;
+    onRestart(context);
 }
 
-/// What was sent to it has died with it: all go on at a round that nobody has begun.
-void Meetings::comeBack(Peer& peer)
+/// Messages sent to the worker while it was down are lost, so all workers jump to a round that none has started yet.
+void PartnerRounds::onRestart(NodeContext& context)
 {
-    jumpTo(peer, m_round + std::uint32_t(m_workers) + 1);
+    jumpTo(context, m_round + std::uint32_t(m_workers) + 1);
 }
 
-void Meetings::jumpTo(Peer& peer, std::uint32_t round)
+void PartnerRounds::jumpTo(NodeContext& context, std::uint32_t round)
 {
     if (round == m_round) {
         return;
     }
-    goOnAt(peer, round);
-    for (const int sender : senders(peer)) {
-        tellRound(peer, sender);
+    advanceToRound(context, round);
+    for (const int sender : senders(context)) {
+        sendCurrentRound(context, sender);
     }
 }
 
-void Meetings::leave(Peer&)
+void PartnerRounds::onCrash(NodeContext&)
 {
-    m_waits = false;
+    m_waiting = false;
     m_inbox.clear();
     m_skipped.clear();
 }
 
-void Meetings::save(StateWriter& out) const
+void PartnerRounds::save(StateWriter& out) const
 {
     out.integer(m_round);
     out.integer(m_phase);
-    out.flag(m_waits);
-    out.flag(m_gaveUp);
+    out.flag(m_waiting);
+    out.flag(m_timedOut);
     out.integer(m_doublings);
     saveWorkerNumbers(out, m_skipped);
     saveMessages(out, m_inbox);
 }
 
-void Meetings::load(StateReader& in, ArrayPool& arrays)
+void PartnerRounds::load(StateReader& in, ArrayPool& arrays)
 {
     m_round = in.integer<std::uint32_t>();
     m_phase = in.integer<std::uint32_t>();
-    m_waits = in.flag();
-    m_gaveUp = in.flag();
-    m_doublings = in.integer<std::uint8_t>(0, kMostLonger);
+    m_waiting = in.flag();
+    m_timedOut = in.flag();
+    m_doublings = in.integer<std::uint8_t>(0, kMaxTimeoutDoublings);
     m_skipped = loadWorkerNumbers(in, m_workers);
     loadMessages(in, arrays, m_workers, m_inbox);
 }

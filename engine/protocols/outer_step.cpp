@@ -5,33 +5,33 @@
 
 namespace gossip {
 
-void OuterStep::begin(std::span<const float> x)
+void OuterStep::initializeOnce(std::span<const float> x)
 {
-    if (m_anchor.empty() || m_before.empty()) {
+    if (m_anchor.empty() || m_previousU.empty()) {
         m_anchor.assign(x.begin(), x.end());
-        m_before = m_anchor;
+        m_previousU = m_anchor;
     }
 }
 
-void OuterStep::forget()
+void OuterStep::reset()
 {
     m_anchor.clear();
-    m_before.clear();
+    m_previousU.clear();
 }
 
-void OuterStep::scale(std::span<float> x, std::size_t offset) const
+void OuterStep::applyLearningRate(std::span<float> x, std::size_t offset) const
 {
     for (std::size_t i = 0; i < x.size(); ++i) {
-        x[i] = m_anchor[offset + i] + m_rate * (x[i] - m_anchor[offset + i]);
+        x[i] = m_anchor[offset + i] + m_learningRate * (x[i] - m_anchor[offset + i]);
     }
 }
 
-void OuterStep::carry(std::span<float> x, std::span<const float> u, std::size_t offset, float share)
+void OuterStep::applyMomentum(std::span<float> x, std::span<const float> u, std::size_t offset, float share)
 {
     for (std::size_t i = 0; i < x.size(); ++i) {
         const float now = u[i];
-        x[i] += share * m_momentum * (now - m_before[offset + i]);
-        m_before[offset + i] = now;
+        x[i] += share * m_momentum * (now - m_previousU[offset + i]);
+        m_previousU[offset + i] = now;
         m_anchor[offset + i] = x[i];
     }
 }
@@ -39,13 +39,13 @@ void OuterStep::carry(std::span<float> x, std::span<const float> u, std::size_t 
 void OuterStep::save(StateWriter& out) const
 {
     saveFlat(out, m_anchor);
-    saveFlat(out, m_before);
+    saveFlat(out, m_previousU);
 }
 
 void OuterStep::load(StateReader& in, ArrayPool& arrays)
 {
     loadFlat(in, arrays, m_anchor);
-    loadFlat(in, arrays, m_before);
+    loadFlat(in, arrays, m_previousU);
 }
 
 }  // namespace gossip

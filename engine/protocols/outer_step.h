@@ -5,31 +5,34 @@
 
 namespace gossip {
 
-/// The outer optimiser of DiLoCo and its kin, which takes what a round of local steps came to, x, for a gradient at the
-/// round's start θ:   u = θ + η (x − θ),   θ' = u + γ (u − u_before).
-/// With u_before = θ at first that is PyTorch's SGD with Nesterov momentum γ and rate η on the gradient θ − x.
-/// Every call may be of a part of the parameters, from \c offset on.
+/// The outer optimizer of DiLoCo and related protocols. It treats the result x of a round of local steps as a
+/// pseudo-gradient at the round's starting point θ:
+///   u = θ + η (x − θ),   θ' = u + γ (u − u_before).
+/// With u_before = θ initially, this equals PyTorch's SGD with Nesterov momentum γ and learning rate η on the gradient
+/// θ − x. Functions that take an \c offset can work on a slice of the parameters that starts there.
 class OuterStep {
 public:
-    OuterStep(double rate, double momentum) : m_rate(float(rate)), m_momentum(float(momentum)) {}
+    OuterStep(double learningRate, double momentum) : m_learningRate(float(learningRate)), m_momentum(float(momentum))
+    {}
 
-    /// θ ← x without momentum, unless it has begun already.
-    void begin(std::span<const float> x);
-    void forget();                                                            ///< it has to begin again
+    /// Sets θ ← x with zero momentum. Does nothing if already initialized.
+    void initializeOnce(std::span<const float> x);
+    void reset();                                                             ///< Returns to the uninitialized state.
     [[nodiscard]] std::span<const float> anchor() const { return m_anchor; }  ///< θ
-    /// x ← θ + η (x − θ).
-    void scale(std::span<float> x, std::size_t offset = 0) const;
-    /// θ ← x ← x + γ (u − u_before). \p u may be x or θ itself. \param share  of γ that is used
-    void carry(std::span<float> x, std::span<const float> u, std::size_t offset = 0, float share = 1.0F);
+    /// Applies the outer learning rate: x ← θ + η (x − θ).
+    void applyLearningRate(std::span<float> x, std::size_t offset = 0) const;
+    /// Applies the momentum and moves the anchor: θ ← x ← x + γ (u − u_before). \p u may alias x or θ.
+    /// \param share  Fraction of γ to use.
+    void applyMomentum(std::span<float> x, std::span<const float> u, std::size_t offset = 0, float share = 1.0F);
 
     void save(StateWriter& out) const;
     void load(StateReader& in, ArrayPool& arrays);
 
 private:
-    float m_rate;
+    float m_learningRate;
     float m_momentum;
     FlatArray m_anchor;
-    FlatArray m_before;
+    FlatArray m_previousU;
 };
 
 }  // namespace gossip

@@ -11,75 +11,76 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kOffer, kAnswer, kRefusal, kWelcome };
+enum Kind : std::uint8_t { kOffer, kAnswer, kRefusal, kRejoinState };
 
-constexpr double kLongestPatienceS = 60.0;  ///< beyond the time-out
+constexpr double kMaxOfferLifetimeS = 60.0;  ///< Applies unless the timeout itself is longer.
 
-/// An answer is a move towards the other's model, which is what a defence judges.
-void vetAnswer(Peer& peer, ModelMessage& answer, float rate)
+/// An answer is a move toward the partner's model. Reconstructs that model, robustifies it and converts it back.
+void robustifyAnswer(NodeContext& context, ModelMessage& answer, float rate)
 {
-    if (!peer.vets()) {
+    if (!context.hasRobustAggregator()) {
         return;
     }
-    const std::span<const float> x = peer.parameters();
+    const std::span<const float> x = context.parameters();
     FlatArray& values = *answer.parameters;
     std::transform(values.begin(), values.end(), x.begin(), values.begin(),
                    [rate](float move, float own) { return own + move / rate; });
-    peer.vet(answer, x);
+    context.robustify(answer, x);
     std::transform(values.begin(), values.end(), x.begin(), values.begin(),
                    [rate](float other, float own) { return rate * (other - own); });
 }
 
 }  // namespace
 
-void PairExchange::offer(Peer& peer, int to)
+void PairExchange::offer(NodeContext& context, int to)
 {
-    if (mayStillBeAnswered(peer) || !peer.linkIsFree()) {
+    if (mayStillBeAnswered(context) || !context.linkIsFree()) {
         return;
     }
-    if (m_open && peer.reaches(m_partner)) {
-        m_patienceS = std::max(m_timeoutS, std::min(2.0 * m_patienceS, kLongestPatienceS));
+    if (m_offerOpen && context.canReach(m_partner)) {
+        m_offerLifetimeS = std::max(m_timeoutS, std::min(2.0 * m_offerLifetimeS, kMaxOfferLifetimeS));
     }
-    m_open = true;
-    m_waits = true;
+    m_offerOpen = true;
+    m_waiting = true;
     m_partner = to;
-    m_offeredS = peer.nowS();
+    m_offeredS = context.nowS();
     ++m_round;
-    peer.send({.to = to,
-               .values = peer.parameters(),
-               .content = Content::part,
-               .kind = kOffer,
-               .round = m_round,
-               .patienceS = m_patienceS});
+    context.send({.to = to,
+                  .values = context.parameters(),
+                  .content = MessageContent::part,
+                  .kind = kOffer,
+                  .round = m_round,
+                  .deliveryTimeoutS = m_offerLifetimeS});
     if (m_timeoutS > 0.0) {
-        peer.after(m_timeoutS, m_round);
+        context.startTimer(m_timeoutS, m_round);
     }
 }
 
-bool PairExchange::mayStillBeAnswered(const Peer& peer) const
+bool PairExchange::mayStillBeAnswered(const NodeContext& context) const
 {
-    return m_open && peer.reaches(m_partner) && (m_timeoutS <= 0.0 || peer.nowS() < m_offeredS + m_patienceS);
+    return m_offerOpen && context.canReach(m_partner) &&
+           (m_timeoutS <= 0.0 || context.nowS() < m_offeredS + m_offerLifetimeS);
 }
 
-bool PairExchange::admits(const ModelMessage& message, std::size_t) const
+bool PairExchange::isValidMessage(const ModelMessage& message, std::size_t) const
 {
-    return message.kind == kRefusal ? !message.parameters : message.kind <= kWelcome && message.isWhole();
+    return message.kind == kRefusal ? !message.parameters : message.kind <= kRejoinState && message.isWhole();
 }
 
-void PairExchange::receive(Peer& peer, ModelMessage message)
+void PairExchange::receive(NodeContext& context, ModelMessage message)
 {
-    if (message.kind == kWelcome) {
-        return;  // somebody else's answer was adopted already
+    if (message.kind == kRejoinState) {
+        return;  // The state was already restored from another peer's reply.
     }
-    if (message.parameters && peer.isStepping() && !changesDuringSteps()) {
-        keep(std::move(message));
+    if (message.parameters && context.isStepping() && !changesDuringSteps()) {
+        defer(std::move(message));
     } else {
-        handle(peer, message);
+        handle(context, message);
     }
 }
 
-/// Who offers anew has given up its earlier offer; what answers carry adds up.
-void PairExchange::keep(ModelMessage message)
+/// A new offer supersedes the sender's earlier one; answers from the same sender are summed.
+void PairExchange::defer(ModelMessage message)
 {
     const auto earlier = std::find_if(m_inbox.begin(), m_inbox.end(), [&](const ModelMessage& kept) {
         return kept.from == message.from && kept.kind == message.kind;
@@ -93,110 +94,110 @@ void PairExchange::keep(ModelMessage message)
     }
 }
 
-void PairExchange::workOff(Peer& peer)
+void PairExchange::processDeferred(NodeContext& context)
 {
     for (ModelMessage& message : std::exchange(m_inbox, {})) {
-        handle(peer, message);
+        handle(context, message);
     }
 }
 
-void PairExchange::handle(Peer& peer, ModelMessage& message)
+void PairExchange::handle(NodeContext& context, ModelMessage& message)
 {
     if (message.kind == kAnswer) {
-        vetAnswer(peer, message, m_rate);
-        addScaled(peer.parameters(), *message.parameters, 1.0F);
-        peer.noteMixed(message.from, message.senderStep, double(m_rate));
+        robustifyAnswer(context, message, m_rate);
+        addScaled(context.parameters(), *message.parameters, 1.0F);
+        context.recordMix(message.from, message.senderStep, double(m_rate));
     }
     if (message.kind != kOffer) {
-        settle(peer, message);
-    } else if (message.from == m_partner && peer.id() < message.from && mayStillBeAnswered(peer)) {
-        refuse(peer, message);  // ours crosses it
+        resolveOffer(context, message);
+    } else if (message.from == m_partner && context.id() < message.from && mayStillBeAnswered(context)) {
+        refuse(context, message);  // It crosses this worker's own offer.
     } else {
-        answer(peer, message);
-        if (m_open && message.from == m_partner) {
-            goOn(peer);  // it refuses ours
+        answer(context, message);
+        if (m_offerOpen && message.from == m_partner) {
+            closeOffer(context);  // The partner will refuse this worker's offer.
         }
     }
 }
 
-void PairExchange::answer(Peer& peer, ModelMessage& offered)
+void PairExchange::answer(NodeContext& context, ModelMessage& offered)
 {
-    if (!peer.linkIsFree(std::size_t(peer.workers()))) {
-        return;  // they have given up and asked again and again, while answers wait for a link
+    if (!context.linkIsFree(std::size_t(context.workers()))) {
+        return;  // The link is saturated with answers to workers that timed out and offered again.
     }
-    const std::span<float> x = peer.parameters();
-    peer.vet(offered, x);
+    const std::span<float> x = context.parameters();
+    context.robustify(offered, x);
     FlatArray& other = *offered.parameters;
     for (std::size_t i = 0; i < x.size(); ++i) {
         const float delta = m_rate * (other[i] - x[i]);
         x[i] += delta;
         other[i] = -delta;
     }
-    peer.noteMixed(offered.from, offered.senderStep, double(m_rate));
-    peer.send({.to = offered.from,
-               .values = other,
-               .content = Content::part,
-               .kind = kAnswer,
-               .round = offered.round,
-               .merging = Merging::bySum});
+    context.recordMix(offered.from, offered.senderStep, double(m_rate));
+    context.send({.to = offered.from,
+                  .values = other,
+                  .content = MessageContent::part,
+                  .kind = kAnswer,
+                  .round = offered.round,
+                  .mergePolicy = MergePolicy::bySum});
 }
 
-void PairExchange::refuse(Peer& peer, const ModelMessage& offered)
+void PairExchange::refuse(NodeContext& context, const ModelMessage& offered)
 {
-    peer.send({.to = offered.from,
-               .content = Content::nothing,
-               .kind = kRefusal,
-               .round = offered.round,
-               .patienceS = m_patienceS});
+    context.send({.to = offered.from,
+                  .content = MessageContent::headerOnly,
+                  .kind = kRefusal,
+                  .round = offered.round,
+                  .deliveryTimeoutS = m_offerLifetimeS});
 }
 
-/// \p message says what became of an offer.
-void PairExchange::settle(Peer& peer, const ModelMessage& message)
+/// Closes the open offer if \p message is its answer or refusal.
+void PairExchange::resolveOffer(NodeContext& context, const ModelMessage& message)
 {
-    if (m_open && message.from == m_partner && message.round == m_round) {
-        m_patienceS = m_timeoutS > 0.0 ? std::max(m_timeoutS, 2.0 * (peer.nowS() - m_offeredS)) : 0.0;
-        goOn(peer);
+    if (m_offerOpen && message.from == m_partner && message.round == m_round) {
+        m_offerLifetimeS = m_timeoutS > 0.0 ? std::max(m_timeoutS, 2.0 * (context.nowS() - m_offeredS)) : 0.0;
+        closeOffer(context);
     }
 }
 
-void PairExchange::goOn(Peer& peer)
+void PairExchange::closeOffer(NodeContext& context)
 {
-    m_open = false;
-    m_waits = false;
-    peer.resume();
+    m_offerOpen = false;
+    m_waiting = false;
+    context.resume();
 }
 
-void PairExchange::rejected(Peer& peer, ModelMessage message)
+void PairExchange::onRejected(NodeContext& context, ModelMessage message)
 {
     if (message.kind == kOffer) {
-        refuse(peer, message);
+        refuse(context, message);
     } else {
-        settle(peer, message);
+        resolveOffer(context, message);
     }
 }
 
-void PairExchange::onTimer(Peer& peer, std::uint64_t token)
+void PairExchange::onTimer(NodeContext& context, std::uint64_t token)
 {
-    if (m_waits && token == m_round) {
-        m_waits = false;
-        peer.resume();
+    if (m_waiting && token == m_round) {
+        m_waiting = false;
+        context.resume();
     }
 }
 
-bool PairExchange::welcome(Peer& peer, int rejoiner)
+bool PairExchange::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters(), .kind = kWelcome});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState});
     return true;
 }
 
-void PairExchange::leave(Peer&)
+void PairExchange::onCrash(NodeContext&)
 {
-    m_open = false;
-    m_waits = false;
+    m_offerOpen = false;
+    m_waiting = false;
     m_inbox.clear();
 }
 
-void PairExchange::visitWaiting(const WeightVisitor& visit) const
+void PairExchange::visitPending(const WeightVisitor& visit) const
 {
     for (const ModelMessage& message : m_inbox) {
         if (message.kind == kAnswer) {
@@ -207,23 +208,23 @@ void PairExchange::visitWaiting(const WeightVisitor& visit) const
 
 void PairExchange::save(StateWriter& out) const
 {
-    out.flag(m_open);
-    out.flag(m_waits);
+    out.flag(m_offerOpen);
+    out.flag(m_waiting);
     out.integer(std::int32_t(m_partner));
     out.integer(m_round);
     out.number(m_offeredS);
-    out.number(m_patienceS);
+    out.number(m_offerLifetimeS);
     saveMessages(out, m_inbox);
 }
 
 void PairExchange::load(StateReader& in, ArrayPool& arrays)
 {
-    m_open = in.flag();
-    m_waits = in.flag();
+    m_offerOpen = in.flag();
+    m_waiting = in.flag();
     m_partner = in.integer<std::int32_t>(0, m_workers - 1);
     m_round = in.integer<std::uint32_t>();
-    m_offeredS = in.number(0.0, kLongestS);
-    m_patienceS = in.number(0.0, kLongestS);
+    m_offeredS = in.number(0.0, kMaxTimeS);
+    m_offerLifetimeS = in.number(0.0, kMaxTimeS);
     loadMessages(in, arrays, m_workers, m_inbox);
     if (std::any_of(m_inbox.begin(), m_inbox.end(), [](const ModelMessage& m) { return !m.parameters; })) {
         in.fail();

@@ -7,67 +7,68 @@
 
 namespace gossip {
 
-/// What the protocols that move two workers towards each other have in common. Worker i offers x_i to j; j moves by
-/// δ = a (x_i − x_j) and answers −δ, by which i moves, however late that comes. An offer alone moves nobody, and an
-/// answer never expires, so at every instant the parameters of all and the answers under way have the same sum.
+/// Base class of the protocols that move two workers toward each other. Worker i offers x_i to worker j; j moves by δ =
+/// a (x_i − x_j) and answers with −δ, which i applies however late it arrives. An offer alone changes no parameters and
+/// an answer never expires, so the sum of all parameters and all answers in flight is constant.
 ///
-/// Messages: 2 an exchange. Of two offers that cross only that of the lower worker is answered; it refuses the other,
-/// in a message without parameters. Who has waited for the time-out goes on, but makes no further offer while the
-/// answer may still come: moves that are made up for too late would drive the workers apart. How long that is follows
-/// from what answers took.
+/// An exchange costs two messages. If two offers cross, only that of the lower-numbered worker is answered; this worker
+/// refuses the other offer with a message without parameters. A worker whose wait times out continues training but
+/// makes no further offer while the answer may still arrive, because corrections that are applied too late would drive
+/// the workers apart. That period adapts to the observed response times.
 ///
-/// Sums are not kept where a message is lost for good: best-effort delivery, what is not finite, the sender's crash.
-/// Cluster::halfExchanges() counts them.
+/// The sum is not preserved if an answer is lost permanently (best-effort delivery, non-finite values, a crash of the
+/// sender). Cluster::incompleteExchanges() counts these cases.
 class PairExchange : public Protocol {
 public:
     PairExchange(double rate, int workers, double timeoutS)
         : m_rate(float(rate)),
           m_workers(workers),
           m_timeoutS(timeoutS),
-          m_patienceS(timeoutS)
+          m_offerLifetimeS(timeoutS)
     {}
 
-    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const override;
-    void receive(Peer& peer, ModelMessage message) override;
-    void rejected(Peer& peer, ModelMessage message) override;
-    void onTimer(Peer& peer, std::uint64_t token) override;
-    bool welcome(Peer& peer, int rejoiner) override;
-    void leave(Peer& peer) override;
+    [[nodiscard]] bool isValidMessage(const ModelMessage& message, std::size_t size) const override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    void onRejected(NodeContext& context, ModelMessage message) override;
+    void onTimer(NodeContext& context, std::uint64_t token) override;
+    bool sendState(NodeContext& context, int rejoiner) override;
+    void onCrash(NodeContext& context) override;
 
-    [[nodiscard]] int waitingModels() const override { return int(m_inbox.size()); }
-    void visitWaiting(const WeightVisitor& visit) const override;
+    [[nodiscard]] int pendingModelCount() const override { return int(m_inbox.size()); }
+    void visitPending(const WeightVisitor& visit) const override;
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 protected:
-    /// Offers the parameters, if the link is free and no answer to an earlier offer may still come.
-    void offer(Peer& peer, int to);
-    /// Works off what had to wait because of a step.
-    void workOff(Peer& peer);
-    /// The newest offer has no answer yet, and its time-out is not over.
-    [[nodiscard]] bool isWaiting() const { return m_waits; }
+    /// Offers the parameters to \p to, provided that the link is free and no answer to an earlier offer may still
+    /// arrive.
+    void offer(NodeContext& context, int to);
+    /// Handles the messages that were deferred because a step was in progress.
+    void processDeferred(NodeContext& context);
+    /// Returns true if the latest offer is unanswered and has not timed out.
+    [[nodiscard]] bool isWaiting() const { return m_waiting; }
 
 private:
-    /// Whether parameters may change although a step is in flight.
+    /// Returns true if the parameters may be modified while a step is in progress.
     [[nodiscard]] virtual bool changesDuringSteps() const = 0;
-    [[nodiscard]] bool mayStillBeAnswered(const Peer& peer) const;
-    void keep(ModelMessage message);
-    void handle(Peer& peer, ModelMessage& message);
-    void answer(Peer& peer, ModelMessage& offered);
-    void refuse(Peer& peer, const ModelMessage& offered);
-    void settle(Peer& peer, const ModelMessage& message);
-    void goOn(Peer& peer);
+    [[nodiscard]] bool mayStillBeAnswered(const NodeContext& context) const;
+    void defer(ModelMessage message);
+    void handle(NodeContext& context, ModelMessage& message);
+    void answer(NodeContext& context, ModelMessage& offered);
+    void refuse(NodeContext& context, const ModelMessage& offered);
+    void resolveOffer(NodeContext& context, const ModelMessage& message);
+    void closeOffer(NodeContext& context);
 
     float m_rate;
     int m_workers;
     double m_timeoutS;
-    double m_patienceS;    ///< how long an offer stays open
-    bool m_open = false;   ///< an offer of ours has no answer yet
-    bool m_waits = false;  ///< and the worker is to wait for it
-    int m_partner = 0;     ///< of the newest offer, as the two below
+    double m_offerLifetimeS;   ///< How long an offer stays open [s].
+    bool m_offerOpen = false;  ///< True if this worker's latest offer is unanswered.
+    bool m_waiting = false;    ///< True if the worker should also wait for the answer.
+    int m_partner = 0;         ///< Partner of the latest offer; the next two fields describe that offer too.
     std::uint32_t m_round = 0;
     double m_offeredS = 0.0;
-    std::vector<ModelMessage> m_inbox;  ///< of each sender at most one offer and one answer
+    std::vector<ModelMessage> m_inbox;  ///< At most one offer and one answer per sender.
 };
 
 }  // namespace gossip

@@ -7,15 +7,15 @@
 
 namespace gossip {
 
-void Protocol::adopt(Peer& peer, const ModelMessage& message)
+void Protocol::restoreState(NodeContext& context, const ModelMessage& message)
 {
-    std::copy(message.parameters->begin(), message.parameters->end(), peer.parameters().begin());
+    std::copy(message.parameters->begin(), message.parameters->end(), context.parameters().begin());
 }
 
 void ModelMessage::merge(const ModelMessage& other)
 {
-    const double share = merging == Merging::byWeight ? SumWeight::share(other.weight, weight) : 1.0;
-    if (merging == Merging::byWeight) {
+    const double share = mergePolicy == MergePolicy::byWeight ? SumWeight::share(other.weight, weight) : 1.0;
+    if (mergePolicy == MergePolicy::byWeight) {
         mixInto(*parameters, *other.parameters, float(share));
     } else {
         addScaled(*parameters, *other.parameters, 1.0F);
@@ -28,36 +28,36 @@ void ModelMessage::merge(const ModelMessage& other)
 
 std::uint32_t Membership::rankOf(const WorkerSet& nodes)
 {
-    return 2 * std::uint32_t(nodes.size()) + (nodes.has(0) ? 1 : 0);
+    return 2 * std::uint32_t(nodes.size()) + (nodes.contains(0) ? 1 : 0);
 }
 
-WorkerSet reachableFrom(const Peer& peer)
+WorkerSet reachableWorkers(const NodeContext& context)
 {
     WorkerSet nodes;
-    for (int node = 0; node < peer.workers(); ++node) {
-        if (node == peer.id() || peer.reaches(node)) {
+    for (int node = 0; node < context.workers(); ++node) {
+        if (node == context.id() || context.canReach(node)) {
             nodes.insert(node);
         }
     }
     return nodes;
 }
 
-void MixingAccount::begin(std::span<const float> x)
+void MixingBalance::begin(std::span<const float> x)
 {
     change.resize(x.size());
     addScaled(change, x, -1.0F);
 }
 
-void MixingAccount::end(std::span<const float> x)
+void MixingBalance::end(std::span<const float> x)
 {
     addScaled(change, x, 1.0F);
 }
 
-std::optional<int> randomNeighbour(Peer& peer)
+std::optional<int> randomNeighbor(NodeContext& context)
 {
-    const auto neighbours = peer.neighbours();
-    return neighbours.empty() ? std::nullopt
-                              : std::optional(neighbours[peer.random().below(std::uint32_t(neighbours.size()))]);
+    const auto neighbors = context.neighbors();
+    return neighbors.empty() ? std::nullopt
+                             : std::optional(neighbors[context.random().below(std::uint32_t(neighbors.size()))]);
 }
 
 }  // namespace gossip

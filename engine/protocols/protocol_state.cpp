@@ -7,28 +7,28 @@ namespace gossip {
 
 void Membership::save(StateWriter& out) const
 {
-    out.integer(number);
+    out.integer(version);
     out.integer(rank);
     nodes.save(out);
 }
 
 void Membership::load(StateReader& in, int nodeCount)
 {
-    number = in.integer<std::uint32_t>();
+    version = in.integer<std::uint32_t>();
     rank = in.integer<std::uint32_t>();
     nodes.load(in, nodeCount);
 }
 
-void MixingAccount::save(StateWriter& out) const
+void MixingBalance::save(StateWriter& out) const
 {
     saveFlat(out, change);
-    out.integer(leftOut);
+    out.integer(skippedCount);
 }
 
-void MixingAccount::load(StateReader& in, ArrayPool& arrays)
+void MixingBalance::load(StateReader& in, ArrayPool& arrays)
 {
     loadFlat(in, arrays, change);
-    leftOut = in.integer<std::uint64_t>();
+    skippedCount = in.integer<std::uint64_t>();
 }
 
 void ModelMessage::save(StateWriter& out) const
@@ -39,30 +39,30 @@ void ModelMessage::save(StateWriter& out) const
     out.integer(std::uint64_t(offset));
     out.integer(std::uint64_t(count));
     if (parameters) {
-        out.floats(values());  // beside them the array holds what was in it before
+        out.floats(values());  // The rest of the array holds stale data.
     }
     weight.save(out);
     out.integer(std::uint8_t(content));
     out.integer(kind);
     out.integer(round);
-    out.integer(mark);
-    out.integer(std::uint8_t(merging));
+    out.integer(tag);
+    out.integer(std::uint8_t(mergePolicy));
     saveMembership(out, members);
     out.integer(std::uint64_t(payloadBytes));
     out.integer(senderStep);
-    out.integer(senderLife);
+    out.integer(senderIncarnation);
     out.integer(id);
-    for (const double value : {sentS, giveUpS, retryS}) {
+    for (const double value : {sentS, deadlineS, retryS}) {
         out.number(value);
     }
-    out.integer(tries);
+    out.integer(attempts);
 }
 
 void ModelMessage::load(StateReader& in, ArrayPool& arrays, int nodes)
 {
     from = in.integer<std::int32_t>(0, nodes - 1);
     to = in.integer<std::int32_t>(0, nodes - 1);
-    parameters = in.flag() ? arrays.take() : ArrayPool::Loan();
+    parameters = in.flag() ? arrays.acquire() : ArrayPool::PooledArray();
     const std::uint64_t size = parameters ? parameters->size() : 0;
     offset = in.integer<std::uint64_t>(0, size);
     count = in.integer<std::uint64_t>(0, size - offset);
@@ -70,23 +70,23 @@ void ModelMessage::load(StateReader& in, ArrayPool& arrays, int nodes)
         in.floats(std::span<float>(*parameters).subspan(offset, count));
     }
     weight.load(in);
-    content = Content(in.integer<std::uint8_t>(0, std::uint8_t(Content::request)));
-    if (content == Content::model && (!parameters || count != size)) {  // whoever takes it over takes all of it
+    content = MessageContent(in.integer<std::uint8_t>(0, std::uint8_t(MessageContent::stateRequest)));
+    if (content == MessageContent::model && (!parameters || count != size)) {  // restoreState() copies the whole array.
         in.fail();
     }
     kind = in.integer<std::uint8_t>();
     round = in.integer<std::uint32_t>();
-    mark = in.integer<std::uint32_t>();
-    merging = Merging(in.integer<std::uint8_t>(0, std::uint8_t(Merging::bySum)));
+    tag = in.integer<std::uint32_t>();
+    mergePolicy = MergePolicy(in.integer<std::uint8_t>(0, std::uint8_t(MergePolicy::bySum)));
     members = loadMembership(in, nodes);
     payloadBytes = in.integer<std::uint64_t>();
     senderStep = in.integer<std::uint64_t>();
-    senderLife = in.integer<std::uint64_t>();
+    senderIncarnation = in.integer<std::uint64_t>();
     id = in.integer<std::uint64_t>();
-    for (double* value : {&sentS, &giveUpS, &retryS}) {
-        *value = in.number(0.0, kLongestS);
+    for (double* value : {&sentS, &deadlineS, &retryS}) {
+        *value = in.number(0.0, kMaxTimeS);
     }
-    tries = in.integer<std::uint32_t>();
+    attempts = in.integer<std::uint32_t>();
 }
 
 }  // namespace gossip

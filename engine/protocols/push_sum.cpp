@@ -14,15 +14,15 @@ namespace {
 
 enum Kind : std::uint8_t {
     kPush,
-    kWelcome,    ///< parameters and weight for a rejoiner, of no round
-    kGreeting,   ///< a rejoiner tells its round, before which nothing will come, and asks for the neighbour's
-    kBeginning,  ///< the answer
+    kRejoinState,  ///< Parameters and weight for a rejoining worker, outside any round.
+    kGreeting,     ///< A restarted worker announces its first round and asks for the neighbor's.
+    kFirstRound,   ///< The reply to kGreeting.
 };
 
-constexpr double kLargestScale = 10.0;
+constexpr double kMaxScale = 10.0;
 
-/// Whom a node sends to in a round; itself: nobody.
-int target(const Topology& topology, int node, std::uint32_t round)
+/// Returns the node to which \p node sends in \p round, or \p node itself if it has no out-neighbor.
+int pushTarget(const Topology& topology, int node, std::uint32_t round)
 {
     const int workers = topology.workers();
     if (topology.isComplete() && workers > 1) {
@@ -38,209 +38,209 @@ int target(const Topology& topology, int node, std::uint32_t round)
 
 }  // namespace
 
-std::vector<int> PushSum::sources(const Peer& peer) const
+std::vector<int> PushSum::sources(const NodeContext& context) const
 {
-    const Topology& topology = peer.topology();
+    const Topology& topology = context.topology();
     if (topology.isComplete() && m_workers > 1) {
-        return {(peer.id() + m_workers - 1 - int(m_round % std::uint32_t(m_workers - 1))) % m_workers};
+        return {(context.id() + m_workers - 1 - int(m_round % std::uint32_t(m_workers - 1))) % m_workers};
     }
     std::vector<int> found;
-    for (const int from : topology.in(peer.id(), m_round)) {
-        if (target(topology, from, m_round) == peer.id()) {
+    for (const int from : topology.in(context.id(), m_round)) {
+        if (pushTarget(topology, from, m_round) == context.id()) {
             found.push_back(from);
         }
     }
     return found;
 }
 
-void PushSum::mix(Peer& peer)
+void PushSum::mix(NodeContext& context)
 {
-    GoSgd::mix(peer);
+    GoSgd::mix(context);
     m_before.clear();
     if (std::abs(m_workers * weight().value() - 1.0) > 1e-9) {
-        const std::span<const float> z = peer.parameters();
+        const std::span<const float> z = context.parameters();
         m_before.assign(z.begin(), z.end());
     }
 }
 
 void PushSum::rescaleUpdate(std::span<float> z) const
 {
-    const auto scale = float(std::min(kLargestScale, 1.0 / (m_workers * weight().value())));
+    const auto scale = float(std::min(kMaxScale, 1.0 / (m_workers * weight().value())));
     for (std::size_t i = 0; i < m_before.size(); ++i) {
         z[i] = m_before[i] + scale * (z[i] - m_before[i]);
     }
 }
 
-void PushSum::afterStep(Peer& peer)
+void PushSum::afterStep(NodeContext& context)
 {
-    rescaleUpdate(peer.parameters());
-    const int to = target(peer.topology(), peer.id(), m_round);
-    if (to != peer.id() && (waitsForEver() || (peer.reaches(to) && peer.linkIsFree()))) {
-        push(peer, {.to = to,
-                    .kind = kPush,
-                    .round = m_round,
-                    .patienceS = m_overlap ? 0.0 : m_timeoutS,  // where nobody waits, nobody gives up
-                    .merging = m_overlap ? Merging::byWeight : Merging::never});
+    rescaleUpdate(context.parameters());
+    const int to = pushTarget(context.topology(), context.id(), m_round);
+    if (to != context.id() && (waitsForever() || (context.canReach(to) && context.linkIsFree()))) {
+        push(context, {.to = to,
+                       .kind = kPush,
+                       .round = m_round,
+                       .deliveryTimeoutS = m_overlap ? 0.0 : m_timeoutS,  // With overlap, pushes never expire.
+                       .mergePolicy = m_overlap ? MergePolicy::byWeight : MergePolicy::never});
     }
     if (m_overlap) {
-        nextRound(peer, m_round + 1);
+        advanceToRound(context, m_round + 1);
         return;
     }
-    m_waits = true;
-    peer.hold();
+    m_waiting = true;
+    context.suspend();
     if (m_timeoutS > 0.0) {
-        peer.after(m_timeoutS, m_round);
+        context.startTimer(m_timeoutS, m_round);
     }
-    goOn(peer);
+    tryFinishRound(context);
 }
 
-bool PushSum::isMissing(const Peer& peer, int neighbour) const
+bool PushSum::isMissing(const NodeContext& context, int neighbor) const
 {
-    const auto beginning = m_beginnings.find(neighbour);
-    const bool comes = beginning == m_beginnings.end() || beginning->second <= m_round;
-    return comes && m_heard.count({m_round, neighbour}) == 0 && (waitsForEver() || peer.reaches(neighbour));
+    const auto beginning = m_firstRounds.find(neighbor);
+    const bool comes = beginning == m_firstRounds.end() || beginning->second <= m_round;
+    return comes && m_received.count({m_round, neighbor}) == 0 && (waitsForever() || context.canReach(neighbor));
 }
 
-void PushSum::goOn(Peer& peer)
+void PushSum::tryFinishRound(NodeContext& context)
 {
-    if (!m_waits) {
+    if (!m_waiting) {
         return;
     }
-    const std::vector<int> from = sources(peer);
-    if (std::none_of(from.begin(), from.end(), [&](int node) { return isMissing(peer, node); })) {
-        nextRound(peer, m_round + 1);
+    const std::vector<int> from = sources(context);
+    if (std::none_of(from.begin(), from.end(), [&](int node) { return isMissing(context, node); })) {
+        advanceToRound(context, m_round + 1);
     }
 }
 
-/// What came for the rounds before may be mixed from now on.
-void PushSum::nextRound(Peer& peer, std::uint32_t round)
+/// Releases the pushes of earlier rounds for mixing and resumes the worker.
+void PushSum::advanceToRound(NodeContext& context, std::uint32_t round)
 {
     m_round = round;
-    m_heard.erase(m_heard.begin(), m_heard.lower_bound({m_round, 0}));
-    std::erase_if(m_beginnings, [this](const auto& each) { return each.second <= m_round; });
-    // In an order that does not depend on which was faster.
+    m_received.erase(m_received.begin(), m_received.lower_bound({m_round, 0}));
+    std::erase_if(m_firstRounds, [this](const auto& each) { return each.second <= m_round; });
+    // Sort so that the result does not depend on the order of arrival.
     const auto due = std::partition(m_early.begin(), m_early.end(),
                                     [this](const ModelMessage& message) { return message.round >= m_round; });
     std::sort(due, m_early.end(), [](const ModelMessage& a, const ModelMessage& b) {
         return std::pair(a.round, a.from) < std::pair(b.round, b.from);
     });
     for (auto message = due; message != m_early.end(); ++message) {
-        GoSgd::receive(peer, std::move(*message));
+        GoSgd::receive(context, std::move(*message));
     }
     m_early.erase(due, m_early.end());
-    m_waits = false;
-    peer.resume();
+    m_waiting = false;
+    context.resume();
 }
 
-/// Who is farther than that has gone on without us, after a cut or a crash.
-std::uint32_t PushSum::farthest(const Peer& peer) const
+/// A sender beyond this round has continued without this worker after a partition or a crash.
+std::uint32_t PushSum::maxExpectedRound(const NodeContext& context) const
 {
-    // A worker hears each in-neighbour once in as many rounds as that one has links, and the way back may be long.
-    const Topology& topology = peer.topology();
+    // An in-neighbor with k links sends to this worker once every k rounds, and the return path may be long.
+    const Topology& topology = context.topology();
     return m_round +
            std::uint32_t(m_overlap || topology.isComplete() ? std::uint64_t(m_workers) : topology.linkCount());
 }
 
-bool PushSum::admits(const ModelMessage& message, std::size_t) const
+bool PushSum::isValidMessage(const ModelMessage& message, std::size_t) const
 {
-    return message.kind == kGreeting || message.kind == kBeginning ? !message.parameters : message.isWhole();
+    return message.kind == kGreeting || message.kind == kFirstRound ? !message.parameters : message.isWhole();
 }
 
-void PushSum::receive(Peer& peer, ModelMessage message)
+void PushSum::receive(NodeContext& context, ModelMessage message)
 {
     const std::uint32_t round = message.round;
-    if (message.kind == kGreeting || message.kind == kBeginning) {
-        m_beginnings[message.from] = round;
+    if (message.kind == kGreeting || message.kind == kFirstRound) {
+        m_firstRounds[message.from] = round;
         if (message.kind == kGreeting) {
-            tell(peer, message.from, kBeginning);
+            sendNextRound(context, message.from, kFirstRound);
         }
-        goOn(peer);
+        tryFinishRound(context);
         return;
     }
-    note(message);
-    if (m_overlap || round < m_round || message.kind == kWelcome) {
-        GoSgd::receive(peer, std::move(message));
+    markReceived(message);
+    if (m_overlap || round < m_round || message.kind == kRejoinState) {
+        GoSgd::receive(context, std::move(message));
     } else {
         m_early.push_back(std::move(message));
     }
-    if (!waitsForEver() && round > farthest(peer)) {
-        nextRound(peer, round);
+    if (!waitsForever() && round > maxExpectedRound(context)) {
+        advanceToRound(context, round);
     }
-    goOn(peer);
+    tryFinishRound(context);
 }
 
-void PushSum::rejected(Peer& peer, ModelMessage message)
+void PushSum::onRejected(NodeContext& context, ModelMessage message)
 {
-    note(message);
-    goOn(peer);
+    markReceived(message);
+    tryFinishRound(context);
 }
 
-void PushSum::note(const ModelMessage& message)
+void PushSum::markReceived(const ModelMessage& message)
 {
     if (!m_overlap && message.kind == kPush && message.round >= m_round) {
-        m_heard.insert({message.round, message.from});
+        m_received.insert({message.round, message.from});
     }
 }
 
-/// The round of this worker's next push.
-void PushSum::tell(Peer& peer, int to, std::uint8_t kind)
+/// Sends the round of this worker's next push.
+void PushSum::sendNextRound(NodeContext& context, int to, std::uint8_t kind)
 {
-    peer.send({.to = to,
-               .content = Content::nothing,
-               .kind = kind,
-               .round = m_round + (m_waits ? 1 : 0),
-               .patienceS = m_timeoutS});
+    context.send({.to = to,
+                  .content = MessageContent::headerOnly,
+                  .kind = kind,
+                  .round = m_round + (m_waiting ? 1 : 0),
+                  .deliveryTimeoutS = m_timeoutS});
 }
 
-void PushSum::greet(Peer& peer)
+void PushSum::announceRestart(NodeContext& context)
 {
     if (!m_overlap) {
-        for (const int node : neighboursBothWays(peer)) {
-            tell(peer, node, kGreeting);
+        for (const int node : inAndOutNeighbors(context)) {
+            sendNextRound(context, node, kGreeting);
         }
     }
 }
 
-void PushSum::onTimer(Peer& peer, std::uint64_t token)
+void PushSum::onTimer(NodeContext& context, std::uint64_t token)
 {
-    if (m_waits && token == m_round) {
-        nextRound(peer, m_round + 1);
+    if (m_waiting && token == m_round) {
+        advanceToRound(context, m_round + 1);
     }
 }
 
-void PushSum::adopt(Peer& peer, const ModelMessage& message)
+void PushSum::restoreState(NodeContext& context, const ModelMessage& message)
 {
     m_round = message.round;
-    GoSgd::adopt(peer, message);
-    greet(peer);
+    GoSgd::restoreState(context, message);
+    announceRestart(context);
 }
 
-void PushSum::comeBack(Peer& peer)
+void PushSum::onRestart(NodeContext& context)
 {
-    GoSgd::comeBack(peer);
-    greet(peer);
+    GoSgd::onRestart(context);
+    announceRestart(context);
 }
 
-bool PushSum::welcome(Peer& peer, int rejoiner)
+bool PushSum::sendState(NodeContext& context, int rejoiner)
 {
-    push(peer, {.to = rejoiner, .kind = kWelcome, .round = m_round});
+    push(context, {.to = rejoiner, .kind = kRejoinState, .round = m_round});
     return true;
 }
 
-void PushSum::leave(Peer& peer)
+void PushSum::onCrash(NodeContext& context)
 {
-    m_waits = false;
-    m_heard.clear();
-    m_beginnings.clear();
+    m_waiting = false;
+    m_received.clear();
+    m_firstRounds.clear();
     for (const ModelMessage& message : std::exchange(m_early, {})) {
-        peer.ledger().add(WeightLoss::dead, message.weight, message.values());
+        context.ledger().add(WeightLoss::dead, message.weight, message.values());
     }
-    GoSgd::leave(peer);
+    GoSgd::onCrash(context);
 }
 
-void PushSum::visitWaiting(const WeightVisitor& visit) const
+void PushSum::visitPending(const WeightVisitor& visit) const
 {
-    GoSgd::visitWaiting(visit);
+    GoSgd::visitPending(visit);
     for (const ModelMessage& message : m_early) {
         visit(message.weight, message.values());
     }
@@ -250,14 +250,14 @@ void PushSum::save(StateWriter& out) const
 {
     GoSgd::save(out);
     out.integer(m_round);
-    out.flag(m_waits);
-    out.integer(std::uint64_t(m_heard.size()));
-    for (const auto& [round, from] : m_heard) {
+    out.flag(m_waiting);
+    out.integer(std::uint64_t(m_received.size()));
+    for (const auto& [round, from] : m_received) {
         out.integer(round);
         out.integer(std::int32_t(from));
     }
-    out.integer(std::uint64_t(m_beginnings.size()));
-    for (const auto& [from, round] : m_beginnings) {
+    out.integer(std::uint64_t(m_firstRounds.size()));
+    for (const auto& [from, round] : m_firstRounds) {
         out.integer(std::int32_t(from));
         out.integer(round);
     }
@@ -269,16 +269,16 @@ void PushSum::load(StateReader& in, ArrayPool& arrays)
 {
     GoSgd::load(in, arrays);
     m_round = in.integer<std::uint32_t>();
-    m_waits = in.flag();
-    m_heard.clear();
+    m_waiting = in.flag();
+    m_received.clear();
     for (std::size_t left = in.count(2 * sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
         const auto round = in.integer<std::uint32_t>();
-        m_heard.insert({round, in.integer<std::int32_t>(0, m_workers - 1)});
+        m_received.insert({round, in.integer<std::int32_t>(0, m_workers - 1)});
     }
-    m_beginnings.clear();
+    m_firstRounds.clear();
     for (std::size_t left = in.count(2 * sizeof(std::int32_t)); left > 0 && !in.failed(); --left) {
         const int from = in.integer<std::int32_t>(0, m_workers - 1);
-        m_beginnings[from] = in.integer<std::uint32_t>();
+        m_firstRounds[from] = in.integer<std::uint32_t>();
     }
     loadFlat(in, arrays, m_before);
     loadMessages(in, arrays, m_workers, m_early);

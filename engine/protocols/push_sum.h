@@ -10,21 +10,22 @@
 namespace gossip {
 
 /// Stochastic Gradient Push (Assran, Loizou, Ballas, Rabbat: "Stochastic Gradient Push for Distributed Deep Learning",
-/// ICML 2019, arXiv 1811.10792, algorithm 1), one peer a step: u_i ← Σ_j P_ij (u_j − η g_j(z_j)), w_i ← Σ_j P_ij w_j, z
-/// = u/w with a column-stochastic P that keeps one half and sends one to an out-neighbour, in turn by distance. On
-/// complete graphs, rings and exponential ones every worker receives from exactly one and w stays what it was.
-/// Messages: 1 a step, parameters and weight.
+/// ICML 2019, arXiv 1811.10792, algorithm 1) with one peer per step: u_i ← Σ_j P_ij (u_j − η g_j(z_j)), w_i ← Σ_j P_ij
+/// w_j, z = u/w. The column-stochastic P keeps one half and sends the other to one out-neighbor, cycling through them
+/// in order of distance. On complete, ring and exponential graphs every worker receives exactly one push, so w stays
+/// constant.
+/// Messages: one per step, with parameters and weight.
 ///
-/// The worker's parameters are z, and w counts in shares of the whole (Σ w = 1, at first 1/M each), so receiving is
-/// GoSGD's merge by weight: Σ w and Σ w z stay whatever happens. The update, which the paper makes in u, changes z by
-/// 1/(M w) of the usual one, here at most 10 times: who hears rarely, as the leaves of a star, or has lost weight to
-/// the network must not jump.
+/// The worker's parameters are z, and w is normalized (Σ w = 1, initially 1/M each), so receiving is GoSGD's weighted
+/// merge and preserves Σ w and Σ w z. The paper applies the update to u, which scales the update of z by 1/(M w). Here
+/// that factor is capped at 10, so that workers with little weight (the leaves of a star, or after message loss) do not
+/// jump.
 ///
-/// overlap 0 (SGP): a step waits for what the worker's in-neighbours send in that very round; a time-out ends that.
-/// What comes later is mixed then, so nothing is lost. Without a time-out everything is sent until it arrives, and a
-/// worker that comes back from a crash agrees with its neighbours on what will not come any more. overlap 1 (OSGP, the
-/// paper's section 3): nobody waits; what arrives is mixed at the next step's start. Where somebody waits up to a
-/// time-out, or nobody does, who cannot be reached is not sent to.
+/// With overlap = 0 (SGP), a step waits for the in-neighbors' pushes of the same round, or until the timeout. Late
+/// pushes are mixed when they arrive, so nothing is lost. Without a timeout, messages are retransmitted until they
+/// arrive, and a restarted worker agrees with its neighbors on which rounds will never arrive. With overlap = 1 (OSGP,
+/// section 3 of the paper), no worker waits, and pushes are mixed at the start of the next step. Unless workers wait
+/// indefinitely, nothing is sent to unreachable workers.
 class PushSum : public GoSgd {
 public:
     PushSum(bool overlap, int workers, double timeoutS)
@@ -34,43 +35,44 @@ public:
           m_timeoutS(timeoutS)
     {}
 
-    void mix(Peer& peer) override;
-    void afterStep(Peer& peer) override;
-    [[nodiscard]] bool admits(const ModelMessage& message, std::size_t size) const override;
-    void receive(Peer& peer, ModelMessage message) override;
-    void rejected(Peer& peer, ModelMessage message) override;
-    void onTimer(Peer& peer, std::uint64_t token) override;
-    void adopt(Peer& peer, const ModelMessage& message) override;
-    bool welcome(Peer& peer, int rejoiner) override;
-    void leave(Peer& peer) override;
-    void comeBack(Peer& peer) override;
+    void mix(NodeContext& context) override;
+    void afterStep(NodeContext& context) override;
+    [[nodiscard]] bool isValidMessage(const ModelMessage& message, std::size_t size) const override;
+    void receive(NodeContext& context, ModelMessage message) override;
+    void onRejected(NodeContext& context, ModelMessage message) override;
+    void onTimer(NodeContext& context, std::uint64_t token) override;
+    void restoreState(NodeContext& context, const ModelMessage& message) override;
+    bool sendState(NodeContext& context, int rejoiner) override;
+    void onCrash(NodeContext& context) override;
+    void onRestart(NodeContext& context) override;
     [[nodiscard]] std::optional<double> probability() const override { return std::nullopt; }
-    [[nodiscard]] int waitingModels() const override { return GoSgd::waitingModels() + int(m_early.size()); }
-    void visitWaiting(const WeightVisitor& visit) const override;
+    [[nodiscard]] int pendingModelCount() const override { return GoSgd::pendingModelCount() + int(m_early.size()); }
+    void visitPending(const WeightVisitor& visit) const override;
     void save(StateWriter& out) const override;
     void load(StateReader& in, ArrayPool& arrays) override;
 
 private:
     void rescaleUpdate(std::span<float> z) const;
-    void note(const ModelMessage& message);
-    void tell(Peer& peer, int to, std::uint8_t kind);
-    void greet(Peer& peer);
-    [[nodiscard]] bool waitsForEver() const { return !m_overlap && m_timeoutS <= 0.0; }
-    [[nodiscard]] bool isMissing(const Peer& peer, int neighbour) const;
-    [[nodiscard]] std::uint32_t farthest(const Peer& peer) const;
-    void goOn(Peer& peer);
-    void nextRound(Peer& peer, std::uint32_t round);
-    [[nodiscard]] std::vector<int> sources(const Peer& peer) const;
+    void markReceived(const ModelMessage& message);
+    void sendNextRound(NodeContext& context, int to, std::uint8_t kind);
+    void announceRestart(NodeContext& context);
+    [[nodiscard]] bool waitsForever() const { return !m_overlap && m_timeoutS <= 0.0; }
+    [[nodiscard]] bool isMissing(const NodeContext& context, int neighbor) const;
+    [[nodiscard]] std::uint32_t maxExpectedRound(const NodeContext& context) const;
+    void tryFinishRound(NodeContext& context);
+    void advanceToRound(NodeContext& context, std::uint32_t round);
+    [[nodiscard]] std::vector<int> sources(const NodeContext& context) const;
 
     bool m_overlap;
     int m_workers;
     double m_timeoutS;
     std::uint32_t m_round = 0;
-    bool m_waits = false;
-    std::vector<ModelMessage> m_early;  ///< of the round under way or later ones: not to be mixed before its end
-    std::set<std::pair<std::uint32_t, int>> m_heard;  ///< round and in-neighbour of what came for these rounds
-    std::map<int, std::uint32_t> m_beginnings;  ///< rounds before that will not come from an in-neighbour any more
-    FlatArray m_before;                         ///< z at the step's start; empty while w is 1/M
+    bool m_waiting = false;
+    std::vector<ModelMessage> m_early;  ///< Pushes of the current or later rounds, held until their round ends.
+    /// (round, in-neighbor) of each push received for those rounds.
+    std::set<std::pair<std::uint32_t, int>> m_received;
+    std::map<int, std::uint32_t> m_firstRounds;  ///< Per in-neighbor, the first round for which it will still send.
+    FlatArray m_before;                          ///< z at the start of the step; empty while w = 1/M.
 };
 
 }  // namespace gossip

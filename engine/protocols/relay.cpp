@@ -8,12 +8,13 @@
 
 namespace gossip {
 
-std::vector<int> Relay::senders(const Peer& peer) const
+std::vector<int> Relay::senders(const NodeContext& context) const
 {
-    const int id = peer.id();
-    const Topology& topology = peer.topology();
-    if (topology.isSymmetric() && topology.linkCount() == 2 * std::uint64_t(workers() - 1)) {  // all are connected
-        const Neighbours own = topology.out(id);
+    const int id = context.id();
+    const Topology& topology = context.topology();
+    // A connected graph with M − 1 edges is a tree.
+    if (topology.isSymmetric() && topology.linkCount() == 2 * std::uint64_t(workers() - 1)) {
+        const Neighbors own = topology.out(id);
         return {own.begin(), own.end()};
     }
     std::vector<int> all = {(id - 1) / 2, 2 * id + 1, 2 * id + 2};
@@ -21,65 +22,66 @@ std::vector<int> Relay::senders(const Peer& peer) const
     return all;
 }
 
-void Relay::offer(Peer& peer)
+void Relay::sendToPartners(NodeContext& context)
 {
-    const std::span<const float> h = peer.parameters();
-    const std::vector<int> neighbours = senders(peer);
+    const std::span<const float> h = context.parameters();
+    const std::vector<int> neighbors = senders(context);
     FlatArray sum;
-    for (const int to : neighbours) {
+    for (const int to : neighbors) {
         sum.assign(h.begin(), h.end());
         std::uint32_t count = 1;
-        for (const ModelMessage& other : m_heard) {
+        for (const ModelMessage& other : m_received) {
             if (other.from != to && other.parameters) {
                 addScaled(sum, *other.parameters, 1.0F);
-                count += other.mark;
+                count += other.tag;
             }
         }
-        send(peer, to, neighbours.size(), sum, count);
+        send(context, to, neighbors.size(), sum, count);
     }
 }
 
-void Relay::combine(Peer& peer, std::vector<ModelMessage> heard)
+void Relay::combine(NodeContext& context, std::vector<ModelMessage> received)
 {
-    const std::span<float> x = peer.parameters();
-    m_heard = std::move(heard);
-    for (ModelMessage& message : m_heard) {  // what is passed on, too
-        peer.vet(message, x, message.mark);
+    const std::span<float> x = context.parameters();
+    m_received = std::move(received);
+    for (ModelMessage& message : m_received) {  // This also affects the sums that are relayed.
+        context.robustify(message, x, message.tag);
     }
     std::uint32_t count = 1;
-    for (const ModelMessage& message : m_heard) {
+    for (const ModelMessage& message : m_received) {
         addScaled(x, message.values(), 1.0F);
-        count += message.mark;
-        peer.noteMixed(message.from, message.senderStep, double(message.mark) / workers());
+        count += message.tag;
+        context.recordMix(message.from, message.senderStep, double(message.tag) / workers());
     }
     for (float& value : x) {
         value /= float(count);
     }
-    if (std::exchange(m_count, count) == count && std::exchange(m_logged, count) != count) {  // it has come to rest
-        peer.noteCounted(count);
+    // The count has stabilized.
+    if (std::exchange(m_count, count) == count && std::exchange(m_loggedCount, count) != count) {
+        context.reportContributorCount(count);
     }
 }
 
-void Relay::leave(Peer& peer)
+void Relay::onCrash(NodeContext& context)
 {
-    Meetings::leave(peer);
-    m_heard.clear();
+    PartnerRounds::onCrash(context);
+    m_received.clear();
 }
 
 void Relay::save(StateWriter& out) const
 {
-    Meetings::save(out);
-    saveMessages(out, m_heard);
+    PartnerRounds::save(out);
+    saveMessages(out, m_received);
     out.integer(m_count);
-    out.integer(m_logged);
+    out.integer(m_loggedCount);
 }
 
 void Relay::load(StateReader& in, ArrayPool& arrays)
 {
-    Meetings::load(in, arrays);
-    loadMessages(in, arrays, workers(), m_heard);
+    PartnerRounds::load(in, arrays);
+    loadMessages(in, arrays, workers(), m_received);
     m_count = in.integer<std::uint32_t>();
-    m_logged = in.integer<std::uint32_t>();
+    m_loggedCount = in.integer<std::uint32_t>();
 }
 
 }  // namespace gossip

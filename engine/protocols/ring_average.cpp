@@ -14,125 +14,126 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kChunk = 100, kAsk, kState };
+enum Kind : std::uint8_t { kChunk = 100, kStateRequest, kState };
 
-constexpr std::uint64_t kAskAgain = 0;  // a timer's token
+constexpr std::uint64_t kStateRequestToken = 0;  // Timer token.
 
-/// Chunks are counted from a worker's own place in the ring, backwards.
-Stretch chunkOf(const WorkerSet& ring, int worker, std::uint32_t back, std::size_t values)
+/// Returns the chunk that lies \p back positions before the worker's own position in the ring.
+ParameterSlice chunkOf(const WorkerSet& ring, int worker, std::uint32_t back, std::size_t values)
 {
     const auto size = std::size_t(ring.size());
-    return Stretch::of(values, (std::size_t(ring.placeOf(worker)) + 2 * size - back) % size, size);
+    return ParameterSlice::of(values, (std::size_t(ring.indexOf(worker)) + 2 * size - back) % size, size);
 }
 
 }  // namespace
 
-RingAverage::RingAverage(int workers, double timeoutS, Host host)
+RingAverage::RingAverage(int workers, double timeoutS, Callbacks callbacks)
     : m_workers(workers),
       m_timeoutS(timeoutS),
-      m_host(std::move(host))
+      m_callbacks(std::move(callbacks))
 {
-    const WorkerSet all = WorkerSet::everybody(workers);
+    const WorkerSet all = WorkerSet::allWorkers(workers);
     m_members = std::make_shared<const Membership>(Membership{0, Membership::rankOf(all), all});
 }
 
-bool RingAverage::isOurs(const ModelMessage& message)
+bool RingAverage::handles(const ModelMessage& message)
 {
     return message.kind >= kChunk;
 }
 
-bool RingAverage::admits(const ModelMessage& message, std::size_t size)
+bool RingAverage::isValidMessage(const ModelMessage& message, std::size_t size)
 {
     if (!message.members || message.kind != kChunk) {
-        return message.members && (message.kind == kAsk || (message.kind == kState && message.isWhole()));
+        return message.members && (message.kind == kStateRequest || (message.kind == kState && message.isWhole()));
     }
     const WorkerSet& ring = message.members->nodes;
-    return ring.has(message.to) && message.mark < 2 * std::uint32_t(ring.size() - 1) &&
-           chunkOf(ring, message.to, message.mark + 1, size).count == message.count;
+    return ring.contains(message.to) && message.tag < 2 * std::uint32_t(ring.size() - 1) &&
+           chunkOf(ring, message.to, message.tag + 1, size).count == message.count;
 }
 
-// --- an average ---
+// --- Averaging ---
 
-void RingAverage::begin(Peer& peer)
+void RingAverage::begin(NodeContext& context)
 {
     if (m_timeoutS > 0.0) {
-        WorkerSet there = reachableFrom(peer);
-        if (there.size() > m_members->nodes.size()) {
-            change(next(peer), std::move(there));
+        WorkerSet reachable = reachableWorkers(context);
+        if (reachable.size() > m_members->nodes.size()) {
+            setMembership(nextVersion(context), std::move(reachable));
         }
     }
     m_active = true;
-    peer.hold();
-    start(peer);
+    context.suspend();
+    start(context);
 }
 
-void RingAverage::start(Peer& peer)
+void RingAverage::start(NodeContext& context)
 {
-    const std::span<const float> x = peer.parameters();
+    const std::span<const float> x = context.parameters();
     m_work.assign(x.begin(), x.end());
     m_step = 0;
     ++m_starts;
-    setTimer(peer);
+    setTimer(context);
     if (m_members->nodes.size() == 1) {
-        finish(peer);
+        finish(context);
         return;
     }
-    sendStep(peer);
-    useEarly(peer);
+    sendStep(context);
+    processBufferedChunks(context);
 }
 
-void RingAverage::sendStep(Peer& peer)
+void RingAverage::sendStep(NodeContext& context)
 {
-    // Summing passes chunk −step on; from step n − 1 on, that is one place further, come the finished ones.
-    const auto [first, count] = chunkOf(m_members->nodes, peer.id(), m_step, m_work.size());
-    peer.send({.to = m_members->nodes.next(peer.id()),
-               .values = std::span<const float>(m_work).subspan(first, count),
-               .content = Content::part,
-               .kind = kChunk,
-               .round = m_round,
-               .mark = m_step,
-               .offset = first,
-               .members = m_members});
+    // The first n − 1 steps forward partial sums and the rest forward finished chunks; the same index formula covers
+    // both.
+    const auto [first, count] = chunkOf(m_members->nodes, context.id(), m_step, m_work.size());
+    context.send({.to = m_members->nodes.next(context.id()),
+                  .values = std::span<const float>(m_work).subspan(first, count),
+                  .content = MessageContent::part,
+                  .kind = kChunk,
+                  .round = m_round,
+                  .tag = m_step,
+                  .offset = first,
+                  .members = m_members});
 }
 
-void RingAverage::use(Peer& peer, ModelMessage& message)
+void RingAverage::processChunk(NodeContext& context, ModelMessage& message)
 {
     const auto n = std::uint32_t(m_members->nodes.size());
-    const auto [first, count] = chunkOf(m_members->nodes, peer.id(), m_step + 1, m_work.size());
+    const auto [first, count] = chunkOf(m_members->nodes, context.id(), m_step + 1, m_work.size());
     const auto mine = std::span<float>(m_work).subspan(first, count);
     const bool isSum = m_step < n - 1;
-    peer.vet(message, peer.parameters().subspan(first, count), isSum ? m_step + 1 : 1);
+    context.robustify(message, context.parameters().subspan(first, count), isSum ? m_step + 1 : 1);
     if (isSum) {
         addScaled(mine, message.values(), 1.0F);
     } else {
         std::copy(message.values().begin(), message.values().end(), mine.begin());
     }
-    if (m_step == n - 2) {  // this sum is complete
+    if (m_step == n - 2) {  // This chunk's sum is complete.
         for (float& value : mine) {
             value /= float(n);
         }
     }
     if (++m_step < 2 * (n - 1)) {
-        sendStep(peer);
+        sendStep(context);
     } else {
-        finish(peer);
+        finish(context);
     }
 }
 
-void RingAverage::useEarly(Peer& peer)
+void RingAverage::processBufferedChunks(NodeContext& context)
 {
-    const auto due = [this](const ModelMessage& m) { return m.round == m_round && m.mark == m_step; };
+    const auto due = [this](const ModelMessage& m) { return m.round == m_round && m.tag == m_step; };
     for (auto found = m_early.begin();
          m_active && (found = std::find_if(m_early.begin(), m_early.end(), due)) != m_early.end();) {
         ModelMessage message = std::move(*found);
         m_early.erase(found);
-        use(peer, message);
+        processChunk(context, message);
     }
 }
 
-void RingAverage::finish(Peer& peer)
+void RingAverage::finish(NodeContext& context)
 {
-    std::copy(m_work.begin(), m_work.end(), peer.parameters().begin());
+    std::copy(m_work.begin(), m_work.end(), context.parameters().begin());
     m_active = false;
     m_restarts = 0;
     m_askNext = -1;
@@ -140,202 +141,207 @@ void RingAverage::finish(Peer& peer)
     std::erase_if(m_early, [this](const ModelMessage& m) { return m.round < m_round; });
     if (m_members->rank != Membership::rankOf(m_members->nodes)) {
         m_members = std::make_shared<const Membership>(
-            Membership{m_members->number, Membership::rankOf(m_members->nodes), m_members->nodes});
+            Membership{m_members->version, Membership::rankOf(m_members->nodes), m_members->nodes});
     }
-    peer.resume();
-    m_host.done(peer);
+    context.resume();
+    m_callbacks.onAveraged(context);
 }
 
-// --- messages ---
+// --- Messages ---
 
-void RingAverage::receive(Peer& peer, ModelMessage message)
+void RingAverage::receive(NodeContext& context, ModelMessage message)
 {
     if (!message.members) {
         return;
     }
     if (message.kind == kState) {
         m_state = std::move(message);
-        workOff(peer);
+        processDeferred(context);
     } else if (isNewer(*message.members)) {
-        join(peer, message);
-        if (message.kind == kChunk && message.round >= m_round) {  // when behind: for after the state has come
+        adoptMembership(context, message);
+        // If this worker is behind, the chunk is used once the state has arrived.
+        if (message.kind == kChunk && message.round >= m_round) {
             m_early.push_back(std::move(message));
         }
-        useEarly(peer);
-    } else if (message.kind == kAsk) {
-        sendState(peer, message.from);
-    } else if (message.members->number == m_members->number && message.members->nodes == m_members->nodes &&
+        processBufferedChunks(context);
+    } else if (message.kind == kStateRequest) {
+        sendState(context, message.from);
+    } else if (message.members->version == m_members->version && message.members->nodes == m_members->nodes &&
                message.round >= m_round) {
         m_early.push_back(std::move(message));
-        useEarly(peer);
+        processBufferedChunks(context);
     }
 }
 
-void RingAverage::rejected(Peer& peer, ModelMessage message)
+void RingAverage::onRejected(NodeContext& context, ModelMessage message)
 {
-    // Who sends rubbish must not stop the others: our own values stand for what should have come.
+    // A corrupt sender must not block the others, so this worker's own values replace the rejected chunk.
     if (message.kind == kChunk && message.count > 0) {
-        const auto own = std::span<const float>(peer.parameters()).subspan(message.offset, message.count);
-        const bool sums = int(message.mark) < message.members->nodes.size() - 1;
-        const float times = sums ? float(message.mark + 1) : 1.0F;
+        const auto own = std::span<const float>(context.parameters()).subspan(message.offset, message.count);
+        const bool sums = int(message.tag) < message.members->nodes.size() - 1;
+        const float times = sums ? float(message.tag + 1) : 1.0F;
         std::transform(own.begin(), own.end(), message.parameters->begin() + std::ptrdiff_t(message.offset),
                        [&](float v) { return times * v; });
-        receive(peer, std::move(message));
+        receive(context, std::move(message));
     } else if (message.kind == kState &&
                std::pair(message.members->rank, message.round) > std::pair(m_members->rank, m_round)) {
-        askBehind(peer, message.from);
+        scheduleStateRequest(context, message.from);
     }
 }
 
-void RingAverage::askBehind(Peer& peer, int node)
+void RingAverage::scheduleStateRequest(NodeContext& context, int node)
 {
-    constexpr double kPauseS = 0.1;  // whoever is left may send rubbish too, and answer at once
-    m_askNext = after(peer, node);
-    peer.after(kPauseS, kAskAgain);
+    constexpr double kPauseS = 0.1;  // Avoids a busy loop if the remaining workers also reply with corrupt states.
+    m_askNext = successorOf(context, node);
+    context.startTimer(kPauseS, kStateRequestToken);
 }
 
-int RingAverage::after(const Peer& peer, int node) const
+int RingAverage::successorOf(const NodeContext& context, int node) const
 {
     const int next = m_members->nodes.next(node);
-    return next == peer.id() ? m_members->nodes.next(next) : next;
+    return next == context.id() ? m_members->nodes.next(next) : next;
 }
 
-void RingAverage::ask(Peer& peer, int node)
+void RingAverage::requestState(NodeContext& context, int node)
 {
-    peer.send({.to = node, .content = Content::nothing, .kind = kAsk, .round = m_round, .members = m_members});
+    context.send({.to = node,
+                  .content = MessageContent::headerOnly,
+                  .kind = kStateRequest,
+                  .round = m_round,
+                  .members = m_members});
 }
 
-void RingAverage::announce(Peer& peer)
+void RingAverage::announce(NodeContext& context)
 {
-    for (int node = 0; node < peer.workers(); ++node) {
-        if (node != peer.id() && m_members->nodes.has(node)) {
-            ask(peer, node);
+    for (int node = 0; node < context.workers(); ++node) {
+        if (node != context.id() && m_members->nodes.contains(node)) {
+            requestState(context, node);
         }
     }
 }
 
 bool RingAverage::isNewer(const Membership& other) const
 {
-    return std::tie(m_members->number, m_members->nodes) < std::tie(other.number, other.nodes);
+    return std::tie(m_members->version, m_members->nodes) < std::tie(other.version, other.nodes);
 }
 
-std::uint32_t RingAverage::next(const Peer& peer) const
+std::uint32_t RingAverage::nextVersion(const NodeContext& context) const
 {
-    // Two workers that change something at the same time must not call it by the same number.
-    const auto workers = std::uint32_t(peer.workers());
-    return (m_members->number / workers + 1) * workers + std::uint32_t(peer.id());
+    // Include the worker's ID so that concurrent changes get different versions.
+    const auto workers = std::uint32_t(context.workers());
+    return (m_members->version / workers + 1) * workers + std::uint32_t(context.id());
 }
 
-void RingAverage::change(std::uint32_t number, WorkerSet nodes)
+void RingAverage::setMembership(std::uint32_t version, WorkerSet nodes)
 {
     const std::uint32_t rank = std::min(m_members->rank, Membership::rankOf(nodes));
-    m_members = std::make_shared<const Membership>(Membership{number, rank, std::move(nodes)});
+    m_members = std::make_shared<const Membership>(Membership{version, rank, std::move(nodes)});
     m_early.clear();
 }
 
-void RingAverage::join(Peer& peer, const ModelMessage& message)
+void RingAverage::adoptMembership(NodeContext& context, const ModelMessage& message)
 {
     const auto theirs = std::pair(message.members->rank, message.round);
     const auto ours = std::pair(m_members->rank, m_round);
-    change(message.members->number, message.members->nodes);
+    setMembership(message.members->version, message.members->nodes);
     if (theirs > ours) {
-        ask(peer, message.from);
+        requestState(context, message.from);
     } else if (theirs < ours) {
-        sendState(peer, message.from);
+        sendState(context, message.from);
     }
     if (m_active) {
-        start(peer);
+        start(context);
     }
 }
 
-void RingAverage::sendState(Peer& peer, int to)
+void RingAverage::sendState(NodeContext& context, int to)
 {
-    peer.send({.to = to,
-               .values = peer.parameters(),
-               .kind = kState,
-               .round = m_round,
-               .mark = m_host.phase(),
-               .members = m_members});
+    context.send({.to = to,
+                  .values = context.parameters(),
+                  .kind = kState,
+                  .round = m_round,
+                  .tag = m_callbacks.phase(),
+                  .members = m_members});
 }
 
-void RingAverage::workOff(Peer& peer)
+void RingAverage::processDeferred(NodeContext& context)
 {
-    if (m_state && !peer.isStepping()) {
+    if (m_state && !context.isStepping()) {
         const ModelMessage message = std::move(*m_state);
         m_state.reset();
         if (std::pair(message.members->rank, message.round) > std::pair(m_members->rank, m_round)) {
-            takeState(peer, message);
-        } else if (m_askNext >= 0) {  // no better than ours, and somebody is ahead
-            askBehind(peer, message.from);
+            adoptState(context, message);
+        } else if (m_askNext >= 0) {  // This state is no newer, but another worker is known to be ahead.
+            scheduleStateRequest(context, message.from);
         }
     }
 }
 
-void RingAverage::takeState(Peer& peer, const ModelMessage& message)
+void RingAverage::adoptState(NodeContext& context, const ModelMessage& message)
 {
-    std::copy(message.parameters->begin(), message.parameters->end(), peer.parameters().begin());
+    std::copy(message.parameters->begin(), message.parameters->end(), context.parameters().begin());
     m_askNext = -1;
     m_round = message.round;
     const Membership& newest = isNewer(*message.members) ? *message.members : *m_members;
-    m_members = std::make_shared<const Membership>(Membership{newest.number, message.members->rank, newest.nodes});
-    // A number of its own: whoever else is behind hears of it by this and not as of chunks that are early.
-    change(next(peer), m_members->nodes);
+    m_members = std::make_shared<const Membership>(Membership{newest.version, message.members->rank, newest.nodes});
+    // Use a new version, so that other lagging workers notice the change instead of buffering these chunks as early.
+    setMembership(nextVersion(context), m_members->nodes);
     m_active = false;
-    peer.resume();
-    m_host.taken(peer, message.mark);
+    context.resume();
+    m_callbacks.onStateReplaced(context, message.tag);
 }
 
-void RingAverage::onTimer(Peer& peer, std::uint64_t token)
+void RingAverage::onTimer(NodeContext& context, std::uint64_t token)
 {
-    if (token == kAskAgain && m_askNext >= 0) {
-        ask(peer, m_askNext);
+    if (token == kStateRequestToken && m_askNext >= 0) {
+        requestState(context, m_askNext);
         return;
     }
     if (!m_active || token != timerToken()) {
         return;
     }
-    if (WorkerSet there = reachableFrom(peer); there != m_members->nodes || m_step == m_stepAtTimer) {
+    if (WorkerSet reachable = reachableWorkers(context); reachable != m_members->nodes || m_step == m_stepAtTimer) {
         ++m_restarts;
-        change(next(peer), std::move(there));
-        start(peer);
+        setMembership(nextVersion(context), std::move(reachable));
+        start(context);
     } else {
-        setTimer(peer);
+        setTimer(context);
     }
 }
 
-void RingAverage::setTimer(Peer& peer)
+void RingAverage::setTimer(NodeContext& context)
 {
-    constexpr std::uint32_t kMostDoublings = 10;
+    constexpr std::uint32_t kMaxDoublings = 10;
     m_stepAtTimer = m_step;
     if (m_timeoutS > 0.0) {
-        peer.after(std::ldexp(m_timeoutS, int(std::min(m_restarts, kMostDoublings))), timerToken());
+        context.startTimer(std::ldexp(m_timeoutS, int(std::min(m_restarts, kMaxDoublings))), timerToken());
     }
 }
 
-// --- crash and return ---
+// --- Crash and rejoin ---
 
-void RingAverage::welcome(Peer& peer, int rejoiner)
+void RingAverage::answerRejoin(NodeContext& context, int rejoiner)
 {
-    sendState(peer, rejoiner);
+    sendState(context, rejoiner);
 }
 
-void RingAverage::adopt(Peer& peer, const ModelMessage& message)
+void RingAverage::restoreState(NodeContext& context, const ModelMessage& message)
 {
     const Membership& theirs = *message.members;
     WorkerSet nodes = theirs.nodes;
-    nodes.insert(peer.id());
+    nodes.insert(context.id());
     m_members = std::make_shared<const Membership>(
-        Membership{std::max(m_members->number, theirs.number), theirs.rank, std::move(nodes)});
-    change(next(peer), m_members->nodes);
-    std::copy(message.parameters->begin(), message.parameters->end(), peer.parameters().begin());
+        Membership{std::max(m_members->version, theirs.version), theirs.rank, std::move(nodes)});
+    setMembership(nextVersion(context), m_members->nodes);
+    std::copy(message.parameters->begin(), message.parameters->end(), context.parameters().begin());
     m_round = message.round;
-    m_host.taken(peer, message.mark);
+    m_callbacks.onStateReplaced(context, message.tag);
 }
 
-void RingAverage::comeBack(Peer& peer)
+void RingAverage::onRestart(NodeContext& context)
 {
-    change(next(peer), m_members->nodes);
-    m_host.taken(peer, m_host.phase());
+    setMembership(nextVersion(context), m_members->nodes);
+    m_callbacks.onStateReplaced(context, m_callbacks.phase());
 }
 
 void RingAverage::save(StateWriter& out) const
@@ -376,13 +382,13 @@ void RingAverage::load(StateReader& in, ArrayPool& arrays)
         (!m_state || (m_state->members && m_state->parameters)) && (!m_active || !m_work.empty());
     if (!sound || in.failed()) {
         in.fail();
-        leave();
+        onCrash();
         return;
     }
     m_members = std::make_shared<const Membership>(std::move(members));
 }
 
-void RingAverage::leave()
+void RingAverage::onCrash()
 {
     m_active = false;
     m_restarts = 0;

@@ -8,88 +8,94 @@
 
 namespace gossip {
 
-/// One worker's part in averages of everybody's parameters by ring all-reduce (Patarasuk and Yuan, "Bandwidth optimal
-/// all-reduce algorithms for clusters of workstations", 2009): the array is cut into n chunks; in n − 1 messages each
-/// worker adds its own to the chunk that comes from its predecessor and passes it on, in n − 1 more the finished chunks
-/// go round. 2(n − 1) messages and 2(n − 1)/n arrays sent by each worker an average. It is a barrier: nobody goes on
-/// before all took part.
+/// One worker's side of averaging all parameters by ring all-reduce (Patarasuk and Yuan, "Bandwidth optimal all-reduce
+/// algorithms for clusters of workstations", 2009). The array is split into n chunks. In n − 1 steps (reduce-scatter),
+/// each worker adds its own values to the chunk from its predecessor and forwards it; in n − 1 more steps (all-gather),
+/// the finished chunks circulate. Each worker sends 2(n − 1) messages, or 2(n − 1)/n arrays, per average. The average
+/// is a barrier: no worker continues until all have contributed.
 ///
-/// Faults. Who takes part is a membership with a number. Who comes back from a crash continues with a higher number;
-/// whoever hears of one starts the average under way again. The message that tells it also tells which average its
-/// sender is at and how large its group was (the rank): who is behind asks for the other's state, who is ahead sends
-/// its own. With a time-out, workers that cannot be reached are left out when it is over, and taken in again at the
-/// first average that finds them back; the larger group's state wins (equal: that of the group with worker 0). Without
-/// one the average waits.
+/// Fault handling: the participants form a versioned Membership. A worker that restarts after a crash raises the
+/// version, and any worker that sees a newer version restarts the average in progress. Messages also carry the sender's
+/// round and rank (the size of its group): a worker that is behind requests the sender's state, and one that is ahead
+/// sends its own. When a timeout expires, unreachable workers are excluded; they are readmitted at the first average at
+/// which they are reachable. The larger group's state then wins, and on a tie that of the group with worker 0. Without
+/// a timeout, the average waits indefinitely.
 class RingAverage {
 public:
-    /// What the protocol around does when its state is replaced: \p phase is the other's, as it gave it to begin() or
-    /// phase().
-    struct Host {
-        std::function<std::uint32_t()> phase;  ///< of the round under way, for who takes over our state
-        std::function<void(Peer&, std::uint32_t phase)> taken;  ///< another's parameters were taken over
-        std::function<void(Peer&)> done;  ///< the parameters are now the mean; the worker is resumed
+    /// Hooks into the owning protocol. The phase is that protocol's position within a round; it is transferred along
+    /// with the model state.
+    struct Callbacks {
+        std::function<std::uint32_t()> phase;  ///< Returns the current phase, to be sent with the state.
+        /// Called after adopting another worker's state, or after a restart.
+        std::function<void(NodeContext&, std::uint32_t phase)> onStateReplaced;
+        /// Called when the parameters are the mean and the worker has been resumed.
+        std::function<void(NodeContext&)> onAveraged;
     };
-    RingAverage(int workers, double timeoutS, Host host);
+    RingAverage(int workers, double timeoutS, Callbacks callbacks);
 
-    /// Contributes the parameters; the worker is held until the mean is there.
-    void begin(Peer& peer);
+    /// Starts an average with the current parameters and suspends the worker until it completes.
+    void begin(NodeContext& context);
     [[nodiscard]] bool isActive() const { return m_active; }
-    /// Tells all members the membership and which average this worker is at: who is behind will ask for its state. For
-    /// protocols in which the next average may not come before that.
-    void announce(Peer& peer);
-    /// At a step's start and end: takes over a state that had to wait for it.
-    void workOff(Peer& peer);
+    /// Sends the membership and this worker's round to all members, so that those that are behind request its state.
+    /// For protocols in which the next average could not otherwise be reached.
+    void announce(NodeContext& context);
+    /// Adopts a state that was deferred because a step was in progress. Call at the start and the end of each step.
+    void processDeferred(NodeContext& context);
     [[nodiscard]] std::uint32_t round() const { return m_round; }
 
-    [[nodiscard]] static bool isOurs(const ModelMessage& message);
-    [[nodiscard]] static bool admits(const ModelMessage& message, std::size_t size);  ///< see Protocol
+    [[nodiscard]] static bool handles(const ModelMessage& message);
+    /// See Protocol::isValidMessage().
+    [[nodiscard]] static bool isValidMessage(const ModelMessage& message, std::size_t size);
 
-    // Calls that the protocol passes on.
-    void receive(Peer& peer, ModelMessage message);
-    void rejected(Peer& peer, ModelMessage message);
-    void onTimer(Peer& peer, std::uint64_t token);
-    void adopt(Peer& peer, const ModelMessage& message);
-    void welcome(Peer& peer, int rejoiner);
-    void leave();
-    void comeBack(Peer& peer);
+    // The owning protocol forwards its hooks to these functions.
+    void receive(NodeContext& context, ModelMessage message);
+    void onRejected(NodeContext& context, ModelMessage message);
+    void onTimer(NodeContext& context, std::uint64_t token);
+    void restoreState(NodeContext& context, const ModelMessage& message);
+    void answerRejoin(NodeContext& context, int rejoiner);
+    void onCrash();
+    void onRestart(NodeContext& context);
     void save(StateWriter& out) const;
     void load(StateReader& in, ArrayPool& arrays);
 
 private:
     [[nodiscard]] bool isNewer(const Membership& other) const;
-    [[nodiscard]] std::uint32_t next(const Peer& peer) const;
-    void change(std::uint32_t number, WorkerSet nodes);
-    void start(Peer& peer);
-    void setTimer(Peer& peer);
-    void sendStep(Peer& peer);
-    void use(Peer& peer, ModelMessage& message);
-    void useEarly(Peer& peer);
-    void finish(Peer& peer);
-    void join(Peer& peer, const ModelMessage& message);
-    void ask(Peer& peer, int node);
-    [[nodiscard]] int after(const Peer& peer, int node) const;  ///< the member behind it, but not ourselves
-    void askBehind(Peer& peer, int node);  ///< somebody ahead has sent rubbish: the member behind \p node, soon
-    void sendState(Peer& peer, int to);
-    void takeState(Peer& peer, const ModelMessage& message);
+    [[nodiscard]] std::uint32_t nextVersion(const NodeContext& context) const;
+    void setMembership(std::uint32_t version, WorkerSet nodes);
+    void start(NodeContext& context);
+    void setTimer(NodeContext& context);
+    void sendStep(NodeContext& context);
+    void processChunk(NodeContext& context, ModelMessage& message);
+    void processBufferedChunks(NodeContext& context);
+    void finish(NodeContext& context);
+    void adoptMembership(NodeContext& context, const ModelMessage& message);
+    void requestState(NodeContext& context, int node);
+    /// The next member in the ring, skipping this worker.
+    [[nodiscard]] int successorOf(const NodeContext& context, int node) const;
+    /// Asks the successor of \p node after a pause, because its state was unusable.
+    void scheduleStateRequest(NodeContext& context, int node);
+    void sendState(NodeContext& context, int to);
+    void adoptState(NodeContext& context, const ModelMessage& message);
     [[nodiscard]] std::uint64_t timerToken() const
     {
         return 2 * m_starts;
-    }  ///< even, from 2 on; NeighbourRounds has the odd ones
+    }  ///< Even and at least 2; NeighborRounds uses the odd tokens.
 
     int m_workers;
     double m_timeoutS;
-    Host m_host;
+    Callbacks m_callbacks;
     std::shared_ptr<const Membership> m_members;
-    std::uint32_t m_round = 0;  ///< averages done
+    std::uint32_t m_round = 0;  ///< Number of completed averages.
     bool m_active = false;
-    std::uint32_t m_step = 0;         ///< of 2(n − 1): the next chunk to come
-    std::uint32_t m_stepAtTimer = 0;  ///< m_step when the timer was set: none since means that somebody must be missing
-    std::uint32_t m_restarts = 0;     ///< of this average, by time-outs; each doubles the next wait
-    std::uint64_t m_starts = 0;       ///< tells timers of earlier starts apart
-    FlatArray m_work;                 ///< own contribution, chunk by chunk replaced by sums and means
-    std::vector<ModelMessage> m_early;    ///< chunks that are not due yet
-    std::optional<ModelMessage> m_state;  ///< another's state that waits for a step's end
-    int m_askNext = -1;  ///< whose state is wanted since one that was ahead came as rubbish; −1: nobody's
+    std::uint32_t m_step = 0;  ///< Index of the next expected chunk, out of 2(n − 1).
+    /// m_step when the timer was set; no progress since then means that a member is missing.
+    std::uint32_t m_stepAtTimer = 0;
+    std::uint32_t m_restarts = 0;  ///< Restarts of this average after timeouts; each doubles the next wait.
+    std::uint64_t m_starts = 0;    ///< Distinguishes the current timer from those of earlier starts.
+    FlatArray m_work;              ///< This worker's contribution, replaced chunk by chunk with sums and then means.
+    std::vector<ModelMessage> m_early;    ///< Chunks that arrived before their turn.
+    std::optional<ModelMessage> m_state;  ///< Another worker's state, deferred until the current step ends.
+    int m_askNext = -1;                   ///< Worker to ask next after a newer state arrived corrupt, or −1.
 };
 
 }  // namespace gossip

@@ -9,7 +9,7 @@
 
 namespace gossip {
 
-std::unique_ptr<RobustMerge> RobustMerge::of(const ProtocolSpec& spec)
+std::unique_ptr<RobustAggregator> RobustAggregator::create(const ProtocolSpec& spec)
 {
     const auto& given = spec.parameters;
     const Kind kind = given.contains("merge") ? Kind(int(given.at("merge"))) : Kind::none;
@@ -21,16 +21,16 @@ std::unique_ptr<RobustMerge> RobustMerge::of(const ProtocolSpec& spec)
         options.senders = std::size_t(given.at("merge_senders"));
         options.trim = std::size_t(given.at("trim"));
     }
-    return std::make_unique<RobustMerge>(options);
+    return std::make_unique<RobustAggregator>(options);
 }
 
-const RobustMerge::Senders& RobustMerge::note(const Offered& model, std::span<const float> own)
+const RobustAggregator::Senders& RobustAggregator::recordSender(const ReceivedModel& model, std::span<const float> own)
 {
     const std::span<const float> sent = model.values;
     const std::span<const float> kept = sent.first(m_options.kind == Kind::clip ? 0 : sent.size());
-    Senders& senders = m_heard[model.offset];
-    std::erase_if(senders,
-                  [&](const Heard& each) { return each.from == model.from || each.values.size() != kept.size(); });
+    Senders& senders = m_recentSenders[model.offset];
+    std::erase_if(
+        senders, [&](const SenderEntry& each) { return each.from == model.from || each.values.size() != kept.size(); });
     if (senders.size() >= m_options.senders) {
         senders.pop_front();
     }
@@ -38,24 +38,24 @@ const RobustMerge::Senders& RobustMerge::note(const Offered& model, std::span<co
     return senders;
 }
 
-/// Only the farthest lies beyond the second largest distance, which is then the largest of the others.
-double RobustMerge::radiusOf(const Senders& senders) const
+/// Only the farthest sender exceeds the second largest distance, so the maximum over the other senders suffices.
+double RobustAggregator::radiusOf(const Senders& senders) const
 {
     if (m_options.radius > 0.0) {
         return m_options.radius;
     }
     return std::max_element(senders.begin(), senders.end() - 1,
-                            [](const Heard& a, const Heard& b) { return a.distance < b.distance; })
-        ->distance;  // of one sender its own
+                            [](const SenderEntry& a, const SenderEntry& b) { return a.distance < b.distance; })
+        ->distance;  // With a single sender, this is its own distance.
 }
 
-void RobustMerge::trim(std::span<float> values, std::span<const float> own, const Senders& senders) const
+void RobustAggregator::trim(std::span<float> values, std::span<const float> own, const Senders& senders) const
 {
-    const std::size_t most = senders.size() / 2;
-    const std::size_t cut = m_options.kind == Kind::median ? most : std::min(m_options.trim, most);
-    // Insertion sort of all numbers side by side: without branches it is vectorised.
+    const std::size_t maxTrim = senders.size() / 2;
+    const std::size_t cut = m_options.kind == Kind::median ? maxTrim : std::min(m_options.trim, maxTrim);
+    // Insertion sort of all coordinates at once; it is branch-free so that the compiler vectorizes it.
     std::vector<FlatArray> sorted{{own.begin(), own.end()}};
-    for (const Heard& each : senders) {
+    for (const SenderEntry& each : senders) {
         FlatArray larger = each.values;
         for (FlatArray& smaller : sorted) {
             for (std::size_t i = 0; i < values.size(); ++i) {
@@ -73,36 +73,36 @@ void RobustMerge::trim(std::span<float> values, std::span<const float> own, cons
     }
 }
 
-void RobustMerge::apply(const Offered& offered, std::span<const float> own)
+void RobustAggregator::apply(const ReceivedModel& received, std::span<const float> own)
 {
-    if (offered.summed == 1) {
-        alter(offered, own);
+    if (received.modelCount == 1) {
+        alter(received, own);
         return;
     }
-    const auto count = float(offered.summed);
-    FlatArray mean(offered.values.size());  // beside the sum, which keeps its bits unless it is altered
-    addScaled(mean, offered.values, 1.0F / count);
-    if (alter({offered.from, mean, offered.offset}, own)) {
-        std::transform(mean.begin(), mean.end(), offered.values.begin(), [count](float each) { return count * each; });
+    const auto count = float(received.modelCount);
+    FlatArray mean(received.values.size());  // A separate copy, so that an unmodified sum stays bit-identical.
+    addScaled(mean, received.values, 1.0F / count);
+    if (alter({received.from, mean, received.offset}, own)) {
+        std::transform(mean.begin(), mean.end(), received.values.begin(), [count](float each) { return count * each; });
     }
 }
 
-/// \return false: it is left as it is
-bool RobustMerge::alter(const Offered& model, std::span<const float> own)
+/// \return False if the model was left unchanged.
+bool RobustAggregator::alter(const ReceivedModel& model, std::span<const float> own)
 {
-    const Senders& senders = note(model, own);
+    const Senders& senders = recordSender(model, own);
     const double radius = radiusOf(senders);
     if (m_options.kind == Kind::clip && senders.back().distance <= radius) {
         return false;
     }
     const std::span<float> values = model.values;
-    const auto book = [&](double sign) {
+    const auto accumulateShift = [&](double sign) {
         if (!model.weight.isZero()) {
-            m_moved.resize(values.size());
-            addScaled(m_moved, values, float(sign * model.weight.value()));
+            m_weightedShift.resize(values.size());
+            addScaled(m_weightedShift, values, float(sign * model.weight.value()));
         }
     };
-    book(-1.0);
+    accumulateShift(-1.0);
     if (m_options.kind == Kind::clip) {
         const double share = radius / senders.back().distance;
         std::transform(values.begin(), values.end(), own.begin(), values.begin(),
@@ -110,34 +110,34 @@ bool RobustMerge::alter(const Offered& model, std::span<const float> own)
     } else {
         trim(values, own, senders);
     }
-    book(1.0);
-    ++m_altered;
+    accumulateShift(1.0);
+    ++m_alteredCount;
     return true;
 }
 
-void RobustMerge::save(StateWriter& out) const
+void RobustAggregator::save(StateWriter& out) const
 {
-    out.integer(m_altered);
-    saveFlat(out, m_moved);
-    for (const auto& [offset, senders] : m_heard) {
-        for (const Heard& each : senders) {
+    out.integer(m_alteredCount);
+    saveFlat(out, m_weightedShift);
+    for (const auto& [offset, senders] : m_recentSenders) {
+        for (const SenderEntry& each : senders) {
             out.flag(true);
             out.integer(std::uint64_t(offset));
             out.integer(std::int32_t(each.from));
             out.number(each.distance);
-            savePiece(out, each.values);
+            saveSlice(out, each.values);
         }
     }
     out.flag(false);
 }
 
-void RobustMerge::load(StateReader& in, ArrayPool& arrays)
+void RobustAggregator::load(StateReader& in, ArrayPool& arrays)
 {
-    m_altered = in.integer<std::uint64_t>();
-    loadFlat(in, arrays, m_moved);
+    m_alteredCount = in.integer<std::uint64_t>();
+    loadFlat(in, arrays, m_weightedShift);
     while (in.flag()) {
-        Senders& senders = m_heard[in.integer<std::uint64_t>()];
-        senders.push_back({in.integer<std::int32_t>(), in.number(), loadPiece(in)});
+        Senders& senders = m_recentSenders[in.integer<std::uint64_t>()];
+        senders.push_back({in.integer<std::int32_t>(), in.number(), loadSlice(in)});
     }
 }
 

@@ -6,10 +6,10 @@
 #include <set>
 #include <vector>
 
-/// Saving and loading of what several protocols hold.
+/// Checkpoint helpers for state that several protocols share.
 namespace gossip {
 
-/// An array of the parameters' size, or none.
+/// Saves an array that is either empty or of the parameters' size.
 inline void saveFlat(StateWriter& out, const FlatArray& array)
 {
     out.flag(!array.empty());
@@ -19,19 +19,19 @@ inline void loadFlat(StateReader& in, ArrayPool& arrays, FlatArray& array)
 {
     array.clear();
     if (in.flag()) {
-        const ArrayPool::Loan loan = arrays.take();
+        const ArrayPool::PooledArray loan = arrays.acquire();
         in.floats(*loan);
         array = *loan;
     }
 }
 
-/// A part of such an array, of any length.
-inline void savePiece(StateWriter& out, std::span<const float> values)
+/// Saves an array of any length, such as a fragment.
+inline void saveSlice(StateWriter& out, std::span<const float> values)
 {
     out.integer(std::uint64_t(values.size()));
     out.floats(values);
 }
-inline FlatArray loadPiece(StateReader& in)
+inline FlatArray loadSlice(StateReader& in)
 {
     FlatArray values(in.count(sizeof(float)));
     in.floats(values);

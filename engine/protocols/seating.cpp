@@ -9,24 +9,25 @@ namespace gossip {
 
 namespace {
 
-constexpr std::uint32_t kPasses = 24;  // each nearly halves what two workers' seats still have to do with each other
+// Each pass nearly halves the remaining correlation between two workers' positions.
+constexpr std::uint32_t kPasses = 24;
 
-/// Its own inverse.
-int swapOrNot(const Seating& seating, std::uint32_t pass, int place)
+/// One pass of the shuffle. It is its own inverse.
+int swapOrNot(const RandomMatching& matching, std::uint32_t pass, int place)
 {
     const auto draw = [&](int about) {
-        return RandomStream(seating.seed, Purpose::seating, std::uint32_t(about),
-                            std::uint64_t(seating.round) * kPasses + pass)
+        return RandomStream(matching.seed, RandomPurpose::matching, std::uint32_t(about),
+                            std::uint64_t(matching.round) * kPasses + pass)
             .next();
     };
-    const int count = seating.workers;
+    const int count = matching.workers;
     const int opposite = (int(draw(count) % std::uint32_t(count)) + count - place) % count;
     return draw(std::max(place, opposite)) % 2 == 0 ? place : opposite;
 }
 
 }  // namespace
 
-int Seating::seatOf(int worker) const
+int RandomMatching::positionOf(int worker) const
 {
     for (std::uint32_t pass = 0; pass < kPasses; ++pass) {
         worker = swapOrNot(*this, pass, worker);
@@ -34,12 +35,12 @@ int Seating::seatOf(int worker) const
     return worker;
 }
 
-int Seating::workerAt(int seat) const
+int RandomMatching::workerAt(int position) const
 {
     for (std::uint32_t pass = kPasses; pass > 0; --pass) {
-        seat = swapOrNot(*this, pass - 1, seat);
+        position = swapOrNot(*this, pass - 1, position);
     }
-    return seat;
+    return position;
 }
 
 }  // namespace gossip

@@ -5,15 +5,16 @@
 
 namespace gossip {
 
-/// The workers around a table in an order that is drawn anew for every round. Each works out its neighbours alone, in
-/// constant time, and all agree without a message: the swap-or-not shuffle (Hoang, Morris, Rogaway, CRYPTO 2012).
-struct Seating {
+/// A random permutation of the workers, drawn anew for each round, from which protocols derive partners. Each worker
+/// evaluates it locally in constant time, and all agree without communication. It uses the swap-or-not shuffle (Hoang,
+/// Morris, Rogaway, CRYPTO 2012).
+struct RandomMatching {
     std::uint64_t seed = 0;
     std::uint32_t round = 0;
     int workers = 1;
 
-    [[nodiscard]] int seatOf(int worker) const;
-    [[nodiscard]] int workerAt(int seat) const;
+    [[nodiscard]] int positionOf(int worker) const;
+    [[nodiscard]] int workerAt(int position) const;  ///< The inverse of positionOf().
 };
 
 }  // namespace gossip

@@ -9,120 +9,120 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kPush, kAnswer, kWelcome };
+enum Kind : std::uint8_t { kPush, kAnswer, kRejoinState };
 
 }  // namespace
 
-void ServerClient::mix(Peer& peer)
+void ServerClient::mix(NodeContext& context)
 {
-    if (m_answer) {
-        take(peer, *m_answer, true);
-        m_answer.reset();
+    if (m_lateReply) {
+        applyReply(context, *m_lateReply, true);
+        m_lateReply.reset();
     }
 }
 
-void ServerClient::afterStep(Peer& peer)
+void ServerClient::afterStep(NodeContext& context)
 {
-    mix(peer);
-    if (++m_sinceExchange < m_tau || !peer.linkIsFree()) {
+    mix(context);
+    if (++m_sinceExchange < m_tau || !context.linkIsFree()) {
         return;
     }
     m_sinceExchange = 0;
-    m_waits = true;
+    m_waiting = true;
     ++m_round;
-    const int server = peer.workers();
-    peer.send({.to = server,
-               .values = toServer(peer),
-               .content = Content::part,
-               .kind = kPush,
-               .round = m_round,
-               .patienceS = m_timeoutS});
-    peer.hold();
+    const int server = context.workers();
+    context.send({.to = server,
+                  .values = valuesToPush(context),
+                  .content = MessageContent::part,
+                  .kind = kPush,
+                  .round = m_round,
+                  .deliveryTimeoutS = m_timeoutS});
+    context.suspend();
     if (m_timeoutS > 0.0) {
-        peer.after(m_timeoutS, m_round);
+        context.startTimer(m_timeoutS, m_round);
     }
 }
 
-void ServerClient::receive(Peer& peer, ModelMessage message)
+void ServerClient::receive(NodeContext& context, ModelMessage message)
 {
     if (message.kind != kAnswer) {
-        return;  // parameters for a rejoiner that has gone on already
+        return;  // A late reply to a rejoin that has already completed.
     }
-    if (m_waits && message.round == m_round) {
-        m_waits = false;
-        take(peer, *message.parameters, false);
-        peer.resume();
-    } else if (!peer.isStepping()) {
-        take(peer, *message.parameters, true);
-    } else if (m_answer && message.merging == Merging::bySum) {
-        addScaled(*m_answer, *message.parameters, 1.0F);
+    if (m_waiting && message.round == m_round) {
+        m_waiting = false;
+        applyReply(context, *message.parameters, false);
+        context.resume();
+    } else if (!context.isStepping()) {
+        applyReply(context, *message.parameters, true);
+    } else if (m_lateReply && message.mergePolicy == MergePolicy::bySum) {
+        addScaled(*m_lateReply, *message.parameters, 1.0F);
     } else {
-        m_answer = std::move(message.parameters);
+        m_lateReply = std::move(message.parameters);
     }
 }
 
-void ServerClient::onTimer(Peer& peer, std::uint64_t token)
+void ServerClient::onTimer(NodeContext& context, std::uint64_t token)
 {
-    if (m_waits && token == m_round) {
-        m_waits = false;
-        peer.resume();
+    if (m_waiting && token == m_round) {
+        m_waiting = false;
+        context.resume();
     }
 }
 
-void ServerClient::adopt(Peer& peer, const ModelMessage& message)
+void ServerClient::restoreState(NodeContext& context, const ModelMessage& message)
 {
-    Protocol::adopt(peer, message);
-    restarted(peer.parameters());
+    Protocol::restoreState(context, message);
+    onStateRestored(context.parameters());
 }
 
-bool ServerClient::welcome(Peer& peer, int rejoiner)
+bool ServerClient::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters(), .kind = kWelcome});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState});
     return true;
 }
 
-void ServerClient::leave(Peer&)
+void ServerClient::onCrash(NodeContext&)
 {
-    m_waits = false;
+    m_waiting = false;
     m_sinceExchange = 0;
-    m_answer.reset();
+    m_lateReply.reset();
 }
 
 void ServerClient::save(StateWriter& out) const
 {
     out.integer(m_sinceExchange);
     out.integer(m_round);
-    out.flag(m_waits);
-    out.array(m_answer);
+    out.flag(m_waiting);
+    out.array(m_lateReply);
 }
 
 void ServerClient::load(StateReader& in, ArrayPool& arrays)
 {
     m_sinceExchange = in.integer<std::uint32_t>();
     m_round = in.integer<std::uint32_t>();
-    m_waits = in.flag();
-    m_answer = in.array(arrays);
+    m_waiting = in.flag();
+    m_lateReply = in.array(arrays);
 }
 
-void Server::receive(Peer& peer, ModelMessage message)
+void ParameterServer::receive(NodeContext& context, ModelMessage message)
 {
-    // Beyond that workers have given up and asked again and again, while answers wait for the server's link.
-    if (message.kind == kPush && peer.linkIsFree(std::size_t(peer.workers()))) {
-        vet(peer, message);
-        answer(peer.parameters(), *message.parameters);
-        peer.send({.to = message.from,
-                   .values = *message.parameters,
-                   .content = Content::part,
-                   .kind = kAnswer,
-                   .round = message.round,
-                   .patienceS = m_answers == Merging::never ? m_timeoutS : 0.0,
-                   .merging = m_answers});
+    // A saturated link means that workers keep timing out and pushing again while replies are queued; drop such pushes.
+    if (message.kind == kPush && context.linkIsFree(std::size_t(context.workers()))) {
+        robustifyPush(context, message);
+        handlePush(context.parameters(), *message.parameters);
+        context.send({.to = message.from,
+                      .values = *message.parameters,
+                      .content = MessageContent::part,
+                      .kind = kAnswer,
+                      .round = message.round,
+                      .deliveryTimeoutS = m_replyMergePolicy == MergePolicy::never ? m_timeoutS : 0.0,
+                      .mergePolicy = m_replyMergePolicy});
     }
 }
 
-bool Server::welcome(Peer& peer, int rejoiner)
+bool ParameterServer::sendState(NodeContext& context, int rejoiner)
 {
-    peer.send({.to = rejoiner, .values = peer.parameters(), .kind = kWelcome});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState});
     return true;
 }
 

@@ -8,94 +8,95 @@ namespace gossip {
 
 namespace {
 
-/// The first run that begins behind a worker: if the worker is in any, then in the one before.
+/// Returns the first range that starts after \p worker. Only the range before it can contain the worker.
 template <class Runs>
-auto behind(const Runs& runs, int worker)
+auto firstRangeAfter(const Runs& ranges, int worker)
 {
-    return std::upper_bound(runs.begin(), runs.end(), worker, [](int w, const auto& run) { return w < run.first; });
+    return std::upper_bound(ranges.begin(), ranges.end(), worker,
+                            [](int w, const auto& range) { return w < range.first; });
 }
 
 }  // namespace
 
-WorkerSet WorkerSet::everybody(int workers)
+WorkerSet WorkerSet::allWorkers(int workers)
 {
     WorkerSet all;
-    all.m_runs.push_back({0, workers});
+    all.m_ranges.push_back({0, workers});
     return all;
 }
 
 void WorkerSet::insert(int worker)
 {
-    if (has(worker)) {
+    if (contains(worker)) {
         return;
     }
-    const auto run = m_runs.insert(behind(m_runs, worker), {worker, worker + 1});
-    if (const auto after = std::next(run); after != m_runs.end() && after->first == run->end) {
-        run->end = after->end;
-        m_runs.erase(after);
+    const auto range = m_ranges.insert(firstRangeAfter(m_ranges, worker), {worker, worker + 1});
+    if (const auto after = std::next(range); after != m_ranges.end() && after->first == range->end) {
+        range->end = after->end;
+        m_ranges.erase(after);
     }
-    if (run != m_runs.begin() && std::prev(run)->end == run->first) {
-        std::prev(run)->end = run->end;
-        m_runs.erase(run);
+    if (range != m_ranges.begin() && std::prev(range)->end == range->first) {
+        std::prev(range)->end = range->end;
+        m_ranges.erase(range);
     }
 }
 
-bool WorkerSet::has(int worker) const
+bool WorkerSet::contains(int worker) const
 {
-    const auto run = behind(m_runs, worker);
-    return run != m_runs.begin() && worker < std::prev(run)->end;
+    const auto range = firstRangeAfter(m_ranges, worker);
+    return range != m_ranges.begin() && worker < std::prev(range)->end;
 }
 
 bool WorkerSet::includes(const WorkerSet& others) const
 {
-    return std::all_of(others.m_runs.begin(), others.m_runs.end(), [this](const Run& wanted) {
-        const auto run = behind(m_runs, wanted.first);
-        return run != m_runs.begin() && wanted.end <= std::prev(run)->end;
+    return std::all_of(others.m_ranges.begin(), others.m_ranges.end(), [this](const Range& wanted) {
+        const auto range = firstRangeAfter(m_ranges, wanted.first);
+        return range != m_ranges.begin() && wanted.end <= std::prev(range)->end;
     });
 }
 
 int WorkerSet::size() const
 {
-    return m_runs.empty() ? 0 : placeOf(m_runs.back().end);
+    return m_ranges.empty() ? 0 : indexOf(m_ranges.back().end);
 }
 
-int WorkerSet::placeOf(int worker) const
+int WorkerSet::indexOf(int worker) const
 {
     int before = 0;
-    for (const Run& run : m_runs) {
-        before += std::clamp(worker, run.first, run.end) - run.first;
+    for (const Range& range : m_ranges) {
+        before += std::clamp(worker, range.first, range.end) - range.first;
     }
     return before;
 }
 
 int WorkerSet::next(int worker) const
 {
-    if (has(worker) && has(worker + 1)) {
+    if (contains(worker) && contains(worker + 1)) {
         return worker + 1;
     }
-    const auto run = behind(m_runs, worker);
-    return run == m_runs.end() ? m_runs.front().first : run->first;
+    const auto range = firstRangeAfter(m_ranges, worker);
+    return range == m_ranges.end() ? m_ranges.front().first : range->first;
 }
 
 void WorkerSet::save(StateWriter& out) const
 {
-    out.integer(std::uint64_t(m_runs.size()));
-    for (const Run& run : m_runs) {
-        out.integer(std::int32_t(run.first));
-        out.integer(std::int32_t(run.end));
+    out.integer(std::uint64_t(m_ranges.size()));
+    for (const Range& range : m_ranges) {
+        out.integer(std::int32_t(range.first));
+        out.integer(std::int32_t(range.end));
     }
 }
 
 void WorkerSet::load(StateReader& in, int nodes)
 {
-    m_runs.resize(in.count(2 * sizeof(std::int32_t)));
+    m_ranges.resize(in.count(2 * sizeof(std::int32_t)));
     int least = 0;
-    for (Run& run : m_runs) {
-        run.first = in.integer<std::int32_t>(least, nodes - 1);
-        run.end = in.integer<std::int32_t>(run.first + 1, nodes);
-        least = run.end + 1;
+    for (Range& range : m_ranges) {
+        range.first = in.integer<std::int32_t>(least, nodes - 1);
+        range.end = in.integer<std::int32_t>(range.first + 1, nodes);
+        least = range.end + 1;
     }
-    if (m_runs.empty()) {
+    if (m_ranges.empty()) {
         in.fail();
     }
 }

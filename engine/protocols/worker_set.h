@@ -8,35 +8,35 @@
 
 namespace gossip {
 
-/// Some of the workers, kept as runs of neighbouring numbers: everybody is one run, however many they are, and so is a
-/// plant that was cut off. Every worker can therefore hold one.
+/// A set of worker numbers, stored as ranges of consecutive numbers. The set of all workers, or a partitioned site, is
+/// a single range regardless of its size, so every worker can afford its own set.
 class WorkerSet {
 public:
-    WorkerSet() = default;  ///< nobody
-    static WorkerSet everybody(int workers);
+    WorkerSet() = default;  ///< Creates an empty set.
+    static WorkerSet allWorkers(int workers);
 
     void insert(int worker);
-    [[nodiscard]] bool has(int worker) const;
+    [[nodiscard]] bool contains(int worker) const;
     [[nodiscard]] bool includes(const WorkerSet& others) const;
     [[nodiscard]] int size() const;
-    /// How many members have a lower number.
-    [[nodiscard]] int placeOf(int worker) const;
-    /// The member behind that one in the ring of all; the set is not empty.
+    /// Returns the number of members below \p worker.
+    [[nodiscard]] int indexOf(int worker) const;
+    /// Returns the next member after \p worker, wrapping around. The set must not be empty.
     [[nodiscard]] int next(int worker) const;
-    /// Any total order; of two sets that share nobody the one with the lowest number comes first.
+    /// A total order. Of two disjoint sets, the one with the lowest member comes first.
     auto operator<=>(const WorkerSet&) const = default;
 
     void save(StateWriter& out) const;
-    /// \param nodes  how many there are; an empty set is refused
+    /// \param nodes  Number of nodes, for validation. An empty set fails to load.
     void load(StateReader& in, int nodes);
 
 private:
-    struct Run {
+    struct Range {
         int first = 0;
-        int end = 0;  ///< behind the last
-        auto operator<=>(const Run&) const = default;
+        int end = 0;  ///< Exclusive.
+        auto operator<=>(const Range&) const = default;
     };
-    std::vector<Run> m_runs;  ///< ascending, with gaps between them
+    std::vector<Range> m_ranges;  ///< Ascending and non-adjacent.
 };
 
 }  // namespace gossip

@@ -11,7 +11,7 @@
 
 namespace gossip::race {
 
-std::string fixedText(double value, int decimals)
+std::string formatFixed(double value, int decimals)
 {
     std::array<char, 400> text{};
     const auto end =
@@ -19,7 +19,7 @@ std::string fixedText(double value, int decimals)
     return {text.data(), end};
 }
 
-std::optional<Spread> spreadOf(std::vector<double> values)
+std::optional<SeedStats> computeSeedStats(std::vector<double> values)
 {
     std::erase_if(values, [](double value) { return !std::isfinite(value); });
     if (values.empty()) {
@@ -27,38 +27,38 @@ std::optional<Spread> spreadOf(std::vector<double> values)
     }
     const auto [least, most] = std::minmax_element(values.begin(), values.end());
     const double mean = std::accumulate(values.begin(), values.end(), 0.0) / double(values.size());
-    return Spread{int(values.size()), std::clamp(mean, *least, *most), *least, *most};
+    return SeedStats{int(values.size()), std::clamp(mean, *least, *most), *least, *most};
 }
 
-std::string plainText(double value)
+std::string formatShortest(double value)
 {
     std::array<char, 32> text{};
     const auto end = std::to_chars(text.data(), text.data() + text.size(), value).ptr;
     return {text.data(), end};
 }
 
-std::string secondsText(double value)
+std::string formatSeconds(double value)
 {
-    return fixedText(value, value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2);
+    return formatFixed(value, value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2);
 }
 
-std::string digitsText(double value)
+std::string formatThreeDigits(double value)
 {
     std::array<char, 32> text{};
     const auto end = std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::general, 3).ptr;
     return {text.data(), end};
 }
 
-std::string percentText(double share)
+std::string formatPercent(double share)
 {
     const double percent = 100.0 * share;
     const bool isWhole = std::abs(percent - std::nearbyint(percent)) < 0.05;
-    return fixedText(percent, isWhole ? 0 : 1) + " %";
+    return formatFixed(percent, isWhole ? 0 : 1) + " %";
 }
 
-std::string pointsText(double share)
+std::string formatPercentagePoints(double share)
 {
-    return fixedText(100.0 * share, 1);
+    return formatFixed(100.0 * share, 1);
 }
 
 ByteUnit byteUnit(double value)
@@ -73,10 +73,10 @@ ByteUnit byteUnit(double value)
     return {bytes, kUnits[unit]};
 }
 
-std::string bytesText(double value)
+std::string formatBytes(double value)
 {
     const ByteUnit unit = byteUnit(value);
-    return fixedText(value / unit.bytes, unit.bytes > 1.0 ? 1 : 0) + " " + unit.name;
+    return formatFixed(value / unit.bytes, unit.bytes > 1.0 ? 1 : 0) + " " + unit.name;
 }
 
 bool isGossip(const std::string& protocol)

@@ -7,30 +7,32 @@
 #include <string>
 #include <vector>
 
-/// Figures over several runs, numbers as they stand in sentences, and whom those call gossip.
+/// Helpers shared by races and sweeps: statistics over seeds, number formatting for sentences, and the definition of a
+/// gossip protocol.
 namespace gossip::race {
 
-/// Of those that are numbers; empty: there is none.
-std::optional<Spread> spreadOf(std::vector<double> values);
-/// What these runs of a protocol came to, however they ended.
-RaceStanding standingOf(const std::string& protocol, const std::vector<const RaceLane*>& lanes);
+/// Returns the count, mean, minimum and maximum of the finite \p values, or nullopt if there are none.
+std::optional<SeedStats> computeSeedStats(std::vector<double> values);
+/// Aggregates the given runs of one protocol, regardless of how they ended.
+RaceStanding computeStanding(const std::string& protocol, const std::vector<const RaceRun*>& lanes);
 
-std::string fixedText(double value, int decimals);  ///< always with a dot
-std::string plainText(double value);                ///< shortest: "100", "0.5"
-std::string secondsText(double value);              ///< three digits: "2.35", "21.0", "134"
-std::string digitsText(double value);               ///< three digits, however small: "1.28e-06", "0.5", "134"
-std::string percentText(double share);              ///< "80.5 %", "80 %"
-std::string pointsText(double share);               ///< "0.7"
-std::string bytesText(double value);                ///< "512 B", "47.0 MB" (powers of 1000)
+std::string formatFixed(double value, int decimals);  ///< Always uses a decimal point, whatever the locale.
+std::string formatShortest(double value);             ///< Shortest exact form: "100", "0.5".
+std::string formatSeconds(double value);              ///< About three digits: "2.35", "21.0", "134".
+std::string formatThreeDigits(double value);          ///< Three significant digits: "1.28e-06", "0.5", "134".
+std::string formatPercent(double share);              ///< "80.5 %", "80 %"
+std::string formatPercentagePoints(double share);     ///< "0.7"
+std::string formatBytes(double value);                ///< "512 B", "47.0 MB" (powers of 1000)
 
-/// The unit in which an amount of data has at most three digits before its point.
+/// A unit for amounts of data, with its size in bytes.
 struct ByteUnit {
     double bytes;
     const char* name;  ///< "MB"
 };
+/// Returns the unit in which \p value bytes have at most three digits before the decimal point.
 ByteUnit byteUnit(double value);
 
-/// Whether a protocol's workers send to each other without a centre and without waiting for all.
+/// Returns true if the protocol's workers exchange models directly, without a server and without a global barrier.
 bool isGossip(const std::string& protocol);
 
 }  // namespace gossip::race

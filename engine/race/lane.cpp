@@ -16,7 +16,7 @@ double meanWaitS(const std::vector<WorkerRow>& rows)
     return rows.empty() ? 0.0 : sum / double(rows.size());
 }
 
-RacePoint pointOf(const Record& record, double accuracy)
+RacePoint makeRacePoint(const Record& record, double accuracy)
 {
     const MetricsRow& row = record.metrics;
     return {row.timeS,
@@ -33,18 +33,18 @@ RacePoint pointOf(const Record& record, double accuracy)
 
 }  // namespace
 
-void addRecords(const std::vector<Record>& records, Metric metric, GoalWatch& goal, RaceLane& lane)
+void appendToCurve(const std::vector<Record>& records, Metric metric, TargetAccuracyMonitor& goal, RaceRun& run)
 {
     for (const Record& record : records) {
-        lane.waitedS = meanWaitS(record.workers);
+        run.waitedS = meanWaitS(record.workers);
         if (const auto accuracy = attainableAccuracy(record, metric)) {
-            lane.curve.push_back(pointOf(record, *accuracy));
+            run.curve.push_back(makeRacePoint(record, *accuracy));
             goal.add(record);
         }
     }
-    if (const auto reached = goal.reached(); reached && !lane.target) {
-        lane.target = *std::find_if(lane.curve.begin(), lane.curve.end(),
-                                    [&](const RacePoint& point) { return point.timeS == reached->timeS; });
+    if (const auto reached = goal.reached(); reached && !run.target) {
+        run.target = *std::find_if(run.curve.begin(), run.curve.end(),
+                                   [&](const RacePoint& point) { return point.timeS == reached->timeS; });
     }
 }
 

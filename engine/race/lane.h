@@ -8,9 +8,9 @@
 
 namespace gossip::race {
 
-/// Puts what was recorded of a run onto its lane: the curve, and where the goal was reached.
-/// \param metric  accuracies are measured in
-/// \param goal    has seen all records before these
-void addRecords(const std::vector<Record>& records, Metric metric, GoalWatch& goal, RaceLane& lane);
+/// Appends the evaluations in \p records to the run's accuracy curve, and notes where the target accuracy was reached.
+/// \param metric  The metric in which accuracy is measured.
+/// \param goal  Must have seen all earlier records of the run.
+void appendToCurve(const std::vector<Record>& records, Metric metric, TargetAccuracyMonitor& goal, RaceRun& run);
 
 }  // namespace gossip::race

@@ -36,26 +36,26 @@ namespace {
 namespace fs = std::filesystem;
 using Steady = std::chrono::steady_clock;
 
-constexpr double kFirstSliceS = 0.01;  // of the run's clock
-constexpr double kRoundS = 0.1;        // of real time: how long one slice of all runs under way should take
+constexpr double kFirstSliceS = 0.01;  // On the run's clock.
+constexpr double kTargetRoundS = 0.1;  // Real time that one slice of all active runs should take.
 
 double secondsSince(Steady::time_point began)
 {
     return std::chrono::duration<double>(Steady::now() - began).count();
 }
 
-/// A run under way and the lane that shows it.
-struct Runner {
-    std::size_t lane;
+/// An active run and the index of its RaceRun entry.
+struct ActiveRaceRun {
+    std::size_t index;
     std::unique_ptr<Run> run;
-    GoalWatch target;
+    TargetAccuracyMonitor target;
     bool hasEnded = false;
 };
 
-/// Whether nobody stopped it by hand.
-bool cameToItsEnd(const RaceLane& lane)
+/// Returns true if the run has ended without being stopped by the user.
+bool ranToCompletion(const RaceRun& raceRun)
 {
-    return lane.state == RaceLane::State::ended && lane.outcome != RunState::stopped;
+    return raceRun.state == RaceRun::State::ended && raceRun.outcome != RunState::stopped;
 }
 
 std::string nodeName(std::size_t node, const Scenario& scenario)
@@ -65,7 +65,7 @@ std::string nodeName(std::size_t node, const Scenario& scenario)
 }
 
 template <class Value>
-Result<void> needDistinct(const std::vector<Value>& values, const std::string& what, const auto& shown)
+Result<void> requireDistinct(const std::vector<Value>& values, const std::string& what, const auto& shown)
 {
     std::set<Value> seen;
     for (const Value& value : values) {
@@ -76,7 +76,7 @@ Result<void> needDistinct(const std::vector<Value>& values, const std::string& w
     return {};
 }
 
-Result<void> checkOptions(const RaceOptions& options)
+Result<void> checkRaceOptions(const RaceOptions& options)
 {
     if (options.protocols.empty()) {
         return error(GOSSIP_TEXT("A race needs at least one protocol"));
@@ -90,24 +90,25 @@ Result<void> checkOptions(const RaceOptions& options)
             return error(GOSSIP_TEXT("protocols: \"%1\" is not known; allowed: %2"), {protocol.substr(0, 40), known});
         }
     }
-    if (Result<void> distinct = needDistinct(options.protocols, "protocols", [](const std::string& id) { return id; });
+    if (Result<void> distinct =
+            requireDistinct(options.protocols, "protocols", [](const std::string& id) { return id; });
         !distinct) {
         return distinct;
     }
-    if (options.seeds.size() > kMostSeeds) {
+    if (options.seeds.size() > kMaxSeeds) {
         return error(GOSSIP_TEXT("seeds: %1 are not allowed; allowed: at most %2"),
-                     {std::to_string(options.seeds.size()), std::to_string(kMostSeeds)});
+                     {std::to_string(options.seeds.size()), std::to_string(kMaxSeeds)});
     }
-    return needDistinct(options.seeds, "seeds", [](std::uint64_t seed) { return std::to_string(seed); });
+    return requireDistinct(options.seeds, "seeds", [](std::uint64_t seed) { return std::to_string(seed); });
 }
 
-Result<double> goalOf(const Scenario& scenario)
+Result<double> raceTargetAccuracy(const Scenario& scenario)
 {
     if (scenario.workload != Workload::training) {
         return error(
             GOSSIP_TEXT("A race compares accuracies, which this workload has none of; set workload to training"));
     }
-    const double goal = scenario.goalInForce();
+    const double goal = scenario.effectiveTargetAccuracy();
     if (goal <= 0.0) {
         return error(GOSSIP_TEXT("A race needs a goal; set evaluation.goal above 0"));
     }
@@ -136,56 +137,56 @@ struct Race::Impl {
     ~Impl();
 
     Result<void> prepare();
-    void begin()
+    void startControlThread()
     {
-        m_conductor = std::jthread([this] { conduct(); });
+        m_controlThread = std::jthread([this] { controlLoop(); });
     }
-    void conduct();
-    void runTogether(std::size_t first, std::size_t count);
-    void startLane(std::size_t lane, std::vector<Runner>& runners);
-    void note(Runner& runner);
-    void finish(Runner& runner);
+    void controlLoop();
+    void runInterleaved(std::size_t first, std::size_t count);
+    void startRun(std::size_t index, std::vector<ActiveRaceRun>& activeRuns);
+    void updateProgress(ActiveRaceRun& active);
+    void finishRun(ActiveRaceRun& active);
     void writeTables();
-    void compareTheBest();
-    [[nodiscard]] std::vector<RaceLane> lanesNow() const;
-    [[nodiscard]] std::string file(const std::string& name) const
+    void compareTopTwoModels();
+    [[nodiscard]] std::vector<RaceRun> currentRuns() const;
+    [[nodiscard]] std::string filePath(const std::string& name) const
     {
         return (fs::path(m_options.folder) / name).string();
     }
-    [[nodiscard]] bool isOver() const { return m_stopWanted || m_result.failure.has_value(); }
+    [[nodiscard]] bool shouldStop() const { return m_isStopRequested || m_result.failure.has_value(); }
 
     Scenario m_scenario;
     DatasetPtr m_data;
     RaceOptions m_options;
-    std::vector<Scenario> m_scenarios;            // of each lane
-    std::map<std::string, Evaluation> m_answers;  // of one seed's output models, by protocol
-    std::optional<Message> m_precisionNote;
-    std::optional<platform::FolderLock> m_lock;  // of the race's folder; each run has its own
-    std::atomic<bool> m_stopWanted{false};
+    std::vector<Scenario> m_scenarios;                // One per run.
+    std::map<std::string, Evaluation> m_evaluations;  // Final evaluation of the output model by protocol, for one seed.
+    std::optional<LocalizedText> m_precisionNote;
+    std::optional<platform::FolderLock> m_lock;  // Locks the race folder; each run locks its own folder.
+    std::atomic<bool> m_isStopRequested{false};
 
     mutable Mutex m_mutex;
-    Condition m_ended;
-    std::vector<RaceLane> m_lanes GUARDED_BY(m_mutex);
+    ConditionVariable m_ended;
+    std::vector<RaceRun> m_runs GUARDED_BY(m_mutex);
     bool m_hasEnded GUARDED_BY(m_mutex) = false;
-    RaceResult m_result;       // written by the conductor before m_hasEnded
-    std::jthread m_conductor;  // last: joined before what it uses dies
+    RaceResult m_result;           // Written by the control thread before it sets m_hasEnded.
+    std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };
 
 Race::Impl::~Impl()
 {
-    m_stopWanted = true;
+    m_isStopRequested = true;
 }
 
-std::vector<RaceLane> Race::Impl::lanesNow() const
+std::vector<RaceRun> Race::Impl::currentRuns() const
 {
     const Lock lock(m_mutex);
-    return m_lanes;
+    return m_runs;
 }
 
-/// Makes the lanes and the folder.
+/// Creates the list of runs and the race folder.
 Result<void> Race::Impl::prepare()
 {
-    const Result<double> goal = goalOf(m_scenario);
+    const Result<double> goal = raceTargetAccuracy(m_scenario);
     if (!goal) {
         return goal.error();
     }
@@ -198,12 +199,12 @@ Result<void> Race::Impl::prepare()
             }
             m_scenarios.push_back(std::move(*own));
             const Lock lock(m_mutex);
-            m_lanes.emplace_back();
-            m_lanes.back().protocol = protocol;
-            m_lanes.back().seed = seed;
+            m_runs.emplace_back();
+            m_runs.back().protocol = protocol;
+            m_runs.back().seed = seed;
         }
     }
-    // Whether scenario and data fit together; and what is to be measured is measured once, for all.
+    // Check that the scenario fits the data. Step time and precision are measured once and used for all runs.
     const Result<RunSetup> setup = prepareRun(m_scenarios.front(), m_data, m_options.threads);
     if (!setup) {
         return setup.error();
@@ -219,27 +220,27 @@ Result<void> Race::Impl::prepare()
     if (m_options.folder.empty()) {
         return {};
     }
-    Result<exporters::OwnFolder> made = exporters::makeFolder(m_options.folder);
+    Result<exporters::LockedFolder> made = exporters::createLockedFolder(m_options.folder);
     if (!made) {
         return made.error();
     }
     m_lock.emplace(std::move(made->lock));
-    return platform::writeFileAtomically(file("scenario.json"), toPortableJson(m_scenario, m_options.folder));
+    return platform::writeFileAtomically(filePath("scenario.json"), toPortableJson(m_scenario, m_options.folder));
 }
 
-void Race::Impl::conduct()
+void Race::Impl::controlLoop()
 {
     const Steady::time_point began = Steady::now();
     const bool together = m_options.sideBySide && m_scenario.clock == Clock::simulated;
     const std::size_t step = together ? m_options.protocols.size() : 1;
-    for (std::size_t first = 0; first < m_scenarios.size() && !isOver(); first += step) {
-        runTogether(first, step);
+    for (std::size_t first = 0; first < m_scenarios.size() && !shouldStop(); first += step) {
+        runInterleaved(first, step);
     }
-    m_result.lanes = lanesNow();
-    m_result.isComplete = !m_result.failure && std::all_of(m_result.lanes.begin(), m_result.lanes.end(), cameToItsEnd);
-    m_result.standings = raceStandings(m_options.protocols, m_result.lanes);
+    m_result.runs = currentRuns();
+    m_result.isComplete = !m_result.failure && std::all_of(m_result.runs.begin(), m_result.runs.end(), ranToCompletion);
+    m_result.standings = raceStandings(m_options.protocols, m_result.runs);
     m_result.verdict = raceVerdict(m_scenario, m_result.standings);
-    compareTheBest();
+    compareTopTwoModels();
     if (!m_result.isComplete) {
         m_result.verdict.notes.push_back({GOSSIP_TEXT("The race was stopped before all runs came to their end."), {}});
     }
@@ -249,9 +250,10 @@ void Race::Impl::conduct()
     m_result.wallSeconds = secondsSince(began);
     writeTables();
     if (!m_options.folder.empty() && !m_result.failure) {
-        Result<void> written = platform::writeFileAtomically(file("standings.csv"), standingsCsv(m_result.standings));
+        Result<void> written =
+            platform::writeFileAtomically(filePath("standings.csv"), standingsCsv(m_result.standings));
         if (written) {
-            written = platform::writeFileAtomically(file("race.json"), raceJson(m_scenario, m_result));
+            written = platform::writeFileAtomically(filePath("race.json"), raceJson(m_scenario, m_result));
         }
         if (!written) {
             m_result.failure = written.error();
@@ -263,102 +265,104 @@ void Race::Impl::conduct()
     m_ended.notifyAll();
 }
 
-/// Without other seeds the most accurate model may owe its place to a few test pictures, or not: that is told.
-void Race::Impl::compareTheBest()
+/// With a single seed, the most accurate model may owe its rank to a few test images. Adds a note with a paired
+/// comparison of the two best models.
+void Race::Impl::compareTopTwoModels()
 {
     const std::vector<std::string>& order = m_result.verdict.quality.order;
-    if (m_options.seeds.size() > 1 || order.size() < 2 || !m_answers.contains(order[0]) ||
-        !m_answers.contains(order[1])) {
+    if (m_options.seeds.size() > 1 || order.size() < 2 || !m_evaluations.contains(order[0]) ||
+        !m_evaluations.contains(order[1])) {
         return;
     }
-    const PairedModels best = pairedModels(m_answers[order[0]], m_answers[order[1]], m_data->test);
-    m_result.verdict.notes.push_back(sentenceOf(best, findProtocol(order[0])->label, findProtocol(order[1])->label));
+    const McNemarResult best = mcNemarTest(m_evaluations[order[0]], m_evaluations[order[1]], m_data->test);
+    m_result.verdict.notes.push_back(
+        describeMcNemarResult(best, findProtocol(order[0])->label, findProtocol(order[1])->label));
 }
 
-/// Lets the lanes go on in turns, each by the same slice of its clock, until all have ended. A lane alone just runs.
-void Race::Impl::runTogether(std::size_t first, std::size_t count)
+/// Advances \p count runs in turn, each by the same slice of its clock, until all have ended.
+void Race::Impl::runInterleaved(std::size_t first, std::size_t count)
 {
-    std::vector<Runner> runners;
-    for (std::size_t lane = first; lane < first + count; ++lane) {
-        startLane(lane, runners);
+    std::vector<ActiveRaceRun> activeRuns;
+    for (std::size_t index = first; index < first + count; ++index) {
+        startRun(index, activeRuns);
     }
     double slice = kFirstSliceS;
-    for (double untilS = slice; !runners.empty(); untilS += slice) {
+    for (double untilS = slice; !activeRuns.empty(); untilS += slice) {
         const Steady::time_point began = Steady::now();
-        for (Runner& runner : runners) {
-            if (m_stopWanted) {
-                runner.run->requestStop();
+        for (ActiveRaceRun& active : activeRuns) {
+            if (m_isStopRequested) {
+                active.run->requestStop();
             }
-            runner.hasEnded = !runner.run->goUntil(untilS);
-            runner.hasEnded ? finish(runner) : note(runner);
+            active.hasEnded = !active.run->runUntil(untilS);
+            active.hasEnded ? finishRun(active) : updateProgress(active);
         }
-        std::erase_if(runners, [](const Runner& runner) { return runner.hasEnded; });
-        slice *= std::clamp(kRoundS / std::max(secondsSince(began), 1e-6), 0.5, 2.0);
+        std::erase_if(activeRuns, [](const ActiveRaceRun& active) { return active.hasEnded; });
+        slice *= std::clamp(kTargetRoundS / std::max(secondsSince(began), 1e-6), 0.5, 2.0);
     }
 }
 
-void Race::Impl::startLane(std::size_t lane, std::vector<Runner>& runners)
+void Race::Impl::startRun(std::size_t index, std::vector<ActiveRaceRun>& activeRuns)
 {
-    RunOptions options{.folder = {}, .threads = m_options.threads, .keepsState = false, .horizonS = 0.0};
+    RunOptions options{.folder = {}, .threads = m_options.threads, .writesCheckpoints = false, .horizonS = 0.0};
     {
         const Lock lock(m_mutex);
         if (!m_options.folder.empty()) {
-            options.folder = raceRunFolder(m_options.folder, m_lanes[lane].protocol, m_lanes[lane].seed);
+            options.folder = raceRunFolder(m_options.folder, m_runs[index].protocol, m_runs[index].seed);
         }
     }
-    Result<std::unique_ptr<Run>> run = Run::start(m_scenarios[lane], m_data, options);
+    Result<std::unique_ptr<Run>> run = Run::start(m_scenarios[index], m_data, options);
     const Lock lock(m_mutex);
     if (run) {
-        m_lanes[lane].state = RaceLane::State::running;
-        runners.push_back({lane, std::move(*run), GoalWatch(m_scenarios[lane])});
+        m_runs[index].state = RaceRun::State::running;
+        activeRuns.push_back({index, std::move(*run), TargetAccuracyMonitor(m_scenarios[index])});
     } else {
-        m_lanes[lane].state = RaceLane::State::ended;
-        m_lanes[lane].outcome = RunState::failed;
-        m_lanes[lane].reason = run.error().message;
+        m_runs[index].state = RaceRun::State::ended;
+        m_runs[index].outcome = RunState::failed;
+        m_runs[index].reason = run.error().message;
     }
 }
 
-/// What is new of a run, onto its lane.
-void Race::Impl::note(Runner& runner)
+/// Copies the new progress and records of an active run to its RaceRun entry.
+void Race::Impl::updateProgress(ActiveRaceRun& active)
 {
     RunUpdate update;
-    runner.run->drain(update);
+    active.run->drain(update);
     const Lock lock(m_mutex);
-    RaceLane& lane = m_lanes[runner.lane];
-    lane.timeS = update.now.timeS;
-    lane.steps = update.now.steps;
-    lane.messages = update.now.messagesSent;
-    lane.bytes = update.now.bytesSent;
-    lane.share = shareDone(m_scenarios[runner.lane].stop, update.now);
-    race::addRecords(update.news.records, m_scenario.evaluation.metric, runner.target, lane);
+    RaceRun& raceRun = m_runs[active.index];
+    raceRun.timeS = update.status.timeS;
+    raceRun.steps = update.status.steps;
+    raceRun.messages = update.status.messagesSent;
+    raceRun.bytes = update.status.bytesSent;
+    raceRun.progress = shareDone(m_scenarios[active.index].stop, update.status);
+    race::appendToCurve(update.delta.records, m_scenario.evaluation.metric, active.target, raceRun);
 }
 
-void Race::Impl::finish(Runner& runner)
+void Race::Impl::finishRun(ActiveRaceRun& active)
 {
-    const Summary summary = runner.run->wait();
-    note(runner);
+    const Summary summary = active.run->wait();
+    updateProgress(active);
     {
         const Lock lock(m_mutex);
-        RaceLane& lane = m_lanes[runner.lane];
-        lane.state = RaceLane::State::ended;
-        lane.outcome = summary.outcome;
-        lane.reason = summary.reason;
-        lane.share = 1.0;
-        const Scenario& own = m_scenarios[runner.lane];
+        RaceRun& raceRun = m_runs[active.index];
+        raceRun.state = RaceRun::State::ended;
+        raceRun.outcome = summary.outcome;
+        raceRun.reason = summary.reason;
+        raceRun.progress = 1.0;
+        const Scenario& own = m_scenarios[active.index];
         const auto most = std::max_element(summary.bytesByNode.begin(), summary.bytesByNode.end());
-        lane.busiestNode = nodeName(std::size_t(most - summary.bytesByNode.begin()), own);
-        lane.busiestNodeBytes = *most;
+        raceRun.busiestNode = nodeName(std::size_t(most - summary.bytesByNode.begin()), own);
+        raceRun.busiestNodeBytes = *most;
         const auto longest = std::max_element(summary.busySByNode.begin(), summary.busySByNode.end());
-        lane.bottleneckNode = nodeName(std::size_t(longest - summary.busySByNode.begin()), own);
-        lane.bottleneckShare = lane.timeS > 0.0 ? *longest / lane.timeS : 0.0;
+        raceRun.bottleneckNode = nodeName(std::size_t(longest - summary.busySByNode.begin()), own);
+        raceRun.bottleneckShare = raceRun.timeS > 0.0 ? *longest / raceRun.timeS : 0.0;
     }
-    if (summary.evaluation && summary.final.meanModelCouldExist) {
-        m_answers[m_scenarios[runner.lane].protocol.id] = *summary.evaluation;
+    if (summary.evaluation && summary.final.averagedModelAttainable) {
+        m_evaluations[m_scenarios[active.index].protocol.id] = *summary.evaluation;
     }
     if (summary.stoppedBy == "error") {
         m_result.failure = Error{summary.reason};
     }
-    runner.run.reset();
+    active.run.reset();
     writeTables();
 }
 
@@ -367,10 +371,10 @@ void Race::Impl::writeTables()
     if (m_options.folder.empty() || m_result.failure) {
         return;
     }
-    const std::vector<RaceLane> lanes = lanesNow();
-    Result<void> written = platform::writeFileAtomically(file("race.csv"), race::runsCsv(lanes));
+    const std::vector<RaceRun> lanes = currentRuns();
+    Result<void> written = platform::writeFileAtomically(filePath("race.csv"), race::runsCsv(lanes));
     if (written) {
-        written = platform::writeFileAtomically(file("curves.csv"), race::curvesCsv(lanes));
+        written = platform::writeFileAtomically(filePath("curves.csv"), race::curvesCsv(lanes));
     }
     if (!written) {
         m_result.failure = written.error();
@@ -386,7 +390,7 @@ try {
     if (!checked) {
         return checked.error();
     }
-    if (Result<void> accepted = checkOptions(options); !accepted) {
+    if (Result<void> accepted = checkRaceOptions(options); !accepted) {
         return accepted.error();
     }
     RaceOptions resolved = options;
@@ -397,23 +401,23 @@ try {
     if (Result<void> prepared = impl->prepare(); !prepared) {
         return prepared.error();
     }
-    impl->begin();
+    impl->startControlThread();
     return std::unique_ptr<Race>(new Race(std::move(impl)));
 } catch (const std::system_error& failure) {
     if (failure.code() == std::errc::resource_unavailable_try_again) {
-        return threadRefused();
+        return threadLimitError();
     }
     throw;
 }
 
 void Race::requestStop()
 {
-    m_impl->m_stopWanted = true;
+    m_impl->m_isStopRequested = true;
 }
 
-std::vector<RaceLane> Race::lanes() const
+std::vector<RaceRun> Race::runs() const
 {
-    return m_impl->lanesNow();
+    return m_impl->currentRuns();
 }
 
 bool Race::hasEnded() const

@@ -7,21 +7,21 @@ namespace gossip {
 
 namespace {
 
-constexpr double kSlowSpeed = 0.25;
+constexpr double kStragglerSpeed = 0.25;
 constexpr double kBandwidthMbps = 100.0;
 constexpr double kLatencyMs = 20.0;
 constexpr double kStepMs = 10.0;
-constexpr int kWorkerSamples = 100;  // what is raced for is the output model's accuracy
-constexpr double kMostEpochs = 8.0;
+constexpr int kWorkerSamples = 100;  // Few samples suffice, because a race compares the accuracy of the output model.
+constexpr double kMaxEpochs = 8.0;
 
 }  // namespace
 
-std::vector<std::string> usualRacers()
+std::vector<std::string> defaultRaceProtocols()
 {
     return {"gosgd", "easgd", "allreduce", "isolated"};
 }
 
-Scenario onClock(Scenario scenario, Clock clock)
+Scenario withClock(Scenario scenario, Clock clock)
 {
     scenario.clock = clock;
     if (clock == Clock::simulated && scenario.workers.stepMs <= 0.0) {
@@ -30,18 +30,18 @@ Scenario onClock(Scenario scenario, Clock clock)
     return scenario;
 }
 
-Scenario usualRaceConditions(const Scenario& scenario)
+Scenario withDefaultRaceConditions(const Scenario& scenario)
 {
-    Scenario race = onClock(scenario, Clock::simulated);
+    Scenario race = withClock(scenario, Clock::simulated);
     race.workers.speed.assign(std::size_t(race.workers.count), 1.0);
-    race.workers.speed.back() = kSlowSpeed;
+    race.workers.speed.back() = kStragglerSpeed;
     race.network.bandwidthMbps = kBandwidthMbps;
     race.network.latencyMs = kLatencyMs;
     race.faults.clear();
-    race.measured = {};
+    race.traces = {};
     race.evaluation.workerSamples = kWorkerSamples;
-    if (race.stop.epochs <= 0.0 || race.stop.epochs > kMostEpochs) {
-        race.stop.epochs = kMostEpochs;
+    if (race.stop.epochs <= 0.0 || race.stop.epochs > kMaxEpochs) {
+        race.stop.epochs = kMaxEpochs;
     }
     return race;
 }

@@ -15,33 +15,33 @@ namespace gossip {
 
 namespace race {
 
-std::string runsCsv(const std::vector<RaceLane>& lanes)
+std::string runsCsv(const std::vector<RaceRun>& runs)
 {
-    exporters::CsvText csv;
+    exporters::CsvBuilder csv;
     const auto empty = [&csv](int fields) {
         for (int i = 0; i < fields; ++i) {
             csv.field(std::optional<double>());
         }
     };
-    for (const RaceLane& lane : lanes) {
-        if (lane.state != RaceLane::State::ended) {
+    for (const RaceRun& run : runs) {
+        if (run.state != RaceRun::State::ended) {
             continue;
         }
-        csv.field(lane.protocol)
-            .field(lane.seed)
-            .field(nameOf(lane.outcome))
-            .field(lane.timeS)
-            .field(lane.steps)
-            .field(lane.messages)
-            .field(lane.bytes);
-        if (lane.target) {
-            const RacePoint& at = *lane.target;
+        csv.field(run.protocol)
+            .field(run.seed)
+            .field(nameOf(run.outcome))
+            .field(run.timeS)
+            .field(run.steps)
+            .field(run.messages)
+            .field(run.bytes);
+        if (run.target) {
+            const RacePoint& at = *run.target;
             csv.field(at.timeS).field(at.bytes).field(at.messages).field(at.steps).field(at.waitedS);
         } else {
             empty(5);
         }
-        if (lane.outcome != RunState::failed && !lane.curve.empty()) {
-            const RacePoint& end = lane.curve.back();
+        if (run.outcome != RunState::failed && !run.curve.empty()) {
+            const RacePoint& end = run.curve.back();
             csv.field(end.accuracy)
                 .field(end.workerAccuracyMean)
                 .field(end.workerAccuracyMin)
@@ -49,23 +49,23 @@ std::string runsCsv(const std::vector<RaceLane>& lanes)
         } else {
             empty(4);
         }
-        csv.field(lane.busiestNode)
-            .field(lane.busiestNodeBytes)
-            .field(lane.bottleneckNode)
-            .field(lane.bottleneckShare)
-            .field(lane.waitedS);
+        csv.field(run.busiestNode)
+            .field(run.busiestNodeBytes)
+            .field(run.bottleneckNode)
+            .field(run.bottleneckShare)
+            .field(run.waitedS);
         csv.endLine();
     }
     return std::string(kRunsHeader) + "\n" + csv.text();
 }
 
-std::string curvesCsv(const std::vector<RaceLane>& lanes)
+std::string curvesCsv(const std::vector<RaceRun>& runs)
 {
-    exporters::CsvText csv;
-    for (const RaceLane& lane : lanes) {
-        for (const RacePoint& point : lane.curve) {
-            csv.field(lane.protocol)
-                .field(lane.seed)
+    exporters::CsvBuilder csv;
+    for (const RaceRun& run : runs) {
+        for (const RacePoint& point : run.curve) {
+            csv.field(run.protocol)
+                .field(run.seed)
                 .field(point.timeS)
                 .field(point.steps)
                 .field(point.epochs)
@@ -85,63 +85,63 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json json(const std::optional<Spread>& spread)
+Json raceItemJson(const std::optional<SeedStats>& stats)
 {
-    return spread ? Json{{"seeds", spread->count},
-                         {"mean", spread->mean},
-                         {"minimum", spread->minimum},
-                         {"maximum", spread->maximum}}
-                  : Json();
+    return stats ? Json{{"seeds", stats->count},
+                        {"mean", stats->mean},
+                        {"minimum", stats->minimum},
+                        {"maximum", stats->maximum}}
+                 : Json();
 }
 
-struct Figure {
+struct StandingColumn {
     const char* name;
-    std::optional<Spread> RaceStanding::*spread;
+    std::optional<SeedStats> RaceStanding::*stats;
 };
-constexpr std::array kFigures = {Figure{"time_to_target_s", &RaceStanding::timeToTargetS},
-                                 Figure{"bytes_to_target", &RaceStanding::bytesToTarget},
-                                 Figure{"messages_to_target", &RaceStanding::messagesToTarget},
-                                 Figure{"steps_to_target", &RaceStanding::stepsToTarget},
-                                 Figure{"accuracy", &RaceStanding::accuracy},
-                                 Figure{"worker_accuracy_mean", &RaceStanding::workerAccuracyMean},
-                                 Figure{"worker_accuracy_min", &RaceStanding::workerAccuracyMin},
-                                 Figure{"consensus_distance", &RaceStanding::consensusDistance},
-                                 Figure{"waited_share", &RaceStanding::waitedShare},
-                                 Figure{"bottleneck_share", &RaceStanding::bottleneckShare},
-                                 Figure{"busiest_node_bytes", &RaceStanding::busiestNodeBytes},
-                                 Figure{"time_s", &RaceStanding::endS}};
+constexpr std::array kStandingColumns = {StandingColumn{"time_to_target_s", &RaceStanding::timeToTargetS},
+                                         StandingColumn{"bytes_to_target", &RaceStanding::bytesToTarget},
+                                         StandingColumn{"messages_to_target", &RaceStanding::messagesToTarget},
+                                         StandingColumn{"steps_to_target", &RaceStanding::stepsToTarget},
+                                         StandingColumn{"accuracy", &RaceStanding::accuracy},
+                                         StandingColumn{"worker_accuracy_mean", &RaceStanding::workerAccuracyMean},
+                                         StandingColumn{"worker_accuracy_min", &RaceStanding::workerAccuracyMin},
+                                         StandingColumn{"consensus_distance", &RaceStanding::consensusDistance},
+                                         StandingColumn{"waited_share", &RaceStanding::waitedShare},
+                                         StandingColumn{"bottleneck_share", &RaceStanding::bottleneckShare},
+                                         StandingColumn{"busiest_node_bytes", &RaceStanding::busiestNodeBytes},
+                                         StandingColumn{"time_s", &RaceStanding::endS}};
 
-Json json(const RaceStanding& standing)
+Json raceItemJson(const RaceStanding& standing)
 {
     Json all{{"protocol", standing.protocol}, {"runs", standing.runs}, {"reached", standing.reached}};
-    for (const Figure& figure : kFigures) {
-        all[figure.name] = json(standing.*figure.spread);
+    for (const StandingColumn& column : kStandingColumns) {
+        all[column.name] = raceItemJson(standing.*column.stats);
     }
     return all;
 }
 
-Json json(const RaceLane& lane)
+Json raceItemJson(const RaceRun& run)
 {
-    const bool hasEnded = lane.state == RaceLane::State::ended;
-    return Json{{"protocol", lane.protocol},
-                {"seed", lane.seed},
-                {"outcome", hasEnded ? Json(nameOf(lane.outcome)) : Json()},
-                {"reason", hasEnded ? Json(lane.reason.str()) : Json()},
-                {"time_s", lane.timeS},
-                {"time_to_target_s", lane.target ? Json(lane.target->timeS) : Json()},
-                {"accuracy", lane.curve.empty() ? Json() : Json(lane.curve.back().accuracy)}};
+    const bool hasEnded = run.state == RaceRun::State::ended;
+    return Json{{"protocol", run.protocol},
+                {"seed", run.seed},
+                {"outcome", hasEnded ? Json(nameOf(run.outcome)) : Json()},
+                {"reason", hasEnded ? Json(run.reason.str()) : Json()},
+                {"time_s", run.timeS},
+                {"time_to_target_s", run.target ? Json(run.target->timeS) : Json()},
+                {"accuracy", run.curve.empty() ? Json() : Json(run.curve.back().accuracy)}};
 }
 
-Json json(const RaceRanking& ranking)
+Json raceItemJson(const RaceRanking& ranking)
 {
-    return Json{{"order", ranking.order}, {"level_with_the_first", ranking.equals}};
+    return Json{{"order", ranking.order}, {"level_with_the_first", ranking.tiedWithFirst}};
 }
 
-Json sentences(const RaceVerdict& verdict)
+Json verdictSentencesJson(const RaceVerdict& verdict)
 {
     Json list = Json::array({verdict.headline.str()});
-    for (const auto* part : {&verdict.reasons, &verdict.costs, &verdict.others, &verdict.notes}) {
-        for (const Message& sentence : *part) {
+    for (const auto* part : {&verdict.reasons, &verdict.tradeOffs, &verdict.otherWinners, &verdict.notes}) {
+        for (const LocalizedText& sentence : *part) {
             list.push_back(sentence.str());
         }
     }
@@ -154,20 +154,20 @@ Json sentences(const RaceVerdict& verdict)
 
 std::string standingsCsv(const std::vector<RaceStanding>& standings)
 {
-    exporters::CsvText csv;
+    exporters::CsvBuilder csv;
     csv.field("protocol").field("runs").field("reached");
-    for (const race::Figure& figure : race::kFigures) {
+    for (const race::StandingColumn& column : race::kStandingColumns) {
         for (const char* part : {"_mean", "_min", "_max"}) {
-            csv.field(std::string(figure.name) + part);
+            csv.field(std::string(column.name) + part);
         }
     }
     csv.endLine();
     for (const RaceStanding& standing : standings) {
         csv.field(standing.protocol).field(standing.runs).field(standing.reached);
-        for (const race::Figure& figure : race::kFigures) {
-            const std::optional<Spread>& spread = standing.*figure.spread;
-            for (const auto part : {&Spread::mean, &Spread::minimum, &Spread::maximum}) {
-                csv.field(spread ? std::optional((*spread).*part) : std::nullopt);
+        for (const race::StandingColumn& column : race::kStandingColumns) {
+            const std::optional<SeedStats>& stats = standing.*column.stats;
+            for (const auto part : {&SeedStats::mean, &SeedStats::minimum, &SeedStats::maximum}) {
+                csv.field(stats ? std::optional((*stats).*part) : std::nullopt);
             }
         }
         csv.endLine();
@@ -184,21 +184,21 @@ std::string raceJson(const Scenario& scenario, const RaceResult& result)
                                     {"metric", nameOf(scenario.evaluation.metric)},
                                     {"is_complete", result.isComplete},
                                     {"conditions", result.verdict.conditions.str()},
-                                    {"sentences", race::sentences(result.verdict)},
-                                    {"time", race::json(result.verdict.time)},
-                                    {"traffic", race::json(result.verdict.traffic)},
-                                    {"quality", race::json(result.verdict.quality)},
+                                    {"sentences", race::verdictSentencesJson(result.verdict)},
+                                    {"time", race::raceItemJson(result.verdict.time)},
+                                    {"traffic", race::raceItemJson(result.verdict.traffic)},
+                                    {"quality", race::raceItemJson(result.verdict.quality)},
                                     {"standings", nlohmann::ordered_json::array()},
                                     {"runs", nlohmann::ordered_json::array()}};
     for (const RaceStanding& standing : result.standings) {
-        document["standings"].push_back(race::json(standing));
+        document["standings"].push_back(race::raceItemJson(standing));
     }
-    for (const RaceLane& lane : result.lanes) {
-        document["runs"].push_back(race::json(lane));
+    for (const RaceRun& run : result.runs) {
+        document["runs"].push_back(race::raceItemJson(run));
     }
     document["wall_seconds"] = result.wallSeconds;
     document["versions"] = versions();
-    document["machine"] = platform::machineName();
+    document["machine"] = platform::cpuDescription();
     return document.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
 }
 

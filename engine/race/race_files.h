@@ -15,9 +15,9 @@ inline constexpr const char* kRunsHeader =
 inline constexpr const char* kCurvesHeader = "protocol,seed,time_s,steps,epochs,messages_sent,bytes_sent,waited_s,"
                                              "accuracy,worker_accuracy_mean,worker_accuracy_min,consensus_distance";
 
-/// race.csv: one row per run that has ended, in the order of the lanes.
-std::string runsCsv(const std::vector<RaceLane>& lanes);
-/// curves.csv: one row per evaluation.
-std::string curvesCsv(const std::vector<RaceLane>& lanes);
+/// Returns the contents of race.csv: one row per run that has ended, in the given order.
+std::string runsCsv(const std::vector<RaceRun>& runs);
+/// Returns the contents of curves.csv: one row per evaluation.
+std::string curvesCsv(const std::vector<RaceRun>& runs);
 
 }  // namespace gossip::race

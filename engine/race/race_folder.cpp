@@ -25,18 +25,18 @@ using exporters::CsvReader;
 using exporters::FieldReader;
 using SortedJson = nlohmann::json;
 
-constexpr std::size_t kMostLanes = 5000;
-constexpr std::size_t kMostPoints = 2'000'000;  // 200 MB
-constexpr std::size_t kMostJsonBytes = 16 << 20;
+constexpr std::size_t kMaxRaceRuns = 5000;
+constexpr std::size_t kMaxCurvePoints = 2'000'000;  // 200 MB
+constexpr std::size_t kMaxRaceJsonBytes = 16 << 20;
 
-std::string pathOf(const std::string& folder, const char* name)
+std::string raceFilePath(const std::string& folder, const char* name)
 {
     return (fs::path(folder) / name).string();
 }
 
-/// Of a JSON document that anybody may have written.
+/// Reads a member of an untrusted JSON object. Returns \p otherwise if it is missing or has the wrong type.
 template <class Value>
-Value valueAt(const SortedJson& object, const char* key, Value otherwise)
+Value jsonMemberOr(const SortedJson& object, const char* key, Value otherwise)
 {
     const auto found = object.is_object() ? object.find(key) : object.end();
     try {
@@ -46,85 +46,86 @@ Value valueAt(const SortedJson& object, const char* key, Value otherwise)
     }
 }
 
-/// One race folder being read.
-class RaceReading {
+/// Reads the files of one race folder into a RaceFolder.
+class RaceFolderReader {
 public:
-    RaceReading(const std::string& folder, RaceFolder& found) : m_folder(folder), m_found(found) {}
+    RaceFolderReader(const std::string& folder, RaceFolder& found) : m_folder(folder), m_found(found) {}
 
     void readAll()
     {
         readJson();
-        readLanes("race.csv", race::kRunsHeader, [this](FieldReader& in) { return takeRun(in); });
-        readLanes("curves.csv", race::kCurvesHeader, [this](FieldReader& in) { return takePoint(in); });
-        findBegun();
+        readCsv("race.csv", race::kRunsHeader, [this](FieldReader& in) { return parseRunRow(in); });
+        readCsv("curves.csv", race::kCurvesHeader, [this](FieldReader& in) { return parseCurveRow(in); });
+        findStartedRuns();
     }
 
 private:
-    [[nodiscard]] RaceLane* lane(const std::string& protocol, std::uint64_t seed)
+    [[nodiscard]] RaceRun* findOrAddRun(const std::string& protocol, std::uint64_t seed)
     {
-        std::vector<RaceLane>& lanes = m_found.result.lanes;
-        const auto found = std::find_if(lanes.begin(), lanes.end(), [&](const RaceLane& each) {
+        std::vector<RaceRun>& runs = m_found.result.runs;
+        const auto found = std::find_if(runs.begin(), runs.end(), [&](const RaceRun& each) {
             return each.protocol == protocol && each.seed == seed;
         });
-        if (found != lanes.end()) {
+        if (found != runs.end()) {
             return &*found;
         }
-        if (lanes.size() >= kMostLanes || findProtocol(protocol) == nullptr) {
+        if (runs.size() >= kMaxRaceRuns || findProtocol(protocol) == nullptr) {
             return nullptr;
         }
         std::vector<std::string>& protocols = m_found.protocols;
         if (std::find(protocols.begin(), protocols.end(), protocol) == protocols.end()) {
             protocols.push_back(protocol);
         }
-        lanes.emplace_back().protocol = protocol;
-        lanes.back().seed = seed;
-        return &lanes.back();
+        runs.emplace_back().protocol = protocol;
+        runs.back().seed = seed;
+        return &runs.back();
     }
 
-    /// Who takes part, in which order, and where: a race writes it when it ends.
+    /// Reads the list of runs, their order and the machine from race.json, which a race writes when it ends.
     void readJson()
     {
-        const auto text = platform::readFile(pathOf(m_folder, "race.json"), kMostJsonBytes);
+        const auto text = platform::readFile(raceFilePath(m_folder, "race.json"), kMaxRaceJsonBytes);
         const SortedJson json =
-            text && text->size() <= kMostJsonBytes ? SortedJson::parse(*text, nullptr, false) : SortedJson();
-        for (const SortedJson& run : valueAt(json, "runs", SortedJson::array())) {
-            (void)lane(valueAt(run, "protocol", std::string()), valueAt(run, "seed", std::uint64_t(0)));
+            text && text->size() <= kMaxRaceJsonBytes ? SortedJson::parse(*text, nullptr, false) : SortedJson();
+        for (const SortedJson& run : jsonMemberOr(json, "runs", SortedJson::array())) {
+            (void)findOrAddRun(jsonMemberOr(run, "protocol", std::string()),
+                               jsonMemberOr(run, "seed", std::uint64_t(0)));
         }
-        m_found.result.isComplete = valueAt(json, "is_complete", false);
-        m_found.result.wallSeconds = valueAt(json, "wall_seconds", 0.0);
-        m_found.versions = valueAt(json, "versions", std::string());
-        m_found.machine = valueAt(json, "machine", std::string());
+        m_found.result.isComplete = jsonMemberOr(json, "is_complete", false);
+        m_found.result.wallSeconds = jsonMemberOr(json, "wall_seconds", 0.0);
+        m_found.versions = jsonMemberOr(json, "versions", std::string());
+        m_found.machine = jsonMemberOr(json, "machine", std::string());
     }
 
-    /// Calls \p take with every line until it says that this is none.
+    /// Calls \p parseRow for each line of a CSV file until it returns false, which marks the file as damaged.
     template <class Take>
-    void readLanes(const char* name, const char* header, const Take& take)
+    void readCsv(const char* name, const char* header, const Take& parseRow)
     {
-        CsvReader reader(pathOf(m_folder, name));
+        CsvReader reader(raceFilePath(m_folder, name));
         if (!reader.isOpen()) {
-            return;  // no run has ended yet
+            return;  // No run has ended yet.
         }
-        bool isRight = reader.next() && reader.isHeader(header);
-        while (isRight && reader.next()) {
+        bool isValid = reader.next() && reader.isHeader(header);
+        while (isValid && reader.next()) {
             FieldReader in(reader.fields());
-            isRight = take(in) && in.isDone();
+            isValid = parseRow(in) && in.isDone();
         }
-        if (!isRight || reader.isDamaged()) {
-            m_found.damages.push_back(
+        if (!isValid || reader.isMalformed()) {
+            m_found.warnings.push_back(
                 {GOSSIP_TEXT("%1, line %2: this is no line that a race writes; it and what follows was left out."),
-                 {name, std::to_string(reader.line())}});
+                 {name, std::to_string(reader.lineNumber())}});
         }
     }
 
-    bool takeRun(FieldReader& in)
+    bool parseRunRow(FieldReader& in)
     {
         const std::string protocol = in.text();
-        RaceLane* const run = lane(protocol, in.count());
-        const auto outcome = valueOf<RunState>(in.text());
+        RaceRun* const run = findOrAddRun(protocol, in.count());
+        const auto outcome = enumFromName<RunState>(in.text());
         if (run == nullptr || !outcome) {
             return false;
         }
-        run->state = RaceLane::State::ended;
+        run->state = RaceRun::State::ended;
         run->outcome = *outcome;
         run->timeS = in.number();
         run->steps = in.count();
@@ -143,7 +144,7 @@ private:
             at.waitedS = in.number();
         }
         for (int i = 0; i < 4; ++i) {
-            (void)in.optional();  // the last point of curves.csv
+            (void)in.optionalNumber();  // These fields repeat the last point in curves.csv.
         }
         run->busiestNode = in.text();
         run->busiestNodeBytes = in.count();
@@ -153,11 +154,11 @@ private:
         return in.ok();
     }
 
-    bool takePoint(FieldReader& in)
+    bool parseCurveRow(FieldReader& in)
     {
         const std::string protocol = in.text();
-        RaceLane* const run = lane(protocol, in.count());
-        if (run == nullptr || ++m_points > kMostPoints) {
+        RaceRun* const run = findOrAddRun(protocol, in.count());
+        if (run == nullptr || ++m_points > kMaxCurvePoints) {
             return false;
         }
         RacePoint point;
@@ -168,15 +169,15 @@ private:
         point.bytes = in.count();
         point.waitedS = in.number();
         point.accuracy = in.number();
-        point.workerAccuracyMean = in.optional();
-        point.workerAccuracyMin = in.optional();
-        point.consensusDistance = in.optional();
+        point.workerAccuracyMean = in.optionalNumber();
+        point.workerAccuracyMin = in.optionalNumber();
+        point.consensusDistance = in.optionalNumber();
         run->curve.push_back(point);
         return in.ok();
     }
 
-    /// Of a race that broke off: runs that had begun have a folder.
-    void findBegun()
+    /// Finds the runs that an interrupted race had started: each of them has a folder.
+    void findStartedRuns()
     {
         std::error_code ignored;
         std::vector<std::string> names;
@@ -189,9 +190,9 @@ private:
             std::uint64_t seed = 0;
             const char* const end = name.data() + name.size();
             if (dash != std::string::npos && std::from_chars(name.data() + dash + 1, end, seed).ptr == end) {
-                if (RaceLane* const run = lane(name.substr(0, dash), seed);
-                    run != nullptr && run->state == RaceLane::State::queued) {
-                    run->state = RaceLane::State::running;
+                if (RaceRun* const run = findOrAddRun(name.substr(0, dash), seed);
+                    run != nullptr && run->state == RaceRun::State::queued) {
+                    run->state = RaceRun::State::running;
                 }
             }
         }
@@ -207,9 +208,10 @@ private:
 bool isRaceFolder(const std::string& folder)
 {
     std::error_code ignored;
-    return fs::exists(pathOf(folder, "scenario.json"), ignored) &&
-           !fs::exists(pathOf(folder, "metrics.csv"), ignored) &&
-           (fs::exists(pathOf(folder, "race.csv"), ignored) || fs::is_directory(pathOf(folder, "runs"), ignored));
+    return fs::exists(raceFilePath(folder, "scenario.json"), ignored) &&
+           !fs::exists(raceFilePath(folder, "metrics.csv"), ignored) &&
+           (fs::exists(raceFilePath(folder, "race.csv"), ignored) ||
+            fs::is_directory(raceFilePath(folder, "runs"), ignored));
 }
 
 Result<RaceFolder> readRaceFolder(const std::string& folder)
@@ -220,9 +222,9 @@ Result<RaceFolder> readRaceFolder(const std::string& folder)
     }
     RaceFolder found;
     found.scenario = std::move(*scenario);
-    RaceReading(folder, found).readAll();
-    found.result.goal = found.scenario.goalInForce();
-    found.result.standings = raceStandings(found.protocols, found.result.lanes);
+    RaceFolderReader(folder, found).readAll();
+    found.result.goal = found.scenario.effectiveTargetAccuracy();
+    found.result.standings = raceStandings(found.protocols, found.result.runs);
     found.result.verdict = raceVerdict(found.scenario, found.result.standings);
     return found;
 }

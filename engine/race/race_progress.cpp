@@ -7,34 +7,35 @@ namespace gossip {
 
 namespace {
 
-using LaneState = RaceLane::State;
+using RaceRunState = RaceRun::State;
 
-bool isDecided(const RaceLane& lane)
+bool isDecided(const RaceRun& run)
 {
-    return lane.target || lane.state == LaneState::ended;
+    return run.target || run.state == RaceRunState::ended;
 }
 
-double secondsOf(const RaceLane& lane)
+double secondsOf(const RaceRun& run)
 {
-    return lane.target ? lane.target->timeS : lane.timeS;
+    return run.target ? run.target->timeS : run.timeS;
 }
 
-/// Those that count now: the decided ones, if any; with some at the goal, the time is theirs.
-std::vector<const RaceLane*> counting(std::vector<const RaceLane*> lanes)
+/// Selects the runs to aggregate: those that reached the target if there are any, else those that have ended, else the
+/// active ones.
+std::vector<const RaceRun*> selectCountedRuns(std::vector<const RaceRun*> runs)
 {
-    std::erase_if(lanes, [](const RaceLane* lane) { return lane->state == LaneState::queued; });
-    const auto keep = [&lanes](bool (*wanted)(const RaceLane&)) {
-        if (std::any_of(lanes.begin(), lanes.end(), [wanted](const RaceLane* lane) { return wanted(*lane); })) {
-            std::erase_if(lanes, [wanted](const RaceLane* lane) { return !wanted(*lane); });
+    std::erase_if(runs, [](const RaceRun* run) { return run->state == RaceRunState::queued; });
+    const auto keep = [&runs](bool (*wanted)(const RaceRun&)) {
+        if (std::any_of(runs.begin(), runs.end(), [wanted](const RaceRun* run) { return wanted(*run); })) {
+            std::erase_if(runs, [wanted](const RaceRun* run) { return !wanted(*run); });
         }
     };
     keep(isDecided);
-    keep([](const RaceLane& lane) { return lane.target.has_value(); });
-    return lanes;
+    keep([](const RaceRun& run) { return run.target.has_value(); });
+    return runs;
 }
 
-/// Of the seeds that have a figure.
-class Mean {
+/// Accumulates the mean of optional values, ignoring the missing ones.
+class OptionalMean {
 public:
     void add(const std::optional<double>& value)
     {
@@ -51,44 +52,43 @@ private:
     int m_count = 0;
 };
 
-void addFigures(RaceProgress& progress, const std::vector<const RaceLane*>& lanes)
+void fillProgressMetrics(RaceProgress& progress, const std::vector<const RaceRun*>& runs)
 {
-    Mean seconds;
-    Mean waited;
-    Mean bytes;
-    Mean accuracy;
-    Mean own;
-    for (const RaceLane* lane : lanes) {
-        const double lasted = secondsOf(*lane);
-        progress.fromS = lane == lanes.front() ? lasted : std::min(progress.fromS, lasted);
-        progress.toS = std::max(progress.toS, lasted);
+    OptionalMean seconds;
+    OptionalMean waited;
+    OptionalMean bytes;
+    OptionalMean accuracy;
+    OptionalMean own;
+    for (const RaceRun* run : runs) {
+        const double lasted = secondsOf(*run);
+        progress.minS = run == runs.front() ? lasted : std::min(progress.minS, lasted);
+        progress.maxS = std::max(progress.maxS, lasted);
         seconds.add(lasted);
-        waited.add(lane->target ? lane->target->waitedS : lane->waitedS);
-        bytes.add(double(lane->target ? lane->target->bytes : lane->bytes));
-        if (!lane->curve.empty()) {
-            accuracy.add(lane->curve.back().accuracy);
-            own.add(lane->curve.back().workerAccuracyMean);
+        waited.add(run->target ? run->target->waitedS : run->waitedS);
+        bytes.add(double(run->target ? run->target->bytes : run->bytes));
+        if (!run->curve.empty()) {
+            accuracy.add(run->curve.back().accuracy);
+            own.add(run->curve.back().workerAccuracyMean);
         }
     }
     progress.seconds = seconds.value().value_or(0.0);
     progress.waitedShare = progress.seconds > 0.0 ? *waited.value() / progress.seconds : 0.0;
     progress.bytes = std::uint64_t(bytes.value().value_or(0.0) + 0.5);
     progress.accuracy = accuracy.value();
-    progress.ownAccuracy = own.value();
+    progress.localAccuracy = own.value();
 }
 
-RaceProgress progressOf(const std::string& protocol, const std::vector<const RaceLane*>& lanes)
+RaceProgress progressOf(const std::string& protocol, const std::vector<const RaceRun*>& runs)
 {
     RaceProgress progress;
     progress.protocol = protocol;
-    progress.seeds = int(lanes.size());
+    progress.seeds = int(runs.size());
     progress.reached =
-        int(std::count_if(lanes.begin(), lanes.end(), [](const RaceLane* lane) { return lane->target.has_value(); }));
-    const std::vector<const RaceLane*> counted = counting(lanes);
-    addFigures(progress, counted);
+        int(std::count_if(runs.begin(), runs.end(), [](const RaceRun* run) { return run->target.has_value(); }));
+    const std::vector<const RaceRun*> counted = selectCountedRuns(runs);
+    fillProgressMetrics(progress, counted);
     if (!counted.empty()) {
-        const bool over =
-            std::all_of(lanes.begin(), lanes.end(), [](const RaceLane* lane) { return isDecided(*lane); });
+        const bool over = std::all_of(runs.begin(), runs.end(), [](const RaceRun* run) { return isDecided(*run); });
         progress.state = progress.reached > 0 ? RaceProgress::State::reached
                          : over               ? RaceProgress::State::missed
                                               : RaceProgress::State::running;
@@ -98,14 +98,14 @@ RaceProgress progressOf(const std::string& protocol, const std::vector<const Rac
 
 }  // namespace
 
-std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceLane>& lanes)
+std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs)
 {
     std::vector<RaceProgress> all;
     for (const std::string& protocol : protocols) {
-        std::vector<const RaceLane*> own;
-        for (const RaceLane& lane : lanes) {
-            if (lane.protocol == protocol) {
-                own.push_back(&lane);
+        std::vector<const RaceRun*> own;
+        for (const RaceRun& run : runs) {
+            if (run.protocol == protocol) {
+                own.push_back(&run);
             }
         }
         all.push_back(progressOf(protocol, own));

@@ -12,107 +12,111 @@ namespace gossip {
 
 namespace {
 
-using Figure = std::function<std::optional<double>(const RaceLane&)>;
+using RunMetric = std::function<std::optional<double>(const RaceRun&)>;
 
-std::optional<Spread> spreadOver(const std::vector<const RaceLane*>& lanes, const Figure& figure)
+std::optional<SeedStats> statsOverRuns(const std::vector<const RaceRun*>& runs, const RunMetric& metric)
 {
     std::vector<double> values;
-    for (const RaceLane* lane : lanes) {
-        if (const std::optional<double> value = figure(*lane)) {
+    for (const RaceRun* run : runs) {
+        if (const std::optional<double> value = metric(*run)) {
             values.push_back(*value);
         }
     }
-    return race::spreadOf(std::move(values));
+    return race::computeSeedStats(std::move(values));
 }
 
-Figure atTarget(double (*figure)(const RacePoint&))
+RunMetric metricAtTarget(double (*metric)(const RacePoint&))
 {
-    return [figure](const RaceLane& lane) { return lane.target ? std::optional(figure(*lane.target)) : std::nullopt; };
+    return [metric](const RaceRun& run) { return run.target ? std::optional(metric(*run.target)) : std::nullopt; };
 }
 
-/// What diverged has no final figures.
-Figure atEnd(std::optional<double> (*figure)(const RacePoint&))
+/// A failed (diverged) run has no final metrics.
+RunMetric metricAtEnd(std::optional<double> (*metric)(const RacePoint&))
 {
-    return [figure](const RaceLane& lane) {
-        return lane.outcome == RunState::failed || lane.curve.empty() ? std::nullopt : figure(lane.curve.back());
+    return [metric](const RaceRun& run) {
+        return run.outcome == RunState::failed || run.curve.empty() ? std::nullopt : metric(run.curve.back());
     };
 }
 
-bool counts(const RaceLane& lane)
+bool countsInStandings(const RaceRun& run)
 {
-    return lane.state == RaceLane::State::ended && lane.outcome != RunState::stopped;
+    return run.state == RaceRun::State::ended && run.outcome != RunState::stopped;
 }
 
-/// An interrupted race compares equal seeds: those with which somebody's run is missing are left out, unless there are
-/// no others.
-std::vector<const RaceLane*> comparable(const std::vector<RaceLane>& lanes)
+/// Selects the runs to compare, so that an interrupted race compares all protocols on the same seeds. A seed for which
+/// any protocol's run is missing is left out, unless no seed is complete.
+std::vector<const RaceRun*> selectComparableRuns(const std::vector<RaceRun>& runs)
 {
-    std::set<std::uint64_t> broken;
-    std::vector<const RaceLane*> ended;
-    for (const RaceLane& lane : lanes) {
-        if (counts(lane)) {
-            ended.push_back(&lane);
+    std::set<std::uint64_t> incompleteSeeds;
+    std::vector<const RaceRun*> ended;
+    for (const RaceRun& run : runs) {
+        if (countsInStandings(run)) {
+            ended.push_back(&run);
         } else {
-            broken.insert(lane.seed);
+            incompleteSeeds.insert(run.seed);
         }
     }
-    std::vector<const RaceLane*> whole;
+    std::vector<const RaceRun*> whole;
     std::copy_if(ended.begin(), ended.end(), std::back_inserter(whole),
-                 [&](const RaceLane* lane) { return !broken.contains(lane->seed); });
+                 [&](const RaceRun* run) { return !incompleteSeeds.contains(run->seed); });
     return whole.empty() ? ended : whole;
 }
 
 }  // namespace
 
-RaceStanding race::standingOf(const std::string& protocol, const std::vector<const RaceLane*>& lanes)
+RaceStanding race::computeStanding(const std::string& protocol, const std::vector<const RaceRun*>& runs)
 {
     RaceStanding standing;
     standing.protocol = protocol;
-    standing.runs = int(lanes.size());
+    standing.runs = int(runs.size());
     standing.reached =
-        int(std::count_if(lanes.begin(), lanes.end(), [](const RaceLane* lane) { return lane->target.has_value(); }));
-    standing.timeToTargetS = spreadOver(lanes, atTarget([](const RacePoint& p) { return p.timeS; }));
-    standing.bytesToTarget = spreadOver(lanes, atTarget([](const RacePoint& p) { return double(p.bytes); }));
-    standing.messagesToTarget = spreadOver(lanes, atTarget([](const RacePoint& p) { return double(p.messages); }));
-    standing.stepsToTarget = spreadOver(lanes, atTarget([](const RacePoint& p) { return double(p.steps); }));
-    standing.accuracy = spreadOver(lanes, atEnd([](const RacePoint& p) { return std::optional(p.accuracy); }));
-    standing.workerAccuracyMean = spreadOver(lanes, atEnd([](const RacePoint& p) { return p.workerAccuracyMean; }));
-    standing.workerAccuracyMin = spreadOver(lanes, atEnd([](const RacePoint& p) { return p.workerAccuracyMin; }));
-    standing.consensusDistance = spreadOver(lanes, atEnd([](const RacePoint& p) { return p.consensusDistance; }));
-    standing.waitedShare = spreadOver(lanes, [](const RaceLane& lane) {
-        return lane.timeS > 0.0 ? std::optional(lane.waitedS / lane.timeS) : std::nullopt;
+        int(std::count_if(runs.begin(), runs.end(), [](const RaceRun* run) { return run->target.has_value(); }));
+    standing.timeToTargetS = statsOverRuns(runs, metricAtTarget([](const RacePoint& p) { return p.timeS; }));
+    standing.bytesToTarget = statsOverRuns(runs, metricAtTarget([](const RacePoint& p) { return double(p.bytes); }));
+    standing.messagesToTarget =
+        statsOverRuns(runs, metricAtTarget([](const RacePoint& p) { return double(p.messages); }));
+    standing.stepsToTarget = statsOverRuns(runs, metricAtTarget([](const RacePoint& p) { return double(p.steps); }));
+    standing.accuracy = statsOverRuns(runs, metricAtEnd([](const RacePoint& p) { return std::optional(p.accuracy); }));
+    standing.workerAccuracyMean =
+        statsOverRuns(runs, metricAtEnd([](const RacePoint& p) { return p.workerAccuracyMean; }));
+    standing.workerAccuracyMin =
+        statsOverRuns(runs, metricAtEnd([](const RacePoint& p) { return p.workerAccuracyMin; }));
+    standing.consensusDistance =
+        statsOverRuns(runs, metricAtEnd([](const RacePoint& p) { return p.consensusDistance; }));
+    standing.waitedShare = statsOverRuns(runs, [](const RaceRun& run) {
+        return run.timeS > 0.0 ? std::optional(run.waitedS / run.timeS) : std::nullopt;
     });
     standing.bottleneckShare =
-        spreadOver(lanes, [](const RaceLane& lane) { return std::optional(lane.bottleneckShare); });
+        statsOverRuns(runs, [](const RaceRun& run) { return std::optional(run.bottleneckShare); });
     standing.busiestNodeBytes =
-        spreadOver(lanes, [](const RaceLane& lane) { return std::optional(double(lane.busiestNodeBytes)); });
-    standing.endS = spreadOver(lanes, [](const RaceLane& lane) { return std::optional(lane.timeS); });
+        statsOverRuns(runs, [](const RaceRun& run) { return std::optional(double(run.busiestNodeBytes)); });
+    standing.endS = statsOverRuns(runs, [](const RaceRun& run) { return std::optional(run.timeS); });
     return standing;
 }
 
-double Spread::width() const
+double SeedStats::maxDeviation() const
 {
     return std::max(maximum - mean, mean - minimum);
 }
 
-double raceShare(const std::vector<RaceLane>& lanes)
+double raceFractionDone(const std::vector<RaceRun>& runs)
 {
     double done = 0.0;
-    for (const RaceLane& lane : lanes) {
-        done += lane.state == RaceLane::State::ended ? 1.0 : lane.share;
+    for (const RaceRun& run : runs) {
+        done += run.state == RaceRun::State::ended ? 1.0 : run.progress;
     }
-    return lanes.empty() ? 0.0 : done / double(lanes.size());
+    return runs.empty() ? 0.0 : done / double(runs.size());
 }
 
-std::vector<RaceStanding> raceStandings(const std::vector<std::string>& protocols, const std::vector<RaceLane>& lanes)
+std::vector<RaceStanding> raceStandings(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs)
 {
-    const std::vector<const RaceLane*> all = comparable(lanes);
+    const std::vector<const RaceRun*> all = selectComparableRuns(runs);
     std::vector<RaceStanding> standings;
     for (const std::string& protocol : protocols) {
-        std::vector<const RaceLane*> own;
+        std::vector<const RaceRun*> own;
         std::copy_if(all.begin(), all.end(), std::back_inserter(own),
-                     [&](const RaceLane* lane) { return lane->protocol == protocol; });
-        standings.push_back(race::standingOf(protocol, own));
+                     [&](const RaceRun* run) { return run->protocol == protocol; });
+        standings.push_back(race::computeStanding(protocol, own));
     }
     return standings;
 }

@@ -26,46 +26,47 @@ namespace {
 namespace fs = std::filesystem;
 using scenario::Json;
 
-/// Texts for people, and what only races heed.
-constexpr auto kWithoutEffect =
+/// Keys that do not affect a single run: descriptive texts and settings that only races use.
+constexpr auto kIgnoredKeys =
     std::to_array<std::string_view>({"name", "title", "description", "scenes", "protocol_overrides"});
 
-bool trains(const ComparedRun& run)
+bool isTrainingRun(const ComparedRun& run)
 {
     return run.scenario.workload == Workload::training;
 }
 
-/// The last of the parts that a summary tells data by.
-std::string testDataOf(const std::optional<Summary>& summary)
+/// Returns the test set's fingerprint, which is the last comma-separated part of the summary's data description.
+std::string testSetIdOf(const std::optional<Summary>& summary)
 {
     const std::string data = summary ? summary->data : std::string();
     const std::size_t before = data.rfind(", ");
     return before == std::string::npos ? data : data.substr(before + 2);
 }
 
-ComparedRun comparedRun(report::RunView view)
+ComparedRun toComparedRun(report::RunReportData view)
 {
     ComparedRun run{.folder = std::move(view.folder),
                     .scenario = std::move(view.files.scenario),
                     .records = {},
-                    .ended = {},
-                    .testData = testDataOf(view.files.summary),
-                    .damages = std::move(view.files.damages)};
+                    .outcome = {},
+                    .testSetId = testSetIdOf(view.files.summary),
+                    .fileWarnings = std::move(view.files.readWarnings)};
     for (Record& record : view.files.records) {
         run.records.push_back({.metrics = record.metrics,
                                .workers = {},
                                .groups = std::move(record.groups),
-                               .meanModelCouldExist = record.meanModelCouldExist});
+                               .averagedModelAttainable = record.averagedModelAttainable});
     }
     if (view.files.summary) {
-        run.ended = view.files.summary->outcome;
+        run.outcome = view.files.summary->outcome;
     } else if (runFolderState(run.folder) == RunFolderState::beingWritten) {
-        run.ended = RunState::running;
+        run.outcome = RunState::running;
     }
     return run;
 }
 
-/// The path of every value; what the table of keys has as a whole stays whole.
+/// Appends the path of every leaf value. An object that the key table defines as a single key counts as a leaf, except
+/// for "protocol" and "topology".
 void addLeafPaths(const Json& section, const std::string& path, std::vector<std::string>& paths)
 {
     for (const auto& [name, value] : section.items()) {
@@ -79,7 +80,7 @@ void addLeafPaths(const Json& section, const std::string& path, std::vector<std:
     }
 }
 
-bool differ(const std::vector<Json>& documents, const std::string& path)
+bool valuesDiffer(const std::vector<Json>& documents, const std::string& path)
 {
     const Json none;
     const auto valueIn = [&](const Json& document) -> const Json& {
@@ -90,8 +91,9 @@ bool differ(const std::vector<Json>& documents, const std::string& path)
                        [&](const Json& document) { return valueIn(document) != valueIn(documents.front()); });
 }
 
-/// Whether a value is nobody's choice: another protocol waits and sends in another way by itself.
-bool followsProtocol(const std::vector<Scenario>& scenarios, const std::string& path)
+/// Returns true if every scenario leaves this key at its protocol's default. The timeout and the delivery mode vary
+/// with the protocol even though the user did not set them.
+bool isProtocolDefault(const std::vector<Scenario>& scenarios, const std::string& path)
 {
     return std::all_of(scenarios.begin(), scenarios.end(), [&path](const Scenario& each) {
         return (path == "protocol.timeout_s" && !each.protocol.timeoutS) ||
@@ -99,85 +101,86 @@ bool followsProtocol(const std::vector<Scenario>& scenarios, const std::string& 
     });
 }
 
-bool haveSameTests(const ComparedRun& a, const ComparedRun& b)
+bool haveSameTestSet(const ComparedRun& a, const ComparedRun& b)
 {
-    if (!a.testData.empty() && !b.testData.empty()) {
-        return a.testData == b.testData;
+    if (!a.testSetId.empty() && !b.testSetId.empty()) {
+        return a.testSetId == b.testSetId;
     }
     return a.scenario.dataset.id == b.scenario.dataset.id && a.scenario.dataset.path == b.scenario.dataset.path;
 }
 
-std::vector<Message> cautionsOf(const std::vector<ComparedRun>& runs)
+std::vector<LocalizedText> comparisonCaveats(const std::vector<ComparedRun>& runs)
 {
-    const auto areLive = std::count_if(runs.begin(), runs.end(),
-                                       [](const ComparedRun& run) { return run.scenario.clock != Clock::simulated; });
-    const auto first = std::find_if(runs.begin(), runs.end(), trains);
-    std::vector<Message> cautions;
+    const auto liveCount = std::count_if(runs.begin(), runs.end(),
+                                         [](const ComparedRun& run) { return run.scenario.clock != Clock::simulated; });
+    const auto first = std::find_if(runs.begin(), runs.end(), isTrainingRun);
+    std::vector<LocalizedText> cautions;
     if (runs.size() < 2) {
         return cautions;
     }
-    if (std::size_t(areLive) == runs.size()) {
+    if (std::size_t(liveCount) == runs.size()) {
         cautions.push_back({GOSSIP_TEXT("Seconds do not compare speeds here: they are the real time of a PC, whose "
                                         "cores all machines of a run shared."),
                             {}});
-    } else if (areLive > 0) {
+    } else if (liveCount > 0) {
         cautions.push_back({GOSSIP_TEXT("Seconds cannot be compared here: some runs went in virtual time, others in "
                                         "the real time of a PC."),
                             {}});
     }
     if (std::any_of(first, runs.end(),
-                    [&](const ComparedRun& run) { return trains(run) && !haveSameTests(run, *first); })) {
+                    [&](const ComparedRun& run) { return isTrainingRun(run) && !haveSameTestSet(run, *first); })) {
         cautions.push_back(
             {GOSSIP_TEXT("Accuracy cannot be compared here: the models were tested on different data."), {}});
     }
     return cautions;
 }
 
-RaceLane laneOf(const ComparedRun& run, const Comparison& by)
+RaceRun laneOfComparedRun(const ComparedRun& run, const Comparison& by)
 {
-    RaceLane lane;
+    RaceRun lane;
     lane.protocol = run.scenario.protocol.id;
-    lane.outcome = run.ended.value_or(RunState::running);
+    lane.outcome = run.outcome.value_or(RunState::running);
     lane.bytes = run.records.back().metrics.bytesSent;
     Scenario common = run.scenario;
-    common.stop.targetAccuracy = by.goal;
+    common.stop.targetAccuracy = by.targetAccuracy;
     common.evaluation.metric = by.metric;
-    GoalWatch goal(common);
-    race::addRecords(run.records, by.metric, goal, lane);
+    TargetAccuracyMonitor goal(common);
+    race::appendToCurve(run.records, by.metric, goal, lane);
     return lane;
 }
 
-report::Table tableOf(const std::vector<ComparedRun>& runs, const Comparison& by)
+report::Table comparisonTable(const std::vector<ComparedRun>& runs, const Comparison& by)
 {
-    std::vector<RaceLane> lanes;
+    std::vector<RaceRun> lanes;
     std::transform(runs.begin(), runs.end(), std::back_inserter(lanes),
-                   [&by](const ComparedRun& run) { return laneOf(run, by); });
+                   [&by](const ComparedRun& run) { return laneOfComparedRun(run, by); });
     const bool isReached =
-        std::any_of(lanes.begin(), lanes.end(), [](const RaceLane& lane) { return lane.target.has_value(); });
-    std::vector<std::optional<Spread>> sent;
+        std::any_of(lanes.begin(), lanes.end(), [](const RaceRun& lane) { return lane.target.has_value(); });
+    std::vector<std::optional<SeedStats>> sent;
     std::transform(lanes.begin(), lanes.end(), std::back_inserter(sent),
-                   [](const RaceLane& lane) { return race::spreadOf({double(lane.bytes)}); });
-    const report::ByteTexts bytes = report::byteTexts(sent);
-    report::Table table = report::tableOfMeasures(by.goal, isReached, bytes);
+                   [](const RaceRun& lane) { return race::computeSeedStats({double(lane.bytes)}); });
+    const report::ByteFormatter bytes = report::makeByteFormatter(sent);
+    report::Table table = report::makeMetricsTable(by.targetAccuracy, isReached, bytes);
     if (isReached) {
         table.columns.push_back({{GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}}, true});
     }
-    const bool haveNumbers = !std::all_of(runs.begin(), runs.end(), trains);
-    if (haveNumbers) {
+    const bool hasAveragingRuns = !std::all_of(runs.begin(), runs.end(), isTrainingRun);
+    if (hasAveragingRuns) {
         table.columns.push_back({{GOSSIP_TEXT("Consensus distance"), {}}, true});
     }
     for (std::size_t i = 0; i < runs.size(); ++i) {
-        const RaceLane& lane = lanes[i];
-        const std::vector<const RaceLane*> own = trains(runs[i]) ? std::vector{&lane} : std::vector<const RaceLane*>();
-        const RaceStanding standing = race::standingOf(lane.protocol, own);
+        const RaceRun& lane = lanes[i];
+        const std::vector<const RaceRun*> own =
+            isTrainingRun(runs[i]) ? std::vector{&lane} : std::vector<const RaceRun*>();
+        const RaceStanding standing = race::computeStanding(lane.protocol, own);
         report::Table::Row row =
-            report::rowOfMeasures(standing, isReached ? standing.bytesToTarget : sent[i], isReached, bytes);
+            report::makeMetricsRow(standing, isReached ? standing.bytesToTarget : sent[i], isReached, bytes);
         if (isReached) {
-            row.cells.push_back(report::plain(bytes.text(double(lane.bytes))));
+            row.cells.push_back(report::verbatim(bytes.text(double(lane.bytes))));
         }
-        if (haveNumbers) {
+        if (hasAveragingRuns) {
             const std::optional<double>& distance = runs[i].records.back().metrics.consensusDistance;
-            row.cells.push_back(report::plain(distance ? race::digitsText(*distance) : "–"));
+            row.cells.push_back(report::verbatim(distance ? race::formatThreeDigits(*distance) : "–"));
         }
         table.rows.push_back(std::move(row));
     }
@@ -207,27 +210,27 @@ FoundRuns findRuns(const std::vector<std::string>& folders, const std::vector<st
     FoundRuns found;
     std::set<std::string> seen(known.begin(), known.end());
     for (const std::string& folder : folders) {
-        std::vector<std::string> places = runFoldersIn(folder);
-        if (places.empty()) {
-            places.push_back(folder);  // reading it says what is missing
+        std::vector<std::string> runFolders = runFoldersIn(folder);
+        if (runFolders.empty()) {
+            runFolders.push_back(folder);  // Reading it yields an error that explains what is missing.
         }
-        for (const std::string& place : places) {
-            std::error_code isNowhere;
-            const fs::path real = fs::canonical(place, isNowhere);
-            const std::string name = isNowhere ? place : real.string();
+        for (const std::string& runFolder : runFolders) {
+            std::error_code canonicalError;
+            const fs::path real = fs::canonical(runFolder, canonicalError);
+            const std::string name = canonicalError ? runFolder : real.string();
             if (seen.contains(name)) {
                 continue;
             }
-            if (seen.size() >= kMostComparedRuns) {
-                ++found.leftOut;
+            if (seen.size() >= kMaxComparedRuns) {
+                ++found.skippedCount;
                 continue;
             }
-            Result<report::RunView> run = report::readRun(name);
+            Result<report::RunReportData> run = report::readRun(name);
             if (run) {
                 seen.insert(name);
-                found.runs.push_back(comparedRun(std::move(*run)));
+                found.runs.push_back(toComparedRun(std::move(*run)));
             } else {
-                found.refused.push_back(run.error());
+                found.errors.push_back(run.error());
             }
         }
     }
@@ -243,7 +246,7 @@ std::vector<std::string> differingKeys(const std::vector<Scenario>& scenarios)
         std::vector<std::string> own;
         addLeafPaths(documents.back(), "", own);
         std::size_t next = 0;
-        for (const std::string& path : own) {  // a new one stands behind what is before it in its document
+        for (const std::string& path : own) {  // Insert a new path after its predecessor in its own document.
             auto at = std::find(paths.begin(), paths.end(), path);
             if (at == paths.end()) {
                 at = paths.insert(paths.begin() + std::ptrdiff_t(next), path);
@@ -252,8 +255,8 @@ std::vector<std::string> differingKeys(const std::vector<Scenario>& scenarios)
         }
     }
     std::erase_if(paths, [&](const std::string& path) {
-        return std::find(kWithoutEffect.begin(), kWithoutEffect.end(), path) != kWithoutEffect.end() ||
-               !differ(documents, path) || followsProtocol(scenarios, path);
+        return std::find(kIgnoredKeys.begin(), kIgnoredKeys.end(), path) != kIgnoredKeys.end() ||
+               !valuesDiffer(documents, path) || isProtocolDefault(scenarios, path);
     });
     return paths;
 }
@@ -263,18 +266,19 @@ Comparison compareRuns(const std::vector<ComparedRun>& runs)
     Comparison comparison;
     std::optional<Metric> metric;
     for (const ComparedRun& run : runs) {
-        if (!trains(run)) {
+        if (!isTrainingRun(run)) {
             continue;
         }
         const Metric own = run.scenario.evaluation.metric;
         metric = metric.value_or(own) == own ? own : Metric::accuracy;
-        if (const double goal = run.scenario.goalInForce(); goal > 0.0) {
-            comparison.goal = comparison.goal > 0.0 ? std::min(comparison.goal, goal) : goal;
+        if (const double goal = run.scenario.effectiveTargetAccuracy(); goal > 0.0) {
+            comparison.targetAccuracy =
+                comparison.targetAccuracy > 0.0 ? std::min(comparison.targetAccuracy, goal) : goal;
         }
     }
     comparison.metric = metric.value_or(Metric::accuracy);
-    comparison.table = tableOf(runs, comparison);
-    comparison.cautions = cautionsOf(runs);
+    comparison.table = comparisonTable(runs, comparison);
+    comparison.caveats = comparisonCaveats(runs);
     return comparison;
 }
 

@@ -9,7 +9,8 @@ namespace gossip {
 
 namespace {
 
-/// Of the patterns below, that of a family's first protocol; its kin have those that follow.
+/// Returns the index of the pattern of a family's first protocol. The family's other protocols use the patterns that
+/// follow.
 std::size_t firstPatternOf(ProtocolFamily family)
 {
     switch (family) {
@@ -28,7 +29,7 @@ std::size_t firstPatternOf(ProtocolFamily family)
 
 }  // namespace
 
-std::vector<double> dashesOf(const std::string& protocol)
+std::vector<double> dashPatternOf(const std::string& protocol)
 {
     static const std::vector<std::vector<double>> kPatterns = {
         {},           {4, 2},       {8, 2},   {1, 2}, {4, 2, 1, 2},
@@ -38,9 +39,9 @@ std::vector<double> dashesOf(const std::string& protocol)
     if (info == nullptr) {
         return {};
     }
-    const auto elder = std::count_if(protocols().data(), info,
-                                     [info](const ProtocolInfo& each) { return each.family == info->family; });
-    return kPatterns[(firstPatternOf(info->family) + std::size_t(elder)) % kPatterns.size()];
+    const auto indexInFamily = std::count_if(protocols().data(), info,
+                                             [info](const ProtocolInfo& each) { return each.family == info->family; });
+    return kPatterns[(firstPatternOf(info->family) + std::size_t(indexInFamily)) % kPatterns.size()];
 }
 
 }  // namespace gossip

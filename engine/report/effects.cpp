@@ -12,9 +12,9 @@ namespace gossip::report {
 
 namespace {
 
-constexpr double kLeastS = 1e-9;
+constexpr double kTimeToleranceS = 1e-9;
 
-/// The newest of what was measured up to some time.
+/// Returns the last attainable accuracy evaluated at or before \p timeS.
 std::optional<double> accuracyAt(const RunFiles& run, double timeS)
 {
     std::optional<double> newest;
@@ -29,20 +29,21 @@ std::optional<double> accuracyAt(const RunFiles& run, double timeS)
     return newest;
 }
 
-/// Mean over \p workers, between the first and the last record of a stretch of time.
-std::optional<double> paceBetween(const RunFiles& run, const std::vector<int>& workers, double fromS, double toS)
+/// Returns the mean steps per second of \p workers between the first and the last record of the interval, or nullopt if
+/// the records cover less than half of it.
+std::optional<double> stepRateBetween(const RunFiles& run, const std::vector<int>& workers, double fromS, double toS)
 {
     const Record* first = nullptr;
     const Record* last = nullptr;
     for (const Record& record : run.records) {
-        if (record.metrics.timeS >= fromS - kLeastS && record.metrics.timeS <= toS + kLeastS &&
+        if (record.metrics.timeS >= fromS - kTimeToleranceS && record.metrics.timeS <= toS + kTimeToleranceS &&
             !record.workers.empty()) {
             first = first != nullptr ? first : &record;
             last = &record;
         }
     }
     const double seconds = first != nullptr ? last->metrics.timeS - first->metrics.timeS : 0.0;
-    if (seconds < 0.5 * (toS - fromS) || seconds <= kLeastS || workers.empty()) {
+    if (seconds < 0.5 * (toS - fromS) || seconds <= kTimeToleranceS || workers.empty()) {
         return std::nullopt;
     }
     const auto stepsIn = [&workers](const Record& record) {
@@ -55,13 +56,13 @@ std::optional<double> paceBetween(const RunFiles& run, const std::vector<int>& w
     return (stepsIn(*last) - stepsIn(*first)) / seconds / double(workers.size());
 }
 
-/// Whom a disturbance does not concern; of those of lines that is nobody, so all count.
-std::vector<int> othersThan(const Fault& fault, int workers)
+/// Returns the workers that the fault does not affect. For a link fault, all workers count as unaffected.
+std::vector<int> unaffectedWorkers(const Fault& fault, int workers)
 {
     std::vector<int> others;
     for (int worker = 0; worker < workers; ++worker) {
-        const bool isConcerned = std::find(fault.workers.begin(), fault.workers.end(), worker) != fault.workers.end();
-        if (!isConcerned || fault.kind == FaultKind::link) {
+        const bool isAffected = std::find(fault.workers.begin(), fault.workers.end(), worker) != fault.workers.end();
+        if (!isAffected || fault.kind == FaultKind::link) {
             others.push_back(worker);
         }
     }
@@ -70,33 +71,34 @@ std::vector<int> othersThan(const Fault& fault, int workers)
 
 }  // namespace
 
-std::optional<double> Effect::keptPace() const
+std::optional<double> FaultImpact::relativeStepRate() const
 {
-    return paceBefore && paceDuring && *paceBefore > 0.0 ? std::optional(*paceDuring / *paceBefore) : std::nullopt;
+    return stepRateBefore && stepRateDuring && *stepRateBefore > 0.0 ? std::optional(*stepRateDuring / *stepRateBefore)
+                                                                     : std::nullopt;
 }
 
-std::vector<Effect> effectsOf(const RunFiles& run)
+std::vector<FaultImpact> faultImpactsOf(const RunFiles& run)
 {
     const ProtocolInfo* protocol = findProtocol(run.scenario.protocol.id);
-    Disturbances all(run.scenario, protocol != nullptr && protocol->hasServer);
-    Outages outages(run.scenario);
+    ActiveFaults all(run.scenario, protocol != nullptr && protocol->hasServer);
+    OutageTracker outages(run.scenario);
     for (const Event& event : run.events) {
-        all.take(event);
-        outages.take(event);
+        all.replay(event);
+        outages.update(event);
     }
     const double endS = run.records.empty() ? 0.0 : run.records.back().metrics.timeS;
-    std::vector<Effect> effects;
-    for (const Disturbance& each : outages.with(all)) {
-        Effect effect{.fault = each.fault, .fromS = each.fault.atS, .toS = std::min(each.endedS, endS)};
+    std::vector<FaultImpact> effects;
+    for (const FaultInstance& each : outages.combinedWith(all)) {
+        FaultImpact effect{.fault = each.fault, .fromS = each.fault.atS, .toS = std::min(each.endedS, endS)};
         if (effect.toS <= effect.fromS) {
             continue;
         }
         effect.hasEnded = each.endedS < endS;
         effect.accuracyBefore = accuracyAt(run, effect.fromS);
         effect.accuracyAfter = accuracyAt(run, effect.toS);
-        const std::vector<int> others = othersThan(each.fault, run.scenario.workers.count);
-        effect.paceBefore = paceBetween(run, others, 0.0, effect.fromS);
-        effect.paceDuring = paceBetween(run, others, effect.fromS, effect.toS);
+        const std::vector<int> others = unaffectedWorkers(each.fault, run.scenario.workers.count);
+        effect.stepRateBefore = stepRateBetween(run, others, 0.0, effect.fromS);
+        effect.stepRateDuring = stepRateBetween(run, others, effect.fromS, effect.toS);
         effects.push_back(std::move(effect));
     }
     return effects;

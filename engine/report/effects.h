@@ -8,23 +8,25 @@
 
 namespace gossip::report {
 
-/// A disturbance, and what was measured before and while it lasted.
-struct Effect {
+/// The impact of one fault: accuracy and step rate before it began and while it was active.
+struct FaultImpact {
     Fault fault;
     double fromS = 0.0;
-    double toS = 0.0;                           ///< its end, or the run's
-    bool hasEnded = false;                      ///< before the run did
-    std::optional<double> accuracyBefore = {};  ///< attainable, as last evaluated
-    std::optional<double> accuracyAfter = {};   ///< as last evaluated before its end
-    /// Steps a second of one of those whom it did not concern. Empty: nobody was left, or it was too short to tell
-    std::optional<double> paceBefore = {};
-    std::optional<double> paceDuring = {};
+    double toS = 0.0;                           ///< End of the fault, or of the run if that came first.
+    bool hasEnded = false;                      ///< True if the fault ended before the run did.
+    std::optional<double> accuracyBefore = {};  ///< The last attainable accuracy evaluated before the fault began.
+    std::optional<double> accuracyAfter = {};   ///< The last attainable accuracy evaluated before the fault ended.
+    /// Mean steps per second of the unaffected workers before and during the fault. Nullopt if the fault affected all
+    /// workers or the interval was too short to measure.
+    std::optional<double> stepRateBefore = {};
+    std::optional<double> stepRateDuring = {};
 
-    /// How much of their pace the others kept; 1: nobody waited.
-    [[nodiscard]] std::optional<double> keptPace() const;
+    /// Returns stepRateDuring / stepRateBefore, or nullopt if either is unknown. A value of 1 means that the unaffected
+    /// workers did not wait.
+    [[nodiscard]] std::optional<double> relativeStepRate() const;
 };
 
-/// Of every disturbance that lasted, in the order in which they began.
-std::vector<Effect> effectsOf(const RunFiles& run);
+/// Returns the impact of every fault with a nonzero duration, in order of start time.
+std::vector<FaultImpact> faultImpactsOf(const RunFiles& run);
 
 }  // namespace gossip::report

@@ -16,52 +16,52 @@ namespace gossip::report {
 
 namespace {
 
-constexpr double kSameModel = 0.02;  // points of accuracy that nobody would take a model for
-constexpr double kPaceKept = 0.9;
-constexpr double kStoodStill = 0.1;
-constexpr double kHotSpot = 2.0;  // times as much as an even spread would give
-constexpr std::uint64_t kFewPictures = 300;
+constexpr double kNegligibleAccuracyGap = 0.02;  // Smaller differences in accuracy are not reported.
+constexpr double kFullStepRateRatio = 0.9;
+constexpr double kStalledStepRateRatio = 0.1;
+constexpr double kHotSpotFactor = 2.0;  // Multiple of a node's share under evenly spread traffic.
+constexpr std::uint64_t kSmallTestSetSize = 300;
 
-std::string secondsIn(double seconds)
+std::string formatFindingSeconds(double seconds)
 {
-    return race::secondsText(seconds);
+    return race::formatSeconds(seconds);
 }
 
 }  // namespace
 
-std::vector<Message> sentencesOf(std::vector<Finding> findings)
+std::vector<LocalizedText> sentencesOf(std::vector<Finding> findings)
 {
-    std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.isDefeat; });
-    std::vector<Message> sentences;
+    std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.isNegative; });
+    std::vector<LocalizedText> sentences;
     std::transform(findings.begin(), findings.end(), std::back_inserter(sentences),
                    [](const Finding& finding) { return finding.sentence; });
     return sentences;
 }
 
-Finding ofGoal(const GoalFigures& figures)
+Finding describeTarget(const TargetMetrics& metrics)
 {
-    const std::string goal = race::percentText(figures.goal);
-    if (!figures.accuracy) {
+    const std::string goal = race::formatPercent(metrics.targetAccuracy);
+    if (!metrics.accuracy) {
         return {{GOSSIP_TEXT("The run ended before anything was measured."), {}}, true};
     }
-    const std::string accuracy = shareText(*figures.accuracy);
-    if (figures.goal <= 0.0) {
+    const std::string accuracy = formatPercent(*metrics.accuracy);
+    if (metrics.targetAccuracy <= 0.0) {
         return {{GOSSIP_TEXT("At the end %1 of the test pictures are recognised."), {accuracy}}};
     }
-    if (!figures.reachedS) {
+    if (!metrics.reachedS) {
         return {{GOSSIP_TEXT("The goal of %1 was not reached within %2 s: the model came to %3."),
-                 {goal, secondsIn(figures.lengthS), accuracy}},
+                 {goal, formatFindingSeconds(metrics.durationS), accuracy}},
                 true};
     }
     return {
-        {figures.isVirtual
+        {metrics.isVirtualTime
              ? GOSSIP_TEXT("The goal of %1 was reached after %2 s of virtual time; at the end %3 of the test pictures "
                            "are recognised.")
              : GOSSIP_TEXT("The goal of %1 was reached after %2 s; at the end %3 of the test pictures are recognised."),
-         {goal, secondsIn(*figures.reachedS), accuracy}}};
+         {goal, formatFindingSeconds(*metrics.reachedS), accuracy}}};
 }
 
-std::optional<Finding> ofDistance(std::optional<double> first, std::optional<double> last)
+std::optional<Finding> describeConsensus(std::optional<double> first, std::optional<double> last)
 {
     if (!first || !last || *first <= 0.0) {
         return std::nullopt;
@@ -71,21 +71,21 @@ std::optional<Finding> ofDistance(std::optional<double> first, std::optional<dou
         return Finding{
             {GOSSIP_TEXT("The machines have not come closer: at the end they are %1 times as far apart as at "
                          "first."),
-             {race::fixedText(left, 1)}},
+             {race::formatFixed(left, 1)}},
             true};
     }
     return Finding{{GOSSIP_TEXT("The machines have come closer: at the end %1 of their first differences is left."),
-                    {left < 0.001 ? "< 0.1 %" : shareText(left)}}};
+                    {left < 0.001 ? "< 0.1 %" : formatPercent(left)}}};
 }
 
-std::optional<Finding> ofTraffic(double bytes, double allReduceBytes)
+std::optional<Finding> describeTraffic(double bytes, double allReduceBytes)
 {
     if (bytes <= 0.0 || allReduceBytes <= 0.0) {
         return std::nullopt;
     }
-    const std::string ratio = ratioText(bytes / allReduceBytes);
-    const std::string sent = race::bytesText(bytes);
-    const std::string other = race::bytesText(allReduceBytes);
+    const std::string ratio = formatRatio(bytes / allReduceBytes);
+    const std::string sent = race::formatBytes(bytes);
+    const std::string other = race::formatBytes(allReduceBytes);
     if (ratio == "1") {
         return Finding{
             {GOSSIP_TEXT("The machines sent %1, as much as if all had been averaged after every step."), {sent}}, true};
@@ -101,41 +101,41 @@ std::optional<Finding> ofTraffic(double bytes, double allReduceBytes)
                    true};
 }
 
-std::optional<Finding> ofOwnModels(std::optional<double> together, std::optional<double> mean,
-                                   std::optional<double> least)
+std::optional<Finding> describeLocalModels(std::optional<double> averaged, std::optional<double> mean,
+                                           std::optional<double> least)
 {
-    if (!together || !mean || !least || *together - *mean < kSameModel) {
+    if (!averaged || !mean || !least || *averaged - *mean < kNegligibleAccuracyGap) {
         return std::nullopt;
     }
     return Finding{{GOSSIP_TEXT("What a single machine holds is weaker than the model made of all: %1 on average and "
                                 "%2 at worst, against %3."),
-                    {shareText(*mean), shareText(*least), shareText(*together)}}};
+                    {formatPercent(*mean), formatPercent(*least), formatPercent(*averaged)}}};
 }
 
-Finding ofMistakes(const Share& misses, const Share& falseAlarms)
+Finding describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms)
 {
     if (misses.count == 0) {
         return {{GOSSIP_TEXT("None of the %1 defects was missed; %2 of %3 good pieces (%4) would be looked at again."),
-                 {countText(misses.of), countText(falseAlarms.count), countText(falseAlarms.of),
-                  shareText(falseAlarms.rate())}}};
+                 {formatCount(misses.total), formatCount(falseAlarms.count), formatCount(falseAlarms.total),
+                  formatPercent(falseAlarms.rate())}}};
     }
     return {{GOSSIP_TEXT("Of %1 defects %2 were missed (%3); %4 of %5 good pieces (%6) would be looked at again."),
-             {countText(misses.of), countText(misses.count), shareText(misses.rate()), countText(falseAlarms.count),
-              countText(falseAlarms.of), shareText(falseAlarms.rate())}}};
+             {formatCount(misses.total), formatCount(misses.count), formatPercent(misses.rate()),
+              formatCount(falseAlarms.count), formatCount(falseAlarms.total), formatPercent(falseAlarms.rate())}}};
 }
 
-std::optional<Message> ofConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
-                                   const std::vector<std::string>& names)
+std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
+                                                  const std::vector<std::string>& names)
 {
     std::uint64_t most = 0;
     std::size_t truth = 0;
-    std::size_t taken = 0;
+    std::size_t predicted = 0;
     for (std::size_t row = 0; row < confusion.size(); ++row) {
         for (std::size_t column = 0; column < confusion[row].size(); ++column) {
             if (row != column && confusion[row][column] > most) {
                 most = confusion[row][column];
                 truth = row;
-                taken = column;
+                predicted = column;
             }
         }
     }
@@ -143,22 +143,22 @@ std::optional<Message> ofConfusion(const std::vector<std::vector<std::uint64_t>>
         return std::nullopt;
     }
     const std::uint64_t of = std::accumulate(confusion[truth].begin(), confusion[truth].end(), std::uint64_t(0));
-    return Message{GOSSIP_TEXT("The most frequent mistake: “%1” taken for “%2”, %3 times of %4."),
-                   {names[truth], names[taken], countText(most), countText(of)}};
+    return LocalizedText{GOSSIP_TEXT("The most frequent mistake: “%1” taken for “%2”, %3 times of %4."),
+                         {names[truth], names[predicted], formatCount(most), formatCount(of)}};
 }
 
-std::optional<Finding> ofDisturbances(const std::vector<Effect>& effects)
+std::optional<Finding> describeFaults(const std::vector<FaultImpact>& effects)
 {
     std::optional<double> least;
-    for (const Effect& effect : effects) {
-        if (const auto kept = effect.keptPace(); kept && (!least || *kept < *least)) {
+    for (const FaultImpact& effect : effects) {
+        if (const auto kept = effect.relativeStepRate(); kept && (!least || *kept < *least)) {
             least = kept;
         }
     }
     if (!least) {
         return std::nullopt;
     }
-    if (*least >= kPaceKept) {
+    if (*least >= kFullStepRateRatio) {
         return Finding{
             {GOSSIP_TEXT(
                  "Nobody had to wait: while machines or lines were disturbed, the others learnt on at full pace."),
@@ -167,95 +167,99 @@ std::optional<Finding> ofDisturbances(const std::vector<Effect>& effects)
     return Finding{
         {GOSSIP_TEXT(
              "The others were held up, too: while machines or lines were disturbed, they fell to %1 of their pace."),
-         {race::percentText(*least)}},
+         {race::formatPercent(*least)}},
         true};
 }
 
-std::optional<Message> ofEffect(const Effect& effect)
+std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect)
 {
-    const std::optional<double> kept = effect.keptPace();
+    const std::optional<double> kept = effect.relativeStepRate();
     if (!kept) {
         return std::nullopt;
     }
-    const std::string before = race::fixedText(*effect.paceBefore, 1);
-    const std::string during = race::fixedText(*effect.paceDuring, 1);
-    if (*kept >= kPaceKept) {
-        return Message{GOSSIP_TEXT("did not wait"), {}};
+    const std::string before = race::formatFixed(*effect.stepRateBefore, 1);
+    const std::string during = race::formatFixed(*effect.stepRateDuring, 1);
+    if (*kept >= kFullStepRateRatio) {
+        return LocalizedText{GOSSIP_TEXT("did not wait"), {}};
     }
-    if (*kept <= kStoodStill) {
-        return Message{GOSSIP_TEXT("stood still, too"), {}};
+    if (*kept <= kStalledStepRateRatio) {
+        return LocalizedText{GOSSIP_TEXT("stood still, too"), {}};
     }
-    return Message{GOSSIP_TEXT("slowed down: %1 steps a second before, %2 meanwhile"), {before, during}};
+    return LocalizedText{GOSSIP_TEXT("slowed down: %1 steps a second before, %2 meanwhile"), {before, during}};
 }
 
-std::optional<Message> ofKeptPaces(std::vector<KeptPace> paces)
+std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepRate> paces)
 {
     if (paces.size() < 2) {
         return std::nullopt;
     }
     std::stable_sort(paces.begin(), paces.end(),
-                     [](const KeptPace& a, const KeptPace& b) { return a.share > b.share; });
-    const KeptPace& best = paces.front();
-    const KeptPace& worst = paces.back();
-    if (worst.share >= kPaceKept) {
-        return Message{GOSSIP_TEXT("No method had to wait for the disturbed machines or lines."), {}};
+                     [](const RetainedStepRate& a, const RetainedStepRate& b) { return a.share > b.share; });
+    const RetainedStepRate& best = paces.front();
+    const RetainedStepRate& worst = paces.back();
+    if (worst.share >= kFullStepRateRatio) {
+        return LocalizedText{GOSSIP_TEXT("No method had to wait for the disturbed machines or lines."), {}};
     }
-    if (best.share < kPaceKept) {
-        return Message{GOSSIP_TEXT("Every method was held up: %1 least, at %2 of its pace, %3 most, at %4."),
-                       {labelOf(best.protocol), race::percentText(best.share), labelOf(worst.protocol),
-                        race::percentText(worst.share)}};
+    if (best.share < kFullStepRateRatio) {
+        return LocalizedText{GOSSIP_TEXT("Every method was held up: %1 least, at %2 of its pace, %3 most, at %4."),
+                             {protocolLabel(best.protocol), race::formatPercent(best.share),
+                              protocolLabel(worst.protocol), race::formatPercent(worst.share)}};
     }
-    // Of those that went on gossip is named, which this is about.
-    const auto gossip = std::find_if(paces.begin(), paces.end(), [](const KeptPace& pace) {
-        return pace.share >= kPaceKept && race::isGossip(pace.protocol);
+    // Among the protocols that kept their step rate, prefer to name a gossip protocol, as gossip is the report's
+    // subject.
+    const auto gossip = std::find_if(paces.begin(), paces.end(), [](const RetainedStepRate& pace) {
+        return pace.share >= kFullStepRateRatio && race::isGossip(pace.protocol);
     });
-    const std::string first = labelOf(gossip != paces.end() ? gossip->protocol : best.protocol);
-    if (worst.share <= kStoodStill) {
-        return Message{GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they stood still."),
-                       {first, labelOf(worst.protocol)}};
+    const std::string first = protocolLabel(gossip != paces.end() ? gossip->protocol : best.protocol);
+    if (worst.share <= kStalledStepRateRatio) {
+        return LocalizedText{
+            GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they stood still."),
+            {first, protocolLabel(worst.protocol)}};
     }
-    return Message{GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they fell to %3 of it."),
-                   {first, labelOf(worst.protocol), race::percentText(worst.share)}};
+    return LocalizedText{
+        GOSSIP_TEXT("With %1 the other machines learnt on at full pace; with %2 they fell to %3 of it."),
+        {first, protocolLabel(worst.protocol), race::formatPercent(worst.share)}};
 }
 
-std::vector<Message> defeatsOfGossip(const RaceResult& race)
+std::vector<LocalizedText> describeGossipLosses(const RaceResult& race)
 {
-    std::vector<Message> defeats;
-    const auto meanOf = [&race](const std::string& protocol, std::optional<Spread> RaceStanding::*field) {
+    std::vector<LocalizedText> defeats;
+    const auto meanOf = [&race](const std::string& protocol, std::optional<SeedStats> RaceStanding::*field) {
         const auto found = std::find_if(race.standings.begin(), race.standings.end(),
                                         [&](const RaceStanding& each) { return each.protocol == protocol; });
         return (*found.*field)->mean;
     };
-    /// The best gossip, where somebody else is clearly better.
+    // Returns the best gossip protocol if another protocol is clearly better, or else nullptr.
     const auto beaten = [](const RaceRanking& ranking) -> const std::string* {
         const auto best = std::find_if(ranking.order.begin(), ranking.order.end(), race::isGossip);
-        const bool isLevel = best == ranking.order.begin() || best == ranking.order.end() ||
-                             std::find(ranking.equals.begin(), ranking.equals.end(), *best) != ranking.equals.end();
-        return isLevel ? nullptr : &*best;
+        const bool isTied =
+            best == ranking.order.begin() || best == ranking.order.end() ||
+            std::find(ranking.tiedWithFirst.begin(), ranking.tiedWithFirst.end(), *best) != ranking.tiedWithFirst.end();
+        return isTied ? nullptr : &*best;
     };
     if (const std::string* gossip = beaten(race.verdict.quality)) {
         const std::string& first = race.verdict.quality.order.front();
         defeats.push_back({GOSSIP_TEXT("Gossip was not the most accurate: %1 ended at %2, the best gossip, %3, at %4."),
-                           {labelOf(first), shareText(meanOf(first, &RaceStanding::accuracy)), labelOf(*gossip),
-                            shareText(meanOf(*gossip, &RaceStanding::accuracy))}});
+                           {protocolLabel(first), formatPercent(meanOf(first, &RaceStanding::accuracy)),
+                            protocolLabel(*gossip), formatPercent(meanOf(*gossip, &RaceStanding::accuracy))}});
     }
     if (const std::string* gossip = beaten(race.verdict.traffic)) {
         const std::string& first = race.verdict.traffic.order.front();
         defeats.push_back({GOSSIP_TEXT("Gossip did not send the least: until the goal %1 needed %2, the best gossip, "
                                        "%3, %4."),
-                           {labelOf(first), race::bytesText(meanOf(first, &RaceStanding::bytesToTarget)),
-                            labelOf(*gossip), race::bytesText(meanOf(*gossip, &RaceStanding::bytesToTarget))}});
+                           {protocolLabel(first), race::formatBytes(meanOf(first, &RaceStanding::bytesToTarget)),
+                            protocolLabel(*gossip), race::formatBytes(meanOf(*gossip, &RaceStanding::bytesToTarget))}});
     }
     return defeats;
 }
 
-std::vector<Message> answerOf(const RaceResult& race)
+std::vector<LocalizedText> conclusionsOf(const RaceResult& race)
 {
     const RaceVerdict& verdict = race.verdict;
-    const std::vector<Message> defeats = defeatsOfGossip(race);
+    const std::vector<LocalizedText> defeats = describeGossipLosses(race);
     const bool gossipWon = !verdict.time.order.empty() && race::isGossip(verdict.time.order.front());
-    std::vector<Message> answer;
-    const auto add = [&answer](const std::vector<Message>& more) {
+    std::vector<LocalizedText> answer;
+    const auto add = [&answer](const std::vector<LocalizedText>& more) {
         answer.insert(answer.end(), more.begin(), more.end());
     };
     if (gossipWon) {
@@ -266,21 +270,21 @@ std::vector<Message> answerOf(const RaceResult& race)
         add(defeats);
     }
     add(verdict.reasons);
-    if (!gossipWon || defeats.empty()) {  // else the same would be said twice
-        add(verdict.costs);
+    if (!gossipWon || defeats.empty()) {  // Otherwise the costs would repeat the losses.
+        add(verdict.tradeOffs);
     }
     return answer;
 }
 
-Finding ofBusiest(const Busiest& busiest, int nodes, const Scenario& scenario)
+Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario)
 {
     const std::string name = nodeName(scenario, busiest.node);
-    const std::string share = race::percentText(busiest.share);
-    const double even = 2.0 / double(std::max(nodes, 2));  // every message concerns two
+    const std::string share = race::formatPercent(busiest.share);
+    const double even = 2.0 / double(std::max(nodes, 2));  // Every message involves two nodes.
     if (busiest.node == kServerNode) {
         return {{GOSSIP_TEXT("Everything goes through the server: it takes part in %1 of all messages."), {share}}};
     }
-    if (busiest.share >= kHotSpot * even) {
+    if (busiest.share >= kHotSpotFactor * even) {
         return {{GOSSIP_TEXT("Traffic piles up at one machine (%1), which takes part in %2 of all messages."),
                  {name, share}},
                 true};
@@ -289,28 +293,29 @@ Finding ofBusiest(const Busiest& busiest, int nodes, const Scenario& scenario)
              {name, share}}};
 }
 
-Message ofSampleSize(double accuracy, std::uint64_t pictures)
+LocalizedText describeSampleSize(double accuracy, std::uint64_t images)
 {
-    const auto right = std::uint64_t(std::llround(accuracy * double(pictures)));
-    const Limits limits = gossip::limitsOf({std::min(right, pictures), pictures});
-    const std::string range = rangeText(limits.low, limits.high);
+    const auto right = std::uint64_t(std::llround(accuracy * double(images)));
+    const ConfidenceInterval limits = gossip::confidenceIntervalOf({std::min(right, images), images});
+    const std::string range = formatPercentRange(limits.low, limits.high);
     return {
-        pictures < kFewPictures
+        images < kSmallTestSetSize
             ? GOSSIP_TEXT("Only %1 test pictures stand behind the accuracy. On others like them it may be anything "
                           "from %2 (95 % certain).")
             : GOSSIP_TEXT("%1 test pictures stand behind the accuracy. On others like them it is %2 (95 % certain)."),
-        {countText(pictures), range}};
+        {formatCount(images), range}};
 }
 
-Message ofSeeds(int seeds)
+LocalizedText describeSeedCount(int seeds)
 {
     return seeds <= 1
-               ? Message{GOSSIP_TEXT("Only one seed was run. Another one, with other first steps and other partners, "
-                                     "gives other figures; how far apart they lie is not known."),
-                         {}}
-               : Message{GOSSIP_TEXT("%1 seeds were run. Shown are their mean and, below it, the least and the "
-                                     "largest; a further seed may lie outside."),
-                         {std::to_string(seeds)}};
+               ? LocalizedText{GOSSIP_TEXT(
+                                   "Only one seed was run. Another one, with other first steps and other partners, "
+                                   "gives other figures; how far apart they lie is not known."),
+                               {}}
+               : LocalizedText{GOSSIP_TEXT("%1 seeds were run. Shown are their mean and, below it, the least and the "
+                                           "largest; a further seed may lie outside."),
+                               {std::to_string(seeds)}};
 }
 
 }  // namespace gossip::report

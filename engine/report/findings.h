@@ -12,72 +12,79 @@
 #include <string>
 #include <vector>
 
-/// What figures mean, in sentences. Each is a function from figures to a sentence; nothing here reads a folder.
+/// Functions that interpret metrics as sentences for a report. They are pure functions and read no files.
 namespace gossip::report {
 
+/// One sentence of a report's summary.
 struct Finding {
-    Message sentence;
-    bool isDefeat = false;  ///< what speaks against the method is said first
+    LocalizedText sentence;
+    bool isNegative = false;  ///< True if the finding speaks against the protocol. Such findings are listed first.
 };
-/// Defeats first, else in their order.
-std::vector<Message> sentencesOf(std::vector<Finding> findings);
+/// Returns the sentences of the findings: negative ones first, otherwise in the given order.
+std::vector<LocalizedText> sentencesOf(std::vector<Finding> findings);
 
-/// How a run did by its goal.
-struct GoalFigures {
-    double goal = 0.0;  ///< 0: none
+/// How a run performed relative to its target accuracy.
+struct TargetMetrics {
+    double targetAccuracy = 0.0;  ///< 0 if the run has no target.
     std::optional<double> reachedS;
-    double lengthS = 0.0;
-    std::optional<double> accuracy;  ///< final, attainable; empty: never evaluated
-    bool isVirtual = true;
+    double durationS = 0.0;
+    std::optional<double> accuracy;  ///< Final attainable accuracy; nullopt if the model was never evaluated.
+    bool isVirtualTime = true;
 };
-Finding ofGoal(const GoalFigures& figures);
+/// Describes whether and when the target accuracy was reached.
+Finding describeTarget(const TargetMetrics& metrics);
 
-/// How far the workers' numbers are apart, for workloads that only average.
-std::optional<Finding> ofDistance(std::optional<double> first, std::optional<double> last);
+/// Describes how the consensus distance changed from \p first to \p last, for workloads that only average.
+std::optional<Finding> describeConsensus(std::optional<double> first, std::optional<double> last);
 
-/// What was sent, beside what ring all-reduce would have sent for as many steps. Nothing where either sent nothing.
-std::optional<Finding> ofTraffic(double bytes, double allReduceBytes);
+/// Compares the bytes sent with what ring all-reduce would have sent in the same number of steps. Returns nullopt if
+/// either is zero.
+std::optional<Finding> describeTraffic(double bytes, double allReduceBytes);
 
-/// The workers' own models beside the one that is made of them. Nothing where they are as good.
-std::optional<Finding> ofOwnModels(std::optional<double> together, std::optional<double> mean,
-                                   std::optional<double> least);
+/// Compares the mean and the lowest accuracy of the local models with that of the averaged model. Returns nullopt if
+/// they are about as accurate.
+std::optional<Finding> describeLocalModels(std::optional<double> averaged, std::optional<double> mean,
+                                           std::optional<double> least);
 
-/// What pieces were taken for what they are not.
-Finding ofMistakes(const Share& misses, const Share& falseAlarms);
+/// Describes the missed defects and the false alarms of an inspection.
+Finding describeInspectionErrors(const Proportion& misses, const Proportion& falseAlarms);
 
-/// The two classes that are mixed up most; nothing when all is right.
-std::optional<Message> ofConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
-                                   const std::vector<std::string>& names);
+/// Names the most frequently confused pair of classes. Returns nullopt if there are no misclassifications.
+std::optional<LocalizedText> describeTopConfusion(const std::vector<std::vector<std::uint64_t>>& confusion,
+                                                  const std::vector<std::string>& names);
 
-/// Whether disturbances held up those whom they did not concern. Nothing without any, or where nobody can tell.
-std::optional<Finding> ofDisturbances(const std::vector<Effect>& effects);
-/// What one did to them, for a table: "did not wait".
-std::optional<Message> ofEffect(const Effect& effect);
+/// States whether faults slowed down the unaffected workers. Returns nullopt if there were no faults or their impact
+/// could not be measured.
+std::optional<Finding> describeFaults(const std::vector<FaultImpact>& effects);
+/// Describes one fault's impact on the unaffected workers for a table cell, such as "did not wait".
+std::optional<LocalizedText> describeFaultImpact(const FaultImpact& effect);
 
-/// One protocol of a race while machines or lines were disturbed.
-struct KeptPace {
+/// The step rate that one protocol of a race retained during worker or link faults.
+struct RetainedStepRate {
     std::string protocol;
-    double share = 1.0;  ///< of its pace before
+    double share = 1.0;  ///< Fraction of the step rate before the fault.
 };
-/// Who went on and who was held up; nothing for fewer than two.
-std::optional<Message> ofKeptPaces(std::vector<KeptPace> paces);
+/// States which protocols kept their step rate and which were slowed down. Returns nullopt for fewer than two
+/// protocols.
+std::optional<LocalizedText> describeRetainedStepRates(std::vector<RetainedStepRate> paces);
 
-/// The measures in which gossip was beaten beyond the spread of the seeds, other than time, of which the race's own
-/// headline speaks.
-std::vector<Message> defeatsOfGossip(const RaceResult& race);
-/// The answer of a race: what gossip lost, who won, why, and at what price.
-std::vector<Message> answerOf(const RaceResult& race);
+/// Returns a sentence for each metric in which gossip lost by more than the variation between seeds. Time is omitted
+/// because the race's headline covers it.
+std::vector<LocalizedText> describeGossipLosses(const RaceResult& race);
+/// Returns the summary of a race: where gossip lost, which protocol won, why, and at what cost.
+std::vector<LocalizedText> conclusionsOf(const RaceResult& race);
 
-/// Who took part in how much of what was sent.
-struct Busiest {
+/// The node that sent and received the most messages.
+struct BusiestNode {
     int node = 0;
-    double share = 0.0;  ///< of all messages, sent to or from it
+    double share = 0.0;  ///< Fraction of all messages that this node sent or received.
 };
-Finding ofBusiest(const Busiest& busiest, int nodes, const Scenario& scenario);
+/// States whether the busiest node is a bottleneck.
+Finding describeBusiestNode(const BusiestNode& busiest, int nodes, const Scenario& scenario);
 
-/// What the accuracy says, measured on so many pictures.
-Message ofSampleSize(double accuracy, std::uint64_t pictures);
-/// What so many seeds say.
-Message ofSeeds(int seeds);
+/// States the 95 % confidence interval of an accuracy measured on the given number of test images.
+LocalizedText describeSampleSize(double accuracy, std::uint64_t images);
+/// States what the number of seeds implies about run-to-run variance.
+LocalizedText describeSeedCount(int seeds);
 
 }  // namespace gossip::report

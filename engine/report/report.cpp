@@ -24,11 +24,11 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMostPictures = 24;  // a page
-constexpr std::size_t kMostAsked = 10'000;
+constexpr std::size_t kMaxReportImages = 24;  // Fills one page.
+constexpr std::size_t kMaxPredictedImages = 10'000;
 
-/// "2026-12-22", when the file was written last.
-std::string dayOf(const std::string& folder, const char* name)
+/// Returns the file's modification date (UTC), such as "2026-12-22", or an empty string on failure.
+std::string modificationDateOf(const std::string& folder, const char* name)
 {
     std::error_code failed;
     const auto written = std::filesystem::last_write_time(std::filesystem::path(folder) / name, failed);
@@ -42,17 +42,17 @@ std::string dayOf(const std::string& folder, const char* name)
     return text;
 }
 
-/// Sections that say nothing are left out.
-void add(Document& document, Section section)
+/// Appends the section unless it is empty.
+void addSection(Document& document, Section section)
 {
     if (!section.blocks.empty()) {
         document.sections.push_back(std::move(section));
     }
 }
 
-ByLanguage titleOf(const Scenario& scenario)
+TextByLanguage titleOf(const Scenario& scenario)
 {
-    return scenario.title.empty() ? ByLanguage{{"en", scenario.name}} : scenario.title;
+    return scenario.title.empty() ? TextByLanguage{{"en", scenario.name}} : scenario.title;
 }
 
 bool isSynthetic(const Scenario& scenario, const Options& options)
@@ -61,18 +61,18 @@ bool isSynthetic(const Scenario& scenario, const Options& options)
            options.isSynthetic(scenario.dataset);
 }
 
-std::string dataOf(const Scenario& scenario, const Options& options)
+std::string datasetLabelOf(const Scenario& scenario, const Options& options)
 {
-    return options.labelOf != nullptr ? options.labelOf(scenario.dataset) : "";
+    return options.datasetLabel != nullptr ? options.datasetLabel(scenario.dataset) : "";
 }
 
-std::string lineOf(const Scenario& scenario, const std::string& command)
+std::string commandLineOf(const Scenario& scenario, const std::string& command)
 {
-    return shippedCommand(scenario, command).value_or("gossiplab-cli " + command + " scenario.json");
+    return bundledScenarioCommand(scenario, command).value_or("gossiplab-cli " + command + " scenario.json");
 }
 
-/// Adds a section about one of several runs, which is named.
-void addShown(Document& document, Section section, const RunView& run, const std::string& name)
+/// Appends a non-empty section about one of several runs, with a note that names the run.
+void addSectionForRun(Document& document, Section section, const RunReportData& run, const std::string& name)
 {
     if (!section.blocks.empty()) {
         section.blocks.insert(section.blocks.begin(), Paragraph{Paragraph::Kind::note,
@@ -82,13 +82,13 @@ void addShown(Document& document, Section section, const RunView& run, const std
     }
 }
 
-Message questionOf(const Scenario& scenario)
+LocalizedText questionOf(const Scenario& scenario)
 {
     const std::string workers = std::to_string(scenario.workers.count);
     if (scenario.workload != Workload::training) {
         return {GOSSIP_TEXT("How quickly do %1 machines agree when each tells others its numbers?"), {workers}};
     }
-    if (!exchanges(scenario.protocol)) {
+    if (!communicates(scenario.protocol)) {
         return {GOSSIP_TEXT("How far do %1 machines get when each learns alone?"), {workers}};
     }
     if (!scenario.faults.empty()) {
@@ -102,21 +102,21 @@ Message questionOf(const Scenario& scenario)
     return {GOSSIP_TEXT("Can %1 machines learn one model together, and what has to travel between them?"), {workers}};
 }
 
-void warnOf(const RunView& run, std::vector<Message>& warnings)
+void addRunWarnings(const RunReportData& run, std::vector<LocalizedText>& warnings)
 {
     if (!run.files.summary) {
         warnings.push_back(
             {GOSSIP_TEXT("This run broke off, or is still going on. What stands here is what was written "
                          "in its first %1 s."),
-             {race::secondsText(run.lengthS())}});
+             {race::formatSeconds(run.durationS())}});
     } else if (run.files.summary->outcome != RunState::finished) {
         warnings.push_back({GOSSIP_TEXT("This run did not come to its planned end:"), {}});
         warnings.push_back(run.files.summary->reason);
     }
-    warnings.insert(warnings.end(), run.files.damages.begin(), run.files.damages.end());
+    warnings.insert(warnings.end(), run.files.readWarnings.begin(), run.files.readWarnings.end());
 }
 
-Document ofRun(const RunView& run, const Options& options)
+Document buildRunReport(const RunReportData& run, const Options& options)
 {
     const Scenario& scenario = run.scenario();
     Document document{.title = titleOf(scenario),
@@ -124,52 +124,55 @@ Document ofRun(const RunView& run, const Options& options)
                                                               : GOSSIP_TEXT("Report of a run"),
                                {}},
                       .conditions = {GOSSIP_TEXT("%1 · %2 machines · %3 · seed %4"),
-                                     {labelOf(scenario.protocol.id), std::to_string(scenario.workers.count),
+                                     {protocolLabel(scenario.protocol.id), std::to_string(scenario.workers.count),
                                       clockName(scenario), std::to_string(scenario.seed)}},
                       .question = questionOf(scenario),
                       .background = scenario.description,
                       .warnings = {},
-                      .answer = answerOf(run),
-                      .facts = factsOf(run),
+                      .answer = conclusionsOf(run),
+                      .keyMetrics = keyMetricsOf(run),
                       .sections = {},
-                      .day = dayOf(run.folder, "metrics.csv"),
+                      .date = modificationDateOf(run.folder, "metrics.csv"),
                       .scenario = scenario};
-    warnOf(run, document.warnings);
-    add(document, measuresOf(run));
-    add(document, disturbancesOf(run));
-    add(document, exchangesOf({run}));
-    add(document, mistakesOf(run, options));
-    add(document, costsOf({run}, options));
-    add(document, settingsOf({.scenario = scenario,
-                              .data = dataOf(scenario, options),
-                              .versions = run.files.versions,
-                              .machine = run.files.machine,
-                              .line = lineOf(scenario, startingCommand(scenario)),
-                              .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
-    add(document, limitsOf({.scenario = scenario, .run = &run, .isSynthetic = isSynthetic(scenario, options)}));
+    addRunWarnings(run, document.warnings);
+    addSection(document, metricsSection(run));
+    addSection(document, faultsSection(run));
+    addSection(document, exchangesSection({run}));
+    addSection(document, errorsSection(run, options));
+    addSection(document, costsSection({run}, options));
+    addSection(document, settingsSection({.scenario = scenario,
+                                          .datasetLabel = datasetLabelOf(scenario, options),
+                                          .versions = run.files.versions,
+                                          .machine = run.files.machine,
+                                          .commandLine = commandLineOf(scenario, startSubcommand(scenario)),
+                                          .wallSeconds = run.files.summary ? run.files.summary->wallSeconds : 0.0}));
+    addSection(document,
+               limitationsSection({.scenario = scenario, .run = &run, .isSynthetic = isSynthetic(scenario, options)}));
     return document;
 }
 
-/// The run whose model a race shows: gossip's, or else the best one's.
-const RunView* shownRun(const RaceView& view)
+/// Returns the run whose model a race report shows: the first gossip run, or else the first run. Returns nullptr if
+/// there is none.
+const RunReportData* featuredRun(const RaceReportData& view)
 {
-    const auto gossip = std::find_if(view.runs.begin(), view.runs.end(),
-                                     [](const RunView& run) { return race::isGossip(run.scenario().protocol.id); });
+    const auto gossip = std::find_if(view.runs.begin(), view.runs.end(), [](const RunReportData& run) {
+        return race::isGossip(run.scenario().protocol.id);
+    });
     if (gossip != view.runs.end()) {
         return &*gossip;
     }
     return view.runs.empty() ? nullptr : &view.runs.front();
 }
 
-RaceView viewOf(RaceFolder race, const std::string& folder)
+RaceReportData loadRaceData(RaceFolder race, const std::string& folder)
 {
-    RaceView view{std::move(race), {}};
+    RaceReportData view{std::move(race), {}};
     for (const std::string& protocol : view.race.protocols) {
-        for (const RaceLane& lane : view.race.result.lanes) {
-            if (lane.protocol != protocol || lane.state != RaceLane::State::ended) {
+        for (const RaceRun& lane : view.race.result.runs) {
+            if (lane.protocol != protocol || lane.state != RaceRun::State::ended) {
                 continue;
             }
-            if (Result<RunView> run = readRun(raceRunFolder(folder, protocol, lane.seed))) {
+            if (Result<RunReportData> run = readRun(raceRunFolder(folder, protocol, lane.seed))) {
                 view.runs.push_back(std::move(*run));
                 break;
             }
@@ -178,7 +181,7 @@ RaceView viewOf(RaceFolder race, const std::string& folder)
     return view;
 }
 
-std::string argumentsOf(const RaceFolder& race)
+std::string raceArgumentsOf(const RaceFolder& race)
 {
     std::string protocols;
     for (const std::string& protocol : race.protocols) {
@@ -186,7 +189,7 @@ std::string argumentsOf(const RaceFolder& race)
     }
     std::string seeds;
     std::set<std::uint64_t> all;
-    for (const RaceLane& lane : race.result.lanes) {
+    for (const RaceRun& lane : race.result.runs) {
         if (all.insert(lane.seed).second) {
             seeds += (seeds.empty() ? "" : ",") + std::to_string(lane.seed);
         }
@@ -194,7 +197,7 @@ std::string argumentsOf(const RaceFolder& race)
     return " --protocols " + protocols + " --seeds " + seeds;
 }
 
-Document ofRace(const RaceView& view, const std::string& folder, const Options& options)
+Document buildRaceReport(const RaceReportData& view, const std::string& folder, const Options& options)
 {
     const RaceFolder& race = view.race;
     const Scenario& scenario = race.scenario;
@@ -208,13 +211,13 @@ Document ofRace(const RaceView& view, const std::string& folder, const Options& 
                          "Which of %1 methods brings %2 machines to %3 soonest, with how little traffic, and how "
                          "good does the model become?"),
                      {std::to_string(race.protocols.size()), std::to_string(scenario.workers.count),
-                      race::percentText(race.result.goal)}},
+                      race::formatPercent(race.result.goal)}},
         .background = scenario.description,
-        .warnings = race.damages,
-        .answer = answerOf(race.result),
-        .facts = factsOf(race),
+        .warnings = race.warnings,
+        .answer = conclusionsOf(race.result),
+        .keyMetrics = keyMetricsOf(race),
         .sections = {},
-        .day = dayOf(folder, "scenario.json"),
+        .date = modificationDateOf(folder, "scenario.json"),
         .scenario = scenario};
     if (!race.result.isComplete) {
         document.warnings.insert(
@@ -223,30 +226,31 @@ Document ofRace(const RaceView& view, const std::string& folder, const Options& 
                          "to their end count."),
              {}});
     }
-    add(document, measuresOf(view));
-    add(document, disturbancesOf(view));
-    add(document, exchangesOf(view.runs));
-    const RunView* shown = shownRun(view);
+    addSection(document, metricsSection(view));
+    addSection(document, faultsSection(view));
+    addSection(document, exchangesSection(view.runs));
+    const RunReportData* shown = featuredRun(view);
     if (shown != nullptr) {
-        addShown(document, mistakesOf(*shown, options), *shown, labelOf(shown->scenario().protocol.id));
+        addSectionForRun(document, errorsSection(*shown, options), *shown,
+                         protocolLabel(shown->scenario().protocol.id));
     }
-    add(document, costsOf(view.runs, options));
-    add(document, settingsOf({.scenario = scenario,
-                              .data = dataOf(scenario, options),
-                              .versions = race.versions,
-                              .machine = race.machine,
-                              .line = lineOf(scenario, "race") + argumentsOf(race),
-                              .isOfOneProtocol = false,
-                              .wallSeconds = race.result.wallSeconds}));
+    addSection(document, costsSection(view.runs, options));
+    addSection(document, settingsSection({.scenario = scenario,
+                                          .datasetLabel = datasetLabelOf(scenario, options),
+                                          .versions = race.versions,
+                                          .machine = race.machine,
+                                          .commandLine = commandLineOf(scenario, "race") + raceArgumentsOf(race),
+                                          .isSingleProtocol = false,
+                                          .wallSeconds = race.result.wallSeconds}));
     if (shown != nullptr) {
         int seeds = 0;
         for (const RaceStanding& standing : race.result.standings) {
             seeds = std::max(seeds, standing.runs);
         }
-        add(document, limitsOf({.scenario = shown->scenario(),
-                                .run = shown,
-                                .seeds = seeds,
-                                .isSynthetic = isSynthetic(scenario, options)}));
+        addSection(document, limitationsSection({.scenario = shown->scenario(),
+                                                 .run = shown,
+                                                 .seeds = seeds,
+                                                 .isSynthetic = isSynthetic(scenario, options)}));
     }
     return document;
 }
@@ -257,7 +261,7 @@ double wallSecondsOf(const std::vector<SweepRow>& rows)
                            [](double sum, const SweepRow& row) { return sum + row.wallS.value_or(0.0); });
 }
 
-Document ofSweep(const SweepView& view, const std::string& folder, const Options& options)
+Document buildSweepReport(const SweepReportData& view, const std::string& folder, const Options& options)
 {
     const std::vector<SweepRow>& rows = view.sweep.rows;
     const Scenario& scenario = view.scenario;
@@ -265,42 +269,42 @@ Document ofSweep(const SweepView& view, const std::string& folder, const Options
                       .kind = {isSynthetic(scenario, options)
                                    ? GOSSIP_TEXT("Search among %1 settings on synthetic data")
                                    : GOSSIP_TEXT("Search among %1 settings"),
-                               {std::to_string(view.tried())}},
+                               {std::to_string(view.settingCount())}},
                       .conditions = conditionsOf(view),
                       .question = questionOf(view),
                       .background = scenario.description,
                       .warnings = {},
                       .answer = sweepFindings(view.plan(), rows),
-                      .facts = factsOf(view),
+                      .keyMetrics = factsOf(view),
                       .sections = {},
-                      .day = dayOf(folder, "sweep.json"),
+                      .date = modificationDateOf(folder, "sweep.json"),
                       .scenario = scenario,
-                      .names = sweepNames(view.plan(), rows)};
+                      .names = sweepSettingLabels(view.plan(), rows)};
     if (!view.sweep.isComplete) {
         document.warnings.push_back(
             {GOSSIP_TEXT("This search broke off, or is still going on: %1 of %2 runs have come to "
                          "their end. The others may change what stands here."),
-             {std::to_string(rows.size()), std::to_string(view.plan().allRuns)}});
+             {std::to_string(rows.size()), std::to_string(view.plan().totalRuns)}});
     }
-    add(document, measuresOf(view));
+    addSection(document, measuresOf(view));
     if (view.run) {
         const std::string name = view.nameOf(view.order.front()).str();
-        addShown(document, mistakesOf(*view.run, options), *view.run, name);
-        addShown(document, costsOf({*view.run}, options), *view.run, name);
+        addSectionForRun(document, errorsSection(*view.run, options), *view.run, name);
+        addSectionForRun(document, costsSection({*view.run}, options), *view.run, name);
     }
-    add(document, settingsOf({.scenario = scenario,
-                              .data = dataOf(scenario, options),
-                              .versions = view.run ? view.run->files.versions : "",
-                              .machine = view.run ? view.run->files.machine : "",
-                              .line = "gossiplab-cli sweep sweep.json",
-                              .isOfOneProtocol = view.plan().protocols.size() < 2,
-                              .wallSeconds = wallSecondsOf(rows),
-                              .tried = triedRows(view)}));
-    add(document, limitsOf({.scenario = scenario,
-                            .run = view.run ? &*view.run : nullptr,
-                            .seeds = view.settings[view.order.front()].runs,
-                            .settings = view.tried(),
-                            .isSynthetic = isSynthetic(scenario, options)}));
+    addSection(document, settingsSection({.scenario = scenario,
+                                          .datasetLabel = datasetLabelOf(scenario, options),
+                                          .versions = view.run ? view.run->files.versions : "",
+                                          .machine = view.run ? view.run->files.machine : "",
+                                          .commandLine = "gossiplab-cli sweep sweep.json",
+                                          .isSingleProtocol = view.plan().protocols.size() < 2,
+                                          .wallSeconds = wallSecondsOf(rows),
+                                          .sweptRows = sweptParameterRows(view)}));
+    addSection(document, limitationsSection({.scenario = scenario,
+                                             .run = view.run ? &*view.run : nullptr,
+                                             .seeds = view.settings[view.order.front()].runs,
+                                             .settings = view.settingCount(),
+                                             .isSynthetic = isSynthetic(scenario, options)}));
     return document;
 }
 
@@ -310,12 +314,12 @@ bool isSweepFolder(const std::string& folder)
     return std::filesystem::exists(std::filesystem::path(folder) / "sweep.json", ignored);
 }
 
-/// Where the model lies that the report speaks of.
-Result<std::string> shownFolder(const std::string& folder)
+/// Returns the folder of the run whose model the report describes.
+Result<std::string> featuredModelFolder(const std::string& folder)
 {
     if (isSweepFolder(folder)) {
-        const Result<SweepView> view = readSearch(folder);
-        return view ? Result<std::string>(shownRunFolder(*view, folder)) : view.error();
+        const Result<SweepReportData> view = readSweepReportData(folder);
+        return view ? Result<std::string>(bestRunFolder(*view, folder)) : view.error();
     }
     if (!isRaceFolder(folder)) {
         return folder;
@@ -324,19 +328,19 @@ Result<std::string> shownFolder(const std::string& folder)
     if (!race) {
         return race.error();
     }
-    const RaceView view = viewOf(std::move(*race), folder);
-    const RunView* shown = shownRun(view);
+    const RaceReportData view = loadRaceData(std::move(*race), folder);
+    const RunReportData* shown = featuredRun(view);
     return shown != nullptr ? Result<std::string>(shown->folder)
                             : error(GOSSIP_TEXT("No run in %1 came to its end, so there is no model."), {folder});
 }
 
-Evaluation answersOf(const ModelFile& model, const LabelledImages& pictures)
+Evaluation predictSubsample(const ModelFile& model, const LabeledSamples& images)
 {
     Evaluation answers;
-    const std::size_t every = pictures.count() / kMostAsked + 1;
-    for (std::size_t i = 0; i < pictures.count(); i += every) {
-        const Answer answer = model.answer(pictures, i);
-        answers.looked.push_back(std::uint32_t(i));
+    const std::size_t stride = images.count() / kMaxPredictedImages + 1;
+    for (std::size_t i = 0; i < images.count(); i += stride) {
+        const Prediction answer = model.predict(images, i);
+        answers.sampleIndices.push_back(std::uint32_t(i));
         answers.probabilities.insert(answers.probabilities.end(), answer.probabilities.begin(),
                                      answer.probabilities.end());
     }
@@ -345,30 +349,30 @@ Evaluation answersOf(const ModelFile& model, const LabelledImages& pictures)
 
 }  // namespace
 
-Result<Document> documentOf(const std::string& folder, const Options& options)
+Result<Document> buildReport(const std::string& folder, const Options& options)
 {
     if (isSweepFolder(folder)) {
-        const Result<SweepView> view = readSearch(folder);
-        return view ? Result<Document>(ofSweep(*view, folder, options)) : view.error();
+        const Result<SweepReportData> view = readSweepReportData(folder);
+        return view ? Result<Document>(buildSweepReport(*view, folder, options)) : view.error();
     }
     if (isRaceFolder(folder)) {
         Result<RaceFolder> race = readRaceFolder(folder);
         if (!race) {
             return race.error();
         }
-        return ofRace(viewOf(std::move(*race), folder), folder, options);
+        return buildRaceReport(loadRaceData(std::move(*race), folder), folder, options);
     }
-    Result<RunView> run = readRun(folder);
+    Result<RunReportData> run = readRun(folder);
     if (!run) {
         return run.error();
     }
-    return ofRun(*run, options);
+    return buildRunReport(*run, options);
 }
 
-Result<Scenario> scenarioOf(const std::string& folder)
+Result<Scenario> readReportScenario(const std::string& folder)
 {
     if (isSweepFolder(folder)) {
-        Result<SweepView> view = readSearch(folder);
+        Result<SweepReportData> view = readSweepReportData(folder);
         return view ? Result<Scenario>(std::move(view->scenario)) : view.error();
     }
     if (isRaceFolder(folder)) {
@@ -379,9 +383,9 @@ Result<Scenario> scenarioOf(const std::string& folder)
     return run ? Result<Scenario>(std::move(run->scenario)) : run.error();
 }
 
-Result<Pictures> wrongPictures(const std::string& folder, const Dataset& data)
+Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& data)
 {
-    const Result<std::string> shown = shownFolder(folder);
+    const Result<std::string> shown = featuredModelFolder(folder);
     if (!shown) {
         return shown.error();
     }
@@ -389,24 +393,24 @@ Result<Pictures> wrongPictures(const std::string& folder, const Dataset& data)
     if (!model) {
         return model.error();
     }
-    if ((*model)->isForTables()) {
+    if ((*model)->isTabular()) {
         return error(GOSSIP_TEXT("The model in %1 learnt from a table: it has no pictures to show."), {*shown});
     }
     if (!((*model)->shape() == data.shape) || (*model)->classNames().size() != data.classNames.size()) {
         return error(GOSSIP_TEXT("The model in %1 learnt from other pictures than these."), {*shown});
     }
-    Pictures wrong{{GOSSIP_TEXT("Wrong, and surest of it"), {}}, data.shape, {}};
-    for (const SureMistake& sure : sureMistakes(answersOf(**model, data.test), data.test)) {
-        if (wrong.pictures.size() == kMostPictures) {
+    ImageGrid wrong{{GOSSIP_TEXT("Wrong, and surest of it"), {}}, data.shape, {}};
+    for (const ConfidentMistake& sure : mistakesByConfidence(predictSubsample(**model, data.test), data.test)) {
+        if (wrong.images.size() == kMaxReportImages) {
             break;
         }
         const std::size_t size = data.shape.size();
-        const auto begin = data.test.pixels.begin() + std::ptrdiff_t(size * sure.mistake.picture);
-        wrong.pictures.push_back(
+        const auto begin = data.test.pixels.begin() + std::ptrdiff_t(size * sure.mistake.image);
+        wrong.images.push_back(
             {{begin, begin + std::ptrdiff_t(size)},
-             plain(data.classNames[std::size_t(sure.mistake.truth)]),
+             verbatim(data.classNames[std::size_t(sure.mistake.truth)]),
              {GOSSIP_TEXT("taken for %1, %2 sure"),
-              {data.classNames[std::size_t(sure.mistake.taken)], shareText(double(sure.probability))}}});
+              {data.classNames[std::size_t(sure.mistake.predicted)], formatPercent(double(sure.probability))}}});
     }
     return wrong;
 }

@@ -11,17 +11,17 @@
 
 namespace gossip::report {
 
-double RunView::lengthS() const
+double RunReportData::durationS() const
 {
-    return last().timeS;
+    return lastMetrics().timeS;
 }
 
-const MetricsRow& RunView::last() const
+const MetricsRow& RunReportData::lastMetrics() const
 {
     return files.records.back().metrics;
 }
 
-std::optional<double> RunView::accuracy() const
+std::optional<double> RunReportData::accuracy() const
 {
     for (auto record = files.records.rbegin(); record != files.records.rend(); ++record) {
         if (const auto accuracy = attainableAccuracy(*record, scenario().evaluation.metric)) {
@@ -31,48 +31,49 @@ std::optional<double> RunView::accuracy() const
     return std::nullopt;
 }
 
-std::optional<RunView::AtGoal> RunView::atGoal() const
+std::optional<RunReportData::TargetPoint> RunReportData::targetPoint() const
 {
     if (files.summary) {
         return files.summary->timeToTargetS
-                   ? std::optional(AtGoal{*files.summary->timeToTargetS, files.summary->bytesToTarget.value_or(0)})
+                   ? std::optional(TargetPoint{*files.summary->timeToTargetS, files.summary->bytesToTarget.value_or(0)})
                    : std::nullopt;
     }
-    GoalWatch watch(scenario());
+    TargetAccuracyMonitor watch(scenario());
     for (const Record& record : files.records) {
         watch.add(record);
     }
     const std::optional<MetricsRow> row = watch.reached();
-    return row ? std::optional(AtGoal{row->timeS, row->bytesSent}) : std::nullopt;
+    return row ? std::optional(TargetPoint{row->timeS, row->bytesSent}) : std::nullopt;
 }
 
-double RunView::allReduceBytes() const
+double RunReportData::allReduceBytes() const
 {
-    const std::optional<double> model = files.summary && files.summary->modelParameters > 0
-                                            ? std::optional(4.0 * double(files.summary->modelParameters))
-                                            : modelBytes(scenario(), nullptr, last().bytesSent, last().messagesSent);
-    return model ? gossip::allReduceBytes(scenario().workers.count, *model, last().steps) : 0.0;
+    const std::optional<double> model =
+        files.summary && files.summary->modelParameters > 0
+            ? std::optional(4.0 * double(files.summary->modelParameters))
+            : modelBytes(scenario(), nullptr, lastMetrics().bytesSent, lastMetrics().messagesSent);
+    return model ? gossip::allReduceBytes(scenario().workers.count, *model, lastMetrics().steps) : 0.0;
 }
 
-std::uint64_t RunView::testPictures() const
+std::uint64_t RunReportData::testImageCount() const
 {
-    std::uint64_t pictures = 0;
+    std::uint64_t images = 0;
     if (files.summary && files.summary->evaluation) {
         for (const auto& row : files.summary->evaluation->confusion) {
             for (const std::uint64_t count : row) {
-                pictures += count;
+                images += count;
             }
         }
     }
-    return pictures;
+    return images;
 }
 
-Message seedOf(const std::vector<RunView>& runs)
+LocalizedText seedNote(const std::vector<RunReportData>& runs)
 {
     return {GOSSIP_TEXT("Of the runs with seed %1."), {std::to_string(runs.front().scenario().seed)}};
 }
 
-Result<RunView> readRun(const std::string& folder)
+Result<RunReportData> readRun(const std::string& folder)
 {
     Result<RunFiles> files = readRunFolder(folder);
     if (!files) {
@@ -83,11 +84,12 @@ Result<RunView> readRun(const std::string& folder)
                                  "report."),
                      {folder});
     }
-    if (Result<void> whole = needWholeRun(files->scenario, folder); !whole) {
+    if (Result<void> whole = requireWholeRunFolder(files->scenario, folder); !whole) {
         return whole.error();
     }
-    RunView run{.folder = folder, .files = std::move(*files), .inspection = readInspection(folder), .effects = {}};
-    run.effects = effectsOf(run.files);
+    RunReportData run{
+        .folder = folder, .files = std::move(*files), .inspection = readInspection(folder), .faultImpacts = {}};
+    run.faultImpacts = faultImpactsOf(run.files);
     return run;
 }
 

@@ -13,88 +13,93 @@
 #include <string>
 #include <vector>
 
-/// The parts of a report, each from what its folder holds. Those that would say nothing are empty.
+/// Builders for the sections of a report. A section that has nothing to show is returned without blocks.
 namespace gossip::report {
 
-/// A run as its folder has it, and what follows from it.
-struct RunView {
+/// The contents of a run folder, with the values that reports derive from them.
+struct RunReportData {
     std::string folder;
     RunFiles files;
     std::optional<Inspection> inspection;
-    std::vector<Effect> effects;
+    std::vector<FaultImpact> faultImpacts;
 
     [[nodiscard]] const Scenario& scenario() const { return files.scenario; }
-    [[nodiscard]] bool trains() const { return scenario().workload == Workload::training; }
-    [[nodiscard]] double goal() const { return trains() ? scenario().goalInForce() : 0.0; }  ///< 0: none
-    [[nodiscard]] double lengthS() const;
-    [[nodiscard]] std::optional<double> accuracy() const;  ///< final, attainable
-    /// The row that reached the goal; nothing: not reached, or there is none.
-    struct AtGoal {
+    [[nodiscard]] bool isTraining() const { return scenario().workload == Workload::training; }
+    /// 0 if the run has no target.
+    [[nodiscard]] double targetAccuracy() const { return isTraining() ? scenario().effectiveTargetAccuracy() : 0.0; }
+    [[nodiscard]] double durationS() const;
+    [[nodiscard]] std::optional<double> accuracy() const;  ///< The final attainable accuracy.
+    /// Time and bytes sent at the evaluation that reached the target accuracy.
+    struct TargetPoint {
         double timeS = 0.0;
         std::uint64_t bytes = 0;
     };
-    [[nodiscard]] std::optional<AtGoal> atGoal() const;
-    [[nodiscard]] const MetricsRow& last() const;      ///< of the newest record; there is one
-    [[nodiscard]] double allReduceBytes() const;       ///< for as many steps; 0: not known
-    [[nodiscard]] std::uint64_t testPictures() const;  ///< behind the final accuracy; 0: not known
+    /// Returns nullopt if the run has no target accuracy or did not reach it.
+    [[nodiscard]] std::optional<TargetPoint> targetPoint() const;
+    [[nodiscard]] const MetricsRow& lastMetrics() const;  ///< Metrics of the last record; there is always at least one.
+    [[nodiscard]] double allReduceBytes() const;  ///< Bytes that all-reduce would send in as many steps; 0 if unknown.
+    /// Number of test images in the final evaluation; 0 if unknown.
+    [[nodiscard]] std::uint64_t testImageCount() const;
 };
-/// Fails where no run has written anything yet.
-Result<RunView> readRun(const std::string& folder);
+/// Reads a run folder. Fails if it cannot be read, has no records yet or holds only a part of a run.
+Result<RunReportData> readRun(const std::string& folder);
 
-/// The protocols of a race, each by its first run that can be read.
-struct RaceView {
+/// The contents of a race folder, with the first readable completed run of each protocol.
+struct RaceReportData {
     RaceFolder race;
-    std::vector<RunView> runs;
+    std::vector<RunReportData> runs;
 };
 
-// Of a run
-std::vector<Message> answerOf(const RunView& run);
-std::vector<Fact> factsOf(const RunView& run);
-Section measuresOf(const RunView& run);
-Section disturbancesOf(const RunView& run);
+// Parts of a run report.
+std::vector<LocalizedText> conclusionsOf(const RunReportData& run);
+std::vector<KeyMetric> keyMetricsOf(const RunReportData& run);
+Section metricsSection(const RunReportData& run);
+Section faultsSection(const RunReportData& run);
 
-// Of a race
-std::vector<Fact> factsOf(const RaceFolder& race);
-Section measuresOf(const RaceView& race);
-Section disturbancesOf(const RaceView& race);
+// Parts of a race report.
+std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race);
+Section metricsSection(const RaceReportData& race);
+Section faultsSection(const RaceReportData& race);
 
-/// What protocols, and runs, are compared by.
-/// \param isReached  somebody came to the goal
-Table tableOfMeasures(double goal, bool isReached, const ByteTexts& bytes);
-/// A row of it. \param sent  until the goal, or in all where nobody came to it
-Table::Row rowOfMeasures(const RaceStanding& standing, const std::optional<Spread>& sent, bool isReached,
-                         const ByteTexts& bytes);
+/// Returns a table without rows that has the columns by which protocols and runs are compared.
+/// \param isReached True if at least one run reached the target accuracy.
+Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes);
+/// Returns one row for makeMetricsTable().
+/// \param sent Bytes sent until the target accuracy was reached, or in total if no run reached it.
+Table::Row makeMetricsRow(const RaceStanding& standing, const std::optional<SeedStats>& sent, bool isReached,
+                          const ByteFormatter& bytes);
 
-// Of both
-std::vector<Stretch> stretchesOf(const RunView& run);
-Section exchangesOf(const std::vector<RunView>& runs);
-/// Which seed's runs a race shows where it shows single ones.
-Message seedOf(const std::vector<RunView>& runs);
-/// What the model is wrong about, and what that means on an inspection line.
-Section mistakesOf(const RunView& run, const Options& options);
-Section costsOf(const std::vector<RunView>& runs, const Options& options);
+// Parts of both run and race reports.
+std::vector<FaultSpan> faultSpansOf(const RunReportData& run);
+Section exchangesSection(const std::vector<RunReportData>& runs);
+/// Returns a note that names the seed of the runs, for sections of a race report that show single runs.
+LocalizedText seedNote(const std::vector<RunReportData>& runs);
+/// Describes the model's misclassifications and their consequences on an inspection line.
+Section errorsSection(const RunReportData& run, const Options& options);
+Section costsSection(const std::vector<RunReportData>& runs, const Options& options);
 
-/// How it was done: for whoever wants to do it again.
-struct Making {
+/// The information needed to reproduce an experiment.
+struct ReproductionInfo {
     const Scenario& scenario;
-    std::string data;  ///< what the data set is called
+    std::string datasetLabel;  ///< Display name of the dataset.
     std::string versions;
     std::string machine;
-    std::string line;  ///< for a shell: repeats it
-    bool isOfOneProtocol = true;
+    std::string commandLine;  ///< Shell command that repeats the experiment.
+    bool isSingleProtocol = true;
     double wallSeconds = 0.0;
-    std::vector<Table::Row> tried = {};  ///< of a sweep, in place of the scenario's own: what took several values
+    /// The swept parameters of a sweep, shown in place of the scenario's values.
+    std::vector<Table::Row> sweptRows = {};
 };
-Section settingsOf(const Making& making);
+Section settingsSection(const ReproductionInfo& making);
 
-/// What somebody could read into the figures, and must not.
-struct Reach {
+/// The input of the section on limitations, which warns against conclusions that the results do not support.
+struct LimitationsInput {
     const Scenario& scenario;
-    const RunView* run;  ///< whose model is shown; null: its course was not kept
+    const RunReportData* run;  ///< The run whose model is shown; nullptr if its run folder was not kept.
     int seeds = 1;
-    std::size_t settings = 1;  ///< of which the best is shown
+    std::size_t settings = 1;  ///< Number of settings from which the best one was selected.
     bool isSynthetic = false;
 };
-Section limitsOf(const Reach& reach);
+Section limitationsSection(const LimitationsInput& reach);
 
 }  // namespace gossip::report

@@ -12,35 +12,35 @@ namespace gossip::report {
 
 namespace {
 
-Business businessOf(const RunView& run, const Prices& prices)
+CostEstimate estimateRunCosts(const RunReportData& run, const Prices& prices)
 {
-    BusinessMeter meter(run.scenario());
+    CostEstimator meter(run.scenario());
     for (const Event& event : run.files.events) {
         meter.add(event);
     }
     for (const Record& record : run.files.records) {
         meter.add(record);
     }
-    return rounded(meter.result(prices, run.files.summary ? &*run.files.summary : nullptr), prices.currency);
+    return roundedForDisplay(meter.result(prices, run.files.summary ? &*run.files.summary : nullptr), prices.currency);
 }
 
-Message machineTime(double hours)
+LocalizedText formatMachineTime(double hours)
 {
     const double seconds = 3600.0 * hours;
     if (seconds == 0.0) {
         return {GOSSIP_TEXT("%1 s"), {"0"}};
     }
-    return seconds < 60.0 ? Message{GOSSIP_TEXT("%1 s"), {race::secondsText(seconds)}}
-           : hours < 1.0  ? Message{GOSSIP_TEXT("%1 min"), {race::fixedText(60.0 * hours, 1)}}
-                          : Message{GOSSIP_TEXT("%1 h"), {race::fixedText(hours, 1)}};
+    return seconds < 60.0 ? LocalizedText{GOSSIP_TEXT("%1 s"), {race::formatSeconds(seconds)}}
+           : hours < 1.0  ? LocalizedText{GOSSIP_TEXT("%1 min"), {race::formatFixed(60.0 * hours, 1)}}
+                          : LocalizedText{GOSSIP_TEXT("%1 h"), {race::formatFixed(hours, 1)}};
 }
 
-std::string money(double amount, const Prices& prices)
+std::string formatCostAmount(double amount, const Prices& prices)
 {
-    return race::fixedText(amount, decimalsOf(prices.currency)) + " " + prices.currency;
+    return race::formatFixed(amount, currencyDecimals(prices.currency)) + " " + prices.currency;
 }
 
-Table costTable(const std::vector<RunView>& runs, const Prices& prices, bool isPriced)
+Table costTable(const std::vector<RunReportData>& runs, const Prices& prices, bool isPriced)
 {
     Table table{.title = {},
                 .columns = {{{GOSSIP_TEXT("Method"), {}}},
@@ -52,17 +52,18 @@ Table costTable(const std::vector<RunView>& runs, const Prices& prices, bool isP
         table.columns.push_back({{GOSSIP_TEXT("Cost"), {}}, true});
         table.columns.push_back({{GOSSIP_TEXT("until the goal"), {}}, true});
     }
-    for (const RunView& run : runs) {
-        const Business business = businessOf(run, prices);
+    for (const RunReportData& run : runs) {
+        const CostEstimate estimate = estimateRunCosts(run, prices);
         const std::string& protocol = run.scenario().protocol.id;
-        Table::Row row{{plain(labelOf(protocol)), machineTime(business.machineHours),
-                        plain(race::bytesText(1e9 * business.gigabytes)), machineTime(business.idleMachineHours)},
-                       runs.size() > 1 ? std::optional(toneOf(protocol)) : std::nullopt,
-                       dashesOf(protocol)};
+        Table::Row row{{verbatim(protocolLabel(protocol)), formatMachineTime(estimate.machineHours),
+                        verbatim(race::formatBytes(1e9 * estimate.gigabytes)),
+                        formatMachineTime(estimate.idleMachineHours)},
+                       runs.size() > 1 ? std::optional(colorRoleOf(protocol)) : std::nullopt,
+                       dashPatternOf(protocol)};
         if (isPriced) {
-            row.cells.push_back(plain(money(business.cost(), prices)));
-            row.cells.push_back(business.costToTarget ? plain(money(*business.costToTarget, prices))
-                                                      : Message{GOSSIP_TEXT("not reached"), {}});
+            row.cells.push_back(verbatim(formatCostAmount(estimate.cost(), prices)));
+            row.cells.push_back(estimate.costToTarget ? verbatim(formatCostAmount(*estimate.costToTarget, prices))
+                                                      : LocalizedText{GOSSIP_TEXT("not reached"), {}});
         }
         table.rows.push_back(std::move(row));
     }
@@ -71,7 +72,7 @@ Table costTable(const std::vector<RunView>& runs, const Prices& prices, bool isP
 
 }  // namespace
 
-Section costsOf(const std::vector<RunView>& runs, const Options& options)
+Section costsSection(const std::vector<RunReportData>& runs, const Options& options)
 {
     Section section{{GOSSIP_TEXT("What it would cost"), {}}, {}};
     if (runs.empty()) {
@@ -82,8 +83,9 @@ Section costsOf(const std::vector<RunView>& runs, const Options& options)
     section.blocks.emplace_back(costTable(runs, prices, isPriced));
     Paragraph assumptions{Paragraph::Kind::note, {}};
     if (isPriced) {
-        assumptions.sentences.push_back({GOSSIP_TEXT("Assumed: %1 for an hour of one machine, %2 for a gigabyte sent."),
-                                         {money(prices.machineHour, prices), money(prices.gigabyte, prices)}});
+        assumptions.sentences.push_back(
+            {GOSSIP_TEXT("Assumed: %1 for an hour of one machine, %2 for a gigabyte sent."),
+             {formatCostAmount(prices.machineHour, prices), formatCostAmount(prices.gigabyte, prices)}});
     } else {
         assumptions.sentences.push_back(
             {GOSSIP_TEXT("Nobody has said what a machine or a gigabyte costs, so no money stands here."), {}});
@@ -91,7 +93,7 @@ Section costsOf(const std::vector<RunView>& runs, const Options& options)
     assumptions.sentences.push_back(
         {GOSSIP_TEXT("Machine time counts all machines that were up, whether they computed or waited."), {}});
     if (runs.size() > 1) {
-        assumptions.sentences.push_back(seedOf(runs));
+        assumptions.sentences.push_back(seedNote(runs));
     }
     if (runs.front().scenario().clock == Clock::simulated) {
         assumptions.sentences.push_back({GOSSIP_TEXT("It is virtual time: with slower machines it grows."), {}});
@@ -99,13 +101,13 @@ Section costsOf(const std::vector<RunView>& runs, const Options& options)
     section.blocks.emplace_back(std::move(assumptions));
     if (runs.front().inspection && options.line.hasPrices()) {
         const Inspection& inspection = *runs.front().inspection;
-        const LineView line = onTheLine(inspection.test, inspection.point().test, options.line);
+        const ProductionForecast line = forecastProduction(inspection.test, inspection.point().test, options.line);
         section.blocks.emplace_back(
             Paragraph{Paragraph::Kind::plain,
                       {{GOSSIP_TEXT("Mistakes among 1,000 pieces cost %1: %2 for each defect that passes, %3 for each "
                                     "good piece that is looked at again."),
-                        {money(line.cost, prices), money(options.line.missPrice, prices),
-                         money(options.line.falseAlarmPrice, prices)}}}});
+                        {formatCostAmount(line.cost, prices), formatCostAmount(options.line.missPrice, prices),
+                         formatCostAmount(options.line.falseAlarmPrice, prices)}}}});
     }
     return section;
 }

@@ -13,19 +13,19 @@ namespace gossip::report {
 
 namespace {
 
-constexpr int kMostNodes = 65;        // 64 workers and a server: more would be dust on paper
-constexpr std::size_t kMostRuns = 6;  // side by side
+constexpr int kMaxMatrixNodes = 65;              // 64 workers and a server; smaller cells would be illegible in print.
+constexpr std::size_t kMaxExchangeMatrices = 6;  // Matrices shown side by side.
 
-/// What arrived from each node at each, the server last.
-std::vector<std::vector<std::uint64_t>> deliveredIn(const RunView& run, int nodes)
+/// Returns the number of delivered messages, indexed by sender and receiver. The server has the last index.
+std::vector<std::vector<std::uint64_t>> deliveredMessageCounts(const RunReportData& run, int nodes)
 {
     const auto size = std::size_t(nodes);
     std::vector<std::vector<std::uint64_t>> counts(size, std::vector<std::uint64_t>(size));
     const int workers = run.scenario().workers.count;
-    const auto place = [workers](int node) { return node == kServerNode ? workers : node; };
+    const auto indexOfNode = [workers](int node) { return node == kServerNode ? workers : node; };
     for (const ExchangeRow& row : run.files.exchanges) {
-        const int from = place(row.from);
-        const int to = row.to == kAllPeers ? nodes : place(row.to);
+        const int from = indexOfNode(row.from);
+        const int to = row.to == kAllPeers ? nodes : indexOfNode(row.to);
         if (from < nodes && to < nodes) {
             counts[std::size_t(from)][std::size_t(to)] += row.delivered;
         }
@@ -33,7 +33,7 @@ std::vector<std::vector<std::uint64_t>> deliveredIn(const RunView& run, int node
     return counts;
 }
 
-Busiest busiestOf(const std::vector<std::vector<std::uint64_t>>& counts, int workers)
+BusiestNode findBusiestNode(const std::vector<std::vector<std::uint64_t>>& counts, int workers)
 {
     std::vector<std::uint64_t> handled(counts.size());
     std::uint64_t all = 0;
@@ -49,39 +49,41 @@ Busiest busiestOf(const std::vector<std::vector<std::uint64_t>>& counts, int wor
     return {node == workers ? kServerNode : node, all > 0 ? double(*most) / double(all) : 0.0};
 }
 
-Matrix matrixOf(const RunView& run, std::vector<std::vector<std::uint64_t>> counts)
+MatrixFigure exchangeMatrixOf(const RunReportData& run, std::vector<std::vector<std::uint64_t>> counts)
 {
-    Matrix matrix{.title = plain(labelOf(run.scenario().protocol.id)),
-                  .rows = {GOSSIP_TEXT("From"), {}},
-                  .columns = {GOSSIP_TEXT("To"), {}},
-                  .names = {},
-                  .counts = std::move(counts)};
+    MatrixFigure matrix{.title = verbatim(protocolLabel(run.scenario().protocol.id)),
+                        .rowTitle = {GOSSIP_TEXT("From"), {}},
+                        .columnTitle = {GOSSIP_TEXT("To"), {}},
+                        .names = {},
+                        .counts = std::move(counts)};
     for (int node = 0; node < int(matrix.counts.size()); ++node) {
         const bool isServer = node == run.scenario().workers.count;
-        matrix.names.push_back(plain(nodeName(run.scenario(), isServer ? kServerNode : node)));
+        matrix.names.push_back(verbatim(nodeName(run.scenario(), isServer ? kServerNode : node)));
     }
     return matrix;
 }
 
 }  // namespace
 
-Section exchangesOf(const std::vector<RunView>& runs)
+Section exchangesSection(const std::vector<RunReportData>& runs)
 {
     Section section{{GOSSIP_TEXT("Who exchanged with whom"), {}}, {}};
-    Figures figures;
-    for (const RunView& run : runs) {
+    FigureRow figures;
+    for (const RunReportData& run : runs) {
         const ProtocolInfo* protocol = findProtocol(run.scenario().protocol.id);
         const int workers = run.scenario().workers.count;
         const int nodes = workers + (protocol != nullptr && protocol->hasServer ? 1 : 0);
-        if (run.files.exchanges.empty() || nodes > kMostNodes || nodes < 2 || figures.figures.size() == kMostRuns) {
+        if (run.files.exchanges.empty() || nodes > kMaxMatrixNodes || nodes < 2 ||
+            figures.figures.size() == kMaxExchangeMatrices) {
             continue;
         }
-        std::vector<std::vector<std::uint64_t>> counts = deliveredIn(run, nodes);
+        std::vector<std::vector<std::uint64_t>> counts = deliveredMessageCounts(run, nodes);
         if (runs.size() == 1) {
-            section.blocks.emplace_back(Paragraph{
-                Paragraph::Kind::plain, {ofBusiest(busiestOf(counts, workers), nodes, run.scenario()).sentence}});
+            section.blocks.emplace_back(
+                Paragraph{Paragraph::Kind::plain,
+                          {describeBusiestNode(findBusiestNode(counts, workers), nodes, run.scenario()).sentence}});
         }
-        figures.figures.emplace_back(matrixOf(run, std::move(counts)));
+        figures.figures.emplace_back(exchangeMatrixOf(run, std::move(counts)));
     }
     if (!figures.figures.empty()) {
         figures.note = {

@@ -12,14 +12,14 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMostClasses = 24;  // rows of a table
+constexpr std::size_t kMaxClassRows = 24;
 
-Message shareOr(std::optional<double> share)
+LocalizedText formatPercentOrDash(std::optional<double> share)
 {
-    return plain(share ? shareText(*share) : "–");
+    return verbatim(share ? formatPercent(*share) : "–");
 }
 
-/// Of very many classes those that are recognised worst.
+/// Returns the per-class metrics. With more than kMaxClassRows classes, only those with the lowest recall are listed.
 Table classScoreTable(std::vector<ClassScore> classes)
 {
     Table table{.title = {GOSSIP_TEXT("Class by class"), {}},
@@ -28,52 +28,53 @@ Table classScoreTable(std::vector<ClassScore> classes)
                             {{GOSSIP_TEXT("Recognised"), {}}, true},
                             {{GOSSIP_TEXT("Right when named"), {}}, true}},
                 .rows = {}};
-    if (classes.size() > kMostClasses) {
+    if (classes.size() > kMaxClassRows) {
         std::stable_sort(classes.begin(), classes.end(), [](const ClassScore& a, const ClassScore& b) {
             return a.recall.value_or(1.0) < b.recall.value_or(1.0);
         });
         table.note = {GOSSIP_TEXT("The %1 of %2 classes that are recognised worst."),
-                      {std::to_string(kMostClasses), std::to_string(classes.size())}};
-        classes.resize(kMostClasses);
+                      {std::to_string(kMaxClassRows), std::to_string(classes.size())}};
+        classes.resize(kMaxClassRows);
     }
     for (const ClassScore& score : classes) {
-        table.rows.push_back(
-            {{plain(score.name), plain(countText(score.samples)), shareOr(score.recall), shareOr(score.precision)}});
+        table.rows.push_back({{verbatim(score.name), verbatim(formatCount(score.samples)),
+                               formatPercentOrDash(score.recall), formatPercentOrDash(score.precision)}});
     }
     return table;
 }
 
-Matrix confusionOf(const Evaluation& evaluation, const std::vector<std::string>& names)
+MatrixFigure confusionFigureOf(const Evaluation& evaluation, const std::vector<std::string>& names)
 {
-    Matrix matrix{.title = {GOSSIP_TEXT("What it is taken for"), {}},
-                  .rows = {GOSSIP_TEXT("What it is"), {}},
-                  .columns = {GOSSIP_TEXT("What the model says"), {}},
-                  .names = {},
-                  .counts = evaluation.confusion,
-                  .marksDiagonal = true};
+    MatrixFigure matrix{.title = {GOSSIP_TEXT("What it is taken for"), {}},
+                        .rowTitle = {GOSSIP_TEXT("What it is"), {}},
+                        .columnTitle = {GOSSIP_TEXT("What the model says"), {}},
+                        .names = {},
+                        .counts = evaluation.confusion,
+                        .marksDiagonal = true};
     std::transform(names.begin(), names.end(), std::back_inserter(matrix.names),
-                   [](const std::string& name) { return plain(name); });
+                   [](const std::string& name) { return verbatim(name); });
     return matrix;
 }
 
-void addInspection(const Inspection& inspection, const LineTerms& terms, std::vector<Block>& blocks)
+void addInspection(const Inspection& inspection, const ProductionAssumptions& terms, std::vector<Block>& blocks)
 {
     const ThresholdPoint& at = inspection.point();
-    const LineView line = onTheLine(inspection.test, at.test, terms);
+    const ProductionForecast line = forecastProduction(inspection.test, at.test, terms);
     blocks.emplace_back(Paragraph{
         Paragraph::Kind::plain,
-        {ofMistakes(inspection.misses(at), inspection.falseAlarms(at)).sentence,
+        {describeInspectionErrors(inspection.misses(at), inspection.falseAlarms(at)).sentence,
          {GOSSIP_TEXT("Of 1,000 pieces with %1 defective ones, %2 defects would pass and %3 pieces would be looked at "
                       "again."),
-          {race::fixedText(line.defects, 0), race::fixedText(line.missed, 1), race::fixedText(line.toLookAt(), 0)}}}});
-    for (const Message& conclusion : conclusions(inspection, at)) {
-        blocks.emplace_back(Paragraph{Paragraph::Kind::point, {conclusion}});
+          {race::formatFixed(line.defects, 0), race::formatFixed(line.missed, 1),
+           race::formatFixed(line.rejected(), 0)}}}});
+    for (const LocalizedText& conclusion : inspectionConclusions(inspection, at)) {
+        blocks.emplace_back(Paragraph{Paragraph::Kind::listItem, {conclusion}});
     }
 }
 
 }  // namespace
 
-Section mistakesOf(const RunView& run, const Options& options)
+Section errorsSection(const RunReportData& run, const Options& options)
 {
     Section section{{GOSSIP_TEXT("What the model gets wrong"), {}}, {}};
     if (run.inspection) {
@@ -81,14 +82,14 @@ Section mistakesOf(const RunView& run, const Options& options)
     }
     if (run.files.summary && run.files.summary->evaluation) {
         const Evaluation& evaluation = *run.files.summary->evaluation;
-        if (const auto worst = ofConfusion(evaluation.confusion, run.files.classNames)) {
+        if (const auto worst = describeTopConfusion(evaluation.confusion, run.files.classNames)) {
             section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*worst}});
         }
         section.blocks.emplace_back(classScoreTable(run.files.summary->classes));
-        section.blocks.emplace_back(Figures{{confusionOf(evaluation, run.files.classNames)}});
+        section.blocks.emplace_back(FigureRow{{confusionFigureOf(evaluation, run.files.classNames)}});
     }
-    if (!options.pictures.pictures.empty()) {
-        section.blocks.emplace_back(options.pictures);
+    if (!options.images.images.empty()) {
+        section.blocks.emplace_back(options.images);
     }
     return section;
 }

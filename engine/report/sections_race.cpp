@@ -17,51 +17,54 @@ namespace gossip::report {
 
 namespace {
 
-using Field = std::optional<Spread> RaceStanding::*;
-using Text = std::string (*)(double);
-using FigureOf = std::function<std::optional<Spread>(const RaceStanding&)>;
+using StandingField = std::optional<SeedStats> RaceStanding::*;
+using ValueFormatter = std::string (*)(double);
+using StandingMetric = std::function<std::optional<SeedStats>(const RaceStanding&)>;
 
-const RunView* runOf(const RaceView& view, const std::string& protocol)
+const RunReportData* findRunOfProtocol(const RaceReportData& view, const std::string& protocol)
 {
     const auto found = std::find_if(view.runs.begin(), view.runs.end(),
-                                    [&](const RunView& run) { return run.scenario().protocol.id == protocol; });
+                                    [&](const RunReportData& run) { return run.scenario().protocol.id == protocol; });
     return found != view.runs.end() ? &*found : nullptr;
 }
 
-/// What a protocol sent until the goal or, where nobody got there, in all.
-std::optional<Spread> sentBy(const RaceFolder& race, const RaceStanding& standing)
+/// Returns the bytes that a protocol sent until it reached the target accuracy, or in total if no protocol reached it.
+std::optional<SeedStats> bytesSentBy(const RaceFolder& race, const RaceStanding& standing)
 {
     if (!race.result.verdict.time.order.empty()) {
         return standing.bytesToTarget;
     }
     std::vector<double> sent;
-    for (const RaceLane& lane : race.result.lanes) {
-        if (lane.protocol == standing.protocol && lane.state == RaceLane::State::ended) {
+    for (const RaceRun& lane : race.result.runs) {
+        if (lane.protocol == standing.protocol && lane.state == RaceRun::State::ended) {
             sent.push_back(double(lane.bytes));
         }
     }
-    return race::spreadOf(std::move(sent));
+    return race::computeSeedStats(std::move(sent));
 }
 
-/// A bar for each protocol, the shortest first.
-/// \param waited  part of a protocol's bar that is hatched
-Bars barsOf(const RaceFolder& race, const FigureOf& figure, Text text, Message title, Message axis,
-            const std::function<double(const std::string&)>& waited = {})
+/// Returns a chart with one bar per protocol, the shortest first.
+/// \param waited Returns the hatched part of a protocol's bar.
+BarFigure protocolBars(const RaceFolder& race, const StandingMetric& figure, ValueFormatter text, LocalizedText title,
+                       LocalizedText axis, const std::function<double(const std::string&)>& waited = {})
 {
-    Bars bars{.title = std::move(title), .x = {std::move(axis)}, .bars = {}};
+    BarFigure bars{.title = std::move(title), .x = {std::move(axis)}, .bars = {}};
     for (const RaceStanding& standing : race.result.standings) {
-        const std::optional<Spread> spread = figure(standing);
-        Bar bar{.name = plain(labelOf(standing.protocol)), .tone = toneOf(standing.protocol), .value = {}, .label = {}};
+        const std::optional<SeedStats> spread = figure(standing);
+        Bar bar{.name = verbatim(protocolLabel(standing.protocol)),
+                .colorRole = colorRoleOf(standing.protocol),
+                .value = {},
+                .label = {}};
         if (spread) {
             bar.value = spread->mean;
             bar.waited = waited ? waited(standing.protocol) : 0.0;
             if (spread->count > 1) {
-                bar.spread = {spread->minimum, spread->maximum};
+                bar.seedRange = {spread->minimum, spread->maximum};
             }
-            bar.label = plain(text(spread->mean));
+            bar.label = verbatim(text(spread->mean));
         } else {
-            bar.label = standing.runs == 0 ? Message{GOSSIP_TEXT("no run came to its end"), {}}
-                                           : Message{GOSSIP_TEXT("not reached"), {}};
+            bar.label = standing.runs == 0 ? LocalizedText{GOSSIP_TEXT("no run came to its end"), {}}
+                                           : LocalizedText{GOSSIP_TEXT("not reached"), {}};
         }
         bars.bars.push_back(std::move(bar));
     }
@@ -70,12 +73,12 @@ Bars barsOf(const RaceFolder& race, const FigureOf& figure, Text text, Message t
     return bars;
 }
 
-Bars timeBars(const RaceFolder& race)
+BarFigure timeBars(const RaceFolder& race)
 {
     const auto waited = [&race](const std::string& protocol) {
         double sum = 0.0;
         double seeds = 0.0;
-        for (const RaceLane& lane : race.result.lanes) {
+        for (const RaceRun& lane : race.result.runs) {
             if (lane.target && lane.protocol == protocol) {
                 sum += lane.target->waitedS;
                 seeds += 1.0;
@@ -83,31 +86,31 @@ Bars timeBars(const RaceFolder& race)
         }
         return seeds > 0.0 ? sum / seeds : 0.0;
     };
-    Bars bars = barsOf(
-        race, [](const RaceStanding& each) { return each.timeToTargetS; }, race::secondsText,
-        {GOSSIP_TEXT("Time to %1"), {race::percentText(race.result.goal)}}, timeAxis(race.scenario).title, waited);
+    BarFigure bars = protocolBars(
+        race, [](const RaceStanding& each) { return each.timeToTargetS; }, race::formatSeconds,
+        {GOSSIP_TEXT("Time to %1"), {race::formatPercent(race.result.goal)}}, timeAxis(race.scenario).title, waited);
     if (std::any_of(bars.bars.begin(), bars.bars.end(), [](const Bar& bar) { return bar.waited > 0.0; })) {
-        bars.hatching = {GOSSIP_TEXT("hatched: waited for others"), {}};
+        bars.hatchingLabel = {GOSSIP_TEXT("hatched: waited for others"), {}};
     }
     return bars;
 }
 
-/// The first seed of each protocol drawn out, the others thin.
-Lines accuracyCurves(const RaceView& view)
+/// Returns the accuracy curves. The first seed of each protocol has a normal line, and further seeds have thin lines.
+LineFigure accuracyCurves(const RaceReportData& view)
 {
     const Scenario& scenario = view.race.scenario;
-    Lines figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
-                 .x = timeAxis(scenario),
-                 .y = accuracyAxis(scenario),
-                 .lines = {},
-                 .level = Level{goalName(scenario), scenario.goalInForce()}};
+    LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
+                      .x = timeAxis(scenario),
+                      .y = accuracyAxis(scenario),
+                      .lines = {},
+                      .targetLine = TargetLine{targetAccuracyLabel(scenario), scenario.effectiveTargetAccuracy()}};
     std::set<std::string> drawn;
-    for (const RaceLane& lane : view.race.result.lanes) {
-        Line line{plain(labelOf(lane.protocol)),
-                  toneOf(lane.protocol),
+    for (const RaceRun& lane : view.race.result.runs) {
+        Line line{verbatim(protocolLabel(lane.protocol)),
+                  colorRoleOf(lane.protocol),
                   {},
                   !drawn.insert(lane.protocol).second,
-                  dashesOf(lane.protocol)};
+                  dashPatternOf(lane.protocol)};
         for (const RacePoint& point : lane.curve) {
             line.points.push_back({point.timeS, point.accuracy});
         }
@@ -116,52 +119,52 @@ Lines accuracyCurves(const RaceView& view)
         }
     }
     if (!view.runs.empty()) {
-        figure.stretches = stretchesOf(view.runs.front());
+        figure.faultSpans = faultSpansOf(view.runs.front());
     }
     return figure;
 }
 
-/// Of the runs that are shown: misses and false alarms, where a class is known to be good.
-void addInspections(const RaceView& view, Table& table)
+/// Adds columns for the missed defects and false alarms of the displayed runs, if the dataset has a "good" class.
+void addInspectionColumns(const RaceReportData& view, Table& table)
 {
-    if (std::none_of(view.runs.begin(), view.runs.end(), [](const RunView& run) { return run.inspection; })) {
+    if (std::none_of(view.runs.begin(), view.runs.end(), [](const RunReportData& run) { return run.inspection; })) {
         return;
     }
     table.columns.push_back({{GOSSIP_TEXT("Missed defects"), {}}, true});
     table.columns.push_back({{GOSSIP_TEXT("False alarms"), {}}, true});
     for (std::size_t i = 0; i < table.rows.size(); ++i) {
-        const RunView* run = runOf(view, view.race.result.standings[i].protocol);
+        const RunReportData* run = findRunOfProtocol(view, view.race.result.standings[i].protocol);
         const bool isKnown = run != nullptr && run->inspection;
-        const auto share = [&](Share (Inspection::*of)(const ThresholdPoint&) const) {
-            return plain(isKnown ? shareText(((*run->inspection).*of)(run->inspection->point()).rate()) : "–");
+        const auto share = [&](Proportion (Inspection::*of)(const ThresholdPoint&) const) {
+            return verbatim(isKnown ? formatPercent(((*run->inspection).*of)(run->inspection->point()).rate()) : "–");
         };
         table.rows[i].cells.push_back(share(&Inspection::misses));
         table.rows[i].cells.push_back(share(&Inspection::falseAlarms));
     }
 }
 
-Table standingsTable(const RaceView& view)
+Table standingsTable(const RaceReportData& view)
 {
     const RaceFolder& race = view.race;
-    const bool isReached = !race.result.verdict.time.order.empty();  // by anybody
-    std::vector<std::optional<Spread>> sent;
+    const bool isReached = !race.result.verdict.time.order.empty();  // By at least one protocol.
+    std::vector<std::optional<SeedStats>> sent;
     std::transform(race.result.standings.begin(), race.result.standings.end(), std::back_inserter(sent),
-                   [&race](const RaceStanding& standing) { return sentBy(race, standing); });
-    const ByteTexts bytes = byteTexts(sent);
-    Table table = tableOfMeasures(race.result.goal, isReached, bytes);
+                   [&race](const RaceStanding& standing) { return bytesSentBy(race, standing); });
+    const ByteFormatter bytes = makeByteFormatter(sent);
+    Table table = makeMetricsTable(race.result.goal, isReached, bytes);
     for (const RaceStanding& standing : race.result.standings) {
-        table.rows.push_back(rowOfMeasures(standing, sent[table.rows.size()], isReached, bytes));
+        table.rows.push_back(makeMetricsRow(standing, sent[table.rows.size()], isReached, bytes));
     }
-    addInspections(view, table);
+    addInspectionColumns(view, table);
     return table;
 }
 
-/// The least that a run's undisturbed workers kept of their pace.
-std::optional<double> keptPaceOf(const RunView& run)
+/// Returns the lowest relative step rate of a run's unaffected workers over all faults.
+std::optional<double> minRelativeStepRate(const RunReportData& run)
 {
     std::optional<double> least;
-    for (const Effect& effect : run.effects) {
-        if (const auto kept = effect.keptPace(); kept && (!least || *kept < *least)) {
+    for (const FaultImpact& effect : run.faultImpacts) {
+        if (const auto kept = effect.relativeStepRate(); kept && (!least || *kept < *least)) {
             least = kept;
         }
     }
@@ -170,11 +173,11 @@ std::optional<double> keptPaceOf(const RunView& run)
 
 }  // namespace
 
-Table tableOfMeasures(double goal, bool isReached, const ByteTexts& bytes)
+Table makeMetricsTable(double goal, bool isReached, const ByteFormatter& bytes)
 {
     Table table{.title = {}, .columns = {{{GOSSIP_TEXT("Method"), {}}}}, .rows = {}};
     if (isReached) {
-        table.columns.push_back({{GOSSIP_TEXT("Time to %1 [s]"), {race::percentText(goal)}}, true});
+        table.columns.push_back({{GOSSIP_TEXT("Time to %1 [s]"), {race::formatPercent(goal)}}, true});
     }
     table.columns.push_back(
         {{isReached ? GOSSIP_TEXT("Data sent until then [%1]") : GOSSIP_TEXT("Data sent in all [%1]"), {bytes.unit}},
@@ -184,78 +187,81 @@ Table tableOfMeasures(double goal, bool isReached, const ByteTexts& bytes)
     return table;
 }
 
-Table::Row rowOfMeasures(const RaceStanding& standing, const std::optional<Spread>& sent, bool isReached,
-                         const ByteTexts& bytes)
+Table::Row makeMetricsRow(const RaceStanding& standing, const std::optional<SeedStats>& sent, bool isReached,
+                          const ByteFormatter& bytes)
 {
-    Table::Row row{{plain(labelOf(standing.protocol))}, toneOf(standing.protocol), dashesOf(standing.protocol)};
+    Table::Row row{
+        {verbatim(protocolLabel(standing.protocol))}, colorRoleOf(standing.protocol), dashPatternOf(standing.protocol)};
     if (isReached) {
-        row.cells.push_back(standing.timeToTargetS ? spreadMessage(standing.timeToTargetS, race::secondsText)
-                            : standing.runs == 0   ? plain("–")
-                                                   : Message{GOSSIP_TEXT("not reached"), {}});
+        row.cells.push_back(standing.timeToTargetS ? seedStatsMessage(standing.timeToTargetS, race::formatSeconds)
+                            : standing.runs == 0   ? verbatim("–")
+                                                   : LocalizedText{GOSSIP_TEXT("not reached"), {}});
     }
-    row.cells.push_back(findProtocol(standing.protocol)->exchanges ? spreadMessage(sent, bytes.text)
-                                                                   : Message{GOSSIP_TEXT("nothing"), {}});
-    row.cells.push_back(spreadMessage(standing.accuracy, race::pointsText));
-    row.cells.push_back(spreadMessage(standing.workerAccuracyMean, race::pointsText));
+    row.cells.push_back(findProtocol(standing.protocol)->exchanges ? seedStatsMessage(sent, bytes.text)
+                                                                   : LocalizedText{GOSSIP_TEXT("nothing"), {}});
+    row.cells.push_back(seedStatsMessage(standing.accuracy, race::formatPercentagePoints));
+    row.cells.push_back(seedStatsMessage(standing.workerAccuracyMean, race::formatPercentagePoints));
     return row;
 }
 
-std::vector<Fact> factsOf(const RaceFolder& race)
+std::vector<KeyMetric> keyMetricsOf(const RaceFolder& race)
 {
     const RaceVerdict& verdict = race.result.verdict;
-    std::vector<Fact> facts;
-    const auto add = [&](const RaceRanking& ranking, Field field, Message (*value)(double), Message name) {
+    std::vector<KeyMetric> facts;
+    const auto add = [&](const RaceRanking& ranking, StandingField field, LocalizedText (*value)(double),
+                         LocalizedText name) {
         if (ranking.order.empty()) {
             return;
         }
         const auto best =
             std::find_if(race.result.standings.begin(), race.result.standings.end(),
                          [&](const RaceStanding& each) { return each.protocol == ranking.order.front(); });
-        const std::string label = labelOf(best->protocol);
-        facts.push_back(
-            {std::move(name), value(((*best).*field)->mean),
-             ranking.equals.empty() ? plain(label) : Message{GOSSIP_TEXT("%1; others within the spread"), {label}}});
+        const std::string label = protocolLabel(best->protocol);
+        facts.push_back({std::move(name), value(((*best).*field)->mean),
+                         ranking.tiedWithFirst.empty()
+                             ? verbatim(label)
+                             : LocalizedText{GOSSIP_TEXT("%1; others within the spread"), {label}}});
     };
-    const std::string goal = race::percentText(race.result.goal);
+    const std::string goal = race::formatPercent(race.result.goal);
     if (verdict.time.order.empty()) {
         facts.push_back(
             {{GOSSIP_TEXT("Time to %1"), {goal}}, {GOSSIP_TEXT("not reached"), {}}, {GOSSIP_TEXT("by no method"), {}}});
     }
     add(verdict.time, &RaceStanding::timeToTargetS, secondsMessage, {GOSSIP_TEXT("Soonest at %1"), {goal}});
     add(verdict.traffic, &RaceStanding::bytesToTarget, bytesMessage, {GOSSIP_TEXT("Least data until then"), {}});
-    add(verdict.quality, &RaceStanding::accuracy, [](double share) { return plain(shareText(share)); },
+    add(verdict.quality, &RaceStanding::accuracy, [](double share) { return verbatim(formatPercent(share)); },
         {GOSSIP_TEXT("Best accuracy at the end"), {}});
     return facts;
 }
 
-Section measuresOf(const RaceView& view)
+Section metricsSection(const RaceReportData& view)
 {
     Section section{{GOSSIP_TEXT("Time, traffic, quality"), {}}, {}};
     section.blocks.emplace_back(standingsTable(view));
-    if (!view.race.result.verdict.others.empty()) {
-        section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, view.race.result.verdict.others});
+    if (!view.race.result.verdict.otherWinners.empty()) {
+        section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, view.race.result.verdict.otherWinners});
     }
     if (!view.race.result.verdict.notes.empty()) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::note, view.race.result.verdict.notes});
     }
     const bool isReached = !view.race.result.verdict.time.order.empty();
-    Figures bars;
+    FigureRow bars;
     if (isReached) {
         bars.figures.emplace_back(timeBars(view.race));
     }
-    Bars sent =
-        barsOf(view.race, [&view](const RaceStanding& each) { return sentBy(view.race, each); }, race::bytesText,
-               {isReached ? GOSSIP_TEXT("Data sent until then") : GOSSIP_TEXT("Data sent in all"), {}}, {});
-    std::erase_if(sent.bars, [](const Bar& bar) { return bar.value == 0.0; });  // who never sends
+    BarFigure sent = protocolBars(
+        view.race, [&view](const RaceStanding& each) { return bytesSentBy(view.race, each); }, race::formatBytes,
+        {isReached ? GOSSIP_TEXT("Data sent until then") : GOSSIP_TEXT("Data sent in all"), {}}, {});
+    std::erase_if(sent.bars, [](const Bar& bar) { return bar.value == 0.0; });  // Omit protocols that send nothing.
     if (!sent.bars.empty()) {
         useByteUnit(sent);
         bars.figures.emplace_back(std::move(sent));
     }
-    Figures curves{{accuracyCurves(view)}};
+    FigureRow curves{{accuracyCurves(view)}};
     if (!isReached) {
-        std::swap(bars, curves);  // what there is to see comes first
+        std::swap(bars, curves);  // Put the more informative figure first.
     }
-    for (Figures* figures : {&bars, &curves}) {
+    for (FigureRow* figures : {&bars, &curves}) {
         if (!figures->figures.empty()) {
             section.blocks.emplace_back(std::move(*figures));
         }
@@ -263,45 +269,46 @@ Section measuresOf(const RaceView& view)
     return section;
 }
 
-Section disturbancesOf(const RaceView& view)
+Section faultsSection(const RaceReportData& view)
 {
     Section section{{GOSSIP_TEXT("What the disturbances did"), {}}, {}};
-    std::vector<KeptPace> paces;
+    std::vector<RetainedStepRate> paces;
     Table table{.title = {},
                 .columns = {{{GOSSIP_TEXT("Method"), {}}},
                             {{GOSSIP_TEXT("Pace that the others kept"), {}}, true},
                             {{GOSSIP_TEXT("Accuracy before"), {}}, true},
                             {{GOSSIP_TEXT("at its end"), {}}, true}},
                 .rows = {}};
-    const auto share = [](std::optional<double> value) { return plain(value ? shareText(*value) : "–"); };
-    for (const RunView& run : view.runs) {
-        if (run.effects.empty()) {
+    const auto share = [](std::optional<double> value) { return verbatim(value ? formatPercent(*value) : "–"); };
+    for (const RunReportData& run : view.runs) {
+        if (run.faultImpacts.empty()) {
             continue;
         }
         const std::string& protocol = run.scenario().protocol.id;
-        const std::optional<double> kept = keptPaceOf(run);
+        const std::optional<double> kept = minRelativeStepRate(run);
         if (kept) {
             paces.push_back({protocol, *kept});
         }
-        table.rows.push_back({{plain(labelOf(protocol)), plain(kept ? race::percentText(*kept) : "–"),
-                               share(run.effects.front().accuracyBefore), share(run.effects.front().accuracyAfter)},
-                              toneOf(protocol),
-                              dashesOf(protocol)});
+        table.rows.push_back(
+            {{verbatim(protocolLabel(protocol)), verbatim(kept ? race::formatPercent(*kept) : "–"),
+              share(run.faultImpacts.front().accuracyBefore), share(run.faultImpacts.front().accuracyAfter)},
+             colorRoleOf(protocol),
+             dashPatternOf(protocol)});
     }
     if (table.rows.empty()) {
         return section;
     }
     Paragraph what{Paragraph::Kind::plain, {}};
-    for (const Effect& effect : view.runs.front().effects) {
-        what.sentences.push_back(nameOf(effect.fault, view.race.scenario));
-        what.sentences.push_back(
-            {GOSSIP_TEXT("(from %1 s to %2 s)."), {race::secondsText(effect.fromS), race::secondsText(effect.toS)}});
+    for (const FaultImpact& effect : view.runs.front().faultImpacts) {
+        what.sentences.push_back(faultLabel(effect.fault, view.race.scenario));
+        what.sentences.push_back({GOSSIP_TEXT("(from %1 s to %2 s)."),
+                                  {race::formatSeconds(effect.fromS), race::formatSeconds(effect.toS)}});
     }
     section.blocks.emplace_back(std::move(what));
-    if (const auto sentence = ofKeptPaces(std::move(paces))) {
+    if (const auto sentence = describeRetainedStepRates(std::move(paces))) {
         section.blocks.emplace_back(Paragraph{Paragraph::Kind::plain, {*sentence}});
     }
-    table.note = seedOf(view.runs);
+    table.note = seedNote(view.runs);
     section.blocks.emplace_back(std::move(table));
     return section;
 }

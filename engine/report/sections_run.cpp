@@ -17,53 +17,54 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMostLinePoints = 400;  // of a line: more cannot be told apart on paper
+constexpr std::size_t kMaxLinePoints = 400;  // More points per line cannot be told apart in print.
 
-std::vector<Point> thinned(std::vector<Point> points)
+std::vector<Point> downsamplePoints(std::vector<Point> points)
 {
-    const std::size_t every = points.size() / kMostLinePoints + 1;
+    const std::size_t stride = points.size() / kMaxLinePoints + 1;
     std::vector<Point> kept;
     for (std::size_t i = 0; i < points.size(); ++i) {
-        if (i % every == 0 || i + 1 == points.size()) {
+        if (i % stride == 0 || i + 1 == points.size()) {
             kept.push_back(points[i]);
         }
     }
     return kept;
 }
 
-Lines accuracyLines(const RunView& run)
+LineFigure accuracyLines(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
-    std::vector<Point> together;
+    std::vector<Point> averaged;
     std::vector<Point> own;
     for (const Record& record : run.files.records) {
         if (const auto accuracy = attainableAccuracy(record, scenario.evaluation.metric)) {
-            together.push_back({record.metrics.timeS, *accuracy});
+            averaged.push_back({record.metrics.timeS, *accuracy});
         }
         if (record.metrics.workerAccuracyMean) {
             own.push_back({record.metrics.timeS, *record.metrics.workerAccuracyMean});
         }
     }
-    Lines figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
-                 .x = timeAxis(scenario),
-                 .y = accuracyAxis(scenario),
-                 .lines = {{{GOSSIP_TEXT("Model made of all"), {}},
-                            toneOf(scenario.protocol.id),
-                            thinned(together),
-                            false,
-                            dashesOf(scenario.protocol.id)}},
-                 .stretches = stretchesOf(run)};
+    LineFigure figure{.title = {GOSSIP_TEXT("Accuracy over time"), {}},
+                      .x = timeAxis(scenario),
+                      .y = accuracyAxis(scenario),
+                      .lines = {{{GOSSIP_TEXT("Model made of all"), {}},
+                                 colorRoleOf(scenario.protocol.id),
+                                 downsamplePoints(averaged),
+                                 false,
+                                 dashPatternOf(scenario.protocol.id)}},
+                      .faultSpans = faultSpansOf(run)};
     if (!own.empty() && scenario.workers.count > 1) {
-        figure.lines.push_back({{GOSSIP_TEXT("A machine's own"), {}}, Tone::running, thinned(std::move(own))});
+        figure.lines.push_back(
+            {{GOSSIP_TEXT("A machine's own"), {}}, ColorRole::running, downsamplePoints(std::move(own))});
     }
-    if (run.goal() > 0.0) {
-        figure.level = {goalName(scenario), run.goal()};
+    if (run.targetAccuracy() > 0.0) {
+        figure.targetLine = {targetAccuracyLabel(scenario), run.targetAccuracy()};
     }
     return figure;
 }
 
-/// Of workloads that only average.
-Lines distanceLines(const RunView& run)
+/// Returns the consensus distance over time, for workloads that only average.
+LineFigure distanceLines(const RunReportData& run)
 {
     std::vector<Point> distances;
     for (const Record& record : run.files.records) {
@@ -75,83 +76,91 @@ Lines distanceLines(const RunView& run)
             .x = timeAxis(run.scenario()),
             .y = {{GOSSIP_TEXT("Consensus distance"), {}}},
             .lines = {{{GOSSIP_TEXT("Consensus distance"), {}},
-                       toneOf(run.scenario().protocol.id),
-                       thinned(std::move(distances)),
+                       colorRoleOf(run.scenario().protocol.id),
+                       downsamplePoints(std::move(distances)),
                        false,
-                       dashesOf(run.scenario().protocol.id)}},
-            .stretches = stretchesOf(run)};
+                       dashPatternOf(run.scenario().protocol.id)}},
+            .faultSpans = faultSpansOf(run)};
 }
 
-Bars trafficBars(const RunView& run)
+BarFigure trafficBars(const RunReportData& run)
 {
-    const auto bar = [](Message name, Tone tone, double bytes) {
-        return Bar{.name = std::move(name), .tone = tone, .value = bytes, .label = bytesMessage(bytes)};
+    const auto bar = [](LocalizedText name, ColorRole tone, double bytes) {
+        return Bar{.name = std::move(name), .colorRole = tone, .value = bytes, .label = bytesMessage(bytes)};
     };
     const std::string& protocol = run.scenario().protocol.id;
-    Bars bars{.title = {GOSSIP_TEXT("Data sent for as many steps"), {}},
-              .x = {},
-              .bars = {bar(plain(labelOf(protocol)), toneOf(protocol), double(run.last().bytesSent))}};
-    if (const double other = run.allReduceBytes(); other > 0.0 && toneOf(protocol) != Tone::allReduce) {
-        bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (computed)"), {}}, Tone::allReduce, other));
+    BarFigure bars{
+        .title = {GOSSIP_TEXT("Data sent for as many steps"), {}},
+        .x = {},
+        .bars = {bar(verbatim(protocolLabel(protocol)), colorRoleOf(protocol), double(run.lastMetrics().bytesSent))}};
+    if (const double other = run.allReduceBytes(); other > 0.0 && colorRoleOf(protocol) != ColorRole::allReduce) {
+        bars.bars.push_back(bar({GOSSIP_TEXT("All-reduce (computed)"), {}}, ColorRole::allReduce, other));
     }
     useByteUnit(bars);
     return bars;
 }
 
-/// One line of the table of measures.
-Table::Row row(Message what, Message value, Message how = {"", {}})
+/// Returns one row of the metrics table.
+Table::Row metricRow(LocalizedText what, LocalizedText value, LocalizedText how = {"", {}})
 {
     return {{std::move(what), std::move(value), std::move(how)}};
 }
 
-Message picturesBehind(std::uint64_t pictures)
+LocalizedText testImageCountNote(std::uint64_t images)
 {
-    return pictures > 0 ? Message{GOSSIP_TEXT("on %1 test pictures"), {countText(pictures)}} : plain("");
+    return images > 0 ? LocalizedText{GOSSIP_TEXT("on %1 test pictures"), {formatCount(images)}} : verbatim("");
 }
 
-void addInspection(const Inspection& inspection, std::vector<Table::Row>& rows)
+void addInspectionRows(const Inspection& inspection, std::vector<Table::Row>& rows)
 {
-    const auto share = [](const Share& of) {
-        return Message{GOSSIP_TEXT("%1 of %2 (%3)"), {countText(of.count), countText(of.of), shareText(of.rate())}};
+    const auto share = [](const Proportion& of) {
+        return LocalizedText{GOSSIP_TEXT("%1 of %2 (%3)"),
+                             {formatCount(of.count), formatCount(of.total), formatPercent(of.rate())}};
     };
-    const Message threshold{GOSSIP_TEXT("at threshold %1"), {race::fixedText(inspection.point().threshold, 2)}};
-    rows.push_back(row({GOSSIP_TEXT("Missed defects"), {}}, share(inspection.misses(inspection.point())), threshold));
+    const LocalizedText threshold{GOSSIP_TEXT("at threshold %1"), {race::formatFixed(inspection.point().threshold, 2)}};
     rows.push_back(
-        row({GOSSIP_TEXT("False alarms"), {}}, share(inspection.falseAlarms(inspection.point())), threshold));
+        metricRow({GOSSIP_TEXT("Missed defects"), {}}, share(inspection.misses(inspection.point())), threshold));
+    rows.push_back(
+        metricRow({GOSSIP_TEXT("False alarms"), {}}, share(inspection.falseAlarms(inspection.point())), threshold));
 }
 
-Table measureTable(const RunView& run)
+Table runMetricsTable(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
-    const MetricsRow& last = run.last();
-    const auto atGoal = run.atGoal();
-    const Message clock{scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time; confirmed by the next test")
-                                                           : GOSSIP_TEXT("real time; confirmed by the next test"),
-                        {}};
+    const MetricsRow& last = run.lastMetrics();
+    const auto atGoal = run.targetPoint();
+    const LocalizedText clock{scenario.clock == Clock::simulated
+                                  ? GOSSIP_TEXT("virtual time; confirmed by the next test")
+                                  : GOSSIP_TEXT("real time; confirmed by the next test"),
+                              {}};
     std::vector<Table::Row> rows;
-    if (run.goal() > 0.0) {
-        rows.push_back(row({GOSSIP_TEXT("Time to %1"), {race::percentText(run.goal())}},
-                           atGoal ? secondsMessage(atGoal->timeS) : Message{GOSSIP_TEXT("not reached"), {}}, clock));
+    if (run.targetAccuracy() > 0.0) {
+        rows.push_back(metricRow({GOSSIP_TEXT("Time to %1"), {race::formatPercent(run.targetAccuracy())}},
+                                 atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
+                                 clock));
     }
-    if (exchanges(scenario.protocol)) {
+    if (communicates(scenario.protocol)) {
         if (atGoal) {
-            rows.push_back(row({GOSSIP_TEXT("Data sent until then"), {}}, plain(race::bytesText(double(atGoal->bytes))),
-                               {GOSSIP_TEXT("headers and repeats included"), {}}));
+            rows.push_back(metricRow({GOSSIP_TEXT("Data sent until then"), {}},
+                                     verbatim(race::formatBytes(double(atGoal->bytes))),
+                                     {GOSSIP_TEXT("headers and repeats included"), {}}));
         }
-        rows.push_back(row({GOSSIP_TEXT("Data sent in all"), {}}, plain(race::bytesText(double(last.bytesSent))),
-                           {GOSSIP_TEXT("%1 messages, of which %2 were lost"),
-                            {countText(last.messagesSent), countText(last.messagesLost)}}));
+        rows.push_back(metricRow({GOSSIP_TEXT("Data sent in all"), {}},
+                                 verbatim(race::formatBytes(double(last.bytesSent))),
+                                 {GOSSIP_TEXT("%1 messages, of which %2 were lost"),
+                                  {formatCount(last.messagesSent), formatCount(last.messagesLost)}}));
     }
     if (const auto accuracy = run.accuracy()) {
-        rows.push_back(row({GOSSIP_TEXT("Accuracy at the end"), {}}, plain(shareText(*accuracy)),
-                           picturesBehind(run.testPictures())));
+        rows.push_back(metricRow({GOSSIP_TEXT("Accuracy at the end"), {}}, verbatim(formatPercent(*accuracy)),
+                                 testImageCountNote(run.testImageCount())));
     }
     if (last.workerAccuracyMean && last.workerAccuracyMin && scenario.workers.count > 1) {
-        rows.push_back(row({GOSSIP_TEXT("Machines' own models"), {}}, plain(shareText(*last.workerAccuracyMean)),
-                           {GOSSIP_TEXT("on average; the weakest %1"), {shareText(*last.workerAccuracyMin)}}));
+        rows.push_back(
+            metricRow({GOSSIP_TEXT("Machines' own models"), {}}, verbatim(formatPercent(*last.workerAccuracyMean)),
+                      {GOSSIP_TEXT("on average; the weakest %1"), {formatPercent(*last.workerAccuracyMin)}}));
     }
     if (run.inspection) {
-        addInspection(*run.inspection, rows);
+        addInspectionRows(*run.inspection, rows);
     }
     return {.title = {},
             .columns = {{{GOSSIP_TEXT("Measure"), {}}},
@@ -162,19 +171,19 @@ Table measureTable(const RunView& run)
 
 }  // namespace
 
-std::vector<Message> answerOf(const RunView& run)
+std::vector<LocalizedText> conclusionsOf(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
-    const auto atGoal = run.atGoal();
+    const auto atGoal = run.targetPoint();
     std::vector<Finding> findings;
-    if (run.trains()) {
-        findings.push_back(ofGoal({.goal = run.goal(),
-                                   .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
-                                   .lengthS = run.lengthS(),
-                                   .accuracy = run.accuracy(),
-                                   .isVirtual = scenario.clock == Clock::simulated}));
+    if (run.isTraining()) {
+        findings.push_back(describeTarget({.targetAccuracy = run.targetAccuracy(),
+                                           .reachedS = atGoal ? std::optional(atGoal->timeS) : std::nullopt,
+                                           .durationS = run.durationS(),
+                                           .accuracy = run.accuracy(),
+                                           .isVirtualTime = scenario.clock == Clock::simulated}));
     }
-    if (const auto late = lateNote(scenario, run.files.records.front().metrics.timeS)) {
+    if (const auto late = lateRecordingNote(scenario, run.files.records.front().metrics.timeS)) {
         findings.push_back({*late, true});
     }
     const auto add = [&findings](std::optional<Finding> finding) {
@@ -182,79 +191,80 @@ std::vector<Message> answerOf(const RunView& run)
             findings.push_back(std::move(*finding));
         }
     };
-    if (!run.trains()) {
-        add(ofDistance(run.files.records.front().metrics.consensusDistance, run.last().consensusDistance));
+    if (!run.isTraining()) {
+        add(describeConsensus(run.files.records.front().metrics.consensusDistance,
+                              run.lastMetrics().consensusDistance));
     }
     if (run.inspection) {
         const ThresholdPoint& at = run.inspection->point();
-        add(ofMistakes(run.inspection->misses(at), run.inspection->falseAlarms(at)));
+        add(describeInspectionErrors(run.inspection->misses(at), run.inspection->falseAlarms(at)));
     }
-    if (toneOf(scenario.protocol.id) != Tone::allReduce) {
-        add(ofTraffic(double(run.last().bytesSent), run.allReduceBytes()));
+    if (colorRoleOf(scenario.protocol.id) != ColorRole::allReduce) {
+        add(describeTraffic(double(run.lastMetrics().bytesSent), run.allReduceBytes()));
     }
-    add(ofDisturbances(run.effects));
-    add(ofOwnModels(run.accuracy(), run.last().workerAccuracyMean, run.last().workerAccuracyMin));
+    add(describeFaults(run.faultImpacts));
+    add(describeLocalModels(run.accuracy(), run.lastMetrics().workerAccuracyMean, run.lastMetrics().workerAccuracyMin));
     return sentencesOf(std::move(findings));
 }
 
-std::vector<Fact> factsOf(const RunView& run)
+std::vector<KeyMetric> keyMetricsOf(const RunReportData& run)
 {
     const Scenario& scenario = run.scenario();
-    const auto atGoal = run.atGoal();
-    std::vector<Fact> facts;
-    if (run.goal() > 0.0) {
-        facts.push_back({{GOSSIP_TEXT("Time to %1"), {race::percentText(run.goal())}},
-                         atGoal ? secondsMessage(atGoal->timeS) : Message{GOSSIP_TEXT("not reached"), {}},
+    const auto atGoal = run.targetPoint();
+    std::vector<KeyMetric> facts;
+    if (run.targetAccuracy() > 0.0) {
+        facts.push_back({{GOSSIP_TEXT("Time to %1"), {race::formatPercent(run.targetAccuracy())}},
+                         atGoal ? secondsMessage(atGoal->timeS) : LocalizedText{GOSSIP_TEXT("not reached"), {}},
                          {scenario.clock == Clock::simulated ? GOSSIP_TEXT("virtual time") : clockName(scenario), {}}});
     }
     const double other = run.allReduceBytes();
-    const auto sent = double(run.last().bytesSent);
+    const auto sent = double(run.lastMetrics().bytesSent);
     facts.push_back({{GOSSIP_TEXT("Data sent"), {}},
-                     plain(race::bytesText(sent)),
+                     verbatim(race::formatBytes(sent)),
                      other > 0.0 && sent > 0.0
-                         ? Message{GOSSIP_TEXT("%1 of all-reduce (computed)"), {ratioText(sent / other)}}
-                         : Message{GOSSIP_TEXT("%1 messages"), {countText(run.last().messagesSent)}}});
+                         ? LocalizedText{GOSSIP_TEXT("%1 of all-reduce (computed)"), {formatRatio(sent / other)}}
+                         : LocalizedText{GOSSIP_TEXT("%1 messages"), {formatCount(run.lastMetrics().messagesSent)}}});
     if (run.inspection) {
         const ThresholdPoint& at = run.inspection->point();
         facts.push_back({{GOSSIP_TEXT("Missed defects"), {}},
-                         plain(shareText(run.inspection->misses(at).rate())),
-                         {GOSSIP_TEXT("false alarms: %1"), {shareText(run.inspection->falseAlarms(at).rate())}}});
+                         verbatim(formatPercent(run.inspection->misses(at).rate())),
+                         {GOSSIP_TEXT("false alarms: %1"), {formatPercent(run.inspection->falseAlarms(at).rate())}}});
     } else if (const auto accuracy = run.accuracy()) {
         facts.push_back({{GOSSIP_TEXT("Accuracy at the end"), {}},
-                         plain(shareText(*accuracy)),
-                         picturesBehind(run.testPictures())});
+                         verbatim(formatPercent(*accuracy)),
+                         testImageCountNote(run.testImageCount())});
     }
     return facts;
 }
 
-std::vector<Stretch> stretchesOf(const RunView& run)
+std::vector<FaultSpan> faultSpansOf(const RunReportData& run)
 {
-    std::vector<Stretch> stretches;
-    for (const Effect& effect : run.effects) {
-        if (effect.fault.kind != FaultKind::probability) {  // a setting
+    std::vector<FaultSpan> stretches;
+    for (const FaultImpact& effect : run.faultImpacts) {
+        if (effect.fault.kind != FaultKind::probability) {  // A probability change is a setting, not a failure.
             stretches.push_back(
-                {nameOf(effect.fault, run.scenario()), toneOf(effect.fault.kind), effect.fromS, effect.toS});
+                {faultLabel(effect.fault, run.scenario()), colorRoleOf(effect.fault.kind), effect.fromS, effect.toS});
         }
     }
     return stretches;
 }
 
-Section measuresOf(const RunView& run)
+Section metricsSection(const RunReportData& run)
 {
     Section section{{GOSSIP_TEXT("Time, traffic, quality"), {}}, {}};
-    section.blocks.emplace_back(measureTable(run));
+    section.blocks.emplace_back(runMetricsTable(run));
     if (run.accuracy()) {
-        section.blocks.emplace_back(Figures{{accuracyLines(run)}});
-    } else if (!run.trains()) {
-        section.blocks.emplace_back(Figures{{distanceLines(run)}});
+        section.blocks.emplace_back(FigureRow{{accuracyLines(run)}});
+    } else if (!run.isTraining()) {
+        section.blocks.emplace_back(FigureRow{{distanceLines(run)}});
     }
-    if (run.last().bytesSent > 0) {
-        section.blocks.emplace_back(Figures{{trafficBars(run)}});
+    if (run.lastMetrics().bytesSent > 0) {
+        section.blocks.emplace_back(FigureRow{{trafficBars(run)}});
     }
     return section;
 }
 
-Section disturbancesOf(const RunView& run)
+Section faultsSection(const RunReportData& run)
 {
     Table table{.title = {},
                 .columns = {{{GOSSIP_TEXT("Disturbance"), {}}},
@@ -264,12 +274,13 @@ Section disturbancesOf(const RunView& run)
                             {{GOSSIP_TEXT("at its end"), {}}, true},
                             {{GOSSIP_TEXT("The other machines"), {}}}},
                 .rows = {}};
-    const auto share = [](std::optional<double> value) { return plain(value ? shareText(*value) : "–"); };
-    for (const Effect& effect : run.effects) {
+    const auto share = [](std::optional<double> value) { return verbatim(value ? formatPercent(*value) : "–"); };
+    for (const FaultImpact& effect : run.faultImpacts) {
         table.rows.push_back(
-            {{nameOf(effect.fault, run.scenario()), plain(race::secondsText(effect.fromS)),
-              effect.hasEnded ? plain(race::secondsText(effect.toS)) : Message{GOSSIP_TEXT("end"), {}},
-              share(effect.accuracyBefore), share(effect.accuracyAfter), ofEffect(effect).value_or(plain("–"))}});
+            {{faultLabel(effect.fault, run.scenario()), verbatim(race::formatSeconds(effect.fromS)),
+              effect.hasEnded ? verbatim(race::formatSeconds(effect.toS)) : LocalizedText{GOSSIP_TEXT("end"), {}},
+              share(effect.accuracyBefore), share(effect.accuracyAfter),
+              describeFaultImpact(effect).value_or(verbatim("–"))}});
     }
     Section section{{GOSSIP_TEXT("What the disturbances did"), {}}, {}};
     if (!table.rows.empty()) {

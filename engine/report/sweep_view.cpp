@@ -17,25 +17,25 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMostInARow = 8;  // values
+constexpr std::size_t kMaxListedValues = 8;
 
-/// "1 %, 10 %, 100 %"; of many numbers the ends: "1–20 (20)".
-Message listed(const std::string& key, const std::vector<std::string>& values, bool areNumbers = true)
+/// Formats values as "1 %, 10 %, 100 %", or many numbers as their range and count: "1–20 (20)".
+LocalizedText formatValueList(const std::string& key, const std::vector<std::string>& values, bool areNumbers = true)
 {
     const auto text = [&key](const std::string& value) { return valueLabel(key, value).str(); };
-    if (areNumbers && values.size() > kMostInARow) {
+    if (areNumbers && values.size() > kMaxListedValues) {
         return {"%1–%2 (%3)", {text(values.front()), text(values.back()), std::to_string(values.size())}};
     }
-    Message list;
-    for (std::size_t i = 0; i < std::min(values.size(), kMostInARow); ++i) {
+    LocalizedText list;
+    for (std::size_t i = 0; i < std::min(values.size(), kMaxListedValues); ++i) {
         list.text += (i == 0 ? "%" : ", %") + std::to_string(i + 1);
         list.arguments.push_back(text(values[i]));
     }
-    list.text += values.size() > kMostInARow ? ", …" : "";
+    list.text += values.size() > kMaxListedValues ? ", …" : "";
     return list;
 }
 
-std::vector<std::string> seedsOf(const SweepPlan& plan)
+std::vector<std::string> seedTextsOf(const SweepPlan& plan)
 {
     std::vector<std::string> seeds;
     std::transform(plan.seeds.begin(), plan.seeds.end(), std::back_inserter(seeds),
@@ -43,48 +43,48 @@ std::vector<std::string> seedsOf(const SweepPlan& plan)
     return seeds;
 }
 
-/// What was tried, of halving in its first round.
-std::vector<SweepDifference> allDifferences(const SweepView& view)
+/// Returns all swept parameters and values. For successive halving, these are those of the first round.
+std::vector<SweepDimension> allDifferences(const SweepReportData& view)
 {
     std::vector<SweepRow> first;
     std::copy_if(view.sweep.rows.begin(), view.sweep.rows.end(), std::back_inserter(first),
                  [&view](const SweepRow& row) { return view.plan().runs[row.run].round == 0; });
-    return sweepDifferences(view.plan(), first);
+    return sweepDimensions(view.plan(), first);
 }
 
-/// A limit of the goal by its column of sweep.csv.
+/// Returns the table row for a constraint of the sweep, identified by its column in sweep.csv.
 Table::Row limitRow(const std::string& column, double most)
 {
-    const auto row = [&](const char* name, const Message& value) {
-        return Table::Row{{{name, {}}, {GOSSIP_TEXT("at most %1"), {value.str()}}, plain("goal.at_most." + column)}};
+    const auto row = [&](const char* name, const LocalizedText& value) {
+        return Table::Row{{{name, {}}, {GOSSIP_TEXT("at most %1"), {value.str()}}, verbatim("goal.at_most." + column)}};
     };
     return column == "time_to_target_s"  ? row(GOSSIP_TEXT("Time to the goal"), secondsMessage(most))
            : column == "bytes_to_target" ? row(GOSSIP_TEXT("Data sent until the goal"), bytesMessage(most))
            : column == "bytes_sent"      ? row(GOSSIP_TEXT("Data sent in all"), bytesMessage(most))
-           : column == "waited_share"    ? row(GOSSIP_TEXT("Share of time spent waiting"), plain(shareText(most)))
-                                         : row(GOSSIP_TEXT("Consensus distance"), plain(race::digitsText(most)));
+           : column == "waited_share" ? row(GOSSIP_TEXT("Share of time spent waiting"), verbatim(formatPercent(most)))
+                                      : row(GOSSIP_TEXT("Consensus distance"), verbatim(race::formatThreeDigits(most)));
 }
 
 }  // namespace
 
-std::size_t SweepView::tried() const
+std::size_t SweepReportData::settingCount() const
 {
     return std::size_t(std::count_if(plan().runs.begin(), plan().runs.end(), [this](const SweepRun& each) {
         return each.round == 0 && each.seed == plan().seeds.front();
     }));
 }
 
-Message SweepView::nameOf(std::size_t place) const
+LocalizedText SweepReportData::nameOf(std::size_t settingIndex) const
 {
-    return plain(sweep::settingName(plan(), runOf(place)));
+    return verbatim(sweep::settingName(plan(), runOf(settingIndex)));
 }
 
-std::string shownRunFolder(const SweepView& view, const std::string& folder)
+std::string bestRunFolder(const SweepReportData& view, const std::string& folder)
 {
     return (std::filesystem::path(folder) / "runs" / view.runOf(view.order.front()).name).string();
 }
 
-Result<SweepView> readSearch(const std::string& folder)
+Result<SweepReportData> readSweepReportData(const std::string& folder)
 {
     Result<SweepOutcome> sweep = readSweepFolder(folder);
     if (!sweep) {
@@ -95,51 +95,51 @@ Result<SweepView> readSearch(const std::string& folder)
                      {folder});
     }
     const SweepPlan& plan = sweep->plan;
-    SweepView view{.sweep = {},
-                   .settings = sweepSettings(plan, sweep->rows),
-                   .differences = sweepDifferences(plan, sweep->rows),
-                   .order = {},
-                   .withinLimits = 0,
-                   .scenario = plan.first,
-                   .run = {}};
+    SweepReportData view{.sweep = {},
+                         .settings = sweepSettings(plan, sweep->rows),
+                         .differences = sweepDimensions(plan, sweep->rows),
+                         .order = {},
+                         .withinLimits = 0,
+                         .scenario = plan.firstScenario,
+                         .run = {}};
     std::set<std::string> names;
     std::vector<bool> isRanked(view.settings.size());
-    const auto take = [&](std::size_t place) {
-        isRanked[place] = true;
-        if (names.insert(sweep::settingName(plan, plan.runs[view.settings[place].run])).second) {
-            view.order.push_back(place);
+    const auto addToOrder = [&](std::size_t settingIndex) {
+        isRanked[settingIndex] = true;
+        if (names.insert(sweep::settingName(plan, plan.runs[view.settings[settingIndex].run])).second) {
+            view.order.push_back(settingIndex);
         }
     };
-    for (const std::size_t place : sweep::ranking(plan, view.settings, plan.goal.best)) {
-        take(place);
+    for (const std::size_t settingIndex : sweep::rankSettings(plan, view.settings, plan.goal.best)) {
+        addToOrder(settingIndex);
     }
     view.withinLimits = view.order.size();
-    for (std::size_t place = 0; place < isRanked.size(); ++place) {
-        if (!isRanked[place]) {
-            take(place);
+    for (std::size_t settingIndex = 0; settingIndex < isRanked.size(); ++settingIndex) {
+        if (!isRanked[settingIndex]) {
+            addToOrder(settingIndex);
         }
     }
     if (Result<Scenario> first = sweepScenario(plan, plan.runs[view.settings[view.order.front()].run])) {
         view.scenario = std::move(*first);
     }
     view.sweep = std::move(*sweep);
-    if (Result<RunView> run = readRun(shownRunFolder(view, folder))) {
+    if (Result<RunReportData> run = readRun(bestRunFolder(view, folder))) {
         view.run = std::move(*run);
     }
     return view;
 }
 
-std::vector<Measure> measuresFor(const Scenario& scenario)
+std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
 {
     if (scenario.workload != Workload::training) {
-        const Message distance{GOSSIP_TEXT("Consensus distance"), {}};
+        const LocalizedText distance{GOSSIP_TEXT("Consensus distance"), {}};
         return {{SweepMeasure::timeToTarget,
                  {GOSSIP_TEXT("Closest together at the end"), {}},
                  distance,
                  distance,
-                 [](double value) { return plain(race::digitsText(value)); }}};
+                 [](double value) { return verbatim(race::formatThreeDigits(value)); }}};
     }
-    const std::string goal = race::percentText(scenario.goalInForce());
+    const std::string goal = race::formatPercent(scenario.effectiveTargetAccuracy());
     return {{SweepMeasure::timeToTarget,
              {GOSSIP_TEXT("Soonest at %1"), {goal}},
              {GOSSIP_TEXT("Time to %1"), {goal}},
@@ -154,53 +154,54 @@ std::vector<Measure> measuresFor(const Scenario& scenario)
              {GOSSIP_TEXT("Best accuracy at the end"), {}},
              {GOSSIP_TEXT("Accuracy at the end"), {}},
              {GOSSIP_TEXT("Accuracy at the end [%]"), {}},
-             [](double share) { return plain(shareText(share)); },
+             [](double share) { return verbatim(formatPercent(share)); },
              0.01}};
 }
 
-Message whereMissing(const std::optional<Spread>& figure, int runs)
+LocalizedText missingMetricText(const std::optional<SeedStats>& figure, int runs)
 {
-    return figure ? Message{GOSSIP_TEXT("%1 of %2 seeds"), {std::to_string(figure->count), std::to_string(runs)}}
-                  : Message{GOSSIP_TEXT("not reached"), {}};
+    return figure ? LocalizedText{GOSSIP_TEXT("%1 of %2 seeds"), {std::to_string(figure->count), std::to_string(runs)}}
+                  : LocalizedText{GOSSIP_TEXT("not reached"), {}};
 }
 
-std::optional<Spread> figureOf(const SweepView& view, std::size_t place, const Measure& measure)
+std::optional<SeedStats> settingStats(const SweepReportData& view, std::size_t settingIndex,
+                                      const SweepMetricInfo& measure)
 {
-    const SweepSetting& setting = view.settings[place];
-    const std::optional<Spread>& figure = setting.*sweep::measured(view.plan(), measure.measure).figure;
+    const SweepSetting& setting = view.settings[settingIndex];
+    const std::optional<SeedStats>& figure = setting.*sweep::rankingMetric(view.plan(), measure.measure).metric;
     return figure && figure->count == setting.runs ? figure : std::nullopt;
 }
 
-Message valueOf(const SweepView& view, std::size_t place, const Measure& measure)
+LocalizedText settingMetricText(const SweepReportData& view, std::size_t settingIndex, const SweepMetricInfo& measure)
 {
-    if (const std::optional<Spread> figure = figureOf(view, place, measure)) {
+    if (const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure)) {
         return measure.value(figure->mean);
     }
-    const SweepSetting& setting = view.settings[place];
-    return whereMissing(setting.*sweep::measured(view.plan(), measure.measure).figure, setting.runs);
+    const SweepSetting& setting = view.settings[settingIndex];
+    return missingMetricText(setting.*sweep::rankingMetric(view.plan(), measure.measure).metric, setting.runs);
 }
 
-Message conditionsOf(const SweepView& view)
+LocalizedText conditionsOf(const SweepReportData& view)
 {
     const SweepPlan& plan = view.plan();
     const Scenario& scenario = view.scenario;
     std::string workers = std::to_string(scenario.workers.count);
-    for (const SweepDifference& difference : view.differences) {
+    for (const SweepDimension& difference : view.differences) {
         if (difference.key == "workers.count") {
-            workers = listed(difference.key, difference.values).str();
+            workers = formatValueList(difference.key, difference.values).str();
         }
     }
     const bool areSeveral = plan.protocols.size() > 1;
     return {areSeveral ? GOSSIP_TEXT("%1 methods · %2 machines · %3 · seeds: %4")
                        : GOSSIP_TEXT("%1 · %2 machines · %3 · seeds: %4"),
-            {areSeveral ? std::to_string(plan.protocols.size()) : labelOf(scenario.protocol.id), workers,
-             clockName(scenario), listed("seed", seedsOf(plan)).str()}};
+            {areSeveral ? std::to_string(plan.protocols.size()) : protocolLabel(scenario.protocol.id), workers,
+             clockName(scenario), formatValueList("seed", seedTextsOf(plan)).str()}};
 }
 
-Message questionOf(const SweepView& view)
+LocalizedText questionOf(const SweepReportData& view)
 {
-    const std::string settings = std::to_string(view.tried());
-    const std::string goal = race::percentText(view.scenario.goalInForce());
+    const std::string settings = std::to_string(view.settingCount());
+    const std::string goal = race::formatPercent(view.scenario.effectiveTargetAccuracy());
     if (view.scenario.workload != Workload::training) {
         return {GOSSIP_TEXT("Which of %1 settings brings the machines closest together?"), {settings}};
     }
@@ -215,33 +216,34 @@ Message questionOf(const SweepView& view)
     return {GOSSIP_TEXT("Which of %1 settings makes the most accurate model?"), {settings}};
 }
 
-std::vector<Fact> factsOf(const SweepView& view)
+std::vector<KeyMetric> factsOf(const SweepReportData& view)
 {
-    std::vector<Fact> facts;
-    for (const Measure& measure : measuresFor(view.scenario)) {
-        const std::vector<std::size_t> order = sweep::ranking(view.plan(), view.settings, measure.measure);
-        if (order.empty()) {  // none keeps to the limits
+    std::vector<KeyMetric> facts;
+    for (const SweepMetricInfo& measure : sweepMetricsFor(view.scenario)) {
+        const std::vector<std::size_t> order = sweep::rankSettings(view.plan(), view.settings, measure.measure);
+        if (order.empty()) {  // No setting satisfies the constraints.
             continue;
         }
         const std::size_t best = order.front();
-        if (figureOf(view, best, measure) || view.settings[best].reached > 0) {
-            facts.push_back({measure.best, valueOf(view, best, measure), view.nameOf(best)});
+        if (settingStats(view, best, measure) || view.settings[best].reached > 0) {
+            facts.push_back({measure.best, settingMetricText(view, best, measure), view.nameOf(best)});
         } else if (measure.measure == SweepMeasure::timeToTarget) {
-            facts.push_back({measure.title, valueOf(view, best, measure), {GOSSIP_TEXT("by any setting"), {}}});
+            facts.push_back(
+                {measure.title, settingMetricText(view, best, measure), {GOSSIP_TEXT("by any setting"), {}}});
         }
     }
     return facts;
 }
 
-std::vector<Table::Row> triedRows(const SweepView& view)
+std::vector<Table::Row> sweptParameterRows(const SweepReportData& view)
 {
     std::vector<Table::Row> rows;
-    for (const SweepDifference& difference : allDifferences(view)) {
+    for (const SweepDimension& difference : allDifferences(view)) {
         rows.push_back(
-            {{keyLabel(difference.key), listed(difference.key, difference.values, !difference.numbers.empty()),
-              plain(difference.key)}});
+            {{keyLabel(difference.key), formatValueList(difference.key, difference.values, !difference.numbers.empty()),
+              verbatim(difference.key)}});
     }
-    rows.push_back({{keyLabel("seed"), listed("seed", seedsOf(view.plan())), plain("seed")}});
+    rows.push_back({{keyLabel("seed"), formatValueList("seed", seedTextsOf(view.plan())), verbatim("seed")}});
     for (const auto& [column, most] : view.plan().goal.atMost) {
         rows.push_back(limitRow(column, most));
     }

@@ -11,54 +11,61 @@
 #include <string>
 #include <vector>
 
-/// What a report says of a sweep.
+/// The parts of a sweep report.
 namespace gossip::report {
 
-/// A sweep as its folder has it.
-struct SweepView {
+/// The contents of a sweep folder, with its settings ranked.
+struct SweepReportData {
     SweepOutcome sweep;
-    std::vector<SweepSetting> settings;        ///< sweepSettings()
-    std::vector<SweepDifference> differences;  ///< sweepDifferences()
-    /// Places in `settings`, the best by the goal first and those that exceed its limits last. What only repeats
-    /// another for a protocol that does not heed the difference is left out
+    std::vector<SweepSetting> settings;       ///< The result of sweepSettings().
+    std::vector<SweepDimension> differences;  ///< The result of sweepDimensions().
+    /// Indices into `settings`, ranked by the sweep's objective; settings that violate its constraints come last. A
+    /// setting is omitted if it differs from another only in parameters that its protocol ignores.
     std::vector<std::size_t> order;
-    std::size_t withinLimits = 0;  ///< how many of these do not exceed them
-    Scenario scenario;             ///< of the first
-    std::optional<RunView> run;    ///< of the first, with its first seed, where its course was kept
+    std::size_t withinLimits = 0;      ///< Number of entries of `order` that satisfy the constraints.
+    Scenario scenario;                 ///< Scenario of the best setting.
+    std::optional<RunReportData> run;  ///< The best setting's run with the first seed, if its folder was kept.
 
     [[nodiscard]] const SweepPlan& plan() const { return sweep.plan; }
-    [[nodiscard]] const SweepRun& runOf(std::size_t place) const { return plan().runs[settings[place].run]; }
-    [[nodiscard]] std::size_t tried() const;                ///< how many settings
-    [[nodiscard]] Message nameOf(std::size_t place) const;  ///< an argument that Document::names knows
+    [[nodiscard]] const SweepRun& runOf(std::size_t settingIndex) const
+    {
+        return plan().runs[settings[settingIndex].run];
+    }
+    [[nodiscard]] std::size_t settingCount() const;
+    /// Returns a text argument that Document::names explains.
+    [[nodiscard]] LocalizedText nameOf(std::size_t settingIndex) const;
 };
-/// Fails where no run has come to its end yet.
-Result<SweepView> readSearch(const std::string& folder);
-/// The folder of the run that such a report shows.
-std::string shownRunFolder(const SweepView& view, const std::string& folder);
+/// Reads a sweep folder. Fails if no run has finished yet.
+Result<SweepReportData> readSweepReportData(const std::string& folder);
+/// Returns the folder of the run that the sweep report shows.
+std::string bestRunFolder(const SweepReportData& view, const std::string& folder);
 
-/// One of the things that a sweep can be about.
-struct Measure {
+/// Describes how a report presents one metric that a sweep can optimize.
+struct SweepMetricInfo {
     SweepMeasure measure;
-    Message best;   ///< what its best is called
-    Message title;  ///< of a figure with all
-    Message axis;
-    Message (*value)(double);
-    double unit = 1.0;  ///< of the axis
+    LocalizedText best;   ///< Label of the best value.
+    LocalizedText title;  ///< Title of a figure that shows all settings.
+    LocalizedText axis;
+    LocalizedText (*value)(double);
+    double unit = 1.0;  ///< Values are divided by this for the axis.
 };
 
-/// Of training time, traffic and quality.
-std::vector<Measure> measuresFor(const Scenario& scenario);
-/// Empty: some seed has none, as it missed the goal; a mean of the others would say too much.
-std::optional<Spread> figureOf(const SweepView& view, std::size_t place, const Measure& measure);
-/// What stands in its place: "2 of 3 seeds", "not reached".
-Message whereMissing(const std::optional<Spread>& figure, int runs);
-/// "21.0 s", or that.
-Message valueOf(const SweepView& view, std::size_t place, const Measure& measure);
+/// Returns the metrics of the scenario's workload: time, traffic and accuracy for training, or else the consensus
+/// distance.
+std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario);
+/// Returns a setting's metric over its seeds. Returns nullopt if any seed has no value because it missed the target
+/// accuracy, as the mean of the other seeds would be too optimistic.
+std::optional<SeedStats> settingStats(const SweepReportData& view, std::size_t settingIndex,
+                                      const SweepMetricInfo& measure);
+/// Returns the text shown in place of a missing metric, such as "2 of 3 seeds" or "not reached".
+LocalizedText missingMetricText(const std::optional<SeedStats>& figure, int runs);
+/// Returns the formatted mean, such as "21.0 s", or else missingMetricText().
+LocalizedText settingMetricText(const SweepReportData& view, std::size_t settingIndex, const SweepMetricInfo& measure);
 
-Message conditionsOf(const SweepView& view);
-Message questionOf(const SweepView& view);
-std::vector<Fact> factsOf(const SweepView& view);
-Section measuresOf(const SweepView& view);
-std::vector<Table::Row> triedRows(const SweepView& view);  ///< Making::tried
+LocalizedText conditionsOf(const SweepReportData& view);
+LocalizedText questionOf(const SweepReportData& view);
+std::vector<KeyMetric> factsOf(const SweepReportData& view);
+Section measuresOf(const SweepReportData& view);
+std::vector<Table::Row> sweptParameterRows(const SweepReportData& view);  ///< The rows for ReproductionInfo::sweptRows.
 
 }  // namespace gossip::report

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The settings of a sweep beside each other: as a figure, and as a table.
+// The figure and the table that compare the settings of a sweep.
 #include "report/sweep_view.h"
 
 #include "race/figures.h"
@@ -20,88 +20,93 @@ namespace gossip::report {
 
 namespace {
 
-constexpr std::size_t kMostTableRows = 25;  // of the table
-constexpr std::size_t kMostBars = 12;       // of a figure
-constexpr std::size_t kMostAcross = 16;     // of a heat map
-constexpr std::size_t kMostDown = 24;       // the same
-constexpr double kWideSpan = 20.0;          // largest beside least value from which on colours go by factors
-constexpr std::size_t kMostColumns = 3;     // of what differs: more stand together in one
+constexpr std::size_t kMaxTableRows = 25;
+constexpr std::size_t kMaxBars = 12;
+constexpr std::size_t kMaxHeatMapColumns = 16;
+constexpr std::size_t kMaxHeatMapRows = 24;
+constexpr double kLogScaleRatio = 20.0;  // Above this ratio of maximum to minimum, the color scale is logarithmic.
+constexpr std::size_t kMaxParameterColumns = 3;  // More swept parameters than this share a single column.
 
-/// What the sweep was for; the accuracy where nobody reached the goal.
-Measure shownMeasure(const SweepView& view)
+/// Returns the metric that the sweep optimized, or the accuracy if no setting reached the target.
+SweepMetricInfo displayedSweepMetric(const SweepReportData& view)
 {
-    const std::vector<Measure> all = measuresFor(view.scenario);
-    const auto wanted = std::find_if(all.begin(), all.end(),
-                                     [&](const Measure& each) { return each.measure == view.plan().goal.best; });
-    const Measure& measure = wanted != all.end() ? *wanted : all.front();
-    const bool isThere = std::any_of(view.order.begin(), view.order.end(),
-                                     [&](std::size_t place) { return figureOf(view, place, measure).has_value(); });
+    const std::vector<SweepMetricInfo> all = sweepMetricsFor(view.scenario);
+    const auto wanted = std::find_if(
+        all.begin(), all.end(), [&](const SweepMetricInfo& each) { return each.measure == view.plan().goal.best; });
+    const SweepMetricInfo& measure = wanted != all.end() ? *wanted : all.front();
+    const bool isThere = std::any_of(view.order.begin(), view.order.end(), [&](std::size_t settingIndex) {
+        return settingStats(view, settingIndex, measure).has_value();
+    });
     return isThere ? measure : all.back();
 }
 
-/// Shaded from the worst to the best value.
-HeatMap heatMapOf(const SweepView& view, const Measure& measure)
+/// Returns the heat map of a grid over two parameters, shaded from the worst to the best value.
+HeatMap heatMapOf(const SweepReportData& view, const SweepMetricInfo& measure)
 {
-    const SweepDifference& across = view.differences[0];
-    const SweepDifference& down = view.differences[1];
-    const auto names = [](const SweepDifference& difference) {
-        std::vector<Message> all;
+    const SweepDimension& across = view.differences[0];
+    const SweepDimension& down = view.differences[1];
+    const auto names = [](const SweepDimension& difference) {
+        std::vector<LocalizedText> all;
         std::transform(difference.values.begin(), difference.values.end(), std::back_inserter(all),
                        [&](const std::string& value) { return valueLabel(difference.key, value); });
         return all;
     };
     HeatMap map{.title = measure.title,
-                .rows = keyLabel(down.key),
-                .columns = keyLabel(across.key),
+                .rowTitle = keyLabel(down.key),
+                .columnTitle = keyLabel(across.key),
                 .rowNames = names(down),
                 .columnNames = names(across),
                 .cells = {down.values.size(), std::vector<HeatMap::Cell>(across.values.size())}};
     double low = std::numeric_limits<double>::infinity();
     double high = -low;
-    for (std::size_t place = 0; place < view.settings.size(); ++place) {
-        if (const std::optional<Spread> figure = figureOf(view, place, measure)) {
+    for (std::size_t settingIndex = 0; settingIndex < view.settings.size(); ++settingIndex) {
+        if (const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure)) {
             low = std::min(low, figure->mean);
             high = std::max(high, figure->mean);
         }
     }
-    const bool isWide = low > 0.0 && high > kWideSpan * low;
+    const bool isWide = low > 0.0 && high > kLogScaleRatio * low;
     const auto scaled = [isWide](double value) { return isWide ? std::log(value) : value; };
-    const bool lessIsBetter = sweep::measured(view.plan(), measure.measure).sign > 0.0;
-    for (std::size_t place = 0; place < view.settings.size(); ++place) {
-        if (across.places[place] < 0 || down.places[place] < 0) {
+    const bool lessIsBetter = sweep::rankingMetric(view.plan(), measure.measure).sign > 0.0;
+    for (std::size_t settingIndex = 0; settingIndex < view.settings.size(); ++settingIndex) {
+        if (across.valueIndices[settingIndex] < 0 || down.valueIndices[settingIndex] < 0) {
             continue;
         }
-        HeatMap::Cell& cell = map.cells[std::size_t(down.places[place])][std::size_t(across.places[place])];
-        cell.text = valueOf(view, place, measure);
-        if (const std::optional<Spread> figure = figureOf(view, place, measure)) {
+        HeatMap::Cell& cell =
+            map.cells[std::size_t(down.valueIndices[settingIndex])][std::size_t(across.valueIndices[settingIndex])];
+        cell.text = settingMetricText(view, settingIndex, measure);
+        if (const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure)) {
             const double share = high > low ? (scaled(figure->mean) - scaled(low)) / (scaled(high) - scaled(low)) : 0.0;
-            cell.merit = lessIsBetter || high == low ? 1.0 - share : share;
-            cell.isBest = view.withinLimits > 0 && place == view.order.front();
+            cell.score = lessIsBetter || high == low ? 1.0 - share : share;
+            cell.isBest = view.withinLimits > 0 && settingIndex == view.order.front();
         }
     }
     return map;
 }
 
-/// Of the best settings; where one thing differs, in its order.
-Bars barsOf(const SweepView& view, const Measure& measure)
+/// Returns bars for the best settings. If only one parameter varies, they are ordered by its value.
+BarFigure settingBars(const SweepReportData& view, const SweepMetricInfo& measure)
 {
     std::vector<std::size_t> shown = view.order;
-    shown.resize(std::min(shown.size(), kMostBars));
+    shown.resize(std::min(shown.size(), kMaxBars));
     if (view.differences.size() == 1) {
-        const std::vector<int>& places = view.differences.front().places;
+        const std::vector<int>& places = view.differences.front().valueIndices;
         std::sort(shown.begin(), shown.end(), [&](std::size_t a, std::size_t b) { return places[a] < places[b]; });
     }
-    Bars bars{.title = measure.title, .x = {measure.axis}, .bars = {}};
-    for (const std::size_t place : shown) {
-        const std::optional<Spread> figure = figureOf(view, place, measure);
-        Bar bar{.name = view.nameOf(place), .tone = toneOf(view.runOf(place).protocol), .value = {}, .label = {}};
+    BarFigure bars{.title = measure.title, .x = {measure.axis}, .bars = {}};
+    for (const std::size_t settingIndex : shown) {
+        const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure);
+        Bar bar{.name = view.nameOf(settingIndex),
+                .colorRole = colorRoleOf(view.runOf(settingIndex).protocol),
+                .value = {},
+                .label = {}};
         if (figure) {
             bar.value = figure->mean / measure.unit;
             if (figure->count > 1) {
-                bar.spread = {figure->minimum / measure.unit, figure->maximum / measure.unit};
+                bar.seedRange = {figure->minimum / measure.unit, figure->maximum / measure.unit};
             }
         }
-        bar.label = valueOf(view, place, measure);
+        bar.label = settingMetricText(view, settingIndex, measure);
         bars.bars.push_back(std::move(bar));
     }
     if (measure.measure == SweepMeasure::bytesToTarget) {
@@ -110,21 +115,22 @@ Bars barsOf(const SweepView& view, const Measure& measure)
     return bars;
 }
 
-void addFigure(const SweepView& view, std::vector<Block>& blocks)
+void addFigure(const SweepReportData& view, std::vector<Block>& blocks)
 {
-    const std::vector<SweepDifference>& differences = view.differences;
-    const Measure measure = shownMeasure(view);
+    const std::vector<SweepDimension>& differences = view.differences;
+    const SweepMetricInfo measure = displayedSweepMetric(view);
     Paragraph note{Paragraph::Kind::note, {}};
     const bool isMap = view.plan().kind == SweepKind::grid && differences.size() == 2 &&
-                       differences[0].values.size() <= kMostAcross && differences[1].values.size() <= kMostDown;
+                       differences[0].values.size() <= kMaxHeatMapColumns &&
+                       differences[1].values.size() <= kMaxHeatMapRows;
     if (isMap) {
-        blocks.emplace_back(Figures{{heatMapOf(view, measure)}});
+        blocks.emplace_back(FigureRow{{heatMapOf(view, measure)}});
         note.sentences.push_back({GOSSIP_TEXT("The stronger the colour, the better; the best has a frame."), {}});
     } else {
-        blocks.emplace_back(Figures{{barsOf(view, measure)}});
-        if (view.order.size() > kMostBars) {
+        blocks.emplace_back(FigureRow{{settingBars(view, measure)}});
+        if (view.order.size() > kMaxBars) {
             note.sentences.push_back({GOSSIP_TEXT("The best %1 of %2 settings."),
-                                      {std::to_string(kMostBars), std::to_string(view.order.size())}});
+                                      {std::to_string(kMaxBars), std::to_string(view.order.size())}});
         }
     }
     if (view.plan().seeds.size() > 1) {
@@ -139,95 +145,97 @@ void addFigure(const SweepView& view, std::vector<Block>& blocks)
     }
 }
 
-/// A column of the table of settings with what was measured.
-struct Column {
-    Message title;
-    std::optional<Spread> SweepSetting::*figure;
+/// A metric column of the settings table.
+struct SettingMetricColumn {
+    LocalizedText title;
+    std::optional<SeedStats> SweepSetting::*metric;
     std::function<std::string(double)> text;
 };
 
-std::vector<Column> settingColumns(const SweepView& view)
+std::vector<SettingMetricColumn> settingColumns(const SweepReportData& view)
 {
     using Setting = SweepSetting;
-    const auto bytes = [&view](const char* title, std::optional<Spread> Setting::*figure) {
-        std::vector<std::optional<Spread>> amounts;
+    const auto bytes = [&view](const char* title, std::optional<SeedStats> Setting::*figure) {
+        std::vector<std::optional<SeedStats>> amounts;
         std::transform(view.settings.begin(), view.settings.end(), std::back_inserter(amounts),
                        [figure](const Setting& setting) { return setting.*figure; });
-        const ByteTexts texts = byteTexts(amounts);
-        return Column{{title, {texts.unit}}, figure, texts.text};
+        const ByteFormatter texts = makeByteFormatter(amounts);
+        return SettingMetricColumn{{title, {texts.unit}}, figure, texts.text};
     };
     if (view.scenario.workload != Workload::training) {
-        return {{{GOSSIP_TEXT("Consensus distance"), {}}, &Setting::consensusDistance, race::digitsText},
+        return {{{GOSSIP_TEXT("Consensus distance"), {}}, &Setting::consensusDistance, race::formatThreeDigits},
                 bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};
     }
-    const Column accuracy{{GOSSIP_TEXT("Accuracy at the end [%]"), {}}, &Setting::accuracy, race::pointsText};
+    const SettingMetricColumn accuracy{
+        {GOSSIP_TEXT("Accuracy at the end [%]"), {}}, &Setting::accuracy, race::formatPercentagePoints};
     if (std::none_of(view.settings.begin(), view.settings.end(),
                      [](const Setting& each) { return each.reached > 0; })) {
         return {accuracy, bytes(GOSSIP_TEXT("Data sent in all [%1]"), &Setting::bytesSent)};
     }
-    return {{{GOSSIP_TEXT("Time to %1 [s]"), {race::percentText(view.scenario.goalInForce())}},
+    return {{{GOSSIP_TEXT("Time to %1 [s]"), {race::formatPercent(view.scenario.effectiveTargetAccuracy())}},
              &Setting::timeToTargetS,
-             race::secondsText},
+             race::formatSeconds},
             bytes(GOSSIP_TEXT("Data sent until then [%1]"), &Setting::bytesToTarget),
             accuracy};
 }
 
-Message cellOf(const SweepSetting& setting, const Column& column)
+LocalizedText cellOf(const SweepSetting& setting, const SettingMetricColumn& column)
 {
-    const std::optional<Spread>& figure = setting.*column.figure;
+    const std::optional<SeedStats>& figure = setting.*column.metric;
     if (figure && figure->count == setting.runs) {
-        return spreadMessage(figure, column.text);
+        return seedStatsMessage(figure, column.text);
     }
-    return column.figure == &SweepSetting::timeToTargetS ? whereMissing(figure, setting.runs) : plain("–");
+    return column.metric == &SweepSetting::timeToTargetS ? missingMetricText(figure, setting.runs) : verbatim("–");
 }
 
-/// What one thing that differs is set to.
-Message valueIn(const SweepView& view, const SweepDifference& difference, std::size_t place)
+/// Returns the value of one swept parameter in a setting, or a dash if the setting's protocol ignores it.
+LocalizedText sweptValueText(const SweepReportData& view, const SweepDimension& difference, std::size_t settingIndex)
 {
-    const bool counts =
-        difference.key == "protocol.id" || sweep::heeds(view.plan(), view.runOf(place).protocol, difference.key);
-    const int value = difference.places[place];
-    return counts && value >= 0 ? valueLabel(difference.key, difference.values[std::size_t(value)]) : plain("–");
+    const bool counts = difference.key == "protocol.id" ||
+                        sweep::keyAppliesTo(view.plan(), view.runOf(settingIndex).protocol, difference.key);
+    const int value = difference.valueIndices[settingIndex];
+    return counts && value >= 0 ? valueLabel(difference.key, difference.values[std::size_t(value)]) : verbatim("–");
 }
 
-/// The best first.
-Table settingsTable(const SweepView& view)
+/// Returns the table of settings, the best first.
+Table settingsTable(const SweepReportData& view)
 {
-    std::vector<SweepDifference> differences = view.differences;
-    std::stable_partition(differences.begin(), differences.end(),
-                          [](const SweepDifference& each) { return each.key == "protocol.id"; });  // as they are called
-    const bool areFew = !differences.empty() && differences.size() <= kMostColumns;
+    std::vector<SweepDimension> differences = view.differences;
+    std::stable_partition(differences.begin(), differences.end(), [](const SweepDimension& each) {
+        return each.key == "protocol.id";
+    });  // The protocol comes first, as in the settings' names.
+    const bool areFew = !differences.empty() && differences.size() <= kMaxParameterColumns;
     Table table{.title = {}, .columns = {}, .rows = {}};
     if (areFew) {
-        for (const SweepDifference& difference : differences) {
+        for (const SweepDimension& difference : differences) {
             table.columns.push_back({keyLabel(difference.key)});
         }
     } else {
         table.columns.push_back({{GOSSIP_TEXT("Setting"), {}}});
     }
-    const std::vector<Column> columns = settingColumns(view);
-    for (const Column& column : columns) {
+    const std::vector<SettingMetricColumn> columns = settingColumns(view);
+    for (const SettingMetricColumn& column : columns) {
         table.columns.push_back({column.title, true});
     }
     const bool areSeveral = view.plan().protocols.size() > 1;
-    for (const std::size_t place : view.order) {
-        if (table.rows.size() == kMostTableRows) {
+    for (const std::size_t settingIndex : view.order) {
+        if (table.rows.size() == kMaxTableRows) {
             table.note = {GOSSIP_TEXT("And %1 more in sweep.csv."),
-                          {std::to_string(view.order.size() - kMostTableRows)}};
+                          {std::to_string(view.order.size() - kMaxTableRows)}};
             break;
         }
         Table::Row row{{},
-                       areSeveral ? std::optional(toneOf(view.runOf(place).protocol)) : std::nullopt,
-                       dashesOf(view.runOf(place).protocol)};
+                       areSeveral ? std::optional(colorRoleOf(view.runOf(settingIndex).protocol)) : std::nullopt,
+                       dashPatternOf(view.runOf(settingIndex).protocol)};
         if (areFew) {
-            for (const SweepDifference& difference : differences) {
-                row.cells.push_back(valueIn(view, difference, place));
+            for (const SweepDimension& difference : differences) {
+                row.cells.push_back(sweptValueText(view, difference, settingIndex));
             }
         } else {
-            row.cells.push_back(view.nameOf(place));
+            row.cells.push_back(view.nameOf(settingIndex));
         }
-        for (const Column& column : columns) {
-            row.cells.push_back(cellOf(view.settings[place], column));
+        for (const SettingMetricColumn& column : columns) {
+            row.cells.push_back(cellOf(view.settings[settingIndex], column));
         }
         table.rows.push_back(std::move(row));
     }
@@ -236,7 +244,7 @@ Table settingsTable(const SweepView& view)
 
 }  // namespace
 
-Section measuresOf(const SweepView& view)
+Section measuresOf(const SweepReportData& view)
 {
     Section section{{GOSSIP_TEXT("The settings compared"), {}}, {}};
     if (view.order.size() > 1) {

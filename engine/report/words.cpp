@@ -11,12 +11,12 @@
 
 namespace gossip::report {
 
-Message plain(std::string text)
+LocalizedText verbatim(std::string text)
 {
     return {"%1", {std::move(text)}};
 }
 
-std::string countText(std::uint64_t count)
+std::string formatCount(std::uint64_t count)
 {
     std::string text = std::to_string(count);
     for (std::size_t at = text.size(); at > 3;) {
@@ -26,86 +26,86 @@ std::string countText(std::uint64_t count)
     return text;
 }
 
-std::string shareText(double share)
+std::string formatPercent(double share)
 {
-    return race::fixedText(100.0 * share, 1) + " %";
+    return race::formatFixed(100.0 * share, 1) + " %";
 }
 
-std::string rangeText(double low, double high)
+std::string formatPercentRange(double low, double high)
 {
-    return race::fixedText(100.0 * low, 1) + "–" + shareText(high);
+    return race::formatFixed(100.0 * low, 1) + "–" + formatPercent(high);
 }
 
-Message secondsMessage(double seconds)
+LocalizedText secondsMessage(double seconds)
 {
-    return {GOSSIP_TEXT("%1 s"), {race::secondsText(seconds)}};
+    return {GOSSIP_TEXT("%1 s"), {race::formatSeconds(seconds)}};
 }
 
-Message bytesMessage(double bytes)
+LocalizedText bytesMessage(double bytes)
 {
-    return plain(race::bytesText(bytes));
+    return verbatim(race::formatBytes(bytes));
 }
 
-Message spreadMessage(const std::optional<Spread>& spread, const std::function<std::string(double)>& text)
+LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text)
 {
     if (!spread) {
-        return plain("–");
+        return verbatim("–");
     }
     return spread->minimum == spread->maximum
-               ? plain(text(spread->mean))
-               : Message{"%1\n%2–%3", {text(spread->mean), text(spread->minimum), text(spread->maximum)}};
+               ? verbatim(text(spread->mean))
+               : LocalizedText{"%1\n%2–%3", {text(spread->mean), text(spread->minimum), text(spread->maximum)}};
 }
 
-ByteTexts byteTexts(const std::vector<std::optional<Spread>>& amounts)
+ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amounts)
 {
     double most = 0.0;
-    for (const std::optional<Spread>& amount : amounts) {
+    for (const std::optional<SeedStats>& amount : amounts) {
         most = std::max(most, amount ? amount->maximum : 0.0);
     }
     const race::ByteUnit unit = race::byteUnit(most);
     return {unit.name, [unit](double bytes) {
                 const double value = bytes / unit.bytes;
-                return value < 0.1 ? race::digitsText(value) : race::secondsText(value);
+                return value < 0.1 ? race::formatThreeDigits(value) : race::formatSeconds(value);
             }};
 }
 
-void useByteUnit(Bars& bars)
+void useByteUnit(BarFigure& bars)
 {
     double longest = 0.0;
     for (const Bar& bar : bars.bars) {
-        longest = std::max({longest, bar.value.value_or(0.0), bar.spread.second});
+        longest = std::max({longest, bar.value.value_or(0.0), bar.seedRange.second});
     }
     const race::ByteUnit unit = race::byteUnit(longest);
     for (Bar& bar : bars.bars) {
         if (bar.value) {
             *bar.value /= unit.bytes;
         }
-        bar.spread = {bar.spread.first / unit.bytes, bar.spread.second / unit.bytes};
+        bar.seedRange = {bar.seedRange.first / unit.bytes, bar.seedRange.second / unit.bytes};
     }
     bars.x.title = {GOSSIP_TEXT("Data sent [%1]"), {unit.name}};
 }
 
-Tone toneOf(const std::string& protocol)
+ColorRole colorRoleOf(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);
     switch (info != nullptr ? info->family : ProtocolFamily::gossip) {
     case ProtocolFamily::gossip:
-        return Tone::gossip;
+        return ColorRole::gossip;
     case ProtocolFamily::allReduce:
-        return Tone::allReduce;
+        return ColorRole::allReduce;
     case ProtocolFamily::localSgd:
-        return Tone::localSgd;
+        return ColorRole::localSgd;
     case ProtocolFamily::server:
-        return Tone::server;
+        return ColorRole::server;
     case ProtocolFamily::isolated:
-        return Tone::isolated;
+        return ColorRole::isolated;
     case ProtocolFamily::pooled:
-        return Tone::pooled;
+        return ColorRole::pooled;
     }
-    return Tone::ink;
+    return ColorRole::ink;
 }
 
-std::string labelOf(const std::string& protocol)
+std::string protocolLabel(const std::string& protocol)
 {
     const ProtocolInfo* info = findProtocol(protocol);
     return info != nullptr ? info->label : protocol;
@@ -116,7 +116,7 @@ std::string nodeName(const Scenario& scenario, int node)
     return node == kServerNode ? std::string(GOSSIP_TEXT("Server")) : scenario.workerName(node);
 }
 
-std::string namesOf(const std::vector<int>& nodes, const Scenario& scenario)
+std::string formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario)
 {
     constexpr std::size_t kShown = 4;
     std::string names;
@@ -126,20 +126,20 @@ std::string namesOf(const std::vector<int>& nodes, const Scenario& scenario)
     return nodes.size() > kShown ? names + " … (" + std::to_string(nodes.size()) + ")" : names;
 }
 
-Message nameOf(const Fault& fault, const Scenario& scenario)
+LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
 {
-    const std::string who = namesOf(fault.workers, scenario);
+    const std::string workerNames = formatNodeNames(fault.workers, scenario);
     switch (fault.kind) {
     case FaultKind::crash:
-        return {GOSSIP_TEXT("Down: %1"), {who}};
+        return {GOSSIP_TEXT("Down: %1"), {workerNames}};
     case FaultKind::slow:
-        return {GOSSIP_TEXT("Slow: %1"), {who}};
+        return {GOSSIP_TEXT("Slow: %1"), {workerNames}};
     case FaultKind::corrupt:
-        return {GOSSIP_TEXT("Sends corrupt data: %1"), {who}};
+        return {GOSSIP_TEXT("Sends corrupt data: %1"), {workerNames}};
     case FaultKind::partition:
         return {GOSSIP_TEXT("Line cut"), {}};
     case FaultKind::probability:
-        return {GOSSIP_TEXT("Exchange after %1 of the steps"), {race::percentText(fault.probability)}};
+        return {GOSSIP_TEXT("Exchange after %1 of the steps"), {race::formatPercent(fault.probability)}};
     case FaultKind::link:
     case FaultKind::network:
     case FaultKind::rejoin:
@@ -149,16 +149,16 @@ Message nameOf(const Fault& fault, const Scenario& scenario)
     return {GOSSIP_TEXT("Network disturbed"), {}};
 }
 
-Tone toneOf(FaultKind kind)
+ColorRole colorRoleOf(FaultKind kind)
 {
     switch (kind) {
     case FaultKind::crash:
     case FaultKind::corrupt:
-        return Tone::failed;
+        return ColorRole::failed;
     case FaultKind::partition:
-        return Tone::cut;
+        return ColorRole::cut;
     default:
-        return Tone::slow;
+        return ColorRole::slow;
     }
 }
 
@@ -182,9 +182,9 @@ Axis accuracyAxis(const Scenario& scenario)
             true};
 }
 
-Message goalName(const Scenario& scenario)
+LocalizedText targetAccuracyLabel(const Scenario& scenario)
 {
-    return {GOSSIP_TEXT("Goal: %1"), {race::percentText(scenario.goalInForce())}};
+    return {GOSSIP_TEXT("Goal: %1"), {race::formatPercent(scenario.effectiveTargetAccuracy())}};
 }
 
 }  // namespace gossip::report

@@ -10,48 +10,48 @@
 #include <string>
 #include <vector>
 
-/// Small parts that sentences, tables and figures of a report share.
+/// Formatting helpers shared by the sentences, tables and figures of a report.
 namespace gossip::report {
 
-/// A person's own word, or a number: what it is in every language.
-Message plain(std::string text);
+/// Wraps text that must not be translated, such as a number or a name given by the user.
+LocalizedText verbatim(std::string text);
 
-std::string countText(std::uint64_t count);      ///< "12,500"
-std::string shareText(double share);             ///< "84.5 %", always with a decimal
-std::string rangeText(double low, double high);  ///< of shares: "82.8–86.0 %"
-Message secondsMessage(double seconds);          ///< "2.40 s"
-Message bytesMessage(double bytes);              ///< "47.0 MB"
+std::string formatCount(std::uint64_t count);             ///< "12,500"
+std::string formatPercent(double share);                  ///< "84.5 %", always with one decimal.
+std::string formatPercentRange(double low, double high);  ///< "82.8–86.0 %"
+LocalizedText secondsMessage(double seconds);             ///< "2.40 s"
+LocalizedText bytesMessage(double bytes);                 ///< "47.0 MB"
 
-/// The mean and, of several seeds, the range below it.
-Message spreadMessage(const std::optional<Spread>& spread, const std::function<std::string(double)>& text);
+/// Formats the mean and, if the seeds differ, their range on a second line. Returns a dash for nullopt.
+LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text);
 
-/// How amounts of data are told beside each other: in one unit, which suits the largest.
-struct ByteTexts {
+/// Formats several byte counts in a common unit that suits the largest.
+struct ByteFormatter {
     std::string unit;  ///< "GB"
     std::function<std::string(double bytes)> text;
 };
-ByteTexts byteTexts(const std::vector<std::optional<Spread>>& amounts);
-/// The same of bars whose values are bytes.
-void useByteUnit(Bars& bars);
+ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amounts);
+/// Converts bars whose values are bytes to a common unit and sets the axis title accordingly.
+void useByteUnit(BarFigure& bars);
 
-Tone toneOf(const std::string& protocol);
-std::string labelOf(const std::string& protocol);
+ColorRole colorRoleOf(const std::string& protocol);
+std::string protocolLabel(const std::string& protocol);
 
-/// A worker's name, or that of the server, which is translated.
+/// Returns a worker's name, or the translatable name of the server.
 std::string nodeName(const Scenario& scenario, int node);
-/// "2, 5"; of many the first and how many there are.
-std::string namesOf(const std::vector<int>& nodes, const Scenario& scenario);
-/// "Down: 2, 5", "Line cut": what happened, for charts and tables.
-Message nameOf(const Fault& fault, const Scenario& scenario);
-Tone toneOf(FaultKind kind);
+/// Formats node names as "2, 5". A long list is cut short and followed by its length.
+std::string formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario);
+/// Returns a short label for a fault in charts and tables, such as "Down: 2, 5".
+LocalizedText faultLabel(const Fault& fault, const Scenario& scenario);
+ColorRole colorRoleOf(FaultKind kind);
 
-/// What its seconds are.
+/// Returns the translatable name of the scenario's clock.
 std::string clockName(const Scenario& scenario);
-/// "Time [s, virtual]".
+/// Returns the time axis, whose title says whether the time is virtual.
 Axis timeAxis(const Scenario& scenario);
 Axis accuracyAxis(const Scenario& scenario);
 
-/// A goal as people say it: "80 %"; what it is measured in is the axis' business.
-Message goalName(const Scenario& scenario);
+/// Returns the label of the target accuracy line. The accuracy axis names the metric.
+LocalizedText targetAccuracyLabel(const Scenario& scenario);
 
 }  // namespace gossip::report

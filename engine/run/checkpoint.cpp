@@ -16,7 +16,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr double kFirstS = 2.0;
+constexpr double kFirstCheckpointS = 2.0;
 
 fs::path stateFile(const std::string& folder)
 {
@@ -28,7 +28,7 @@ std::uint32_t layoutOf(const RunSetup& setup)
     return setup.net ? setup.net->layoutChecksum() : 0;
 }
 
-/// The key in which two scenarios differ, as far as a single key says it.
+/// Returns the first key in which two scenarios differ, or "scenario" if no single key shows the difference.
 std::string differingKey(const Scenario& a, const Scenario& b)
 {
     const auto& fields = scenarioFields();
@@ -37,7 +37,7 @@ std::string differingKey(const Scenario& a, const Scenario& b)
     return found == fields.end() ? "scenario" : found->path;
 }
 
-void savePrecision(StateWriter& out, const std::optional<PrecisionFinding>& found)
+void savePrecision(StateWriter& out, const std::optional<PrecisionChoice>& found)
 {
     out.flag(found.has_value());
     if (found) {
@@ -48,24 +48,24 @@ void savePrecision(StateWriter& out, const std::optional<PrecisionFinding>& foun
     }
 }
 
-std::optional<PrecisionFinding> loadPrecision(StateReader& in)
+std::optional<PrecisionChoice> loadPrecision(StateReader& in)
 {
     if (!in.flag()) {
         return std::nullopt;
     }
-    PrecisionFinding found;
+    PrecisionChoice found;
     found.used = Precision(in.integer<std::uint8_t>(0, std::uint8_t(Precision::bf16)));
     found.wasAutomatic = in.flag();
-    found.f32Ms = in.number(0.0, 1000.0 * kLongestS);
-    found.bf16Ms = in.number(0.0, 1000.0 * kLongestS);
+    found.f32Ms = in.number(0.0, 1000.0 * kMaxTimeS);
+    found.bf16Ms = in.number(0.0, 1000.0 * kMaxTimeS);
     return found;
 }
 
 }  // namespace
 
-double checkpointAfterS(double everyS, double lastS)
+double checkpointDelayS(double everyS, double lastS)
 {
-    return std::min(everyS, std::max(kFirstS, lastS));
+    return std::min(everyS, std::max(kFirstCheckpointS, lastS));
 }
 
 Checkpointer::Checkpointer(const RunSetup& setup, exporters::RunFolder* folder, double wallSeconds)
@@ -82,17 +82,17 @@ bool Checkpointer::isDue() const
     const std::chrono::duration<double> since = Steady::now() - m_last;
     const double everyS = m_setup.scenario.checkpointEveryS;
     const std::chrono::duration<double> atLast = m_last - m_started;
-    return m_folder && everyS > 0.0 && since.count() >= checkpointAfterS(everyS, atLast.count()) && !writing;
+    return m_folder && everyS > 0.0 && since.count() >= checkpointDelayS(everyS, atLast.count()) && !writing;
 }
 
-std::string Checkpointer::take(const std::function<void(StateWriter&)>& save)
+std::string Checkpointer::serialize(const std::function<void(StateWriter&)>& save)
 {
     m_last = Steady::now();
     StateWriter out(m_expectedBytes);
     out.section("run");
-    Scenario told = m_setup.scenario;
-    told.dataset.path.clear();  // the data are known by their fingerprint
-    out.text(toJson(told));
+    Scenario stored = m_setup.scenario;
+    stored.dataset.path.clear();  // The data is identified by its fingerprint.
+    out.text(toJson(stored));
     savePrecision(out, m_setup.precision);
     m_setup.fingerprint.save(out);
     out.integer(m_layout);
@@ -109,14 +109,14 @@ std::string Checkpointer::take(const std::function<void(StateWriter&)>& save)
 
 Result<void> Checkpointer::write(std::string state)
 {
-    // The lines first: a state must never know of lines that a power cut took away.
+    // Sync the record files first: a checkpoint must never refer to lines lost in a power failure.
     if (Result<void> synced = m_folder->sync(); !synced) {
         return synced;
     }
     const std::string path = stateFile(m_folder->path()).string();
-    // On a thread of its own or, when the system refuses one, in finish().
+    // Runs on its own thread or, if the system cannot create one, in finish().
     m_writing = std::async(std::launch::async | std::launch::deferred, [path, bytes = std::move(state)] {
-        std::error_code ignored;  // writing says it better, also that somebody has removed the run's folder
+        std::error_code ignored;  // The write reports errors better, including a removed run folder.
         fs::create_directory(fs::path(path).parent_path(), ignored);
         return platform::writeFileAtomically(path, bytes);
     });
@@ -147,7 +147,7 @@ Checkpoint::Checkpoint(const std::string& folder, std::string bytes)
         mark.size = m_reader.integer<std::uint64_t>();
         mark.checksum = m_reader.integer<std::uint32_t>();
     }
-    m_wallSeconds = m_reader.number(0.0, kLongestS);
+    m_wallSeconds = m_reader.number(0.0, kMaxTimeS);
 }
 
 Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
@@ -159,12 +159,12 @@ Result<std::unique_ptr<Checkpoint>> Checkpoint::open(const std::string& folder)
     std::string bytes{std::istreambuf_iterator<char>(file), {}};
     std::unique_ptr<Checkpoint> checkpoint(new Checkpoint(folder, std::move(bytes)));
     if (checkpoint->m_reader.failed()) {
-        return checkpoint->end().error();
+        return checkpoint->finishReading().error();
     }
     return checkpoint;
 }
 
-Result<Scenario> Checkpoint::measured(Scenario wanted) const
+Result<Scenario> Checkpoint::withSavedMeasurements(Scenario wanted) const
 {
     const Result<Scenario> saved = parseScenario(m_scenario);
     if (saved && wanted.workers.measureStep) {
@@ -177,7 +177,7 @@ Result<Scenario> Checkpoint::measured(Scenario wanted) const
     return saved ? Result<Scenario>(std::move(wanted)) : saved;
 }
 
-Result<void> Checkpoint::accepts(const RunSetup& setup) const
+Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
 {
     const Scenario& wanted = setup.scenario;
     Result<Scenario> saved = parseScenario(m_scenario);
@@ -200,7 +200,7 @@ Result<void> Checkpoint::accepts(const RunSetup& setup) const
                         "may differ"),
             {m_folder, differingKey(*saved, wanted)});
     }
-    if (Result<void> same = m_data.accepts(setup.fingerprint, m_folder); !same || m_layout == layoutOf(setup)) {
+    if (Result<void> same = m_data.verifyMatches(setup.fingerprint, m_folder); !same || m_layout == layoutOf(setup)) {
         return same;
     }
     return error(GOSSIP_TEXT("The run in %1 was made with another kind of processor or another oneDNN, which lay "
@@ -208,7 +208,7 @@ Result<void> Checkpoint::accepts(const RunSetup& setup) const
                  {m_folder});
 }
 
-Result<void> Checkpoint::end()
+Result<void> Checkpoint::finishReading()
 {
     const Result<void> end = m_reader.end();
     if (!end) {

@@ -13,28 +13,31 @@
 
 namespace gossip {
 
-/// [s] How long after the last state, taken \p lastS after the start (0: none yet), the next one is due: a run that is
-/// killed early loses no more than half of what it has done, and none more than \p everyS.
-[[nodiscard]] double checkpointAfterS(double everyS, double lastS);
+/// Returns the delay until the next checkpoint [s], given that the last one was taken \p lastS after the start (0 if
+/// there was none). A run that is killed early loses at most half of its progress, and no run loses more than
+/// \p everyS.
+[[nodiscard]] double checkpointDelayS(double everyS, double lastS);
 
-/// Keeps the newest complete state of a run in its folder (checkpoint/state), so that an interrupted run can go on. The
-/// copy is taken in memory, the file written by a thread of its own and put in place at once: a kill leaves the one
-/// before or this one. Threading: one thread.
+/// Keeps the latest complete state of a run in its folder (checkpoint/state), so that an interrupted run can resume.
+/// The state is serialized in memory and written atomically by a background thread, so a kill leaves either the
+/// previous or the new checkpoint.
+/// Threading: one thread only.
 class Checkpointer {
 public:
-    /// \param folder  null: nothing is written
-    /// \param wallSeconds  real time that the run took before it was interrupted
+    /// \param folder  If null, nothing is written.
+    /// \param wallSeconds  Real time that the run had taken before it was interrupted.
     Checkpointer(const RunSetup& setup, exporters::RunFolder* folder, double wallSeconds);
 
-    /// Whether the time since the last one (checkpointAfterS) is over and its file is written.
+    /// Returns true if checkpointDelayS() has elapsed and the previous checkpoint has been written.
     [[nodiscard]] bool isDue() const;
-    /// A state in memory: the head, then what \p save adds. Everything recorded must be in the folder's files.
-    [[nodiscard]] std::string take(const std::function<void(StateWriter&)>& save);
-    /// Begins to write it. After finish(), and before anything else is recorded.
+    /// Serializes a checkpoint in memory: the header, followed by what \p save writes. All records must already be in
+    /// the folder's files.
+    [[nodiscard]] std::string serialize(const std::function<void(StateWriter&)>& save);
+    /// Starts writing \p state in the background. Call it after finish() and before anything else is recorded.
     Result<void> write(std::string state);
-    /// Waits until the newest is written.
+    /// Waits until the latest checkpoint has been written.
     Result<void> finish();
-    /// Real time that the run took so far, interruptions excluded.
+    /// Returns the real time that the run has taken so far, excluding interruptions.
     [[nodiscard]] double wallSeconds() const;
 
 private:
@@ -49,24 +52,24 @@ private:
     std::future<Result<void>> m_writing;
 };
 
-/// A checkpoint being read: the head is read, the state follows in reader().
+/// A checkpoint opened for reading. The header has been parsed; the rest of the state is available from reader().
 class Checkpoint {
 public:
-    /// Fails with one sentence when there is none, or it is damaged or of another format.
+    /// Fails if the checkpoint is missing, damaged or in another format.
     static Result<std::unique_ptr<Checkpoint>> open(const std::string& folder);
 
-    /// \p wanted with what the run has measured and chosen, where it says "measure" or "auto".
-    [[nodiscard]] Result<Scenario> measured(Scenario wanted) const;
-    /// Fails unless scenario, data and the model's layout are what the run was started with; stop limits, the time
-    /// between checkpoints and the place where the data lie may differ.
-    [[nodiscard]] Result<void> accepts(const RunSetup& setup) const;
+    /// Returns \p wanted with its "measure" and "auto" settings replaced by the values that the saved run determined.
+    [[nodiscard]] Result<Scenario> withSavedMeasurements(Scenario wanted) const;
+    /// Fails unless the scenario, the data and the model layout match those with which the run started. The stop
+    /// limits, the checkpoint interval and the location of the data may differ.
+    [[nodiscard]] Result<void> checkCompatible(const RunSetup& setup) const;
     [[nodiscard]] StateReader& reader() { return m_reader; }
-    /// To be asked when all is loaded.
-    [[nodiscard]] Result<void> end();
+    /// Call after loading everything. Fails if the state could not be read correctly.
+    [[nodiscard]] Result<void> finishReading();
     [[nodiscard]] const exporters::RunFolder::Marks& marks() const { return m_marks; }
     [[nodiscard]] double wallSeconds() const { return m_wallSeconds; }
-    /// As it was settled when the run began.
-    [[nodiscard]] const std::optional<PrecisionFinding>& precision() const { return m_precision; }
+    /// Returns the precision as it was determined when the run started.
+    [[nodiscard]] const std::optional<PrecisionChoice>& precision() const { return m_precision; }
 
 private:
     Checkpoint(const std::string& folder, std::string bytes);
@@ -74,11 +77,11 @@ private:
     std::string m_bytes;
     StateReader m_reader;
     std::string m_scenario;
-    data::Fingerprint m_data;
+    data::DatasetFingerprint m_data;
     std::uint32_t m_layout = 0;
     exporters::RunFolder::Marks m_marks{};
     double m_wallSeconds = 0.0;
-    std::optional<PrecisionFinding> m_precision;
+    std::optional<PrecisionChoice> m_precision;
 };
 
 }  // namespace gossip

@@ -23,7 +23,7 @@ std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& opti
     {
         const std::size_t probabilities = options.probabilities ? wanted * std::size_t(m_net->classes()) : 0;
         const Lock lock(m_mutex);
-        m_scores.push_back({metrics::Scoring(m_net->classes()), 0, {}, {}, std::vector<float>(probabilities)});
+        m_scores.push_back({metrics::ScoreAccumulator(m_net->classes()), 0, {}, {}, std::vector<float>(probabilities)});
     }
     const auto perChunk = std::size_t(m_net->options().inferenceBatch);
     for (std::size_t first = 0; first < wanted; first += perChunk) {
@@ -32,7 +32,7 @@ std::size_t EvaluationJob::add(FlatArray parameters, const EvaluateOptions& opti
     return model;
 }
 
-bool EvaluationJob::runChunk(nn::Slot& slot)
+bool EvaluationJob::runChunk(nn::ExecutionSlot& slot)
 {
     const std::size_t taken = m_next.fetch_add(1);
     if (taken >= m_chunks.size()) {
@@ -41,30 +41,30 @@ bool EvaluationJob::runChunk(nn::Slot& slot)
     const double startedS = platform::threadCpuSeconds();
     const Chunk& chunk = m_chunks[taken];
     const Model& model = m_models[chunk.model];
-    const auto pictures = model.order.subspan(chunk.first, std::size_t(chunk.count));
-    const std::size_t floats = pictures.size() * m_data->gather.window().size();
-    m_data->gather(*model.part, pictures, slot.inferenceInput().first(floats));
+    const auto images = model.order.subspan(chunk.first, std::size_t(chunk.count));
+    const std::size_t floats = images.size() * m_data->gather.window().size();
+    m_data->gather(*model.split, images, slot.inferenceInput().first(floats));
     const std::span<const float> logits = slot.infer(model.parameters, chunk.count);
 
     const auto classes = std::size_t(m_net->classes());
-    metrics::Scoring scoring(m_net->classes());
+    metrics::ScoreAccumulator scoring(m_net->classes());
     std::vector<std::pair<std::size_t, Mistake>> mistakes;
     std::vector<float> probabilities;
-    for (std::size_t i = 0; i < pictures.size(); ++i) {
-        const int label = model.part->labels[pictures[i]];
-        const std::span<const float> ofPicture = logits.subspan(i * classes, classes);
-        const int answer = scoring.add(ofPicture, label);
+    for (std::size_t i = 0; i < images.size(); ++i) {
+        const int label = model.split->labels[images[i]];
+        const std::span<const float> ofImage = logits.subspan(i * classes, classes);
+        const int answer = scoring.add(ofImage, label);
         if (model.keepsProbabilities) {
-            metrics::addProbabilities(ofPicture, probabilities);
+            metrics::appendSoftmax(ofImage, probabilities);
         }
         if (answer != label && mistakes.size() < model.keptMistakes) {
-            mistakes.emplace_back(chunk.first + i, Mistake{pictures[i], label, answer});
+            mistakes.emplace_back(chunk.first + i, Mistake{images[i], label, answer});
         }
     }
     const Lock lock(m_mutex);
     Score& score = m_scores[chunk.model];
     add(score, chunk.first, std::move(scoring));
-    keep(score, mistakes, model.keptMistakes);
+    mergeMistakes(score, mistakes, model.keptMistakes);
     if (model.keepsProbabilities) {
         std::copy(probabilities.begin(), probabilities.end(),
                   score.probabilities.begin() + std::ptrdiff_t(chunk.first * classes));
@@ -74,9 +74,9 @@ bool EvaluationJob::runChunk(nn::Slot& slot)
     return true;
 }
 
-/// In the order of the pictures, whatever chunk is done first: in another, the sum of the losses would be rounded
-/// differently.
-void EvaluationJob::add(Score& score, std::size_t first, metrics::Scoring chunk) const
+/// Accumulates chunks in sample order, regardless of completion order, so that the sum of the losses is always rounded
+/// the same way.
+void EvaluationJob::add(Score& score, std::size_t first, metrics::ScoreAccumulator chunk) const
 {
     score.early.emplace(first, std::move(chunk));
     for (auto next = score.early.begin(); next != score.early.end() && next->first == score.scored;
@@ -86,19 +86,20 @@ void EvaluationJob::add(Score& score, std::size_t first, metrics::Scoring chunk)
     }
 }
 
-/// Whatever chunk is done first, the first pictures' mistakes stay.
-void EvaluationJob::keep(Score& score, const std::vector<std::pair<std::size_t, Mistake>>& found, std::size_t most)
+/// Keeps the mistakes of the earliest samples, regardless of the order in which chunks complete.
+void EvaluationJob::mergeMistakes(Score& score, const std::vector<std::pair<std::size_t, Mistake>>& found,
+                                  std::size_t limit)
 {
     const auto earlier = [](const auto& a, const auto& b) { return a.first < b.first; };
     const auto old = std::ptrdiff_t(score.mistakes.size());
     score.mistakes.insert(score.mistakes.end(), found.begin(), found.end());
     std::inplace_merge(score.mistakes.begin(), score.mistakes.begin() + old, score.mistakes.end(), earlier);
-    score.mistakes.resize(std::min(score.mistakes.size(), most));
+    score.mistakes.resize(std::min(score.mistakes.size(), limit));
 }
 
 bool EvaluationJob::isBehind(double passedS, double everyS, int threads) const
 {
-    constexpr double kDoneBy = 0.7;  // of the interval
+    constexpr double kDoneBy = 0.7;  // Fraction of the evaluation interval.
     const double done = shareDone();
     return done < passedS / (kDoneBy * everyS) && cpuSeconds() <= done * everyS * threads / 2.0;
 }
@@ -113,7 +114,7 @@ Evaluation EvaluationJob::result(std::size_t model) const
     }
     if (m_models[model].keepsProbabilities) {
         result.probabilities = score.probabilities;
-        result.looked.assign(m_models[model].order.begin(), m_models[model].order.end());
+        result.sampleIndices.assign(m_models[model].order.begin(), m_models[model].order.end());
     }
     return result;
 }

@@ -19,22 +19,25 @@
 
 namespace gossip {
 
-/// Evaluates several models on test or validation pictures, in chunks that any thread with a slot may take.
+/// Evaluates several models on test or validation samples, in chunks that any thread with an nn::ExecutionSlot can
+/// process.
 ///
-/// Threading: runChunk() from every thread at once; result() after isDone().
+/// Threading: runChunk() may be called concurrently from any threads; call result() only after isDone().
 class EvaluationJob {
 public:
     EvaluationJob(std::shared_ptr<const nn::Net> net, std::shared_ptr<const TrainingData> data);
 
-    /// Adds a model; before the first runChunk(). \param options  `progress` is not heeded
-    /// \return its number in result()
+    /// Adds a model. Must be called before the first runChunk().
+    /// \param options  Its `progress` callback is ignored.
+    /// \return The index to pass to result().
     std::size_t add(FlatArray parameters, const EvaluateOptions& options);
-    /// Works off one chunk. \return false when none is left to take
-    bool runChunk(nn::Slot& slot);
+    /// Processes one chunk. Returns false if no chunk is left.
+    bool runChunk(nn::ExecutionSlot& slot);
     [[nodiscard]] bool isDone() const { return m_chunksDone.load() == m_chunks.size(); }
     [[nodiscard]] double shareDone() const { return double(m_chunksDone.load()) / double(m_chunks.size()); }
-    /// Whether it has to hurry, \p passedS after its beginning, to be done well before the next one is due. One that
-    /// would take more than half of the threads' time between two never has to: training comes first.
+    /// Returns true if, \p passedS after its start, the job must speed up to finish well before the next evaluation is
+    /// due. A job that would need more than half of the threads' time per interval never counts as behind, because
+    /// training has priority.
     [[nodiscard]] bool isBehind(double passedS, double everyS, int threads) const;
     [[nodiscard]] Evaluation result(std::size_t model) const;
     [[nodiscard]] const FlatArray& parameters(std::size_t model) const { return m_models[model].parameters; }
@@ -43,27 +46,29 @@ public:
 private:
     struct Model {
         FlatArray parameters;
-        const LabelledImages* part;
-        std::span<const std::uint32_t> order;  ///< of looking at its pictures
+        const LabeledSamples* split;
+        std::span<const std::uint32_t> order;  ///< Indices of the samples to evaluate, in order.
         std::size_t keptMistakes;
         bool keepsProbabilities;
     };
-    /// What is known so far of a model's answers.
+    /// The partial results of one model.
     struct Score {
-        metrics::Scoring scoring;
-        std::size_t scored = 0;                         ///< first pictures that `scoring` has
-        std::map<std::size_t, metrics::Scoring> early;  ///< of chunks done before their turn, by first picture
-        /// With the picture's place in the order of looking, ascending.
+        metrics::ScoreAccumulator scoring;
+        std::size_t scored = 0;  ///< Number of leading samples included in `scoring`.
+        /// Chunks finished out of order, keyed by first sample.
+        std::map<std::size_t, metrics::ScoreAccumulator> early;
+        /// Misclassified samples with their position in the evaluation order, ascending.
         std::vector<std::pair<std::size_t, Mistake>> mistakes;
-        std::vector<float> probabilities;  ///< in the order of looking × classes; empty unless asked for
+        std::vector<float> probabilities;  ///< Shape samples × classes, in evaluation order; empty unless requested.
     };
     struct Chunk {
         std::size_t model = 0;
         std::size_t first = 0;
         int count = 0;
     };
-    void add(Score& score, std::size_t first, metrics::Scoring chunk) const;
-    static void keep(Score& score, const std::vector<std::pair<std::size_t, Mistake>>& found, std::size_t most);
+    void add(Score& score, std::size_t first, metrics::ScoreAccumulator chunk) const;
+    static void mergeMistakes(Score& score, const std::vector<std::pair<std::size_t, Mistake>>& found,
+                              std::size_t limit);
 
     std::shared_ptr<const nn::Net> m_net;
     std::shared_ptr<const TrainingData> m_data;
@@ -73,7 +78,7 @@ private:
     std::atomic<std::size_t> m_chunksDone{0};
     std::atomic<double> m_cpuSeconds{0.0};
     mutable Mutex m_mutex;
-    std::vector<Score> m_scores GUARDED_BY(m_mutex);  // one per model
+    std::vector<Score> m_scores GUARDED_BY(m_mutex);  // One per model.
 };
 
 }  // namespace gossip

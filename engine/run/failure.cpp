@@ -15,74 +15,74 @@ namespace gossip {
 namespace {
 
 namespace fs = std::filesystem;
-using scenario::shown;
-using Act = Remedy::Act;
+using scenario::formatForError;
+using RemedyAction = Remedy::Action;
 
-/// With as many digits as a person would type.
-std::string rounded(double value, const char* format = "%.3g")
+/// Formats a number with as few digits as a user would type.
+std::string formatRounded(double value, const char* format = "%.3g")
 {
     char digits[40];
     std::snprintf(digits, sizeof(digits), format, value);
     return digits;
 }
 
-/// What a folder takes on the disk, in whole megabytes.
-std::string megabytesIn(const std::string& folder)
+/// Returns a folder's size on disk, rounded up to whole megabytes.
+std::string folderMegabytes(const std::string& folder)
 {
     std::error_code ignored;
     double bytes = 0.0;
     for (const fs::directory_entry& entry : fs::recursive_directory_iterator(folder, ignored)) {
         bytes += entry.is_regular_file(ignored) ? double(entry.file_size(ignored)) : 0.0;
     }
-    return shown(std::max(1.0, std::ceil(bytes * 1e-6)));
+    return formatForError(std::max(1.0, std::ceil(bytes * 1e-6)));
 }
 
-std::vector<Remedy> smallerSteps(const TrainingSpec& training)
+std::vector<Remedy> divergenceRemedies(const TrainingSpec& training)
 {
-    const std::string tenth = rounded(training.learningRate / 10.0);
-    std::vector<Remedy> remedies{{Act::change,
+    const std::string tenth = formatRounded(training.learningRate / 10.0);
+    std::vector<Remedy> remedies{{RemedyAction::change,
                                   {GOSSIP_TEXT("Try a tenth of the learning rate"), {}},
-                                  {GOSSIP_TEXT("%1 instead of %2."), {tenth, shown(training.learningRate)}},
+                                  {GOSSIP_TEXT("%1 instead of %2."), {tenth, formatForError(training.learningRate)}},
                                   {"training.learning_rate=" + tenth}}};
     if (training.momentum > 0.0 && training.optimizer == Optimizer::sgd) {
-        remedies.push_back({Act::change,
+        remedies.push_back({RemedyAction::change,
                             {GOSSIP_TEXT("Try without momentum"), {}},
                             {GOSSIP_TEXT("A momentum of %1 makes steps up to %2 times as long."),
-                             {shown(training.momentum), rounded(1.0 / (1.0 - training.momentum))}},
+                             {formatForError(training.momentum), formatRounded(1.0 / (1.0 - training.momentum))}},
                             {"training.momentum=0", "training.nesterov=false"}});
     }
     return remedies;
 }
 
-std::vector<Remedy> lessMemory(const Scenario& scenario)
+std::vector<Remedy> memoryRemedies(const Scenario& scenario)
 {
     const int workers = scenario.workers.count;
     const int batch = scenario.training.batch;
     const std::string fewer = std::to_string(workers / 2);
     const std::string smaller = std::to_string(batch / 2);
-    return {{Act::change,
+    return {{RemedyAction::change,
              {GOSSIP_TEXT("Try half as many workers"), {}},
              {GOSSIP_TEXT("%1 instead of %2: each holds a model of its own."), {fewer, std::to_string(workers)}},
              {"workers.count=" + fewer}},
-            {Act::change,
+            {RemedyAction::change,
              {GOSSIP_TEXT("Try half the batch"), {}},
              {GOSSIP_TEXT("%1 instead of %2: a step holds what every layer makes of them."),
               {smaller, std::to_string(batch)}},
              {"training.batch=" + smaller}}};
 }
 
-std::vector<Remedy> anotherPlace(FailureKind kind, const std::string& folder)
+std::vector<Remedy> diskRemedies(FailureKind kind, const std::string& folder)
 {
     std::vector<Remedy> remedies;
     std::error_code ignored;
     if (kind == FailureKind::diskFull && fs::exists(fs::path(folder) / "checkpoint" / "state", ignored)) {
-        remedies.push_back({Act::goOn,
+        remedies.push_back({RemedyAction::resume,
                             {GOSSIP_TEXT("Go on with the run"), {}},
                             {GOSSIP_TEXT("Free at least %1 MB first, as much as it has written so far. It goes on from "
                                          "its newest checkpoint."),
-                             {megabytesIn(folder)}}});
+                             {folderMegabytes(folder)}}});
     }
-    remedies.push_back({Act::chooseFolder,
+    remedies.push_back({RemedyAction::chooseFolder,
                         {GOSSIP_TEXT("Write into another folder"), {}},
                         {GOSSIP_TEXT("This run starts again there, and later ones are written beside it."), {}}});
     return remedies;
@@ -90,20 +90,20 @@ std::vector<Remedy> anotherPlace(FailureKind kind, const std::string& folder)
 
 }  // namespace
 
-Message failureSentence(const Scenario& scenario, const Summary& summary)
+LocalizedText describeFailure(const Scenario& scenario, const Summary& summary)
 {
     const MetricsRow& end = summary.final.metrics;
     switch (summary.failure) {
     case FailureKind::diverged:
         return {GOSSIP_TEXT("The training of all workers diverged after %1 steps: at a learning rate of %2 the numbers "
                             "grew beyond all bounds."),
-                {std::to_string(end.steps), shown(scenario.training.learningRate)}};
+                {std::to_string(end.steps), formatForError(scenario.training.learningRate)}};
     case FailureKind::diskFull:
         return {GOSSIP_TEXT("The disk was full after %1 s. What the run had recorded until then is kept."),
-                {rounded(end.timeS, "%.1f")}};
+                {formatRounded(end.timeS, "%.1f")}};
     case FailureKind::folder:
         return {GOSSIP_TEXT("After %1 s nothing more could be written into the run's folder."),
-                {rounded(end.timeS, "%.1f")}};
+                {formatRounded(end.timeS, "%.1f")}};
     default:
         return summary.reason;
     }
@@ -114,22 +114,22 @@ std::vector<Remedy> remediesFor(FailureKind kind, const Scenario& scenario, cons
     std::vector<Remedy> remedies;
     switch (kind) {
     case FailureKind::diverged:
-        remedies = smallerSteps(scenario.training);
+        remedies = divergenceRemedies(scenario.training);
         break;
     case FailureKind::memory:
-        remedies = lessMemory(scenario);
+        remedies = memoryRemedies(scenario);
         break;
     case FailureKind::diskFull:
     case FailureKind::folder:
-        return anotherPlace(kind, folder);
+        return diskRemedies(kind, folder);
     case FailureKind::data:
-        return {{Act::findData,
+        return {{RemedyAction::findData,
                  {GOSSIP_TEXT("Find the data"), {}},
                  {GOSSIP_TEXT("Shows what is there now, and takes another folder or file."), {}}}};
     case FailureKind::other:
         break;
     }
-    // Half of one worker is none, and workers with names cannot just become fewer.
+    // Drop remedies that give an invalid scenario, such as halving a single worker or a list of named workers.
     std::erase_if(remedies,
                   [json = toJson(scenario)](const Remedy& remedy) { return !parseScenario(json, remedy.settings); });
     return remedies;

@@ -9,20 +9,20 @@ namespace gossip {
 
 namespace {
 
-constexpr double kAlmostS = 1e-9;  // a simulated clock's step
+constexpr double kTickToleranceS = 1e-9;  // The resolution of the simulated clock.
 
-/// From \p fromS on, for as long as it lasted.
-Fault lasting(const Disturbance& disturbance, double fromS)
+/// Returns a fault that covers the rest of the instance's duration, starting at \p fromS.
+Fault remainderOf(const FaultInstance& instance, double fromS)
 {
-    Fault fault = disturbance.fault;
+    Fault fault = instance.fault;
     fault.atS = fromS;
-    const bool endless = disturbance.inForce() && !fault.forS;
-    fault.forS = endless ? std::nullopt : std::optional(disturbance.untilS() - fromS);
+    const bool endless = instance.isActive() && !fault.forS;
+    fault.forS = endless ? std::nullopt : std::optional(instance.untilS() - fromS);
     return fault;
 }
 
-/// Whether it matters which of the two lies above the other.
-bool overlay(const Fault& a, const Fault& b)
+/// Returns true if the precedence between the two faults matters.
+bool faultsInteract(const Fault& a, const Fault& b)
 {
     const auto isOfLinks = [](FaultKind kind) { return kind == FaultKind::link || kind == FaultKind::network; };
     return a.kind == b.kind || (isOfLinks(a.kind) && isOfLinks(b.kind));
@@ -30,71 +30,72 @@ bool overlay(const Fault& a, const Fault& b)
 
 }  // namespace
 
-void FaultRecord::take(const Event& event)
+void FaultHistory::record(const Event& event)
 {
     if (!event.fault) {
         return;
     }
-    if (event.course != Event::Course::ends) {
-        m_acted.push_back({*event.fault, event.id, event.course == Event::Course::goesOn});
+    if (event.phase != Event::Phase::ends) {
+        m_applied.push_back({*event.fault, event.id, event.phase == Event::Phase::resumes});
         return;
     }
     const Fault& over = *event.fault;
-    const bool byItself = over.forS && event.timeS > over.atS + *over.forS - kAlmostS;
+    const bool byItself = over.forS && event.timeS > over.atS + *over.forS - kTickToleranceS;
     if (byItself) {
         return;
     }
-    m_tookBack = true;
-    for (Acted& acted : m_acted) {
-        if (acted.id == event.id) {  // the disturbance itself may be forgotten by the time that this is asked for
-            acted.fault.forS = event.timeS - acted.fault.atS;
+    m_needsDurations = true;
+    for (AppliedFault& applied : m_applied) {
+        if (applied.id == event.id) {  // The instance may have been pruned by the time that timeline() is called.
+            applied.fault.forS = event.timeS - applied.fault.atS;
         }
     }
 }
 
-std::vector<Fault> FaultRecord::timeline(const Disturbances& now) const
+std::vector<Fault> FaultHistory::timeline(const ActiveFaults& now) const
 {
     std::vector<Fault> faults;
-    for (const Acted& acted : m_acted) {
-        Fault& fault = faults.emplace_back(acted.fault);
-        const Disturbance* disturbance = m_tookBack ? now.find(acted.id) : nullptr;
-        if (disturbance == nullptr) {
+    for (const AppliedFault& applied : m_applied) {
+        Fault& fault = faults.emplace_back(applied.fault);
+        const FaultInstance* instance = m_needsDurations ? now.find(applied.id) : nullptr;
+        if (instance == nullptr) {
             continue;
         }
-        if (!disturbance->inForce()) {
-            fault.forS = disturbance->endedS - disturbance->fault.atS;
+        if (!instance->isActive()) {
+            fault.forS = instance->endedS - instance->fault.atS;
         }
-        // What goes on lies where it was, while a timeline's newest lies above all: what was above it acts once more.
-        const double atS = disturbance->fault.atS;
-        const Disturbance* const end = now.all().data() + now.all().size();
-        for (const Disturbance* above = disturbance + 1; acted.goesOn && above != end; ++above) {
-            if (above->fault.atS < atS && above->untilS() > atS && overlay(above->fault, acted.fault)) {
-                faults.push_back(lasting(*above, atS));
+        // A reactivated fault keeps its old precedence, but on a timeline the newest fault wins. Faults that overrode
+        // it are therefore applied again.
+        const double atS = instance->fault.atS;
+        const FaultInstance* const end = now.all().data() + now.all().size();
+        for (const FaultInstance* above = instance + 1; applied.reactivated && above != end; ++above) {
+            if (above->fault.atS < atS && above->untilS() > atS && faultsInteract(above->fault, applied.fault)) {
+                faults.push_back(remainderOf(*above, atS));
             }
         }
     }
     return faults;
 }
 
-void FaultRecord::save(StateWriter& out) const
+void FaultHistory::save(StateWriter& out) const
 {
-    out.flag(m_tookBack);
-    out.integer(std::uint64_t(m_acted.size()));
-    for (const Acted& acted : m_acted) {
-        out.integer(acted.id);
-        out.flag(acted.goesOn);
-        saveFault(out, acted.fault);
+    out.flag(m_needsDurations);
+    out.integer(std::uint64_t(m_applied.size()));
+    for (const AppliedFault& applied : m_applied) {
+        out.integer(applied.id);
+        out.flag(applied.reactivated);
+        saveFault(out, applied.fault);
     }
 }
 
-void FaultRecord::load(StateReader& in, int nodes, bool hasServer)
+void FaultHistory::load(StateReader& in, int nodes, bool hasServer)
 {
-    m_tookBack = in.flag();
-    m_acted.clear();
+    m_needsDurations = in.flag();
+    m_applied.clear();
     for (std::size_t left = in.count(sizeof(std::uint64_t)); left > 0 && !in.failed(); --left) {
         const auto id = in.integer<std::uint64_t>();
-        const bool goesOn = in.flag();
-        m_acted.push_back({loadFault(in, nodes, hasServer), id, goesOn});
+        const bool reactivated = in.flag();
+        m_applied.push_back({loadFault(in, nodes, hasServer), id, reactivated});
     }
 }
 

@@ -11,27 +11,29 @@
 
 namespace gossip {
 
-/// What disturbed a run so far, kept so that a timeline can do the same again. Threading: none of its own.
-class FaultRecord {
+/// Records the faults of a run so that they can be reproduced as a timeline.
+/// Threading: not thread-safe.
+class FaultHistory {
 public:
-    void take(const Event& event);
-    /// \param now  the run's disturbances, which know how long each lasted
-    [[nodiscard]] std::vector<Fault> timeline(const Disturbances& now) const;
+    void record(const Event& event);
+    /// Returns a timeline that reproduces the recorded faults.
+    /// \param now  The run's current faults, which supply the actual durations.
+    [[nodiscard]] std::vector<Fault> timeline(const ActiveFaults& now) const;
 
     void save(StateWriter& out) const;
-    /// \param nodes  how many there are, a server included
+    /// \param nodes  Number of nodes, including the server.
     void load(StateReader& in, int nodes, bool hasServer);
 
 private:
-    struct Acted {
+    struct AppliedFault {
         Fault fault;
-        std::uint64_t id = 0;  ///< of the disturbance that it began; 0: none
-        bool goesOn = false;   ///< its end was taken back
+        std::uint64_t id = 0;      ///< ID of the FaultInstance that it started, or 0.
+        bool reactivated = false;  ///< True if it reactivates an ended fault.
     };
-    std::vector<Acted> m_acted;
-    /// Something has ended by no fault of the timeline and not by itself. From then on each disturbance says how long
-    /// it lasted: one that was ended by what was taken back later would be in force again otherwise.
-    bool m_tookBack = false;
+    std::vector<AppliedFault> m_applied;
+    /// Set once a fault has ended other than by expiring or through a timeline fault. From then on every fault is given
+    /// its actual duration; otherwise a fault ended by a command that was later undone would become active again.
+    bool m_needsDurations = false;
 };
 
 }  // namespace gossip

@@ -7,16 +7,16 @@ namespace gossip {
 
 namespace {
 
-constexpr std::size_t kLossCapacity = 16384;  // about 4 s of a fast machine
+constexpr std::size_t kLossCapacity = 16384;  // About 4 s of output on a fast computer.
 constexpr std::size_t kMessageCapacity = 4096;
 
 exporters::Activity activityOf(const MessageTrace& trace)
 {
     using exporters::Activity;
-    switch (trace.fate) {
-    case MessageFate::lost:
+    switch (trace.status) {
+    case MessageStatus::lost:
         return Activity::lost;
-    case MessageFate::rejected:
+    case MessageStatus::rejected:
         return Activity::rejected;
     default:
         return trace.request ? Activity::request : Activity::model;
@@ -25,18 +25,18 @@ exporters::Activity activityOf(const MessageTrace& trace)
 
 }  // namespace
 
-void Feed::onEvent(const Event& event)
+void UpdateQueue::onEvent(const Event& event)
 {
     const Lock lock(m_mutex);
     m_events.push_back(event);
     m_unwritten.push_back(event);
-    m_faults.take(event);
+    m_faults.record(event);
 }
 
-void Feed::onMessage(const MessageTrace& trace)
+void UpdateQueue::onMessage(const MessageTrace& trace)
 {
     const Lock lock(m_mutex);
-    if (m_keepsTimeline && trace.fate != MessageFate::inFlight) {
+    if (m_keepsTimeline && trace.status != MessageStatus::inFlight) {
         m_timeline.push_back({trace.sentS, trace.arrivesS, trace.from, activityOf(trace), trace.to});
     }
     if (m_messages.size() < kMessageCapacity) {
@@ -46,7 +46,7 @@ void Feed::onMessage(const MessageTrace& trace)
     }
 }
 
-void Feed::onLoss(const LossSample& sample)
+void UpdateQueue::onLoss(const LossSample& sample)
 {
     const Lock lock(m_mutex);
     if (m_keepsTimeline) {
@@ -59,7 +59,7 @@ void Feed::onLoss(const LossSample& sample)
     }
 }
 
-void Feed::onWait(int node, double sinceS, double untilS)
+void UpdateQueue::onWait(int node, double sinceS, double untilS)
 {
     if (m_keepsTimeline && untilS > sinceS) {
         const Lock lock(m_mutex);
@@ -67,64 +67,65 @@ void Feed::onWait(int node, double sinceS, double untilS)
     }
 }
 
-void Feed::onRecord(const Record& record)
+void UpdateQueue::onRecord(const Record& record)
 {
     const Lock lock(m_mutex);
     m_records.push_back(record);
 }
 
-void Feed::begin(std::vector<Record> records, std::vector<Event> events)
+void UpdateQueue::prependHistory(std::vector<Record> records, std::vector<Event> events)
 {
     const Lock lock(m_mutex);
     m_records.insert(m_records.begin(), records.begin(), records.end());
-    m_events.insert(m_events.begin(), events.begin(), events.end());  // the live clock may have gone on already
+    // The live clock may already have produced events.
+    m_events.insert(m_events.begin(), events.begin(), events.end());
 }
 
-void Feed::drain(RunUpdate& update)
+void UpdateQueue::drain(RunUpdate& update)
 {
     const Lock lock(m_mutex);
-    update.news.records = std::exchange(m_records, {});
-    update.news.events = std::exchange(m_events, {});
-    // Swapped, so that the emptied capacity comes back and the steady state allocates nothing.
-    update.news.losses.clear();
-    update.news.messages.clear();
-    update.news.losses.swap(m_losses);
-    update.news.messages.swap(m_messages);
-    update.news.lossesSkipped = m_lossesSkipped;
-    update.news.messagesSkipped = m_messagesSkipped;
+    update.delta.records = std::exchange(m_records, {});
+    update.delta.events = std::exchange(m_events, {});
+    // Swap so that the buffers are reused and the steady state needs no allocation.
+    update.delta.losses.clear();
+    update.delta.messages.clear();
+    update.delta.losses.swap(m_losses);
+    update.delta.messages.swap(m_messages);
+    update.delta.lossesSkipped = m_lossesSkipped;
+    update.delta.messagesSkipped = m_messagesSkipped;
 }
 
-std::vector<Event> Feed::takeUnwrittenEvents()
+std::vector<Event> UpdateQueue::takeUnwrittenEvents()
 {
     const Lock lock(m_mutex);
     return std::exchange(m_unwritten, {});
 }
 
-std::vector<exporters::Stretch> Feed::takeTimeline()
+std::vector<exporters::TimelineSpan> UpdateQueue::takeTimeline()
 {
     const Lock lock(m_mutex);
     return std::exchange(m_timeline, {});
 }
 
-FaultRecord Feed::faultRecord() const
+FaultHistory UpdateQueue::faultHistory() const
 {
     const Lock lock(m_mutex);
     return m_faults;
 }
 
-void Feed::save(StateWriter& out) const
+void UpdateQueue::save(StateWriter& out) const
 {
     out.section("fault record");
-    faultRecord().save(out);
+    faultHistory().save(out);
 }
 
-void Feed::load(StateReader& in, int nodes, bool hasServer)
+void UpdateQueue::load(StateReader& in, int nodes, bool hasServer)
 {
     in.section("fault record");
     const Lock lock(m_mutex);
     m_faults.load(in, nodes, hasServer);
-    for (const Event& event : m_events) {  // of a live clock that has gone on already
-        m_faults.take(event);
+    for (const Event& event : m_events) {  // The live clock may already have produced events.
+        m_faults.record(event);
     }
 }
 

@@ -13,10 +13,10 @@ namespace gossip {
 
 namespace {
 
-constexpr int kMostCompared = 64;
-constexpr int kFewestCompared = 8;
-constexpr std::size_t kMostNumbers = 8'000'000;  // parameters of all compared models
-constexpr int kQuickGap = 256;  // workers up to which the spectral gap takes no time that anybody notices
+constexpr int kMaxComparedWorkers = 64;
+constexpr int kMinComparedWorkers = 8;
+constexpr std::size_t kMaxComparedParameters = 8'000'000;  // Total over all compared models.
+constexpr int kMaxWorkersForSpectralGap = 256;             // Up to this size, computing the gap takes negligible time.
 
 std::vector<metrics::LayerSpan> layersOf(const nn::Net* net, const WorkFactory& work)
 {
@@ -29,25 +29,26 @@ std::vector<metrics::LayerSpan> layersOf(const nn::Net* net, const WorkFactory& 
         if (layers.empty() || layers.back().name != name) {
             layers.push_back({name, view.offset, 0, 0});
         }
-        // Weight and bias lie behind each other
+        // A layer's weight and bias are adjacent.
         layers.back().length = view.offset + view.storage - layers.back().offset;
         layers.back().parameters += view.count();
     }
     return layers;
 }
 
-int mostCompared(std::size_t flatSize)
+int maxComparedWorkers(std::size_t flatSize)
 {
-    return std::clamp(int(kMostNumbers / std::max<std::size_t>(1, flatSize)), kFewestCompared, kMostCompared);
+    return std::clamp(int(kMaxComparedParameters / std::max<std::size_t>(1, flatSize)), kMinComparedWorkers,
+                      kMaxComparedWorkers);
 }
 
 }  // namespace
 
-InstrumentTaker::InstrumentTaker(const Scenario& scenario, ClusterView& cluster, const nn::Net* net)
+DiagnosticsSampler::DiagnosticsSampler(const Scenario& scenario, ClusterView& cluster, const nn::Net* net)
     : m_scenario(scenario),
       m_cluster(cluster),
       m_layers(layersOf(net, cluster.work())),
-      m_compared(metrics::comparedWorkers(cluster.workers(), mostCompared(cluster.work().flatSize())))
+      m_compared(metrics::comparedWorkers(cluster.workers(), maxComparedWorkers(cluster.work().flatSize())))
 {
     if (auto topology = Topology::make(scenario.topology, cluster.workers(), scenario.seed);
         topology && scenario.topologyChanges.empty()) {
@@ -55,17 +56,18 @@ InstrumentTaker::InstrumentTaker(const Scenario& scenario, ClusterView& cluster,
     }
 }
 
-std::shared_ptr<const Instruments> InstrumentTaker::take(const ClusterSnapshot& snapshot, std::span<const float> mean,
-                                                         std::optional<double> distance, bool evaluated)
+std::shared_ptr<const Diagnostics> DiagnosticsSampler::sample(const ClusterSnapshot& snapshot,
+                                                              std::span<const float> mean,
+                                                              std::optional<double> distance, bool evaluated)
 {
     if (!m_scenario.recordInstruments && !m_watched) {
         return nullptr;
     }
-    auto taken = std::make_shared<Instruments>();
-    taken->timeS = snapshot.timeS;
-    taken->workers = m_compared;
-    taken->layers = metrics::layerDistances(snapshot.parameters, mean, m_layers);
-    followContraction(snapshot, distance, *taken);
+    auto result = std::make_shared<Diagnostics>();
+    result->timeS = snapshot.timeS;
+    result->workers = m_compared;
+    result->layers = metrics::layerDistances(snapshot.parameters, mean, m_layers);
+    updateContraction(snapshot, distance, *result);
     std::vector<const FlatArray*> models(m_compared.size(), nullptr);
     std::vector<metrics::Sketch> sketches(m_compared.size());
     for (std::size_t i = 0; i < m_compared.size(); ++i) {
@@ -79,23 +81,23 @@ std::shared_ptr<const Instruments> InstrumentTaker::take(const ClusterSnapshot& 
     }
     m_paths.add(snapshot.timeS, std::move(sketches));
     if (evaluated) {
-        comparePairs(models, snapshot, *taken);
+        comparePairs(models, snapshot, *result);
     }
-    return taken;
+    return result;
 }
 
-void InstrumentTaker::comparePairs(const std::vector<const FlatArray*>& models, const ClusterSnapshot& snapshot,
-                                   Instruments& taken)
+void DiagnosticsSampler::comparePairs(const std::vector<const FlatArray*>& models, const ClusterSnapshot& snapshot,
+                                      Diagnostics& result)
 {
-    taken.distances = metrics::pairDistances(models);
-    taken.paths = std::make_shared<const PathPlane>(m_paths.fit());
-    compareExchanges(snapshot, taken);
+    result.distances = metrics::pairDistances(models);
+    result.trajectories = std::make_shared<const TrajectoryProjection>(m_paths.fit());
+    compareExchanges(snapshot, result);
 }
 
-void InstrumentTaker::compareExchanges(const ClusterSnapshot& snapshot, Instruments& taken) const
+void DiagnosticsSampler::compareExchanges(const ClusterSnapshot& snapshot, Diagnostics& result) const
 {
     const std::size_t count = m_compared.size();
-    taken.sentPerStep.assign(count * count, 0.0F);
+    result.sentPerStep.assign(count * count, 0.0F);
     const auto placeOf = [this](int worker) {
         const auto found = std::lower_bound(m_compared.begin(), m_compared.end(), worker);
         return found != m_compared.end() && *found == worker ? std::optional(std::size_t(found - m_compared.begin()))
@@ -106,7 +108,7 @@ void InstrumentTaker::compareExchanges(const ClusterSnapshot& snapshot, Instrume
         const auto to = placeOf(row.to);
         const double steps = from ? double(snapshot.rows[std::size_t(row.from)].steps) : 0.0;
         if (from && to && steps > 0.0) {
-            taken.sentPerStep[*from * count + *to] = float(double(row.sent) / steps);
+            result.sentPerStep[*from * count + *to] = float(double(row.sent) / steps);
         }
     }
     const bool known = std::all_of(snapshot.rows.begin(), snapshot.rows.end(),
@@ -114,45 +116,47 @@ void InstrumentTaker::compareExchanges(const ClusterSnapshot& snapshot, Instrume
     for (std::size_t i = 0; i < count && known && m_topology; ++i) {
         for (std::size_t j = 0; j < count; ++j) {
             const double p = *snapshot.rows[std::size_t(m_compared[i])].probability;
-            taken.expectedPerStep.push_back(float(expectedSends(*m_topology, m_compared[i], m_compared[j], p)));
+            result.expectedPerStep.push_back(float(expectedSends(*m_topology, m_compared[i], m_compared[j], p)));
         }
     }
 }
 
-void InstrumentTaker::followContraction(const ClusterSnapshot& snapshot, std::optional<double> distance,
-                                        Instruments& taken)
+void DiagnosticsSampler::updateContraction(const ClusterSnapshot& snapshot, std::optional<double> distance,
+                                           Diagnostics& result)
 {
     const double round = double(snapshot.metrics.steps) / double(m_cluster.workers());
     if (m_last && distance && m_last->second > 0.0 && round > m_last->first && *distance > 0.0) {
-        taken.contraction = std::pow(*distance / m_last->second, 1.0 / (round - m_last->first));
+        result.contraction = std::pow(*distance / m_last->second, 1.0 / (round - m_last->first));
     }
     if (distance) {
         m_last.emplace(round, *distance);
     }
-    taken.predictedContraction = predicted();
+    result.predictedContraction = predictContraction();
 }
 
-std::optional<double> InstrumentTaker::predicted()
+std::optional<double> DiagnosticsSampler::predictContraction()
 {
-    if (!m_topology || (m_cluster.workers() > kQuickGap && !m_topology->isComplete() && !m_topology->isCirculant())) {
+    if (!m_topology ||
+        (m_cluster.workers() > kMaxWorkersForSpectralGap && !m_topology->isComplete() && !m_topology->isCirculant())) {
         return std::nullopt;
     }
     if (!m_gap) {
         m_gap = spectralGap(*m_topology);
     }
-    // Of exchanges alone: what training or a walk adds is what the measured one shows beside it.
-    Scenario undisturbed = m_scenario;
-    undisturbed.workload = Workload::averaging;
-    undisturbed.faults.clear();
-    const std::shared_ptr<const Disturbances> now = m_cluster.disturbances();
-    undisturbed.network.loss = now->network().loss;
-    if (startProbability(undisturbed.protocol)) {
-        undisturbed.protocol.parameters["probability"] = now->highestProbability();
+    // Predict for communication alone. The measured contraction also includes the effect of training or the random
+    // walk.
+    Scenario faultFree = m_scenario;
+    faultFree.workload = Workload::averaging;
+    faultFree.faults.clear();
+    const std::shared_ptr<const ActiveFaults> now = m_cluster.activeFaults();
+    faultFree.network.loss = now->network().loss;
+    if (initialExchangeProbability(faultFree.protocol)) {
+        faultFree.protocol.parameters["probability"] = now->highestProbability();
     }
-    return metrics::predictedContraction(undisturbed, *m_topology, *m_gap);
+    return metrics::predictedContraction(faultFree, *m_topology, *m_gap);
 }
 
-void InstrumentTaker::save(StateWriter& out) const
+void DiagnosticsSampler::save(StateWriter& out) const
 {
     if (!m_scenario.recordInstruments) {
         return;
@@ -163,7 +167,7 @@ void InstrumentTaker::save(StateWriter& out) const
     out.number(m_last ? m_last->second : 0.0);
 }
 
-void InstrumentTaker::load(StateReader& in)
+void DiagnosticsSampler::load(StateReader& in)
 {
     if (!m_scenario.recordInstruments) {
         return;

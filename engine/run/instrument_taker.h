@@ -14,35 +14,39 @@
 
 namespace gossip {
 
-/// Takes the instruments from snapshots of a running cluster, when the scenario records them or somebody watches.
-/// Bounded, so that training does not notice: at most 64 workers and 8 million parameters are compared, pairs only at
-/// evaluations. Threading: watch() from any thread, all else from the one that records.
-class InstrumentTaker {
+/// Computes diagnostics from cluster snapshots if the scenario records them or an observer has enabled them. The cost
+/// is bounded so that training is not affected: at most 64 workers are compared (fewer, but at least 8, if they would
+/// exceed 8 million parameters), and pairwise distances are computed only at evaluations.
+/// Threading: setWatched() may be called from any thread; all other members only from the recording thread.
+class DiagnosticsSampler {
 public:
-    /// \param net  null for workloads without a network: all numbers are then one layer
-    InstrumentTaker(const Scenario& scenario, ClusterView& cluster, const nn::Net* net);
+    /// \param net  Null for workloads without a neural network, in which case all values form one layer.
+    DiagnosticsSampler(const Scenario& scenario, ClusterView& cluster, const nn::Net* net);
 
-    void watch(bool on) { m_watched = on; }
-    /// Null when nobody wants them. \p mean is that of the living workers' models.
-    std::shared_ptr<const Instruments> take(const ClusterSnapshot& snapshot, std::span<const float> mean,
-                                            std::optional<double> distance, bool evaluated);
-    void save(StateWriter& out) const;  ///< only what the scenario records; who watches begins anew
+    void setWatched(bool on) { m_watched = on; }
+    /// Returns null if diagnostics are neither recorded nor watched.
+    /// \param mean  The mean of the live workers' models.
+    std::shared_ptr<const Diagnostics> sample(const ClusterSnapshot& snapshot, std::span<const float> mean,
+                                              std::optional<double> distance, bool evaluated);
+    /// Saves only if the scenario records diagnostics; otherwise they start afresh.
+    void save(StateWriter& out) const;
     void load(StateReader& in);
 
 private:
-    void comparePairs(const std::vector<const FlatArray*>& models, const ClusterSnapshot& snapshot, Instruments& taken);
-    void compareExchanges(const ClusterSnapshot& snapshot, Instruments& taken) const;
-    void followContraction(const ClusterSnapshot& snapshot, std::optional<double> distance, Instruments& taken);
-    [[nodiscard]] std::optional<double> predicted();
+    void comparePairs(const std::vector<const FlatArray*>& models, const ClusterSnapshot& snapshot,
+                      Diagnostics& result);
+    void compareExchanges(const ClusterSnapshot& snapshot, Diagnostics& result) const;
+    void updateContraction(const ClusterSnapshot& snapshot, std::optional<double> distance, Diagnostics& result);
+    [[nodiscard]] std::optional<double> predictContraction();
 
     const Scenario& m_scenario;
     ClusterView& m_cluster;
     std::vector<metrics::LayerSpan> m_layers;
     std::vector<int> m_compared;
-    metrics::Paths m_paths;
+    metrics::TrajectoryProjector m_paths;
     std::optional<Topology> m_topology;
-    std::optional<SpectralGap> m_gap;                 ///< computed when first wanted
-    std::optional<std::pair<double, double>> m_last;  ///< round and consensus distance of the record before
+    std::optional<SpectralGap> m_gap;                 ///< Computed on first use.
+    std::optional<std::pair<double, double>> m_last;  ///< Round and consensus distance of the previous record.
     std::atomic<bool> m_watched{false};
 };
 

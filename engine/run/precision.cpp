@@ -3,20 +3,20 @@
 
 namespace gossip {
 
-std::optional<PrecisionFinding> settlePrecision(Precision& wanted, bool hasBf16,
+std::optional<PrecisionChoice> resolvePrecision(Precision& wanted, bool hasBf16,
                                                 const std::function<StepTimes()>& measure)
 {
     if (wanted == Precision::f32) {
         return std::nullopt;
     }
-    PrecisionFinding found{.wasAutomatic = wanted == Precision::automatic};
+    PrecisionChoice found{.wasAutomatic = wanted == Precision::automatic};
     if (hasBf16) {
         const StepTimes times = measure();
         found.f32Ms = times.f32Ms;
         found.bf16Ms = times.bf16Ms;
     }
     if (found.wasAutomatic) {
-        wanted = hasBf16 && found.bf16Ms < kNoGain * found.f32Ms ? Precision::bf16 : Precision::f32;
+        wanted = hasBf16 && found.bf16Ms < kBf16BreakEvenRatio * found.f32Ms ? Precision::bf16 : Precision::f32;
     }
     found.used = wanted;
     return found;

@@ -9,21 +9,21 @@
 
 namespace gossip {
 
-/// What a step of one worker takes [ms].
+/// The duration of one worker step in each precision [ms].
 struct StepTimes {
     double f32Ms = 0.0;
     double bf16Ms = 0.0;
 };
 
-/// From what share of f32's time on bf16 is no gain: its rounding should buy something, and times differ from run to
-/// run.
-inline constexpr double kNoGain = 0.95;
+/// bf16 is chosen only if its step time is below this fraction of the f32 time. Its rounding error should buy a real
+/// gain, and timings are noisy.
+inline constexpr double kBf16BreakEvenRatio = 0.95;
 
-/// Replaces `automatic` by the faster format.
-/// \param hasBf16  whether this processor computes in it
-/// \param measure  called at most once, and only where there is something to compare
-/// \return empty where f32 was asked for
-std::optional<PrecisionFinding> settlePrecision(Precision& wanted, bool hasBf16,
+/// Replaces Precision::automatic in \p wanted with the faster format.
+/// \param hasBf16  Whether this processor supports bf16.
+/// \param measure  Called at most once, and only if there are two formats to compare.
+/// \return Nullopt if f32 was requested.
+std::optional<PrecisionChoice> resolvePrecision(Precision& wanted, bool hasBf16,
                                                 const std::function<StepTimes()>& measure);
 
 }  // namespace gossip

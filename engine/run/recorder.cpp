@@ -17,8 +17,8 @@ double scoreOf(const Evaluation& evaluation, Metric metric)
     return metric == Metric::balancedAccuracy ? evaluation.balancedAccuracy : evaluation.accuracy;
 }
 
-/// The first multiple of \p everyS after \p nowS, to the nanosecond as simulated clocks count.
-double following(double nowS, double everyS)
+/// Returns the first multiple of \p everyS after \p nowS, rounded to the simulated clock's nanosecond.
+double nextMultiple(double nowS, double everyS)
 {
     const auto rounded = [](double seconds) { return std::nearbyint(seconds * 1e9) / 1e9; };
     double count = std::floor(nowS / everyS);
@@ -28,12 +28,13 @@ double following(double nowS, double everyS)
     return rounded(count * everyS);
 }
 
-/// \param models  of \p workers, not empty \return their mean
+/// Writes the consensus metrics into \p record and returns the averaged model.
+/// \param models  One per entry of \p workers; must not be empty.
 FlatArray measureConsensus(const std::vector<int>& workers, const std::vector<FlatArray>& models, Record& record)
 {
     std::vector<std::size_t> all(workers.size());
     std::iota(all.begin(), all.end(), std::size_t{0});
-    FlatArray mean = metrics::meanModel(models, all);
+    FlatArray mean = metrics::averageModels(models, all);
     const metrics::Consensus consensus = metrics::consensus(models, mean);
     record.metrics.consensusDistance = consensus.distance;
     record.metrics.relativeConsensusDistance = consensus.relative;
@@ -43,8 +44,8 @@ FlatArray measureConsensus(const std::vector<int>& workers, const std::vector<Fl
     return mean;
 }
 
-/// Of those that were evaluated.
-void sumUpWorkers(Record& record)
+/// Computes the mean and minimum accuracy over the workers that were evaluated.
+void summarizeWorkerAccuracy(Record& record)
 {
     double sum = 0.0;
     int count = 0;
@@ -58,93 +59,94 @@ void sumUpWorkers(Record& record)
     }
 }
 
-void estimate(const distributed::Glance& glance, Record& record)
+void estimateFromSketches(const distributed::Snapshot& remote, Record& record)
 {
     std::vector<int> workers;
     std::vector<FlatArray> sketches;
     for (WorkerRow& row : record.workers) {
-        if (row.alive && glance.sketches.contains(row.worker)) {
+        if (row.alive && remote.sketches.contains(row.worker)) {
             workers.push_back(row.worker);
-            sketches.push_back(glance.sketches.at(row.worker));
+            sketches.push_back(remote.sketches.at(row.worker));
         }
-        if (row.alive && glance.accuracies.contains(row.worker)) {
-            row.testAccuracy = glance.accuracies.at(row.worker);
+        if (row.alive && remote.accuracies.contains(row.worker)) {
+            row.testAccuracy = remote.accuracies.at(row.worker);
         }
     }
     if (!workers.empty() && int(workers.size()) == record.metrics.workersAlive) {
         measureConsensus(workers, sketches, record);
     }
-    sumUpWorkers(record);
+    summarizeWorkerAccuracy(record);
 }
 
 }  // namespace
 
 Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler,
-                   std::shared_ptr<const nn::Net> net, std::shared_ptr<const TrainingData> data, Feed& feed,
-                   exporters::RunFolder* folder, distributed::Part* part)
+                   std::shared_ptr<const nn::Net> net, std::shared_ptr<const TrainingData> data, UpdateQueue& updates,
+                   exporters::RunFolder* folder, distributed::DistributedSession* session)
     : m_scenario(scenario),
       m_cluster(cluster),
       m_scheduler(scheduler),
       m_net(std::move(net)),
       m_data(std::move(data)),
-      m_feed(feed),
+      m_updates(updates),
       m_folder(folder),
-      m_part(part),
+      m_session(session),
       m_target(scenario),
-      m_instruments(scenario, cluster, m_net.get())
+      m_diagnostics(scenario, cluster, m_net.get())
 {}
 
 void Recorder::recordStart()
 {
-    if (m_part) {
+    if (m_session) {
         m_nextRecordS = m_scheduler.now();
-        return;  // it is due, and taken when the others have answered
+        return;  // The record is now due and is taken once the other nodes have replied.
     }
-    take(0.0, true);
-    m_nextRecordS = following(0.0, m_scenario.recordingEveryS);
-    m_nextEvaluationS = following(0.0, m_scenario.evaluation.everyS);
+    takeRecord(0.0, true);
+    m_nextRecordS = nextMultiple(0.0, m_scenario.recordingEveryS);
+    m_nextEvaluationS = nextMultiple(0.0, m_scenario.evaluation.everyS);
 }
 
 Result<void> Recorder::poll()
 {
     const double nowS = m_scheduler.now();
-    const bool evaluationRuns =
-        std::any_of(m_pending.begin(), m_pending.end(), [](const Pending& p) { return p.job && !p.job->isDone(); });
-    const bool mayEvaluate = m_scheduler.waitsForCaller() || (nowS >= m_restUntilS && !evaluationRuns);
-    const bool isLast = m_scheduler.end() != ClusterEnd::none;  // finish() takes it, with an evaluation
+    const bool evaluationRuns = std::any_of(m_pending.begin(), m_pending.end(),
+                                            [](const PendingRecord& p) { return p.job && !p.job->isDone(); });
+    const bool mayEvaluate = m_scheduler.isCallerDriven() || (nowS >= m_cooldownUntilS && !evaluationRuns);
+    // finish() takes the last record, with an evaluation.
+    const bool isLast = m_scheduler.endReason() != ClusterEnd::none;
     const bool isDue =
-        !isLast && nowS >= m_nextEvaluationS && mayEvaluate && !(m_part && m_part->isEvaluatedElsewhere());
-    const bool evaluate = isDue && hasGlanced();
+        !isLast && nowS >= m_nextEvaluationS && mayEvaluate && !(m_session && m_session->isEvaluatedElsewhere());
+    const bool evaluate = isDue && pollRemoteSnapshot();
     const bool waits = isDue && !evaluate;
     if (!isLast && (evaluate || nowS >= m_nextRecordS + (waits ? m_scenario.recordingEveryS : 0.0))) {
-        take(nowS, evaluate);
-        // Late ones are not made up for: their instants are gone.
-        m_nextRecordS = following(nowS, m_scenario.recordingEveryS);
-        m_nextEvaluationS = waits ? m_nextEvaluationS : following(nowS, m_scenario.evaluation.everyS);
+        takeRecord(nowS, evaluate);
+        // Missed records are skipped, because their instants have passed.
+        m_nextRecordS = nextMultiple(nowS, m_scenario.recordingEveryS);
+        m_nextEvaluationS = waits ? m_nextEvaluationS : nextMultiple(nowS, m_scenario.evaluation.everyS);
     }
-    handOut(m_scheduler.waitsForCaller());
-    return m_written;
+    publish(m_scheduler.isCallerDriven());
+    return m_writeStatus;
 }
 
-bool Recorder::hasGlanced()
+bool Recorder::pollRemoteSnapshot()
 {
-    m_glance = m_part ? m_part->glance() : std::nullopt;
-    return !m_part || m_glance;
+    m_remoteSnapshot = m_session ? m_session->pollSnapshot() : std::nullopt;
+    return !m_session || m_remoteSnapshot;
 }
 
 Record Recorder::finish()
 {
-    constexpr double kAfterAllS = 1e-9;  // as a command acts: an instant has one record
+    constexpr double kAfterAllS = 1e-9;  // One tick later, as for commands: each instant has at most one record.
     const double nowS = m_scheduler.now();
-    const bool isTaken = nowS <= m_takenS && (m_takenEvaluated || !m_net) && !m_part;
-    while (!hasGlanced()) {
-        m_scheduler.work();
+    const bool isTaken = nowS <= m_lastRecordS && (m_lastRecordEvaluated || !m_net) && !m_session;
+    while (!pollRemoteSnapshot()) {
+        m_scheduler.runPendingWork();
     }
     if (!isTaken) {
-        take(nowS > m_takenS ? nowS : m_takenS + kAfterAllS, true);
+        takeRecord(nowS > m_lastRecordS ? nowS : m_lastRecordS + kAfterAllS, true);
     }
-    handOut(true);
-    if (isTaken) {  // maybe read from the files of a run that was killed at its end: they do not tell who has waited
+    publish(true);
+    if (isTaken) {  // The record may come from the files of a run killed at its end, which lack waiting times.
         const std::vector<WorkerRow> rows = m_cluster.snapshot(nowS).rows;
         for (std::size_t i = 0; i < m_lastRecord->workers.size(); ++i) {
             m_lastRecord->workers[i].waitedS = rows[i].waitedS;
@@ -153,30 +155,30 @@ Record Recorder::finish()
     return *m_lastRecord;
 }
 
-void Recorder::goOn(const Record& newest)
+void Recorder::resume(const Record& newest)
 {
     m_lastRecord = newest;
-    m_takenS = newest.metrics.timeS;
-    m_takenEvaluated = newest.metrics.testAccuracy.has_value();
+    m_lastRecordS = newest.metrics.timeS;
+    m_lastRecordEvaluated = newest.metrics.testAccuracy.has_value();
 }
 
 ClusterSnapshot Recorder::snapshotAt(double nowS)
 {
-    if (m_net || m_part) {
+    if (m_net || m_session) {
         return m_cluster.snapshot(nowS);
     }
     ClusterSnapshot taken;
-    m_scheduler.hold([&] {  // else the mean would miss or double what passes from one to another meanwhile
+    m_scheduler.runQuiesced([&] {  // Otherwise the mean could miss or double-count values in transit.
         taken = m_cluster.snapshot(nowS);
         if (!taken.living.empty()) {
-            taken.metrics.valueMean = keptMean(taken);
+            taken.metrics.valueMean = conservedMean(taken);
         }
     });
     return taken;
 }
 
-/// Of the workers' first numbers, see MetricsRow::valueMean.
-double Recorder::keptMean(const ClusterSnapshot& taken) const
+/// Returns the conserved mean of the workers' first values; see MetricsRow::valueMean.
+double Recorder::conservedMean(const ClusterSnapshot& taken) const
 {
     double mean = 0.0;
     SumWeight total;
@@ -185,7 +187,7 @@ double Recorder::keptMean(const ClusterSnapshot& taken) const
         total += weight;
     };
     const bool isWeighted = taken.rows[std::size_t(taken.living.front())].sumWeight.has_value();
-    double toCome = 0.0;  // without weights: halves of moves that are still to be added to somebody
+    double toCome = 0.0;  // Without sum-weights: corrections that have yet to be applied.
     const auto addWaiting = [&](const SumWeight& weight, std::span<const float> x) {
         if (weight.isZero() || x.empty() || !std::isfinite(x.front())) {
             return;
@@ -197,12 +199,12 @@ double Recorder::keptMean(const ClusterSnapshot& taken) const
         }
     };
     m_cluster.visitWeights(addWaiting);
-    std::vector<const ModelMessage*> underWay;
-    m_scheduler.visitMessages([&](const ModelMessage& message) { underWay.push_back(&message); });
-    // Sums depend on their order, which a resumed run's agenda has not kept.
-    std::sort(underWay.begin(), underWay.end(), [](const auto* a, const auto* b) { return a->id < b->id; });
-    for (const ModelMessage* message : underWay) {
-        addWaiting(message->merging == Merging::bySum ? SumWeight(1.0) : message->weight, message->values());
+    std::vector<const ModelMessage*> inFlight;
+    m_scheduler.visitMessages([&](const ModelMessage& message) { inFlight.push_back(&message); });
+    // Floating-point sums depend on the order, which the calendar of a resumed run does not preserve.
+    std::sort(inFlight.begin(), inFlight.end(), [](const auto* a, const auto* b) { return a->id < b->id; });
+    for (const ModelMessage* message : inFlight) {
+        addWaiting(message->mergePolicy == MergePolicy::bySum ? SumWeight(1.0) : message->weight, message->values());
     }
     if (!isWeighted) {
         for (const FlatArray& x : taken.parameters) {
@@ -212,46 +214,46 @@ double Recorder::keptMean(const ClusterSnapshot& taken) const
     return mean + toCome / double(taken.living.size());
 }
 
-void Recorder::take(double nowS, bool evaluate)
+void Recorder::takeRecord(double nowS, bool evaluate)
 {
     ClusterSnapshot snapshot = snapshotAt(nowS);
-    Pending pending;
+    PendingRecord pending;
     pending.record.metrics = snapshot.metrics;
     pending.record.workers = snapshot.rows;
-    pending.record.meanModelCouldExist = snapshot.meanModelCouldExist;
+    pending.record.averagedModelAttainable = snapshot.averagedModelCouldExist;
     if (evaluate && m_net && !snapshot.living.empty()) {
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
     }
-    const std::optional<distributed::Glance> glance = std::exchange(m_glance, std::nullopt);
-    if (glance) {
-        pending.record.weights = glance->weights;
-        pending.record.metrics.valueMean = glance->valueMean;
+    const std::optional<distributed::Snapshot> remote = std::exchange(m_remoteSnapshot, std::nullopt);
+    if (remote) {
+        pending.record.weights = remote->weights;
+        pending.record.metrics.valueMean = remote->valueMean;
     }
-    if (snapshot.isWhole && !snapshot.living.empty()) {
+    if (snapshot.isComplete && !snapshot.living.empty()) {
         FlatArray mean = measureConsensus(snapshot.living, snapshot.parameters, pending.record);
-        pending.record.instruments =
-            m_instruments.take(snapshot, mean, pending.record.metrics.consensusDistance, evaluate);
+        pending.record.diagnostics =
+            m_diagnostics.sample(snapshot, mean, pending.record.metrics.consensusDistance, evaluate);
         if (pending.job) {
             planOutputModels(snapshot, std::move(mean), pending);
         }
-    } else if (glance) {
-        estimate(*glance, pending.record);
+    } else if (remote) {
+        estimateFromSketches(*remote, pending.record);
     }
     if (pending.job) {
         planWorkers(std::move(snapshot), pending);
         launch(pending.job);
     }
     m_pending.push_back(std::move(pending));
-    m_takenS = nowS;
-    m_takenEvaluated = evaluate;
+    m_lastRecordS = nowS;
+    m_lastRecordEvaluated = evaluate;
 }
 
-void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, Pending& pending)
+void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, PendingRecord& pending)
 {
     const EvaluateOptions options{.samples = m_scenario.evaluation.samples};
     const EvaluateOptions inDetail{.samples = m_scenario.evaluation.samples, .probabilities = true};
     if (snapshot.server) {
-        pending.meanModel = pending.job->add(std::move(mean), options);
+        pending.averagedModel = pending.job->add(std::move(mean), options);
         pending.outputModel = pending.job->add(std::move(*snapshot.server), inDetail);
     } else {
         pending.outputModel = pending.job->add(std::move(mean), inDetail);
@@ -260,19 +262,21 @@ void Recorder::planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, Pendi
         return std::size_t(std::lower_bound(snapshot.living.begin(), snapshot.living.end(), worker) -
                            snapshot.living.begin());
     };
-    // An island stands in for the output model, so it is judged on the same pictures, be it of one worker only.
+    // An island's model substitutes for the output model, so it is evaluated on the same samples, even for a single
+    // worker.
     if (snapshot.islands.size() > 1) {
         for (const std::vector<int>& island : snapshot.islands) {
             std::vector<std::size_t> members;
             std::transform(island.begin(), island.end(), std::back_inserter(members), indexOf);
-            pending.groups.emplace_back(pending.record.groups.size(),
-                                        pending.job->add(metrics::meanModel(snapshot.parameters, members), options));
+            pending.groups.emplace_back(
+                pending.record.groups.size(),
+                pending.job->add(metrics::averageModels(snapshot.parameters, members), options));
             pending.record.groups.push_back({snapshot.timeS, nameOfIsland(island), island, 0.0});
         }
     }
 }
 
-void Recorder::planWorkers(ClusterSnapshot snapshot, Pending& pending)
+void Recorder::planWorkers(ClusterSnapshot snapshot, PendingRecord& pending)
 {
     for (std::size_t i = 0; i < snapshot.living.size(); ++i) {
         pending.workers.emplace_back(
@@ -283,17 +287,18 @@ void Recorder::planWorkers(ClusterSnapshot snapshot, Pending& pending)
 
 void Recorder::launch(const std::shared_ptr<EvaluationJob>& job)
 {
-    // Each chain takes one chunk, then lets a worker go first. What drawing or other programs take of the processor
-    // shall not make it late: then it takes a few.
-    constexpr int kMostInARow = 4;
+    // Each chain processes one chunk and then yields to a worker. If rendering or other programs make the job fall
+    // behind, it processes several chunks in a row.
+    constexpr int kMaxConsecutiveChunks = 4;
     struct Chain {
         Scheduler& scheduler;
         std::shared_ptr<EvaluationJob> job;
         double begunS, everyS;
-        void operator()(nn::Slot* slot) const
+        void operator()(nn::ExecutionSlot* slot) const
         {
             for (int taken = 1; job->runChunk(*slot); ++taken) {
-                if (taken == kMostInARow || !job->isBehind(scheduler.now() - begunS, everyS, scheduler.threads())) {
+                if (taken == kMaxConsecutiveChunks ||
+                    !job->isBehind(scheduler.now() - begunS, everyS, scheduler.threads())) {
                     return scheduler.enqueue(*this);
                 }
             }
@@ -304,7 +309,7 @@ void Recorder::launch(const std::shared_ptr<EvaluationJob>& job)
     }
 }
 
-void Recorder::complete(Pending& pending)
+void Recorder::complete(PendingRecord& pending)
 {
     if (!pending.job) {
         return;
@@ -313,7 +318,7 @@ void Recorder::complete(Pending& pending)
     for (const auto& [row, number] : pending.workers) {
         pending.record.workers[row].testAccuracy = pending.job->result(number).accuracy;
     }
-    sumUpWorkers(pending.record);
+    summarizeWorkerAccuracy(pending.record);
     if (!pending.outputModel) {
         m_lastEvaluation.reset();
         return;
@@ -321,8 +326,8 @@ void Recorder::complete(Pending& pending)
     MetricsRow& metrics = pending.record.metrics;
     m_lastEvaluation = pending.job->result(*pending.outputModel);
     keepBest(pending.job->parameters(*pending.outputModel));
-    if (pending.meanModel) {
-        m_meanModelAccuracy = pending.job->result(*pending.meanModel).accuracy;
+    if (pending.averagedModel) {
+        m_averagedModelAccuracy = pending.job->result(*pending.averagedModel).accuracy;
     }
     metrics.testLoss = m_lastEvaluation->loss;
     metrics.testAccuracy = m_lastEvaluation->accuracy;
@@ -338,15 +343,15 @@ void Recorder::complete(Pending& pending)
 void Recorder::keepBest(const FlatArray& parameters)
 {
     const double score = scoreOf(*m_lastEvaluation, m_scenario.evaluation.metric);
-    const std::shared_ptr<const Best> before = best();
+    const std::shared_ptr<const BestModel> before = best();
     if (!before || score > before->score) {
-        auto now = std::make_shared<const Best>(Best{score, parameters});
+        auto now = std::make_shared<const BestModel>(BestModel{score, parameters});
         const Lock lock(m_bestMutex);
         m_best = std::move(now);
     }
 }
 
-std::shared_ptr<const Recorder::Best> Recorder::best() const
+std::shared_ptr<const Recorder::BestModel> Recorder::best() const
 {
     const Lock lock(m_bestMutex);
     return m_best;
@@ -357,37 +362,37 @@ bool Recorder::isPastBest() const
     return m_lastEvaluation && best()->score > scoreOf(*m_lastEvaluation, m_scenario.evaluation.metric);
 }
 
-void Recorder::handOut(bool wait)
+void Recorder::publish(bool wait)
 {
     while (!m_pending.empty()) {
-        Pending& first = m_pending.front();
+        PendingRecord& first = m_pending.front();
         while (first.job && !first.job->isDone()) {
             if (!wait) {
                 return;
             }
-            m_scheduler.work();
+            m_scheduler.runPendingWork();
         }
         complete(first);
-        if (first.job) {  // as long a rest as it took: many workers must not drown the training in evaluations
-            m_restUntilS = 2.0 * m_scheduler.now() - first.record.metrics.timeS;
+        if (first.job) {  // Cool down for as long as the evaluation took, so that evaluations cannot starve training.
+            m_cooldownUntilS = 2.0 * m_scheduler.now() - first.record.metrics.timeS;
         }
         const bool evaluated = first.job != nullptr;
         m_lastRecord = std::move(first.record);
         m_consensusRate.add(m_lastRecord->metrics, m_scenario.workers.count);
         m_pending.pop_front();
-        m_feed.onRecord(*m_lastRecord);
+        m_updates.onRecord(*m_lastRecord);
         write(*m_lastRecord, evaluated);
     }
 }
 
 void Recorder::write(const Record& record, bool evaluated)
 {
-    if (m_folder && m_written) {
-        m_written = m_folder->append(record);
+    if (m_folder && m_writeStatus) {
+        m_writeStatus = m_folder->append(record);
     }
-    if (m_folder && m_written &&
-        evaluated) {  // totals are no log: rewritten now and then, so that a killed run leaves recent ones
-        m_written = m_folder->writeExchanges(m_cluster.network().exchanges());
+    // The totals are rewritten periodically, so that a killed run leaves recent values.
+    if (m_folder && m_writeStatus && evaluated) {
+        m_writeStatus = m_folder->writeExchanges(m_cluster.network().exchanges());
     }
 }
 
@@ -410,12 +415,12 @@ void Recorder::save(StateWriter& out) const
     out.section("recorder");
     m_target.save(out);
     m_consensusRate.save(out);
-    m_instruments.save(out);
-    for (const double value : {m_nextRecordS, m_nextEvaluationS, m_restUntilS, m_evaluationCpuSeconds}) {
+    m_diagnostics.save(out);
+    for (const double value : {m_nextRecordS, m_nextEvaluationS, m_cooldownUntilS, m_evaluationCpuSeconds}) {
         out.number(value);
     }
-    out.flag(m_meanModelAccuracy.has_value());
-    out.number(m_meanModelAccuracy.value_or(0.0));
+    out.flag(m_averagedModelAccuracy.has_value());
+    out.number(m_averagedModelAccuracy.value_or(0.0));
     out.flag(m_lastEvaluation.has_value());
     if (m_lastEvaluation) {
         out.number(m_lastEvaluation->loss);
@@ -426,7 +431,7 @@ void Recorder::save(StateWriter& out) const
                 out.integer(count);
             }
         }
-        const std::shared_ptr<const Best> kept = best();
+        const std::shared_ptr<const BestModel> kept = best();
         out.number(kept->score);
         out.floats(kept->parameters);
     }
@@ -437,13 +442,13 @@ void Recorder::load(StateReader& in)
     in.section("recorder");
     m_target.load(in);
     m_consensusRate.load(in);
-    m_instruments.load(in);
-    for (double* value : {&m_nextRecordS, &m_nextEvaluationS, &m_restUntilS, &m_evaluationCpuSeconds}) {
-        *value = in.number(0.0, kLongestS);
+    m_diagnostics.load(in);
+    for (double* value : {&m_nextRecordS, &m_nextEvaluationS, &m_cooldownUntilS, &m_evaluationCpuSeconds}) {
+        *value = in.number(0.0, kMaxTimeS);
     }
     const bool hasMeanModel = in.flag();
     const double meanModelAccuracy = in.number(0.0, 1.0);
-    m_meanModelAccuracy = hasMeanModel ? std::optional(meanModelAccuracy) : std::nullopt;
+    m_averagedModelAccuracy = hasMeanModel ? std::optional(meanModelAccuracy) : std::nullopt;
     m_lastEvaluation.reset();
     if (in.flag() && m_net) {
         const auto classes = std::size_t(m_net->classes());
@@ -457,10 +462,10 @@ void Recorder::load(StateReader& in)
                 count = in.integer<std::uint64_t>();
             }
         }
-        Best kept{in.number(0.0, 1.0), FlatArray(m_cluster.work().flatSize())};
+        BestModel kept{in.number(0.0, 1.0), FlatArray(m_cluster.work().flatSize())};
         in.floats(kept.parameters);
         const Lock lock(m_bestMutex);
-        m_best = std::make_shared<const Best>(std::move(kept));
+        m_best = std::make_shared<const BestModel>(std::move(kept));
     }
 }
 

@@ -16,79 +16,83 @@
 
 namespace gossip {
 
-/// Measures a running cluster: a record every `recording.every_s` and at each evaluation, in order of time, to the feed
-/// and the run folder. On the live clock evaluations run as jobs beside the workers' steps, one at a time, each
-/// followed by as long a rest; one that comes due meanwhile is skipped. A simulated clock waits for each of them.
+/// Measures a running cluster. It takes a record every `recording.every_s` and at each evaluation, and publishes the
+/// records in time order to the UpdateQueue and the run folder. On the live clock, evaluations run as jobs alongside
+/// the workers' steps, one at a time, each followed by an equally long break; an evaluation that falls due meanwhile is
+/// skipped. The simulated clock waits for each evaluation.
 ///
-/// Threading: the thread that calls the scheduler's advance(); it calls poll() after each time.
+/// Threading: used by the thread that calls Scheduler::advance(), which must call poll() after each advance.
 class Recorder {
 public:
-    /// \param net, data  null for workloads without data (nothing is evaluated then)
-    /// \param folder  null: nothing is written
-    /// \param part  of a run on several PCs: an evaluation is taken when their models or sketches have come, and what
-    /// needs all models is measured only then
+    /// \param net, data  Null for workloads without data, for which nothing is evaluated.
+    /// \param folder  If null, nothing is written.
+    /// \param session  Non-null in a distributed run. An evaluation then waits for the other nodes' models or sketches,
+    /// and metrics that need all models are computed only at evaluations.
     Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler, std::shared_ptr<const nn::Net> net,
-             std::shared_ptr<const TrainingData> data, Feed& feed, exporters::RunFolder* folder,
-             distributed::Part* part);
+             std::shared_ptr<const TrainingData> data, UpdateQueue& updates, exporters::RunFolder* folder,
+             distributed::DistributedSession* session);
 
-    /// The record at time 0; before the cluster starts.
+    /// Takes the record at time 0. Call it before the cluster starts.
     void recordStart();
-    /// Takes what is due and hands out what is finished. Fails once the folder cannot be written.
+    /// Takes any record that is due and publishes those that are finished. Fails once the folder cannot be written.
     Result<void> poll();
-    /// The instant of the next record, in seconds of the run's clock.
+    /// Returns the time of the next record, in seconds of the run's clock.
     [[nodiscard]] double nextS() const { return std::min(m_nextRecordS, m_nextEvaluationS); }
-    /// Whether every record taken is handed out. Only then, and within Scheduler::hold(), save().
-    [[nodiscard]] bool isSettled() const { return m_pending.empty(); }
-    /// Hands out every record taken. Blocks until their evaluations are done.
-    void settle() { handOut(true); }
+    /// Returns true if all records have been published. save() may be called only then, and only within
+    /// Scheduler::runQuiesced().
+    [[nodiscard]] bool isFlushed() const { return m_pending.empty(); }
+    /// Publishes all pending records, blocking until their evaluations are done.
+    void flush() { publish(true); }
     void save(StateWriter& out) const;
-    /// In place of recordStart(), followed by goOn().
+    /// Replaces recordStart() in a resumed run. Must be followed by resume().
     void load(StateReader& in);
-    /// The newest record before the checkpoint.
-    void goOn(const Record& newest);
-    /// The last record, with an evaluation. Blocks until it is done. The cluster has ended.
+    /// Continues after \p newest, the last record before the checkpoint.
+    void resume(const Record& newest);
+    /// Takes the final record, with an evaluation, and blocks until it is done. The cluster must have ended.
     Record finish();
-    /// Whether everything so far was written.
-    [[nodiscard]] const Result<void>& written() const { return m_written; }
+    /// Returns the first write error, or success if everything so far was written.
+    [[nodiscard]] const Result<void>& writeStatus() const { return m_writeStatus; }
 
-    /// See Run::watch(). From any thread.
-    void watch(bool on) { m_instruments.watch(on); }
+    /// Enables or disables live diagnostics. May be called from any thread.
+    void setWatched(bool on) { m_diagnostics.setWatched(on); }
 
     [[nodiscard]] const metrics::TargetTracker& target() const { return m_target; }
     [[nodiscard]] const metrics::ConsensusRate& consensusRate() const { return m_consensusRate; }
     [[nodiscard]] const std::optional<Evaluation>& lastEvaluation() const { return m_lastEvaluation; }
-    /// Of the workers' mean, where the output model is a server's; at the newest evaluation.
-    [[nodiscard]] std::optional<double> meanModelAccuracy() const { return m_meanModelAccuracy; }
-    /// The output model that did best at an evaluation, by `evaluation.metric`; null before the first. From any thread.
-    struct Best {
+    /// Returns the accuracy of the workers' averaged model at the latest evaluation, if the output model is the
+    /// server's.
+    [[nodiscard]] std::optional<double> averagedModelAccuracy() const { return m_averagedModelAccuracy; }
+    /// The output model with the best `evaluation.metric` so far.
+    struct BestModel {
         double score = 0.0;
         FlatArray parameters;
     };
-    [[nodiscard]] std::shared_ptr<const Best> best() const;
-    /// The newest evaluation was worse than an earlier one.
+    /// Returns null before the first evaluation. May be called from any thread.
+    [[nodiscard]] std::shared_ptr<const BestModel> best() const;
+    /// Returns true if the latest evaluation was worse than an earlier one.
     [[nodiscard]] bool isPastBest() const;
     [[nodiscard]] double evaluationCpuSeconds() const { return m_evaluationCpuSeconds; }
 
 private:
-    /// A record whose evaluation still runs, and which results belong to it.
-    struct Pending {
+    /// A record that awaits its evaluation, with the indices of its models in the job.
+    struct PendingRecord {
         Record record;
-        std::shared_ptr<EvaluationJob> job;  ///< null: complete
+        std::shared_ptr<EvaluationJob> job;  ///< Null if the record needs no evaluation.
         std::optional<std::size_t> outputModel;
-        std::optional<std::size_t> meanModel;                      ///< beside a server's
-        std::vector<std::pair<std::size_t, std::size_t>> workers;  ///< row in record.workers, number in the job
-        std::vector<std::pair<std::size_t, std::size_t>> groups;   ///< row in record.groups, number in the job
+        std::optional<std::size_t> averagedModel;                  ///< Set only if the output model is the server's.
+        std::vector<std::pair<std::size_t, std::size_t>> workers;  ///< (row in record.workers, index in the job).
+        std::vector<std::pair<std::size_t, std::size_t>> groups;   ///< (row in record.groups, index in the job).
     };
     [[nodiscard]] ClusterSnapshot snapshotAt(double nowS);
-    [[nodiscard]] double keptMean(const ClusterSnapshot& taken) const;
-    [[nodiscard]] bool hasGlanced();
-    void take(double nowS, bool evaluate);
-    void planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, Pending& pending);
-    void planWorkers(ClusterSnapshot snapshot, Pending& pending);
+    [[nodiscard]] double conservedMean(const ClusterSnapshot& taken) const;
+    [[nodiscard]] bool pollRemoteSnapshot();
+    void takeRecord(double nowS, bool evaluate);
+    void planOutputModels(ClusterSnapshot& snapshot, FlatArray mean, PendingRecord& pending);
+    void planWorkers(ClusterSnapshot snapshot, PendingRecord& pending);
     void launch(const std::shared_ptr<EvaluationJob>& job);
-    void complete(Pending& pending);
+    void complete(PendingRecord& pending);
     void keepBest(const FlatArray& parameters);
-    void handOut(bool wait);
+    void publish(bool wait);
     void write(const Record& record, bool evaluated);
     [[nodiscard]] std::string nameOfIsland(const std::vector<int>& island) const;
 
@@ -97,26 +101,26 @@ private:
     Scheduler& m_scheduler;
     std::shared_ptr<const nn::Net> m_net;
     std::shared_ptr<const TrainingData> m_data;
-    Feed& m_feed;
+    UpdateQueue& m_updates;
     exporters::RunFolder* m_folder;
-    distributed::Part* m_part;
-    std::optional<distributed::Glance> m_glance;  ///< for the next record
+    distributed::DistributedSession* m_session;
+    std::optional<distributed::Snapshot> m_remoteSnapshot;  ///< To be used by the next record.
     metrics::TargetTracker m_target;
     metrics::ConsensusRate m_consensusRate;
-    InstrumentTaker m_instruments;
-    std::deque<Pending> m_pending;
+    DiagnosticsSampler m_diagnostics;
+    std::deque<PendingRecord> m_pending;
     double m_nextRecordS = 0.0;
     double m_nextEvaluationS = 0.0;
-    double m_restUntilS = 0.0;
+    double m_cooldownUntilS = 0.0;
     double m_evaluationCpuSeconds = 0.0;
     std::optional<Evaluation> m_lastEvaluation;
-    std::optional<double> m_meanModelAccuracy;
+    std::optional<double> m_averagedModelAccuracy;
     mutable Mutex m_bestMutex;
-    std::shared_ptr<const Best> m_best GUARDED_BY(m_bestMutex);
+    std::shared_ptr<const BestModel> m_best GUARDED_BY(m_bestMutex);
     std::optional<Record> m_lastRecord;
-    double m_takenS = -1.0;  ///< instant of the newest record, and whether it has an evaluation
-    bool m_takenEvaluated = false;
-    Result<void> m_written;
+    double m_lastRecordS = -1.0;  ///< Time of the latest record taken.
+    bool m_lastRecordEvaluated = false;
+    Result<void> m_writeStatus;
 };
 
 }  // namespace gossip

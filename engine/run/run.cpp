@@ -20,10 +20,10 @@ Run::~Run() = default;
 Result<std::unique_ptr<Run>> Run::start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options)
 try {
     if (options.resume) {
-        auto impl = Impl::resumed(scenario, std::move(dataset), options);
+        auto impl = Impl::resumeFromFolder(scenario, std::move(dataset), options);
         return impl ? Result<std::unique_ptr<Run>>(std::unique_ptr<Run>(new Run(std::move(*impl)))) : impl.error();
     }
-    Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads, {}, Impl::shareIn(options));
+    Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads, {}, Impl::localShareOf(options));
     if (!setup) {
         return setup.error();
     }
@@ -36,7 +36,7 @@ try {
         folder = std::move(*created);
     }
     auto impl = std::make_unique<Impl>(std::move(*setup), std::move(folder), options, nullptr);
-    impl->begin(false);
+    impl->launch(false);
     return std::unique_ptr<Run>(new Run(std::move(impl)));
 } catch (const std::bad_alloc&) {
     return error(
@@ -45,30 +45,30 @@ try {
         {}, FailureKind::memory);
 } catch (const std::system_error& failure) {
     if (failure.code() == std::errc::resource_unavailable_try_again) {
-        return threadRefused();
+        return threadLimitError();
     }
     throw;
 }
 
 void Run::pause()
 {
-    m_impl->order(distributed::Flow::pause);
+    m_impl->submit(distributed::FlowCommand::pause);
 }
 
 void Run::resume()
 {
-    m_impl->order(distributed::Flow::resume);
+    m_impl->submit(distributed::FlowCommand::resume);
 }
 
 void Run::singleStep()
 {
-    m_impl->order(distributed::Flow::step);
+    m_impl->submit(distributed::FlowCommand::step);
 }
 
 void Run::requestStop()
 {
-    m_impl->order(distributed::Flow::stop);
-    leave();  // also who may not order
+    m_impl->submit(distributed::FlowCommand::stop);
+    leave();  // This also applies to a member that is not allowed to issue commands.
 }
 
 void Run::leave()
@@ -76,7 +76,7 @@ void Run::leave()
     m_impl->leave();
 }
 
-bool Run::goUntil(double untilS)
+bool Run::runUntil(double untilS)
 {
     const Lock lock(m_impl->m_mutex);
     m_impl->m_horizonS = toSeconds(toTicks(untilS));
@@ -94,23 +94,23 @@ void Run::setPace(double timesRealTime)
 
 std::uint64_t Run::post(const Fault& command)
 {
-    const std::optional<Fault> fitted = m_impl->m_cluster.disturbances()->fitted(command);
-    return fitted ? m_impl->order(*fitted) : 0;
+    const std::optional<Fault> fitted = m_impl->m_cluster.activeFaults()->restrictedToExistingNodes(command);
+    return fitted ? m_impl->submit(*fitted) : 0;
 }
 
-std::uint64_t Run::takeBack(std::uint64_t number)
+std::uint64_t Run::undo(std::uint64_t number)
 {
-    return m_impl->order(TakeBack{number});
+    return m_impl->submit(UndoCommand{number});
 }
 
-std::uint64_t Run::end(const std::vector<std::uint64_t>& disturbances)
+std::uint64_t Run::endFaults(const std::vector<std::uint64_t>& faultIds)
 {
-    return m_impl->order(End{disturbances});
+    return m_impl->submit(EndFaults{faultIds});
 }
 
 std::uint64_t Run::restoreAll()
 {
-    return m_impl->order(RestoreAll());
+    return m_impl->submit(RestoreAll());
 }
 
 Result<void> Run::setTimeline(const std::vector<Fault>& faults)
@@ -121,25 +121,25 @@ Result<void> Run::setTimeline(const std::vector<Fault>& faults)
     if (!checked) {
         return checked.error();
     }
-    const bool isTaken = m_impl->order(std::move(checked->faults)) != 0;
+    const bool isTaken = m_impl->submit(std::move(checked->faults)) != 0;
     return isTaken ? Result<void>() : error(GOSSIP_TEXT("The run has ended, or this member may only watch it."));
 }
 
-void Run::watch(bool on)
+void Run::setDiagnosticsEnabled(bool on)
 {
-    m_impl->m_recorder.watch(on);
+    m_impl->m_recorder.setWatched(on);
 }
 
 void Run::drain(RunUpdate& update)
 {
-    // The state first: whoever sees an ended run has then fetched all that it left.
+    // Read the state first, so that a caller that sees an ended run has also received all of its output.
     const RunState state = m_impl->stateNow();
-    m_impl->m_feed.drain(update);
+    m_impl->m_updates.drain(update);
     const double nowS = m_impl->m_scheduler->now();
-    update.now = m_impl->m_cluster.status(nowS);
-    update.now.state = state;
-    update.now.timeS = nowS;
-    update.now.paceShare = m_impl->m_scheduler->paceShare();
+    update.status = m_impl->m_cluster.status(nowS);
+    update.status.state = state;
+    update.status.timeS = nowS;
+    update.status.paceRatio = m_impl->m_scheduler->paceShare();
 }
 
 const Summary& Run::wait()
@@ -162,7 +162,7 @@ const Scenario& Run::scenario() const
     return m_impl->m_setup.scenario;
 }
 
-const std::optional<PrecisionFinding>& Run::precision() const
+const std::optional<PrecisionChoice>& Run::precision() const
 {
     return m_impl->m_setup.precision;
 }
@@ -171,8 +171,8 @@ Scenario Run::recordedScenario() const
 {
     Scenario planned = m_impl->m_setup.scenario;
     planned.faults = m_impl->timeline();
-    const FaultRecord acted = m_impl->m_feed.faultRecord();
-    return withFaults(planned, acted.timeline(*m_impl->m_cluster.disturbances()), m_impl->m_scheduler->now());
+    const FaultHistory acted = m_impl->m_updates.faultHistory();
+    return withFaults(planned, acted.timeline(*m_impl->m_cluster.activeFaults()), m_impl->m_scheduler->now());
 }
 
 Result<void> Run::exportModel(const std::string& path, ModelChoice choice)
@@ -192,7 +192,7 @@ Result<double> Run::exportSavedModel(const std::string& folder, const Scenario& 
     if (!checkpoint) {
         return checkpoint.error();
     }
-    auto saved = Impl::loaded(**checkpoint, scenario, std::move(dataset), nullptr, {});
+    auto saved = Impl::fromCheckpoint(**checkpoint, scenario, std::move(dataset), nullptr, {});
     if (!saved) {
         return saved.error();
     }

@@ -14,58 +14,59 @@ namespace gossip {
 
 Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder, const RunOptions& options,
                 Checkpoint* checkpoint)
-    : m_part(options.part),
+    : m_session(options.session),
       m_setup(std::move(prepared)),
       m_folder(std::move(folder)),
-      m_feed(m_setup.scenario.recordTimeline && m_folder),
+      m_updates(m_setup.scenario.recordTimeline && m_folder),
       m_scheduler(makeScheduler(
-          {m_setup.effective, m_setup.work, m_feed, m_ledger, m_part ? m_part->placement() : Placement()}, m_setup.net,
-          {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->reader() : nullptr})),
+          {m_setup.effective, m_setup.work, m_updates, m_ledger, m_session ? m_session->placement() : Placement()},
+          m_setup.net, {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->reader() : nullptr})),
       m_cluster(m_scheduler->cluster()),
-      m_recorder(m_setup.scenario, m_cluster, *m_scheduler, m_setup.net, m_setup.data, m_feed, m_folder.get(),
-                 m_part.get()),
+      m_recorder(m_setup.scenario, m_cluster, *m_scheduler, m_setup.net, m_setup.data, m_updates, m_folder.get(),
+                 m_session.get()),
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
-      m_keepsState(options.keepsState),
+      m_keepsState(options.writesCheckpoints),
       m_timeline(m_setup.scenario.faults),
       m_horizonS(options.horizonS)
 {
     m_scheduler->setPace(options.pace);
     if (checkpoint) {
         m_recorder.load(checkpoint->reader());
-        m_feed.load(checkpoint->reader(), m_cluster.workers(), m_cluster.server().has_value());
-        constexpr bool kMayNameServer = true;  // a timeline may name one that this protocol lacks
+        m_updates.load(checkpoint->reader(), m_cluster.workers(), m_cluster.server().has_value());
+        constexpr bool kMayNameServer = true;  // A timeline may name a server that this protocol does not have.
         m_timeline = loadFaults(checkpoint->reader(), m_setup.scenario.workers.count, kMayNameServer);
-        if (m_part) {
-            transport::take(checkpoint->reader(), m_savedOrders);
+        if (m_session) {
+            transport::deserialize(checkpoint->reader(), m_savedLogEntries);
         }
     }
 }
 
-Result<std::unique_ptr<Run::Impl>> Run::Impl::loaded(Checkpoint& checkpoint, const Scenario& wanted, DatasetPtr dataset,
-                                                     std::unique_ptr<exporters::RunFolder> folder,
-                                                     const RunOptions& options)
+Result<std::unique_ptr<Run::Impl>> Run::Impl::fromCheckpoint(Checkpoint& checkpoint, const Scenario& wanted,
+                                                             DatasetPtr dataset,
+                                                             std::unique_ptr<exporters::RunFolder> folder,
+                                                             const RunOptions& options)
 {
-    const Result<Scenario> scenario = checkpoint.measured(wanted);
+    const Result<Scenario> scenario = checkpoint.withSavedMeasurements(wanted);
     if (!scenario) {
         return scenario.error();
     }
     Result<RunSetup> setup =
-        prepareRun(*scenario, std::move(dataset), options.threads, checkpoint.precision(), shareIn(options));
+        prepareRun(*scenario, std::move(dataset), options.threads, checkpoint.precision(), localShareOf(options));
     if (!setup) {
         return setup.error();
     }
-    if (Result<void> accepted = checkpoint.accepts(*setup); !accepted) {
+    if (Result<void> accepted = checkpoint.checkCompatible(*setup); !accepted) {
         return accepted.error();
     }
     auto impl = std::make_unique<Impl>(std::move(*setup), std::move(folder), options, &checkpoint);
-    if (Result<void> loaded = checkpoint.end(); !loaded) {
+    if (Result<void> loaded = checkpoint.finishReading(); !loaded) {
         return loaded.error();
     }
     return impl;
 }
 
-Result<std::unique_ptr<Run::Impl>> Run::Impl::resumed(const Scenario& wanted, DatasetPtr dataset,
-                                                      const RunOptions& options)
+Result<std::unique_ptr<Run::Impl>> Run::Impl::resumeFromFolder(const Scenario& wanted, DatasetPtr dataset,
+                                                               const RunOptions& options)
 {
     Result<std::unique_ptr<exporters::RunFolder>> folder =
         exporters::RunFolder::reopen(options.folder, options.logLevel);
@@ -76,28 +77,28 @@ Result<std::unique_ptr<Run::Impl>> Run::Impl::resumed(const Scenario& wanted, Da
     if (!checkpoint) {
         return checkpoint.error();
     }
-    auto impl = loaded(**checkpoint, wanted, std::move(dataset), std::move(*folder), options);
+    auto impl = fromCheckpoint(**checkpoint, wanted, std::move(dataset), std::move(*folder), options);
     if (!impl) {
         return impl.error();
     }
-    if (Result<void> taken = (*impl)->takeUp(**checkpoint); !taken) {
+    if (Result<void> taken = (*impl)->restoreHistory(**checkpoint); !taken) {
         return taken.error();
     }
-    (*impl)->begin(true);
+    (*impl)->launch(true);
     return impl;
 }
 
-/// Makes the folder ready, and what it holds up to the checkpoint this run's own past.
-Result<void> Run::Impl::takeUp(const Checkpoint& checkpoint)
+/// Prepares the folder for resuming and loads its records and events up to the checkpoint as this run's history.
+Result<void> Run::Impl::restoreHistory(const Checkpoint& checkpoint)
 {
     const std::string& folder = m_folder->path();
-    if (m_folder->hasSummary()) {  // else it was killed before it had written its results
+    if (m_folder->hasSummary()) {  // Without a summary, the run was killed before it wrote its results.
         const Result<RunFiles> whole = readRunFolder(folder);
-        if (whole && !whole->records.empty() && isOver(whole->records.back().metrics)) {
+        if (whole && !whole->records.empty() && meetsStopLimits(whole->records.back().metrics)) {
             return error(GOSSIP_TEXT("The run in %1 is finished; to let it go on, raise a stop limit"), {folder});
         }
     }
-    if (Result<void> opened = m_folder->goOn(checkpoint.marks(), m_setup.scenario); !opened) {
+    if (Result<void> opened = m_folder->resume(checkpoint.marks(), m_setup.scenario); !opened) {
         return opened;
     }
     Result<RunFiles> past = readRunFolder(folder);
@@ -105,38 +106,38 @@ Result<void> Run::Impl::takeUp(const Checkpoint& checkpoint)
         return past.error();
     }
     if (!past->records.empty()) {
-        m_recorder.goOn(past->records.back());
+        m_recorder.resume(past->records.back());
     }
-    m_feed.begin(std::move(past->records), std::move(past->events));
+    m_updates.prependHistory(std::move(past->records), std::move(past->events));
     return {};
 }
 
-std::optional<PcShare> Run::Impl::shareIn(const RunOptions& options)
+std::optional<NodeShare> Run::Impl::localShareOf(const RunOptions& options)
 {
-    return options.part ? std::optional(options.part->share()) : std::nullopt;
+    return options.session ? std::optional(options.session->share()) : std::nullopt;
 }
 
-void Run::Impl::begin(bool resumed)
+void Run::Impl::launch(bool resumed)
 {
-    if (m_part) {
-        m_part->attach({static_cast<LiveScheduler&>(*m_scheduler),
-                        m_feed,
-                        m_ledger,
-                        {m_setup.effective, m_setup.net},
-                        [this](const distributed::Order& order) { obey(order); }},
-                       {m_savedOrders.begin(), m_savedOrders.end()});
+    if (m_session) {
+        m_session->attach({static_cast<LiveScheduler&>(*m_scheduler),
+                           m_updates,
+                           m_ledger,
+                           {m_setup.effective, m_setup.net},
+                           [this](const distributed::LogEntry& entry) { apply(entry); }},
+                          {m_savedLogEntries.begin(), m_savedLogEntries.end()});
     }
-    m_conductor = std::jthread([this, resumed] { conduct(resumed); });
+    m_controlThread = std::jthread([this, resumed] { controlLoop(resumed); });
 }
 
 Run::Impl::~Impl()
 {
     leave();
-    if (m_conductor.joinable()) {
-        m_conductor.join();
+    if (m_controlThread.joinable()) {
+        m_controlThread.join();
     }
-    if (m_part) {
-        m_part->detach();
+    if (m_session) {
+        m_session->detach();
     }
 }
 
@@ -145,10 +146,10 @@ bool Run::Impl::hasReachedTarget() const
     return m_setup.scenario.stop.targetAccuracy > 0.0 && m_recorder.target().reached();
 }
 
-/// Whether a run that ended with this row has done all that the stop limits ask for.
-bool Run::Impl::isOver(const MetricsRow& end) const
+/// Returns true if a run whose last row is \p end has reached a stop limit.
+bool Run::Impl::meetsStopLimits(const MetricsRow& end) const
 {
-    constexpr double kRounding = 1e-9;  // epochs are a quotient
+    constexpr double kRounding = 1e-9;  // The epoch count is a floating-point quotient.
     const StopSpec& stop = m_setup.scenario.stop;
     return hasReachedTarget() || (stop.steps > 0 && end.steps >= stop.steps) ||
            (stop.seconds > 0.0 && end.timeS >= stop.seconds) ||
@@ -158,12 +159,12 @@ bool Run::Impl::isOver(const MetricsRow& end) const
 Result<void> Run::Impl::writeEvents()
 {
     Result<void> written;
-    for (const Event& event : m_feed.takeUnwrittenEvents()) {
-        if (m_folder) {  // after a failure, too: the log tells on
+    for (const Event& event : m_updates.takeUnwrittenEvents()) {
+        if (m_folder) {  // Continue after a failure, so that the log still gets the events.
             written = m_folder->append(event);
         }
     }
-    return m_folder && written ? m_folder->append(m_feed.takeTimeline()) : written;
+    return m_folder && written ? m_folder->append(m_updates.takeTimeline()) : written;
 }
 
 Result<void> Run::Impl::saveState()
@@ -173,29 +174,30 @@ Result<void> Run::Impl::saveState()
         return saved;
     }
     std::string state;
-    const auto orders = m_part ? m_part->ordersInState() : std::set<std::uint64_t>();  // not under the scheduler's lock
-    m_scheduler->hold([&] {
+    // Must not be called under the scheduler's lock.
+    const auto orders = m_session ? m_session->appliedEntryIds() : std::set<std::uint64_t>();
+    m_scheduler->runQuiesced([&] {
         saved = writeEvents();
-        state = m_checkpointer.take([&](StateWriter& out) {
+        state = m_checkpointer.serialize([&](StateWriter& out) {
             m_scheduler->save(out);
             m_recorder.save(out);
-            m_feed.save(out);
+            m_updates.save(out);
             saveFaults(out, timeline());
-            if (m_part) {
-                transport::put(out, orders);
+            if (m_session) {
+                transport::serialize(out, orders);
             }
         });
     });
-    if (m_part && m_part->ordersInState() != orders) {
-        return saved;  // whether the newest is in this state nobody knows; the one before stays
+    if (m_session && m_session->appliedEntryIds() != orders) {
+        return saved;  // It is unknown whether this state includes the latest command, so keep the previous checkpoint.
     }
     return saved ? m_checkpointer.write(std::move(state)) : saved;
 }
 
-void Run::Impl::conduct(bool resumed)
+void Run::Impl::controlLoop(bool resumed)
 {
-    if (m_part) {
-        m_part->join();
+    if (m_session) {
+        m_session->join();
     }
     if (!resumed) {
         logRun("started",
@@ -203,24 +205,24 @@ void Run::Impl::conduct(bool resumed)
         m_recorder.recordStart();
     }
     m_scheduler->start();
-    if (hasReachedTarget()) {  // it was killed while it ended
-        order(distributed::Flow::reached);
+    if (hasReachedTarget()) {  // The run was killed while it was ending.
+        submit(distributed::FlowCommand::reached);
     }
-    // A simulated run's newest state is of before its step limit changed anything: with a higher one it goes on as if
-    // it had been so from the beginning.
+    // The last checkpoint of a simulated run is taken before the step limit has had any effect, so resuming with a
+    // higher limit gives the same result as having used that limit from the start.
     bool limited = false;
     Result<void> recorded;
     while (recorded && !m_scheduler->ended()) {
-        m_scheduler->advance(std::min(m_recorder.nextS(), keepToHorizon()));
+        m_scheduler->advance(std::min(m_recorder.nextS(), waitAtHorizon()));
         recorded = m_recorder.poll();
         if (hasReachedTarget()) {
-            order(distributed::Flow::reached);
+            submit(distributed::FlowCommand::reached);
         }
         if (recorded) {
             recorded = writeEvents();
         }
-        const bool lastSteps = m_scheduler->waitsForCaller() && m_cluster.isInLastSteps();
-        if (recorded && !limited && (lastSteps || m_checkpointer.isDue()) && m_recorder.isSettled()) {
+        const bool lastSteps = m_scheduler->isCallerDriven() && m_cluster.isInLastSteps();
+        if (recorded && !limited && (lastSteps || m_checkpointer.isDue()) && m_recorder.isFlushed()) {
             recorded = saveState();
             limited = lastSteps;
         }
@@ -229,24 +231,27 @@ void Run::Impl::conduct(bool resumed)
     while (!m_scheduler->ended()) {
         m_scheduler->advance(m_recorder.nextS());
     }
-    m_scheduler->pause();  // the end is one instant, however long the last evaluations take
-    if (m_part) {
-        m_part->settle();
+    m_scheduler->pause();  // Freeze the end time, however long the last evaluations take.
+    if (m_session) {
+        m_session->drain();
     }
-    m_recorder.settle();
-    if (recorded && m_recorder.written() && !limited) {
-        recorded = saveState();  // before the last record: what goes on from here has never stopped
+    m_recorder.flush();
+    if (recorded && m_recorder.writeStatus() && !limited) {
+        // Saved before the final record, so that a resumed run looks as if it had never stopped.
+        recorded = saveState();
     }
-    conclude(recorded);
+    finalize(recorded);
 }
 
-/// Lets whoever waits in goUntil() know how far the run is; a simulated clock waits at the horizon. \return the horizon
-double Run::Impl::keepToHorizon()
+/// Publishes the run's progress to threads waiting in runUntil(). On the simulated clock, blocks while the run is at
+/// the horizon.
+/// \return The horizon.
+double Run::Impl::waitAtHorizon()
 {
     const Lock lock(m_mutex);
     m_settledS = m_scheduler->now();
     m_changed.notifyAll();
-    while (m_settledS >= m_horizonS && m_scheduler->waitsForCaller() && m_scheduler->end() == ClusterEnd::none) {
+    while (m_settledS >= m_horizonS && m_scheduler->isCallerDriven() && m_scheduler->endReason() == ClusterEnd::none) {
         m_changed.wait(m_mutex);
     }
     return m_horizonS;
@@ -255,59 +260,61 @@ double Run::Impl::keepToHorizon()
 void Run::Impl::leave()
 {
     const Lock lock(m_mutex);
-    m_stopWanted = true;
+    m_stopRequested = true;
     m_scheduler->requestStop();
     m_changed.notifyAll();
 }
 
-std::uint64_t Run::Impl::order(distributed::Instruction what)
+std::uint64_t Run::Impl::submit(distributed::LoggedCommand what)
 {
-    if (m_part) {
-        return m_part->order(std::move(what));
+    if (m_session) {
+        return m_session->issueCommand(std::move(what));
     }
     const std::uint64_t number = ++m_commands;
-    obey({number, 0.0, std::move(what)});
+    apply({number, 0.0, std::move(what)});
     return number;
 }
 
-void Run::Impl::obey(const distributed::Order& order)
+void Run::Impl::apply(const distributed::LogEntry& entry)
 {
-    if (const Wish* wish = std::get_if<Wish>(&order.what)) {
-        const Fault* fault = std::get_if<Fault>(wish);
-        const std::optional<Fault> fitted = fault ? m_cluster.disturbances()->fitted(*fault) : std::nullopt;
+    if (const Command* command = std::get_if<Command>(&entry.command)) {
+        const Fault* fault = std::get_if<Fault>(command);
+        const std::optional<Fault> fitted =
+            fault ? m_cluster.activeFaults()->restrictedToExistingNodes(*fault) : std::nullopt;
         if (fitted || !fault) {
-            m_scheduler->post({fitted ? *fitted : *wish, order.id, m_part ? std::optional(order.atS) : std::nullopt});
+            m_scheduler->post(
+                {fitted ? *fitted : *command, entry.id, m_session ? std::optional(entry.atS) : std::nullopt});
         }
-    } else if (const auto* flow = std::get_if<distributed::Flow>(&order.what)) {
-        obey(*flow);
+    } else if (const auto* flow = std::get_if<distributed::FlowCommand>(&entry.command)) {
+        apply(*flow);
     } else {
-        setTimeline(std::get<std::vector<Fault>>(order.what));
+        setTimeline(std::get<std::vector<Fault>>(entry.command));
     }
 }
 
-void Run::Impl::obey(distributed::Flow flow)
+void Run::Impl::apply(distributed::FlowCommand flow)
 {
-    using distributed::Flow;
+    using distributed::FlowCommand;
     switch (flow) {
-    case Flow::pause:
+    case FlowCommand::pause:
         m_scheduler->pause();
         return logRun("paused");
-    case Flow::resume:
+    case FlowCommand::resume:
         logRun("resumed");
         return m_scheduler->resume();
-    case Flow::step:
+    case FlowCommand::step:
         logRun("step");
         return m_scheduler->singleStep();
-    case Flow::stop:
+    case FlowCommand::stop:
         return leave();
-    case Flow::reached:
+    case FlowCommand::reached:
         return m_scheduler->requestStop();
     }
 }
 
 void Run::Impl::logRun(const std::string& kind, const std::string& detail)
 {
-    m_feed.onEvent({m_scheduler->now(), kind, "run", detail});
+    m_updates.onEvent({m_scheduler->now(), kind, "run", detail});
 }
 
 std::vector<Fault> Run::Impl::timeline() const
@@ -318,7 +325,7 @@ std::vector<Fault> Run::Impl::timeline() const
 
 void Run::Impl::setTimeline(std::vector<Fault> faults)
 {
-    m_scheduler->setTimeline(fittedTo(faults, m_setup.effective));
+    m_scheduler->setTimeline(applicableFaults(faults, m_setup.effective));
     logRun("replanned");
     const Lock lock(m_timelineMutex);
     m_timeline = std::move(faults);
@@ -330,7 +337,7 @@ RunState Run::Impl::stateNow() const
     if (m_hasEnded) {
         return m_summary.outcome;
     }
-    if (m_scheduler->end() != ClusterEnd::none) {
+    if (m_scheduler->endReason() != ClusterEnd::none) {
         return RunState::stopping;
     }
     if (m_scheduler->isPaused()) {

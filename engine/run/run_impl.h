@@ -25,37 +25,42 @@
 
 namespace gossip {
 
-/// One run: the cluster, its scheduler, and the conductor's thread, which records, evaluates and writes in between.
+/// The implementation of Run: the cluster, its scheduler, and the control thread that records, evaluates and writes
+/// results.
 struct Run::Impl {
-    /// \param checkpoint  null: from the beginning
+    /// \param checkpoint  Null to start from the beginning.
     Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder, const RunOptions& options,
          Checkpoint* checkpoint);
     ~Impl();
-    /// As the run saved itself, standing still. \param folder  null: nothing is written
-    static Result<std::unique_ptr<Impl>> loaded(Checkpoint& checkpoint, const Scenario& wanted, DatasetPtr dataset,
-                                                std::unique_ptr<exporters::RunFolder> folder,
-                                                const RunOptions& options);
-    static Result<std::unique_ptr<Impl>> resumed(const Scenario& wanted, DatasetPtr dataset, const RunOptions& options);
+    /// Restores a run from a checkpoint without starting it.
+    /// \param folder  If null, nothing is written.
+    static Result<std::unique_ptr<Impl>> fromCheckpoint(Checkpoint& checkpoint, const Scenario& wanted,
+                                                        DatasetPtr dataset,
+                                                        std::unique_ptr<exporters::RunFolder> folder,
+                                                        const RunOptions& options);
+    static Result<std::unique_ptr<Impl>> resumeFromFolder(const Scenario& wanted, DatasetPtr dataset,
+                                                          const RunOptions& options);
 
-    static std::optional<PcShare> shareIn(const RunOptions& options);
+    static std::optional<NodeShare> localShareOf(const RunOptions& options);
 
-    void begin(bool resumed);
-    void conduct(bool resumed);
+    void launch(bool resumed);
+    void controlLoop(bool resumed);
     Result<void> writeEvents();
     Result<void> saveState();
-    double keepToHorizon();
+    double waitAtHorizon();
     void leave();
-    /// For the whole run, on however many PCs. \return its number; 0: not taken
-    std::uint64_t order(distributed::Instruction what);
-    void obey(const distributed::Order& order);
-    void obey(distributed::Flow flow);
+    /// Issues an instruction to the whole run, across all of its processes.
+    /// \return The instruction's number, or 0 if it was not accepted.
+    std::uint64_t submit(distributed::LoggedCommand what);
+    void apply(const distributed::LogEntry& entry);
+    void apply(distributed::FlowCommand flow);
     [[nodiscard]] bool hasReachedTarget() const;
-    [[nodiscard]] bool isOver(const MetricsRow& end) const;
-    Result<void> takeUp(const Checkpoint& checkpoint);
-    void conclude(const Result<void>& recorded);
+    [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
+    Result<void> restoreHistory(const Checkpoint& checkpoint);
+    void finalize(const Result<void>& recorded);
     Result<void> writeResults();
     Result<void> writeModel(const std::string& name, ModelChoice choice, const InspectionRule& rule);
-    void describeEnd(const Result<void>& recorded);
+    void setOutcome(const Result<void>& recorded);
     [[nodiscard]] std::vector<std::string> classNames() const;
     void logRun(const std::string& kind, const std::string& detail = {});
     [[nodiscard]] Result<FlatArray> parametersOf(ModelChoice choice) const;
@@ -66,31 +71,31 @@ struct Run::Impl {
     [[nodiscard]] std::vector<Fault> timeline() const;
     void setTimeline(std::vector<Fault> faults);
 
-    std::shared_ptr<distributed::Part> m_part;  // null on one PC
+    std::shared_ptr<distributed::DistributedSession> m_session;  // Null unless the run is distributed.
     RunSetup m_setup;
     std::unique_ptr<exporters::RunFolder> m_folder;
-    Feed m_feed;
-    WeightSums m_ledger;
+    UpdateQueue m_updates;
+    LostWeightLedger m_ledger;
     std::unique_ptr<Scheduler> m_scheduler;
     ClusterView& m_cluster;
     Recorder m_recorder;
     Checkpointer m_checkpointer;
     bool m_keepsState;
-    std::vector<std::uint64_t> m_savedOrders;  // see Part::attach()
+    std::vector<std::uint64_t> m_savedLogEntries;  // See DistributedSession::attach().
 
-    mutable Mutex m_timelineMutex;  // nothing else is locked meanwhile
-    std::vector<Fault> m_timeline
-        GUARDED_BY(m_timelineMutex);  // as planned, also what is over; the scenario's until somebody changed it
+    mutable Mutex m_timelineMutex;  // No other lock is acquired while this one is held.
+    // The planned faults, including past ones; initially the scenario's.
+    std::vector<Fault> m_timeline GUARDED_BY(m_timelineMutex);
 
     mutable Mutex m_mutex;
-    Condition m_changed;                          // any of what it guards
-    double m_horizonS GUARDED_BY(m_mutex);        // the clock goes no further
-    double m_settledS GUARDED_BY(m_mutex) = 0.0;  // all that was due by then is done and recorded
+    ConditionVariable m_changed;                  // Notified when any field guarded by m_mutex changes.
+    double m_horizonS GUARDED_BY(m_mutex);        // The clock does not advance beyond this time.
+    double m_settledS GUARDED_BY(m_mutex) = 0.0;  // Everything due by this time has been handled and recorded.
     bool m_hasEnded GUARDED_BY(m_mutex) = false;
-    Summary m_summary;  // written by the conductor before m_hasEnded
-    std::atomic<bool> m_stopWanted{false};
+    Summary m_summary;  // Written by the control thread before it sets m_hasEnded.
+    std::atomic<bool> m_stopRequested{false};
     std::atomic<std::uint64_t> m_commands{0};
-    std::jthread m_conductor;  // last: joined before what it uses dies
+    std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };
 
 }  // namespace gossip

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a run leaves behind: summary, files and the trained model.
+// The outputs of a run: its summary, result files and trained model.
 #include "run/run_impl.h"
 
 #include "metrics/consensus.h"
@@ -18,18 +18,18 @@
 
 namespace gossip {
 
-void Run::Impl::conclude(const Result<void>& recorded)
+void Run::Impl::finalize(const Result<void>& recorded)
 {
     m_summary.final = m_recorder.finish();
     m_summary.weights = m_summary.final.weights;
-    if (m_part && m_part->role().host == Placement::kObserver) {
-        m_part->detach();  // it keeps what it has seen; a node stays for those who look later
+    if (m_session && m_session->role().host == Placement::kObserver) {
+        m_session->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
     }
-    Result<void> outcome = recorded ? m_recorder.written() : recorded;
+    Result<void> outcome = recorded ? m_recorder.writeStatus() : recorded;
     m_summary.exchanges = m_cluster.network().exchanges();
     m_summary.bytesByNode = m_cluster.network().bytesByNode();
     m_summary.busySByNode = m_cluster.network().busyByNode(m_summary.final.metrics.timeS);
-    m_summary.target = m_recorder.target().goal();
+    m_summary.target = m_recorder.target().target();
     if (const auto reached = m_recorder.target().reached()) {
         m_summary.timeToTargetS = reached->timeS;
         m_summary.bytesToTarget = reached->bytesSent;
@@ -39,34 +39,34 @@ void Run::Impl::conclude(const Result<void>& recorded)
         m_summary.consensusContraction = m_recorder.consensusRate().perRound();
     }
     m_summary.evaluation = m_recorder.lastEvaluation();
-    if (m_summary.evaluation && m_summary.evaluation->probabilities.empty()) {  // a checkpoint has only their counts
+    if (m_summary.evaluation && m_summary.evaluation->probabilities.empty()) {  // A checkpoint stores only the counts.
         const auto again = evaluate({}, {.samples = m_setup.scenario.evaluation.samples, .probabilities = true});
         m_summary.evaluation = again ? std::optional(*again) : std::nullopt;
     }
-    m_summary.meanModelAccuracy = m_recorder.meanModelAccuracy();
+    m_summary.meanModelAccuracy = m_recorder.averagedModelAccuracy();
     if (m_summary.evaluation) {
         m_summary.classes = classScores(m_summary.evaluation->confusion, m_setup.data->dataset->classNames);
     }
     m_summary.wallSeconds = m_checkpointer.wallSeconds();
     m_summary.evaluationShare = m_recorder.evaluationCpuSeconds() / (m_summary.wallSeconds * m_setup.threads);
-    m_summary.rejectedMessages = m_cluster.rejectedCount() + (m_part ? m_part->rejectedElsewhere() : 0);
+    m_summary.rejectedMessages = m_cluster.rejectedCount() + (m_session ? m_session->rejectedElsewhere() : 0);
     m_summary.sumWeightLost =
-        m_summary.weights ? m_summary.weights->givenUp + m_summary.weights->vanished : m_ledger.gone();
-    const ClusterView::Altered altered = m_cluster.altered();
+        m_summary.weights ? m_summary.weights->givenUp + m_summary.weights->vanished : m_ledger.lostWeight();
+    const ClusterView::RobustnessTotals altered = m_cluster.robustnessTotals();
     m_summary.alteredMessages = altered.messages;
     m_summary.weightedSumMoved = altered.weightedSum;
-    m_summary.meanMoved = m_cluster.meanMoved();
-    m_summary.sumWeightWaiting = m_cluster.weightToBeSentAgain();
-    m_summary.halfExchanges = m_cluster.halfExchanges();
+    m_summary.meanMoved = m_cluster.meanDrift();
+    m_summary.sumWeightWaiting = m_cluster.weightAwaitingResend();
+    m_summary.halfExchanges = m_cluster.incompleteExchanges();
     m_summary.modelParameters = m_setup.work->parameterCount();
     const ExpectedTraffic step = expectedTraffic(m_setup.scenario, m_summary.modelParameters);
     m_summary.expectedMessages = step.messages * double(m_summary.final.metrics.steps);
     m_summary.expectedBytes = step.bytes * double(m_summary.final.metrics.steps);
-    m_summary.groupLimit = onePlantLimit(m_setup.scenario, m_setup.data ? m_setup.data->dataset : nullptr);
+    m_summary.groupLimit = singleSiteAccuracyLimit(m_setup.scenario, m_setup.data ? m_setup.data->dataset : nullptr);
     m_summary.precision = m_setup.precision;
     m_summary.threads = m_setup.threads;
     m_summary.data = m_setup.fingerprint.str();
-    describeEnd(outcome);
+    setOutcome(outcome);
     logRun(m_summary.outcome == RunState::finished  ? "finished"
            : m_summary.outcome == RunState::stalled ? "stalled"
            : m_summary.outcome == RunState::failed  ? "failed"
@@ -75,7 +75,7 @@ void Run::Impl::conclude(const Result<void>& recorded)
     if (outcome) {
         outcome = writeResults();
         if (!outcome) {
-            describeEnd(outcome);
+            setOutcome(outcome);
         }
     }
     if (m_folder && !outcome) {
@@ -83,17 +83,17 @@ void Run::Impl::conclude(const Result<void>& recorded)
         (void)m_folder->writeSummary(m_setup.scenario, m_summary, classNames());
     }
     if (m_folder) {
-        (void)m_checkpointer.finish();  // also after a failure nothing is written any more
-        m_folder->letGo();
+        (void)m_checkpointer.finish();  // Ensures that nothing is written later, even after a failure.
+        m_folder->unlock();
     }
     const Lock lock(m_mutex);
     m_hasEnded = true;
     m_changed.notifyAll();
 }
 
-void Run::Impl::describeEnd(const Result<void>& recorded)
+void Run::Impl::setOutcome(const Result<void>& recorded)
 {
-    const auto say = [this](RunState outcome, const char* by, Message reason) {
+    const auto assign = [this](RunState outcome, const char* by, LocalizedText reason) {
         m_summary.outcome = outcome;
         m_summary.stoppedBy = by;
         m_summary.reason = std::move(reason);
@@ -101,36 +101,36 @@ void Run::Impl::describeEnd(const Result<void>& recorded)
     const StopSpec& stop = m_setup.scenario.stop;
     if (!recorded) {
         m_summary.failure = recorded.error().kind;
-        say(RunState::failed, "error", recorded.error().message);
+        assign(RunState::failed, "error", recorded.error().message);
         return;
     }
-    switch (m_scheduler->end()) {
+    switch (m_scheduler->endReason()) {
     case ClusterEnd::diverged:
         m_summary.failure = FailureKind::diverged;
-        say(RunState::failed, "divergence", failureSentence(m_setup.scenario, m_summary));
+        assign(RunState::failed, "divergence", describeFailure(m_setup.scenario, m_summary));
         break;
     case ClusterEnd::stalled:
-        say(RunState::stalled, "stall",
-            {GOSSIP_TEXT("No worker could go on, and nothing on the timeline brings one back."), {}});
+        assign(RunState::stalled, "stall",
+               {GOSSIP_TEXT("No worker could go on, and nothing on the timeline brings one back."), {}});
         break;
     case ClusterEnd::seconds:
-        say(RunState::finished, "seconds", {GOSSIP_TEXT("The set time was over."), {}});
+        assign(RunState::finished, "seconds", {GOSSIP_TEXT("The set time was over."), {}});
         break;
     case ClusterEnd::limit:
         if (stop.steps > 0 && m_cluster.stepsDone() >= stop.steps) {
-            say(RunState::finished, "steps", {GOSSIP_TEXT("The set number of steps was done."), {}});
+            assign(RunState::finished, "steps", {GOSSIP_TEXT("The set number of steps was done."), {}});
         } else {
-            say(RunState::finished, "epochs", {GOSSIP_TEXT("The set number of epochs was done."), {}});
+            assign(RunState::finished, "epochs", {GOSSIP_TEXT("The set number of epochs was done."), {}});
         }
         break;
     default:
-        if (m_part && m_part->phase() == distributed::Phase::left) {
-            say(RunState::stopped, "user",
-                {GOSSIP_TEXT("This PC has left the run, which was not stopped on the others."), {}});
-        } else if (m_stopWanted) {
-            say(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by hand."), {}});
+        if (m_session && m_session->phase() == distributed::SessionPhase::left) {
+            assign(RunState::stopped, "user",
+                   {GOSSIP_TEXT("This PC has left the run, which was not stopped on the others."), {}});
+        } else if (m_stopRequested) {
+            assign(RunState::stopped, "user", {GOSSIP_TEXT("The run was stopped by hand."), {}});
         } else {
-            say(RunState::finished, "target_accuracy", {GOSSIP_TEXT("The target accuracy was reached."), {}});
+            assign(RunState::finished, "target_accuracy", {GOSSIP_TEXT("The target accuracy was reached."), {}});
         }
     }
     const std::vector<WorkerStatus> workers = m_cluster.statuses();
@@ -149,7 +149,7 @@ Result<void> Run::Impl::writeResults()
     if (!m_folder) {
         return {};
     }
-    m_cluster.tellWaits(m_summary.final.metrics.timeS);
+    m_cluster.reportOpenWaits(m_summary.final.metrics.timeS);
     if (Result<void> written = writeEvents(); !written) {
         return written;
     }
@@ -157,7 +157,8 @@ Result<void> Run::Impl::writeResults()
         return written;
     }
     const std::optional<Inspection> inspected = inspection();
-    if (Result<void> written = m_part ? m_folder->writeFile("cluster.json", toJson(m_part->pcs())) : Result<void>();
+    if (Result<void> written =
+            m_session ? m_folder->writeFile("cluster.json", toJson(m_session->pcs())) : Result<void>();
         !written) {
         return written;
     }
@@ -167,7 +168,7 @@ Result<void> Run::Impl::writeResults()
             return written;
         }
         if (m_recorder.isPastBest()) {
-            rule.threshold = InspectionRule().threshold;  // that one was chosen for the other model
+            rule.threshold = InspectionRule().threshold;  // The tuned threshold belongs to the final model.
             if (Result<void> written = writeModel("best.onnx", {ModelChoice::kBest}, rule); !written) {
                 return written;
             }
@@ -201,7 +202,7 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
                      {std::to_string(choice.worker), std::to_string(m_cluster.workers() - 1)});
     }
     if (choice.worker == ModelChoice::kBest) {
-        const std::shared_ptr<const Recorder::Best> best = m_recorder.best();
+        const std::shared_ptr<const Recorder::BestModel> best = m_recorder.best();
         return best ? Result<FlatArray>(best->parameters)
                     : error(GOSSIP_TEXT("Nothing has been evaluated yet, so no model is the best so far."));
     }
@@ -218,7 +219,7 @@ Result<FlatArray> Run::Impl::parametersOf(ModelChoice choice) const
         members.push_back(models.size());
         models.push_back(copy);
     }
-    return models.empty() ? elsewhere : Result<FlatArray>(metrics::meanModel(models, members));
+    return models.empty() ? elsewhere : Result<FlatArray>(metrics::averageModels(models, members));
 }
 
 Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions& options) const
@@ -236,7 +237,7 @@ Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions
     }
     EvaluationJob job(m_setup.net, m_setup.data);
     const std::size_t model = job.add(std::move(*parameters), options);
-    nn::Slot slot(m_setup.net);
+    nn::ExecutionSlot slot(m_setup.net);
     while (job.runChunk(slot)) {
         if (options.progress && !options.progress(job.shareDone())) {
             return error(GOSSIP_TEXT("The evaluation was given up."));
@@ -245,7 +246,7 @@ Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions
     return job.result(model);
 }
 
-/// Of the output model at the end; nothing where no class is known to be good.
+/// Returns the inspection results of the final output model, or nullopt if no class is known to be the good one.
 std::optional<Inspection> Run::Impl::inspection() const
 {
     if (!m_summary.evaluation) {
@@ -260,7 +261,7 @@ std::optional<Inspection> Run::Impl::inspection() const
     if (data.validation.count() > 0) {
         validation = evaluate({}, {.onValidation = true, .probabilities = true});
     }
-    return inspect(data, *good, *m_summary.evaluation, *validation);
+    return computeInspection(data, *good, *m_summary.evaluation, *validation);
 }
 
 Result<exporters::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const InspectionRule& rule) const
@@ -274,7 +275,7 @@ Result<exporters::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Ins
     }
     exporters::TrainedModel model;
     model.layers = m_setup.net->options().layers;
-    model.pictures = m_setup.data->dataset->shape;
+    model.sampleShape = m_setup.data->dataset->shape;
     model.isTable = isTable(*m_setup.data->dataset);
     model.input = m_setup.net->options().input;
     for (const nn::ParameterView& view : m_setup.net->parameters()) {
@@ -288,10 +289,10 @@ Result<exporters::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Ins
     model.classNames = m_setup.data->dataset->classNames;
     model.inspection = rule;
     model.preprocessing = m_setup.data->dataset->preprocessing;
-    // A model is given away: of where the data are it tells the last name only, not the folders of its maker.
-    Scenario told = m_setup.scenario;
-    told.dataset.path = std::filesystem::path(told.dataset.path).filename().string();
-    model.provenance = provenanceJson(told, {});
+    // Models get shared, so store only the last component of the data path rather than the author's folders.
+    Scenario stored = m_setup.scenario;
+    stored.dataset.path = std::filesystem::path(stored.dataset.path).filename().string();
+    model.provenance = provenanceJson(stored, {});
     return model;
 }
 

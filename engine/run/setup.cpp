@@ -30,17 +30,18 @@ namespace {
 using Steady = std::chrono::steady_clock;
 
 constexpr int kMaxThreads = 1024;
-constexpr int kThreadsBeside = 4;  ///< those that train: conductors of race and run, control, writer
+/// Besides the training threads: race, run and scheduler control, and the checkpoint writer.
+constexpr int kAuxiliaryThreads = 4;
 
-/// The order in which models are asked about a part's samples: see TrainingData::testOrder. Collections come mixed, but
-/// in a person's folders the pictures of one lot or kind of defect stand together.
-std::vector<std::uint32_t> stratifiedOrder(const LabelledImages& part, int classes)
+/// Returns the evaluation order of a split; see TrainingData::testOrder. Public datasets are already shuffled, but in a
+/// user's folders, images of one production lot or defect type are adjacent, so these are shuffled first.
+std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& part, int classes)
 {
     std::vector<std::uint32_t> order(part.count());
     std::iota(order.begin(), order.end(), 0U);
     if (!part.names.empty()) {
         std::vector<std::uint32_t> drawn(order.size());
-        std::generate(drawn.begin(), drawn.end(), RandomStream(0, Purpose::shuffle, 0));
+        std::generate(drawn.begin(), drawn.end(), RandomStream(0, RandomPurpose::shuffle, 0));
         std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return drawn[a] < drawn[b]; });
     }
     std::vector<double> countOfClass(std::size_t(classes), 0.0);
@@ -61,11 +62,11 @@ Result<void> checkGoodClass(const std::string& named, const std::vector<std::str
         return {};
     }
     return error(GOSSIP_TEXT("dataset.import.good_class: there is no class %1; allowed: %2"),
-                 {named, namedList(classNames)});
+                 {named, formatNameList(classNames)});
 }
 
-/// As if the workers of one PC were all.
-Scenario amongThemselves(Scenario scenario, const std::vector<int>& workers)
+/// Returns the scenario as if \p workers, those of one process, were the only workers.
+Scenario restrictedToWorkers(Scenario scenario, const std::vector<int>& workers)
 {
     scenario.workers = {};
     scenario.workers.count = std::max(1, int(workers.size()));
@@ -79,25 +80,26 @@ Scenario amongThemselves(Scenario scenario, const std::vector<int>& workers)
     return scenario;
 }
 
-Result<data::Parts> partsOf(const Scenario& scenario, const Dataset& dataset, const PcShare& share)
+Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Dataset& dataset, const NodeShare& share)
 {
-    const Scenario dividing = share.isOnOwnData ? amongThemselves(scenario, share.workers) : scenario;
-    Result<data::Parts> parts = data::partition(dividing, dataset, dividing.workers.count);
-    if (!parts || !share.isOnOwnData || share.workers.empty()) {
+    const Scenario dividing = share.usesLocalDataset ? restrictedToWorkers(scenario, share.workers) : scenario;
+    Result<data::WorkerParts> parts = data::partition(dividing, dataset, dividing.workers.count);
+    if (!parts || !share.usesLocalDataset || share.workers.empty()) {
         return parts;
     }
-    data::Parts placed(std::size_t(scenario.workers.count));
+    data::WorkerParts placed(std::size_t(scenario.workers.count));
     for (std::size_t place = 0; place < share.workers.size(); ++place) {
         placed[std::size_t(share.workers[place])] = std::move((*parts)[place]);
     }
     return placed;
 }
 
-/// What the scenario fixes, else what the PCs have agreed on, else that of these data.
-Result<data::Scaling> scalingInForce(const DatasetSpec& spec, const Dataset& dataset, const PcShare& share)
+/// Returns the input normalization: the scenario's if specified, else the one agreed between processes, else that
+/// measured on this dataset.
+Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share)
 {
-    data::Scaling scaling =
-        share.scaling.mean.empty() ? data::measureScaling(dataset.train, dataset.shape) : share.scaling;
+    data::Standardization scaling =
+        share.scaling.mean.empty() ? data::computeStandardization(dataset.train, dataset.shape) : share.scaling;
     if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
         return error(
             GOSSIP_TEXT("dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data"),
@@ -110,28 +112,28 @@ Result<data::Scaling> scalingInForce(const DatasetSpec& spec, const Dataset& dat
     return scaling;
 }
 
-/// \param labels  that the workers are told
+/// \param labels  The labels that the workers train on, including label noise.
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
-                                                        std::vector<std::uint16_t> labels, const PcShare& share)
+                                                        std::vector<std::uint16_t> labels, const NodeShare& share)
 {
-    if (Result<void> fits = isTable(*dataset) ? fitsTable(scenario) : Result<void>(); !fits) {
+    if (Result<void> fits = isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>(); !fits) {
         return fits.error();
     }
     const auto classes = int(dataset->classNames.size());
     if (Result<void> known = checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames); !known) {
         return known.error();
     }
-    Result<data::Scaling> scaling = scalingInForce(scenario.dataset, *dataset, share);
+    Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share);
     if (!scaling) {
         return scaling.error();
     }
-    const auto window = networkInput(scenario.training.augment, dataset->shape);
+    const auto window = networkInputShape(scenario.training.augment, dataset->shape);
     if (!window) {
         return window.error();
     }
-    data::Gather gather(dataset->shape, *window, *scaling);
-    // By the true labels: noise is in what a worker learns from, not in who holds which picture.
-    auto parts = partsOf(scenario, *dataset, share);
+    data::BatchGatherer gather(dataset->shape, *window, *scaling);
+    // Partition by the true labels: noise affects what a worker learns, not which samples it holds.
+    auto parts = partitionForWorkers(scenario, *dataset, share);
     if (!parts) {
         return parts.error();
     }
@@ -161,14 +163,15 @@ Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, cons
                              .classWeights = std::move(*weights)});
 }
 
-/// Fails where the run cannot fit into the memory that is free: the system would end the program in the middle of it.
-Result<void> needMemory(const RunSetup& setup, int workers)
+/// Fails if the run does not fit into free memory, because the operating system would otherwise kill the process
+/// mid-run.
+Result<void> checkMemory(const RunSetup& setup, int workers)
 {
-    constexpr double kArrays = 3.0;  // of each worker: its model, the gradient, and the copy that records are made from
+    constexpr double kArrays = 3.0;  // Per worker: the model, the gradient and the snapshot copy.
     constexpr double kGigabyte = 1e9;
     const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * workers;
     const double needed = models + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
-    const double available = platform::machineMemory().available;
+    const double available = platform::systemMemory().available;
     if (available == 0.0 || needed <= available) {
         return {};
     }
@@ -179,21 +182,21 @@ Result<void> needMemory(const RunSetup& setup, int workers)
         {gigabytes(needed), gigabytes(available)}, FailureKind::memory);
 }
 
-/// Steps of one worker on one thread that nobody else sees, to be timed.
-class Trial {
+/// Times the steps of a throwaway worker on one thread.
+class StepBenchmark {
 public:
-    Trial(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net, int worker = 0)
+    StepBenchmark(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net, int worker = 0)
         : m_work(work.makeLocal(worker)),
-          m_slot(net ? std::make_unique<nn::Slot>(net) : nullptr),
+          m_slot(net ? std::make_unique<nn::ExecutionSlot>(net) : nullptr),
           m_x(work.flatSize())
     {
-        work.initialise(0, m_x);
+        work.initialize(0, m_x);
     }
-    /// \return how long it took [ms]
+    /// Runs one step and returns its duration [ms].
     double step()
     {
         const auto began = Steady::now();
-        m_work->freeze({m_step++, 0.0});
+        m_work->prepareStep({m_step++, 0.0});
         m_work->compute(m_x, m_slot.get());
         m_work->apply(m_x);
         return std::chrono::duration<double, std::milli>(Steady::now() - began).count();
@@ -201,50 +204,50 @@ public:
 
 private:
     std::unique_ptr<LocalWork> m_work;
-    std::unique_ptr<nn::Slot> m_slot;
+    std::unique_ptr<nn::ExecutionSlot> m_slot;
     FlatArray m_x;
     std::uint64_t m_step = 0;
 };
 
-/// Median duration of a few steps, to the microsecond.
+/// Returns the median duration of a few steps [ms], rounded to the microsecond.
 double measuredStepMs(const RunSetup& setup)
 {
     constexpr std::size_t kSteps = 15;
     nn::useOneThread();
-    Trial trial(*setup.work, setup.net);
+    StepBenchmark benchmark(*setup.work, setup.net);
     std::array<double, kSteps> tookMs{};
-    std::generate(tookMs.begin(), tookMs.end(), [&] { return trial.step(); });
+    std::generate(tookMs.begin(), tookMs.end(), [&] { return benchmark.step(); });
     std::nth_element(tookMs.begin(), tookMs.begin() + kSteps / 2, tookMs.end());
     return std::max(0.001, std::round(tookMs[kSteps / 2] * 1000.0) / 1000.0);
 }
 
-/// The shortest of a few steps with each network, in turns, so that noise hits both.
+/// Returns the fastest of a few steps in each precision. The two alternate so that timing noise affects both.
 StepTimes compareSteps(const Scenario& running, const std::shared_ptr<const TrainingData>& data,
                        const std::shared_ptr<const nn::Net>& f32, const std::shared_ptr<const nn::Net>& bf16)
 {
-    constexpr int kLeastSteps = 3;
-    constexpr int kMostTimedSteps = 20;
+    constexpr int kMinSteps = 3;
+    constexpr int kMaxTimedSteps = 20;
     constexpr std::chrono::milliseconds kEnough{400};
     nn::useOneThread();
     const auto worker =
         int(std::ranges::find_if(data->parts, [](const auto& part) { return !part.empty(); }) - data->parts.begin());
-    Trial inF32(*makeWorkFactory(running, f32, data), f32, worker);
-    Trial inBf16(*makeWorkFactory(running, bf16, data), bf16, worker);
+    StepBenchmark inF32(*makeWorkFactory(running, f32, data), f32, worker);
+    StepBenchmark inBf16(*makeWorkFactory(running, bf16, data), bf16, worker);
     StepTimes best{inF32.step(), inBf16.step()};
     const auto began = Steady::now();
-    for (int i = 1; i < kLeastSteps || (i < kMostTimedSteps && Steady::now() - began < kEnough); ++i) {
+    for (int i = 1; i < kMinSteps || (i < kMaxTimedSteps && Steady::now() - began < kEnough); ++i) {
         best = {std::min(best.f32Ms, inF32.step()), std::min(best.bf16Ms, inBf16.step())};
     }
     return best;
 }
 
-/// Settles the scenario's precision, comparing steps where there is a choice.
-std::optional<PrecisionFinding> precisionOf(Scenario& running, const std::shared_ptr<const TrainingData>& data)
+/// Resolves the scenario's precision, benchmarking steps if there is a choice.
+std::optional<PrecisionChoice> precisionOf(Scenario& running, const std::shared_ptr<const TrainingData>& data)
 {
-    return settlePrecision(running.training.precision, nn::canComputeIn(Precision::bf16), [&] {
+    return resolvePrecision(running.training.precision, nn::supportsPrecision(Precision::bf16), [&] {
         const auto f32 = compileNet(running, *data, Precision::f32);
         const auto bf16 = compileNet(running, *data, Precision::bf16);
-        // Whoever compiles the network next tells why it cannot be.
+        // A compilation error is reported later, when the network is compiled for the run.
         return f32 && bf16 ? compareSteps(running, data, *f32, *bf16) : StepTimes();
     });
 }
@@ -252,7 +255,7 @@ std::optional<PrecisionFinding> precisionOf(Scenario& running, const std::shared
 }  // namespace
 
 Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
-                            const std::optional<PrecisionFinding>& precision, const std::optional<PcShare>& share)
+                            const std::optional<PrecisionChoice>& precision, const std::optional<NodeShare>& share)
 {
     Result<Scenario> checked = checkScenario(wanted);
     if (!checked) {
@@ -262,28 +265,28 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         return error(GOSSIP_TEXT("This scenario is for several PCs: start it by Run ▸ Several PCs… or gossiplab-cli "
                                  "control, or choose another clock."));
     }
-    const PcShare own = share.value_or(PcShare());
+    const NodeShare own = share.value_or(NodeShare());
     if (threads < 0 || threads > kMaxThreads) {
         return error(GOSSIP_TEXT("threads: %1 is not allowed; allowed: 0 (one per core) to %2."),
                      {std::to_string(threads), std::to_string(kMaxThreads)});
     }
     RunSetup setup;
     setup.threads = threads == 0 ? platform::coreCount() : threads;
-    // Before anything is written; later a refused thread could only end the process.
-    if (Result<void> enough = needThreads(setup.threads + kThreadsBeside); !enough) {
+    // Check before anything is written: later, a failure to create a thread could only terminate the process.
+    if (Result<void> enough = checkThreadsAvailable(setup.threads + kAuxiliaryThreads); !enough) {
         return enough.error();
     }
     setup.scenario = std::move(*checked);
     setup.effective = setup.scenario;
-    letProtocolChoose(setup.effective);
+    applyProtocolOverrides(setup.effective);
     const Scenario& running = setup.effective;
-    setup.effective.faults = fittedTo(setup.scenario.faults, running);
+    setup.effective.faults = applicableFaults(setup.scenario.faults, running);
     if (setup.scenario.workload == Workload::training) {
         if (!dataset) {
             return error(GOSSIP_TEXT("Training needs a data set, and none was loaded."));
         }
-        auto labels =
-            data::toldLabels(own.isOnOwnData ? amongThemselves(setup.scenario, own.workers) : setup.scenario, *dataset);
+        auto labels = data::trainingLabels(
+            own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers) : setup.scenario, *dataset);
         if (!labels) {
             return labels.error();
         }
@@ -297,12 +300,12 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         if (!net) {
             return net.error();
         }
-        setup.fingerprint = data::Fingerprint(*dataset);
+        setup.fingerprint = data::DatasetFingerprint(*dataset);
         setup.data = std::move(*data);
         setup.net = std::move(*net);
     }
     setup.work = makeWorkFactory(running, setup.net, setup.data);
-    if (Result<void> enough = needMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size()));
+    if (Result<void> enough = checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size()));
         !enough) {
         return enough.error();
     }
@@ -315,27 +318,27 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     return setup;
 }
 
-std::vector<Fault> fittedTo(const std::vector<Fault>& faults, const Scenario& running)
+std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running)
 {
-    const Disturbances none(running, findProtocol(running.protocol.id)->hasServer);
+    const ActiveFaults none(running, findProtocol(running.protocol.id)->hasServer);
     std::vector<Fault> fitted;
     for (const Fault& fault : faults) {
-        if (auto kept = none.fitted(fault)) {
+        if (auto kept = none.restrictedToExistingNodes(fault)) {
             fitted.push_back(std::move(*kept));
         }
     }
     return fitted;
 }
 
-Scenario withFaults(const Scenario& scenario, std::vector<Fault> acted, double nowS)
+Scenario withFaults(const Scenario& scenario, std::vector<Fault> applied, double nowS)
 {
     Scenario recorded = scenario;
     for (const Fault& planned : scenario.faults) {
         if (planned.atS > nowS) {
-            acted.push_back(planned);
+            applied.push_back(planned);
         }
     }
-    recorded.faults = std::move(acted);
+    recorded.faults = std::move(applied);
     return recorded;
 }
 

@@ -16,38 +16,43 @@
 
 namespace gossip {
 
-/// A checked scenario made ready to run.
+/// A validated scenario with everything prepared that is needed to run it.
 struct RunSetup {
-    Scenario scenario;   ///< resolved, as it is recorded
-    Scenario effective;  ///< what really runs: pooled has one worker and its multiplied batch
+    Scenario scenario;  ///< The resolved scenario, as it is recorded.
+    /// What actually runs, after protocol overrides (for example, "pooled" has one worker and a larger batch).
+    Scenario effective;
     int threads = 1;
-    std::shared_ptr<const nn::Net> net;        ///< null for workloads without data
-    std::shared_ptr<const TrainingData> data;  ///< null for workloads without data
+    std::shared_ptr<const nn::Net> net;        ///< Null for workloads without data.
+    std::shared_ptr<const TrainingData> data;  ///< Null for workloads without data.
     std::shared_ptr<const WorkFactory> work;
-    std::optional<PrecisionFinding> precision;  ///< how it was settled; empty: f32 was asked for
-    data::Fingerprint fingerprint;              ///< of the data
+    std::optional<PrecisionChoice> precision;  ///< How the precision was chosen; nullopt if f32 was requested.
+    data::DatasetFingerprint fingerprint;      ///< Identifies the dataset.
 };
 
-/// What one of several PCs does with its data.
-struct PcShare {
-    std::vector<int> workers;    ///< that it holds
-    bool isOnOwnData = false;    ///< they divide all of it among them, at random
-    data::Scaling scaling = {};  ///< of all PCs; empty: not agreed on yet
-    std::size_t samples = 0;     ///< the same
+/// The workers and data of one process in a distributed run.
+struct NodeShare {
+    std::vector<int> workers;  ///< The workers that this process hosts.
+    /// If true, these workers split the entire local dataset among themselves at random.
+    bool usesLocalDataset = false;
+    data::Standardization scaling = {};  ///< Normalization common to all processes; empty until agreed.
+    std::size_t samples = 0;             ///< Training samples in all processes; 0 until agreed.
 };
 
-/// Checks the scenario against the data, divides them and compiles the network.
-/// \param threads  0: one per core
-/// \param precision  what was found when the run began that goes on now; empty: steps are measured where need be
-/// \param share  of a run on the distributed clock, which fails without
+/// Validates the scenario against the data, partitions the data and compiles the neural network.
+/// \param threads  0 means one per core.
+/// \param precision  When resuming, the precision found at the start of the run. If nullopt, step times are measured if
+/// necessary.
+/// \param share  Required for a run on the distributed clock.
 Result<RunSetup> prepareRun(const Scenario& scenario, DatasetPtr dataset, int threads,
-                            const std::optional<PrecisionFinding>& precision = {},
-                            const std::optional<PcShare>& share = {});
+                            const std::optional<PrecisionChoice>& precision = {},
+                            const std::optional<NodeShare>& share = {});
 
-/// Those of \p faults that have something to act on when \p running runs (Disturbances::fitted).
-std::vector<Fault> fittedTo(const std::vector<Fault>& faults, const Scenario& running);
+/// Returns those of \p faults that have a target in the scenario \p running (see
+/// ActiveFaults::restrictedToExistingNodes()).
+std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running);
 
-/// The scenario with what acted up to \p nowS as its timeline, followed by what was planned for later.
-Scenario withFaults(const Scenario& scenario, std::vector<Fault> acted, double nowS);
+/// Returns the scenario with a timeline that consists of the faults \p applied up to \p nowS, followed by those planned
+/// for later.
+Scenario withFaults(const Scenario& scenario, std::vector<Fault> applied, double nowS);
 
 }  // namespace gossip

@@ -7,15 +7,15 @@ namespace gossip {
 
 namespace {
 
-constexpr double kSurelyAfterS = 1.0;  // the first moments of a run say little about the rest
+constexpr double kMinObservationS = 1.0;  // The first moments of a run are not representative.
 
 }  // namespace
 
 double shareDone(const StopSpec& stop, const RunStatus& now)
 {
     double share = 0.0;
-    const auto consider = [&share](double done, double most) {
-        share = most > 0.0 ? std::max(share, done / most) : share;
+    const auto consider = [&share](double done, double limit) {
+        share = limit > 0.0 ? std::max(share, done / limit) : share;
     };
     consider(now.epochs, stop.epochs);
     consider(now.timeS, stop.seconds);
@@ -23,7 +23,7 @@ double shareDone(const StopSpec& stop, const RunStatus& now)
     return std::min(1.0, share);
 }
 
-void TimeLeft::take(const RunStatus& now, Clock::time_point at)
+void TimeLeft::update(const RunStatus& now, Clock::time_point at)
 {
     m_now = {now.epochs, now.timeS, double(now.steps)};
     if (!m_first) {
@@ -36,13 +36,13 @@ void TimeLeft::take(const RunStatus& now, Clock::time_point at)
 
 std::optional<double> TimeLeft::seconds() const
 {
-    if (!m_first || m_passedS < kSurelyAfterS) {
+    if (!m_first || m_passedS < kMinObservationS) {
         return std::nullopt;
     }
     std::optional<double> left;
-    const auto consider = [&](double goal, double done, double before) {
-        if (goal > 0.0 && done > before) {
-            const double seconds = m_passedS * std::max(0.0, goal - done) / (done - before);
+    const auto consider = [&](double limit, double done, double before) {
+        if (limit > 0.0 && done > before) {
+            const double seconds = m_passedS * std::max(0.0, limit - done) / (done - before);
             left = std::min(left.value_or(seconds), seconds);
         }
     };

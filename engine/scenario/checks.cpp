@@ -17,27 +17,27 @@ namespace gossip::scenario {
 
 namespace {
 
-constexpr double kMaxNumbers = 5e7;     // workers × dimension: 200 MB of vectors
-constexpr double kMaxPictures = 16384;  // of one step
-constexpr double kLeastStepMs = 0.001;  // on the simulated clock
+constexpr double kMaxTotalElements = 5e7;  // Limit on workers × dimension, which is 200 MB of vectors.
+constexpr double kMaxImagesPerStep = 16384;
+constexpr double kMinSimulatedStepMs = 0.001;
 
 Result<void> checkSizes(const Scenario& s)
 {
-    if (s.workload != Workload::training && double(s.workers.count) * s.dimension > kMaxNumbers) {
+    if (s.workload != Workload::training && double(s.workers.count) * s.dimension > kMaxTotalElements) {
         return error(GOSSIP_TEXT("workload_options.dimension: %1 numbers for each of %2 workers do not fit; "
                                  "allowed: at most %3 for all workers together"),
-                     {std::to_string(s.dimension), std::to_string(s.workers.count), shown(kMaxNumbers)});
+                     {std::to_string(s.dimension), std::to_string(s.workers.count), formatForError(kMaxTotalElements)});
     }
     if (!s.startValues.empty() && s.startValues.size() != std::size_t(s.workers.count)) {
         return error(GOSSIP_TEXT("workload_options.start: %1 numbers for %2 workers; allowed: one for each worker"),
                      {std::to_string(s.startValues.size()), std::to_string(s.workers.count)});
     }
     const auto multiple = s.protocol.parameters.find("batch_multiple");
-    if (multiple != s.protocol.parameters.end() && multiple->second * s.training.batch > kMaxPictures) {
+    if (multiple != s.protocol.parameters.end() && multiple->second * s.training.batch > kMaxImagesPerStep) {
         return error(
             GOSSIP_TEXT(
                 "protocol.batch_multiple: %1 times a batch of %2 does not fit; allowed: at most %3 pictures a step"),
-            {shown(multiple->second), std::to_string(s.training.batch), shown(kMaxPictures)});
+            {formatForError(multiple->second), std::to_string(s.training.batch), formatForError(kMaxImagesPerStep)});
     }
     return {};
 }
@@ -64,15 +64,15 @@ Result<void> checkWorkers(const WorkersSpec& workers)
     return {};
 }
 
-bool has(const Groups& groups, const std::string& name)
+bool hasGroupNamed(const Groups& groups, const std::string& name)
 {
     return std::any_of(groups.begin(), groups.end(), [&](const auto& group) { return group.first == name; });
 }
 
-Result<void> checkClasses(const Scenario& s)
+Result<void> checkPartitionClasses(const Scenario& s)
 {
     for (const auto& [name, classes] : s.dataset.partition.classes) {
-        if (!has(s.workers.groups, name)) {
+        if (!hasGroupNamed(s.workers.groups, name)) {
             return error(GOSSIP_TEXT("%1: there is no such group in workers.groups"),
                          {pathTo("dataset.partition.classes", name)});
         }
@@ -85,22 +85,22 @@ Result<void> checkClasses(const Scenario& s)
         return error(GOSSIP_TEXT("dataset.partition.kind: \"%1\" needs workers.groups"), {nameOf(kind)});
     }
     for (const auto& [name, members] : s.workers.groups) {
-        if (kind == PartitionKind::groups && !has(s.dataset.partition.classes, name)) {
+        if (kind == PartitionKind::groups && !hasGroupNamed(s.dataset.partition.classes, name)) {
             return error(GOSSIP_TEXT("%1: missing; with partition kind groups every group needs its classes"),
                          {pathTo("dataset.partition.classes", name)});
         }
     }
     const std::vector<int> groups = s.groupOfWorker();
-    const auto alone = std::find(groups.begin(), groups.end(), -1);
-    if (alone != groups.end()) {
+    const auto ungrouped = std::find(groups.begin(), groups.end(), -1);
+    if (ungrouped != groups.end()) {
         return error(
             GOSSIP_TEXT("workers.groups: worker %1 is in no group; with partition kind %2 every worker needs one"),
-            {std::to_string(alone - groups.begin()), nameOf(kind)});
+            {std::to_string(ungrouped - groups.begin()), nameOf(kind)});
     }
     return {};
 }
 
-Result<void> checkHolders(const Scenario& s)
+Result<void> checkClassHolders(const Scenario& s)
 {
     for (const auto& [label, workers] : s.dataset.partition.holders) {
         const int last = *std::max_element(workers.begin(), workers.end());
@@ -129,7 +129,7 @@ Result<void> checkSplit(const SplitSpec& split)
         return error(
             GOSSIP_TEXT("dataset.split: %1 for testing and %2 for choosing a threshold leave nothing to learn from; "
                         "allowed: less than 1 together"),
-            {shown(split.testShare), shown(split.validationShare)});
+            {formatForError(split.testShare), formatForError(split.validationShare)});
     }
     if (split.kind == SplitKind::group && split.groupFrom == GroupSource::pattern && split.pattern.empty()) {
         return error(
@@ -152,7 +152,7 @@ Result<void> checkTraining(const Scenario& s)
     return {};
 }
 
-/// What each clock needs of the steps' times.
+/// Checks that `workers.step_ms` is valid for the chosen clock.
 Result<void> checkClock(const Scenario& s)
 {
     const WorkersSpec& workers = s.workers;
@@ -160,15 +160,15 @@ Result<void> checkClock(const Scenario& s)
         return error(GOSSIP_TEXT(
             "workers.step_ms: \"measure\" belongs to the simulated clock; allowed on the live clock: 0 to 60000"));
     }
-    if (s.clock == Clock::simulated && !workers.measureStep && workers.stepMs < kLeastStepMs) {
+    if (s.clock == Clock::simulated && !workers.measureStep && workers.stepMs < kMinSimulatedStepMs) {
         return error(GOSSIP_TEXT("workers.step_ms: %1 is not allowed on the simulated clock, where steps take time; "
                                  "allowed: %2 to 60000, or \"measure\""),
-                     {shown(workers.stepMs), shown(kLeastStepMs)});
+                     {formatForError(workers.stepMs), formatForError(kMinSimulatedStepMs)});
     }
     return {};
 }
 
-Result<void> checkLinks(const Scenario& s)
+Result<void> checkTopologyAndNetwork(const Scenario& s)
 {
     if (const auto topology = Topology::make(s.topology, s.workers.count, s.seed); !topology) {
         return topology.error();
@@ -187,64 +187,65 @@ Result<void> checkLinks(const Scenario& s)
         return error(GOSSIP_TEXT("network.delivery: messages that are sent again would break the budget of "
                                  "protocol.adapt; allowed: best-effort"));
     }
-    const Result<Measured> measured = Measured::read(s);
+    const Result<NetworkTrace> measured = NetworkTrace::read(s);
     return measured ? Result<void>() : measured.error();
 }
 
 Result<void> checkHosts(const Scenario& s)
 {
-    std::multiset<int> held;
+    std::multiset<int> assignedNodes;
     for (const auto& [name, nodes] : s.nodes.hosts) {
-        held.insert(nodes.begin(), nodes.end());
+        assignedNodes.insert(nodes.begin(), nodes.end());
     }
-    const bool oneServer = held.erase(kServerNode) <= 1;
-    const bool eachOnce = held.size() == std::size_t(s.workers.count) && *held.rbegin() < s.workers.count &&
-                          std::adjacent_find(held.begin(), held.end()) == held.end();
-    if (s.nodes.hosts.empty() || (oneServer && eachOnce && s.nodes.hosts.size() <= kMostMembers)) {
+    const bool oneServer = assignedNodes.erase(kServerNode) <= 1;
+    const bool eachOnce = assignedNodes.size() == std::size_t(s.workers.count) &&
+                          *assignedNodes.rbegin() < s.workers.count &&
+                          std::adjacent_find(assignedNodes.begin(), assignedNodes.end()) == assignedNodes.end();
+    if (s.nodes.hosts.empty() || (oneServer && eachOnce && s.nodes.hosts.size() <= kMaxMembers)) {
         return {};
     }
     return error(GOSSIP_TEXT("nodes.hosts: allowed are at most %1 PCs that hold each of the workers 0 to %2 once, and "
                              "the server at most once"),
-                 {std::to_string(kMostMembers), std::to_string(s.workers.count - 1)});
+                 {std::to_string(kMaxMembers), std::to_string(s.workers.count - 1)});
 }
 
-Result<void> checkSeveralPcs(const Scenario& s)
+Result<void> checkDistributed(const Scenario& s)
 {
-    constexpr int kMostSpread = 128;  // workers: observers are told of every pair
-    if (const std::string& why = findProtocol(s.protocol.id)->whyOnOnePc; !why.empty()) {
+    constexpr int kMaxDistributedWorkers = 128;  // Limited because observers receive data for every pair of workers.
+    if (const std::string& why = findProtocol(s.protocol.id)->singleNodeReason; !why.empty()) {
         return error(why);
     }
-    if (s.workers.count > kMostSpread) {
-        return outOfRange("workers.count", s.workers.count, 1, kMostSpread);
+    if (s.workers.count > kMaxDistributedWorkers) {
+        return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
     }
-    const NetworkSpec& line = s.network;
-    if (line.latencyMs + line.jitterMs + line.bandwidthMbps + line.loss + line.serverMs > 0.0 ||
-        !s.measured.isEmpty()) {
+    const NetworkSpec& network = s.network;
+    if (network.latencyMs + network.jitterMs + network.bandwidthMbps + network.loss + network.serverMs > 0.0 ||
+        !s.traces.isEmpty()) {
         return error(GOSSIP_TEXT("network: between several PCs the lines are real; set latency, jitter, bandwidth, "
                                  "loss and server time to 0, and leave out traces"));
     }
     if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs || s.nodes.silentS > s.nodes.deadAfterS) {
         return error(
             GOSSIP_TEXT("nodes.silent_s: %1 is not allowed; allowed: from two heartbeats to nodes.dead_after_s"),
-            {shown(s.nodes.silentS)});
+            {formatForError(s.nodes.silentS)});
     }
     return checkHosts(s);
 }
 
-/// Without data there are no epochs, no accuracy and nothing to pool.
-Result<void> checkWithoutData(const Scenario& s)
+/// Rejects settings that need a dataset (epochs, target accuracy, centralized training) in a workload that has none.
+Result<void> checkDatalessWorkload(const Scenario& s)
 {
     const std::string workload = nameOf(s.workload);
     if (s.stop.epochs > 0.0) {
         return error(
             GOSSIP_TEXT(
                 "stop.epochs: %1 is not allowed, the workload %2 has no epochs; set stop.steps or stop.seconds"),
-            {shown(s.stop.epochs), workload});
+            {formatForError(s.stop.epochs), workload});
     }
     if (s.stop.targetAccuracy > 0.0) {
         return error(GOSSIP_TEXT("stop.target_accuracy: %1 is not allowed, the workload %2 has no accuracy; set "
                                  "stop.steps or stop.seconds"),
-                     {shown(s.stop.targetAccuracy), workload});
+                     {formatForError(s.stop.targetAccuracy), workload});
     }
     if (isPooled(s.protocol)) {
         return error(GOSSIP_TEXT("protocol.id: \"pooled\" is not allowed, the workload %1 has no data to pool"),
@@ -271,7 +272,7 @@ double defaultStepMs(Clock clock)
     return clock == Clock::simulated ? 10.0 : 0.0;
 }
 
-Result<void> checkTogether(const Scenario& scenario)
+Result<void> checkCrossKeyConstraints(const Scenario& scenario)
 {
     if (Result<void> done = checkSizes(scenario); !done) {
         return done;
@@ -279,10 +280,10 @@ Result<void> checkTogether(const Scenario& scenario)
     if (Result<void> done = checkWorkers(scenario.workers); !done) {
         return done;
     }
-    if (Result<void> done = checkClasses(scenario); !done) {
+    if (Result<void> done = checkPartitionClasses(scenario); !done) {
         return done;
     }
-    if (Result<void> done = checkHolders(scenario); !done) {
+    if (Result<void> done = checkClassHolders(scenario); !done) {
         return done;
     }
     if (Result<void> done = checkLabelNoise(scenario); !done) {
@@ -294,13 +295,13 @@ Result<void> checkTogether(const Scenario& scenario)
     if (Result<void> done = checkClock(scenario); !done) {
         return done;
     }
-    if (Result<void> done = checkLinks(scenario); !done) {
+    if (Result<void> done = checkTopologyAndNetwork(scenario); !done) {
         return done;
     }
-    if (Result<void> done = scenario.clock == Clock::distributed ? checkSeveralPcs(scenario) : Result<void>(); !done) {
+    if (Result<void> done = scenario.clock == Clock::distributed ? checkDistributed(scenario) : Result<void>(); !done) {
         return done;
     }
-    return scenario.workload == Workload::training ? checkTraining(scenario) : checkWithoutData(scenario);
+    return scenario.workload == Workload::training ? checkTraining(scenario) : checkDatalessWorkload(scenario);
 }
 
 }  // namespace gossip::scenario

@@ -6,13 +6,15 @@
 
 namespace gossip::scenario {
 
-/// Where a run of this workload ends when the scenario says nothing about it.
+/// Returns the stop condition that applies to \p workload when the scenario specifies none.
 StopSpec defaultStop(Workload workload);
 
-/// How long a step takes (simulated) or a worker pauses at least (live) when the scenario says nothing about it.
+/// Returns the default of `workers.step_ms`: the duration of a step on the simulated clock, or the minimum interval
+/// between steps on a real-time clock.
 double defaultStepMs(Clock clock);
 
-/// Rules between keys; each key alone has passed its own.
-Result<void> checkTogether(const Scenario& scenario);
+/// Checks the constraints that involve several keys and returns the first violation. Each key must already have passed
+/// its own validation.
+Result<void> checkCrossKeyConstraints(const Scenario& scenario);
 
 }  // namespace gossip::scenario

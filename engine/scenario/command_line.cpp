@@ -17,13 +17,13 @@ namespace gossip {
 
 namespace {
 
-/// As the command line reads a file.
-std::optional<Scenario> readAs(const std::string& path, const std::vector<std::string>& settings)
+/// Loads a scenario file and applies \p settings in the same way as gossiplab-cli does. Returns nullopt on any error.
+std::optional<Scenario> loadWithSettings(const std::string& path, const std::vector<std::string>& settings)
 {
     std::error_code noPath;
     const std::string folder = std::filesystem::absolute(path, noPath).parent_path().string();
     Result<Scenario> scenario =
-        parseScenario(platform::readFile(path, scenario::kMaxBytes).value_or(""), settings, folder);
+        parseScenario(platform::readFile(path, scenario::kMaxDocumentBytes).value_or(""), settings, folder);
     if (!scenario) {
         return std::nullopt;
     }
@@ -31,8 +31,9 @@ std::optional<Scenario> readAs(const std::string& path, const std::vector<std::s
     return *scenario;
 }
 
-/// "key=value" for every simple key in which the scenarios differ.
-std::vector<std::string> differences(const Scenario& from, const Scenario& to)
+/// Returns "key=value" for every scalar key, protocol parameter and topology parameter in which \p to differs from
+/// \p from.
+std::vector<std::string> differingSettings(const Scenario& from, const Scenario& to)
 {
     std::vector<std::string> settings;
     for (const FieldInfo& field : scenarioFields()) {
@@ -54,18 +55,20 @@ std::vector<std::string> differences(const Scenario& from, const Scenario& to)
     return settings;
 }
 
-/// \param name  how the command line is told of the file
-std::optional<std::string> byFile(const Scenario& scenario, const std::string& path, const std::string& name,
-                                  const std::string& command)
+/// Returns the command that reproduces \p scenario from the file \p path plus --set options, or nullopt if that is not
+/// possible.
+/// \param name  The argument that identifies the file in the command: its path or the name of a bundled scenario.
+std::optional<std::string> commandFromFile(const Scenario& scenario, const std::string& path, const std::string& name,
+                                           const std::string& command)
 {
-    const std::optional<Scenario> base = readAs(path, {});
+    const std::optional<Scenario> base = loadWithSettings(path, {});
     if (!base) {
         return std::nullopt;
     }
-    const std::vector<std::string> settings = differences(*base, scenario);
-    const std::optional<Scenario> repeated = readAs(path, settings);
+    const std::vector<std::string> settings = differingSettings(*base, scenario);
+    const std::optional<Scenario> repeated = loadWithSettings(path, settings);
     if (!repeated || toJson(*repeated) != toJson(scenario)) {
-        return std::nullopt;  // a list or an object differs, too
+        return std::nullopt;  // A list or an object differs as well.
     }
     std::string line = "gossiplab-cli " + command + " " + shellQuoted(name);
     for (const std::string& setting : settings) {
@@ -74,8 +77,8 @@ std::optional<std::string> byFile(const Scenario& scenario, const std::string& p
     return line;
 }
 
-/// Texts of scenarios hold no raw line feeds.
-std::string inOneLine(const std::string& json)
+/// Removes the line breaks and indentation from \p json. This is safe because JSON strings contain no raw line feeds.
+std::string toSingleLineJson(const std::string& json)
 {
     std::string line;
     bool isIndent = false;
@@ -103,29 +106,31 @@ std::string shellQuoted(const std::string& text)
     return quoted + "'";
 }
 
-std::string startingCommand(const Scenario& scenario)
+std::string startSubcommand(const Scenario& scenario)
 {
     return scenario.clock == Clock::distributed ? "control --join NAME.member start" : "run";
 }
 
-std::optional<std::string> shippedCommand(const Scenario& scenario, const std::string& command)
+std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command)
 {
-    const std::string path = sharedFolder() + "/scenarios/" + scenario.name + ".json";
+    const std::string path = resourceFolder() + "/scenarios/" + scenario.name + ".json";
     std::error_code ignored;
-    return std::filesystem::exists(path, ignored) ? byFile(scenario, path, scenario.name, command) : std::nullopt;
+    return std::filesystem::exists(path, ignored) ? commandFromFile(scenario, path, scenario.name, command)
+                                                  : std::nullopt;
 }
 
 std::string commandLine(const Scenario& scenario, const std::string& path, const std::string& command)
 {
     if (!path.empty()) {
-        if (const auto line = byFile(scenario, path, path, command)) {
+        if (const auto line = commandFromFile(scenario, path, path, command)) {
             return *line;
         }
     }
-    if (const auto line = shippedCommand(scenario, command)) {
+    if (const auto line = bundledScenarioCommand(scenario, command)) {
         return *line;
     }
-    return "printf %s " + shellQuoted(inOneLine(toJson(scenario))) + " | gossiplab-cli " + command + " /dev/stdin";
+    return "printf %s " + shellQuoted(toSingleLineJson(toJson(scenario))) + " | gossiplab-cli " + command +
+           " /dev/stdin";
 }
 
 }  // namespace gossip

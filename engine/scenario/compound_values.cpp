@@ -14,9 +14,9 @@ namespace gossip::scenario {
 
 namespace {
 
-constexpr std::size_t kMaxEpochs = 100;
+constexpr std::size_t kMaxScheduleEpochs = 100;
 
-/// What the keys of a layer of some kind are, with their ranges.
+/// An integer key of a layer, with the LayerSpec member that it sets and its valid range.
 struct LayerKey {
     const char* name;
     int LayerSpec::*member;
@@ -89,14 +89,14 @@ Result<void> readLayerValue(const Json& value, const std::string& path, const st
 
 Result<LayerSpec> readLayer(const Json& json, const std::string& path)
 {
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
-    const Json kindWord = json.value("kind", Json());
+    const Json kindName = json.value("kind", Json());
     const std::optional<LayerKind> kind =
-        kindWord.is_string() ? valueOf<LayerKind>(kindWord.get<std::string>()) : std::nullopt;
+        kindName.is_string() ? enumFromName<LayerKind>(kindName.get<std::string>()) : std::nullopt;
     if (!kind) {
-        return notAllowed(pathTo(path, "kind"), kindWord, allNames<LayerKind>());
+        return notAllowed(pathTo(path, "kind"), kindName, allEnumNames<LayerKind>());
     }
     LayerSpec layer;
     layer.kind = *kind;
@@ -113,11 +113,13 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
     }
     for (const LayerKey& key : layerKeys(*kind)) {
         if (layer.*key.member < key.minimum) {
-            return error(GOSSIP_TEXT("%1: a layer of kind %2 needs this key; allowed: %3 to %4"),
-                         {pathTo(path, key.name), nameOf(*kind), shown(key.minimum), shown(key.maximum)});
+            return error(
+                GOSSIP_TEXT("%1: a layer of kind %2 needs this key; allowed: %3 to %4"),
+                {pathTo(path, key.name), nameOf(*kind), formatForError(key.minimum), formatForError(key.maximum)});
         }
     }
-    // Zero and absent both mean "as the window": one form only, so that a scenario reads back as it was written.
+    // A stride of zero and a missing stride both mean "same as the kernel". Normalize both, so that a scenario survives
+    // a write/read round trip unchanged.
     if (isPooling(*kind) && layer.stride == 0) {
         layer.stride = layer.kernel;
     }
@@ -127,7 +129,7 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
     return layer;
 }
 
-Result<std::vector<double>> readNumbers(const Json& list, const std::string& path, double minimum, double maximum)
+Result<std::vector<double>> readNumberList(const Json& list, const std::string& path, double minimum, double maximum)
 {
     std::vector<double> numbers;
     for (std::size_t i = 0; i < list.size(); ++i) {
@@ -142,17 +144,17 @@ Result<std::vector<double>> readNumbers(const Json& list, const std::string& pat
 
 }  // namespace
 
-Json writeTexts(const Texts& texts)
+Json writeTexts(const TextsByLanguage& texts)
 {
     return texts.empty() ? Json(Json::value_t::discarded) : Json(texts);
 }
 
-Result<Texts> readTexts(const Json& json, const std::string& path, std::size_t longest, Lines lines)
+Result<TextsByLanguage> readTexts(const Json& json, const std::string& path, std::size_t maxLength, LineMode lines)
 {
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
-    Texts texts;
+    TextsByLanguage texts;
     for (const auto& [language, value] : json.items()) {
         const bool code =
             language.size() >= 2 && language.size() <= 8 &&
@@ -160,7 +162,7 @@ Result<Texts> readTexts(const Json& json, const std::string& path, std::size_t l
         if (!code) {
             return unknownKey(pathTo(path, language), language, {"en", "ja"});
         }
-        const Result<std::string> text = readText(value, pathTo(path, language), 1, longest, lines);
+        const Result<std::string> text = readText(value, pathTo(path, language), 1, maxLength, lines);
         if (!text) {
             return text.error();
         }
@@ -180,22 +182,22 @@ Json writeGroups(const Groups& groups)
 
 Result<Groups> readGroups(const Json& json, const std::string& path, int maximum)
 {
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
     Groups groups;
     for (const auto& [name, members] : json.items()) {
-        const std::string where = pathTo(path, shortened(name, 100));
+        const std::string where = pathTo(path, truncateForDisplay(name, 100));
         if (const Result<std::string> text = readText(name, where, 1, 100); !text) {
             return text.error();
         }
-        if (Result<void> list = needList(members, where, std::size_t(kMaxLabel) + 1); !list) {
+        if (Result<void> list = requireList(members, where, std::size_t(kMaxLabel) + 1); !list) {
             return list.error();
         }
         if (members.empty()) {
             return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
         }
-        const Result<std::vector<int>> numbers = readDistinct(members, where, maximum);
+        const Result<std::vector<int>> numbers = readDistinctIntegers(members, where, maximum);
         if (!numbers) {
             return numbers.error();
         }
@@ -218,7 +220,7 @@ Json writeLayers(const std::vector<LayerSpec>& layers)
 
 Result<std::vector<LayerSpec>> readLayers(const Json& json, const std::string& path)
 {
-    if (Result<void> list = needList(json, path, kMaxLayers); !list) {
+    if (Result<void> list = requireList(json, path, kMaxLayers); !list) {
         return list.error();
     }
     if (json.empty()) {
@@ -238,15 +240,15 @@ Result<std::vector<LayerSpec>> readLayers(const Json& json, const std::string& p
 
 Result<std::vector<double>> readStartValues(const Json& json, const std::string& path)
 {
-    if (Result<void> list = needList(json, path, kMaxWorkers); !list) {
+    if (Result<void> list = requireList(json, path, kMaxWorkers); !list) {
         return list.error();
     }
-    return readNumbers(json, path, -kMaxStart, kMaxStart);
+    return readNumberList(json, path, -kMaxStartValue, kMaxStartValue);
 }
 
 Result<std::vector<double>> readEpochs(const Json& json, const std::string& path)
 {
-    if (Result<void> list = needList(json, path, kMaxEpochs); !list) {
+    if (Result<void> list = requireList(json, path, kMaxScheduleEpochs); !list) {
         return list.error();
     }
     std::vector<double> epochs;
@@ -257,32 +259,32 @@ Result<std::vector<double>> readEpochs(const Json& json, const std::string& path
         }
         if (!epochs.empty() && *epoch <= epochs.back()) {
             return error(GOSSIP_TEXT("%1: %2 does not come after %3; allowed: rising epochs"),
-                         {pathTo(path, i), shown(*epoch), shown(epochs.back())});
+                         {pathTo(path, i), formatForError(*epoch), formatForError(epochs.back())});
         }
         epochs.push_back(*epoch);
     }
     return epochs;
 }
 
-Result<std::vector<std::string>> readNames(const Json& json, const std::string& path, std::size_t most,
-                                           std::size_t longest)
+Result<std::vector<std::string>> readNames(const Json& json, const std::string& path, std::size_t maxCount,
+                                           std::size_t maxLength)
 {
-    if (Result<void> list = needList(json, path, most); !list) {
+    if (Result<void> list = requireList(json, path, maxCount); !list) {
         return list.error();
     }
-    std::vector<std::string> names;
+    std::vector<std::string> isChoice;
     std::set<std::string> seen;
     for (std::size_t i = 0; i < json.size(); ++i) {
-        const Result<std::string> name = readText(json[i], pathTo(path, i), 1, longest);
+        const Result<std::string> name = readText(json[i], pathTo(path, i), 1, maxLength);
         if (!name) {
             return name.error();
         }
         if (!seen.insert(*name).second) {
             return listedTwice(pathTo(path, i), json[i]);
         }
-        names.push_back(*name);
+        isChoice.push_back(*name);
     }
-    return names;
+    return isChoice;
 }
 
 Json writeSpeed(const std::vector<double>& speed)
@@ -292,9 +294,10 @@ Json writeSpeed(const std::vector<double>& speed)
 
 namespace {
 
-Result<std::vector<double>> drawSpeeds(const Json& json, const std::string& path, int workers, std::uint64_t seed)
+Result<std::vector<double>> drawLognormalSpeeds(const Json& json, const std::string& path, int workers,
+                                                std::uint64_t seed)
 {
-    if (Result<void> known = needObject(json, path, {"kind", "sigma"}); !known) {
+    if (Result<void> known = requireObject(json, path, {"kind", "sigma"}); !known) {
         return known.error();
     }
     if (json.value("kind", Json()) != Json("lognormal")) {
@@ -306,7 +309,7 @@ Result<std::vector<double>> drawSpeeds(const Json& json, const std::string& path
     }
     std::vector<double> speed;
     for (int worker = 0; worker < workers; ++worker) {
-        RandomStream random(seed, Purpose::speed, static_cast<std::uint32_t>(worker));
+        RandomStream random(seed, RandomPurpose::speed, static_cast<std::uint32_t>(worker));
         speed.push_back(std::clamp(std::exp(*sigma * random.normal()), kMinSpeed, kMaxSpeed));
     }
     return speed;
@@ -317,7 +320,7 @@ Result<std::vector<double>> drawSpeeds(const Json& json, const std::string& path
 Result<std::vector<double>> readSpeed(const Json& json, const std::string& path, int workers, std::uint64_t seed)
 {
     if (json.is_object()) {
-        return drawSpeeds(json, path, workers, seed);
+        return drawLognormalSpeeds(json, path, workers, seed);
     }
     if (!json.is_array()) {
         const Result<double> all = readNumber(json, path, kMinSpeed, kMaxSpeed);
@@ -331,7 +334,7 @@ Result<std::vector<double>> readSpeed(const Json& json, const std::string& path,
             GOSSIP_TEXT("%1: a list of %2 entries for %3 workers; allowed: one for each worker, or one number for all"),
             {path, std::to_string(json.size()), std::to_string(workers)});
     }
-    return readNumbers(json, path, kMinSpeed, kMaxSpeed);
+    return readNumberList(json, path, kMinSpeed, kMaxSpeed);
 }
 
 Result<double> readParameter(const Json& value, const std::string& path, const ParameterInfo& info)
@@ -357,8 +360,8 @@ Result<double> readParameter(const Json& value, const std::string& path, const P
 
 Json writeParameter(double value, const ParameterInfo& info)
 {
-    const bool names = value >= 0.0 && value < double(info.choices.size());
-    return names ? Json(info.choices[std::size_t(value)]) : Json(value);
+    const bool isChoice = value >= 0.0 && value < double(info.choices.size());
+    return isChoice ? Json(info.choices[std::size_t(value)]) : Json(value);
 }
 
 Result<std::map<std::string, double>> readParameters(const Json& json, const std::string& section,
@@ -388,14 +391,14 @@ Result<std::map<std::string, double>> readParameters(const Json& json, const std
 
 Result<double> readBandwidth(const Json& json, const std::string& path)
 {
-    constexpr double kLeast = 0.001;
-    constexpr double kMost = 1e6;
-    const Result<double> rate = readNumber(json, path, 0.0, kMost);
-    if (rate && *rate > 0.0 && *rate < kLeast) {
+    constexpr double kMin = 0.001;
+    constexpr double kMax = 1e6;
+    const Result<double> bandwidth = readNumber(json, path, 0.0, kMax);
+    if (bandwidth && *bandwidth > 0.0 && *bandwidth < kMin) {
         return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: 0 (unlimited), or %3 to %4"),
-                     {path, shown(json), shown(kLeast), shown(kMost)});
+                     {path, formatForError(json), formatForError(kMin), formatForError(kMax)});
     }
-    return rate;
+    return bandwidth;
 }
 
 }  // namespace gossip::scenario

@@ -13,13 +13,13 @@ namespace {
 constexpr std::size_t kMaxFaults = 10000;
 constexpr double kMaxDelayMs = 60000;
 
-/// The keys that a kind of fault takes besides at_s and kind; the first `needed` of them must be given.
-struct FaultShape {
+/// The keys that a fault kind accepts besides `at_s` and `kind`. The first `requiredCount` of them are mandatory.
+struct FaultSchema {
     std::vector<std::string> keys;
-    std::size_t needed = 0;
+    std::size_t requiredCount = 0;
 };
 
-FaultShape shapeOf(FaultKind kind)
+FaultSchema faultSchemaOf(FaultKind kind)
 {
     switch (kind) {
     case FaultKind::crash:
@@ -44,7 +44,7 @@ FaultShape shapeOf(FaultKind kind)
     return {};
 }
 
-/// One entry of the timeline while it is being read.
+/// Parses and validates one entry of the fault schedule.
 struct FaultReader {
     const Json& json;
     std::string path;
@@ -59,7 +59,7 @@ struct FaultReader {
 
     [[nodiscard]] int lastWorker() const { return workers.count - 1; }
 
-    Result<void> number(const std::string& key, double minimum, double maximum, double& out) const
+    Result<void> readNumberIfPresent(const std::string& key, double minimum, double maximum, double& out) const
     {
         const Json* value = find(key);
         if (value == nullptr) {
@@ -73,10 +73,10 @@ struct FaultReader {
         return {};
     }
 
-    Result<void> optionalNumber(const std::string& key, double maximum, std::optional<double>& out) const
+    Result<void> readOptionalNumber(const std::string& key, double maximum, std::optional<double>& out) const
     {
         double value = 0.0;
-        if (Result<void> read = number(key, 0.0, maximum, value); !read) {
+        if (Result<void> read = readNumberIfPresent(key, 0.0, maximum, value); !read) {
             return read;
         }
         if (find(key) != nullptr) {
@@ -85,42 +85,43 @@ struct FaultReader {
         return {};
     }
 
-    Result<void> keysFitKind();
+    Result<void> readKindAndCheckKeys();
     Result<void> readWorkers();
     Result<void> readDirection();
     Result<void> readGroups();
     Result<std::vector<int>> readGroup(const Json& group, const std::string& where) const;
     Result<void> readLinkValues();
-    Result<void> readOthers();
+    Result<void> readScalarValues();
     Result<Fault> read();
 };
 
-bool isServer(const Json& value)
+bool isServerNodeJson(const Json& value)
 {
     return value == Json("server") || value == Json(kServerNode);
 }
 
-Result<void> FaultReader::keysFitKind()
+Result<void> FaultReader::readKindAndCheckKeys()
 {
-    const Json* word = find("kind");
-    const std::optional<FaultKind> kind =
-        word != nullptr && word->is_string() ? valueOf<FaultKind>(word->get<std::string>()) : std::nullopt;
+    const Json* kindName = find("kind");
+    const std::optional<FaultKind> kind = kindName != nullptr && kindName->is_string()
+                                              ? enumFromName<FaultKind>(kindName->get<std::string>())
+                                              : std::nullopt;
     if (!kind) {
-        return notAllowed(pathTo(path, "kind"), word == nullptr ? Json() : *word, allNames<FaultKind>());
+        return notAllowed(pathTo(path, "kind"), kindName == nullptr ? Json() : *kindName, allEnumNames<FaultKind>());
     }
     fault.kind = *kind;
-    const FaultShape shape = shapeOf(*kind);
+    const FaultSchema schema = faultSchemaOf(*kind);
     std::vector<std::string> allowed{"at_s", "kind"};
-    allowed.insert(allowed.end(), shape.keys.begin(), shape.keys.end());
+    allowed.insert(allowed.end(), schema.keys.begin(), schema.keys.end());
     for (const auto& [key, value] : json.items()) {
         if (std::find(allowed.begin(), allowed.end(), key) == allowed.end()) {
             return unknownKey(pathTo(path, key), key, allowed);
         }
     }
-    for (std::size_t i = 0; i < shape.needed; ++i) {
-        if (find(shape.keys[i]) == nullptr) {
+    for (std::size_t i = 0; i < schema.requiredCount; ++i) {
+        if (find(schema.keys[i]) == nullptr) {
             return error(GOSSIP_TEXT("%1: a fault of kind %2 needs this key"),
-                         {pathTo(path, shape.keys[i]), nameOf(*kind)});
+                         {pathTo(path, schema.keys[i]), nameOf(*kind)});
         }
     }
     return {};
@@ -133,7 +134,7 @@ Result<void> FaultReader::readWorkers()
         return {};
     }
     const std::string where = pathTo(path, "workers");
-    if (Result<void> isList = needList(*list, where, kMaxWorkers); !isList) {
+    if (Result<void> isList = requireList(*list, where, kMaxWorkers); !isList) {
         return isList;
     }
     if (list->empty()) {
@@ -141,14 +142,14 @@ Result<void> FaultReader::readWorkers()
     }
     Json workersOnly = Json::array();
     for (const Json& each : *list) {
-        if (!isServer(each)) {
+        if (!isServerNodeJson(each)) {
             workersOnly.push_back(each);
         }
     }
     if (list->size() > workersOnly.size() + 1) {
         return error(GOSSIP_TEXT("%1: the server is listed twice; allowed: once"), {where});
     }
-    const Result<std::vector<int>> numbers = readDistinct(workersOnly, where, lastWorker());
+    const Result<std::vector<int>> numbers = readDistinctIntegers(workersOnly, where, lastWorker());
     if (!numbers) {
         return numbers.error();
     }
@@ -173,7 +174,7 @@ Result<void> FaultReader::readDirection()
                    : Result<void>();
     }
     for (const auto& [key, value, out] : {std::tuple{"from", from, &fault.from}, std::tuple{"to", to, &fault.to}}) {
-        if (isServer(*value)) {
+        if (isServerNodeJson(*value)) {
             *out = kServerNode;
             continue;
         }
@@ -185,7 +186,7 @@ Result<void> FaultReader::readDirection()
     }
     if (fault.from == fault.to) {
         return error(GOSSIP_TEXT("%1: a link leads from one worker to another; from and to are both %2"),
-                     {path, shown(*from)});
+                     {path, formatForError(*from)});
     }
     return {};
 }
@@ -202,18 +203,18 @@ Result<std::vector<int>> FaultReader::readGroup(const Json& group, const std::st
         }
         if (names.empty()) {
             return error(GOSSIP_TEXT("%1: there is no group %2, workers.groups is empty; allowed: lists of workers"),
-                         {where, shown(group)});
+                         {where, formatForError(group)});
         }
         return error(GOSSIP_TEXT("%1: there is no group %2 in workers.groups; allowed: %3"),
-                     {where, shown(group), join(names)});
+                     {where, formatForError(group), join(names)});
     }
-    if (Result<void> list = needList(group, where, kMaxWorkers); !list) {
+    if (Result<void> list = requireList(group, where, kMaxWorkers); !list) {
         return list.error();
     }
     if (group.empty()) {
         return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
     }
-    return readDistinct(group, where, lastWorker());
+    return readDistinctIntegers(group, where, lastWorker());
 }
 
 Result<void> FaultReader::readGroups()
@@ -223,7 +224,7 @@ Result<void> FaultReader::readGroups()
         return {};
     }
     const std::string where = pathTo(path, "groups");
-    if (Result<void> isList = needList(*list, where, kMaxWorkers); !isList) {
+    if (Result<void> isList = requireList(*list, where, kMaxWorkers); !isList) {
         return isList;
     }
     if (list->empty()) {
@@ -248,13 +249,13 @@ Result<void> FaultReader::readGroups()
 
 Result<void> FaultReader::readLinkValues()
 {
-    if (Result<void> read = optionalNumber("latency_ms", kMaxDelayMs, fault.latencyMs); !read) {
+    if (Result<void> read = readOptionalNumber("latency_ms", kMaxDelayMs, fault.latencyMs); !read) {
         return read;
     }
-    if (Result<void> read = optionalNumber("jitter_ms", kMaxDelayMs, fault.jitterMs); !read) {
+    if (Result<void> read = readOptionalNumber("jitter_ms", kMaxDelayMs, fault.jitterMs); !read) {
         return read;
     }
-    if (Result<void> read = optionalNumber("loss", 1.0, fault.loss); !read) {
+    if (Result<void> read = readOptionalNumber("loss", 1.0, fault.loss); !read) {
         return read;
     }
     if (const Json* rate = find("bandwidth_mbps"); rate != nullptr) {
@@ -272,25 +273,25 @@ Result<void> FaultReader::readLinkValues()
     return {};
 }
 
-Result<void> FaultReader::readOthers()
+Result<void> FaultReader::readScalarValues()
 {
-    if (Result<void> read = number("at_s", 0.0, kMaxSeconds, fault.atS); !read) {
+    if (Result<void> read = readNumberIfPresent("at_s", 0.0, kMaxSeconds, fault.atS); !read) {
         return read;
     }
-    if (Result<void> read = optionalNumber("for_s", kMaxSeconds, fault.forS); !read) {
+    if (Result<void> read = readOptionalNumber("for_s", kMaxSeconds, fault.forS); !read) {
         return read;
     }
-    if (Result<void> read = number("factor", 1.0, 1000.0, fault.factor); !read) {
+    if (Result<void> read = readNumberIfPresent("factor", 1.0, 1000.0, fault.factor); !read) {
         return read;
     }
-    if (Result<void> read = number("probability", 0.0, 1.0, fault.probability); !read) {
+    if (Result<void> read = readNumberIfPresent("probability", 0.0, 1.0, fault.probability); !read) {
         return read;
     }
     if (const Json* mode = find("mode"); mode != nullptr) {
         const std::optional<CorruptMode> known =
-            mode->is_string() ? valueOf<CorruptMode>(mode->get<std::string>()) : std::nullopt;
+            mode->is_string() ? enumFromName<CorruptMode>(mode->get<std::string>()) : std::nullopt;
         if (!known) {
-            return notAllowed(pathTo(path, "mode"), *mode, allNames<CorruptMode>());
+            return notAllowed(pathTo(path, "mode"), *mode, allEnumNames<CorruptMode>());
         }
         fault.mode = *known;
     }
@@ -299,11 +300,11 @@ Result<void> FaultReader::readOthers()
 
 Result<Fault> FaultReader::read()
 {
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
-    for (const auto part :
-         {&FaultReader::keysFitKind, &FaultReader::readWorkers, &FaultReader::readGroups, &FaultReader::readOthers}) {
+    for (const auto part : {&FaultReader::readKindAndCheckKeys, &FaultReader::readWorkers, &FaultReader::readGroups,
+                            &FaultReader::readScalarValues}) {
         if (Result<void> done = (this->*part)(); !done) {
             return done.error();
         }
@@ -321,40 +322,40 @@ Result<Fault> FaultReader::read()
     return fault;
 }
 
-void writeIfGiven(Json& json, const char* key, const std::optional<double>& value)
+void writeIfPresent(Json& json, const char* key, const std::optional<double>& value)
 {
     if (value) {
         json[key] = *value;
     }
 }
 
-Json nodeJson(int node)
+Json nodeToJson(int node)
 {
     return node == kServerNode ? Json("server") : Json(node);
 }
 
-Json nodesOf(const std::vector<int>& nodes)
+Json nodesToJson(const std::vector<int>& nodes)
 {
     Json json = Json::array();
-    std::transform(nodes.begin(), nodes.end(), std::back_inserter(json), nodeJson);
+    std::transform(nodes.begin(), nodes.end(), std::back_inserter(json), nodeToJson);
     return json;
 }
 
 Json writeFault(const Fault& fault)
 {
-    const FaultShape shape = shapeOf(fault.kind);
+    const FaultSchema schema = faultSchemaOf(fault.kind);
     const auto takes = [&](const char* key) {
-        return std::find(shape.keys.begin(), shape.keys.end(), key) != shape.keys.end();
+        return std::find(schema.keys.begin(), schema.keys.end(), key) != schema.keys.end();
     };
     Json json{{"at_s", fault.atS}, {"kind", nameOf(fault.kind)}};
-    // A list that the kind needs is written even when it is empty, and then refused by the reader.
-    const bool needsWorkers = shape.needed > 0 && shape.keys.front() == "workers";
+    // A mandatory list is written even if it is empty, so that the reader reports the error.
+    const bool needsWorkers = schema.requiredCount > 0 && schema.keys.front() == "workers";
     if (takes("workers") && (needsWorkers || !fault.workers.empty())) {
-        json["workers"] = nodesOf(fault.workers);
+        json["workers"] = nodesToJson(fault.workers);
     }
     if (takes("from") && (fault.from != -2 || fault.to != -2)) {
-        json["from"] = nodeJson(fault.from);
-        json["to"] = nodeJson(fault.to);
+        json["from"] = nodeToJson(fault.from);
+        json["to"] = nodeToJson(fault.to);
     }
     if (takes("groups")) {
         json["groups"] = fault.groups;
@@ -363,10 +364,10 @@ Json writeFault(const Fault& fault)
         json["factor"] = fault.factor;
     }
     if (takes("latency_ms")) {
-        writeIfGiven(json, "latency_ms", fault.latencyMs);
-        writeIfGiven(json, "jitter_ms", fault.jitterMs);
-        writeIfGiven(json, "bandwidth_mbps", fault.bandwidthMbps);
-        writeIfGiven(json, "loss", fault.loss);
+        writeIfPresent(json, "latency_ms", fault.latencyMs);
+        writeIfPresent(json, "jitter_ms", fault.jitterMs);
+        writeIfPresent(json, "bandwidth_mbps", fault.bandwidthMbps);
+        writeIfPresent(json, "loss", fault.loss);
     }
     if (takes("probability")) {
         json["probability"] = fault.probability;
@@ -375,7 +376,7 @@ Json writeFault(const Fault& fault)
         json["mode"] = nameOf(fault.mode);
     }
     if (takes("for_s")) {
-        writeIfGiven(json, "for_s", fault.forS);
+        writeIfPresent(json, "for_s", fault.forS);
     }
     return json;
 }
@@ -393,7 +394,7 @@ Json writeFaults(const std::vector<Fault>& faults)
 
 Result<std::vector<Fault>> readFaults(const Json& json, const std::string& path, const WorkersSpec& workers)
 {
-    if (Result<void> list = needList(json, path, kMaxFaults); !list) {
+    if (Result<void> list = requireList(json, path, kMaxFaults); !list) {
         return list.error();
     }
     std::vector<Fault> faults;

@@ -10,12 +10,13 @@ namespace gossip::scenario {
 
 namespace {
 
-constexpr const char* kOthers = "others";
-constexpr const char* kNone = "none";
-constexpr const char* kBalanced = "balanced";
+constexpr const char* kOtherWorkersKey = "others";
+constexpr const char* kClassWeightsNone = "none";
+constexpr const char* kClassWeightsBalanced = "balanced";
 
-/// The number (of a worker, of a class) that a key is, written as people write it.
-std::optional<int> numberInKey(const std::string& key)
+/// Parses a JSON key as a worker or class index. Only canonical decimal notation is accepted (no sign, no leading
+/// zeros).
+std::optional<int> parseIndexKey(const std::string& key)
 {
     int number = -1;
     const auto [end, code] = std::from_chars(key.data(), key.data() + key.size(), number);
@@ -35,7 +36,7 @@ Json writeLabelNoise(const DatasetSpec& dataset)
         json[std::to_string(worker)] = share;
     }
     if (dataset.labelNoise > 0.0) {
-        json[kOthers] = dataset.labelNoise;
+        json[kOtherWorkersKey] = dataset.labelNoise;
     }
     return json;
 }
@@ -45,12 +46,12 @@ Result<void> readLabelNoise(const Json& json, const std::string& path, DatasetSp
     dataset.labelNoise = 0.0;
     dataset.labelNoiseByWorker.clear();
     const bool hasWorkers = json.is_object() && !json.empty();
-    const Json shares = hasWorkers ? json : Json{{kOthers, json}};
+    const Json shares = hasWorkers ? json : Json{{kOtherWorkersKey, json}};
     for (const auto& [key, value] : shares.items()) {
-        const std::optional<int> worker = numberInKey(key);
-        if (!worker && key != kOthers) {
+        const std::optional<int> worker = parseIndexKey(key);
+        if (!worker && key != kOtherWorkersKey) {
             return error(GOSSIP_TEXT("%1: %2 is no worker's number; allowed: numbers from 0, and \"others\""),
-                         {path, shown(Json(shortened(key, 100)))});
+                         {path, formatForError(Json(truncateForDisplay(key, 100)))});
         }
         const Result<double> share = readNumber(value, hasWorkers ? pathTo(path, key) : path, 0.0, 1.0);
         if (!share) {
@@ -78,10 +79,10 @@ Result<std::map<int, std::vector<int>>> readHolders(const Json& json, const std:
     }
     std::map<int, std::vector<int>> holders;
     for (const auto& [key, workers] : *lists) {
-        const std::optional<int> label = numberInKey(key);
+        const std::optional<int> label = parseIndexKey(key);
         if (!label || *label > kMaxLabel) {
             return error(GOSSIP_TEXT("%1: %2 is no class's number; allowed: numbers from 0"),
-                         {path, shown(Json(shortened(key, 100)))});
+                         {path, formatForError(Json(truncateForDisplay(key, 100)))});
         }
         holders[*label] = workers;
     }
@@ -93,28 +94,28 @@ Json writeClassWeights(const TrainingSpec& training)
     if (training.classWeights == ClassWeights::byName) {
         return Json(training.classWeightsByName);
     }
-    return training.classWeights == ClassWeights::balanced ? kBalanced : kNone;
+    return training.classWeights == ClassWeights::balanced ? kClassWeightsBalanced : kClassWeightsNone;
 }
 
 Result<void> readClassWeights(const Json& json, const std::string& path, TrainingSpec& training)
 {
-    constexpr double kLeast = 0.001;
-    constexpr double kMost = 1000.0;
+    constexpr double kMin = 0.001;
+    constexpr double kMax = 1000.0;
     training.classWeightsByName.clear();
-    if (json == kNone || json == kBalanced) {
-        training.classWeights = json == kNone ? ClassWeights::none : ClassWeights::balanced;
+    if (json == kClassWeightsNone || json == kClassWeightsBalanced) {
+        training.classWeights = json == kClassWeightsNone ? ClassWeights::none : ClassWeights::balanced;
         return {};
     }
     if (!json.is_object() || json.empty()) {
-        return notAllowed(path, json, {kNone, kBalanced, "{\"class\": 3, …}"});
+        return notAllowed(path, json, {kClassWeightsNone, kClassWeightsBalanced, "{\"class\": 3, …}"});
     }
     training.classWeights = ClassWeights::byName;
     for (const auto& [name, value] : json.items()) {
-        const std::string where = pathTo(path, shortened(name, 100));
+        const std::string where = pathTo(path, truncateForDisplay(name, 100));
         if (const Result<std::string> text = readText(name, where, 1, 200); !text) {
             return text.error();
         }
-        const Result<double> weight = readNumber(value, where, kLeast, kMost);
+        const Result<double> weight = readNumber(value, where, kMin, kMax);
         if (!weight) {
             return weight.error();
         }

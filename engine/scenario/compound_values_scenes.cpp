@@ -6,11 +6,11 @@ namespace gossip::scenario {
 namespace {
 
 constexpr std::size_t kMaxScenes = 200;
-constexpr std::size_t kLongestSentence = 120;  // characters: one line across a screen
+constexpr std::size_t kMaxSceneTextLength = 120;  // In characters: one line across the screen.
 
 Result<Scene> readScene(const Json& json, const std::string& path)
 {
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
     Scene scene;
@@ -22,7 +22,7 @@ Result<Scene> readScene(const Json& json, const std::string& path)
     for (const auto& [key, value] : json.items()) {
         const std::string where = pathTo(path, key);
         if (key == "sentence") {
-            const Result<Texts> texts = readTexts(value, where, kLongestSentence, Lines::one);
+            const Result<TextsByLanguage> texts = readTexts(value, where, kMaxSceneTextLength, LineMode::singleLine);
             if (!texts) {
                 return texts.error();
             }
@@ -61,7 +61,7 @@ Json writeScenes(const std::vector<Scene>& scenes)
 
 Result<std::vector<Scene>> readScenes(const Json& json, const std::string& path)
 {
-    if (Result<void> list = needList(json, path, kMaxScenes); !list) {
+    if (Result<void> list = requireList(json, path, kMaxScenes); !list) {
         return list.error();
     }
     std::vector<Scene> scenes;
@@ -71,8 +71,9 @@ Result<std::vector<Scene>> readScenes(const Json& json, const std::string& path)
             return scene.error();
         }
         if (!scenes.empty() && scene->atS <= scenes.back().atS) {
-            return error(GOSSIP_TEXT("%1: %2 does not come after %3; allowed: rising times"),
-                         {pathTo(pathTo(path, i), "at_s"), shown(scene->atS), shown(scenes.back().atS)});
+            return error(
+                GOSSIP_TEXT("%1: %2 does not come after %3; allowed: rising times"),
+                {pathTo(pathTo(path, i), "at_s"), formatForError(scene->atS), formatForError(scenes.back().atS)});
         }
         scenes.push_back(*scene);
     }

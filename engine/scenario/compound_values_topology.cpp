@@ -7,13 +7,13 @@ namespace gossip::scenario {
 
 namespace {
 
-constexpr std::size_t kMostEdges = 200'000;  // more than a document holds
+constexpr std::size_t kMaxEdges = 200'000;  // More than fit into a document of the maximum size.
 
 Result<std::pair<int, int>> readEdge(const Json& json, const std::string& path)
 {
     if (!json.is_array() || json.size() != 2) {
         return error(GOSSIP_TEXT("%1: %2 is no link; allowed: [from, to], two workers counted from 0"),
-                     {path, shown(json)});
+                     {path, formatForError(json)});
     }
     const Result<std::int64_t> from = readInteger(json[0], pathTo(path, 0), 0, kMaxWorkers - 1);
     if (!from) {
@@ -26,9 +26,9 @@ Result<std::pair<int, int>> readEdge(const Json& json, const std::string& path)
     return std::pair(static_cast<int>(*from), static_cast<int>(*to));
 }
 
-Result<TopologyChange> readChange(Json json, const std::string& path, double earliestS)
+Result<TopologyChange> readTopologyChange(Json json, const std::string& path, double earliestS)
 {
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
     const Result<double> atS = readNumber(json["at_s"], pathTo(path, "at_s"), earliestS, kMaxSeconds);
@@ -52,7 +52,7 @@ Result<TopologyChange> readChange(Json json, const std::string& path, double ear
 Json writeTopology(const TopologySpec& topology)
 {
     Json json(topology.parameters);
-    if (findTopology(topology.id)->ownLinks) {
+    if (findTopology(topology.id)->hasEdgeList) {
         json["edges"] = topology.edges;
     }
     return json;
@@ -60,12 +60,12 @@ Json writeTopology(const TopologySpec& topology)
 
 Result<TopologySpec> readTopology(const Json& json, const std::string& id)
 {
-    if (Result<void> object = needObject(json, "topology"); !object) {
+    if (Result<void> object = requireObject(json, "topology"); !object) {
         return object.error();
     }
     const TopologyInfo& info = *findTopology(id);
     std::vector<std::string> allowed{"id"};
-    if (info.ownLinks) {
+    if (info.hasEdgeList) {
         allowed.emplace_back("edges");
     }
     const Result<std::map<std::string, double>> parameters = readParameters(json, "topology", allowed, info.parameters);
@@ -77,7 +77,7 @@ Result<TopologySpec> readTopology(const Json& json, const std::string& id)
         return topology;
     }
     const Json& list = json["edges"];
-    if (Result<void> checked = needList(list, "topology.edges", kMostEdges); !checked) {
+    if (Result<void> checked = requireList(list, "topology.edges", kMaxEdges); !checked) {
         return checked.error();
     }
     for (std::size_t i = 0; i < list.size(); ++i) {
@@ -102,14 +102,14 @@ Json writeTopologyChanges(const std::vector<TopologyChange>& changes)
 
 Result<std::vector<TopologyChange>> readTopologyChanges(const Json& json, const std::string& path)
 {
-    constexpr std::size_t kMostChanges = 100;
-    if (Result<void> list = needList(json, path, kMostChanges); !list) {
+    constexpr std::size_t kMaxChanges = 100;
+    if (Result<void> list = requireList(json, path, kMaxChanges); !list) {
         return list.error();
     }
     std::vector<TopologyChange> changes;
     for (const Json& each : json) {
         const Result<TopologyChange> change =
-            readChange(each, pathTo(path, changes.size()), changes.empty() ? 0.0 : changes.back().atS);
+            readTopologyChange(each, pathTo(path, changes.size()), changes.empty() ? 0.0 : changes.back().atS);
         if (!change) {
             return change.error();
         }

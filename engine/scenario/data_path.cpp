@@ -16,18 +16,19 @@ fs::path homeFolder()
     return home != nullptr ? home : "";
 }
 
-/// Without a slash at its end, so that its last part is its name.
-fs::path absolutePath(const fs::path& path)
+/// Returns the normalized absolute path without a trailing slash, so that its last component is the file or directory
+/// name.
+fs::path normalizedAbsolutePath(const fs::path& path)
 {
     const fs::path whole = fs::absolute(path).lexically_normal();
     return whole.has_filename() ? whole : whole.parent_path();
 }
 
-/// The way from one to the other; empty when it leads out of \p folder.
-fs::path wayWithin(const fs::path& folder, const fs::path& path)
+/// Returns \p path relative to \p folder, or an empty path if it lies outside \p folder.
+fs::path relativePathInside(const fs::path& folder, const fs::path& path)
 {
-    const fs::path way = path.lexically_relative(folder);
-    return way.empty() || *way.begin() == ".." ? fs::path() : way;
+    const fs::path relative = path.lexically_relative(folder);
+    return relative.empty() || *relative.begin() == ".." ? fs::path() : relative;
 }
 
 }  // namespace
@@ -38,19 +39,19 @@ void makePathAbsolute(DatasetSpec& spec, const std::string& folder)
         return;
     }
     fs::path path(spec.path);
-    if (*path.begin() == "~") {  // where a scenario stands no shell puts the home folder in
+    if (*path.begin() == "~") {  // No shell expands ~ inside a scenario file.
         path = homeFolder() / path.lexically_relative("~");
     }
-    spec.path = absolutePath(folder / path).string();
+    spec.path = normalizedAbsolutePath(folder / path).string();
 }
 
 std::string portablePath(const std::string& path, const std::string& folder)
 {
-    if (const fs::path beside = wayWithin(absolutePath(folder), path); !beside.empty()) {
-        return beside.string();
+    if (const fs::path inFolder = relativePathInside(normalizedAbsolutePath(folder), path); !inFolder.empty()) {
+        return inFolder.string();
     }
-    const fs::path own = wayWithin(homeFolder(), path);
-    return own.empty() ? path : ("~" / own).string();
+    const fs::path inHome = relativePathInside(homeFolder(), path);
+    return inHome.empty() ? path : ("~" / inHome).string();
 }
 
 std::string toPortableJson(Scenario scenario, const std::string& folder)

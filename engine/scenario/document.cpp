@@ -13,28 +13,28 @@ namespace gossip::scenario {
 
 namespace {
 
-/// Looks for what nlohmann's reader would take in silence: keys given twice, endless depth, objects too big for its
-/// linear look-up. Builds nothing.
-class Inspector : public nlohmann::json_sax<Json> {
+/// SAX handler that rejects what nlohmann's parser would silently accept: duplicate keys, unbounded nesting, and
+/// objects too large for its linear key lookup. It does not build a document.
+class StrictJsonValidator : public nlohmann::json_sax<Json> {
 public:
-    explicit Inspector(std::string_view text) : m_text(text) {}
+    explicit StrictJsonValidator(std::string_view text) : m_text(text) {}
 
-    bool null() override { return value(); }
-    bool boolean(bool) override { return value(); }
-    bool number_integer(number_integer_t) override { return value(); }
-    bool number_unsigned(number_unsigned_t) override { return value(); }
+    bool null() override { return countValue(); }
+    bool boolean(bool) override { return countValue(); }
+    bool number_integer(number_integer_t) override { return countValue(); }
+    bool number_unsigned(number_unsigned_t) override { return countValue(); }
     bool number_float(number_float_t number, const string_t& text) override
     {
         const std::string digits = text.substr(0, text.find_first_of("eE"));
         if (number == 0.0 && digits.find_first_of("123456789") != std::string::npos) {
-            notJson = true;  // as good as: no double holds it
-            return refuse(gossip::error(GOSSIP_TEXT("%1: %2 is too close to 0 to be computed with; allowed: 0"),
-                                        {path(), shortened(text, 40)}));
+            notJson = true;  // Treated like a syntax error, because no double can represent the number.
+            return reject(gossip::error(GOSSIP_TEXT("%1: %2 is too close to 0 to be computed with; allowed: 0"),
+                                        {path(), truncateForDisplay(text, 40)}));
         }
-        return value();
+        return countValue();
     }
-    bool string(string_t&) override { return value(); }
-    bool binary(binary_t&) override { return value(); }
+    bool string(string_t&) override { return countValue(); }
+    bool binary(binary_t&) override { return countValue(); }
     bool start_object(std::size_t) override { return open(true); }
     bool start_array(std::size_t) override { return open(false); }
     bool end_object() override { return close(); }
@@ -45,10 +45,10 @@ public:
         Level& level = m_levels.back();
         level.key = name;
         if (!level.keys.insert(name).second) {
-            return refuse(gossip::error(GOSSIP_TEXT("%1: this key is given twice; allowed: once"), {path()}));
+            return reject(gossip::error(GOSSIP_TEXT("%1: this key is given twice; allowed: once"), {path()}));
         }
         if (level.keys.size() > kMaxKeys) {
-            return refuse(gossip::error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
+            return reject(gossip::error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
                                         {path(), std::to_string(kMaxKeys)}));
         }
         return true;
@@ -57,10 +57,10 @@ public:
     bool parse_error(std::size_t position, const std::string&, const nlohmann::detail::exception&) override
     {
         notJson = true;
-        return refuse(syntaxError(m_text, std::min(position - std::min<std::size_t>(position, 1), m_text.size())));
+        return reject(syntaxError(m_text, std::min(position - std::min<std::size_t>(position, 1), m_text.size())));
     }
 
-    std::optional<Error> refusal;
+    std::optional<Error> failure;
     bool notJson = false;
 
 private:
@@ -71,13 +71,13 @@ private:
         std::set<std::string> keys;
     };
 
-    bool refuse(Error error)
+    bool reject(Error error)
     {
-        refusal = std::move(error);
+        failure = std::move(error);
         return false;
     }
 
-    bool value()
+    bool countValue()
     {
         if (!m_levels.empty()) {
             ++m_levels.back().index;
@@ -88,7 +88,7 @@ private:
     bool open(bool object)
     {
         if (m_levels.size() >= kMaxDepth) {
-            return refuse(gossip::error(GOSSIP_TEXT("%1: nested too deeply; allowed: %2 levels"),
+            return reject(gossip::error(GOSSIP_TEXT("%1: nested too deeply; allowed: %2 levels"),
                                         {path(), std::to_string(kMaxDepth)}));
         }
         m_levels.push_back({object, {}, 0, {}});
@@ -98,34 +98,35 @@ private:
     bool close()
     {
         m_levels.pop_back();
-        return value();
+        return countValue();
     }
 
     [[nodiscard]] std::string path() const
     {
         std::string text;
         for (const Level& level : m_levels) {
-            text = level.object ? pathTo(text, shortened(level.key, 40)) : pathTo(text, level.index);
+            text = level.object ? pathTo(text, truncateForDisplay(level.key, 40)) : pathTo(text, level.index);
         }
-        return shortened(text, 200);
+        return truncateForDisplay(text, 200);
     }
 
     std::string_view m_text;
     std::vector<Level> m_levels;
 };
 
-/// Why a text is refused, and whether because it is not JSON at all.
-std::optional<Error> inspect(std::string_view text, bool& notJson)
+/// Returns the reason why \p text is rejected, or nullopt if it is valid. Sets \p notJson if the text is not JSON at
+/// all.
+std::optional<Error> validateJsonText(std::string_view text, bool& notJson)
 {
-    if (text.size() > kMaxBytes) {
+    if (text.size() > kMaxDocumentBytes) {
         return error(GOSSIP_TEXT("The scenario is too big: %1 bytes; allowed: at most %2"),
-                     {std::to_string(text.size()), std::to_string(kMaxBytes)});
+                     {std::to_string(text.size()), std::to_string(kMaxDocumentBytes)});
     }
-    if (text.starts_with("\xEF\xBB\xBF")) {  // a byte order mark, which no editor counts as a column
+    if (text.starts_with("\xEF\xBB\xBF")) {  // Skip the byte order mark, which editors do not count as a column.
         text.remove_prefix(3);
     }
-    Inspector inspector(text);
-    // nlohmann's reader takes a zero byte for the end of the text.
+    StrictJsonValidator validator(text);
+    // nlohmann's parser treats a zero byte as the end of the text.
     if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
         notJson = true;
         if (text.starts_with("\xFF\xFE") || text.starts_with("\xFE\xFF")) {
@@ -134,9 +135,9 @@ std::optional<Error> inspect(std::string_view text, bool& notJson)
         return error(GOSSIP_TEXT("byte %1: zero bytes are not allowed; allowed: UTF-8 text"),
                      {std::to_string(zero + 1)});
     }
-    Json::sax_parse(text.begin(), text.end(), &inspector);
-    notJson = inspector.notJson;
-    return inspector.refusal;
+    Json::sax_parse(text.begin(), text.end(), &validator);
+    notJson = validator.notJson;
+    return validator.failure;
 }
 
 std::size_t editDistance(const std::string& a, const std::string& b)
@@ -157,18 +158,19 @@ std::size_t editDistance(const std::string& a, const std::string& b)
     return row[b.size()];
 }
 
-/// The closest of \p allowed when it is close enough to be meant; else empty.
-std::string nearest(const std::string& key, const std::vector<std::string>& allowed)
+/// Returns the entry of \p allowed that \p key is probably a misspelling of, or an empty string if none is close
+/// enough.
+std::string closestKey(const std::string& key, const std::vector<std::string>& allowed)
 {
     std::string best;
-    std::size_t fewest = std::max<std::size_t>(2, key.size() / 3) + 1;
+    std::size_t bestDistance = std::max<std::size_t>(2, key.size() / 3) + 1;
     if (key.size() > 100) {
         return best;
     }
     for (const std::string& candidate : allowed) {
         const std::size_t edits = editDistance(key, candidate);
-        if (edits < fewest) {
-            fewest = edits;
+        if (edits < bestDistance) {
+            bestDistance = edits;
             best = candidate;
         }
     }
@@ -180,40 +182,40 @@ std::string nearest(const std::string& key, const std::vector<std::string>& allo
 Result<std::optional<Json>> parseIfJson(std::string_view text)
 {
     bool notJson = false;
-    if (const std::optional<Error> refusal = inspect(text, notJson); notJson) {
+    if (const std::optional<Error> failure = validateJsonText(text, notJson); notJson) {
         return std::optional<Json>{};
-    } else if (refusal) {
-        return *refusal;
+    } else if (failure) {
+        return *failure;
     }
     return std::optional<Json>{Json::parse(text.begin(), text.end(), nullptr, false)};
 }
 
-Result<Json> parseText(std::string_view text)
+Result<Json> parseStrictJson(std::string_view text)
 {
     bool notJson = false;
-    if (const std::optional<Error> refusal = inspect(text, notJson)) {
-        return *refusal;
+    if (const std::optional<Error> failure = validateJsonText(text, notJson)) {
+        return *failure;
     }
     return Json::parse(text.begin(), text.end(), nullptr, false);
 }
 
-std::string shown(double value)
+std::string formatForError(double value)
 {
     if (!std::isfinite(value)) {
         return std::isnan(value) ? "NaN" : value > 0 ? "Infinity" : "-Infinity";
     }
-    if (value == std::floor(value) && std::abs(value) <= kMaxExact) {
+    if (value == std::floor(value) && std::abs(value) <= kMaxSafeInteger) {
         return std::to_string(static_cast<std::int64_t>(value));
     }
     return Json(value).dump();
 }
 
-std::string shown(const Json& value)
+std::string formatForError(const Json& value)
 {
     if (value.is_number_float()) {
-        return shown(value.get<double>());
+        return formatForError(value.get<double>());
     }
-    return shortened(value.dump(-1, ' ', false, Json::error_handler_t::replace), 40);
+    return truncateForDisplay(value.dump(-1, ' ', false, Json::error_handler_t::replace), 40);
 }
 
 std::string join(const std::vector<std::string>& parts)
@@ -238,28 +240,28 @@ std::string pathTo(const std::string& list, std::size_t index)
 
 Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed)
 {
-    const std::string shownPath = shortened(path, 200);
-    if (const std::string meant = nearest(key, allowed); !meant.empty()) {
+    const std::string shownPath = truncateForDisplay(path, 200);
+    if (const std::string suggestion = closestKey(key, allowed); !suggestion.empty()) {
         return error(GOSSIP_TEXT("%1: this key is not known; nearest: %2; allowed: %3"),
-                     {shownPath, meant, join(allowed)});
+                     {shownPath, suggestion, join(allowed)});
     }
     return error(GOSSIP_TEXT("%1: this key is not known; allowed: %2"), {shownPath, join(allowed)});
 }
 
 Error notAllowed(const std::string& path, const Json& value, const std::vector<std::string>& allowed)
 {
-    return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: %3"), {path, shown(value), join(allowed)});
+    return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: %3"), {path, formatForError(value), join(allowed)});
 }
 
 Error listedTwice(const std::string& path, const Json& value)
 {
-    return error(GOSSIP_TEXT("%1: %2 is listed twice; allowed: once"), {path, shown(value)});
+    return error(GOSSIP_TEXT("%1: %2 is listed twice; allowed: once"), {path, formatForError(value)});
 }
 
 Error outOfRange(const std::string& path, const Json& value, double minimum, double maximum)
 {
     return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: %3 to %4"),
-                 {path, shown(value), shown(minimum), shown(maximum)});
+                 {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
 }
 
 }  // namespace gossip::scenario

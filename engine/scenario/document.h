@@ -10,31 +10,34 @@
 #include <string_view>
 #include <vector>
 
-/// JSON text, read strictly, and the sentences for values that are refused.
+/// Strict JSON parsing, and the error messages for rejected keys and values.
 namespace gossip::scenario {
 
-/// Keeps the keys' order: groups and faults are listed as they were written.
+/// Preserves the order of keys, so that groups and faults are listed as they were written.
 using Json = nlohmann::ordered_json;
 
-inline constexpr std::size_t kMaxBytes = 1024 * 1024;
+inline constexpr std::size_t kMaxDocumentBytes = 1024 * 1024;
 inline constexpr int kMaxDepth = 16;
-inline constexpr std::size_t kMaxKeys = 1000;            ///< of one object
-inline constexpr double kMaxExact = 9007199254740991.0;  ///< 2^53 − 1: every JSON reader agrees up to here
+inline constexpr std::size_t kMaxKeys = 1000;  ///< Per JSON object.
+/// 2^53 − 1, the largest integer that every JSON parser reads exactly.
+inline constexpr double kMaxSafeInteger = 9007199254740991.0;
 
-/// Reads one JSON value. Refused: more than kMaxBytes, deeper than kMaxDepth, a key given twice, NaN and Infinity.
-Result<Json> parseText(std::string_view text);
-/// As parseText; empty when \p text is not JSON at all (then an override's value is plain text).
+/// Parses one JSON value. Rejects text longer than kMaxDocumentBytes, nesting deeper than kMaxDepth, duplicate keys,
+/// NaN and Infinity.
+Result<Json> parseStrictJson(std::string_view text);
+/// Like parseStrictJson(), but returns nullopt if \p text is not JSON at all. The value of an override is then treated
+/// as plain text.
 Result<std::optional<Json>> parseIfJson(std::string_view text);
 
-/// A value as it is shown in a sentence: JSON, at most 40 characters.
-std::string shown(const Json& value);
-std::string shown(double value);
-std::string join(const std::vector<std::string>& parts);  ///< "a, b, c"
-/// "section.key", or "key" at the top.
+/// Formats a value for an error message: as JSON, truncated to 40 characters.
+std::string formatForError(const Json& value);
+std::string formatForError(double value);
+std::string join(const std::vector<std::string>& parts);  ///< Joins with commas: "a, b, c".
+/// Returns "section.key", or just "key" if \p section is empty.
 std::string pathTo(const std::string& section, const std::string& key);
-std::string pathTo(const std::string& list, std::size_t index);  ///< "list[3]"
+std::string pathTo(const std::string& list, std::size_t index);  ///< Returns "list[3]", for example.
 
-/// A key that is not known, with the nearest of those that are.
+/// Returns the error for an unknown key. It suggests the most similar allowed key, if one is close enough.
 Error unknownKey(const std::string& path, const std::string& key, const std::vector<std::string>& allowed);
 Error notAllowed(const std::string& path, const Json& value, const std::vector<std::string>& allowed);
 Error listedTwice(const std::string& path, const Json& value);

@@ -5,24 +5,25 @@
 
 namespace gossip::scenario {
 
-FieldInfo describe(std::string path, FieldInfo::Type type, Range range, Words words)
+FieldInfo makeFieldInfo(std::string path, FieldInfo::Type type, Range range, KeyTexts texts)
 {
     FieldInfo info;
     info.path = std::move(path);
     info.type = type;
     info.minimum = range.minimum;
     info.maximum = range.maximum;
-    info.unit = std::move(words.unit);
-    info.label = std::move(words.label);
-    info.help = std::move(words.help);
+    info.unit = std::move(texts.unit);
+    info.label = std::move(texts.label);
+    info.help = std::move(texts.help);
     return info;
 }
 
-Key wordKey(const std::string& path, std::vector<std::string> choices, Words words,
-            std::function<std::string(const Scenario&)> get, std::function<void(Scenario&, const std::string&)> set)
+Key stringChoiceKey(const std::string& path, std::vector<std::string> choices, KeyTexts texts,
+                    std::function<std::string(const Scenario&)> get,
+                    std::function<void(Scenario&, const std::string&)> set)
 {
     Key key;
-    key.info = describe(path, FieldInfo::Type::choice, {0.0, 0.0}, std::move(words));
+    key.info = makeFieldInfo(path, FieldInfo::Type::choice, {0.0, 0.0}, std::move(texts));
     key.info.choices = choices;
     key.write = [get = std::move(get)](const Scenario& scenario) { return Json(get(scenario)); };
     key.read = [path, choices = std::move(choices), set = std::move(set)](const Json& json,
@@ -43,13 +44,13 @@ Key compoundKey(const std::string& path, std::function<Json(const Scenario&)> wr
 {
     Key key;
     key.info.path = path;
-    key.simple = false;
+    key.isScalar = false;
     key.write = std::move(write);
     key.read = std::move(read);
     return key;
 }
 
-Key ofNames(Key list)
+Key asNameList(Key list)
 {
     list.info.type = FieldInfo::Type::text;
     return list;
@@ -65,8 +66,8 @@ const Keys& keys()
         addModelKeys(all);
         addTrainingKeys(all);
         addWorkersKeys(all);
-        addExchangeKeys(all);
-        addMeasuredKeys(all);
+        addCommunicationKeys(all);
+        addTraceKeys(all);
         addTimeKeys(all);
         addNodesKeys(all);
         return all;

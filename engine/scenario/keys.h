@@ -12,64 +12,67 @@
 #include <utility>
 #include <vector>
 
-/// The one table of the scenario's keys. Parsing, defaults, checks, serialising and forms all read it.
+/// The table of all scenario keys. It is the single source for parsing, defaults, validation, serialization and the
+/// forms of the UI.
 namespace gossip::scenario {
 
-/// Smallest and largest value; for texts, of their length in characters.
+/// An inclusive range of values. For a text key it limits the length in characters.
 struct Range {
     double minimum;
     double maximum;
 };
 
+/// One entry of the key table: the description of a scenario key and the functions that read and write it.
 struct Key {
     FieldInfo info;
-    bool simple = true;  ///< false: a list or object with a reader of its own, no single value
-    /// What is allowed with a scenario's other keys, where that is less than `info` says; else empty.
-    std::function<Range(const Scenario&)> narrower = {};
-    /// The key's value; a discarded value is not written.
+    bool isScalar = true;  ///< False for a list or object, which has its own reader.
+    /// Returns the valid range given the scenario's other keys. Set only if that range can be narrower than the one in
+    /// `info`.
+    std::function<Range(const Scenario&)> effectiveRange = {};
+    /// Returns the key's value. A discarded value means that the key is omitted from the document.
     std::function<Json(const Scenario&)> write;
-    /// Checks a value and puts it into the scenario. Keys that it depends on stand earlier in the table.
+    /// Validates a value and stores it in the scenario. The keys that it depends on must come earlier in the table.
     std::function<Result<void>(const Json&, Scenario&)> read;
 };
 
 using Keys = std::vector<Key>;
 
-/// All keys in the order of the document.
+/// Returns all keys in document order.
 const Keys& keys();
 const Key* findKey(std::string_view path);
 
-/// The value of a key as a scenario document holds it, checked against the key's own rules.
+/// Validates \p value against the key's own rules and stores it in \p scenario.
 Result<void> readKey(const Key& key, const Json& value, Scenario& scenario);
 
-// Rooms of the table, one for each part of the document.
-void addRunKeys(Keys& keys);  ///< schema_version … workload_options
+// Each of these functions appends the keys of one part of the document to the table.
+void addRunKeys(Keys& keys);  ///< From schema_version to workload_options.
 void addDatasetKeys(Keys& keys);
 void addImportKeys(Keys& keys);   ///< dataset.import, split, classes, scaling
 void addSurfaceKeys(Keys& keys);  ///< dataset.surface
 void addModelKeys(Keys& keys);
 void addTrainingKeys(Keys& keys);
 void addWorkersKeys(Keys& keys);
-void addExchangeKeys(Keys& keys);  ///< protocol, topology, network
-void addMeasuredKeys(Keys& keys);  ///< network.matrix, network.trace, workers.trace
+void addCommunicationKeys(Keys& keys);  ///< protocol, topology, network
+void addTraceKeys(Keys& keys);          ///< network.matrix, network.trace, workers.trace
 void addNodesKeys(Keys& keys);
 void addTimeKeys(Keys& keys);  ///< faults, clock, stop, recording, evaluation
 
-/// Puts the lines of CSV files in the place of their names, so that a scenario holds all that defines its run.
-/// \param folder  that the names are relative to; empty: nothing is read
-Result<void> takeTablesIn(Json& document, const std::string& folder);
+/// Replaces the names of CSV trace files in \p document with the files' lines, so that the scenario is self-contained.
+/// \param folder  The directory that the names are relative to. If it is empty, no files are read.
+Result<void> inlineTraceFiles(Json& document, const std::string& folder);
 
-/// What a form says about a key.
-struct Words {
+/// The label, help text and unit that a form shows for a key.
+struct KeyTexts {
     std::string label;
     std::string help;
     std::string unit = {};
 };
 
-FieldInfo describe(std::string path, FieldInfo::Type type, Range range, Words words);
+FieldInfo makeFieldInfo(std::string path, FieldInfo::Type type, Range range, KeyTexts texts);
 
-/// A key that is one number or truth value of the scenario; \p member gives a reference to it.
+/// Creates a key for a numeric or boolean field. \p member returns a reference to that field of a scenario.
 template <class Member>
-Key valueKey(const std::string& path, Range range, Words words, Member member)
+Key valueKey(const std::string& path, Range range, KeyTexts texts, Member member)
 {
     using Value = std::remove_cvref_t<decltype(member(std::declval<Scenario&>()))>;
     using Type = FieldInfo::Type;
@@ -77,7 +80,7 @@ Key valueKey(const std::string& path, Range range, Words words, Member member)
                            : std::is_integral_v<Value> ? Type::integer
                                                        : Type::number;
     Key key;
-    key.info = describe(path, kType, range, std::move(words));
+    key.info = makeFieldInfo(path, kType, range, std::move(texts));
     key.write = [member](const Scenario& scenario) { return Json(member(scenario)); };
     key.read = [=](const Json& json, Scenario& scenario) -> Result<void> {
         const auto value = [&] {
@@ -98,11 +101,12 @@ Key valueKey(const std::string& path, Range range, Words words, Member member)
     return key;
 }
 
+/// Creates a key for a string field whose length in characters must lie within \p length.
 template <class Member>
-Key textKey(const std::string& path, Range length, Words words, Member member)
+Key textKey(const std::string& path, Range length, KeyTexts texts, Member member)
 {
     Key key;
-    key.info = describe(path, FieldInfo::Type::text, length, std::move(words));
+    key.info = makeFieldInfo(path, FieldInfo::Type::text, length, std::move(texts));
     key.write = [member](const Scenario& scenario) { return Json(member(scenario)); };
     key.read = [member, path, length](const Json& json, Scenario& scenario) -> Result<void> {
         const Result<std::string> text = readText(json, path, std::size_t(length.minimum), std::size_t(length.maximum));
@@ -115,24 +119,27 @@ Key textKey(const std::string& path, Range length, Words words, Member member)
     return key;
 }
 
-/// A key whose value is one of a few words. \p get gives the word, \p set takes one of \p choices.
-Key wordKey(const std::string& path, std::vector<std::string> choices, Words words,
-            std::function<std::string(const Scenario&)> get, std::function<void(Scenario&, const std::string&)> set);
+/// Creates a key whose value is one of the strings in \p choices. \p get returns the current string and \p set stores a
+/// validated one.
+Key stringChoiceKey(const std::string& path, std::vector<std::string> choices, KeyTexts texts,
+                    std::function<std::string(const Scenario&)> get,
+                    std::function<void(Scenario&, const std::string&)> set);
 
+/// Creates a key for an enum field. Its choices are the names of the enumerators.
 template <class Member>
-Key choiceKey(const std::string& path, Words words, Member member)
+Key enumKey(const std::string& path, KeyTexts texts, Member member)
 {
     using Value = std::remove_cvref_t<decltype(member(std::declval<Scenario&>()))>;
-    return wordKey(
-        path, allNames<Value>(), std::move(words),
+    return stringChoiceKey(
+        path, allEnumNames<Value>(), std::move(texts),
         [member](const Scenario& scenario) { return nameOf(member(scenario)); },
-        [member](Scenario& scenario, const std::string& name) { member(scenario) = *valueOf<Value>(name); });
+        [member](Scenario& scenario, const std::string& name) { member(scenario) = *enumFromName<Value>(name); });
 }
 
-/// A list or object with its own writer and reader.
+/// Creates a key for a list or object that has its own writer and reader.
 Key compoundKey(const std::string& path, std::function<Json(const Scenario&)> write,
                 std::function<Result<void>(const Json&, Scenario&)> read);
-/// The same of names: typed as an override they need no quotation marks.
-Key ofNames(Key list);
+/// Marks a compound key as a list of names, so that the names need no quotation marks in an override.
+Key asNameList(Key list);
 
 }  // namespace gossip::scenario

@@ -11,29 +11,29 @@ namespace {
 
 constexpr int kSchemaVersion = 1;
 
-Result<void> readName(const Json& json, Scenario& scenario)
+Result<void> readScenarioName(const Json& json, Scenario& scenario)
 {
     const Result<std::string> name = readText(json, "name", 1, 100);
     if (!name) {
         return name.error();
     }
-    // The run folder is called after it.
+    // The name is used for the run directory.
     if (name->front() == '.' || name->find_first_of("/\\") != std::string::npos) {
         return error(
             GOSSIP_TEXT(
                 "name: %1 cannot name a folder; allowed: a name without / and \\ that does not begin with a dot"),
-            {shown(json)});
+            {formatForError(json)});
     }
     scenario.name = *name;
     return {};
 }
 
-Key textsKey(const std::string& path, Texts Scenario::*member, std::size_t longest, Lines lines)
+Key textsKey(const std::string& path, TextsByLanguage Scenario::*member, std::size_t maxLength, LineMode lines)
 {
     return compoundKey(
         path, [member](const Scenario& s) { return writeTexts(s.*member); },
         [=](const Json& json, Scenario& s) -> Result<void> {
-            const Result<Texts> texts = readTexts(json, path, longest, lines);
+            const Result<TextsByLanguage> texts = readTexts(json, path, maxLength, lines);
             if (!texts) {
                 return texts.error();
             }
@@ -67,7 +67,7 @@ Key labelNoiseKey()
 
 void addPartitionKeys(Keys& keys)
 {
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "dataset.partition.kind",
         {GOSSIP_TEXT("Data split"),
          GOSSIP_TEXT("How the training pictures are divided among the workers: evenly mixed (iid), or each "
@@ -115,11 +115,11 @@ void addPartitionKeys(Keys& keys)
         }));
 }
 
-/// One of the patterns, or a list with a number for each worker.
-Key startKey()
+/// Creates the key `workload_options.start`, whose value is a named pattern or a list with one number per worker.
+Key startValuesKey()
 {
     const std::string path = "workload_options.start";
-    Key key = choiceKey(
+    Key key = enumKey(
         path,
         {GOSSIP_TEXT("Numbers at the start"),
          GOSSIP_TEXT("For averaging: random, or spike (the first worker has 100, all others 0), camps (half have 0, "
@@ -148,7 +148,7 @@ Key startKey()
 void addRunKeys(Keys& keys)
 {
     Key version;
-    version.info = describe(
+    version.info = makeFieldInfo(
         "schema_version", FieldInfo::Type::integer, {kSchemaVersion, kSchemaVersion},
         {GOSSIP_TEXT("Format version"), GOSSIP_TEXT("Version of the scenario format; this program reads version 1.")});
     version.write = [](const Scenario&) { return Json(kSchemaVersion); };
@@ -162,17 +162,17 @@ void addRunKeys(Keys& keys)
         "name", {1, 100},
         {GOSSIP_TEXT("Name"), GOSSIP_TEXT("Short name of the scenario; the run's folder is called after it.")},
         [](auto& s) -> auto& { return s.name; });
-    name.read = readName;
+    name.read = readScenarioName;
     keys.push_back(name);
-    keys.push_back(textsKey("title", &Scenario::title, 200, Lines::one));
-    keys.push_back(textsKey("description", &Scenario::description, 2000, Lines::several));
+    keys.push_back(textsKey("title", &Scenario::title, 200, LineMode::singleLine));
+    keys.push_back(textsKey("description", &Scenario::description, 2000, LineMode::multiLine));
     keys.push_back(valueKey(
-        "seed", {0, kMaxExact},
+        "seed", {0, kMaxSafeInteger},
         {GOSSIP_TEXT("Seed"),
          GOSSIP_TEXT(
              "Start of all random draws: the same seed gives the same initial network, data split and batches.")},
         [](auto& s) -> auto& { return s.seed; }));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "workload",
         {GOSSIP_TEXT("Workload"),
          GOSSIP_TEXT("Training a network, or only numbers: averaging (each worker holds a vector and exchanges it) "
@@ -183,7 +183,7 @@ void addRunKeys(Keys& keys)
         {GOSSIP_TEXT("Numbers per worker"),
          GOSSIP_TEXT("For averaging and random-walk: length of the vector that each worker holds.")},
         [](auto& s) -> auto& { return s.dimension; }));
-    keys.push_back(startKey());
+    keys.push_back(startValuesKey());
 }
 
 void addDatasetKeys(Keys& keys)
@@ -214,11 +214,11 @@ void addDatasetKeys(Keys& keys)
 
 void addModelKeys(Keys& keys)
 {
-    Key id = wordKey(
+    Key id = stringChoiceKey(
         "model.id", modelIds(), {GOSSIP_TEXT("Model"), GOSSIP_TEXT("The network that every worker trains.")},
         [](const Scenario& s) { return s.model.id; },
-        [](Scenario& s, const std::string& word) {
-            s.model = {word, {}};
+        [](Scenario& s, const std::string& choice) {
+            s.model = {choice, {}};
         });
     id.write = [](const Scenario& s) {
         return s.model.layers.empty() ? Json(s.model.id) : Json(Json::value_t::discarded);

@@ -9,18 +9,18 @@ namespace gossip::scenario {
 
 namespace {
 
-constexpr double kSmallestSide = 4;  // [pixels]
-constexpr double kLargestSide = 1024;
-constexpr std::size_t kLongestName = 4096;
-constexpr std::size_t kMostNames = 100000;
-constexpr double kLongestColumn = 200;
+constexpr double kMinImportImageSide = 4;  // In pixels.
+constexpr double kMaxImportImageSide = 1024;
+constexpr std::size_t kMaxImportNameLength = 4096;
+constexpr std::size_t kMaxImportNames = 100000;
+constexpr double kMaxColumnNameLength = 200;
 
 Key nameListKey(const std::string& path, std::vector<std::string> ImportSpec::*member)
 {
-    return ofNames(compoundKey(
+    return asNameList(compoundKey(
         path, [member](const Scenario& s) { return Json(s.dataset.import.*member); },
         [=](const Json& json, Scenario& s) -> Result<void> {
-            Result<std::vector<std::string>> names = readNames(json, path, kMostNames, kLongestName);
+            Result<std::vector<std::string>> names = readNames(json, path, kMaxImportNames, kMaxImportNameLength);
             if (!names) {
                 return names.error();
             }
@@ -29,36 +29,36 @@ Key nameListKey(const std::string& path, std::vector<std::string> ImportSpec::*m
         }));
 }
 
-Json writeSize(const Scenario& s)
+Json writeImportSize(const Scenario& s)
 {
-    const ImportSpec& how = s.dataset.import;
-    return how.height == 0 ? Json(Json::value_t::discarded) : Json{how.height, how.width};
+    const ImportSpec& importSpec = s.dataset.import;
+    return importSpec.height == 0 ? Json(Json::value_t::discarded) : Json{importSpec.height, importSpec.width};
 }
 
-Result<void> readSize(const Json& json, Scenario& s)
+Result<void> readImportSize(const Json& json, Scenario& s)
 {
     const std::string path = "dataset.import.size";
-    ImportSpec& how = s.dataset.import;
+    ImportSpec& importSpec = s.dataset.import;
     if (json == "auto") {
-        how.height = 0;
-        how.width = 0;
+        importSpec.height = 0;
+        importSpec.width = 0;
         return {};
     }
     if (!json.is_array() || json.size() != 2) {
         return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: \"auto\", or [height, width] in pixels"),
-                     {path, shown(json)});
+                     {path, formatForError(json)});
     }
-    const Result<std::int64_t> height = readInteger(json[0], pathTo(path, 0), kSmallestSide, kLargestSide);
-    const Result<std::int64_t> width = readInteger(json[1], pathTo(path, 1), kSmallestSide, kLargestSide);
+    const Result<std::int64_t> height = readInteger(json[0], pathTo(path, 0), kMinImportImageSide, kMaxImportImageSide);
+    const Result<std::int64_t> width = readInteger(json[1], pathTo(path, 1), kMinImportImageSide, kMaxImportImageSide);
     if (!height || !width) {
         return height ? width.error() : height.error();
     }
-    how.height = int(*height);
-    how.width = int(*width);
+    importSpec.height = int(*height);
+    importSpec.width = int(*width);
     return {};
 }
 
-Json writeClasses(const Scenario& s)
+Json writeMergedClasses(const Scenario& s)
 {
     Json json = Json::object();
     for (const auto& [name, members] : s.dataset.import.classes) {
@@ -67,20 +67,20 @@ Json writeClasses(const Scenario& s)
     return json;
 }
 
-Result<void> readClasses(const Json& json, Scenario& s)
+Result<void> readMergedClasses(const Json& json, Scenario& s)
 {
     const std::string path = "dataset.import.classes";
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
     MergedClasses classes;
     std::set<std::string> seen;
     for (const auto& [name, members] : json.items()) {
         const std::string where = pathTo(path, name);
-        if (const Result<std::string> text = readText(name, where, 1, kLongestName); !text) {
+        if (const Result<std::string> text = readText(name, where, 1, kMaxImportNameLength); !text) {
             return text.error();
         }
-        Result<std::vector<std::string>> names = readNames(members, where, kMostNames, kLongestName);
+        Result<std::vector<std::string>> names = readNames(members, where, kMaxImportNames, kMaxImportNameLength);
         if (!names) {
             return names.error();
         }
@@ -91,7 +91,7 @@ Result<void> readClasses(const Json& json, Scenario& s)
         for (const std::string& each : *names) {
             if (!seen.insert(each).second) {
                 return error(GOSSIP_TEXT("%1: %2 belongs to another class already; allowed: one"),
-                             {where, shown(each)});
+                             {where, formatForError(each)});
             }
         }
         classes.emplace_back(name, std::move(*names));
@@ -101,16 +101,16 @@ Result<void> readClasses(const Json& json, Scenario& s)
 }
 
 template <class List>
-Json unlessEmpty(const List& list)
+Json omitIfEmpty(const List& list)
 {
     return list.empty() ? Json(Json::value_t::discarded) : Json(list);
 }
 
-Result<void> readAllClasses(const Json& json, Scenario& s)
+Result<void> readClassList(const Json& json, Scenario& s)
 {
-    constexpr std::size_t kMostListed = 1000;
+    constexpr std::size_t kMaxListedClasses = 1000;
     const std::string path = "dataset.classes";
-    const Result<std::vector<std::string>> names = readNames(json, path, kMostListed, kLongestName);
+    const Result<std::vector<std::string>> names = readNames(json, path, kMaxListedClasses, kMaxImportNameLength);
     if (!names) {
         return names.error();
     }
@@ -120,19 +120,21 @@ Result<void> readAllClasses(const Json& json, Scenario& s)
 
 Result<void> readScaling(const Json& json, Scenario& s)
 {
-    constexpr double kFarthest = 1e15;
+    constexpr double kMaxMagnitude = 1e15;
     const std::string path = "dataset.scaling";
-    if (Result<void> list = needList(json, path, kMostNames); !list) {
+    if (Result<void> list = requireList(json, path, kMaxImportNames); !list) {
         return list;
     }
     s.dataset.scaling.clear();
     for (const Json& pair : json) {
         const std::string where = pathTo(path, s.dataset.scaling.size());
         if (!pair.is_array() || pair.size() != 2) {
-            return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [mean, deviation]"), {where, shown(pair)});
+            return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: [mean, deviation]"),
+                         {where, formatForError(pair)});
         }
-        const Result<double> mean = readNumber(pair[0], pathTo(where, 0), -kFarthest, kFarthest);
-        const Result<double> deviation = mean ? readNumber(pair[1], pathTo(where, 1), 1 / kFarthest, kFarthest) : mean;
+        const Result<double> mean = readNumber(pair[0], pathTo(where, 0), -kMaxMagnitude, kMaxMagnitude);
+        const Result<double> deviation =
+            mean ? readNumber(pair[1], pathTo(where, 1), 1 / kMaxMagnitude, kMaxMagnitude) : mean;
         if (!deviation) {
             return deviation.error();
         }
@@ -141,27 +143,27 @@ Result<void> readScaling(const Json& json, Scenario& s)
     return {};
 }
 
-void addPictureKeys(Keys& keys)
+void addImageKeys(Keys& keys)
 {
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "dataset.import.kind",
         {GOSSIP_TEXT("What own data are"),
          GOSSIP_TEXT("Pictures in folders of classes (folders), pictures that a CSV file lists (list), or a table of "
                      "numbers and words (table); auto recognises them.")},
         [](auto& s) -> auto& { return s.dataset.import.kind; }));
-    keys.push_back(compoundKey("dataset.import.size", writeSize, readSize));
-    keys.push_back(choiceKey(
+    keys.push_back(compoundKey("dataset.import.size", writeImportSize, readImportSize));
+    keys.push_back(enumKey(
         "dataset.import.colour",
         {GOSSIP_TEXT("Colour"),
          GOSSIP_TEXT("Whether own pictures are learnt in grey or in colour; auto: in colour, unless fewer than one in "
                      "twenty has any.")},
-        [](auto& s) -> auto& { return s.dataset.import.colour; }));
-    keys.push_back(choiceKey(
+        [](auto& s) -> auto& { return s.dataset.import.color; }));
+    keys.push_back(enumKey(
         "dataset.import.fit",
         {GOSSIP_TEXT("Pictures of another shape"),
          GOSSIP_TEXT("Get an edge (pad), are stretched (stretch), or lose what does not fit (cut).")},
         [](auto& s) -> auto& { return s.dataset.import.fit; }));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "dataset.import.range",
         {GOSSIP_TEXT("Range of brightness"),
          GOSSIP_TEXT("Of pictures with 16 bits: auto takes the range that the whole set uses, as of cameras with 10 or "
@@ -169,10 +171,11 @@ void addPictureKeys(Keys& keys)
         [](auto& s) -> auto& { return s.dataset.import.range; }));
 }
 
-Key columnKey(const std::string& path, std::string ImportSpec::*member, Words words)
+Key columnKey(const std::string& path, std::string ImportSpec::*member, KeyTexts texts)
 {
     return textKey(
-        path, {0, kLongestColumn}, std::move(words), [member](auto& s) -> auto& { return s.dataset.import.*member; });
+        path, {0, kMaxColumnNameLength},
+        std::move(texts), [member](auto& s) -> auto& { return s.dataset.import.*member; });
 }
 
 void addColumnKeys(Keys& keys)
@@ -194,7 +197,7 @@ void addColumnKeys(Keys& keys)
                               GOSSIP_TEXT("Of a list or table: the column that says train, validation or test; empty: "
                                           "found by its name, or none.")}));
     keys.push_back(nameListKey("dataset.import.leave_out", &ImportSpec::leaveOut));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "dataset.import.missing",
         {GOSSIP_TEXT("Empty cells"),
          GOSSIP_TEXT("Of a table: are filled with the usual value of their column (fill), or their rows are left out "
@@ -202,28 +205,30 @@ void addColumnKeys(Keys& keys)
         [](auto& s) -> auto& { return s.dataset.import.missing; }));
 }
 
-/// One of a few words, "auto" among them.
-Key textWordKey(const std::string& path, std::vector<std::string> words, std::string TextFormat::*member, Words about)
+/// Creates a key for a TextFormat option whose value is one of \p choices, which include "auto".
+Key textFormatKey(const std::string& path, std::vector<std::string> choices, std::string TextFormat::*member,
+                  KeyTexts texts)
 {
-    return wordKey(
-        path, std::move(words), std::move(about), [member](const Scenario& s) { return s.dataset.import.text.*member; },
-        [member](Scenario& s, const std::string& word) { s.dataset.import.text.*member = word; });
+    return stringChoiceKey(
+        path, std::move(choices), std::move(texts),
+        [member](const Scenario& s) { return s.dataset.import.text.*member; },
+        [member](Scenario& s, const std::string& choice) { s.dataset.import.text.*member = choice; });
 }
 
-void addTextKeys(Keys& keys)
+void addTextFormatKeys(Keys& keys)
 {
     keys.push_back(textKey(
         "dataset.import.encoding", {1, 40},
         {GOSSIP_TEXT("Encoding"),
          GOSSIP_TEXT("Of the text in a list or table: auto, or a name such as UTF-8, Shift_JIS or Windows-1252.")},
         [](auto& s) -> auto& { return s.dataset.import.text.encoding; }));
-    keys.push_back(textWordKey(
+    keys.push_back(textFormatKey(
         "dataset.import.separator", {"auto", ",", ";", "tab", "|"}, &TextFormat::separator,
         {GOSSIP_TEXT("Separator"), GOSSIP_TEXT("The sign between the cells of a list or table; auto recognises it.")}));
     keys.push_back(
-        textWordKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
-                    {GOSSIP_TEXT("Decimal sign"), GOSSIP_TEXT("In the numbers of a table; auto recognises it.")}));
-    keys.push_back(textWordKey(
+        textFormatKey("dataset.import.decimal", {"auto", ".", ","}, &TextFormat::decimal,
+                      {GOSSIP_TEXT("Decimal sign"), GOSSIP_TEXT("In the numbers of a table; auto recognises it.")}));
+    keys.push_back(textFormatKey(
         "dataset.import.header", {"auto", "yes", "no"}, &TextFormat::header,
         {GOSSIP_TEXT("Names in the first row"),
          GOSSIP_TEXT("Whether the first row of a list or table names its columns (yes) or is data already (no); auto "
@@ -232,7 +237,7 @@ void addTextKeys(Keys& keys)
 
 void addSplitKeys(Keys& keys)
 {
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "dataset.split.kind",
         {GOSSIP_TEXT("Training and test part"),
          GOSSIP_TEXT("Of own data: as their folders or list say it (given; random where they say nothing), drawn from "
@@ -249,18 +254,18 @@ void addSplitKeys(Keys& keys)
              "Of every class: a threshold chosen on the test part would make the test look too good. 0: none.")},
         [](auto& s) -> auto& { return s.dataset.split.validationShare; }));
     keys.push_back(valueKey(
-        "dataset.split.seed", {0, kMaxExact},
+        "dataset.split.seed", {0, kMaxSafeInteger},
         {GOSSIP_TEXT("Seed of the split"), GOSSIP_TEXT("Another one draws other parts. The run's own seed does not "
                                                        "change which pictures are held back for testing.")},
         [](auto& s) -> auto& { return s.dataset.split.seed; }));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "dataset.split.group_from",
         {GOSSIP_TEXT("Parts or lots are told by"),
          GOSSIP_TEXT(
              "For group: a column of the list or table, the folder that a picture is in, or a pattern in its name.")},
         [](auto& s) -> auto& { return s.dataset.split.groupFrom; }));
     keys.push_back(textKey(
-        "dataset.split.pattern", {0, kLongestColumn},
+        "dataset.split.pattern", {0, kMaxColumnNameLength},
         {GOSSIP_TEXT("Pattern or column"),
          GOSSIP_TEXT(
              "For group: a regular expression for files' names without their folders, whose one group is the part's "
@@ -272,22 +277,22 @@ void addSplitKeys(Keys& keys)
 
 void addImportKeys(Keys& keys)
 {
-    addPictureKeys(keys);
+    addImageKeys(keys);
     addColumnKeys(keys);
-    addTextKeys(keys);
-    keys.push_back(compoundKey("dataset.import.classes", writeClasses, readClasses));
+    addTextFormatKeys(keys);
+    keys.push_back(compoundKey("dataset.import.classes", writeMergedClasses, readMergedClasses));
     keys.push_back(nameListKey("dataset.import.exclude", &ImportSpec::exclude));
     keys.push_back(textKey(
-        "dataset.import.good_class", {0, kLongestColumn},
+        "dataset.import.good_class", {0, kMaxColumnNameLength},
         {GOSSIP_TEXT("Good class"),
          GOSSIP_TEXT(
              "The class that is no defect, for false alarms and misses; empty: found by its name, such as OK.")},
         [](auto& s) -> auto& { return s.dataset.import.goodClass; }));
     addSplitKeys(keys);
-    keys.push_back(ofNames(compoundKey(
-        "dataset.classes", [](const Scenario& s) { return unlessEmpty(s.dataset.classes); }, readAllClasses)));
+    keys.push_back(asNameList(compoundKey(
+        "dataset.classes", [](const Scenario& s) { return omitIfEmpty(s.dataset.classes); }, readClassList)));
     keys.push_back(compoundKey(
-        "dataset.scaling", [](const Scenario& s) { return unlessEmpty(s.dataset.scaling); }, readScaling));
+        "dataset.scaling", [](const Scenario& s) { return omitIfEmpty(s.dataset.scaling); }, readScaling));
 }
 
 }  // namespace gossip::scenario

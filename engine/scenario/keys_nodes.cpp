@@ -24,10 +24,10 @@ Json writeHosts(const Scenario& scenario)
 
 Result<void> readHosts(Json json, Scenario& scenario)
 {
-    if (Result<void> object = needObject(json, kHostsPath); !object) {
+    if (Result<void> object = requireObject(json, kHostsPath); !object) {
         return object;
     }
-    for (Json& nodes : json) {  // a number that no worker has
+    for (Json& nodes : json) {  // Represent the server temporarily by an index that no worker has.
         std::replace(nodes.begin(), nodes.end(), Json("server"), Json(kMaxWorkers));
     }
     Result<Groups> hosts = readGroups(json, kHostsPath, kMaxWorkers);
@@ -41,10 +41,11 @@ Result<void> readHosts(Json json, Scenario& scenario)
     return {};
 }
 
-/// Scenarios for one PC are neither written nor edited with it.
-Key ofSeveralPcs(Key key)
+/// Marks \p key as a key of distributed runs: forms do not offer it, and it is omitted from single-PC scenarios that
+/// leave the `nodes` section at its defaults.
+Key asDistributedKey(Key key)
 {
-    key.simple = false;
+    key.isScalar = false;
     key.write = [write = key.write](const Scenario& s) {
         return s.clock == Clock::distributed || s.nodes != NodesSpec() ? write(s) : Json(Json::value_t::discarded);
     };
@@ -56,16 +57,16 @@ Key ofSeveralPcs(Key key)
 void addNodesKeys(Keys& keys)
 {
     const auto addNumber = [&keys](const char* path, Range range, auto member) {
-        keys.push_back(ofSeveralPcs(valueKey(
+        keys.push_back(asDistributedKey(valueKey(
             path, range, {}, [member](auto& s) -> auto& { return s.nodes.*member; })));
     };
-    keys.push_back(ofSeveralPcs(compoundKey(kHostsPath, writeHosts, readHosts)));
-    addNumber("nodes.min_peers", {0, kMostMembers}, &NodesSpec::minPeers);
+    keys.push_back(asDistributedKey(compoundKey(kHostsPath, writeHosts, readHosts)));
+    addNumber("nodes.min_peers", {0, kMaxMembers}, &NodesSpec::minPeers);
     addNumber("nodes.heartbeat_ms", {20, 10000}, &NodesSpec::heartbeatMs);
     addNumber("nodes.silent_s", {2, 600}, &NodesSpec::silentS);
     addNumber("nodes.dead_after_s", {2, 86400}, &NodesSpec::deadAfterS);
-    addNumber("nodes.inbox_models", {1, kMostMembers}, &NodesSpec::inboxModels);
-    keys.push_back(ofSeveralPcs(choiceKey(
+    addNumber("nodes.inbox_models", {1, kMaxMembers}, &NodesSpec::inboxModels);
+    keys.push_back(asDistributedKey(enumKey(
         "nodes.evaluation", {}, [](auto& s) -> auto& { return s.nodes.evaluation; })));
 }
 

@@ -20,13 +20,14 @@ std::vector<std::string> idsOf(const std::vector<Info>& infos)
     return ids;
 }
 
-/// The section itself: what it holds besides the keys before are the protocol's own parameters.
-Key parametersKey()
+/// Creates the key for the `protocol` section itself. Everything in it other than `id` and `timeout_s` is a parameter
+/// of the protocol.
+Key protocolParametersKey()
 {
     return compoundKey(
         "protocol",
         [](const Scenario& s) {
-            Json json(s.protocol.parameters);  // with what does not belong here, for the reader to refuse
+            Json json(s.protocol.parameters);  // Keeps unknown parameters, so that the reader rejects them.
             for (const ParameterInfo& info : findProtocol(s.protocol.id)->parameters) {
                 if (const auto set = s.protocol.parameters.find(info.key); set != s.protocol.parameters.end()) {
                     json[info.key] = writeParameter(set->second, info);
@@ -35,7 +36,7 @@ Key parametersKey()
             return json;
         },
         [](const Json& json, Scenario& s) -> Result<void> {
-            if (Result<void> object = needObject(json, "protocol"); !object) {
+            if (Result<void> object = requireObject(json, "protocol"); !object) {
                 return object;
             }
             const Result<std::map<std::string, double>> parameters =
@@ -48,8 +49,9 @@ Key parametersKey()
         });
 }
 
-/// What the topology's section holds besides its id: its own parameters, and the list of links.
-Key linksKey()
+/// Creates the key for the rest of the `topology` section besides `id`: the topology's parameters and its list of
+/// edges.
+Key topologyParametersKey()
 {
     return compoundKey(
         "topology", [](const Scenario& s) { return writeTopology(s.topology); },
@@ -63,7 +65,7 @@ Key linksKey()
         });
 }
 
-Key changesKey()
+Key topologyChangesKey()
 {
     return compoundKey(
         "topology_changes", [](const Scenario& s) { return writeTopologyChanges(s.topologyChanges); },
@@ -85,30 +87,30 @@ Key bandwidthKey()
          GOSSIP_TEXT("Mbit/s")},
         [](auto& s) -> auto& { return s.network.bandwidthMbps; });
     key.read = [](const Json& json, Scenario& s) -> Result<void> {
-        const Result<double> rate = readBandwidth(json, "network.bandwidth_mbps");
-        if (!rate) {
-            return rate.error();
+        const Result<double> bandwidth = readBandwidth(json, "network.bandwidth_mbps");
+        if (!bandwidth) {
+            return bandwidth.error();
         }
-        s.network.bandwidthMbps = *rate;
+        s.network.bandwidthMbps = *bandwidth;
         return {};
     };
     return key;
 }
 
-/// What is as usual for the protocol is kept as such, so that choosing another protocol brings what is usual for that
-/// one.
+/// Creates the key `network.delivery`. A value that equals the protocol's default is stored as
+/// Delivery::protocolDefault, so that switching to another protocol selects that protocol's default.
 Key deliveryKey()
 {
-    return wordKey(
+    return stringChoiceKey(
         "network.delivery", {"best-effort", "reliable"},
         {GOSSIP_TEXT("Delivery"),
          GOSSIP_TEXT(
              "What becomes of a lost message: best-effort does not send it again, reliable does until it arrives.")},
         [](const Scenario& s) { return isReliable(s.network.delivery, s.protocol) ? "reliable" : "best-effort"; },
-        [](Scenario& s, const std::string& word) {
-            const Delivery wanted = word == "reliable" ? Delivery::reliable : Delivery::bestEffort;
-            const bool usual = isReliable(wanted, s.protocol) == isReliable(Delivery::protocolDefault, s.protocol);
-            s.network.delivery = usual ? Delivery::protocolDefault : wanted;
+        [](Scenario& s, const std::string& choice) {
+            const Delivery wanted = choice == "reliable" ? Delivery::reliable : Delivery::bestEffort;
+            const bool isDefault = isReliable(wanted, s.protocol) == isReliable(Delivery::protocolDefault, s.protocol);
+            s.network.delivery = isDefault ? Delivery::protocolDefault : wanted;
         });
 }
 
@@ -116,22 +118,23 @@ Key timeoutKey()
 {
     const std::string path = "protocol.timeout_s";
     Key key = compoundKey(
-        path, [](const Scenario& s) { return Json(timeoutInForce(s.protocol)); },
+        path, [](const Scenario& s) { return Json(effectiveTimeout(s.protocol)); },
         [path](const Json& json, Scenario& s) -> Result<void> {
             const Result<double> seconds = readNumber(json, path, 0, 3600);
             if (!seconds) {
                 return seconds.error();
             }
             s.protocol.timeoutS.reset();
-            if (*seconds != timeoutInForce(s.protocol)) {
+            if (*seconds != effectiveTimeout(s.protocol)) {
                 s.protocol.timeoutS = *seconds;
             }
             return {};
         });
-    key.simple = true;
-    key.info = describe(path, FieldInfo::Type::number, {0, 3600},
-                        {GOSSIP_TEXT("Time-out"),
-                         GOSSIP_TEXT("How long a worker waits for others before it trains on; 0: for ever."), "s"});
+    key.isScalar = true;
+    key.info =
+        makeFieldInfo(path, FieldInfo::Type::number, {0, 3600},
+                      {GOSSIP_TEXT("Time-out"),
+                       GOSSIP_TEXT("How long a worker waits for others before it trains on; 0: for ever."), "s"});
     return key;
 }
 
@@ -195,7 +198,7 @@ void addEvaluationKeys(Keys& keys)
         "evaluation.goal", {0, 1},
         {GOSSIP_TEXT("Goal"), GOSSIP_TEXT("Accuracy that is drawn as a line and timed, without ending the run.")},
         [](auto& s) -> auto& { return s.evaluation.goal; }));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "evaluation.metric",
         {GOSSIP_TEXT("Goals and races go by"),
          GOSSIP_TEXT("accuracy: the share of all test pictures that are right. balanced_accuracy: the mean of the "
@@ -212,15 +215,15 @@ void addEvaluationKeys(Keys& keys)
 
 }  // namespace
 
-void addExchangeKeys(Keys& keys)
+void addCommunicationKeys(Keys& keys)
 {
-    keys.push_back(wordKey(
+    keys.push_back(stringChoiceKey(
         "protocol.id", idsOf(protocols()),
         {GOSSIP_TEXT("Protocol"), GOSSIP_TEXT("Who sends its parameters to whom, and when.")},
         [](const Scenario& s) { return s.protocol.id; },
         [](Scenario& s, const std::string& id) { s.protocol.id = id; }));
     keys.push_back(timeoutKey());
-    keys.push_back(parametersKey());
+    keys.push_back(protocolParametersKey());
     keys.push_back(compoundKey(
         "protocol_overrides", [](const Scenario& s) { return writeOverrides(s.protocolOverrides); },
         [](const Json& json, Scenario& s) -> Result<void> {
@@ -231,12 +234,12 @@ void addExchangeKeys(Keys& keys)
             s.protocolOverrides = *overrides;
             return {};
         }));
-    keys.push_back(wordKey(
+    keys.push_back(stringChoiceKey(
         "topology.id", idsOf(topologies()), {GOSSIP_TEXT("Topology"), GOSSIP_TEXT("Which workers may send to which.")},
         [](const Scenario& s) { return s.topology.id; },
         [](Scenario& s, const std::string& id) { s.topology.id = id; }));
-    keys.push_back(linksKey());
-    keys.push_back(changesKey());
+    keys.push_back(topologyParametersKey());
+    keys.push_back(topologyChangesKey());
     keys.push_back(valueKey(
         "network.latency_ms", {0, 60000},
         {GOSSIP_TEXT("Latency"), GOSSIP_TEXT("How long every message is on its way at least."), "ms"},
@@ -253,7 +256,7 @@ void addExchangeKeys(Keys& keys)
         "network.loss", {0, 1}, {GOSSIP_TEXT("Message loss"), GOSSIP_TEXT("Share of the messages that never arrive.")},
         [](auto& s) -> auto& { return s.network.loss; }));
     keys.push_back(deliveryKey());
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "network.compression",
         {GOSSIP_TEXT("Compression"),
          GOSSIP_TEXT("How numbers travel: none sends 32 bits each, bf16 sends 16 and int8 about 8. Less traffic, but "
@@ -289,7 +292,7 @@ void addTimeKeys(Keys& keys)
             s.scenes = *scenes;
             return {};
         }));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "clock",
         {GOSSIP_TEXT("Clock"),
          GOSSIP_TEXT("What the seconds of the run are: live is this computer's real time; simulated is virtual time, "

@@ -15,7 +15,7 @@ void addSurfaceKeys(Keys& keys)
         {GOSSIP_TEXT("Surface: plants"),
          GOSSIP_TEXT("For surface: how many plants the pictures come from. Each has its own lighting and mostly its "
                      "own kinds of defects.")},
-        [](auto& s) -> auto& { return s.dataset.surface.plants; }));
+        [](auto& s) -> auto& { return s.dataset.surface.sites; }));
     keys.push_back(valueKey(
         "dataset.surface.noise", {0, 0.5},
         {GOSSIP_TEXT("Surface: camera noise"),

@@ -7,10 +7,10 @@ namespace gossip::scenario {
 
 namespace {
 
-constexpr std::size_t kLongestWorkerName = 100;
+constexpr std::size_t kMaxWorkerNameLength = 100;
 
-/// Beside crop and flip.
-void addAlterationKeys(Keys& keys)
+/// Adds the data augmentation keys other than `crop` and `flip`.
+void addAugmentationKeys(Keys& keys)
 {
     keys.push_back(valueKey(
         "training.augment.flip_vertical", {0, 1},
@@ -46,7 +46,7 @@ void addAlterationKeys(Keys& keys)
 Key classWeightsKey()
 {
     const std::string path = "training.class_weights";
-    Key key = wordKey(
+    Key key = stringChoiceKey(
         path, {"none", "balanced"},
         {GOSSIP_TEXT("Weights of the classes"),
          GOSSIP_TEXT("balanced: rare classes count as much as frequent ones, so that few defects among many good parts "
@@ -59,7 +59,7 @@ Key classWeightsKey()
 
 void addScheduleKeys(Keys& keys)
 {
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "training.schedule.kind",
         {GOSSIP_TEXT("Learning rate over time"),
          GOSSIP_TEXT("constant, step (multiplied by a factor at given epochs) or cosine (falls smoothly to 0).")},
@@ -93,17 +93,17 @@ void addScheduleKeys(Keys& keys)
         [](auto& s) -> auto& { return s.training.schedule.epochs; }));
 }
 
-Key countKey()
+Key workerCountKey()
 {
     Key key = valueKey(
         "workers.count", {1, kMaxWorkers},
         {GOSSIP_TEXT("Workers"),
          GOSSIP_TEXT("How many workers learn, each with its own copy of the model and its own part of the data.")},
         [](auto& s) -> auto& { return s.workers.count; });
-    key.narrower = [](const Scenario& s) {
+    key.effectiveRange = [](const Scenario& s) {
         return Range{1, double(s.workload == Workload::training ? kMaxTrainingWorkers : kMaxWorkers)};
     };
-    key.read = [allowed = key.narrower](const Json& json, Scenario& s) -> Result<void> {
+    key.read = [allowed = key.effectiveRange](const Json& json, Scenario& s) -> Result<void> {
         const Result<std::int64_t> count = readInteger(json, "workers.count", 1, allowed(s).maximum);
         if (!count) {
             return count.error();
@@ -132,7 +132,7 @@ Key stepMsKey()
     return key;
 }
 
-Result<void> readSpeedKey(const Json& json, Scenario& s)
+Result<void> readWorkerSpeeds(const Json& json, Scenario& s)
 {
     const Result<std::vector<double>> speed = readSpeed(json, "workers.speed", s.workers.count, s.seed);
     if (!speed) {
@@ -142,9 +142,9 @@ Result<void> readSpeedKey(const Json& json, Scenario& s)
     return {};
 }
 
-Result<void> readNamesKey(const Json& json, Scenario& s)
+Result<void> readWorkerNames(const Json& json, Scenario& s)
 {
-    const Result<std::vector<std::string>> names = readNames(json, "workers.names", kMaxWorkers, kLongestWorkerName);
+    const Result<std::vector<std::string>> names = readNames(json, "workers.names", kMaxWorkers, kMaxWorkerNameLength);
     if (!names) {
         return names.error();
     }
@@ -152,7 +152,7 @@ Result<void> readNamesKey(const Json& json, Scenario& s)
     return {};
 }
 
-Result<void> readGroupsKey(const Json& json, Scenario& s)
+Result<void> readWorkerGroups(const Json& json, Scenario& s)
 {
     const Result<Groups> groups = readGroups(json, "workers.groups", s.workers.count - 1);
     if (!groups) {
@@ -175,7 +175,7 @@ void addTrainingKeys(Keys& keys)
         {GOSSIP_TEXT("Learning rate"),
          GOSSIP_TEXT("How far one step moves the parameters. Too high diverges, too low learns slowly.")},
         [](auto& s) -> auto& { return s.training.learningRate; }));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "training.optimizer",
         {GOSSIP_TEXT("Optimizer"),
          GOSSIP_TEXT("sgd: steps along the gradient. adamw: every parameter has its own size of step; it wants a "
@@ -195,7 +195,7 @@ void addTrainingKeys(Keys& keys)
         {GOSSIP_TEXT("Weight decay"),
          GOSSIP_TEXT("Pulls all parameters towards 0 in each step, against learning by heart; 0: none.")},
         [](auto& s) -> auto& { return s.training.weightDecay; }));
-    keys.push_back(choiceKey(
+    keys.push_back(enumKey(
         "training.precision",
         {GOSSIP_TEXT("Precision"),
          GOSSIP_TEXT("Numbers that convolutions and products multiply; parameters and sums stay f32. bf16 is faster on "
@@ -216,15 +216,15 @@ void addTrainingKeys(Keys& keys)
          GOSSIP_TEXT("Mirrors every other training picture left to right, at random. Not for writing or where "
                      "left and right matter.")},
         [](auto& s) -> auto& { return s.training.augment.flip; }));
-    addAlterationKeys(keys);
+    addAugmentationKeys(keys);
     addScheduleKeys(keys);
 }
 
 void addWorkersKeys(Keys& keys)
 {
-    keys.push_back(countKey());
+    keys.push_back(workerCountKey());
     keys.push_back(compoundKey(
-        "workers.speed", [](const Scenario& s) { return writeSpeed(s.workers.speed); }, readSpeedKey));
+        "workers.speed", [](const Scenario& s) { return writeSpeed(s.workers.speed); }, readWorkerSpeeds));
     keys.push_back(stepMsKey());
     keys.push_back(valueKey(
         "workers.step_jitter", {0, 2},
@@ -232,10 +232,10 @@ void addWorkersKeys(Keys& keys)
          GOSSIP_TEXT(
              "Simulated clock: how much a step's time varies (standard deviation of its logarithm); 0: not at all.")},
         [](auto& s) -> auto& { return s.workers.stepJitter; }));
-    keys.push_back(ofNames(compoundKey(
-        "workers.names", [](const Scenario& s) { return Json(s.workers.names); }, readNamesKey)));
+    keys.push_back(asNameList(compoundKey(
+        "workers.names", [](const Scenario& s) { return Json(s.workers.names); }, readWorkerNames)));
     keys.push_back(compoundKey(
-        "workers.groups", [](const Scenario& s) { return writeGroups(s.workers.groups); }, readGroupsKey));
+        "workers.groups", [](const Scenario& s) { return writeGroups(s.workers.groups); }, readWorkerGroups));
 }
 
 }  // namespace gossip::scenario

@@ -16,8 +16,8 @@ namespace gossip {
 
 namespace {
 
-constexpr std::string_view kOverrides = "protocol_overrides.";
-constexpr std::size_t kMostLetters = 100;
+constexpr std::string_view kOverridesPrefix = "protocol_overrides.";
+constexpr std::size_t kMaxValueLabelLength = 100;
 
 constexpr std::array<std::string_view, 10> kPercentPaths = {"network.loss",
                                                             "dataset.label_noise",
@@ -30,9 +30,9 @@ constexpr std::array<std::string_view, 10> kPercentPaths = {"network.loss",
                                                             "training.augment.brightness",
                                                             "training.augment.contrast"};
 
-using Word = std::pair<std::string_view, const char*>;
+using LabelEntry = std::pair<std::string_view, const char*>;
 
-constexpr auto kPartitions = std::to_array<Word>({
+constexpr auto kPartitionLabels = std::to_array<LabelEntry>({
     {"iid", GOSSIP_TEXT("even (IID)")},
     {"dirichlet", GOSSIP_TEXT("skewed (Dirichlet)")},
     {"shards", GOSSIP_TEXT("in sorted slices (shards)")},
@@ -42,7 +42,7 @@ constexpr auto kPartitions = std::to_array<Word>({
     {"sites", GOSSIP_TEXT("each plant its own")},
 });
 
-constexpr auto kOtherLabels = std::to_array<Word>({
+constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
     {"training", GOSSIP_TEXT("training a network")},
     {"averaging", GOSSIP_TEXT("averaging only, no data")},
     {"random-walk", GOSSIP_TEXT("random walk, no data")},
@@ -117,8 +117,8 @@ constexpr auto kOtherLabels = std::to_array<Word>({
     {"false", GOSSIP_TEXT("no")},
 });
 
-/// Keys that hold more than one value.
-constexpr auto kLists = std::to_array<Word>({
+/// Labels of the keys whose values are lists or objects.
+constexpr auto kCompoundKeyLabels = std::to_array<LabelEntry>({
     {"workers.groups", GOSSIP_TEXT("Workers of each plant")},
     {"workers.names", GOSSIP_TEXT("Names")},
     {"workers.speed", GOSSIP_TEXT("Speeds of the workers")},
@@ -134,15 +134,15 @@ constexpr auto kLists = std::to_array<Word>({
     {"faults", GOSSIP_TEXT("Planned disturbances")},
 });
 
-template <class Words>
-std::string labelIn(const Words& words, const std::string& word)
+template <class LabelTable>
+std::string lookUpLabel(const LabelTable& table, const std::string& choice)
 {
     const auto found =
-        std::find_if(words.begin(), words.end(), [&word](const Word& each) { return each.first == word; });
-    return found != words.end() ? found->second : word;
+        std::find_if(table.begin(), table.end(), [&choice](const LabelEntry& each) { return each.first == choice; });
+    return found != table.end() ? found->second : choice;
 }
 
-/// Of the first that has such a parameter.
+/// Returns the parameter \p name of the first protocol or topology in \p all that has it, or nullptr.
 template <class Described>
 const ParameterInfo* findParameter(const std::vector<Described>& all, const std::string& name)
 {
@@ -156,12 +156,12 @@ const ParameterInfo* findParameter(const std::vector<Described>& all, const std:
     return nullptr;
 }
 
-/// "easgd" of "protocol_overrides.easgd.tau"; empty: the key is for all.
-std::string ownerOf(const std::string& path)
+/// Returns "easgd" for "protocol_overrides.easgd.tau", or an empty string if \p path is not a per-protocol override.
+std::string overriddenProtocolId(const std::string& path)
 {
     const std::size_t end = path.rfind('.');
-    return path.starts_with(kOverrides) && end > kOverrides.size()
-               ? path.substr(kOverrides.size(), end - kOverrides.size())
+    return path.starts_with(kOverridesPrefix) && end > kOverridesPrefix.size()
+               ? path.substr(kOverridesPrefix.size(), end - kOverridesPrefix.size())
                : "";
 }
 
@@ -178,17 +178,17 @@ std::string percentLabel(double share)
 FieldInfo describeKey(const std::string& path)
 {
     const std::string name = path.substr(path.rfind('.') + 1);
-    const bool isOwn = !ownerOf(path).empty();
-    const bool isOfTopology = path.starts_with("topology.");
+    const bool isOverride = !overriddenProtocolId(path).empty();
+    const bool isTopologyKey = path.starts_with("topology.");
     if (const scenario::Key* key = scenario::findKey(path); key != nullptr && !key->info.label.empty()) {
         return key->info;
     }
-    if (isOwn || isOfTopology || path.starts_with("protocol.")) {
+    if (isOverride || isTopologyKey || path.starts_with("protocol.")) {
         if (const ParameterInfo* info =
-                isOfTopology ? findParameter(topologies(), name) : findParameter(protocols(), name)) {
+                isTopologyKey ? findParameter(topologies(), name) : findParameter(protocols(), name)) {
             using Type = FieldInfo::Type;
             FieldInfo field;
-            field.path = (isOfTopology ? "topology." : "protocol.") + name;
+            field.path = (isTopologyKey ? "topology." : "protocol.") + name;
             field.type = !info->choices.empty() ? Type::choice : info->integer ? Type::integer : Type::number;
             field.minimum = info->minimum;
             field.maximum = info->maximum;
@@ -197,20 +197,20 @@ FieldInfo describeKey(const std::string& path)
             return field;
         }
     }
-    if (isOwn) {
+    if (isOverride) {
         return describeKey("training." + name);
     }
     FieldInfo field;
     field.path = path;
-    field.label = labelIn(kLists, path);
+    field.label = lookUpLabel(kCompoundKeyLabels, path);
     return field;
 }
 
-Message keyLabel(const std::string& path)
+LocalizedText keyLabel(const std::string& path)
 {
     const std::string label = describeKey(path).label;
-    const ProtocolInfo* owner = findProtocol(ownerOf(path));
-    return owner != nullptr ? Message{GOSSIP_TEXT("%1: %2"), {owner->label, label}} : Message{label, {}};
+    const ProtocolInfo* owner = findProtocol(overriddenProtocolId(path));
+    return owner != nullptr ? LocalizedText{GOSSIP_TEXT("%1: %2"), {owner->label, label}} : LocalizedText{label, {}};
 }
 
 bool isPercent(std::string_view path)
@@ -218,22 +218,23 @@ bool isPercent(std::string_view path)
     return std::find(kPercentPaths.begin(), kPercentPaths.end(), path) != kPercentPaths.end();
 }
 
-std::string choiceLabel(std::string_view path, const std::string& word)
+std::string choiceLabel(std::string_view path, const std::string& choice)
 {
     if (path == "protocol.id") {
-        const ProtocolInfo* protocol = findProtocol(word);
-        return protocol != nullptr ? protocol->label : word;
+        const ProtocolInfo* protocol = findProtocol(choice);
+        return protocol != nullptr ? protocol->label : choice;
     }
-    if (path == "training.precision" && word == "auto") {
+    if (path == "training.precision" && choice == "auto") {
         return GOSSIP_TEXT("the faster one (auto)");
     }
-    return path == "dataset.partition.kind" ? labelIn(kPartitions, word) : labelIn(kOtherLabels, word);
+    return path == "dataset.partition.kind" ? lookUpLabel(kPartitionLabels, choice)
+                                            : lookUpLabel(kChoiceLabels, choice);
 }
 
-Message valueLabel(const std::string& path, const std::string& json)
+LocalizedText valueLabel(const std::string& path, const std::string& json)
 {
     const FieldInfo key = describeKey(path);
-    const Result<scenario::Json> value = scenario::parseText(json);
+    const Result<scenario::Json> value = scenario::parseStrictJson(json);
     if (value && value->is_number() && isPercent(key.path)) {
         return {"%1", {percentLabel(value->get<double>())}};
     }
@@ -241,12 +242,12 @@ Message valueLabel(const std::string& path, const std::string& json)
         return {GOSSIP_TEXT("unlimited"), {}};
     }
     if (value && (value->is_string() || value->is_boolean())) {
-        return {
-            "%1",
-            {choiceLabel(key.path, shortened(value->is_string() ? value->get<std::string>() : json, kMostLetters))}};
+        return {"%1",
+                {choiceLabel(key.path, truncateForDisplay(value->is_string() ? value->get<std::string>() : json,
+                                                          kMaxValueLabelLength))}};
     }
-    const std::string text = shortened(json, kMostLetters);
-    return key.unit.empty() ? Message{"%1", {text}} : Message{"%1 %2", {text, key.unit}};
+    const std::string text = truncateForDisplay(json, kMaxValueLabelLength);
+    return key.unit.empty() ? LocalizedText{"%1", {text}} : LocalizedText{"%1 %2", {text, key.unit}};
 }
 
 }  // namespace gossip

@@ -13,16 +13,17 @@ namespace gossip::scenario {
 
 namespace {
 
-constexpr std::array kTrainingKeys = {"learning_rate", "momentum", "nesterov", "weight_decay"};
-constexpr const char* kTimeout = "timeout_s";
+constexpr std::array kOverridableTrainingKeys = {"learning_rate", "momentum", "nesterov", "weight_decay"};
+constexpr const char* kTimeoutKeyName = "timeout_s";
 
-bool isTraining(const std::string& name)
+bool isOverridableTrainingKey(const std::string& name)
 {
-    return std::find(kTrainingKeys.begin(), kTrainingKeys.end(), name) != kTrainingKeys.end();
+    return std::find(kOverridableTrainingKeys.begin(), kOverridableTrainingKeys.end(), name) !=
+           kOverridableTrainingKeys.end();
 }
 
-/// A simple key of the table by its own range; truth values as 0 and 1.
-Result<double> readSimple(const Json& value, const std::string& path, const FieldInfo& field)
+/// Reads a scalar value within the range of \p field. Booleans are returned as 0 or 1.
+Result<double> readScalarOverride(const Json& value, const std::string& path, const FieldInfo& field)
 {
     if (field.type != FieldInfo::Type::boolean) {
         return readNumber(value, path, field.minimum, field.maximum);
@@ -37,11 +38,12 @@ Result<double> readSimple(const Json& value, const std::string& path, const Fiel
 Result<double> readOverride(const Json& value, const std::string& path, const std::string& name,
                             const ProtocolInfo& protocol)
 {
-    if (isTraining(name) || name == kTimeout) {
-        return readSimple(value, path, findKey((name == kTimeout ? "protocol." : "training.") + name)->info);
+    if (isOverridableTrainingKey(name) || name == kTimeoutKeyName) {
+        return readScalarOverride(value, path,
+                                  findKey((name == kTimeoutKeyName ? "protocol." : "training.") + name)->info);
     }
-    std::vector<std::string> allowed(kTrainingKeys.begin(), kTrainingKeys.end());
-    allowed.emplace_back(kTimeout);
+    std::vector<std::string> allowed(kOverridableTrainingKeys.begin(), kOverridableTrainingKeys.end());
+    allowed.emplace_back(kTimeoutKeyName);
     for (const ParameterInfo& parameter : protocol.parameters) {
         if (parameter.key == name) {
             return readParameter(value, path, parameter);
@@ -51,7 +53,7 @@ Result<double> readOverride(const Json& value, const std::string& path, const st
     return unknownKey(path, name, allowed);
 }
 
-void apply(Scenario& scenario, const std::string& name, double value)
+void applyProtocolOverride(Scenario& scenario, const std::string& name, double value)
 {
     TrainingSpec& training = scenario.training;
     if (name == "learning_rate") {
@@ -62,7 +64,7 @@ void apply(Scenario& scenario, const std::string& name, double value)
         training.nesterov = value != 0.0;
     } else if (name == "weight_decay") {
         training.weightDecay = value;
-    } else if (name == kTimeout) {
+    } else if (name == kTimeoutKeyName) {
         scenario.protocol.timeoutS = value;
     } else {
         scenario.protocol.parameters[name] = value;
@@ -91,7 +93,7 @@ Json writeOverrides(const ProtocolOverrides& overrides)
 
 Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& path)
 {
-    if (Result<void> object = needObject(json, path); !object) {
+    if (Result<void> object = requireObject(json, path); !object) {
         return object.error();
     }
     ProtocolOverrides overrides;
@@ -104,7 +106,7 @@ Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& pat
                            [](const ProtocolInfo& p) { return p.id; });
             return unknownKey(where, id, ids);
         }
-        if (Result<void> object = needObject(section, where); !object) {
+        if (Result<void> object = requireObject(section, where); !object) {
             return object.error();
         }
         overrides[id];
@@ -119,10 +121,10 @@ Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& pat
     return overrides;
 }
 
-void dropForeignParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& own)
+void dropUnsupportedParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& supported)
 {
     std::erase_if(values, [&](const auto& parameter) {
-        return std::none_of(own.begin(), own.end(), [&](const ParameterInfo& each) {
+        return std::none_of(supported.begin(), supported.end(), [&](const ParameterInfo& each) {
             return each.key == parameter.first &&
                    (each.choices.empty() || parameter.second < double(each.choices.size()));
         });
@@ -135,11 +137,11 @@ Scenario withProtocol(const Scenario& scenario, const std::string& protocol)
     if (protocol != scenario.protocol.id) {
         changed.protocol.id = protocol;
         changed.protocol.timeoutS.reset();
-        dropForeignParameters(changed.protocol.parameters, findProtocol(protocol)->parameters);
+        dropUnsupportedParameters(changed.protocol.parameters, findProtocol(protocol)->parameters);
     }
-    if (const auto own = scenario.protocolOverrides.find(protocol); own != scenario.protocolOverrides.end()) {
-        for (const auto& [name, value] : own->second) {
-            apply(changed, name, value);
+    if (const auto found = scenario.protocolOverrides.find(protocol); found != scenario.protocolOverrides.end()) {
+        for (const auto& [name, value] : found->second) {
+            applyProtocolOverride(changed, name, value);
         }
     }
     changed.protocolOverrides.clear();

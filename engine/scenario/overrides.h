@@ -8,17 +8,19 @@
 
 #include <string>
 
-/// `protocol_overrides`: what a race sets differently for some protocols.
+/// Support for `protocol_overrides`: the settings that a race changes for individual protocols.
 namespace gossip::scenario {
 
 Json writeOverrides(const ProtocolOverrides& overrides);
 Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& path);
 
-/// The scenario with another protocol, as if `protocol.id` had been set (parameters of the same name stay), and with
-/// what is overridden for it; \c protocolOverrides is empty. Not checked.
+/// Returns a copy of \p scenario that uses \p protocol, as if `protocol.id` had been set, with the overrides for that
+/// protocol applied. Parameters that both protocols share keep their values. The copy's \c protocolOverrides is empty.
+/// The result is not validated.
 Scenario withProtocol(const Scenario& scenario, const std::string& protocol);
 
-/// Leaves of \p values what another protocol or topology understands: its own keys, and of choices its own.
-void dropForeignParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& own);
+/// Removes from \p values every parameter that is not in \p supported, and every choice index that is out of its range.
+/// Used when switching to another protocol or topology.
+void dropUnsupportedParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& supported);
 
 }  // namespace gossip::scenario

@@ -16,7 +16,7 @@ Result<Scenario> readDocument(const Json& document)
 {
     if (!document.is_object()) {
         return error(GOSSIP_TEXT("The scenario is %1; allowed: an object such as {\"schema_version\": 1}"),
-                     {shown(document)});
+                     {formatForError(document)});
     }
     if (Result<void> known = checkKeys(document); !known) {
         return known.error();
@@ -27,12 +27,12 @@ Result<Scenario> readDocument(const Json& document)
     Scenario scenario;
     for (const Key& key : keys()) {
         const Json* value = findValue(document, key.info.path);
-        // The section of the protocol is read when it is absent too: its parameters have defaults of their own.
-        const Json none = Json::object();
+        // The protocol section is read even if it is missing, so that the protocol's parameters get their defaults.
+        const Json emptySection = Json::object();
         if (value == nullptr && key.info.path != "protocol") {
             continue;
         }
-        if (const Result<void> read = readKey(key, value == nullptr ? none : *value, scenario); !read) {
+        if (const Result<void> read = readKey(key, value == nullptr ? emptySection : *value, scenario); !read) {
             return read.error();
         }
     }
@@ -42,15 +42,15 @@ Result<Scenario> readDocument(const Json& document)
     if (findValue(document, "workers.step_ms") == nullptr) {
         scenario.workers.stepMs = defaultStepMs(scenario.clock);
     }
-    if (const Result<void> together = checkTogether(scenario); !together) {
-        return together.error();
+    if (const Result<void> consistent = checkCrossKeyConstraints(scenario); !consistent) {
+        return consistent.error();
     }
     return scenario;
 }
 
 namespace {
 
-/// JSON objects cannot hold a name twice; values in memory can.
+/// Rejects duplicate group names, which a scenario built in memory can contain but a JSON object cannot.
 Result<void> checkGroupNames(const Groups& groups, const std::string& path)
 {
     std::set<std::string> seen;
@@ -82,7 +82,7 @@ std::vector<int> Scenario::groupOfWorker() const
     return groups;
 }
 
-std::size_t Scenario::topologyChangesBy(double timeS) const
+std::size_t Scenario::topologyChangeCountAt(double timeS) const
 {
     const auto next = std::partition_point(topologyChanges.begin(), topologyChanges.end(),
                                            [timeS](const TopologyChange& each) { return each.atS <= timeS; });
@@ -106,14 +106,14 @@ Result<Scenario> parseScenario(std::string_view json)
 Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides,
                                const std::string& folder)
 {
-    Result<scenario::Json> document = scenario::parseText(json);
+    Result<scenario::Json> document = scenario::parseStrictJson(json);
     if (!document) {
         return document.error();
     }
     if (!document->is_object()) {
         return scenario::readDocument(*document);
     }
-    if (const Result<void> read = scenario::takeTablesIn(*document, folder); !read) {
+    if (const Result<void> read = scenario::inlineTraceFiles(*document, folder); !read) {
         return read.error();
     }
     for (const std::string& each : overrides) {
@@ -121,7 +121,7 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
             return applied.error();
         }
     }
-    const Result<void> read = scenario::takeTablesIn(*document, folder.empty() ? "" : ".");
+    const Result<void> read = scenario::inlineTraceFiles(*document, folder.empty() ? "" : ".");
     return read ? scenario::readDocument(*document) : read.error();
 }
 

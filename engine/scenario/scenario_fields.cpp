@@ -22,18 +22,18 @@ namespace {
 
 using scenario::Json;
 
-/// A parameter of the scenario's protocol or topology, and where its value is.
+/// Refers to a parameter of the scenario's protocol or topology and to the map that holds its value.
 template <class Values>
-struct Parameter {
+struct ParameterRef {
     const ParameterInfo* info;
     Values* values;
 };
 
-/// The one that a path such as "protocol.probability" names. \p AnyScenario is const or not, as the values shall be.
+/// Finds the parameter for a path such as "protocol.probability". The values are const if \p AnyScenario is const.
 template <class AnyScenario>
 auto findParameter(AnyScenario& scenario, std::string_view path)
 {
-    using Found = Parameter<std::remove_reference_t<decltype((scenario.protocol.parameters))>>;
+    using Found = ParameterRef<std::remove_reference_t<decltype((scenario.protocol.parameters))>>;
     const auto findIn = [&](const auto* described, const std::string& section, auto& values) -> std::optional<Found> {
         if (described == nullptr) {
             return std::nullopt;
@@ -47,8 +47,8 @@ auto findParameter(AnyScenario& scenario, std::string_view path)
                      : findIn(findTopology(scenario.topology.id), "topology.", scenario.topology.parameters);
 }
 
-/// A name for a new worker that nobody has: after its group, else its number.
-std::string newName(const WorkersSpec& workers, int worker, const std::string& group, std::size_t members)
+/// Returns an unused name for a new worker, derived from its group or, without a group, from its index.
+std::string uniqueWorkerName(const WorkersSpec& workers, int worker, const std::string& group, std::size_t members)
 {
     const auto isFree = [&](const std::string& name) {
         return std::find(workers.names.begin(), workers.names.end(), name) == workers.names.end();
@@ -71,15 +71,16 @@ void addWorker(WorkersSpec& workers, int worker)
     }
     if (!workers.names.empty()) {
         workers.names.push_back(
-            newName(workers, worker, grouped ? smallest->first : "", grouped ? smallest->second.size() : 0));
+            uniqueWorkerName(workers, worker, grouped ? smallest->first : "", grouped ? smallest->second.size() : 0));
     }
     if (!workers.speed.empty()) {
         workers.speed.push_back(1.0);
     }
 }
 
-/// Names, groups and speeds follow the number of workers: a form changes one key at a time.
-void fitToCount(WorkersSpec& workers, int before)
+/// Adapts names, groups and speeds to a changed number of workers. This is needed because a form changes only one key
+/// at a time.
+void resizeWorkerLists(WorkersSpec& workers, int before)
 {
     for (int worker = before; worker < workers.count; ++worker) {
         addWorker(workers, worker);
@@ -96,8 +97,8 @@ void fitToCount(WorkersSpec& workers, int before)
     }
 }
 
-/// Another clock has other step times, unless they were set for both.
-void followClock(WorkersSpec& workers, Clock clock)
+/// Switches the step time to the default of the new \p clock, unless it was set to a custom value.
+void adaptStepTimeToClock(WorkersSpec& workers, Clock clock)
 {
     const Clock before = clock == Clock::simulated ? Clock::live : Clock::simulated;
     if (workers.measureStep || workers.stepMs == scenario::defaultStepMs(before) || workers.stepMs == 0.0) {
@@ -106,11 +107,11 @@ void followClock(WorkersSpec& workers, Clock clock)
     workers.measureStep = false;
 }
 
-/// What has to follow a changed key so that the scenario stays whole.
-void followChange(Scenario& scenario, const Scenario& before, std::string_view path)
+/// Updates the keys that depend on the changed key \p path, so that the scenario stays consistent.
+void updateDependentKeys(Scenario& scenario, const Scenario& before, std::string_view path)
 {
     if (path == "workers.count") {
-        fitToCount(scenario.workers, before.workers.count);
+        resizeWorkerLists(scenario.workers, before.workers.count);
         for (auto& [label, workers] : scenario.dataset.partition.holders) {
             std::erase_if(workers, [&](int worker) { return worker >= scenario.workers.count; });
         }
@@ -121,17 +122,19 @@ void followChange(Scenario& scenario, const Scenario& before, std::string_view p
             scenario.startValues.resize(std::size_t(scenario.workers.count));
         }
     } else if (path == "protocol.id") {
-        scenario::dropForeignParameters(scenario.protocol.parameters, findProtocol(scenario.protocol.id)->parameters);
+        scenario::dropUnsupportedParameters(scenario.protocol.parameters,
+                                            findProtocol(scenario.protocol.id)->parameters);
     } else if (path == "topology.id") {
-        scenario::dropForeignParameters(scenario.topology.parameters, findTopology(scenario.topology.id)->parameters);
+        scenario::dropUnsupportedParameters(scenario.topology.parameters,
+                                            findTopology(scenario.topology.id)->parameters);
     } else if (path == "workload" && scenario.workload != before.workload) {
         scenario.stop = scenario::defaultStop(scenario.workload);
     } else if (path == "clock" && scenario.clock != before.clock) {
-        followClock(scenario.workers, scenario.clock);
+        adaptStepTimeToClock(scenario.workers, scenario.clock);
     }
 }
 
-Result<void> setOne(Scenario& scenario, std::string_view path, const Json& value)
+Result<void> setKeyOrParameter(Scenario& scenario, std::string_view path, const Json& value)
 {
     if (const auto parameter = findParameter(scenario, path)) {
         const Result<double> number = scenario::readParameter(value, std::string(path), *parameter->info);
@@ -143,7 +146,7 @@ Result<void> setOne(Scenario& scenario, std::string_view path, const Json& value
     }
     const scenario::Key* key = scenario::findKey(path);
     if (key == nullptr) {
-        return error(GOSSIP_TEXT("%1: a scenario has no such key"), {shortened(path, 200)});
+        return error(GOSSIP_TEXT("%1: a scenario has no such key"), {truncateForDisplay(path, 200)});
     }
     return scenario::readKey(*key, value, scenario);
 }
@@ -155,7 +158,7 @@ const std::vector<FieldInfo>& scenarioFields()
     static const std::vector<FieldInfo> fields = [] {
         std::vector<FieldInfo> all;
         for (const scenario::Key& key : scenario::keys()) {
-            if (key.simple) {
+            if (key.isScalar) {
                 all.push_back(key.info);
             }
         }
@@ -164,15 +167,15 @@ const std::vector<FieldInfo>& scenarioFields()
     return fields;
 }
 
-std::optional<FieldInfo> fieldOf(const Scenario& scenario, std::string_view path)
+std::optional<FieldInfo> effectiveFieldInfo(const Scenario& scenario, std::string_view path)
 {
     const scenario::Key* key = scenario::findKey(path);
-    if (key == nullptr || !key->simple) {
+    if (key == nullptr || !key->isScalar) {
         return std::nullopt;
     }
     FieldInfo info = key->info;
-    if (key->narrower) {
-        const scenario::Range allowed = key->narrower(scenario);
+    if (key->effectiveRange) {
+        const scenario::Range allowed = key->effectiveRange(scenario);
         info.minimum = allowed.minimum;
         info.maximum = allowed.maximum;
     }
@@ -192,21 +195,21 @@ std::string fieldValue(const Scenario& scenario, std::string_view path)
     if (value.is_discarded()) {
         return "\"\"";
     }
-    scenario::tidyNumbers(value);
+    scenario::normalizeWholeNumbers(value);
     return value.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 
 Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue)
 {
-    const Result<Json> value = scenario::parseText(jsonValue);
+    const Result<Json> value = scenario::parseStrictJson(jsonValue);
     if (!value) {
-        return error(GOSSIP_TEXT("%1: %2"), {shortened(path, 200), value.error().str()});
+        return error(GOSSIP_TEXT("%1: %2"), {truncateForDisplay(path, 200), value.error().str()});
     }
     Scenario changed = scenario;
-    if (Result<void> set = setOne(changed, path, *value); !set) {
+    if (Result<void> set = setKeyOrParameter(changed, path, *value); !set) {
         return set;
     }
-    followChange(changed, scenario, path);
+    updateDependentKeys(changed, scenario, path);
     Result<Scenario> checked = checkScenario(changed);
     if (!checked) {
         return checked.error();

@@ -13,13 +13,13 @@ Result<double> readNumber(const Json& value, const std::string& path, double min
 {
     if (!value.is_number() || !std::isfinite(value.get<double>())) {
         return error(GOSSIP_TEXT("%1: %2 is not a number; allowed: %3 to %4"),
-                     {path, shown(value), shown(minimum), shown(maximum)});
+                     {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
     }
     const double number = value.get<double>();
     if (number < minimum || number > maximum) {
         return outOfRange(path, value, minimum, maximum);
     }
-    return number == 0.0 ? 0.0 : number;  // −0 would be written back as another text
+    return number == 0.0 ? 0.0 : number;  // Normalize −0, which would be written back as different text.
 }
 
 Result<std::int64_t> readInteger(const Json& value, const std::string& path, double minimum, double maximum)
@@ -27,7 +27,7 @@ Result<std::int64_t> readInteger(const Json& value, const std::string& path, dou
     const bool isNumber = value.is_number() && std::isfinite(value.get<double>());
     if (!isNumber || value.get<double>() != std::floor(value.get<double>())) {
         return error(GOSSIP_TEXT("%1: %2 is not a whole number; allowed: %3 to %4"),
-                     {path, shown(value), shown(minimum), shown(maximum)});
+                     {path, formatForError(value), formatForError(minimum), formatForError(maximum)});
     }
     const double number = value.get<double>();
     if (number < minimum || number > maximum) {
@@ -45,12 +45,12 @@ Result<bool> readBoolean(const Json& value, const std::string& path)
 }
 
 Result<std::string> readText(const Json& value, const std::string& path, std::size_t minimum, std::size_t maximum,
-                             Lines lines)
+                             LineMode lines)
 {
     const std::string range = std::to_string(minimum) + "–" + std::to_string(maximum);
     if (!value.is_string()) {
         return error(GOSSIP_TEXT("%1: %2 is not a text; allowed: a text in quotation marks, %3 characters"),
-                     {path, shown(value), range});
+                     {path, formatForError(value), range});
     }
     const std::string& text = value.get_ref<const std::string&>();
     const std::optional<std::vector<char32_t>> characters = decodeUtf8(text);
@@ -64,26 +64,27 @@ Result<std::string> readText(const Json& value, const std::string& path, std::si
                      {path, std::to_string(characters->size()), range});
     }
     const bool clean = std::none_of(characters->begin(), characters->end(), [lines](char32_t c) {
-        return isControl(c) && !(c == '\n' && lines == Lines::several);
+        return isControl(c) && !(c == '\n' && lines == LineMode::multiLine);
     });
     if (!clean) {
         return error(GOSSIP_TEXT("%1: %2 holds control characters; allowed: printable characters"),
-                     {path, shown(value)});
+                     {path, formatForError(value)});
     }
     return text;
 }
 
-Result<void> needObject(const Json& value, const std::string& path)
+Result<void> requireObject(const Json& value, const std::string& path)
 {
     if (!value.is_object()) {
-        return error(GOSSIP_TEXT("%1: %2 is not an object; allowed: keys and values in braces"), {path, shown(value)});
+        return error(GOSSIP_TEXT("%1: %2 is not an object; allowed: keys and values in braces"),
+                     {path, formatForError(value)});
     }
     return {};
 }
 
-Result<void> needObject(const Json& value, const std::string& path, const std::vector<std::string>& known)
+Result<void> requireObject(const Json& value, const std::string& path, const std::vector<std::string>& known)
 {
-    if (Result<void> object = needObject(value, path); !object) {
+    if (Result<void> object = requireObject(value, path); !object) {
         return object;
     }
     for (const auto& [name, each] : value.items()) {
@@ -94,19 +95,20 @@ Result<void> needObject(const Json& value, const std::string& path, const std::v
     return {};
 }
 
-Result<void> needList(const Json& value, const std::string& path, std::size_t most)
+Result<void> requireList(const Json& value, const std::string& path, std::size_t maxSize)
 {
     if (!value.is_array()) {
-        return error(GOSSIP_TEXT("%1: %2 is not a list; allowed: values in square brackets"), {path, shown(value)});
+        return error(GOSSIP_TEXT("%1: %2 is not a list; allowed: values in square brackets"),
+                     {path, formatForError(value)});
     }
-    if (value.size() > most) {
+    if (value.size() > maxSize) {
         return error(GOSSIP_TEXT("%1: a list of %2 entries is not allowed; allowed: at most %3"),
-                     {path, std::to_string(value.size()), std::to_string(most)});
+                     {path, std::to_string(value.size()), std::to_string(maxSize)});
     }
     return {};
 }
 
-Result<std::vector<int>> readDistinct(const Json& list, const std::string& path, int maximum)
+Result<std::vector<int>> readDistinctIntegers(const Json& list, const std::string& path, int maximum)
 {
     std::vector<int> numbers;
     std::set<int> seen;

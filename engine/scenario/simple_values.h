@@ -8,24 +8,26 @@
 #include <string>
 #include <vector>
 
-/// Numbers, texts and the like, each read with its bounds or refused with a sentence.
+/// Readers for scalar JSON values. Each one checks the type and the bounds, and its error message names the key's path.
 namespace gossip::scenario {
 
-/// The value as a number of a range, or the reason why it is none.
+/// Reads a finite number within [minimum, maximum].
 Result<double> readNumber(const Json& value, const std::string& path, double minimum, double maximum);
-/// A whole number; 32.0 counts as one.
+/// Reads an integer within [minimum, maximum]. A value such as 32.0 is accepted.
 Result<std::int64_t> readInteger(const Json& value, const std::string& path, double minimum, double maximum);
 Result<bool> readBoolean(const Json& value, const std::string& path);
 
-enum class Lines { one, several };
-/// A text of so many characters (code points) without control characters; several lines may hold line feeds.
+/// Whether a text may span several lines.
+enum class LineMode { singleLine, multiLine };
+/// Reads a UTF-8 string of \p minimum to \p maximum code points without control characters. LineMode::multiLine allows
+/// line feeds.
 Result<std::string> readText(const Json& value, const std::string& path, std::size_t minimum, std::size_t maximum,
-                             Lines lines = Lines::one);
-Result<void> needObject(const Json& value, const std::string& path);
-/// The same, and refuses all keys but these.
-Result<void> needObject(const Json& value, const std::string& path, const std::vector<std::string>& known);
-Result<void> needList(const Json& value, const std::string& path, std::size_t most);
-/// Whole numbers of a range, each at most once; \p list has been given to needList.
-Result<std::vector<int>> readDistinct(const Json& list, const std::string& path, int maximum);
+                             LineMode lines = LineMode::singleLine);
+Result<void> requireObject(const Json& value, const std::string& path);
+/// Requires an object that has no keys other than \p known.
+Result<void> requireObject(const Json& value, const std::string& path, const std::vector<std::string>& known);
+Result<void> requireList(const Json& value, const std::string& path, std::size_t maxSize);
+/// Reads distinct integers from 0 to \p maximum. \p list must have passed requireList().
+Result<std::vector<int>> readDistinctIntegers(const Json& list, const std::string& path, int maximum);
 
 }  // namespace gossip::scenario

@@ -8,9 +8,9 @@
 
 namespace gossip::scenario {
 
-/// Says what keeps a text from being JSON, and at which line and column (in characters, from 1): another encoding, a
-/// comment, a comma too many, a value that JSON does not know, …
-/// \param at  the byte at which a JSON reader stopped; everything before it is right
+/// Explains why \p text is not valid JSON (wrong encoding, a comment, a trailing comma, an unknown literal, …) and
+/// gives the line and column, counted in characters from 1.
+/// \param at  The byte offset at which the JSON parser stopped. Everything before it is valid.
 Error syntaxError(std::string_view text, std::size_t at);
 
 }  // namespace gossip::scenario

@@ -19,8 +19,8 @@ bool isSection(const std::string& path)
                        [&](const Key& key) { return key.info.path.starts_with(path + "."); });
 }
 
-/// What may stand in a section, in the order of the table.
-std::vector<std::string> keysOf(const std::string& section)
+/// Returns the names allowed directly inside \p section, in table order.
+std::vector<std::string> keyNamesInSection(const std::string& section)
 {
     const std::string prefix = section.empty() ? "" : section + ".";
     std::vector<std::string> names;
@@ -39,17 +39,17 @@ std::vector<std::string> keysOf(const std::string& section)
 
 Result<void> checkSection(const Json& section, const std::string& path)
 {
-    const std::vector<std::string> known = keysOf(path);
+    const std::vector<std::string> known = keyNamesInSection(path);
     for (const auto& [name, value] : section.items()) {
         const std::string where = pathTo(path, name);
-        // Not by path: a key with a dot in its name could look like one of another section.
+        // Compare names, not paths: a name that contains a dot could be mistaken for a key of another section.
         if (std::find(known.begin(), known.end(), name) == known.end()) {
             return unknownKey(where, name, known);
         }
         if (findKey(where) != nullptr || !isSection(where)) {
             continue;
         }
-        if (Result<void> object = needObject(value, where); !object) {
+        if (Result<void> object = requireObject(value, where); !object) {
             return object;
         }
         if (Result<void> checked = checkSection(value, where); !checked) {
@@ -59,12 +59,12 @@ Result<void> checkSection(const Json& section, const std::string& path)
     return {};
 }
 
-std::vector<std::string> ownKeys(const std::string& section, const std::string& id)
+std::vector<std::string> parameterKeysOf(const std::string& section, const std::string& id)
 {
-    std::vector<std::string> own;
-    const auto add = [&own](const std::vector<ParameterInfo>& parameters) {
+    std::vector<std::string> names;
+    const auto add = [&names](const std::vector<ParameterInfo>& parameters) {
         for (const ParameterInfo& parameter : parameters) {
-            own.push_back(parameter.key);
+            names.push_back(parameter.key);
         }
     };
     if (const ProtocolInfo* info = findProtocol(id); section == "protocol" && info != nullptr) {
@@ -72,36 +72,37 @@ std::vector<std::string> ownKeys(const std::string& section, const std::string& 
     }
     if (const TopologyInfo* info = findTopology(id); section == "topology" && info != nullptr) {
         add(info->parameters);
-        if (info->ownLinks) {
-            own.emplace_back("edges");
+        if (info->hasEdgeList) {
+            names.emplace_back("edges");
         }
     }
-    return own;
+    return names;
 }
 
-/// Another protocol or topology, without the parameters that only the old one has: `protocol.id=isolated` alone must
-/// work.
-void changeId(Json& document, const std::string& name, const std::string& standard, const Json& id)
+/// Switches the section \p name to another protocol or topology and removes the parameters that only the old one has,
+/// so that an override like `protocol.id=isolated` works on its own.
+void changeSectionId(Json& document, const std::string& name, const std::string& defaultId, const Json& id)
 {
     if (!document.contains(name)) {
         document[name] = Json::object();
     }
     Json& section = document[name];
-    const Json old = section.value("id", Json(standard));
+    const Json old = section.value("id", Json(defaultId));
     section["id"] = id;
     if (!old.is_string() || !id.is_string()) {
         return;
     }
-    const std::vector<std::string> after = ownKeys(name, id.get<std::string>());
-    for (const std::string& key : ownKeys(name, old.get<std::string>())) {
+    const std::vector<std::string> after = parameterKeysOf(name, id.get<std::string>());
+    for (const std::string& key : parameterKeysOf(name, old.get<std::string>())) {
         if (std::find(after.begin(), after.end(), key) == after.end()) {
             section.erase(key);
         }
     }
 }
 
-/// The entries of [TWF, HDF]: a list whose quotation marks were left out, or eaten by the shell. Empty: it is none.
-std::vector<std::string> bareEntries(std::string_view text)
+/// Splits a list such as [TWF, HDF] whose quotation marks were omitted or removed by the shell. Returns an empty vector
+/// if \p text is not such a list.
+std::vector<std::string> splitUnquotedList(std::string_view text)
 {
     if (text.size() < 3 || text.front() != '[' || text.back() != ']' || text.find('"') != std::string_view::npos) {
         return {};
@@ -117,8 +118,9 @@ std::vector<std::string> bareEntries(std::string_view text)
     return entries;
 }
 
-/// What stands behind "key=": JSON, or words without quotation marks. Where names are wanted, 0 and true are names.
-Result<Json> typedValue(const std::string& text, const Key* key)
+/// Parses the value of an override, which is JSON or unquoted text. For a key that expects names, values like 0 and
+/// true are taken as names.
+Result<Json> parseOverrideValue(const std::string& text, const Key* key)
 {
     const Result<std::optional<Json>> whole = parseIfJson(text);
     if (!whole) {
@@ -128,25 +130,25 @@ Result<Json> typedValue(const std::string& text, const Key* key)
     if (*whole && (!isName || (*whole)->is_string())) {
         return **whole;
     }
-    if (isName && !key->simple) {
-        if (const std::vector<std::string> entries = bareEntries(text); !entries.empty()) {
+    if (isName && !key->isScalar) {
+        if (const std::vector<std::string> entries = splitUnquotedList(text); !entries.empty()) {
             return Json(entries);
         }
     }
     return *whole && (*whole)->is_structured() ? **whole : Json(text);
 }
 
-bool isPath(const std::string& path)
+bool isValidKeyPath(const std::string& path)
 {
     const std::vector<std::string> parts = splitPath(path);
     return parts.size() <= std::size_t(kMaxDepth) &&
            std::none_of(parts.begin(), parts.end(), [](const std::string& part) { return part.empty(); });
 }
 
-Error badPath(const std::string& path)
+Error invalidKeyPathError(const std::string& path)
 {
     return error(GOSSIP_TEXT("%1: this is no path to a key; allowed: key=value with a path such as training.batch=64"),
-                 {shortened(path, 200)});
+                 {truncateForDisplay(path, 200)});
 }
 
 }  // namespace
@@ -178,7 +180,7 @@ const Json* findValue(const Json& document, std::string_view path)
     return at;
 }
 
-void putValue(Json& document, std::string_view path, Json value)
+void setValueAtPath(Json& document, std::string_view path, Json value)
 {
     Json* at = &document;
     for (const std::string& name : splitPath(path)) {
@@ -192,10 +194,10 @@ Result<void> checkKeys(const Json& document)
     return checkSection(document, "");
 }
 
-Result<void> layOver(Json& document, const std::string& path, const Json& value)
+Result<void> overrideValue(Json& document, const std::string& path, const Json& value)
 {
-    if (!isPath(path)) {
-        return badPath(path);
+    if (!isValidKeyPath(path)) {
+        return invalidKeyPathError(path);
     }
     const std::vector<std::string> parts = splitPath(path);
     std::string section;
@@ -203,18 +205,19 @@ Result<void> layOver(Json& document, const std::string& path, const Json& value)
         section = pathTo(section, parts[i]);
         const Json* inside = findValue(document, section);
         if (inside != nullptr && !inside->is_object()) {
-            return error(GOSSIP_TEXT("%1: %2 holds no keys"), {shortened(path, 200), shortened(section, 200)});
+            return error(GOSSIP_TEXT("%1: %2 holds no keys"),
+                         {truncateForDisplay(path, 200), truncateForDisplay(section, 200)});
         }
     }
     if (path == "protocol.id" || path == "topology.id") {
-        changeId(document, section, section == "protocol" ? ProtocolSpec().id : TopologySpec().id, value);
+        changeSectionId(document, section, section == "protocol" ? ProtocolSpec().id : TopologySpec().id, value);
         return {};
     }
-    // A model is named or listed, never both: the newer replaces the older.
+    // A model is given by id or by layers, never both, so the new key replaces the old one.
     if (path == "model.id" || path == "model.layers") {
         document["model"] = Json::object();
     }
-    putValue(document, path, value);
+    setValueAtPath(document, path, value);
     return {};
 }
 
@@ -222,25 +225,26 @@ Result<void> applyOverride(Json& document, const std::string& assignment)
 {
     const std::size_t equals = assignment.find('=');
     const std::string path = assignment.substr(0, equals);
-    if (equals == std::string::npos || !isPath(path)) {
-        return badPath(assignment);
+    if (equals == std::string::npos || !isValidKeyPath(path)) {
+        return invalidKeyPathError(assignment);
     }
-    const Result<Json> value = typedValue(assignment.substr(equals + 1), findKey(path));
+    const Result<Json> value = parseOverrideValue(assignment.substr(equals + 1), findKey(path));
     if (!value) {
-        return error(GOSSIP_TEXT("%1: the value cannot be taken: %2"), {shortened(path, 200), value.error().str()});
+        return error(GOSSIP_TEXT("%1: the value cannot be taken: %2"),
+                     {truncateForDisplay(path, 200), value.error().str()});
     }
-    return layOver(document, path, *value);
+    return overrideValue(document, path, *value);
 }
 
-void tidyNumbers(Json& json)
+void normalizeWholeNumbers(Json& json)
 {
     if (json.is_structured()) {
         for (Json& each : json) {
-            tidyNumbers(each);
+            normalizeWholeNumbers(each);
         }
     } else if (json.is_number_float()) {
         const double number = json.get<double>();
-        if (number == std::floor(number) && std::abs(number) <= kMaxExact) {
+        if (number == std::floor(number) && std::abs(number) <= kMaxSafeInteger) {
             json = static_cast<std::int64_t>(number);
         }
     }
@@ -254,13 +258,13 @@ Json documentOf(const Scenario& scenario)
         if (value.is_discarded()) {
             continue;
         }
-        if (isSection(key.info.path)) {  // the parameters stand beside the section's other keys
+        if (isSection(key.info.path)) {  // Parameters are merged with the section's other keys.
             document[key.info.path].update(value);
         } else {
-            putValue(document, key.info.path, std::move(value));
+            setValueAtPath(document, key.info.path, std::move(value));
         }
     }
-    tidyNumbers(document);
+    normalizeWholeNumbers(document);
     return document;
 }
 

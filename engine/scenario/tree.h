@@ -9,29 +9,30 @@
 #include <string_view>
 #include <vector>
 
-/// A scenario as one JSON document.
+/// Converts between a Scenario and its JSON document, and edits the document by key path.
 namespace gossip::scenario {
 
 std::vector<std::string> splitPath(std::string_view path);
-/// The value at "a.b", or null.
+/// Returns the value at a dotted path such as "a.b", or nullptr.
 const Json* findValue(const Json& document, std::string_view path);
-/// Puts a value at "a.b"; sections on the way are made. They must be objects where they exist.
-void putValue(Json& document, std::string_view path, Json value);
+/// Stores \p value at a dotted path and creates missing sections. Sections that already exist must be objects.
+void setValueAtPath(Json& document, std::string_view path, Json value);
 
-/// Refuses keys that are not in the table.
+/// Returns an error if \p document contains a key that is not in the key table.
 Result<void> checkKeys(const Json& document);
 
-/// Lays a value over the document as a person means it: another protocol or topology leaves out what only the old one
-/// has, a named model replaces a listed one.
-Result<void> layOver(Json& document, const std::string& path, const Json& value);
-/// The same for "a.b=value".
+/// Sets the value at \p path and removes what conflicts with it. Changing the protocol or topology drops the parameters
+/// that only the old one has, and `model.id` and `model.layers` replace each other.
+Result<void> overrideValue(Json& document, const std::string& path, const Json& value);
+/// Like overrideValue(), for an assignment of the form "a.b=value".
 Result<void> applyOverride(Json& document, const std::string& assignment);
 
-/// Every key of the table with its value.
+/// Returns the document that holds every key of the table with its value in \p scenario.
 Json documentOf(const Scenario& scenario);
-/// The scenario that a document describes, checked and with every default filled in.
+/// Returns the scenario that \p document describes, validated and with all defaults filled in.
 Result<Scenario> readDocument(const Json& document);
-/// Whole numbers without ".0", however they are stored.
-void tidyNumbers(Json& json);
+/// Recursively converts floating-point values that are whole numbers to integers, so that they are written without
+/// ".0".
+void normalizeWholeNumbers(Json& json);
 
 }  // namespace gossip::scenario

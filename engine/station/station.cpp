@@ -17,14 +17,15 @@ using namespace distributed;
 
 namespace {
 
-constexpr double kPatienceS = 5.0;
+constexpr double kDefaultWaitS = 5.0;
 
-/// Fails when \p goesOn says no. \return false: the time is over
-Result<bool> waitUntil(const std::function<bool()>& isDone, const GoesOn& goesOn, double longestS = kPatienceS)
+/// Polls until \p isDone returns true. Returns false on timeout, and fails if \p shouldContinue cancels the wait.
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
+                       double timeoutS = kDefaultWaitS)
 {
-    const double untilS = transport::steadyS() + longestS;
+    const double untilS = transport::steadyS() + timeoutS;
     while (!isDone()) {
-        if (!goesOn()) {
+        if (!shouldContinue()) {
             return error(GOSSIP_TEXT("Waiting for the other PCs was given up."));
         }
         if (transport::steadyS() > untilS) {
@@ -35,9 +36,9 @@ Result<bool> waitUntil(const std::function<bool()>& isDone, const GoesOn& goesOn
     return true;
 }
 
-Result<void> waitForAgreement(const Station::Impl& station, const GoesOn& goesOn)
+Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
 {
-    const Result<bool> agreed = waitUntil([&] { return station.isInStep(); }, goesOn);
+    const Result<bool> agreed = waitUntil([&] { return agent.isSynchronized(); }, shouldContinue);
     return !agreed ? agreed.error()
            : *agreed
                ? Result<void>()
@@ -45,17 +46,17 @@ Result<void> waitForAgreement(const Station::Impl& station, const GoesOn& goesOn
                      "Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand."));
 }
 
-Error lacksRole(const std::string& name, const std::string& role)
+Error missingRoleError(const std::string& name, const std::string& role)
 {
     return error(GOSSIP_TEXT("%1 was invited without the role %2. Use another member file."), {name, role});
 }
 
-Error noRun()
+Error noRunError()
 {
     return error(GOSSIP_TEXT("No run is going on on these PCs."));
 }
 
-Error nobodyThere(const ClusterStatus& status)
+Error noNodesError(const ClusterStatus& status)
 {
     return status.problems.empty() ? error(GOSSIP_TEXT("No node of %1 answers. Is gossiplab-cli node running, and port "
                                                        "%2 open? Beyond one LAN, give the address of a node."),
@@ -63,108 +64,115 @@ Error nobodyThere(const ClusterStatus& status)
                                    : Error{status.problems.front()};
 }
 
-std::vector<std::string> invited(const ClusterStatus& status)
+std::vector<std::string> invitedNodeNames(const ClusterStatus& status)
 {
     std::vector<std::string> names;
     for (const PcStatus& pc : status.pcs) {
-        if (pc.figures.state != PcState::revoked) {
+        if (pc.metrics.state != PcState::revoked) {
             names.push_back(pc.name);
         }
     }
     return names;
 }
 
-/// The hosts that are there; fails when they are too few.
-Result<std::vector<std::string>> foundersOf(const NodesSpec& nodes, const ClusterStatus& status)
+/// Returns the hosts of \p nodes that are connected. Fails if there are too few to start.
+Result<std::vector<std::string>> selectInitialNodes(const NodesSpec& nodes, const ClusterStatus& status)
 {
-    const std::vector<std::string> present = status.present();
+    const std::vector<std::string> present = status.connectedNodes();
     std::vector<std::string> there;
     std::vector<std::string> missing;
     for (const auto& [name, workers] : nodes.hosts) {
         (std::ranges::count(present, name) > 0 ? there : missing).push_back(name);
     }
     if (present.empty()) {
-        return nobodyThere(status);
+        return noNodesError(status);
     }
     if (!missing.empty() && (nodes.minPeers == 0 || int(there.size()) < nodes.minPeers)) {
         return error(
             GOSSIP_TEXT(
                 "Not there: %1. Start their nodes, change nodes.hosts, or let them come later by nodes.min_peers."),
-            {namedList(missing)});
+            {formatNameList(missing)});
     }
     return there;
 }
 
-Result<Station::Impl::Answers> answersTo(const Station::Impl::ChroniclePtr& proposal, Station::Impl& station,
-                                         const GoesOn& goesOn)
+Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::CommandLogPtr& proposal,
+                                                        NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
 {
-    Result<std::vector<std::string>> founders = std::vector<std::string>();
-    Station::Impl::Answers answers;
+    Result<std::vector<std::string>> initialNodes = std::vector<std::string>();
+    NodeAgent::Impl::ProposalReplies answers;
     const auto isAnswered = [&] {
-        founders = foundersOf(proposal->run.scenario.nodes, station.status());
-        answers = station.answers();
-        return !founders || std::ranges::all_of(*founders, [&](const auto& name) { return answers.contains(name); });
+        initialNodes = selectInitialNodes(proposal->run.scenario.nodes, agent.status());
+        answers = agent.proposalReplies();
+        return !initialNodes ||
+               std::ranges::all_of(*initialNodes, [&](const auto& name) { return answers.contains(name); });
     };
-    station.propose(proposal);
-    const Result<bool> waited = waitUntil(isAnswered, goesOn, std::numeric_limits<double>::infinity());
-    station.propose(nullptr);
-    return !waited ? waited.error() : !founders ? founders.error() : Result<Station::Impl::Answers>(answers);
+    agent.propose(proposal);
+    const Result<bool> waited = waitUntil(isAnswered, shouldContinue, std::numeric_limits<double>::infinity());
+    agent.propose(nullptr);
+    return !waited         ? waited.error()
+           : !initialNodes ? initialNodes.error()
+                           : Result<NodeAgent::Impl::ProposalReplies>(answers);
 }
 
-Result<Charter> agreed(Charter charter, const Station::Impl::Answers& answers)
+Result<RunManifest> completeManifest(RunManifest manifest, const NodeAgent::Impl::ProposalReplies& answers)
 {
-    std::vector<DataFacts> all;
+    std::vector<DatasetProfile> all;
     for (const auto& [name, answer] : answers) {
-        if (const auto* problem = std::get_if<Message>(&answer.second.factsOrProblem)) {
+        if (const auto* problem = std::get_if<LocalizedText>(&answer.second.profileOrProblem)) {
             return Error{*problem};
         }
-        all.push_back(std::get<DataFacts>(answer.second.factsOrProblem));
-        if (Result<void> fits = checkFit(name, all.back(), answers.begin()->first, all.front(), charter.isOnOwnData);
+        all.push_back(std::get<DatasetProfile>(answer.second.profileOrProblem));
+        if (Result<void> fits =
+                checkCompatible(name, all.back(), answers.begin()->first, all.front(), manifest.usesUserDataset);
             !fits) {
             return fits.error();
         }
-        charter.founders[name] = answer.first;
+        manifest.initialNodes[name] = answer.first;
     }
-    all.resize(charter.isOnOwnData ? all.size() : 1);  // a shipped set is the same on all
-    charter.data = pooled(all);
-    return charter;
+    all.resize(manifest.usesUserDataset ? all.size() : 1);  // A built-in dataset is the same on all PCs.
+    manifest.data = mergeProfiles(all);
+    return manifest;
 }
 
-Result<void> command(Station::Impl& station, Instruction what, const GoesOn& goesOn)
+Result<void> issueAndWait(NodeAgent::Impl& agent, LoggedCommand what, const ContinuePredicate& shouldContinue)
 {
-    const ClusterStatus status = station.status();
+    const ClusterStatus status = agent.status();
     if (!status.roles.controller || !status.isRunning) {
-        return status.roles.controller ? noRun() : lacksRole(status.self, "controller");
+        return status.roles.controller ? noRunError() : missingRoleError(status.self, "controller");
     }
-    const Result<std::uint64_t> given = station.chronicle()->give(station.runTimeS(), std::move(what));
-    return given ? waitForAgreement(station, goesOn) : given.error();
+    const Result<std::uint64_t> given = agent.commandLog()->issue(agent.runTimeS(), std::move(what));
+    return given ? waitForAgreement(agent, shouldContinue) : given.error();
 }
 
 }  // namespace
 
-Result<DataFacts> examine(const Chronicle& chronicle, const std::string& name, int host, DatasetPtr dataset)
+Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const std::string& name, int host,
+                                            DatasetPtr dataset)
 {
-    const Charter& charter = chronicle.charter;
-    const Result<RunSetup> setup = prepareRun(chronicle.run.scenario, std::move(dataset), 1, {},
-                                              PcShare{chronicle.shareOf(host).workers, charter.isOnOwnData});
+    const RunManifest& manifest = commandLog.manifest;
+    const Result<RunSetup> setup = prepareRun(commandLog.run.scenario, std::move(dataset), 1, {},
+                                              NodeShare{commandLog.shareOf(host).workers, manifest.usesUserDataset});
     if (!setup) {
         return error(GOSSIP_TEXT("%1: %2"), {name, setup.error().str()});
     }
-    DataFacts facts = setup->data ? factsOf(*setup->data->dataset) : DataFacts();
-    facts.layout = host == Placement::kObserver ? charter.data.layout : Codec(setup->effective, setup->net).layout();
-    const Result<void> fits = charter.founders.empty() ? Result<void>()
-                                                       : checkFit(name, facts, charter.founders.begin()->first,
-                                                                  charter.data, charter.isOnOwnData);
-    return fits ? Result<DataFacts>(facts) : fits.error();
+    DatasetProfile profile = setup->data ? profileDataset(*setup->data->dataset) : DatasetProfile();
+    profile.layout =
+        host == Placement::kObserver ? manifest.data.layout : ModelCodec(setup->effective, setup->net).layout();
+    const Result<void> fits = manifest.initialNodes.empty()
+                                  ? Result<void>()
+                                  : checkCompatible(name, profile, manifest.initialNodes.begin()->first, manifest.data,
+                                                    manifest.usesUserDataset);
+    return fits ? Result<DatasetProfile>(profile) : fits.error();
 }
 
-Station::Station(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
-Station::~Station() = default;
+NodeAgent::NodeAgent(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+NodeAgent::~NodeAgent() = default;
 
-Result<std::unique_ptr<Station>> Station::open(const StationOptions& options)
+Result<std::unique_ptr<NodeAgent>> NodeAgent::open(const NodeAgentOptions& options)
 {
-    constexpr int kThreads = 6;  // ZeroMQ ends the process where it is refused one
-    if (Result<void> enough = needThreads(kThreads); !enough) {
+    constexpr int kThreads = 6;  // ZeroMQ aborts the process if it cannot create a thread.
+    if (Result<void> enough = checkThreadsAvailable(kThreads); !enough) {
         return enough.error();
     }
     auto mesh =
@@ -173,100 +181,102 @@ Result<std::unique_ptr<Station>> Station::open(const StationOptions& options)
         return mesh.error();
     }
     if (options.port && !(*mesh)->self().roles.worker) {
-        return lacksRole((*mesh)->self().name, "worker");
+        return missingRoleError((*mesh)->self().name, "worker");
     }
-    return std::unique_ptr<Station>(new Station(std::make_unique<Impl>(std::move(*mesh))));
+    return std::unique_ptr<NodeAgent>(new NodeAgent(std::make_unique<Impl>(std::move(*mesh))));
 }
 
-ClusterStatus Station::status() const
+ClusterStatus NodeAgent::status() const
 {
     return m_impl->status();
 }
 
-Result<void> Station::lookAround(const GoesOn& goesOn)
+Result<void> NodeAgent::waitForNodes(const ContinuePredicate& shouldContinue)
 {
-    constexpr double kForTheRestS = 1.5;
+    constexpr double kWaitForRemainingS = 1.5;
     const auto allAreThere = [this] {
         const ClusterStatus now = status();
-        return now.present() == invited(now);
+        return now.connectedNodes() == invitedNodeNames(now);
     };
-    const Result<bool> found = waitUntil([this] { return !status().present().empty(); }, goesOn);
+    const Result<bool> found = waitUntil([this] { return !status().connectedNodes().empty(); }, shouldContinue);
     if (!found || !*found) {
-        return found ? nobodyThere(status()) : found.error();
+        return found ? noNodesError(status()) : found.error();
     }
-    (void)waitUntil([this] { return m_impl->isInStep(); }, goesOn);
-    const Result<bool> waited = waitUntil(allAreThere, goesOn, kForTheRestS);
+    (void)waitUntil([this] { return m_impl->isSynchronized(); }, shouldContinue);
+    const Result<bool> waited = waitUntil(allAreThere, shouldContinue, kWaitForRemainingS);
     return waited ? Result<void>() : waited.error();
 }
 
-Result<void> Station::start(const Scenario& scenario, const GoesOn& goesOn)
+Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate& shouldContinue)
 {
     const ClusterStatus now = status();
-    if (!now.roles.controller || now.present().empty()) {
-        return now.roles.controller ? nobodyThere(now) : lacksRole(now.self, "controller");
+    if (!now.roles.controller || now.connectedNodes().empty()) {
+        return now.roles.controller ? noNodesError(now) : missingRoleError(now.self, "controller");
     }
-    const Result<Scenario> sent = spread(scenario, scenario.nodes.minPeers > 0 ? invited(now) : now.present());
+    const Result<Scenario> sent =
+        makeDistributedScenario(scenario, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
     if (!sent) {
         return sent.error();
     }
     const std::uint64_t id = transport::randomId();
-    const Charter proposed{m_impl->nextSerial(), toJson(*sent),
-                           scenario.workload == Workload::training && !scenario.dataset.path.empty()};
-    const auto proposal = Chronicle::of(id, proposed);
-    const auto answers = proposal ? answersTo(*proposal, *m_impl, goesOn) : proposal.error();
-    const auto charter = answers ? agreed(proposed, *answers) : answers.error();
-    if (!charter) {
-        return charter.error();
+    const RunManifest proposed{m_impl->nextSerial(), toJson(*sent),
+                               scenario.workload == Workload::training && !scenario.dataset.path.empty()};
+    const auto proposal = CommandLog::create(id, proposed);
+    const auto answers = proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
+    const auto manifest = answers ? completeManifest(proposed, *answers) : answers.error();
+    if (!manifest) {
+        return manifest.error();
     }
-    m_impl->adopt(*Chronicle::of(id, m_impl->withSignature(id, *charter)), true);
-    return waitForAgreement(*m_impl, [] { return true; });  // it has begun, whoever gives up now
+    m_impl->setNewestRun(*CommandLog::create(id, m_impl->withSignature(id, *manifest)), true);
+    return waitForAgreement(*m_impl, [] { return true; });  // The run has started, so this wait cannot be canceled.
 }
 
-Result<void> Station::stop(const GoesOn& goesOn)
+Result<void> NodeAgent::stop(const ContinuePredicate& shouldContinue)
 {
-    Result<void> heard = command(*m_impl, Flow::stop, goesOn);
+    Result<void> heard = issueAndWait(*m_impl, FlowCommand::stop, shouldContinue);
     if (heard) {
-        (void)waitUntil([this] { return !status().isRunning; }, goesOn);
+        (void)waitUntil([this] { return !status().isRunning; }, shouldContinue);
     }
     return heard;
 }
 
-Result<void> Station::resume(const GoesOn& goesOn)
+Result<void> NodeAgent::resume(const ContinuePredicate& shouldContinue)
 {
-    return command(*m_impl, Flow::resume, goesOn);
+    return issueAndWait(*m_impl, FlowCommand::resume, shouldContinue);
 }
 
-Result<void> Station::disturb(const std::string& fault, const GoesOn& goesOn)
+Result<void> NodeAgent::injectFault(const std::string& fault, const ContinuePredicate& shouldContinue)
 {
-    const Impl::ChroniclePtr chronicle = m_impl->chronicle();
-    Result<scenario::Json> json = chronicle ? scenario::parseText(fault) : noRun();
+    const Impl::CommandLogPtr commandLog = m_impl->commandLog();
+    Result<scenario::Json> json = commandLog ? scenario::parseStrictJson(fault) : noRunError();
     if (json && json->is_object()) {
         (*json)["at_s"] = 0;
     }
     const auto read =
-        json ? scenario::readFaults(scenario::Json::array({*json}), "faults", chronicle->run.scenario.workers)
+        json ? scenario::readFaults(scenario::Json::array({*json}), "faults", commandLog->run.scenario.workers)
              : json.error();
-    return read ? command(*m_impl, read->front(), goesOn) : read.error();
+    return read ? issueAndWait(*m_impl, read->front(), shouldContinue) : read.error();
 }
 
-Result<std::unique_ptr<Run>> Station::observe(DatasetPtr dataset, const std::string& dataPath, RunOptions options)
+Result<std::unique_ptr<Run>> NodeAgent::observe(DatasetPtr dataset, const std::string& dataPath, RunOptions options)
 {
     const ClusterStatus now = status();
-    const Impl::ChroniclePtr chronicle = m_impl->chronicle();
-    if (!now.roles.observer || !chronicle) {
-        return now.roles.observer ? noRun() : lacksRole(now.self, "observer");
+    const Impl::CommandLogPtr commandLog = m_impl->commandLog();
+    if (!now.roles.observer || !commandLog) {
+        return now.roles.observer ? noRunError() : missingRoleError(now.self, "observer");
     }
-    if (const Result<DataFacts> fits = examine(*chronicle, now.self, Placement::kObserver, dataset); !fits) {
+    if (const Result<DatasetProfile> fits = profileDatasetForRun(*commandLog, now.self, Placement::kObserver, dataset);
+        !fits) {
         return fits.error();
     }
-    Scenario scenario = chronicle->run.scenario;
+    Scenario scenario = commandLog->run.scenario;
     scenario.dataset.path = dataPath;
     options.waitWhenStalled = true;
-    options.keepsState = false;
-    options.part = m_impl->partIn(chronicle, Placement::kObserver, now.roles.controller);
+    options.writesCheckpoints = false;
+    options.session = m_impl->createSession(commandLog, Placement::kObserver, now.roles.controller);
     Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(dataset), options);
-    // Until the nodes have reported, all workers would be shown as crashed.
-    (void)waitUntil([&] { return !run || options.part->phase() != Phase::waiting; }, [] { return true; });
+    // Wait for the first reports; without them all workers would be shown as crashed.
+    (void)waitUntil([&] { return !run || options.session->phase() != SessionPhase::waiting; }, [] { return true; });
     return run;
 }
 

@@ -15,253 +15,259 @@ using transport::steadyS;
 
 namespace {
 
-/// Others' texts are shown to people: none may be endless, or command a terminal.
-void tame(std::string& text)
+/// Text from other processes is shown to users, so its length is limited and terminal control characters are
+/// neutralized.
+void sanitizeRemote(std::string& payload)
 {
-    constexpr std::size_t kLongestTold = 1000;
-    text = shortened(text.substr(0, validUtf8(text)), kLongestTold);
+    constexpr std::size_t kMaxTextLength = 1000;
+    payload = truncateForDisplay(payload.substr(0, validUtf8Length(payload)), kMaxTextLength);
 }
 
-void tame(Message& message)
+void sanitizeRemote(LocalizedText& message)
 {
-    tame(message.text);
-    std::ranges::for_each(message.arguments, [](std::string& each) { tame(each); });
+    sanitizeRemote(message.text);
+    std::ranges::for_each(message.arguments, [](std::string& each) { sanitizeRemote(each); });
 }
 
-void tame(PcFigures& figures)
+void sanitizeRemote(PcMetrics& metrics)
 {
-    constexpr std::size_t kMostKinds = 16;
-    tame(figures.problem);
-    for (const auto& [why, count] : std::exchange(figures.refused, {})) {
-        if (std::string told = why; figures.refused.size() < kMostKinds) {
-            tame(told);
-            figures.refused[told] = count;
+    constexpr std::size_t kMaxKinds = 16;
+    sanitizeRemote(metrics.problem);
+    for (const auto& [why, count] : std::exchange(metrics.refused, {})) {
+        if (std::string reason = why; metrics.refused.size() < kMaxKinds) {
+            sanitizeRemote(reason);
+            metrics.refused[reason] = count;
         }
     }
 }
 
-bool isOfAController(std::uint64_t run, Charter charter, const transport::MemberList& list)
+bool isSignedByController(std::uint64_t run, RunManifest manifest, const transport::MemberList& list)
 {
-    const std::string signature = std::exchange(charter.signature, {});
-    const std::string content = write({run, charter});
+    const std::string signature = std::exchange(manifest.signature, {});
+    const std::string content = encodeEnvelope({run, manifest});
     return std::ranges::any_of(list.members, [&](const transport::Member& each) {
-        return each.roles.controller && !each.isShutOut() && transport::isSigned(content, signature, each.verifier);
+        return each.roles.controller && !each.isRevokedOrExpired() &&
+               transport::verifySignature(content, signature, each.verifier);
     });
 }
 
 }  // namespace
 
-Station::Impl::Impl(std::shared_ptr<transport::Mesh> mesh)
+NodeAgent::Impl::Impl(std::shared_ptr<transport::Mesh> mesh)
     : m_mesh(std::move(mesh)),
       m_self(m_mesh->self()),
-      m_cluster(m_mesh->list().cluster),
+      m_cluster(m_mesh->memberList().cluster),
       m_signer(m_mesh->signer()),
-      m_members(m_mesh->list().members)
+      m_members(m_mesh->memberList().members)
 {
     m_thread = std::jthread([this](const std::stop_token& stop) {
         while (!stop.stop_requested()) {
-            turn();
+            poll();
         }
     });
 }
 
-Station::Impl::~Impl()
+NodeAgent::Impl::~Impl()
 {
     m_thread = {};
-    if (m_part) {
-        m_part->abandon();
+    if (m_session) {
+        m_session->abandon();
     }
-    m_mesh->close();  // an ended run may be kept for long
+    m_mesh->close();  // A finished Run may keep the mesh alive for a long time.
 }
 
-void Station::Impl::turn()
+void NodeAgent::Impl::poll()
 {
-    constexpr double kTurnS = 0.02;
-    const std::vector<transport::Mesh::Arrival> arrivals = m_mesh->receive(kTurnS);
+    constexpr double kPollTimeoutS = 0.02;
+    const std::vector<transport::Mesh::ReceivedMessage> arrivals = m_mesh->receive(kPollTimeoutS);
     const Lock lock(m_mutex);
-    const std::size_t known = std::exchange(m_contacts, m_mesh->contacts()).size();
-    for (const auto& [from, letter] : arrivals) {
-        if (const Refusal why = m_contacts.contains(from.process) ? take(from, letter) : nullptr) {
+    const std::size_t known = std::exchange(m_peers, m_mesh->connectedPeers()).size();
+    for (const auto& [from, message] : arrivals) {
+        if (const RejectReason why = m_peers.contains(from.process) ? handleMessage(from, message) : nullptr) {
             ++m_mesh->refused[why];
         }
     }
-    if (const Orders fresh = m_chronicle ? m_chronicle->orders(m_ordersSent) : Orders(); !fresh.empty()) {
-        m_ordersSent += fresh.size();
-        for (const auto& [process, contact] : m_contacts) {  // nodes are told by the controller, observers by nodes
+    if (const LogEntries fresh = m_commandLog ? m_commandLog->entries(m_entriesSent) : LogEntries(); !fresh.empty()) {
+        m_entriesSent += fresh.size();
+        // The controller informs the nodes, and the nodes inform the observers.
+        for (const auto& [process, contact] : m_peers) {
             if (m_mesh->port() != 0 ? !contact.isNode : m_self.roles.controller) {
-                send(process, m_chronicle, fresh);
+                send(process, m_commandLog, fresh);
             }
         }
     }
-    if (m_proposer != 0 && !m_answers.empty()) {
-        send(std::exchange(m_proposer, 0), m_proposal, m_answers.begin()->second.second);
+    if (m_proposer != 0 && !m_replies.empty()) {
+        send(std::exchange(m_proposer, 0), m_proposal, m_replies.begin()->second.second);
     }
-    if (m_part) {
-        m_part->tick(m_contacts);
-        m_mesh->largestBody = std::max(m_mesh->largestBody, m_part->largestBody());
+    if (m_session) {
+        m_session->tick(m_peers);
+        m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_session->maxBodyBytes());
     }
-    if (steadyS() - m_beatS >= transport::Mesh::kHeartbeatS || m_contacts.size() > known) {
-        beat();
+    if (steadyS() - m_lastHeartbeatS >= transport::Mesh::kHeartbeatS || m_peers.size() > known) {
+        sendHeartbeats();
     }
 }
 
-void Station::Impl::send(ProcessId to, const ChroniclePtr& about, Text text)
+void NodeAgent::Impl::send(ProcessId to, const CommandLogPtr& about, Payload payload)
 {
-    Post{*m_mesh, about ? about->run.id : 0}.send(to, std::move(text));
+    MessageSender{*m_mesh, about ? about->run.id : 0}.send(to, std::move(payload));
 }
 
-void Station::Impl::tellSoon()
+void NodeAgent::Impl::requestHeartbeat()
 {
-    m_beatS = 0.0;
+    m_lastHeartbeatS = 0.0;
     m_mesh->wake();
 }
 
-void Station::Impl::beat()
+void NodeAgent::Impl::sendHeartbeats()
 {
-    m_beatS = steadyS();
+    m_lastHeartbeatS = steadyS();
     m_mesh->silentS = spec().silentS;
-    m_members = m_mesh->list().members;
-    m_otherVersions = m_mesh->otherVersions;
-    m_closedDoors = m_mesh->closedDoors();
-    m_own.figures.residentBytes = platform::processUse().residentBytes;
-    m_own.figures.refused = m_mesh->refused;
-    std::erase_if(m_own.figures.refused, [](const auto& each) { return each.second == 0; });
-    m_own.orders = m_chronicle ? m_chronicle->digest() : 0;
-    if (m_part) {
-        m_part->describe(m_own);
-        (void)pcs();  // which it keeps for the run folder
+    m_members = m_mesh->memberList().members;
+    m_incompatibleVersions = m_mesh->incompatibleVersions;
+    m_rejectingAddresses = m_mesh->rejectingAddresses();
+    m_ownHeartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
+    m_ownHeartbeat.metrics.refused = m_mesh->refused;
+    std::erase_if(m_ownHeartbeat.metrics.refused, [](const auto& each) { return each.second == 0; });
+    m_ownHeartbeat.logDigest = m_commandLog ? m_commandLog->digest() : 0;
+    if (m_session) {
+        m_session->fillHeartbeat(m_ownHeartbeat);
+        (void)pcs();  // The session stores the result for the run folder.
     }
-    for (const auto& [process, contact] : m_contacts) {
-        if (m_proposal && m_mesh->port() == 0 && m_proposal->hostNamed(contact.name)) {
-            send(process, m_proposal, m_proposal->charter);
+    for (const auto& [process, contact] : m_peers) {
+        if (m_proposal && m_mesh->port() == 0 && m_proposal->findHost(contact.name)) {
+            send(process, m_proposal, m_proposal->manifest);
         }
         if (steadyS() < m_announcesUntilS && m_nodes.contains(contact.name)) {
             bringUpToDate(m_nodes.at(contact.name));
         }
-        send(process, m_chronicle, m_own);
+        send(process, m_commandLog, m_ownHeartbeat);
     }
 }
 
-Refusal Station::Impl::take(const transport::Contact& from, const transport::Letter& letter)
+RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, const transport::WireMessage& wireMessage)
 {
-    const std::optional<Head> head = readHead(letter.head);
-    if (!head) {
+    const std::optional<Envelope> envelope = decodeEnvelope(wireMessage.header);
+    if (!envelope) {
         return kMalformed;
     }
-    const auto* presence = std::get_if<Presence>(&head->text);
-    if (const auto seat = m_nodes.find(from.name);
-        from.isNode && seat != m_nodes.end() && isThere(seat->second) && seat->second.contact.process != from.process) {
-        if (presence) {
-            send(from.process, {}, Taken());
+    const auto* heartbeat = std::get_if<Heartbeat>(&envelope->payload);
+    if (const auto knownNode = m_nodes.find(from.name); from.isNode && knownNode != m_nodes.end() &&
+                                                        isConnected(knownNode->second) &&
+                                                        knownNode->second.peer.process != from.process) {
+        if (heartbeat) {
+            send(from.process, {}, DuplicateNode());
         }
         return "worker-taken";
     }
-    const bool commands = from.isNode || from.roles.controller;  // nodes pass on what controllers have said
-    if (presence) {
-        hear({from, head->run, *presence, steadyS()});
-    } else if (const auto* charter = std::get_if<Charter>(&head->text)) {
-        return commands ? read(from, head->run, *charter) : kNotAllowed;
-    } else if (const auto* orders = std::get_if<Orders>(&head->text)) {
-        return !commands ? kNotAllowed : isNewest(head->run) ? read(*orders) : nullptr;
-    } else if (const auto* answer = std::get_if<distributed::Answer>(&head->text)) {
-        if (from.isNode && m_mesh->port() == 0 && m_proposal && m_proposal->run.id == head->run) {
-            m_answers[from.name] = {from.process, *answer};
-            if (auto* problem = std::get_if<Message>(&m_answers[from.name].second.factsOrProblem)) {
-                tame(*problem);
+    const bool mayCommand = from.isNode || from.roles.controller;  // Nodes forward the commands of controllers.
+    if (heartbeat) {
+        handleHeartbeat({from, envelope->run, *heartbeat, steadyS()});
+    } else if (const auto* manifest = std::get_if<RunManifest>(&envelope->payload)) {
+        return mayCommand ? handlePayload(from, envelope->run, *manifest) : kNotAllowed;
+    } else if (const auto* entries = std::get_if<LogEntries>(&envelope->payload)) {
+        return !mayCommand ? kNotAllowed : isNewest(envelope->run) ? handlePayload(*entries) : nullptr;
+    } else if (const auto* reply = std::get_if<distributed::ProposalReply>(&envelope->payload)) {
+        if (from.isNode && m_mesh->port() == 0 && m_proposal && m_proposal->run.id == envelope->run) {
+            m_replies[from.name] = {from.process, *reply};
+            if (auto* problem = std::get_if<LocalizedText>(&m_replies[from.name].second.profileOrProblem)) {
+                sanitizeRemote(*problem);
             }
         }
-    } else if (std::holds_alternative<Taken>(head->text)) {
-        m_takenUntilS = steadyS() + spec().silentS;
-    } else if (m_part && isNewest(head->run)) {
-        return m_part->take(from, head->text, letter.body);
-    } else if (!isNewest(head->run) && std::holds_alternative<Dispatch>(head->text)) {
+    } else if (std::holds_alternative<DuplicateNode>(envelope->payload)) {
+        m_duplicateWarningUntilS = steadyS() + spec().silentS;
+    } else if (m_session && isNewest(envelope->run)) {
+        return m_session->handleMessage(from, envelope->payload, wireMessage.body);
+    } else if (!isNewest(envelope->run) && std::holds_alternative<ChannelMessage>(envelope->payload)) {
         return "other-scenario";
     }
     return nullptr;
 }
 
-void Station::Impl::hear(const Heard& other)
+void NodeAgent::Impl::handleHeartbeat(const ReceivedHeartbeat& other)
 {
-    if (other.contact.isNode && m_mesh->port() != 0 && other.contact.name == m_self.name) {
-        m_takenUntilS = steadyS() + spec().silentS;
+    if (other.peer.isNode && m_mesh->port() != 0 && other.peer.name == m_self.name) {
+        m_duplicateWarningUntilS = steadyS() + spec().silentS;
         return;
     }
-    if (other.contact.isNode) {
-        tame((m_nodes[other.contact.name] = other).presence.figures);
+    if (other.peer.isNode) {
+        sanitizeRemote((m_nodes[other.peer.name] = other).heartbeat.metrics);
     }
     bringUpToDate(other);
 }
 
-void Station::Impl::bringUpToDate(const Heard& other)
+void NodeAgent::Impl::bringUpToDate(const ReceivedHeartbeat& other)
 {
-    if (!m_chronicle || (m_mesh->port() == 0 && !m_self.roles.controller)) {
+    if (!m_commandLog || (m_mesh->port() == 0 && !m_self.roles.controller)) {
         return;
     }
-    // A node that was started anew must not begin a run that is over; one that is still in an older run must leave it.
-    const bool isOfUse = !other.contact.isNode || m_own.figures.state == PcState::running ||
-                         other.presence.figures.state == PcState::running || steadyS() < m_announcesUntilS;
-    const bool lacksIt =
-        isOfUse && std::pair(other.presence.serial, other.run) < std::pair(m_own.serial, m_chronicle->run.id);
+    // A restarted node must not begin a run that is over, but a node that is still in an older run must leave it.
+    const bool isOfUse = !other.peer.isNode || m_ownHeartbeat.metrics.state == PcState::running ||
+                         other.heartbeat.metrics.state == PcState::running || steadyS() < m_announcesUntilS;
+    const bool lacksIt = isOfUse && std::pair(other.heartbeat.serial, other.run) <
+                                        std::pair(m_ownHeartbeat.serial, m_commandLog->run.id);
     if (lacksIt) {
-        send(other.contact.process, m_chronicle, m_chronicle->charter);
+        send(other.peer.process, m_commandLog, m_commandLog->manifest);
     }
-    if (lacksIt || (isNewest(other.run) && other.presence.orders != m_chronicle->digest())) {
-        send(other.contact.process, m_chronicle, m_chronicle->orders());
+    if (lacksIt || (isNewest(other.run) && other.heartbeat.logDigest != m_commandLog->digest())) {
+        send(other.peer.process, m_commandLog, m_commandLog->entries());
     }
 }
 
-Refusal Station::Impl::read(const transport::Contact& from, std::uint64_t run, const Charter& charter)
+RejectReason NodeAgent::Impl::handlePayload(const transport::PeerInfo& from, std::uint64_t run,
+                                            const RunManifest& manifest)
 {
-    const bool isProposal = charter.founders.empty();
-    if (isProposal ? !from.roles.controller || m_mesh->port() == 0 : !isOfAController(run, charter, m_mesh->list())) {
+    const bool isProposal = manifest.initialNodes.empty();
+    if (isProposal ? !from.roles.controller || m_mesh->port() == 0
+                   : !isSignedByController(run, manifest, m_mesh->memberList())) {
         return kNotAllowed;
     }
     if (isProposal && m_proposal && m_proposal->run.id == run) {
         m_proposer = from.process;
         return nullptr;
     }
-    const Result<ChroniclePtr> chronicle = Chronicle::of(run, charter);
-    if (!chronicle) {
+    const Result<CommandLogPtr> runLog = CommandLog::create(run, manifest);
+    if (!runLog) {
         return "other-scenario";
     }
     if (!isProposal) {
-        replace(*chronicle);
-    } else if (m_proposer == 0) {  // else it will be asked again
-        m_proposal = *chronicle;
+        replaceRunIfNewer(*runLog);
+    } else if (m_proposer == 0) {  // Otherwise the proposal will be repeated.
+        m_proposal = *runLog;
         m_proposer = from.process;
-        m_answers.clear();
+        m_replies.clear();
     }
     return nullptr;
 }
 
-Refusal Station::Impl::read(const Orders& orders)
+RejectReason NodeAgent::Impl::handlePayload(const LogEntries& entries)
 {
-    Chronicle& chronicle = *m_chronicle;
-    return std::ranges::all_of(orders, [&](const Order& order) { return bool(chronicle.add(order)); }) ? nullptr
-                                                                                                       : kMalformed;
+    CommandLog& runLog = *m_commandLog;
+    return std::ranges::all_of(entries, [&](const LogEntry& entry) { return bool(runLog.add(entry)); }) ? nullptr
+                                                                                                        : kMalformed;
 }
 
-void Station::Impl::replace(const ChroniclePtr& chronicle)
+void NodeAgent::Impl::replaceRunIfNewer(const CommandLogPtr& runLog)
 {
-    if (m_chronicle &&
-        std::pair(chronicle->charter.serial, chronicle->run.id) <= std::pair(m_own.serial, m_chronicle->run.id)) {
+    if (m_commandLog &&
+        std::pair(runLog->manifest.serial, runLog->run.id) <= std::pair(m_ownHeartbeat.serial, m_commandLog->run.id)) {
         return;
     }
-    if (m_part) {
-        std::exchange(m_part, nullptr)->abandon();
+    if (m_session) {
+        std::exchange(m_session, nullptr)->abandon();
     }
-    m_chronicle = chronicle;
-    m_ordersSent = 0;
-    m_own = {{}, chronicle->charter.serial};
-    m_own.figures.state = PcState::preparing;
-    tellSoon();
+    m_commandLog = runLog;
+    m_entriesSent = 0;
+    m_ownHeartbeat = {{}, runLog->manifest.serial};
+    m_ownHeartbeat.metrics.state = PcState::preparing;
+    requestHeartbeat();
 }
 
-// --- for other threads ---
+// --- Called from other threads ---
 
-std::vector<PcStatus> Station::Impl::pcs() const
+std::vector<PcStatus> NodeAgent::Impl::pcs() const
 {
-    std::map<std::string, PcStatus> byName;  // who was invited again stands once
+    std::map<std::string, PcStatus> byName;  // A PC that was invited again is listed only once.
     for (const transport::Member& member : m_members) {
         if (!member.roles.worker) {
             continue;
@@ -269,67 +275,67 @@ std::vector<PcStatus> Station::Impl::pcs() const
         PcStatus& pc = byName[member.name] = {};
         pc.name = member.name;
         if (const auto found = m_nodes.find(member.name); found != m_nodes.end()) {
-            pc.host = found->second.contact.host;
-            pc.figures = found->second.presence.figures;
+            pc.host = found->second.peer.host;
+            pc.metrics = found->second.heartbeat.metrics;
             pc.heardAgoS = steadyS() - found->second.atS;
-            if (!isThere(found->second)) {
-                pc.figures.state = *pc.heardAgoS > spec().deadAfterS ? PcState::dead : PcState::silent;
+            if (!isConnected(found->second)) {
+                pc.metrics.state = *pc.heardAgoS > spec().deadAfterS ? PcState::dead : PcState::silent;
             }
         } else if (m_mesh->port() != 0 && member.key == m_self.key) {
-            pc.figures = m_own.figures;
-        } else if (m_chronicle && m_chronicle->charter.founders.contains(member.name)) {
-            pc.figures.state = PcState::silent;  // others have seen it
+            pc.metrics = m_ownHeartbeat.metrics;
+        } else if (m_commandLog && m_commandLog->manifest.initialNodes.contains(member.name)) {
+            pc.metrics.state = PcState::silent;  // Other processes have seen it.
         }
-        pc.figures.state = member.isShutOut() ? PcState::revoked : pc.figures.state;
-        if (const std::optional<int> host = m_chronicle ? m_chronicle->hostNamed(pc.name) : std::nullopt) {
-            pc.workers = m_chronicle->run.scenario.nodes.hosts[std::size_t(*host)].second;
+        pc.metrics.state = member.isRevokedOrExpired() ? PcState::revoked : pc.metrics.state;
+        if (const std::optional<int> host = m_commandLog ? m_commandLog->findHost(pc.name) : std::nullopt) {
+            pc.workers = m_commandLog->run.scenario.nodes.hosts[std::size_t(*host)].second;
         }
     }
     std::vector<PcStatus> all;
     std::ranges::transform(byName, std::back_inserter(all), [](const auto& each) { return each.second; });
-    if (m_part) {
-        m_part->complete(all);
+    if (m_session) {
+        m_session->completePcStatus(all);
     }
     return all;
 }
 
-ClusterStatus Station::Impl::status() const
+ClusterStatus NodeAgent::Impl::status() const
 {
     const Lock lock(m_mutex);
     ClusterStatus status{m_cluster, m_self.name, m_self.roles, m_mesh->port(), pcs(), {}, {}};
-    if (m_chronicle) {
-        status.run = m_chronicle->run;
+    if (m_commandLog) {
+        status.run = m_commandLog->run;
     }
-    status.isRunning = m_chronicle && std::ranges::any_of(status.pcs, [](const PcStatus& pc) {
-                           return pc.figures.state == PcState::running || pc.figures.state == PcState::preparing;
+    status.isRunning = m_commandLog && std::ranges::any_of(status.pcs, [](const PcStatus& pc) {
+                           return pc.metrics.state == PcState::running || pc.metrics.state == PcState::preparing;
                        });
-    if (status.isRunning && m_chronicle->isPaused()) {
+    if (status.isRunning && m_commandLog->isPaused()) {
         status.problems.push_back(
             {GOSSIP_TEXT("The run is paused. Let it go on in the window, or by gossiplab-cli control resume."), {}});
     }
-    if (m_mesh->port() == 0 && !status.isRunning && m_part && m_part->phase() == Phase::running) {
+    if (m_mesh->port() == 0 && !status.isRunning && m_session && m_session->phase() == SessionPhase::running) {
         status.problems.push_back(
             {GOSSIP_TEXT(
                  "No PC that answers is in the run any more. Start their nodes with --resume, or end the recording."),
              {}});
     }
-    if (!m_closedDoors.ofMembers.empty()) {
+    if (!m_rejectingAddresses.ofMembers.empty()) {
         status.problems.push_back(
             {GOSSIP_TEXT(
                  "%1 is not let in at %2: it was revoked, or its time is over. Ask the owner for a new invitation."),
-             {m_self.name, namedList(m_closedDoors.ofMembers)}});
+             {m_self.name, formatNameList(m_rejectingAddresses.ofMembers)}});
     }
-    if (!m_closedDoors.ofOthers.empty()) {
+    if (!m_rejectingAddresses.ofOthers.empty()) {
         status.problems.push_back({GOSSIP_TEXT("What answers at %1 is no member of %2: it was shut out, or is of "
                                                "another cluster. Check the address and the member file."),
-                                   {namedList(m_closedDoors.ofOthers), m_cluster}});
+                                   {formatNameList(m_rejectingAddresses.ofOthers), m_cluster}});
     }
-    if (steadyS() < m_takenUntilS) {
+    if (steadyS() < m_duplicateWarningUntilS) {
         status.problems.push_back({GOSSIP_TEXT("Two nodes use the member file of %1, and only the first counts. Each "
                                                "PC needs an invitation of its own."),
                                    {m_self.name}});
     }
-    for (const auto& [name, version] : m_otherVersions) {
+    for (const auto& [name, version] : m_incompatibleVersions) {
         status.problems.push_back(
             {GOSSIP_TEXT("%1 sends messages of version %2, %3 of version %4. Install the same Gossip Lab on all PCs."),
              {name, version, m_self.name, transport::wireVersion()}});
@@ -337,100 +343,104 @@ ClusterStatus Station::Impl::status() const
     return status;
 }
 
-Station::Impl::ChroniclePtr Station::Impl::chronicle() const
+NodeAgent::Impl::CommandLogPtr NodeAgent::Impl::commandLog() const
 {
     const Lock lock(m_mutex);
-    return m_chronicle;
+    return m_commandLog;
 }
 
-void Station::Impl::adopt(const ChroniclePtr& chronicle, bool announces)
+void NodeAgent::Impl::setNewestRun(const CommandLogPtr& runLog, bool announces)
 {
     const Lock lock(m_mutex);
-    replace(chronicle);
+    replaceRunIfNewer(runLog);
     m_announcesUntilS = announces ? steadyS() + spec().silentS : 0.0;
 }
 
-bool Station::Impl::isInStep() const
+bool NodeAgent::Impl::isSynchronized() const
 {
     const Lock lock(m_mutex);
-    bool isSo = true;
+    bool allAgree = true;
     for (const auto& [name, node] : m_nodes) {
-        const bool isBehind = node.presence.serial < m_own.serial && steadyS() >= m_announcesUntilS;  // and stays so
+        // It will not be updated any more.
+        const bool isBehind = node.heartbeat.serial < m_ownHeartbeat.serial && steadyS() >= m_announcesUntilS;
         const bool agrees =
-            m_chronicle ? isNewest(node.run) && node.presence.orders == m_chronicle->digest() : node.run == 0;
-        isSo = isSo && (!isThere(node) || isBehind || agrees);
+            m_commandLog ? isNewest(node.run) && node.heartbeat.logDigest == m_commandLog->digest() : node.run == 0;
+        allAgree = allAgree && (!isConnected(node) || isBehind || agrees);
     }
-    return isSo;
+    return allAgree;
 }
 
-double Station::Impl::runTimeS() const
+double NodeAgent::Impl::runTimeS() const
 {
     const Lock lock(m_mutex);
     double timeS = 0.0;
     for (const auto& [name, node] : m_nodes) {
-        if (isThere(node) && isNewest(node.run)) {
-            timeS = std::max(timeS, node.presence.timeS + steadyS() - node.atS);
+        if (isConnected(node) && isNewest(node.run)) {
+            timeS = std::max(timeS, node.heartbeat.timeS + steadyS() - node.atS);
         }
     }
     return timeS;
 }
 
-/// By the calendar, so that it is also above those of runs that only absent PCs know.
-std::uint64_t Station::Impl::nextSerial() const
+/// The serial is based on calendar time, so that it also exceeds those of runs known only to disconnected PCs.
+std::uint64_t NodeAgent::Impl::nextSerial() const
 {
     const Lock lock(m_mutex);
-    return std::max(m_own.serial + 1, std::uint64_t(1e3 * transport::calendarS()));
+    return std::max(m_ownHeartbeat.serial + 1, std::uint64_t(1e3 * transport::unixTimeS()));
 }
 
-std::shared_ptr<Part> Station::Impl::partIn(const ChroniclePtr& chronicle, int host, bool controls)
+std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const CommandLogPtr& runLog, int host,
+                                                                   bool isController)
 {
-    auto part = std::make_shared<Part>(m_mesh, chronicle, Part::Role{m_mesh->process(), host, controls});
+    auto session = std::make_shared<DistributedSession>(
+        m_mesh, runLog, DistributedSession::Role{m_mesh->process(), host, isController});
     const Lock lock(m_mutex);
-    if (const std::shared_ptr<Part> spare = chronicle == m_chronicle ? std::exchange(m_part, part) : part) {
+    if (const std::shared_ptr<DistributedSession> spare =
+            runLog == m_commandLog ? std::exchange(m_session, session) : session) {
         spare->abandon();
     }
-    tellSoon();
-    return part;
+    requestHeartbeat();
+    return session;
 }
 
-Charter Station::Impl::withSignature(std::uint64_t run, Charter charter) const
+RunManifest NodeAgent::Impl::withSignature(std::uint64_t run, RunManifest manifest) const
 {
-    charter.signature = m_signer.sign(write({run, charter}));
-    return charter;
+    manifest.signature = m_signer.sign(encodeEnvelope({run, manifest}));
+    return manifest;
 }
 
-void Station::Impl::propose(ChroniclePtr proposal)
+void NodeAgent::Impl::propose(CommandLogPtr proposal)
 {
     const Lock lock(m_mutex);
     m_proposal = std::move(proposal);
-    m_answers.clear();
-    tellSoon();
+    m_replies.clear();
+    requestHeartbeat();
 }
 
-Station::Impl::Answers Station::Impl::answers() const
+NodeAgent::Impl::ProposalReplies NodeAgent::Impl::proposalReplies() const
 {
     const Lock lock(m_mutex);
-    return m_answers;
+    return m_replies;
 }
 
-Station::Impl::ChroniclePtr Station::Impl::proposal() const
+NodeAgent::Impl::CommandLogPtr NodeAgent::Impl::pendingProposal() const
 {
     const Lock lock(m_mutex);
-    return m_answers.empty() ? m_proposal : nullptr;
+    return m_replies.empty() ? m_proposal : nullptr;
 }
 
-void Station::Impl::answer(distributed::Answer answer)
+void NodeAgent::Impl::replyToProposal(distributed::ProposalReply reply)
 {
     const Lock lock(m_mutex);
-    m_answers[m_self.name] = {m_mesh->process(), std::move(answer)};
+    m_replies[m_self.name] = {m_mesh->process(), std::move(reply)};
 }
 
-void Station::Impl::setState(PcState state, Message problem)
+void NodeAgent::Impl::setState(PcState state, LocalizedText problem)
 {
     const Lock lock(m_mutex);
-    m_own.figures.state = state;
-    m_own.figures.problem = std::move(problem);
-    tellSoon();
+    m_ownHeartbeat.metrics.state = state;
+    m_ownHeartbeat.metrics.problem = std::move(problem);
+    requestHeartbeat();
 }
 
 }  // namespace gossip

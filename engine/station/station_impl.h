@@ -10,100 +10,108 @@
 
 namespace gossip {
 
-/// The thread that reads a member's letters, and what it knows by them: who is there, the newest run, the proposal of
-/// the next. What others lack it says again with every heartbeat, so no letter has to arrive.
+/// Runs the thread that receives a member's messages, and holds what they convey: the connected processes, the newest
+/// run and the proposal for the next run. Whatever another process lacks is sent again with every heartbeat, so any
+/// single message may be lost.
 ///
-/// Threading: safe from every thread. Its lock comes before a Part's.
-class Station::Impl {
+/// Threading: thread-safe. Its lock must be taken before that of a DistributedSession.
+class NodeAgent::Impl {
 public:
-    using ChroniclePtr = std::shared_ptr<distributed::Chronicle>;
-    using Answers = std::map<std::string, std::pair<transport::ProcessId, distributed::Answer>>;
+    using CommandLogPtr = std::shared_ptr<distributed::CommandLog>;
+    using ProposalReplies = std::map<std::string, std::pair<transport::ProcessId, distributed::ProposalReply>>;
 
     explicit Impl(std::shared_ptr<transport::Mesh> mesh);
     ~Impl();
 
     [[nodiscard]] ClusterStatus status() const;
-    /// Of the newest run; null: none is known.
-    [[nodiscard]] ChroniclePtr chronicle() const;
-    /// Unless a newer one is known. \param announces  tells it to nodes, as else only those do that take part
-    void adopt(const ChroniclePtr& chronicle, bool announces = false);
-    /// All nodes that are there know what is known here, and the other way round.
-    [[nodiscard]] bool isInStep() const;
+    /// Returns the log of the newest run, or null if no run is known.
+    [[nodiscard]] CommandLogPtr commandLog() const;
+    /// Makes the given run the newest, unless a newer one is known.
+    /// \param announces  Whether to send the run to the nodes. Otherwise only the nodes that take part pass it on.
+    void setNewestRun(const CommandLogPtr& runLog, bool announces = false);
+    /// Returns true if all connected nodes have the same run and log entries as this process.
+    [[nodiscard]] bool isSynchronized() const;
     [[nodiscard]] double runTimeS() const;
     [[nodiscard]] std::uint64_t nextSerial() const;
-    /// It is given the letters of its run, until there is another.
-    std::shared_ptr<distributed::Part> partIn(const ChroniclePtr& chronicle, int host, bool controls);
+    /// Creates the session for a run. It receives that run's messages until another session replaces it.
+    std::shared_ptr<distributed::DistributedSession> createSession(const CommandLogPtr& runLog, int host,
+                                                                   bool isController);
 
-    [[nodiscard]] distributed::Charter withSignature(std::uint64_t run, distributed::Charter charter) const;
-    /// Of a controller. Null: no more.
-    void propose(ChroniclePtr proposal);
-    [[nodiscard]] Answers answers() const;
+    [[nodiscard]] distributed::RunManifest withSignature(std::uint64_t run, distributed::RunManifest manifest) const;
+    /// For controllers: starts sending \p proposal to its hosts. Null withdraws the proposal.
+    void propose(CommandLogPtr proposal);
+    [[nodiscard]] ProposalReplies proposalReplies() const;
 
-    /// Of a node: one that is still to be answered, or null.
-    [[nodiscard]] ChroniclePtr proposal() const;
-    void answer(distributed::Answer answer);
-    void setState(PcState state, Message problem = {});
+    /// For nodes: returns the proposal that still needs a reply, or null.
+    [[nodiscard]] CommandLogPtr pendingProposal() const;
+    void replyToProposal(distributed::ProposalReply reply);
+    void setState(PcState state, LocalizedText problem = {});
 
 private:
-    struct Heard {
-        transport::Contact contact;
+    struct ReceivedHeartbeat {
+        transport::PeerInfo peer;
         std::uint64_t run = 0;
-        distributed::Presence presence;
+        distributed::Heartbeat heartbeat;
         double atS = 0.0;
     };
 
-    void turn();
-    distributed::Refusal take(const transport::Contact& from, const transport::Letter& letter) REQUIRES(m_mutex);
-    void hear(const Heard& other) REQUIRES(m_mutex);
-    distributed::Refusal read(const transport::Contact& from, std::uint64_t run, const distributed::Charter& charter)
+    void poll();
+    distributed::RejectReason handleMessage(const transport::PeerInfo& from, const transport::WireMessage& wireMessage)
         REQUIRES(m_mutex);
-    distributed::Refusal read(const distributed::Orders& orders) REQUIRES(m_mutex);
-    void replace(const ChroniclePtr& chronicle) REQUIRES(m_mutex);
-    void beat() REQUIRES(m_mutex);
-    void bringUpToDate(const Heard& other) REQUIRES(m_mutex);
-    void send(transport::ProcessId to, const ChroniclePtr& about, distributed::Text text);
-    void tellSoon() REQUIRES(m_mutex);
-    [[nodiscard]] bool isThere(const Heard& node) const REQUIRES(m_mutex)
+    void handleHeartbeat(const ReceivedHeartbeat& other) REQUIRES(m_mutex);
+    distributed::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
+                                            const distributed::RunManifest& manifest) REQUIRES(m_mutex);
+    distributed::RejectReason handlePayload(const distributed::LogEntries& entries) REQUIRES(m_mutex);
+    void replaceRunIfNewer(const CommandLogPtr& runLog) REQUIRES(m_mutex);
+    void sendHeartbeats() REQUIRES(m_mutex);
+    void bringUpToDate(const ReceivedHeartbeat& other) REQUIRES(m_mutex);
+    void send(transport::ProcessId to, const CommandLogPtr& about, distributed::Payload payload);
+    void requestHeartbeat() REQUIRES(m_mutex);
+    [[nodiscard]] bool isConnected(const ReceivedHeartbeat& node) const REQUIRES(m_mutex)
     {
-        return m_contacts.contains(node.contact.process);
+        return m_peers.contains(node.peer.process);
     }
     [[nodiscard]] bool isNewest(std::uint64_t run) const REQUIRES(m_mutex)
     {
-        return m_chronicle && m_chronicle->run.id == run;
+        return m_commandLog && m_commandLog->run.id == run;
     }
     [[nodiscard]] NodesSpec spec() const REQUIRES(m_mutex)
     {
-        return m_chronicle ? m_chronicle->run.scenario.nodes : NodesSpec();
+        return m_commandLog ? m_commandLog->run.scenario.nodes : NodesSpec();
     }
     [[nodiscard]] std::vector<PcStatus> pcs() const REQUIRES(m_mutex);
 
-    const std::shared_ptr<transport::Mesh> m_mesh;  ///< the thread's alone, but for what never changes
+    /// Used only by m_thread, except for its immutable and thread-safe members.
+    const std::shared_ptr<transport::Mesh> m_mesh;
     const transport::Member m_self;
     const std::string m_cluster;
     const transport::Signer m_signer;
 
     mutable Mutex m_mutex;
     std::vector<transport::Member> m_members GUARDED_BY(m_mutex);
-    std::map<std::string, std::string> m_otherVersions GUARDED_BY(m_mutex);
-    transport::Mesh::ClosedDoors m_closedDoors GUARDED_BY(m_mutex);
-    std::map<transport::ProcessId, transport::Contact> m_contacts GUARDED_BY(m_mutex);
-    std::map<std::string, Heard> m_nodes GUARDED_BY(m_mutex);  ///< the one process that counts as each
-    distributed::Presence m_own GUARDED_BY(m_mutex);
-    double m_beatS GUARDED_BY(m_mutex) = 0.0;
-    double m_takenUntilS GUARDED_BY(m_mutex) = 0.0;
+    std::map<std::string, std::string> m_incompatibleVersions GUARDED_BY(m_mutex);
+    transport::Mesh::RejectingAddresses m_rejectingAddresses GUARDED_BY(m_mutex);
+    std::map<transport::ProcessId, transport::PeerInfo> m_peers GUARDED_BY(m_mutex);
+    /// By member name: the one process that is accepted as that member's node.
+    std::map<std::string, ReceivedHeartbeat> m_nodes GUARDED_BY(m_mutex);
+    distributed::Heartbeat m_ownHeartbeat GUARDED_BY(m_mutex);
+    double m_lastHeartbeatS GUARDED_BY(m_mutex) = 0.0;
+    double m_duplicateWarningUntilS GUARDED_BY(m_mutex) = 0.0;
     double m_announcesUntilS GUARDED_BY(m_mutex) = 0.0;
-    ChroniclePtr m_chronicle GUARDED_BY(m_mutex);
-    std::size_t m_ordersSent GUARDED_BY(m_mutex) = 0;
-    std::shared_ptr<distributed::Part> m_part GUARDED_BY(m_mutex);
-    ChroniclePtr m_proposal GUARDED_BY(m_mutex);
-    transport::ProcessId m_proposer GUARDED_BY(m_mutex) = 0;  ///< who is still to be answered
-    Answers m_answers GUARDED_BY(m_mutex);                    ///< to it: a node's own, or all that a controller has
+    CommandLogPtr m_commandLog GUARDED_BY(m_mutex);
+    std::size_t m_entriesSent GUARDED_BY(m_mutex) = 0;
+    std::shared_ptr<distributed::DistributedSession> m_session GUARDED_BY(m_mutex);
+    CommandLogPtr m_proposal GUARDED_BY(m_mutex);
+    transport::ProcessId m_proposer GUARDED_BY(m_mutex) = 0;  ///< The process that is waiting for a reply, or 0.
+    /// Replies to m_proposal: on a node its own, on a controller all received so far.
+    ProposalReplies m_replies GUARDED_BY(m_mutex);
     std::jthread m_thread;
 };
 
-/// Of this PC's data as they would be in a run; where that has begun, fails unless they fit it.
-/// \param host  or Placement::kObserver
-Result<distributed::DataFacts> examine(const distributed::Chronicle& chronicle, const std::string& name, int host,
-                                       DatasetPtr dataset);
+/// Computes the profile of this PC's dataset as the run would use it. If the run has already started, fails unless the
+/// dataset is compatible with it.
+/// \param host  Index in `nodes.hosts`, or Placement::kObserver.
+Result<distributed::DatasetProfile> profileDatasetForRun(const distributed::CommandLog& runLog, const std::string& name,
+                                                         int host, DatasetPtr dataset);
 
 }  // namespace gossip

@@ -11,11 +11,11 @@ namespace gossip {
 
 namespace {
 
-Result<void> takeNodeKeys(const scenario::Json& json, const std::filesystem::path& folder, StationOptions& station,
-                          NodeOptions& node)
+Result<void> readNodeConfigKeys(const scenario::Json& json, const std::filesystem::path& folder,
+                                NodeAgentOptions& agent, NodeOptions& node)
 {
-    constexpr std::size_t kLongestText = 4096;
-    Result<void> result = scenario::needObject(json, "", {"data", "port", "interface", "threads", "peers"});
+    constexpr std::size_t kMaxTextLength = 4096;
+    Result<void> result = scenario::requireObject(json, "", {"data", "port", "interface", "threads", "peers"});
     const auto take = [&]<class Value>(const char* key, Value& target, const auto& read, auto... bounds) {
         if (!result || !json.contains(key)) {
             return;
@@ -26,32 +26,32 @@ Result<void> takeNodeKeys(const scenario::Json& json, const std::filesystem::pat
             target = Value(*value);
         }
     };
-    take("data", node.dataPath, scenario::readText, 1, kLongestText, scenario::Lines::one);
-    take("port", station.port, scenario::readInteger, 0, 65535);
-    take("interface", station.interface, scenario::readText, 0, kLongestText, scenario::Lines::one);
+    take("data", node.dataPath, scenario::readText, 1, kMaxTextLength, scenario::LineMode::singleLine);
+    take("port", agent.port, scenario::readInteger, 0, 65535);
+    take("interface", agent.interface, scenario::readText, 0, kMaxTextLength, scenario::LineMode::singleLine);
     take("threads", node.threads, scenario::readInteger, 0, 1024);
-    take("peers", station.peers, scenario::readNames, kMostMembers, kLongestText);
+    take("peers", agent.peers, scenario::readNames, kMaxMembers, kMaxTextLength);
     node.dataPath = node.dataPath.empty() ? "" : (folder / node.dataPath).string();
     return result;
 }
 
 }  // namespace
 
-Result<void> completeFromNodeFile(StationOptions& station, NodeOptions& node)
+Result<void> applyNodeConfigFile(NodeAgentOptions& agent, NodeOptions& node)
 {
-    constexpr std::size_t kLongestNodeFile = 1 << 16;
+    constexpr std::size_t kMaxNodeFileBytes = 1 << 16;
     std::error_code ignored;
-    const std::filesystem::path folder = std::filesystem::absolute(station.memberFile, ignored).parent_path();
+    const std::filesystem::path folder = std::filesystem::absolute(agent.memberFile, ignored).parent_path();
     const std::string path = (folder / "node.json").string();
     if (!std::filesystem::exists(path, ignored)) {
         return {};
     }
-    const std::optional<std::string> text = platform::readFile(path, kLongestNodeFile);
+    const std::optional<std::string> text = platform::readFile(path, kMaxNodeFileBytes);
     if (!text) {
         return error(GOSSIP_TEXT("%1 cannot be read, or is far too long. Mend it, or move it away."), {path});
     }
-    const Result<scenario::Json> json = scenario::parseText(*text);
-    const Result<void> taken = json ? takeNodeKeys(*json, folder, station, node) : json.error();
+    const Result<scenario::Json> json = scenario::parseStrictJson(*text);
+    const Result<void> taken = json ? readNodeConfigKeys(*json, folder, agent, node) : json.error();
     return taken ? taken : error(GOSSIP_TEXT("%1: %2"), {path, taken.error().str()});
 }
 

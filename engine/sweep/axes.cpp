@@ -18,10 +18,10 @@ namespace gossip::sweep {
 
 namespace {
 
-constexpr std::size_t kMostValues = 1000;  // of one key
-constexpr double kLargest = 1e15;
+constexpr std::size_t kMaxAxisValues = 1000;
+constexpr double kMaxAxisMagnitude = 1e15;
 
-double withFourDigits(double value)
+double roundToFourDigits(double value)
 {
     std::array<char, 32> text{};
     const auto end = std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::general, 4).ptr;
@@ -32,7 +32,7 @@ double withFourDigits(double value)
 
 Result<Axis> readRange(const Json& json, const std::string& path, const std::string& key)
 {
-    if (Result<void> known = scenario::needObject(json, path, {"from", "to", "count", "scale"}); !known) {
+    if (Result<void> known = scenario::requireObject(json, path, {"from", "to", "count", "scale"}); !known) {
         return known.error();
     }
     const Json scale = json.value("scale", Json("linear"));
@@ -40,30 +40,30 @@ Result<Axis> readRange(const Json& json, const std::string& path, const std::str
         return scenario::notAllowed(scenario::pathTo(path, "scale"), scale, {"linear", "log"});
     }
     const bool isLogarithmic = scale == "log";
-    const double least = isLogarithmic ? 1e-15 : -kLargest;
+    const double least = isLogarithmic ? 1e-15 : -kMaxAxisMagnitude;
     const Result<double> from =
-        scenario::readNumber(json.value("from", Json()), scenario::pathTo(path, "from"), least, kLargest);
+        scenario::readNumber(json.value("from", Json()), scenario::pathTo(path, "from"), least, kMaxAxisMagnitude);
     if (!from) {
         return from.error();
     }
     const Result<double> to =
-        scenario::readNumber(json.value("to", Json()), scenario::pathTo(path, "to"), *from, kLargest);
+        scenario::readNumber(json.value("to", Json()), scenario::pathTo(path, "to"), *from, kMaxAxisMagnitude);
     if (!to) {
         return to.error();
     }
-    const Range range{*from, *to, isLogarithmic, describeKey(key).type == FieldInfo::Type::integer};
+    const ValueRange range{*from, *to, isLogarithmic, describeKey(key).type == FieldInfo::Type::integer};
     Axis axis{key, {}, range};
     if (!json.contains("count")) {
         return axis;
     }
     const Result<std::int64_t> count =
-        scenario::readInteger(json["count"], scenario::pathTo(path, "count"), 2, double(kMostValues));
+        scenario::readInteger(json["count"], scenario::pathTo(path, "count"), 2, double(kMaxAxisValues));
     if (!count) {
         return count.error();
     }
     for (std::int64_t i = 0; i < *count; ++i) {
-        const std::string value = textOf(range.at(double(i) / double(*count - 1)));
-        if (axis.values.empty() || axis.values.back() != value) {  // few whole numbers may lie between
+        const std::string value = canonicalJson(range.at(double(i) / double(*count - 1)));
+        if (axis.values.empty() || axis.values.back() != value) {  // A narrow integer range yields duplicates.
             axis.values.push_back(value);
         }
     }
@@ -75,14 +75,14 @@ Result<Axis> readValues(const Json& json, const std::string& path, const std::st
     if (!json.is_array() || json.empty()) {
         return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: a list of values such as [0.01, 0.1], or "
                                  "{\"from\": 0.01, \"to\": 1, \"count\": 5, \"scale\": \"log\"}"),
-                     {path, scenario::shown(json)});
+                     {path, scenario::formatForError(json)});
     }
-    if (Result<void> list = scenario::needList(json, path, kMostValues); !list) {
+    if (Result<void> list = scenario::requireList(json, path, kMaxAxisValues); !list) {
         return list.error();
     }
     Axis axis{key, {}};
     for (std::size_t i = 0; i < json.size(); ++i) {
-        const std::string value = textOf(json[i]);
+        const std::string value = canonicalJson(json[i]);
         if (std::find(axis.values.begin(), axis.values.end(), value) != axis.values.end()) {
             return scenario::listedTwice(scenario::pathTo(path, i), json[i]);
         }
@@ -93,43 +93,43 @@ Result<Axis> readValues(const Json& json, const std::string& path, const std::st
 
 }  // namespace
 
-std::string textOf(const Json& value)
+std::string canonicalJson(const Json& value)
 {
     Json tidy = value;
-    scenario::tidyNumbers(tidy);
+    scenario::normalizeWholeNumbers(tidy);
     return tidy.dump();
 }
 
-double Range::at(double share) const
+double ValueRange::at(double fraction) const
 {
-    const double exact = isLogarithmic ? from * std::pow(to / from, share) : from + share * (to - from);
-    const double value = isWhole        ? std::nearbyint(exact)
-                         : share <= 0.0 ? from
-                         : share >= 1.0 ? to
-                                        : withFourDigits(exact);
+    const double exact = isLogarithmic ? from * std::pow(to / from, fraction) : from + fraction * (to - from);
+    const double value = isInteger         ? std::nearbyint(exact)
+                         : fraction <= 0.0 ? from
+                         : fraction >= 1.0 ? to
+                                           : roundToFourDigits(exact);
     return std::clamp(value, from, to);
 }
 
-std::string Axis::at(double share) const
+std::string Axis::at(double fraction) const
 {
     if (values.empty()) {
-        return textOf(range->at(share));
+        return canonicalJson(range->at(fraction));
     }
-    return values[std::min(std::size_t(share * double(values.size())), values.size() - 1)];
+    return values[std::min(std::size_t(fraction * double(values.size())), values.size() - 1)];
 }
 
 Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path)
 {
-    if (Result<void> object = scenario::needObject(json, path); !object) {
+    if (Result<void> object = scenario::requireObject(json, path); !object) {
         return object.error();
     }
-    if (json.size() > Sobol::kMostDimensions) {
+    if (json.size() > Sobol::kMaxDimensions) {
         return error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
-                     {path, std::to_string(Sobol::kMostDimensions)});
+                     {path, std::to_string(Sobol::kMaxDimensions)});
     }
     std::vector<Axis> axes;
     for (const auto& [key, value] : json.items()) {
-        const std::string where = scenario::pathTo(path, shortened(key, 200));
+        const std::string where = scenario::pathTo(path, truncateForDisplay(key, 200));
         Result<Axis> axis = value.is_object() ? readRange(value, where, key) : readValues(value, where, key);
         if (!axis) {
             return axis.error();
@@ -151,7 +151,7 @@ std::optional<double> gridSize(const std::vector<Axis>& axes)
     return size;
 }
 
-std::vector<Setting> grid(const std::vector<Axis>& axes)
+std::vector<Setting> gridSettings(const std::vector<Axis>& axes)
 {
     std::vector<Setting> settings{{}};
     for (const Axis& axis : axes) {
@@ -167,12 +167,12 @@ std::vector<Setting> grid(const std::vector<Axis>& axes)
     return settings;
 }
 
-std::vector<Setting> spreadOut(const std::vector<Axis>& axes, std::size_t count)
+std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t count)
 {
     if (const std::optional<double> all = gridSize(axes); all && *all <= double(count)) {
-        return grid(axes);
+        return gridSettings(axes);
     }
-    constexpr std::size_t kTries = 20;  // for each: few whole numbers give the same setting again
+    constexpr std::size_t kTries = 20;  // Attempts per setting; narrow integer ranges yield duplicates.
     Sobol points(axes.size());
     std::set<Setting> seen;
     std::vector<Setting> settings;

@@ -8,45 +8,48 @@
 #include <string>
 #include <vector>
 
-/// What a key takes in a sweep, and the settings that follow from several of them.
+/// The values that each swept key takes, and the settings formed by combining several keys.
 namespace gossip::sweep {
 
 using scenario::Json;
 
-/// All numbers between two, taken evenly on a linear or logarithmic scale.
-struct Range {
+/// A continuous interval, sampled evenly on a linear or logarithmic scale.
+struct ValueRange {
     double from = 0.0;
     double to = 0.0;
     bool isLogarithmic = false;
-    bool isWhole = false;  ///< the key takes whole numbers
+    bool isInteger = false;  ///< The key accepts only integers.
 
-    /// The number at a share of the way, 0–1, with four digits between the ends.
-    [[nodiscard]] double at(double share) const;
+    /// Returns the value at position \p fraction (0 to 1) of the interval. Interior values are rounded to four
+    /// significant digits, or to an integer if `isInteger` is set.
+    [[nodiscard]] double at(double fraction) const;
 };
 
-/// One key with its values or its range.
+/// One swept scenario key with its list of values or its range.
 struct Axis {
     std::string key;
-    std::vector<std::string> values;  ///< JSON texts; none: the range's
-    std::optional<Range> range = {};
+    std::vector<std::string> values;  ///< JSON texts. If empty, values are drawn from `range`.
+    std::optional<ValueRange> range = {};
 
-    [[nodiscard]] std::string at(double share) const;
+    [[nodiscard]] std::string at(double fraction) const;
 };
 
-/// The value of each axis.
+/// One point of the search space: the value of each axis as JSON text.
 using Setting = std::vector<std::string>;
 
-/// A value as it stands in a Setting and in sweep.csv: JSON, whole numbers without ".0".
-std::string textOf(const Json& value);
+/// Formats a value as it appears in a Setting and in sweep.csv: JSON, with integers written without ".0".
+std::string canonicalJson(const Json& value);
 
-/// Reads `keys`: a list of values, or {"from", "to", "count", "scale"}; without `count` any number between.
+/// Reads the `keys` object of a specification. Each key has a list of values or {"from", "to", "count", "scale"}. A
+/// range without `count` is continuous.
 Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path);
 
-/// How many settings a grid has; empty: ranges without `count` have no end.
+/// Returns the number of settings in the full grid, or nullopt if an axis is continuous.
 std::optional<double> gridSize(const std::vector<Axis>& axes);
-/// All of them; the last axis changes first.
-std::vector<Setting> grid(const std::vector<Axis>& axes);
-/// So many different ones that lie evenly between the others; all of the grid where it has no more.
-std::vector<Setting> spreadOut(const std::vector<Axis>& axes, std::size_t count);
+/// Returns all settings of the grid. The last axis varies fastest.
+std::vector<Setting> gridSettings(const std::vector<Axis>& axes);
+/// Returns up to \p count distinct settings that cover the space evenly (Sobol sequence), or the whole grid if it has
+/// no more than \p count settings.
+std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t count);
 
 }  // namespace gossip::sweep

@@ -9,10 +9,11 @@
 
 namespace gossip::sweep {
 
-/// Loads each data set once for runs that follow each other. Thread-safe; whoever asks waits for the loading.
-class DataShelf {
+/// Caches the most recently loaded dataset, so that consecutive runs on the same data load it only once.
+/// Threading: thread-safe; callers block while a dataset is loading.
+class DatasetCache {
 public:
-    explicit DataShelf(DataLoader load) : m_load(std::move(load)) {}
+    explicit DatasetCache(DataLoader load) : m_load(std::move(load)) {}
 
     Result<DatasetPtr> get(const Scenario& scenario)
     {
@@ -30,7 +31,7 @@ public:
     }
 
 private:
-    /// What is loaded; who gets which part is the run's own business.
+    /// Returns the cache key. It omits the partition and the label noise, which each run applies by itself.
     static std::string keyOf(const Scenario& scenario)
     {
         Scenario loaded;
@@ -44,7 +45,7 @@ private:
 
     DataLoader m_load;
     Mutex m_mutex;
-    std::string m_key GUARDED_BY(m_mutex);  // empty: nothing is loaded yet
+    std::string m_key GUARDED_BY(m_mutex);  // Empty until a dataset has been loaded.
     DatasetPtr m_data GUARDED_BY(m_mutex);
 };
 

@@ -8,29 +8,30 @@
 #include <string>
 #include <vector>
 
-/// Successive halving (Jamieson and Talwalkar 2016; the rounds of ASHA, Li et al. 2020), here by thirds: all settings
-/// run for a ninth of the scenario's limits, the best third of them for a third, the best third of those to the end and
-/// with every seed.
+/// Successive halving (Jamieson and Talwalkar 2016; the rounds of ASHA, Li et al. 2020) with a reduction factor of 3.
+/// All settings run for a ninth of the scenario's stop limits, and the best third of them for a third. The best third
+/// of those run to the end, with every seed.
 namespace gossip::sweep {
 
-/// Of the scenario's limits: how long the runs of a round go on.
-double shareOf(int round);
-/// Keys of the limits that the scenario sets; each round has its own values.
-std::vector<std::string> limitKeys(const StopSpec& stop);
-/// Their values in a round, as JSON texts.
-std::vector<std::string> limitsOf(const StopSpec& stop, int round);
+/// Returns the fraction of the scenario's stop limits for which the runs of \p round (counted from 0) last.
+double roundFraction(int round);
+/// Returns the keys of the stop limits that the scenario sets. Each round has its own values for them.
+std::vector<std::string> stopLimitKeys(const StopSpec& stop);
+/// Returns the values of stopLimitKeys() in \p round, as JSON texts.
+std::vector<std::string> stopLimitValues(const StopSpec& stop, int round);
 
-/// How many settings a budget, counted in whole runs, allows to begin with.
-std::size_t beginners(int budgetRuns, std::size_t seeds);
-/// How much work so many settings are, all rounds together, in whole runs.
-double workOfAllRounds(std::size_t beginners, std::size_t seeds);
-/// How many runs so many settings come to, all rounds together.
-std::size_t runsOfAllRounds(std::size_t beginners, std::size_t seeds);
+/// Returns how many settings the first round can have within a budget of \p budgetRuns full-length runs.
+std::size_t initialSettingCount(int budgetRuns, std::size_t seeds);
+/// Returns the cost of all rounds, in full-length runs, when the first round has \p initialSettings settings.
+double workOfAllRounds(std::size_t initialSettings, std::size_t seeds);
+/// Returns the number of runs in all rounds when the first round has \p initialSettings settings.
+std::size_t runsOfAllRounds(std::size_t initialSettings, std::size_t seeds);
 
-/// Adds the next round's runs to the plan, all of whose runs have ended; those without a row cannot win.
-/// \return false when the last round is over
+/// Appends the runs of the next round to the plan. All runs of the plan must have ended; a run without a row cannot
+/// advance.
+/// \return False if no round follows.
 bool addRound(SweepPlan& plan, const std::vector<SweepRow>& rows);
-/// Whether every run has ended, and no round is to come.
+/// Returns true if every run has ended and no further round follows.
 bool isComplete(SweepPlan plan, const std::vector<SweepRow>& rows);
 
 }  // namespace gossip::sweep

@@ -16,46 +16,46 @@ using scenario::Json;
 
 constexpr const char* kDataPath = "dataset.path";
 
-using Change = std::function<std::string(const std::string&)>;
+using PathTransform = std::function<std::string(const std::string&)>;
 
-void changeText(Json& value, const Change& change)
+void transformPathValue(Json& value, const PathTransform& transform)
 {
     if (value.is_string() && !value.get_ref<const std::string&>().empty()) {
-        value = change(value.get<std::string>());
+        value = transform(value.get<std::string>());
     }
 }
 
-/// The paths of data that keys give.
-void changeKeyPaths(Json& specification, const Change& change)
+/// Transforms the dataset paths under `keys` and `runs`.
+void transformKeyPaths(Json& specification, const PathTransform& transform)
 {
     const auto keys = specification.find("keys");
     if (keys != specification.end() && keys->is_object() && keys->contains(kDataPath) &&
         (*keys)[kDataPath].is_array()) {
         for (Json& path : (*keys)[kDataPath]) {
-            changeText(path, change);
+            transformPathValue(path, transform);
         }
     }
     const auto runs = specification.find("runs");
     if (runs != specification.end() && runs->is_array()) {
         for (Json& run : *runs) {
             if (run.is_object() && run.contains(kDataPath)) {
-                changeText(run[kDataPath], change);
+                transformPathValue(run[kDataPath], transform);
             }
         }
     }
 }
 
-void changeScenarioPath(Json& document, const Change& change)
+void transformScenarioPath(Json& document, const PathTransform& transform)
 {
     if (const Json* path = scenario::findValue(document, kDataPath); path != nullptr && path->is_string()) {
         Json changed = *path;
-        changeText(changed, change);
-        scenario::putValue(document, kDataPath, std::move(changed));
+        transformPathValue(changed, transform);
+        scenario::setValueAtPath(document, kDataPath, std::move(changed));
     }
 }
 
-/// What makes a path absolute.
-Change absoluteFrom(const std::string& folder)
+/// Returns a transform that resolves a path against \p folder.
+PathTransform absoluteFrom(const std::string& folder)
 {
     return [folder](const std::string& path) {
         DatasetSpec spec;
@@ -69,19 +69,19 @@ Change absoluteFrom(const std::string& folder)
 
 void makeScenarioPathAbsolute(Json& document, const std::string& folder)
 {
-    changeScenarioPath(document, absoluteFrom(folder));
+    transformScenarioPath(document, absoluteFrom(folder));
 }
 
 void makeKeyPathsAbsolute(Json& specification, const std::string& folder)
 {
-    changeKeyPaths(specification, absoluteFrom(folder));
+    transformKeyPaths(specification, absoluteFrom(folder));
 }
 
-Json portable(Json resolved, const std::string& folder)
+Json withPortablePaths(Json resolved, const std::string& folder)
 {
-    const Change change = [&folder](const std::string& path) { return portablePath(path, folder); };
-    changeKeyPaths(resolved, change);
-    changeScenarioPath(resolved["scenario"], change);
+    const PathTransform transform = [&folder](const std::string& path) { return portablePath(path, folder); };
+    transformKeyPaths(resolved, transform);
+    transformScenarioPath(resolved["scenario"], transform);
     return resolved;
 }
 

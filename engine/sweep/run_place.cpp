@@ -20,11 +20,11 @@ namespace {
 namespace fs = std::filesystem;
 using Steady = std::chrono::steady_clock;
 
-constexpr double kFirstSliceS = 0.01;  // of the run's clock
-constexpr double kBetweenS = 0.1;      // of real time
+constexpr double kFirstSliceS = 0.01;       // On the run's clock.
+constexpr double kProgressIntervalS = 0.1;  // In real time.
 
-/// What makes two runs the same, wherever their data lie.
-std::string identity(Scenario scenario)
+/// Returns a text that is equal for two runs of the same scenario, wherever their data are stored.
+std::string scenarioIdentity(Scenario scenario)
 {
     scenario.dataset.path.clear();
     return toJson(scenario);
@@ -32,26 +32,26 @@ std::string identity(Scenario scenario)
 
 }  // namespace
 
-RunPlace::RunPlace(const std::string& sweepFolder, const SweepRun& run)
+TrialDirectory::TrialDirectory(const std::string& sweepFolder, const SweepRun& run)
     : m_folder((fs::path(sweepFolder) / "runs" / run.name).string())
 {}
 
-Result<std::optional<SweepRow>> RunPlace::row(const Scenario& wanted) const
+Result<std::optional<SweepRow>> TrialDirectory::readRow(const Scenario& wanted) const
 {
-    const auto summary = platform::readFile(m_folder + "/summary.json", exporters::kMostSummaryBytes);
-    const std::optional<SweepRow> row = summary ? sweepRow(*summary) : std::nullopt;
+    const auto summary = platform::readFile(m_folder + "/summary.json", exporters::kMaxSummaryBytes);
+    const std::optional<SweepRow> row = summary ? parseSweepRow(*summary) : std::nullopt;
     if (!row) {
         return std::optional<SweepRow>();
     }
-    const auto json = platform::readFile(m_folder + "/scenario.json", scenario::kMaxBytes);
+    const auto json = platform::readFile(m_folder + "/scenario.json", scenario::kMaxDocumentBytes);
     const Result<Scenario> there = parseScenario(json.value_or(""));
-    if (!there || identity(*there) != identity(wanted)) {
+    if (!there || scenarioIdentity(*there) != scenarioIdentity(wanted)) {
         return error(GOSSIP_TEXT("%1 holds a run of another sweep; choose another folder"), {m_folder});
     }
     return row;
 }
 
-Result<std::unique_ptr<Run>> RunPlace::start(const Scenario& scenario, const DatasetPtr& data, int threads) const
+Result<std::unique_ptr<Run>> TrialDirectory::start(const Scenario& scenario, const DatasetPtr& data, int threads) const
 {
     RunOptions options{.folder = m_folder, .threads = threads, .horizonS = 0.0};
     const RunFolderState before = runFolderState(m_folder);
@@ -63,14 +63,15 @@ Result<std::unique_ptr<Run>> RunPlace::start(const Scenario& scenario, const Dat
         }
         options.resume = false;
     }
-    if (runFolderState(m_folder) != RunFolderState::beingWritten) {  // else starting says by whom
+    // If another process is writing the folder, Run::start() reports that.
+    if (runFolderState(m_folder) != RunFolderState::beingWritten) {
         std::error_code ignored;
         fs::remove_all(m_folder, ignored);
     }
     return Run::start(scenario, data, options);
 }
 
-void RunPlace::tidy(bool keepsFolder) const
+void TrialDirectory::cleanUp(bool keepsFolder) const
 {
     std::error_code ignored;
     std::vector<fs::path> unneeded;
@@ -85,13 +86,13 @@ void RunPlace::tidy(bool keepsFolder) const
     }
 }
 
-Result<std::vector<SweepRow>> foundRows(const SweepPlan& plan, std::size_t first, const std::string& folder)
+Result<std::vector<SweepRow>> readFinishedRows(const SweepPlan& plan, std::size_t first, const std::string& folder)
 {
     std::vector<SweepRow> rows;
     for (std::size_t run = first; run < plan.runs.size(); ++run) {
         const Result<Scenario> scenario = sweepScenario(plan, plan.runs[run]);
         const Result<std::optional<SweepRow>> row =
-            scenario ? RunPlace(folder, plan.runs[run]).row(*scenario) : scenario.error();
+            scenario ? TrialDirectory(folder, plan.runs[run]).readRow(*scenario) : scenario.error();
         if (!row) {
             return row.error();
         }
@@ -103,17 +104,17 @@ Result<std::vector<SweepRow>> foundRows(const SweepPlan& plan, std::size_t first
     return rows;
 }
 
-void goOn(Run& run, const std::function<void(const RunUpdate&)>& between)
+void runToEnd(Run& run, const std::function<void(const RunUpdate&)>& onProgress)
 {
     RunUpdate update;
-    run.drain(update);  // one that goes on from its checkpoint is not at 0
+    run.drain(update);  // A resumed run does not start at time 0.
     double slice = kFirstSliceS;
     Steady::time_point began = Steady::now();
-    for (double untilS = update.now.timeS + slice; run.goUntil(untilS); untilS += slice) {
+    for (double untilS = update.status.timeS + slice; run.runUntil(untilS); untilS += slice) {
         run.drain(update);
         const double tookS = std::chrono::duration<double>(Steady::now() - began).count();
-        between(update);
-        slice *= std::clamp(kBetweenS / std::max(tookS, 1e-6), 0.5, 2.0);
+        onProgress(update);
+        slice *= std::clamp(kProgressIntervalS / std::max(tookS, 1e-6), 0.5, 2.0);
         began = Steady::now();
     }
 }

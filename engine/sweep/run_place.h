@@ -14,28 +14,30 @@
 
 namespace gossip::sweep {
 
-/// The folder of one run of a sweep: empty, or with what an earlier attempt has left.
-class RunPlace {
+/// The folder of one run of a sweep. It may be empty or hold what an earlier attempt left behind.
+class TrialDirectory {
 public:
-    RunPlace(const std::string& sweepFolder, const SweepRun& run);
+    TrialDirectory(const std::string& sweepFolder, const SweepRun& run);
 
-    /// What the run came to, if it has ended here. Fails when the folder holds another scenario's run.
-    [[nodiscard]] Result<std::optional<SweepRow>> row(const Scenario& wanted) const;
-    /// Starts the run, or goes on from its newest checkpoint. What cannot go on begins anew.
+    /// Returns the run's result, or nullopt if it has not ended. Fails if the folder holds a run of a scenario other
+    /// than \p wanted.
+    [[nodiscard]] Result<std::optional<SweepRow>> readRow(const Scenario& wanted) const;
+    /// Starts the run, or resumes it from its newest checkpoint. A run that cannot be resumed starts from scratch.
     [[nodiscard]] Result<std::unique_ptr<Run>> start(const Scenario& scenario, const DatasetPtr& data,
                                                      int threads) const;
-    /// Takes away what a run that has ended needs no more: its checkpoint or, without \p keepsFolder, all but
+    /// Deletes what an ended run no longer needs: its checkpoint or, if \p keepsFolder is false, everything except
     /// scenario.json and summary.json.
-    void tidy(bool keepsFolder) const;
+    void cleanUp(bool keepsFolder) const;
 
 private:
     std::string m_folder;
 };
 
-/// Rows of the runs from \p first on that have ended in a sweep's folder. Fails as RunPlace::row().
-Result<std::vector<SweepRow>> foundRows(const SweepPlan& plan, std::size_t first, const std::string& folder);
+/// Reads the rows of the ended runs in a sweep's folder, starting at run index \p first. Fails like
+/// TrialDirectory::readRow().
+Result<std::vector<SweepRow>> readFinishedRows(const SweepPlan& plan, std::size_t first, const std::string& folder);
 
-/// Lets a run that was started with a horizon of 0 go on to its end, and calls \p between about ten times a second.
-void goOn(Run& run, const std::function<void(const RunUpdate&)>& between);
+/// Advances a run that was started with a horizon of 0 until it ends, and calls \p onProgress about ten times a second.
+void runToEnd(Run& run, const std::function<void(const RunUpdate&)>& onProgress);
 
 }  // namespace gossip::sweep

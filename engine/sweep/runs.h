@@ -9,36 +9,39 @@
 #include <string>
 #include <vector>
 
-/// What the parts of a sweep ask of its runs.
+/// Internal helpers for naming, describing and ranking the runs of a sweep.
 namespace gossip::sweep {
 
-/// "07-gosgd-2": its place among all, its protocol and its seed.
-std::string runName(std::size_t place, std::size_t all, const SweepRun& run);
+/// Returns a name such as "07-gosgd-2": the run's number (\p index + 1, padded to the width of \p all), protocol and
+/// seed.
+std::string runName(std::size_t index, std::size_t all, const SweepRun& run);
 
-/// A value's JSON text as people and tables have it: words without quotation marks.
+/// Returns a JSON value as it is shown in tables: strings lose their quotation marks.
 std::string unquoted(const std::string& json);
-/// The number that a value's JSON text is; empty: it is none.
-std::optional<double> numberIn(const std::string& json);
+/// Returns the number that \p json represents, or nullopt if it is not a number.
+std::optional<double> parseJsonNumber(const std::string& json);
 
-/// "protocol.probability 0.02"; of a key for a single protocol only its last part.
-std::string keyText(const std::string& key, const std::string& json);
-/// What findings call a run's setting: "gosgd (protocol.probability 0.02)".
+/// Formats a key and its value, such as "protocol.probability 0.02". A key under `protocol_overrides` is shortened to
+/// its last component.
+std::string formatKeyValue(const std::string& key, const std::string& json);
+/// Returns the name of a run's setting as used in findings, such as "gosgd (protocol.probability 0.02)".
 std::string settingName(const SweepPlan& plan, const SweepRun& run);
 
-/// Whether a key of the plan changes anything for that protocol, and is no limit of halving's rounds.
-bool heeds(const SweepPlan& plan, const std::string& protocol, const std::string& key);
+/// Returns true if the swept \p key affects \p protocol. False also for `protocol.id` and for the stop limits that
+/// successive halving sets.
+bool keyAppliesTo(const SweepPlan& plan, const std::string& protocol, const std::string& key);
 
-/// How a measure is read: less is better with sign 1, more with -1. Without accuracies all go by the distance between
-/// the workers.
-struct Measured {
-    std::optional<Spread> SweepSetting::*figure;
+/// The metric by which settings are ranked. `sign` is 1 if smaller values are better and -1 if larger ones are.
+struct RankingMetric {
+    std::optional<SeedStats> SweepSetting::*metric;
     double sign;
 };
-Measured measured(const SweepPlan& plan, SweepMeasure measure);
+/// Returns the metric for \p measure. Workloads without accuracy are always ranked by consensus distance.
+RankingMetric rankingMetric(const SweepPlan& plan, SweepMeasure measure);
 
-/// Places in \p settings, best first: who has the figure with most seeds, then by its mean, then by accuracy; of
-/// traffic protocols that never send last. Those that exceed the goal's limits are left out.
-std::vector<std::size_t> ranking(const SweepPlan& plan, const std::vector<SweepSetting>& settings,
-                                 SweepMeasure measure);
+/// Returns indices into \p settings, best first: by how many seeds have the metric, then by its mean, then by accuracy.
+/// When ranking by traffic, protocols that never send come last. Settings that exceed the goal's limits are omitted.
+std::vector<std::size_t> rankSettings(const SweepPlan& plan, const std::vector<SweepSetting>& settings,
+                                      SweepMeasure measure);
 
 }  // namespace gossip::sweep

@@ -19,101 +19,103 @@ namespace gossip::sweep {
 
 namespace {
 
-constexpr std::size_t kMostListedKeys = 100;
+constexpr std::size_t kMaxListedKeys = 100;
 
-/// One of an enumeration's words.
+/// Reads an enumerator by its name.
 template <class E>
-Result<void> readWord(const Json& value, const std::string& path, E& target)
+Result<void> readEnumValue(const Json& value, const std::string& path, E& target)
 {
-    const std::optional<E> known = value.is_string() ? valueOf<E>(value.get<std::string>()) : std::nullopt;
+    const std::optional<E> known = value.is_string() ? enumFromName<E>(value.get<std::string>()) : std::nullopt;
     if (!known) {
-        return scenario::notAllowed(path, value, allNames<E>());
+        return scenario::notAllowed(path, value, allEnumNames<E>());
     }
     target = *known;
     return {};
 }
 
-/// Takes a document apart, one key after the other.
-class Reading {
+/// Parses a specification document, one top-level key after another.
+class SpecificationParser {
 public:
-    Reading(Json given, const std::string& folder, const NamedScenario& named)
-        : m_given(std::move(given)),
+    SpecificationParser(Json given, const std::string& folder, const ScenarioResolver& resolver)
+        : m_document(std::move(given)),
           m_folder(folder),
-          m_named(named)
+          m_findScenario(resolver)
     {}
 
-    Result<Specification> all()
+    Result<Specification> parse()
     {
-        using Step = Result<void> (Reading::*)();
+        using Step = Result<void> (SpecificationParser::*)();
         for (const Step step :
-             {&Reading::readHead, &Reading::readScenario, &Reading::readProtocols, &Reading::readSeeds,
-              &Reading::readKeys, &Reading::readRuns, &Reading::readBudget, &Reading::readGoal, &Reading::readKeep}) {
+             {&SpecificationParser::readVersionAndKind, &SpecificationParser::readScenario,
+              &SpecificationParser::readProtocols, &SpecificationParser::readSeeds, &SpecificationParser::readKeys,
+              &SpecificationParser::readRuns, &SpecificationParser::readBudget, &SpecificationParser::readGoal,
+              &SpecificationParser::readKeep}) {
             if (Result<void> read = (this->*step)(); !read) {
                 return read.error();
             }
         }
         resolve();
-        return std::move(m_read);
+        return std::move(m_result);
     }
 
 private:
     [[nodiscard]] const Json* find(const char* key) const
     {
-        const auto found = m_given.find(key);
-        return found == m_given.end() ? nullptr : &*found;
+        const auto found = m_document.find(key);
+        return found == m_document.end() ? nullptr : &*found;
     }
 
-    Result<void> readHead()
+    Result<void> readVersionAndKind()
     {
-        if (!m_given.is_object()) {
+        if (!m_document.is_object()) {
             return error(GOSSIP_TEXT("The specification is %1; allowed: an object such as {\"scenario\": "
                                      "\"two-plants\", \"keys\": {\"protocol.probability\": [0.01, 0.1]}}"),
-                         {scenario::shown(m_given)});
+                         {scenario::formatForError(m_document)});
         }
-        if (Result<void> known = scenario::needObject(m_given, "",
-                                                      {"schema_version", "scenario", "protocols", "keys", "runs",
-                                                       "seeds", "kind", "budget_runs", "goal", "keep"});
+        if (Result<void> known = scenario::requireObject(m_document, "",
+                                                         {"schema_version", "scenario", "protocols", "keys", "runs",
+                                                          "seeds", "kind", "budget_runs", "goal", "keep"});
             !known) {
             return known;
         }
         if (const Json* version = find("schema_version"); version != nullptr && *version != 1) {
             return scenario::notAllowed("schema_version", *version, {"1"});
         }
-        makeKeyPathsAbsolute(m_given, m_folder);
+        makeKeyPathsAbsolute(m_document, m_folder);
         const Json* kind = find("kind");
-        return kind == nullptr ? Result<void>() : readWord(*kind, "kind", m_read.kind);
+        return kind == nullptr ? Result<void>() : readEnumValue(*kind, "kind", m_result.kind);
     }
 
     Result<void> readScenario()
     {
         const Json* given = find("scenario");
-        if (given == nullptr || !(given->is_object() || (given->is_string() && m_named))) {
+        if (given == nullptr || !(given->is_object() || (given->is_string() && m_findScenario))) {
             return error(GOSSIP_TEXT("scenario: %1 is not allowed; allowed: a scenario's name, its file, or the "
                                      "scenario itself"),
-                         {given == nullptr ? "nothing" : scenario::shown(*given)});
+                         {given == nullptr ? "nothing" : scenario::formatForError(*given)});
         }
-        m_read.scenario = *given;
+        m_result.scenario = *given;
         std::string folder = m_folder;
         if (given->is_string()) {
-            const Result<ScenarioText> text = m_named(given->get<std::string>());
+            const Result<ScenarioText> text = m_findScenario(given->get<std::string>());
             if (!text) {
                 return text.error();
             }
-            Result<Json> document = scenario::parseText(text->json);
+            Result<Json> document = scenario::parseStrictJson(text->json);
             if (!document) {
                 return document.error();
             }
-            m_read.scenario = std::move(*document);
+            m_result.scenario = std::move(*document);
             folder = text->folder;
         }
-        if (!m_read.scenario.is_object()) {
-            return scenario::readDocument(m_read.scenario).error();
+        if (!m_result.scenario.is_object()) {
+            return scenario::readDocument(m_result.scenario).error();
         }
-        makeScenarioPathAbsolute(m_read.scenario, folder);
-        if (!m_read.scenario.contains("clock")) {
-            m_read.scenario["clock"] = "simulated";
+        makeScenarioPathAbsolute(m_result.scenario, folder);
+        if (!m_result.scenario.contains("clock")) {
+            m_result.scenario["clock"] = "simulated";
         }
-        return scenario::takeTablesIn(m_read.scenario, folder);
+        return scenario::inlineTraceFiles(m_result.scenario, folder);
     }
 
     Result<void> readProtocols()
@@ -122,7 +124,7 @@ private:
         if (given == nullptr) {
             return {};
         }
-        if (Result<void> list = scenario::needList(*given, "protocols", protocols().size()); !list) {
+        if (Result<void> list = scenario::requireList(*given, "protocols", protocols().size()); !list) {
             return list;
         }
         for (std::size_t i = 0; i < given->size(); ++i) {
@@ -135,7 +137,7 @@ private:
                 }
                 return scenario::notAllowed(where, id, ids);
             }
-            auto& known = m_read.protocols;
+            auto& known = m_result.protocols;
             if (std::find(known.begin(), known.end(), id.get<std::string>()) != known.end()) {
                 return scenario::listedTwice(where, id);
             }
@@ -146,33 +148,33 @@ private:
 
     Result<void> readSeeds()
     {
-        const Json* own = scenario::findValue(m_read.scenario, "seed");
+        const Json* own = scenario::findValue(m_result.scenario, "seed");
         const Json standard = Json::array({own == nullptr ? Json(Scenario().seed) : *own});
         const Json* given = find("seeds");
         const Json& seeds = given == nullptr ? standard : *given;
-        if (Result<void> list = scenario::needList(seeds, "seeds", kMostSeeds); !list) {
+        if (Result<void> list = scenario::requireList(seeds, "seeds", kMaxSeeds); !list) {
             return list;
         }
         for (std::size_t i = 0; i < seeds.size(); ++i) {
             const Result<std::int64_t> seed = scenario::readInteger(
-                seeds[i], given == nullptr ? "seed" : scenario::pathTo("seeds", i), 0, scenario::kMaxExact);
+                seeds[i], given == nullptr ? "seed" : scenario::pathTo("seeds", i), 0, scenario::kMaxSafeInteger);
             if (!seed) {
                 return seed.error();
             }
-            if (std::find(m_read.seeds.begin(), m_read.seeds.end(), std::uint64_t(*seed)) != m_read.seeds.end()) {
+            if (std::find(m_result.seeds.begin(), m_result.seeds.end(), std::uint64_t(*seed)) != m_result.seeds.end()) {
                 return scenario::listedTwice(scenario::pathTo("seeds", i), seeds[i]);
             }
-            m_read.seeds.push_back(std::uint64_t(*seed));
+            m_result.seeds.push_back(std::uint64_t(*seed));
         }
         return seeds.empty() ? scenario::notAllowed("seeds", seeds, {"[1, 2, 3]"}) : Result<void>();
     }
 
-    /// What has a place of its own in a specification is no key that differs.
+    /// Rejects sweeping a key that the specification already sets through `seeds` or `protocols`.
     [[nodiscard]] Result<void> checkKey(const std::string& path, const std::string& key) const
     {
-        const std::string instead = key == "seed"                                       ? "seeds"
-                                    : key == "protocol.id" && !m_read.protocols.empty() ? "protocols"
-                                                                                        : "";
+        const std::string instead = key == "seed"                                         ? "seeds"
+                                    : key == "protocol.id" && !m_result.protocols.empty() ? "protocols"
+                                                                                          : "";
         if (!instead.empty()) {
             return error(GOSSIP_TEXT("%1: this is said by %2 for all runs; leave out one of them"), {path, instead});
         }
@@ -185,7 +187,7 @@ private:
         if (given == nullptr) {
             return {};
         }
-        if (m_read.kind == SweepKind::list) {
+        if (m_result.kind == SweepKind::list) {
             return error(GOSSIP_TEXT("keys: a list has its keys in runs, such as [{\"protocol.probability\": 0.01, "
                                      "\"protocol_overrides.easgd.tau\": 100}]"));
         }
@@ -194,23 +196,23 @@ private:
             return axes.error();
         }
         for (const Axis& axis : *axes) {
-            if (Result<void> checked = checkKey(scenario::pathTo("keys", shortened(axis.key, 200)), axis.key);
+            if (Result<void> checked = checkKey(scenario::pathTo("keys", truncateForDisplay(axis.key, 200)), axis.key);
                 !checked) {
                 return checked;
             }
-            if (m_read.kind == SweepKind::grid && axis.values.empty()) {
+            if (m_result.kind == SweepKind::grid && axis.values.empty()) {
                 return error(GOSSIP_TEXT("%1: a grid needs to know how many values; add a count"),
-                             {scenario::pathTo("keys", shortened(axis.key, 200))});
+                             {scenario::pathTo("keys", truncateForDisplay(axis.key, 200))});
             }
         }
-        m_read.axes = std::move(*axes);
+        m_result.axes = std::move(*axes);
         return {};
     }
 
     Result<void> readRuns()
     {
         const Json* given = find("runs");
-        if (m_read.kind != SweepKind::list) {
+        if (m_result.kind != SweepKind::list) {
             return given == nullptr
                        ? Result<void>()
                        : error(GOSSIP_TEXT("runs: only a list has them; set kind to \"list\" or leave them out"));
@@ -219,7 +221,7 @@ private:
             return error(GOSSIP_TEXT("runs: a list needs them, such as [{\"protocol.probability\": 0.01, "
                                      "\"protocol_overrides.easgd.tau\": 100}]"));
         }
-        if (Result<void> list = scenario::needList(*given, "runs", kMostSweepRuns); !list) {
+        if (Result<void> list = scenario::requireList(*given, "runs", kMaxSweepRuns); !list) {
             return list;
         }
         for (std::size_t i = 0; i < given->size(); ++i) {
@@ -227,40 +229,40 @@ private:
                 return read;
             }
         }
-        for (Setting& setting : m_read.listed) {
-            setting.resize(m_read.listedKeys.size());
+        for (Setting& setting : m_result.listed) {
+            setting.resize(m_result.listedKeys.size());
         }
         return {};
     }
 
     Result<void> readRun(const Json& run, const std::string& path)
     {
-        if (Result<void> object = scenario::needObject(run, path); !object) {
+        if (Result<void> object = scenario::requireObject(run, path); !object) {
             return object;
         }
-        std::vector<std::string>& keys = m_read.listedKeys;
-        Setting& setting = m_read.listed.emplace_back();
+        std::vector<std::string>& keys = m_result.listedKeys;
+        Setting& setting = m_result.listed.emplace_back();
         for (const auto& [key, value] : run.items()) {
-            if (Result<void> checked = checkKey(scenario::pathTo(path, shortened(key, 200)), key); !checked) {
+            if (Result<void> checked = checkKey(scenario::pathTo(path, truncateForDisplay(key, 200)), key); !checked) {
                 return checked;
             }
             const auto place = std::size_t(std::find(keys.begin(), keys.end(), key) - keys.begin());
             if (place == keys.size()) {
                 keys.push_back(key);
             }
-            if (keys.size() > kMostListedKeys) {
+            if (keys.size() > kMaxListedKeys) {
                 return error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
-                             {"runs", std::to_string(kMostListedKeys)});
+                             {"runs", std::to_string(kMaxListedKeys)});
             }
             setting.resize(keys.size());
-            setting[place] = textOf(value);
+            setting[place] = canonicalJson(value);
         }
         return {};
     }
 
     Result<void> readBudget()
     {
-        const bool isNeeded = m_read.kind == SweepKind::random || m_read.kind == SweepKind::halving;
+        const bool isNeeded = m_result.kind == SweepKind::random || m_result.kind == SweepKind::halving;
         const Json* given = find("budget_runs");
         if (!isNeeded) {
             return given == nullptr
@@ -268,14 +270,14 @@ private:
                        : error(GOSSIP_TEXT("budget_runs: only the kinds random and halving have a budget"));
         }
         const Result<std::int64_t> budget =
-            scenario::readInteger(given == nullptr ? Json() : *given, "budget_runs", 1, double(kMostSweepRuns));
+            scenario::readInteger(given == nullptr ? Json() : *given, "budget_runs", 1, double(kMaxSweepRuns));
         if (!budget) {
             return budget.error();
         }
-        if (m_read.axes.empty()) {
+        if (m_result.axes.empty()) {
             return error(GOSSIP_TEXT("keys: there is nothing to choose from; give at least one key with its range"));
         }
-        m_read.budgetRuns = int(*budget);
+        m_result.budgetRuns = int(*budget);
         return {};
     }
 
@@ -285,25 +287,25 @@ private:
         if (given == nullptr) {
             return {};
         }
-        if (Result<void> known = scenario::needObject(*given, "goal", {"best", "at_most"}); !known) {
+        if (Result<void> known = scenario::requireObject(*given, "goal", {"best", "at_most"}); !known) {
             return known;
         }
         if (given->contains("best")) {
-            if (Result<void> read = readWord((*given)["best"], "goal.best", m_read.goal.best); !read) {
+            if (Result<void> read = readEnumValue((*given)["best"], "goal.best", m_result.goal.best); !read) {
                 return read;
             }
         }
         const Json limits = given->value("at_most", Json::object());
-        if (Result<void> known = scenario::needObject(limits, "goal.at_most", costNames()); !known) {
+        if (Result<void> known = scenario::requireObject(limits, "goal.at_most", costNames()); !known) {
             return known;
         }
         for (const auto& [name, value] : limits.items()) {
             const Result<double> limit =
-                scenario::readNumber(value, scenario::pathTo("goal.at_most", name), 0.0, scenario::kMaxExact);
+                scenario::readNumber(value, scenario::pathTo("goal.at_most", name), 0.0, scenario::kMaxSafeInteger);
             if (!limit) {
                 return limit.error();
             }
-            m_read.goal.atMost[name] = *limit;
+            m_result.goal.atMost[name] = *limit;
         }
         return {};
     }
@@ -314,43 +316,44 @@ private:
         if (given != nullptr && *given != "folders" && *given != "figures") {
             return scenario::notAllowed("keep", *given, {"folders", "figures"});
         }
-        m_read.keepsFolders = given == nullptr || *given == "folders";
+        m_result.keepsFolders = given == nullptr || *given == "folders";
         return {};
     }
 
     void resolve()
     {
-        Json& all = m_read.resolved;
-        all = {{"schema_version", 1}, {"kind", nameOf(m_read.kind)}, {"scenario", m_read.scenario}};
-        if (!m_read.protocols.empty()) {
-            all["protocols"] = m_read.protocols;
+        Json& all = m_result.resolved;
+        all = {{"schema_version", 1}, {"kind", nameOf(m_result.kind)}, {"scenario", m_result.scenario}};
+        if (!m_result.protocols.empty()) {
+            all["protocols"] = m_result.protocols;
         }
         for (const char* key : {"keys", "runs", "budget_runs"}) {
             if (const Json* given = find(key)) {
                 all[key] = *given;
             }
         }
-        all["seeds"] = m_read.seeds;
-        all["goal"] = {{"best", nameOf(m_read.goal.best)}, {"at_most", m_read.goal.atMost}};
-        all["keep"] = m_read.keepsFolders ? "folders" : "figures";
-        scenario::tidyNumbers(all);
+        all["seeds"] = m_result.seeds;
+        all["goal"] = {{"best", nameOf(m_result.goal.best)}, {"at_most", m_result.goal.atMost}};
+        all["keep"] = m_result.keepsFolders ? "folders" : "figures";
+        scenario::normalizeWholeNumbers(all);
     }
 
-    Json m_given;
+    Json m_document;
     const std::string& m_folder;
-    const NamedScenario& m_named;
-    Specification m_read;
+    const ScenarioResolver& m_findScenario;
+    Specification m_result;
 };
 
 }  // namespace
 
-Result<Specification> readSpecification(std::string_view json, const std::string& folder, const NamedScenario& named)
+Result<Specification> readSpecification(std::string_view json, const std::string& folder,
+                                        const ScenarioResolver& resolver)
 {
-    Result<Json> given = scenario::parseText(json);
+    Result<Json> given = scenario::parseStrictJson(json);
     if (!given) {
         return given.error();
     }
-    return Reading(std::move(*given), folder, named).all();
+    return SpecificationParser(std::move(*given), folder, resolver).parse();
 }
 
 }  // namespace gossip::sweep

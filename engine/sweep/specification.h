@@ -11,21 +11,23 @@
 
 namespace gossip::sweep {
 
-/// A specification as it was read, each key alone checked.
+/// A parsed sweep specification. Each key has been validated individually, but not the scenarios that result.
 struct Specification {
     SweepKind kind = SweepKind::grid;
-    Json scenario;  ///< the document, its `dataset.path` absolute
+    Json scenario;  ///< The scenario document, with an absolute `dataset.path`.
     std::vector<std::string> protocols;
     std::vector<std::uint64_t> seeds;
     std::vector<Axis> axes;
-    std::vector<std::string> listedKeys;  ///< kind list: every key of `listed`
-    std::vector<Setting> listed;          ///< an empty text where an entry says nothing of a key
+    std::vector<std::string> listedKeys;  ///< For SweepKind::list: every key that occurs in `listed`.
+    std::vector<Setting> listed;          ///< For SweepKind::list. A value is empty if the entry does not set that key.
     int budgetRuns = 0;
     SweepGoal goal;
     bool keepsFolders = true;
-    Json resolved;  ///< all of it as JSON, with absolute paths
+    Json resolved;  ///< The whole specification as JSON, with defaults filled in and absolute paths.
 };
 
-Result<Specification> readSpecification(std::string_view json, const std::string& folder, const NamedScenario& named);
+/// Parses a sweep specification. The parameters are those of readSweep().
+Result<Specification> readSpecification(std::string_view json, const std::string& folder,
+                                        const ScenarioResolver& resolver);
 
 }  // namespace gossip::sweep

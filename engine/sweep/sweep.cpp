@@ -17,20 +17,20 @@ namespace gossip {
 
 namespace {
 
-constexpr int kMostSideBySide = 256;
+constexpr int kMaxParallelRuns = 256;
 
-Result<void> checkOptions(const SweepPlan& plan, const SweepOptions& options)
+Result<void> checkSweepOptions(const SweepPlan& plan, const SweepOptions& options)
 {
     const auto check = [](const char* name, int value, int most) -> Result<void> {
         return value >= 1 && value <= most ? Result<void>() : scenario::outOfRange(name, value, 1, most);
     };
-    if (Result<void> checked = check("workers", options.workers, kMostSideBySide); !checked) {
+    if (Result<void> checked = check("workers", options.workers, kMaxParallelRuns); !checked) {
         return checked;
     }
     if (Result<void> checked = check("shard", options.shard, options.shards); !checked) {
         return checked;
     }
-    if (plan.first.clock == Clock::live && options.workers > 1) {
+    if (plan.firstScenario.clock == Clock::live && options.workers > 1) {
         return error(
             GOSSIP_TEXT("workers: on the live clock runs side by side would take each other's time; run one at "
                         "a time, or set clock to simulated"));
@@ -49,23 +49,24 @@ Sweep::~Sweep() = default;
 
 Result<std::unique_ptr<Sweep>> Sweep::start(SweepPlan plan, DataLoader load, const SweepOptions& options)
 try {
-    if (Result<void> checked = checkOptions(plan, options); !checked) {
+    if (Result<void> checked = checkSweepOptions(plan, options); !checked) {
         return checked.error();
     }
-    std::erase_if(plan.runs, [](const SweepRun& run) { return run.round > 0; });  // they follow from the rows again
+    // Later rounds are derived from the rows again.
+    std::erase_if(plan.runs, [](const SweepRun& run) { return run.round > 0; });
     auto impl = std::make_unique<Impl>(std::move(plan), std::move(load), options);
     Result<void> ready = impl->prepare();
     if (ready && !options.resume) {
-        ready = impl->takeFolder();
+        ready = impl->acquireFolder();
     }
     if (!ready) {
         return ready.error();
     }
-    impl->begin();
+    impl->startControlThread();
     return std::unique_ptr<Sweep>(new Sweep(std::move(impl)));
 } catch (const std::system_error& failure) {
     if (failure.code() == std::errc::resource_unavailable_try_again) {
-        return threadRefused();
+        return threadLimitError();
     }
     throw;
 }
@@ -117,7 +118,8 @@ const SweepOutcome& Sweep::wait()
 
 Result<SweepOutcome> readSweepFolder(const std::string& folder)
 {
-    const auto text = platform::readFile((std::filesystem::path(folder) / "sweep.json").string(), scenario::kMaxBytes);
+    const auto text =
+        platform::readFile((std::filesystem::path(folder) / "sweep.json").string(), scenario::kMaxDocumentBytes);
     if (!text) {
         return error(GOSSIP_TEXT("%1 has no sweep.json; choose a folder that a sweep has written."), {folder});
     }
@@ -129,18 +131,18 @@ Result<SweepOutcome> readSweepFolder(const std::string& folder)
     outcome.plan = std::move(*plan);
     std::size_t first = 0;
     do {
-        const Result<std::vector<SweepRow>> rows = sweep::foundRows(outcome.plan, first, folder);
+        const Result<std::vector<SweepRow>> rows = sweep::readFinishedRows(outcome.plan, first, folder);
         if (!rows) {
             return rows.error();
         }
         outcome.rows.insert(outcome.rows.end(), rows->begin(), rows->end());
         first = outcome.plan.runs.size();
     } while (outcome.rows.size() == first && sweep::addRound(outcome.plan, outcome.rows));
-    outcome.isComplete = outcome.rows.size() == first;  // then no round follows, either
+    outcome.isComplete = outcome.rows.size() == first;  // If all runs have rows here, no further round follows.
     return outcome;
 }
 
-std::vector<std::size_t> sweepShare(const SweepPlan& plan, int shard, int shards)
+std::vector<std::size_t> runsOfShard(const SweepPlan& plan, int shard, int shards)
 {
     std::vector<std::size_t> share;
     int place = 0;

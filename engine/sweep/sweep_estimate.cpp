@@ -21,12 +21,12 @@ namespace {
 using Steady = std::chrono::steady_clock;
 using Cost = SweepEstimate::Cost;
 
-constexpr std::size_t kMostTrials = 12;
-constexpr double kTrialS = 1.5;     // that one trial takes
-constexpr double kLongestS = 30.0;  // where a moment does not tell enough
+constexpr std::size_t kMaxTrials = 12;
+constexpr double kTrialDurationS = 1.5;
+constexpr double kMaxTrialDurationS = 30.0;  // Used while a trial has not produced an estimate yet.
 
-/// What the files of a run take, by their lines as runs usually write them.
-double bytesOf(const Scenario& scenario, double timeS, std::size_t parameters)
+/// Estimates the size of a run's files from typical line lengths.
+double estimateRunBytes(const Scenario& scenario, double timeS, std::size_t parameters)
 {
     constexpr double kMetricsLine = 170.0;
     constexpr double kWorkersLine = 85.0;
@@ -37,13 +37,13 @@ double bytesOf(const Scenario& scenario, double timeS, std::size_t parameters)
     return kOthers + model + records * (kMetricsLine + kWorkersLine * double(scenario.workers.count));
 }
 
-/// Runs a scenario for a moment, without a folder.
-Result<Cost> tryOut(const Scenario& scenario, const DatasetPtr& data, int threads)
+/// Runs a scenario briefly, without a folder, and extrapolates its cost.
+Result<Cost> measureTrialCost(const Scenario& scenario, const DatasetPtr& data, int threads)
 {
     const Steady::time_point began = Steady::now();
     const auto passedS = [began] { return std::chrono::duration<double>(Steady::now() - began).count(); };
     Result<std::unique_ptr<Run>> run =
-        Run::start(scenario, data, {.folder = {}, .threads = threads, .keepsState = false, .horizonS = 0.0});
+        Run::start(scenario, data, {.folder = {}, .threads = threads, .writesCheckpoints = false, .horizonS = 0.0});
     if (!run) {
         return run.error();
     }
@@ -51,12 +51,12 @@ Result<Cost> tryOut(const Scenario& scenario, const DatasetPtr& data, int thread
     TimeLeft left(scenario.stop);
     double share = 0.0;
     double timeS = 0.0;
-    sweep::goOn(**run, [&](const RunUpdate& update) {
-        left.take(update.now, Steady::now());
-        share = shareDone(scenario.stop, update.now);
-        timeS = update.now.timeS;
-        const bool tellsEnough = left.seconds() || sweep::limitKeys(scenario.stop).empty();
-        if (passedS() - beganS > (tellsEnough ? kTrialS : kLongestS)) {
+    sweep::runToEnd(**run, [&](const RunUpdate& update) {
+        left.update(update.status, Steady::now());
+        share = shareDone(scenario.stop, update.status);
+        timeS = update.status.timeS;
+        const bool canEstimate = left.seconds() || sweep::stopLimitKeys(scenario.stop).empty();
+        if (passedS() - beganS > (canEstimate ? kTrialDurationS : kMaxTrialDurationS)) {
             (*run)->requestStop();
         }
     });
@@ -71,11 +71,11 @@ Result<Cost> tryOut(const Scenario& scenario, const DatasetPtr& data, int thread
         cost.seconds = untilHereS;
         timeS = summary.final.metrics.timeS;
     }
-    cost.bytes = bytesOf(scenario, timeS, summary.modelParameters);
+    cost.bytes = estimateRunBytes(scenario, timeS, summary.modelParameters);
     return cost;
 }
 
-/// Which setting (protocol and values) each run has, by number.
+/// Returns, for each run, the index of its setting (protocol and values).
 std::vector<std::size_t> settingOfEachRun(const SweepPlan& plan)
 {
     std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> numbers;
@@ -91,45 +91,46 @@ std::vector<std::size_t> settingOfEachRun(const SweepPlan& plan)
 Result<SweepEstimate> estimateSweep(const SweepPlan& plan, const std::vector<std::size_t>& runs, const DataLoader& load,
                                     const SweepOptions& options, const std::function<bool(double share)>& progress)
 {
-    constexpr double kFiguresOnly = 8'000.0;  // scenario.json and summary.json
+    constexpr double kSummaryOnlyBytes = 8'000.0;  // scenario.json and summary.json
     const std::vector<std::size_t> settings = settingOfEachRun(plan);
-    std::map<std::size_t, std::size_t> first;  // setting → a run that has it
+    std::map<std::size_t, std::size_t> first;  // Maps each setting to its first run.
     for (const std::size_t run : runs) {
         first.try_emplace(settings[run], run);
     }
-    const std::size_t trials = std::min(first.size(), kMostTrials);
+    const std::size_t trials = std::min(first.size(), kMaxTrials);
     const int allThreads = options.threads > 0 ? options.threads : platform::coreCount();
     const int threads = std::max(1, allThreads / options.workers);
-    const double sideBySide = std::min(options.workers, allThreads);  // more take each other's time
-    sweep::DataShelf shelf(load);
+    // More runs than threads give no further speedup.
+    const double parallelRuns = std::min(options.workers, allThreads);
+    sweep::DatasetCache datasetCache(load);
     SweepEstimate estimate;
     estimate.settings = first.size();
-    std::map<std::size_t, Cost> costs;  // by setting
+    std::map<std::size_t, Cost> costs;  // By setting.
     Cost newest;
     std::size_t place = 0;
     for (const auto& [setting, run] : first) {
         if (place++ == estimate.tried * first.size() / trials && progress(double(estimate.tried) / double(trials))) {
             const Result<Scenario> scenario = sweepScenario(plan, plan.runs[run]);
-            const Result<DatasetPtr> data = scenario ? shelf.get(*scenario) : scenario.error();
-            const Result<Cost> cost = data ? tryOut(*scenario, *data, threads) : data.error();
+            const Result<DatasetPtr> data = scenario ? datasetCache.get(*scenario) : scenario.error();
+            const Result<Cost> cost = data ? measureTrialCost(*scenario, *data, threads) : data.error();
             if (!cost) {
                 return cost.error();
             }
             newest = *cost;
             ++estimate.tried;
         }
-        costs[setting] = {newest.seconds, plan.keepsFolders ? newest.bytes : kFiguresOnly};
+        costs[setting] = {newest.seconds, plan.keepsFolders ? newest.bytes : kSummaryOnlyBytes};
     }
     for (const std::size_t run : runs) {
         estimate.runs.push_back(costs[settings[run]]);
-        estimate.seconds += estimate.runs.back().seconds.value_or(0.0) / sideBySide;
+        estimate.seconds += estimate.runs.back().seconds.value_or(0.0) / parallelRuns;
         estimate.bytes += estimate.runs.back().bytes;
     }
-    if (plan.kind == SweepKind::halving) {  // the first round is known; each later one is longer
-        const double beginners = double(plan.runs.size());
+    if (plan.kind == SweepKind::halving) {  // Only the first round is known; scale up for the longer later rounds.
+        const double initialSettings = double(plan.runs.size());
         estimate.seconds *=
-            sweep::workOfAllRounds(plan.runs.size(), plan.seeds.size()) / (beginners * sweep::shareOf(0));
-        estimate.bytes *= double(plan.allRuns) / beginners;
+            sweep::workOfAllRounds(plan.runs.size(), plan.seeds.size()) / (initialSettings * sweep::roundFraction(0));
+        estimate.bytes *= double(plan.totalRuns) / initialSettings;
     }
     return estimate;
 }

@@ -21,42 +21,42 @@ namespace {
 namespace fs = std::filesystem;
 using Steady = std::chrono::steady_clock;
 
-constexpr int kThreadsBesideRun = 6;   // of one run: those that do not train
-constexpr double kSurelyAfterS = 2.0;  // the first moments say little about the rest
+constexpr int kAuxiliaryThreadsPerRun = 6;  // The threads of a run that do not train.
+constexpr double kMinEstimateDelayS = 2.0;  // The first moments are a poor basis for an estimate.
 
 double secondsSince(Steady::time_point began)
 {
     return std::chrono::duration<double>(Steady::now() - began).count();
 }
 
-/// In whole runs.
+/// Returns the cost of a run as a fraction of a full-length run.
 double workOf(const SweepPlan& plan, const SweepRun& run)
 {
-    return plan.kind == SweepKind::halving ? sweep::shareOf(run.round) : 1.0;
+    return plan.kind == SweepKind::halving ? sweep::roundFraction(run.round) : 1.0;
 }
 
 }  // namespace
 
-/// A new folder or, to go on, one that holds this sweep or runs of it.
-Result<void> Sweep::Impl::takeFolder()
+/// Creates and locks a new folder or, when resuming, locks one that holds this sweep or some of its runs.
+Result<void> Sweep::Impl::acquireFolder()
 {
     const fs::path folder(m_options.folder);
     const std::string file = (folder / "sweep.json").string();
-    std::error_code ignored;  // whoever takes the lock says it better
+    std::error_code ignored;  // Taking the lock reports a more useful error.
     if (!m_options.resume || !(fs::exists(file, ignored) || fs::exists(folder / "runs", ignored))) {
-        Result<exporters::OwnFolder> made = exporters::makeFolder(m_options.folder);
+        Result<exporters::LockedFolder> made = exporters::createLockedFolder(m_options.folder);
         if (!made) {
             return made.error();
         }
         m_lock.emplace(std::move(made->lock));
         return platform::writeFileAtomically(file, sweepJson(*plan(), m_options.folder));
     }
-    Result<platform::FolderLock> lock = platform::FolderLock::take(m_options.folder);
+    Result<platform::FolderLock> lock = platform::FolderLock::acquire(m_options.folder);
     if (!lock) {
         return lock.error();
     }
     m_lock.emplace(std::move(*lock));
-    const auto before = platform::readFile(file, scenario::kMaxBytes);
+    const auto before = platform::readFile(file, scenario::kMaxDocumentBytes);
     if (!before) {
         return platform::writeFileAtomically(file, sweepJson(*plan(), m_options.folder));
     }
@@ -68,28 +68,28 @@ Result<void> Sweep::Impl::takeFolder()
     return {};
 }
 
-/// Finds out which runs from \p first on have ended, and puts the others of this share in line.
-Result<void> Sweep::Impl::takeRows(std::size_t first)
+/// Loads the rows of the ended runs from index \p first on, and queues the other runs of this shard.
+Result<void> Sweep::Impl::loadRowsAndQueueRuns(std::size_t first)
 {
     const std::shared_ptr<const SweepPlan> all = plan();
     Result<std::vector<SweepRow>> found =
-        m_options.resume ? sweep::foundRows(*all, first, m_options.folder) : std::vector<SweepRow>();
+        m_options.resume ? sweep::readFinishedRows(*all, first, m_options.folder) : std::vector<SweepRow>();
     if (!found) {
         return found.error();
     }
     const Lock lock(m_mutex);
     for (const SweepRow& row : *found) {
-        sweep::RunPlace(m_options.folder, all->runs[row.run])
-            .tidy(all->keepsFolders);  // it may have been killed before
+        sweep::TrialDirectory(m_options.folder, all->runs[row.run])
+            .cleanUp(all->keepsFolders);  // The process may have been killed before it cleaned up.
         m_rows[row.run] = row;
     }
-    for (const std::size_t run : sweepShare(*all, m_options.shard, m_options.shards)) {
+    for (const std::size_t run : runsOfShard(*all, m_options.shard, m_options.shards)) {
         if (run < first) {
             continue;
         }
         if (m_rows.contains(run)) {
             ++m_ended;
-            m_workAhead -= workOf(*all, all->runs[run]);
+            m_totalWork -= workOf(*all, all->runs[run]);
         } else {
             m_waiting.push_back(run);
         }
@@ -97,8 +97,8 @@ Result<void> Sweep::Impl::takeRows(std::size_t first)
     return {};
 }
 
-/// Whether scenario and data fit together, before hours are spent. A sweep that is complete needs no data.
-Result<void> Sweep::Impl::tryFirst()
+/// Checks that the first queued run fits its data, before hours are spent. A complete sweep needs no data.
+Result<void> Sweep::Impl::checkFirstRun()
 {
     std::optional<std::size_t> first;
     {
@@ -109,38 +109,39 @@ Result<void> Sweep::Impl::tryFirst()
         return {};
     }
     const Result<Scenario> scenario = sweepScenario(*plan(), plan()->runs[*first]);
-    const Result<DatasetPtr> data = scenario ? m_shelf.get(*scenario) : scenario.error();
+    const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     if (!data) {
         return data.error();
     }
     const Result<RunSetup> setup = prepareRun(*scenario, *data, m_threads);
-    return setup ? needThreads(m_options.workers * (m_threads + kThreadsBesideRun)) : setup.error();
+    return setup ? checkThreadsAvailable(m_options.workers * (m_threads + kAuxiliaryThreadsPerRun)) : setup.error();
 }
 
 Result<void> Sweep::Impl::prepare()
 {
     if (m_options.resume) {
-        if (Result<void> taken = takeFolder(); !taken) {
+        if (Result<void> taken = acquireFolder(); !taken) {
             return taken;
         }
     }
-    if (Result<void> taken = takeRows(0); !taken) {
+    if (Result<void> taken = loadRowsAndQueueRuns(0); !taken) {
         return taken;
     }
-    if (Result<void> tried = tryFirst(); !tried) {
+    if (Result<void> tried = checkFirstRun(); !tried) {
         return tried;
     }
     const std::shared_ptr<const SweepPlan> all = plan();
-    const bool halves = all->kind == SweepKind::halving;  // of which later rounds count from the beginning
+    // With halving, later rounds count toward the total from the start.
+    const bool isHalving = all->kind == SweepKind::halving;
     const Lock lock(m_mutex);
-    m_mine = halves ? all->allRuns : m_ended + m_waiting.size();
-    m_workAhead += halves ? sweep::workOfAllRounds(all->runs.size(), all->seeds.size()) : double(m_mine);
+    m_shardRunCount = isHalving ? all->totalRuns : m_ended + m_waiting.size();
+    m_totalWork += isHalving ? sweep::workOfAllRounds(all->runs.size(), all->seeds.size()) : double(m_shardRunCount);
     return {};
 }
 
 void Sweep::Impl::requestStop()
 {
-    m_stopWanted = true;
+    m_isStopRequested = true;
     const Lock lock(m_mutex);
     m_changed.notifyAll();
 }
@@ -157,13 +158,13 @@ void Sweep::Impl::setPaused(bool paused)
     m_changed.notifyAll();
 }
 
-void Sweep::Impl::conduct()
+void Sweep::Impl::controlLoop()
 {
     writeTable();
     do {
-        std::vector<std::jthread> hands;
+        std::vector<std::jthread> workerThreads;
         for (int i = 0; i < m_options.workers; ++i) {
-            hands.emplace_back([this] { work(); });
+            workerThreads.emplace_back([this] { workerLoop(); });
         }
     } while (addRound());
     writeTable();
@@ -178,13 +179,13 @@ void Sweep::Impl::conduct()
     m_changed.notifyAll();
 }
 
-/// Halving: the runs that follow from those that have ended. \return false when all is done
+/// With successive halving, queues the next round based on the results so far. Returns false if nothing is left to do.
 bool Sweep::Impl::addRound()
 {
     const std::shared_ptr<const SweepPlan> before = plan();
     {
         const Lock lock(m_mutex);
-        if (m_stopWanted || m_failure || !m_problems.empty()) {
+        if (m_isStopRequested || m_failure || !m_problems.empty()) {
             return false;
         }
     }
@@ -196,94 +197,94 @@ bool Sweep::Impl::addRound()
         const Lock lock(m_mutex);
         m_plan = std::move(longer);
     }
-    if (Result<void> taken = takeRows(before->runs.size()); !taken) {
+    if (Result<void> taken = loadRowsAndQueueRuns(before->runs.size()); !taken) {
         fail(taken.error());
     }
     return true;
 }
 
-/// Does one run after the other.
-void Sweep::Impl::work()
+/// Executes queued runs one after another.
+void Sweep::Impl::workerLoop()
 {
-    while (const std::optional<std::size_t> run = next()) {
-        perform(*run);
+    while (const std::optional<std::size_t> run = takeNextRun()) {
+        executeRun(*run);
         const Lock lock(m_mutex);
-        m_going.erase(*run);
+        m_active.erase(*run);
     }
 }
 
-std::optional<std::size_t> Sweep::Impl::next()
+std::optional<std::size_t> Sweep::Impl::takeNextRun()
 {
     const Lock lock(m_mutex);
-    while (m_isPaused && !m_stopWanted) {
+    while (m_isPaused && !m_isStopRequested) {
         m_changed.wait(m_mutex);
     }
-    if (m_stopWanted || m_failure || m_waiting.empty()) {
+    if (m_isStopRequested || m_failure || m_waiting.empty()) {
         return std::nullopt;
     }
     const std::size_t run = m_waiting.front();
     m_waiting.pop_front();
-    m_going[run].name = m_plan->runs[run].name;
+    m_active[run].name = m_plan->runs[run].name;
     return run;
 }
 
-void Sweep::Impl::perform(std::size_t run)
+void Sweep::Impl::executeRun(std::size_t run)
 {
     const std::shared_ptr<const SweepPlan> all = plan();
     const Result<Scenario> scenario = sweepScenario(*all, all->runs[run]);
-    const Result<DatasetPtr> data = scenario ? m_shelf.get(*scenario) : scenario.error();
+    const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
     if (!data) {
-        return tellProblem(run, data.error());
+        return recordProblem(run, data.error());
     }
     Result<std::unique_ptr<Run>> running =
-        sweep::RunPlace(m_options.folder, all->runs[run]).start(*scenario, *data, m_threads);
+        sweep::TrialDirectory(m_options.folder, all->runs[run]).start(*scenario, *data, m_threads);
     if (!running) {
-        return tellProblem(run, running.error());
+        return recordProblem(run, running.error());
     }
-    drive(run, **running);
+    driveRun(run, **running);
     const Summary summary = (*running)->wait();
     running->reset();
-    conclude(run, *scenario, summary);
+    recordResult(run, *scenario, summary);
 }
 
-void Sweep::Impl::drive(std::size_t run, Run& running)
+void Sweep::Impl::driveRun(std::size_t run, Run& running)
 {
-    sweep::goOn(running, [&](const RunUpdate& update) {
+    sweep::runToEnd(running, [&](const RunUpdate& update) {
         const Lock lock(m_mutex);
-        m_going[run].timeS = update.now.timeS;
-        m_going[run].share = shareDone(running.scenario().stop, update.now);
-        const bool standsStill = m_isPaused && !m_stopWanted;
-        if (standsStill && running.scenario().clock == Clock::live) {
+        m_active[run].timeS = update.status.timeS;
+        m_active[run].progress = shareDone(running.scenario().stop, update.status);
+        const bool mustPause = m_isPaused && !m_isStopRequested;
+        if (mustPause && running.scenario().clock == Clock::live) {
             running.pause();
         }
-        while (m_isPaused && !m_stopWanted) {
+        while (m_isPaused && !m_isStopRequested) {
             m_changed.wait(m_mutex);
         }
-        if (standsStill && running.scenario().clock == Clock::live) {
+        if (mustPause && running.scenario().clock == Clock::live) {
             running.resume();
         }
-        if (m_stopWanted || m_failure) {
+        if (m_isStopRequested || m_failure) {
             running.requestStop();
         }
     });
 }
 
-/// The row comes from the run's own summary.json, as it does when the sweep goes on later.
-void Sweep::Impl::conclude(std::size_t run, const Scenario& scenario, const Summary& summary)
+/// Reads the row from the run's summary.json, exactly as a resumed sweep would.
+void Sweep::Impl::recordResult(std::size_t run, const Scenario& scenario, const Summary& summary)
 {
     if (summary.stoppedBy == "error") {
         return fail(Error{summary.reason});
     }
     const std::shared_ptr<const SweepPlan> all = plan();
-    const sweep::RunPlace place(m_options.folder, all->runs[run]);
-    const Result<std::optional<SweepRow>> row = place.row(scenario);
+    const sweep::TrialDirectory place(m_options.folder, all->runs[run]);
+    const Result<std::optional<SweepRow>> row = place.readRow(scenario);
     if (!row) {
         return fail(row.error());
     }
     if (!*row) {
-        return;  // stopped by hand
+        return;  // The run was stopped by the user.
     }
-    place.tidy(all->keepsFolders);
+    place.cleanUp(all->keepsFolders);
     {
         const Lock lock(m_mutex);
         m_rows[run] = **row;
@@ -294,10 +295,10 @@ void Sweep::Impl::conclude(std::size_t run, const Scenario& scenario, const Summ
     writeTable();
 }
 
-void Sweep::Impl::tellProblem(std::size_t run, const Error& reason)
+void Sweep::Impl::recordProblem(std::size_t run, const Error& reason)
 {
     const Lock lock(m_mutex);
-    if (!m_stopWanted) {  // which ends loading, too
+    if (!m_isStopRequested) {  // A stop request also aborts loading, which is not a problem of the run.
         m_problems.push_back({m_plan->runs[run].name, reason.message});
     }
 }
@@ -323,14 +324,14 @@ SweepProgress Sweep::Impl::progress() const
     const Lock lock(m_mutex);
     SweepProgress now;
     now.ended = m_ended;
-    now.all = m_mine;
+    now.total = m_shardRunCount;
     double done = m_workDone;
-    for (const auto& [run, going] : m_going) {
-        now.going.push_back(going);
-        done += going.share * workOf(*m_plan, m_plan->runs[run]);
+    for (const auto& [run, active] : m_active) {
+        now.active.push_back(active);
+        done += active.progress * workOf(*m_plan, m_plan->runs[run]);
     }
-    if (const double passedS = secondsSince(m_began); passedS > kSurelyAfterS && done > 0.0) {
-        now.secondsLeft = passedS * std::max(0.0, m_workAhead - done) / done;
+    if (const double passedS = secondsSince(m_began); passedS > kMinEstimateDelayS && done > 0.0) {
+        now.secondsLeft = passedS * std::max(0.0, m_totalWork - done) / done;
     }
     return now;
 }

@@ -19,37 +19,37 @@
 
 namespace gossip {
 
-/// Does the runs that are left, so many at a time. One conductor thread goes from round to round; under it each hand
-/// does one run after the other.
+/// Executes the remaining runs of a sweep. One control thread steps through the rounds. For each round it starts
+/// SweepOptions::workers threads, each of which executes one run after another.
 struct Sweep::Impl {
     Impl(SweepPlan wanted, DataLoader load, SweepOptions given)
         : m_options(std::move(given)),
           m_threads(
               std::max(1, (m_options.threads > 0 ? m_options.threads : platform::coreCount()) / m_options.workers)),
-          m_shelf(std::move(load)),
+          m_datasetCache(std::move(load)),
           m_plan(std::make_shared<const SweepPlan>(std::move(wanted)))
     {}
     ~Impl() { requestStop(); }
 
     Result<void> prepare();
-    Result<void> takeFolder();
-    Result<void> takeRows(std::size_t first);
-    Result<void> tryFirst();
-    void begin()
+    Result<void> acquireFolder();
+    Result<void> loadRowsAndQueueRuns(std::size_t first);
+    Result<void> checkFirstRun();
+    void startControlThread()
     {
-        m_conductor = std::jthread([this] { conduct(); });
+        m_controlThread = std::jthread([this] { controlLoop(); });
     }
     void requestStop();
     void setPaused(bool paused);
 
-    void conduct();
+    void controlLoop();
     bool addRound();
-    void work();
-    std::optional<std::size_t> next();
-    void perform(std::size_t run);
-    void drive(std::size_t run, Run& running);
-    void conclude(std::size_t run, const Scenario& scenario, const Summary& summary);
-    void tellProblem(std::size_t run, const Error& reason);
+    void workerLoop();
+    std::optional<std::size_t> takeNextRun();
+    void executeRun(std::size_t run);
+    void driveRun(std::size_t run, Run& running);
+    void recordResult(std::size_t run, const Scenario& scenario, const Summary& summary);
+    void recordProblem(std::size_t run, const Error& reason);
     void fail(const Error& reason);
     void writeTable();
     [[nodiscard]] std::shared_ptr<const SweepPlan> plan() const
@@ -69,31 +69,31 @@ struct Sweep::Impl {
     [[nodiscard]] SweepProgress progress() const;
 
     const SweepOptions m_options;
-    const int m_threads;  // of each run
-    sweep::DataShelf m_shelf;
-    std::optional<platform::FolderLock> m_lock;  // of the sweep's folder; each run has its own
-    std::atomic<bool> m_stopWanted{false};
+    const int m_threads;  // Training threads per run.
+    sweep::DatasetCache m_datasetCache;
+    std::optional<platform::FolderLock> m_lock;  // Locks the sweep folder; each run locks its own folder.
+    std::atomic<bool> m_isStopRequested{false};
 
-    Mutex m_tableMutex;  // one table after the other
+    Mutex m_tableMutex;  // Serializes writes of sweep.csv.
     mutable Mutex m_mutex;
-    Condition m_changed;
-    std::shared_ptr<const SweepPlan> m_plan GUARDED_BY(m_mutex);  // replaced as a whole by the next round
+    ConditionVariable m_changed;
+    std::shared_ptr<const SweepPlan> m_plan GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
     std::map<std::size_t, SweepRow> m_rows GUARDED_BY(m_mutex);
     std::deque<std::size_t> m_waiting GUARDED_BY(m_mutex);
-    std::map<std::size_t, SweepProgress::Going> m_going GUARDED_BY(m_mutex);
+    std::map<std::size_t, SweepProgress::ActiveRun> m_active GUARDED_BY(m_mutex);
     std::vector<SweepProblem> m_problems GUARDED_BY(m_mutex);
     std::optional<Error> m_failure GUARDED_BY(m_mutex);
-    std::size_t m_mine GUARDED_BY(m_mutex) = 0;    // runs of this share
-    std::size_t m_ended GUARDED_BY(m_mutex) = 0;   // of them
-    double m_workDone GUARDED_BY(m_mutex) = 0.0;   // since the start
-    double m_workAhead GUARDED_BY(m_mutex) = 0.0;  // in all, rounds to come included, less what had ended before
+    std::size_t m_shardRunCount GUARDED_BY(m_mutex) = 0;
+    std::size_t m_ended GUARDED_BY(m_mutex) = 0;   // Number of this shard's runs that have ended.
+    double m_workDone GUARDED_BY(m_mutex) = 0.0;   // In full-length runs, since this process started.
+    double m_totalWork GUARDED_BY(m_mutex) = 0.0;  // Includes later rounds, excludes runs that ended before a resume.
     bool m_isPaused GUARDED_BY(m_mutex) = false;
     std::chrono::steady_clock::time_point m_pausedAt GUARDED_BY(m_mutex);
     bool m_hasEnded GUARDED_BY(m_mutex) = false;
-    std::chrono::steady_clock::time_point
-        m_began GUARDED_BY(m_mutex) = std::chrono::steady_clock::now();  // later by the pauses since
-    SweepOutcome m_outcome;                                              // written by the conductor before m_hasEnded
-    std::jthread m_conductor;                                            // last: joined before what it uses dies
+    // Shifted forward by the duration of each pause.
+    std::chrono::steady_clock::time_point m_began GUARDED_BY(m_mutex) = std::chrono::steady_clock::now();
+    SweepOutcome m_outcome;        // Written by the control thread before it sets m_hasEnded.
+    std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };
 
 }  // namespace gossip

@@ -5,11 +5,11 @@
 
 #include <gossip/sweep_plan.h>
 
-/// The words of a specification.
+/// The names of the sweep enumerators as they appear in a specification.
 namespace gossip {
 
 template <>
-struct Names<SweepKind> {
+struct EnumNames<SweepKind> {
     static constexpr std::array<std::pair<SweepKind, const char*>, 4> kAll{{{SweepKind::grid, "grid"},
                                                                             {SweepKind::list, "list"},
                                                                             {SweepKind::random, "random"},
@@ -17,7 +17,7 @@ struct Names<SweepKind> {
 };
 
 template <>
-struct Names<SweepMeasure> {
+struct EnumNames<SweepMeasure> {
     static constexpr std::array<std::pair<SweepMeasure, const char*>, 3> kAll{
         {{SweepMeasure::timeToTarget, "time_to_target"},
          {SweepMeasure::bytesToTarget, "bytes_to_target"},

@@ -25,7 +25,7 @@ using sweep::Specification;
 
 constexpr std::string_view kOverridesPath = "protocol_overrides.";
 
-std::string lastPart(const std::string& key)
+std::string lastKeyComponent(const std::string& key)
 {
     return key.substr(key.rfind('.') + 1);
 }
@@ -37,15 +37,15 @@ bool hasParameter(const std::string& protocol, const std::string& name)
                                           [&](const ParameterInfo& each) { return each.key == name; });
 }
 
-/// Whether a key is a parameter that only others of the sweep's protocols have.
-bool isForeign(const SweepPlan& plan, const std::string& key, const std::string& protocol)
+/// Returns true if \p key is a parameter that \p protocol lacks but another protocol of the sweep has.
+bool belongsToOtherProtocol(const SweepPlan& plan, const std::string& key, const std::string& protocol)
 {
-    return key.starts_with("protocol.") && !hasParameter(protocol, lastPart(key)) &&
+    return key.starts_with("protocol.") && !hasParameter(protocol, lastKeyComponent(key)) &&
            std::any_of(plan.protocols.begin(), plan.protocols.end(),
-                       [&](const std::string& other) { return hasParameter(other, lastPart(key)); });
+                       [&](const std::string& other) { return hasParameter(other, lastKeyComponent(key)); });
 }
 
-/// What the scenario sets for single protocols gives way to a key that is for all.
+/// Removes the scenario's per-protocol overrides of \p key, so that the swept value applies to all protocols.
 void dropOverrides(Json& document, const std::string& key)
 {
     if (!(key.starts_with("protocol.") || key.starts_with("training.")) || !document.contains("protocol_overrides") ||
@@ -54,45 +54,46 @@ void dropOverrides(Json& document, const std::string& key)
     }
     for (Json& own : document["protocol_overrides"]) {
         if (own.is_object()) {
-            own.erase(lastPart(key));
+            own.erase(lastKeyComponent(key));
         }
     }
 }
 
-/// Names come first, as others depend on them; what is for one protocol last, as it counts before what is for all.
-int rankOf(const std::string& key)
+/// Returns the position at which a key is applied. Ids come first, because other keys depend on them. Per-protocol
+/// overrides come last, because they take precedence over keys for all protocols.
+int keyPriority(const std::string& key)
 {
     return key.ends_with(".id") ? 0 : key.starts_with(kOverridesPath) ? 2 : 1;
 }
 
-std::vector<std::size_t> inOrderOfRank(const std::vector<std::string>& keys)
+std::vector<std::size_t> keyApplicationOrder(const std::vector<std::string>& keys)
 {
     std::vector<std::size_t> order(keys.size());
     std::iota(order.begin(), order.end(), std::size_t(0));
     std::stable_sort(order.begin(), order.end(),
-                     [&](std::size_t a, std::size_t b) { return rankOf(keys[a]) < rankOf(keys[b]); });
+                     [&](std::size_t a, std::size_t b) { return keyPriority(keys[a]) < keyPriority(keys[b]); });
     return order;
 }
 
-Result<void> layKeysOver(Json& document, const SweepPlan& plan, const SweepRun& run)
+Result<void> applySweptKeys(Json& document, const SweepPlan& plan, const SweepRun& run)
 {
-    for (const std::size_t i : inOrderOfRank(plan.keys)) {
+    for (const std::size_t i : keyApplicationOrder(plan.keys)) {
         const std::string& key = plan.keys[i];
         const Json* protocol = scenario::findValue(document, "protocol.id");
         const std::string id = protocol != nullptr && protocol->is_string() ? protocol->get<std::string>() : "";
-        if (run.values[i].empty() || isForeign(plan, key, id)) {
+        if (run.values[i].empty() || belongsToOtherProtocol(plan, key, id)) {
             continue;
         }
         dropOverrides(document, key);
-        if (Result<void> laid = scenario::layOver(document, key, Json::parse(run.values[i])); !laid) {
+        if (Result<void> laid = scenario::overrideValue(document, key, Json::parse(run.values[i])); !laid) {
             return laid;
         }
     }
     return {};
 }
 
-/// What would be measured anew for every run would make them unlike each other.
-Result<void> needNothingMeasured(const Scenario& scenario)
+/// Rejects settings that are measured anew for each run, because they would make the runs incomparable.
+Result<void> requireNoMeasuredSettings(const Scenario& scenario)
 {
     if (scenario.workers.measureStep) {
         return error(GOSSIP_TEXT("workers.step_ms: \"measure\" differs from run to run; for a sweep give a number"));
@@ -112,36 +113,36 @@ std::vector<Setting> allSettings(const Specification& read, std::size_t protocol
     case SweepKind::list:
         return read.listed;
     case SweepKind::random:
-        return sweep::spreadOut(read.axes, budget / (protocolCount * seeds));
+        return sweep::sampleSettings(read.axes, budget / (protocolCount * seeds));
     case SweepKind::halving:
-        return sweep::spreadOut(read.axes, sweep::beginners(read.budgetRuns, seeds) / protocolCount);
+        return sweep::sampleSettings(read.axes, sweep::initialSettingCount(read.budgetRuns, seeds) / protocolCount);
     default:
-        return sweep::grid(read.axes);
+        return sweep::gridSettings(read.axes);
     }
 }
 
-Result<void> checkCount(const Specification& read, std::size_t protocolCount)
+Result<void> checkRunCount(const Specification& read, std::size_t protocolCount)
 {
     const double settings = read.kind == SweepKind::list   ? double(read.listed.size())
                             : read.kind == SweepKind::grid ? sweep::gridSize(read.axes).value_or(0.0)
                                                            : 0.0;
     const double runs = settings * double(protocolCount * read.seeds.size());
-    if (runs > double(kMostSweepRuns)) {
+    if (runs > double(kMaxSweepRuns)) {
         return error(GOSSIP_TEXT("This comes to %1 runs; allowed: at most %2"),
-                     {scenario::shown(runs), std::to_string(kMostSweepRuns)});
+                     {scenario::formatForError(runs), std::to_string(kMaxSweepRuns)});
     }
     return {};
 }
 
-/// Adds the runs, without their names.
+/// Adds the runs to the plan, leaving their names empty.
 void addRuns(SweepPlan& plan, const std::vector<Setting>& settings)
 {
-    const bool halves = plan.kind == SweepKind::halving;  // whose first rounds have one seed
+    const bool isHalving = plan.kind == SweepKind::halving;  // The early rounds of halving use only one seed.
     const std::vector<std::string> own{""};
     for (const std::string& protocol : plan.protocols.empty() ? own : plan.protocols) {
         for (const Setting& setting : settings) {
             for (const std::uint64_t seed : plan.seeds) {
-                if (!halves || seed == plan.seeds.front()) {
+                if (!isHalving || seed == plan.seeds.front()) {
                     plan.runs.push_back({"", protocol, seed, setting});
                 }
             }
@@ -149,18 +150,18 @@ void addRuns(SweepPlan& plan, const std::vector<Setting>& settings)
     }
 }
 
-/// Checks every setting with its first seed, and finds out which protocol each run has and which are the same.
+/// Validates every setting with its first seed, fills in each run's protocol and counts duplicate runs.
 Result<void> checkRuns(SweepPlan& plan)
 {
-    std::set<std::size_t> seen;  // hashes of whole scenarios
+    std::set<std::size_t> seen;  // Hashes of whole scenarios.
     std::string protocol;
     for (SweepRun& run : plan.runs) {
         if (run.seed != plan.seeds.front()) {
-            run.protocol = protocol;  // of the same setting
+            run.protocol = protocol;  // Same setting as the previous run.
             continue;
         }
         Result<Scenario> scenario = sweepScenario(plan, run);
-        Result<void> checked = scenario ? needNothingMeasured(*scenario) : scenario.error();
+        Result<void> checked = scenario ? requireNoMeasuredSettings(*scenario) : scenario.error();
         if (!checked) {
             const std::string setting = sweepSettingText(plan, run);
             return setting.empty() ? checked.error()
@@ -168,20 +169,20 @@ Result<void> checkRuns(SweepPlan& plan)
         }
         run.protocol = protocol = scenario->protocol.id;
         if (!seen.insert(std::hash<std::string>()(toJson(*scenario))).second) {
-            plan.repeated += plan.kind == SweepKind::halving ? 1 : plan.seeds.size();
+            plan.duplicateRuns += plan.kind == SweepKind::halving ? 1 : plan.seeds.size();
         }
         if (&run == &plan.runs.front()) {
-            plan.first = std::move(*scenario);
+            plan.firstScenario = std::move(*scenario);
         }
     }
     return {};
 }
 
-/// Each round of halving has stop limits of its own.
-Result<void> addRounds(SweepPlan& plan)
+/// Adds the stop limits as swept keys, because each round of halving has its own.
+Result<void> addHalvingLimits(SweepPlan& plan)
 {
-    const StopSpec& stop = plan.first.stop;
-    const std::vector<std::string> limits = sweep::limitKeys(stop);
+    const StopSpec& stop = plan.firstScenario.stop;
+    const std::vector<std::string> limits = sweep::stopLimitKeys(stop);
     if (limits.empty()) {
         return error(
             GOSSIP_TEXT("stop: nothing ends a run of this scenario; set stop.epochs, stop.seconds or stop.steps"));
@@ -194,23 +195,23 @@ Result<void> addRounds(SweepPlan& plan)
     }
     plan.keys.insert(plan.keys.end(), limits.begin(), limits.end());
     for (SweepRun& run : plan.runs) {
-        const std::vector<std::string> own = sweep::limitsOf(stop, run.round);
+        const std::vector<std::string> own = sweep::stopLimitValues(stop, run.round);
         run.values.insert(run.values.end(), own.begin(), own.end());
     }
-    plan.allRuns = sweep::runsOfAllRounds(plan.runs.size(), plan.seeds.size());
+    plan.totalRuns = sweep::runsOfAllRounds(plan.runs.size(), plan.seeds.size());
     return {};
 }
 
 }  // namespace
 
-Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const NamedScenario& named)
+Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
 {
-    const Result<Specification> read = sweep::readSpecification(json, folder, named);
+    const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
     if (!read) {
         return read.error();
     }
     const std::size_t protocolCount = std::max<std::size_t>(1, read->protocols.size());
-    if (Result<void> counted = checkCount(*read, protocolCount); !counted) {
+    if (Result<void> counted = checkRunCount(*read, protocolCount); !counted) {
         return counted.error();
     }
     SweepPlan plan;
@@ -222,9 +223,9 @@ Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, co
     plan.goal = read->goal;
     plan.keepsFolders = read->keepsFolders;
     plan.specification = read->resolved.dump();
-    if (plan.specification.size() > scenario::kMaxBytes) {  // with the scenario that it names
+    if (plan.specification.size() > scenario::kMaxDocumentBytes) {  // The size includes the embedded scenario.
         return error(GOSSIP_TEXT("The scenario is too big: %1 bytes; allowed: at most %2"),
-                     {std::to_string(plan.specification.size()), std::to_string(scenario::kMaxBytes)});
+                     {std::to_string(plan.specification.size()), std::to_string(scenario::kMaxDocumentBytes)});
     }
     for (const sweep::Axis& axis : read->axes) {
         plan.keys.push_back(axis.key);
@@ -237,30 +238,31 @@ Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, co
     if (Result<void> checked = checkRuns(plan); !checked) {
         return checked.error();
     }
-    plan.allRuns = plan.runs.size();
-    if (Result<void> added = plan.kind == SweepKind::halving ? addRounds(plan) : Result<void>(); !added) {
+    plan.totalRuns = plan.runs.size();
+    if (Result<void> added = plan.kind == SweepKind::halving ? addHalvingLimits(plan) : Result<void>(); !added) {
         return added.error();
     }
     for (std::size_t i = 0; i < plan.runs.size(); ++i) {
-        plan.runs[i].name = sweep::runName(i, plan.allRuns, plan.runs[i]);
+        plan.runs[i].name = sweep::runName(i, plan.totalRuns, plan.runs[i]);
     }
     return plan;
 }
 
 std::string sweepJson(const SweepPlan& plan, const std::string& folder)
 {
-    const Json document = sweep::portable(Json::parse(plan.specification), folder);
+    const Json document = sweep::withPortablePaths(Json::parse(plan.specification), folder);
     const std::string text = document.dump(2) + "\n";
-    return text.size() <= scenario::kMaxBytes ? text : document.dump();  // of very long lists
+    // Very long lists fit only without indentation.
+    return text.size() <= scenario::kMaxDocumentBytes ? text : document.dump();
 }
 
 Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run)
 {
     Json document = Json::parse(plan.scenario);
     Result<void> laid =
-        run.protocol.empty() ? Result<void>() : scenario::layOver(document, "protocol.id", run.protocol);
+        run.protocol.empty() ? Result<void>() : scenario::overrideValue(document, "protocol.id", run.protocol);
     if (laid) {
-        laid = layKeysOver(document, plan, run);
+        laid = applySweptKeys(document, plan, run);
     }
     if (!laid) {
         return laid.error();
@@ -273,19 +275,19 @@ std::string sweepSettingText(const SweepPlan& plan, const SweepRun& run)
 {
     std::string text;
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
-        if (run.values[i].empty() || !sweep::heeds(plan, run.protocol, plan.keys[i])) {
+        if (run.values[i].empty() || !sweep::keyAppliesTo(plan, run.protocol, plan.keys[i])) {
             continue;
         }
-        text += (text.empty() ? "" : ", ") + sweep::keyText(plan.keys[i], run.values[i]);
+        text += (text.empty() ? "" : ", ") + sweep::formatKeyValue(plan.keys[i], run.values[i]);
     }
     return text;
 }
 
 namespace sweep {
 
-std::string runName(std::size_t place, std::size_t all, const SweepRun& run)
+std::string runName(std::size_t index, std::size_t all, const SweepRun& run)
 {
-    const std::string number = std::to_string(place + 1);
+    const std::string number = std::to_string(index + 1);
     const std::size_t digits = std::to_string(all).size();
     return std::string(digits - std::min(digits, number.size()), '0') + number + "-" + run.protocol + "-" +
            std::to_string(run.seed);
@@ -297,15 +299,16 @@ std::string unquoted(const std::string& json)
     return value.is_string() ? value.get<std::string>() : json;
 }
 
-std::optional<double> numberIn(const std::string& json)
+std::optional<double> parseJsonNumber(const std::string& json)
 {
     const Json value = Json::parse(json, nullptr, false);
     return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
 }
 
-std::string keyText(const std::string& key, const std::string& json)
+std::string formatKeyValue(const std::string& key, const std::string& json)
 {
-    return shortened(key.starts_with(kOverridesPath) ? lastPart(key) : key, 100) + " " + shortened(unquoted(json), 40);
+    return truncateForDisplay(key.starts_with(kOverridesPath) ? lastKeyComponent(key) : key, 100) + " " +
+           truncateForDisplay(unquoted(json), 40);
 }
 
 std::string settingName(const SweepPlan& plan, const SweepRun& run)
@@ -314,13 +317,13 @@ std::string settingName(const SweepPlan& plan, const SweepRun& run)
     return values.empty() ? run.protocol : run.protocol + " (" + values + ")";
 }
 
-bool heeds(const SweepPlan& plan, const std::string& protocol, const std::string& key)
+bool keyAppliesTo(const SweepPlan& plan, const std::string& protocol, const std::string& key)
 {
     if (key.starts_with(kOverridesPath)) {
         return key.starts_with(std::string(kOverridesPath) + protocol + ".");
     }
-    const bool isRoundsOwn = plan.kind == SweepKind::halving && key.starts_with("stop.");
-    return !isRoundsOwn && key != "protocol.id" && !isForeign(plan, key, protocol);
+    const bool isHalvingLimit = plan.kind == SweepKind::halving && key.starts_with("stop.");
+    return !isHalvingLimit && key != "protocol.id" && !belongsToOtherProtocol(plan, key, protocol);
 }
 
 }  // namespace sweep

@@ -27,7 +27,7 @@ namespace {
 
 using scenario::Json;
 
-std::optional<double> meanOf(const Json* list)
+std::optional<double> meanOfJsonArray(const Json* list)
 {
     if (list == nullptr || !list->is_array() || list->empty()) {
         return std::nullopt;
@@ -39,69 +39,71 @@ std::optional<double> meanOf(const Json* list)
     return sum / double(list->size());
 }
 
-void addFigures(exporters::CsvText& csv, const SweepRow& row)
+void appendMetricFields(exporters::CsvBuilder& csv, const SweepRow& row)
 {
-    for (const sweep::Column& column : sweep::kColumns) {
-        const std::optional<double>& value = row.*column.figure;
-        const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxExact;
-        isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // 1000000, not 1e+06
+    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+        const std::optional<double>& value = row.*column.metric;
+        const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
+        isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
     }
 }
 
-/// The final accuracy; what diverged has none.
-std::optional<double> accuracyOf(const SweepPlan& plan, const SweepRow& row)
+/// Returns the final accuracy, or nullopt for a failed (diverged) run.
+std::optional<double> finalAccuracy(const SweepPlan& plan, const SweepRow& row)
 {
-    const bool isBalanced = plan.first.evaluation.metric == Metric::balancedAccuracy;
+    const bool isBalanced = plan.firstScenario.evaluation.metric == Metric::balancedAccuracy;
     return row.outcome == RunState::failed ? std::nullopt : isBalanced ? row.balancedAccuracy : row.testAccuracy;
 }
 
-SweepSetting settingOf(const SweepPlan& plan, const std::vector<const SweepRow*>& rows)
+SweepSetting aggregateSetting(const SweepPlan& plan, const std::vector<const SweepRow*>& rows)
 {
-    const auto spreadOf = [&rows](const auto& figure) {
+    const auto statsOf = [&rows](const auto& metric) {
         std::vector<double> values;
         for (const SweepRow* row : rows) {
-            if (const std::optional<double> value = figure(*row)) {
+            if (const std::optional<double> value = metric(*row)) {
                 values.push_back(*value);
             }
         }
-        return race::spreadOf(std::move(values));
+        return race::computeSeedStats(std::move(values));
     };
     SweepSetting setting;
     setting.run = rows.front()->run;
     setting.runs = int(rows.size());
-    for (const sweep::Column& column : sweep::kColumns) {
+    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
         if (column.cost != nullptr) {
-            setting.*column.cost = spreadOf([&](const SweepRow& row) { return row.*column.figure; });
+            setting.*column.cost = statsOf([&](const SweepRow& row) { return row.*column.metric; });
         }
     }
-    setting.accuracy = spreadOf([&](const SweepRow& row) { return accuracyOf(plan, row); });
+    setting.accuracy = statsOf([&](const SweepRow& row) { return finalAccuracy(plan, row); });
     setting.reached = setting.timeToTargetS ? setting.timeToTargetS->count : 0;
     return setting;
 }
 
-/// Whether a setting is within the goal's limits. A shorter round may send a share of the bytes only.
-bool keepsTo(const SweepPlan& plan, const SweepSetting& setting)
+/// Returns true if a setting is within the goal's limits. In a shortened round of halving, the limit on bytes sent is
+/// scaled down accordingly.
+bool isWithinLimits(const SweepPlan& plan, const SweepSetting& setting)
 {
-    const double share = plan.kind == SweepKind::halving ? sweep::shareOf(plan.runs[setting.run].round) : 1.0;
-    return std::all_of(sweep::kColumns.begin(), sweep::kColumns.end(), [&](const sweep::Column& column) {
-        const auto limit = plan.goal.atMost.find(column.name);
-        if (column.cost == nullptr || limit == plan.goal.atMost.end()) {
-            return true;
-        }
-        const std::optional<Spread>& cost = setting.*column.cost;
-        const double most = limit->second * (column.cost == &SweepSetting::bytesSent ? share : 1.0);
-        return cost && cost->count == setting.runs && cost->maximum <= most;
-    });
+    const double share = plan.kind == SweepKind::halving ? sweep::roundFraction(plan.runs[setting.run].round) : 1.0;
+    return std::all_of(sweep::kMetricColumns.begin(), sweep::kMetricColumns.end(),
+                       [&](const sweep::MetricColumn& column) {
+                           const auto limit = plan.goal.atMost.find(column.name);
+                           if (column.cost == nullptr || limit == plan.goal.atMost.end()) {
+                               return true;
+                           }
+                           const std::optional<SeedStats>& cost = setting.*column.cost;
+                           const double most = limit->second * (column.cost == &SweepSetting::bytesSent ? share : 1.0);
+                           return cost && cost->count == setting.runs && cost->maximum <= most;
+                       });
 }
 
 }  // namespace
 
-std::optional<SweepRow> sweepRow(const std::string& summaryJson)
+std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
 {
     const Json summary = Json::parse(summaryJson, nullptr, false);
     const Json* outcome = scenario::findValue(summary, "outcome");
     const std::optional<RunState> state =
-        outcome != nullptr && outcome->is_string() ? valueOf<RunState>(outcome->get<std::string>()) : std::nullopt;
+        outcome != nullptr && outcome->is_string() ? enumFromName<RunState>(outcome->get<std::string>()) : std::nullopt;
     const bool hasEnded = state == RunState::finished || state == RunState::stalled || state == RunState::failed;
     const Json* stoppedBy = scenario::findValue(summary, "stopped_by");
     if (!hasEnded || (stoppedBy != nullptr && *stoppedBy == "error")) {
@@ -111,7 +113,7 @@ std::optional<SweepRow> sweepRow(const std::string& summaryJson)
         const Json* value = scenario::findValue(summary, path);
         return value != nullptr && value->is_number() ? std::optional(value->get<double>()) : std::nullopt;
     };
-    const std::optional<double> waitedS = meanOf(scenario::findValue(summary, "waited_s"));
+    const std::optional<double> waitedS = meanOfJsonArray(scenario::findValue(summary, "waited_s"));
     const double timeS = number("final.time_s").value_or(0.0);
     SweepRow row;
     row.outcome = *state;
@@ -129,13 +131,13 @@ std::optional<SweepRow> sweepRow(const std::string& summaryJson)
 
 std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
 {
-    exporters::CsvText csv;
+    exporters::CsvBuilder csv;
     csv.field("run").field("protocol").field("seed");
     for (const std::string& key : plan.keys) {
         csv.field(key);
     }
     csv.field("outcome");
-    for (const sweep::Column& column : sweep::kColumns) {
+    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
         csv.field(column.name);
     }
     csv.endLine();
@@ -146,7 +148,7 @@ std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
             csv.field(sweep::unquoted(value));
         }
         csv.field(nameOf(row.outcome));
-        addFigures(csv, row);
+        appendMetricFields(csv, row);
         csv.endLine();
     }
     return csv.text();
@@ -163,24 +165,24 @@ std::vector<SweepSetting> sweepSettings(const SweepPlan& plan, const std::vector
     for (const SweepRow& row : rows) {
         const SweepRun& run = plan.runs[row.run];
         if (run.round == newest) {
-            const auto [place, isNew] = places.try_emplace({run.protocol, run.values}, groups.size());
+            const auto [index, isNew] = places.try_emplace({run.protocol, run.values}, groups.size());
             if (isNew) {
                 groups.emplace_back();
             }
-            groups[place->second].push_back(&row);
+            groups[index->second].push_back(&row);
         }
     }
     std::vector<SweepSetting> settings;
     std::transform(groups.begin(), groups.end(), std::back_inserter(settings),
-                   [&](const auto& group) { return settingOf(plan, group); });
+                   [&](const auto& group) { return aggregateSetting(plan, group); });
     return settings;
 }
 
 namespace sweep {
 
-Measured measured(const SweepPlan& plan, SweepMeasure measure)
+RankingMetric rankingMetric(const SweepPlan& plan, SweepMeasure measure)
 {
-    if (plan.first.workload != Workload::training) {
+    if (plan.firstScenario.workload != Workload::training) {
         return {&SweepSetting::consensusDistance, 1.0};
     }
     switch (measure) {
@@ -193,27 +195,28 @@ Measured measured(const SweepPlan& plan, SweepMeasure measure)
     }
 }
 
-std::vector<std::size_t> ranking(const SweepPlan& plan, const std::vector<SweepSetting>& settings, SweepMeasure measure)
+std::vector<std::size_t> rankSettings(const SweepPlan& plan, const std::vector<SweepSetting>& settings,
+                                      SweepMeasure measure)
 {
-    const Measured wanted = measured(plan, measure);
-    const auto merit = [&](std::size_t place) {
-        const SweepSetting& setting = settings[place];
-        const std::optional<Spread>& figure = setting.*wanted.figure;
+    const RankingMetric wanted = rankingMetric(plan, measure);
+    const auto sortKey = [&](std::size_t index) {
+        const SweepSetting& setting = settings[index];
+        const std::optional<SeedStats>& metric = setting.*wanted.metric;
         const double none = std::numeric_limits<double>::infinity();
-        const bool neverSends =
-            measure == SweepMeasure::bytesToTarget &&
-            !findProtocol(plan.runs[setting.run].protocol)->exchanges;  // thrift is no merit of theirs
-        return std::tuple(neverSends, setting.runs - (figure ? figure->count : 0),
-                          figure ? wanted.sign * figure->mean : none,
+        const bool neverSends = measure == SweepMeasure::bytesToTarget &&
+                                // A protocol that never sends must not win on traffic.
+                                !findProtocol(plan.runs[setting.run].protocol)->exchanges;
+        return std::tuple(neverSends, setting.runs - (metric ? metric->count : 0),
+                          metric ? wanted.sign * metric->mean : none,
                           setting.accuracy ? -setting.accuracy->mean : none);
     };
     std::vector<std::size_t> order;
-    for (std::size_t place = 0; place < settings.size(); ++place) {
-        if (keepsTo(plan, settings[place])) {
-            order.push_back(place);
+    for (std::size_t index = 0; index < settings.size(); ++index) {
+        if (isWithinLimits(plan, settings[index])) {
+            order.push_back(index);
         }
     }
-    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return merit(a) < merit(b); });
+    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return sortKey(a) < sortKey(b); });
     return order;
 }
 
@@ -221,35 +224,35 @@ std::vector<std::size_t> ranking(const SweepPlan& plan, const std::vector<SweepS
 
 std::optional<std::size_t> bestSetting(const SweepPlan& plan, const std::vector<SweepSetting>& settings)
 {
-    const std::vector<std::size_t> order = sweep::ranking(plan, settings, plan.goal.best);
-    return order.empty() || !(settings[order.front()].*sweep::measured(plan, plan.goal.best).figure)
+    const std::vector<std::size_t> order = sweep::rankSettings(plan, settings, plan.goal.best);
+    return order.empty() || !(settings[order.front()].*sweep::rankingMetric(plan, plan.goal.best).metric)
                ? std::nullopt
                : std::optional(order.front());
 }
 
-std::vector<std::size_t> sweepFront(const std::vector<SweepSetting>& settings)
+std::vector<std::size_t> sweepParetoFront(const std::vector<SweepSetting>& settings)
 {
-    const auto costs = [&settings](std::size_t place) {
-        const SweepSetting& setting = settings[place];
+    const auto costs = [&settings](std::size_t index) {
+        const SweepSetting& setting = settings[index];
         return std::array{setting.timeToTargetS->mean, setting.bytesToTarget->mean, -setting.accuracy->mean};
     };
     std::vector<std::size_t> order;
-    for (std::size_t place = 0; place < settings.size(); ++place) {
-        const SweepSetting& setting = settings[place];
+    for (std::size_t index = 0; index < settings.size(); ++index) {
+        const SweepSetting& setting = settings[index];
         if (setting.reached == setting.runs && setting.timeToTargetS && setting.bytesToTarget && setting.accuracy) {
-            order.push_back(place);
+            order.push_back(index);
         }
     }
     std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return costs(a) < costs(b); });
-    std::vector<std::size_t> front;  // whoever is beaten is beaten by one that came before
-    for (const std::size_t place : order) {
-        const auto own = costs(place);
-        const bool isBeaten = std::any_of(front.begin(), front.end(), [&](std::size_t better) {
+    std::vector<std::size_t> front;  // After sorting, a setting can only be dominated by an earlier one.
+    for (const std::size_t index : order) {
+        const auto own = costs(index);
+        const bool isDominated = std::any_of(front.begin(), front.end(), [&](std::size_t better) {
             const auto other = costs(better);
             return other != own && other[1] <= own[1] && other[2] <= own[2];
         });
-        if (!isBeaten) {
-            front.push_back(place);
+        if (!isDominated) {
+            front.push_back(index);
         }
     }
     return front;
@@ -257,9 +260,9 @@ std::vector<std::size_t> sweepFront(const std::vector<SweepSetting>& settings)
 
 std::string sweepResultJson(const SweepPlan& plan, const std::vector<SweepRow>& rows)
 {
-    Json document{{"schema_version", 1}, {"name", plan.first.name}, {"sentences", Json::array()},
-                  {"best", Json()},      {"front", Json::array()},  {"runs", Json::array()}};
-    for (const Message& sentence : sweepFindings(plan, rows)) {
+    Json document{{"schema_version", 1}, {"name", plan.firstScenario.name}, {"sentences", Json::array()},
+                  {"best", Json()},      {"front", Json::array()},          {"runs", Json::array()}};
+    for (const LocalizedText& sentence : sweepFindings(plan, rows)) {
         document["sentences"].push_back(sentence.str());
     }
     for (const SweepRow& row : rows) {
@@ -270,21 +273,21 @@ std::string sweepResultJson(const SweepPlan& plan, const std::vector<SweepRow>& 
             each["keys"][plan.keys[i]] = run.values[i].empty() ? Json() : Json::parse(run.values[i]);
         }
         each["outcome"] = nameOf(row.outcome);
-        for (const sweep::Column& column : sweep::kColumns) {
-            const std::optional<double>& value = row.*column.figure;
+        for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+            const std::optional<double>& value = row.*column.metric;
             each[column.name] = value ? Json(*value) : Json();
         }
     }
     const std::vector<SweepSetting> settings = sweepSettings(plan, rows);
-    const auto told = [&](std::size_t place) {
-        const SweepRun& run = plan.runs[settings[place].run];
+    const auto settingJson = [&](std::size_t index) {
+        const SweepRun& run = plan.runs[settings[index].run];
         return Json{{"run", run.name}, {"protocol", run.protocol}, {"setting", sweepSettingText(plan, run)}};
     };
     if (const std::optional<std::size_t> best = bestSetting(plan, settings)) {
-        document["best"] = told(*best);
+        document["best"] = settingJson(*best);
     }
-    for (const std::size_t place : sweepFront(settings)) {
-        document["front"].push_back(told(place));
+    for (const std::size_t index : sweepParetoFront(settings)) {
+        document["front"].push_back(settingJson(index));
     }
     return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }

@@ -16,47 +16,47 @@ namespace gossip {
 
 namespace {
 
-using race::bytesText;
-using race::digitsText;
-using race::percentText;
-using race::secondsText;
+using race::formatBytes;
+using race::formatPercent;
+using race::formatSeconds;
+using race::formatThreeDigits;
 
-/// "21.0 ± 1.3": ± the seed that is furthest from the mean.
+/// Formats the mean and the largest deviation of any seed from it, such as "21.0 ± 1.3".
 template <class Show>
-std::string withSpread(const Spread& spread, const Show& show)
+std::string formatSeedStats(const SeedStats& stats, const Show& show)
 {
-    return spread.count > 1 ? show(spread.mean) + " ± " + show(spread.width()) : show(spread.mean);
+    return stats.count > 1 ? show(stats.mean) + " ± " + show(stats.maxDeviation()) : show(stats.mean);
 }
 
-/// Writes the sentences of one sweep.
-class Finder {
+/// Builds the findings of one sweep.
+class FindingsBuilder {
 public:
-    Finder(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+    FindingsBuilder(const SweepPlan& plan, const std::vector<SweepRow>& rows)
         : m_plan(plan),
           m_rows(rows),
           m_settings(sweepSettings(plan, rows))
     {}
 
-    std::vector<Message> findings()
+    std::vector<LocalizedText> build()
     {
         if (m_rows.empty()) {
-            tell(GOSSIP_TEXT("No run has come to its end yet."));
-            return std::move(m_found);
+            addFinding(GOSSIP_TEXT("No run has come to its end yet."));
+            return std::move(m_findings);
         }
-        if (sweep::ranking(m_plan, m_settings, m_plan.goal.best).empty()) {
-            tell(GOSSIP_TEXT("No setting keeps to the limits of the goal."));
+        if (sweep::rankSettings(m_plan, m_settings, m_plan.goal.best).empty()) {
+            addFinding(GOSSIP_TEXT("No setting keeps to the limits of the goal."));
         } else {
-            tellGoal();
-            tellOthers();
+            addGoalFindings();
+            addOtherMeasures();
         }
-        tellFailures();
-        return std::move(m_found);
+        addFailures();
+        return std::move(m_findings);
     }
 
 private:
-    void tell(std::string sentence, std::vector<std::string> arguments = {})
+    void addFinding(std::string sentence, std::vector<std::string> arguments = {})
     {
-        m_found.push_back({std::move(sentence), std::move(arguments)});
+        m_findings.push_back({std::move(sentence), std::move(arguments)});
     }
 
     [[nodiscard]] std::string nameOf(const SweepSetting& setting) const
@@ -64,90 +64,92 @@ private:
         return sweep::settingName(m_plan, m_plan.runs[setting.run]);
     }
 
-    void tellGoal()
+    void addGoalFindings()
     {
-        tellOne(m_plan.goal.best);
+        addBestSetting(m_plan.goal.best);
         if (m_plan.kind == SweepKind::halving) {
             const auto tried = std::count_if(m_plan.runs.begin(), m_plan.runs.end(),
                                              [](const SweepRun& run) { return run.round == 0; });
-            tell(GOSSIP_TEXT("Of %1 settings, the best %2 ran to the end."),
-                 {std::to_string(tried), std::to_string(m_settings.size())});
+            addFinding(GOSSIP_TEXT("Of %1 settings, the best %2 ran to the end."),
+                       {std::to_string(tried), std::to_string(m_settings.size())});
         }
         if (const std::optional<std::size_t> best = bestSetting(m_plan, m_settings)) {
-            tellSurety(*best);
-            tellEdges(*best);
+            addConfidence(*best);
+            addRangeEdgeWarnings(*best);
         }
     }
 
-    /// Without accuracies there is one measure.
-    void tellOthers()
+    /// Adds the best setting in each of the other measures. Workloads without accuracy have only one measure.
+    void addOtherMeasures()
     {
         for (const SweepMeasure other :
              {SweepMeasure::timeToTarget, SweepMeasure::bytesToTarget, SweepMeasure::accuracy}) {
-            if (other != m_plan.goal.best && m_plan.first.workload == Workload::training) {
-                tellOne(other);
+            if (other != m_plan.goal.best && m_plan.firstScenario.workload == Workload::training) {
+                addBestSetting(other);
             }
         }
     }
 
-    void tellOne(SweepMeasure measure)
+    void addBestSetting(SweepMeasure measure)
     {
-        const SweepSetting& best = m_settings[sweep::ranking(m_plan, m_settings, measure).front()];
-        const std::string goal = percentText(m_plan.first.goalInForce());
-        const std::optional<Spread>& figure = best.*sweep::measured(m_plan, measure).figure;
-        if (!figure) {
+        const SweepSetting& best = m_settings[sweep::rankSettings(m_plan, m_settings, measure).front()];
+        const std::string goal = formatPercent(m_plan.firstScenario.effectiveTargetAccuracy());
+        const std::optional<SeedStats>& metric = best.*sweep::rankingMetric(m_plan, measure).metric;
+        if (!metric) {
             if (measure == SweepMeasure::timeToTarget) {
-                tell(GOSSIP_TEXT("No setting reached %1."), {goal});
+                addFinding(GOSSIP_TEXT("No setting reached %1."), {goal});
             }
-        } else if (m_plan.first.workload != Workload::training) {
-            tell(GOSSIP_TEXT("Closest together at the end: %1, at a distance of %2."),
-                 {nameOf(best), withSpread(*figure, digitsText)});
+        } else if (m_plan.firstScenario.workload != Workload::training) {
+            addFinding(GOSSIP_TEXT("Closest together at the end: %1, at a distance of %2."),
+                       {nameOf(best), formatSeedStats(*metric, formatThreeDigits)});
         } else if (measure == SweepMeasure::timeToTarget) {
-            tell(GOSSIP_TEXT("Soonest at %1: %2, after %3 s."), {goal, nameOf(best), withSpread(*figure, secondsText)});
+            addFinding(GOSSIP_TEXT("Soonest at %1: %2, after %3 s."),
+                       {goal, nameOf(best), formatSeedStats(*metric, formatSeconds)});
         } else if (measure == SweepMeasure::bytesToTarget) {
-            tell(GOSSIP_TEXT("Least traffic until %1: %2, with %3."),
-                 {goal, nameOf(best), withSpread(*figure, bytesText)});
+            addFinding(GOSSIP_TEXT("Least traffic until %1: %2, with %3."),
+                       {goal, nameOf(best), formatSeedStats(*metric, formatBytes)});
         } else {
-            tell(GOSSIP_TEXT("Most accurate at the end: %1, with %2."),
-                 {nameOf(best), withSpread(*figure, percentText)});
+            addFinding(GOSSIP_TEXT("Most accurate at the end: %1, with %2."),
+                       {nameOf(best), formatSeedStats(*metric, formatPercent)});
         }
     }
 
-    /// Whether chance may have chosen the best: by the spread over the seeds, and by who wins with each seed alone.
-    void tellSurety(std::size_t best)
+    /// Reports whether the best setting may have won by chance, judged by the variation over the seeds and by the
+    /// winner for each single seed.
+    void addConfidence(std::size_t best)
     {
         if (m_settings.size() < 2) {
             return;
         }
         if (m_plan.seeds.size() < 2) {
-            tell(GOSSIP_TEXT("One seed does not show what is chance: run the best settings with several."));
+            addFinding(GOSSIP_TEXT("One seed does not show what is chance: run the best settings with several."));
             return;
         }
-        const auto [figure, sign] = sweep::measured(m_plan, m_plan.goal.best);
-        const auto bestEnd = [sign = sign](const Spread& spread) {
-            return sign > 0.0 ? spread.minimum : -spread.maximum;
+        const auto [metric, sign] = sweep::rankingMetric(m_plan, m_plan.goal.best);
+        const auto bestEnd = [sign = sign](const SeedStats& stats) {
+            return sign > 0.0 ? stats.minimum : -stats.maximum;
         };
-        const auto worstEnd = [sign = sign](const Spread& spread) {
-            return sign > 0.0 ? spread.maximum : -spread.minimum;
+        const auto worstEnd = [sign = sign](const SeedStats& stats) {
+            return sign > 0.0 ? stats.maximum : -stats.minimum;
         };
-        const Spread& own = *(m_settings[best].*figure);
-        const bool hasAll = own.count == m_settings[best].runs;  // a seed that never got there is infinitely late
+        const SeedStats& own = *(m_settings[best].*metric);
+        const bool hasAll = own.count == m_settings[best].runs;  // A seed without a value counts as infinitely bad.
         const double worst = hasAll ? worstEnd(own) : std::numeric_limits<double>::infinity();
-        int level = -1;  // the best itself
-        for (const std::size_t place : sweep::ranking(m_plan, m_settings, m_plan.goal.best)) {
-            const std::optional<Spread>& other = m_settings[place].*figure;
-            level += other && bestEnd(*other) <= worst ? 1 : 0;
+        int tiedCount = -1;  // The loop also counts the best setting itself.
+        for (const std::size_t place : sweep::rankSettings(m_plan, m_settings, m_plan.goal.best)) {
+            const std::optional<SeedStats>& other = m_settings[place].*metric;
+            tiedCount += other && bestEnd(*other) <= worst ? 1 : 0;
         }
-        if (level == 0) {
-            tell(GOSSIP_TEXT("That is clear: no other setting comes within the spread of its seeds."));
+        if (tiedCount == 0) {
+            addFinding(GOSSIP_TEXT("That is clear: no other setting comes within the spread of its seeds."));
         } else {
-            tell(GOSSIP_TEXT("That is not clear. Other settings within the spread of its seeds: %1."),
-                 {std::to_string(level)});
+            addFinding(GOSSIP_TEXT("That is not clear. Other settings within the spread of its seeds: %1."),
+                       {std::to_string(tiedCount)});
         }
-        tellStability(best);
+        addSeedAgreement(best);
     }
 
-    void tellStability(std::size_t best)
+    void addSeedAgreement(std::size_t best)
     {
         const SweepRun& winner = m_plan.runs[m_settings[best].run];
         int same = 0;
@@ -163,23 +165,23 @@ private:
                 ++seeds;
             }
         }
-        tell(GOSSIP_TEXT("With %1 of %2 seeds alone the same setting comes first."),
-             {std::to_string(same), std::to_string(seeds)});
+        addFinding(GOSSIP_TEXT("With %1 of %2 seeds alone the same setting comes first."),
+                   {std::to_string(same), std::to_string(seeds)});
     }
 
-    void tellEdges(std::size_t best)
+    void addRangeEdgeWarnings(std::size_t best)
     {
         const SweepRun& winner = m_plan.runs[m_settings[best].run];
         for (std::size_t i = 0; i < m_plan.keys.size(); ++i) {
             const std::string& key = m_plan.keys[i];
-            const std::optional<double> value = sweep::numberIn(winner.values[i]);
+            const std::optional<double> value = sweep::parseJsonNumber(winner.values[i]);
             const FieldInfo allowed = describeKey(key);
-            if (!value || allowed.minimum == allowed.maximum || !sweep::heeds(m_plan, winner.protocol, key)) {
+            if (!value || allowed.minimum == allowed.maximum || !sweep::keyAppliesTo(m_plan, winner.protocol, key)) {
                 continue;
             }
             std::set<double> tried;
             for (const SweepRun& run : m_plan.runs) {
-                const std::optional<double> other = sweep::numberIn(run.values[i]);
+                const std::optional<double> other = sweep::parseJsonNumber(run.values[i]);
                 if (other && run.protocol == winner.protocol) {
                     tried.insert(*other);
                 }
@@ -187,40 +189,40 @@ private:
             if (tried.size() < 2) {
                 continue;
             }
-            const std::string setTo = sweep::keyText(key, winner.values[i]);
+            const std::string setTo = sweep::formatKeyValue(key, winner.values[i]);
             if (*value == *tried.begin() && *value > allowed.minimum) {
-                tell(GOSSIP_TEXT("%1 is the smallest that was tried: a better one may lie below."), {setTo});
+                addFinding(GOSSIP_TEXT("%1 is the smallest that was tried: a better one may lie below."), {setTo});
             } else if (*value == *tried.rbegin() && *value < allowed.maximum) {
-                tell(GOSSIP_TEXT("%1 is the largest that was tried: a better one may lie above."), {setTo});
+                addFinding(GOSSIP_TEXT("%1 is the largest that was tried: a better one may lie above."), {setTo});
             }
         }
     }
 
-    void tellFailures()
+    void addFailures()
     {
         const auto failed = std::count_if(m_rows.begin(), m_rows.end(),
                                           [](const SweepRow& row) { return row.outcome == RunState::failed; });
         if (failed > 0) {
-            tell(GOSSIP_TEXT("In %1 of %2 runs the training of all workers diverged."),
-                 {std::to_string(failed), std::to_string(m_rows.size())});
+            addFinding(GOSSIP_TEXT("In %1 of %2 runs the training of all workers diverged."),
+                       {std::to_string(failed), std::to_string(m_rows.size())});
         }
-        if (m_plan.repeated > 0) {
-            tell(GOSSIP_TEXT("%1 runs equal others: what differs in them does not count for their protocol."),
-                 {std::to_string(m_plan.repeated)});
+        if (m_plan.duplicateRuns > 0) {
+            addFinding(GOSSIP_TEXT("%1 runs equal others: what differs in them does not count for their protocol."),
+                       {std::to_string(m_plan.duplicateRuns)});
         }
     }
 
     const SweepPlan& m_plan;
     const std::vector<SweepRow>& m_rows;
     std::vector<SweepSetting> m_settings;
-    std::vector<Message> m_found;
+    std::vector<LocalizedText> m_findings;
 };
 
 }  // namespace
 
-std::vector<Message> sweepFindings(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+std::vector<LocalizedText> sweepFindings(const SweepPlan& plan, const std::vector<SweepRow>& rows)
 {
-    return Finder(plan, rows).findings();
+    return FindingsBuilder(plan, rows).build();
 }
 
 }  // namespace gossip

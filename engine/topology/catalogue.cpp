@@ -7,7 +7,7 @@ namespace gossip {
 
 namespace {
 
-ParameterInfo edgeProbability()
+ParameterInfo edgeProbabilityParameter()
 {
     return {
         .key = "edge_probability",
@@ -20,7 +20,7 @@ ParameterInfo edgeProbability()
             "How likely two workers are linked; 0: 2 ln n ÷ n for n workers, which nearly always reaches everybody.")};
 }
 
-ParameterInfo degree()
+ParameterInfo degreeParameter()
 {
     return {.key = "degree",
             .minimum = 2,
@@ -33,7 +33,7 @@ ParameterInfo degree()
                 "So many nearest neighbours on the ring every worker is linked with at first; an even number.")};
 }
 
-ParameterInfo rewire()
+ParameterInfo rewireParameter()
 {
     return {.key = "rewire",
             .minimum = 0.0,
@@ -61,10 +61,10 @@ const std::vector<TopologyInfo>& topologies()
         {"star", GOSSIP_TEXT("Worker 0 is linked with all others, and they only with it: everything depends on it.")},
         {"erdos-renyi",
          GOSSIP_TEXT("Random links: every pair of workers is linked with the same probability."),
-         {edgeProbability()}},
+         {edgeProbabilityParameter()}},
         {"small-world",
          GOSSIP_TEXT("A ring with some links led elsewhere at random (Watts and Strogatz)."),
-         {degree(), rewire()}},
+         {degreeParameter(), rewireParameter()}},
         {"edges",
          GOSSIP_TEXT("An own list of links, [[from, to], …], each in one direction, workers counted from 0."),
          {},

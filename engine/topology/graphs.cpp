@@ -13,23 +13,23 @@ namespace gossip::topology {
 
 namespace {
 
-constexpr int kMostDraws = 100;
+constexpr int kMaxDraws = 100;
 
-std::string text(double number)
+std::string formatProbability(double number)
 {
     std::string digits = std::to_string(number);
     digits.erase(digits.find_last_not_of('0') + 1);
     return digits.back() == '.' ? digits + "0" : digits;
 }
 
-void connect(Links& links, int a, int b)
+void connect(AdjacencyLists& links, int a, int b)
 {
     links[std::size_t(a)].push_back(b);
     links[std::size_t(b)].push_back(a);
 }
 
-/// Ascending, each neighbour once, nobody its own.
-void tidy(Links& links)
+/// Sorts each adjacency list and removes duplicates and self-loops.
+void normalizeLinks(AdjacencyLists& links)
 {
     for (std::size_t i = 0; i < links.size(); ++i) {
         auto& list = links[i];
@@ -39,8 +39,8 @@ void tidy(Links& links)
     }
 }
 
-/// First worker that cannot be reached from 0.
-std::optional<int> unreachedFromFirst(const Links& links)
+/// Returns the first worker that cannot be reached from worker 0, if any.
+std::optional<int> unreachedFromFirst(const AdjacencyLists& links)
 {
     std::vector<bool> seen(links.size(), false);
     std::vector<int> queue{0};
@@ -57,13 +57,13 @@ std::optional<int> unreachedFromFirst(const Links& links)
     return missing == seen.end() ? std::nullopt : std::optional(int(missing - seen.begin()));
 }
 
-/// Pairs (i, j), i > j, each with the probability: jumps from one drawn pair to the next (Batagelj and Brandes 2005),
-/// so that sparse graphs cost their links only.
-Links drawPairs(int workers, double probability, RandomStream& random)
+/// Links each pair (i, j), i > j, with the given probability. Skips directly from one selected pair to the next
+/// (Batagelj and Brandes 2005), so the cost is proportional to the number of links.
+AdjacencyLists drawPairs(int workers, double probability, RandomStream& random)
 {
-    Links links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
     const double logMiss = std::log1p(-probability);
-    double column = -1.0;  // floating: a jump may be huge
+    double column = -1.0;  // A double, because a skip can be huge.
     for (int row = 1; row < workers;) {
         column += 1.0 + (probability >= 1.0 ? 0.0 : std::floor(std::log1p(-random.uniform()) / logMiss));
         while (row < workers && column >= row) {
@@ -74,13 +74,13 @@ Links drawPairs(int workers, double probability, RandomStream& random)
             connect(links, row, int(column));
         }
     }
-    tidy(links);
+    normalizeLinks(links);
     return links;
 }
 
-Links drawRewired(int workers, int degree, double rewire, RandomStream& random)
+AdjacencyLists drawRewired(int workers, int degree, double rewire, RandomStream& random)
 {
-    Links links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
     const auto linked = [&](int a, int b) {
         const auto& list = links[std::size_t(a)];
         return std::find(list.begin(), list.end(), b) != list.end();
@@ -105,17 +105,17 @@ Links drawRewired(int workers, int degree, double rewire, RandomStream& random)
             connect(links, i, to);
         }
     }
-    tidy(links);
+    normalizeLinks(links);
     return links;
 }
 
-/// Draws until the graph is connected; every try has a stream of its own.
+/// Redraws until the graph is connected. Each attempt uses its own random stream.
 template <class Draw>
-std::optional<Links> drawConnected(std::uint64_t seed, Draw draw)
+std::optional<AdjacencyLists> drawConnected(std::uint64_t seed, Draw draw)
 {
-    for (int attempt = 0; attempt < kMostDraws; ++attempt) {
-        RandomStream random(seed, Purpose::topology, std::uint32_t(attempt));
-        Links links = draw(random);
+    for (int attempt = 0; attempt < kMaxDraws; ++attempt) {
+        RandomStream random(seed, RandomPurpose::topology, std::uint32_t(attempt));
+        AdjacencyLists links = draw(random);
         if (!unreachedFromFirst(links)) {
             return links;
         }
@@ -123,26 +123,26 @@ std::optional<Links> drawConnected(std::uint64_t seed, Draw draw)
     return std::nullopt;
 }
 
-Error tooMany(const char* key, int workers)
+Error tooManyLinksError(const char* key, int workers)
 {
     return error(
         GOSSIP_TEXT("%1: this gives %2 workers too many links; allowed: at most %3 in all, or the topology complete"),
-        {key, std::to_string(workers), std::to_string(kMostLinks)});
+        {key, std::to_string(workers), std::to_string(kMaxLinks)});
 }
 
 }  // namespace
 
-Links ring(int workers)
+AdjacencyLists ring(int workers)
 {
-    Links links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
     for (int i = 0; i < workers; ++i) {
         connect(links, i, (i + 1) % workers);
     }
-    tidy(links);
+    normalizeLinks(links);
     return links;
 }
 
-Result<Links> torus(int workers)
+Result<AdjacencyLists> torus(int workers)
 {
     int rows = int(std::sqrt(double(workers)));
     while (rows > 1 && workers % rows != 0) {
@@ -154,79 +154,79 @@ Result<Links> torus(int workers)
                      {std::to_string(workers)});
     }
     const int columns = workers / rows;
-    Links links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
     for (int i = 0; i < workers; ++i) {
         const int row = i / columns;
         const int column = i % columns;
         connect(links, i, row * columns + (column + 1) % columns);
         connect(links, i, (row + 1) % rows * columns + column);
     }
-    tidy(links);
+    normalizeLinks(links);
     return links;
 }
 
-Links exponential(int workers, Way way)
+AdjacencyLists exponential(int workers, HopDirection direction)
 {
-    Links links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
     for (int i = 0; i < workers; ++i) {
         for (int hop = 1; hop < workers; hop *= 2) {
-            links[std::size_t(i)].push_back((i + (way == Way::ahead ? hop : workers - hop)) % workers);
+            links[std::size_t(i)].push_back((i + (direction == HopDirection::forward ? hop : workers - hop)) % workers);
         }
     }
     return links;
 }
 
-Links star(int workers)
+AdjacencyLists star(int workers)
 {
-    Links links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
     for (int i = 1; i < workers; ++i) {
         connect(links, 0, i);
     }
     return links;
 }
 
-Result<Links> erdosRenyi(int workers, double probability, std::uint64_t seed)
+Result<AdjacencyLists> erdosRenyi(int workers, double probability, std::uint64_t seed)
 {
     const double usual = std::min(1.0, 2.0 * std::log(double(workers)) / workers);
     const double drawn = probability > 0.0 ? probability : usual;
-    if (drawn * double(workers) * double(workers - 1) > double(kMostLinks)) {
-        return tooMany("topology.edge_probability", workers);
+    if (drawn * double(workers) * double(workers - 1) > double(kMaxLinks)) {
+        return tooManyLinksError("topology.edge_probability", workers);
     }
-    std::optional<Links> links =
+    std::optional<AdjacencyLists> links =
         drawConnected(seed, [&](RandomStream& random) { return drawPairs(workers, drawn, random); });
     if (!links) {
         return error(
             GOSSIP_TEXT("topology.edge_probability: with %1 none of %2 graphs drawn for %3 workers was connected; "
                         "allowed: more, such as %4, or 0 for the usual one"),
-            {text(drawn), std::to_string(kMostDraws), std::to_string(workers), text(usual)});
+            {formatProbability(drawn), std::to_string(kMaxDraws), std::to_string(workers), formatProbability(usual)});
     }
     return *std::move(links);
 }
 
-Result<Links> smallWorld(int workers, int degree, double rewire, std::uint64_t seed)
+Result<AdjacencyLists> smallWorld(int workers, int degree, double rewire, std::uint64_t seed)
 {
     if (degree % 2 != 0 || degree >= workers) {
         return error(GOSSIP_TEXT("topology.degree: %1 is not allowed for %2 workers; allowed: an even number below the "
                                  "number of workers"),
                      {std::to_string(degree), std::to_string(workers)});
     }
-    if (double(degree) * workers > double(kMostLinks)) {
-        return tooMany("topology.degree", workers);
+    if (double(degree) * workers > double(kMaxLinks)) {
+        return tooManyLinksError("topology.degree", workers);
     }
-    std::optional<Links> links =
+    std::optional<AdjacencyLists> links =
         drawConnected(seed, [&](RandomStream& random) { return drawRewired(workers, degree, rewire, random); });
     if (!links) {
         return error(
             GOSSIP_TEXT("topology.rewire: with %1 and degree %2 none of %3 graphs drawn for %4 workers was connected; "
                         "allowed: rewire less, or a higher degree"),
-            {text(rewire), std::to_string(degree), std::to_string(kMostDraws), std::to_string(workers)});
+            {formatProbability(rewire), std::to_string(degree), std::to_string(kMaxDraws), std::to_string(workers)});
     }
     return *std::move(links);
 }
 
-Result<Links> edgeList(int workers, const std::vector<std::pair<int, int>>& edges)
+Result<AdjacencyLists> edgeList(int workers, const std::vector<std::pair<int, int>>& edges)
 {
-    Links links(std::size_t(workers), std::vector<int>{});
+    AdjacencyLists links(std::size_t(workers), std::vector<int>{});
     std::set<std::pair<int, int>> seen;
     for (std::size_t k = 0; k < edges.size(); ++k) {
         const auto [from, to] = edges[k];
@@ -247,13 +247,13 @@ Result<Links> edgeList(int workers, const std::vector<std::pair<int, int>>& edge
         }
         links[std::size_t(from)].push_back(to);
     }
-    tidy(links);
+    normalizeLinks(links);
     return links;
 }
 
-Links reversed(const Links& links)
+AdjacencyLists reversed(const AdjacencyLists& links)
 {
-    Links back(links.size(), std::vector<int>{});
+    AdjacencyLists back(links.size(), std::vector<int>{});
     for (std::size_t from = 0; from < links.size(); ++from) {
         for (const int to : links[from]) {
             back[std::size_t(to)].push_back(int(from));
@@ -262,7 +262,7 @@ Links reversed(const Links& links)
     return back;
 }
 
-std::optional<std::pair<int, int>> unreachable(const Links& links)
+std::optional<std::pair<int, int>> findUnreachablePair(const AdjacencyLists& links)
 {
     if (const std::optional<int> to = unreachedFromFirst(links)) {
         return std::pair(0, *to);

@@ -10,33 +10,36 @@
 #include <utility>
 #include <vector>
 
-/// The links of each kind of topology.
+/// Graph generators for each kind of topology.
 namespace gossip::topology {
 
-inline constexpr std::size_t kMostLinks = 4'000'000;  ///< directed; more is as good as complete, which stores none
+/// Limit on directed links. Denser graphs should use the complete topology, which stores none.
+inline constexpr std::size_t kMaxLinks = 4'000'000;
 
-/// For every worker the workers that it may send to, ascending unless said otherwise.
-using Links = std::vector<std::vector<int>>;
+/// Adjacency lists: for each worker, the workers that it may send to, in ascending order unless stated otherwise.
+using AdjacencyLists = std::vector<std::vector<int>>;
 
-Links ring(int workers);
-/// Rows × columns, as square as the count allows.
-Result<Links> torus(int workers);
-/// Hops 1, 2, 4, … < n in this order: ahead, or back (who leads to a worker).
-enum class Way { ahead, back };
-Links exponential(int workers, Way way);
-/// Worker 0 and everyone.
-Links star(int workers);
-/// Every pair with one probability (0: 2 ln n ÷ n), drawn again until connected.
-Result<Links> erdosRenyi(int workers, double probability, std::uint64_t seed);
-/// Watts and Strogatz 1998: a ring of `degree` neighbours whose links are rewired with a probability; drawn until
-/// connected.
-Result<Links> smallWorld(int workers, int degree, double rewire, std::uint64_t seed);
-Result<Links> edgeList(int workers, const std::vector<std::pair<int, int>>& edges);
+AdjacencyLists ring(int workers);
+/// Builds a torus whose grid is as close to square as the worker count allows. Fails if the count has no such factors.
+Result<AdjacencyLists> torus(int workers);
+/// Selects outgoing links (forward) or incoming links (backward).
+enum class HopDirection { forward, backward };
+/// Builds the exponential graph, with hops of 1, 2, 4, … < n in that order.
+AdjacencyLists exponential(int workers, HopDirection direction);
+/// Builds a star with worker 0 at the center.
+AdjacencyLists star(int workers);
+/// Builds an Erdős–Rényi graph that links each pair with \p probability (0 selects 2 ln n ÷ n). Redraws until the graph
+/// is connected.
+Result<AdjacencyLists> erdosRenyi(int workers, double probability, std::uint64_t seed);
+/// Builds a small-world graph (Watts and Strogatz 1998): a ring with \p degree neighbors whose links are rewired with
+/// probability \p rewire. Redraws until the graph is connected.
+Result<AdjacencyLists> smallWorld(int workers, int degree, double rewire, std::uint64_t seed);
+Result<AdjacencyLists> edgeList(int workers, const std::vector<std::pair<int, int>>& edges);
 
-/// For every worker those that may send to it, ascending.
-Links reversed(const Links& links);
+/// Returns, for each worker, the workers that may send to it, in ascending order.
+AdjacencyLists reversed(const AdjacencyLists& links);
 
-/// A worker that cannot be reached from another one, {from, to}; none: strongly connected.
-std::optional<std::pair<int, int>> unreachable(const Links& links);
+/// Returns a pair {from, to} without a path between them, or nullopt if the graph is strongly connected.
+std::optional<std::pair<int, int>> findUnreachablePair(const AdjacencyLists& links);
 
 }  // namespace gossip::topology

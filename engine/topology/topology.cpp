@@ -10,7 +10,7 @@ namespace gossip {
 
 namespace {
 
-Result<topology::Links> linksOf(const TopologySpec& spec, int workers, std::uint64_t seed)
+Result<topology::AdjacencyLists> linksOf(const TopologySpec& spec, int workers, std::uint64_t seed)
 {
     if (spec.id == "ring") {
         return topology::ring(workers);
@@ -30,7 +30,7 @@ Result<topology::Links> linksOf(const TopologySpec& spec, int workers, std::uint
     if (spec.id == "edges") {
         return topology::edgeList(workers, spec.edges);
     }
-    return topology::exponential(workers, topology::Way::ahead);
+    return topology::exponential(workers, topology::HopDirection::forward);
 }
 
 }  // namespace
@@ -42,25 +42,25 @@ Result<Topology> Topology::make(const TopologySpec& spec, int workers, std::uint
     if (made.m_complete) {
         return made;
     }
-    const Result<topology::Links> links = linksOf(spec, workers, seed);
+    const Result<topology::AdjacencyLists> links = linksOf(spec, workers, seed);
     if (!links) {
         return links.error();
     }
-    if (const auto gap = topology::unreachable(*links)) {
+    if (const auto missingPath = topology::findUnreachablePair(*links)) {
         return error(
             GOSSIP_TEXT(
                 "topology.edges: no way leads from worker %1 to worker %2; allowed: links over which everybody reaches "
                 "everybody else ([from, to] is one direction)"),
-            {std::to_string(gap->first), std::to_string(gap->second)});
+            {std::to_string(missingPath->first), std::to_string(missingPath->second)});
     }
     const bool exponential = spec.id == "exponential" || spec.id == "one-peer-exponential";
-    const topology::Links back =
-        exponential ? topology::exponential(workers, topology::Way::back) : topology::reversed(*links);
+    const topology::AdjacencyLists back =
+        exponential ? topology::exponential(workers, topology::HopDirection::backward) : topology::reversed(*links);
     made.m_circulant = exponential || spec.id == "ring";
     made.m_symmetric = back == *links;
-    made.m_out = Lists(*links);
+    made.m_out = PackedLists(*links);
     if (!made.m_symmetric) {
-        made.m_in = Lists(back);
+        made.m_in = PackedLists(back);
     }
     if (spec.id == "one-peer-exponential") {
         made.m_period = int(made.out(0).size());
@@ -68,7 +68,7 @@ Result<Topology> Topology::make(const TopologySpec& spec, int workers, std::uint
     return made;
 }
 
-Topology::Lists::Lists(const std::vector<std::vector<int>>& links)
+Topology::PackedLists::PackedLists(const std::vector<std::vector<int>>& links)
 {
     begin.push_back(0);
     for (const auto& list : links) {
@@ -77,31 +77,31 @@ Topology::Lists::Lists(const std::vector<std::vector<int>>& links)
     }
 }
 
-Neighbours Topology::neighbours(const Lists& lists, int worker) const
+Neighbors Topology::neighbors(const PackedLists& lists, int worker) const
 {
     if (m_complete) {
-        return Neighbours::everyoneBut(worker, m_workers);
+        return Neighbors::allExcept(worker, m_workers);
     }
     const std::size_t first = lists.begin[std::size_t(worker)];
-    return Neighbours(std::span(lists.workers).subspan(first, lists.begin[std::size_t(worker) + 1] - first));
+    return Neighbors(std::span(lists.workers).subspan(first, lists.begin[std::size_t(worker) + 1] - first));
 }
 
-Neighbours Topology::out(int worker) const
+Neighbors Topology::out(int worker) const
 {
-    return neighbours(m_out, worker);
+    return neighbors(m_out, worker);
 }
 
-Neighbours Topology::in(int worker) const
+Neighbors Topology::in(int worker) const
 {
-    return neighbours(m_symmetric ? m_out : m_in, worker);
+    return neighbors(m_symmetric ? m_out : m_in, worker);
 }
 
-Neighbours Topology::out(int worker, std::uint64_t round) const
+Neighbors Topology::out(int worker, std::uint64_t round) const
 {
     return m_period == 1 ? out(worker) : out(worker).only(round % std::uint64_t(m_period));
 }
 
-Neighbours Topology::in(int worker, std::uint64_t round) const
+Neighbors Topology::in(int worker, std::uint64_t round) const
 {
     return m_period == 1 ? in(worker) : in(worker).only(round % std::uint64_t(m_period));
 }
@@ -113,7 +113,7 @@ std::uint64_t Topology::linkCount() const
 
 bool Topology::linked(int from, int to) const
 {
-    const Neighbours all = out(from);
+    const Neighbors all = out(from);
     return m_complete ? from != to : std::any_of(all.begin(), all.end(), [to](int worker) { return worker == to; });
 }
 
@@ -137,7 +137,7 @@ double expectedSends(const Topology& topology, int from, int to, double p)
 {
     double share = 0.0;
     for (int round = 0; round < topology.period() && topology.linked(from, to); ++round) {
-        const Neighbours peers = topology.out(from, std::uint64_t(round));
+        const Neighbors peers = topology.out(from, std::uint64_t(round));
         for (const int peer : peers) {
             share += peer == to ? 1.0 / double(peers.size()) : 0.0;
         }

@@ -16,13 +16,14 @@ namespace gossip {
 
 namespace {
 
-using Sparse = Eigen::SparseMatrix<double, Eigen::RowMajor>;
+using SparseMixingMatrix = Eigen::SparseMatrix<double, Eigen::RowMajor>;
 
-constexpr int kMostDense = 1024;
-constexpr int kMostIterations = 400;
-constexpr double kTolerance = 1e-4;  ///< residual relative to the gap; symmetric: the gap's own error is far smaller
+constexpr int kMaxDenseWorkers = 1024;
+constexpr int kMaxIterations = 400;
+/// Residual relative to the gap. For symmetric matrices, the error of the gap is far smaller.
+constexpr double kTolerance = 1e-4;
 
-/// λₖ = Σ_h w_h e^{2πi k h/n} over the hops h of row 0; of a period the product.
+/// Uses λₖ = Σ_h w_h e^{2πi k h/n}, summed over the hops h of row 0 and multiplied over the rounds of one period.
 double gapOfCirculant(const Topology& topology)
 {
     const int n = topology.workers();
@@ -43,11 +44,11 @@ double gapOfCirculant(const Topology& topology)
         }
         largest = std::max(largest, modulus);
     }
-    constexpr double kRounding = 1e-15;  // a product that is exactly the mean
+    constexpr double kRounding = 1e-15;  // Below this, the product is exact averaging.
     return largest < kRounding ? 1.0 : 1.0 - std::pow(largest, 1.0 / topology.period());
 }
 
-Sparse mixingMatrix(const Topology& topology)
+SparseMixingMatrix mixingMatrix(const Topology& topology)
 {
     std::vector<Eigen::Triplet<double>> entries;
     for (int worker = 0; worker < topology.workers(); ++worker) {
@@ -55,7 +56,7 @@ Sparse mixingMatrix(const Topology& topology)
             entries.emplace_back(worker, from, weight);
         }
     }
-    Sparse matrix(topology.workers(), topology.workers());
+    SparseMixingMatrix matrix(topology.workers(), topology.workers());
     matrix.setFromTriplets(entries.begin(), entries.end());
     return matrix;
 }
@@ -74,25 +75,25 @@ double gapOfDense(const Topology& topology)
     return 1.0 - sorted[1];
 }
 
-/// Arnoldi's iteration (for symmetric matrices: Lanczos') with full orthogonalisation in the space of vectors of sum 0.
-/// Every W maps that space into itself, since its columns sum to 1, and its eigenvalues there are λ₂ … λₙ.
+/// Uses Arnoldi iteration (Lanczos for symmetric matrices) with full orthogonalization on the subspace of zero-sum
+/// vectors. W maps that subspace into itself because its columns sum to 1, and its eigenvalues there are λ₂ … λₙ.
 SpectralGap gapByIteration(const Topology& topology)
 {
-    const Sparse matrix = mixingMatrix(topology);
+    const SparseMixingMatrix matrix = mixingMatrix(topology);
     const Eigen::Index n = matrix.rows();
-    Eigen::MatrixXd basis(n, kMostIterations + 1);
-    Eigen::MatrixXd hessenberg = Eigen::MatrixXd::Zero(kMostIterations + 1, kMostIterations);
-    RandomStream random(1, Purpose::topology, 0xFFFFFFFFU);
+    Eigen::MatrixXd basis(n, kMaxIterations + 1);
+    Eigen::MatrixXd hessenberg = Eigen::MatrixXd::Zero(kMaxIterations + 1, kMaxIterations);
+    RandomStream random(1, RandomPurpose::topology, 0xFFFFFFFFU);
     for (Eigen::Index i = 0; i < n; ++i) {
         basis(i, 0) = random.normal();
     }
     basis.col(0).array() -= basis.col(0).mean();
     basis.col(0).normalize();
     SpectralGap found;
-    for (int k = 1, check = 25; k <= kMostIterations; ++k) {
+    for (int k = 1, check = 25; k <= kMaxIterations; ++k) {
         Eigen::VectorXd next = matrix * basis.col(k - 1);
         next.array() -= next.mean();
-        for (int twice = 0; twice < 2; ++twice) {  // once loses orthogonality to rounding
+        for (int twice = 0; twice < 2; ++twice) {  // A single pass loses orthogonality to rounding.
             const Eigen::VectorXd along = basis.leftCols(k).transpose() * next;
             next -= basis.leftCols(k) * along;
             hessenberg.col(k - 1).head(k) += along;
@@ -126,10 +127,10 @@ SpectralGap spectralGap(const Topology& topology)
     if (topology.isCirculant()) {
         return {gapOfCirculant(topology), true};
     }
-    return topology.workers() <= kMostDense ? SpectralGap{gapOfDense(topology), true} : gapByIteration(topology);
+    return topology.workers() <= kMaxDenseWorkers ? SpectralGap{gapOfDense(topology), true} : gapByIteration(topology);
 }
 
-std::optional<double> contractionOfPushes(const Topology& topology, const SpectralGap& gap, double p)
+std::optional<double> pushGossipContraction(const Topology& topology, const SpectralGap& gap, double p)
 {
     if (topology.workers() < 2 || !topology.isSymmetric() || topology.id() == "edges") {
         return std::nullopt;
@@ -144,7 +145,7 @@ std::optional<double> contractionOfPushes(const Topology& topology, const Spectr
     return 1.0 - kShare * p * gap.gap * double(links + 1) / double(links);
 }
 
-double roundsToHalf(double factor)
+double halfLifeRounds(double factor)
 {
     return std::log(0.5) / std::log(factor);
 }

@@ -11,12 +11,12 @@ namespace {
 
 constexpr std::size_t kTagBytes = 16;
 
-std::string callOf(const std::string& key, const std::string& port)
+std::string makeAnnouncement(const std::string& key, const std::string& port)
 {
-    return tagOf(port, key) + port;
+    return keyedHash(port, key) + port;
 }
 
-std::string popped(zmsg_t* message)
+std::string popFrame(zmsg_t* message)
 {
     zframe_t* frame = zmsg_pop(message);
     std::string bytes = frame ? std::string(reinterpret_cast<const char*>(zframe_data(frame)), zframe_size(frame)) : "";
@@ -33,7 +33,7 @@ struct Beacon::Actor {
 
 Beacon::Beacon(const std::string& interface)
 {
-    zsys_handler_set(nullptr);  // signals and standard output are the program's
+    zsys_handler_set(nullptr);  // CZMQ must not take over the program's signal handlers or standard output.
     zsys_set_logstream(nullptr);
     zsys_set_interface(interface.c_str());
     m_actor = std::make_unique<Actor>();
@@ -49,29 +49,29 @@ Beacon::Beacon(const std::string& interface)
 
 Beacon::~Beacon() = default;
 
-void Beacon::call(const std::string& key, int port)
+void Beacon::announce(const std::string& key, int port)
 {
     constexpr int kEveryMs = 500;
     if (m_actor) {
-        const std::string bytes = callOf(key, std::to_string(port));
+        const std::string bytes = makeAnnouncement(key, std::to_string(port));
         zsock_send(m_actor->self, "sbi", "PUBLISH", bytes.data(), bytes.size(), kEveryMs);
     }
 }
 
-std::vector<std::pair<std::string, std::string>> Beacon::heard(const std::vector<std::string>& keys)
+std::vector<std::pair<std::string, std::string>> Beacon::takeDiscovered(const std::vector<std::string>& keys)
 {
     std::vector<std::pair<std::string, std::string>> found;
-    for (int left = kMostMembers; m_actor && left > 0 && (zsock_events(m_actor->self) & ZMQ_POLLIN) != 0; --left) {
+    for (int left = kMaxMembers; m_actor && left > 0 && (zsock_events(m_actor->self) & ZMQ_POLLIN) != 0; --left) {
         zmsg_t* message = zmsg_recv(m_actor->self);
         if (message == nullptr) {
             break;
         }
-        const std::string host = popped(message) + ":";
-        const std::string bytes = popped(message);
+        const std::string host = popFrame(message) + ":";
+        const std::string bytes = popFrame(message);
         zmsg_destroy(&message);
         const std::string port = bytes.substr(std::min(bytes.size(), kTagBytes));
         for (const std::string& key : keys) {
-            if (bytes == callOf(key, port)) {
+            if (bytes == makeAnnouncement(key, port)) {
                 found.emplace_back(host + port, key);
             }
         }

@@ -8,16 +8,19 @@
 
 namespace gossip::transport {
 
-/// Nodes call into their LAN twice a second: their port, and a tag that means something only to who has the list of
-/// members. Nothing is believed for it: it says where to try. Threading: one thread at a time.
+/// Node discovery on the local network. Twice a second a node broadcasts its port and a tag that can only be
+/// interpreted with the member list. A broadcast is not trusted: it merely suggests an address to connect to.
+/// Threading: one thread at a time.
 class Beacon {
 public:
-    /// \param interface  empty: the first that can broadcast. Where none can, nothing is called or heard.
+    /// \param interface  Network interface to use; if empty, the first one that can broadcast. If no interface can,
+    /// nothing is sent or received.
     explicit Beacon(const std::string& interface);
     ~Beacon();
-    void call(const std::string& key, int port);
-    /// Address and key of those of \p keys that have called since the last time.
-    std::vector<std::pair<std::string, std::string>> heard(const std::vector<std::string>& keys);
+    /// Starts broadcasting that the member with public key \p key listens on \p port.
+    void announce(const std::string& key, int port);
+    /// Returns the address and key of each member in \p keys whose broadcast has arrived since the last call.
+    std::vector<std::pair<std::string, std::string>> takeDiscovered(const std::vector<std::string>& keys);
 
 private:
     struct Actor;

@@ -9,35 +9,36 @@
 
 namespace gossip::transport {
 
-/// Lends room for bodies of letters: fresh memory for a large model costs five times what filling it does.
-/// Threading: safe from every thread. What it lends may outlive it.
-class Buffers {
+/// Recycles the buffers for message bodies. For a large model, allocating fresh memory costs five times as much as
+/// filling it.
+/// Threading: thread-safe. A buffer may outlive the pool.
+class BufferPool {
 public:
-    /// With whatever was in it.
-    [[nodiscard]] std::shared_ptr<std::string> take() const
+    /// Returns a buffer with unspecified contents. It goes back to the pool when its last owner releases it.
+    [[nodiscard]] std::shared_ptr<std::string> acquire() const
     {
-        std::shared_ptr<std::string> lent(new std::string, [shelf = m_shelf](std::string* bytes) {
+        std::shared_ptr<std::string> buffer(new std::string, [freeList = m_freeList](std::string* bytes) {
             const std::unique_ptr<std::string> back(bytes);
-            const Lock lock(shelf->mutex);
-            if (shelf->spare.size() < kKept) {
-                shelf->spare.push_back(std::move(*back));
+            const Lock lock(freeList->mutex);
+            if (freeList->spare.size() < kMaxSpareBuffers) {
+                freeList->spare.push_back(std::move(*back));
             }
         });
-        const Lock lock(m_shelf->mutex);
-        if (!m_shelf->spare.empty()) {
-            lent->swap(m_shelf->spare.back());
-            m_shelf->spare.pop_back();
+        const Lock lock(m_freeList->mutex);
+        if (!m_freeList->spare.empty()) {
+            buffer->swap(m_freeList->spare.back());
+            m_freeList->spare.pop_back();
         }
-        return lent;
+        return buffer;
     }
 
 private:
-    static constexpr std::size_t kKept = 2;
-    struct Shelf {
+    static constexpr std::size_t kMaxSpareBuffers = 2;
+    struct FreeList {
         Mutex mutex;
         std::vector<std::string> spare GUARDED_BY(mutex);
     };
-    std::shared_ptr<Shelf> m_shelf = std::make_shared<Shelf>();
+    std::shared_ptr<FreeList> m_freeList = std::make_shared<FreeList>();
 };
 
 }  // namespace gossip::transport

@@ -9,33 +9,34 @@ static constexpr Lane lastOf(Lane)
 {
     return Lane::bulk;
 }
-static auto fieldsOf(Beat& v)
+static auto fieldsOf(KeepAlive& v)
 {
-    return std::tie(v.process, v.lane, v.port, v.listVersion, v.guesses);
+    return std::tie(v.process, v.lane, v.port, v.listVersion, v.failedKeyAttempts);
 }
-static auto fieldsOf(NewerList& v)
+static auto fieldsOf(MemberListUpdate& v)
 {
     return std::tie(v.text);
 }
-static auto fieldsOf(Addresses& v)
+static auto fieldsOf(AddressBook& v)
 {
-    return std::tie(v.keyAt);
+    return std::tie(v.keyByAddress);
 }
-static auto fieldsOf(Envelope& v)
+static auto fieldsOf(MessageStart& v)
 {
-    return std::tie(v.head, v.bodyBytes);
+    return std::tie(v.header, v.bodyBytes);
 }
 
 namespace {
 
-/// Each that arrives shows that its connection lives, also on a line of 0.5 Mbit/s.
+/// Size of a body frame. Each frame counts as a sign of life, so frames must arrive often enough even on a 0.5 Mbit/s
+/// link.
 constexpr std::size_t kFrameBytes = std::size_t{64} * 1024;
 
-/// The first bytes of every signal, in all versions.
-constexpr std::string_view kProgram = "gossiplab ";
-std::string versionMark()
+/// Every control frame starts with these bytes, in all wire versions.
+constexpr std::string_view kFrameMagic = "gossiplab ";
+std::string versionPrefix()
 {
-    return std::string(kProgram) + wireVersion() + " ";
+    return std::string(kFrameMagic) + wireVersion() + " ";
 }
 
 }  // namespace
@@ -45,63 +46,64 @@ std::string wireVersion()
     return std::to_string(kWireVersion) + "." + std::to_string(kStateVersion);
 }
 
-void Channel::send(const Signal& signal)
+void Connection::send(const ControlFrame& signal)
 {
-    isBroken = isBroken || !m_socket.send(m_route, versionMark() + bytesOf(signal));
+    isBroken = isBroken || !m_socket.send(m_route, versionPrefix() + toBytes(signal));
 }
 
-void Channel::send(Letter letter)
+void Connection::send(WireMessage message)
 {
-    const std::string_view body = letter.body ? *letter.body : std::string_view();
-    send(Envelope{std::move(letter.head), body.size()});
+    const std::string_view body = message.body ? *message.body : std::string_view();
+    send(MessageStart{std::move(message.header), body.size()});
     for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
-        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), letter.body);
+        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), message.body);
     }
 }
 
-std::variant<std::monostate, Signal, Letter, Channel::Refused>
-Channel::take(std::string_view frame, std::size_t largestBody, const Buffers& buffers)
+std::variant<std::monostate, ControlFrame, WireMessage, Connection::Rejection>
+Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers)
 {
-    heardS = steadyS();
-    if (m_coming.bodyBytes > 0) {
-        if (frame.size() > m_coming.bodyBytes) {
+    lastReceivedS = steadyS();
+    if (m_incoming.bodyBytes > 0) {
+        if (frame.size() > m_incoming.bodyBytes) {
             isBroken = true;
-            return Refused{"malformed"};
+            return Rejection{"malformed"};
         }
-        m_coming.bodyBytes -= frame.size();
+        m_incoming.bodyBytes -= frame.size();
         if (m_body) {
             m_body->append(frame);
         }
-        if (m_body && m_coming.bodyBytes == 0) {
-            return Letter{std::move(m_coming.head), std::move(m_body)};
+        if (m_body && m_incoming.bodyBytes == 0) {
+            return WireMessage{std::move(m_incoming.header), std::move(m_body)};
         }
         return {};
     }
-    if (!frame.starts_with(kProgram)) {
-        return Refused{"malformed"};
+    if (!frame.starts_with(kFrameMagic)) {
+        return Rejection{"malformed"};
     }
-    const std::string mark = versionMark();
+    const std::string mark = versionPrefix();
     if (!frame.starts_with(mark)) {
-        const std::string_view told = frame.substr(kProgram.size(), mark.size());
-        return Refused{"wrong-version", std::string(told.substr(0, told.find_first_not_of("0123456789.")))};
+        const std::string_view peerVersion = frame.substr(kFrameMagic.size(), mark.size());
+        return Rejection{"wrong-version",
+                         std::string(peerVersion.substr(0, peerVersion.find_first_not_of("0123456789.")))};
     }
-    std::optional<Signal> signal = valueIn<Signal>(frame.substr(mark.size()));
+    std::optional<ControlFrame> signal = fromBytes<ControlFrame>(frame.substr(mark.size()));
     if (!signal) {
-        return Refused{"malformed"};
+        return Rejection{"malformed"};
     }
-    if (!std::holds_alternative<Envelope>(*signal)) {
+    if (!std::holds_alternative<MessageStart>(*signal)) {
         return std::move(*signal);
     }
-    m_coming = std::get<Envelope>(std::move(*signal));
-    if (m_coming.bodyBytes == 0) {
-        return Letter{std::move(m_coming.head)};
+    m_incoming = std::get<MessageStart>(std::move(*signal));
+    if (m_incoming.bodyBytes == 0) {
+        return WireMessage{std::move(m_incoming.header)};
     }
-    if (m_coming.bodyBytes > largestBody) {
-        return Refused{"oversized"};
+    if (m_incoming.bodyBytes > maxBodyBytes) {
+        return Rejection{"oversized"};
     }
-    m_body = buffers.take();
+    m_body = buffers.acquire();
     m_body->clear();
-    m_body->reserve(m_coming.bodyBytes);
+    m_body->reserve(m_incoming.bodyBytes);
     return {};
 }
 

@@ -14,13 +14,14 @@
 #include <variant>
 #include <vector>
 
-/// Values in the bounded, checked form of core/state.h. Beside numbers, texts and the standard's containers, a type
-/// travels when it has `fieldsOf(value)`, which ties its members, or save() and load(); an enumeration needs
-/// `lastOf(value)`. A double is finite.
+/// Serialization on top of the bounded, validated format of StateWriter and StateReader. Besides numbers, strings and
+/// standard containers, a type is serializable if it has `fieldsOf(value)`, which ties its members, or the members
+/// save() and load(). An enumeration needs `lastOf(value)`, which returns its last enumerator. Doubles must be finite.
 namespace gossip::transport {
 
+/// Appends \p value to \p out.
 template <class T>
-void put(StateWriter& out, const T& value)
+void serialize(StateWriter& out, const T& value)
 {
     if constexpr (std::is_same_v<T, bool> || std::is_enum_v<T>) {
         out.integer(std::uint8_t(value));
@@ -33,39 +34,40 @@ void put(StateWriter& out, const T& value)
     } else if constexpr (std::is_same_v<T, std::string>) {
         out.text(value);
     } else if constexpr (requires(T & any) { fieldsOf(any); }) {
-        put(out, fieldsOf(const_cast<T&>(value)));  // only read
+        serialize(out, fieldsOf(const_cast<T&>(value)));  // The fields are only read.
     } else if constexpr (requires { value.save(out); }) {
         value.save(out);
     } else if constexpr (requires { value.has_value(); }) {
         out.flag(value.has_value());
         if (value) {
-            put(out, *value);
+            serialize(out, *value);
         }
     } else if constexpr (requires { value.index(); }) {
         out.integer(std::uint8_t(value.index()));
-        std::visit([&out](const auto& held) { put(out, held); }, value);
+        std::visit([&out](const auto& held) { serialize(out, held); }, value);
     } else if constexpr (requires { value.size(); }) {
         out.integer(std::uint64_t(value.size()));
         for (const auto& each : value) {
-            put(out, each);
+            serialize(out, each);
         }
     } else {
-        std::apply([&](const auto&... field) { (put(out, field), ...); }, value);
+        std::apply([&](const auto&... field) { (serialize(out, field), ...); }, value);
     }
 }
 
+/// Reads \p value from \p in. Errors are recorded in the reader.
 template <class T>
-void take(StateReader& in, T& value);
+void deserialize(StateReader& in, T& value);
 
 template <class... Kinds>
-void takeOneOf(StateReader& in, std::variant<Kinds...>& value)
+void deserializeVariant(StateReader& in, std::variant<Kinds...>& value)
 {
     int left = in.integer<std::uint8_t>(0, sizeof...(Kinds) - 1);
-    ((left-- == 0 ? take(in, value.template emplace<Kinds>()) : void()), ...);
+    ((left-- == 0 ? deserialize(in, value.template emplace<Kinds>()) : void()), ...);
 }
 
 template <class T>
-void take(StateReader& in, T& value)
+void deserialize(StateReader& in, T& value)
 {
     if constexpr (std::is_same_v<T, bool>) {
         value = in.flag();
@@ -81,45 +83,45 @@ void take(StateReader& in, T& value)
         value = in.text();
     } else if constexpr (requires { fieldsOf(value); }) {
         auto fields = fieldsOf(value);
-        take(in, fields);
+        deserialize(in, fields);
     } else if constexpr (requires { value.load(in); }) {
         value.load(in);
     } else if constexpr (requires { value.has_value(); }) {
         if (in.flag()) {
-            take(in, value.emplace());
+            deserialize(in, value.emplace());
         }
     } else if constexpr (requires { value.index(); }) {
-        takeOneOf(in, value);
+        deserializeVariant(in, value);
     } else if constexpr (requires { value.size(); }) {
         for (std::size_t left = in.count(1); left > 0 && !in.failed(); --left) {
             if constexpr (requires { value.emplace_back(); }) {
-                take(in, value.emplace_back());
+                deserialize(in, value.emplace_back());
             } else {
                 typename T::key_type key{};
-                take(in, key);
-                take(in, value[key]);
+                deserialize(in, key);
+                deserialize(in, value[key]);
             }
         }
     } else {
-        std::apply([&](auto&... field) { (take(in, field), ...); }, value);
+        std::apply([&](auto&... field) { (deserialize(in, field), ...); }, value);
     }
 }
 
 template <class T>
-std::string bytesOf(const T& value)
+std::string toBytes(const T& value)
 {
     StateWriter out;
-    put(out, value);
+    serialize(out, value);
     return out.finish();
 }
 
-/// Empty: the bytes are not of such a value.
+/// Deserializes a T from \p bytes. Returns nullopt unless they are exactly one valid T.
 template <class T>
-std::optional<T> valueIn(std::string_view bytes)
+std::optional<T> fromBytes(std::string_view bytes)
 {
     StateReader in(bytes);
     T value{};
-    take(in, value);
+    deserialize(in, value);
     return in.end() ? std::optional(std::move(value)) : std::nullopt;
 }
 

@@ -10,51 +10,52 @@
 
 namespace gossip::transport {
 
-void Knocks::take(const Socket::Event& event)
+void HandshakeFailures::recordEvent(const Socket::Event& event)
 {
     constexpr int kOutcomes = ZMQ_EVENT_HANDSHAKE_SUCCEEDED | ZMQ_EVENT_HANDSHAKE_FAILED_NO_DETAIL |
                               ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL | ZMQ_EVENT_HANDSHAKE_FAILED_AUTH;
-    constexpr std::size_t kMostUnknown = std::size_t{4} * kMostMembers;
+    constexpr std::size_t kMaxUnauthenticated = std::size_t{4} * kMaxMembers;
     if (event.kind == ZMQ_EVENT_ACCEPTED) {
-        ++m_handshakes;
-        m_unknown.insert(event.value);
-        if (m_unknown.size() > kMostUnknown) {
-            cutConnection(event.value);  // else strangers could take all descriptors, and the run's files with them
+        ++m_pendingHandshakes;
+        m_unauthenticated.insert(event.value);
+        if (m_unauthenticated.size() > kMaxUnauthenticated) {
+            // Otherwise strangers could use up all file descriptors, including those that the run needs.
+            shutDownConnection(event.value);
         }
     } else if (event.kind == ZMQ_EVENT_DISCONNECTED) {
-        m_unknown.erase(event.value);
-    } else if ((event.kind & kOutcomes) != 0 && m_handshakes > 0) {
-        --m_handshakes;
+        m_unauthenticated.erase(event.value);
+    } else if ((event.kind & kOutcomes) != 0 && m_pendingHandshakes > 0) {
+        --m_pendingHandshakes;
     }
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
-        count();
+        countFailure();
     }
 }
 
-/// Of what is not even ZeroMQ nothing is told but its end.
-void Knocks::conclude()
+/// If a peer does not speak ZeroMQ at all, the only event after the accept is the disconnect.
+void HandshakeFailures::finishEvents()
 {
-    for (; m_handshakes > m_unknown.size(); --m_handshakes) {
-        count();
+    for (; m_pendingHandshakes > m_unauthenticated.size(); --m_pendingHandshakes) {
+        countFailure();
     }
 }
 
-void Knocks::count()
+void HandshakeFailures::countFailure()
 {
     if (m_recent++ == 0) {
         m_sinceS = steadyS();
     }
 }
 
-void Knocks::excuse(std::uint64_t tries)
+void HandshakeFailures::discount(std::uint64_t tries)
 {
     m_recent -= std::min(m_recent, tries);
 }
 
-std::uint64_t Knocks::takeUnexcused()
+std::uint64_t HandshakeFailures::takeCount()
 {
-    constexpr double kForExcusesS = 3.0;
-    return steadyS() - m_sinceS > kForExcusesS ? std::exchange(m_recent, 0) : 0;
+    constexpr double kGracePeriodS = 3.0;
+    return steadyS() - m_sinceS > kGracePeriodS ? std::exchange(m_recent, 0) : 0;
 }
 
 }  // namespace gossip::transport

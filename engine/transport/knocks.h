@@ -8,24 +8,26 @@
 
 namespace gossip::transport {
 
-/// Counts connections that ended on something unreadable: not encrypted for this node, altered on the way, or rubbish.
-/// A member that knows only an address has to try keys, and excuses that soon after.
-class Knocks {
+/// Counts connections that ended with unreadable data: not encrypted for this node, altered in transit, or garbage. A
+/// member that knows only an address has to try server keys in turn; it reports those attempts shortly afterwards, and
+/// they are not counted.
+class HandshakeFailures {
 public:
-    void take(const Socket::Event& event);
-    /// All events so far were taken.
-    void conclude();
-    /// A member has spoken on that connection.
-    void letIn(int descriptor) { m_unknown.erase(descriptor); }
-    void excuse(std::uint64_t tries);
-    /// Since the last call, of those whose time for an excuse is over.
-    std::uint64_t takeUnexcused();
+    void recordEvent(const Socket::Event& event);
+    /// Call after all pending socket events have been recorded. Counts handshakes that ended without an outcome event.
+    void finishEvents();
+    /// Records that a member has sent data on the connection \p descriptor.
+    void markAuthenticated(int descriptor) { m_unauthenticated.erase(descriptor); }
+    /// Subtracts \p tries failures that a member has reported as its own key attempts.
+    void discount(std::uint64_t tries);
+    /// Returns and resets the failure count, or returns 0 while the grace period for discount() is still running.
+    std::uint64_t takeCount();
 
 private:
-    void count();
+    void countFailure();
 
-    std::set<int> m_unknown;       ///< descriptors of open connections on which no member has spoken
-    std::size_t m_handshakes = 0;  ///< of whose outcome nothing was told
+    std::set<int> m_unauthenticated;      ///< Descriptors of open connections on which no member has sent data.
+    std::size_t m_pendingHandshakes = 0;  ///< Handshakes for which no outcome was reported.
     std::uint64_t m_recent = 0;
     double m_sinceS = 0.0;
 };

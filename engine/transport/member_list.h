@@ -8,58 +8,60 @@
 #include <string_view>
 #include <vector>
 
-/// Keys are 32 bytes, and in hexadecimal in files.
+/// The signed member list and the cryptographic helpers for it. Keys are 32 raw bytes in memory and hexadecimal in
+/// files.
 namespace gossip::transport {
 
 class Signer;
 
+/// One entry of the member list.
 struct Member {
     std::string name;
-    std::string key;       ///< CURVE, public
-    std::string verifier;  ///< Ed25519, public
+    std::string key;       ///< Public CURVE key.
+    std::string verifier;  ///< Public Ed25519 key that verifies this member's signatures.
     Roles roles;
-    std::string address;       ///< HOST:PORT; empty: not known
-    std::int64_t expires = 0;  ///< [s] since 1970; 0: never
+    std::string address;       ///< HOST:PORT, or empty if unknown.
+    std::int64_t expires = 0;  ///< Seconds since 1970, or 0 if the membership never expires.
     bool revoked = false;
 
-    [[nodiscard]] bool isShutOut() const;
+    [[nodiscard]] bool isRevokedOrExpired() const;
 };
 
-/// members.json, signed by the owner (Ed25519).
+/// The contents of members.json: the members of a cluster, signed by its owner (Ed25519).
 struct MemberList {
-    static constexpr std::size_t kLongest = std::size_t{64} * 1024;  ///< [bytes] of its text
+    static constexpr std::size_t kMaxBytes = std::size_t{64} * 1024;  ///< Maximum size of `text`.
 
     std::string cluster;
     std::uint64_t version = 0;
     std::vector<Member> members;
-    /// The keys that the owner will hand out next. Who holds one may connect, and show the list that names it: so no
-    /// door has to be open to strangers.
-    std::vector<std::string> spares;
-    std::string text;  ///< as it was read, with the signature
+    /// The public keys that the owner will issue next. The holder of such a key may connect and present the newer list
+    /// that names it, so nodes never have to accept unknown keys.
+    std::vector<std::string> spareKeys;
+    std::string text;  ///< The serialized list, including the signature.
 
-    /// Fails unless the owner has signed it.
+    /// Parses a list. Fails unless it is signed by the owner.
     static Result<MemberList> read(std::string_view text, const std::string& ownerKey);
-    /// Makes `text`.
+    /// Serializes and signs the list, and stores the result in `text`.
     void sign(const Signer& owner);
-    /// Null: nobody has this key, or no longer.
-    [[nodiscard]] const Member* holderOf(const std::string& key) const;
-    /// Of all who may connect: members, then spares.
-    [[nodiscard]] std::vector<std::string> admitted() const;
+    /// Returns the member with this public key, or null if there is none or it is revoked or expired.
+    [[nodiscard]] const Member* findActiveMember(const std::string& key) const;
+    /// Returns all public keys that may connect: those of the active members, then the spare keys.
+    [[nodiscard]] std::vector<std::string> admittedKeys() const;
 };
 
-/// NAME.member.
+/// The contents of a NAME.member file: one member's secret key and its copy of the member list.
 struct MemberFile {
-    std::string secret;    ///< CURVE
-    std::string ownerKey;  ///< verifies lists
+    std::string secret;    ///< Secret CURVE key.
+    std::string ownerKey;  ///< The owner's public key, which verifies member lists.
     MemberList list;
 
     static Result<MemberFile> read(const std::string& path);
     Result<void> write(const std::string& path) const;
-    /// Null only of a list that no owner makes.
+    /// Returns this member's entry in the list. Null only for a list that a genuine owner would never produce.
     [[nodiscard]] const Member* self() const;
 };
 
-/// Ed25519, with a key that follows from a secret of 32 bytes.
+/// Creates Ed25519 signatures with a key pair derived from a 32-byte secret.
 class Signer {
 public:
     explicit Signer(const std::string& secret);
@@ -70,23 +72,24 @@ private:
     std::string m_verifier;
     std::string m_key;
 };
-bool isSigned(const std::string& content, const std::string& signature, const std::string& verifier);
-/// 16 bytes that nobody can make without the key, or steer (BLAKE2b).
-std::string tagOf(const std::string& content, const std::string& key);
+bool verifySignature(const std::string& content, const std::string& signature, const std::string& verifier);
+/// Returns a 16-byte keyed hash (BLAKE2b). It cannot be computed without the key, and its value cannot be chosen.
+std::string keyedHash(const std::string& content, const std::string& key);
 
-/// "HOST:PORT" of HOST or HOST:PORT, where HOST is a name or an IPv4 address.
-Result<std::string> addressOf(const std::string& text);
+/// Validates HOST or HOST:PORT, where HOST is a name or an IPv4 address, and returns "HOST:PORT". The port defaults to
+/// kClusterPort.
+Result<std::string> normalizeAddress(const std::string& text);
 std::string publicKeyOf(const std::string& secret);
 std::string toHex(std::string_view bytes);
-/// Empty unless it is of so many bytes.
+/// Decodes hexadecimal text. Returns an empty string unless the text encodes exactly \p bytes bytes.
 std::string fromHex(std::string_view text, std::size_t bytes = 32);
 
-/// As libsodium takes bytes.
-inline const unsigned char* raw(const std::string& bytes)
+/// Returns the string's data as the pointer type that libsodium expects.
+inline const unsigned char* sodiumBytes(const std::string& bytes)
 {
     return reinterpret_cast<const unsigned char*>(bytes.data());
 }
-inline unsigned char* raw(std::string& bytes)
+inline unsigned char* sodiumBytes(std::string& bytes)
 {
     return reinterpret_cast<unsigned char*>(bytes.data());
 }

@@ -14,12 +14,12 @@ namespace gossip::transport {
 
 namespace {
 
-constexpr const char* kBell = "inproc://bell";
+constexpr const char* kWakeEndpoint = "inproc://bell";
 
-ProcessId processOf(const std::string& key, std::uint64_t nonce)
+ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
 {
     ProcessId process = 0;
-    std::memcpy(&process, tagOf(std::to_string(nonce), key).data(), sizeof process);
+    std::memcpy(&process, keyedHash(std::to_string(nonce), key).data(), sizeof process);
     return process | 1U;
 }
 
@@ -29,14 +29,14 @@ Mesh::Mesh(MemberFile file, std::string path)
     : m_path(std::move(path)),
       m_file(std::move(file)),
       m_self(*m_file.self()),
-      m_process(processOf(m_self.key, m_nonce)),
-      m_doorman(m_context, ZMQ_REP),
-      m_door(m_context, ZMQ_ROUTER),
-      m_bell(m_context, ZMQ_PAIR),
-      m_ringer(m_context, ZMQ_PAIR)
+      m_process(deriveProcessId(m_self.key, m_nonce)),
+      m_authenticator(m_context, ZMQ_REP),
+      m_listener(m_context, ZMQ_ROUTER),
+      m_wakeReceiver(m_context, ZMQ_PAIR),
+      m_wakeSender(m_context, ZMQ_PAIR)
 {
-    m_bell.bind(kBell);
-    m_ringer.connect(kBell);
+    m_wakeReceiver.bind(kWakeEndpoint);
+    m_wakeSender.connect(kWakeEndpoint);
 }
 
 Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
@@ -50,14 +50,14 @@ Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
     }
     std::unique_ptr<Mesh> mesh(new Mesh(std::move(*file), options.memberFile));
     for (const std::string& peer : options.peers) {
-        const Result<std::string> address = addressOf(peer);
+        const Result<std::string> address = normalizeAddress(peer);
         if (!address) {
             return address.error();
         }
-        const double turnS =
-            kHeartbeatS * double(mesh->m_dials.size());  // the first that answers knows the others' keys
-        mesh->m_dials[*address].isGiven = true;
-        mesh->m_dials[*address].nextS = steadyS() + std::min(turnS, 2.0);
+        // Stagger the attempts: the first node that answers supplies the others' keys.
+        const double staggerS = kHeartbeatS * double(mesh->m_dialTargets.size());
+        mesh->m_dialTargets[*address].isConfigured = true;
+        mesh->m_dialTargets[*address].nextAttemptS = steadyS() + std::min(staggerS, 2.0);
     }
     if (options.beacon) {
         mesh->m_beacon.emplace(options.interface);
@@ -71,73 +71,76 @@ Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
 
 Result<void> Mesh::listen(int port, const std::string& interface)
 {
-    m_door.guard();
-    m_door.set(ZMQ_CURVE_SERVER, 1);
-    m_door.set(ZMQ_CURVE_SECRETKEY, m_file.secret);
-    m_door.set(ZMQ_ZAP_DOMAIN, "gossiplab");
-    m_door.set(ZMQ_ROUTER_MANDATORY, 1);
+    m_listener.configureForNetwork();
+    m_listener.setOption(ZMQ_CURVE_SERVER, 1);
+    m_listener.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
+    m_listener.setOption(ZMQ_ZAP_DOMAIN, "gossiplab");
+    m_listener.setOption(ZMQ_ROUTER_MANDATORY, 1);
     const std::string place = (interface.empty() ? "*" : interface) + ":" + (port == 0 ? "*" : std::to_string(port));
-    if (!m_doorman.bind("inproc://zeromq.zap.01") || !m_door.bind("tcp://" + place)) {
+    if (!m_authenticator.bind("inproc://zeromq.zap.01") || !m_listener.bind("tcp://" + place)) {
         return error(GOSSIP_TEXT("Cannot listen on %1: %2. A second node on the same PC needs another --port."),
                      {place, zmq_strerror(zmq_errno())});
     }
-    m_port = m_door.port();
+    m_port = m_listener.port();
     if (m_beacon) {
-        m_beacon->call(m_self.key, m_port);
+        m_beacon->announce(m_self.key, m_port);
     }
     return {};
 }
 
 void Mesh::wake()
 {
-    if (!m_isRung.exchange(true)) {
-        const Lock lock(m_ringing);
-        m_ringer.send({}, "!");
+    if (!m_isWakePending.exchange(true)) {
+        const Lock lock(m_wakeMutex);
+        m_wakeSender.send({}, "!");
     }
 }
 
-/// A model may keep its lane's heartbeats waiting behind lost packets: only the other lane tells who is silent.
-bool Mesh::isOpen(const Channel& channel) const
+/// On the bulk lane, keep-alives can be stuck behind a model whose packets were lost. That lane therefore gets a longer
+/// timeout, and only the control lane decides whether a peer is silent.
+bool Mesh::isOpen(const Connection& connection) const
 {
-    constexpr double kOfBulk = 5.0;
-    constexpr double kOfHandshakes = 2.0;
+    constexpr double kBulkTimeoutFactor = 5.0;
+    constexpr double kHandshakeTimeoutFactor = 2.0;
     const double nowS = steadyS();
-    const bool isSpared = channel.peer.lane == Lane::bulk && nowS >= m_doubtsUntilS;
-    const double patience = isSpared ? kOfBulk : channel.peer.process == 0 ? kOfHandshakes : 1.0;
-    return !channel.isBroken && nowS - channel.heardS < silentS * patience;
+    const bool usesBulkTimeout = connection.peer.lane == Lane::bulk && nowS >= m_strictLivenessUntilS;
+    const double timeoutFactor = usesBulkTimeout                ? kBulkTimeoutFactor
+                                 : connection.peer.process == 0 ? kHandshakeTimeoutFactor
+                                                                : 1.0;
+    return !connection.isBroken && nowS - connection.lastReceivedS < silentS * timeoutFactor;
 }
 
-void Mesh::send(ProcessId to, Lane lane, Letter letter)
+void Mesh::send(ProcessId to, Lane lane, WireMessage message)
 {
-    Channel* oldest = nullptr;  // where both have dialled, letters keep to one connection
-    for (auto& [place, channel] : m_channels) {
-        if (channel.peer.process == to && channel.peer.lane == lane && isOpen(channel) && contactOf(channel) &&
-            (oldest == nullptr || channel.openedS < oldest->openedS)) {
-            oldest = &channel;
+    Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
+    for (auto& [place, connection] : m_connections) {
+        if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
+            peerInfoOf(connection) && (oldest == nullptr || connection.openedS < oldest->openedS)) {
+            oldest = &connection;
         }
     }
     if (oldest != nullptr) {
-        oldest->send(std::move(letter));
+        oldest->send(std::move(message));
     }
 }
 
-std::optional<Contact> Mesh::contactOf(const Channel& channel) const
+std::optional<PeerInfo> Mesh::peerInfoOf(const Connection& connection) const
 {
-    const Member* member = list().holderOf(channel.key);
-    if (member == nullptr || channel.peer.process == 0 || channel.peer.process == m_process) {
+    const Member* member = memberList().findActiveMember(connection.key);
+    if (member == nullptr || connection.peer.process == 0 || connection.peer.process == m_process) {
         return std::nullopt;
     }
-    return Contact{channel.peer.process, member->name, member->roles, channel.peer.port != 0 && member->roles.worker,
-                   channel.host};
+    return PeerInfo{connection.peer.process, member->name, member->roles,
+                    connection.peer.port != 0 && member->roles.worker, connection.host};
 }
 
-std::map<ProcessId, Contact> Mesh::contacts() const
+std::map<ProcessId, PeerInfo> Mesh::connectedPeers() const
 {
-    std::map<ProcessId, Contact> found;
+    std::map<ProcessId, PeerInfo> found;
     std::set<ProcessId> inBulk;
-    for (const auto& [place, channel] : m_channels) {
-        if (const std::optional<Contact> contact = isOpen(channel) ? contactOf(channel) : std::nullopt) {
-            if (channel.peer.lane == Lane::bulk) {
+    for (const auto& [place, connection] : m_connections) {
+        if (const std::optional<PeerInfo> contact = isOpen(connection) ? peerInfoOf(connection) : std::nullopt) {
+            if (connection.peer.lane == Lane::bulk) {
                 inBulk.insert(contact->process);
             } else {
                 found[contact->process] = *contact;
@@ -148,233 +151,240 @@ std::map<ProcessId, Contact> Mesh::contacts() const
     return found;
 }
 
-std::vector<Mesh::Arrival> Mesh::receive(double longestS)
+std::vector<Mesh::ReceivedMessage> Mesh::receive(double timeoutS)
 {
-    std::vector<Socket*> sockets{&m_bell, &m_doorman, &m_door};
-    for (const auto& [place, channel] : m_channels) {
-        if (place.first != &m_door) {
+    std::vector<Socket*> sockets{&m_wakeReceiver, &m_authenticator, &m_listener};
+    for (const auto& [place, connection] : m_connections) {
+        if (place.first != &m_listener) {
             sockets.push_back(place.first);
         }
     }
-    std::vector<Arrival> arrivals;
-    for (Socket* socket : Socket::waitFor(sockets, longestS)) {
-        if (socket == &m_bell) {
-            m_bell.receive();
-            m_isRung = false;
-        } else if (socket == &m_doorman) {
+    std::vector<ReceivedMessage> arrivals;
+    for (Socket* socket : Socket::waitFor(sockets, timeoutS)) {
+        if (socket == &m_wakeReceiver) {
+            m_wakeReceiver.receive();
+            m_isWakePending = false;
+        } else if (socket == &m_authenticator) {
             answerHandshakes();
         } else {
-            read(*socket, arrivals);
+            readSocket(*socket, arrivals);
         }
     }
-    keepHouse();
+    runMaintenance();
     return arrivals;
 }
 
-/// https://rfc.zeromq.org/spec/27/
+/// Answers pending ZAP authentication requests; see https://rfc.zeromq.org/spec/27/
 void Mesh::answerHandshakes()
 {
-    for (auto asked = m_doorman.receive(); !asked.empty(); asked = m_doorman.receive()) {
+    for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
         const std::string key(asked.back().bytes());
-        const std::vector<std::string> admitted = list().admitted();
-        const bool mayCome = std::find(admitted.begin(), admitted.end(), key) != admitted.end();
-        if (!mayCome) {
-            const bool wasMember = std::any_of(list().members.begin(), list().members.end(),
+        const std::vector<std::string> admitted = memberList().admittedKeys();
+        const bool isAdmitted = std::find(admitted.begin(), admitted.end(), key) != admitted.end();
+        if (!isAdmitted) {
+            const bool wasMember = std::any_of(memberList().members.begin(), memberList().members.end(),
                                                [&key](const Member& each) { return each.key == key; });
             ++refused[wasMember ? "revoked" : "not-a-member"];
         }
-        m_doorman.send({"1.0", std::string(asked.at(1).bytes()), mayCome ? "200" : "400", "", toHex(key), ""});
+        m_authenticator.send({"1.0", std::string(asked.at(1).bytes()), isAdmitted ? "200" : "400", "", toHex(key), ""});
     }
 }
 
-void Mesh::read(Socket& socket, std::vector<Arrival>& arrivals)
+void Mesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals)
 {
-    constexpr int kMostAtOnce = 256;  // who never stops keeps nobody else waiting
-    // Events first: the descriptor of a connection that has ended may be that of a new one by now.
+    constexpr int kMaxFramesPerCall = 256;  // Keeps a peer that sends continuously from starving the others.
+    // Handle events first: the descriptor of a closed connection may already have been reused for a new one.
     while (const std::optional<Socket::Event> event = socket.nextEvent()) {
-        notice(socket, *event);
+        handleSocketEvent(socket, *event);
     }
-    if (&socket == &m_door) {
-        m_knocks.conclude();
+    if (&socket == &m_listener) {
+        m_handshakeFailures.finishEvents();
     }
-    for (int left = kMostAtOnce; left > 0; --left) {
+    for (int left = kMaxFramesPerCall; left > 0; --left) {
         const std::vector<Frame> frames = socket.receive();
         if (frames.empty()) {
             return;
         }
-        Channel& channel = channelOf(socket, frames);
-        for (auto& [place, other] : m_channels) {  // on a full line heartbeats wait behind what shows life as well
-            if (other.peer.process == channel.peer.process && other.peer.lane < channel.peer.lane &&
-                other.peer.process != 0 && steadyS() >= m_doubtsUntilS) {
-                other.heardS = steadyS();
+        Connection& connection = connectionFor(socket, frames);
+        // On a saturated link keep-alives are delayed, so bulk data also count as a sign of life.
+        for (auto& [place, other] : m_connections) {
+            if (other.peer.process == connection.peer.process && other.peer.lane < connection.peer.lane &&
+                other.peer.process != 0 && steadyS() >= m_strictLivenessUntilS) {
+                other.lastReceivedS = steadyS();
             }
         }
-        auto taken = channel.take(frames.back().bytes(), largestBody, m_buffers);
-        if (const auto* signal = std::get_if<Signal>(&taken)) {
-            hear(channel, *signal);
-        } else if (const auto* refusal = std::get_if<Channel::Refused>(&taken)) {
-            ++refused[refusal->why];
-            if (const Member* member = list().holderOf(channel.key); member && !refusal->version.empty()) {
-                otherVersions[member->name] = refusal->version;
+        auto taken = connection.receiveFrame(frames.back().bytes(), maxBodyBytes, m_buffers);
+        if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
+            handleControlFrame(connection, *signal);
+        } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
+            ++refused[refusal->reason];
+            if (const Member* member = memberList().findActiveMember(connection.key);
+                member && !refusal->version.empty()) {
+                incompatibleVersions[member->name] = refusal->version;
             }
-        } else if (auto* letter = std::get_if<Letter>(&taken); letter && contactOf(channel)) {
-            arrivals.push_back({*contactOf(channel), std::move(*letter)});
+        } else if (auto* message = std::get_if<WireMessage>(&taken); message && peerInfoOf(connection)) {
+            arrivals.push_back({*peerInfoOf(connection), std::move(*message)});
         }
     }
 }
 
-Channel& Mesh::channelOf(Socket& socket, const std::vector<Frame>& frames)
+Connection& Mesh::connectionFor(Socket& socket, const std::vector<Frame>& frames)
 {
-    if (&socket != &m_door) {
-        return m_channels.at({&socket, {}});
+    if (&socket != &m_listener) {
+        return m_connections.at({&socket, {}});
     }
     const std::string route(frames.front().bytes());
     const std::string key = fromHex(frames.back().property("User-Id"));
-    if (const auto known = m_channels.find({&socket, route}); known != m_channels.end() && known->second.key == key) {
+    if (const auto known = m_connections.find({&socket, route});
+        known != m_connections.end() && known->second.key == key) {
         return known->second;
     }
-    m_channels.erase({&socket, route});  // who dials may choose its route, also one that was another's
-    Channel& channel = m_channels.try_emplace({&socket, route}, socket, route).first->second;
-    channel.key = key;
-    channel.host = frames.back().property("Peer-Address");
-    beat(channel);
-    channel.descriptor =
-        channel.isBroken ? -1 : frames.back().descriptor();  // of one that has ended, it may be another's
-    m_knocks.letIn(channel.descriptor);
-    return channel;
+    // A connecting peer may choose its routing id, including one that another peer used before.
+    m_connections.erase({&socket, route});
+    Connection& connection = m_connections.try_emplace({&socket, route}, socket, route).first->second;
+    connection.key = key;
+    connection.host = frames.back().property("Peer-Address");
+    sendKeepAlive(connection);
+    // The descriptor of a closed connection may have been reused.
+    connection.descriptor = connection.isBroken ? -1 : frames.back().descriptor();
+    m_handshakeFailures.markAuthenticated(connection.descriptor);
+    return connection;
 }
 
-void Mesh::hear(Channel& channel, const Signal& signal)
+void Mesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
 {
-    if (const auto* beaten = std::get_if<Beat>(&signal)) {
-        if (beaten->listVersion < list().version && list().holderOf(channel.key)) {
-            channel.send(NewerList{list().text});
+    if (const auto* keepAlive = std::get_if<KeepAlive>(&signal)) {
+        if (keepAlive->listVersion < memberList().version && memberList().findActiveMember(connection.key)) {
+            connection.send(MemberListUpdate{memberList().text});
         }
-        if (channel.peer.process == 0) {
-            meet(channel, *beaten);
+        if (connection.peer.process == 0) {
+            handleGreeting(connection, *keepAlive);
         }
-    } else if (const auto* newer = std::get_if<NewerList>(&signal)) {
+    } else if (const auto* newer = std::get_if<MemberListUpdate>(&signal)) {
         if (const Result<MemberList> told = MemberList::read(newer->text, m_file.ownerKey)) {
-            adopt(*told);
+            updateMemberList(*told);
         } else {
             ++refused["malformed"];
         }
-    } else if (const auto from = contactOf(channel); from && (from->isNode || from->roles.controller)) {
-        for (const auto& [address, key] : std::get<Addresses>(signal).keyAt) {
-            const bool isOnItsPc = address.starts_with("127.") && address.find(':') != std::string::npos;
-            learn(isOnItsPc ? channel.host + address.substr(address.find(':')) : address, key);
+    } else if (const auto from = peerInfoOf(connection); from && (from->isNode || from->roles.controller)) {
+        for (const auto& [address, key] : std::get<AddressBook>(signal).keyByAddress) {
+            const bool isLoopback = address.starts_with("127.") && address.find(':') != std::string::npos;
+            addAddress(isLoopback ? connection.host + address.substr(address.find(':')) : address, key);
         }
     }
 }
 
-void Mesh::meet(Channel& channel, const Beat& beat)
+void Mesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
 {
-    const Lane lane = channel.descriptor < 0 ? channel.peer.lane : beat.lane;  // who dials says which it is
-    channel.peer = beat;
-    channel.peer.lane = lane;
-    channel.peer.process = processOf(channel.key, beat.process);
-    m_knocks.excuse(beat.guesses);
-    if (lane == Lane::control && contactOf(channel)) {
-        otherVersions.erase(contactOf(channel)->name);
-        channel.send(addresses());
+    // The connecting side determines the lane.
+    const Lane lane = connection.descriptor < 0 ? connection.peer.lane : keepAlive.lane;
+    connection.peer = keepAlive;
+    connection.peer.lane = lane;
+    connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
+    m_handshakeFailures.discount(keepAlive.failedKeyAttempts);
+    if (lane == Lane::control && peerInfoOf(connection)) {
+        incompatibleVersions.erase(peerInfoOf(connection)->name);
+        connection.send(addresses());
     }
 }
 
-void Mesh::notice(Socket& socket, const Socket::Event& event)
+void Mesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
 {
-    const bool isDoor = &socket == &m_door;
-    // After a frame that it cannot decrypt, libzmq may read no more of a connection, yet keep it open and write to it.
-    // Which one that is it does not say.
+    const bool isListener = &socket == &m_listener;
+    // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
+    // it. It does not report which connection is affected.
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
-        m_doubtsUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
+        m_strictLivenessUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
     }
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE) {
         ++refused["replayed"];
-    } else if (isDoor || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
-        m_knocks.take(event);
+    } else if (isListener || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
+        m_handshakeFailures.recordEvent(event);
     }
-    if (event.kind == ZMQ_EVENT_DISCONNECTED || (event.kind == ZMQ_EVENT_CLOSED && !isDoor)) {
-        for (auto& [place, channel] : m_channels) {
-            if (place.first == &socket && (!isDoor || channel.descriptor == event.value)) {
-                channel.isBroken = true;
-                channel.descriptor = -1;
+    if (event.kind == ZMQ_EVENT_DISCONNECTED || (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
+        for (auto& [place, connection] : m_connections) {
+            if (place.first == &socket && (!isListener || connection.descriptor == event.value)) {
+                connection.isBroken = true;
+                connection.descriptor = -1;
             }
         }
-        m_keptS = 0.0;
+        m_lastMaintenanceS = 0.0;
     }
     if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH || event.kind == ZMQ_EVENT_DISCONNECTED) {
-        for (auto& [address, dial] : m_dials) {
-            if (dial.lanes.front().get() == &socket && m_channels.at({&socket, {}}).peer.process == 0) {
-                turnedAway(dial, event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
+        for (auto& [address, dial] : m_dialTargets) {
+            if (dial.lanes.front().get() == &socket && m_connections.at({&socket, {}}).peer.process == 0) {
+                onConnectRejected(dial, event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
             }
         }
     }
 }
 
-void Mesh::beat(Channel& channel, std::uint32_t guesses)
+void Mesh::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts)
 {
-    channel.send(Beat{m_nonce, channel.peer.lane, std::uint16_t(m_port), list().version, guesses});
+    connection.send(
+        KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().version, failedKeyAttempts});
 }
 
-void Mesh::keepHouse()
+void Mesh::runMaintenance()
 {
     constexpr double kEveryS = 0.02;
     const double nowS = steadyS();
-    if (nowS - m_keptS < kEveryS) {
+    if (nowS - m_lastMaintenanceS < kEveryS) {
         return;
     }
-    m_keptS = nowS;
-    if (nowS - m_beatS >= kHeartbeatS) {
-        m_beatS = nowS;
-        refused["unreadable"] += m_knocks.takeUnexcused();
-        readFileAgain();
-        beatAll();
+    m_lastMaintenanceS = nowS;
+    if (nowS - m_lastKeepAliveS >= kHeartbeatS) {
+        m_lastKeepAliveS = nowS;
+        refused["unreadable"] += m_handshakeFailures.takeCount();
+        reloadMemberFile();
+        sendKeepAlives();
     }
-    tendDials();
-    std::erase_if(m_channels, [&](const auto& each) {
-        return each.first.first == &m_door && each.second.isBroken && nowS - each.second.heardS > silentS;
+    updateDialTargets();
+    std::erase_if(m_connections, [&](const auto& each) {
+        return each.first.first == &m_listener && each.second.isBroken && nowS - each.second.lastReceivedS > silentS;
     });
 }
 
-void Mesh::beatAll()
+void Mesh::sendKeepAlives()
 {
-    const Addresses known = addresses();
-    const std::vector<std::string> admitted = list().admitted();
+    const AddressBook known = addresses();
+    const std::vector<std::string> admitted = memberList().admittedKeys();
     std::set<ProcessId> heard;
-    for (const auto& [place, channel] : m_channels) {
-        if (channel.peer.lane == Lane::control && isOpen(channel)) {
-            heard.insert(channel.peer.process);
+    for (const auto& [place, connection] : m_connections) {
+        if (connection.peer.lane == Lane::control && isOpen(connection)) {
+            heard.insert(connection.peer.process);
         }
     }
-    for (auto& [place, channel] : m_channels) {
-        const bool isShutOut = std::find(admitted.begin(), admitted.end(), channel.key) == admitted.end();
-        // After a cut TCP tries again ever more rarely; a new connection is there sooner.
-        channel.isBroken =
-            isShutOut || !isOpen(channel) || (channel.peer.process != 0 && !heard.contains(channel.peer.process));
-        if (channel.isBroken && channel.descriptor >= 0) {
-            cutConnection(std::exchange(channel.descriptor, -1));
+    for (auto& [place, connection] : m_connections) {
+        const bool isNotAdmitted = std::find(admitted.begin(), admitted.end(), connection.key) == admitted.end();
+        // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
+        connection.isBroken = isNotAdmitted || !isOpen(connection) ||
+                              (connection.peer.process != 0 && !heard.contains(connection.peer.process));
+        if (connection.isBroken && connection.descriptor >= 0) {
+            shutDownConnection(std::exchange(connection.descriptor, -1));
         }
-        beat(channel);
-        if (known.keyAt != m_told && channel.peer.lane == Lane::control && contactOf(channel)) {
-            channel.send(known);
+        sendKeepAlive(connection);
+        if (known.keyByAddress != m_advertisedAddresses && connection.peer.lane == Lane::control &&
+            peerInfoOf(connection)) {
+            connection.send(known);
         }
     }
-    m_told = known.keyAt;
-    for (const auto& [address, key] : m_told) {
-        learn(address, key);
+    m_advertisedAddresses = known.keyByAddress;
+    for (const auto& [address, key] : m_advertisedAddresses) {
+        addAddress(address, key);
     }
-    for (const Member& member : list().members) {
-        learn(member.address, member.key);
+    for (const Member& member : memberList().members) {
+        addAddress(member.address, member.key);
     }
 }
 
-void Mesh::readFileAgain()
+void Mesh::reloadMemberFile()
 {
     std::error_code ignored;
-    if (const auto written = std::filesystem::last_write_time(m_path, ignored); written != m_written) {
-        m_written = written;
+    if (const auto written = std::filesystem::last_write_time(m_path, ignored); written != m_memberFileTime) {
+        m_memberFileTime = written;
         if (const Result<MemberFile> file = MemberFile::read(m_path); file && file->secret == m_file.secret &&
-                                                                      file->list.version > list().version &&
+                                                                      file->list.version > memberList().version &&
                                                                       file->ownerKey == m_file.ownerKey) {
             m_file = *file;
             m_self = *m_file.self();
@@ -382,19 +392,20 @@ void Mesh::readFileAgain()
     }
 }
 
-void Mesh::adopt(const MemberList& newer)
+void Mesh::updateMemberList(const MemberList& newer)
 {
     const MemberFile file{m_file.secret, m_file.ownerKey, newer};
-    if (newer.version <= list().version || file.self() == nullptr) {
+    if (newer.version <= memberList().version || file.self() == nullptr) {
         return;
     }
     m_file = file;
     m_self = *file.self();
-    // Node and window may share the file. Who cannot write it hears of the list again after its next start.
+    // A node and the GUI may share the file. A process that cannot write it receives the list again after its next
+    // start.
     const std::string folder = std::filesystem::absolute(m_path).parent_path().string();
     constexpr int kTries = 20;
     for (int left = kTries; left > 0; --left) {
-        if (const Result<platform::FolderLock> lock = platform::FolderLock::take(folder)) {
+        if (const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder)) {
             const Result<MemberFile> there = MemberFile::read(m_path);
             if (there && there->secret == file.secret && there->list.version < newer.version) {
                 (void)file.write(m_path);

@@ -17,121 +17,130 @@
 
 namespace gossip::transport {
 
+/// Settings for Mesh::open().
 struct MeshOptions {
-    std::string memberFile;        ///< kept up to date with the newest list, and read again when others change it
-    std::optional<int> port = {};  ///< of a node; 0: any that is free. Others only dial.
+    /// Updated when a newer member list arrives, and reloaded when another process changes it.
+    std::string memberFile;
+    /// Port on which a node listens; 0 picks a free one. Without a port the process only connects.
+    std::optional<int> port = {};
     std::vector<std::string> peers = {};
     bool beacon = false;
-    std::string interface = {};  ///< empty: all
+    std::string interface = {};  ///< Network interface, or empty for all.
 };
 
-/// The Wire between PCs: ZeroMQ with CURVE over TCP, everybody connected to every node. A node listens with one ROUTER;
-/// who knows its address dials it with a DEALER for each lane, and a connection serves both ways.
+/// The Wire between PCs: ZeroMQ with CURVE encryption over TCP, with every process connected to every node. A node
+/// listens on one ROUTER socket. A process that knows the node's address connects with one DEALER socket per lane, and
+/// each connection carries traffic in both directions.
 ///
-/// Threading: one thread at a time, but for wake(). Nothing happens outside of receive(), heartbeats included.
+/// Threading: one thread at a time, except for wake(). All background work, including keep-alives, happens inside
+/// receive().
 class Mesh : public Wire {
 public:
-    /// Fails when the member file or an address is none, or the port is taken.
+    /// Fails if the member file or a peer address is invalid, or if the port is in use.
     static Result<std::unique_ptr<Mesh>> open(const MeshOptions& options);
 
-    void send(ProcessId to, Lane lane, Letter letter) override;
+    void send(ProcessId to, Lane lane, WireMessage message) override;
     void wake() override;
-    struct Arrival {
-        Contact from;
-        Letter letter;
+    struct ReceivedMessage {
+        PeerInfo from;
+        WireMessage message;
     };
-    /// Waits for something to happen, at most so long.
-    std::vector<Arrival> receive(double longestS);
-    /// Ends the connections that it has dialled.
+    /// Waits up to \p timeoutS seconds for activity and returns the messages that have arrived.
+    std::vector<ReceivedMessage> receive(double timeoutS);
+    /// Closes all outgoing connections and stops the beacon.
     void close();
-    /// Who was heard lately, and can be sent to on both lanes.
-    [[nodiscard]] std::map<ProcessId, Contact> contacts() const;
+    /// Returns the processes that were heard from recently and are connected on both lanes.
+    [[nodiscard]] std::map<ProcessId, PeerInfo> connectedPeers() const;
 
     [[nodiscard]] ProcessId process() const { return m_process; }
     [[nodiscard]] int port() const { return m_port; }
     [[nodiscard]] const Member& self() const { return m_self; }
-    [[nodiscard]] const MemberList& list() const { return m_file.list; }
+    [[nodiscard]] const MemberList& memberList() const { return m_file.list; }
     [[nodiscard]] Signer signer() const { return Signer(m_file.secret); }
-    /// Addresses where something answers but lets this member not in.
-    struct ClosedDoors {
+    /// Addresses at which a process answers but does not admit this member.
+    struct RejectingAddresses {
         std::vector<std::string> ofMembers;
-        std::vector<std::string> ofOthers;  ///< who hold no key of the list: strangers, and those shut out
+        std::vector<std::string> ofOthers;  ///< Processes without a key from the list: strangers and revoked members.
     };
-    [[nodiscard]] ClosedDoors closedDoors() const;
+    [[nodiscard]] RejectingAddresses rejectingAddresses() const;
 
     static constexpr double kHeartbeatS = 0.5;
-    double silentS = 2.0;
-    std::size_t largestBody = 0;                       ///< [bytes]
-    std::map<std::string, std::uint64_t> refused;      ///< connections and letters, by why
-    std::map<std::string, std::string> otherVersions;  ///< wireVersion() by member, until it is understood
+    double silentS = 2.0;          ///< A control connection counts as lost after this many seconds of silence.
+    std::size_t maxBodyBytes = 0;  ///< Messages with a larger body are rejected.
+    std::map<std::string, std::uint64_t> refused;  ///< Number of rejected connections and messages, by reason.
+    /// The wireVersion() of each member that uses a different one, until it connects successfully.
+    std::map<std::string, std::string> incompatibleVersions;
 
 private:
-    /// An address where a node may be.
-    struct Dial {
-        std::string key;       ///< empty: each is tried in turn, for nobody answers without being called by its key
-        bool isGiven = false;  ///< by a person: never forgotten
-        std::uint32_t guesses = 0;  ///< since the last success
-        bool isClosed = false;      ///< to this member
-        bool isOwn = false;         ///< the same list of addresses may be given to all
-        double nextS = 0.0;
-        std::string number;  ///< IPv4, of its host; empty: not known
-        std::future<std::string> lookedUp;
-        double lookUpS = 0.0;
-        double toldS = 0.0;  ///< when it was last heard of
+    /// An address at which a node may be listening, and the state of the outgoing connections to it.
+    struct DialTarget {
+        /// The node's public key. If empty, all keys are tried in turn, because CURVE needs the server's key.
+        std::string key;
+        bool isConfigured = false;            ///< Supplied by the user and therefore never discarded.
+        std::uint32_t failedKeyAttempts = 0;  ///< Since the last successful connection.
+        bool isRejecting = false;             ///< The address does not admit this member.
+        bool isSelf = false;  ///< The address is this process's own; all PCs may be given the same address list.
+        double nextAttemptS = 0.0;
+        std::string ipAddress;  ///< IPv4 address of the host, or empty if unknown.
+        std::future<std::string> pendingLookup;
+        double nextLookupS = 0.0;
+        double lastAdvertisedS = 0.0;  ///< When the address was last advertised.
         std::array<std::unique_ptr<Socket>, 2> lanes;
     };
-    using Place = std::pair<Socket*, std::string>;  ///< of a channel: socket and route
+    using ConnectionKey = std::pair<Socket*, std::string>;  ///< Socket and routing id.
 
     Mesh(MemberFile file, std::string path);
     Result<void> listen(int port, const std::string& interface);
     void answerHandshakes();
-    void read(Socket& socket, std::vector<Arrival>& arrivals);
-    Channel& channelOf(Socket& socket, const std::vector<Frame>& frames);
-    void hear(Channel& channel, const Signal& signal);
-    void meet(Channel& channel, const Beat& beat);
-    void notice(Socket& socket, const Socket::Event& event);
-    void beat(Channel& channel, std::uint32_t guesses = 0);
-    void keepHouse();
-    void beatAll();
-    void readFileAgain();
-    void adopt(const MemberList& list);
-    [[nodiscard]] std::optional<Contact> contactOf(const Channel& channel) const;
-    [[nodiscard]] bool isOpen(const Channel& channel) const;
+    void readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals);
+    Connection& connectionFor(Socket& socket, const std::vector<Frame>& frames);
+    void handleControlFrame(Connection& connection, const ControlFrame& signal);
+    void handleGreeting(Connection& connection, const KeepAlive& keepAlive);
+    void handleSocketEvent(Socket& socket, const Socket::Event& event);
+    void sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts = 0);
+    void runMaintenance();
+    void sendKeepAlives();
+    void reloadMemberFile();
+    void updateMemberList(const MemberList& list);
+    [[nodiscard]] std::optional<PeerInfo> peerInfoOf(const Connection& connection) const;
+    [[nodiscard]] bool isOpen(const Connection& connection) const;
 
-    void learn(const std::string& address, const std::string& key);
-    void tendDials();
-    void tend(const std::string& address, Dial& dial);
-    void connect(const std::string& address, Dial& dial, Lane lane, const std::string& key);
-    static void findHost(const std::string& address, Dial& dial);
-    void hangUp(Dial& dial);
-    void turnedAway(Dial& dial, bool wasKeyRight);
-    [[nodiscard]] bool reaches(const std::string& key) const;
-    [[nodiscard]] Addresses addresses() const;
+    void addAddress(const std::string& address, const std::string& key);
+    void updateDialTargets();
+    void updateDialTarget(const std::string& address, DialTarget& dial);
+    void connect(const std::string& address, DialTarget& dial, Lane lane, const std::string& key);
+    static void resolveHost(const std::string& address, DialTarget& dial);
+    void disconnect(DialTarget& dial);
+    void onConnectRejected(DialTarget& dial, bool wasKeyRight);
+    [[nodiscard]] bool isConnectedToNode(const std::string& key) const;
+    [[nodiscard]] AddressBook addresses() const;
 
     const std::uint64_t m_nonce = randomId();
     const std::string m_path;
     MemberFile m_file;
     Member m_self;
     const ProcessId m_process;
-    std::filesystem::file_time_type m_written;
+    std::filesystem::file_time_type m_memberFileTime;
     int m_port = 0;
-    Knocks m_knocks;
-    Buffers m_buffers;
-    double m_beatS = 0.0;
-    double m_keptS = 0.0;
-    double m_doubtsUntilS = 0.0;  ///< till then each connection has to show by itself, and soon, that it lives
-    std::map<std::string, std::string> m_told;  ///< addresses, to everybody
+    HandshakeFailures m_handshakeFailures;
+    BufferPool m_buffers;
+    double m_lastKeepAliveS = 0.0;
+    double m_lastMaintenanceS = 0.0;
+    /// Until this time every connection must show its own signs of life, within the short timeout.
+    double m_strictLivenessUntilS = 0.0;
+    std::map<std::string, std::string> m_advertisedAddresses;  ///< The addresses last sent to all peers.
 
-    Context m_context = makeContext();
-    Socket m_doorman;  ///< ZeroMQ asks it who may come in (ZAP); outlives the door, which would else let in anybody
-    Socket m_door;
-    Socket m_bell;
-    std::atomic<bool> m_isRung{false};
-    Mutex m_ringing;
-    Socket m_ringer GUARDED_BY(m_ringing);
+    ZmqContext m_context = makeZmqContext();
+    /// Answers ZeroMQ's authentication requests (ZAP). Must outlive m_listener, which would otherwise admit every peer.
+    Socket m_authenticator;
+    Socket m_listener;
+    Socket m_wakeReceiver;
+    std::atomic<bool> m_isWakePending{false};
+    Mutex m_wakeMutex;
+    Socket m_wakeSender GUARDED_BY(m_wakeMutex);
     std::optional<Beacon> m_beacon;
-    std::map<std::string, Dial> m_dials;  ///< by address
-    std::map<Place, Channel> m_channels;
+    std::map<std::string, DialTarget> m_dialTargets;  ///< By address.
+    std::map<ConnectionKey, Connection> m_connections;
 };
 
 }  // namespace gossip::transport

@@ -7,166 +7,170 @@
 
 namespace gossip::transport {
 
-void Mesh::learn(const std::string& address, const std::string& key)
+void Mesh::addAddress(const std::string& address, const std::string& key)
 {
-    constexpr std::size_t kMostForOne = 4;
-    const Result<std::string> checked = addressOf(address);
-    if (!checked || (m_port != 0 && key == m_self.key) || std::ranges::count(list().admitted(), key) == 0) {
+    constexpr std::size_t kMaxAddressesPerKey = 4;
+    const Result<std::string> checked = normalizeAddress(address);
+    if (!checked || (m_port != 0 && key == m_self.key) || std::ranges::count(memberList().admittedKeys(), key) == 0) {
         return;
     }
-    m_dials[*checked].key = key;
-    m_dials[*checked].toldS = steadyS();
-    std::multimap<double, Dial*> unproved;
-    for (auto& [other, dial] : m_dials) {
-        if (dial.key == key && !dial.isGiven && !dial.lanes.back()) {
-            unproved.emplace(dial.toldS, &dial);
+    m_dialTargets[*checked].key = key;
+    m_dialTargets[*checked].lastAdvertisedS = steadyS();
+    std::multimap<double, DialTarget*> unproved;
+    for (auto& [other, dial] : m_dialTargets) {
+        if (dial.key == key && !dial.isConfigured && !dial.lanes.back()) {
+            unproved.emplace(dial.lastAdvertisedS, &dial);
         }
     }
-    if (unproved.size() > kMostForOne) {
-        unproved.begin()->second->key.clear();  // to be forgotten
+    if (unproved.size() > kMaxAddressesPerKey) {
+        unproved.begin()->second->key.clear();  // updateDialTargets() removes targets without a key.
     }
 }
 
-/// Of the nodes that are there, as they are reached from here.
-Addresses Mesh::addresses() const
+/// Returns the addresses of the connected nodes as seen from this PC.
+AddressBook Mesh::addresses() const
 {
-    Addresses known;
-    for (const auto& [place, channel] : m_channels) {
-        if (channel.peer.port != 0 && isOpen(channel) && contactOf(channel)) {
-            known.keyAt[channel.host + ":" + std::to_string(channel.peer.port)] = channel.key;
+    AddressBook known;
+    for (const auto& [place, channel] : m_connections) {
+        if (channel.peer.port != 0 && isOpen(channel) && peerInfoOf(channel)) {
+            known.keyByAddress[channel.host + ":" + std::to_string(channel.peer.port)] = channel.key;
         }
     }
     return known;
 }
 
-bool Mesh::reaches(const std::string& key) const
+bool Mesh::isConnectedToNode(const std::string& key) const
 {
-    return std::any_of(m_channels.begin(), m_channels.end(), [&](const auto& each) {
-        const Channel& channel = each.second;
+    return std::any_of(m_connections.begin(), m_connections.end(), [&](const auto& each) {
+        const Connection& channel = each.second;
         return channel.key == key && channel.peer.port != 0 && channel.peer.lane == Lane::control && isOpen(channel);
     });
 }
 
-Mesh::ClosedDoors Mesh::closedDoors() const
+Mesh::RejectingAddresses Mesh::rejectingAddresses() const
 {
-    ClosedDoors closed;
-    for (const auto& [address, dial] : m_dials) {
-        if (dial.isClosed) {
+    RejectingAddresses closed;
+    for (const auto& [address, dial] : m_dialTargets) {
+        if (dial.isRejecting) {
             (dial.key.empty() ? closed.ofOthers : closed.ofMembers).push_back(address);
         }
     }
     return closed;
 }
 
-void Mesh::tendDials()
+void Mesh::updateDialTargets()
 {
-    constexpr double kForgottenS = 60.0;
+    constexpr double kAddressExpiryS = 60.0;
     if (m_beacon) {
-        for (const auto& [address, key] : m_beacon->heard(list().admitted())) {
-            learn(address, key);
+        for (const auto& [address, key] : m_beacon->takeDiscovered(memberList().admittedKeys())) {
+            addAddress(address, key);
         }
     }
-    for (auto& [address, dial] : m_dials) {
-        tend(address, dial);
+    for (auto& [address, dial] : m_dialTargets) {
+        updateDialTarget(address, dial);
     }
-    // The last address of a node stays, for it may be back after hours, and know of nobody.
-    std::erase_if(m_dials, [this](const auto& each) {
-        const Dial& dial = each.second;
-        const bool isOld = steadyS() - dial.toldS > kForgottenS && (!list().holderOf(dial.key) || reaches(dial.key));
-        return !dial.isGiven && !dial.lanes.front() && !dial.lookedUp.valid() && (dial.key.empty() || isOld);
+    // Keep the last address of a node: it may come back after hours without knowing any other node.
+    std::erase_if(m_dialTargets, [this](const auto& each) {
+        const DialTarget& dial = each.second;
+        const bool isOld = steadyS() - dial.lastAdvertisedS > kAddressExpiryS &&
+                           (!memberList().findActiveMember(dial.key) || isConnectedToNode(dial.key));
+        return !dial.isConfigured && !dial.lanes.front() && !dial.pendingLookup.valid() && (dial.key.empty() || isOld);
     });
 }
 
-void Mesh::tend(const std::string& address, Dial& dial)
+void Mesh::updateDialTarget(const std::string& address, DialTarget& dial)
 {
-    constexpr double kAgainS = 0.5;
-    const auto isOver = [this](const auto& socket) { return socket && !isOpen(m_channels.at({socket.get(), {}})); };
-    if (std::any_of(dial.lanes.begin(), dial.lanes.end(), isOver) || dial.isOwn) {
-        hangUp(dial);
+    constexpr double kRetryIntervalS = 0.5;
+    const auto isOver = [this](const auto& socket) { return socket && !isOpen(m_connections.at({socket.get(), {}})); };
+    if (std::any_of(dial.lanes.begin(), dial.lanes.end(), isOver) || dial.isSelf) {
+        disconnect(dial);
     }
-    findHost(address, dial);
-    if (!dial.lanes.front() && !dial.isOwn && !dial.number.empty() && steadyS() >= dial.nextS) {
-        dial.nextS = steadyS() + kAgainS;
-        const std::vector<std::string> keys = list().admitted();
-        const bool mayBeCalled =
-            dial.key.empty() ? dial.isGiven && !keys.empty() : std::ranges::count(keys, dial.key) > 0;
-        if (!mayBeCalled && dial.isGiven) {
-            dial.key.clear();                                                  // that PC may be invited again
-        } else if (mayBeCalled && (dial.guesses > 0 || !reaches(dial.key))) {  // who has guessed has to say so
-            connect(address, dial, Lane::control, dial.key.empty() ? keys[dial.guesses % keys.size()] : dial.key);
+    resolveHost(address, dial);
+    if (!dial.lanes.front() && !dial.isSelf && !dial.ipAddress.empty() && steadyS() >= dial.nextAttemptS) {
+        dial.nextAttemptS = steadyS() + kRetryIntervalS;
+        const std::vector<std::string> keys = memberList().admittedKeys();
+        const bool canConnect =
+            dial.key.empty() ? dial.isConfigured && !keys.empty() : std::ranges::count(keys, dial.key) > 0;
+        if (!canConnect && dial.isConfigured) {
+            dial.key.clear();  // That PC may be invited again with a new key.
+            // After failed key attempts, connect anyway in order to report them.
+        } else if (canConnect && (dial.failedKeyAttempts > 0 || !isConnectedToNode(dial.key))) {
+            connect(address, dial, Lane::control,
+                    dial.key.empty() ? keys[dial.failedKeyAttempts % keys.size()] : dial.key);
         }
     } else if (dial.lanes.front() && !dial.lanes.back()) {
-        if (const Channel& control = m_channels.at({dial.lanes.front().get(), {}}); control.peer.process != 0) {
+        if (const Connection& control = m_connections.at({dial.lanes.front().get(), {}}); control.peer.process != 0) {
             dial.key = control.key;
-            dial.guesses = 0;
-            dial.isClosed = false;
-            dial.isOwn = control.peer.process == m_process;
+            dial.failedKeyAttempts = 0;
+            dial.isRejecting = false;
+            dial.isSelf = control.peer.process == m_process;
             connect(address, dial, Lane::bulk, dial.key);
         }
     }
 }
 
-/// A name is looked up again and again while nobody answers: its PC may have another address by now.
-void Mesh::findHost(const std::string& address, Dial& dial)
+/// Resolves a host name repeatedly while nothing answers, because the PC's address may have changed.
+void Mesh::resolveHost(const std::string& address, DialTarget& dial)
 {
-    constexpr double kBetweenS = 5.0;
+    constexpr double kLookupIntervalS = 5.0;
     const std::string host = address.substr(0, address.find(':'));
     if (host.find_first_not_of("0123456789.") == std::string::npos) {
-        dial.number = host;
-    } else if (dial.lookedUp.valid() &&
-               dial.lookedUp.wait_for(std::chrono::seconds(0)) != std::future_status::timeout) {
-        dial.number = dial.lookedUp.get();
-        dial.lookUpS = steadyS() + kBetweenS;
-    } else if (!dial.lookedUp.valid() && !dial.lanes.back() && steadyS() >= dial.lookUpS &&
-               (dial.isGiven || !dial.key.empty())) {
-        dial.lookedUp = std::async(std::launch::async | std::launch::deferred, lookUp, host);
+        dial.ipAddress = host;
+    } else if (dial.pendingLookup.valid() &&
+               dial.pendingLookup.wait_for(std::chrono::seconds(0)) != std::future_status::timeout) {
+        dial.ipAddress = dial.pendingLookup.get();
+        dial.nextLookupS = steadyS() + kLookupIntervalS;
+    } else if (!dial.pendingLookup.valid() && !dial.lanes.back() && steadyS() >= dial.nextLookupS &&
+               (dial.isConfigured || !dial.key.empty())) {
+        dial.pendingLookup = std::async(std::launch::async | std::launch::deferred, resolveHostName, host);
     }
 }
 
-void Mesh::connect(const std::string& address, Dial& dial, Lane lane, const std::string& key)
+void Mesh::connect(const std::string& address, DialTarget& dial, Lane lane, const std::string& key)
 {
     Socket& socket = *(dial.lanes[std::size_t(lane)] = std::make_unique<Socket>(m_context, ZMQ_DEALER));
-    socket.guard();
-    socket.set(ZMQ_RECONNECT_IVL, -1);  // a socket is one connection, so that no letter has a gap
-    socket.set(ZMQ_CURVE_SERVERKEY, key);
-    socket.set(ZMQ_CURVE_PUBLICKEY, m_self.key);
-    socket.set(ZMQ_CURVE_SECRETKEY, m_file.secret);
-    Channel& channel = m_channels.try_emplace({&socket, {}}, socket, std::string()).first->second;
+    socket.configureForNetwork();
+    socket.setOption(ZMQ_RECONNECT_IVL, -1);  // One socket is one connection, so a message can never have a gap.
+    socket.setOption(ZMQ_CURVE_SERVERKEY, key);
+    socket.setOption(ZMQ_CURVE_PUBLICKEY, m_self.key);
+    socket.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
+    Connection& channel = m_connections.try_emplace({&socket, {}}, socket, std::string()).first->second;
     channel.key = key;
-    channel.host = dial.number;
+    channel.host = dial.ipAddress;
     channel.peer.lane = lane;
-    channel.isBroken = !socket.connect("tcp://" + dial.number + address.substr(address.find(':')));
-    beat(channel, dial.guesses);
+    channel.isBroken = !socket.connect("tcp://" + dial.ipAddress + address.substr(address.find(':')));
+    sendKeepAlive(channel, dial.failedKeyAttempts);
 }
 
-void Mesh::hangUp(Dial& dial)
+void Mesh::disconnect(DialTarget& dial)
 {
     for (std::unique_ptr<Socket>& socket : dial.lanes) {
-        m_channels.erase({socket.get(), {}});
+        m_connections.erase({socket.get(), {}});
         socket.reset();
     }
 }
 
 void Mesh::close()
 {
-    m_channels.clear();
-    m_dials.clear();
+    m_connections.clear();
+    m_dialTargets.clear();
     m_beacon.reset();
 }
 
-void Mesh::turnedAway(Dial& dial, bool wasKeyRight)
+void Mesh::onConnectRejected(DialTarget& dial, bool wasKeyRight)
 {
-    constexpr double kAfterAllS = 3.0;
+    constexpr double kBackoffS = 3.0;
     if (wasKeyRight) {
-        dial.key = m_channels.at({dial.lanes.front().get(), {}}).key;
-        dial.isClosed = true;
-        dial.nextS = steadyS() + kAfterAllS;
-    } else if (dial.isGiven && dial.key.empty()) {
-        const bool wasLast = ++dial.guesses % std::max<std::size_t>(1, list().admitted().size()) == 0;
-        dial.isClosed = dial.isClosed || wasLast;
-        dial.nextS = wasLast ? steadyS() + kAfterAllS : 0.0;
-    } else if (dial.isGiven && !dial.isClosed) {
-        dial.key.clear();  // another node may have the address now
+        dial.key = m_connections.at({dial.lanes.front().get(), {}}).key;
+        dial.isRejecting = true;
+        dial.nextAttemptS = steadyS() + kBackoffS;
+    } else if (dial.isConfigured && dial.key.empty()) {
+        const bool wasLast =
+            ++dial.failedKeyAttempts % std::max<std::size_t>(1, memberList().admittedKeys().size()) == 0;
+        dial.isRejecting = dial.isRejecting || wasLast;
+        dial.nextAttemptS = wasLast ? steadyS() + kBackoffS : 0.0;
+    } else if (dial.isConfigured && !dial.isRejecting) {
+        dial.key.clear();  // The address may belong to another node now.
     }
 }
 

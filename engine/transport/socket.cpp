@@ -15,9 +15,9 @@ namespace gossip::transport {
 
 namespace {
 
-/// A signal must not cost a frame.
+/// Repeats a ZeroMQ call that a signal has interrupted, so that no frame is lost.
 template <class Call>
-int uninterrupted(const Call& call)
+int retryOnInterrupt(const Call& call)
 {
     int result = call();
     while (result < 0 && zmq_errno() == EINTR) {
@@ -28,18 +28,18 @@ int uninterrupted(const Call& call)
 
 }  // namespace
 
-Context makeContext()
+ZmqContext makeZmqContext()
 {
-    return {zmq_ctx_new(), [](void* context) { uninterrupted([context] { return zmq_ctx_term(context); }); }};
+    return {zmq_ctx_new(), [](void* context) { retryOnInterrupt([context] { return zmq_ctx_term(context); }); }};
 }
 
-void cutConnection(int descriptor)
+void shutDownConnection(int descriptor)
 {
     constexpr int kBothWays = 2;
     shutdown(descriptor, kBothWays);
 }
 
-std::string lookUp(const std::string& host)
+std::string resolveHostName(const std::string& host)
 {
     addrinfo wanted{};
     wanted.ai_family = AF_INET;
@@ -77,42 +77,44 @@ int Frame::descriptor() const
     return zmq_msg_get(m_message.get(), ZMQ_SRCFD);
 }
 
-Socket::Socket(Context context, int type) : m_context(std::move(context)), m_socket(zmq_socket(m_context.get(), type))
+Socket::Socket(ZmqContext context, int type)
+    : m_context(std::move(context)),
+      m_socket(zmq_socket(m_context.get(), type))
 {
-    set(ZMQ_LINGER, 0);
+    setOption(ZMQ_LINGER, 0);
 }
 
 Socket::~Socket()
 {
     if (m_events) {
-        zmq_socket_monitor(m_socket, nullptr, 0);  // an event that nobody takes would stop ZeroMQ's thread
+        zmq_socket_monitor(m_socket, nullptr, 0);  // An event that is never read would block ZeroMQ's I/O thread.
     }
     zmq_close(m_socket);
 }
 
-void Socket::set(int option, std::string_view value)
+void Socket::setOption(int option, std::string_view value)
 {
     zmq_setsockopt(m_socket, option, value.data(), value.size());
 }
 
-void Socket::set(int option, int value)
+void Socket::setOption(int option, int value)
 {
     zmq_setsockopt(m_socket, option, &value, sizeof value);
 }
 
-void Socket::guard()
+void Socket::configureForNetwork()
 {
-    const std::int64_t largest = kLargestFrame;
+    const std::int64_t largest = kMaxFrameBytes;
     zmq_setsockopt(m_socket, ZMQ_MAXMSGSIZE, &largest, sizeof largest);
-    set(ZMQ_RCVHWM, 64);     // frames; with 1 a ROUTER hangs
-    set(ZMQ_SNDHWM, 65536);  // the frames of a model are handed over at once, uncopied
-    set(ZMQ_HANDSHAKE_IVL, 5000);
-    set(ZMQ_TCP_MAXRT, 10000);  // the system ends a connection that leads nowhere, and frees what waits for it
-    set(ZMQ_TCP_KEEPALIVE, 1);
-    set(ZMQ_TCP_KEEPALIVE_IDLE, 10);
+    setOption(ZMQ_RCVHWM, 64);     // In frames. A ROUTER socket hangs with a value of 1.
+    setOption(ZMQ_SNDHWM, 65536);  // All frames of a model are queued at once, without copying.
+    setOption(ZMQ_HANDSHAKE_IVL, 5000);
+    setOption(ZMQ_TCP_MAXRT, 10000);  // Lets the system close a dead connection and free the data queued for it.
+    setOption(ZMQ_TCP_KEEPALIVE, 1);
+    setOption(ZMQ_TCP_KEEPALIVE_IDLE, 10);
     const std::string endpoint = "inproc://events-" + std::to_string(randomId());
     m_events = std::make_unique<Socket>(m_context, ZMQ_PAIR);
-    m_events->set(ZMQ_RCVHWM, 0);
+    m_events->setOption(ZMQ_RCVHWM, 0);
     if (m_events->m_socket && zmq_socket_monitor(m_socket, endpoint.c_str(), ZMQ_EVENT_ALL) == 0) {
         m_events->connect(endpoint);
     }
@@ -120,12 +122,12 @@ void Socket::guard()
 
 bool Socket::bind(const std::string& endpoint)
 {
-    return uninterrupted([&] { return zmq_bind(m_socket, endpoint.c_str()); }) == 0;
+    return retryOnInterrupt([&] { return zmq_bind(m_socket, endpoint.c_str()); }) == 0;
 }
 
 bool Socket::connect(const std::string& endpoint)
 {
-    return uninterrupted([&] { return zmq_connect(m_socket, endpoint.c_str()); }) == 0;
+    return retryOnInterrupt([&] { return zmq_connect(m_socket, endpoint.c_str()); }) == 0;
 }
 
 int Socket::port() const
@@ -141,7 +143,8 @@ bool Socket::send(std::string_view route, std::string_view bytes, const std::sha
     m_isQuiet = false;
     using Share = std::shared_ptr<const std::string>;
     const auto copy = [this](std::string_view frame, int flags) {
-        return uninterrupted([&] { return zmq_send(m_socket, frame.data(), frame.size(), ZMQ_DONTWAIT | flags); }) >= 0;
+        return retryOnInterrupt([&] { return zmq_send(m_socket, frame.data(), frame.size(), ZMQ_DONTWAIT | flags); }) >=
+               0;
     };
     if (!route.empty() && !copy(route, ZMQ_SNDMORE)) {
         return false;
@@ -153,7 +156,7 @@ bool Socket::send(std::string_view route, std::string_view bytes, const std::sha
     zmq_msg_init_data(
         frame.m_message.get(), const_cast<char*>(bytes.data()), bytes.size(),
         [](void*, void* share) { delete static_cast<Share*>(share); }, new Share(owner));
-    return uninterrupted([&] { return zmq_msg_send(frame.m_message.get(), m_socket, ZMQ_DONTWAIT); }) >= 0;
+    return retryOnInterrupt([&] { return zmq_msg_send(frame.m_message.get(), m_socket, ZMQ_DONTWAIT); }) >= 0;
 }
 
 void Socket::send(const std::vector<std::string>& frames)
@@ -161,7 +164,7 @@ void Socket::send(const std::vector<std::string>& frames)
     m_isQuiet = false;
     for (const std::string& frame : frames) {
         const int flags = ZMQ_DONTWAIT | (&frame == &frames.back() ? 0 : ZMQ_SNDMORE);
-        uninterrupted([&] { return zmq_send(m_socket, frame.data(), frame.size(), flags); });
+        retryOnInterrupt([&] { return zmq_send(m_socket, frame.data(), frame.size(), flags); });
     }
 }
 
@@ -171,7 +174,7 @@ std::vector<Frame> Socket::receive()
     std::vector<Frame> frames;
     do {
         zmq_msg_t* message = frames.emplace_back().m_message.get();
-        if (uninterrupted([&] { return zmq_msg_recv(message, m_socket, ZMQ_DONTWAIT); }) < 0) {
+        if (retryOnInterrupt([&] { return zmq_msg_recv(message, m_socket, ZMQ_DONTWAIT); }) < 0) {
             return {};
         }
     } while (zmq_msg_more(frames.back().m_message.get()) != 0);
@@ -191,18 +194,19 @@ std::optional<Socket::Event> Socket::nextEvent()
     return Event{kind, value};
 }
 
-bool Socket::hasNews()
+bool Socket::hasPendingInput()
 {
     int events = 0;
     if (std::size_t size = sizeof events; !m_isQuiet) {
-        uninterrupted([&] { return zmq_getsockopt(m_socket, ZMQ_EVENTS, &events, &size); });
+        retryOnInterrupt([&] { return zmq_getsockopt(m_socket, ZMQ_EVENTS, &events, &size); });
     }
     m_isQuiet = (events & ZMQ_POLLIN) == 0;
     return !m_isQuiet;
 }
 
-/// By descriptors: given sockets, zmq_poll() asks each one twice, by two system calls, and 24 PCs make a hundred.
-std::vector<Socket*> Socket::waitFor(const std::vector<Socket*>& sockets, double longestS)
+/// Polls file descriptors instead of sockets. Given sockets, zmq_poll() queries each one twice with two system calls,
+/// and a cluster of 24 PCs has about a hundred sockets.
+std::vector<Socket*> Socket::waitFor(const std::vector<Socket*>& sockets, double timeoutS)
 {
     std::vector<zmq_pollitem_t> items;
     std::vector<std::pair<Socket*, Socket*>> withOwners;
@@ -213,16 +217,16 @@ std::vector<Socket*> Socket::waitFor(const std::vector<Socket*>& sockets, double
                 each && zmq_getsockopt(each->m_socket, ZMQ_FD, &item.fd, &size) == 0) {
                 items.push_back(item);
                 withOwners.emplace_back(each, socket);
-                longestS = each->hasNews() ? 0.0 : longestS;
+                timeoutS = each->hasPendingInput() ? 0.0 : timeoutS;
             }
         }
     }
-    zmq_poll(items.data(), int(items.size()), std::lround(1e3 * longestS));
+    zmq_poll(items.data(), int(items.size()), std::lround(1e3 * timeoutS));
     std::vector<Socket*> ready;
     for (std::size_t i = 0; i < items.size(); ++i) {
         const auto [each, owner] = withOwners[i];
         each->m_isQuiet = each->m_isQuiet && items[i].revents == 0;
-        if (each->hasNews() && (ready.empty() || ready.back() != owner)) {
+        if (each->hasPendingInput() && (ready.empty() || ready.back() != owner)) {
             ready.push_back(owner);
         }
     }

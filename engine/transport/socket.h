@@ -10,23 +10,26 @@
 
 struct zmq_msg_t;
 
-/// Owners of ZeroMQ's things. Nothing here blocks but waitFor() and lookUp(). Threading: one thread at a time.
+/// RAII wrappers for ZeroMQ objects. Only Socket::waitFor() and resolveHostName() block.
+/// Threading: one thread at a time.
 namespace gossip::transport {
 
-using Context = std::shared_ptr<void>;
-Context makeContext();
+using ZmqContext = std::shared_ptr<void>;
+ZmqContext makeZmqContext();
 
-/// Ends a connection that a ROUTER has accepted, for which ZeroMQ has no call.
-void cutConnection(int descriptor);
-/// The IPv4 address of a name; empty: it has none. May block for long, and would stop all connections inside ZeroMQ.
-std::string lookUp(const std::string& host);
+/// Shuts down a connection that a ROUTER socket has accepted. ZeroMQ has no call for this.
+void shutDownConnection(int descriptor);
+/// Returns the IPv4 address of \p host, or an empty string if it has none. May block for a long time; left to ZeroMQ,
+/// the lookup would stall all connections.
+std::string resolveHostName(const std::string& host);
 
-/// A frame that has come.
+/// One received ZeroMQ frame.
 class Frame {
 public:
     Frame();
     [[nodiscard]] std::string_view bytes() const;
-    /// Of its connection: "User-Id", "Peer-Address"; empty: there is none.
+    /// Returns a property of the frame's connection, such as "User-Id" or "Peer-Address", or an empty string if it is
+    /// not set.
     [[nodiscard]] std::string property(const char* name) const;
     [[nodiscard]] int descriptor() const;
 
@@ -35,47 +38,52 @@ private:
     std::unique_ptr<zmq_msg_t, void (*)(zmq_msg_t*)> m_message;
 };
 
-/// Where the system refuses a socket, all calls fail.
+/// Owns a ZeroMQ socket. If the system refuses to create the socket, all calls fail.
 class Socket {
 public:
-    Socket(Context context, int type);
+    Socket(ZmqContext context, int type);
     ~Socket();
     Socket(const Socket&) = delete;
     Socket& operator=(const Socket&) = delete;
 
-    void set(int option, std::string_view value);
-    void set(int option, int value);
-    /// Of a socket to other PCs: what bounds its memory and its waits. Its events are told from here on.
-    void guard();
+    void setOption(int option, std::string_view value);
+    void setOption(int option, int value);
+    /// Sets the memory limits and timeouts for a socket that talks to other PCs, and starts monitoring it for
+    /// nextEvent().
+    void configureForNetwork();
     bool bind(const std::string& endpoint);
     bool connect(const std::string& endpoint);
-    [[nodiscard]] int port() const;  ///< that it is bound to
+    [[nodiscard]] int port() const;  ///< The port that the socket is bound to.
 
-    /// \param route  of a ROUTER's connection, else empty
-    /// \param owner  of the bytes, which are then not copied
+    /// Sends one frame without blocking. Returns false on failure.
+    /// \param route  Routing id of the connection for a ROUTER socket, otherwise empty.
+    /// \param owner  If set, it keeps \p bytes alive and they are sent without copying.
     bool send(std::string_view route, std::string_view bytes, const std::shared_ptr<const std::string>& owner = {});
     void send(const std::vector<std::string>& frames);
-    /// The frames of one message; none: nothing has come.
+    /// Returns the frames of the next message, or an empty list if no message is waiting.
     std::vector<Frame> receive();
 
     struct Event {
-        int kind = 0;  ///< ZMQ_EVENT_…
+        int kind = 0;  ///< One of the ZMQ_EVENT_* constants.
         int value = 0;
     };
     std::optional<Event> nextEvent();
 
-    /// At most until one of them has something to be received, or an event. They are bound or connected. \return those
-    static std::vector<Socket*> waitFor(const std::vector<Socket*>& sockets, double longestS);
+    /// Waits up to \p timeoutS seconds until one of \p sockets has a message or an event. The sockets must be bound or
+    /// connected.
+    /// \return The sockets that are ready.
+    static std::vector<Socket*> waitFor(const std::vector<Socket*>& sockets, double timeoutS);
 
-    static constexpr std::size_t kLargestFrame = std::size_t{4} << 20U;  ///< a larger one ends its connection
+    static constexpr std::size_t kMaxFrameBytes = std::size_t{4} << 20U;  ///< A larger frame closes its connection.
 
 private:
-    bool hasNews();
+    bool hasPendingInput();
 
-    Context m_context;
+    ZmqContext m_context;
     void* m_socket;
     std::unique_ptr<Socket> m_events;
-    bool m_isQuiet = false;  ///< it had nothing, and was not used since: its descriptor will tell of what comes
+    /// The socket had no input and was not used since, so its descriptor will signal new input.
+    bool m_isQuiet = false;
 };
 
 }  // namespace gossip::transport

@@ -8,45 +8,47 @@
 #include <string>
 #include <vector>
 
-/// Bytes between the processes of a cluster's members. Knows nothing of runs.
+/// Message transport between the processes of a cluster's members. This layer knows nothing about runs.
 namespace gossip::transport {
 
-/// Tells a process from every other, also from earlier ones of the same member (its incarnation); never 0.
+/// Identifies one process (incarnation) and distinguishes it from earlier processes of the same member. Never 0.
 using ProcessId = std::uint64_t;
 
-/// Two connections to each process, so that a large model keeps nothing small waiting.
+/// There are two connections to each process, so that a large model does not delay small messages.
 enum class Lane : std::uint8_t { control, bulk };
 
-struct Letter {
-    std::string head;                              ///< transport/form.h
-    std::shared_ptr<const std::string> body = {};  ///< values of a model; null: none
+/// One message between two processes.
+struct WireMessage {
+    std::string header;                            ///< Serialized with toBytes().
+    std::shared_ptr<const std::string> body = {};  ///< Model values, or null if the message has no body.
 };
 
-/// Another process, which has proved whose it is.
-struct Contact {
+/// Describes another process that has authenticated itself as a member.
+struct PeerInfo {
     ProcessId process = 0;
     std::string name = {};
     Roles roles = {};
-    bool isNode = true;  ///< false: it observes or controls
+    bool isNode = true;  ///< False for a process that only observes or controls.
     std::string host = {};
 };
 
-/// Carries letters: each whole or not at all, those of one lane in order while a connection lasts. When connections
-/// change, letters may be lost or overtaken.
+/// Interface for sending messages to other processes. A message arrives whole or not at all, and the messages of one
+/// lane arrive in order while a connection lasts. When connections change, messages may be lost or reordered.
 class Wire {
 public:
     virtual ~Wire() = default;
-    /// Returns at once. What is for nobody who is there is lost. Only from the thread that receives.
-    virtual void send(ProcessId to, Lane lane, Letter letter) = 0;
-    /// Ends that thread's wait for letters. From any thread.
+    /// Sends without blocking. A message to a process that is not connected is dropped. Call only from the receiving
+    /// thread.
+    virtual void send(ProcessId to, Lane lane, WireMessage message) = 0;
+    /// Interrupts the receiving thread's wait for messages. May be called from any thread.
     virtual void wake() = 0;
 };
 
-/// Seconds of a steady clock, from some instant.
+/// Returns the time of a steady clock in seconds since an arbitrary origin.
 double steadyS();
-/// Seconds since 1970, as this PC's calendar has it.
-double calendarS();
-/// 64 bits that nobody can foresee, never 0.
+/// Returns this PC's calendar time in seconds since 1970.
+double unixTimeS();
+/// Returns an unpredictable, nonzero 64-bit number.
 std::uint64_t randomId();
 
 }  // namespace gossip::transport

@@ -43,7 +43,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::Figures</name>
+    <name>gossip::ui::MetricCards</name>
     <message numerus="yes">
         <source>%n slow</source>
         <translation>
@@ -143,7 +143,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportPictures</name>
+    <name>gossip::ui::ImportImages</name>
     <message numerus="yes">
         <source>%n picture(s) chosen</source>
         <translation>
@@ -263,7 +263,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::RunEdits</name>
+    <name>gossip::ui::RunEditor</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
         <translation>
@@ -273,7 +273,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::SearchPage</name>
+    <name>gossip::ui::SweepPage</name>
     <message numerus="yes">
         <source>%n runs</source>
         <translation>
@@ -290,7 +290,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::SearchSetup</name>
+    <name>gossip::ui::SweepSetup</name>
     <message numerus="yes">
         <source>%n protocols</source>
         <translation>

@@ -5709,7 +5709,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::AnswerModel</name>
+    <name>gossip::ui::PredictionTableModel</name>
     <message>
         <source>OK</source>
         <translation>OK</translation>
@@ -5744,7 +5744,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::AnswersView</name>
+    <name>gossip::ui::WorkerEvaluationView</name>
     <message>
         <source>Look again</source>
         <translation>もう一度調べる</translation>
@@ -5815,7 +5815,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::BusinessPanel</name>
+    <name>gossip::ui::CostPanel</name>
     <message>
         <source>USD</source>
         <comment>usual currency of this language&apos;s readers</comment>
@@ -5974,7 +5974,7 @@
     </message>
 </context>
 <context>
-    <name>gossip::ui::ClassPanel</name>
+    <name>gossip::ui::ClassroomPanel</name>
     <message>
         <source>Copied. Start it on each pupil&apos;s PC, in a terminal or from a launcher.</source>
         <translation>コピーしました。各生徒のPCで、端末またはランチャーから起動してください。</translation>
@@ -6569,7 +6569,7 @@ Hキーで復旧します。</translation>
     </message>
 </context>
 <context>
-    <name>gossip::ui::DataSpreadView</name>
+    <name>gossip::ui::DataDistributionView</name>
     <message>
         <source>Picture of how the data are spread over the workers</source>
         <translation>計算機へのデータの配り方の図</translation>
@@ -7420,7 +7420,7 @@ Bring it back first, or select another one.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::Figures</name>
+    <name>gossip::ui::MetricCards</name>
     <message>
         <source>%1 alone %2</source>
         <translation>%1だけ %2</translation>
@@ -7823,7 +7823,7 @@ their mean</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::HelpWords</name>
+    <name>gossip::ui::HelpDialogsTr</name>
     <message>
         <source>Close</source>
         <translation>閉じる</translation>
@@ -8114,7 +8114,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportConcerns</name>
+    <name>gossip::ui::ImportWarnings</name>
     <message>
         <source>Nothing stands out: no unreadable files, copies or classes too small.</source>
         <translation>気になる点はありません。読めないファイル、重複、少なすぎる種類は見つかりませんでした。</translation>
@@ -8153,7 +8153,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportLooks</name>
+    <name>gossip::ui::AugmentationPreview</name>
     <message>
         <source>Examples of varied pictures</source>
         <translation>変化を付けた画像の例</translation>
@@ -8354,7 +8354,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportPictures</name>
+    <name>gossip::ui::ImportImages</name>
     <message>
         <source> · </source>
         <translation> · </translation>
@@ -8415,7 +8415,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportPlaces</name>
+    <name>gossip::ui::ImportAssignments</name>
     <message>
         <source>%1 of %2</source>
         <translation>%2件中%1件</translation>
@@ -8474,7 +8474,7 @@ Nothing leaves this PC: no pictures, no models, no usage data. Only in a cluster
     </message>
 </context>
 <context>
-    <name>gossip::ui::ImportPlacesModel</name>
+    <name>gossip::ui::ImportAssignmentModel</name>
     <message>
         <source>Name</source>
         <translation>名前</translation>
@@ -8763,7 +8763,7 @@ in use %2 to %3</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::InstrumentPanel</name>
+    <name>gossip::ui::DiagnosticsPanel</name>
     <message>
         <source>× %1</source>
         <translation>× %1</translation>
@@ -9201,7 +9201,7 @@ Predicted for exchanges alone: %2</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::ManualWords</name>
+    <name>gossip::ui::ManualTablesTr</name>
     <message>
         <source>usually %1</source>
         <translation>標準 %1</translation>
@@ -9620,7 +9620,7 @@ What was recorded until then is kept.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::PathView</name>
+    <name>gossip::ui::TrajectoryView</name>
     <message>
         <source>The plane shows %1 of how the models move and differ.</source>
         <translation>この平面で、モデルの動きと違いの %1 が見えています。</translation>
@@ -9635,7 +9635,7 @@ What was recorded until then is kept.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::PcTableModel</name>
+    <name>gossip::ui::NodeTableModel</name>
     <message>
         <source>%1 + server</source>
         <translation>%1＋サーバー</translation>
@@ -9692,7 +9692,7 @@ messages</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::PlantsPanel</name>
+    <name>gossip::ui::SiteScoresPanel</name>
     <message>
         <source>%1 %2 (of %3)</source>
         <extracomment>a plant&apos;s name, the share that is right, the number of pictures</extracomment>
@@ -10665,7 +10665,7 @@ balanced %1</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::RunEdits</name>
+    <name>gossip::ui::RunEditor</name>
     <message>
         <source>Nothing runs now.
 Start a run first; then this acts at once.</source>
@@ -10876,7 +10876,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SearchPage</name>
+    <name>gossip::ui::SweepPage</name>
     <message numerus="yes">
         <source>%n runs</source>
         <translation>
@@ -11140,7 +11140,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SearchSetup</name>
+    <name>gossip::ui::SweepSetup</name>
     <message>
         <source>%1: write the values to try with commas between, or a range such as 0 .. 40.</source>
         <translation>%1：試す値をコンマで区切って書くか、0 .. 40 のように範囲を書いてください。</translation>
@@ -11301,7 +11301,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::SignLegend</name>
+    <name>gossip::ui::MapLegend</name>
     <message>
         <source>Machines</source>
         <translation>計算機</translation>
@@ -11375,7 +11375,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::StartBars</name>
+    <name>gossip::ui::InitialValueBars</name>
     <message>
         <source>Numbers at the start</source>
         <translation>最初の数値</translation>
@@ -11810,7 +11810,7 @@ What has happened stays.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::TryPanel</name>
+    <name>gossip::ui::PredictionPanel</name>
     <message>
         <source>Try the model on</source>
         <translation>モデルを試す対象</translation>
@@ -12018,7 +12018,7 @@ It sees them as it saw those that it learnt from. They stay on this PC.</source>
     </message>
 </context>
 <context>
-    <name>gossip::ui::WhyPanel</name>
+    <name>gossip::ui::InsightPanel</name>
     <message>
         <source>Why?</source>
         <translation>なぜ？</translation>

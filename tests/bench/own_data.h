@@ -15,8 +15,8 @@
 
 namespace gossip::ui {
 
-/// A person's folders as the import page gets them: pictures of the synthetic set "surface" by plant and class, with
-/// what people leave behind, and a made-up table. Their place is seen in the pictures, so it has a plain name.
+/// A person's folders as the import page gets them: images of the synthetic set "surface" by site and class, with
+/// what people leave behind, and a made-up table. Their place is seen in the images, so it has a plain name.
 class OwnData {
 public:
     OwnData() : m_folder(QDir::temp().filePath(QStringLiteral("synthetic")))
@@ -38,30 +38,30 @@ public:
     OwnData(const OwnData&) = delete;
     OwnData& operator=(const OwnData&) = delete;
 
-    [[nodiscard]] QString pictures() const { return m_folder.filePath(QStringLiteral("surfaces")); }
+    [[nodiscard]] QString images() const { return m_folder.filePath(QStringLiteral("surfaces")); }
     [[nodiscard]] QString newPieces() const { return m_folder.filePath(QStringLiteral("new pieces")); }
     [[nodiscard]] QString table() const { return m_folder.filePath(QStringLiteral("machines.csv")); }
 
 private:
-    static QString placeOf(const gossip::Dataset& data, const gossip::LabelledImages& part, std::size_t number)
+    static QString placeOf(const gossip::Dataset& data, const gossip::LabeledSamples& part, std::size_t number)
     {
         return QStringLiteral("surfaces/%1/%2")
             .arg(QString::fromStdString(data.groupNames[part.groups[number]]),
                  QString::fromStdString(data.classNames[part.labels[number]]));
     }
-    void write(const gossip::Dataset& data, const gossip::LabelledImages& part, std::size_t number,
+    void write(const gossip::Dataset& data, const gossip::LabeledSamples& part, std::size_t number,
                const QString& place) const
     {
         m_folder.mkpath(place);
         const QString name = QStringLiteral("%1/%2.png").arg(place).arg(number, 4, 10, QLatin1Char('0'));
-        if (!pictureOf(part, data.shape, number).save(m_folder.filePath(name))) {
+        if (!sampleImage(part, data.shape, number).save(m_folder.filePath(name))) {
             qFatal("%s cannot be written", qPrintable(name));
         }
     }
-    /// Pictures that were saved again, a little brighter, and one that was cut off while it was copied.
+    /// Images that were saved again, a little brighter, and one that was cut off while it was copied.
     void leaveBehind() const
     {
-        const QDir good(pictures() + QStringLiteral("/A/good"));
+        const QDir good(images() + QStringLiteral("/A/good"));
         const QStringList names = good.entryList(QDir::Files, QDir::Name);
         for (int i = 0; i < 12; ++i) {
             QImage image = QImage(good.filePath(names[7 * i])).convertToFormat(QImage::Format_Grayscale8);

@@ -41,10 +41,10 @@ std::shared_ptr<const nn::Net> compile(const Model& model)
 void gradient(benchmark::State& state, const Model& model)
 {
     const auto net = compile(model);
-    nn::Slot slot(net);
+    nn::ExecutionSlot slot(net);
     FlatArray x(net->flatSize());
     FlatArray found(x.size());
-    net->initialise(1, x);
+    net->initialize(1, x);
     const std::vector<std::uint16_t> labels(std::size_t(model.batch), 3);
     std::uint64_t step = 0;
     for (auto turn : state) {
@@ -56,9 +56,9 @@ void gradient(benchmark::State& state, const Model& model)
 void inference(benchmark::State& state, const Model& model)
 {
     const auto net = compile(model);
-    nn::Slot slot(net);
+    nn::ExecutionSlot slot(net);
     FlatArray x(net->flatSize());
-    net->initialise(1, x);
+    net->initialize(1, x);
     const int count = net->options().inferenceBatch;
     for (auto turn : state) {
         benchmark::DoNotOptimize(slot.infer(x, count).data());
@@ -67,10 +67,10 @@ void inference(benchmark::State& state, const Model& model)
 }
 
 /// One layer's pass inside a training step, and its limit as a counter: both the least of all rounds [ms].
-void layer(benchmark::State& state, nn::Profile& profile, std::size_t row)
+void layer(benchmark::State& state, nn::Profiler& profile, std::size_t row)
 {
     for (auto turn : state) {
-        profile.round();
+        profile.runRound();
         state.SetIterationTime(profile.times()[row].chained);
     }
     state.counters["limit_ms"] = profile.times()[row].limit * 1e3;
@@ -78,8 +78,8 @@ void layer(benchmark::State& state, nn::Profile& profile, std::size_t row)
 
 void registerLayers(const Model& model)
 {
-    const auto profile = std::make_shared<nn::Profile>(compile(model), true);
-    profile->round();
+    const auto profile = std::make_shared<nn::Profiler>(compile(model), true);
+    profile->runRound();
     const std::vector<nn::PassTime> times = profile->times();
     for (std::size_t row = 0; row < times.size(); ++row) {
         if (times[row].chained > 0.0) {
@@ -97,17 +97,17 @@ void registerLayers(const Model& model)
 
 void gather(benchmark::State& state, const Model& model)
 {
-    LabelledImages images;
-    RandomStream random(1, Purpose::noise, 0);
+    LabeledSamples images;
+    RandomStream random(1, RandomPurpose::noise, 0);
     images.pixels.resize(model.input.size() * 1000);
     std::generate(images.pixels.begin(), images.pixels.end(), [&] { return std::uint8_t(random.next() >> 24U); });
     images.labels.resize(1000);
-    const data::Gather copy(model.input, model.input, data::measureScaling(images, model.input));
-    std::vector<std::uint32_t> pictures(std::size_t(model.batch));
-    std::generate(pictures.begin(), pictures.end(), [&] { return random.below(1000); });
-    FlatArray out(pictures.size() * model.input.size());
+    const data::BatchGatherer copy(model.input, model.input, data::computeStandardization(images, model.input));
+    std::vector<std::uint32_t> indices(std::size_t(model.batch));
+    std::generate(indices.begin(), indices.end(), [&] { return random.below(1000); });
+    FlatArray out(indices.size() * model.input.size());
     for (auto turn : state) {
-        copy(images, pictures, out);
+        copy(images, indices, out);
         benchmark::ClobberMemory();
     }
     state.SetItemsProcessed(state.iterations() * model.batch);
@@ -115,11 +115,11 @@ void gather(benchmark::State& state, const Model& model)
 
 void scoring(benchmark::State& state)
 {
-    RandomStream random(1, Purpose::noise, 0);
+    RandomStream random(1, RandomPurpose::noise, 0);
     std::vector<float> logits(250 * kClasses);
     std::generate(logits.begin(), logits.end(), [&] { return float(random.normal()); });
     for (auto turn : state) {
-        metrics::Scoring counted(kClasses);
+        metrics::ScoreAccumulator counted(kClasses);
         for (std::size_t i = 0; i < 250; ++i) {
             counted.add(std::span(logits).subspan(i * kClasses, kClasses), int(i % kClasses));
         }
@@ -130,7 +130,7 @@ void scoring(benchmark::State& state)
 
 void philox(benchmark::State& state)
 {
-    RandomStream random(1, Purpose::dropout, 0);
+    RandomStream random(1, RandomPurpose::dropout, 0);
     std::uint32_t sum = 0;
     for (auto turn : state) {
         for (int i = 0; i < 1024; ++i) {
@@ -163,7 +163,7 @@ void registerPasses()
     add("push", [](benchmark::State& state) {
         ArrayPool pool(std::size_t(state.range(0)) / sizeof(float));
         pass(state, 2, [&](FlatArray& x, FlatArray&) {
-            const ArrayPool::Loan loan = pool.take();
+            const ArrayPool::PooledArray loan = pool.acquire();
             std::copy(x.begin(), x.end(), loan->begin());
         });
     });

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 //
-// Pictures of every view in both languages, both themes and all sizes, of real runs, a lesson and a race.
+// Images of every view in both languages, both themes and all sizes, of real runs, a lesson and a race.
 //
 //   screenshots FOLDER [PICTURE]...      QT_QPA_PLATFORM=offscreen will do; takes some minutes
 //
 // PICTURE: only these, with wildcards: "run-en-light-1280", "race*-1920", "*-ja-*". Views are in the order of main().
-// screenshots.sh makes the pictures small and puts them where README.md shows them.
+// screenshots.sh makes the images small and puts them where README.md shows them.
 
 #include "own_data.h"
 #include "stage.h"
@@ -56,50 +56,49 @@ public:
           m_window(window),
           m_folder(folder)
     {
-        for (const QString& picture : wanted) {
-            m_wanted << QRegularExpression::fromWildcard(picture);
+        for (const QString& image : wanted) {
+            m_wanted << QRegularExpression::fromWildcard(image);
         }
     }
     [[nodiscard]] bool wantsAny(const QStringList& views) const
     {
-        return std::any_of(views.begin(), views.end(),
-                           [this](const QString& view) { return !picturesOf(view).empty(); });
+        return std::any_of(views.begin(), views.end(), [this](const QString& view) { return !imagesOf(view).empty(); });
     }
 
     /// The window as \p prepare leaves it, in every language, theme and size that is wanted.
     void take(const QString& view, const std::function<void()>& prepare = {})
     {
-        for (const Picture& picture : picturesOf(view)) {
+        for (const Image& image : imagesOf(view)) {
             m_window.setWindowState(Qt::WindowNoState);
-            m_window.setMinimumSize(picture.size);
-            m_window.resize(picture.size);
-            m_stage.language.setChoice(picture.language);
-            m_stage.themes.setChoice(picture.theme);
+            m_window.setMinimumSize(image.size);
+            m_window.resize(image.size);
+            m_stage.language.setChoice(image.language);
+            m_stage.themes.setChoice(image.theme);
             if (prepare) {
                 prepare();
             }
             for (int i = 0; i < 2; ++i) {  // the first may pass with laying everything out
                 QTest::qWait(kSettleMs);
             }
-            if (!m_window.grab().save(m_folder.filePath(picture.name + QStringLiteral(".png")))) {
-                qFatal("%s cannot be written", qPrintable(m_folder.filePath(picture.name)));
+            if (!m_window.grab().save(m_folder.filePath(image.name + QStringLiteral(".png")))) {
+                qFatal("%s cannot be written", qPrintable(m_folder.filePath(image.name)));
             }
-            std::printf("%s\n", qPrintable(picture.name));
+            std::printf("%s\n", qPrintable(image.name));
             std::fflush(stdout);
         }
     }
 
 private:
-    struct Picture {
+    struct Image {
         QString name;
         QSize size;
         QString language;
         ThemeChoice theme;
     };
 
-    [[nodiscard]] std::vector<Picture> picturesOf(const QString& view) const
+    [[nodiscard]] std::vector<Image> imagesOf(const QString& view) const
     {
-        std::vector<Picture> pictures;
+        std::vector<Image> images;
         for (const QSize& size : kSizes) {
             for (const QString& language : {QStringLiteral("en"), QStringLiteral("ja")}) {
                 for (const ThemeChoice theme : {ThemeChoice::light, ThemeChoice::dark}) {
@@ -110,12 +109,12 @@ private:
                     if (m_wanted.isEmpty() ||
                         std::any_of(m_wanted.begin(), m_wanted.end(),
                                     [&](const QRegularExpression& wanted) { return wanted.match(name).hasMatch(); })) {
-                        pictures.push_back({name, size, language, theme});
+                        images.push_back({name, size, language, theme});
                     }
                 }
             }
         }
-        return pictures;
+        return images;
     }
 
     Stage& m_stage;
@@ -142,25 +141,25 @@ void moveMouse(MainWindow& window)
     QApplication::sendEvent(window.runPage().map()->viewport(), &move);
 }
 
-/// Lets the run go on to \p timeS and then hardly further, so that all pictures of a view show the same.
+/// Lets the run go on to \p timeS and then hardly further, so that all images of a view show the same.
 void goTo(MainWindow& window, double timeS)
 {
-    window.lab().run()->setPace(0.0);
-    until([&] { return window.lab().run()->latest().now.timeS >= timeS; });
-    window.lab().run()->setPace(0.02);
+    window.workspace().run()->setPace(0.0);
+    until([&] { return window.workspace().run()->latest().status.timeS >= timeS; });
+    window.workspace().run()->setPace(0.02);
 }
 
 void photographRun(MainWindow& window, Photographer& camera)
 {
     QString why;
-    if (!window.lab().document()->open(shippedPath(QStringLiteral("scenarios/two-plants.json")), &why)) {
+    if (!window.workspace().document()->open(bundledPath(QStringLiteral("scenarios/two-plants.json")), &why)) {
         qFatal("%s", qPrintable(why));
     }
     // In virtual time it goes as it would on a machine that has time for it.
-    gossip::Scenario scenario = window.lab().document()->scenario();
+    gossip::Scenario scenario = window.workspace().document()->scenario();
     scenario.clock = gossip::Clock::simulated;
     scenario.stop.epochs = kEpochs;
-    window.lab().document()->setScenario(scenario);
+    window.workspace().document()->setScenario(scenario);
     window.setPage(Page::run);
     const auto simple = [&] { window.runPage().setDetailed(false); };
     const auto tab = [&](int index) {
@@ -170,16 +169,16 @@ void photographRun(MainWindow& window, Photographer& camera)
         };
     };
     window.actions().start->trigger();
-    until([&] { return window.lab().run()->phase() == RunSession::Phase::running; });
+    until([&] { return window.workspace().run()->phase() == RunSession::Phase::running; });
     goTo(window, 22.0);
     camera.take(QStringLiteral("run"), simple);
     goTo(window, 25.0);
     window.actions().cut->trigger();
     goTo(window, 33.0);
     camera.take(QStringLiteral("cut"), simple);
-    window.present(true);
+    window.setPresenterMode(true);
     camera.take(QStringLiteral("presenter"), [&] { moveMouse(window); });
-    window.present(false);
+    window.setPresenterMode(false);
     window.actions().restore->trigger();
     tab(3)();
     goTo(window, 48.0);
@@ -193,8 +192,8 @@ void photographRun(MainWindow& window, Photographer& camera)
     window.runPage().history()->lookBack(31.0);
     camera.take(QStringLiteral("look-back"), simple);
     window.runPage().history()->backToLive();
-    window.lab().run()->setPace(0.0);
-    until([&] { return window.lab().run()->phase() == RunSession::Phase::ended; });
+    window.workspace().run()->setPace(0.0);
+    until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
     camera.take(QStringLiteral("results"), [&] { window.setPage(Page::results); });
 }
 
@@ -204,7 +203,7 @@ void photographLesson(MainWindow& window, Photographer& camera)
     window.findChildren<QPushButton*>(QStringLiteral("beginLesson")).at(3)->click();
     window.findChild<QSlider*>(QStringLiteral("guess"))->setValue(70);
     window.actions().start->trigger();
-    until([&] { return window.lab().run()->phase() == RunSession::Phase::ended; });
+    until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
     camera.take(QStringLiteral("lesson"));
     window.findChild<LessonBar*>()->leave();
 }
@@ -212,8 +211,8 @@ void photographLesson(MainWindow& window, Photographer& camera)
 void photographRace(MainWindow& window, Photographer& camera)
 {
     auto* page = window.findChild<RacePage*>();
-    // Generated pictures, so that it takes seconds; any other would be shown the same way.
-    window.lab().document()->setScenario(*gossip::parseScenario(
+    // Generated images, so that it takes seconds; any other would be shown the same way.
+    window.workspace().document()->setScenario(*gossip::parseScenario(
         R"({"schema_version": 1, "name": "small-race", "title": {"en": "Stripes", "ja": "しま模様"},
         "dataset": {"id": "stripes"}, "model": {"id": "mlp"}, "workers": {"count": 8}, "training": {"learning_rate": 0.05},
         "protocol": {"probability": 0.1}, "evaluation": {"every_s": 0.2}})"));
@@ -227,13 +226,13 @@ void photographRace(MainWindow& window, Photographer& camera)
     camera.take(QStringLiteral("race-curves"), [&] { tabs->setCurrentIndex(1); });
 }
 
-/// What some of the settings do to a picture; they are taken back, since the run is about the proposal.
+/// What some of the settings do to an image; they are taken back, since the run is about the proposal.
 void photographVariations(MainWindow& window, Photographer& camera)
 {
     auto* page = window.findChild<ImportPage*>();
     const auto field = [page](const char* path) { return page->findChild<FieldEditor*>(QLatin1String(path)); };
     qobject_cast<QAbstractButton*>(field("training.augment.quarter_turns")->editor())->click();
-    field("training.augment.brightness")->enter(QStringLiteral("20"));
+    field("training.augment.brightness")->enterText(QStringLiteral("20"));
     camera.take(QStringLiteral("variations"), [&] {
         QWidget* last = field("training.augment.contrast");
         for (QWidget* up = last->parentWidget(); up != nullptr; up = up->parentWidget()) {
@@ -259,7 +258,7 @@ void photographOwnData(MainWindow& window, Photographer& camera)
     };
     open(own.table());
     camera.take(QStringLiteral("import-table"));
-    open(own.pictures());
+    open(own.images());
     camera.take(QStringLiteral("import"));
     photographVariations(window, camera);
     window.findChild<QPushButton*>(QStringLiteral("importNearCopies"))->click();
@@ -268,16 +267,16 @@ void photographOwnData(MainWindow& window, Photographer& camera)
         return;
     }
     window.actions().start->trigger();
-    until([&] { return window.lab().run()->phase() == RunSession::Phase::running; });
-    until([&] { return window.lab().run()->phase() == RunSession::Phase::ended; });
+    until([&] { return window.workspace().run()->phase() == RunSession::Phase::running; });
+    until([&] { return window.workspace().run()->phase() == RunSession::Phase::ended; });
     window.setPage(Page::results);
     auto* tabs = window.findChild<QTabWidget*>(QStringLiteral("resultTabs"));
     until([&] { return tabs->currentIndex() == 1; });  // where Results leads by itself, once all is counted
     camera.take(QStringLiteral("inspection"), [&] { tabs->setCurrentIndex(1); });
     camera.take(QStringLiteral("mistakes"), [&] { tabs->setCurrentIndex(2); });
     tabs->setCurrentIndex(3);
-    auto* trying = window.findChild<TryPanel*>();
-    trying->tryOn({own.newPieces()});
+    auto* trying = window.findChild<PredictionPanel*>();
+    trying->predictFiles({own.newPieces()});
     until([&] { return !trying->isBusy(); });
     camera.take(QStringLiteral("try"));
 }

@@ -36,11 +36,11 @@ void simulate(benchmark::State& state, Workload workload)
     state.counters["bytes_per_worker"] = double(bytesInUse() - bytesBefore) / double(workers);
 }
 
-void train(benchmark::State& state, const bench::Subject& subject)
+void train(benchmark::State& state, const bench::BenchCase& subject)
 {
-    constexpr int kTestPictures = 10;  // a run evaluates once at its start
+    constexpr int kTestImages = 10;  // a run evaluates once at its start
     const auto workers = int(state.range(0));
-    const DatasetPtr data = bench::randomPictures(subject, subject.batch * workers, kTestPictures);
+    const DatasetPtr data = bench::makeRandomDataset(subject, subject.batch * workers, kTestImages);
     Scenario scenario = bench::scenarioOf(subject, workers, 0.1);
     scenario.clock = Clock::simulated;
     scenario.workers.stepMs = 10.0;

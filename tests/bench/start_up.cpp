@@ -90,8 +90,8 @@ class Runs : public QObject {
 public:
     explicit Runs(MainWindow& window) : m_window(window)
     {
-        connect(window.lab().run(), &RunSession::started, this, [this] { m_started = true; });
-        connect(window.lab().run(), &RunSession::ended, this,
+        connect(window.workspace().run(), &RunSession::started, this, [this] { m_started = true; });
+        connect(window.workspace().run(), &RunSession::ended, this,
                 [this] { QTimer::singleShot(0, this, [this] { next(); }); });
     }
     void next()
@@ -103,7 +103,7 @@ public:
         }
         m_started = false;
         m_clock.start();
-        m_window.lab().start();
+        m_window.workspace().start();
         m_paints.clear();
         for (const TimeChart* chart : m_window.findChildren<TimeChart*>()) {
             const auto isIt = [this, chart] { return m_started && hasPoints(*chart); };
@@ -123,7 +123,7 @@ private:
         } else {
             m_best = std::min(m_best, ms);
         }
-        m_window.lab().run()->stop();
+        m_window.workspace().run()->stop();
     }
 
     MainWindow& m_window;

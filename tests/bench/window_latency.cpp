@@ -122,10 +122,10 @@ struct Evaluations {
 
     void look(const gossip::RunUpdate& update)
     {
-        for (const gossip::Record& record : update.news.records) {
+        for (const gossip::Record& record : update.delta.records) {
             if (record.metrics.testAccuracy) {
                 ++count;
-                oldestS = std::max(oldestS, update.now.timeS - record.metrics.timeS);
+                oldestS = std::max(oldestS, update.status.timeS - record.metrics.timeS);
             }
         }
     }
@@ -135,7 +135,7 @@ struct Evaluations {
 void measure(MainWindow& window, Observer& observer, QAbstractButton* button, const std::function<void()>& enlarge,
              int seconds)
 {
-    const RunSession& run = *window.lab().run();
+    const RunSession& run = *window.workspace().run();
     const std::optional<double> firstPaintMs = paintedAfterMs(window, observer, enlarge);
     wait(std::chrono::seconds(1));
     observer.frames.clear();
@@ -143,8 +143,8 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
     Evaluations evaluations;
     const auto watching = QObject::connect(&run, &RunSession::updated, &window,
                                            [&](const gossip::RunUpdate& update) { evaluations.look(update); });
-    const std::uint64_t steps = run.latest().now.steps;
-    const double beginS = run.latest().now.timeS;
+    const std::uint64_t steps = run.latest().status.steps;
+    const double beginS = run.latest().status.timeS;
     {
         const std::jthread clicker([&](const std::stop_token& stop) {
             while (!stop.stop_requested()) {
@@ -162,8 +162,8 @@ void measure(MainWindow& window, Observer& observer, QAbstractButton* button, co
     std::printf("%4d×%-4d %11.0f %9.1f %8.1f %10.1f %8.1f %12.1f %11.0f %5d %11.2f\n", window.width(), window.height(),
                 firstPaintMs.value_or(NAN), double(observer.frames.size()) / seconds, quantile(gaps, 0.95),
                 quantile(gaps, 1.0), quantile(observer.answersMs, 0.95), quantile(observer.answersMs, 1.0),
-                double(run.latest().now.steps - steps) * run.scenario().training.batch /
-                    (run.latest().now.timeS - beginS),
+                double(run.latest().status.steps - steps) * run.scenario().training.batch /
+                    (run.latest().status.timeS - beginS),
                 evaluations.count, evaluations.oldestS);
     std::fflush(stdout);
 }
@@ -183,7 +183,7 @@ int main(int argc, char** argv)
         std::fprintf(stderr, "%s\n", scenario.error().str().c_str());
         return 2;
     }
-    window.lab().document()->setScenario(*scenario);
+    window.workspace().document()->setScenario(*scenario);
     window.resize(1280, 776);
     window.show();
     auto* map = window.findChild<ClusterMap*>();
@@ -202,8 +202,8 @@ int main(int argc, char** argv)
                 isManaged ? "with a window manager" : "no window manager", idleMs.value_or(NAN));
     window.showNormal();
     window.resize(1280, 776);
-    QObject::connect(window.lab().run(), &RunSession::started, &window, [] { QCoreApplication::exit(); });
-    window.lab().start();
+    QObject::connect(window.workspace().run(), &RunSession::started, &window, [] { QCoreApplication::exit(); });
+    window.workspace().start();
     QApplication::exec();
     wait(std::chrono::seconds(3));  // the first evaluation and the caches are not what is measured
     std::printf(

@@ -35,15 +35,15 @@ void middleware(benchmark::State& state)
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
     const auto frameBytes = std::size_t(state.range(2));
     const std::string secret(32, 's');
-    Socket to(makeContext(), ZMQ_DEALER);
-    Socket from(makeContext(), ZMQ_DEALER);
-    to.set(ZMQ_CURVE_SERVER, 1);
-    to.set(ZMQ_CURVE_SECRETKEY, secret);
+    Socket to(makeZmqContext(), ZMQ_DEALER);
+    Socket from(makeZmqContext(), ZMQ_DEALER);
+    to.setOption(ZMQ_CURVE_SERVER, 1);
+    to.setOption(ZMQ_CURVE_SECRETKEY, secret);
     to.bind("tcp://127.0.0.1:*");
-    from.set(ZMQ_SNDHWM, 0);
-    from.set(ZMQ_CURVE_SERVERKEY, publicKeyOf(secret));
-    from.set(ZMQ_CURVE_PUBLICKEY, publicKeyOf(secret));
-    from.set(ZMQ_CURVE_SECRETKEY, secret);
+    from.setOption(ZMQ_SNDHWM, 0);
+    from.setOption(ZMQ_CURVE_SERVERKEY, publicKeyOf(secret));
+    from.setOption(ZMQ_CURVE_PUBLICKEY, publicKeyOf(secret));
+    from.setOption(ZMQ_CURVE_SECRETKEY, secret);
     from.connect("tcp://127.0.0.1:" + std::to_string(to.port()));
     const std::jthread receiver([&](const std::stop_token& stop) {
         for (std::string whole; !stop.stop_requested(); Socket::waitFor({&to}, 0.05)) {
@@ -76,29 +76,31 @@ struct Pc {
           courier({*mesh}, {0, 1}, 2),
           serial({scenario, makeWorkFactory(scenario, nullptr, nullptr), listener, ledger, {{0, 1}, number, &courier}})
     {
-        mesh->largestBody = codec.largestBody();
+        mesh->maxBodyBytes = codec.maxBodyBytes();
     }
     ~Pc() { courier.close(); }
     void turn()
     {
         const auto arrivals = mesh->receive(0.02);
         Outbox none;
-        const distributed::Courier::Turn now{serial.cluster(), codec, 0.0, none};
-        if (const auto contacts = mesh->contacts(); !contacts.empty() && !std::exchange(isUp, true)) {
-            courier.reach(other, contacts.begin()->first, now);
+        const distributed::ReliableChannel::CallContext now{serial.cluster(), codec, 0.0, none};
+        if (const auto contacts = mesh->connectedPeers(); !contacts.empty() && !std::exchange(isUp, true)) {
+            courier.onHostUp(other, contacts.begin()->first, now);
         }
-        for (const auto& [from, letter] : arrivals) {
-            courier.take(other, from.process, std::get<distributed::Dispatch>(distributed::readHead(letter.head)->text),
-                         letter.body, now);
+        for (const auto& [from, message] : arrivals) {
+            courier.handleMessage(
+                other, from.process,
+                std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(message.header)->payload),
+                message.body, now);
         }
-        courier.work(now);
+        courier.processOutgoing(now);
     }
 
     int other;
     bool isUp = false;
     std::unique_ptr<Mesh> mesh;
-    distributed::Codec codec;
-    distributed::Courier courier;
+    distributed::ModelCodec codec;
+    distributed::ReliableChannel courier;
     test::Listener listener;
     test::FullLedger ledger{0};
     test::SerialScheduler serial;
@@ -107,7 +109,7 @@ struct Pc {
 std::string newCluster()
 {
     std::string net = std::filesystem::temp_directory_path() / std::to_string(randomId());
-    (void)foundCluster(net);
+    (void)createCluster(net);
     (void)inviteMember(net, {"A"}, net + "/A");
     return net;
 }
@@ -117,17 +119,17 @@ void wire(benchmark::State& state)
     const std::string net = newCluster();
     const auto model = std::make_shared<const std::string>(std::size_t(state.range(0)), 'x');
     const auto to = std::move(*Mesh::open({net + "/A", 0}));
-    const auto from = std::move(*Mesh::open({ownerFile(net), {}, {"127.0.0.1:" + std::to_string(to->port())}}));
+    const auto from = std::move(*Mesh::open({ownerMemberFile(net), {}, {"127.0.0.1:" + std::to_string(to->port())}}));
     std::filesystem::remove_all(net);
-    to->largestBody = model->size();
+    to->maxBodyBytes = model->size();
     const std::jthread receiver([&](const std::stop_token& stop) {
         while (!stop.stop_requested()) {
-            for (const Mesh::Arrival& arrival : to->receive(0.02)) {
+            for (const Mesh::ReceivedMessage& arrival : to->receive(0.02)) {
                 to->send(arrival.from.process, Lane::control, {"!"});
             }
         }
     });
-    while (from->contacts().empty()) {
+    while (from->connectedPeers().empty()) {
         from->receive(0.02);
     }
     std::int64_t sent = 0;
@@ -152,7 +154,7 @@ void push(benchmark::State& state)
         return two;
     }();
     Pc to(scenario, 1, {net + "/A", 0});
-    Pc from(scenario, 0, {ownerFile(net), {}, {"127.0.0.1:" + std::to_string(to.mesh->port())}});
+    Pc from(scenario, 0, {ownerMemberFile(net), {}, {"127.0.0.1:" + std::to_string(to.mesh->port())}});
     std::filesystem::remove_all(net);
     const std::jthread receiver([&](const std::stop_token& stop) {
         while (!stop.stop_requested()) {
@@ -169,7 +171,7 @@ void push(benchmark::State& state)
         for (; sent < arrived + std::uint64_t(state.range(1)); ++sent) {
             ModelMessage message;
             message.to = 1;
-            message.parameters = cluster.arrays().take();
+            message.parameters = cluster.arrays().acquire();
             message.count = message.parameters->size();
             message.payloadBytes = std::size_t(state.range(0));
             from.courier.send(std::move(message));

@@ -13,9 +13,9 @@
 #include <QTest>
 #include <QThread>
 
-using gossip::ui::Lab;
+using gossip::ui::bundledPath;
 using gossip::ui::RunSession;
-using gossip::ui::shippedPath;
+using gossip::ui::Workspace;
 
 namespace {
 
@@ -53,7 +53,7 @@ private Q_SLOTS:
     void initTestCase();
     void runsAndTellsEverythingInOrderOnTheWindowsThread();
     void readsTheSameDataOnce();
-    void aRunOnOwnPicturesFreezesItsTestSet();
+    void aRunOnOwnImagesFreezesItsTestSet();
     void pauseHoldsTheWorkersAndStepMovesEveryOneOnce();
     void stopEndsTheRunWithEverythingWritten();
     void stopWhileReadingDataGoesBackToRest();
@@ -79,7 +79,7 @@ void TestLab::initTestCase()
 
 void TestLab::runsAndTellsEverythingInOrderOnTheWindowsThread()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(smallScenario(400));
     QStringList told;
     bool right = true;
@@ -100,8 +100,8 @@ void TestLab::runsAndTellsEverythingInOrderOnTheWindowsThread()
         lab.run(), &RunSession::updated, this,
         [&](const gossip::RunUpdate& update) {
             hear("updated");
-            rows += update.news.records.size();
-            for (const gossip::Record& record : update.news.records) {
+            rows += update.delta.records.size();
+            for (const gossip::Record& record : update.delta.records) {
                 QVERIFY(record.metrics.timeS >= newest);
                 newest = record.metrics.timeS;
             }
@@ -121,7 +121,7 @@ void TestLab::runsAndTellsEverythingInOrderOnTheWindowsThread()
     QCOMPARE(told, QStringList({QStringLiteral("started"), QStringLiteral("updated"), QStringLiteral("ended")}));
     QVERIFY(right);
     QVERIFY(rows >= 2);
-    QVERIFY(lab.run()->latest().now.steps >= 400);
+    QVERIFY(lab.run()->latest().status.steps >= 400);
     QVERIFY(failed.isEmpty());
     QCOMPARE(QString::fromStdString(lab.run()->summary()->stoppedBy), QStringLiteral("steps"));
     QVERIFY(QFile::exists(lab.run()->folder() + QStringLiteral("/summary.json")));
@@ -130,7 +130,7 @@ void TestLab::runsAndTellsEverythingInOrderOnTheWindowsThread()
 
 void TestLab::readsTheSameDataOnce()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(smallScenario(20));
     lab.start();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
@@ -150,50 +150,50 @@ void TestLab::readsTheSameDataOnce()
     QCOMPARE(lab.run()->dataset()->train.count(), std::size_t(200));
 }
 
-void TestLab::aRunOnOwnPicturesFreezesItsTestSet()
+void TestLab::aRunOnOwnImagesFreezesItsTestSet()
 {
-    const QDir pictures(m_folder.filePath(QStringLiteral("pictures")));
-    ownfiles::write(pictures, ownfiles::pictures("ng", 20, 1) + ownfiles::pictures("ok", 20, 2));
+    const QDir images(m_folder.filePath(QStringLiteral("pictures")));
+    ownfiles::write(images, ownfiles::images("ng", 20, 1) + ownfiles::images("ok", 20, 2));
     gossip::Scenario scenario = smallScenario(20);
-    scenario.dataset.path = pictures.path().toStdString();
-    Lab lab;
+    scenario.dataset.path = images.path().toStdString();
+    Workspace lab;
     lab.document()->setScenario(scenario);
     lab.start();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
     const std::vector<std::string>& tested = lab.run()->dataset()->test.names;
     QVERIFY(!tested.empty());
-    QCOMPARE(gossip::datasets::rememberedTest(scenario.dataset),
+    QCOMPARE(gossip::datasets::loadFrozenTestSet(scenario.dataset),
              std::unordered_set<std::string>(tested.begin(), tested.end()));
 }
 
 void TestLab::pauseHoldsTheWorkersAndStepMovesEveryOneOnce()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endlessScenario());
     lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().now.steps > 8,
+    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().status.steps > 8,
                              kPatienceMs);
     lab.run()->pause();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::paused, kPatienceMs);
     QTest::qWait(150);
-    const std::uint64_t held = lab.run()->latest().now.steps;
+    const std::uint64_t held = lab.run()->latest().status.steps;
     QTest::qWait(200);
-    QCOMPARE(lab.run()->latest().now.steps, held);
+    QCOMPARE(lab.run()->latest().status.steps, held);
     lab.step();
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().now.steps, held + 4, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().status.steps, held + 4, kPatienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::paused, kPatienceMs);
     lab.run()->resume();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->latest().now.steps > held + 8, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->latest().status.steps > held + 8, kPatienceMs);
     QCOMPARE(lab.run()->phase(), RunSession::Phase::running);
 }
 
 void TestLab::stopEndsTheRunWithEverythingWritten()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endlessScenario());
     QSignalSpy ended(lab.run(), &RunSession::ended);
     lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().now.steps > 8,
+    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().status.steps > 8,
                              kPatienceMs);
     lab.run()->stop();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
@@ -207,7 +207,7 @@ void TestLab::stopEndsTheRunWithEverythingWritten()
 
 void TestLab::stopWhileReadingDataGoesBackToRest()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endlessScenario());
     QSignalSpy started(lab.run(), &RunSession::started);
     QSignalSpy failed(lab.run(), &RunSession::failed);
@@ -222,7 +222,7 @@ void TestLab::stopWhileReadingDataGoesBackToRest()
 
 void TestLab::aFailedStartIsOneSentenceAndLeavesTheLabUsable()
 {
-    Lab lab;
+    Workspace lab;
     gossip::Scenario scenario = smallScenario(20);
     scenario.dataset.id = "fashion-mnist";
     scenario.dataset.path = "/no/such/folder";
@@ -235,7 +235,7 @@ void TestLab::aFailedStartIsOneSentenceAndLeavesTheLabUsable()
              qPrintable(failed.first().first().toString()));
     QCOMPARE(lab.run()->phase(), RunSession::Phase::idle);
     QVERIFY(started.isEmpty());
-    QVERIFY(lab.run()->live() == nullptr);
+    QVERIFY(lab.run()->engineRun() == nullptr);
     lab.document()->setScenario(smallScenario(20));
     lab.start();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
@@ -244,7 +244,7 @@ void TestLab::aFailedStartIsOneSentenceAndLeavesTheLabUsable()
 
 void TestLab::whatCannotBeReadLeavesTheLastRunItsName()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(smallScenario(100));
     QSignalSpy ended(lab.run(), &RunSession::ended);
     lab.start();
@@ -258,26 +258,27 @@ void TestLab::whatCannotBeReadLeavesTheLastRunItsName()
     lab.start();
     QVERIFY(failed.wait(kPatienceMs));
     QCOMPARE(lab.run()->scenario().name, std::string("small"));
-    QVERIFY(lab.run()->scenario().dataset.path.empty());  // so nobody takes its pictures for the others
+    QVERIFY(lab.run()->scenario().dataset.path.empty());  // so nobody takes its images for the others
     QCOMPARE(lab.run()->folder(), folder);
 }
 
 void TestLab::commandsReachTheRunAndAreRecorded()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endlessScenario());
     std::vector<gossip::Event> events;
     connect(lab.run(), &RunSession::updated, this, [&](const gossip::RunUpdate& update) {
-        events.insert(events.end(), update.news.events.begin(), update.news.events.end());
+        events.insert(events.end(), update.delta.events.begin(), update.delta.events.end());
     });
     lab.start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().now.steps > 8,
+    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running && lab.run()->latest().status.steps > 8,
                              kPatienceMs);
     gossip::Fault crash;
     crash.kind = gossip::FaultKind::crash;
     crash.workers = {2};
     lab.run()->post(crash);
-    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().now.workers.at(2).state, gossip::WorkerState::crashed, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
+                              kPatienceMs);
     const auto isCrash = [](const gossip::Event& event) {
         return event.fault && event.fault->kind == gossip::FaultKind::crash;
     };
@@ -285,7 +286,7 @@ void TestLab::commandsReachTheRunAndAreRecorded()
     QString why;
     const QString replay = m_folder.filePath(QStringLiteral("replay.json"));
     QVERIFY2(lab.run()->saveReplay(replay, &why), qPrintable(why));
-    Lab again;
+    Workspace again;
     QVERIFY2(again.document()->open(replay, &why), qPrintable(why));
     QCOMPARE(again.document()->scenario().faults.size(), std::size_t(1));
     QCOMPARE(again.document()->scenario().faults.front().workers, std::vector<int>{2});
@@ -294,7 +295,7 @@ void TestLab::commandsReachTheRunAndAreRecorded()
 void TestLab::survivesItsDestructionAtAnyMomentOfARun()
 {
     for (int round = 0; round < 20; ++round) {
-        Lab lab;
+        Workspace lab;
         lab.document()->setScenario(endlessScenario());
         lab.start();
         QTest::qWait(7 * round);  // from "reading data" to well into training
@@ -303,11 +304,11 @@ void TestLab::survivesItsDestructionAtAnyMomentOfARun()
 
 void TestLab::scenariosAreOpenedSavedAndMarked()
 {
-    Lab lab;
+    Workspace lab;
     QString why;
     QVERIFY(!lab.document()->open(QStringLiteral("/no/such/file.json"), &why));
     QVERIFY(why.contains(QStringLiteral("/no/such/file.json")));
-    QVERIFY2(lab.document()->open(shippedPath(QStringLiteral("scenarios/two-plants.json")), &why), qPrintable(why));
+    QVERIFY2(lab.document()->open(bundledPath(QStringLiteral("scenarios/two-plants.json")), &why), qPrintable(why));
     QVERIFY(lab.document()->path().isEmpty());
     QVERIFY(!lab.document()->isModified());
     gossip::Scenario edited = lab.document()->scenario();
@@ -319,7 +320,7 @@ void TestLab::scenariosAreOpenedSavedAndMarked()
     const QString path = m_folder.filePath(QStringLiteral("saved.json"));
     QVERIFY2(lab.document()->save(path, &why), qPrintable(why));
     QVERIFY(!lab.document()->isModified());
-    Lab other;
+    Workspace other;
     QVERIFY2(other.document()->open(path, &why), qPrintable(why));
     QCOMPARE(other.document()->scenario().training.batch, 48);
     QCOMPARE(other.document()->path(), path);
@@ -329,14 +330,14 @@ void TestLab::scenariosAreOpenedSavedAndMarked()
 
 void TestLab::editingAfterARunBringsTheLabToRest()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(smallScenario(20));
     lab.start();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
     lab.document()->setScenario(smallScenario(40));
     QCOMPARE(lab.run()->phase(), RunSession::Phase::idle);
     QVERIFY(lab.run()->summary() != nullptr);
-    QVERIFY(lab.run()->live() != nullptr);
+    QVERIFY(lab.run()->engineRun() != nullptr);
 }
 
 QTEST_GUILESS_MAIN(TestLab)

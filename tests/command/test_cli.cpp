@@ -56,14 +56,14 @@ private Q_SLOTS:
     void topologiesTellTheirSpectralGap();
     void aRunTellsWhatItShouldHaveSent();
     void aRunTellsWhatAGroupAloneCouldReach();
-    void aRingExchangesWithNeighboursOnly();
+    void aRingExchangesWithNeighborsOnly();
     void whatDidNotArriveIsSaid();
     void aFullStandardOutputIsNotSuccess();
     void aScenarioThatLinksToItselfIsRefused();
     void aRunWhoseFolderIsRemovedFails();
     void aShortRunWritesEveryFile();
-    void croppedPicturesTrainFromFolderAndArchive_data();
-    void croppedPicturesTrainFromFolderAndArchive();
+    void croppedImagesTrainFromFolderAndArchive_data();
+    void croppedImagesTrainFromFolderAndArchive();
     void jsonSummaryIsTheFilesAndAlone();
     void settingsAndSeedReachTheScenario();
     void shippedScenariosAreReadableByName();
@@ -193,7 +193,7 @@ void TestCli::badDataIsOneSentenceAndExitTwo_data()
     QTest::addColumn<QString>("file");
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("reason");
-    const QByteArray packed = gzip(pictures(40, 6, 5));
+    const QByteArray packed = gzip(images(40, 6, 5));
     QTest::newRow("cut off gzip") << "train-images-idx3-ubyte.gz" << packed.left(packed.size() / 2)
                                   << "cut off in the middle of its gzip data";
     QTest::newRow("label out of range") << "t10k-labels-idx1-ubyte" << labels(20, 13)
@@ -371,14 +371,14 @@ void TestCli::topologiesTellTheirSpectralGap()
         cli({"list", "topologies", "--workers", "13"}).out.contains(QStringLiteral("a torus needs rows and columns")));
 }
 
-void TestCli::aRingExchangesWithNeighboursOnly()
+void TestCli::aRingExchangesWithNeighborsOnly()
 {
     const Ended ended =
         cli({"run", "averaging", "--quiet", "--out", "r", "--set", "topology.id=ring", "--set", "workers.step_ms=2",
              "--set", "stop.steps=3200", "--set", "protocol.probability=0.1", "--set", "recording.every_s=0.05"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
     const auto rows = rowsOf(QStringLiteral("r/exchanges.csv"));
-    QCOMPARE(rows.size(), 16);  // eight workers, two neighbours each
+    QCOMPARE(rows.size(), 16);  // eight workers, two neighbors each
     for (const QByteArrayList& row : rows) {
         const int places = std::abs(row[0].toInt() - row[1].toInt());
         QVERIFY2(places == 1 || places == 7, row.join(',').constData());
@@ -458,14 +458,14 @@ void TestCli::aShortRunWritesEveryFile()
     QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // no line is rewritten where nobody watches a terminal
 }
 
-void TestCli::croppedPicturesTrainFromFolderAndArchive_data()
+void TestCli::croppedImagesTrainFromFolderAndArchive_data()
 {
     QTest::addColumn<QString>("path");
     QTest::newRow("folder") << "cifar-10-batches-bin";
     QTest::newRow("archive") << "cifar-10-binary.tar.gz";
 }
 
-void TestCli::croppedPicturesTrainFromFolderAndArchive()
+void TestCli::croppedImagesTrainFromFolderAndArchive()
 {
     QFETCH(QString, path);
     // The path is relative to the scenario's file, not to where the program is started.

@@ -10,7 +10,7 @@
 
 using namespace gossip;
 
-/// Own pictures from the command line: what is there, and the first run on them.
+/// Own images from the command line: what is there, and the first run on them.
 class TestData : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -34,8 +34,8 @@ void TestData::init()
     m_data = m_folder->filePath(QStringLiteral("our pictures"));
     m_environment.insert(QStringLiteral("XDG_DATA_HOME"), m_folder->filePath(QStringLiteral("share")));
     m_environment.insert(QStringLiteral("XDG_CACHE_HOME"), m_folder->filePath(QStringLiteral("cache")));
-    ownfiles::write(m_data, ownfiles::pictures("A/ok", 60, 1) + ownfiles::pictures("A/ng", 40, 2, 100) +
-                                ownfiles::pictures("B/ok", 60, 3) + ownfiles::pictures("B/ng", 40, 4, 100));
+    ownfiles::write(m_data, ownfiles::images("A/ok", 60, 1) + ownfiles::images("A/ng", 40, 2, 100) +
+                                ownfiles::images("B/ok", 60, 3) + ownfiles::images("B/ng", 40, 4, 100));
 }
 
 void TestData::theReportSaysWhatMattersFirst()

@@ -157,7 +157,7 @@ void TestExport::theTraceShowsWhoWaitedForWhom()
     QVERIFY2(slices[QStringLiteral("worker 0 computes")].toInt() > 2, all);
     QVERIFY2(slices[QStringLiteral("worker 1 is down")].toInt() == 1, all);
     QVERIFY2(all.contains("\"worker 0 waits"), all);
-    if (clock == QLatin1String("simulated")) {  // though its neighbour in the ring sends it the last message
+    if (clock == QLatin1String("simulated")) {  // though its neighbor in the ring sends it the last message
         QVERIFY2(slices[QStringLiteral("worker 1 waits for worker 3")].toInt() > 2, all);
         QVERIFY2(slices[QStringLiteral("worker 2 waits for worker 3")].toInt() > 5, all);
     }

@@ -17,7 +17,7 @@ using namespace gossip;
 
 namespace {
 
-constexpr int kPictures = 100;
+constexpr int kImages = 100;
 constexpr int kNotThere = 77;
 constexpr float kTolerance = 1e-4F;
 
@@ -27,26 +27,26 @@ QString nodeModules()
     return given.isEmpty() ? QStringLiteral(GOSSIP_SOURCE_DIR "/build/node/node_modules") : given;
 }
 
-/// A model with random parameters, its pictures, and what our own forward pass makes of them.
+/// A model with random parameters, its images, and what our own forward pass makes of them.
 struct Trial {
     exporters::TrainedModel model;
-    std::vector<float> pictures;  ///< 0–255, of the model's `pictures` shape
+    std::vector<float> images;  ///< 0–255, of the model's `pictures` shape
     std::vector<float> logits;
     int classes = 0;
 };
 
 std::vector<float> standardised(const Trial& trial)
 {
-    const ImageShape& whole = trial.model.pictures;
+    const ImageShape& whole = trial.model.sampleShape;
     const ImageShape& part = trial.model.input;
     std::vector<float> scaled;
-    for (int plane = 0; plane < kPictures * whole.channels; ++plane) {
+    for (int plane = 0; plane < kImages * whole.channels; ++plane) {
         const auto channel = std::size_t(plane % whole.channels);
         for (int y = 0; y < part.height; ++y) {
             for (int x = 0; x < part.width; ++x) {
                 const int row = y + (whole.height - part.height) / 2;
                 const int column = x + (whole.width - part.width) / 2;
-                const float pixel = trial.pictures[std::size_t((plane * whole.height + row) * whole.width + column)];
+                const float pixel = trial.images[std::size_t((plane * whole.height + row) * whole.width + column)];
                 scaled.push_back((pixel - trial.model.mean[channel]) / trial.model.deviation[channel]);
             }
         }
@@ -54,26 +54,26 @@ std::vector<float> standardised(const Trial& trial)
     return scaled;
 }
 
-Trial makeTrial(const std::vector<LayerSpec>& layers, const ImageShape& pictures, const ImageShape& input, int classes)
+Trial makeTrial(const std::vector<LayerSpec>& layers, const ImageShape& images, const ImageShape& input, int classes)
 {
     nn::useOneThread();
-    const auto net = nn::Net::compile({.layers = layers, .input = input, .batch = 4, .inferenceBatch = kPictures});
+    const auto net = nn::Net::compile({.layers = layers, .input = input, .batch = 4, .inferenceBatch = kImages});
     if (!net) {
         qFatal("%s", net.error().str().c_str());
     }
     FlatArray flat((*net)->flatSize(), 0.0F);
-    (*net)->initialise(5, flat);
+    (*net)->initialize(5, flat);
     Trial trial;
     trial.classes = classes;
     trial.model.layers = layers;
-    trial.model.pictures = pictures;
+    trial.model.sampleShape = images;
     trial.model.input = input;
     for (const nn::ParameterView& view : (*net)->parameters()) {
         trial.model.dims.push_back(view.dims);
     }
     trial.model.parameters.resize((*net)->parameterCount());
     (*net)->exportPlain(flat, trial.model.parameters);
-    RandomStream random(9, Purpose::noise, 0);
+    RandomStream random(9, RandomPurpose::noise, 0);
     for (int channel = 0; channel < input.channels; ++channel) {
         trial.model.mean.push_back(float(100 + 20 * channel));
         trial.model.deviation.push_back(float(50 + 10 * channel));
@@ -81,12 +81,12 @@ Trial makeTrial(const std::vector<LayerSpec>& layers, const ImageShape& pictures
     for (int i = 0; i < classes; ++i) {
         trial.model.classNames.push_back("class " + std::to_string(i));
     }
-    trial.pictures.resize(pictures.size() * kPictures);
-    std::generate(trial.pictures.begin(), trial.pictures.end(), [&] { return float(random.below(256)); });
-    nn::Slot slot(*net);
+    trial.images.resize(images.size() * kImages);
+    std::generate(trial.images.begin(), trial.images.end(), [&] { return float(random.below(256)); });
+    nn::ExecutionSlot slot(*net);
     const std::vector<float> scaled = standardised(trial);
     std::copy(scaled.begin(), scaled.end(), slot.inferenceInput().begin());
-    const auto logits = slot.infer(flat, kPictures);
+    const auto logits = slot.infer(flat, kImages);
     trial.logits.assign(logits.begin(), logits.end());
     return trial;
 }
@@ -155,12 +155,12 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
 {
     QFETCH(QString, id);
     ImageShape input{1, 28, 28};
-    ImageShape pictures = input;
+    ImageShape images = input;
     int classes = 10;
     std::vector<LayerSpec> layers;
     if (id.startsWith(QLatin1String("strided"))) {
         input = {2, 19, 23};
-        pictures = input;
+        images = input;
         classes = 7;
         layers = {{.kind = LayerKind::convolution, .filters = 9, .kernel = 3, .stride = 2, .padding = 2},
                   {.kind = LayerKind::relu},
@@ -173,14 +173,14 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     } else {
         if (id.endsWith(QLatin1String("table"))) {
             input = {9, 1, 1};
-            pictures = input;
+            images = input;
         } else if (id.startsWith(QLatin1String("easgd-cnn"))) {
             input = {3, 28, 28};
-            pictures = id.contains(QLatin1String("centre")) ? ImageShape{3, 32, 33} : input;
+            images = id.contains(QLatin1String("centre")) ? ImageShape{3, 32, 33} : input;
         }
         layers = named(id.section(QLatin1Char(' '), 0, 0).toLatin1().constData(), input, classes);
     }
-    Trial trial = makeTrial(layers, pictures, input, classes);
+    Trial trial = makeTrial(layers, images, input, classes);
     trial.model.isTable = id.endsWith(QLatin1String("table"));
     const auto bytes = exporters::toOnnx(trial.model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
@@ -190,14 +190,14 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     const QString given = folder.filePath(QStringLiteral("pictures"));
     const QString out = folder.filePath(QStringLiteral("out"));
     QVERIFY(save(model, bytes->data(), bytes->size()));
-    QVERIFY(save(given, reinterpret_cast<const char*>(trial.pictures.data()), trial.pictures.size() * sizeof(float)));
+    QVERIFY(save(given, reinterpret_cast<const char*>(trial.images.data()), trial.images.size() * sizeof(float)));
     QProcess node;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("GOSSIP_NODE_MODULES"), nodeModules());
     node.setProcessEnvironment(environment);
-    node.start(QStringLiteral("node"), {QStringLiteral(GOSSIP_SOURCE_DIR "/tests/support/run_onnx.cjs"), model, given,
-                                        QString::number(pictures.channels), QString::number(pictures.height),
-                                        QString::number(pictures.width), out});
+    node.start(QStringLiteral("node"),
+               {QStringLiteral(GOSSIP_SOURCE_DIR "/tests/support/run_onnx.cjs"), model, given,
+                QString::number(images.channels), QString::number(images.height), QString::number(images.width), out});
     if (!node.waitForStarted()) {
         QSKIP("Node.js is not installed: nothing was compared with onnxruntime");
     }
@@ -212,7 +212,7 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
     QVERIFY(result.open(QIODevice::ReadOnly));
     const QByteArray raw = result.readAll();
     const std::size_t values = trial.logits.size();
-    QCOMPARE(values, std::size_t(kPictures * classes));
+    QCOMPARE(values, std::size_t(kImages * classes));
     QCOMPARE(std::size_t(raw.size()), (2 * values + std::size_t(classes)) * sizeof(float));
     std::vector<float> theirs(std::size_t(raw.size()) / sizeof(float));
     std::memcpy(theirs.data(), raw.constData(), std::size_t(raw.size()));

@@ -19,7 +19,7 @@ using test::stripes;
 
 namespace {
 
-constexpr int kPictures = 40;
+constexpr int kImages = 40;
 
 void write(const QString& path, const QByteArray& content)
 {
@@ -30,12 +30,12 @@ void write(const QString& path, const QByteArray& content)
     }
 }
 
-/// A test picture as a grey file that any program writes.
-QByteArray pgm(std::size_t picture)
+/// A test image as a gray file that any program writes.
+QByteArray pgm(std::size_t image)
 {
     const std::size_t size = stripes()->shape.size();
     return "P5\n12 12\n255\n" +
-           QByteArray(reinterpret_cast<const char*>(stripes()->test.pixels.data() + picture * size), qsizetype(size));
+           QByteArray(reinterpret_cast<const char*>(stripes()->test.pixels.data() + image * size), qsizetype(size));
 }
 
 /// Trains on \p data for so many steps. \return its model.onnx
@@ -66,8 +66,8 @@ class TestPredict : public QObject {
 
 private Q_SLOTS:
     void initTestCase();
-    void answersAreThoseToTheSamePicturesOfTheSet();
-    void aFolderGivesEveryPictureAndNothingElse();
+    void answersAreThoseToTheSameImagesOfTheSet();
+    void aFolderGivesEveryImageAndNothingElse();
     void archivesAreLookedThrough();
     void whatCannotBeReadIsToldAndTheRestGoesOn();
     void verdictsFollowTheThreshold();
@@ -84,12 +84,12 @@ void TestPredict::initTestCase()
     QVERIFY2(QFile::exists(test::program()), "build the target gossiplab-cli first");
     QVERIFY(QDir::setCurrent(m_folder.path()));
     m_model = trained(stripes(), "mlp", m_folder.filePath(QStringLiteral("r")));
-    for (int i = 0; i < kPictures; ++i) {
+    for (int i = 0; i < kImages; ++i) {
         write(QStringLiteral("pictures/%1/%2.pgm").arg(i % 3).arg(i, 3, 10, QLatin1Char('0')), pgm(std::size_t(i)));
     }
 }
 
-void TestPredict::answersAreThoseToTheSamePicturesOfTheSet()
+void TestPredict::answersAreThoseToTheSameImagesOfTheSet()
 {
     const auto model = ModelFile::read(m_model.toStdString());
     QVERIFY2(bool(model), model ? "" : model.error().str().c_str());
@@ -99,10 +99,10 @@ void TestPredict::answersAreThoseToTheSamePicturesOfTheSet()
     const QJsonObject document = QJsonDocument::fromJson(ended.out.toUtf8()).object();
     QCOMPARE(document.value("class_names").toArray().size(), qsizetype(stripes()->classNames.size()));
     const QJsonArray answers = document.value("answers").toArray();
-    QCOMPARE(answers.size(), kPictures);
+    QCOMPARE(answers.size(), kImages);
     for (const auto& each : answers) {
         const QString file = each.toObject().value("file").toString();
-        const Answer expected = (*model)->answer(stripes()->test, file.right(7).left(3).toULongLong());
+        const Prediction expected = (*model)->predict(stripes()->test, file.right(7).left(3).toULongLong());
         QCOMPARE(each.toObject().value("class").toString(),
                  QString::fromStdString(stripes()->classNames[std::size_t(expected.label)]));
         const QJsonArray shares = each.toObject().value("probabilities").toArray();
@@ -112,7 +112,7 @@ void TestPredict::answersAreThoseToTheSamePicturesOfTheSet()
     }
 }
 
-void TestPredict::aFolderGivesEveryPictureAndNothingElse()
+void TestPredict::aFolderGivesEveryImageAndNothingElse()
 {
     for (const char* lying : {"Thumbs.db", ".DS_Store", "read me.txt", "__MACOSX/._000.pgm", ".hidden/x.pgm"}) {
         write(QStringLiteral("pictures/") + QLatin1String(lying), "no picture");
@@ -120,7 +120,7 @@ void TestPredict::aFolderGivesEveryPictureAndNothingElse()
     const Ended ended = cli({"predict", m_model, "pictures", "--csv", "--quiet"});
     QCOMPARE(ended.err, QString());
     const QStringList lines = linesOf(ended);
-    QCOMPARE(lines.size(), kPictures + 1);
+    QCOMPARE(lines.size(), kImages + 1);
     QVERIFY(lines[0].startsWith(QStringLiteral("file,row,class,probability,verdict,error,p(")));
     QVERIFY(lines[1].startsWith(QStringLiteral("pictures/0/000.pgm,,")));
     for (const QString& line : lines) {
@@ -141,7 +141,7 @@ void TestPredict::archivesAreLookedThrough()
     const Ended folder = cli({"predict", m_model, "pictures", "--quiet"});
     const Ended archive = cli({"predict", m_model, "pictures.tar.gz", "--quiet"});
     QCOMPARE(archive.err, QString());
-    QCOMPARE(linesOf(archive).size(), kPictures);
+    QCOMPARE(linesOf(archive).size(), kImages);
     QCOMPARE(QString(archive.out).replace(QStringLiteral("pictures.tar.gz/pictures/"), QStringLiteral("pictures/")),
              folder.out);
 }
@@ -175,10 +175,10 @@ void TestPredict::verdictsFollowTheThreshold()
             .size();
     };
     const auto asStored = count({}, "NG  ");
-    QVERIFY(asStored > 0 && asStored < kPictures);
-    QCOMPARE(count({}, "OK  "), kPictures - asStored);
+    QVERIFY(asStored > 0 && asStored < kImages);
+    QCOMPARE(count({}, "OK  "), kImages - asStored);
     QCOMPARE(count({"--threshold", "0.3"}, "NG  "), asStored);
-    QCOMPARE(count({"--threshold", "0"}, "NG  "), kPictures);
+    QCOMPARE(count({"--threshold", "0"}, "NG  "), kImages);
     const Ended json = cli({"predict", own, "pictures", "--json", "--threshold", "0.9"});
     const QJsonObject document = QJsonDocument::fromJson(json.out.toUtf8()).object();
     QCOMPARE(document.value("threshold").toDouble(), 0.9);
@@ -212,8 +212,8 @@ void TestPredict::rowsOfATableAreAnswered()
              qPrintable(lines[1]));
     QVERIFY2(lines[2].startsWith(QStringLiteral("new.csv,4,bad,")) && lines[2].contains(QStringLiteral(",NG,")),
              qPrintable(lines[2]));
-    const Ended picture = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
-    QCOMPARE(picture.code, 1);
+    const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
+    QCOMPARE(image.code, 1);
     // As README has it: > answers.csv, for a spreadsheet, which takes the mark for UTF-8's.
     QProcess redirected;
     redirected.setStandardOutputFile(QStringLiteral("answers.csv"));

@@ -217,7 +217,7 @@ void TestProcess::pathsOfAnyBytesWorkFromStartToResume()
 
 void TestProcess::aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn()
 {
-    if (gossip::nn::vectorsInUse() != gossip::nn::Vectors::avx512) {
+    if (gossip::nn::activeSimdLevel() != gossip::nn::SimdLevel::avx512) {
         QSKIP("needs a processor with AVX-512, which can play one without");
     }
     // Whole vectors of filters on both: as many numbers, in another order.

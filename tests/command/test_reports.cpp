@@ -81,7 +81,7 @@ void TestReports::aLessonGoesOnPaperAndItsGuessesAreCounted()
     const QStringList count = {"lesson", "guesses", "03-push", m_folder.path()};
     QCOMPARE(cli(count).code, 2);
     const auto lesson = gossip::readLesson(GOSSIP_SOURCE_DIR "/resources/lessons/03-push");
-    QVERIFY(gossip::handIn(*lesson, {"a", {{"weights", {2, 1.0}}}}, m_folder.path().toStdString()));
+    QVERIFY(gossip::submitGuesses(*lesson, {"a", {{"weights", {2, 1.0}}}}, m_folder.path().toStdString()));
     QVERIFY(cli(count).out.contains("1  Those of all alike  <- measured"));
 }
 

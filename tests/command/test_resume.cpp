@@ -411,7 +411,7 @@ void TestResume::dataThatMovedAreFoundAndOthersRefused()
     QVERIFY(QDir().rename(at(QStringLiteral("here")), at(QStringLiteral("there"))));
     idxfiles::writeDataset(QDir(at(QStringLiteral("others"))));
     idxfiles::write(QDir(at(QStringLiteral("others"))), QStringLiteral("train-images-idx3-ubyte.gz"),
-                    idxfiles::gzip(idxfiles::pictures(40, 6, 5).replace(16, 1, "x")));
+                    idxfiles::gzip(idxfiles::images(40, 6, 5).replace(16, 1, "x")));
     const QStringList again{at(QStringLiteral("run")), QStringLiteral("--resume"), QStringLiteral("--set"),
                             QStringLiteral("stop.steps=800")};
     const Ended refused = run(again + place("others"));

@@ -26,7 +26,7 @@ struct Case {
 const LayerSpec kRelu = layerOf(LayerKind::relu);
 const LayerSpec kFlatten = layerOf(LayerKind::flatten);
 
-/// small-cnn for pictures of this size, without its dropout, which plain loops do not draw.
+/// small-cnn for images of this size, without its dropout, which plain loops do not draw.
 std::vector<LayerSpec> smallCnn(const ImageShape& input)
 {
     std::vector<LayerSpec> layers = *resolveModel({.id = "small-cnn", .layers = {}}, input, 5);
@@ -202,7 +202,7 @@ public:
           m_flat(m_net->flatSize()),
           m_gradient(m_net->flatSize(), 7.0F)
     {
-        m_net->initialise(3, m_flat);
+        m_net->initialize(3, m_flat);
         m_net->exportPlain(m_flat, m_plain);
         const auto input = fill(m_slot.trainingInput().size(), 11, 1.0);
         std::copy(input.begin(), input.end(), m_slot.trainingInput().begin());
@@ -227,7 +227,7 @@ public:
     void moveTo(std::span<const float> plain) { m_net->importPlain(plain, m_flat); }
 
     std::shared_ptr<const nn::Net> m_net;
-    nn::Slot m_slot;
+    nn::ExecutionSlot m_slot;
     std::vector<float> m_plain;
     Floats m_flat;
     Floats m_gradient;
@@ -338,7 +338,7 @@ void TestLayers::gradientsAreTheSlopesOfTheLoss()
 
 void TestLayers::casesAreComputedAsTheyAreNamed()
 {
-    if (nn::vectorsInUse() == nn::Vectors::narrower) {
+    if (nn::activeSimdLevel() == nn::SimdLevel::baseline) {
         QSKIP("oneDNN computes the convolutions on this processor");
     }
     for (const Case& tested : cases()) {

@@ -23,22 +23,22 @@ static QString keptFile()
 std::vector<QByteArray> fuzz::seeds()
 {
     qputenv("XDG_CACHE_HOME", ownFolder().path().toUtf8());
-    datasets::DecodedPictures pictures;
-    pictures.shape = {1, 2, 2};
-    pictures.facts.resize(3);
-    pictures.facts[1].refusal = error("%1 is no picture", {"b.png"}).message;
-    pictures.pixels.resize(12, 7);
-    pictures.preprocessing = "{}";
-    must(bool(datasets::keep(kSource, 7, pictures)));
+    datasets::DecodedImages images;
+    images.shape = {1, 2, 2};
+    images.metadata.resize(3);
+    images.metadata[1].rejection = error("%1 is no picture", {"b.png"}).message;
+    images.pixels.resize(12, 7);
+    images.preprocessing = "{}";
+    must(bool(datasets::writeImageCache(kSource, 7, images)));
     QFile file(keptFile());
     must(file.open(QIODevice::ReadOnly));
     return {file.readAll().chopped(4)};
 }
 
-static bool isSound(const datasets::DecodedPictures& pictures, std::size_t files)
+static bool isSound(const datasets::DecodedImages& images, std::size_t files)
 {
-    return pictures.facts.size() == files && pictures.shape.size() > 0 &&
-           pictures.pixels.size() == files * pictures.shape.size();
+    return images.metadata.size() == files && images.shape.size() > 0 &&
+           images.pixels.size() == files * images.shape.size();
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
@@ -54,7 +54,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         content.resize(size + sizeof(written));
         std::memcpy(&content[size], &written, sizeof(written));
         fuzz::written(name.c_str(), content);
-        const auto kept = datasets::readKept(kSource, head[1], std::size_t(head[2]));
+        const auto kept = datasets::readImageCache(kSource, head[1], std::size_t(head[2]));
         fuzz::must(!kept || (written == sum && isSound(*kept, std::size_t(head[2]))));
     }
     return 0;

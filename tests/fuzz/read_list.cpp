@@ -28,17 +28,17 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
 {
     static const std::shared_ptr<test::MemoryTree> folder = someFolder();
     folder->contents[kList].assign(data, data + size);
-    const auto source = datasets::kPictureList.open({folder, kList}, {});
+    const auto source = datasets::kImageListLayout.open({folder, kList}, {});
     if (!source) {
         fuzz::mustBeOneSentence(source.error().message);
     } else if (*source) {
-        for (const datasets::PictureFile& file : (*source)->files->files()) {
+        for (const datasets::ImageFile& file : (*source)->files->files()) {
             fuzz::must(!file.foundClass.empty() && fuzz::isOneLine(file.foundClass) && fuzz::isOneLine(file.group));
         }
-        for (const datasets::Concern& concern : (*source)->concerns) {
+        for (const datasets::DataWarning& concern : (*source)->warnings) {
             fuzz::mustBeOneSentence(concern.text);
         }
-        fuzz::must((*source)->together.size() == (*source)->files->files().size());
+        fuzz::must((*source)->lots.size() == (*source)->files->files().size());
     }
     return 0;
 }

@@ -16,22 +16,22 @@ constexpr std::string_view kTable = "length,place,class\n1.5,north,ok\n2,south,n
 std::vector<QByteArray> fuzz::seeds()
 {
     return {QByteArray::fromStdString(test::learntFrom(QByteArray(kTable.data(), kTable.size())).preprocessing),
-            QByteArray::fromStdString(datasets::preprocessingFor({3, 4, 4})),
+            QByteArray::fromStdString(datasets::defaultPreprocessing({3, 4, 4})),
             R"({"kind":"pictures","height":4,"width":5,"colour":"grey","fit":"cut","range":[0,4095]})"};
 }
 
-/// What a model file says of its training data, applied to one picture and one table.
+/// What a model file says of its training data, applied to one image and one table.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     const std::string_view how(reinterpret_cast<const char*>(data), size);
-    static const std::string picture = "P5 4 4 4095 " + std::string(32, '\5');
-    if (const auto sample = datasets::applyPreprocessing(how, bytesOf(picture)); !sample) {
+    static const std::string image = "P5 4 4 4095 " + std::string(32, '\5');
+    if (const auto sample = datasets::applyPreprocessing(how, bytesOf(image)); !sample) {
         fuzz::mustBeOneSentence(sample.error().message);
     }
     const auto rows = datasets::applyTablePreprocessing(how, bytesOf(kTable), "a.csv");
     if (rows) {
-        const LabelledImages& samples = rows->samples;
-        fuzz::must(samples.count() > 0 && samples.count() == rows->numbers.size() &&
+        const LabeledSamples& samples = rows->samples;
+        fuzz::must(samples.count() > 0 && samples.count() == rows->rowNumbers.size() &&
                    samples.values.size() % samples.count() == 0);
     } else {
         fuzz::mustBeOneSentence(rows.error().message);

@@ -22,7 +22,7 @@ std::vector<QByteArray> fuzz::seeds()
 }
 
 /// What can be trained on.
-static bool isSound(const LabelledImages& rows, std::size_t width, std::size_t classes)
+static bool isSound(const LabeledSamples& rows, std::size_t width, std::size_t classes)
 {
     return rows.count() > 0 && width > 0 && rows.values.size() == rows.count() * width &&
            std::all_of(rows.values.begin(), rows.values.end(), [](float value) { return std::isfinite(value); }) &&
@@ -33,14 +33,14 @@ static bool isSound(const LabelledImages& rows, std::size_t width, std::size_t c
 static void readAgain(std::span<const std::uint8_t> bytes, const std::string& preprocessing)
 {
     const auto rows = datasets::applyTablePreprocessing(preprocessing, bytes, "a.csv");
-    fuzz::must(rows && rows->samples.count() > 0 && rows->samples.count() == rows->numbers.size());
+    fuzz::must(rows && rows->samples.count() > 0 && rows->samples.count() == rows->rowNumbers.size());
 }
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size)
 {
     DatasetSpec spec;
     spec.path = fuzz::written("a.csv", {data, size});
-    const auto loaded = datasets::readOwnData(spec, {});
+    const auto loaded = datasets::readUserDataset(spec, {});
     if (!loaded) {
         fuzz::mustBeOneSentence(loaded.error().message);
         return 0;
@@ -48,7 +48,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const Dataset& set = loaded->data;
     fuzz::must(isSound(set.train, set.shape.size(), set.classNames.size()) &&
                isSound(set.test, set.shape.size(), set.classNames.size()));
-    for (const datasets::Concern& concern : loaded->report.concerns) {
+    for (const datasets::DataWarning& concern : loaded->report.concerns) {
         fuzz::mustBeOneSentence(concern.text);
     }
     const bool packed = size > 1 && data[0] == 0x1F && data[1] == 0x8B;

@@ -6,7 +6,7 @@ using namespace gossip;
 
 std::vector<QByteArray> fuzz::seeds()
 {
-    const ownfiles::Files files = ownfiles::pictures("ok", 2, 1) + ownfiles::pictures("ng", 2, 2);
+    const ownfiles::Files files = ownfiles::images("ok", 2, 1) + ownfiles::images("ng", 2, 2);
     return {ownfiles::zip(files), ownfiles::zip(files, {.packed = false}),
             ownfiles::zip({{"\x83\x5C\\\x95\x5C.png", "x"}, {"b/", ""}})};
 }

@@ -52,9 +52,9 @@ void TestFuzzIdx::damagedFilesLoadSoundOrFailWithOneSentence()
     const QTemporaryDir temporary;
     const QDir folder(temporary.path());
     idxfiles::writeDataset(folder);
-    const bool isPictures = file.contains(QStringLiteral("images"));
+    const bool isImages = file.contains(QStringLiteral("images"));
     const std::uint32_t count = file.startsWith(QStringLiteral("train")) ? 40 : 20;
-    const QByteArray plain = isPictures ? idxfiles::pictures(count, 6, 5) : idxfiles::labels(count);
+    const QByteArray plain = isImages ? idxfiles::images(count, 6, 5) : idxfiles::labels(count);
     const QByteArray good = packed ? idxfiles::gzip(plain) : plain;
     QFile::remove(folder.filePath(file + QStringLiteral(".gz")));
     DatasetSpec spec;

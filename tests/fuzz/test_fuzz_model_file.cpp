@@ -22,7 +22,7 @@ private Q_SLOTS:
 
 namespace {
 
-/// A convolution, a pooling and a linear layer on 1 × 6 × 6 pictures; few parameters, so that much hits the rest.
+/// A convolution, a pooling and a linear layer on 1 × 6 × 6 images; few parameters, so that much hits the rest.
 exporters::TrainedModel smallModel()
 {
     exporters::TrainedModel model;
@@ -30,7 +30,7 @@ exporters::TrainedModel smallModel()
                     {.kind = LayerKind::relu},
                     {.kind = LayerKind::maxPool, .kernel = 2, .stride = 2},
                     {.kind = LayerKind::linear, .units = 2}};
-    model.pictures = {1, 8, 6};
+    model.sampleShape = {1, 8, 6};
     model.input = {1, 6, 6};
     model.dims = {{2, 1, 3, 3}, {2}, {2, 8}, {2}};
     model.parameters.assign(18 + 2 + 16 + 2, 0.25F);
@@ -53,10 +53,10 @@ const test::DamageStyle kStyle{
 /// Whether a model that was read can be asked.
 bool answers(const ModelFile& model)
 {
-    LabelledImages sample;
+    LabeledSamples sample;
     sample.labels = {0};
-    (model.isForTables() ? sample.values.resize(model.shape().size()) : sample.pixels.resize(model.shape().size()));
-    const Answer answer = model.answer(sample, 0);
+    (model.isTabular() ? sample.values.resize(model.shape().size()) : sample.pixels.resize(model.shape().size()));
+    const Prediction answer = model.predict(sample, 0);
     return answer.probabilities.size() == model.classNames().size() &&
            std::size_t(answer.label) < model.classNames().size();
 }
@@ -69,14 +69,14 @@ void TestFuzzModelFile::damagedModelsAnswerOrAreRefusedWithOneSentence()
     const QString path = folder.filePath(QStringLiteral("m.onnx"));
     const Result<std::string> whole = exporters::toOnnx(smallModel());
     QVERIFY(bool(whole));
-    const QByteArray body = QByteArray::fromStdString(*whole).chopped(qsizetype(exporters::sealOf({}).size()));
+    const QByteArray body = QByteArray::fromStdString(*whole).chopped(qsizetype(exporters::checksumTrailer({}).size()));
     const std::vector<int> seeds = test::fuzzSeeds();
     std::size_t refused = 0;
     for (const int seed : seeds) {
         const std::string bytes = test::damaged(body, kStyle, seed).toStdString();
         QFile file(path);
         QVERIFY(file.open(QIODevice::WriteOnly));
-        file.write(QByteArray::fromStdString(bytes + exporters::sealOf(bytes)));
+        file.write(QByteArray::fromStdString(bytes + exporters::checksumTrailer(bytes)));
         file.close();
         const auto model = ModelFile::read(path.toStdString());
         const std::string sentence = model ? std::string() : model.error().str();

@@ -129,7 +129,7 @@ void TestFuzzRunFolder::aLineWithoutEndIsNoMemory()
     const auto read = readRunFolder(folder);
     QVERIFY(bool(read));
     QCOMPARE(read->records.size(), records);
-    QCOMPARE(read->damages.size(), std::size_t(3));
+    QCOMPARE(read->readWarnings.size(), std::size_t(3));
 }
 
 QTEST_GUILESS_MAIN(TestFuzzRunFolder)

@@ -40,10 +40,10 @@ bool survives(const Scenario& scenario, const std::string& bytes)
 std::string contentAfterFaults(const Scenario& scenario)
 {
     SerialRig rig(scenario);
-    RandomStream random(scenario.seed, Purpose::link, 1000);
+    RandomStream random(scenario.seed, RandomPurpose::link, 1000);
     for (int round = 0; round < 80; ++round) {
         if (random.below(5) == 0) {
-            rig.serial.apply(randomFault(random, true));
+            rig.serial.applyCommand(randomFault(random, true));
         }
         rig.serial.round(nullptr);
     }
@@ -66,7 +66,7 @@ private Q_SLOTS:
 
 void TestFuzzState::changedBytes()
 {
-    RandomStream random(1, Purpose::noise, 0);
+    RandomStream random(1, RandomPurpose::noise, 0);
     int accepted = 0;
     int refused = 0;
     for (std::uint64_t seed = 1; seed <= 5; ++seed) {
@@ -87,7 +87,7 @@ void TestFuzzState::changedBytes()
 
 void TestFuzzState::cutAndGlued()
 {
-    RandomStream random(2, Purpose::noise, 0);
+    RandomStream random(2, RandomPurpose::noise, 0);
     const Scenario scenario = vectorScenario(Workload::randomWalk, kFaultWorkers, 4, 0.4, 7);
     const std::string content = contentAfterFaults(scenario);
     for (int i = 0; i < 3000; ++i) {
@@ -100,7 +100,7 @@ void TestFuzzState::cutAndGlued()
 
 void TestFuzzState::anyBytes()
 {
-    RandomStream random(3, Purpose::noise, 0);
+    RandomStream random(3, RandomPurpose::noise, 0);
     const Scenario scenario = vectorScenario(Workload::randomWalk, kFaultWorkers, 4, 0.4, 7);
     for (int i = 0; i < 3000; ++i) {
         std::string bytes(random.below(4000), '\0');

@@ -25,7 +25,7 @@ std::string whatIsWrong(const Result<SweepPlan>& plan)
         const std::string sentence = plan.error().str();
         return sentence.empty() || sentence.size() > 3000 ? "the sentence is empty or too long: " + sentence : "";
     }
-    if (plan->runs.empty() || plan->runs.size() > kMostSweepRuns) {
+    if (plan->runs.empty() || plan->runs.size() > kMaxSweepRuns) {
         return "it has " + std::to_string(plan->runs.size()) + " runs";
     }
     const Result<SweepPlan> again = readSweep(sweepJson(*plan, "/nowhere"), "/nowhere", {});

@@ -154,7 +154,7 @@ private:
     QString m_failure;
     int m_compared = 0;
     std::shared_ptr<const gossip::nn::Net> m_net;
-    std::optional<gossip::nn::Slot> m_slot;
+    std::optional<gossip::nn::ExecutionSlot> m_slot;
     Floats m_x;
     Floats m_gradient;
     Floats m_velocity;

@@ -16,11 +16,11 @@ namespace gossip::fake {
 
 struct OwnData {
     std::vector<std::pair<std::string, int>> classes = {{"good", 20}, {"scratch", 10}, {"dent", 10}};
-    std::vector<std::string> plants = {};  ///< pictures come from them by turns
+    std::vector<std::string> sites = {};  ///< images come from them by turns
     int side = 8;
-    std::vector<datasets::Concern> concerns = {};
+    std::vector<datasets::DataWarning> concerns = {};
     double proposedShare = 0.0;                ///< worth holding back to choose a threshold by
-    std::vector<std::uint64_t> likeness = {};  ///< of the first pictures; the others are like none
+    std::vector<std::uint64_t> likeness = {};  ///< of the first images; the others are like none
 };
 
 /// The class that a found one belongs to, by the list in the scenario; -1: none.
@@ -34,12 +34,13 @@ inline int classAfterMerging(const MergedClasses& classes, const std::string& fo
     return -1;
 }
 
-/// What a look at them finds: every fifth picture of a class is for testing, and the one before it for choosing a
-/// threshold when any are to be held back. All pixels of a picture are its number.
-inline Result<datasets::Import> look(const OwnData& own, const Scenario& asked,
-                                     datasets::Holding holding = datasets::Holding::asked)
+/// What a look at them finds: every fifth image of a class is for testing, and the one before it for choosing a
+/// threshold when any are to be held back. All pixels of an image are its number.
+inline Result<datasets::ImportResult>
+look(const OwnData& own, const Scenario& asked,
+     datasets::ValidationPolicy holding = datasets::ValidationPolicy::fromScenario)
 {
-    datasets::Import import;
+    datasets::ImportResult import;
     datasets::ImportReport& report = import.report;
     auto data = std::make_shared<Dataset>();
     data->id = "own";
@@ -59,9 +60,9 @@ inline Result<datasets::Import> look(const OwnData& own, const Scenario& asked,
         report.classes.push_back({name, 0, 0, 0});
     }
     const double share =
-        holding == datasets::Holding::proposed ? own.proposedShare : asked.dataset.split.validationShare;
+        holding == datasets::ValidationPolicy::proposed ? own.proposedShare : asked.dataset.split.validationShare;
     report.source = asked.dataset.path;
-    report.groupNames = own.plants;
+    report.groupNames = own.sites;
     report.sizes = {{480, 640, 30}, {600, 800, 10}};
     report.goodClass = "good";
     report.concerns = own.concerns;
@@ -72,19 +73,19 @@ inline Result<datasets::Import> look(const OwnData& own, const Scenario& asked,
             sample.name = name + "/" + std::to_string(i) + ".png";
             sample.foundClass = name;
             sample.label = classAfterMerging(classes, name);
-            sample.group = own.plants.empty() ? -1 : i % int(own.plants.size());
+            sample.group = own.sites.empty() ? -1 : i % int(own.sites.size());
             const bool isExcluded = std::find(exclude.begin(), exclude.end(), sample.name) != exclude.end();
             const std::size_t number = report.samples.size();
-            sample.likeness = number < own.likeness.size() ? own.likeness[number] : std::mt19937_64(number)();
+            sample.perceptualHash = number < own.likeness.size() ? own.likeness[number] : std::mt19937_64(number)();
             if (sample.label >= 0 && !isExcluded) {
                 const bool isTest = i % 5 == 4;
                 const bool isHeld = share > 0.0 && i % 5 == 3;
-                LabelledImages& part = isTest ? data->test : isHeld ? data->validation : data->train;
+                LabeledSamples& part = isTest ? data->test : isHeld ? data->validation : data->train;
                 datasets::ClassReport& counts = report.classes[std::size_t(sample.label)];
-                sample.part = isTest   ? datasets::Part::test
-                              : isHeld ? datasets::Part::validation
-                                       : datasets::Part::training;
-                sample.place = part.count();
+                sample.part = isTest   ? datasets::Split::test
+                              : isHeld ? datasets::Split::validation
+                                       : datasets::Split::training;
+                sample.indexInSplit = part.count();
                 part.labels.push_back(std::uint16_t(sample.label));
                 part.pixels.insert(part.pixels.end(), data->shape.size(), std::uint8_t(i));
                 ++(isTest ? counts.test : isHeld ? counts.validation : counts.training);
@@ -96,7 +97,7 @@ inline Result<datasets::Import> look(const OwnData& own, const Scenario& asked,
         }
     }
     data->classNames = report.classNames;
-    data->groupNames = own.plants;
+    data->groupNames = own.sites;
     import.data = data;
     report.proposal = asked;
     report.proposal.dataset.split.validationShare = share;

@@ -13,8 +13,8 @@
 /// Made-up runs in the shape of real ones, for tests of what the window draws.
 namespace gossip::fake {
 
-/// Two plants of equal size, each with half of the classes.
-inline Scenario twoPlants(int workers = 8)
+/// Two sites of equal size, each with half of the classes.
+inline Scenario twoSites(int workers = 8)
 {
     Scenario scenario;
     scenario.name = "two-plants";
@@ -45,11 +45,11 @@ inline Scenario noGroups(int workers)
 inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated = true)
 {
     RunUpdate update;
-    update.now.timeS = timeS;
-    update.now.workers.resize(std::size_t(scenario.workers.count));
-    update.now.islands.emplace_back();
-    update.now.disturbances =
-        std::make_shared<const Disturbances>(scenario, findProtocol(scenario.protocol.id)->hasServer);
+    update.status.timeS = timeS;
+    update.status.workers.resize(std::size_t(scenario.workers.count));
+    update.status.islands.emplace_back();
+    update.status.faults =
+        std::make_shared<const ActiveFaults>(scenario, findProtocol(scenario.protocol.id)->hasServer);
     Record record;
     record.metrics.timeS = timeS;
     record.metrics.steps = std::uint64_t(timeS * 33.0 * scenario.workers.count);
@@ -60,7 +60,7 @@ inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated
     record.metrics.consensusDistance = timeS > 0.0 ? 2.2 * std::exp(-timeS / 60.0) + 0.1 * std::sin(timeS) : 0.0;
     const double mean = 0.82 - 0.72 * std::exp(-timeS / 6.0) + 0.012 * std::sin(17.0 * timeS);
     for (int i = 0; i < scenario.workers.count; ++i) {
-        update.now.islands.front().push_back(i);
+        update.status.islands.front().push_back(i);
         WorkerRow row;
         row.timeS = timeS;
         row.worker = i;
@@ -69,7 +69,7 @@ inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated
         if (evaluated) {
             row.testAccuracy = mean * 0.8 + 0.06 * std::sin(double(i) + timeS);
         }
-        update.now.workers[std::size_t(i)].steps = row.steps;
+        update.status.workers[std::size_t(i)].steps = row.steps;
         record.workers.push_back(row);
     }
     if (evaluated) {
@@ -77,7 +77,7 @@ inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated
         record.metrics.workerAccuracyMean = mean * 0.8;
         record.metrics.workerAccuracyMin = mean * 0.8 - 0.06;
     }
-    update.news.records.push_back(record);
+    update.delta.records.push_back(record);
     return update;
 }
 
@@ -85,7 +85,7 @@ inline RunUpdate updateAt(const Scenario& scenario, double timeS, bool evaluated
 inline RunUpdate updateAfter(const RunUpdate& before, const Scenario& scenario, double timeS)
 {
     RunUpdate update = updateAt(scenario, timeS);
-    update.now.disturbances = before.now.disturbances;
+    update.status.faults = before.status.faults;
     return update;
 }
 
@@ -95,20 +95,20 @@ inline Event eventOf(double timeS, const Fault& fault, const std::string& kind)
     event.timeS = timeS;
     event.kind = kind;
     event.fault = fault;
-    event.course = kind.ends_with("-end") ? Event::Course::ends : Event::Course::acts;
+    event.phase = kind.ends_with("-end") ? Event::Phase::ends : Event::Phase::begins;
     return event;
 }
 
 /// Tells that the fault acts now, and what is in force since.
 inline void act(RunUpdate& update, const Fault& fault)
 {
-    auto since = std::make_shared<Disturbances>(*update.now.disturbances);
-    since->act(fault, update.now.timeS);
-    update.now.disturbances = std::move(since);
-    update.news.events.push_back(eventOf(update.now.timeS, fault, "fault"));
+    auto since = std::make_shared<ActiveFaults>(*update.status.faults);
+    since->apply(fault, update.status.timeS);
+    update.status.faults = std::move(since);
+    update.delta.events.push_back(eventOf(update.status.timeS, fault, "fault"));
 }
 
-inline Fault cutBetweenPlants(const Scenario& scenario)
+inline Fault cutBetweenSites(const Scenario& scenario)
 {
     Fault fault;
     fault.kind = FaultKind::partition;
@@ -120,15 +120,15 @@ inline Fault cutBetweenPlants(const Scenario& scenario)
 
 using gossip::test::faultOf;
 
-/// The mean of all cannot exist, each plant has its own.
+/// The mean of all cannot exist, each site has its own.
 inline void cutOff(RunUpdate& update, const Scenario& scenario, double a, double b)
 {
-    update.now.islands.clear();
+    update.status.islands.clear();
     for (const auto& [name, workers] : scenario.workers.groups) {
-        update.now.islands.push_back(workers);
+        update.status.islands.push_back(workers);
     }
-    for (Record& record : update.news.records) {
-        record.meanModelCouldExist = false;
+    for (Record& record : update.delta.records) {
+        record.averagedModelAttainable = false;
         for (const auto& [name, workers] : scenario.workers.groups) {
             record.groups.push_back({record.metrics.timeS, name, workers, name == "A" ? a : b});
         }

@@ -34,18 +34,19 @@ struct ImportRig {
     {
         own = data;
         looks = 0;
-        lab = std::make_unique<Lab>();
-        session = std::make_unique<ImportSession>([this](const Scenario& asked, const datasets::LoadProgress& progress,
-                                                         datasets::Holding holding) -> Result<datasets::Import> {
-            ++looks;
-            for (double share = 0.0; waits; share += 0.0003 * (0.3 - share)) {  // never nearly done
-                if (!progress(share)) {
-                    return error("given up");
+        lab = std::make_unique<Workspace>();
+        session = std::make_unique<ImportSession>(
+            [this](const Scenario& asked, const datasets::LoadProgress& progress,
+                   datasets::ValidationPolicy holding) -> Result<datasets::ImportResult> {
+                ++looks;
+                for (double share = 0.0; waits; share += 0.0003 * (0.3 - share)) {  // never nearly done
+                    if (!progress(share)) {
+                        return error("given up");
+                    }
+                    QTest::qSleep(1);
                 }
-                QTest::qSleep(1);
-            }
-            return fake::look(own, asked, holding);
-        });
+                return fake::look(own, asked, holding);
+            });
         page = std::make_unique<ImportPage>(lab.get(), session.get());
         page->resize(1208, 704);
         page->show();
@@ -64,10 +65,10 @@ struct ImportRig {
     {
         return page->findChild<Widget*>(QLatin1String(name));
     }
-    [[nodiscard]] const ImportSpec& import() const { return session->asked().dataset.import; }
+    [[nodiscard]] const ImportSpec& import() const { return session->requested().dataset.import; }
     [[nodiscard]] bool settles() const
     {
-        return QTest::qWaitFor([this] { return !session->isLooking(); }, kPatienceMs);
+        return QTest::qWaitFor([this] { return !session->isInspecting(); }, kPatienceMs);
     }
 
     QTemporaryDir folder;
@@ -75,7 +76,7 @@ struct ImportRig {
     fake::OwnData own;
     std::atomic<int> looks = 0;
     std::atomic<bool> waits = false;  ///< a look goes on until it is given up or this is false
-    std::unique_ptr<Lab> lab;
+    std::unique_ptr<Workspace> lab;
     std::unique_ptr<ImportSession> session;
     std::unique_ptr<ImportPage> page;
 };

@@ -40,19 +40,19 @@ struct SmallMap : ClusterMap {
     }
 };
 
-inline MessageTrace trace(std::uint64_t id, int from, int to, MessageFate fate = MessageFate::delivered,
+inline MessageTrace trace(std::uint64_t id, int from, int to, MessageStatus fate = MessageStatus::delivered,
                           double delayS = 0.0)
 {
     MessageTrace message;
     message.id = id;
     message.from = from;
     message.to = to;
-    message.fate = fate;
+    message.status = fate;
     message.arrivesS = delayS;
     return message;
 }
 
-/// How many pixels tell two grey pictures apart.
+/// How many pixels tell two gray images apart.
 inline int differingPixels(const QImage& a, const QImage& b)
 {
     int count = 0;

@@ -244,7 +244,7 @@ void TestCharts::rangesGrowInStepsAndShrinkOnlyAtRest()
     QVERIFY2(changes < 25, qPrintable(QString::number(changes)));
     range.growTo(0.0, 3.0);
     QCOMPARE(range.high(), last);
-    range.settleTo(0.0, 3.0);
+    range.fitTo(0.0, 3.0);
     QCOMPARE(range.high(), 3.0);
 }
 
@@ -284,20 +284,20 @@ void TestCharts::labelsWithRoomDoNotMove()
 
 void TestCharts::bandsBeginAndEndWithTheirFaults()
 {
-    const Scenario scenario = fake::twoPlants();
-    Disturbances all(scenario, false);
-    all.act(fake::faultOf(FaultKind::crash, {2, 5}), 3.0);
-    all.act(fake::cutBetweenPlants(scenario), 4.0);
-    all.act(fake::faultOf(FaultKind::slow, {1}, 4.0), 5.0);
-    all.act(fake::faultOf(FaultKind::corrupt, {5}), 5.5);
+    const Scenario scenario = fake::twoSites();
+    ActiveFaults all(scenario, false);
+    all.apply(fake::faultOf(FaultKind::crash, {2, 5}), 3.0);
+    all.apply(fake::cutBetweenSites(scenario), 4.0);
+    all.apply(fake::faultOf(FaultKind::slow, {1}, 4.0), 5.0);
+    all.apply(fake::faultOf(FaultKind::corrupt, {5}), 5.5);
     QCOMPARE(faultBands(all), (std::vector<FaultBand>{{FaultKind::crash, 2, 3.0, INFINITY},
                                                       {FaultKind::crash, 5, 3.0, INFINITY},
                                                       {FaultKind::slow, 1, 5.0, INFINITY},
                                                       {FaultKind::partition, kServerNode, 4.0, INFINITY},
                                                       {FaultKind::corrupt, 5, 5.5, INFINITY}}));
-    all.act(fake::faultOf(FaultKind::rejoin, {5}), 6.0);
-    all.act(fake::faultOf(FaultKind::heal), 7.0);
-    all.act(fake::faultOf(FaultKind::slow, {1}, 1.0), 8.0);
+    all.apply(fake::faultOf(FaultKind::rejoin, {5}), 6.0);
+    all.apply(fake::faultOf(FaultKind::heal), 7.0);
+    all.apply(fake::faultOf(FaultKind::slow, {1}, 1.0), 8.0);
     QCOMPARE(faultBands(all), (std::vector<FaultBand>{{FaultKind::crash, 2, 3.0, INFINITY},
                                                       {FaultKind::crash, 5, 3.0, 6.0},
                                                       {FaultKind::slow, 1, 5.0, 8.0},
@@ -307,43 +307,43 @@ void TestCharts::bandsBeginAndEndWithTheirFaults()
 
 void TestCharts::bandsOfTimedFaultsKnowTheirEnd()
 {
-    Disturbances all(fake::twoPlants(), false);
+    ActiveFaults all(fake::twoSites(), false);
     Fault fault = fake::faultOf(FaultKind::slow, {0}, 4.0);
     fault.forS = 2.5;
-    all.act(fault, 10.0);
+    all.apply(fault, 10.0);
     QCOMPARE(faultBands(all), (std::vector<FaultBand>{{FaultKind::slow, 0, 10.0, 12.5}}));
 }
 
 void TestCharts::movesOfASliderAreOneBand()
 {
-    Disturbances all(fake::twoPlants(), false);
+    ActiveFaults all(fake::twoSites(), false);
     Fault fault = fake::faultOf(FaultKind::network);
     for (const auto& [timeS, loss] : {std::pair(1.0, 0.3), std::pair(2.0, 0.5), std::pair(3.0, 0.0)}) {
         fault.loss = loss;
-        all.act(fault, timeS);
+        all.apply(fault, timeS);
     }
     QCOMPARE(faultBands(all), (std::vector<FaultBand>{{FaultKind::network, kServerNode, 1.0, 3.0}}));
 }
 
 void TestCharts::restoringEverythingLeavesNothingShaded()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     TimeAxis axis;
     AccuracyChart chart(&axis);
     chart.setScenario(scenario);
     RunUpdate update = fake::updateAt(scenario, 2.0);
     Fault link = fake::faultOf(FaultKind::link, {3});
     link.loss = 1.0;
-    for (const Fault& fault : {link, fake::faultOf(FaultKind::crash, {1}), fake::cutBetweenPlants(scenario)}) {
+    for (const Fault& fault : {link, fake::faultOf(FaultKind::crash, {1}), fake::cutBetweenSites(scenario)}) {
         fake::act(update, fault);
     }
     chart.apply(update);
     QCOMPARE(chart.bands().size(), std::size_t(3));
     QVERIFY(chart.bands().front().covers(1e6));
-    auto restored = std::make_shared<Disturbances>(*update.now.disturbances);
+    auto restored = std::make_shared<ActiveFaults>(*update.status.faults);
     restored->endAll(4.0);
     update = fake::updateAt(scenario, 4.0);
-    update.now.disturbances = restored;
+    update.status.faults = restored;
     chart.apply(update);
     QCOMPARE(chart.bands().size(), std::size_t(3));
     for (const FaultBand& band : chart.bands()) {
@@ -379,7 +379,7 @@ void TestCharts::meanThatNobodyCouldFormIsNotDrawnAsTheMeanModel()
 {
     TimeAxis axis;
     AccuracyChart chart(&axis);
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
     chart.resize(780, 300);
     chart.show();
@@ -393,24 +393,24 @@ void TestCharts::meanThatNobodyCouldFormIsNotDrawnAsTheMeanModel()
     QTest::qWait(200);
     const QColor blue = theme().protocolColor("gosgd");
     double lastBlue = -1.0;
-    double lastGrey = -1.0;
+    double lastGray = -1.0;
     for (const QAbstractSeries* series : chart.chart()->series()) {
         const auto* line = qobject_cast<const QLineSeries*>(series);
         if (line == nullptr || line->count() == 0 || line->pen().widthF() < 3.0) {
             continue;
         }
-        double& last = line->pen().color() == blue ? lastBlue : lastGrey;
+        double& last = line->pen().color() == blue ? lastBlue : lastGray;
         last = std::max(last, line->at(line->count() - 1).x() * axis.toS());
     }
     QCOMPARE(lastBlue, 9.0);
-    QCOMPARE(lastGrey, 20.0);
+    QCOMPARE(lastGray, 20.0);
 }
 
 void TestCharts::islandsAreRecordedOnlyDuringTheCut()
 {
     TimeAxis axis;
     AccuracyChart chart(&axis);
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
     for (int t = 0; t <= 9; ++t) {
         RunUpdate update = fake::updateAt(scenario, t);
@@ -427,7 +427,7 @@ void TestCharts::islandsAreRecordedOnlyDuringTheCut()
 
 void TestCharts::linesKeepTheirNamesAfterTheRepair()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     TimeAxis axis;
     AccuracyChart chart(&axis);
     chart.resize(780, 300);
@@ -442,7 +442,7 @@ void TestCharts::linesKeepTheirNamesAfterTheRepair()
     chart.show();
     std::map<QString, bool> names;
     for (const EndLabel& label : chart.endLabels()) {
-        names[label.text] = label.goesOn;
+        names[label.text] = label.isOngoing;
     }
     for (const char* ended : {"A only", "B only", "If collected"}) {
         QVERIFY2(names.contains(QLatin1String(ended)) && !names[QLatin1String(ended)], ended);
@@ -454,11 +454,11 @@ void TestCharts::everyIslandsSampleLooksDifferent()
 {
     QList<QImage> samples;
     for (const Qt::PenStyle style : AccuracyChart::kIslandPens) {
-        QImage sample(int(ChartDecor::kSample), 4, QImage::Format_RGB32);
+        QImage sample(int(ChartDecor::kLineSampleLength), 4, QImage::Format_RGB32);
         sample.fill(Qt::white);
         QPainter painter(&sample);
         painter.setPen(QPen(Qt::black, 2.0, style, Qt::FlatCap));
-        painter.drawLine(QPointF(0, 2), QPointF(ChartDecor::kSample, 2));
+        painter.drawLine(QPointF(0, 2), QPointF(ChartDecor::kLineSampleLength, 2));
         painter.end();
         QVERIFY(!samples.contains(sample));
         samples.append(sample);
@@ -467,7 +467,7 @@ void TestCharts::everyIslandsSampleLooksDifferent()
 
 void TestCharts::aBalloonSaysWhatWasKnownThen()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     TimeAxis axis;
     AccuracyChart chart(&axis);
     chart.resize(780, 300);
@@ -476,7 +476,7 @@ void TestCharts::aBalloonSaysWhatWasKnownThen()
     chart.apply(first);
     chart.apply(fake::updateAt(scenario, 2.0));
     chart.show();
-    const QString known = QLocale().toString(100.0 * *first.news.records.front().metrics.testAccuracy, 'f', 1);
+    const QString known = QLocale().toString(100.0 * *first.delta.records.front().metrics.testAccuracy, 'f', 1);
     const auto values = chart.hoverValues(1.8);  // as the card does that looks back to it
     QVERIFY(std::any_of(values.begin(), values.end(), [&](const HoverValue& v) { return v.text.contains(known); }));
     QVERIFY(chart.hoverValues(2.5).empty());  // has not been
@@ -489,27 +489,27 @@ void TestCharts::nobodyWaitsForWhatIsNeverMeasured()
     AccuracyChart chart(&axis);
     chart.setScenario(scenario);
     chart.apply(RunUpdate());
-    const QString waiting = chart.notice();
+    const QString waiting = chart.placeholderText();
     scenario.workload = Workload::averaging;
     chart.setScenario(scenario);
     chart.apply(RunUpdate());
-    QVERIFY(chart.notice() != waiting && chart.notice().contains(QStringLiteral("no accuracy")));
+    QVERIFY(chart.placeholderText() != waiting && chart.placeholderText().contains(QStringLiteral("no accuracy")));
 }
 
 void TestCharts::aDistanceOfZeroIsSaidWhereItCannotBeDrawn()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     TimeAxis axis;
     DivergenceChart chart(&axis);
     chart.resize(780, 300);
     chart.setScenario(scenario);
     chart.show();
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    update.news.records.front().metrics.consensusDistance = 0.0;
+    update.delta.records.front().metrics.consensusDistance = 0.0;
     chart.apply(update);
-    QVERIFY(chart.notice().startsWith(QStringLiteral("0 so far")));
+    QVERIFY(chart.placeholderText().startsWith(QStringLiteral("0 so far")));
     chart.apply(fake::updateAt(scenario, 2.0));
-    QTRY_VERIFY(chart.notice().isEmpty());
+    QTRY_VERIFY(chart.placeholderText().isEmpty());
 }
 
 void TestCharts::aShortRunFillsItsAxis()
@@ -525,7 +525,7 @@ void TestCharts::hiddenChartsDrawNothing()
 {
     TimeAxis axis;
     LossChart chart(&axis);
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
     for (int t = 0; t < 10; ++t) {
         chart.apply(fake::updateAt(scenario, t));
@@ -542,7 +542,7 @@ void TestCharts::drawnPointsStayWithinBudget()
 {
     TimeAxis axis;
     LossChart chart(&axis);
-    const Scenario scenario = fake::twoPlants(16);
+    const Scenario scenario = fake::twoSites(16);
     chart.setScenario(scenario);
     chart.resize(1200, 300);
     chart.show();
@@ -564,7 +564,7 @@ void TestCharts::everyNumberHasALineAndTheirMeanToo()
     chart.show();
     for (int t = 0; t < 4; ++t) {
         RunUpdate update = fake::updateAt(scenario, t, false);
-        Record& record = update.news.records.front();
+        Record& record = update.delta.records.front();
         record.metrics.valueMean = -2.0;
         for (WorkerRow& row : record.workers) {
             row.value = -2.0 + (row.worker - 3.5) / (1 + t);
@@ -581,16 +581,16 @@ void TestCharts::everyNumberHasALineAndTheirMeanToo()
              9);
     QCOMPARE(column(chart, QStringLiteral("value_mean")), QStringList(4, QStringLiteral("-2")));
     QCOMPARE(chart.endLabels().size(), std::size_t(1));  // level, and named
-    QCOMPARE(chart.notice(), QString());
+    QCOMPARE(chart.placeholderText(), QString());
 }
 
 void TestCharts::rangesReachBelowZero()
 {
     SteppedRange range;
-    range.settleTo(-1.4, 1.6);
+    range.fitTo(-1.4, 1.6);
     QCOMPARE(range.low(), -2.0);
     QCOMPARE(range.high(), 2.0);
-    range.settleTo(-30.0, -10.0);
+    range.fitTo(-30.0, -10.0);
     QVERIFY(range.low() == -30.0 && range.high() >= 0.0);
 }
 
@@ -599,7 +599,7 @@ void TestCharts::figuresAreWrittenAsPngSvgAndCsv()
     QTemporaryDir folder;
     TimeAxis axis;
     AccuracyChart chart(&axis);  // never shown: the results page writes figures without a screen
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
     chart.resize(780, 300);
     for (int t = 0; t < 30; ++t) {
@@ -615,7 +615,7 @@ void TestCharts::figuresAreWrittenAsPngSvgAndCsv()
         QCOMPARE(toJson(origin->scenario), toJson(*checkScenario(scenario)));
         QVERIFY(!provenanceWarning(*origin));
     }
-    chart.copyPicture();
+    chart.copyImage();
     QCOMPARE(QGuiApplication::clipboard()->image().size(), QSize(2560, 1440));
     const QImage image(folder.filePath(QStringLiteral("a.png")));
     QCOMPARE(image.size(), QSize(2560, 1440));  // a slide, whatever the chart's size in the window
@@ -650,7 +650,7 @@ void TestCharts::valuesAreSavedAsShownAndForExcel()
     const QString path = folder.filePath(QStringLiteral("a.csv"));
     TimeAxis axis;
     AccuracyChart chart(&axis);
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
     for (int t = 0; t < 30; ++t) {
         chart.apply(fake::updateAt(scenario, t));
@@ -660,13 +660,13 @@ void TestCharts::valuesAreSavedAsShownAndForExcel()
         QFile file(path);
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     };
-    QVERIFY(chart.saveCsv(path, TimeChart::Stretch::shown));
+    QVERIFY(chart.saveCsv(path, TimeChart::ExportRange::visible));
     const QList<QByteArray> lines = saved().trimmed().split('\n');
     QVERIFY(lines.size() > 3 && lines.size() < 20);
     QVERIFY(lines[1].split(',')[0].toDouble() >= axis.fromS() && lines.last().split(',')[0].toDouble() <= axis.toS());
     QVERIFY(saved().startsWith("time_s"));
     QMenu menu;
-    addCsvChoice(menu);
+    addCsvBomAction(menu);
     menu.actions().first()->trigger();
     QVERIFY(chart.saveCsv(path));
     QVERIFY(saved().startsWith("\xEF\xBB\xBFtime_s"));
@@ -679,7 +679,7 @@ void TestCharts::unwritableFilesAreReported()
 {
     TimeAxis axis;
     DivergenceChart chart(&axis);
-    chart.setScenario(fake::twoPlants());
+    chart.setScenario(fake::twoSites());
     chart.resize(400, 200);
     QVERIFY(!chart.savePng(QStringLiteral("/nowhere/at/all.png")));
     QVERIFY(!chart.saveSvg(QStringLiteral("/nowhere/at/all.svg")));

@@ -19,18 +19,18 @@ using namespace gossip::ui;
 
 namespace {
 
-/// What a node looks like without colour.
-QImage greyPicture(WorkerState state, bool started, bool cut)
+/// What a node looks like without color.
+QImage grayImage(WorkerState state, bool started, bool cut)
 {
     WorkerItem item(0);
-    WorkerLook look;
+    WorkerAppearance look;
     look.state = state;
     look.started = started;
-    look.cut = cut;
-    look.named = false;
+    look.cutOff = cut;
+    look.showsName = false;
     look.accuracy = 0.6;
     look.radius = 26;
-    item.setLook(look);
+    item.setAppearance(look);
     QImage image(96, 96, QImage::Format_ARGB32_Premultiplied);
     image.fill(theme().panel);
     QPainter painter(&image);
@@ -52,9 +52,9 @@ private Q_SLOTS:
     void machinesNeverOverlapAndStayInside();
     void groupsStandApart();
     void wallSeparatesAndMixedPartsHaveNone();
-    void statesDifferWithoutColour();
+    void statesDifferWithoutColor();
     void gaugeIsFilledToTheAccuracy();
-    void arrowsSelectNeighbours();
+    void arrowsSelectNeighbors();
     void cutShowsAWallUntilHealed();
     void animationStopsWhenNothingMovesPausesAndHides();
     void disturbedLinksAreDrawnUntilTheyAreRepaired();
@@ -84,7 +84,7 @@ void TestClusterMap::machinesNeverOverlapAndStayInside_data()
         for (const bool server : {false, true}) {
             for (const int groups : {0, 2, 3, 5}) {
                 if (groups <= workers) {
-                    add(workers, groups, MapArrangement::best, server);
+                    add(workers, groups, MapArrangement::automatic, server);
                 }
             }
             for (const auto arrangement :
@@ -109,7 +109,7 @@ void TestClusterMap::machinesNeverOverlapAndStayInside()
     for (const QSizeF& size : {QSizeF(396, 470), QSizeF(600, 640), QSizeF(900, 800), QSizeF(300, 300)}) {
         const QRectF room(QPointF(12, 48), size);
         const MapLayout layout = layOutMap({workers, server, groupOf, arrangement}, room, 24.0);
-        QCOMPARE(layout.centres.size(), std::size_t(nodes));
+        QCOMPARE(layout.centers.size(), std::size_t(nodes));
         const double least = arrangement == MapArrangement::ring ? 0.5 : 2.0;  // a hundred on one line are small
         QVERIFY2(layout.radius >= least, qPrintable(QString::number(layout.radius)));
         for (int i = 0; i < nodes; ++i) {
@@ -123,11 +123,11 @@ void TestClusterMap::machinesNeverOverlapAndStayInside()
 
 void TestClusterMap::groupsStandApart()
 {
-    const Scenario scenario = fake::twoPlants(8);
+    const Scenario scenario = fake::twoSites(8);
     const MapLayout layout = layOutMap({8, false, scenario.groupOfWorker()}, QRectF(0, 0, 400, 480), 24.0);
     for (int a = 0; a < 4; ++a) {
         for (int b = 4; b < 8; ++b) {
-            QVERIFY(layout.centres[std::size_t(b)].x() - layout.centres[std::size_t(a)].x() >
+            QVERIFY(layout.centers[std::size_t(b)].x() - layout.centers[std::size_t(a)].x() >
                     2.0 * layout.radius + 20.0);
         }
     }
@@ -144,18 +144,17 @@ void TestClusterMap::wallSeparatesAndMixedPartsHaveNone()
     QVERIFY(!wallBetween({{10, 10}}, {{30, 10}}, room, 11));
 }
 
-void TestClusterMap::statesDifferWithoutColour()
+void TestClusterMap::statesDifferWithoutColor()
 {
-    std::vector<QImage> pictures{greyPicture(WorkerState::running, false, false),
-                                 greyPicture(WorkerState::running, true, true)};
+    std::vector<QImage> images{grayImage(WorkerState::running, false, false),
+                               grayImage(WorkerState::running, true, true)};
     for (const WorkerState state : {WorkerState::running, WorkerState::slow, WorkerState::crashed,
                                     WorkerState::rejoining, WorkerState::diverged}) {
-        pictures.push_back(greyPicture(state, true, false));
+        images.push_back(grayImage(state, true, false));
     }
-    for (std::size_t i = 0; i < pictures.size(); ++i) {
+    for (std::size_t i = 0; i < images.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j) {
-            QVERIFY2(differingPixels(pictures[i], pictures[j]) > 20,
-                     qPrintable(QStringLiteral("%1 and %2").arg(i).arg(j)));
+            QVERIFY2(differingPixels(images[i], images[j]) > 20, qPrintable(QStringLiteral("%1 and %2").arg(i).arg(j)));
         }
     }
 }
@@ -163,14 +162,14 @@ void TestClusterMap::statesDifferWithoutColour()
 void TestClusterMap::gaugeIsFilledToTheAccuracy()
 {
     WorkerItem item(0);
-    WorkerLook look;
+    WorkerAppearance look;
     look.started = true;
     look.detailed = false;
-    look.named = false;
+    look.showsName = false;
     look.radius = 40;
     for (const double accuracy : {0.25, 0.5, 0.8}) {
         look.accuracy = accuracy;
-        item.setLook(look);
+        item.setAppearance(look);
         QImage image(100, 100, QImage::Format_ARGB32_Premultiplied);
         image.fill(Qt::transparent);
         QPainter painter(&image);
@@ -186,12 +185,12 @@ void TestClusterMap::gaugeIsFilledToTheAccuracy()
     }
 }
 
-void TestClusterMap::arrowsSelectNeighbours()
+void TestClusterMap::arrowsSelectNeighbors()
 {
     ClusterMap map;
     map.resize(420, 520);
     QSignalSpy spy(&map, &ClusterMap::workerSelected);
-    map.setScenario(fake::twoPlants());
+    map.setScenario(fake::twoSites());
     QCOMPARE(map.selectedWorker(), 1);  // someone is always selected
     const auto press = [&](Qt::Key key) {
         QTest::keyClick(&map, key);
@@ -204,7 +203,7 @@ void TestClusterMap::arrowsSelectNeighbours()
     QCOMPARE(press(Qt::Key_Up), 4);
     QCOMPARE(press(Qt::Key_Up), 4);
     QCOMPARE(spy.size(), 6);
-    QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(map.mapLayout().centres[7]));
+    QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(map.mapLayout().centers[7]));
     QCOMPARE(map.selectedWorker(), 7);
     QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, QPoint(2, 2));
     QCOMPARE(map.selectedWorker(), 7);
@@ -212,14 +211,14 @@ void TestClusterMap::arrowsSelectNeighbours()
 
 void TestClusterMap::cutShowsAWallUntilHealed()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     map.show();
     RunUpdate update = fake::updateAt(scenario, 31.0);
-    fake::act(update, fake::cutBetweenPlants(scenario));
+    fake::act(update, fake::cutBetweenSites(scenario));
     map.apply(update);
     QCOMPARE(map.backdrop().walls().size(), std::size_t(1));
-    QVERIFY(!map.workerItem(0).look().cut);
+    QVERIFY(!map.workerItem(0).appearance().cutOff);
 
     // Parts that no straight wall separates: the smaller one is marked instead.
     Fault mixed = fake::faultOf(FaultKind::partition);
@@ -227,46 +226,48 @@ void TestClusterMap::cutShowsAWallUntilHealed()
     update = fake::updateAfter(update, scenario, 33.0);
     fake::act(update, mixed);
     map.apply(update);
-    QVERIFY(map.workerItem(0).look().cut && map.workerItem(6).look().cut && !map.workerItem(1).look().cut);
+    QVERIFY(map.workerItem(0).appearance().cutOff && map.workerItem(6).appearance().cutOff &&
+            !map.workerItem(1).appearance().cutOff);
 
     update = fake::updateAfter(update, scenario, 35.0);
     fake::act(update, fake::faultOf(FaultKind::heal));
     map.apply(update);
     QVERIFY(map.backdrop().walls().empty());
-    QVERIFY(!map.workerItem(0).look().cut);
+    QVERIFY(!map.workerItem(0).appearance().cutOff);
 }
 
 void TestClusterMap::animationStopsWhenNothingMovesPausesAndHides()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     map.show();
     map.apply(fake::updateAt(scenario, 1.0));
     QVERIFY(!map.isAnimating());
     RunUpdate update = fake::updateAt(scenario, 1.1);
-    update.news.messages = {trace(1, 0, 1, MessageFate::delivered, 0.0), trace(2, 2, 3, MessageFate::delivered, 5.0)};
+    update.delta.messages = {trace(1, 0, 1, MessageStatus::delivered, 0.0),
+                             trace(2, 2, 3, MessageStatus::delivered, 5.0)};
     map.apply(update);
     QVERIFY(map.isAnimating());
 
-    update.news.messages.clear();
-    update.now.state = RunState::paused;
+    update.delta.messages.clear();
+    update.status.state = RunState::paused;
     map.apply(update);
     QVERIFY(!map.isAnimating());
-    const double where = map.flightBook().flights().at(1).where;
+    const double where = map.messageAnimator().messages().at(1).progress;
     QTest::qWait(80);
-    QCOMPARE(map.flightBook().flights().at(1).where, where);  // stands still
+    QCOMPARE(map.messageAnimator().messages().at(1).progress, where);  // stands still
 
-    update.now.state = RunState::running;
+    update.status.state = RunState::running;
     map.apply(update);
-    QTRY_VERIFY(map.flightBook().flights().at(0).where > where);
+    QTRY_VERIFY(map.messageAnimator().messages().at(0).progress > where);
     map.hide();
     QVERIFY(!map.isAnimating());
-    QVERIFY(map.flightBook().isEmpty());
+    QVERIFY(map.messageAnimator().isEmpty());
     map.show();
-    update.news.messages = {trace(3, 0, 1)};
+    update.delta.messages = {trace(3, 0, 1)};
     map.apply(update);
     QTRY_VERIFY(!map.isAnimating());
-    QVERIFY(map.flightBook().isEmpty());
+    QVERIFY(map.messageAnimator().isEmpty());
 }
 
 void TestClusterMap::disturbedLinksAreDrawnUntilTheyAreRepaired()
@@ -294,16 +295,16 @@ void TestClusterMap::disturbedLinksAreDrawnUntilTheyAreRepaired()
     map.apply(update);
     QCOMPARE(count(State::cut), 1);
     QCOMPARE(count(State::slow), 1);
-    QCOMPARE(count(State::calm), 23);
+    QCOMPARE(count(State::normal), 23);
 
     QSignalSpy restored(&map, &ClusterMap::restoreRequested);
     QTest::keyClick(&map, Qt::Key_H);
     const auto ended = restored.takeFirst().at(0).value<std::vector<std::uint64_t>>();
     QCOMPARE(ended.size(), std::size_t(2));
     update = fake::updateAfter(update, scenario, 2.0);
-    auto since = std::make_shared<Disturbances>(*update.now.disturbances);
+    auto since = std::make_shared<ActiveFaults>(*update.status.faults);
     since->end(ended, 2.0);
-    update.now.disturbances = since;
+    update.status.faults = since;
     map.apply(update);
     QCOMPARE(count(State::cut) + count(State::slow), 0);
 }
@@ -314,29 +315,30 @@ void TestClusterMap::aServerIsANodeWithItsQueue()
     scenario.protocol.id = "easgd";
     SmallMap map(scenario);
     map.show();
-    QCOMPARE(map.mapLayout().centres.size(), std::size_t(7));
+    QCOMPARE(map.mapLayout().centers.size(), std::size_t(7));
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    update.now.server = ServerStatus{true, 5};
-    update.news.messages = {trace(1, 2, 6, MessageFate::inFlight, 5.0), trace(2, 6, 2, MessageFate::inFlight, 5.0)};
+    update.status.server = ServerStatus{true, 5};
+    update.delta.messages = {trace(1, 2, 6, MessageStatus::inFlight, 5.0),
+                             trace(2, 6, 2, MessageStatus::inFlight, 5.0)};
     map.apply(update);
-    const WorkerLook look = map.workerItem(6).look();
-    QVERIFY(look.server && look.waiting == 5 && !map.workerItem(2).look().server);
-    QCOMPARE(look.accuracy, *update.news.records.front().metrics.testAccuracy);
-    QCOMPARE(map.flightBook().flights().size(), std::size_t(2));
+    const WorkerAppearance look = map.workerItem(6).appearance();
+    QVERIFY(look.server && look.queueLength == 5 && !map.workerItem(2).appearance().server);
+    QCOMPARE(look.accuracy, *update.delta.records.front().metrics.testAccuracy);
+    QCOMPARE(map.messageAnimator().messages().size(), std::size_t(2));
     QCOMPARE(map.backdrop().links().size(), std::size_t(6));  // to the server only
 
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
     QSignalSpy selected(&map, &ClusterMap::workerSelected);
-    QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(map.mapLayout().centres[6]));
-    QCOMPARE(map.chosen(), std::set<int>{6});
+    QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(map.mapLayout().centers[6]));
+    QCOMPARE(map.selectedNodes(), std::set<int>{6});
     QVERIFY(selected.isEmpty() && map.selectedWorker() == 1);  // panels of single workers keep theirs
     QTest::keyClick(&map, Qt::Key_L);
     QVERIFY(spy.isEmpty());  // it takes no steps
     QTest::keyClick(&map, Qt::Key_K);
     QCOMPARE(spy.takeFirst().at(0).value<Fault>().workers, std::vector<int>{kServerNode});
-    update.now.server->alive = false;
+    update.status.server->alive = false;
     map.apply(update);
-    QVERIFY(map.workerItem(6).look().state == WorkerState::crashed);
+    QVERIFY(map.workerItem(6).appearance().state == WorkerState::crashed);
 }
 
 void TestClusterMap::whereNothingIsLearnedNodesShowTheirNumbers_data()
@@ -356,19 +358,19 @@ void TestClusterMap::whereNothingIsLearnedNodesShowTheirNumbers()
     map.show();
     const auto last = std::size_t(workers) - 1;
     const auto pixel = [&map](std::size_t node) {  // beside the digits
-        const QPointF edge = map.mapLayout().centres[node] + QPointF(0, 0.78 * map.mapLayout().radius);
+        const QPointF edge = map.mapLayout().centers[node] + QPointF(0, 0.78 * map.mapLayout().radius);
         return map.grab().toImage().pixelColor(map.mapFromScene(edge));
     };
-    QCOMPARE(map.workerItem(int(last)).look().value, 100.0);  // before anything runs
+    QCOMPARE(map.workerItem(int(last)).appearance().value, 100.0);  // before anything runs
     QCOMPARE(pixel(0), theme().heat.front());
     QCOMPARE(pixel(last), theme().heat.back());
 
     RunUpdate update = fake::updateAt(scenario, 1.0, false);
-    update.news.records.front().workers[0].value = 50.0;
-    update.news.records.front().workers[last].value = 0.0;
+    update.delta.records.front().workers[0].value = 50.0;
+    update.delta.records.front().workers[last].value = 0.0;
     map.apply(update);
-    QCOMPARE(map.workerItem(0).look().value, 50.0);
-    QCOMPARE(map.workerItem(0).look().accuracy, 0.5);  // of the way from the lowest to the highest so far
+    QCOMPARE(map.workerItem(0).appearance().value, 50.0);
+    QCOMPARE(map.workerItem(0).appearance().accuracy, 0.5);  // of the way from the lowest to the highest so far
     QCOMPARE(pixel(last), theme().heat.front());
 }
 
@@ -376,13 +378,13 @@ void TestClusterMap::numbersAreWrittenWhereTheyCanBeRead()
 {
     const auto drawn = [](double value, double radius) {
         WorkerItem item(0);
-        WorkerLook look;
+        WorkerAppearance look;
         look.started = true;
-        look.named = false;
+        look.showsName = false;
         look.accuracy = 0.0;
         look.value = value;
         look.radius = radius;
-        item.setLook(look);
+        item.setAppearance(look);
         QImage image(120, 120, QImage::Format_ARGB32_Premultiplied);
         image.fill(theme().panel);
         QPainter painter(&image);
@@ -404,9 +406,9 @@ void TestClusterMap::theWheelChangesANumberBeforeARunOnly()
     SmallMap map(scenario);
     map.setLinksEditable(true);
     map.show();
-    QSignalSpy turned(&map, &ClusterMap::numberTurned);
+    QSignalSpy turned(&map, &ClusterMap::valueStepped);
     const auto turn = [&map](int angle) {
-        const QPoint at = map.mapFromScene(map.mapLayout().centres[2]);
+        const QPoint at = map.mapFromScene(map.mapLayout().centers[2]);
         QWheelEvent event(at, map.viewport()->mapToGlobal(at), {}, {0, angle}, {}, {}, Qt::NoScrollPhase, false);
         QCoreApplication::sendEvent(map.viewport(), &event);
     };
@@ -428,14 +430,14 @@ void TestClusterMap::lookedBackTheQueueIsThatOfThen()
     RunRecording recording;
     for (const auto& [timeS, waiting] : {std::pair(1.0, 2), std::pair(2.0, 5)}) {
         RunUpdate update = fake::updateAt(scenario, timeS);
-        update.now.server = ServerStatus{waiting > 2, waiting};
+        update.status.server = ServerStatus{waiting > 2, waiting};
         recording.add(update, {});
         map.apply(update);
     }
-    QCOMPARE(map.workerItem(6).look().waiting, 5);
+    QCOMPARE(map.workerItem(6).appearance().queueLength, 5);
     map.showMoment(recording.at(1.0).update);
-    QCOMPARE(map.workerItem(6).look().waiting, 2);
-    QVERIFY(map.workerItem(6).look().state == WorkerState::crashed);
+    QCOMPARE(map.workerItem(6).appearance().queueLength, 2);
+    QVERIFY(map.workerItem(6).appearance().state == WorkerState::crashed);
 }
 
 void TestClusterMap::aCrowdShowsOnlyTheSelectedLinks()

@@ -93,7 +93,7 @@ private Q_SLOTS:
 
 private:
     void openWindow();
-    [[nodiscard]] Lab& lab() { return m_window->lab(); }
+    [[nodiscard]] Workspace& lab() { return m_window->workspace(); }
     void drop(const QString& path) { dropFiles(*m_window, {path}); }
     void press(const QString& text);
     QString runLine(const QString& line);
@@ -187,10 +187,10 @@ void TestDocuments::theCopiedLineRepeatsWhatWasDisturbed()
     gossip::Fault crash;
     crash.kind = gossip::FaultKind::crash;
     crash.workers = {2};
-    m_window->runPage().edits()->command(crash);
+    m_window->runPage().editor()->applyCommand(crash);
     m_window->actions().step->trigger();  // it acts with the next event
     const auto isCrashed = [this] {
-        const std::vector<gossip::Fault> faults = lab().run()->live()->recordedScenario().faults;
+        const std::vector<gossip::Fault> faults = lab().run()->engineRun()->recordedScenario().faults;
         return std::any_of(faults.begin(), faults.end(),
                            [](const gossip::Fault& fault) { return fault.kind == gossip::FaultKind::crash; });
     };
@@ -209,12 +209,12 @@ void TestDocuments::savingKeepsTheFinishedRunInSight()
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     const RunPage& page = m_window->runPage();
     QTRY_VERIFY(!page.history()->isEmpty());
-    const QString sentence = page.sentence();
+    const QString sentence = page.statusText();
     QString why;
     QVERIFY2(lab().document()->save(m_folder.filePath(QStringLiteral("kept.json")), &why), qPrintable(why));
     QVERIFY(!m_window->isWindowModified());
     QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);
-    QCOMPARE(page.sentence(), sentence);
+    QCOMPARE(page.statusText(), sentence);
     QVERIFY(!page.history()->isEmpty());
 }
 
@@ -280,25 +280,25 @@ void TestDocuments::changesOfAWindowThatVanishedAreOffered()
     QVERIFY(folder.entryList({QStringLiteral("*.json")}).isEmpty());
     const QString file = vanishedWindow(kept);
     openWindow();
-    QVERIFY(m_window->messages().isVisible());
+    QVERIFY(m_window->messageBar().isVisible());
     QVERIFY(lab().document()->scenario().seed != 4711);
     press(QStringLiteral("Bring them back"));
     QCOMPARE(lab().document()->scenario().seed, std::uint64_t(4711));
     QVERIFY(lab().document()->isModified() && m_window->isWindowModified());
-    QVERIFY(!m_window->messages().isVisible() && !QFile::exists(file));
+    QVERIFY(!m_window->messageBar().isVisible() && !QFile::exists(file));
     m_window.reset();
     vanishedWindow(kept);
     openWindow();
     press(QStringLiteral("Drop them"));
-    QVERIFY(!m_window->messages().isVisible() && !QFile::exists(file) && !lab().document()->isModified());
+    QVERIFY(!m_window->messageBar().isVisible() && !QFile::exists(file) && !lab().document()->isModified());
     vanishedWindow("not JSON at all");
     openWindow();
-    QVERIFY(!m_window->messages().isVisible() && !QFile::exists(file));
+    QVERIFY(!m_window->messageBar().isVisible() && !QFile::exists(file));
 }
 
 void TestDocuments::press(const QString& text)
 {
-    for (auto* button : m_window->messages().findChildren<QPushButton*>()) {
+    for (auto* button : m_window->messageBar().findChildren<QPushButton*>()) {
         if (button->text() == text) {
             return QTest::mouseClick(button, Qt::LeftButton);
         }
@@ -326,7 +326,7 @@ void TestDocuments::aWindowThatIsStillThereIsLeftAlone()
     MainWindow second(*m_language);
     second.openAtStart({});
     second.show();
-    QVERIFY(!second.messages().isVisible());
+    QVERIFY(!second.messageBar().isVisible());
 }
 
 void TestDocuments::unsavedChangesAreAskedForBeforeTheyAreLost()
@@ -381,7 +381,8 @@ void TestDocuments::filesAreOpenedByDropping()
     const QString other = m_folder.filePath(QStringLiteral("photo.png"));
     write(other, "x");
     drop(other);
-    QVERIFY(m_window->messages().isVisible() && m_window->messages().sentence().contains(QStringLiteral("photo.png")));
+    QVERIFY(m_window->messageBar().isVisible() &&
+            m_window->messageBar().message().contains(QStringLiteral("photo.png")));
     QCOMPARE(lab().document()->scenario().name, std::string("of-a-run"));
 }
 
@@ -392,13 +393,13 @@ void TestDocuments::anExportedFileOpensItsScenario()
     write(file, "<svg><metadata id=\"gossiplab\">" + origin + "</metadata></svg>");
     drop(file);
     QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(*gossip::checkScenario(quick())));
-    QVERIFY(lab().document()->path().isEmpty());  // saving must not put it in the picture's place
-    QVERIFY(!m_window->messages().isVisible());
+    QVERIFY(lab().document()->path().isEmpty());  // saving must not put it in the image's place
+    QVERIFY(!m_window->messageBar().isVisible());
     write(file, "<svg>" + QByteArray(origin).replace("\"steps\":400", "\"steps\":500") + "</svg>");
     drop(file);
     QCOMPARE(lab().document()->scenario().stop.steps, std::uint64_t(500));
-    QVERIFY2(m_window->messages().sentence().contains(QStringLiteral("changed")),
-             qPrintable(m_window->messages().sentence()));
+    QVERIFY2(m_window->messageBar().message().contains(QStringLiteral("changed")),
+             qPrintable(m_window->messageBar().message()));
     m_window->openAtStart({});
     QVERIFY(lab().document()->scenario().stop.steps != 500);
     m_window->openAtStart(file);
@@ -442,8 +443,8 @@ void TestDocuments::whatIsNoScenarioIsRefusedWithItsPlaceAndARemedy()
     took.start();
     drop(path);
     QVERIFY2(took.elapsed() < kPatienceMs, qPrintable(name));
-    const QString said = m_window->messages().sentence();
-    QVERIFY(m_window->messages().isVisible());
+    const QString said = m_window->messageBar().message();
+    QVERIFY(m_window->messageBar().isVisible());
     QVERIFY2(said.contains(name), qPrintable(said));
     QVERIFY2(said.size() > path.size() + 30, qPrintable(said));  // more than where
     QCOMPARE(gossip::toJson(lab().document()->scenario()), before);
@@ -477,7 +478,7 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
                   QStringLiteral("/checkpoint/state"), 20);
     const auto before = gossip::readRunFolder(folder.toStdString());
     QVERIFY(before && before->records.size() >= 20);
-    gossip::GoalWatch goal(before->scenario);
+    gossip::TargetAccuracyMonitor goal(before->scenario);
     for (const gossip::Record& record : before->records) {
         goal.add(record);
     }
@@ -489,7 +490,7 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     RunHistory& history = *m_window->runPage().history();
     const double killedS = before->records.back().metrics.timeS;
     QTRY_VERIFY_WITH_TIMEOUT(history.newestS() > killedS, kPatienceMs);
-    QCOMPARE(*history.facts().goalReachedS, goal.reached()->timeS);
+    QCOMPARE(*history.facts().targetReachedS, goal.reached()->timeS);
     QCOMPARE(history.workers().accuracy(1).front().x(), before->records.front().metrics.timeS);
     history.lookBack(0.6);
     QVERIFY(history.momentS() && history.facts().timeS <= 0.6 && history.facts().timeS > 0.3);
@@ -497,7 +498,7 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     m_window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QCOMPARE(*lab().run()->summary()->timeToTargetS, goal.reached()->timeS);
-    QVERIFY(!brokeOff(runFolderState(folder)));
+    QVERIFY(!wasInterrupted(runFolderState(folder)));
 }
 
 void TestDocuments::aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain()
@@ -510,8 +511,8 @@ void TestDocuments::aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain()
     drop(folder);
     press(QStringLiteral("Look at it"));
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(lab().run()->latest().now.timeS > 0.2 && lab().run()->live() == nullptr);
-    const QString now = m_window->runPage().sentence();
+    QVERIFY(lab().run()->latest().status.timeS > 0.2 && lab().run()->engineRun() == nullptr);
+    const QString now = m_window->runPage().statusText();
     QVERIFY2(now.contains(QStringLiteral("broke off at")), qPrintable(now));
     drop(folder);
     press(QStringLiteral("Start again"));

@@ -35,8 +35,8 @@ using namespace gossip::ui;
 namespace {
 
 constexpr int kPatienceMs = 60000;
-constexpr int kMostTabs = 250;  // more than any page has controls
-constexpr int kSettles = 40;    // looks at a page before what is cut off counts
+constexpr int kMaxTabs = 250;  // more than any page has controls
+constexpr int kSettles = 40;   // looks at a page before what is cut off counts
 constexpr std::array kSizes = {kScreen1920At200, kScreen1366At125,  QSize(1180, 680),
                                QSize(1280, 800), QSize(1920, 1080), QSize(3840, 2160)};
 
@@ -154,16 +154,16 @@ void TestEveryPage::theTabKeyReachesEveryControl()
     m_rig.window->actions().detailed->trigger();
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().now.steps > 50,
+                                 m_rig.lab().run()->latest().status.steps > 50,
                              kPatienceMs);
     m_rig.window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_rig.window.get()));
     QStringList missed;
-    for (int page = 0; page < kPages; ++page) {
+    for (int page = 0; page < kPageCount; ++page) {
         m_rig.window->setPage(Page(page));
         QTest::qWait(100);
         QSet<const QWidget*> reached;
-        for (int i = 0; i < kMostTabs; ++i) {
+        for (int i = 0; i < kMaxTabs; ++i) {
             if (const QWidget* now = QApplication::focusWidget(); now != nullptr) {
                 for (; now != nullptr; now = now->parentWidget()) {  // a tab bar is its pages' control
                     reached.insert(now);
@@ -207,7 +207,7 @@ void TestEveryPage::checkAllPages(const QString& state)
 {
     for (const QSize& size : kSizes) {
         m_rig.window->resize(size);
-        for (int page = 0; page < kPages; ++page) {
+        for (int page = 0; page < kPageCount; ++page) {
             m_rig.window->setPage(Page(page));
             QTest::qWait(30);
             checkPage(QStringLiteral("%1, %2 px, page %3: ").arg(state).arg(size.width()).arg(page + 1));
@@ -228,13 +228,13 @@ void TestEveryPage::noTextIsCutOffOnAnyScreen()
     m_rig.lab().document()->setScenario(endlessScenario());
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().now.steps > 50,
+                                 m_rig.lab().run()->latest().status.steps > 50,
                              kPatienceMs);
     m_rig.window->actions().detailed->trigger();
     checkAllPages(QStringLiteral("running"));
     m_rig.window->actions().cut->trigger();
     m_rig.window->actions().crash->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->latest().now.islands.size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
     QTest::qWait(500);
     checkAllPages(QStringLiteral("cut"));
     m_rig.window->actions().stop->trigger();
@@ -253,7 +253,7 @@ void TestEveryPage::longNamesOfWorkersAreShownWhole()
     m_rig.window->actions().detailed->trigger();
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().now.steps > 50,
+                                 m_rig.lab().run()->latest().status.steps > 50,
                              kPatienceMs);
     m_rig.window->actions().crash->trigger();
     m_rig.window->actions().slow->trigger();
@@ -302,15 +302,15 @@ void TestEveryPage::longNamesDoNotOverlapOnTheMap()
     QVERIFY2(checked, checked ? "" : checked.error().str().c_str());
     m_rig.lab().document()->setScenario(*checked);
     ClusterMap& map = *m_rig.window->runPage().map();
-    map.arrange(MapArrangement(arrangement));
+    map.setArrangement(MapArrangement(arrangement));
     QTest::qWait(20);
     const auto nameOf = [&map](int node) {  // of what is written, not of what there would be room for
         const WorkerItem& item = map.workerItem(node);
-        const double width =
-            std::min(QFontMetricsF(plainFont()).horizontalAdvance(item.look().name), item.look().nameRoom);
-        return QRectF(item.pos().x() - width / 2.0, item.pos().y() + item.look().radius + 6.0, width, 18.0);
+        const double width = std::min(QFontMetricsF(unscaledFont()).horizontalAdvance(item.appearance().name),
+                                      item.appearance().maxNameWidth);
+        return QRectF(item.pos().x() - width / 2.0, item.pos().y() + item.appearance().radius + 6.0, width, 18.0);
     };
-    if (!map.mapLayout().named) {
+    if (!map.mapLayout().showsNames) {
         QSKIP("no room for names: they are in the tooltips");
     }
     const QRectF all = map.sceneRect();
@@ -342,8 +342,8 @@ void TestEveryPage::fourChartsStandWhereThereIsRoom()
     QVERIFY(!tabs->isTabVisible(2));
     QTRY_VERIFY2(page.accuracyChart()->width() > 500 && loss->width() > 500,
                  qPrintable(QString::number(loss->width())));
-    m_rig.window->present(true);
-    m_rig.window->present(false);
+    m_rig.window->setPresenterMode(true);
+    m_rig.window->setPresenterMode(false);
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(2560, 1440);
     QTRY_VERIFY(loss->isVisible() && page.accuracyChart()->isVisible());

@@ -41,7 +41,7 @@ private Q_SLOTS:
     void diagnosticsAreCopiedWithoutPaths();
 
 private:
-    [[nodiscard]] Lab& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
     [[nodiscard]] FailurePanel* panel() { return m_rig.window->findChild<FailurePanel*>(); }
     /// Texts that can be read there.
     [[nodiscard]] QString texts()
@@ -80,7 +80,7 @@ void TestFailedRuns::aDivergedRunOffersASmallerRateAsOneUndoStep()
     QCOMPARE(m_rig.window->page(), Page::results);
     QVERIFY2(texts().contains(QStringLiteral("at a learning rate of 100")), qPrintable(texts()));
     QVERIFY(texts().contains(QDir::toNativeSeparators(lab().run()->folder())));
-    QVERIFY(!m_rig.window->messages().isVisible());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
     // What it would say of a model that diverged: no defect was missed.
     QVERIFY(!m_rig.window->findChild<QTabWidget*>(QStringLiteral("resultTabs"))->isVisible());
     QCOMPARE(remedies().size(), 2);
@@ -132,7 +132,7 @@ void TestFailedRuns::nobodyIsTakenAwayFromAnotherPage()
     m_rig.window->setPage(Page::prepare);
     QTRY_VERIFY_WITH_TIMEOUT(lab().run()->failure(), kPatienceMs);
     QCOMPARE(m_rig.window->page(), Page::prepare);
-    QTRY_VERIFY(m_rig.window->messages().sentence().contains(QStringLiteral("diverged")));
+    QTRY_VERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("diverged")));
 }
 
 void TestFailedRuns::diagnosticsAreCopiedWithoutPaths()
@@ -144,7 +144,7 @@ void TestFailedRuns::diagnosticsAreCopiedWithoutPaths()
         QVERIFY2(copied.contains(QLatin1String(part)), qPrintable(copied));
     }
     QVERIFY2(!copied.contains(QFileInfo(runsFolder()).path()), qPrintable(copied));
-    QVERIFY(m_rig.window->messages().sentence().startsWith(QStringLiteral("Copied")));
+    QVERIFY(m_rig.window->messageBar().message().startsWith(QStringLiteral("Copied")));
 }
 
 QTEST_MAIN(TestFailedRuns)

@@ -39,9 +39,9 @@ gossip::ComparedRun runOf(const char* folder, const std::vector<std::string>& se
     gossip::ComparedRun run{.folder = folder,
                             .scenario = gossip::test::scenarioFrom(R"({"schema_version": 1})", settings),
                             .records = {},
-                            .ended = gossip::RunState::finished,
-                            .testData = {},
-                            .damages = {}};
+                            .outcome = gossip::RunState::finished,
+                            .testSetId = {},
+                            .fileWarnings = {}};
     for (int i = 0; i < 9; ++i) {
         gossip::Record& record = run.records.emplace_back();
         record.metrics.timeS = i;
@@ -81,7 +81,7 @@ private:
     }
     FinishedRunsPage& page() { return *m_rig.window->findChild<FinishedRunsPage*>(); }
     void drop(const QStringList& paths) { dropFiles(*m_rig.window, paths); }
-    [[nodiscard]] QString message() { return m_rig.window->messages().sentence(); }
+    [[nodiscard]] QString message() { return m_rig.window->messageBar().message(); }
 
     QTemporaryDir m_files;
     QString m_often;
@@ -140,11 +140,11 @@ void TestFinishedRuns::linesAreSmoothedBeforeWhatWasMeasured()
 {
     const std::vector<gossip::ComparedRun> runs{runOf("/a", {})};
     const auto lines =
-        runLines(runs, {QStringLiteral("a")}, RunFigure::accuracy, RaceAxis::time, gossip::Metric::accuracy);
+        runLines(runs, {QStringLiteral("a")}, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
     QCOMPARE(lines[0].raw[4], QPointF(4.0, 0.9));
     QCOMPARE(lines[0].points[4], QPointF(4.0, 0.5));
-    QCOMPARE(runLines(runs, {QString()}, RunFigure::loss, RaceAxis::time, {})[0].points[0].y(), 2.0);
-    QVERIFY(runLines(runs, {QString()}, RunFigure::distance, RaceAxis::time, {})[0].points.empty());
+    QCOMPARE(runLines(runs, {QString()}, PlottedMetric::loss, RaceAxis::time, {})[0].points[0].y(), 2.0);
+    QVERIFY(runLines(runs, {QString()}, PlottedMetric::distance, RaceAxis::time, {})[0].points.empty());
 
     RaceCurves curves;
     curves.resize(600, 300);
@@ -158,13 +158,13 @@ void TestFinishedRuns::linesAreSmoothedBeforeWhatWasMeasured()
 
 void TestFinishedRuns::aDozenRunsAreToldApart()
 {
-    std::vector<gossip::ComparedRun> runs(gossip::kMostComparedRuns, runOf("/a", {}));
+    std::vector<gossip::ComparedRun> runs(gossip::kMaxComparedRuns, runOf("/a", {}));
     runs[5].scenario.protocol.id = "allreduce";
     QStringList names;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         names << QStringLiteral("run %1").arg(i);
     }
-    const auto lines = runLines(runs, names, RunFigure::accuracy, RaceAxis::time, gossip::Metric::accuracy);
+    const auto lines = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
     std::set<std::pair<QRgb, int>> looks;
     for (const RaceCurves::Line& line : lines) {
         looks.emplace(line.pen().color().rgb(), int(line.pen().style()));
@@ -173,7 +173,7 @@ void TestFinishedRuns::aDozenRunsAreToldApart()
     QCOMPARE(lines[0].pen().color(), theme().gossip);
     QCOMPARE(lines[5].pen().color(), theme().allReduce);  // as in every race
     runs[7].scenario.seed = 2;
-    const auto seeds = runLines(runs, names, RunFigure::accuracy, RaceAxis::time, gossip::Metric::accuracy);
+    const auto seeds = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
     QCOMPARE(seeds[7].pen(), seeds[0].pen());  // who compares settings is not asked to tell seeds apart
 }
 
@@ -199,7 +199,7 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QCOMPARE(differences->item(0, 0)->text(), QStringLiteral("Exchange probability p"));
     QCOMPARE(differences->item(0, 2)->text(), QStringLiteral("10 %"));
     auto* curves = find<RaceCurves>("finishedCurves");
-    QCOMPARE(curves->labelPlaces(curves->size()).size(), std::size_t(2));
+    QCOMPARE(curves->labelRects(curves->size()).size(), std::size_t(2));
     const double wholeS = curves->valueAt(1.0);
     find<QComboBox>("finishedAxis")->setCurrentIndex(int(RaceAxis::traffic));
     QVERIFY(curves->valueAt(1.0) > 100.0 * wholeS);  // bytes
@@ -238,7 +238,7 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
     const auto* tabs = find<QTabWidget>("compareTabs");
     drop({search});
     QVERIFY(m_rig.window->page() == Page::compare && tabs->currentIndex() == 1);
-    const SweepLab& shown = m_rig.window->findChild<SearchPage*>()->sweep();
+    const SweepController& shown = m_rig.window->findChild<SweepPage*>()->sweep();
     QTRY_COMPARE_WITH_TIMEOUT(shown.rows().size(), std::size_t(2), kPatienceMs);
     m_rig.window->setPage(Page::run);
     drop({race});

@@ -45,7 +45,7 @@ private:
     void open(const QByteArray& head);
     [[nodiscard]] bool settles() const
     {
-        return QTest::qWaitFor([this] { return m_session->isReady() && !m_session->isLooking(); }, kPatienceMs);
+        return QTest::qWaitFor([this] { return m_session->isReady() && !m_session->isInspecting(); }, kPatienceMs);
     }
     [[nodiscard]] QString cell(int row, int column) const
     {
@@ -103,7 +103,7 @@ void TestImportColumns::open(const QByteArray& head)
     QFile file(m_folder.filePath(QStringLiteral("a.csv")));
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(csv) == csv.size());
     file.close();
-    m_session = std::make_unique<ImportSession>(datasets::inspect);
+    m_session = std::make_unique<ImportSession>(datasets::inspectDataset);
     m_columns = std::make_unique<ImportColumns>(m_session.get());
     Scenario asked;
     asked.dataset.path = file.fileName().toStdString();
@@ -143,8 +143,8 @@ void TestImportColumns::howTheyWereReadCanBeChanged()
     QCOMPARE(cell(ImportColumnModel::FirstRow, 0), QStringLiteral("0,5"));
     choose("dataset.import.header", "no");
     choose("dataset.import.separator", "tab");
-    QCOMPARE(m_session->asked().dataset.import.text.separator, std::string("tab"));
-    QVERIFY(QTest::qWaitFor([this] { return !m_session->isLooking(); }, kPatienceMs));
+    QCOMPARE(m_session->requested().dataset.import.text.separator, std::string("tab"));
+    QVERIFY(QTest::qWaitFor([this] { return !m_session->isInspecting(); }, kPatienceMs));
     QVERIFY(!m_session->failure().isEmpty());  // there are no tabs in it
     m_session->history()->undo();
     QVERIFY(settles());

@@ -22,7 +22,7 @@
 
 using namespace gossip;
 using namespace gossip::ui;
-using datasets::Concern;
+using datasets::DataWarning;
 
 namespace {
 
@@ -65,7 +65,7 @@ void TestImportDetails::choose(const char* path, const char* value)
 std::set<QRgb> TestImportDetails::shades(const char* path)
 {
     std::set<QRgb> seen;
-    for (const QImage& look : m_rig.find<ImportLooks>(path)->looks()) {
+    for (const QImage& look : m_rig.find<AugmentationPreview>(path)->previews()) {
         seen.insert(look.pixel(0, 0));
     }
     return seen;
@@ -86,7 +86,7 @@ void TestImportDetails::nearCopiesAreFoundWithoutAWarning()
     QVERIFY(m_rig.settles());
     QVERIFY(m_rig.session->found()->report.concerns.empty());
     m_rig.find<QPushButton>("importNearCopies")->click();
-    const ImportGallery& gallery = m_rig.page->findChild<ImportPictures*>()->gallery();
+    const ImportGallery& gallery = m_rig.page->findChild<ImportImages*>()->gallery();
     QVERIFY(gallery.isVisible());
     using Samples = std::vector<std::size_t>;
     QTRY_COMPARE_WITH_TIMEOUT(gallery.samples(), (Samples{0, 1}), kPatienceMs);
@@ -107,11 +107,12 @@ void TestImportDetails::everySettingShowsWhatItAloneDoes()
     auto* other = m_rig.find<QPushButton>("importOtherPicture");
     QVERIFY(shades(kFlip).empty() && shades(kBrightness).empty() && !other->isVisible());
     qobject_cast<QAbstractButton*>(field(kFlip)->editor())->click();
-    field(kBrightness)->enter(QStringLiteral("20"));
-    QVERIFY(m_rig.find<ImportLooks>(kFlip)->isVisibleTo(m_rig.page.get()));
-    QCOMPARE(m_rig.find<ImportLooks>(kFlip)->looks().size(), std::size_t(ImportLooks::kLooks));
+    field(kBrightness)->enterText(QStringLiteral("20"));
+    QVERIFY(m_rig.find<AugmentationPreview>(kFlip)->isVisibleTo(m_rig.page.get()));
+    QCOMPARE(m_rig.find<AugmentationPreview>(kFlip)->previews().size(),
+             std::size_t(AugmentationPreview::kPreviewCount));
     const std::set<QRgb> first = shades(kFlip);
-    QCOMPARE(first.size(), std::size_t(1));  // mirrored, a plain grey stays what it is, whatever the lamps do
+    QCOMPARE(first.size(), std::size_t(1));  // mirrored, a plain gray stays what it is, whatever the lamps do
     QVERIFY(shades(kBrightness).size() > 3);
     QVERIFY(shades("training.augment.contrast").empty());
     other->click();
@@ -122,13 +123,13 @@ void TestImportDetails::everySettingShowsWhatItAloneDoes()
 void TestImportDetails::unreadableFilesAreLeftOutForGood()
 {
     fake::OwnData own;
-    own.concerns = {{Concern::Kind::unreadable, false, {"2 pictures could not be read.", {}}, {3, 25}}};
+    own.concerns = {{DataWarning::Kind::unreadable, false, {"2 pictures could not be read.", {}}, {3, 25}}};
     m_rig.open(own);
     QVERIFY(m_rig.settles());
     m_rig.find<QPushButton>("importLeaveUnreadable")->click();
     QCOMPARE(m_rig.import().exclude, (std::vector<std::string>{"good/3.png", "scratch/5.png"}));
     QVERIFY(m_rig.settles() && m_rig.session->isReady());
-    QVERIFY(!m_rig.lab->isHinderedBy(Lab::Obstacle::data));
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
     QCOMPARE(m_rig.lab->document()->scenario().dataset.import.exclude, m_rig.import().exclude);
 }
 
@@ -137,13 +138,13 @@ void TestImportDetails::whereEachOneWentCanBeSaved()
     m_rig.open({});
     QVERIFY(m_rig.settles());
     m_rig.find<QPushButton>("importWhere")->click();
-    const auto* places = m_rig.page->findChild<ImportPlaces*>();
+    const auto* places = m_rig.page->findChild<ImportAssignments*>();
     const QString path = m_rig.folder.filePath(QStringLiteral("where.csv"));
     QCOMPARE(places->save(path), QString());
     QFile file(path);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray table = file.readAll();
-    QCOMPARE(table, QByteArray::fromStdString(datasets::whereItWent(m_rig.session->found()->report)));
+    QCOMPARE(table, QByteArray::fromStdString(datasets::splitAssignmentCsv(m_rig.session->found()->report)));
     QCOMPARE(table.count('\n'), 41);  // all of them, whatever is shown
     const QString why = places->save(QStringLiteral("/proc/nowhere/where.csv"));
     QVERIFY2(why.contains(QStringLiteral("cannot be written")), qPrintable(why));
@@ -166,7 +167,7 @@ void TestImportDetails::aPatternShowsThePartsThatItFinds()
         lots->text(), QStringLiteral("3 part(s) found: 0 (3), 1 (3), 2 (3) (31 name(s) without one)"), kPatienceMs);
     pattern->setText(QStringLiteral("^([a-z"));
     QTRY_VERIFY_WITH_TIMEOUT(lots->text().contains(QStringLiteral("no regular expression")), kPatienceMs);
-    QVERIFY(m_rig.session->asked().dataset.split.pattern != pattern->text().toStdString());
+    QVERIFY(m_rig.session->requested().dataset.split.pattern != pattern->text().toStdString());
     QVERIFY(says(QStringLiteral("Pictures of one part or lot stay on one side")));
 }
 
@@ -175,9 +176,10 @@ void TestImportDetails::laterLooksTellHowLongTheyTake()
     m_rig.open({});
     QVERIFY(m_rig.settles());
     m_rig.waits = true;
-    m_rig.session->lookAgain();
+    m_rig.session->reinspect();
     QTRY_VERIFY_WITH_TIMEOUT(says(QStringLiteral(" left. Everything stays on this PC.")), kPatienceMs);
-    QVERIFY(ImportNotice::leftText(*m_rig.session, 1.0).startsWith(QStringLiteral("Almost done")));  // not "0.0 s"
+    QVERIFY(
+        ImportNotice::remainingTimeText(*m_rig.session, 1.0).startsWith(QStringLiteral("Almost done")));  // not "0.0 s"
     m_rig.waits = false;
     QVERIFY(m_rig.settles());
     QVERIFY(!says(QStringLiteral(" left. ")));
@@ -194,22 +196,22 @@ void TestImportDetails::aShareForTheThresholdIsProposedUntilSomebodyDecides()
     m_rig.find<QPushButton>("importOkOrNot")->click();  // what is known to be good may be another one now
     m_rig.own.proposedShare = 0.2;
     QVERIFY(m_rig.settles());
-    QCOMPARE(m_rig.session->asked().dataset.split.validationShare, 0.2);
-    QVERIFY(!m_rig.lab->isHinderedBy(Lab::Obstacle::data));
+    QCOMPARE(m_rig.session->requested().dataset.split.validationShare, 0.2);
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
     const DatasetSpec& taken = m_rig.lab->document()->scenario().dataset;
     QCOMPARE(taken.split.validationShare, 0.2);
-    QCOMPARE(m_rig.lab->data().held(taken), m_rig.session->found()->data);
+    QCOMPARE(m_rig.lab->datasetLoader().cached(taken), m_rig.session->found()->data);
 
-    field(kHeldBack)->enter(QStringLiteral("0"));
+    field(kHeldBack)->enterText(QStringLiteral("0"));
     QVERIFY(m_rig.settles());
-    m_rig.session->lookAgain();
+    m_rig.session->reinspect();
     QVERIFY(m_rig.settles());
-    QCOMPARE(m_rig.session->asked().dataset.split.validationShare, 0.0);
+    QCOMPARE(m_rig.session->requested().dataset.split.validationShare, 0.0);
     QVERIFY(m_rig.session->found()->data->validation.labels.empty());
     m_rig.session->history()->undo();
     m_rig.session->history()->undo();
     QVERIFY(m_rig.settles());
-    QCOMPARE(m_rig.session->asked().dataset.split.validationShare, 0.2);
+    QCOMPARE(m_rig.session->requested().dataset.split.validationShare, 0.2);
 }
 
 QTEST_MAIN(TestImportDetails)

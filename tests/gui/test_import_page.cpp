@@ -22,7 +22,7 @@
 
 using namespace gossip;
 using namespace gossip::ui;
-using datasets::Concern;
+using datasets::DataWarning;
 
 namespace {
 
@@ -63,7 +63,7 @@ private Q_SLOTS:
     void nothingStartsBeforeTheDataWereLookedThrough();
     void settingsMadeElsewhereStay();
     void everyFileSaysWhereItWent();
-    void sixtyThousandPicturesAreShownAsTheyAreSeen();
+    void sixtyThousandImagesAreShownAsTheyAreSeen();
     void noTextIsCutOff_data();
     void noTextIsCutOff();
 
@@ -73,24 +73,24 @@ private:
 
 void TestImportPage::classesAreMergedLeftOutAndTakenApart()
 {
-    const gossip::ui::Names found = {"good", "scratch", "dent", "stain"};
+    const gossip::ui::ClassNameList found = {"good", "scratch", "dent", "stain"};
     ImportSpec import;
-    const auto now = [&] { return classesOf(import, found); };
+    const auto now = [&] { return activeClasses(import, found); };
     QCOMPARE(textOf(now()), QStringLiteral("good: good; scratch: scratch; dent: dent; stain: stain"));
-    setClasses(import, merged(now(), {"dent", "stain"}, "scratch"), found);
+    setClasses(import, moveToClass(now(), {"dent", "stain"}, "scratch"), found);
     QCOMPARE(textOf(import.classes), QStringLiteral("good: good; scratch: scratch, dent, stain"));
-    setClasses(import, without(now(), {"good", "stain"}), found);
+    setClasses(import, excludeClasses(now(), {"good", "stain"}), found);
     QCOMPARE(textOf(import.classes), QStringLiteral("scratch: scratch, dent"));
-    setClasses(import, apart(now(), {"dent", "good"}), found);
+    setClasses(import, unmergeClasses(now(), {"dent", "good"}), found);
     QCOMPARE(textOf(import.classes), QStringLiteral("good: good; scratch: scratch; dent: dent"));
-    setClasses(import, apart(now(), {"stain"}), found);
+    setClasses(import, unmergeClasses(now(), {"stain"}), found);
     QVERIFY(import.classes.empty());  // all as they are found
 
-    import.goodClass = kOk;
-    setClasses(import, okOrNot(now(), {"good", "stain"}), found);
+    import.goodClass = kOkClassName;
+    setClasses(import, binaryClasses(now(), {"good", "stain"}), found);
     QCOMPARE(textOf(import.classes), QStringLiteral("OK: good, stain; NG: scratch, dent"));
-    QCOMPARE(import.goodClass, std::string(kOk));
-    setClasses(import, apart(now(), {"good", "stain"}), found);
+    QCOMPARE(import.goodClass, std::string(kOkClassName));
+    setClasses(import, unmergeClasses(now(), {"good", "stain"}), found);
     QVERIFY(import.goodClass.empty());  // there is no class of that name any more
 
     import.classes = {{"a", { "gone" }}, { "b", { "dent", "gone" } }};  // as a file written for other data may say
@@ -102,10 +102,10 @@ void TestImportPage::onlyTheNewestWishIsLookedAt()
     m_rig.waits = true;
     m_rig.open({});
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 1, kPatienceMs);
-    DatasetSpec dataset = m_rig.session->asked().dataset;
+    DatasetSpec dataset = m_rig.session->requested().dataset;
     for (int side = 16; side < 26; ++side) {
         dataset.import.height = dataset.import.width = side;
-        m_rig.session->read(dataset, QStringLiteral("size"), "size");
+        m_rig.session->setDatasetSpec(dataset, QStringLiteral("size"), "size");
     }
     QCOMPARE(m_rig.session->history()->count(), 1);  // one field in a row is one step
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 2, kPatienceMs);
@@ -119,7 +119,7 @@ void TestImportPage::aLookThatIsGivenUpLeavesWhatWasFound()
 {
     m_rig.open({});
     QVERIFY(m_rig.settles());
-    const ImportSession::Found before = m_rig.session->found();
+    const ImportSession::ImportPtr before = m_rig.session->found();
     m_rig.waits = true;
     m_rig.find<QTreeView>("importClasses")
         ->model()
@@ -152,12 +152,12 @@ void TestImportPage::whatCannotBeUsedSaysWhyAndCanBeUndone()
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.session->failure().isEmpty(), kPatienceMs);
     QVERIFY(m_rig.session->found() != nullptr);  // still shown
     QVERIFY(!m_rig.find<QPushButton>("importLearn")->isEnabled());
-    QVERIFY(m_rig.page->hindrance().contains(QStringLiteral("only one class")));
+    QVERIFY(m_rig.page->blockingReason().contains(QStringLiteral("only one class")));
     m_rig.session->history()->undo();
-    QVERIFY(m_rig.session->isReady() && m_rig.page->hindrance().isEmpty());
+    QVERIFY(m_rig.session->isReady() && m_rig.page->blockingReason().isEmpty());
     QVERIFY(m_rig.find<QPushButton>("importLearn")->isEnabled());
     m_rig.session->history()->redo();  // known already: nobody looks again
-    QVERIFY(!m_rig.session->isLooking() && !m_rig.session->failure().isEmpty());
+    QVERIFY(!m_rig.session->isInspecting() && !m_rig.session->failure().isEmpty());
 }
 
 void TestImportPage::whatHasGoneCanBeFoundAgain()
@@ -179,12 +179,12 @@ void TestImportPage::whatHasGoneCanBeFoundAgain()
 void TestImportPage::seriousConcernsComeFirst()
 {
     fake::OwnData own;
-    own.concerns = {{Concern::Kind::smallClass, false, {"dent has only 10 pictures.", {}}, {}},
-                    {Concern::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
-                    {Concern::Kind::nearCopies, false, {"2 pictures look alike.", {}}, {1, 2}}};
+    own.concerns = {{DataWarning::Kind::smallClass, false, {"dent has only 10 pictures.", {}}, {}},
+                    {DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
+                    {DataWarning::Kind::nearCopies, false, {"2 pictures look alike.", {}}, {1, 2}}};
     m_rig.open(own);
     QVERIFY(m_rig.settles());
-    const auto* concerns = m_rig.page->findChild<ImportConcerns*>();
+    const auto* concerns = m_rig.page->findChild<ImportWarnings*>();
     const auto lines = [concerns] {
         QStringList seen;
         for (const QLabel* label : concerns->findChildren<QLabel*>()) {
@@ -199,7 +199,7 @@ void TestImportPage::seriousConcernsComeFirst()
     const QList<QPushButton*> shows = concerns->findChildren<QPushButton*>(QStringLiteral("importShow"));
     QCOMPARE(shows.size(), 2);
     shows.front()->click();
-    const ImportGallery& gallery = m_rig.page->findChild<ImportPictures*>()->gallery();
+    const ImportGallery& gallery = m_rig.page->findChild<ImportImages*>()->gallery();
     QVERIFY(gallery.isVisible());
     QCOMPARE(gallery.samples(), (std::vector<std::size_t>{0, 4}));
     QTest::keyClick(m_rig.page->findChild<ImportGallery*>(), Qt::Key_Escape);
@@ -217,7 +217,7 @@ void TestImportPage::droppingAClassOnAnotherMergesThem()
     QVERIFY(m_rig.settles());
     QCOMPARE(model.rowCount(), 2);
     QCOMPARE(model.rowCount(model.index(1, 0)), 2);  // its members stand below it
-    QCOMPARE(model.index(1, ImportClassModel::Pictures).data().toInt(), 20);
+    QCOMPARE(model.index(1, ImportClassModel::Images).data().toInt(), 20);
     QVERIFY(model.setData(model.index(1, 0), QStringLiteral("  defect "), Qt::EditRole));
     QTRY_COMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; defect: scratch, dent"));
     m_rig.session->history()->undo();
@@ -247,7 +247,7 @@ void TestImportPage::aTickLeavesAClassOut()
     QCOMPARE(m_rig.session->found()->report.classNames.size(), std::size_t(2));
     const QModelIndex out = view->model()->index(2, 0);  // behind the others, with what it had
     QCOMPARE(out.data().toString(), QStringLiteral("scratch"));
-    QCOMPARE(out.siblingAtColumn(ImportClassModel::Pictures).data().toInt(), 10);
+    QCOMPARE(out.siblingAtColumn(ImportClassModel::Images).data().toInt(), 10);
     view->setCurrentIndex(out);
     QTest::keyClick(view, Qt::Key_Space);
     QTRY_VERIFY(m_rig.import().classes.empty());
@@ -269,18 +269,18 @@ void TestImportPage::manyClassesBecomeTwo()
 void TestImportPage::whatIsLeftOutGoesIntoTheScenario()
 {
     fake::OwnData own;
-    own.concerns = {{Concern::Kind::copies, false, {"Copies.", {}}, {3, 5}}};
+    own.concerns = {{DataWarning::Kind::copies, false, {"Copies.", {}}, {3, 5}}};
     m_rig.open(own);
     QVERIFY(m_rig.settles());
-    m_rig.page->findChild<ImportConcerns*>()->findChild<QPushButton*>(QStringLiteral("importShow"))->click();
+    m_rig.page->findChild<ImportWarnings*>()->findChild<QPushButton*>(QStringLiteral("importShow"))->click();
     auto* gallery = m_rig.page->findChild<ImportGallery*>();
     QTest::keyClick(gallery, Qt::Key_Home);
     QTest::keyClick(gallery, Qt::Key_Right);
-    QCOMPARE(gallery->chosen(), (std::vector<std::size_t>{5}));
+    QCOMPARE(gallery->selectedSamples(), (std::vector<std::size_t>{5}));
     QTest::keyClick(gallery, Qt::Key_Delete);
     QCOMPARE(m_rig.import().exclude, std::vector<std::string>{"good/5.png"});
     QVERIFY(m_rig.settles());
-    QCOMPARE(m_rig.session->found()->report.samples[5].part, datasets::Part::leftOut);
+    QCOMPARE(m_rig.session->found()->report.samples[5].part, datasets::Split::excluded);
     m_rig.session->history()->undo();
     QVERIFY(m_rig.import().exclude.empty());
 }
@@ -289,16 +289,17 @@ void TestImportPage::startingTakesWhatThePageShows()
 {
     m_rig.open({});
     QVERIFY(m_rig.settles());
-    QVERIFY(!m_rig.lab->isHinderedBy(Lab::Obstacle::data));  // asks for what is entered, as a start does
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));  // asks for what is entered, as a start does
     const Scenario& scenario = m_rig.lab->document()->scenario();
     QCOMPARE(scenario.dataset.path, m_rig.folder.path().toStdString());
     QCOMPARE(scenario.training.batch, 16);
-    QCOMPARE(m_rig.lab->data().held(scenario.dataset), m_rig.session->found()->data);  // nothing is read twice
+    QCOMPARE(m_rig.lab->datasetLoader().cached(scenario.dataset),
+             m_rig.session->found()->data);  // nothing is read twice
     m_rig.lab->document()->history()->undo();
     QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
 
     m_rig.page->hide();  // another page is in front: it is about the scenario again
-    QVERIFY(!m_rig.lab->isHinderedBy(Lab::Obstacle::data));
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
     QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
 }
 
@@ -306,12 +307,12 @@ void TestImportPage::nothingStartsBeforeTheDataWereLookedThrough()
 {
     m_rig.waits = true;
     m_rig.open({});
-    const QSignalSpy refused(m_rig.lab.get(), &Lab::refused);
+    const QSignalSpy refused(m_rig.lab.get(), &Workspace::refused);
     m_rig.lab->start();
     QCOMPARE(refused.count(), 1);
-    QVERIFY(!m_rig.page->hindrance().isEmpty());
+    QVERIFY(!m_rig.page->blockingReason().isEmpty());
     QVERIFY(!m_rig.lab->run()->isActive());
-    const QSignalSpy cleared(m_rig.lab.get(), &Lab::cleared);
+    const QSignalSpy cleared(m_rig.lab.get(), &Workspace::blockerCleared);
     m_rig.waits = false;
     QVERIFY(m_rig.settles());
     QCOMPARE(cleared.count(), 1);
@@ -331,7 +332,7 @@ void TestImportPage::settingsMadeElsewhereStay()
     QCOMPARE(m_rig.page->findChild<ImportProposal*>()->scenario().training.batch, 64);  // shown here, too
     m_rig.find<QPushButton>("importOkOrNot")->click();
     QVERIFY(m_rig.settles());
-    QVERIFY(!m_rig.lab->isHinderedBy(Lab::Obstacle::data));
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
     QCOMPARE(m_rig.lab->document()->scenario().training.batch, 64);
     QCOMPARE(m_rig.lab->document()->scenario().network.latencyMs, 12.0);
 }
@@ -341,14 +342,14 @@ void TestImportPage::everyFileSaysWhereItWent()
     m_rig.open({});
     QVERIFY(m_rig.settles());
     m_rig.find<QPushButton>("importWhere")->click();
-    ImportPlacesModel& model = m_rig.page->findChild<ImportPlaces*>()->model();
+    ImportAssignmentModel& model = m_rig.page->findChild<ImportAssignments*>()->model();
     QCOMPARE(model.rowCount(), 40);
     QTest::keyClicks(m_rig.find<QLineEdit>("importFind"), QStringLiteral("test SCRATCH"));
     QCOMPARE(model.rowCount(), 2);  // all words, anywhere, in any case
-    QCOMPARE(model.index(0, ImportPlacesModel::Name).data().toString(), QStringLiteral("scratch/4.png"));
+    QCOMPARE(model.index(0, ImportAssignmentModel::Name).data().toString(), QStringLiteral("scratch/4.png"));
 }
 
-void TestImportPage::sixtyThousandPicturesAreShownAsTheyAreSeen()
+void TestImportPage::sixtyThousandImagesAreShownAsTheyAreSeen()
 {
     fake::OwnData own;
     own.classes.clear();
@@ -357,20 +358,20 @@ void TestImportPage::sixtyThousandPicturesAreShownAsTheyAreSeen()
     }
     m_rig.open(own);
     QVERIFY(m_rig.settles());
-    auto* pictures = m_rig.page->findChild<ImportPictures*>();
-    gossip::ui::Names all;
+    auto* images = m_rig.page->findChild<ImportImages*>();
+    gossip::ui::ClassNameList all;
     for (const auto& [name, count] : own.classes) {
         all.push_back(name);
     }
-    pictures->showClasses(m_rig.session->found(), QStringLiteral("all"), all);
-    ImportGallery& gallery = pictures->gallery();
+    images->showClasses(m_rig.session->found(), QStringLiteral("all"), all);
+    ImportGallery& gallery = images->gallery();
     QCOMPARE(gallery.samples().size(), std::size_t(60000));
     gallery.setParent(nullptr);  // a window of its own: the page shows its overview
     gallery.resize(800, 500);
     gallery.show();
     QTest::keyClick(&gallery, Qt::Key_End);
-    QCOMPARE(gallery.chosen(), (std::vector<std::size_t>{59999}));
-    // The last picture is grey level 599 % 256 all over; it must stand in the lowest row.
+    QCOMPARE(gallery.selectedSamples(), (std::vector<std::size_t>{59999}));
+    // The last image is gray level 599 % 256 all over; it must stand in the lowest row.
     const QImage seen = gallery.viewport()->grab().toImage();
     int found = 0;
     for (int y = seen.height() / 2; y < seen.height(); ++y) {
@@ -378,7 +379,7 @@ void TestImportPage::sixtyThousandPicturesAreShownAsTheyAreSeen()
             found += seen.pixelColor(x, y).rgb() == qRgb(87, 87, 87) ? 1 : 0;
         }
     }
-    gallery.setParent(pictures);
+    gallery.setParent(images);
     QVERIFY2(found > 500, qPrintable(QString::number(found)));
 }
 
@@ -405,9 +406,9 @@ void TestImportPage::noTextIsCutOff()
         own.classes.emplace_back(
             (i % 2 ? "第二工場 外観検査 傷あり " : "surface without any visible defect ") + std::to_string(i), 20);
     }
-    own.plants = {"A", "Plant of the very long name in the north"};
-    own.concerns = {{Concern::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
-                    {Concern::Kind::unreadable, false, {"3 of 1,200 pictures could not be read.", {}}, {1, 2}}};
+    own.sites = {"A", "Plant of the very long name in the north"};
+    own.concerns = {{DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
+                    {DataWarning::Kind::unreadable, false, {"3 of 1,200 pictures could not be read.", {}}, {1, 2}}};
     m_rig.open(own);
     QVERIFY(m_rig.settles());
     for (const QSize size : {QSize(1108, 584), QSize(1208, 704), QSize(1848, 984)}) {

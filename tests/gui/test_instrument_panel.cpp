@@ -43,7 +43,7 @@ gossip::Record recordAt(double timeS, int workers, bool evaluated)
 {
     gossip::Record record;
     record.metrics.timeS = timeS;
-    gossip::Instruments taken;
+    gossip::Diagnostics taken;
     taken.timeS = timeS;
     taken.layers = {{"layer0", 100, 0.1 * timeS}, {"layer1", 10, 0.3 * timeS}};
     taken.contraction = 0.9;
@@ -51,12 +51,12 @@ gossip::Record recordAt(double timeS, int workers, bool evaluated)
         taken.workers.push_back(i);
     }
     if (evaluated) {
-        auto plane = std::make_shared<gossip::PathPlane>();
-        plane->shownShare = 0.75;
+        auto plane = std::make_shared<gossip::TrajectoryProjection>();
+        plane->explainedVariance = 0.75;
         for (double t = 0.0; t <= timeS; t += 1.0) {
             plane->timesS.push_back(t);
             for (int i = 0; i < workers; ++i) {
-                plane->places.push_back({float(t), float(i) * 0.1F});
+                plane->points.push_back({float(t), float(i) * 0.1F});
             }
         }
         for (int i = 0; i < workers; ++i) {
@@ -66,9 +66,9 @@ gossip::Record recordAt(double timeS, int workers, bool evaluated)
                 taken.expectedPerStep.push_back(i == j ? 0.0F : 0.025F);
             }
         }
-        taken.paths = plane;
+        taken.trajectories = plane;
     }
-    record.instruments = std::make_shared<const gossip::Instruments>(std::move(taken));
+    record.diagnostics = std::make_shared<const gossip::Diagnostics>(std::move(taken));
     return record;
 }
 
@@ -101,15 +101,15 @@ void TestInstrumentPanel::initTestCase()
 
 void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endless(4));
     RunHistory history(lab.run());
-    InstrumentPanel panel(&history, 1, nullptr);
+    DiagnosticsPanel panel(&history, 1, nullptr);
     int with = 0;
     int without = 0;
     connect(lab.run(), &RunSession::updated, &panel, [&](const gossip::RunUpdate& update) {
-        for (const gossip::Record& record : update.news.records) {
-            ++(record.instruments ? with : without);
+        for (const gossip::Record& record : update.delta.records) {
+            ++(record.diagnostics ? with : without);
         }
     });
     lab.start();
@@ -122,7 +122,7 @@ void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
     QTRY_VERIFY_WITH_TIMEOUT(pages->currentIndex() == 1, kPatienceMs);
     QVERIFY(with > 0);
     // What is drawn is what the engine says.
-    const auto shown = history.instruments().newestEvaluated();
+    const auto shown = history.diagnostics().newestEvaluated();
     QCOMPARE(panel.findChildren<HeatMap*>().front()->values().rows.size(), 4);
     QCOMPARE(shown->layers.size(), std::size_t(3));  // 256, 128 and the classes
     panel.hide();
@@ -135,24 +135,24 @@ void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
 
 void TestInstrumentPanel::everyInstrumentShowsItsNumbers()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endless(6));
     RunHistory history(lab.run());
-    InstrumentPanel panel(&history, 1, nullptr);
-    history.begin(lab.document()->scenario());
+    DiagnosticsPanel panel(&history, 1, nullptr);
+    history.reset(lab.document()->scenario());
     panel.resize(300, 1400);
     panel.show();
     gossip::RunUpdate update;
-    update.news.records = {recordAt(2.0, 6, true), recordAt(2.5, 6, false)};
+    update.delta.records = {recordAt(2.0, 6, true), recordAt(2.5, 6, false)};
     Q_EMIT lab.run()->updated(update);
     const auto maps = panel.findChildren<HeatMap*>();
     QCOMPARE(maps.size(), 3);
     QVERIFY2(maps[0]->cellText(0, 5).endsWith(QStringLiteral(": 10")), qPrintable(maps[0]->cellText(0, 5)));
     QVERIFY2(maps[1]->cellText(1, 2).contains(QLocale().toString(2.0, 'f', 2)), qPrintable(maps[1]->cellText(1, 2)));
     QVERIFY2(maps[2]->cellText(1, 2).contains(QLocale().toString(2.5, 'f', 2)), qPrintable(maps[2]->cellText(1, 2)));
-    QCOMPARE(maps[1]->values().most, maps[2]->values().most);
+    QCOMPARE(maps[1]->values().maxValue, maps[2]->values().maxValue);
     QCOMPARE(panel.findChild<LayerBars*>()->text(), QStringLiteral("Layer 1: 0.25, Layer 2: 0.75"));
-    QVERIFY(panel.findChild<PathView*>()->accessibleDescription().contains(QStringLiteral("75")));
+    QVERIFY(panel.findChild<TrajectoryView*>()->accessibleDescription().contains(QStringLiteral("75")));
     bool agreement = false;
     for (const QLabel* label : panel.findChildren<QLabel*>()) {
         agreement |= label->text().contains(QStringLiteral("0.9000, half in 6.6 rounds"));
@@ -162,17 +162,17 @@ void TestInstrumentPanel::everyInstrumentShowsItsNumbers()
 
 void TestInstrumentPanel::lookingBackShowsTheInstrumentsOfThen()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endless(6));
     RunHistory history(lab.run());
-    InstrumentPanel panel(&history, 1, nullptr);
-    history.begin(lab.document()->scenario());
+    DiagnosticsPanel panel(&history, 1, nullptr);
+    history.reset(lab.document()->scenario());
     panel.resize(300, 600);
     panel.show();
     gossip::RunUpdate update;
     for (int t = 1; t <= 10; ++t) {
-        update.now.timeS = t;
-        update.news.records = {recordAt(t, 6, true)};
+        update.status.timeS = t;
+        update.delta.records = {recordAt(t, 6, true)};
         Q_EMIT lab.run()->updated(update);
     }
     HeatMap* distances = panel.findChildren<HeatMap*>().front();
@@ -187,7 +187,7 @@ void TestInstrumentPanel::lookingBackShowsTheInstrumentsOfThen()
 
 void TestInstrumentPanel::historiesStayBoundedAndEvenlySpread()
 {
-    InstrumentHistory history;
+    DiagnosticsHistory history;
     QVERIFY(history.at(std::nullopt) == nullptr && history.evaluatedAt(3.0) == nullptr);
     for (int t = 0; t < 1000; ++t) {
         history.add(recordAt(t, 2, t % 2 == 0));
@@ -196,46 +196,46 @@ void TestInstrumentPanel::historiesStayBoundedAndEvenlySpread()
     QCOMPARE(history.evaluatedAt(std::nullopt)->timeS, 998.0);
     QCOMPARE(history.evaluatedAt(0.0)->timeS, 0.0);
     for (int t = 0; t < 1000; t += 7) {
-        QVERIFY(t - history.evaluatedAt(t)->timeS <= 4.0 * 1000.0 / InstrumentHistory::kMostKept);
+        QVERIFY(t - history.evaluatedAt(t)->timeS <= 4.0 * 1000.0 / DiagnosticsHistory::kMaxEntries);
     }
 }
 
 void TestInstrumentPanel::theLargeWindowShowsTheSame()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(endless(6));
     RunHistory history(lab.run());
-    InstrumentPanel panel(&history, 1, nullptr);
-    history.begin(lab.document()->scenario());
+    DiagnosticsPanel panel(&history, 1, nullptr);
+    history.reset(lab.document()->scenario());
     panel.resize(300, 600);
     panel.show();
     gossip::RunUpdate update;
-    update.news.records = {recordAt(3.0, 6, true)};
+    update.delta.records = {recordAt(3.0, 6, true)};
     Q_EMIT lab.run()->updated(update);
     panel.showLarge();
-    auto* large = panel.findChild<InstrumentPanel*>();
+    auto* large = panel.findChild<DiagnosticsPanel*>();
     QVERIFY(large != nullptr && large->isVisible());
     QCOMPARE(large->findChildren<HeatMap*>().front()->values().cells,
              panel.findChildren<HeatMap*>().front()->values().cells);
-    update.news.records = {recordAt(4.0, 6, true)};
+    update.delta.records = {recordAt(4.0, 6, true)};
     Q_EMIT lab.run()->updated(update);
     QCOMPARE(large->findChildren<HeatMap*>().front()->values().cells[1], 4.0);
     large->window()->close();
-    QTRY_VERIFY(panel.findChild<InstrumentPanel*>() == nullptr);
+    QTRY_VERIFY(panel.findChild<DiagnosticsPanel*>() == nullptr);
     Q_EMIT lab.run()->updated(update);
     panel.showLarge();
-    QVERIFY(panel.findChild<InstrumentPanel*>() != nullptr);
+    QVERIFY(panel.findChild<DiagnosticsPanel*>() != nullptr);
 }
 
 void TestInstrumentPanel::everyPartHasANameAndTwoSentencesOfHelp()
 {
-    Lab lab;
+    Workspace lab;
     RunHistory history(lab.run());
-    InstrumentPanel panel(&history, 1, nullptr);
+    DiagnosticsPanel panel(&history, 1, nullptr);
     int parts = 0;
     for (QWidget* part : panel.findChildren<QWidget*>()) {
         const bool own =
-            qobject_cast<HeatMap*>(part) || qobject_cast<LayerBars*>(part) || qobject_cast<PathView*>(part);
+            qobject_cast<HeatMap*>(part) || qobject_cast<LayerBars*>(part) || qobject_cast<TrajectoryView*>(part);
         if (!own && qobject_cast<QPushButton*>(part) == nullptr) {
             continue;
         }

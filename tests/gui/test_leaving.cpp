@@ -38,7 +38,7 @@ private Q_SLOTS:
     void theEndOfTheSessionSavesUnasked();
 
 private:
-    [[nodiscard]] Lab& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
     void startRun();
     void answer(const QStringList& buttons);
     void closeAnswering(const QStringList& buttons);
@@ -54,8 +54,8 @@ void TestLeaving::startRun()
     QString why;
     QVERIFY(lab().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().now.steps > 8,
-                             kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
 }
 
 /// Presses these in the next questions, one after the other.
@@ -129,10 +129,10 @@ void TestLeaving::aRaceIsAskedAbout()
     QTemporaryDir folder;
     QString why;
     QVERIFY(lab().document()->save(folder.filePath(QStringLiteral("own.json")), &why));
-    RaceLab& race = m_rig.window->findChild<RacePage*>()->race();
+    RaceController& race = m_rig.window->findChild<RacePage*>()->race();
     m_rig.window->findChild<QDoubleSpinBox*>(QStringLiteral("raceEpochs"))->setValue(500.0);
     m_rig.window->findChild<QPushButton*>(QStringLiteral("raceStart"))->click();
-    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), RaceLab::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), RaceController::Phase::racing, kPatienceMs);
     closeAnswering({QStringLiteral("Keep racing")});
     QVERIFY(m_rig.window->isVisible() && race.isActive());
     closeAnswering({QStringLiteral("End it and close")});
@@ -159,7 +159,7 @@ void TestLeaving::aModelThatIsBeingWrittenIsFinishedUnasked()
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QTemporaryDir folder;
     const QString file = folder.filePath(QStringLiteral("model.onnx"));
-    m_rig.window->findChild<ExportPanel*>()->exportOnnx(file);
+    m_rig.window->findChild<ExportPanel*>()->exportModel(file);
     closeAnswering({});
     m_rig.close();
     QVERIFY(QFileInfo(file).size() > 0);
@@ -170,7 +170,7 @@ void TestLeaving::anotherScenarioIsOpenedOnceTheRunMayEnd()
     startRun();
     const auto open = [this](const QString& button) {
         answer({button});
-        m_rig.window->findChild<ScenarioFiles*>()->openPath(shippedPath(QStringLiteral("scenarios/averaging.json")));
+        m_rig.window->findChild<ScenarioFiles*>()->openPath(bundledPath(QStringLiteral("scenarios/averaging.json")));
     };
     open(QStringLiteral("Keep running"));
     QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
@@ -187,7 +187,7 @@ void TestLeaving::theEndOfTheSessionSavesUnasked()
     edited.seed = 99;
     lab().document()->setScenario(edited);
     const QString folder = lab().run()->folder();
-    m_rig.window->leaveUnasked();
+    m_rig.window->quitWithoutPrompt();
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
     QVERIFY(QApplication::activeModalWidget() == nullptr);
     QVERIFY(QFile::exists(folder + QStringLiteral("/summary.json")));
@@ -195,8 +195,8 @@ void TestLeaving::theEndOfTheSessionSavesUnasked()
     MainWindow next(m_rig.language());
     next.openAtStart({});
     next.show();
-    QVERIFY2(next.messages().sentence().contains(QStringLiteral("changes are still there")),
-             qPrintable(next.messages().sentence()));
+    QVERIFY2(next.messageBar().message().contains(QStringLiteral("changes are still there")),
+             qPrintable(next.messageBar().message()));
 }
 
 QTEST_MAIN(TestLeaving)

@@ -61,7 +61,7 @@ private:
     void begin(int lesson);
     void runToTheEnd();
     void dragTo(int percent);
-    [[nodiscard]] Lab& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
     template <class Widget>
     Widget* find(const char* name = "")
     {
@@ -132,7 +132,7 @@ void TestLessons::theCardsBeginTheirLessons()
         QVERIFY(bar().isVisible() && find<QPushButton>("lessonRun")->isVisible());
         QCOMPARE(mark().isVisible(), first.limits.empty());
         QVERIFY(bar().heading().endsWith(scenarioDescription(first.scenario)));
-        QVERIFY(bar().text().startsWith(byLanguage(first.question)));
+        QVERIFY(bar().text().startsWith(textInCurrentLanguage(first.question)));
         QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(first.scenario));
         QVERIFY(!lab().document()->isModified());
         QCOMPARE(lab().run()->pace(), 1.0);
@@ -191,14 +191,15 @@ void TestLessons::anAnswerIsChosenBeforeTheRun()
     QVERIFY(find<QPushButton>("lessonRun")->isEnabled());
     runToTheEnd();
     QCOMPARE(bar().heading(), QStringLiteral("Measured: \"%1\". You guessed: \"%2\".")
-                                  .arg(byLanguage(step.answers[0]), byLanguage(step.answers[2])));
+                                  .arg(textInCurrentLanguage(step.answers[0]), textInCurrentLanguage(step.answers[2])));
     QVERIFY2(!bar().text().contains(QLatin1Char('{')) && bar().text().startsWith(QStringLiteral("17 % is left")),
              qPrintable(bar().text()));
     press("lessonAgain");
     QVERIFY(!find<QPushButton>("lessonRun")->isEnabled());  // nothing is chosen any more
     choose(0);
     runToTheEnd();
-    QCOMPARE(bar().heading(), QStringLiteral("Just as you guessed: \"%1\".").arg(byLanguage(step.answers[0])));
+    QCOMPARE(bar().heading(),
+             QStringLiteral("Just as you guessed: \"%1\".").arg(textInCurrentLanguage(step.answers[0])));
     press("lessonNext");
     choose(0);
     runToTheEnd();
@@ -214,15 +215,15 @@ void TestLessons::theBarTellsHowFarOffAndWhyAndLeadsOn()
         QVERIFY(bar().heading().startsWith(QStringLiteral("%1/%2").arg(i + 1).arg(lesson.steps.size())));
         QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(step.scenario));
         QVERIFY(mark().isEnabled());
-        QCOMPARE(find<QPushButton>("lessonNext")->isVisible(), step.why.empty());
+        QCOMPARE(find<QPushButton>("lessonNext")->isVisible(), step.explanation.empty());
         mark().setValue(2);
         runToTheEnd();
         const int measured = qRound(100.0 * *lab().run()->summary()->final.metrics.workerAccuracyMean);
         QCOMPARE(bar().heading(),
                  QStringLiteral("%1 points higher than you guessed: %2 %, not 2 %.").arg(measured - 2).arg(measured));
-        QCOMPARE(bar().text() == byLanguage(step.question), step.why.empty());
-        QCOMPARE(mark().isEnabled(), step.why.empty());  // an open question is tried again
-        QCOMPARE(find<QPushButton>("lessonRun")->isVisible(), step.why.empty());
+        QCOMPARE(bar().text() == textInCurrentLanguage(step.question), step.explanation.empty());
+        QCOMPARE(mark().isEnabled(), step.explanation.empty());  // an open question is tried again
+        QCOMPARE(find<QPushButton>("lessonRun")->isVisible(), step.explanation.empty());
         press("lessonNext");
     }
     QCOMPARE(lab().document()->scenario().name, m_lessons[kDigits + 1].id);
@@ -232,7 +233,7 @@ void TestLessons::whoHadAHandInItIsTold()
 {
     begin(kDigits);
     press("lessonRun");
-    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().now.steps > 20, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QVERIFY(bar().heading().contains(QStringLiteral("than you guessed")));
@@ -243,12 +244,12 @@ void TestLessons::startAgainEndsTheRunFirst()
 {
     begin(kDigits);
     press("lessonRun");
-    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().now.steps > 20, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
     QVERIFY(!mark().isEnabled() && !find<QPushButton>("lessonRun")->isEnabled());
     press("lessonAgain");
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::idle, kPatienceMs);
     QVERIFY(mark().isEnabled() && find<QPushButton>("lessonRun")->isEnabled());
-    QVERIFY(bar().text().startsWith(byLanguage(m_lessons[kDigits].steps[0].question)));
+    QVERIFY(bar().text().startsWith(textInCurrentLanguage(m_lessons[kDigits].steps[0].question)));
 }
 
 void TestLessons::oneControlIsLitAndNoneIsLocked()
@@ -267,12 +268,12 @@ void TestLessons::oneControlIsLitAndNoneIsLocked()
     for (const char* name : {"crash", "slow", "cut", "restore", "latency", "loss", "start", "pause", "stop"}) {
         const auto* other = find<QWidget>(name);
         const auto* effect = qobject_cast<QGraphicsOpacityEffect*>(other->graphicsEffect());
-        QVERIFY2(effect != nullptr && effect->opacity() == Spotlight::kDimmed, name);
+        QVERIFY2(effect != nullptr && effect->opacity() == Spotlight::kDimmedOpacity, name);
     }
     press("start");  // a dimmed control works as ever
-    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().now.steps > 20, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
     press("crash");
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.workers[1].state, gossip::WorkerState::crashed, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers[1].state, gossip::WorkerState::crashed, kPatienceMs);
     m_rig.language().setChoice(QStringLiteral("ja"));
     QTRY_VERIFY(ring->geometry().contains(around()));
     QTRY_VERIFY(bar().text().startsWith(QString::fromStdString(m_lessons[kGossip].steps[0].question.at("ja"))));
@@ -339,14 +340,14 @@ void TestLessons::theLastLessonGoesOnWithOwnData()
 void TestLessons::ownLessonsAppearAndMistakesAreTold()
 {
     for (const char* name : {"mine", "broken"}) {
-        const QDir own(ownLessonsFolder() + QLatin1Char('/') + QLatin1String(name));
+        const QDir own(userLessonsFolder() + QLatin1Char('/') + QLatin1String(name));
         QVERIFY(own.mkpath(QStringLiteral(".")));
         for (const char* file : {"lesson.json", "scenario.json", "ja.md"}) {
-            QVERIFY(QFile::copy(shippedPath(QStringLiteral("lessons/06-gossip/") + QLatin1String(file)),
+            QVERIFY(QFile::copy(bundledPath(QStringLiteral("lessons/06-gossip/") + QLatin1String(file)),
                                 own.filePath(QLatin1String(file))));
         }
     }
-    QVERIFY(QFile::remove(ownLessonsFolder() + QStringLiteral("/broken/scenario.json")));
+    QVERIFY(QFile::remove(userLessonsFolder() + QStringLiteral("/broken/scenario.json")));
     m_rig.open();
     m_rig.window->setPage(Page::learn);
     QCOMPARE(cards().size(), qsizetype(m_lessons.size()) + 1);
@@ -357,7 +358,7 @@ void TestLessons::ownLessonsAppearAndMistakesAreTold()
     QVERIFY(said.join(QLatin1Char('\n')).contains(QStringLiteral("broken: scenario.json cannot be read")));
     QTest::mouseClick(cards().last(), Qt::LeftButton);
     QCOMPARE(lab().document()->scenario().name, std::string("mine"));
-    QVERIFY(QDir(ownLessonsFolder()).removeRecursively());
+    QVERIFY(QDir(userLessonsFolder()).removeRecursively());
     m_rig.window->setPage(Page::learn);  // read anew
     QCOMPARE(cards().size(), qsizetype(m_lessons.size()));
 }
@@ -413,8 +414,8 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
             }
             // The longest that can be said at the end: with what is chance.
             const QString chance = LessonBar::tr(" Chance alone moves this figure by some %1 points.");
-            const std::string why = gossip::withFigures(byLanguage(step.why).toStdString(),
-                                                        [](const std::string&) { return std::string("88.8 %"); });
+            const std::string why = gossip::fillPlaceholders(textInCurrentLanguage(step.explanation).toStdString(),
+                                                             [](const std::string&) { return std::string("88.8 %"); });
             for (const QLabel* label : labels) {
                 if (label->wordWrap()) {
                     const QRect room(0, 0, label->width(), 10000);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The colours of theme.json and the signs of the map, judged by numbers: contrast (WCAG 2), difference (CIEDE2000) as
+// The colors of theme.json and the signs of the map, judged by numbers: contrast (WCAG 2), difference (CIEDE2000) as
 // people with protanopia, deuteranopia and tritanopia see it (Machado, Oliveira, Fernandes 2009, severity 1), and
-// pictures in greys.
+// images in grays.
 #include "ui/look/theme.h"
 #include "ui/views/message_layer.h"
 #include "ui/views/sign_legend.h"
@@ -91,13 +91,13 @@ double difference(const Vector& one, const Vector& two)
         return degrees < 0.0 ? degrees + 360.0 : degrees;
     };
     const double h1 = hue(a1, one[2]), h2 = hue(a2, two[2]);
-    const bool grey = c1 * c2 == 0.0;
-    double dh = grey ? 0.0 : h2 - h1;
+    const bool gray = c1 * c2 == 0.0;
+    double dh = gray ? 0.0 : h2 - h1;
     dh += dh > 180.0 ? -360.0 : dh < -180.0 ? 360.0 : 0.0;
     const double dH = 2.0 * std::sqrt(c1 * c2) * std::sin(0.5 * dh * kDegree);
     const double l = 0.5 * (one[0] + two[0]), c = 0.5 * (c1 + c2);
     double h = h1 + h2;
-    if (!grey) {
+    if (!gray) {
         h = std::abs(h1 - h2) <= 180.0 ? 0.5 * h : 0.5 * (h < 360.0 ? h + 360.0 : h - 360.0);
     }
     const double t = 1.0 - 0.17 * std::cos((h - 30.0) * kDegree) + 0.24 * std::cos(2.0 * h * kDegree) +
@@ -132,7 +132,7 @@ QImage paper(int side)
     return image;
 }
 
-/// Share of the pixels whose grey differs clearly.
+/// Share of the pixels whose gray differs clearly.
 double differentShare(const QImage& one, const QImage& two)
 {
     constexpr int kClear = 40;  // of 255
@@ -155,13 +155,13 @@ private Q_SLOTS:
     void theFormulaGivesThePublishedDifferences();
     void textsAndShapesStandOut_data() { themes(); }
     void textsAndShapesStandOut();
-    void coloursDifferForEveryEye_data();
-    void coloursDifferForEveryEye();
+    void colorsDifferForEveryEye_data();
+    void colorsDifferForEveryEye();
     void everyProtocolHasALineOfItsOwn();
-    void everyWorkerStateIsToldApartInGreys_data() { themes(); }
-    void everyWorkerStateIsToldApartInGreys();
-    void everyMessageStateIsToldApartInGreys_data() { themes(); }
-    void everyMessageStateIsToldApartInGreys();
+    void everyWorkerStateIsToldApartInGrays_data() { themes(); }
+    void everyWorkerStateIsToldApartInGrays();
+    void everyMessageStateIsToldApartInGrays_data() { themes(); }
+    void everyMessageStateIsToldApartInGrays();
     void theLegendTellsAllSignsApart_data() { themes(); }
     void theLegendTellsAllSignsApart();
 
@@ -233,7 +233,7 @@ void TestLook::textsAndShapesStandOut()
     }
 }
 
-void TestLook::coloursDifferForEveryEye_data()
+void TestLook::colorsDifferForEveryEye_data()
 {
     QTest::addColumn<QString>("theme");
     QTest::addColumn<int>("eye");
@@ -244,7 +244,7 @@ void TestLook::coloursDifferForEveryEye_data()
     }
 }
 
-void TestLook::coloursDifferForEveryEye()
+void TestLook::colorsDifferForEveryEye()
 {
     QFETCH(QString, theme);
     QFETCH(int, eye);
@@ -260,7 +260,7 @@ void TestLook::coloursDifferForEveryEye()
     }
 }
 
-/// By its family's colour, which the test above judges, or else by the shortest piece that stands beside a name.
+/// By its family's color, which the test above judges, or else by the shortest piece that stands beside a name.
 void TestLook::everyProtocolHasALineOfItsOwn()
 {
     constexpr int kSample = 28;  // px
@@ -281,113 +281,112 @@ void TestLook::everyProtocolHasALineOfItsOwn()
     }
 }
 
-void TestLook::everyWorkerStateIsToldApartInGreys()
+void TestLook::everyWorkerStateIsToldApartInGrays()
 {
     QFETCH(QString, theme);
     m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
     using gossip::WorkerState;
-    std::vector<std::pair<const char*, QImage>> pictures;
-    const auto draw = [&pictures](const char* name, const auto& change) {
-        WorkerLook look;
+    std::vector<std::pair<const char*, QImage>> images;
+    const auto draw = [&images](const char* name, const auto& change) {
+        WorkerAppearance look;
         look.started = true;
-        look.named = false;
+        look.showsName = false;
         look.accuracy = 0.6;
         look.radius = 24.0;
         change(look);
         WorkerItem item(0);
-        item.setLook(look);
+        item.setAppearance(look);
         QImage image = paper(84);
         QPainter painter(&image);
         painter.translate(42, 42);
         item.paint(&painter, nullptr, nullptr);
-        pictures.emplace_back(name, image);
+        images.emplace_back(name, image);
     };
-    draw("not started", [](WorkerLook& look) { look.started = false; });
-    draw("cut", [](WorkerLook& look) { look.cut = true; });
-    draw("selected", [](WorkerLook& look) { look.selected = true; });
+    draw("not started", [](WorkerAppearance& look) { look.started = false; });
+    draw("cut", [](WorkerAppearance& look) { look.cutOff = true; });
+    draw("selected", [](WorkerAppearance& look) { look.current = true; });
     for (const auto& [name, state] : {std::pair{"running", WorkerState::running},
                                       {"slow", WorkerState::slow},
                                       {"crashed", WorkerState::crashed},
                                       {"rejoining", WorkerState::rejoining},
                                       {"diverged", WorkerState::diverged},
                                       {"waiting", WorkerState::waiting}}) {
-        draw(name, [state = state](WorkerLook& look) { look.state = state; });
+        draw(name, [state = state](WorkerAppearance& look) { look.state = state; });
     }
-    draw("sends broken data", [](WorkerLook& look) { look.corrupt = true; });
-    draw("chosen", [](WorkerLook& look) { look.chosen = true; });
-    draw("server", [](WorkerLook& look) { look.server = true; });
-    draw("server that is asked", [](WorkerLook& look) {
+    draw("sends broken data", [](WorkerAppearance& look) { look.corrupt = true; });
+    draw("chosen", [](WorkerAppearance& look) { look.multiSelected = true; });
+    draw("server", [](WorkerAppearance& look) { look.server = true; });
+    draw("server that is asked", [](WorkerAppearance& look) {
         look.server = true;
-        look.waiting = 3;
+        look.queueLength = 3;
     });
-    for (std::size_t i = 0; i < pictures.size(); ++i) {
+    for (std::size_t i = 0; i < images.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j) {
-            const double share = differentShare(pictures[i].second, pictures[j].second);
-            QVERIFY2(share > 0.007,
-                     qPrintable(QStringLiteral("%1, %2: %3")
-                                    .arg(QLatin1String(pictures[i].first), QLatin1String(pictures[j].first))
-                                    .arg(share)));
+            const double share = differentShare(images[i].second, images[j].second);
+            QVERIFY2(share > 0.007, qPrintable(QStringLiteral("%1, %2: %3")
+                                                   .arg(QLatin1String(images[i].first), QLatin1String(images[j].first))
+                                                   .arg(share)));
         }
     }
 }
 
-void TestLook::everyMessageStateIsToldApartInGreys()
+void TestLook::everyMessageStateIsToldApartInGrays()
 {
     QFETCH(QString, theme);
     m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
-    using gossip::MessageFate;
-    std::vector<std::pair<const char*, QImage>> pictures;
-    const auto draw = [&pictures](const char* name, gossip::MessageTrace trace, Flight::Phase phase, int server = -1) {
+    using gossip::MessageStatus;
+    std::vector<std::pair<const char*, QImage>> images;
+    const auto draw = [&images](const char* name, gossip::MessageTrace trace, AnimatedMessage::Phase phase,
+                                int server = -1) {
         MapLayout layout;
-        layout.centres = {{-100, 0}, {100, 0}};
+        layout.centers = {{-100, 0}, {100, 0}};
         layout.radius = 25.0;
         trace.id = 1;
         trace.from = 0;
         trace.to = 1;
-        FlightBook book;
+        MessageAnimator book;
         book.setServer(server);
         book.add({trace}, 0.0);
         double now = 0.0;
-        while (now < 10.0 && !book.isEmpty() && (book.flights().front().phase != phase || now < 0.15)) {
+        while (now < 10.0 && !book.isEmpty() && (book.messages().front().phase != phase || now < 0.15)) {
             book.advance(now += 0.01);
         }
         QVERIFY2(!book.isEmpty(), name);
         MessageLayer layer(book, layout);
-        layer.setRoom(QRectF(-150, -50, 300, 100));
+        layer.setBounds(QRectF(-150, -50, 300, 100));
         layer.setColor(gossip::ui::theme().gossip);
         layer.setNow(now);
         QImage image = paper(24);
         QPainter painter(&image);
-        painter.translate(QPointF(12, 12) - layer.position(book.flights().front()));
+        painter.translate(QPointF(12, 12) - layer.position(book.messages().front()));
         layer.paint(&painter, nullptr, nullptr);
-        pictures.emplace_back(name, image);
+        images.emplace_back(name, image);
     };
     gossip::MessageTrace trace;
     trace.arrivesS = 0.02;
-    draw("on its way", trace, Flight::Phase::flying);
+    draw("on its way", trace, AnimatedMessage::Phase::flying);
     trace.resent = true;
-    draw("resent", trace, Flight::Phase::flying);
+    draw("resent", trace, AnimatedMessage::Phase::flying);
     trace.resent = false;
     trace.request = true;
-    draw("request", trace, Flight::Phase::flying);
+    draw("request", trace, AnimatedMessage::Phase::flying);
     trace.request = false;
-    draw("answer", trace, Flight::Phase::flying, 0);
-    trace.fate = MessageFate::delivered;
-    draw("arrived", trace, Flight::Phase::arrived);
-    trace.ageSteps = FlightBook::kStaleSteps;
-    draw("stale", trace, Flight::Phase::flying);
+    draw("answer", trace, AnimatedMessage::Phase::flying, 0);
+    trace.status = MessageStatus::delivered;
+    draw("arrived", trace, AnimatedMessage::Phase::arrived);
+    trace.ageSteps = MessageAnimator::kStaleSteps;
+    draw("stale", trace, AnimatedMessage::Phase::flying);
     trace.ageSteps = 0;
-    trace.fate = MessageFate::lost;
-    draw("lost", trace, Flight::Phase::lost);
-    trace.fate = MessageFate::rejected;
-    draw("rejected", trace, Flight::Phase::rejected);
-    for (std::size_t i = 0; i < pictures.size(); ++i) {
+    trace.status = MessageStatus::lost;
+    draw("lost", trace, AnimatedMessage::Phase::lost);
+    trace.status = MessageStatus::rejected;
+    draw("rejected", trace, AnimatedMessage::Phase::rejected);
+    for (std::size_t i = 0; i < images.size(); ++i) {
         for (std::size_t j = 0; j < i; ++j) {
-            const double share = differentShare(pictures[i].second, pictures[j].second);
-            QVERIFY2(share > 0.02,
-                     qPrintable(QStringLiteral("%1, %2: %3")
-                                    .arg(QLatin1String(pictures[i].first), QLatin1String(pictures[j].first))
-                                    .arg(share)));
+            const double share = differentShare(images[i].second, images[j].second);
+            QVERIFY2(share > 0.02, qPrintable(QStringLiteral("%1, %2: %3")
+                                                  .arg(QLatin1String(images[i].first), QLatin1String(images[j].first))
+                                                  .arg(share)));
         }
     }
 }
@@ -396,19 +395,19 @@ void TestLook::theLegendTellsAllSignsApart()
 {
     QFETCH(QString, theme);
     m_themes->setChoice(theme == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::light);
-    const auto pictures = [](const std::vector<SignMeaning>& signs) {
+    const auto images = [](const std::vector<MapLegendEntry>& signs) {
         std::vector<std::pair<QString, QImage>> drawn;
-        for (const SignMeaning& sign : signs) {
-            QImage image = paper(int(2 * kSignReach));
+        for (const MapLegendEntry& sign : signs) {
+            QImage image = paper(int(2 * kLegendSymbolRadius));
             QPainter painter(&image);
-            painter.translate(kSignReach, kSignReach);
+            painter.translate(kLegendSymbolRadius, kLegendSymbolRadius);
             sign.paint(painter);
             drawn.emplace_back(sign.text, image);
         }
         return drawn;
     };
-    const auto machines = pictures(machineSigns());
-    const auto messages = pictures(messageSigns(gossip::ui::theme().gossip));
+    const auto machines = images(workerLegendEntries());
+    const auto messages = images(messageLegendEntries(gossip::ui::theme().gossip));
     // Six states of a worker; its number, not started, cut off, broken data, selected, server. Five signs of messages;
     // lost, rejected.
     QVERIFY(machines.size() == 12 && messages.size() == 7);

@@ -69,9 +69,9 @@ private Q_SLOTS:
     void everyPageHasOnePrimaryButton();
     void aPauseHasOneWayOn();
     void theEndLeadsToResultsAndRace();
-    void plantsHaveAFrameAndANameFromTheStart();
+    void sitesHaveAFrameAndANameFromTheStart();
     void theRatioToAllReduceStandsBesideTheTraffic();
-    void disturbancesThatOverlapStandInRows();
+    void faultsThatOverlapStandInRows();
     void signsOfTheTimelineDoNotCoverEachOther();
     void barsOfARunningRaceGrowAlongAnAxis();
     void aSlowProtocolDoesNotSqueezeTheOthers();
@@ -92,7 +92,7 @@ private:
     WindowRig m_rig;
 };
 
-/// A simulated run of two plants that ends by itself.
+/// A simulated run of two sites that ends by itself.
 void TestLooks::runFor(double seconds)
 {
     Scenario scenario = endlessScenario();
@@ -157,7 +157,7 @@ void TestLooks::everyPageHasOnePrimaryButton()
 {
     m_rig.open();
     const auto check = [this](const char* state) {
-        for (int page = 0; page < kPages; ++page) {
+        for (int page = 0; page < kPageCount; ++page) {
             m_rig.window->setPage(Page(page));
             QStringList leading;
             for (const QPushButton* button : m_rig.window->findChildren<QPushButton*>()) {
@@ -185,7 +185,7 @@ void TestLooks::everyPageHasOnePrimaryButton()
     find<QPushButton>("raceStart")->click();
     check("before a race");
     auto& race = m_rig.window->findChild<RacePage*>()->race();
-    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), RaceLab::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(race.phase(), RaceController::Phase::racing, kPatienceMs);
     check("in a race");
     race.stop();
     QTRY_VERIFY_WITH_TIMEOUT(!race.isActive(), kPatienceMs);
@@ -229,45 +229,46 @@ void TestLooks::theEndLeadsToResultsAndRace()
     QCOMPARE(m_rig.window->page(), Page::compare);
 }
 
-void TestLooks::plantsHaveAFrameAndANameFromTheStart()
+void TestLooks::sitesHaveAFrameAndANameFromTheStart()
 {
     m_rig.open();
     const ClusterMap& map = *m_rig.window->runPage().map();
-    const auto& plants = map.backdrop().plants();
-    QCOMPARE(plants.size(), std::size_t(2));
-    QCOMPARE(plants[0].name, QStringLiteral("Plant A"));
-    QVERIFY(!plants[0].frame.intersects(plants[1].frame));
-    for (std::size_t plant = 0; plant < 2; ++plant) {
-        QVERIFY(map.sceneRect().contains(plants[plant].frame));
-        for (const int worker : m_rig.lab().document()->scenario().workers.groups[plant].second) {
-            QVERIFY(plants[plant].frame.contains(map.mapLayout().footprint(worker)));
+    const auto& sites = map.backdrop().siteFrames();
+    QCOMPARE(sites.size(), std::size_t(2));
+    QCOMPARE(sites[0].name, QStringLiteral("Plant A"));
+    QVERIFY(!sites[0].frame.intersects(sites[1].frame));
+    for (std::size_t site = 0; site < 2; ++site) {
+        QVERIFY(map.sceneRect().contains(sites[site].frame));
+        for (const int worker : m_rig.lab().document()->scenario().workers.groups[site].second) {
+            QVERIFY(sites[site].frame.contains(map.mapLayout().footprint(worker)));
         }
     }
-    m_rig.window->runPage().map()->arrange(MapArrangement::ring);  // now they stand on one line, without places apart
+    m_rig.window->runPage().map()->setArrangement(
+        MapArrangement::ring);  // now they stand on one line, without places apart
     Scenario mixed = m_rig.lab().document()->scenario();
     mixed.workers.groups = {{"A", {0, 2, 4, 6}}, {"B", {1, 3, 5, 7}}};
     m_rig.lab().document()->setScenario(*checkScenario(mixed));
-    m_rig.window->runPage().map()->arrange(MapArrangement::ring);
-    QVERIFY(map.backdrop().plants().empty());
+    m_rig.window->runPage().map()->setArrangement(MapArrangement::ring);
+    QVERIFY(map.backdrop().siteFrames().empty());
 }
 
 void TestLooks::theRatioToAllReduceStandsBesideTheTraffic()
 {
     m_rig.open();
     runFor(3.0);
-    const FigureCard& card = m_rig.window->runPage().figures().card(Figures::traffic);
+    const MetricCard& card = m_rig.window->runPage().metricCards().card(MetricCards::traffic);
     QVERIFY2(card.ratio().startsWith(QStringLiteral("1/")), qPrintable(card.ratio()));
-    const QString unit = card.digits().section(u' ', 1);
-    QVERIFY2(card.note().contains(u' ' + unit), qPrintable(card.digits() + u'\n' + card.note()));
+    const QString unit = card.valueText().section(u' ', 1);
+    QVERIFY2(card.note().contains(u' ' + unit), qPrintable(card.valueText() + u'\n' + card.note()));
 }
 
-void TestLooks::disturbancesThatOverlapStandInRows()
+void TestLooks::faultsThatOverlapStandInRows()
 {
     const std::vector<FaultBand> bands{{FaultKind::crash, 2, 1.0, 5.0},
                                        {FaultKind::crash, 5, 3.0, 8.0},
                                        {FaultKind::partition, -1, 4.0, 9.0},
                                        {FaultKind::slow, 1, 8.5, INFINITY}};
-    const std::vector<FaultStretch> stretches = stackedStretches(bands, 20.0);
+    const std::vector<ChartFaultStrip> stretches = layOutFaultStrips(bands, 20.0);
     QCOMPARE(stretches.size(), std::size_t(3));
     QCOMPARE(stretches[0].workers, (std::vector<int>{2, 5}));  // of one kind: one stretch
     QCOMPARE(stretches[0].endS, 8.0);
@@ -288,7 +289,7 @@ void TestLooks::signsOfTheTimelineDoNotCoverEachOther()
     Timeline timeline;
     timeline.resize(900, 56);
     timeline.setScenario(scenario);
-    std::vector<double> places = timeline.signPlaces();
+    std::vector<double> places = timeline.iconPositions();
     QCOMPARE(places[4], timeline.xOf(400.0));  // alone above its time
     std::sort(places.begin(), places.end());
     for (std::size_t i = 1; i < places.size(); ++i) {
@@ -304,7 +305,7 @@ void TestLooks::barsOfARunningRaceGrowAlongAnAxis()
         RaceProgress bar;
         bar.protocol = "gosgd";
         bar.state = RaceProgress::State::running;
-        bar.seconds = bar.fromS = bar.toS = seconds;
+        bar.seconds = bar.minS = bar.maxS = seconds;
         bars.setBars({bar});
         const QImage image = bars.grab().toImage();
         int count = 0;
@@ -365,7 +366,7 @@ void TestLooks::everyShippedScenarioIsInAGroupAndFound()
         }
         return cards;
     };
-    const auto shipped = QDir(shippedPath(QStringLiteral("scenarios"))).entryList({QStringLiteral("*.json")}).size();
+    const auto shipped = QDir(bundledPath(QStringLiteral("scenarios"))).entryList({QStringLiteral("*.json")}).size();
     QCOMPARE(shown(), int(shipped));
     find<QLineEdit>("findScenario")->setText(QStringLiteral("two plants TOGETHER"));
     QCOMPARE(shown(), 1);
@@ -401,12 +402,12 @@ void TestLooks::allClassesAreWholeInTheSmallestWindow()
 void TestLooks::namesStayOnTheMapInFrontOfARoom()
 {
     m_rig.open(QStringLiteral("ja"), {1280, 800});
-    m_rig.window->present(true);
+    m_rig.window->setPresenterMode(true);
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(1280, 800);
-    QTRY_VERIFY(m_rig.window->runPage().map()->mapLayout().named);
-    QVERIFY(m_rig.window->runPage().map()->backdrop().plants().size() == 2);
-    m_rig.window->present(false);
+    QTRY_VERIFY(m_rig.window->runPage().map()->mapLayout().showsNames);
+    QVERIFY(m_rig.window->runPage().map()->backdrop().siteFrames().size() == 2);
+    m_rig.window->setPresenterMode(false);
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(1280, 768);
     const RunPage& page = m_rig.window->runPage();  // nothing of it is below the window's end

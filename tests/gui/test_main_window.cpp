@@ -58,7 +58,7 @@ private Q_SLOTS:
 
 private:
     void startSmallRun();
-    [[nodiscard]] Lab& lab() { return m_rig.window->lab(); }
+    [[nodiscard]] Workspace& lab() { return m_rig.window->workspace(); }
     template <class Widget>
     Widget* find(const char* name)
     {
@@ -72,15 +72,15 @@ void TestMainWindow::startSmallRun()
 {
     lab().document()->setScenario(endlessScenario());
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().now.steps > 8,
-                             kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
 }
 
 void TestMainWindow::opensWithTheFirstExampleAndNoDialog()
 {
     QVERIFY(QApplication::activeModalWidget() == nullptr);
     QCOMPARE(QString::fromStdString(lab().document()->scenario().name), QStringLiteral("two-plants"));
-    QVERIFY(!m_rig.window->messages().isVisible());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
     QCOMPARE(m_rig.window->page(), Page::run);
     QVERIFY(find<QAbstractButton>("start")->isEnabled());
     QCOMPARE(m_rig.window->runPage().map()->selectedWorker(), 1);
@@ -92,27 +92,27 @@ void TestMainWindow::opensWithTheFirstExampleAndNoDialog()
 void TestMainWindow::aFileThatCannotBeReadIsSaidAndTheFirstExampleOpens()
 {
     m_rig.window->openAtStart(QStringLiteral("/no/such/scenario.json"));
-    QVERIFY(m_rig.window->messages().isVisible());
-    QVERIFY(m_rig.window->messages().sentence().contains(QStringLiteral("/no/such/scenario.json")));
+    QVERIFY(m_rig.window->messageBar().isVisible());
+    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("/no/such/scenario.json")));
     QCOMPARE(QString::fromStdString(lab().document()->scenario().name), QStringLiteral("two-plants"));
 }
 
 void TestMainWindow::theNameOfAShippedScenarioOpensIt()
 {
     m_rig.window->openAtStart(QStringLiteral("averaging"));
-    QVERIFY(!m_rig.window->messages().isVisible());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
     QCOMPARE(QString::fromStdString(lab().scenario().name), QStringLiteral("averaging"));
     QVERIFY(lab().document()->path().isEmpty());  // saving asks where
 }
 
 void TestMainWindow::everyPageIsReachedByRailAndKeys()
 {
-    for (int i = kPages - 1; i >= 0; --i) {
+    for (int i = kPageCount - 1; i >= 0; --i) {
         m_rig.window->actions().pages[std::size_t(i)]->trigger();
         QCOMPARE(m_rig.window->page(), Page(i));
         QCOMPARE(m_rig.window->actions().pages[std::size_t(i)]->shortcut(),
                  QKeySequence(QStringLiteral("Ctrl+%1").arg(i + 1)));
-        const int other = (i + 2) % kPages;
+        const int other = (i + 2) % kPageCount;
         QTest::mouseClick(find<QAbstractButton>(qPrintable(QStringLiteral("page%1").arg(other + 1))), Qt::LeftButton);
         QCOMPARE(m_rig.window->page(), Page(other));
     }
@@ -127,9 +127,9 @@ void TestMainWindow::theRunIsStartedPausedSteppedAndEndedByItsActions()
     actions.pause->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
     QTest::qWait(150);
-    const std::uint64_t held = lab().run()->latest().now.steps;
+    const std::uint64_t held = lab().run()->latest().status.steps;
     actions.step->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.steps, held + 4, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.steps, held + 4, kPatienceMs);
     actions.start->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
     actions.stop->trigger();
@@ -143,7 +143,9 @@ void TestMainWindow::faultButtonsActOnTheSelectedWorkerAndUndoPlaysTheOpposite()
 {
     startSmallRun();
     const auto click = [this](const char* name) { QTest::mouseClick(find<QAbstractButton>(name), Qt::LeftButton); };
-    const auto stateOf = [this](int worker) { return lab().run()->latest().now.workers.at(std::size_t(worker)).state; };
+    const auto stateOf = [this](int worker) {
+        return lab().run()->latest().status.workers.at(std::size_t(worker)).state;
+    };
     m_rig.window->runPage().map()->selectWorker(2);
     click("crash");
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(2), gossip::WorkerState::crashed, kPatienceMs);
@@ -153,10 +155,10 @@ void TestMainWindow::faultButtonsActOnTheSelectedWorkerAndUndoPlaysTheOpposite()
     click("slow");
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(1), gossip::WorkerState::slow, kPatienceMs);
     click("cut");
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.islands.size(), std::size_t(2), kPatienceMs);
-    QTRY_VERIFY(m_rig.window->runPage().sentence().contains(QStringLiteral("cut")));
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
+    QTRY_VERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("cut")));
     m_rig.window->actions().undo->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.islands.size(), std::size_t(1), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.islands.size(), std::size_t(1), kPatienceMs);
     m_rig.window->actions().undo->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(1), gossip::WorkerState::running, kPatienceMs);
     m_rig.window->actions().redo->trigger();
@@ -172,26 +174,26 @@ void TestMainWindow::slidersActWhileRunningAndEditTheScenarioAtRest()
     loss.kind = gossip::FaultKind::network;
     loss.loss = 0.3;
     lab().document()->setScenario(endlessScenario());
-    m_rig.window->runPage().edits()->command(loss);
+    m_rig.window->runPage().editor()->applyCommand(loss);
     QCOMPARE(lab().document()->scenario().network.loss, 0.3);
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().now.steps > 8,
-                             kPatienceMs);
-    QCOMPARE(lab().run()->latest().now.network.loss, 0.3);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
+    QCOMPARE(lab().run()->latest().status.network.loss, 0.3);
     loss.loss = 0.6;
-    m_rig.window->runPage().edits()->command(loss);
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.network.loss, 0.6, kPatienceMs);
+    m_rig.window->runPage().editor()->applyCommand(loss);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.network.loss, 0.6, kPatienceMs);
     QCOMPARE(lab().document()->scenario().network.loss, 0.3);
 }
 
 void TestMainWindow::noFigureLooksHealthyThatNobodyCouldHave()
 {
-    Figures figures;
+    MetricCards figures;
     figures.start(endlessScenario(), nullptr);
-    RunFacts facts;
+    RunOverview facts;
     facts.workers = 4;
     facts.accuracy = 0.8;
-    facts.meanCouldExist = true;
+    facts.averagedModelAttainable = true;
     facts.state = gossip::RunState::paused;  // shown at once
     figures.apply(facts);
     const auto texts = [&figures] {
@@ -202,19 +204,19 @@ void TestMainWindow::noFigureLooksHealthyThatNobodyCouldHave()
         return all;
     };
     QVERIFY(texts().contains(QStringLiteral("Mean model, accuracy")));
-    facts.meanCouldExist = false;
+    facts.averagedModelAttainable = false;
     facts.islands = {{1.0, "A", {0, 1}, 0.63}, {1.0, "B", {2, 3}, 0.47}};
     figures.apply(facts);
     QVERIFY(!texts().contains(QStringLiteral("Mean model, accuracy")));
     QVERIFY(texts().contains(QStringLiteral("If all models were collected")));
     QVERIFY2(texts().join(QLatin1Char('|')).contains(QStringLiteral("A alone 63.0 %\nB alone 47.0 %")),
              qPrintable(texts().join(QLatin1Char('|'))));
-    const QString grey = theme().resting.name();
-    bool isGrey = false;
+    const QString gray = theme().resting.name();
+    bool isGray = false;
     for (const QLabel* label : figures.findChildren<QLabel*>()) {
-        isGrey = isGrey || (label->text() == QStringLiteral("80.0 %") && label->styleSheet().contains(grey));
+        isGray = isGray || (label->text() == QStringLiteral("80.0 %") && label->styleSheet().contains(gray));
     }
-    QVERIFY(isGrey);
+    QVERIFY(isGray);
 }
 
 void TestMainWindow::everyTextFollowsTheLanguageWhileRunning()
@@ -243,7 +245,7 @@ void TestMainWindow::everyTextFollowsTheLanguageWhileRunning()
             QVERIFY2(japanese.value(it.key()) != it.value(), qPrintable(it.value()));
         }
     }
-    QTRY_VERIFY(m_rig.window->runPage().sentence().contains(QStringLiteral("台")));
+    QTRY_VERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("台")));
     QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
     m_rig.language().setChoice(QStringLiteral("en"));
     QTRY_COMPARE(find<QAbstractButton>("cut")->text(), QStringLiteral("Cut the line"));
@@ -300,15 +302,15 @@ void TestMainWindow::themesChangeColorsAtOnceAndAreKept()
 void TestMainWindow::anEntryThatIsNotAllowedIsShownInsteadOfARun()
 {
     auto* page = m_rig.window->findChild<PreparePage*>();
-    page->editor("training.batch")->enter(QStringLiteral("0"));
+    page->editor("training.batch")->enterText(QStringLiteral("0"));
     for (QAction* action :
          {m_rig.window->actions().start, m_rig.window->actions().step, m_rig.window->actions().save}) {
         m_rig.window->actions().pages[std::size_t(Page::run)]->trigger();
-        m_rig.window->messages().hide();
+        m_rig.window->messageBar().hide();
         action->trigger();
         QCOMPARE(lab().run()->phase(), RunSession::Phase::idle);
         QCOMPARE(m_rig.window->page(), Page::prepare);
-        QVERIFY(m_rig.window->messages().sentence().contains(page->refusal()));
+        QVERIFY(m_rig.window->messageBar().message().contains(page->firstError()));
     }
 }
 
@@ -317,10 +319,10 @@ void TestMainWindow::noRunBeginsBesideARace()
     lab().document()->setScenario(endlessScenario());
     auto* race = m_rig.window->findChild<RacePage*>();
     find<QAbstractButton>("raceStart")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(race->race().phase() == RaceLab::Phase::racing, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(race->race().phase() == RaceController::Phase::racing, kPatienceMs);
     m_rig.window->actions().start->trigger();
     QCOMPARE(lab().run()->phase(), RunSession::Phase::idle);
-    QVERIFY(m_rig.window->messages().sentence().contains(QStringLiteral("race is going on")));
+    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("race is going on")));
     race->race().stop();
     QTRY_VERIFY_WITH_TIMEOUT(!race->race().isActive(), kPatienceMs);
     m_rig.window->actions().start->trigger();
@@ -359,7 +361,7 @@ void TestMainWindow::everyTextFollowsTheWindowsSize()
         m_rig.window->resize(size);
         QTest::qWait(50);
         QList<std::pair<QPointer<const QWidget>, int>> all;  // some pages make their widgets anew when they are shown
-        for (int page = 0; page < kPages; ++page) {
+        for (int page = 0; page < kPageCount; ++page) {
             m_rig.window->setPage(Page(page));
             for (const QWidget* widget : m_rig.window->findChildren<QWidget*>()) {
                 if (widget->isVisible() && (widget->inherits("QLabel") || widget->inherits("QPushButton"))) {

@@ -63,7 +63,7 @@ QStringList columnsOfSweep()
 {
     QStringList columns{QStringLiteral("run"), QStringLiteral("protocol"), QStringLiteral("seed"),
                         QStringLiteral("outcome")};
-    for (const auto& column : gossip::sweep::kColumns) {
+    for (const auto& column : gossip::sweep::kMetricColumns) {
         columns << QLatin1String(column.name);
     }
     return columns;
@@ -170,7 +170,7 @@ void TestManual::settingsAndProtocols(const Manual& manual)
 
 void TestManual::failures(const Manual& manual)
 {
-    for (const auto& [kind, name] : gossip::Names<gossip::FailureKind>::kAll) {
+    for (const auto& [kind, name] : gossip::EnumNames<gossip::FailureKind>::kAll) {
         if (kind != gossip::FailureKind::other &&
             find(manual, QStringLiteral("trouble.html#failed-") + QLatin1String(name)) == nullptr) {
             m_missing << QStringLiteral("failure ") + QLatin1String(name);
@@ -198,15 +198,15 @@ void TestManual::controls(const Manual& manual)
         if (widget->whatsThis().isEmpty() || widget->window() != m_rig.window.get()) {
             continue;
         }
-        const QString place = manual.placeOf(widget);
+        const QString place = manual.linkFor(widget);
         ++found;
         // Its own, not that of what it lies in.
         const bool isOwn =
             place.endsWith(QLatin1Char('#') + widget->objectName()) ||
             (find(manual, place) != nullptr &&
-             (find(manual, place)->words.contains(Manual::comparable(widget->whatsThis())) ||
+             (find(manual, place)->searchText.contains(Manual::normalizeForSearch(widget->whatsThis())) ||
               (!widget->accessibleDescription().isEmpty() &&
-               find(manual, place)->words.contains(Manual::comparable(widget->accessibleDescription())))));
+               find(manual, place)->searchText.contains(Manual::normalizeForSearch(widget->accessibleDescription())))));
         if (!isOwn) {
             m_missing
                 << QStringLiteral("control \"%1\" (%2): %3").arg(widget->objectName(), place, widget->whatsThis());
@@ -214,10 +214,10 @@ void TestManual::controls(const Manual& manual)
     }
     QVERIFY(found > 100);
     for (const QAction* action : m_rig.window->findChildren<QAction*>(QString(), Qt::FindDirectChildrenOnly)) {
-        const QString text = Manual::comparable(action->whatsThis());
+        const QString text = Manual::normalizeForSearch(action->whatsThis());
         if (!action->text().isEmpty() &&
             std::none_of(manual.sections().begin(), manual.sections().end(),
-                         [&text](const Manual::Section& section) { return section.words.contains(text); })) {
+                         [&text](const Manual::Section& section) { return section.searchText.contains(text); })) {
             m_missing << QStringLiteral("menu entry ") + action->text();
         }
     }

@@ -63,7 +63,7 @@ void TestMapActions::drag(ClusterMap& map, const QPointF& from, const QPointF& t
 
 void TestMapActions::keysEmitTheRightCommands()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     map.selectWorker(3);
     map.apply(fake::updateAt(scenario, 1.0));
@@ -87,7 +87,7 @@ void TestMapActions::keysEmitTheRightCommands()
     QTest::keyClick(&map, Qt::Key_R);
     QVERIFY(spy.isEmpty());  // healthy and nothing cut: nothing to bring back
     RunUpdate update = fake::updateAt(scenario, 2.0);
-    update.now.workers[3].state = WorkerState::crashed;
+    update.status.workers[3].state = WorkerState::crashed;
     map.apply(update);
     QTest::keyClick(&map, Qt::Key_R);
     fault = last();
@@ -104,17 +104,17 @@ void TestMapActions::keysEmitTheRightCommands()
 
 void TestMapActions::severalAreChosenByMouseAndKeysAndActTogether()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     map.apply(fake::updateAt(scenario, 1.0));
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
     const auto last = [&] { return spy.takeLast().at(0).value<gossip::Fault>(); };
-    const auto at = [&](int node) { return map.mapLayout().centres[std::size_t(node)]; };
+    const auto at = [&](int node) { return map.mapLayout().centers[std::size_t(node)]; };
 
-    // A frame around plant A.
+    // A frame around site A.
     drag(map, at(0) - QPointF(at(0).x() - 4, at(0).y() - 52), at(3) + QPointF(40, 60));
-    QCOMPARE(map.chosen(), (std::set<int>{0, 1, 2, 3}));
-    QVERIFY(map.workerItem(0).look().chosen && !map.workerItem(5).look().chosen);
+    QCOMPARE(map.selectedNodes(), (std::set<int>{0, 1, 2, 3}));
+    QVERIFY(map.workerItem(0).appearance().multiSelected && !map.workerItem(5).appearance().multiSelected);
     QTest::keyClick(&map, Qt::Key_K);
     QCOMPARE(last().workers, (std::vector<int>{0, 1, 2, 3}));
     QTest::keyClick(&map, Qt::Key_X);  // those together, apart from the others
@@ -123,21 +123,21 @@ void TestMapActions::severalAreChosenByMouseAndKeysAndActTogether()
     QCOMPARE(fault.groups, (std::vector<std::vector<int>>{{0, 1, 2, 3}, {4, 5, 6, 7}}));
 
     QTest::mouseClick(map.viewport(), Qt::LeftButton, Qt::ControlModifier, map.mapFromScene(at(6)));
-    QCOMPARE(map.chosen(), (std::set<int>{0, 1, 2, 3, 6}));
+    QCOMPARE(map.selectedNodes(), (std::set<int>{0, 1, 2, 3, 6}));
     QCOMPARE(map.selectedWorker(), 6);
     QTest::mouseClick(map.viewport(), Qt::LeftButton, Qt::ControlModifier, map.mapFromScene(at(2)));
-    QCOMPARE(map.chosen(), (std::set<int>{0, 1, 3, 6}));
+    QCOMPARE(map.selectedNodes(), (std::set<int>{0, 1, 3, 6}));
     QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(at(3)));
-    QCOMPARE(map.chosen(), (std::set<int>{3}));
+    QCOMPARE(map.selectedNodes(), (std::set<int>{3}));
     QTest::keyClick(&map, Qt::Key_Left, Qt::ShiftModifier);
-    QCOMPARE(map.chosen(), (std::set<int>{2, 3}));
+    QCOMPARE(map.selectedNodes(), (std::set<int>{2, 3}));
     QTest::keyClick(&map, Qt::Key_L);
     fault = last();
     QVERIFY(fault.kind == FaultKind::slow && fault.workers == (std::vector<int>{2, 3}));
     QTest::keyClick(&map, Qt::Key_A, Qt::ControlModifier);
-    QCOMPARE(map.chosen().size(), std::size_t(8));
+    QCOMPARE(map.selectedNodes().size(), std::size_t(8));
     QTest::keyClick(&map, Qt::Key_Escape);
-    QCOMPARE(map.chosen(), (std::set<int>{2}));
+    QCOMPARE(map.selectedNodes(), (std::set<int>{2}));
 }
 
 void TestMapActions::movedMachinesStayWhereTheyWerePut()
@@ -147,34 +147,34 @@ void TestMapActions::movedMachinesStayWhereTheyWerePut()
     std::vector<QPointF> before;
     {
         SmallMap map(scenario);
-        before = map.mapLayout().centres;
+        before = map.mapLayout().centers;
         drag(map, before[2], before[2] + QPointF(-60, 30));
-        put = map.mapLayout().centres[2];
+        put = map.mapLayout().centers[2];
         QVERIFY(QLineF(put, before[2] + QPointF(-60, 30)).length() < 3.0);
-        QCOMPARE(map.mapLayout().centres[1], before[1]);
+        QCOMPARE(map.mapLayout().centers[1], before[1]);
         QCOMPARE(map.workerItem(2).pos(), put);
         map.apply(fake::updateAt(scenario, 1.0));
-        QCOMPARE(map.mapLayout().centres[2], put);
+        QCOMPARE(map.mapLayout().centers[2], put);
         drag(map, put, QPointF(9999, -9999));  // never out of sight
         QVERIFY(QRectF(map.viewport()->rect()).contains(map.mapLayout().footprint(2)));
-        drag(map, map.mapLayout().centres[2], put);
+        drag(map, map.mapLayout().centers[2], put);
         QTest::keyClick(&map, Qt::Key_Down, Qt::ControlModifier);
-        put = map.mapLayout().centres[2];
+        put = map.mapLayout().centers[2];
     }
     SmallMap again(scenario);
-    QVERIFY(QLineF(again.mapLayout().centres[2], put).length() < 1e-6);
+    QVERIFY(QLineF(again.mapLayout().centers[2], put).length() < 1e-6);
     Scenario other = scenario;
     other.name = "another";
     again.setScenario(other);
-    QCOMPARE(again.mapLayout().centres, before);
+    QCOMPARE(again.mapLayout().centers, before);
     again.setScenario(scenario);
-    again.arrange(again.arrangement());
-    QCOMPARE(again.mapLayout().centres, before);
+    again.setArrangement(again.arrangement());
+    QCOMPARE(again.mapLayout().centers, before);
 }
 
 void TestMapActions::everyArrangementIsReachedByTheMenu()
 {
-    SmallMap map(fake::twoPlants(12));
+    SmallMap map(fake::twoSites(12));
     std::vector<std::vector<QPointF>> seen;
     for (int i = 1; i <= 4; ++i) {
         const auto menu = map.makeMenu();
@@ -183,24 +183,24 @@ void TestMapActions::everyArrangementIsReachedByTheMenu()
         QVERIFY(!actions.last()->isEnabled());  // nobody was moved
         actions[i]->trigger();
         QCOMPARE(map.arrangement(), MapArrangement(i));
-        QVERIFY(std::find(seen.begin(), seen.end(), map.mapLayout().centres) == seen.end());
-        seen.push_back(map.mapLayout().centres);
+        QVERIFY(std::find(seen.begin(), seen.end(), map.mapLayout().centers) == seen.end());
+        seen.push_back(map.mapLayout().centers);
     }
-    drag(map, map.mapLayout().centres[0], map.mapLayout().centres[0] + QPointF(5, 60));
+    drag(map, map.mapLayout().centers[0], map.mapLayout().centers[0] + QPointF(5, 60));
     const auto menu = map.makeMenu();
     QVERIFY(menu->actions().last()->menu()->actions().last()->isEnabled());
     menu->actions().last()->menu()->actions().last()->trigger();
-    QCOMPARE(map.mapLayout().centres, seen.back());
-    map.arrange(MapArrangement::best);
+    QCOMPARE(map.mapLayout().centers, seen.back());
+    map.setArrangement(MapArrangement::automatic);
 }
 
 void TestMapActions::aLineAcrossCutsThePartsOrTheLinks()
 {
-    const Scenario scenario = fake::twoPlants();  // complete graph
+    const Scenario scenario = fake::twoSites();  // complete graph
     SmallMap map(scenario);
     QSignalSpy one(&map, &ClusterMap::commandRequested);
     QSignalSpy several(&map, &ClusterMap::commandsRequested);
-    const auto at = [&](int node) { return map.mapLayout().centres[std::size_t(node)]; };
+    const auto at = [&](int node) { return map.mapLayout().centers[std::size_t(node)]; };
     const double middle = (at(1).x() + at(4).x()) / 2.0;
     drag(map, {middle, 40}, {middle, 515}, Qt::ShiftModifier);
     QCOMPARE(one.size(), 1);
@@ -223,8 +223,8 @@ void TestMapActions::aLineAcrossCutsThePartsOrTheLinks()
 
 void TestMapActions::aLineThatCrossesNothingIsExplained()
 {
-    SmallMap map(fake::twoPlants());
-    QSignalSpy hints(&map, &ClusterMap::hinted);
+    SmallMap map(fake::twoSites());
+    QSignalSpy hints(&map, &ClusterMap::hintRequested);
     QSignalSpy one(&map, &ClusterMap::commandRequested);
     drag(map, {6, 40}, {6, 500}, Qt::ShiftModifier);
     QCOMPARE(hints.size(), 1);
@@ -259,7 +259,7 @@ void TestMapActions::isolatingPutsEachAlone()
     QCOMPARE(isolateCommand(scenario, kNoCut, {1, 3}).groups, (std::vector<std::vector<int>>{{1}, {3}, {0, 2, 4}}));
     SmallMap map(scenario);
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
-    map.choose({0, 2});
+    map.setSelectedNodes({0, 2});
     QTest::keyClick(&map, Qt::Key_I);
     QCOMPARE(spy.takeFirst().at(0).value<Fault>().groups, (std::vector<std::vector<int>>{{0}, {2}, {1, 3, 4}}));
 }
@@ -270,16 +270,16 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     scenario.topology.id = "ring";
     SmallMap map(scenario);
     QSignalSpy edits(&map, &ClusterMap::topologyEdited);
-    QSignalSpy hints(&map, &ClusterMap::hinted);
-    const auto at = [&](int node) { return map.mapLayout().centres[std::size_t(node)]; };
+    QSignalSpy hints(&map, &ClusterMap::hintRequested);
+    const auto at = [&](int node) { return map.mapLayout().centers[std::size_t(node)]; };
     drag(map, at(0), at(2), Qt::AltModifier);
     QVERIFY(edits.isEmpty());
     QCOMPARE(hints.size(), 1);  // a run goes on
 
     map.setLinksEditable(true);
-    const auto before = map.mapLayout().centres;
+    const auto before = map.mapLayout().centers;
     drag(map, at(0), at(2), Qt::AltModifier);
-    QCOMPARE(map.mapLayout().centres, before);
+    QCOMPARE(map.mapLayout().centers, before);
     const auto added = edits.takeFirst().at(0).value<TopologySpec>();
     QCOMPARE(added.id, std::string("edges"));
     QCOMPARE(added.edges.size(), std::size_t(12));  // five links of a ring and one more, both ways
@@ -291,7 +291,7 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     drag(map, at(0), at(2));
     QCOMPARE(edits.takeFirst().at(0).value<TopologySpec>().edges.size(), std::size_t(10));
     QTest::keyClick(&map, Qt::Key_E);
-    map.choose({1, 3});
+    map.setSelectedNodes({1, 3});
     QTest::keyClick(&map, Qt::Key_N);
     QCOMPARE(edits.takeFirst().at(0).value<TopologySpec>().edges.size(), std::size_t(14));
 
@@ -300,7 +300,7 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     scenario.topology.edges = {{0, 1}, {1, 0}, {1, 2}, {2, 1}, {2, 3}, {3, 2}, {3, 4}, {4, 3}};
     map.setScenario(scenario);
     hints.clear();
-    map.choose({3, 4});
+    map.setSelectedNodes({3, 4});
     QTest::keyClick(&map, Qt::Key_N);
     QVERIFY(edits.isEmpty());
     QCOMPARE(hints.size(), 1);
@@ -308,7 +308,7 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
 
 void TestMapActions::brokenSendersAreMarkedAndBroughtBack()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     map.selectWorker(4);
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
@@ -319,29 +319,29 @@ void TestMapActions::brokenSendersAreMarkedAndBroughtBack()
     RunUpdate update = fake::updateAt(scenario, 1.0);
     fake::act(update, broken);
     map.apply(update);
-    QVERIFY(map.workerItem(4).look().corrupt);
+    QVERIFY(map.workerItem(4).appearance().corrupt);
     QTest::keyClick(&map, Qt::Key_R);
     const Fault back = spy.takeFirst().at(0).value<Fault>();
     QVERIFY(back.kind == FaultKind::rejoin && back.workers == std::vector<int>{4});
     fake::act(update, back);
     map.apply(update);
-    QVERIFY(!map.workerItem(4).look().corrupt);
+    QVERIFY(!map.workerItem(4).appearance().corrupt);
 }
 
 void TestMapActions::whatIsSoAlreadyIsNotDoneAgain()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
     for (const Qt::Key key : {Qt::Key_K, Qt::Key_L, Qt::Key_X, Qt::Key_I, Qt::Key_D}) {
         RunUpdate update = fake::updateAt(scenario, 1.0);
         map.apply(update);
-        map.choose({3});
+        map.setSelectedNodes({3});
         QTest::keyClick(&map, key);
         QVERIFY2(spy.size() == 1, qPrintable(QKeySequence(key).toString()));
         const Fault fault = spy.takeFirst().at(0).value<Fault>();
         fake::act(update, fault);
-        update.now.workers[3].state = fault.kind == FaultKind::crash ? WorkerState::crashed : WorkerState::running;
+        update.status.workers[3].state = fault.kind == FaultKind::crash ? WorkerState::crashed : WorkerState::running;
         map.apply(update);
         QTest::keyClick(&map, key);
         QVERIFY2(spy.isEmpty(), qPrintable(QKeySequence(key).toString()));
@@ -350,25 +350,25 @@ void TestMapActions::whatIsSoAlreadyIsNotDoneAgain()
 
 void TestMapActions::whoeverIsCutOffHealsNoOtherCut()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    fake::act(update, fake::cutBetweenPlants(scenario));
+    fake::act(update, fake::cutBetweenSites(scenario));
     for (const int node : {1, 6}) {
         map.apply(update);
-        map.choose({node});
+        map.setSelectedNodes({node});
         QTest::keyClick(&map, Qt::Key_I);
         fake::act(update, spy.takeFirst().at(0).value<Fault>());
     }
-    const Disturbances& now = *update.now.disturbances;
-    QVERIFY(now.isCutBetween(1, 0) && now.isCutBetween(6, 7) && now.isCutBetween(0, 7));
-    QVERIFY(!now.isCutBetween(0, 2) && !now.isCutBetween(5, 7));
+    const ActiveFaults& now = *update.status.faults;
+    QVERIFY(now.isPartitionedBetween(1, 0) && now.isPartitionedBetween(6, 7) && now.isPartitionedBetween(0, 7));
+    QVERIFY(!now.isPartitionedBetween(0, 2) && !now.isPartitionedBetween(5, 7));
 }
 
 void TestMapActions::whoWaitsIsStillSlowedAndWhoIsSlowByNatureIsNot()
 {
-    const Scenario scenario = fake::twoPlants();
+    const Scenario scenario = fake::twoSites();
     SmallMap map(scenario);
     const auto can = [&map](const QString& text) {
         const auto menu = map.makeMenu();
@@ -377,12 +377,12 @@ void TestMapActions::whoWaitsIsStillSlowedAndWhoIsSlowByNatureIsNot()
                            [&text](const QAction* action) { return action->text() == text && action->isEnabled(); });
     };
     RunUpdate update = fake::updateAt(scenario, 1.0);
-    update.now.workers[2].state = WorkerState::slow;  // as the scenario has it
+    update.status.workers[2].state = WorkerState::slow;  // as the scenario has it
     map.apply(update);
-    map.choose({2});
+    map.setSelectedNodes({2});
     QVERIFY(!can(QStringLiteral("Back to full speed")));
     fake::act(update, fake::faultOf(FaultKind::slow, {2}, 4.0));
-    update.now.workers[2].state = WorkerState::waiting;
+    update.status.workers[2].state = WorkerState::waiting;
     map.apply(update);
     QVERIFY(can(QStringLiteral("Back to full speed")));
 }

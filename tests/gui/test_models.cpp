@@ -27,7 +27,7 @@ gossip::RunUpdate workersAt(std::uint64_t steps, int workers)
         gossip::WorkerStatus status;
         status.steps = steps + std::uint64_t(worker);
         status.trainLoss = 1.0 / double(steps + 1);
-        update.now.workers.push_back(status);
+        update.status.workers.push_back(status);
     }
     return update;
 }
@@ -103,7 +103,7 @@ void TestModels::onlyChangedWorkersAreSignalled()
     QSignalSpy changes(&model, &QAbstractItemModel::dataChanged);
     model.apply(update);
     QCOMPARE(changes.count(), 0);
-    update.now.workers[2].inbox = 1;
+    update.status.workers[2].inbox = 1;
     model.apply(update);
     QCOMPARE(changes.count(), 1);
     QCOMPARE(changes.at(0).at(0).toModelIndex().row(), 2);
@@ -119,12 +119,12 @@ void TestModels::accuracyStaysUntilTheNextEvaluation()
     evaluated.workers.push_back({});
     evaluated.workers[0].testAccuracy = 0.625;
     evaluated.workers[0].distanceToMean = 2.0;
-    update.news.records = {evaluated};
+    update.delta.records = {evaluated};
     model.apply(update);
     gossip::Record plain;
     plain.workers.push_back({});
     plain.workers[0].distanceToMean = 3.0;
-    update.news.records = {plain};
+    update.delta.records = {plain};
     model.apply(update);
     QCOMPARE(model.row(0).accuracy, std::optional(0.625));
     QCOMPARE(model.row(0).distanceToMean, std::optional(3.0));
@@ -135,7 +135,7 @@ void TestModels::unmeasuredShowsADash()
     WorkerTableModel model;
     model.begin({}, 1);
     gossip::RunUpdate update;
-    update.now.workers.push_back({});  // loss and weight are NaN: no step yet, no sum-weights
+    update.status.workers.push_back({});  // loss and weight are NaN: no step yet, no sum-weights
     model.apply(update);
     for (int column :
          {int(WorkerTableModel::Loss), int(WorkerTableModel::SumWeight), int(WorkerTableModel::Accuracy)}) {
@@ -163,7 +163,7 @@ void TestModels::eventsOnlyGrowAtTheEndAndStayBounded()
         model.append(events);
     }
     QCOMPARE(resets.count(), 0);
-    QCOMPARE(model.rowCount(), EventLogModel::kMostEvents);
+    QCOMPARE(model.rowCount(), EventLogModel::kMaxEvents);
     const QModelIndex last = model.index(model.rowCount() - 1, EventLogModel::Time);
     QCOMPARE(last.data().toString(), timeText(5999.0));
 }
@@ -180,7 +180,7 @@ void TestModels::everyFaultAndItsEndHaveTheirOwnWords()
         QVERIFY(!eventText(event).isEmpty());
         texts << eventText(event);
         if (kind != Kind::rejoin && kind != Kind::heal) {  // they do not last
-            event.course = gossip::Event::Course::ends;
+            event.phase = gossip::Event::Phase::ends;
             texts << eventText(event);
         }
     }
@@ -257,11 +257,11 @@ void TestModels::worstConfusionsLeaveOutRightAnswers()
 {
     const auto worst = worstConfusions({{90, 7, 3}, {0, 99, 1}, {9, 0, 91}}, 2);
     QCOMPARE(worst.size(), std::size_t(2));
-    QCOMPARE(worst[0].truth, 2);
-    QCOMPARE(worst[0].taken, 0);
-    QCOMPARE(worst[0].pictures, std::uint64_t(9));
-    QCOMPARE(worst[1].truth, 0);
-    QCOMPARE(worst[1].taken, 1);
+    QCOMPARE(worst[0].trueClass, 2);
+    QCOMPARE(worst[0].predictedClass, 0);
+    QCOMPARE(worst[0].images, std::uint64_t(9));
+    QCOMPARE(worst[1].trueClass, 0);
+    QCOMPARE(worst[1].predictedClass, 1);
 }
 
 QTEST_MAIN(TestModels)

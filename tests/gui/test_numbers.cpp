@@ -39,7 +39,7 @@ gossip::Scenario averaging(const char* more = "")
 
 }  // namespace
 
-/// Workloads without pictures in the whole window: their numbers are seen, and set before a run.
+/// Workloads without images in the whole window: their numbers are seen, and set before a run.
 class TestNumbers : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -59,7 +59,7 @@ private:
     [[nodiscard]] ScenarioDocument* document() { return m_rig.lab().document(); }
     [[nodiscard]] std::vector<double> numbers() { return gossip::startValues(document()->scenario()); }
     [[nodiscard]] RunPage& page() { return m_rig.window->runPage(); }
-    [[nodiscard]] StartBars* bars() { return page().findChild<StartBars*>(); }
+    [[nodiscard]] InitialValueBars* bars() { return page().findChild<InitialValueBars*>(); }
 
     WindowRig m_rig;
 };
@@ -68,8 +68,8 @@ void TestNumbers::aDraggedBarIsOneEdit()
 {
     QCOMPARE(page().mainView()->currentWidget(), static_cast<QWidget*>(bars()));
     const int before = document()->history()->count();
-    const QPoint top = bars()->topOf(3).toPoint();                 // 75
-    const QPoint middle(top.x(), bars()->topOf(2).toPoint().y());  // 50
+    const QPoint top = bars()->barTop(3).toPoint();                 // 75
+    const QPoint middle(top.x(), bars()->barTop(2).toPoint().y());  // 50
     QTest::mousePress(bars(), Qt::LeftButton, {}, top);
     for (int y = top.y(); y < middle.y(); y += 5) {
         QTest::mouseMove(bars(), {top.x(), y});
@@ -79,10 +79,10 @@ void TestNumbers::aDraggedBarIsOneEdit()
     QCOMPARE(document()->history()->count(), before + 1);
     QVERIFY2(std::abs(numbers()[3] - 50.0) <= 1.0, qPrintable(QString::number(numbers()[3])));
     QCOMPARE(numbers()[4], 100.0);
-    QCOMPARE(page().map()->workerItem(3).look().value, numbers()[3]);
-    page().edits()->undo();
+    QCOMPARE(page().map()->workerItem(3).appearance().value, numbers()[3]);
+    page().editor()->undo();
     QCOMPARE(numbers(), (std::vector<double>{0, 25, 50, 75, 100}));
-    QCOMPARE(page().map()->workerItem(3).look().value, 75.0);
+    QCOMPARE(page().map()->workerItem(3).appearance().value, 75.0);
 }
 
 void TestNumbers::smallStepsOfOneNumberAreOneEdit()
@@ -95,11 +95,11 @@ void TestNumbers::smallStepsOfOneNumberAreOneEdit()
     }
     QCOMPARE(numbers()[1], 28.0);
     QCOMPARE(document()->history()->count(), before + 1);
-    Q_EMIT page().map()->numberTurned(0, -1);
+    Q_EMIT page().map()->valueStepped(0, -1);
     QCOMPARE(numbers()[0], -1.0);
     QCOMPARE(document()->history()->count(), before + 2);
-    page().edits()->undo();
-    page().edits()->undo();
+    page().editor()->undo();
+    page().editor()->undo();
     QCOMPARE(numbers()[1], 25.0);
 }
 
@@ -126,10 +126,10 @@ void TestNumbers::theRunShowsNumbersWhereOthersShowAccuracy()
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive() && m_rig.lab().run()->summary(), kPatienceMs);
     QTRY_VERIFY(!again->isHidden());
     QVERIFY(chart->table().size() > 20);
-    QVERIFY(std::abs(page().map()->workerItem(4).look().value - 50.0) < 25.0);  // the extreme is gone
+    QVERIFY(std::abs(page().map()->workerItem(4).appearance().value - 50.0) < 25.0);  // the extreme is gone
     again->click();
     QCOMPARE(page().mainView()->currentWidget(), static_cast<QWidget*>(bars()));
-    QCOMPARE(page().map()->workerItem(4).look().value, 100.0);
+    QCOMPARE(page().map()->workerItem(4).appearance().value, 100.0);
     QVERIFY(again->isHidden());
     document()->setScenario(endlessScenario());
     QCOMPARE(page().mainView()->currentWidget(), static_cast<QWidget*>(page().accuracyChart()));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A stranger's way with own pictures: drop a folder on the window, look at one page, press F5.
+// A stranger's way with own images: drop a folder on the window, look at one page, press F5.
 #include "ui/bridge/import_session.h"
 #include "ui/panels/import_page.h"
 #include "ui/window/message_bar.h"
@@ -17,8 +17,8 @@ using namespace gossip::ui;
 namespace {
 
 constexpr int kPatienceMs = 60000;
-constexpr int kPictures = 40;  // of each class
-constexpr int kSide = 20;      // px
+constexpr int kImages = 40;  // of each class
+constexpr int kSide = 20;    // px
 
 }  // namespace
 
@@ -56,7 +56,7 @@ void TestOwnData::initTestCase()
 {
     for (int number = 0; number < int(m_classes.size()); ++number) {
         QVERIFY(QDir(m_folder.path()).mkpath(m_classes[number]));
-        for (int i = 0; i < kPictures; ++i) {
+        for (int i = 0; i < kImages; ++i) {
             QImage image(kSide, kSide, QImage::Format_Grayscale8);
             for (int y = 0; y < kSide; ++y) {
                 for (int x = 0; x < kSide; ++x) {
@@ -73,7 +73,7 @@ bool TestOwnData::isShown() const
 {
     const auto* page = m_rig.window->findChild<ImportPage*>();
     const auto* session = m_rig.window->findChild<ImportSession*>();
-    return page->isVisible() && QTest::qWaitFor([session] { return !session->isLooking(); }, kPatienceMs) &&
+    return page->isVisible() && QTest::qWaitFor([session] { return !session->isInspecting(); }, kPatienceMs) &&
            session->isReady();
 }
 
@@ -87,7 +87,7 @@ void TestOwnData::aDroppedFolderIsLearntWithF5()
     QCOMPARE(document().dataset.path, m_folder.path().toStdString());
     const gossip::DatasetPtr dataset = m_rig.lab().run()->dataset();
     QCOMPARE(dataset->classNames.size(), std::size_t(3));
-    QCOMPARE(dataset->train.count() + dataset->test.count(), std::size_t(3 * kPictures));
+    QCOMPARE(dataset->train.count() + dataset->test.count(), std::size_t(3 * kImages));
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     m_rig.window->setPage(Page::results);
@@ -124,10 +124,10 @@ void TestOwnData::whatHoldsNoDataSaysSoOnThePage()
     const auto* session = find<ImportSession>("importSession");
     QTRY_VERIFY_WITH_TIMEOUT(!session->failure().isEmpty(), kPatienceMs);
     QVERIFY(find<QPushButton>("importFolder")->isVisible());
-    QVERIFY(!m_rig.window->messages().isVisible());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
     m_rig.window->actions().start->trigger();  // nothing to learn from: said, not ignored
     QVERIFY(!m_rig.lab().run()->isActive());
-    QCOMPARE(m_rig.window->messages().sentence(), session->failure());
+    QCOMPARE(m_rig.window->messageBar().message(), session->failure());
 }
 
 void TestOwnData::theFormLeadsToTheDataAndBack()
@@ -153,9 +153,9 @@ void TestOwnData::undoIsAboutWhatIsInFront()
     QVERIFY(isShown());
     const auto* session = find<ImportSession>("importSession");
     find<QPushButton>("importOkOrNot")->click();
-    QVERIFY(!session->asked().dataset.import.classes.empty());
+    QVERIFY(!session->requested().dataset.import.classes.empty());
     m_rig.window->actions().undo->trigger();
-    QVERIFY(session->asked().dataset.import.classes.empty());
+    QVERIFY(session->requested().dataset.import.classes.empty());
     QVERIFY(m_rig.window->actions().redo->isEnabled());
     QVERIFY(!m_rig.lab().document()->history()->canRedo());
 }

@@ -55,7 +55,7 @@ private:
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Lab> m_lab;
+    std::unique_ptr<Workspace> m_lab;
     std::unique_ptr<RunHistory> m_history;
     std::unique_ptr<ResultsPage> m_page;
 };
@@ -73,7 +73,7 @@ void TestOwnNumbers::init()
     QSettings().clear();
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->path());
-    m_lab = std::make_unique<Lab>();
+    m_lab = std::make_unique<Workspace>();
     m_history = std::make_unique<RunHistory>(m_lab->run());
     m_page = std::make_unique<ResultsPage>(m_history.get(), m_lab->document());
     m_page->resize(1208, 704);
@@ -111,7 +111,7 @@ void TestOwnNumbers::theCurveShowsWhatTheFiguresSay()
     ThresholdChart chart;
     chart.setInspection(inspection, 1);
     const QPointF alone[] = {chart.positionOf(0), chart.positionOf(1)};
-    inspection.validation = gossip::Pieces{100, 100};
+    inspection.validation = gossip::PieceCounts{100, 100};
     chart.setInspection(inspection, 1);
     QCOMPARE(chart.positionOf(0), alone[0]);
     QCOMPARE(chart.positionOf(1), alone[1]);
@@ -142,14 +142,14 @@ void TestOwnNumbers::theWholeGoodClassIsRead()
 void TestOwnNumbers::whatMistakesCostComesBeforeRent()
 {
     run({"dataset.import.good_class=rising"});
-    const auto* costs = m_page->findChild<BusinessPanel*>();
+    const auto* costs = m_page->findChild<CostPanel*>();
     const auto setPrice = [this](const char* name, double price) {
         m_page->findChild<QDoubleSpinBox*>(QLatin1String(name))->setValue(price);
     };
     setPrice("defectsPerThousand", 20.0);
     setPrice("missPrice", 200.0);
     setPrice("falseAlarmPrice", 5.0);
-    const gossip::LineView line = *m_page->findChild<InspectionPanel*>()->line();
+    const gossip::ProductionForecast line = *m_page->findChild<InspectionPanel*>()->lineOutcome();
     const QString first = costs->texts().first();
     for (const double cost : {line.cost, 20.0 * 200.0}) {  // with this model, and without any inspection
         QVERIFY2(first.contains(QLocale().toString(cost, 'f', 2) + QStringLiteral(" USD")), qPrintable(first));
@@ -176,10 +176,10 @@ void TestOwnNumbers::rowsOfATableShowTheirValues()
     data->test.names = {"row 5", "row 17"};
     data->test.values = {12.5F, 1.0F, 0.0F, 0.0F, 40.1F, 0.0F, 0.0F, 1.0F};
     gossip::Evaluation answers;
-    answers.looked = {0, 1};
+    answers.sampleIndices = {0, 1};
     answers.probabilities = {1.0F, 0.0F, 0.25F, 0.75F};
     MistakesPanel panel(m_lab->run(), m_lab->document(), nullptr);
-    panel.setAnswers(answers, data);
+    panel.setEvaluation(answers, data);
     const auto* rows = panel.findChild<QListWidget*>();
     QCOMPARE(rows->count(), 1);
     QCOMPARE(rows->item(0)->text(), QStringLiteral("Row 17: 0 → 1, 75.0 % sure\nTorque 40.1, Type M"));
@@ -187,31 +187,31 @@ void TestOwnNumbers::rowsOfATableShowTheirValues()
 
 void TestOwnNumbers::mergedClassesAreCalledByAllTheirMembers()
 {
-    const gossip::ui::Names found = {"Cracking", "Hot-Spot", "No-Anomaly", "Shadow", "Vegetation"};
+    const gossip::ui::ClassNameList found = {"Cracking", "Hot-Spot", "No-Anomaly", "Shadow", "Vegetation"};
     gossip::ImportSpec import;
-    const auto now = [&] { return classesOf(import, found); };
+    const auto now = [&] { return activeClasses(import, found); };
     const auto first = [&] { return now().front().first; };
-    setClasses(import, joined(now(), {"Cracking", "Hot-Spot"}, "Cracking"), found);
+    setClasses(import, mergeClasses(now(), {"Cracking", "Hot-Spot"}, "Cracking"), found);
     QCOMPARE(first(), std::string("Cracking + Hot-Spot"));
-    setClasses(import, joined(now(), {"Vegetation"}, first()), found);
+    setClasses(import, mergeClasses(now(), {"Vegetation"}, first()), found);
     QCOMPARE(first(), std::string("Cracking + Hot-Spot + Vegetation"));
-    setClasses(import, joined(now(), {"Shadow"}, first()), found);
+    setClasses(import, mergeClasses(now(), {"Shadow"}, first()), found);
     QCOMPARE(first(), std::string("Cracking + 3"));
-    setClasses(import, apart(now(), {"Shadow", "Vegetation"}), found);
+    setClasses(import, unmergeClasses(now(), {"Shadow", "Vegetation"}), found);
     QCOMPARE(first(), std::string("Cracking + Hot-Spot"));
-    setClasses(import, merged(now(), {"Cracking", "Hot-Spot"}, "hot"), found);  // a person's own word
-    setClasses(import, joined(now(), {"Shadow"}, "hot"), found);
+    setClasses(import, moveToClass(now(), {"Cracking", "Hot-Spot"}, "hot"), found);  // a person's own word
+    setClasses(import, mergeClasses(now(), {"Shadow"}, "hot"), found);
     QCOMPARE(first(), std::string("hot"));
 }
 
 void TestOwnNumbers::nothingIsCalledOkThatWasTakenApart()
 {
-    const gossip::ui::Names found = {"Cracking", "Hot-Spot", "intakt"};
+    const gossip::ui::ClassNameList found = {"Cracking", "Hot-Spot", "intakt"};
     gossip::ImportSpec import;
-    import.goodClass = kOk;
-    setClasses(import, okOrNot(classesOf(import, found), {"intakt"}), found);
-    QCOMPARE(import.goodClass, std::string(kOk));
-    setClasses(import, apart(classesOf(import, found), {"Cracking", "Hot-Spot"}), found);
+    import.goodClass = kOkClassName;
+    setClasses(import, binaryClasses(activeClasses(import, found), {"intakt"}), found);
+    QCOMPARE(import.goodClass, std::string(kOkClassName));
+    setClasses(import, unmergeClasses(activeClasses(import, found), {"Cracking", "Hot-Spot"}), found);
     QVERIFY(import.classes.empty());  // all as they are found
     QCOMPARE(import.goodClass, std::string("intakt"));
 }

@@ -51,11 +51,11 @@ private Q_SLOTS:
     void sharesAreTypedAsPercent();
     void fullWidthDigitsAreUnderstood();
     void shippedScenarioFillsTheForm();
-    void fewerWorkersKeepPlantsNamesAndClassesTogether();
-    void plantsThatDataKnowKeepTheirNames();
-    void dividingDataByPlantMakesPlants();
-    void noEditByHandLosesAPicture();
-    void aClassIsDraggedToAWorkerOrItsPlant();
+    void fewerWorkersKeepSitesNamesAndClassesTogether();
+    void sitesThatDataKnowKeepTheirNames();
+    void dividingDataBySiteMakesSites();
+    void noEditByHandLosesAnImage();
+    void aClassIsDraggedToAWorkerOrItsSite();
     void whoWouldBeLeftWithNothingKeepsItsClass();
     void steppedRateKnowsWhenToDrop();
     void dataCanBeChosenAsFolderOrArchive();
@@ -87,13 +87,13 @@ private:
     void open(const QString& name);
 
     std::unique_ptr<ThemeStore> m_theme;
-    std::unique_ptr<Lab> m_lab;
+    std::unique_ptr<Workspace> m_lab;
     std::unique_ptr<PreparePage> m_page;
 };
 
 void TestPreparePage::init()
 {
-    m_lab = std::make_unique<Lab>();
+    m_lab = std::make_unique<Workspace>();
     open(QStringLiteral("two-plants"));
     m_page = std::make_unique<PreparePage>(m_lab.get());
     m_page->resize(1208, 704);
@@ -109,7 +109,7 @@ void TestPreparePage::cleanup()
 void TestPreparePage::open(const QString& name)
 {
     QString why;
-    QVERIFY2(m_lab->document()->open(shippedPath(QStringLiteral("scenarios/%1.json").arg(name)), &why),
+    QVERIFY2(m_lab->document()->open(bundledPath(QStringLiteral("scenarios/%1.json").arg(name)), &why),
              qPrintable(why));
 }
 
@@ -133,10 +133,10 @@ void TestPreparePage::everyNumberIsRefusedOutsideItsRangeAndTakenInside()
         const std::string before = formValue(m_lab->document()->scenario(), field.info.path);
         const double over = field.info.maximum * (field.percent ? 100.0 : 1.0) * 2.0 + 1.0;
         type(editor, QString::number(over, 'f', 0));
-        QVERIFY2(!editor->refusal().isEmpty(), field.info.path.c_str());
+        QVERIFY2(!editor->errorText().isEmpty(), field.info.path.c_str());
         QCOMPARE(formValue(m_lab->document()->scenario(), field.info.path), before);
         type(editor, QStringLiteral("many"));
-        QVERIFY2(!editor->refusal().isEmpty(), field.info.path.c_str());
+        QVERIFY2(!editor->errorText().isEmpty(), field.info.path.c_str());
         QCOMPARE(formValue(m_lab->document()->scenario(), field.info.path), before);
         ++checked;
     }
@@ -145,7 +145,7 @@ void TestPreparePage::everyNumberIsRefusedOutsideItsRangeAndTakenInside()
     QCOMPARE(m_lab->document()->scenario().training.batch, 48);
     type(m_page->editor("network.latency_ms"), QStringLiteral("12.5"));
     QCOMPARE(m_lab->document()->scenario().network.latencyMs, 12.5);
-    QVERIFY(m_page->editor("network.latency_ms")->refusal().isEmpty());
+    QVERIFY(m_page->editor("network.latency_ms")->errorText().isEmpty());
 }
 
 void TestPreparePage::everyChoiceThatIsOfferedIsTakenOrExplained()
@@ -163,7 +163,7 @@ void TestPreparePage::everyChoiceThatIsOfferedIsTakenOrExplained()
             Q_EMIT box->activated(index);
             const bool taken = formValue(m_lab->document()->scenario(), field.info.path) == '"' + choice + '"';
             FieldEditor* editor = m_page->editor(field.info.path);
-            QVERIFY2(taken || !editor->refusal().isEmpty(), (field.info.path + "=" + choice).c_str());
+            QVERIFY2(taken || !editor->errorText().isEmpty(), (field.info.path + "=" + choice).c_str());
             QCoreApplication::sendPostedEvents();  // or each widget that goes searches all that have piled up
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         }
@@ -174,11 +174,11 @@ void TestPreparePage::refusalSaysTheRangeAndWhatWasEntered()
 {
     FieldEditor* editor = m_page->editor("protocol.probability");
     type(editor, QStringLiteral("150"));
-    QVERIFY2(editor->refusal().contains(QStringLiteral("100 %")), qPrintable(editor->refusal()));
-    QVERIFY(editor->refusal().contains(QStringLiteral("150")));
+    QVERIFY2(editor->errorText().contains(QStringLiteral("100 %")), qPrintable(editor->errorText()));
+    QVERIFY(editor->errorText().contains(QStringLiteral("150")));
     QCOMPARE(qobject_cast<QLineEdit*>(editor->editor())->text(), QStringLiteral("150"));
     type(editor, QStringLiteral("20"));
-    QVERIFY(editor->refusal().isEmpty());
+    QVERIFY(editor->errorText().isEmpty());
 }
 
 void TestPreparePage::sharesAreTypedAsPercent()
@@ -219,7 +219,7 @@ void TestPreparePage::shippedScenarioFillsTheForm()
     }
 }
 
-void TestPreparePage::fewerWorkersKeepPlantsNamesAndClassesTogether()
+void TestPreparePage::fewerWorkersKeepSitesNamesAndClassesTogether()
 {
     const auto classes = m_lab->document()->scenario().dataset.partition.classes;
     type(m_page->editor("workers.count"), QStringLiteral("6"));
@@ -230,7 +230,7 @@ void TestPreparePage::fewerWorkersKeepPlantsNamesAndClassesTogether()
     QCOMPARE(now.dataset.partition.classes, classes);
 }
 
-void TestPreparePage::plantsThatDataKnowKeepTheirNames()
+void TestPreparePage::sitesThatDataKnowKeepTheirNames()
 {
     gossip::Scenario scenario = m_lab->document()->scenario();
     scenario.workers.groups = {{"Kyoto", {0, 1, 2, 3}}, {"Osaka", {4, 5, 6, 7}}};
@@ -243,7 +243,7 @@ void TestPreparePage::plantsThatDataKnowKeepTheirNames()
     QVERIFY(fewer->dataset.partition.kind == gossip::PartitionKind::sites);
 }
 
-void TestPreparePage::dividingDataByPlantMakesPlants()
+void TestPreparePage::dividingDataBySiteMakesSites()
 {
     open(QStringLiteral("iid-reference"));
     QVERIFY(m_lab->document()->scenario().workers.groups.empty());
@@ -256,8 +256,8 @@ void TestPreparePage::dividingDataByPlantMakesPlants()
     QVERIFY(back->dataset.partition.kind == gossip::PartitionKind::iid);
 }
 
-/// As a person would do it, of data that know plants, of such that do not, and of every way to divide them.
-void TestPreparePage::noEditByHandLosesAPicture()
+/// As a person would do it, of data that know sites, of such that do not, and of every way to divide them.
+void TestPreparePage::noEditByHandLosesAnImage()
 {
     constexpr int kClasses = 10;
     std::mt19937 random(7);
@@ -286,7 +286,7 @@ void TestPreparePage::noEditByHandLosesAPicture()
             QCOMPARE(placed, ofClass);
             const int worker = below(scenario.workers.count);
             const auto next = below(4) > 0 ? withClassToggled(scenario, *counts, below(kClasses), worker)
-                                           : withClassGiven(scenario, below(kClasses), {worker});
+                                           : withClassAssigned(scenario, below(kClasses), {worker});
             refused += next ? 0 : 1;
             if (next && gossip::classCounts(*next, data)) {  // else the page refuses it, too
                 QVERIFY(gossip::checkScenario(*next));
@@ -297,16 +297,16 @@ void TestPreparePage::noEditByHandLosesAPicture()
     QVERIFY(refused > 0);
 }
 
-void TestPreparePage::aClassIsDraggedToAWorkerOrItsPlant()
+void TestPreparePage::aClassIsDraggedToAWorkerOrItsSite()
 {
-    auto* grid = m_page->findChild<DataSpreadView*>();
+    auto* grid = m_page->findChild<DataDistributionView*>();
     const auto holders = [this] { return m_lab->document()->scenario().dataset.partition.holders; };
     using Holders = std::map<int, std::vector<int>>;
     QTRY_VERIFY(grid->focusPolicy() != Qt::NoFocus);  // filled
     const auto drag = [grid](int label, int from, int to, Qt::KeyboardModifiers keys) {
-        QTest::mousePress(grid, Qt::LeftButton, keys, grid->placeOf(label, from));
-        QTest::mouseMove(grid, grid->placeOf(label, to));
-        QTest::mouseRelease(grid, Qt::LeftButton, keys, grid->placeOf(label, to));
+        QTest::mousePress(grid, Qt::LeftButton, keys, grid->cellCenter(label, from));
+        QTest::mouseMove(grid, grid->cellCenter(label, to));
+        QTest::mouseRelease(grid, Qt::LeftButton, keys, grid->cellCenter(label, to));
     };
     drag(1, 0, 5, Qt::NoModifier);
     QCOMPARE(holders(), (Holders{{1, {5}}}));
@@ -339,7 +339,7 @@ void TestPreparePage::whoWouldBeLeftWithNothingKeepsItsClass()
     scenario.dataset.partition.classes = {{"A", {0}}, {"B", {1, 2}}};
     PreviewPanel panel;
     QSignalSpy edits(&panel, &PreviewPanel::edited);
-    panel.present(scenario, nullptr);
+    panel.setScenario(scenario, nullptr);
     const auto labels = panel.findChildren<QLabel*>();
     const auto isSaid = [&labels](const QString& words) {
         return std::any_of(labels.begin(), labels.end(), [&words](const QLabel* label) {
@@ -347,11 +347,11 @@ void TestPreparePage::whoWouldBeLeftWithNothingKeepsItsClass()
         });
     };
     QVERIFY(isSaid(QStringLiteral("Nobody holds \"falling\"")));
-    auto* grid = panel.findChild<DataSpreadView*>();
-    Q_EMIT grid->giveWanted(0, 5, false);
+    auto* grid = panel.findChild<DataDistributionView*>();
+    Q_EMIT grid->assignRequested(0, 5, false);
     QVERIFY(isSaid(QStringLiteral("would get no training picture")));
     QVERIFY(edits.isEmpty());
-    Q_EMIT grid->toggleWanted(3, 5);
+    Q_EMIT grid->toggleRequested(3, 5);
     QCOMPARE(edits.size(), 1);
     QVERIFY(!isSaid(QStringLiteral("Nobody holds")));
 }
@@ -401,8 +401,8 @@ void TestPreparePage::topologiesBringTheirOwnFields()
     QCOMPARE(m_lab->document()->scenario().topology.parameters.at("degree"), 4.0);
     m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "topology.id", "\"edges\""));
     type(m_page->editor("topology.edges"), QStringLiteral("[0, 1], [1, 0]"));
-    QVERIFY2(m_page->editor("topology.edges")->refusal().contains(QStringLiteral("no way leads")),
-             qPrintable(m_page->editor("topology.edges")->refusal()));
+    QVERIFY2(m_page->editor("topology.edges")->errorText().contains(QStringLiteral("no way leads")),
+             qPrintable(m_page->editor("topology.edges")->errorText()));
     QCOMPARE(m_lab->document()->scenario().topology.edges.size(), std::size_t(8));  // the ring that it began with
     auto both = m_lab->document()->scenario().topology.edges;
     both.emplace_back(0, 4);
@@ -410,7 +410,7 @@ void TestPreparePage::topologiesBringTheirOwnFields()
          QStringLiteral("[0, 1], [1, 2], [2, 3], [3, 4], [4, 5], [5, 6], [6, 7], [7, 0], [0, 4]"));
     QVERIFY(m_lab->document()->scenario().topology.edges == both);
     m_page->editor("topology.edges")->findChild<QPushButton*>()->click();  // an empty list would be refused
-    QCOMPARE(m_page->editor("topology.edges")->refusal(), QString());
+    QCOMPARE(m_page->editor("topology.edges")->errorText(), QString());
     QCOMPARE(m_lab->document()->scenario().topology.edges.size(), std::size_t(8));
 }
 
@@ -421,11 +421,11 @@ void TestPreparePage::workersThatBreakTheTopologyAreRefusedInSight()
         m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "topology.id", topology));
         FieldEditor* count = m_page->editor("workers.count");
         type(count, QStringLiteral("7"));
-        QVERIFY2(count->refusal().contains(QLatin1String(sentence)), qPrintable(count->refusal()));
+        QVERIFY2(count->errorText().contains(QLatin1String(sentence)), qPrintable(count->errorText()));
         QCOMPARE(m_lab->document()->scenario().workers.count, 8);
         const auto labels = count->findChildren<QLabel*>();
         const auto said = std::find_if(labels.begin(), labels.end(),
-                                       [count](const QLabel* label) { return label->text() == count->refusal(); });
+                                       [count](const QLabel* label) { return label->text() == count->errorText(); });
         QVERIFY(said != labels.end());
         QTRY_COMPARE((*said)->visibleRegion().boundingRect(), (*said)->rect());
     }
@@ -451,9 +451,9 @@ void TestPreparePage::unreadableGroupsAreExplained()
     FieldEditor* editor = m_page->editor("workers.groups");
     const auto before = m_lab->document()->scenario().workers.groups;
     type(editor, QStringLiteral("A 0-3"));
-    QVERIFY(editor->refusal().contains(QStringLiteral("A 0-3")));
+    QVERIFY(editor->errorText().contains(QStringLiteral("A 0-3")));
     type(editor, QStringLiteral("A: 0-99; B: 4-7"));
-    QVERIFY(!editor->refusal().isEmpty());
+    QVERIFY(!editor->errorText().isEmpty());
     QCOMPARE(m_lab->document()->scenario().workers.groups, before);
 }
 
@@ -518,8 +518,8 @@ void TestPreparePage::savingIsToldToTheWindow()
 
 void TestPreparePage::nothingBeginsWhileAnEntryIsNotAllowed()
 {
-    using Obstacle = Lab::Obstacle;
-    QSignalSpy refused(m_lab.get(), &Lab::refused);
+    using Obstacle = Workspace::Blocker;
+    QSignalSpy refused(m_lab.get(), &Workspace::refused);
     int checked = 0;
     for (const FormField& field : formFields(m_lab->document()->scenario())) {
         FieldEditor* editor = m_page->editor(field.info.path);
@@ -531,10 +531,10 @@ void TestPreparePage::nothingBeginsWhileAnEntryIsNotAllowed()
         m_lab->start();
         m_lab->step();
         QVERIFY2(refused.size() == 2 && m_lab->run()->phase() == RunSession::Phase::idle, field.info.path.c_str());
-        QVERIFY(m_lab->isHinderedBy(Obstacle::invalidEntry));  // saving and races ask that, too
-        QCOMPARE(m_page->refusal(), editor->refusal());
+        QVERIFY(m_lab->checkBlocked(Obstacle::invalidEntry));  // saving and races ask that, too
+        QCOMPARE(m_page->firstError(), editor->errorText());
         editor->setValue(formValue(m_lab->document()->scenario(), field.info.path));
-        QVERIFY2(!m_lab->isHinderedBy(Obstacle::invalidEntry), field.info.path.c_str());
+        QVERIFY2(!m_lab->checkBlocked(Obstacle::invalidEntry), field.info.path.c_str());
         ++checked;
     }
     QVERIFY(checked >= 20);
@@ -546,10 +546,10 @@ void TestPreparePage::anotherScenarioForgetsWhatWasRefused()
     other.seed += 1;
     for (int i = 0; i < 2; ++i) {  // the second time it is the same one again
         type(m_page->editor("workers.count"), QStringLiteral("many"));
-        QVERIFY(m_lab->isHinderedBy(Lab::Obstacle::invalidEntry));
+        QVERIFY(m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
         m_lab->document()->setScenario(other);
-        QVERIFY(!m_lab->isHinderedBy(Lab::Obstacle::invalidEntry));
-        QCOMPARE(m_page->refusal(), QString());
+        QVERIFY(!m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
+        QCOMPARE(m_page->firstError(), QString());
     }
 }
 
@@ -557,27 +557,28 @@ void TestPreparePage::whatIsBeingTypedCountsWhenSomebodyStarts()
 {
     auto* batch = qobject_cast<QLineEdit*>(m_page->editor("training.batch")->editor());
     batch->setText(QStringLiteral("48"));  // and no word of being finished
-    QVERIFY(!m_lab->isHinderedBy(Lab::Obstacle::invalidEntry));
+    QVERIFY(!m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
     QCOMPARE(m_lab->document()->scenario().training.batch, 48);
     batch->setText(QStringLiteral("0"));
-    QVERIFY(m_lab->isHinderedBy(Lab::Obstacle::invalidEntry));
+    QVERIFY(m_lab->checkBlocked(Workspace::Blocker::invalidEntry));
 }
 
 void TestPreparePage::aRefusedEntryOutlivesOtherEditsButNotAnotherScenario()
 {
     type(m_page->editor("training.batch"), QStringLiteral("many"));
     type(m_page->editor("network.latency_ms"), QStringLiteral("12.5"));
-    QVERIFY(!m_page->refusal().isEmpty());
+    QVERIFY(!m_page->firstError().isEmpty());
     Q_EMIT m_page->editor("protocol.id")->edited("protocol.id", "\"easgd\"");  // all lines are made anew
-    QVERIFY(m_page->editor("training.batch")->entered() == QStringLiteral("many") && !m_page->refusal().isEmpty());
+    QVERIFY(m_page->editor("training.batch")->enteredText() == QStringLiteral("many") &&
+            !m_page->firstError().isEmpty());
     open(QStringLiteral("straggler"));
-    QVERIFY(m_page->refusal().isEmpty());
+    QVERIFY(m_page->firstError().isEmpty());
 }
 
 void TestPreparePage::whatIsMendedIsToldToWhoeverWasRefused()
 {
-    QSignalSpy cleared(m_lab.get(), &Lab::cleared);
-    const QString before = m_page->editor("training.batch")->entered();
+    QSignalSpy cleared(m_lab.get(), &Workspace::blockerCleared);
+    const QString before = m_page->editor("training.batch")->enteredText();
     for (const bool mended : {true, false}) {
         type(m_page->editor("training.batch"), QStringLiteral("many"));
         m_lab->start();
@@ -595,7 +596,7 @@ void TestPreparePage::whatIsMendedIsToldToWhoeverWasRefused()
 void TestPreparePage::aRangeIsTheOneThatTheScenarioTakes()
 {
     type(m_page->editor("workers.count"), QStringLiteral("5000"));
-    const QString said = m_page->editor("workers.count")->refusal();
+    const QString said = m_page->editor("workers.count")->errorText();
     QVERIFY2(said.contains(QStringLiteral("1–") + QLocale().toString(1024)), qPrintable(said));
     QVERIFY(m_page->editor("workers.count")->findChildren<QLabel*>().size() > 0);
     for (const QLabel* label : m_page->editor("workers.count")->findChildren<QLabel*>()) {
@@ -661,7 +662,7 @@ void TestPreparePage::editsAreUndoneFieldByField()
     history->undo();
     QTRY_VERIFY(!m_page->editor("network.latency_ms")->visibleRegion().isEmpty());  // what was undone is seen
     QVERIFY(now().network.latencyMs == 0.0 && now().training.batch == 64);
-    QCOMPARE(m_page->editor("network.latency_ms")->entered(), QStringLiteral("0"));
+    QCOMPARE(m_page->editor("network.latency_ms")->enteredText(), QStringLiteral("0"));
     history->undo();
     QCOMPARE(now().training.batch, batch);
     QVERIFY(!m_lab->document()->isModified());
@@ -769,7 +770,7 @@ void TestPreparePage::theMarkedSectionIsWhereThePersonIs()
     scroll(200);
     QCOMPARE(marked(), jumps.last()->text());
     type(m_page->editor("training.batch"), QStringLiteral("0"));
-    m_page->revealRefusal();
+    m_page->revealFirstError();
     QTRY_COMPARE(marked(), QStringLiteral("Model and training"));
     QTRY_VERIFY(!m_page->editor("training.batch")->visibleRegion().isEmpty());
 }

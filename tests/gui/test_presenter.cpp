@@ -31,14 +31,14 @@ constexpr int kPatienceMs = 20000;
 
 gossip::Scenario scripted()
 {
-    gossip::Scenario scenario = gossip::fake::twoPlants();
+    gossip::Scenario scenario = gossip::fake::twoSites();
     scenario.scenes = {{5.0, 4.0, {{"en", "first"}, {"ja", "最初"}}}, {7.0, 3.0, {{"en", "second"}}}};
     return scenario;
 }
 
-RunFacts at(double timeS)
+RunOverview at(double timeS)
 {
-    RunFacts facts;
+    RunOverview facts;
     facts.timeS = timeS;
     facts.workers = 8;
     return facts;
@@ -74,7 +74,7 @@ private:
 /// The platform's own screen has another size.
 void TestPresenter::presentOn(QSize screen)
 {
-    m_rig.window->present(true);
+    m_rig.window->setPresenterMode(true);
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(screen);
     QTRY_COMPARE(presenter().size(), screen);
@@ -90,7 +90,7 @@ void TestPresenter::moveMouse()
 void TestPresenter::scenesStandFromTheirTimeUntilTheNextOne()
 {
     const gossip::Scenario scenario = scripted();
-    const auto said = [&scenario](double timeS) { return Narrator::scene(scenario, at(timeS)); };
+    const auto said = [&scenario](double timeS) { return Narrator::sceneCaption(scenario, at(timeS)); };
     QCOMPARE(said(4.9), QString());
     QCOMPARE(said(5.0), QStringLiteral("first"));
     QCOMPARE(said(6.9), QStringLiteral("first"));
@@ -102,13 +102,13 @@ void TestPresenter::scenesStandFromTheirTimeUntilTheNextOne()
 void TestPresenter::aScriptWithoutFaultsIsSilentWhileSomebodyDisturbs()
 {
     gossip::Scenario scenario = scripted();
-    RunFacts facts = at(5.0);
+    RunOverview facts = at(5.0);
     facts.down = {1};
-    QCOMPARE(Narrator::scene(scenario, facts), QString());
+    QCOMPARE(Narrator::sceneCaption(scenario, facts), QString());
     scenario.faults.resize(1);
-    QCOMPARE(Narrator::scene(scenario, facts), QStringLiteral("first"));
+    QCOMPARE(Narrator::sceneCaption(scenario, facts), QStringLiteral("first"));
     facts.state = gossip::RunState::paused;
-    QCOMPARE(Narrator::scene(scenario, facts), QString());
+    QCOMPARE(Narrator::sceneCaption(scenario, facts), QString());
 }
 
 void TestPresenter::everyTextIsLargeEnoughAndFits_data()
@@ -123,16 +123,16 @@ void TestPresenter::everyTextIsLargeEnoughAndFits()
     QFETCH(QString, language);
     m_rig.language().setChoice(language);
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.window->lab().run()->latest().now.steps > 0, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.window->workspace().run()->latest().status.steps > 0, kPatienceMs);
     m_rig.window->actions().pause->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->phase(), RunSession::Phase::paused, kPatienceMs);
     presentOn(kScreen);
     // A cut, with the longest figures that a run of the first scenario shows.
-    gossip::RunUpdate cut = gossip::fake::updateAt(m_rig.window->lab().document()->scenario(), 72.0);
-    cut.now.bytesSent = 12'340'000'000;
-    gossip::fake::cutOff(cut, m_rig.window->lab().document()->scenario(), 0.63, 0.47);
-    cut.now.state = gossip::RunState::paused;  // figures are shown at once then
-    Q_EMIT m_rig.window->lab().run()->updated(cut);
+    gossip::RunUpdate cut = gossip::fake::updateAt(m_rig.window->workspace().document()->scenario(), 72.0);
+    cut.status.bytesSent = 12'340'000'000;
+    gossip::fake::cutOff(cut, m_rig.window->workspace().document()->scenario(), 0.63, 0.47);
+    cut.status.state = gossip::RunState::paused;  // figures are shown at once then
+    Q_EMIT m_rig.window->workspace().run()->updated(cut);
     moveMouse();
     QTRY_VERIFY(presenter().findChild<QAbstractButton*>(QStringLiteral("presenterCut"))->isVisible());
     int labels = 0;
@@ -173,20 +173,21 @@ void TestPresenter::aFinerScreenShowsTheSameShare()
 
 void TestPresenter::faultButtonsAppearWithTheMouseAndAct()
 {
-    m_rig.window->present(true);
+    m_rig.window->setPresenterMode(true);
     m_rig.window->actions().start->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->phase(), RunSession::Phase::running, kPatienceMs);
     auto* cut = presenter().findChild<QAbstractButton*>(QStringLiteral("presenterCut"));
     QVERIFY(!cut->isVisible());
     moveMouse();
     QTRY_VERIFY(cut->isVisible());
     const QString before = cut->text();
     QTest::mouseClick(cut, Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->lab().run()->latest().now.islands.size(), std::size_t(2), kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->latest().status.islands.size(), std::size_t(2),
+                              kPatienceMs);
     QTRY_VERIFY(cut->text() != before);
-    QTRY_VERIFY(presenter().sentence().contains(QStringLiteral("cut")));
+    QTRY_VERIFY(presenter().statusText().contains(QStringLiteral("cut")));
     m_rig.window->actions().stop->trigger();
-    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.window->workspace().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
 void TestPresenter::faultButtonsCoverNothing_data()
@@ -271,7 +272,7 @@ void TestPresenter::viewsComeBackAfterwards()
 
 void TestPresenter::theWindowMayGoWhilePresenting()
 {
-    m_rig.window->present(true);
+    m_rig.window->setPresenterMode(true);
     const QPointer<ClusterMap> map = m_rig.window->runPage().map();
     const QPointer<AccuracyChart> chart = m_rig.window->runPage().accuracyChart();
     m_rig.window.reset();  // both go, and only once

@@ -33,7 +33,7 @@ using gossip::test::progressOf;
 namespace {
 
 constexpr int kPatienceMs = 120000;
-using LaneState = gossip::RaceLane::State;
+using LaneState = gossip::RaceRun::State;
 
 /// Races within seconds.
 gossip::Scenario small()
@@ -43,7 +43,7 @@ gossip::Scenario small()
         "workers": {"count": 4, "step_ms": 10}, "clock": "live", "stop": {"epochs": 2}, "evaluation": {"every_s": 1, "goal": 0.5}})");
 }
 
-/// Pixels of a colour in a strip of a picture.
+/// Pixels of a color in a strip of an image.
 int pixelsOf(const QImage& image, const QColor& color, const QRect& strip)
 {
     int count = 0;
@@ -141,7 +141,7 @@ void TestRacePage::computingIsSolidAndWaitingHatched()
         gossip::RaceProgress bar;
         bar.protocol = "gosgd";
         bar.state = gossip::RaceProgress::State::reached;
-        bar.seconds = bar.fromS = bar.toS = 10.0;
+        bar.seconds = bar.minS = bar.maxS = 10.0;
         bar.waitedShare = waitedShare;
         bars.setBars({bar});
         const QImage image = bars.grab().toImage();
@@ -160,7 +160,7 @@ void TestRacePage::namesAtTheCurvesEndsDoNotOverlap()
         lines.push_back({protocol, true, {{0.0, 0.1}, {10.0, 0.8}}});  // all end at one place
     }
     curves.setLines(RaceAxis::time, 0.8, lines);
-    const std::vector<QRectF> places = curves.labelPlaces({700, 400});
+    const std::vector<QRectF> places = curves.labelRects({700, 400});
     QCOMPARE(places.size(), lines.size());
     for (std::size_t i = 0; i < places.size(); ++i) {
         QVERIFY(QRectF(0, 0, 700, 400).contains(places[i]));
@@ -172,12 +172,12 @@ void TestRacePage::namesAtTheCurvesEndsDoNotOverlap()
 
 void TestRacePage::aLiveScenarioIsRacedInVirtualTimeUnlessAsked()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(small());
     RacePage page(&lab);
     QCOMPARE(page.scenario().clock, gossip::Clock::simulated);
-    const QString grey = find<QLabel>(page, "raceGrey")->text();
-    QVERIFY2(grey.contains(QStringLiteral("virtual time")), qPrintable(grey));
+    const QString gray = find<QLabel>(page, "raceGrey")->text();
+    QVERIFY2(gray.contains(QStringLiteral("virtual time")), qPrintable(gray));
     find<QComboBox>(page, "raceClock")->setCurrentIndex(1);
     QCOMPARE(page.scenario().clock, gossip::Clock::live);
     QVERIFY(find<QLabel>(page, "raceGrey")->text().contains(QStringLiteral("real time")));
@@ -189,7 +189,7 @@ void TestRacePage::aLiveScenarioIsRacedInVirtualTimeUnlessAsked()
 
 void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(small());
     RacePage page(&lab);
     page.resize(1180, 700);
@@ -222,9 +222,9 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QVERIFY(button->isVisible());
     button->click();
     auto* report = page.findChild<ReportDialog*>();
-    report->make(m_folder.filePath(QStringLiteral("race.html")));
+    report->generate(m_folder.filePath(QStringLiteral("race.html")));
     QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kPatienceMs);
-    QVERIFY2(QFile::exists(m_folder.filePath(QStringLiteral("race.html"))), qPrintable(report->said()));
+    QVERIFY2(QFile::exists(m_folder.filePath(QStringLiteral("race.html"))), qPrintable(report->statusText()));
 
     // The same race from a shell: equal times, to the bit.
     QProcess shell;
@@ -248,19 +248,18 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
 
 void TestRacePage::aRunIsComparedWithMachinesThatLearnAlone()
 {
-    Lab lab;
+    Workspace lab;
     RacePage page(&lab);
     gossip::Scenario run = small();  // the document has another one by now
     run.seed = 5;
-    page.compareWithAlone(run);
+    page.compareWithBaselines(run);
     QTRY_VERIFY_WITH_TIMEOUT(page.race().result() != nullptr, kPatienceMs);
     const gossip::RaceResult& result = *page.race().result();
     QVERIFY(result.isComplete);
-    QCOMPARE(page.picked().size(), std::size_t(3));
+    QCOMPARE(page.selectedProtocols().size(), std::size_t(3));
     for (const char* racer : {"gosgd", "isolated", "pooled"}) {
-        QVERIFY(std::any_of(result.lanes.begin(), result.lanes.end(), [racer](const gossip::RaceLane& lane) {
-            return lane.protocol == racer && lane.seed == 5;
-        }));
+        QVERIFY(std::any_of(result.runs.begin(), result.runs.end(),
+                            [racer](const gossip::RaceRun& lane) { return lane.protocol == racer && lane.seed == 5; }));
     }
     const auto labels = page.findChildren<QLabel*>();
     QVERIFY(std::any_of(labels.begin(), labels.end(), [](const QLabel* label) {
@@ -270,7 +269,7 @@ void TestRacePage::aRunIsComparedWithMachinesThatLearnAlone()
 
 void TestRacePage::aRaceCanBeCancelledAndThePageMayGo()
 {
-    Lab lab;
+    Workspace lab;
     gossip::Scenario scenario = small();
     scenario.stop.epochs = 500.0;
     lab.document()->setScenario(scenario);
@@ -279,14 +278,14 @@ void TestRacePage::aRaceCanBeCancelledAndThePageMayGo()
     find<QComboBox>(*page, "raceConditions")->setCurrentIndex(1);
     find<QDoubleSpinBox>(*page, "raceEpochs")->setValue(500.0);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceLab::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
     QVERIFY(!find<QAbstractButton>(*page, "raceProtocols")->isEnabled());
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().lanes().empty() && page->race().lanes().front().steps > 0, kPatienceMs);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceCancel"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
     QVERIFY(!page->race().result()->isComplete);
     QTest::mouseClick(find<QAbstractButton>(*page, "raceStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceLab::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
     page.reset();  // with a race under way
     QVERIFY(!lab.run()->isActive());
 }

@@ -36,7 +36,7 @@ namespace {
 
 constexpr int kPatienceMs = 20000;
 
-gossip::Scenario endlessPlants()
+gossip::Scenario endlessSites()
 {
     gossip::Scenario scenario = endlessScenario();
     scenario.evaluation.everyS = 0.1;
@@ -44,9 +44,9 @@ gossip::Scenario endlessPlants()
     return *gossip::checkScenario(scenario);
 }
 
-RunFacts factsAt(double timeS)
+RunOverview factsAt(double timeS)
 {
-    RunFacts facts;
+    RunOverview facts;
     facts.timeS = timeS;
     return facts;
 }
@@ -74,7 +74,7 @@ private Q_SLOTS:
 private:
     void start();
     void theBarEndsBelowNow();
-    [[nodiscard]] Lab& lab() { return m_rig.window->lab(); }
+    [[nodiscard]] Workspace& lab() { return m_rig.window->workspace(); }
     [[nodiscard]] RunPage& page() { return m_rig.window->runPage(); }
     template <class Widget>
     Widget* find(const char* name)
@@ -87,10 +87,10 @@ private:
 
 void TestRecorder::start()
 {
-    lab().document()->setScenario(endlessPlants());
+    lab().document()->setScenario(endlessSites());
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().now.timeS > 0.8, kPatienceMs);
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.timeS > 0.8, kPatienceMs);
 }
 
 /// The bar's handle and the timeline tell one time at one place.
@@ -105,53 +105,53 @@ void TestRecorder::theBarEndsBelowNow()
 
 void TestRecorder::aMomentHasWhatWasKnownThenAndNothingLater()
 {
-    const gossip::Scenario scenario = gossip::fake::twoPlants();
+    const gossip::Scenario scenario = gossip::fake::twoSites();
     RunRecording recording;
     QVERIFY(recording.isEmpty());
     for (int i = 0; i <= 100; ++i) {
         auto update = gossip::fake::updateAt(scenario, 0.1 * i, i % 4 == 0);
         if (i == 50) {
-            update.news.events.push_back(
-                gossip::fake::eventOf(5.0, gossip::fake::cutBetweenPlants(scenario), "partition"));
+            update.delta.events.push_back(
+                gossip::fake::eventOf(5.0, gossip::fake::cutBetweenSites(scenario), "partition"));
         }
-        update.now.workers[3].state = i >= 60 ? gossip::WorkerState::crashed : gossip::WorkerState::running;
+        update.status.workers[3].state = i >= 60 ? gossip::WorkerState::crashed : gossip::WorkerState::running;
         recording.add(update, factsAt(0.1 * i));
     }
     QCOMPARE(recording.newestS(), 10.0);
     const auto before = recording.at(4.95);
-    QCOMPARE(before.update.now.timeS, 4.9);
+    QCOMPARE(before.update.status.timeS, 4.9);
     QCOMPARE(before.facts.timeS, 4.9);
-    QVERIFY(before.update.news.events.empty());
-    QCOMPARE(before.update.now.workers[3].state, gossip::WorkerState::running);
-    QCOMPARE(before.update.news.records.size(), std::size_t(2));
-    QCOMPARE(before.update.news.records[0].metrics.timeS, 4.8);  // the newest evaluation
-    QVERIFY(before.update.news.records[0].metrics.testAccuracy.has_value());
-    QCOMPARE(before.update.news.records[1].metrics.timeS, 4.9);
+    QVERIFY(before.update.delta.events.empty());
+    QCOMPARE(before.update.status.workers[3].state, gossip::WorkerState::running);
+    QCOMPARE(before.update.delta.records.size(), std::size_t(2));
+    QCOMPARE(before.update.delta.records[0].metrics.timeS, 4.8);  // the newest evaluation
+    QVERIFY(before.update.delta.records[0].metrics.testAccuracy.has_value());
+    QCOMPARE(before.update.delta.records[1].metrics.timeS, 4.9);
     const auto after = recording.at(7.0);
-    QCOMPARE(after.update.news.events.size(), std::size_t(1));
-    QCOMPARE(after.update.now.workers[3].state, gossip::WorkerState::crashed);
-    QCOMPARE(recording.at(-5.0).update.now.timeS, 0.0);
-    QCOMPARE(recording.at(1e9).update.now.timeS, 10.0);
-    recording.begin();
+    QCOMPARE(after.update.delta.events.size(), std::size_t(1));
+    QCOMPARE(after.update.status.workers[3].state, gossip::WorkerState::crashed);
+    QCOMPARE(recording.at(-5.0).update.status.timeS, 0.0);
+    QCOMPARE(recording.at(1e9).update.status.timeS, 10.0);
+    recording.reset();
     QVERIFY(recording.isEmpty());
 }
 
 void TestRecorder::anEvaluationBelongsToItsInstantHoweverLateItIsKnown()
 {
-    const gossip::Scenario scenario = gossip::fake::twoPlants();
+    const gossip::Scenario scenario = gossip::fake::twoSites();
     RunRecording recording;
     for (int i = 0; i <= 40; ++i) {
         auto update = gossip::fake::updateAt(scenario, 0.1 * i);
-        update.news.records[0].metrics.timeS = 0.1 * i - 0.5;  // half a second of work
-        update.news.records[0].metrics.testAccuracy = 0.01 * i;
+        update.delta.records[0].metrics.timeS = 0.1 * i - 0.5;  // half a second of work
+        update.delta.records[0].metrics.testAccuracy = 0.01 * i;
         if (i < 5) {
-            update.news.records.clear();
+            update.delta.records.clear();
         }
         recording.add(update, factsAt(0.1 * i));
     }
     const auto moment = recording.at(2.0);
-    QCOMPARE(moment.update.now.timeS, 2.0);
-    QCOMPARE(moment.update.news.records.back().metrics.timeS, 2.0);
+    QCOMPARE(moment.update.status.timeS, 2.0);
+    QCOMPARE(moment.update.delta.records.back().metrics.timeS, 2.0);
     QCOMPARE(moment.facts.accuracy, std::optional(0.25));
 }
 
@@ -163,51 +163,52 @@ void TestRecorder::recordingsOfAnyLengthStayWithinTheirBounds()
         RunRecording recording;
         auto update = gossip::fake::updateAt(scenario, 0.0);
         for (int i = 0; i < updates; ++i) {
-            update.now.timeS = i;
-            update.news.records[0].metrics.timeS = i;
+            update.status.timeS = i;
+            update.delta.records[0].metrics.timeS = i;
             recording.add(update, factsAt(i));
-            QVERIFY(recording.moments() <= RunRecording::kMostMoments);
-            QVERIFY(recording.bytes() <= RunRecording::kMostBytes || recording.moments() <= 2);
+            QVERIFY(recording.momentCount() <= RunRecording::kMaxMoments);
+            QVERIFY(recording.bytes() <= RunRecording::kMaxBytes || recording.momentCount() <= 2);
         }
         QCOMPARE(recording.newestS(), double(updates - 1));
         // Evenly spread: wherever one looks, a moment is not far.
         double farthest = 0.0;
         for (int t = 0; t < updates; ++t) {
-            farthest = std::max(farthest, t - recording.at(t).update.now.timeS);
+            farthest = std::max(farthest, t - recording.at(t).update.status.timeS);
         }
-        QVERIFY2(farthest <= 4.0 * updates / double(recording.moments()), qPrintable(QString::number(farthest)));
+        QVERIFY2(farthest <= 4.0 * updates / double(recording.momentCount()), qPrintable(QString::number(farthest)));
     }
 }
 
 void TestRecorder::pausedTimeIsOneMoment()
 {
-    const gossip::Scenario scenario = gossip::fake::twoPlants();
+    const gossip::Scenario scenario = gossip::fake::twoSites();
     RunRecording recording;
     auto update = gossip::fake::updateAt(scenario, 1.0);
     recording.add(update, factsAt(1.0));
     for (int i = 0; i < 1000; ++i) {
-        update.now.workers[0].steps = std::uint64_t(i);
+        update.status.workers[0].steps = std::uint64_t(i);
         recording.add(update, factsAt(1.0));
     }
-    QCOMPARE(recording.moments(), std::size_t(1));
-    QCOMPARE(recording.at(1.0).update.now.workers[0].steps, std::uint64_t(999));
+    QCOMPARE(recording.momentCount(), std::size_t(1));
+    QCOMPARE(recording.at(1.0).update.status.workers[0].steps, std::uint64_t(999));
 }
 
 void TestRecorder::lookingBackShowsThatMomentEverywhere()
 {
     start();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().now.workers.at(2).steps > 5, kPatienceMs);
-    const double thenS = lab().run()->latest().now.timeS;
-    page().edits()->command(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.workers.at(2).state, gossip::WorkerState::crashed, kPatienceMs);
-    const double crashedS = lab().run()->latest().now.timeS;
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().now.timeS > crashedS + 0.5, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).steps > 5, kPatienceMs);
+    const double thenS = lab().run()->latest().status.timeS;
+    page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
+                              kPatienceMs);
+    const double crashedS = lab().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > crashedS + 0.5, kPatienceMs);
     auto* table = m_rig.window->findChild<WorkerTableModel*>();
     auto* log = m_rig.window->findChild<EventLogModel*>();
     auto* axis = m_rig.window->findChild<TimeAxis*>();
     const auto cardTexts = [this] {
         QStringList all;
-        for (const FigureCard* card : m_rig.window->findChildren<FigureCard*>()) {
+        for (const MetricCard* card : m_rig.window->findChildren<MetricCard*>()) {
             for (const QLabel* label : card->findChildren<QLabel*>()) {
                 all << label->text();
             }
@@ -220,9 +221,9 @@ void TestRecorder::lookingBackShowsThatMomentEverywhere()
 
     page().history()->lookBack(thenS);
     QCOMPARE(page().history()->momentS(), std::optional(thenS));
-    QCOMPARE(page().map()->workerItem(2).look().state, gossip::WorkerState::running);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
     QCOMPARE(table->row(2).state, gossip::WorkerState::running);
-    const std::uint64_t steps = lab().run()->latest().now.workers[2].steps;
+    const std::uint64_t steps = lab().run()->latest().status.workers[2].steps;
     QVERIFY2(table->row(2).steps > 0 && table->row(2).steps <= steps,
              qPrintable(QStringLiteral("%1 of %2").arg(table->row(2).steps).arg(steps)));
     QVERIFY(log->rowCount() < events);
@@ -236,14 +237,14 @@ void TestRecorder::lookingBackShowsThatMomentEverywhere()
     QVERIFY(!find<QPushButton>("crash")->isVisible());
 
     // The run goes on, and what is shown stays.
-    const double wasS = lab().run()->latest().now.timeS;
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().now.timeS > wasS + 0.5, kPatienceMs);
-    QCOMPARE(page().map()->workerItem(2).look().state, gossip::WorkerState::running);
+    const double wasS = lab().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > wasS + 0.5, kPatienceMs);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
     QCOMPARE(table->row(2).state, gossip::WorkerState::running);
 
     page().history()->backToLive();
     QVERIFY(!page().history()->momentS());
-    QCOMPARE(page().map()->workerItem(2).look().state, gossip::WorkerState::crashed);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::crashed);
     QCOMPARE(table->row(2).state, gossip::WorkerState::crashed);
     QVERIFY(log->rowCount() >= events);
     QVERIFY(!axis->momentS());
@@ -258,12 +259,12 @@ void TestRecorder::theKeyEndAndTheSlidersEndGoBackToLive()
     QVERIFY(slider->isEnabled());
     QVERIFY(!actions.toLive->isEnabled());
     QCOMPARE(slider->value(), slider->maximum());
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().now.timeS > 3.0,
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > 3.0,
                              kPatienceMs);  // the bar has the timeline's scale: wide enough to be hit
     QTest::mouseClick(slider, Qt::LeftButton, {}, QPoint(slider->width() / 2, slider->height() / 2));
     QVERIFY(page().history()->momentS().has_value());
-    QVERIFY2(std::abs(*page().history()->momentS() - lab().run()->latest().now.timeS / 2) <
-                 0.3 * lab().run()->latest().now.timeS,
+    QVERIFY2(std::abs(*page().history()->momentS() - lab().run()->latest().status.timeS / 2) <
+                 0.3 * lab().run()->latest().status.timeS,
              qPrintable(QString::number(*page().history()->momentS())));
     QVERIFY(actions.toLive->isEnabled());
     actions.toLive->trigger();
@@ -286,9 +287,10 @@ void TestRecorder::whatIsDoneWhileLookingBackActsNow()
 {
     start();
     page().history()->lookBack(0.3);
-    page().edits()->command(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
+    page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
     QVERIFY(!page().history()->momentS());
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.workers.at(1).state, gossip::WorkerState::crashed, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(1).state, gossip::WorkerState::crashed,
+                              kPatienceMs);
 }
 
 void TestRecorder::afterTheEndTheRunCanBeLookedThrough()
@@ -310,10 +312,11 @@ void TestRecorder::afterTheEndTheRunCanBeLookedThrough()
 void TestRecorder::aPlanTakenBackShowsTheRunsFaultsAgain()
 {
     start();
-    page().strip()->crashOrRejoin();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().now.workers.at(std::size_t(page().map()->selectedWorker())).state ==
-                                 gossip::WorkerState::crashed,
-                             kPatienceMs);
+    page().strip()->toggleCrash();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->latest().status.workers.at(std::size_t(page().map()->selectedWorker())).state ==
+            gossip::WorkerState::crashed,
+        kPatienceMs);
     lab().run()->stop();
     QTRY_VERIFY_WITH_TIMEOUT(lab().run()->phase() == RunSession::Phase::ended, kPatienceMs);
     const auto marks = [this] { return page().strip()->timeline()->marks(); };
@@ -323,11 +326,11 @@ void TestRecorder::aPlanTakenBackShowsTheRunsFaultsAgain()
 
     gossip::Fault later = marks()[0].fault;
     later.atS = 90.0;  // later than the timeline reached
-    QVERIFY(page().edits()->setPlan({later}, QStringLiteral("moved")));
+    QVERIFY(page().editor()->setPlannedFaults({later}, QStringLiteral("moved")));
     QVERIFY(!marks()[0].past);
     theBarEndsBelowNow();
     // The run can still be looked through, and is told to be over.
-    const double end = lab().run()->latest().now.timeS;
+    const double end = lab().run()->latest().status.timeS;
     page().history()->lookBack(0.3);
     QVERIFY2(find<QLabel>("past")->text().contains(QLocale().toString(0.3, 'f', 1)),
              qPrintable(find<QLabel>("past")->text()));
@@ -343,8 +346,9 @@ void TestRecorder::aPlanTakenBackShowsTheRunsFaultsAgain()
 void TestRecorder::aFinishedRunFolderIsShownWithoutRunningIt()
 {
     start();
-    page().edits()->command(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
-    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().now.workers.at(2).state, gossip::WorkerState::crashed, kPatienceMs);
+    page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
+                              kPatienceMs);
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     const QString folder = lab().run()->folder();
@@ -366,32 +370,33 @@ void TestRecorder::aFinishedRunFolderIsShownWithoutRunningIt()
     init();
     m_rig.window->openAtStart(folder);
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(lab().run()->live() == nullptr);
+    QVERIFY(lab().run()->engineRun() == nullptr);
     QVERIFY(lab().run()->hasRun());
-    QVERIFY(!m_rig.window->messages().isVisible());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
     QCOMPARE(signs(), signsBefore);
-    QCOMPARE(page().strip()->timeline()->untilS(page().strip()->timeline()->marks()[0]), std::optional(endS));
+    QCOMPARE(page().strip()->timeline()->effectEndS(page().strip()->timeline()->marks()[0]), std::optional(endS));
     theBarEndsBelowNow();
-    QCOMPARE(lab().run()->latest().now.timeS, endS);
-    QCOMPARE(lab().run()->latest().now.steps, steps);
+    QCOMPARE(lab().run()->latest().status.timeS, endS);
+    QCOMPARE(lab().run()->latest().status.steps, steps);
     QVERIFY(lab().run()->summary() != nullptr && lab().run()->summary()->evaluation.has_value());
     QCOMPARE(lab().run()->summary()->evaluation->accuracy, accuracy);
     QCOMPARE(lab().run()->summary()->evaluation->confusion, confusion);
-    QCOMPARE(page().map()->workerItem(2).look().state, gossip::WorkerState::crashed);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::crashed);
     QVERIFY(!page().history()->isEmpty());
     page().history()->lookBack(0.2);
-    QCOMPARE(page().map()->workerItem(2).look().state, gossip::WorkerState::running);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
     // Its scenario can be run again.
     m_rig.window->actions().start->trigger();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->live() != nullptr && lab().run()->latest().now.steps > 0, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->engineRun() != nullptr && lab().run()->latest().status.steps > 0,
+                             kPatienceMs);
 }
 
 void TestRecorder::afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt()
 {
     gossip::RunFiles files;
-    files.scenario = gossip::fake::twoPlants();
+    files.scenario = gossip::fake::twoSites();
     for (int i = 0; i <= 6; ++i) {
-        files.records.push_back(gossip::fake::updateAt(files.scenario, i).news.records.front());
+        files.records.push_back(gossip::fake::updateAt(files.scenario, i).delta.records.front());
     }
     gossip::Fault slider = gossip::fake::faultOf(gossip::FaultKind::network);
     slider.latencyMs = 100.0;
@@ -400,12 +405,12 @@ void TestRecorder::afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt()
     timed.forS = 2.0;
     files.events = {gossip::fake::eventOf(0.5, slider, "network"), gossip::fake::eventOf(2.5, timed, "network"),
                     gossip::fake::eventOf(4.5, gossip::fake::faultOf(gossip::FaultKind::network), "network-end")};
-    files.events.back().course = gossip::Event::Course::ends;
+    files.events.back().phase = gossip::Event::Phase::ends;
     RunReplay replay(files, gossip::RunState::finished);
     gossip::RunUpdate update;
     std::vector<std::pair<double, double>> seen;
     while (replay.next(update)) {
-        seen.emplace_back(update.now.network.latencyMs, update.now.network.loss);
+        seen.emplace_back(update.status.network.latencyMs, update.status.network.loss);
     }
     const std::vector<std::pair<double, double>> expected = {{0, 0},     {100, 0}, {100, 0}, {100, 0.5},
                                                              {100, 0.5}, {100, 0}, {100, 0}};
@@ -415,10 +420,10 @@ void TestRecorder::afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt()
 void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
 {
     gossip::RunFiles files;
-    files.scenario = gossip::fake::twoPlants();
+    files.scenario = gossip::fake::twoSites();
     constexpr int kRecords = 9999;
     for (int i = 0; i < kRecords; ++i) {
-        files.records.push_back(gossip::fake::updateAt(files.scenario, i).news.records.front());
+        files.records.push_back(gossip::fake::updateAt(files.scenario, i).delta.records.front());
         if (i % 100 == 0) {
             files.events.push_back(
                 {i + 0.5, "slow", "3", {}, gossip::fake::faultOf(gossip::FaultKind::slow, {3}, 4.0)});
@@ -433,19 +438,19 @@ void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
     double nextS = 0.0;
     while (replay.next(update)) {
         ++updates;
-        for (const gossip::Record& record : update.news.records) {
+        for (const gossip::Record& record : update.delta.records) {
             QCOMPARE(record.metrics.timeS, nextS++);
         }
-        for (const gossip::Event& event : update.news.events) {
-            QVERIFY(event.timeS <= update.now.timeS || event.timeS == 1e6);
+        for (const gossip::Event& event : update.delta.events) {
+            QVERIFY(event.timeS <= update.status.timeS || event.timeS == 1e6);
         }
-        told += update.news.events.size();
-        QCOMPARE(update.now.timeS, nextS - 1);
+        told += update.delta.events.size();
+        QCOMPARE(update.status.timeS, nextS - 1);
     }
     QCOMPARE(nextS, double(kRecords));
     QCOMPARE(told, events);
-    QVERIFY(updates <= RunReplay::kMostUpdates + 1);
-    QCOMPARE(update.now.state, gossip::RunState::stopped);
+    QVERIFY(updates <= RunReplay::kMaxUpdates + 1);
+    QCOMPARE(update.status.state, gossip::RunState::stopped);
 }
 
 QTEST_MAIN(TestRecorder)

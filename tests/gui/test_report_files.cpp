@@ -51,7 +51,7 @@ bool canRead()
 
 QString write(const QTemporaryDir& dir, const std::string& folder, const char* name, const char* language)
 {
-    const Result<report::Document> document = report::documentOf(folder);
+    const Result<report::Document> document = report::buildReport(folder);
     if (!document) {
         qFatal("%s", document.error().str().c_str());
     }
@@ -78,7 +78,7 @@ private Q_SLOTS:
     void anUnknownPdfComesBackAsItIs();
     void whatCannotBeWrittenIsSaid();
     void theWindowMakesOne();
-    void aReportOfNumbersHasNoPictures();
+    void aReportOfNumbersHasNoImages();
 };
 
 void TestReportFiles::aPdfIsReadBackInBothLanguages()
@@ -209,40 +209,40 @@ void TestReportFiles::nothingLeavesItsPage()
 void TestReportFiles::piecesThatBelongTogetherStayTogether()
 {
     const auto piece = [](double height, bool staysWithNext, double least = 0.0) {
-        return Piece{.height = height, .least = least, .gap = 10.0, .staysWithNext = staysWithNext};
+        return LayoutItem{.height = height, .minHeight = least, .gap = 10.0, .keepWithNext = staysWithNext};
     };
     // A heading moves with what it heads.
-    const std::vector<Piece> moved{piece(60.0, false), piece(10.0, true), piece(30.0, false)};
-    QCOMPARE(paginated(moved, 100.0).size(), std::size_t(2));
-    QCOMPARE(paginated(moved, 100.0)[1].size(), std::size_t(2));
-    QCOMPARE(paginated(moved, 120.0).size(), std::size_t(1));
+    const std::vector<LayoutItem> moved{piece(60.0, false), piece(10.0, true), piece(30.0, false)};
+    QCOMPARE(paginate(moved, 100.0).size(), std::size_t(2));
+    QCOMPARE(paginate(moved, 100.0)[1].size(), std::size_t(2));
+    QCOMPARE(paginate(moved, 120.0).size(), std::size_t(1));
     // A figure gives way before it moves, but not below what it needs.
-    const std::vector<Piece> shrunk{piece(60.0, false), piece(50.0, false, 30.0)};
-    QCOMPARE(paginated(shrunk, 100.0).size(), std::size_t(1));
-    QCOMPARE(paginated(shrunk, 100.0)[0][1].height, 30.0);
-    QCOMPARE(paginated(shrunk, 99.0).size(), std::size_t(2));
+    const std::vector<LayoutItem> shrunk{piece(60.0, false), piece(50.0, false, 30.0)};
+    QCOMPARE(paginate(shrunk, 100.0).size(), std::size_t(1));
+    QCOMPARE(paginate(shrunk, 100.0)[0][1].height, 30.0);
+    QCOMPARE(paginate(shrunk, 99.0).size(), std::size_t(2));
     // A last page of a few lines is saved by smaller gaps.
-    const std::vector<Piece> few{piece(45.0, false), piece(45.0, false), piece(5.0, false)};
-    QCOMPARE(paginated(few, 110.0).size(), std::size_t(2));
-    QCOMPARE(tidied(few, 110.0).size(), std::size_t(1));
+    const std::vector<LayoutItem> few{piece(45.0, false), piece(45.0, false), piece(5.0, false)};
+    QCOMPARE(paginate(few, 110.0).size(), std::size_t(2));
+    QCOMPARE(paginateCompactly(few, 110.0).size(), std::size_t(1));
 }
 
 void TestReportFiles::anUnknownPdfComesBackAsItIs()
 {
     const std::vector<Bookmark> one{{QStringLiteral("Title"), 0, 100.0}};
     for (const QByteArray& pdf : {QByteArray(), QByteArray("%PDF-1.7 trailer"), QByteArray("nothing of the kind")}) {
-        QCOMPARE(withOutline(pdf, one, QStringLiteral("en")), pdf);
+        QCOMPARE(addPdfOutline(pdf, one, QStringLiteral("en")), pdf);
     }
 }
 
 void TestReportFiles::whatCannotBeWrittenIsSaid()
 {
     const QTemporaryDir dir;
-    const Result<report::Document> document = report::documentOf(runIn(dir, crashing()));
+    const Result<report::Document> document = report::buildReport(runIn(dir, crashing()));
     QVERIFY(document);
     QVERIFY(!writeReport(*document, "/nowhere/report.pdf", "en"));
-    QVERIFY(isReportName("a.PDF"));
-    QVERIFY(!isReportName("a.doc"));
+    QVERIFY(hasReportExtension("a.PDF"));
+    QVERIFY(!hasReportExtension("a.doc"));
 }
 
 void TestReportFiles::theWindowMakesOne()
@@ -258,18 +258,18 @@ void TestReportFiles::theWindowMakesOne()
     const auto* open = dialog->findChild<QPushButton*>(QStringLiteral("reportOpen"));
     QVERIFY(!open->isVisible());
     const QString path = dir.filePath(QStringLiteral("from the window.html"));
-    dialog->make(path);
+    dialog->generate(path);
     QTRY_VERIFY(!dialog->isBusy());
-    QVERIFY2(open->isVisible(), qPrintable(dialog->said()));
+    QVERIFY2(open->isVisible(), qPrintable(dialog->statusText()));
     QVERIFY(contentOf(path.toStdString()).contains("<html lang=\"ja\">"));
-    dialog->make(QStringLiteral("/nowhere/report.pdf"));
+    dialog->generate(QStringLiteral("/nowhere/report.pdf"));
     QTRY_VERIFY(!dialog->isBusy());
     QVERIFY(!open->isVisible());
-    QVERIFY(!dialog->said().isEmpty());
+    QVERIFY(!dialog->statusText().isEmpty());
     delete dialog;
 }
 
-void TestReportFiles::aReportOfNumbersHasNoPictures()
+void TestReportFiles::aReportOfNumbersHasNoImages()
 {
     const QTemporaryDir dir;
     ReportSource source;
@@ -278,9 +278,9 @@ void TestReportFiles::aReportOfNumbersHasNoPictures()
     ReportDialog dialog(source, nullptr);
     dialog.findChild<QCheckBox*>(QStringLiteral("reportPictures"))->setChecked(true);
     const QString path = dir.filePath(QStringLiteral("numbers.html"));
-    dialog.make(path);
+    dialog.generate(path);
     QTRY_VERIFY(!dialog.isBusy());
-    QVERIFY2(QFile::exists(path), qPrintable(dialog.said()));
+    QVERIFY2(QFile::exists(path), qPrintable(dialog.statusText()));
 }
 
 QTEST_MAIN(TestReportFiles)

@@ -75,8 +75,8 @@ private Q_SLOTS:
     void theGoodClassIsChosenHereAndCanBeTakenBack();
     void anOpenedFolderStillHasItsCurve();
     void aWorkerIsComparedWithTheMeanModel();
-    void wronglyLabelledPicturesAreLeftOutByTheScenario();
-    void eachPlantSeesWhatTheModelIsWorthToIt();
+    void wronglyLabelledImagesAreLeftOutByTheScenario();
+    void eachSiteSeesWhatTheModelIsWorthToIt();
     void unevenClassesHaveTheirBalancedAccuracyToo();
 
 private:
@@ -87,7 +87,7 @@ private:
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Lab> m_lab;
+    std::unique_ptr<Workspace> m_lab;
     std::unique_ptr<RunHistory> m_history;
     std::unique_ptr<ResultsPage> m_page;
 };
@@ -104,7 +104,7 @@ void TestResultsPage::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->path());
-    m_lab = std::make_unique<Lab>();
+    m_lab = std::make_unique<Workspace>();
     m_history = std::make_unique<RunHistory>(m_lab->run());
     open({"stop.epochs=1"});
     m_page = std::make_unique<ResultsPage>(m_history.get(), m_lab->document());
@@ -164,7 +164,7 @@ void TestResultsPage::endedRunShowsWhatItsSummarySays()
     QVERIFY(summary.evaluation.has_value());
     const QString texts = allTexts(*m_page);
     QVERIFY2(texts.contains(percentText(summary.final.metrics.testAccuracy)), qPrintable(texts));
-    QVERIFY2(texts.contains(dataText(summary.final.metrics.bytesSent)), qPrintable(texts));
+    QVERIFY2(texts.contains(byteCountText(summary.final.metrics.bytesSent)), qPrintable(texts));
     QVERIFY(texts.contains(protocolText("gosgd")));
     QVERIFY(texts.contains(QStringLiteral("seed 1")));
     int tables = 0;
@@ -195,8 +195,8 @@ void TestResultsPage::csvExportCopiesEveryFileAndNeverOverwrites()
     }
     m_page->exports()->exportCsv(target);
     waitForExport();
-    QVERIFY2(m_page->exports()->said().contains(QStringLiteral("already holds files")),
-             qPrintable(m_page->exports()->said()));
+    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("already holds files")),
+             qPrintable(m_page->exports()->statusText()));
 }
 
 void TestResultsPage::onnxOfAnyWorkerIsWrittenOffTheWindowsThread()
@@ -208,11 +208,11 @@ void TestResultsPage::onnxOfAnyWorkerIsWrittenOffTheWindowsThread()
     for (int choice = 0; choice < models->count(); ++choice) {
         models->setCurrentIndex(choice);
         const QString path = m_folder->filePath(QStringLiteral("model%1.onnx").arg(choice));
-        m_page->exports()->exportOnnx(path);
+        m_page->exports()->exportModel(path);
         QVERIFY(m_page->exports()->isBusy());  // it came back before the work was done
         waitForExport();
         QFile file(path);
-        QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(m_page->exports()->said()));
+        QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(m_page->exports()->statusText()));
         written << file.readAll();
         QVERIFY(written.last().size() > 1000);
     }
@@ -223,14 +223,14 @@ void TestResultsPage::onnxOfAnyWorkerIsWrittenOffTheWindowsThread()
 void TestResultsPage::exportToAnImpossiblePlaceIsExplained()
 {
     runToTheEnd();
-    m_page->exports()->exportOnnx(QStringLiteral("/proc/nowhere/model.onnx"));
+    m_page->exports()->exportModel(QStringLiteral("/proc/nowhere/model.onnx"));
     waitForExport();
-    QVERIFY2(m_page->exports()->said().contains(QStringLiteral("/proc/nowhere")),
-             qPrintable(m_page->exports()->said()));
+    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("/proc/nowhere")),
+             qPrintable(m_page->exports()->statusText()));
     m_page->exports()->exportCsv(QStringLiteral("/proc/nowhere"));
     waitForExport();
-    QVERIFY2(m_page->exports()->said().contains(QStringLiteral("/proc/nowhere")),
-             qPrintable(m_page->exports()->said()));
+    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("/proc/nowhere")),
+             qPrintable(m_page->exports()->statusText()));
 }
 
 void TestResultsPage::chartsAreWrittenAsPngAndSvg()
@@ -258,11 +258,11 @@ void TestResultsPage::figuresAreWrittenForOtherPrograms()
     const QString path = m_folder->filePath(QStringLiteral("figures.xlsx"));
     m_page->exports()->exportFile(path);
     waitForExport();
-    QVERIFY2(m_page->exports()->said().contains(path), qPrintable(m_page->exports()->said()));
+    QVERIFY2(m_page->exports()->statusText().contains(path), qPrintable(m_page->exports()->statusText()));
     QVERIFY(bool(gossip::provenanceOf(path.toStdString())));
     m_page->exports()->exportFile(m_folder->filePath(QStringLiteral("trace.json")));
     waitForExport();
-    QVERIFY(m_page->exports()->said().contains(QStringLiteral("recording.timeline")));
+    QVERIFY(m_page->exports()->statusText().contains(QStringLiteral("recording.timeline")));
 }
 
 void TestResultsPage::runningModelIsEvaluatedOnDemand()
@@ -305,7 +305,7 @@ void TestResultsPage::pageMayGoWhileAnExportIsUnderWay()
 {
     runToTheEnd();
     const QString path = m_folder->filePath(QStringLiteral("late.onnx"));
-    m_page->exports()->exportOnnx(path);
+    m_page->exports()->exportModel(path);
     m_page.reset();  // waits for the file; its outcome has nobody left to tell
     m_lab.reset();
     QVERIFY(QFile::exists(path));
@@ -321,13 +321,13 @@ void TestResultsPage::anOpenedFolderGivesItsModelAway()
     QSignalSpy ended(m_lab->run(), &RunSession::ended);
     m_lab->run()->open(folder);
     QVERIFY(ended.wait(kRunMs));
-    QVERIFY(m_lab->run()->live() == nullptr);
+    QVERIFY(m_lab->run()->engineRun() == nullptr);
     QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("exportOnnx"))->isEnabled());
     // On the live clock an earlier evaluation is sometimes the best.
     QCOMPARE(choice->count(), QFile::exists(folder + QStringLiteral("/best.onnx")) ? 2 : 1);
     choice->setCurrentIndex(0);
     const QString taken = m_folder->filePath(QStringLiteral("taken.onnx"));
-    m_page->exports()->exportOnnx(taken);
+    m_page->exports()->exportModel(taken);
     waitForExport();
     const auto content = [](const QString& path) {
         QFile file(path);
@@ -346,14 +346,14 @@ void TestResultsPage::anEndedRunIsReported()
     auto* dialog = m_page->findChild<ReportDialog*>();
     QVERIFY(dialog != nullptr);
     const QString path = m_folder->filePath(QStringLiteral("report.html"));
-    dialog->make(path);
+    dialog->generate(path);
     QTRY_VERIFY_WITH_TIMEOUT(!dialog->isBusy(), kRunMs);
-    QVERIFY2(QFile::exists(path), qPrintable(dialog->said()));
+    QVERIFY2(QFile::exists(path), qPrintable(dialog->statusText()));
 }
 
 void TestResultsPage::noPriceIsInvented()
 {
-    const auto* panel = m_page->findChild<BusinessPanel*>();
+    const auto* panel = m_page->findChild<CostPanel*>();
     const QString texts = panel->texts().join(QLatin1Char('\n'));
     QVERIFY2(!texts.contains(QStringLiteral("USD")), qPrintable(texts));
     m_page->findChild<QDoubleSpinBox*>(QStringLiteral("priceHour"))->setValue(60.0);
@@ -387,7 +387,7 @@ void TestResultsPage::withAGoodClassTheInspectionLeads()
 
     m_page->findChild<QDoubleSpinBox*>(QStringLiteral("missPrice"))->setValue(1000.0);
     m_page->findChild<QPushButton*>(QStringLiteral("cheapest"))->click();
-    QCOMPARE(std::size_t(threshold->value()), gossip::cheapestPlace(counted, inspection()->terms()));
+    QCOMPARE(std::size_t(threshold->value()), gossip::lowestCostIndex(counted, inspection()->terms()));
     QSettings().remove(QStringLiteral("inspection"));
 }
 
@@ -419,7 +419,7 @@ void TestResultsPage::anOpenedFolderStillHasItsCurve()
     QSignalSpy ended(m_lab->run(), &RunSession::ended);
     m_lab->run()->open(m_lab->run()->folder());
     QVERIFY(ended.wait(kRunMs));
-    QVERIFY(m_lab->run()->live() == nullptr);
+    QVERIFY(m_lab->run()->engineRun() == nullptr);
     QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
     QVERIFY(inspection()->inspection()->curve == curve);
     QCOMPARE(threshold->value(), 7);
@@ -436,7 +436,7 @@ void TestResultsPage::aWorkerIsComparedWithTheMeanModel()
     QVERIFY2(allTexts(*m_page).contains(QStringLiteral("alone is right")), qPrintable(allTexts(*m_page)));
 }
 
-void TestResultsPage::wronglyLabelledPicturesAreLeftOutByTheScenario()
+void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()
 {
     runToTheEnd();  // of the data that the scenario is about
     auto data = std::make_shared<gossip::Dataset>();
@@ -447,36 +447,36 @@ void TestResultsPage::wronglyLabelledPicturesAreLeftOutByTheScenario()
         data->test.labels.push_back(0);
         data->test.pixels.push_back(0);
         data->test.names.push_back("good/" + std::to_string(i) + ".png");
-        answers.looked.push_back(i);
+        answers.sampleIndices.push_back(i);
         answers.probabilities.insert(answers.probabilities.end(), {0.4F - 0.01F * float(i), 0.6F + 0.01F * float(i)});
     }
     MistakesPanel panel(m_lab->run(), m_lab->document(), nullptr);
-    panel.setAnswers(answers, data);
+    panel.setEvaluation(answers, data);
     QCOMPARE(panel.count(), std::size_t(30));
-    auto* pictures = panel.findChild<QListWidget*>();
+    auto* images = panel.findChild<QListWidget*>();
     auto* leaveOut = panel.findChild<QPushButton*>(QStringLiteral("leaveOut"));
     QVERIFY(!leaveOut->isEnabled());
-    pictures->item(0)->setSelected(true);
-    pictures->item(1)->setSelected(true);
+    images->item(0)->setSelected(true);
+    images->item(1)->setSelected(true);
     leaveOut->click();
     const auto excluded = [this] { return m_lab->document()->scenario().dataset.import.exclude; };
     QCOMPARE(excluded(), (std::vector<std::string>{"good/29.png", "good/28.png"}));
-    pictures->item(0)->setSelected(false);
+    images->item(0)->setSelected(false);
     leaveOut->click();  // takes the second one back in
     QCOMPARE(excluded(), (std::vector<std::string>{"good/29.png"}));
     m_lab->document()->history()->undo();
     m_lab->document()->history()->undo();
     QVERIFY(excluded().empty());
-    QCOMPARE(pictures->count(), 24);
+    QCOMPARE(images->count(), 24);
     panel.findChild<QPushButton*>(QStringLiteral("furtherMistakes"))->click();
-    QCOMPARE(pictures->count(), 6);
+    QCOMPARE(images->count(), 6);
 }
 
-void TestResultsPage::eachPlantSeesWhatTheModelIsWorthToIt()
+void TestResultsPage::eachSiteSeesWhatTheModelIsWorthToIt()
 {
     auto* compare = m_page->findChild<QPushButton*>(QStringLiteral("compareWithAlone"));
     runToTheEnd();
-    QVERIFY(!compare->isVisible());  // no plants
+    QVERIFY(!compare->isVisible());  // no sites
     open({"stop.epochs=1", "dataset.id=surface", "dataset.surface.count=300", "workers.count=3",
           R"(workers.groups={"A": [0], "B": [1], "C": [2]})", "dataset.partition.kind=sites"});
     runToTheEnd();
@@ -485,7 +485,7 @@ void TestResultsPage::eachPlantSeesWhatTheModelIsWorthToIt()
     const QString scores = m_page->findChild<QLabel*>(QStringLiteral("plantScores"))->text();
     QVERIFY2(scores.contains(QStringLiteral("(of %1), Plant B ").arg(ofA)), qPrintable(scores));
     QVERIFY(allTexts(*m_page).contains(QStringLiteral("(synthetic data)")));
-    QSignalSpy wanted(m_page.get(), &ResultsPage::comparisonWanted);
+    QSignalSpy wanted(m_page.get(), &ResultsPage::comparisonRequested);
     QVERIFY(compare->isVisible());
     compare->click();
     QCOMPARE(wanted.size(), 1);

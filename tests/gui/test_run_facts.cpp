@@ -11,7 +11,7 @@ using gossip::test::faultOf;
 
 namespace {
 
-gossip::Scenario twoPlants()
+gossip::Scenario twoSites()
 {
     gossip::Scenario scenario;
     scenario.workers.count = 4;
@@ -25,10 +25,10 @@ gossip::Scenario twoPlants()
 gossip::RunUpdate updateAt(double timeS)
 {
     gossip::RunUpdate update;
-    update.now.timeS = timeS;
-    update.now.workers.resize(4);
-    update.now.islands = {{0, 1, 2, 3}};
-    update.now.probability = 0.1;
+    update.status.timeS = timeS;
+    update.status.workers.resize(4);
+    update.status.islands = {{0, 1, 2, 3}};
+    update.status.probability = 0.1;
     return update;
 }
 
@@ -39,14 +39,15 @@ gossip::RunUpdate evaluatedAt(double timeS, double accuracy, bool meanCouldExist
     record.metrics.timeS = timeS;
     record.metrics.testAccuracy = accuracy;
     record.metrics.workerAccuracyMean = accuracy - 0.1;
-    record.meanModelCouldExist = meanCouldExist;
-    update.news.records = {record};
+    record.averagedModelAttainable = meanCouldExist;
+    update.delta.records = {record};
     return update;
 }
 
-RunWatch watchAfter(const std::vector<gossip::RunUpdate>& updates, const gossip::Scenario& scenario = twoPlants())
+RunOverviewTracker watchAfter(const std::vector<gossip::RunUpdate>& updates,
+                              const gossip::Scenario& scenario = twoSites())
 {
-    RunWatch watch;
+    RunOverviewTracker watch;
     watch.start(scenario, nullptr);
     for (const gossip::RunUpdate& update : updates) {
         watch.apply(update);
@@ -57,13 +58,13 @@ RunWatch watchAfter(const std::vector<gossip::RunUpdate>& updates, const gossip:
 gossip::RunUpdate cutAt(double timeS)
 {
     gossip::RunUpdate update = updateAt(timeS);
-    update.now.islands = {{0, 1}, {2, 3}};
+    update.status.islands = {{0, 1}, {2, 3}};
     return update;
 }
 
 QString said(const std::vector<gossip::RunUpdate>& updates)
 {
-    return Narrator::sentence(twoPlants(), watchAfter(updates).facts());
+    return Narrator::statusText(twoSites(), watchAfter(updates).facts());
 }
 
 }  // namespace
@@ -95,82 +96,83 @@ private Q_SLOTS:
 
 void TestRunFacts::theGoalCountsOnlyWhenTheNextEvaluationConfirmsIt()
 {
-    QVERIFY(!watchAfter({evaluatedAt(10, 0.81)}).facts().goalReachedS);
-    QVERIFY(!watchAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82)}).facts().goalReachedS);
-    const RunWatch reached = watchAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82),
-                                         evaluatedAt(16, 0.8), evaluatedAt(18, 0.5)});
-    QCOMPARE(*reached.facts().goalReachedS, 14.0);
+    QVERIFY(!watchAfter({evaluatedAt(10, 0.81)}).facts().targetReachedS);
+    QVERIFY(!watchAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82)}).facts().targetReachedS);
+    const RunOverviewTracker reached = watchAfter({evaluatedAt(10, 0.81), evaluatedAt(12, 0.79), evaluatedAt(14, 0.82),
+                                                   evaluatedAt(16, 0.8), evaluatedAt(18, 0.5)});
+    QCOMPARE(*reached.facts().targetReachedS, 14.0);
 }
 
 void TestRunFacts::aGoalThatEndsTheRunIsTheOneThatCounts()
 {
-    gossip::Scenario scenario = twoPlants();
+    gossip::Scenario scenario = twoSites();
     scenario.stop.targetAccuracy = 0.6;
-    const RunWatch watch = watchAfter({evaluatedAt(10, 0.61), evaluatedAt(12, 0.62)}, scenario);
-    QCOMPARE(watch.facts().goal, 0.6);
-    QCOMPARE(*watch.facts().goalReachedS, 10.0);
+    const RunOverviewTracker watch = watchAfter({evaluatedAt(10, 0.61), evaluatedAt(12, 0.62)}, scenario);
+    QCOMPARE(watch.facts().targetAccuracy, 0.6);
+    QCOMPARE(*watch.facts().targetReachedS, 10.0);
 }
 
 void TestRunFacts::aModelThatNobodyCouldFormReachesNoGoal()
 {
     const auto duringCut = [](double timeS) {
         gossip::RunUpdate update = evaluatedAt(timeS, 0.85);
-        gossip::Record& record = update.news.records.front();
-        record.meanModelCouldExist = false;
+        gossip::Record& record = update.delta.records.front();
+        record.averagedModelAttainable = false;
         record.groups = {{10, "A", {0, 1, 2, 3}, 0.7}, {10, "B", {4, 5, 6, 7}, 0.5}};
         return update;
     };
-    QVERIFY(!watchAfter({duringCut(10), duringCut(12)}).facts().goalReachedS);
-    QCOMPARE(
-        *watchAfter({duringCut(10), duringCut(12), evaluatedAt(14, 0.82), evaluatedAt(16, 0.82)}).facts().goalReachedS,
-        14.0);
+    QVERIFY(!watchAfter({duringCut(10), duringCut(12)}).facts().targetReachedS);
+    QCOMPARE(*watchAfter({duringCut(10), duringCut(12), evaluatedAt(14, 0.82), evaluatedAt(16, 0.82)})
+                  .facts()
+                  .targetReachedS,
+             14.0);
 }
 
 void TestRunFacts::aValueOnceMeasuredStaysUntilTheNextMeasurement()
 {
     gossip::RunUpdate between = evaluatedAt(11, 0.0);
-    between.news.records.front().metrics.testAccuracy.reset();
-    between.news.records.front().metrics.workerAccuracyMean.reset();
-    const RunWatch watch = watchAfter({evaluatedAt(10, 0.7), between});
+    between.delta.records.front().metrics.testAccuracy.reset();
+    between.delta.records.front().metrics.workerAccuracyMean.reset();
+    const RunOverviewTracker watch = watchAfter({evaluatedAt(10, 0.7), between});
     QCOMPARE(*watch.facts().accuracy, 0.7);
-    QCOMPARE(*watch.facts().workersMean, 0.6);
+    QCOMPARE(*watch.facts().workerAccuracyMean, 0.6);
 }
 
 void TestRunFacts::aCutHasABeginningAndAnEnd()
 {
-    const RunWatch during = watchAfter({updateAt(29), cutAt(30), cutAt(34)});
-    QCOMPARE(*during.facts().cutSinceS, 30.0);
-    const RunWatch after = watchAfter({updateAt(29), cutAt(30), cutAt(34), updateAt(35)});
-    QVERIFY(!after.facts().cutSinceS);
+    const RunOverviewTracker during = watchAfter({updateAt(29), cutAt(30), cutAt(34)});
+    QCOMPARE(*during.facts().partitionedSinceS, 30.0);
+    const RunOverviewTracker after = watchAfter({updateAt(29), cutAt(30), cutAt(34), updateAt(35)});
+    QVERIFY(!after.facts().partitionedSinceS);
     QCOMPARE(*after.facts().healedS, 35.0);
-    QVERIFY(after.facts().everCut);
+    QVERIFY(after.facts().everPartitioned);
 }
 
 void TestRunFacts::theCutBeganWhenItActedNotWhenItWasSeen()
 {
-    gossip::Disturbances disturbed(twoPlants(), false);
+    gossip::ActiveFaults disturbed(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
     cut.groups = {{0, 1}, {2, 3}};
-    disturbed.act(cut, 29.98);
+    disturbed.apply(cut, 29.98);
     gossip::RunUpdate seen = cutAt(30.01);  // the map says 0:29, so does the card
-    seen.now.disturbances = std::make_shared<const gossip::Disturbances>(disturbed);
-    QCOMPARE(*watchAfter({seen}).facts().cutSinceS, 29.98);
+    seen.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
+    QCOMPARE(*watchAfter({seen}).facts().partitionedSinceS, 29.98);
 }
 
 void TestRunFacts::nowIsOnlyWhatWasMeasuredAfterTheRepair()
 {
-    gossip::Disturbances disturbed(twoPlants(), false);
+    gossip::ActiveFaults disturbed(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
     cut.groups = {{0, 1}, {2, 3}};
-    disturbed.act(cut, 20.0);
+    disturbed.apply(cut, 20.0);
     gossip::RunUpdate during = evaluatedAt(28, 0.4);
-    during.now.islands = {{0, 1}, {2, 3}};
-    during.now.disturbances = std::make_shared<const gossip::Disturbances>(disturbed);
-    disturbed.act(faultOf(gossip::FaultKind::heal), 30.0);
+    during.status.islands = {{0, 1}, {2, 3}};
+    during.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
+    disturbed.apply(faultOf(gossip::FaultKind::heal), 30.0);
     const auto after = [&disturbed](double nowS, double measuredS, double accuracy) {
         gossip::RunUpdate update = evaluatedAt(measuredS, accuracy);
-        update.now.timeS = nowS;
-        update.now.disturbances = std::make_shared<const gossip::Disturbances>(disturbed);
+        update.status.timeS = nowS;
+        update.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
         return update;
     };
     // An evaluation is known some time after its instant.
@@ -185,13 +187,13 @@ void TestRunFacts::nowIsOnlyWhatWasMeasuredAfterTheRepair()
 
 void TestRunFacts::theLineIsNotBackBecauseOneSideIsDown()
 {
-    gossip::Disturbances disturbed(twoPlants(), false);
+    gossip::ActiveFaults disturbed(twoSites(), false);
     gossip::Fault cut = faultOf(gossip::FaultKind::partition);
     cut.groups = {{0, 1}, {2, 3}};
-    disturbed.act(cut, 20.0);
+    disturbed.apply(cut, 20.0);
     gossip::RunUpdate oneSide = updateAt(25);
-    oneSide.now.islands = {{2, 3}};
-    oneSide.now.disturbances = std::make_shared<const gossip::Disturbances>(disturbed);
+    oneSide.status.islands = {{2, 3}};
+    oneSide.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
     QVERIFY(!watchAfter({cutAt(21), oneSide}).facts().healedS);
 }
 
@@ -199,7 +201,7 @@ void TestRunFacts::allExchangeOnlyWhenNobodyIsDown()
 {
     gossip::RunUpdate healed = updateAt(33);
     QVERIFY(said({cutAt(30), healed}).contains(QStringLiteral("all exchange")));
-    healed.now.workers[1].state = gossip::WorkerState::crashed;
+    healed.status.workers[1].state = gossip::WorkerState::crashed;
     const QString sentence = said({cutAt(30), healed});
     QVERIFY2(!sentence.contains(QStringLiteral("all")) && sentence.contains(QStringLiteral("Down: A-2")),
              qPrintable(sentence));
@@ -208,31 +210,31 @@ void TestRunFacts::allExchangeOnlyWhenNobodyIsDown()
 void TestRunFacts::aRunThatBrokeOffSaysWhen()
 {
     gossip::RunUpdate end = updateAt(8);
-    end.now.state = gossip::RunState::failed;
+    end.status.state = gossip::RunState::failed;
     QVERIFY2(said({end}).contains(QStringLiteral("broke off at 8.0 s")), qPrintable(said({end})));
 }
 
 void TestRunFacts::aDisturbedLineIsNotInOrder()
 {
-    gossip::Disturbances disturbed(twoPlants(), false);
+    gossip::ActiveFaults disturbed(twoSites(), false);
     gossip::Fault dead = faultOf(gossip::FaultKind::link);
     dead.from = 0;
     dead.to = 1;
     dead.loss = 1.0;
-    disturbed.act(dead, 1.0);
+    disturbed.apply(dead, 1.0);
     gossip::RunUpdate update = updateAt(2);
-    QVERIFY(!watchAfter({update}).facts().singleLinesDisturbed);
-    update.now.disturbances = std::make_shared<const gossip::Disturbances>(disturbed);
-    QVERIFY(watchAfter({update}).facts().singleLinesDisturbed);
+    QVERIFY(!watchAfter({update}).facts().hasLinkFaults);
+    update.status.faults = std::make_shared<const gossip::ActiveFaults>(disturbed);
+    QVERIFY(watchAfter({update}).facts().hasLinkFaults);
 }
 
 void TestRunFacts::whoeverSendsNothingIsNotCutOff()
 {
     gossip::RunUpdate silent = updateAt(30);
-    silent.now.probability = 0.0;
-    silent.now.islands = {{0}, {1}, {2}, {3}};
-    const RunWatch watch = watchAfter({updateAt(29), silent});
-    QVERIFY(!watch.facts().cutSinceS && !watch.facts().exchanges);
+    silent.status.probability = 0.0;
+    silent.status.islands = {{0}, {1}, {2}, {3}};
+    const RunOverviewTracker watch = watchAfter({updateAt(29), silent});
+    QVERIFY(!watch.facts().partitionedSinceS && !watch.facts().exchanges);
     QVERIFY(said({updateAt(29), silent}).startsWith(QStringLiteral("No exchange")));
     QVERIFY(watchAfter({silent, updateAt(31)}).facts().exchanges);
 }
@@ -240,7 +242,7 @@ void TestRunFacts::whoeverSendsNothingIsNotCutOff()
 void TestRunFacts::theSentenceTellsOfTheCutBeforeAnythingElse()
 {
     gossip::RunUpdate cut = cutAt(34);
-    cut.now.workers[1].state = gossip::WorkerState::crashed;
+    cut.status.workers[1].state = gossip::WorkerState::crashed;
     const QString sentence = said({cutAt(30), cut});
     QVERIFY2(sentence.contains(QStringLiteral("cut for 4 s")), qPrintable(sentence));
     QVERIFY2(sentence.contains(QStringLiteral("two plants")), qPrintable(sentence));
@@ -253,7 +255,7 @@ void TestRunFacts::theSentenceSaysWhoIsApart()
 {
     const auto during = [](std::vector<std::vector<int>> islands) {
         gossip::RunUpdate update = cutAt(30);
-        update.now.islands = std::move(islands);
+        update.status.islands = std::move(islands);
         return said({update});
     };
     QVERIFY(during({{0, 1}, {2, 3}}).contains(QStringLiteral("The two plants learn apart")));
@@ -267,24 +269,24 @@ void TestRunFacts::theSentenceSaysWhoIsApart()
 void TestRunFacts::whoExchangesNothingIsToldSo()
 {
     gossip::RunUpdate silent = updateAt(30);
-    silent.now.probability = 0.0;
-    silent.now.workers[3].state = gossip::WorkerState::slow;
+    silent.status.probability = 0.0;
+    silent.status.workers[3].state = gossip::WorkerState::slow;
     const QString sentence = said({silent});
     QVERIFY2(sentence.startsWith(QStringLiteral("No exchange")) && sentence.contains(QStringLiteral("Slow: B-2")),
              qPrintable(sentence));
-    gossip::Scenario alone = twoPlants();
-    QVERIFY(Narrator::beforeRun(alone, false).contains(QStringLiteral("teach each other")));
+    gossip::Scenario alone = twoSites();
+    QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("teach each other")));
     alone.protocol = {"isolated", {}, {}};
-    QVERIFY(Narrator::beforeRun(alone, false).contains(QStringLiteral("learns alone")));
+    QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("learns alone")));
 }
 
 void TestRunFacts::whoLearnsFromOwnDataIsNotSentToCutLines()
 {
     const auto hints = [](const gossip::Scenario& scenario) {
-        const QString sentence = Narrator::sentence(scenario, watchAfter({updateAt(35)}, scenario).facts());
+        const QString sentence = Narrator::statusText(scenario, watchAfter({updateAt(35)}, scenario).facts());
         return sentence.contains(QStringLiteral("[Cut the line]"));
     };
-    gossip::Scenario own = twoPlants();
+    gossip::Scenario own = twoSites();
     QVERIFY(hints(own));
     own.dataset.path = "/data/parts";
     QVERIFY(!hints(own));
@@ -292,22 +294,22 @@ void TestRunFacts::whoLearnsFromOwnDataIsNotSentToCutLines()
 
 void TestRunFacts::whoMustWaitIsNotSaidToGoOn()
 {
-    gossip::Scenario inStep = twoPlants();
+    gossip::Scenario inStep = twoSites();
     inStep.protocol = {"allreduce", {}, {}};
     gossip::RunUpdate update = updateAt(40);
-    update.now.workers[1].state = gossip::WorkerState::crashed;
-    const QString sentence = Narrator::sentence(inStep, watchAfter({update}, inStep).facts());
+    update.status.workers[1].state = gossip::WorkerState::crashed;
+    const QString sentence = Narrator::statusText(inStep, watchAfter({update}, inStep).facts());
     QVERIFY2(sentence.contains(QStringLiteral("The other 3 wait for it")), qPrintable(sentence));
 }
 
 void TestRunFacts::theSentenceNamesWhoIsDownAndHowManyGoOn()
 {
     gossip::RunUpdate update = updateAt(40);
-    update.now.workers[1].state = gossip::WorkerState::crashed;
+    update.status.workers[1].state = gossip::WorkerState::crashed;
     QVERIFY2(said({update}).contains(QStringLiteral("Down: A-2. The other 3 go on")), qPrintable(said({update})));
-    update.now.workers[3].state = gossip::WorkerState::slow;
+    update.status.workers[3].state = gossip::WorkerState::slow;
     QVERIFY(said({update}).contains(QStringLiteral("Slow: B-2")));
-    for (gossip::WorkerStatus& worker : update.now.workers) {
+    for (gossip::WorkerStatus& worker : update.status.workers) {
         worker.state = gossip::WorkerState::crashed;
     }
     QVERIFY(said({update}).contains(QStringLiteral("Every worker is down")));
@@ -316,16 +318,16 @@ void TestRunFacts::theSentenceNamesWhoIsDownAndHowManyGoOn()
 void TestRunFacts::divergenceIsSaidEvenDuringACut()
 {
     gossip::RunUpdate update = cutAt(40);
-    update.now.workers[0].state = gossip::WorkerState::diverged;
+    update.status.workers[0].state = gossip::WorkerState::diverged;
     QVERIFY(said({update}).contains(QStringLiteral("A-1 diverged")));
 }
 
 void TestRunFacts::withoutGroupsTheCutDividesInHalves()
 {
-    QCOMPARE(cutCommand(twoPlants()).groups, (std::vector<std::vector<int>>{{0, 1}, {2, 3}}));
+    QCOMPARE(defaultPartitionCommand(twoSites()).groups, (std::vector<std::vector<int>>{{0, 1}, {2, 3}}));
     gossip::Scenario plain;
     plain.workers.count = 6;
-    QCOMPARE(cutCommand(plain).groups, (std::vector<std::vector<int>>{{0, 1, 2}}));
+    QCOMPARE(defaultPartitionCommand(plain).groups, (std::vector<std::vector<int>>{{0, 1, 2}}));
 }
 
 QTEST_GUILESS_MAIN(TestRunFacts)

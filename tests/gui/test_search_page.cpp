@@ -58,8 +58,8 @@ private Q_SLOTS:
     void theTableHasOnlyWhatDiffersInOrder();
     void aMeanOfTheLuckyOnesIsNone();
     void findingsSpeakOfKeysByTheirNames();
-    void everyPictureShowsEverySettingThatItCan_data();
-    void everyPictureShowsEverySettingThatItCan();
+    void everyImageShowsEverySettingThatItCan_data();
+    void everyImageShowsEverySettingThatItCan();
     void theScenarioProposesWhatToVary();
     void whatCannotBeSearchedIsSaidAndNotStarted();
     void aSearchRunsAndItsCellsOpenTheirRuns();
@@ -72,14 +72,14 @@ private:
     {
         return m_rig.window->findChild<Widget*>(QLatin1String(name));
     }
-    SearchPage& openSearch(const gossip::Scenario& scenario);
+    SweepPage& openSearch(const gossip::Scenario& scenario);
     void type(int row, const QString& values);
 
     QTemporaryDir m_files;
     WindowRig m_rig;
 };
 
-SearchPage& TestSearchPage::openSearch(const gossip::Scenario& scenario)
+SweepPage& TestSearchPage::openSearch(const gossip::Scenario& scenario)
 {
     m_rig.open();
     const QString path = m_files.filePath(QStringLiteral("small.json"));
@@ -89,7 +89,7 @@ SearchPage& TestSearchPage::openSearch(const gossip::Scenario& scenario)
     }
     m_rig.window->setPage(Page::compare);
     find<QTabWidget>("compareTabs")->setCurrentIndex(1);
-    return *m_rig.window->findChild<SearchPage*>();
+    return *m_rig.window->findChild<SweepPage*>();
 }
 
 void TestSearchPage::type(int row, const QString& values)
@@ -131,8 +131,8 @@ void TestSearchPage::theTableHasOnlyWhatDiffersInOrder()
     QCOMPARE(table.axes.size(), std::size_t(1));
     QCOMPARE(table.axes[0].values, (QStringList{QStringLiteral("0 %"), QStringLiteral("20 %")}));
     QCOMPARE(table.points.size(), std::size_t(1));
-    QCOMPARE(table.points[0].places, std::vector<int>{1});
-    QCOMPARE(table.points[0].figures[0]->mean, 8.0);
+    QCOMPARE(table.points[0].valueIndices, std::vector<int>{1});
+    QCOMPARE(table.points[0].metrics[0]->mean, 8.0);
 }
 
 void TestSearchPage::aMeanOfTheLuckyOnesIsNone()
@@ -154,7 +154,7 @@ void TestSearchPage::findingsSpeakOfKeysByTheirNames()
     QVERIFY2(!sentences.join(u' ').contains(QStringLiteral("protocol.")), qPrintable(sentences.join(u'\n')));
 }
 
-void TestSearchPage::everyPictureShowsEverySettingThatItCan_data()
+void TestSearchPage::everyImageShowsEverySettingThatItCan_data()
 {
     QTest::addColumn<int>("chart");
     QTest::addColumn<int>("shown");
@@ -164,33 +164,33 @@ void TestSearchPage::everyPictureShowsEverySettingThatItCan_data()
     QTest::newRow("parallel") << int(SweepChart::parallel) << 4;
 }
 
-void TestSearchPage::everyPictureShowsEverySettingThatItCan()
+void TestSearchPage::everyImageShowsEverySettingThatItCan()
 {
     QFETCH(int, chart);
     QFETCH(int, shown);
-    SweepPicture picture;
-    picture.resize(800, 500);
-    picture.setTable(sweepTable(planOf(smallSweep(kFour)), kRows));
-    picture.setChoice({SweepChart(chart), 0, 0, 1});
-    picture.grab();
+    SweepChartView image;
+    image.resize(800, 500);
+    image.setTable(sweepTable(planOf(smallSweep(kFour)), kRows));
+    image.setChoice({SweepChart(chart), 0, 0, 1});
+    image.grab();
     int places = 0;
     for (int point = 0; point < 4; ++point) {
-        const QRectF place = picture.placeOf(point);
+        const QRectF place = image.pointRect(point);
         places += place.isEmpty() ? 0 : 1;
-        QVERIFY(place.isEmpty() || QRectF(picture.rect()).contains(place));
+        QVERIFY(place.isEmpty() || QRectF(image.rect()).contains(place));
     }
     QCOMPARE(places, shown);
-    QSignalSpy picked(&picture, &SweepPicture::picked);
-    QTest::keyClick(&picture, Qt::Key_Right);
-    QTest::keyClick(&picture, Qt::Key_Return);
+    QSignalSpy picked(&image, &SweepChartView::pointActivated);
+    QTest::keyClick(&image, Qt::Key_Right);
+    QTest::keyClick(&image, Qt::Key_Return);
     QCOMPARE(picked.size(), 1);
 }
 
 void TestSearchPage::theScenarioProposesWhatToVary()
 {
     openSearch(small());
-    const auto* setup = m_rig.window->findChild<SearchSetup*>();
-    QVERIFY2(setup->plan(), qPrintable(setup->refusal()));
+    const auto* setup = m_rig.window->findChild<SweepSetup*>();
+    QVERIFY2(setup->plan(), qPrintable(setup->errorText()));
     QCOMPARE(setup->plan()->keys, (std::vector<std::string>{"protocol.probability", "network.loss"}));
     QCOMPARE(setup->plan()->runs.size(), std::size_t(9));
     find<QSpinBox>("searchSeeds")->setValue(3);
@@ -201,7 +201,7 @@ void TestSearchPage::theScenarioProposesWhatToVary()
     find<QSpinBox>("searchBudget")->setValue(12);
     find<QComboBox>("searchKind")->setCurrentIndex(1);
     type(0, QStringLiteral("1 .. 100"));
-    QVERIFY2(setup->plan(), qPrintable(setup->refusal()));
+    QVERIFY2(setup->plan(), qPrintable(setup->errorText()));
     QCOMPARE(setup->plan()->kind, gossip::SweepKind::random);
     QCOMPARE(setup->plan()->runs.size(), std::size_t(12));
     find<QComboBox>("searchKind")->setCurrentIndex(2);
@@ -242,14 +242,14 @@ void TestSearchPage::whatCannotBeSearchedIsSaidAndNotStarted()
 
 void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
 {
-    SearchPage& page = openSearch(small());
+    SweepPage& page = openSearch(small());
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0, 50"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
-    QVERIFY(page.sweep().isActive() && m_rig.lab().has(Lab::Obstacle::search));
+    QVERIFY(page.sweep().isActive() && m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
     QCOMPARE(page.sweep().rows().size(), std::size_t(4));
-    QVERIFY(!m_rig.lab().has(Lab::Obstacle::search));
+    QVERIFY(!m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
     QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSentences(*page.sweep().plan(), page.sweep().rows()).front());
 
     const QString png = m_files.filePath(QStringLiteral("a.png"));
@@ -257,8 +257,8 @@ void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
     const QString csv = m_files.filePath(QStringLiteral("a.csv"));
     QVERIFY(page.savePng(png) && page.saveSvg(svg) && page.saveCsv(csv));
     QVERIFY(QImage(png).width() >= 1600 && QFileInfo(svg).size() > 1000);
-    for (const QString& picture : {png, svg}) {
-        const auto origin = gossip::provenanceOf(picture.toStdString());
+    for (const QString& image : {png, svg}) {
+        const auto origin = gossip::provenanceOf(image.toStdString());
         QVERIFY(origin && origin->scenario.name == "small");
     }
     QFile table(csv);
@@ -268,17 +268,17 @@ void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
     find<QAbstractButton>("makeSearchReport")->click();
     auto* report = page.findChild<ReportDialog*>();
     const QString html = m_files.filePath(QStringLiteral("search.html"));
-    report->make(html);
+    report->generate(html);
     QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kPatienceMs);
-    QVERIFY2(QFile::exists(html), qPrintable(report->said()));
+    QVERIFY2(QFile::exists(html), qPrintable(report->statusText()));
     report->close();
 
-    auto* picture = find<SweepPicture>("sweepPicture");
-    QTRY_VERIFY(!picture->placeOf(2).isEmpty());
-    const QPoint cell = picture->placeOf(2).center().toPoint();
-    QTest::mouseMove(picture, cell);
+    auto* image = find<SweepChartView>("sweepPicture");
+    QTRY_VERIFY(!image->pointRect(2).isEmpty());
+    const QPoint cell = image->pointRect(2).center().toPoint();
+    QTest::mouseMove(image, cell);
     QTRY_VERIFY(find<QLabel>("searchPointed")->text().contains(QStringLiteral("100 %")));
-    QTest::mouseClick(picture, Qt::LeftButton, {}, cell);
+    QTest::mouseClick(image, Qt::LeftButton, {}, cell);
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     QCOMPARE(m_rig.window->page(), Page::results);
     QVERIFY(m_rig.lab().run()->folder().endsWith(QString::fromStdString(page.sweep().plan()->runs[2].name)));
@@ -289,26 +289,26 @@ void TestSearchPage::aSearchThatWasStoppedGoesOnAndOpensAgain()
     gossip::Scenario longer = small();
     longer.stop.steps = 0;
     longer.stop.epochs = 500.0;
-    SearchPage& page = openSearch(longer);
+    SweepPage& page = openSearch(longer);
     find<QDoubleSpinBox>("searchEpochs")->setValue(500.0);
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(page.sweep().phase(), SweepLab::Phase::running, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page.sweep().phase(), SweepController::Phase::running, kPatienceMs);
     QTest::mouseClick(find<QAbstractButton>("searchPause"), Qt::LeftButton);
-    QCOMPARE(page.sweep().phase(), SweepLab::Phase::paused);
+    QCOMPARE(page.sweep().phase(), SweepController::Phase::paused);
     QTest::mouseClick(find<QAbstractButton>("searchStop"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
-    QVERIFY(page.sweep().canGoOn() && page.sweep().rows().size() < 2);
+    QVERIFY(page.sweep().canRunRemaining() && page.sweep().rows().size() < 2);
 
     const QString folder = page.sweep().folder();
-    SearchPage& other = openSearch(small());
+    SweepPage& other = openSearch(small());
     QVERIFY(!find<QAbstractButton>("searchGoOn")->isVisible());
     other.sweep().open(folder);
     QTRY_VERIFY_WITH_TIMEOUT(find<QAbstractButton>("searchGoOn")->isVisible(), kPatienceMs);
     QTest::mouseClick(find<QAbstractButton>("searchGoOn"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(!other.sweep().isActive() && other.sweep().rows().size() == 2, kPatienceMs);
-    QVERIFY(!other.sweep().canGoOn());
+    QVERIFY(!other.sweep().canRunRemaining());
 }
 
 QTEST_MAIN(TestSearchPage)

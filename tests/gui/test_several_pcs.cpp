@@ -24,18 +24,18 @@ private Q_SLOTS:
         const auto button = [&](const char* name) { return dialog->findChild<QPushButton*>(QLatin1String(name)); };
         const auto told = [&](const char* name) { return dialog->findChild<QLabel*>(QLatin1String(name))->text(); };
         const auto openDialog = [&] {
-            rig.window->actions().severalPcs->trigger();
+            rig.window->actions().cluster->trigger();
             dialog = rig.window->findChild<ClusterDialog*>();
         };
         const auto stateOf = [&](std::size_t worker) {
-            const auto& workers = rig.lab().run()->latest().now.workers;
+            const auto& workers = rig.lab().run()->latest().status.workers;
             return workers.empty() ? std::nullopt : std::optional(workers[worker].state);
         };
         rig.open();
         rig.lab().document()->setScenario(endlessScenario());
         openDialog();
         QVERIFY(!button("invitePc")->isEnabled() && !button("startOnPcs")->isEnabled());
-        dialog->found(folder.filePath(QStringLiteral("plant.net")));
+        dialog->createCluster(folder.filePath(QStringLiteral("plant.net")));
         for (const char* file : {"A.member", "B.member", "B.member"}) {
             dialog->invite(folder.filePath(QLatin1String(file)));
         }
@@ -51,7 +51,7 @@ private Q_SLOTS:
         button("startOnPcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running, kWaitMs);
         rig.window->actions().cut->trigger();
-        QTRY_COMPARE_WITH_TIMEOUT(rig.lab().run()->latest().now.islands.size(), 2U, kWaitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(rig.lab().run()->latest().status.islands.size(), 2U, kWaitMs);
         openDialog();
         button("leavePcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().run()->isActive(), kWaitMs);
@@ -63,8 +63,9 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(button("watchPcs")->isEnabled(), kWaitMs);
         QVERIFY(!button("startOnPcs")->isEnabled() && !button("invitePc")->isEnabled());
         button("watchPcs")->click();
-        QTRY_VERIFY_WITH_TIMEOUT(
-            stateOf(3) == gossip::WorkerState::running && rig.lab().run()->latest().now.disturbances->isCut(), kWaitMs);
+        QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running &&
+                                     rig.lab().run()->latest().status.faults->isPartitioned(),
+                                 kWaitMs);
         b.reset();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::crashed, kWaitMs);
         const auto* chart = rig.window->findChild<RunPage*>()->findChild<AccuracyChart*>();
@@ -72,7 +73,7 @@ private Q_SLOTS:
         rig.window->actions().stop->trigger();
         QTRY_VERIFY_WITH_TIMEOUT(!rig.lab().run()->isActive() && a.figures().state == gossip::PcState::ended, kWaitMs);
         QVERIFY(QFile::exists(rig.lab().run()->folder() + QStringLiteral("/model.onnx")));
-        QVERIFY(gossip::readRunFolder(rig.lab().run()->folder().toStdString())->damages.empty());
+        QVERIFY(gossip::readRunFolder(rig.lab().run()->folder().toStdString())->readWarnings.empty());
     }
 };
 

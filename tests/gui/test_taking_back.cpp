@@ -31,15 +31,15 @@ Scenario endlessAveraging()
 }
 
 /// All that is in force.
-std::vector<double> inForce(const Disturbances& disturbances)
+std::vector<double> inForce(const ActiveFaults& faults)
 {
-    std::vector<double> all(disturbances.sides().begin(), disturbances.sides().end());
+    std::vector<double> all(faults.sides().begin(), faults.sides().end());
     for (int a = 0; a < test::kFaultWorkers; ++a) {
-        const auto corruption = disturbances.corruption(a);
-        all.insert(all.end(), {double(disturbances.isDown(a)), disturbances.slowFactor(a),
-                               corruption ? double(*corruption) : -1.0, disturbances.probability(a)});
+        const auto corruption = faults.corruption(a);
+        all.insert(all.end(), {double(faults.isDown(a)), faults.slowFactor(a), corruption ? double(*corruption) : -1.0,
+                               faults.probability(a)});
         for (int b = 0; b < test::kFaultWorkers; ++b) {
-            const NetworkSpec link = disturbances.link(a, b);
+            const NetworkSpec link = faults.link(a, b);
             all.insert(all.end(), {link.latencyMs, link.jitterMs, link.bandwidthMbps, link.loss});
         }
     }
@@ -62,8 +62,8 @@ private Q_SLOTS:
     void restoringIsOfferedWhileThereIsSomethingToRestore();
 
 private:
-    [[nodiscard]] RunEdits& edits() { return *m_rig.window->runPage().edits(); }
-    [[nodiscard]] const RunStatus& now() { return m_rig.lab().run()->latest().now; }
+    [[nodiscard]] RunEditor& edits() { return *m_rig.window->runPage().editor(); }
+    [[nodiscard]] const RunStatus& now() { return m_rig.lab().run()->latest().status; }
     std::vector<double> afterwards();
     void actAtRandom(RandomStream& random);
 
@@ -86,7 +86,7 @@ std::vector<double> TestTakingBack::afterwards()
     updates.wait(kPatienceMs);  // the newest known may be of long before
     const double saidS = now().timeS;
     [&] { QTRY_VERIFY_WITH_TIMEOUT(now().timeS > saidS + kActedS, kPatienceMs); }();
-    return inForce(*now().disturbances);
+    return inForce(*now().faults);
 }
 
 /// By key on the map, or as sliders and menus do it. Two machines always stay up, so that time goes on.
@@ -97,7 +97,7 @@ void TestTakingBack::actAtRandom(RandomStream& random)
     const std::uint32_t key = random.below(std::uint32_t(std::size(keys)) + 5);
     if (key < std::size(keys)) {
         ClusterMap* map = m_rig.window->runPage().map();
-        map->choose({anybody(), anybody()});
+        map->setSelectedNodes({anybody(), anybody()});
         return QTest::keyClick(map, keys[key]);
     }
     Fault fault = test::randomFault(random, true);
@@ -105,15 +105,15 @@ void TestTakingBack::actAtRandom(RandomStream& random)
     if (!fault.workers.empty()) {
         fault.workers = {anybody()};
     }
-    edits().command(fault);
+    edits().applyCommand(fault);
 }
 
 void TestTakingBack::undoLeavesWhatWasBeforeAndRedoWhatWasAfter()
 {
-    RandomStream random(kSeed, Purpose::noise, 0);
+    RandomStream random(kSeed, RandomPurpose::noise, 0);
     std::vector<double> before = afterwards();
     for (int i = 0; i < kActs; ++i) {
-        QSignalSpy steps(&edits(), &RunEdits::changed);
+        QSignalSpy steps(&edits(), &RunEditor::changed);
         actAtRandom(random);
         if (steps.isEmpty()) {
             continue;  // there was nothing to do
@@ -129,7 +129,7 @@ void TestTakingBack::undoLeavesWhatWasBeforeAndRedoWhatWasAfter()
 
 void TestTakingBack::restoreAllLeavesTheScenarioAsItWasWritten()
 {
-    RandomStream random(kSeed, Purpose::noise, 1);
+    RandomStream random(kSeed, RandomPurpose::noise, 1);
     const std::vector<double> calm = afterwards();
     for (int round = 0; round < 4; ++round) {
         for (int i = 0; i < kActs / 2; ++i) {
@@ -138,7 +138,7 @@ void TestTakingBack::restoreAllLeavesTheScenarioAsItWasWritten()
         const std::vector<double> disturbed = afterwards();
         m_rig.window->actions().restore->trigger();
         QCOMPARE(afterwards(), calm);
-        QVERIFY(now().disturbances->inForce().empty());
+        QVERIFY(now().faults->active().empty());
         QTRY_VERIFY_WITH_TIMEOUT(
             std::all_of(now().workers.begin(), now().workers.end(),
                         [](const WorkerStatus& worker) { return worker.state == WorkerState::running; }),
@@ -150,22 +150,22 @@ void TestTakingBack::restoreAllLeavesTheScenarioAsItWasWritten()
 
 void TestTakingBack::bringingBackWhoWasNeverDownIsUndoneByNothing()
 {
-    edits().command(fake::faultOf(FaultKind::rejoin, {3}));
+    edits().applyCommand(fake::faultOf(FaultKind::rejoin, {3}));
     afterwards();
     edits().undo();
     afterwards();
-    QVERIFY(!now().disturbances->isDown(3) && now().workers[3].state == WorkerState::running);
+    QVERIFY(!now().faults->isDown(3) && now().workers[3].state == WorkerState::running);
 }
 
 void TestTakingBack::restoringRightAfterAnUndoHealsWhatThatHadCut()
 {
-    edits().command(fake::cutBetweenPlants(m_rig.lab().run()->scenario()));
-    edits().command(fake::faultOf(FaultKind::heal));
+    edits().applyCommand(fake::cutBetweenSites(m_rig.lab().run()->scenario()));
+    edits().applyCommand(fake::faultOf(FaultKind::heal));
     afterwards();
     edits().undo();  // cut again
     edits().restoreAll();
     afterwards();
-    QVERIFY(!now().disturbances->isCut() && now().islands.size() == 1);
+    QVERIFY(!now().faults->isPartitioned() && now().islands.size() == 1);
 }
 
 void TestTakingBack::movesOfOneSliderAreOneStep()
@@ -174,7 +174,7 @@ void TestTakingBack::movesOfOneSliderAreOneStep()
     Fault loss = fake::faultOf(FaultKind::network);
     for (const double share : {0.1, 0.2, 0.3}) {
         loss.loss = share;
-        edits().command(loss);
+        edits().applyCommand(loss);
     }
     afterwards();
     QCOMPARE(now().network.loss, 0.3);
@@ -189,12 +189,12 @@ void TestTakingBack::restoringTheLineEndsATimedFaultAndLeavesNothingBehind()
     Fault dead = fake::faultOf(FaultKind::link, {2});
     dead.loss = 1.0;
     dead.forS = 1e5;
-    edits().command(dead);
+    edits().applyCommand(dead);
     const std::vector<double> disturbed = afterwards();
     QVERIFY(disturbed != calm);
     QTest::keyClick(m_rig.window->runPage().map(), Qt::Key_H);
     QCOMPARE(afterwards(), calm);
-    QVERIFY(now().disturbances->inForce().empty());
+    QVERIFY(now().faults->active().empty());
     edits().undo();
     QCOMPARE(afterwards(), disturbed);
 }
@@ -205,7 +205,7 @@ void TestTakingBack::restoringIsOfferedWhileThereIsSomethingToRestore()
     const auto* button = m_rig.window->findChild<QPushButton*>(QStringLiteral("restore"));
     afterwards();
     QVERIFY(!action->isEnabled() && !button->isEnabled());
-    edits().command(fake::faultOf(FaultKind::crash, {3}));
+    edits().applyCommand(fake::faultOf(FaultKind::crash, {3}));
     QVERIFY(action->isEnabled() && button->isEnabled());  // at once, not only when it has acted
     afterwards();
     QVERIFY(action->isEnabled() && button->isEnabled());

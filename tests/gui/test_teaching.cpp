@@ -90,9 +90,9 @@ void TestTeaching::firstGuessesReachTheTeacher()
 
     m_rig.open();
     dropFiles(*m_rig.window, {m_folder->path()});
-    const auto& tally = find<ClassPanel>()->tally();
+    const auto& tally = find<ClassroomPanel>()->tally();
     QTRY_VERIFY_WITH_TIMEOUT(tally, kPatienceMs);
-    QCOMPARE(tally->pupils, 2);
+    QCOMPARE(tally->students, 2);
     QCOMPARE(tally->confirmed, 1);
     QCOMPARE(tally->steps[0].counts, (std::vector{0, 1, 1}));
     QCOMPARE(tally->steps[1].counts, (std::vector{0, 1, 0}));
@@ -154,24 +154,24 @@ void TestTeaching::aFolderThatTakesNothingIsTold()
 {
     m_rig.window->lockTo(lessonCalled("03-push"), QStringLiteral("/dev/null/class"));
     answerAndRun(0);
-    QTRY_VERIFY(m_rig.window->messages().isVisible());
-    QVERIFY(m_rig.window->messages().sentence().startsWith(QStringLiteral("Your guesses are not handed in")));
+    QTRY_VERIFY(m_rig.window->messageBar().isVisible());
+    QVERIFY(m_rig.window->messageBar().message().startsWith(QStringLiteral("Your guesses are not handed in")));
 }
 
 void TestTeaching::sheetsAreWrittenOrCancelled()
 {
     m_rig.window->setPage(Page::learn);
     const QString path = m_folder->filePath(QStringLiteral("sheet.pdf"));
-    for (const auto sheet : {ClassPanel::Sheet::worksheet, ClassPanel::Sheet::answers}) {
-        find<ClassPanel>()->write(sheet, path);
+    for (const auto sheet : {ClassroomPanel::Sheet::worksheet, ClassroomPanel::Sheet::answers}) {
+        find<ClassroomPanel>()->writeSheet(sheet, path);
         QTRY_VERIFY_WITH_TIMEOUT(find("classAnswers")->isEnabled(), kPatienceMs);
         QCOMPARE(gossip::provenanceOf(path.toStdString())->scenario.name, "01-averages");
         QVERIFY(QFile::remove(path));
     }
     gossip::Lesson endless = lessonCalled("03-push");
     endless.steps[0].scenario.stop.seconds = 1e6;
-    find<ClassPanel>()->setLessons({endless});
-    find<ClassPanel>()->write(ClassPanel::Sheet::answers, path);
+    find<ClassroomPanel>()->setLessons({endless});
+    find<ClassroomPanel>()->writeSheet(ClassroomPanel::Sheet::answers, path);
     find("classCancel")->click();
     QTRY_VERIFY_WITH_TIMEOUT(find("classAnswers")->isEnabled(), kPatienceMs);
     QVERIFY(!QFile::exists(path));
@@ -204,12 +204,12 @@ void TestTeaching::aGuessIsDrawn()
     QTest::mouseMove(mark, {mark->width() / 2, 0});
     QTest::mouseMove(mark, {mark->width() * 3 / 4, mark->height() / 2});
     QTest::mouseRelease(mark, Qt::LeftButton);
-    QCOMPARE(mark->course()[0], 0);
-    QVERIFY(std::abs(mark->course()[10] - 50) <= 2);
-    QCOMPARE(mark->course()[20], 100);
+    QCOMPARE(mark->curve()[0], 0);
+    QVERIFY(std::abs(mark->curve()[10] - 50) <= 2);
+    QCOMPARE(mark->curve()[20], 100);
     QVERIFY(std::abs(mark->value() - 50) <= 1);
     QTest::keyClick(mark, Qt::Key_PageDown);
-    QVERIFY(std::abs(mark->course()[35] - 40) <= 1 && mark->course()[20] == 100);
+    QVERIFY(std::abs(mark->curve()[35] - 40) <= 1 && mark->curve()[20] == 100);
 }
 
 void TestTeaching::thePredictedLineIsThatOfTheRing()
@@ -227,7 +227,7 @@ void TestTeaching::thePredictedLineIsThatOfTheRing()
 void TestTeaching::theTourEndsWithACutByHand()
 {
     m_rig.lab().document()->setScenario(endlessScenario());
-    m_rig.window->greet();
+    m_rig.window->startTourOnFirstLaunch();
     const TourBar& tour = *find<TourBar>();
     const auto pressWhatIsLit = [this] {
         QTest::qWait(50);
@@ -235,16 +235,16 @@ void TestTeaching::theTourEndsWithACutByHand()
         QTest::mouseClick(ring->parentWidget()->childAt(ring->geometry().center()), Qt::LeftButton);
     };
     pressWhatIsLit();
-    QTRY_COMPARE_WITH_TIMEOUT(tour.stop(), TourBar::Stop::watch, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::watch, kPatienceMs);
     m_rig.lab().run()->stop();  // there is nothing to cut any more
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
-    QCOMPARE(tour.stop(), TourBar::Stop::start);
+    QCOMPARE(tour.currentStep(), TourBar::Step::start);
     pressWhatIsLit();
     QTRY_VERIFY_WITH_TIMEOUT(find("tourNext")->isVisible() && find("cut")->isEnabled(), kPatienceMs);
     find("tourNext")->click();
     QVERIFY(!find("tourNext")->isVisible());
     pressWhatIsLit();
-    QTRY_COMPARE_WITH_TIMEOUT(tour.stop(), TourBar::Stop::done, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::done, kPatienceMs);
     QTRY_VERIFY(find("restore")->isEnabled());
     pressWhatIsLit();
     QTRY_VERIFY_WITH_TIMEOUT(tour.isHidden(), kPatienceMs);
@@ -253,10 +253,10 @@ void TestTeaching::theTourEndsWithACutByHand()
 void TestTeaching::theTourIsOfferedOnceAndSkippedAtOnce()
 {
     const TourBar& tour = *find<TourBar>();
-    m_rig.window->greet();
+    m_rig.window->startTourOnFirstLaunch();
     QVERIFY(tour.isVisible());
     find("tourClose")->click();
-    m_rig.window->greet();
+    m_rig.window->startTourOnFirstLaunch();
     QVERIFY(tour.isHidden() && find<QWidget>("tourLight")->isHidden());
     m_rig.window->beginLesson(lessonCalled("03-push"));
     m_rig.window->actions().tour->trigger();

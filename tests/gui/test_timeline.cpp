@@ -43,10 +43,10 @@ Fault at(double timeS, FaultKind kind, std::vector<int> workers = {}, std::optio
     return fault;
 }
 
-/// Two plants of eight with a crash at 20 s for 10 s and a slow machine from 50 s on.
+/// Two sites of eight with a crash at 20 s for 10 s and a slow machine from 50 s on.
 Scenario planned()
 {
-    Scenario scenario = fake::twoPlants();
+    Scenario scenario = fake::twoSites();
     scenario.stop.seconds = kEndS;
     scenario.faults = {at(20, FaultKind::crash, {1}, 10.0), at(50, FaultKind::slow, {5})};
     scenario.faults[1].factor = 4.0;
@@ -242,7 +242,7 @@ void TestTimeline::nothingIsEditedWhileARunIsLoaded()
     timeline.setScenario(planned());
     timeline.setEditable(Timeline::Editable::none);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
-    QSignalSpy hints(&timeline, &Timeline::hinted);
+    QSignalSpy hints(&timeline, &Timeline::hintRequested);
     drag(timeline, signOf(timeline, 20), signOf(timeline, 70));
     QCOMPARE(timeline.marks()[0].fault.atS, 20.0);
     QTest::keyClick(&timeline, Qt::Key_Delete);
@@ -262,12 +262,12 @@ void TestTimeline::whatIsToComeIsEditedWhileARunGoesOn()
     timeline.show();
     const Scenario scenario = planned();
     timeline.setScenario(scenario);
-    timeline.setEditable(Timeline::Editable::toCome);
+    timeline.setEditable(Timeline::Editable::pending);
     RunUpdate update = fake::updateAt(scenario, 40.0);
-    update.news.events = {fake::eventOf(20.0, scenario.faults[0], "crash")};
+    update.delta.events = {fake::eventOf(20.0, scenario.faults[0], "crash")};
     timeline.apply(update);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
-    QSignalSpy hints(&timeline, &Timeline::hinted);
+    QSignalSpy hints(&timeline, &Timeline::hintRequested);
     const auto plan = [&spy] { return spy.takeFirst().at(0).value<std::vector<Fault>>(); };
 
     drag(timeline, signOf(timeline, 20), signOf(timeline, 70));  // has happened
@@ -303,7 +303,7 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
     timeline.resize(1000, 52);
     const Scenario scenario = planned();
     timeline.setScenario(scenario);
-    timeline.setEditable(Timeline::Editable::toCome);
+    timeline.setEditable(Timeline::Editable::pending);
     RunUpdate update = fake::updateAt(scenario, 49.0);
     timeline.apply(update);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
@@ -314,7 +314,7 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
     QCOMPARE(timeline.marks().size(), std::size_t(1));  // the crash at 20 s never came: nobody told of it
     QVERIFY(timeline.marks()[0].fault.atS > 70.0);
     update = fake::updateAt(scenario, 50.1);
-    update.news.events = {fake::eventOf(50.0, scenario.faults[1], "slow")};
+    update.delta.events = {fake::eventOf(50.0, scenario.faults[1], "slow")};
     timeline.apply(update);
     QTest::mouseRelease(&timeline, Qt::LeftButton, {}, signOf(timeline, 80));
     QVERIFY(spy.isEmpty());
@@ -324,20 +324,20 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
 
 void TestTimeline::aRunsPlanIsEditedAndUndoneInTime()
 {
-    Lab lab;
+    Workspace lab;
     Scenario scenario = small();
     scenario.faults = {at(400, FaultKind::crash, {1})};
     lab.document()->setScenario(*checkScenario(scenario));
-    RunEdits edits(&lab);
+    RunEditor edits(&lab);
     QSignalSpy told(lab.run(), &RunSession::timelineChanged);
-    QSignalSpy hints(&edits, &RunEdits::hinted);
+    QSignalSpy hints(&edits, &RunEditor::hintRequested);
     lab.start();
     QTRY_VERIFY_WITH_TIMEOUT(
-        lab.run()->phase() == RunSession::Phase::running && !lab.run()->latest().now.workers.empty(), kPatienceMs);
-    const auto stateOf = [&](int worker) { return lab.run()->latest().now.workers.at(std::size_t(worker)).state; };
-    const auto planOf = [&] { return lab.run()->live()->recordedScenario().faults; };
+        lab.run()->phase() == RunSession::Phase::running && !lab.run()->latest().status.workers.empty(), kPatienceMs);
+    const auto stateOf = [&](int worker) { return lab.run()->latest().status.workers.at(std::size_t(worker)).state; };
+    const auto planOf = [&] { return lab.run()->engineRun()->recordedScenario().faults; };
 
-    QVERIFY(edits.setPlan({at(500, FaultKind::crash, {2})}, QStringLiteral("other")));
+    QVERIFY(edits.setPlannedFaults({at(500, FaultKind::crash, {2})}, QStringLiteral("other")));
     QCOMPARE(planOf().at(0).workers, std::vector<int>{2});
     QCOMPARE(edits.undoText(), QStringLiteral("other"));
     edits.undo();
@@ -345,12 +345,12 @@ void TestTimeline::aRunsPlanIsEditedAndUndoneInTime()
     QCOMPARE(lab.run()->scenario().faults, planOf());
     edits.redo();
     QCOMPARE(planOf().at(0).workers, std::vector<int>{2});
-    QVERIFY(!edits.setPlan({at(500, FaultKind::crash, {77})}, QStringLiteral("nobody")));
+    QVERIFY(!edits.setPlannedFaults({at(500, FaultKind::crash, {77})}, QStringLiteral("nobody")));
     QCOMPARE(hints.size(), 1);
     QCOMPARE(told.size(), 3);
 
-    const double soonS = lab.run()->latest().now.timeS + 0.4;
-    QVERIFY(edits.setPlan({at(soonS, FaultKind::crash, {3})}, QStringLiteral("soon")));
+    const double soonS = lab.run()->latest().status.timeS + 0.4;
+    QVERIFY(edits.setPlannedFaults({at(soonS, FaultKind::crash, {3})}, QStringLiteral("soon")));
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(3), WorkerState::crashed, kPatienceMs);
     edits.undo();  // too late
     QCOMPARE(hints.size(), 2);
@@ -368,15 +368,15 @@ void TestTimeline::whatHappenedBecomesThePlanWithTheFirstEdit()
     timeline.resize(1000, 52);
     const Scenario scenario = planned();
     timeline.setScenario(scenario);
-    timeline.setEditable(Timeline::Editable::toCome);
+    timeline.setEditable(Timeline::Editable::pending);
     RunUpdate update = fake::updateAt(scenario, 40.0);
-    update.news.events = {fake::eventOf(20.0, scenario.faults[0], "crash"),
-                          fake::eventOf(35.0, fake::cutBetweenPlants(scenario), "partition")};
+    update.delta.events = {fake::eventOf(20.0, scenario.faults[0], "crash"),
+                           fake::eventOf(35.0, fake::cutBetweenSites(scenario), "partition")};
     timeline.apply(update);
     QCOMPARE(timeline.marks().size(), std::size_t(3));
     QVERIFY(timeline.marks()[0].past && !timeline.marks()[1].past && timeline.marks()[2].past);
 
-    Fault cut = fake::cutBetweenPlants(scenario);
+    Fault cut = fake::cutBetweenSites(scenario);
     cut.atS = 35.0;
     timeline.showRecorded({scenario.faults[0], cut, scenario.faults[1]}, 40.0);
     timeline.setEditable(Timeline::Editable::all);
@@ -493,11 +493,11 @@ void TestTimeline::theScaleStandsWhileSomebodyPointsAtIt()
     Timeline timeline;
     timeline.resize(1000, 52);
     timeline.setScenario(scenario);
-    timeline.setEditable(Timeline::Editable::toCome);
+    timeline.setEditable(Timeline::Editable::pending);
     const auto at = [](double timeS, double epochs) {
         RunUpdate update;
-        update.now.timeS = timeS;
-        update.now.epochs = epochs;
+        update.status.timeS = timeS;
+        update.status.epochs = epochs;
         return update;
     };
     timeline.apply(at(5.0, 0.4));
@@ -520,17 +520,17 @@ void TestTimeline::theScaleStandsUnderTheMenuThatItHasOpened()
     timeline.resize(1000, 52);
     timeline.show();
     timeline.setScenario(scenario);
-    timeline.setEditable(Timeline::Editable::toCome);
+    timeline.setEditable(Timeline::Editable::pending);
     RunUpdate update;
-    update.now.timeS = 2.0;
+    update.status.timeS = 2.0;
     timeline.apply(update);
     const double before = timeline.endS();
     QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 22));
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     QVERIFY(menu != nullptr);
     timeline.setAttribute(Qt::WA_UnderMouse, false);  // the pointer is on the menu
-    update.now.timeS = 12.0;
-    update.now.epochs = 1.1;  // ten epochs will take nearly two minutes
+    update.status.timeS = 12.0;
+    update.status.epochs = 1.1;  // ten epochs will take nearly two minutes
     timeline.apply(update);
     QCOMPARE(timeline.endS(), before);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
@@ -550,15 +550,15 @@ void TestTimeline::aSlowStartOrAStandstillDoesNotStretchTheScale()
     scenario.faults.clear();
     Timeline timeline;
     timeline.setScenario(scenario);
-    timeline.setEditable(Timeline::Editable::toCome);
+    timeline.setEditable(Timeline::Editable::pending);
     std::vector<double> ends{timeline.endS()};
     const auto go = [&](double fromS, double toS, double fromEpoch, double toEpoch) {
         const bool stands = fromEpoch == toEpoch;
         for (double timeS = fromS; timeS < toS; timeS += 0.1) {
             RunUpdate update;
-            update.now.timeS = timeS;
-            update.now.epochs = fromEpoch + (toEpoch - fromEpoch) * (timeS - fromS) / (toS - fromS);
-            update.now.standstillS = stands ? timeS - fromS + 0.1 : 0.0;
+            update.status.timeS = timeS;
+            update.status.epochs = fromEpoch + (toEpoch - fromEpoch) * (timeS - fromS) / (toS - fromS);
+            update.status.standstillS = stands ? timeS - fromS + 0.1 : 0.0;
             timeline.apply(update);
             if (timeline.endS() != ends.back()) {
                 ends.push_back(timeline.endS());
@@ -583,7 +583,7 @@ void TestTimeline::theScaleIsAsLongAsTheScenarioWillTake_data()
     QTest::addColumn<double>("endS");
     QTest::newRow("epochs")
         << R"("dataset": {"id": "fashion-mnist"}, "workers": {"step_ms": 30}, "stop": {"epochs": 14})"
-        << 100.0;  // 14 × 60,000 pictures ÷ (8 × 32) × 30 ms
+        << 100.0;  // 14 × 60,000 images ÷ (8 × 32) × 30 ms
     QTest::newRow("steps") << R"("workload": "averaging", "workers": {"step_ms": 30}, "stop": {"steps": 8000})" << 30.0;
     QTest::newRow("the first of two") << R"("workload": "averaging", "workers": {"step_ms": 30},
                                             "stop": {"steps": 8000, "seconds": 1000})"
@@ -624,10 +624,10 @@ void TestTimeline::handleAndScaleAgreeWhateverWasRecorded()
     Scenario scenario = small();
     scenario.stop.seconds = 3.0;  // and the run was resumed with a later end
     for (const double newestS : {2.4, 9.7, 21.8, 130.0}) {
-        strip.setRecorded(0.0);
+        strip.setRecordedUntil(0.0);
         strip.setScenario(scenario);
         strip.apply(fake::updateAt(scenario, newestS));
-        strip.setRecorded(newestS);
+        strip.setRecordedUntil(newestS);
         check(0.9 * newestS, "after the run");
         strip.setScenario(scenario);  // an edit of the plan
         check(0.9 * newestS, "after an edit");
@@ -646,8 +646,8 @@ void TestTimeline::aShortRunHasAShortTimeline()
     timeline.setScenario(scenario);
     QCOMPARE(timeline.endS(), 60.0);
     RunUpdate end;
-    end.now.timeS = 2.4;
-    end.now.state = RunState::finished;
+    end.status.timeS = 2.4;
+    end.status.state = RunState::finished;
     timeline.apply(end);
     QCOMPARE(timeline.endS(), 3.0);
 }
@@ -657,7 +657,7 @@ void TestTimeline::whatNeverEndedLastsUntilNow()
     const Scenario scenario = planned();
     Timeline timeline;
     timeline.setScenario(scenario);
-    QVERIFY(!timeline.untilS(timeline.marks()[1]));  // planned for as long as it takes
+    QVERIFY(!timeline.effectEndS(timeline.marks()[1]));  // planned for as long as it takes
     RunUpdate update = fake::updateAt(scenario, 10.0);
     fake::act(update, at(10, FaultKind::crash, {0}));
     fake::act(update, at(10, FaultKind::crash, {2}));
@@ -668,9 +668,9 @@ void TestTimeline::whatNeverEndedLastsUntilNow()
     timeline.apply(fake::updateAfter(later, scenario, 18.0));
     timeline.showRecorded(
         {at(10, FaultKind::crash, {0}), at(10, FaultKind::crash, {2}), at(14, FaultKind::rejoin, {2})}, 18.0);
-    QCOMPARE(timeline.untilS(timeline.marks()[0]), std::optional(18.0));
-    QCOMPARE(timeline.untilS(timeline.marks()[1]), std::optional(14.0));
-    QVERIFY(!timeline.untilS(timeline.marks()[2]));
+    QCOMPARE(timeline.effectEndS(timeline.marks()[0]), std::optional(18.0));
+    QCOMPARE(timeline.effectEndS(timeline.marks()[1]), std::optional(14.0));
+    QVERIFY(!timeline.effectEndS(timeline.marks()[2]));
 }
 
 void TestTimeline::whoIsDownIsNotSlowedDown()
@@ -682,12 +682,12 @@ void TestTimeline::whoIsDownIsNotSlowedDown()
     strip.apply(update);
     const auto* slow = strip.findChild<QPushButton*>(QStringLiteral("slow"));
     QVERIFY(slow->isEnabled());
-    update.now.workers[0].state = WorkerState::crashed;
+    update.status.workers[0].state = WorkerState::crashed;
     strip.apply(update);
     QVERIFY(!slow->isEnabled());
     QSignalSpy commands(&strip, &FaultStrip::commandRequested);
-    QSignalSpy hints(&strip, &FaultStrip::hinted);
-    strip.slowOrNormal();  // as the menu does
+    QSignalSpy hints(&strip, &FaultStrip::hintRequested);
+    strip.toggleSlowdown();  // as the menu does
     QVERIFY(commands.isEmpty() && hints.count() == 1);
     strip.setSelectedWorker(1);
     QVERIFY(slow->isEnabled());
@@ -711,11 +711,11 @@ void TestTimeline::aDoubleClickEdits()
 
 void TestTimeline::planLinksAndSlidersAreUndoneAtRest()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(small());
-    RunEdits edits(&lab);
+    RunEditor edits(&lab);
     QVERIFY(!edits.canUndo());
-    QVERIFY(edits.setPlan({at(3, FaultKind::crash, {1})}, QStringLiteral("one")));
+    QVERIFY(edits.setPlannedFaults({at(3, FaultKind::crash, {1})}, QStringLiteral("one")));
     QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
     QCOMPARE(edits.undoText(), QStringLiteral("one"));
     TopologySpec ring;
@@ -725,7 +725,7 @@ void TestTimeline::planLinksAndSlidersAreUndoneAtRest()
     Fault loss = fake::faultOf(FaultKind::network);
     for (const double share : {0.1, 0.2, 0.3}) {
         loss.loss = share;
-        edits.command(loss);
+        edits.applyCommand(loss);
     }
     QCOMPARE(lab.document()->scenario().network.loss, 0.3);
     edits.undo();
@@ -738,11 +738,12 @@ void TestTimeline::planLinksAndSlidersAreUndoneAtRest()
     edits.redo();
     QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
 
-    QSignalSpy hints(&edits, &RunEdits::hinted);
-    QVERIFY(!edits.setPlan({at(3, FaultKind::crash, {77})}, QStringLiteral("nobody")));  // there is no such worker
+    QSignalSpy hints(&edits, &RunEditor::hintRequested);
+    QVERIFY(
+        !edits.setPlannedFaults({at(3, FaultKind::crash, {77})}, QStringLiteral("nobody")));  // there is no such worker
     QCOMPARE(hints.size(), 1);
     QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
-    edits.command(fake::faultOf(FaultKind::crash, {1}));  // nothing runs
+    edits.applyCommand(fake::faultOf(FaultKind::crash, {1}));  // nothing runs
     QCOMPARE(hints.size(), 2);
 
     Scenario other = small();
@@ -753,22 +754,22 @@ void TestTimeline::planLinksAndSlidersAreUndoneAtRest()
 
 void TestTimeline::actsOfARunAreTakenBack()
 {
-    Lab lab;
+    Workspace lab;
     lab.document()->setScenario(small());
-    RunEdits edits(&lab);
-    QVERIFY(edits.setPlan({at(500, FaultKind::crash, {1})}, QStringLiteral("far away")));
+    RunEditor edits(&lab);
+    QVERIFY(edits.setPlannedFaults({at(500, FaultKind::crash, {1})}, QStringLiteral("far away")));
     lab.start();
     QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running, kPatienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(!lab.run()->latest().now.workers.empty(), kPatienceMs);
-    const auto stateOf = [&](int worker) { return lab.run()->latest().now.workers.at(std::size_t(worker)).state; };
+    QTRY_VERIFY_WITH_TIMEOUT(!lab.run()->latest().status.workers.empty(), kPatienceMs);
+    const auto stateOf = [&](int worker) { return lab.run()->latest().status.workers.at(std::size_t(worker)).state; };
     QVERIFY(!edits.canUndo());  // the plan of a run that goes on stays
-    edits.command(fake::faultOf(FaultKind::crash, {2}));
+    edits.applyCommand(fake::faultOf(FaultKind::crash, {2}));
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(2), WorkerState::crashed, kPatienceMs);
     Fault link = fake::faultOf(FaultKind::link);
     link.from = 0;
     link.to = 1;
     link.loss = 1.0;
-    edits.commands({link, fake::faultOf(FaultKind::crash, {3})});
+    edits.applyCommands({link, fake::faultOf(FaultKind::crash, {3})});
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(3), WorkerState::crashed, kPatienceMs);
     edits.undo();
     QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == WorkerState::running && stateOf(2) == WorkerState::crashed, kPatienceMs);
@@ -786,20 +787,20 @@ void TestTimeline::actsOfARunAreTakenBack()
 
 void TestTimeline::recordedFaultsAreReplayedByAnotherProtocol()
 {
-    Lab lab;
+    Workspace lab;
     Scenario scenario = small();
     scenario.clock = Clock::simulated;
     scenario.stop.seconds = 2.0;
     lab.document()->setScenario(*checkScenario(scenario));
     lab.run()->setPace(2.0);
-    RunEdits edits(&lab);
+    RunEditor edits(&lab);
     lab.start();
     QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running, kPatienceMs);
-    edits.command(fake::faultOf(FaultKind::crash, {2}));
+    edits.applyCommand(fake::faultOf(FaultKind::crash, {2}));
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    const std::vector<Fault> happened = lab.run()->live()->recordedScenario().faults;
+    const std::vector<Fault> happened = lab.run()->engineRun()->recordedScenario().faults;
     QCOMPARE(happened.size(), std::size_t(1));
-    QVERIFY(edits.setPlan(happened, QStringLiteral("again")));
+    QVERIFY(edits.setPlannedFaults(happened, QStringLiteral("again")));
     Scenario other = lab.document()->scenario();
     other.protocol = {};
     other.protocol.id = "elastic-gossip";
@@ -807,14 +808,14 @@ void TestTimeline::recordedFaultsAreReplayedByAnotherProtocol()
     lab.run()->setPace(0.0);
     lab.start();
     QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::ended, kPatienceMs);
-    QCOMPARE(lab.run()->latest().now.workers.at(2).state, WorkerState::crashed);
-    QCOMPARE(lab.run()->live()->recordedScenario().faults.at(0).atS, happened[0].atS);
-    QVERIFY(lab.run()->latest().now.workers.at(2).steps < lab.run()->latest().now.workers.at(1).steps);
+    QCOMPARE(lab.run()->latest().status.workers.at(2).state, WorkerState::crashed);
+    QCOMPARE(lab.run()->engineRun()->recordedScenario().faults.at(0).atS, happened[0].atS);
+    QVERIFY(lab.run()->latest().status.workers.at(2).steps < lab.run()->latest().status.workers.at(1).steps);
 }
 
 void TestTimeline::thePaceIsOfferedOnTheSimulatedClockOnly()
 {
-    Lab lab;
+    Workspace lab;
     RunBar bar(&lab);
     bar.resize(1280, 48);
     bar.show();
@@ -832,13 +833,13 @@ void TestTimeline::thePaceIsOfferedOnTheSimulatedClockOnly()
     QTRY_COMPARE(lab.run()->pace(), 0.1);
     lab.start();
     QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running, kPatienceMs);
-    const double beforeS = lab.run()->latest().now.timeS;
+    const double beforeS = lab.run()->latest().status.timeS;
     QTest::qWait(1000);
-    const double passedS = lab.run()->latest().now.timeS - beforeS;
+    const double passedS = lab.run()->latest().status.timeS - beforeS;
     QVERIFY2(passedS < 0.5, qPrintable(QString::number(passedS)));  // a tenth of real time
     slider->setValue(slider->maximum());
     QTRY_COMPARE(lab.run()->pace(), 0.0);
-    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->latest().now.timeS > beforeS + 5.0, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(lab.run()->latest().status.timeS > beforeS + 5.0, kPatienceMs);
     lab.run()->stop();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }

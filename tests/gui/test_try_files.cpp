@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A run's model on what a person has at hand: one picture, or a table.
+// A run's model on what a person has at hand: one image, or a table.
 #include "ui/bridge/lab.h"
 #include "ui/look/theme.h"
 #include "ui/panels/try_panel.h"
@@ -35,7 +35,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
 
-    void aSinglePictureIsAnswered();
+    void aSingleImageIsAnswered();
     void aDroppedTableIsAnsweredRowByRow();
 
 private:
@@ -49,8 +49,8 @@ private:
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Lab> m_lab;
-    std::unique_ptr<TryPanel> m_panel;
+    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<PredictionPanel> m_panel;
 };
 
 void TestTryFiles::initTestCase()
@@ -65,8 +65,8 @@ void TestTryFiles::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->filePath(QStringLiteral("runs")));
-    m_lab = std::make_unique<Lab>();
-    m_panel = std::make_unique<TryPanel>(
+    m_lab = std::make_unique<Workspace>();
+    m_panel = std::make_unique<PredictionPanel>(
         m_lab->run(), [] { return gossip::InspectionRule(); }, nullptr);
     m_panel->resize(1100, 400);
     m_panel->show();
@@ -108,7 +108,7 @@ void TestTryFiles::drop(const QString& path)
     QTRY_VERIFY_WITH_TIMEOUT(table->model()->rowCount() > 0 && !m_panel->isBusy(), kPatienceMs);
 }
 
-void TestTryFiles::aSinglePictureIsAnswered()
+void TestTryFiles::aSingleImageIsAnswered()
 {
     learn(QStringLiteral(R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"},
         "model": {"id": "mlp"}, "workers": {"count": 2}, "stop": {"steps": 300}})"));
@@ -117,12 +117,12 @@ void TestTryFiles::aSinglePictureIsAnswered()
     write(QStringLiteral("one.pgm"), "P5\n12 12\n255\n" + QByteArray(first, 144));
     drop(m_folder->filePath(QStringLiteral("one.pgm")));
     QCOMPARE(m_panel->findChild<QTableView*>()->model()->rowCount(), 1);
-    QVERIFY(cell(0, AnswerModel::File).endsWith(QStringLiteral("/one.pgm")));
-    QCOMPARE(cell(0, AnswerModel::Class), QString::fromStdString(data.classNames[data.test.labels[0]]));
-    QVERIFY(!m_panel->findChild<ExplainedPicture*>()->glow().isNull());
+    QVERIFY(cell(0, PredictionTableModel::File).endsWith(QStringLiteral("/one.pgm")));
+    QCOMPARE(cell(0, PredictionTableModel::Class), QString::fromStdString(data.classNames[data.test.labels[0]]));
+    QVERIFY(!m_panel->findChild<SaliencyView*>()->overlay().isNull());
     Language spoken;
     spoken.setChoice(QStringLiteral("ja"));
-    QTRY_COMPARE(m_panel->said(), QStringLiteral("1件中1件"));
+    QTRY_COMPARE(m_panel->statusText(), QStringLiteral("1件中1件"));
     spoken.setChoice(QStringLiteral("en"));
 }
 
@@ -144,9 +144,10 @@ void TestTryFiles::aDroppedTableIsAnsweredRowByRow()
     drop(m_folder->filePath(QStringLiteral("fresh.csv")));
     QCOMPARE(m_panel->findChild<QTableView*>()->model()->rowCount(), kRows);
     for (int row = 0; row < kRows; ++row) {
-        QCOMPARE(cell(row, AnswerModel::Class), row % 2 == 0 ? QStringLiteral("short") : QStringLiteral("long"));
+        QCOMPARE(cell(row, PredictionTableModel::Class),
+                 row % 2 == 0 ? QStringLiteral("short") : QStringLiteral("long"));
     }
-    QVERIFY(m_panel->findChild<ExplainedPicture*>()->glow().isNull());  // rows are no pictures
+    QVERIFY(m_panel->findChild<SaliencyView*>()->overlay().isNull());  // rows are no images
     QVERIFY(!m_panel->findChild<QComboBox*>(QStringLiteral("tryWhy"))->isEnabled());
 }
 

@@ -26,7 +26,7 @@ using namespace gossip::ui;
 namespace {
 
 constexpr int kPatienceMs = 60000;
-constexpr int kPictures = 30;
+constexpr int kImages = 30;
 
 /// Another language, with longer words.
 class Longer : public QTranslator {
@@ -55,7 +55,7 @@ private Q_SLOTS:
     void verdictsFollowTheChosenThreshold();
     void answersCanBeSavedAndSorted();
     void whatCannotBeReadSaysWhy();
-    void aTestPictureIsExplainedByTheAskedWorkersModel();
+    void aTestImageIsExplainedByTheAskedWorkersModel();
     void anOpenedFoldersModelIsTried();
     void anotherRunForgetsTheAnswers();
     void thePanelMayGoInTheMiddle();
@@ -69,13 +69,13 @@ private:
     {
         return table()->model()->index(row, column).data().toString();
     }
-    [[nodiscard]] QString pictures() const { return m_folder->filePath(QStringLiteral("pictures")); }
+    [[nodiscard]] QString images() const { return m_folder->filePath(QStringLiteral("pictures")); }
 
     std::unique_ptr<ThemeStore> m_theme;
     std::unique_ptr<QTemporaryDir> m_folder;
-    std::unique_ptr<Lab> m_lab;
+    std::unique_ptr<Workspace> m_lab;
     gossip::InspectionRule m_rule;
-    std::unique_ptr<TryPanel> m_panel;
+    std::unique_ptr<PredictionPanel> m_panel;
 };
 
 void TestTryPanel::initTestCase()
@@ -90,9 +90,9 @@ void TestTryPanel::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QSettings().setValue(QStringLiteral("runs folder"), m_folder->filePath(QStringLiteral("runs")));
-    m_lab = std::make_unique<Lab>();
+    m_lab = std::make_unique<Workspace>();
     m_rule = {};
-    m_panel = std::make_unique<TryPanel>(
+    m_panel = std::make_unique<PredictionPanel>(
         m_lab->run(), [this] { return m_rule; }, nullptr);
     m_panel->resize(1100, 400);
     m_panel->show();
@@ -104,9 +104,9 @@ void TestTryPanel::init()
     runToTheEnd();
     QVERIFY(m_panel->findChild<QPushButton*>(QStringLiteral("tryFiles"))->isEnabled());
     const gossip::Dataset& data = *m_lab->run()->dataset();
-    QDir().mkpath(pictures());
-    for (int i = 0; i < kPictures; ++i) {
-        QFile file(pictures() + QStringLiteral("/%1.pgm").arg(i, 3, 10, QLatin1Char('0')));
+    QDir().mkpath(images());
+    for (int i = 0; i < kImages; ++i) {
+        QFile file(images() + QStringLiteral("/%1.pgm").arg(i, 3, 10, QLatin1Char('0')));
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write("P5\n12 12\n255\n");
         file.write(reinterpret_cast<const char*>(data.test.pixels.data()) + i * 144, 144);
@@ -129,7 +129,7 @@ void TestTryPanel::runToTheEnd()
 
 void TestTryPanel::tryOn(const QString& path)
 {
-    m_panel->tryOn({path});
+    m_panel->predictFiles({path});
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy(), kPatienceMs);
     QCoreApplication::processEvents();
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy(), kPatienceMs);
@@ -138,54 +138,54 @@ void TestTryPanel::tryOn(const QString& path)
 void TestTryPanel::aDroppedFolderIsAnsweredAndExplained()
 {
     QMimeData dropped;
-    dropped.setUrls({QUrl::fromLocalFile(pictures())});
+    dropped.setUrls({QUrl::fromLocalFile(images())});
     QDragEnterEvent enter(QPoint(5, 5), Qt::CopyAction, &dropped, Qt::LeftButton, Qt::NoModifier);
     QApplication::sendEvent(m_panel.get(), &enter);
     QVERIFY(enter.isAccepted());
     QDropEvent drop(QPointF(5, 5), Qt::CopyAction, &dropped, Qt::LeftButton, Qt::NoModifier);
     QApplication::sendEvent(m_panel.get(), &drop);
-    QTRY_COMPARE_WITH_TIMEOUT(table()->model()->rowCount(), kPictures, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(table()->model()->rowCount(), kImages, kPatienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy(), kPatienceMs);
-    QVERIFY2(m_panel->said().contains(QStringLiteral("30 of 30")), qPrintable(m_panel->said()));
-    QCOMPARE(cell(0, AnswerModel::File), QStringLiteral("pictures/000.pgm"));
-    QVERIFY(table()->isColumnHidden(AnswerModel::Verdict));
+    QVERIFY2(m_panel->statusText().contains(QStringLiteral("30 of 30")), qPrintable(m_panel->statusText()));
+    QCOMPARE(cell(0, PredictionTableModel::File), QStringLiteral("pictures/000.pgm"));
+    QVERIFY(table()->isColumnHidden(PredictionTableModel::Verdict));
 
     // The same as the model that is exported now.
     const std::string exported = m_folder->filePath(QStringLiteral("m.onnx")).toStdString();
-    QVERIFY(bool(m_lab->run()->live()->exportModel(exported, {})));
+    QVERIFY(bool(m_lab->run()->engineRun()->exportModel(exported, {})));
     const auto model = gossip::ModelFile::read(exported);
     QVERIFY(bool(model));
-    for (int i = 0; i < kPictures; ++i) {
-        const gossip::Answer answer = (*model)->answer(m_lab->run()->dataset()->test, std::size_t(i));
-        QCOMPARE(cell(i, AnswerModel::Class),
+    for (int i = 0; i < kImages; ++i) {
+        const gossip::Prediction answer = (*model)->predict(m_lab->run()->dataset()->test, std::size_t(i));
+        QCOMPARE(cell(i, PredictionTableModel::Class),
                  QString::fromStdString((*model)->classNames()[std::size_t(answer.label)]));
     }
-    const auto* picture = m_panel->findChild<ExplainedPicture*>();
-    QVERIFY(!picture->glow().isNull());
-    const QImage glow = picture->glow();
+    const auto* image = m_panel->findChild<SaliencyView*>();
+    QVERIFY(!image->overlay().isNull());
+    const QImage glow = image->overlay();
     table()->selectRow(7);
-    QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy() && picture->glow() != glow, kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy() && image->overlay() != glow, kPatienceMs);
     m_panel->findChild<QComboBox*>(QStringLiteral("tryWhy"))->setCurrentIndex(1);  // nothing
-    QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy() && picture->glow().isNull(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy() && image->overlay().isNull(), kPatienceMs);
 }
 
 void TestTryPanel::verdictsFollowTheChosenThreshold()
 {
     m_rule = {m_lab->run()->dataset()->classNames[0], 0.0};
-    tryOn(pictures());
-    QVERIFY(!table()->isColumnHidden(AnswerModel::Verdict));
-    for (int i = 0; i < kPictures; ++i) {
-        QCOMPARE(cell(i, AnswerModel::Verdict), QStringLiteral("NG"));
+    tryOn(images());
+    QVERIFY(!table()->isColumnHidden(PredictionTableModel::Verdict));
+    for (int i = 0; i < kImages; ++i) {
+        QCOMPARE(cell(i, PredictionTableModel::Verdict), QStringLiteral("NG"));
     }
     m_rule.threshold = 1.1;
-    tryOn(pictures());
-    QCOMPARE(table()->model()->rowCount(), kPictures);
-    QCOMPARE(cell(0, AnswerModel::Verdict), QStringLiteral("OK"));
+    tryOn(images());
+    QCOMPARE(table()->model()->rowCount(), kImages);
+    QCOMPARE(cell(0, PredictionTableModel::Verdict), QStringLiteral("OK"));
 }
 
 void TestTryPanel::answersCanBeSavedAndSorted()
 {
-    tryOn(pictures());
+    tryOn(images());
     const QString path = m_folder->filePath(QStringLiteral("a.csv"));
     m_panel->saveCsv(path);
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy(), kPatienceMs);
@@ -194,63 +194,68 @@ void TestTryPanel::answersCanBeSavedAndSorted()
     const QByteArray csv = file.readAll();
     QVERIFY(csv.startsWith("\xEF\xBB\xBF"
                            "file,"));
-    QCOMPARE(csv.count('\n'), kPictures + 1);
-    table()->sortByColumn(AnswerModel::Sure, Qt::DescendingOrder);
+    QCOMPARE(csv.count('\n'), kImages + 1);
+    table()->sortByColumn(PredictionTableModel::Confidence, Qt::DescendingOrder);
     const auto sure = [this](int row) {
-        return table()->model()->index(row, AnswerModel::Sure).data(AnswerModel::kSortRole).toDouble();
+        return table()
+            ->model()
+            ->index(row, PredictionTableModel::Confidence)
+            .data(PredictionTableModel::kSortRole)
+            .toDouble();
     };
-    for (int row = 1; row < kPictures; ++row) {
+    for (int row = 1; row < kImages; ++row) {
         QVERIFY(sure(row) <= sure(row - 1));
     }
     m_panel->saveCsv(QStringLiteral("/proc/nowhere/a.csv"));
     QTRY_VERIFY_WITH_TIMEOUT(!m_panel->isBusy(), kPatienceMs);
-    QVERIFY(m_panel->said().contains(QStringLiteral("cannot be written")));
+    QVERIFY(m_panel->statusText().contains(QStringLiteral("cannot be written")));
 }
 
 void TestTryPanel::whatCannotBeReadSaysWhy()
 {
     tryOn(m_folder->filePath(QStringLiteral("gone.png")));
     QCOMPARE(table()->model()->rowCount(), 1);
-    QVERIFY2(m_panel->said().contains(QStringLiteral("1 could not be read")), qPrintable(m_panel->said()));
+    QVERIFY2(m_panel->statusText().contains(QStringLiteral("1 could not be read")), qPrintable(m_panel->statusText()));
     QVERIFY(!m_panel->findChild<QLabel*>(QStringLiteral("trySentence"))->text().isEmpty());
     QDir().mkpath(m_folder->filePath(QStringLiteral("empty")));
     tryOn(m_folder->filePath(QStringLiteral("empty")));
-    QVERIFY(m_panel->said().contains(QStringLiteral("nothing")));
+    QVERIFY(m_panel->statusText().contains(QStringLiteral("nothing")));
 }
 
-void TestTryPanel::aTestPictureIsExplainedByTheAskedWorkersModel()
+void TestTryPanel::aTestImageIsExplainedByTheAskedWorkersModel()
 {
     const std::string exported = m_folder->filePath(QStringLiteral("m.onnx")).toStdString();
-    QVERIFY(bool(m_lab->run()->live()->exportModel(exported, {1})));
+    QVERIFY(bool(m_lab->run()->engineRun()->exportModel(exported, {1})));
     const auto model = gossip::ModelFile::read(exported);
     QVERIFY(bool(model));
-    m_panel->tryOnTestPicture(17, 1);
+    m_panel->predictTestImage(17, 1);
     QTRY_VERIFY_WITH_TIMEOUT(table()->model()->rowCount() == 1 && !m_panel->isBusy(), kPatienceMs);
-    const gossip::Answer answer = (*model)->answer(m_lab->run()->dataset()->test, 17);
-    QCOMPARE(table()->model()->index(0, AnswerModel::Sure).data(AnswerModel::kSortRole).toFloat(),
-             answer.probabilities[std::size_t(answer.label)]);
-    QCOMPARE(cell(0, AnswerModel::File), QStringLiteral("test picture 18"));
-    QVERIFY(!m_panel->findChild<ExplainedPicture*>()->glow().isNull());
+    const gossip::Prediction answer = (*model)->predict(m_lab->run()->dataset()->test, 17);
+    QCOMPARE(
+        table()->model()->index(0, PredictionTableModel::Confidence).data(PredictionTableModel::kSortRole).toFloat(),
+        answer.probabilities[std::size_t(answer.label)]);
+    QCOMPARE(cell(0, PredictionTableModel::File), QStringLiteral("test picture 18"));
+    QVERIFY(!m_panel->findChild<SaliencyView*>()->overlay().isNull());
 }
 
 void TestTryPanel::anOpenedFoldersModelIsTried()
 {
-    tryOn(pictures());
-    const QString first = cell(0, AnswerModel::Sure);
+    tryOn(images());
+    const QString first = cell(0, PredictionTableModel::Confidence);
     const QString folder = m_lab->run()->folder();
     QSignalSpy ended(m_lab->run(), &RunSession::ended);
     m_lab->run()->open(folder);
     QVERIFY(ended.wait(kPatienceMs));
-    QVERIFY(m_lab->run()->live() == nullptr);
+    QVERIFY(m_lab->run()->engineRun() == nullptr);
     QCOMPARE(table()->model()->rowCount(), 0);
-    tryOn(pictures());
-    QCOMPARE(table()->model()->rowCount(), kPictures);
-    QCOMPARE(cell(0, AnswerModel::Sure), first);
+    tryOn(images());
+    QCOMPARE(table()->model()->rowCount(), kImages);
+    QCOMPARE(cell(0, PredictionTableModel::Confidence), first);
 }
 
 void TestTryPanel::anotherRunForgetsTheAnswers()
 {
-    tryOn(pictures());
+    tryOn(images());
     runToTheEnd();
     QCOMPARE(table()->model()->rowCount(), 0);
     QVERIFY(!m_panel->findChild<QPushButton*>(QStringLiteral("tryCsv"))->isEnabled());
@@ -258,21 +263,21 @@ void TestTryPanel::anotherRunForgetsTheAnswers()
 
 void TestTryPanel::thePanelMayGoInTheMiddle()
 {
-    m_panel->tryOn({pictures()});
-    m_panel->tryOn({pictures()});  // the newest wish counts
+    m_panel->predictFiles({images()});
+    m_panel->predictFiles({images()});  // the newest wish counts
     m_panel.reset();
     QCoreApplication::processEvents();
 }
 
 void TestTryPanel::anotherLanguageReachesWhatWasSaid()
 {
-    tryOn(pictures());
+    tryOn(images());
     Longer language;
     QCoreApplication::installTranslator(&language);
     QCoreApplication::processEvents();
-    const QString said = m_panel->said();
-    const int heading = table()->horizontalHeader()->sectionSizeHint(AnswerModel::Sure);
-    const int width = table()->columnWidth(AnswerModel::Sure);
+    const QString said = m_panel->statusText();
+    const int heading = table()->horizontalHeader()->sectionSizeHint(PredictionTableModel::Confidence);
+    const int width = table()->columnWidth(PredictionTableModel::Confidence);
     QCoreApplication::removeTranslator(&language);
     QCOMPARE(said, QStringLiteral("<<<<<<<< 30 of 30 files >>>>>>>>"));
     QVERIFY2(width >= heading, qPrintable(QStringLiteral("%1 of %2").arg(width).arg(heading)));

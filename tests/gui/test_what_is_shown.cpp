@@ -60,7 +60,7 @@ gossip::RaceProgress missed(double seconds, std::uint64_t bytes)
     gossip::RaceProgress bar;
     bar.protocol = "gosgd";
     bar.state = gossip::RaceProgress::State::missed;
-    bar.seconds = bar.fromS = bar.toS = seconds;
+    bar.seconds = bar.minS = bar.maxS = seconds;
     bar.bytes = bytes;
     return bar;
 }
@@ -72,7 +72,7 @@ class TestWhatIsShown : public QObject {
 private Q_SLOTS:
     void init() { m_rig.open(); }
     void cleanup() { m_rig.close(); }
-    void picturesAreOfTheRunWhateverScenarioIsOpenSince();
+    void imagesAreOfTheRunWhateverScenarioIsOpenSince();
     void anEditLeavesTheRunInSight();
     void anOpenedRunIsSavedWithWhatWasDisturbed();
     void whatCannotBeOpenedEndsNoRun();
@@ -89,7 +89,7 @@ private Q_SLOTS:
     void aCurrencyNobodyChoseFollowsTheLanguage();
 
 private:
-    [[nodiscard]] Lab& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
     template <class Widget>
     Widget* find(const char* name)
     {
@@ -140,7 +140,7 @@ void TestWhatIsShown::answer(const QString& button)
     });
 }
 
-void TestWhatIsShown::picturesAreOfTheRunWhateverScenarioIsOpenSince()
+void TestWhatIsShown::imagesAreOfTheRunWhateverScenarioIsOpenSince()
 {
     runToTheEnd(shortScenario());
     auto* exports = m_rig.window->findChild<ExportPanel*>();
@@ -149,12 +149,12 @@ void TestWhatIsShown::picturesAreOfTheRunWhateverScenarioIsOpenSince()
     const QMap<QString, QByteArray> before = filesIn(folder);
     QCOMPARE(before.size(), 4);
     QString why;
-    QVERIFY(lab().document()->replaceBy(shippedPath(QStringLiteral("scenarios/slow-network.json")), &why));
+    QVERIFY(lab().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
     exports->exportCharts(folder, QStringLiteral("svg"));
     QVERIFY(filesIn(folder) == before);  // nothing is written over
     QVERIFY(filesIn(folder + QStringLiteral("-2")) == before);
-    for (const QByteArray& picture : before) {
-        QVERIFY(!picture.contains("Start the experiment"));
+    for (const QByteArray& image : before) {
+        QVERIFY(!image.contains("Start the experiment"));
     }
 }
 
@@ -171,7 +171,7 @@ void TestWhatIsShown::anEditLeavesTheRunInSight()
     auto* form = m_rig.window->findChild<PreparePage*>();
     for (const auto& [field, value] : {std::pair("training.batch", "16"), std::pair("workers.count", "6")}) {
         const std::string before = gossip::toJson(lab().document()->scenario());
-        form->editor(field)->enter(QLatin1String(value));
+        form->editor(field)->enterText(QLatin1String(value));
         QVERIFY(gossip::toJson(lab().document()->scenario()) != before);
         QVERIFY2(isInSight(), field);
         m_rig.window->actions().undo->trigger();
@@ -184,7 +184,7 @@ void TestWhatIsShown::anOpenedRunIsSavedWithWhatWasDisturbed()
 {
     runToTheEnd(shortScenario());
     lab().run()->open(lab().run()->folder());
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->live() == nullptr && !lab().run()->isActive(), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->engineRun() == nullptr && !lab().run()->isActive(), kPatienceMs);
     QVERIFY(m_rig.window->actions().saveReplay->isEnabled());
     const QString path = m_folder.filePath(QStringLiteral("replay.json"));
     QString why;
@@ -205,12 +205,12 @@ void TestWhatIsShown::whatCannotBeOpenedEndsNoRun()
     files->openPath(bad);
     QTest::qWait(300);
     QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
-    QVERIFY(m_rig.window->messages().sentence().contains(QStringLiteral("not a scenario")));
+    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("not a scenario")));
     gossip::Scenario edited = lab().document()->scenario();
     edited.seed = 99;
     lab().document()->setScenario(edited);
     answer(QStringLiteral("Go back"));
-    files->openPath(shippedPath(QStringLiteral("scenarios/averaging.json")));
+    files->openPath(bundledPath(QStringLiteral("scenarios/averaging.json")));
     QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
     QCOMPARE(lab().document()->scenario().seed, std::uint64_t(99));
 }
@@ -223,9 +223,9 @@ void TestWhatIsShown::aRaceIsNamedAndRepeatedAsItWasStarted()
     epochs->setValue(500.0);
     const QString command = page->command();
     find<QPushButton>("raceStart")->click();
-    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceLab::Phase::racing, kPatienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
     QString why;
-    QVERIFY(lab().document()->replaceBy(shippedPath(QStringLiteral("scenarios/slow-network.json")), &why));
+    QVERIFY(lab().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
     QCOMPARE(epochs->value(), 500.0);
     QVERIFY(m_rig.window->windowTitle().contains(QStringLiteral("small")));
     QVERIFY(find<QLabel>("raceGrey")->text().contains(QStringLiteral("small")));
@@ -255,8 +255,8 @@ void TestWhatIsShown::whoMissedTheGoalSentNothingUntilThere()
 
 void TestWhatIsShown::aValueKeepsTheNameOfItsTime()
 {
-    const gossip::Scenario scenario = gossip::fake::twoPlants();
-    RunWatch watch;
+    const gossip::Scenario scenario = gossip::fake::twoSites();
+    RunOverviewTracker watch;
     watch.start(scenario, nullptr);
     const auto after = [&](double timeS, bool evaluated, bool cut) {
         gossip::RunUpdate update = gossip::fake::updateAt(scenario, timeS, evaluated);
@@ -264,17 +264,17 @@ void TestWhatIsShown::aValueKeepsTheNameOfItsTime()
             gossip::fake::cutOff(update, scenario, 0.4, 0.5);
         }
         if (!evaluated) {
-            update.news.records.front().groups.clear();
+            update.delta.records.front().groups.clear();
         }
         watch.apply(update);
         return watch.facts();
     };
-    QVERIFY(after(10, true, false).meanCouldExist);
-    QVERIFY(after(11, false, true).meanCouldExist);  // the value is from before the cut
-    QVERIFY(!after(12, true, true).meanCouldExist);
-    const RunFacts repaired = after(13, false, false);
-    QVERIFY(!repaired.meanCouldExist && repaired.islands.size() == 2);
-    QVERIFY(after(14, true, false).meanCouldExist);
+    QVERIFY(after(10, true, false).averagedModelAttainable);
+    QVERIFY(after(11, false, true).averagedModelAttainable);  // the value is from before the cut
+    QVERIFY(!after(12, true, true).averagedModelAttainable);
+    const RunOverview repaired = after(13, false, false);
+    QVERIFY(!repaired.averagedModelAttainable && repaired.islands.size() == 2);
+    QVERIFY(after(14, true, false).averagedModelAttainable);
 }
 
 void TestWhatIsShown::aFewEpochsMayBeRaced()
@@ -292,18 +292,18 @@ void TestWhatIsShown::aFewEpochsMayBeRaced()
 void TestWhatIsShown::aHintGoesWhenTheRunBegins()
 {
     open(endlessScenario());
-    m_rig.window->runPage().edits()->command(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
-    QVERIFY(m_rig.window->runPage().sentence().contains(QStringLiteral("Nothing runs now")));
+    m_rig.window->runPage().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
+    QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
     QSignalSpy started(lab().run(), &RunSession::started);
     m_rig.window->actions().start->trigger();
     QVERIFY(!started.isEmpty() || started.wait(kPatienceMs));
-    QVERIFY(!m_rig.window->runPage().sentence().contains(QStringLiteral("Nothing runs now")));
+    QVERIFY(!m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
 }
 
 void TestWhatIsShown::aRunThatEndedCutHasNoMeanModel()
 {
     gossip::Scenario scenario = shortScenario();
-    scenario.faults = {gossip::fake::cutBetweenPlants(scenario)};
+    scenario.faults = {gossip::fake::cutBetweenSites(scenario)};
     scenario.faults[0].atS = 1.0;
     runToTheEnd(scenario);
     QStringList texts;
@@ -333,11 +333,11 @@ void TestWhatIsShown::aMessageLeavesTheTimelineInSight()
 {
     const auto* timeline = m_rig.window->runPage().strip()->timeline();
     for (const int height : {760, 768, 784, 800}) {
-        m_rig.window->messages().hide();
+        m_rig.window->messageBar().hide();
         m_rig.window->resize(1280, height);
         QTest::qWait(50);
         QVERIFY(timeline->isVisible());
-        m_rig.window->messages().say(QStringLiteral("Something went wrong."));
+        m_rig.window->messageBar().showError(QStringLiteral("Something went wrong."));
         QTest::qWait(50);
         QVERIFY2(timeline->isVisible(), qPrintable(QString::number(height)));
         QCOMPARE(m_rig.window->height(), height);

@@ -21,8 +21,8 @@ using namespace gossip::ui;
 namespace {
 
 constexpr int kPatienceMs = 60000;
-constexpr int kPictures = 30;  // of each class
-constexpr int kSide = 16;      // px
+constexpr int kImages = 30;  // of each class
+constexpr int kSide = 16;    // px
 
 }  // namespace
 
@@ -44,7 +44,7 @@ private Q_SLOTS:
     void theEndPutsAwayWhatWasMeasuredBefore();
 
 private:
-    [[nodiscard]] Lab& lab() { return m_rig.lab(); }
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
     [[nodiscard]] const gossip::Scenario& document() { return lab().document()->scenario(); }
     [[nodiscard]] ImportSession* session() { return find<ImportSession>("importSession"); }
     [[nodiscard]] ImportPage* page() { return m_rig.window->findChild<ImportPage*>(); }
@@ -70,7 +70,7 @@ void TestWhatStarts::initTestCase()
     const QStringList classes = {QStringLiteral("ok"), QStringLiteral("dent"), QStringLiteral("scratch")};
     for (int number = 0; number < int(classes.size()); ++number) {
         QVERIFY(QDir(m_folder.path()).mkpath(classes[number]));
-        for (int i = 0; i < kPictures; ++i) {
+        for (int i = 0; i < kImages; ++i) {
             QImage image(kSide, kSide, QImage::Format_Grayscale8);
             for (int y = 0; y < kSide; ++y) {
                 for (int x = 0; x < kSide; ++x) {
@@ -92,8 +92,8 @@ void TestWhatStarts::init()
 void TestWhatStarts::start()
 {
     find<QPushButton>("start")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().now.steps > 8,
-                             kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
 }
 
 void TestWhatStarts::end()
@@ -123,12 +123,12 @@ void TestWhatStarts::ownDataStartFromEveryPage()
 void TestWhatStarts::nothingElseStartsWhileOwnDataAreLookedThrough()
 {
     m_rig.window->setPage(Page::run);
-    QVERIFY(session()->isLooking());
+    QVERIFY(session()->isInspecting());
     find<QPushButton>("start")->click();
     QVERIFY(!lab().run()->isActive());
-    QVERIFY(page()->isVisible() && m_rig.window->messages().isVisible());
+    QVERIFY(page()->isVisible() && m_rig.window->messageBar().isVisible());
     QVERIFY(isLookedThrough());
-    QVERIFY(!m_rig.window->messages().isVisible());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
     start();
     QCOMPARE(lab().run()->dataset()->classNames.size(), std::size_t(3));
 }
@@ -170,7 +170,7 @@ void TestWhatStarts::whatResultsLeaveOutIsLeftOutOnPrepare()
     m_rig.window->setPage(Page::prepare);
     QVERIFY(isLookedThrough());
     QCOMPARE(session()->found()->data->train.count() + session()->found()->data->test.count(),
-             std::size_t(3 * kPictures - 1));
+             std::size_t(3 * kImages - 1));
     QCOMPARE(document().dataset.import.exclude.size(), std::size_t(1));
     QVERIFY2(m_rig.window->actions().undo->text().contains(QStringLiteral("Leave pictures out")),
              qPrintable(m_rig.window->actions().undo->text()));
@@ -220,11 +220,11 @@ void TestWhatStarts::aRunThatWasEndedGoesOn()
     QVERIFY(!find<QPushButton>("goOn")->isVisible());
     end();
     const QString folder = lab().run()->folder();
-    const std::uint64_t steps = lab().run()->latest().now.steps;
+    const std::uint64_t steps = lab().run()->latest().status.steps;
     QVERIFY(find<QPushButton>("goOn")->isVisible());
     find<QPushButton>("goOn")->click();
     QTRY_VERIFY_WITH_TIMEOUT(
-        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().now.steps > steps, kPatienceMs);
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > steps, kPatienceMs);
     QCOMPARE(lab().run()->folder(), folder);
 }
 
@@ -234,9 +234,9 @@ void TestWhatStarts::theEndPutsAwayWhatWasMeasuredBefore()
     start();
     auto* exports = m_rig.window->findChild<ExportPanel*>();
     find<QPushButton>("evaluateNow")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(exports->said().contains(QStringLiteral("gets")), kPatienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(exports->statusText().contains(QStringLiteral("gets")), kPatienceMs);
     end();
-    QVERIFY2(exports->said().isEmpty(), qPrintable(exports->said()));
+    QVERIFY2(exports->statusText().isEmpty(), qPrintable(exports->statusText()));
 }
 
 QTEST_MAIN(TestWhatStarts)

@@ -17,14 +17,14 @@
 
 using namespace gossip::ui;
 using gossip::FaultKind;
-using Kind = WhyNote::Kind;
+using Kind = Insight::Kind;
 
 namespace {
 
 /// What a second of an invented run measures.
 struct Second {
     double accuracy = 0.7;
-    double ownA = 0.6;  ///< own models of plant A's machines
+    double ownA = 0.6;  ///< own models of site A's machines
     double ownB = 0.6;
     double distance = 1.0;
     bool cut = false;
@@ -37,7 +37,7 @@ struct Second {
 /// Tells an invented run second by second.
 class Story {
 public:
-    explicit Story(gossip::Scenario scenario = gossip::fake::twoPlants()) : m_scenario(std::move(scenario))
+    explicit Story(gossip::Scenario scenario = gossip::fake::twoSites()) : m_scenario(std::move(scenario))
     {
         m_finder.start(m_scenario, nullptr);
     }
@@ -45,7 +45,7 @@ public:
     void second(const Second& is, const std::vector<gossip::Fault>& faults = {})
     {
         gossip::RunUpdate update = gossip::fake::updateAt(m_scenario, m_timeS);
-        gossip::Record& record = update.news.records.front();
+        gossip::Record& record = update.delta.records.front();
         record.metrics.testAccuracy = is.accuracy;
         record.metrics.consensusDistance = is.distance;
         record.metrics.workerAccuracyMean = 0.5 * (is.ownA + is.ownB);
@@ -62,9 +62,9 @@ public:
             gossip::fake::cutOff(update, m_scenario, is.ownA, is.ownB);
         }
         for (const gossip::Fault& fault : faults) {  // a moment after the record
-            update.news.events.push_back(gossip::fake::eventOf(m_timeS + 0.1, fault, "fault"));
+            update.delta.events.push_back(gossip::fake::eventOf(m_timeS + 0.1, fault, "fault"));
         }
-        for (const WhyNote& note : m_finder.apply(update)) {
+        for (const Insight& note : m_finder.apply(update)) {
             m_notes.push_back(note);
         }
         m_timeS += 1.0;
@@ -77,9 +77,9 @@ public:
         }
     }
 
-    [[nodiscard]] const WhyNote* find(Kind kind) const
+    [[nodiscard]] const Insight* find(Kind kind) const
     {
-        for (const WhyNote& note : m_notes) {
+        for (const Insight& note : m_notes) {
             if (note.kind == kind) {
                 return &note;
             }
@@ -91,8 +91,8 @@ public:
 
 private:
     gossip::Scenario m_scenario;
-    WhyFinder m_finder;
-    std::vector<WhyNote> m_notes;
+    InsightDetector m_finder;
+    std::vector<Insight> m_notes;
     double m_timeS = 0.0;
     double m_steps = 0.0;
     double m_slowSteps = 0.0;
@@ -103,7 +103,7 @@ private:
 /// Without goal and limit, which have notes of their own.
 gossip::Scenario quiet()
 {
-    gossip::Scenario scenario = gossip::fake::twoPlants();
+    gossip::Scenario scenario = gossip::fake::twoSites();
     scenario.evaluation.goal = 0.0;
     scenario.dataset.partition = {};
     return scenario;
@@ -143,20 +143,20 @@ void TestWhyNotes::aCutThatDrivesTheHalvesApartIsTold()
 {
     Story story(quiet());
     story.seconds(11, {});
-    story.second({}, {gossip::fake::cutBetweenPlants(story.scenario())});  // at 11.1 s
+    story.second({}, {gossip::fake::cutBetweenSites(story.scenario())});  // at 11.1 s
     story.seconds(4, {.ownA = 0.55, .ownB = 0.6, .distance = 1.5, .cut = true});
     QCOMPARE(story.count(), std::size_t(0));  // too early to say
     story.seconds(2, {.ownA = 0.5, .ownB = 0.605, .distance = 1.6, .cut = true});
     QCOMPARE(story.count(), std::size_t(3));
-    const WhyNote* drift = story.find(Kind::driftApart);
+    const Insight* drift = story.find(Kind::driftApart);
     QVERIFY(drift != nullptr && qFuzzyCompare(drift->atS, 11.1));
     QCOMPARE(drift->before, 1.0);
     QCOMPARE(drift->after, 1.6);
-    QVERIFY(drift->seenS >= 16.1);
-    const WhyNote* fell = story.find(Kind::partFell);
+    QVERIFY(drift->observedS >= 16.1);
+    const Insight* fell = story.find(Kind::islandAccuracyFell);
     QVERIFY(fell != nullptr && fell->name == "A" && qFuzzyCompare(fell->before, 0.6) &&
             qFuzzyCompare(fell->after, 0.5));
-    QVERIFY(story.find(Kind::partStood) != nullptr && story.find(Kind::partStood)->name == "B");
+    QVERIFY(story.find(Kind::islandAccuracyStalled) != nullptr && story.find(Kind::islandAccuracyStalled)->name == "B");
     story.seconds(20, {.ownA = 0.3, .ownB = 0.3, .distance = 9.0, .cut = true});
     QCOMPARE(story.count(), std::size_t(3));  // once
 }
@@ -165,7 +165,7 @@ void TestWhyNotes::aCutWithoutEffectIsNot()
 {
     Story story(quiet());
     story.seconds(11, {});
-    story.second({}, {gossip::fake::cutBetweenPlants(story.scenario())});
+    story.second({}, {gossip::fake::cutBetweenSites(story.scenario())});
     story.seconds(10, {.ownA = 0.615, .ownB = 0.585, .distance = 1.2, .cut = true});
     QCOMPARE(story.count(), std::size_t(0));
 }
@@ -174,7 +174,7 @@ void TestWhyNotes::whatAlsoHasAnotherCauseIsNotTold()
 {
     Story story(quiet());
     story.seconds(11, {});
-    story.second({}, {gossip::fake::cutBetweenPlants(story.scenario())});
+    story.second({}, {gossip::fake::cutBetweenSites(story.scenario())});
     story.seconds(2, {.cut = true});
     story.second({.cut = true}, {gossip::fake::faultOf(FaultKind::rejoin, {3})});
     story.seconds(10, {.ownA = 0.3, .ownB = 0.3, .distance = 9.0, .cut = true});
@@ -188,7 +188,7 @@ void TestWhyNotes::theRepairIsToldWhenTheModelsRise()
         story.seconds(11, {.cut = true});
         story.second({.cut = true}, {gossip::fake::faultOf(FaultKind::heal)});
         story.seconds(8, {.ownA = later, .ownB = later});
-        QCOMPARE(story.find(Kind::cameTogether) != nullptr, later > 0.63);
+        QCOMPARE(story.find(Kind::recoveredAfterHeal) != nullptr, later > 0.63);
     }
 }
 
@@ -205,11 +205,12 @@ void TestWhyNotes::crashesSayWhatBecameOfTheMeanModel()
     flat.seconds(6, {.accuracy = 0.69});
     sinking.seconds(6, {.accuracy = 0.6});
     both.seconds(7, {});
-    QVERIFY(flat.find(Kind::keptLevel) != nullptr && flat.find(Kind::fell) == nullptr);
-    QCOMPARE(flat.find(Kind::keptLevel)->name, std::string("A-2"));
-    QVERIFY(sinking.find(Kind::fell) != nullptr && sinking.find(Kind::keptLevel) == nullptr);
-    QVERIFY(both.find(Kind::keptLevel) != nullptr);
-    QCOMPARE(both.find(Kind::keptLevel)->name, std::string("A-2, A-3"));
+    QVERIFY(flat.find(Kind::accuracyHeldAfterCrash) != nullptr && flat.find(Kind::accuracyFellAfterCrash) == nullptr);
+    QCOMPARE(flat.find(Kind::accuracyHeldAfterCrash)->name, std::string("A-2"));
+    QVERIFY(sinking.find(Kind::accuracyFellAfterCrash) != nullptr &&
+            sinking.find(Kind::accuracyHeldAfterCrash) == nullptr);
+    QVERIFY(both.find(Kind::accuracyHeldAfterCrash) != nullptr);
+    QCOMPARE(both.find(Kind::accuracyHeldAfterCrash)->name, std::string("A-2, A-3"));
 }
 
 void TestWhyNotes::slownessSaysWhetherOthersWaited()
@@ -221,7 +222,7 @@ void TestWhyNotes::slownessSaysWhetherOthersWaited()
         story.seconds(8, {.stepsPerSecond = others, .slowSteps = 7.5});
         QCOMPARE(story.find(Kind::othersKeptPace) != nullptr, others == 30.0);
         QCOMPARE(story.find(Kind::othersSlowed) != nullptr, others == 8.0);
-        if (const WhyNote* kept = story.find(Kind::othersKeptPace)) {
+        if (const Insight* kept = story.find(Kind::othersKeptPace)) {
             QVERIFY(std::abs(kept->before - 30.0) < 1.0 && std::abs(kept->after - 30.0) < 1.0);
             QCOMPARE(kept->name, std::string("A-2"));
         }
@@ -236,7 +237,7 @@ void TestWhyNotes::aStepOfTheScheduleIsToldWhenTheDistanceFalls()
         Story story(scenario);
         story.seconds(8, {});
         story.seconds(8, {.distance = later});
-        QCOMPARE(story.find(Kind::rateFell) != nullptr, later < 0.6);
+        QCOMPARE(story.find(Kind::learningRateFell) != nullptr, later < 0.6);
     }
 }
 
@@ -248,9 +249,9 @@ void TestWhyNotes::lossIsWhatWasMeasured()
     story.seconds(8, {});
     story.second({}, {loss});
     story.seconds(8, {.accuracy = 0.68, .lost = 40});
-    const WhyNote* lost = story.find(Kind::messagesLost);
+    const Insight* lost = story.find(Kind::messagesLost);
     QVERIFY(lost != nullptr);
-    QVERIFY(qFuzzyCompare(lost->share, 0.4) && qFuzzyCompare(lost->before, 0.7) && qFuzzyCompare(lost->after, 0.68));
+    QVERIFY(qFuzzyCompare(lost->fraction, 0.4) && qFuzzyCompare(lost->before, 0.7) && qFuzzyCompare(lost->after, 0.68));
 }
 
 void TestWhyNotes::goalAndLimitAreToldOnce()
@@ -258,11 +259,11 @@ void TestWhyNotes::goalAndLimitAreToldOnce()
     Story story;  // goal 80 %, limit 50 %
     story.seconds(3, {.accuracy = 0.4});
     story.second({.accuracy = 0.81});
-    QVERIFY(story.find(Kind::limitPassed) != nullptr && story.find(Kind::goalReached) == nullptr);
+    QVERIFY(story.find(Kind::siteLimitPassed) != nullptr && story.find(Kind::targetReached) == nullptr);
     story.second({.accuracy = 0.79});
     story.seconds(5, {.accuracy = 0.82});
-    QVERIFY(story.find(Kind::goalReached) != nullptr);
-    QCOMPARE(story.find(Kind::goalReached)->atS, 5.0);  // the first of two in a row
+    QVERIFY(story.find(Kind::targetReached) != nullptr);
+    QCOMPARE(story.find(Kind::targetReached)->atS, 5.0);  // the first of two in a row
     QCOMPARE(story.count(), std::size_t(2));
 }
 
@@ -276,15 +277,15 @@ void TestWhyNotes::aMeanNobodyCouldFormReachesNoGoal()
 void TestWhyNotes::everyNoteHasItsOwnWords()
 {
     QStringList texts;
-    for (int kind = 0; kind <= int(Kind::refused); ++kind) {
-        WhyNote note;
+    for (int kind = 0; kind <= int(Kind::rejected); ++kind) {
+        Insight note;
         note.kind = Kind(kind);
         note.atS = 12.0;
         note.name = "A-2";
         note.other = "B-1";
         note.before = 0.5;
         note.after = 0.7;
-        const QString text = whyText(note);
+        const QString text = insightText(note);
         QVERIFY2(text.contains(QStringLiteral("0:12")), qPrintable(text));
         QVERIFY2(!text.contains(QLatin1Char('%') + QString::number(1)), qPrintable(text));
         QVERIFY(!texts.contains(text));
@@ -295,26 +296,26 @@ void TestWhyNotes::everyNoteHasItsOwnWords()
 
 void TestWhyNotes::theModelKeepsItsContractAndTheListLeadsToTheMoment()
 {
-    WhyPanel panel;
+    InsightPanel panel;
     panel.resize(300, 300);
     panel.show();
     auto* list = panel.findChild<QListView*>(QStringLiteral("why"));
     const QAbstractItemModelTester tester(list->model(), QAbstractItemModelTester::FailureReportingMode::QtTest);
     QVERIFY(!list->isVisible());
-    panel.begin(gossip::fake::twoPlants(), nullptr);
+    panel.begin(gossip::fake::twoSites(), nullptr);
     for (int t = 0; t < 40; ++t) {
-        panel.apply(gossip::fake::updateAt(gossip::fake::twoPlants(), t));
+        panel.apply(gossip::fake::updateAt(gossip::fake::twoSites(), t));
     }
-    QVERIFY(panel.notes().rowCount() >= 1);
+    QVERIFY(panel.insights().rowCount() >= 1);
     QVERIFY(list->isVisible());
-    QSignalSpy picked(&panel, &WhyPanel::momentPicked);
+    QSignalSpy picked(&panel, &InsightPanel::momentPicked);
     const QModelIndex first = list->model()->index(0, 0);
     QTRY_VERIFY(list->visualRect(first).isValid());
     QVERIFY(list->visualRect(first).height() > list->fontMetrics().height());  // the sentence wraps
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(first).center());
     QCOMPARE(picked.size(), 1);
     QCOMPARE(picked.first().first().toDouble(), first.data(Qt::UserRole).toDouble());
-    panel.begin(gossip::fake::twoPlants(), nullptr);
+    panel.begin(gossip::fake::twoSites(), nullptr);
     QVERIFY(!list->isVisible());
 }
 

@@ -192,7 +192,7 @@ private:
             m_window.resize(1180 + below(800), 680 + below(500));
             return QStringLiteral("size");
         default:
-            m_window.present(below(2) == 0);
+            m_window.setPresenterMode(below(2) == 0);
             return QStringLiteral("presenter");
         }
     }
@@ -200,8 +200,8 @@ private:
     /// What keeps runs coming: back to a small scenario, start, disturb.
     QString fault()
     {
-        if (!m_window.lab().run()->isActive()) {
-            m_window.lab().document()->setScenario(endlessScenario());
+        if (!m_window.workspace().run()->isActive()) {
+            m_window.workspace().document()->setScenario(endlessScenario());
             m_window.actions().start->trigger();
             return QStringLiteral("start");
         }
@@ -237,7 +237,7 @@ void TestWindowLife::start()
     m_rig.lab().document()->setScenario(endlessScenario());
     m_rig.window->actions().start->trigger();
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->phase() == RunSession::Phase::running &&
-                                 m_rig.lab().run()->latest().now.steps > 8,
+                                 m_rig.lab().run()->latest().status.steps > 8,
                              kPatienceMs);
 }
 
@@ -250,7 +250,7 @@ void TestWindowLife::aWindowMayGoWhileItsRunGoesOn()
             m_rig.window->actions().pause->trigger();
         }
         if (i % 4 == 2) {
-            m_rig.window->present(true);
+            m_rig.window->setPresenterMode(true);
         }
         if (i % 4 == 3) {
             m_rig.window->actions().cut->trigger();
@@ -265,14 +265,14 @@ void TestWindowLife::theLanguageMayChangeWhileARunGoesOn()
 {
     m_rig.open();
     start();
-    const std::uint64_t before = m_rig.lab().run()->latest().now.steps;
+    const std::uint64_t before = m_rig.lab().run()->latest().status.steps;
     for (int i = 0; i < 10; ++i) {
-        m_rig.window->setPage(Page(i % kPages));
+        m_rig.window->setPage(Page(i % kPageCount));
         m_rig.language().setChoice(i % 2 == 0 ? QStringLiteral("ja") : QStringLiteral("en"));
         QTest::qWait(50);
     }
-    QVERIFY(m_rig.window->runPage().sentence().contains(QStringLiteral("worker")));
-    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().now.steps > before + 50, kPatienceMs);
+    QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("worker")));
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().status.steps > before + 50, kPatienceMs);
     QCOMPARE(m_rig.lab().run()->phase(), RunSession::Phase::running);
     m_rig.close();
 }
@@ -296,7 +296,7 @@ void TestWindowLife::randomActionsNeitherCrashNorHang()
         QVERIFY2(took.elapsed() < kSlowestMs,
                  qPrintable(QStringLiteral("seed %1, action %2: %3").arg(seed).arg(i).arg(done.back())));
     }
-    m_rig.window->present(false);
+    m_rig.window->setPresenterMode(false);
     m_rig.lab().run()->stop();
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
     // It still works afterwards.

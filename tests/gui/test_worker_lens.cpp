@@ -28,8 +28,8 @@ namespace {
 
 constexpr int kPatienceMs = 20000;
 
-/// Two plants on the generated stripes, each with half of the classes.
-gossip::Scenario smallPlants(double seconds)
+/// Two sites on the generated stripes, each with half of the classes.
+gossip::Scenario smallSites(double seconds)
 {
     gossip::Scenario scenario;
     scenario.name = "lens";
@@ -59,7 +59,7 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
-    void barsShowThePicturesOfTheSelectedWorker();
+    void barsShowTheImagesOfTheSelectedWorker();
     void aLookShowsWhatTheEngineSaysOfThatWorker();
     void rowsOfATableAreShownByTheirNumbers();
     void afterTheFirstLookItFollowsTheSelection();
@@ -80,7 +80,7 @@ private:
 
     QTemporaryDir m_folder;
     std::unique_ptr<ThemeStore> m_themes;
-    std::unique_ptr<Lab> m_lab;
+    std::unique_ptr<Workspace> m_lab;
     std::unique_ptr<RunHistory> m_history;
     std::unique_ptr<DetailDrawer> m_drawer;
 };
@@ -96,7 +96,7 @@ void TestWorkerLens::initTestCase()
 
 void TestWorkerLens::init()
 {
-    m_lab = std::make_unique<Lab>();
+    m_lab = std::make_unique<Workspace>();
     m_history = std::make_unique<RunHistory>(m_lab->run());
     m_drawer = std::make_unique<DetailDrawer>(m_history.get());
     m_drawer->setOpen(true);
@@ -112,12 +112,12 @@ void TestWorkerLens::cleanup()
 
 void TestWorkerLens::runToTheEnd(double seconds)
 {
-    m_lab->document()->setScenario(smallPlants(seconds));
+    m_lab->document()->setScenario(smallSites(seconds));
     m_lab->start();
     QTRY_COMPARE_WITH_TIMEOUT(m_lab->run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
 
-void TestWorkerLens::barsShowThePicturesOfTheSelectedWorker()
+void TestWorkerLens::barsShowTheImagesOfTheSelectedWorker()
 {
     m_drawer->setSelectedWorker(2);
     QVERIFY(!find<ClassBars>()->isVisible());
@@ -144,22 +144,22 @@ void TestWorkerLens::aLookShowsWhatTheEngineSaysOfThatWorker()
 {
     runToTheEnd(0.5);
     m_drawer->setSelectedWorker(3);
-    AnswersView* answers = find<AnswersView>();
+    WorkerEvaluationView* answers = find<WorkerEvaluationView>();
     auto* button = answers->findChild<QPushButton*>(QStringLiteral("look"));
     QVERIFY(button->isEnabled());
     QTest::mouseClick(button, Qt::LeftButton);
     auto* gallery = answers->findChild<MistakeGallery*>();
     auto* confusion = answers->findChild<HeatMap*>();
     QTRY_VERIFY_WITH_TIMEOUT(gallery->isVisibleTo(answers), kPatienceMs);
-    const auto expected = m_lab->run()->live()->evaluate(
-        {3}, {m_lab->run()->scenario().evaluation.workerSamples, MistakeGallery::kPictures, {}});
+    const auto expected = m_lab->run()->engineRun()->evaluate(
+        {3}, {m_lab->run()->scenario().evaluation.workerSamples, MistakeGallery::kMaxImages, {}});
     QVERIFY(bool(expected));
     QCOMPARE(gallery->count(), int(expected->mistakes.size()));
     QVERIFY2(gallery->count() > 0, "a worker that never saw half of the classes must be wrong somewhere");
     // It can only ever say a class that it has seen, and its first mistake is the engine's first.
     const auto& names = m_lab->run()->dataset()->classNames;
     QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].truth)])));
-    QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].taken)])));
+    QVERIFY(gallery->text(0).contains(QString::fromStdString(names[std::size_t(expected->mistakes[0].predicted)])));
     for (std::size_t row = 0; row < names.size(); ++row) {
         double sum = 0.0;
         for (const std::uint64_t count : expected->confusion[row]) {
@@ -192,11 +192,11 @@ void TestWorkerLens::afterTheFirstLookItFollowsTheSelection()
 {
     runToTheEnd(0.3);
     m_drawer->setSelectedWorker(0);
-    AnswersView* answers = find<AnswersView>();
+    WorkerEvaluationView* answers = find<WorkerEvaluationView>();
     auto* gallery = answers->findChild<MistakeGallery*>();
     QTest::qWait(50);
-    QVERIFY(!answers->isLooking() && !gallery->isVisibleTo(answers));
-    answers->look();
+    QVERIFY(!answers->isEvaluating() && !gallery->isVisibleTo(answers));
+    answers->evaluate();
     QTRY_VERIFY_WITH_TIMEOUT(gallery->isVisibleTo(answers), kPatienceMs);
     const QString first = gallery->text(0);
     m_drawer->setSelectedWorker(3);
@@ -210,9 +210,9 @@ void TestWorkerLens::aMomentShowsTheLookBeforeItAndNothingElse()
 {
     runToTheEnd(0.4);
     m_drawer->setSelectedWorker(1);
-    AnswersView* answers = find<AnswersView>();
+    WorkerEvaluationView* answers = find<WorkerEvaluationView>();
     auto* gallery = answers->findChild<MistakeGallery*>();
-    answers->look();
+    answers->evaluate();
     QTRY_VERIFY_WITH_TIMEOUT(gallery->isVisibleTo(answers), kPatienceMs);
     m_history->lookBack(0.1);
     QVERIFY(!gallery->isVisibleTo(answers));
@@ -224,17 +224,17 @@ void TestWorkerLens::aMomentShowsTheLookBeforeItAndNothingElse()
 
 void TestWorkerLens::historiesHaveGapsWhereTheWorkerWasDown()
 {
-    const gossip::Scenario scenario = gossip::fake::twoPlants(4);
+    const gossip::Scenario scenario = gossip::fake::twoSites(4);
     WorkerHistories histories;
-    histories.begin(4);
+    histories.reset(4);
     for (int i = 0; i < 6; ++i) {
         auto update = gossip::fake::updateAt(scenario, i, i % 2 == 0);
-        for (auto& row : update.news.records[0].workers) {
+        for (auto& row : update.delta.records[0].workers) {
             row.probability = 0.1 * i + row.worker;
         }
         if (i == 3) {
-            update.news.records[0].workers[2].alive = false;
-            update.news.records[0].workers[2].trainLoss.reset();
+            update.delta.records[0].workers[2].alive = false;
+            update.delta.records[0].workers[2].trainLoss.reset();
         }
         histories.apply(update);
     }
@@ -252,18 +252,18 @@ void TestWorkerLens::thinnedHistoriesKeepTheirMeasurements()
     constexpr int kWorkers = 1000;
     const gossip::Scenario scenario = gossip::fake::noGroups(kWorkers);
     WorkerHistories histories;
-    histories.begin(kWorkers);
+    histories.reset(kWorkers);
     auto update = gossip::fake::updateAt(scenario, 0.0, false);
-    const int records = int(WorkerHistories::kMostNumbers / (3 * kWorkers)) + 500;
+    const int records = int(WorkerHistories::kMaxValues / (3 * kWorkers)) + 500;
     for (int i = 0; i < records; ++i) {
-        update.news.records[0].metrics.timeS = i;
-        for (auto& row : update.news.records[0].workers) {
+        update.delta.records[0].metrics.timeS = i;
+        for (auto& row : update.delta.records[0].workers) {
             // Always in an instant that is dropped
             row.testAccuracy = i % 4 == 3 ? std::optional(double(i)) : std::nullopt;
         }
         histories.apply(update);
     }
-    QVERIFY(histories.instants() * 3 * kWorkers <= WorkerHistories::kMostNumbers);
+    QVERIFY(histories.sampleCount() * 3 * kWorkers <= WorkerHistories::kMaxValues);
     QCOMPARE(histories.newestS(), double(records - 1));
     const auto accuracy = histories.accuracy(7);
     QVERIFY2(accuracy.size() > std::size_t(records) / 5, qPrintable(QString::number(accuracy.size())));

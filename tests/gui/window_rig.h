@@ -55,7 +55,7 @@ public:
         window.reset();
         m_language.reset();
     }
-    [[nodiscard]] Lab& lab() { return window->lab(); }
+    [[nodiscard]] Workspace& lab() { return window->workspace(); }
     [[nodiscard]] Language& language() { return *m_language; }
     [[nodiscard]] ThemeStore& themes() { return *m_themes; }
 

@@ -74,11 +74,11 @@ void TestExchangeMemory::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
     const std::size_t before = g_watched;
     for (int push = 0; push < kPushes; ++push) {  // worker 1 never steps
         Outbox outbox;
-        const auto ticket = cluster.begin(0, double(push), outbox);
+        const auto ticket = cluster.beginStep(0, double(push), outbox);
         QVERIFY(ticket);
-        cluster.finish(*ticket, cluster.compute(*ticket, nullptr), double(push), outbox);
+        cluster.finishStep(*ticket, cluster.computeStep(*ticket, nullptr), double(push), outbox);
         QCOMPARE(outbox.size(), std::size_t(1));
-        auto flight = cluster.mail().depart(std::move(outbox.front()), double(push));
+        auto flight = cluster.router().send(std::move(outbox.front()), double(push));
         QVERIFY(flight);
         Outbox answers;
         cluster.deliver(std::move(flight->message), double(push), answers);
@@ -100,7 +100,7 @@ void TestExchangeMemory::aCutHoldsOneModelForEachSender()
     Fault cut;
     cut.kind = FaultKind::partition;
     cut.groups = {{0, 1, 2, 3}, {4, 5, 6, 7}};
-    rig.serial.apply(cut);
+    rig.serial.applyCommand(cut);
     g_watchedSize = kDimension * sizeof(float);
     const std::size_t before = g_watched;
     for (int round = 0; round < 1000; ++round) {
@@ -109,14 +109,14 @@ void TestExchangeMemory::aCutHoldsOneModelForEachSender()
     const std::size_t arrays = g_watched - before;
     g_watchedSize = SIZE_MAX;
     QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // those that travel, too
-    QVERIFY(rig.cluster.weightToBeSentAgain() > 0.5);  // nearly all of it has been sent across
+    QVERIFY(rig.cluster.weightAwaitingResend() > 0.5);  // nearly all of it has been sent across
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
     cut.kind = FaultKind::heal;
-    rig.serial.apply(cut);
+    rig.serial.applyCommand(cut);
     for (int round = 0; round < 10; ++round) {
         rig.serial.round(nullptr);
     }
-    QCOMPARE(rig.cluster.weightToBeSentAgain(), 0.0);
+    QCOMPARE(rig.cluster.weightAwaitingResend(), 0.0);
     QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
 }
 
@@ -177,7 +177,7 @@ void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster_data()
 {
     QTest::addColumn<QString>("protocol");
     for (const ProtocolInfo& info : protocols()) {
-        if (info.id != "pooled") {  // which is for pictures only
+        if (info.id != "pooled") {  // which is for images only
             QTest::newRow(info.id.c_str()) << QString::fromStdString(info.id);
         }
     }

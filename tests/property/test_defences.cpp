@@ -15,13 +15,13 @@ std::string rotten(const std::string& mode, const std::string& workers = "[0]")
 }
 
 /// What becomes of each of these numbers, from as many senders, at a worker that holds 0.
-std::vector<float> vetted(const RobustMerge::Options& options, const std::vector<std::pair<int, float>>& sent,
+std::vector<float> vetted(const RobustAggregator::Options& options, const std::vector<std::pair<int, float>>& sent,
                           std::uint32_t summed = 1)
 {
-    RobustMerge merge(options);
+    RobustAggregator merge(options);
     std::vector<float> taken;
     for (auto [from, value] : sent) {
-        merge.apply({.from = from, .values = {&value, 1}, .summed = summed}, std::vector{0.0F});
+        merge.apply({.from = from, .values = {&value, 1}, .modelCount = summed}, std::vector{0.0F});
         taken.push_back(std::round(100.0F * value) / 100.0F);
     }
     return taken;
@@ -47,7 +47,7 @@ private Q_SLOTS:
 
 void TestDefences::rulesByHand()
 {
-    using Kind = RobustMerge::Kind;
+    using Kind = RobustAggregator::Kind;
     const std::vector<std::pair<int, float>> sent = {{1, 2.0F},  {2, -4.0F}, {3, 1e15F},
                                                      {3, 90.0F}, {4, 7.0F},  {5, 5.0F}};
     QCOMPARE(vetted({Kind::clip, 3.0}, sent), (std::vector{2.0F, -3.0F, 3.0F, 3.0F, 3.0F, 3.0F}));
@@ -98,7 +98,7 @@ void TestDefences::noMessageMovesAModelByMoreThanTheRadius()
         for (int worker = 3; worker < 8; ++worker) {
             const auto got =
                 std::count_if(rig.listener.traces.begin(), rig.listener.traces.end(), [&](const MessageTrace& each) {
-                    return each.fate == MessageFate::delivered && (each.to == worker || each.to == 8);
+                    return each.status == MessageStatus::delivered && (each.to == worker || each.to == 8);
                 });
             most = std::max(most, std::sqrt(squaredDistance(rig.held[worker].back(), rig.held[worker].front())) /
                                       std::max(1.0, double(got)));
@@ -147,7 +147,7 @@ void TestDefences::sumsAreClippedToAGivenRadiusOnly()
     for (const std::string id : {"allreduce", "gossip-pga", "relay"}) {
         DriftingRig rig({"protocol.id=" + id, "protocol.merge=clip", "protocol.timeout_s=0.05",
                          R"(faults=[{"kind": "crash", "workers": [2], "at_s": 0.2, "for_s": 0.3}])"});
-        QVERIFY2(rig.simulated.cluster().altered().messages == 0, id.c_str());
+        QVERIFY2(rig.simulated.cluster().robustnessTotals().messages == 0, id.c_str());
     }
 }
 
@@ -156,18 +156,18 @@ void TestDefences::whatADefenceDoesToTheWeightedSumIsCounted()
     for (const double kind : {1.0, 2.0, 3.0}) {
         Scenario scenario = scenarioOf("gosgd", {{"probability", 0.3}, {"merge", kind}}, Workload::averaging, 1);
         SerialRig rig(scenario);
-        RandomStream random(1, Purpose::link, 1000);
+        RandomStream random(1, RandomPurpose::link, 1000);
         const std::vector<double> before = rig.totalWeighted();
         for (int round = 0; round < 100; ++round) {
             if (round % 10 == 9) {
-                rig.serial.apply(randomFault(random, false));
+                rig.serial.applyCommand(randomFault(random, false));
             }
             rig.serial.round(nullptr);
         }
         const std::vector<double> after = rig.totalWeighted();
         const double moved = std::sqrt(squaredDistance(std::vector<float>(before.begin(), before.end()),
                                                        std::vector<float>(after.begin(), after.end())));
-        QVERIFY(moved > 0.01 && std::abs(moved - rig.cluster.altered().weightedSum) < 1e-4);
+        QVERIFY(moved > 0.01 && std::abs(moved - rig.cluster.robustnessTotals().weightedSum) < 1e-4);
         QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
     }
 }

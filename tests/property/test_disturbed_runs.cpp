@@ -56,7 +56,7 @@ RunStatus statusOf(Run& run)
 {
     RunUpdate update;
     run.drain(update);
-    return update.now;
+    return update.status;
 }
 
 /// So many tenths of a second on the live clock are as many seconds on the simulated one.
@@ -110,10 +110,10 @@ void TestDisturbedRuns::theEndOfATimedFaultLeavesLaterOnes()
                                  planned(FaultKind::rejoin, 2, {2}), cut(4), planned(FaultKind::crash, 4, {2})}));
     run->wait();
     const RunStatus now = statusOf(*run);
-    QVERIFY(now.disturbances->isCutBetween(0, 7));
+    QVERIFY(now.faults->isPartitionedBetween(0, 7));
     QCOMPARE(now.islands.size(), std::size_t(2));
     QCOMPARE(now.workers[2].state, WorkerState::crashed);
-    QCOMPARE(now.disturbances->inForce().size(), std::size_t(2));
+    QCOMPARE(now.faults->active().size(), std::size_t(2));
 }
 
 void TestDisturbedRuns::aCutLastsWhileAnyOfItsFaultsDoes()
@@ -121,7 +121,7 @@ void TestDisturbedRuns::aCutLastsWhileAnyOfItsFaultsDoes()
     const auto run = startRun(onClock(Clock::simulated, {cut(1, 5), cut(4, 5)}), {.folder = {}, .horizonS = 0.5});
     for (const auto& [atS, islands] :
          std::vector<std::pair<double, std::size_t>>{{0.9, 1}, {1.1, 2}, {5.0, 2}, {6.1, 2}, {8.9, 2}, {9.1, 1}}) {
-        QVERIFY(run->goUntil(atS));
+        QVERIFY(run->runUntil(atS));
         QVERIFY2(statusOf(*run).islands.size() == islands, qPrintable(QString::number(atS)));
     }
 }
@@ -157,12 +157,12 @@ void TestDisturbedRuns::aStandstillIsAFactWhileItLasts()
     apart.forS = 20.0;
     scenario.faults = {apart};
     const auto run = startRun(scenario, {.folder = {}, .horizonS = 0.5});
-    QVERIFY(run->goUntil(0.9));
+    QVERIFY(run->runUntil(0.9));
     QCOMPARE(statusOf(*run).standstillS, 0.0);
-    QVERIFY(run->goUntil(15.0));
+    QVERIFY(run->runUntil(15.0));
     QVERIFY(statusOf(*run).standstillS > 13.0);
     QCOMPARE(statusOf(*run).state, RunState::running);
-    QVERIFY(run->goUntil(25.0));
+    QVERIFY(run->runUntil(25.0));
     QCOMPARE(statusOf(*run).standstillS, 0.0);
 }
 
@@ -172,31 +172,31 @@ void TestDisturbedRuns::whoHasOnlyDeadLinksIsAnIsland()
     links.loss = 1.0;
     links.atS = 1.0;
     const auto run = startRun(onClock(Clock::simulated, {links}), {.folder = {}, .horizonS = 0.5});
-    QVERIFY(run->goUntil(2.0));
+    QVERIFY(run->runUntil(2.0));
     QCOMPARE(statusOf(*run).islands, (std::vector<std::vector<int>>{{0, 1, 2, 4, 5, 6, 7}, {3}}));
 }
 
 void TestDisturbedRuns::whatIsTakenBackWasNever()
 {
     const auto run = startRun(onClock(Clock::simulated, {cut(1)}), {.folder = {}, .horizonS = 0.5});
-    QVERIFY(run->goUntil(2.0));
+    QVERIFY(run->runUntil(2.0));
     const std::uint64_t healed = run->post(faultOf(FaultKind::heal));
     const std::uint64_t slowed = run->post(faultOf(FaultKind::slow, {5}, 4.0));
-    QVERIFY(run->goUntil(3.0));
-    QVERIFY(statusOf(*run).islands.size() == 1 && statusOf(*run).disturbances->slowFactor(5) == 4.0);
+    QVERIFY(run->runUntil(3.0));
+    QVERIFY(statusOf(*run).islands.size() == 1 && statusOf(*run).faults->slowFactor(5) == 4.0);
     const std::uint64_t restored = run->restoreAll();
-    QVERIFY(run->goUntil(4.0));
-    QVERIFY(statusOf(*run).disturbances->inForce().empty());
-    run->takeBack(restored);
-    QVERIFY(run->goUntil(5.0));
-    QCOMPARE(statusOf(*run).disturbances->slowFactor(5), 4.0);
-    run->takeBack(slowed);
-    const std::uint64_t apart = run->takeBack(healed);
-    QVERIFY(run->goUntil(6.0));
-    QVERIFY(statusOf(*run).islands.size() == 2 && statusOf(*run).disturbances->slowFactor(5) == 1.0);
-    run->takeBack(apart);
-    run->takeBack(apart);  // once is enough
-    QVERIFY(run->goUntil(7.0));
+    QVERIFY(run->runUntil(4.0));
+    QVERIFY(statusOf(*run).faults->active().empty());
+    run->undo(restored);
+    QVERIFY(run->runUntil(5.0));
+    QCOMPARE(statusOf(*run).faults->slowFactor(5), 4.0);
+    run->undo(slowed);
+    const std::uint64_t apart = run->undo(healed);
+    QVERIFY(run->runUntil(6.0));
+    QVERIFY(statusOf(*run).islands.size() == 2 && statusOf(*run).faults->slowFactor(5) == 1.0);
+    run->undo(apart);
+    run->undo(apart);  // once is enough
+    QVERIFY(run->runUntil(7.0));
     QCOMPARE(statusOf(*run).islands.size(), std::size_t(1));
 }
 
@@ -207,27 +207,27 @@ void TestDisturbedRuns::oneOfSeveralIsEndedBeforeItsTime()
     dead.forS = 9.0;
     dead.atS = 1.0;
     const auto run = startRun(onClock(Clock::simulated, {dead}), {.folder = {}, .horizonS = 0.5});
-    QVERIFY(run->goUntil(2.0));
+    QVERIFY(run->runUntil(2.0));
     run->post(faultOf(FaultKind::slow, {5}, 4.0));
-    const std::uint64_t ended = run->end({statusOf(*run).disturbances->inForce().front().id});
-    QVERIFY(run->goUntil(3.0));
-    QCOMPARE(statusOf(*run).disturbances->inForce().size(), std::size_t(1));
-    QVERIFY(!statusOf(*run).disturbances->disturbsSingleLinks() && statusOf(*run).islands.size() == 1);
-    run->takeBack(ended);
-    QVERIFY(run->goUntil(4.0));
-    QVERIFY(!statusOf(*run).disturbances->passes(3, 0));
-    QVERIFY(run->goUntil(11.0));  // and it ends when it would have
-    QVERIFY(statusOf(*run).disturbances->passes(3, 0));
+    const std::uint64_t ended = run->endFaults({statusOf(*run).faults->active().front().id});
+    QVERIFY(run->runUntil(3.0));
+    QCOMPARE(statusOf(*run).faults->active().size(), std::size_t(1));
+    QVERIFY(!statusOf(*run).faults->hasLinkFaults() && statusOf(*run).islands.size() == 1);
+    run->undo(ended);
+    QVERIFY(run->runUntil(4.0));
+    QVERIFY(!statusOf(*run).faults->canDeliver(3, 0));
+    QVERIFY(run->runUntil(11.0));  // and it ends when it would have
+    QVERIFY(statusOf(*run).faults->canDeliver(3, 0));
 }
 
 void TestDisturbedRuns::takingBackAReturnOfWhoWasNeverDownCrashesNobody()
 {
     const auto run = startRun(onClock(Clock::simulated, {}), {.folder = {}, .horizonS = 0.5});
-    QVERIFY(run->goUntil(1.0));
+    QVERIFY(run->runUntil(1.0));
     const std::uint64_t back = run->post(faultOf(FaultKind::rejoin, {1}));
-    QVERIFY(run->goUntil(2.0));
-    run->takeBack(back);
-    QVERIFY(run->goUntil(3.0));
+    QVERIFY(run->runUntil(2.0));
+    run->undo(back);
+    QVERIFY(run->runUntil(3.0));
     QCOMPARE(statusOf(*run).workers[1].state, WorkerState::running);
 }
 
@@ -244,7 +244,7 @@ void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack_data()
 void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack()
 {
     QFETCH(int, seed);
-    RandomStream random(std::uint64_t(seed), Purpose::noise, 4);
+    RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 4);
     Scenario scenario = onClock(Clock::simulated, {});
     scenario.seed = std::uint64_t(seed);
     scenario.network.latencyMs = 3.0;
@@ -253,26 +253,26 @@ void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack()
     const auto run = startRun(scenario, {.folder = folder, .threads = 1, .horizonS = 0.1});
     std::vector<std::uint64_t> done;
     for (int i = 1; i <= 30; ++i) {
-        QVERIFY(run->goUntil(0.35 * i));
+        QVERIFY(run->runUntil(0.35 * i));
         const std::uint32_t what = random.below(8);
         if (what < 5 || done.empty()) {
             done.push_back(run->post(randomFault(random, true)));
         } else if (what < 7) {
-            run->takeBack(done.back());
+            run->undo(done.back());
             done.pop_back();
         } else {
             done.push_back(run->restoreAll());
         }
     }
-    (void)run->goUntil(13.0);
+    (void)run->runUntil(13.0);
     run->wait();
     const auto files = readRunFolder(folder);
     QVERIFY(bool(files));
-    Disturbances read(files->scenario, findProtocol(files->scenario.protocol.id)->hasServer);
+    ActiveFaults read(files->scenario, findProtocol(files->scenario.protocol.id)->hasServer);
     for (const Event& event : files->events) {
-        read.take(event);
+        read.replay(event);
     }
-    QVERIFY(read.all() == statusOf(*run).disturbances->all());
+    QVERIFY(read.all() == statusOf(*run).faults->all());
 
     auto expected = csvFiles(folder);
     auto actual = filesOf(*parseScenario(toJson(run->recordedScenario())), 1);

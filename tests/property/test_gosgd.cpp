@@ -30,7 +30,7 @@ double steadyDivergence(double probability)
             for (int worker = 0; worker < kWorkers; ++worker) {
                 rig.cluster.copyParameters(worker, models[std::size_t(worker)]);
             }
-            const double distance = metrics::consensus(models, metrics::meanModel(models, all)).distance;
+            const double distance = metrics::consensus(models, metrics::averageModels(models, all)).distance;
             sum += distance * distance / 60.0;
             ++counted;
         }
@@ -103,10 +103,10 @@ void TestGosgd::sumWeightsAndLedgerAlwaysMakeOneUnderRandomFaults()
 {
     QFETCH(quint64, seed);
     SerialRig rig(weighted(Workload::randomWalk, 16, 0.3));
-    RandomStream random(seed, Purpose::link, 1000);
+    RandomStream random(seed, RandomPurpose::link, 1000);
     for (int round = 0; round < 400; ++round) {
         if (random.below(8) == 0) {
-            rig.serial.apply(randomFault(random, true));
+            rig.serial.applyCommand(randomFault(random, true));
         }
         rig.serial.round(nullptr);
         QVERIFY2(std::abs(rig.totalWeight() - 1.0) < 1e-9, qPrintable(QString::number(rig.totalWeight(), 'g', 17)));
@@ -123,11 +123,11 @@ void TestGosgd::communicationLeavesTheWeightedSumUnchanged()
     // Averaging has no local work: whatever moves the parameters is communication.
     QFETCH(quint64, seed);
     SerialRig rig(weighted(Workload::averaging, 24, 0.4));
-    RandomStream random(seed, Purpose::link, 1000);
+    RandomStream random(seed, RandomPurpose::link, 1000);
     const std::vector<double> before = rig.totalWeighted();
     for (int round = 0; round < 200; ++round) {
         if (random.below(8) == 0) {
-            rig.serial.apply(randomFault(random, false));
+            rig.serial.applyCommand(randomFault(random, false));
         }
         rig.serial.round(nullptr);
     }
@@ -232,7 +232,7 @@ void TestGosgd::weightsNeverUnderflowUnderEndlessLoss()
     Fault quiet;
     quiet.kind = FaultKind::network;
     quiet.loss = 0.0;
-    rig.serial.apply(quiet);
+    rig.serial.applyCommand(quiet);
     for (int round = 0; round < 50; ++round) {
         rig.serial.round(nullptr);
     }
@@ -248,10 +248,10 @@ void TestGosgd::sameSeedGivesTheSameBits()
     std::vector<FlatArray> runs;
     for (int repeat = 0; repeat < 2; ++repeat) {
         SerialRig rig(vectorScenario(Workload::randomWalk, kWorkers, 16, 0.2, 11));
-        RandomStream random(11, Purpose::link, 1000);
+        RandomStream random(11, RandomPurpose::link, 1000);
         for (int round = 0; round < 200; ++round) {
             if (random.below(8) == 0) {
-                rig.serial.apply(randomFault(random, true));
+                rig.serial.applyCommand(randomFault(random, true));
             }
             rig.serial.round(nullptr);
         }
@@ -275,7 +275,7 @@ void TestGosgd::isolatedWorkersNeverSend()
     crash.forS = 3.0;
     for (int round = 0; round < 50; ++round) {
         if (round == 10) {
-            rig.serial.apply(crash);
+            rig.serial.applyCommand(crash);
         }
         rig.serial.round(nullptr);
     }

@@ -23,7 +23,7 @@ std::vector<Record> recordsOf(const QString& settings, quint64 seed)
     run->wait();
     RunUpdate update;
     run->drain(update);
-    return update.news.records;
+    return update.delta.records;
 }
 
 /// How far the mean that is told goes from 50.

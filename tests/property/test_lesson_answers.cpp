@@ -42,7 +42,7 @@ void TestLessonAnswers::initTestCase()
         QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
         m_lessons.push_back(*lesson);
         const auto answers =
-            answersOf(*lesson, {[](const Scenario& scenario) { return datasets::load(scenario.dataset); }});
+            computeLessonAnswers(*lesson, {[](const Scenario& scenario) { return datasets::load(scenario.dataset); }});
         QVERIFY2(answers, answers ? "" : answers.error().str().c_str());
         for (const LessonStep& step : lesson->steps) {
             if (!step.hasAnswer()) {
@@ -72,7 +72,7 @@ void TestLessonAnswers::answersDoNotDependOnTheSeed()
             if (step.limits.empty()) {
                 QVERIFY2(*most - *least < 0.12, found->first.c_str());
             } else {
-                QVERIFY2(rightAnswer(step, *least) == rightAnswer(step, *most), found->first.c_str());
+                QVERIFY2(correctAnswerIndex(step, *least) == correctAnswerIndex(step, *most), found->first.c_str());
             }
         }
     }

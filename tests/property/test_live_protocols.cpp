@@ -63,7 +63,7 @@ void TestLiveProtocols::nobodyComesBackToARunThatHasFailed()
     mend(*run, true);
     RunUpdate update;
     run->drain(update);
-    for (const WorkerStatus& worker : update.now.workers) {
+    for (const WorkerStatus& worker : update.status.workers) {
         QCOMPARE(worker.state, WorkerState::diverged);
     }
 }

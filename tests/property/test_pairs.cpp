@@ -41,8 +41,8 @@ std::vector<double> sumOfAll(const SimulatedRig& rig)
         }
     };
     rig.cluster.visitWeights([&](const SumWeight&, std::span<const float> values) { add(values); });
-    rig.simulated.agenda().visitMessages([&](Due, const ModelMessage& message) {
-        if (message.merging == Merging::bySum) {
+    rig.simulated.calendar().visitMessages([&](EventType, const ModelMessage& message) {
+        if (message.mergePolicy == MergePolicy::bySum) {
             add(message.values());
         }
     });
@@ -76,7 +76,7 @@ double spread(const SimulatedRig& rig)
 /// time-out, in any order, lost by up to half.
 Scenario randomNetwork(std::uint64_t seed)
 {
-    RandomStream random(seed, Purpose::noise, 77);
+    RandomStream random(seed, RandomPurpose::noise, 77);
     Scenario scenario = vectorScenario(Workload::averaging, 2 + int(random.below(8)), 3, 0.0, seed);
     scenario.clock = Clock::simulated;
     scenario.workers.stepMs = 10.0;
@@ -164,7 +164,7 @@ void TestPairs::bothMoveOrNoneOnAnyNetwork()
 {
     for (std::uint64_t seed = 1; seed <= std::uint64_t(seeds(300)); ++seed) {
         SimulatedRig rig(randomNetwork(seed));
-        RandomStream random(seed, Purpose::noise, 78);
+        RandomStream random(seed, RandomPurpose::noise, 78);
         const std::vector<double> before = sumOfAll(rig);
         const double apart = spread(rig);
         const auto fail = [&](const char* what, double value) {
@@ -232,7 +232,7 @@ void TestPairs::lostHalvesAreCounted()
         const std::vector<double> before = sumOfAll(rig);
         rig.runTo(10.0);
         QCOMPARE(largestGap(before, sumOfAll(rig)) > 1e-3, delivery == Delivery::bestEffort);
-        QCOMPARE(rig.cluster.halfExchanges() > 10, delivery == Delivery::bestEffort);
+        QCOMPARE(rig.cluster.incompleteExchanges() > 10, delivery == Delivery::bestEffort);
     }
 }
 
@@ -248,11 +248,11 @@ void TestPairs::aDeadLinkHoldsOneModel()
     rig.simulated.post({dead});
     rig.runTo(60.0);
     QVERIFY(largestGap(before, sumOfAll(rig)) < 1e-5);
-    QCOMPARE(rig.cluster.halfExchanges(), 1U);
+    QCOMPARE(rig.cluster.incompleteExchanges(), 1U);
     dead.loss = 0.0;
     rig.simulated.post({dead});
     rig.runTo(70.0);
-    QCOMPARE(rig.cluster.halfExchanges(), 0U);
+    QCOMPARE(rig.cluster.incompleteExchanges(), 0U);
     QVERIFY(largestGap(before, sumOfWorkers(rig.cluster)) < 1e-5);
 }
 

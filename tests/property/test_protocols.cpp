@@ -30,7 +30,7 @@ double steadyDivergence(const Scenario& scenario, int rounds)
         if (round >= rounds / 5) {
             std::vector<FlatArray> now = models(rig);
             now.resize(all.size());
-            const double distance = metrics::consensus(now, metrics::meanModel(now, all)).distance;
+            const double distance = metrics::consensus(now, metrics::averageModels(now, all)).distance;
             sum += distance * distance / scenario.dimension;
             ++counted;
         }

@@ -80,8 +80,8 @@ private Q_SLOTS:
     void aRaceStoppedBetweenSeedsSaysSo();
     void aDestroyedRaceEnds();
     void divergenceIsAResult();
-    void aFewTestPicturesDecideNothing();
-    void whoIsAloneIsJudgedOnTheSamePictures();
+    void aFewTestImagesDecideNothing();
+    void whoIsAloneIsJudgedOnTheSameImages();
     void theLiveClockRacesToo();
     void badInputIsRefusedWithASentence();
 };
@@ -101,7 +101,7 @@ void TestRaceRuns::filesDoNotDependOnThreadsNorOnTurns()
             {.protocols = kSome, .seeds = {3, 1}, .folder = folder, .threads = threads, .sideBySide = together});
         const RaceResult& result = race->wait();
         QVERIFY(result.isComplete && !result.failure);
-        QCOMPARE(result.lanes.size(), std::size_t(8));
+        QCOMPARE(result.runs.size(), std::size_t(8));
         seen.push_back(filesOfRace(folder, runs));
         QVERIFY(!QDir(QString::fromStdString(folder + "/runs/gosgd-1/checkpoint")).exists());
     }
@@ -131,13 +131,13 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
     QList<QByteArrayList> first;
     for (const std::string& protocol : kSome) {
         const std::string run = folder + "/runs/" + protocol + "-1";
-        // Loss and accuracy of everybody before the first step: the same parameters and test pictures.
+        // Loss and accuracy of everybody before the first step: the same parameters and test images.
         const QByteArrayList start = rowsOf(contentOf(run + "/metrics.csv"))[1].mid(0, 10);
         first << start;
         QCOMPARE(start, first[0]);
         const QByteArray events = contentOf(run + "/events.csv");
         QVERIFY(events.contains("\n0.5,crash,1") && events.contains("\n0.8,crash-end,1"));
-        // Worker 0's first step is over after 0.1 s at the latest; the first steps' loss depends on its pictures.
+        // Worker 0's first step is over after 0.1 s at the latest; the first steps' loss depends on its images.
         const auto workers = rowsOf(contentOf(run + "/workers.csv"));
         QCOMPARE(workers[1].mid(0, 3), (QByteArrayList{"0", "0", "0"}));
     }
@@ -146,11 +146,11 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
         started(scenarioFrom(kSmall, {"protocol.probability=0", "faults=[]"}),
                 {.protocols = {"gosgd", "isolated", "gossip-average"}, .seeds = {}, .folder = {}, .threads = 2});
     const RaceResult& result = race->wait();
-    for (const RaceLane& lane : result.lanes) {
-        QCOMPARE(lane.curve.size(), result.lanes[0].curve.size());
-        QCOMPARE(lane.steps, result.lanes[0].steps);
-        QVERIFY(lane.curve.back().accuracy == result.lanes[0].curve.back().accuracy);
-        QVERIFY(lane.curve.back().consensusDistance == result.lanes[0].curve.back().consensusDistance);
+    for (const RaceRun& lane : result.runs) {
+        QCOMPARE(lane.curve.size(), result.runs[0].curve.size());
+        QCOMPARE(lane.steps, result.runs[0].steps);
+        QVERIFY(lane.curve.back().accuracy == result.runs[0].curve.back().accuracy);
+        QVERIFY(lane.curve.back().consensusDistance == result.runs[0].curve.back().consensusDistance);
     }
 }
 
@@ -160,7 +160,7 @@ void TestRaceRuns::aLaneIsTheRunOfItsScenario()
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
     const Scenario scenario = scenarioFrom(kSmall, {"protocol_overrides.easgd.tau=3"});
     const auto race = started(scenario, {.protocols = {"easgd"}, .seeds = {5}, .folder = folder, .threads = 1});
-    const RaceLane lane = race->wait().lanes[0];
+    const RaceRun lane = race->wait().runs[0];
     const Result<Scenario> own = raceScenario(scenario, "easgd", 5);
     QVERIFY(own);
     QVERIFY(own->protocol.parameters.at("tau") == 3.0 && own->seed == 5 && own->protocolOverrides.empty());
@@ -201,13 +201,13 @@ void TestRaceRuns::aRunGoesNoFurtherThanItsHorizon()
     const auto run = startRun(scenarioFrom(kSmall, {"faults=[]"}), {.folder = {}, .threads = 2, .horizonS = 0.0});
     RunUpdate update;
     for (const double untilS : {0.1, 0.35, 0.35, 1.0000000001}) {
-        QVERIFY(run->goUntil(untilS));
+        QVERIFY(run->runUntil(untilS));
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
         run->drain(update);
-        QVERIFY(std::abs(update.now.timeS - untilS) <= 1e-9);
-        QVERIFY(update.news.records.empty() || update.news.records.back().metrics.timeS <= update.now.timeS);
+        QVERIFY(std::abs(update.status.timeS - untilS) <= 1e-9);
+        QVERIFY(update.delta.records.empty() || update.delta.records.back().metrics.timeS <= update.status.timeS);
     }
-    QVERIFY(!run->goUntil(1e9));
+    QVERIFY(!run->runUntil(1e9));
     QVERIFY(run->hasEnded());
     QCOMPARE(run->wait().final.metrics.timeS, 1.5);
     // Stopping does not need the horizon to move.
@@ -227,16 +227,16 @@ void TestRaceRuns::sideBySideLanesGoOnTogether()
     double widest = 0.0;
     int looks = 0;
     while (!race->hasEnded() && looks < 20) {
-        const std::vector<RaceLane> lanes = race->lanes();
+        const std::vector<RaceRun> lanes = race->runs();
         QCOMPARE(lanes.size(), std::size_t(6));
         const bool allRun = std::all_of(lanes.begin(), lanes.begin() + 3,
-                                        [](const RaceLane& lane) { return lane.state == RaceLane::State::running; });
+                                        [](const RaceRun& lane) { return lane.state == RaceRun::State::running; });
         if (allRun && lanes[2].timeS > 1.0) {
             ++looks;
             widest = std::max(widest, lanes[0].timeS / lanes[2].timeS);
             QVERIFY(lanes[0].timeS >= lanes[2].timeS);
-            QCOMPARE(lanes[3].state, RaceLane::State::queued);
-            QVERIFY(lanes[0].share > 0.0 && lanes[0].share < 1.0 && !lanes[0].curve.empty());
+            QCOMPARE(lanes[3].state, RaceRun::State::queued);
+            QVERIFY(lanes[0].progress > 0.0 && lanes[0].progress < 1.0 && !lanes[0].curve.empty());
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(2));
     }
@@ -251,14 +251,14 @@ void TestRaceRuns::aStoppedRaceLeavesWhatItHas()
     const std::string folder = dir.filePath(QStringLiteral("race")).toStdString();
     const auto race = started(scenarioFrom(kSmall, {"stop.seconds=100000"}),
                               {.protocols = kSome, .seeds = {1, 2}, .folder = folder, .threads = 2});
-    while (race->lanes()[0].curve.size() < 3) {
+    while (race->runs()[0].curve.size() < 3) {
         std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
     race->requestStop();
     const RaceResult& result = race->wait();
     QVERIFY(!result.isComplete && !result.failure);
-    QCOMPARE(result.lanes[0].outcome, RunState::stopped);
-    QCOMPARE(result.lanes[1].state, RaceLane::State::queued);
+    QCOMPARE(result.runs[0].outcome, RunState::stopped);
+    QCOMPARE(result.runs[1].state, RaceRun::State::queued);
     QCOMPARE(result.standings[0].runs, 0);
     QCOMPARE(result.verdict.headline.str(), std::string("No run has come to its end yet."));
     QCOMPARE(rowsOf(contentOf(folder + "/race.csv")).size(), 2);
@@ -272,7 +272,7 @@ void TestRaceRuns::aRaceStoppedBetweenSeedsSaysSo()
 {
     const auto race =
         started(scenarioFrom(kSmall), {.protocols = kSome, .seeds = {1, 2, 3, 4}, .folder = {}, .threads = 1});
-    while (race->lanes()[kSome.size() - 1].state != RaceLane::State::ended) {
+    while (race->runs()[kSome.size() - 1].state != RaceRun::State::ended) {
         std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     race->requestStop();
@@ -297,36 +297,37 @@ void TestRaceRuns::divergenceIsAResult()
     const auto race = started(scenario, {.protocols = {"allreduce", "gosgd"}, .seeds = {}, .folder = {}, .threads = 2});
     const RaceResult& result = race->wait();
     QVERIFY(result.isComplete && !result.failure);
-    QCOMPARE(result.lanes[0].outcome, RunState::failed);
-    QVERIFY(result.lanes[0].reason.str().find("diverged") != std::string::npos);
-    QCOMPARE(result.lanes[1].outcome, RunState::finished);
+    QCOMPARE(result.runs[0].outcome, RunState::failed);
+    QVERIFY(result.runs[0].reason.str().find("diverged") != std::string::npos);
+    QCOMPARE(result.runs[1].outcome, RunState::finished);
     QVERIFY(!result.standings[0].accuracy && result.standings[1].accuracy);
 }
 
-void TestRaceRuns::aFewTestPicturesDecideNothing()
+void TestRaceRuns::aFewTestImagesDecideNothing()
 {
     const auto isSaid = [](const char* sentence, const std::vector<std::string>& settings,
                            const std::vector<std::uint64_t>& seeds) {
         const auto race = started(scenarioFrom(kSmall, settings),
                                   {.protocols = {"gosgd", "allreduce"}, .seeds = seeds, .folder = {}, .threads = 2});
-        const std::vector<Message>& notes = race->wait().verdict.notes;
-        return std::any_of(notes.begin(), notes.end(),
-                           [sentence](const Message& note) { return note.str().find(sentence) != std::string::npos; });
+        const std::vector<LocalizedText>& notes = race->wait().verdict.notes;
+        return std::any_of(notes.begin(), notes.end(), [sentence](const LocalizedText& note) {
+            return note.str().find(sentence) != std::string::npos;
+        });
     };
     const char* const kNobody = "nobody can tell which is better";
     QVERIFY(isSaid(kNobody, {"evaluation.samples=12"}, {1}));
     QVERIFY(!isSaid(kNobody, {"evaluation.samples=12"}, {1, 2}));  // their spread says it
-    // One that hardly learns is worse on all pictures.
+    // One that hardly learns is worse on all images.
     QVERIFY(isSaid("is better than All in step (all-reduce), and not by chance",
                    {"evaluation.samples=0", "protocol_overrides.allreduce.learning_rate=0"}, {1}));
 }
 
-void TestRaceRuns::whoIsAloneIsJudgedOnTheSamePictures()
+void TestRaceRuns::whoIsAloneIsJudgedOnTheSameImages()
 {
     const auto curveWith = [](const std::string& setting) {
         const auto race = started(scenarioFrom(kSmall, {setting}),
                                   {.protocols = {"isolated"}, .seeds = {}, .folder = {}, .threads = 1});
-        return race->wait().lanes[0].curve;
+        return race->wait().runs[0].curve;
     };
     const std::vector<RacePoint> onFew = curveWith("evaluation.worker_samples=3");
     const std::vector<RacePoint> onAll = curveWith("evaluation.worker_samples=100");
@@ -344,10 +345,10 @@ void TestRaceRuns::theLiveClockRacesToo()
         scenario, {.protocols = {"gosgd", "allreduce"}, .seeds = {}, .folder = {}, .threads = 2, .sideBySide = true});
     const RaceResult& result = race->wait();
     QVERIFY(result.isComplete);
-    for (const RaceLane& lane : result.lanes) {
+    for (const RaceRun& lane : result.runs) {
         QCOMPARE(lane.outcome, RunState::finished);
         QCOMPARE(lane.steps, std::uint64_t(300));
-        QVERIFY(lane.share == 1.0 && !lane.curve.empty());
+        QVERIFY(lane.progress == 1.0 && !lane.curve.empty());
     }
 }
 

@@ -158,7 +158,7 @@ void TestResumedRuns::aRunStoppedAtAnyTimeGoesOnAsIfItHadNot()
     bool resume = false;
     for (const double untilS : {0.2345678, 0.5, 0.6, 0.654321}) {
         const auto run = startRun(scenario, {.folder = folder(), .threads = 1, .resume = resume, .horizonS = untilS});
-        QVERIFY(run->goUntil(untilS));
+        QVERIFY(run->runUntil(untilS));
         run->requestStop();
         run->wait();
         resume = true;
@@ -194,14 +194,14 @@ void TestResumedRuns::whoeverWatchesSeesOneRun()
     RunUpdate update;
     run->drain(update);
     const QList<QByteArray> rows = contentOf(folder() + "/metrics.csv").trimmed().split('\n').mid(1);
-    QCOMPARE(qsizetype(update.news.records.size()), rows.size());
-    for (std::size_t i = 0; i < update.news.records.size(); ++i) {
-        QCOMPARE(update.news.records[i].metrics.timeS, rows[qsizetype(i)].split(',')[0].toDouble());
-        QCOMPARE(update.news.records[i].workers.size(), std::size_t(5));
+    QCOMPARE(qsizetype(update.delta.records.size()), rows.size());
+    for (std::size_t i = 0; i < update.delta.records.size(); ++i) {
+        QCOMPARE(update.delta.records[i].metrics.timeS, rows[qsizetype(i)].split(',')[0].toDouble());
+        QCOMPARE(update.delta.records[i].workers.size(), std::size_t(5));
     }
-    QCOMPARE(qsizetype(update.news.events.size()), contentOf(folder() + "/events.csv").count('\n') - 1);
-    QCOMPARE(update.news.events.front().kind, std::string("started"));
-    QVERIFY(update.news.events[1].fault.has_value());
+    QCOMPARE(qsizetype(update.delta.events.size()), contentOf(folder() + "/events.csv").count('\n') - 1);
+    QCOMPARE(update.delta.events.front().kind, std::string("started"));
+    QVERIFY(update.delta.events[1].fault.has_value());
 }
 
 void TestResumedRuns::aFinishedRunIsLeftAlone()
@@ -296,7 +296,7 @@ void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndNothingTorn()
     const CsvFiles files = filesIn(folder());
 
     const auto read = readRunFolder(folder());
-    QVERIFY(read && read->damages.empty());
+    QVERIFY(read && read->readWarnings.empty());
     QCOMPARE(read->records.size(), records);
     const std::string told = refusal(scenarioFrom(kTraining, {"stop.seconds=1.2"}));
     QVERIFY2(told.find(name.toStdString() + ": it was changed after the run had written it") != std::string::npos,

@@ -239,7 +239,7 @@ void TestRivals::relayedMeansAreExactButLate()
 {
     constexpr int kNodes = 9;
     for (int seed = 1; seed <= seeds(6); ++seed) {
-        RandomStream random(std::uint64_t(seed), Purpose::topology, 0);
+        RandomStream random(std::uint64_t(seed), RandomPurpose::topology, 0);
         std::array<std::array<int, kNodes>, kNodes> distance{};
         QStringList edges;
         for (int node = 1; node < kNodes; ++node) {
@@ -314,7 +314,7 @@ void TestRivals::whoWaitsForEverIsNotLeftWaiting()
                  R"(faults=[{"at_s": 1.03, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 2}, {"at_s": 4, "kind": "crash", "workers": [1], "for_s": 1}])"});
             const DriftingRig rig(settings);
             for (int worker = 0; worker < 8; ++worker) {
-                QVERIFY2(rig.stepsOf(worker) > 140 && rig.simulated.end() == ClusterEnd::seconds,
+                QVERIFY2(rig.stepsOf(worker) > 140 && rig.simulated.endReason() == ClusterEnd::seconds,
                          qPrintable(QStringLiteral("%1, seed %2: %3 steps")
                                         .arg(settings[0].c_str())
                                         .arg(seed)

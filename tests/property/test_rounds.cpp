@@ -30,7 +30,7 @@ public:
     [[nodiscard]] std::size_t parameterCount() const override { return m_inner->parameterCount(); }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
-    void initialise(int worker, std::span<float> x) const override { m_inner->initialise(worker, x); }
+    void initialize(int worker, std::span<float> x) const override { m_inner->initialize(worker, x); }
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int worker) const override
     {
         return std::make_unique<Local>(m_inner->makeLocal(worker), m_courses[std::size_t(worker)]);
@@ -43,8 +43,8 @@ private:
             : m_inner(std::move(inner)),
               m_course(course)
         {}
-        void freeze(const StepInput& input) override { m_inner->freeze(input); }
-        float compute(std::span<const float> x, nn::Slot* slot) override
+        void prepareStep(const StepInput& input) override { m_inner->prepareStep(input); }
+        float compute(std::span<const float> x, nn::ExecutionSlot* slot) override
         {
             m_course.emplace_back(x.begin(), x.end());
             return m_inner->compute(x, slot);
@@ -87,7 +87,7 @@ Outcome run(const Scenario& scenario, std::size_t steps, double longestS)
         }
     }
     outcome.timeS = simulated.now();
-    outcome.meanMoved = cluster.meanMoved();
+    outcome.meanMoved = cluster.meanDrift();
     FlatArray x;
     for (int worker = 0; worker < cluster.workers(); ++worker) {
         cluster.copyParameters(worker, x);
@@ -208,7 +208,7 @@ void TestRounds::everyStepIsThatOfANetworkWithoutFaults()
     QFETCH(QString, topology);
     constexpr std::size_t kSteps = 40;
     for (std::uint64_t seed = 1; seed <= std::uint64_t(seeds(20)); ++seed) {
-        RandomStream random(seed, Purpose::noise, 77);
+        RandomStream random(seed, RandomPurpose::noise, 77);
         const int workers = topology == "torus" ? 9 : 5 + int(random.below(5));
         Scenario scenario = lockstep(protocol.toStdString(), topology.toStdString(), seed, workers);
         const Outcome calm = run(scenario, kSteps, 10.0);

@@ -74,7 +74,7 @@ void TestSimulated::filesDoNotDependOnThreadsNorOnTheRun()
         scenario.workload = Workload::randomWalk;
         scenario.stop.seconds = 20.0;
     }
-    RandomStream random(std::uint64_t(seed), Purpose::noise, 9);
+    RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 9);
     for (int i = 0; i < 12; ++i) {
         Fault fault = randomFault(random, true);
         fault.atS = scenario.stop.seconds * random.uniform();
@@ -95,7 +95,7 @@ void TestSimulated::commandsAndTheirReplayLeaveTheSameFiles()
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = startRun(scenario, {.folder = folder, .threads = 2});
     run->setPace(10.0);
-    RandomStream random(7, Purpose::noise, 3);
+    RandomStream random(7, RandomPurpose::noise, 3);
     for (int i = 0; i < 12; ++i) {
         Fault fault = randomFault(random, true);
         fault.forS.reset();
@@ -119,14 +119,14 @@ void TestSimulated::aChangedTimelineIsTheOneThatActs()
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     const auto run = startRun(scenario, {.folder = folder, .threads = 2, .horizonS = 2.0});
-    QVERIFY(run->goUntil(2.0));
+    QVERIFY(run->runUntil(2.0));
     Fault refused = moved;
     refused.workers = {99};
     QVERIFY(!run->setTimeline({refused}));
     // What is over does not act again, what is to come no more does not act, and new entries act.
     const std::vector<Fault> changed{planned(1.5, FaultKind::crash, 0), planned(4.0, FaultKind::rejoin, 2), moved};
     QVERIFY(bool(run->setTimeline(changed)));
-    (void)run->goUntil(7.0);
+    (void)run->runUntil(7.0);
     run->wait();
     const Scenario recorded = run->recordedScenario();
     QCOMPARE(recorded.faults.size(), std::size_t(3));
@@ -149,9 +149,9 @@ void TestSimulated::aChangedTimelineOutlivesACheckpoint()
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
     {
         const auto run = startRun(scenario, {.folder = folder, .threads = 1, .horizonS = 0.5});
-        QVERIFY(run->goUntil(0.5));
+        QVERIFY(run->runUntil(0.5));
         QVERIFY(bool(run->setTimeline({planned(2.0, FaultKind::crash, 3)})));
-        (void)run->goUntil(2.0);
+        (void)run->runUntil(2.0);
         run->wait();
     }
     scenario.stop.seconds = 4.0;
@@ -161,7 +161,7 @@ void TestSimulated::aChangedTimelineOutlivesACheckpoint()
     RunUpdate update;
     run->drain(update);
     QStringList crashes;
-    for (const Event& event : update.news.events) {
+    for (const Event& event : update.delta.events) {
         if (event.kind == "crash") {
             crashes << QStringLiteral("%1@%2").arg(QString::fromStdString(event.subject)).arg(event.timeS);
         }
@@ -177,8 +177,8 @@ void TestSimulated::deliveredModelsTellTheirAge()
     rig.runTo(1.0);
     int delivered = 0;
     for (const MessageTrace& trace : rig.listener.traces) {
-        QCOMPARE(trace.ageSteps, trace.fate == MessageFate::delivered ? 9U : 0U);
-        delivered += trace.fate == MessageFate::delivered;
+        QCOMPARE(trace.ageSteps, trace.status == MessageStatus::delivered ? 9U : 0U);
+        delivered += trace.status == MessageStatus::delivered;
     }
     QVERIFY2(delivered > 300, qPrintable(QString::number(delivered)));
 }
@@ -249,7 +249,7 @@ void TestSimulated::messagesTakeLatencyAndTheirPlaceOnTheLine()
     rig.runTo(0.2);
     std::vector<MessageTrace> arrived;
     for (const MessageTrace& trace : rig.listener.traces) {
-        if (trace.fate == MessageFate::delivered && trace.from == 0) {
+        if (trace.status == MessageStatus::delivered && trace.from == 0) {
             arrived.push_back(trace);
         }
     }
@@ -285,7 +285,7 @@ void TestSimulated::whatArrivesAtAnInstantIsThereWhenStepsStart()
 void TestSimulated::eventsOfOneInstantKeepTheirOrder()
 {
     EventQueue queue;
-    RandomStream random(3, Purpose::noise, 0);
+    RandomStream random(3, RandomPurpose::noise, 0);
     for (std::uint64_t order = 0; order < 5000; ++order) {
         queue.push({Ticks(random.below(50)), order, 0, 0, 0});
     }
@@ -307,7 +307,7 @@ void TestSimulated::eventsOfOneInstantKeepTheirOrder()
 void TestSimulated::eventsComeInOrderWhateverIsPushedMeanwhile()
 {
     for (std::uint32_t seed = 1; seed <= 100; ++seed) {
-        RandomStream random(seed, Purpose::noise, 0);
+        RandomStream random(seed, RandomPurpose::noise, 0);
         EventQueue queue;
         std::set<std::pair<Ticks, std::uint64_t>> expected;
         Ticks now = 0;
@@ -340,16 +340,16 @@ void TestSimulated::eventsAreToldOfBeforeTheirTurn()
 {
     constexpr std::uint32_t kEvents = 5000;
     EventQueue queue;
-    RandomStream random(3, Purpose::noise, 0);
+    RandomStream random(3, RandomPurpose::noise, 0);
     for (std::uint32_t i = 0; i < kEvents; ++i) {
         queue.push({1 + random.below(1'000'000), i, 0, i, 0});
     }
     std::vector<std::vector<std::uint32_t>> toldAt(kEvents);
     for (std::uint32_t turn = 0; turn < 4000; ++turn) {
-        const SimEvent event = queue.pop([&](const SimEvent& near, Nearness nearness) {
+        const SimEvent event = queue.pop([&](const SimEvent& near, PrefetchDistance nearness) {
             toldAt[near.subject].push_back(turn + std::uint32_t(nearness));
         });
-        if (turn >= std::uint32_t(Nearness::far)) {
+        if (turn >= std::uint32_t(PrefetchDistance::far)) {
             QCOMPARE(toldAt[event.subject], std::vector<std::uint32_t>(3, turn));
         }
     }
@@ -398,7 +398,7 @@ void TestSimulated::randomWalkSpreadsAsTheOracleSays()
         run->drain(update);
         double sum = 0.0;
         int count = 0;
-        for (const Record& record : update.news.records) {
+        for (const Record& record : update.delta.records) {
             if (record.metrics.timeS > 40.0) {
                 sum += std::pow(*record.metrics.consensusDistance, 2) / 60.0;
                 ++count;
@@ -419,7 +419,7 @@ void TestSimulated::sumWeightsAndLedgerMakeOneUnderRandomFaults()
         scenario.network.latencyMs = 20.0;
         scenario.network.jitterMs = 30.0;
         scenario.network.loss = 0.1;
-        RandomStream random(seed, Purpose::noise, 9);
+        RandomStream random(seed, RandomPurpose::noise, 9);
         for (int i = 0; i < 20; ++i) {
             Fault fault = randomFault(random, true);
             fault.atS = 2.0 * random.uniform();
@@ -431,7 +431,7 @@ void TestSimulated::sumWeightsAndLedgerMakeOneUnderRandomFaults()
             rig.runTo(timeS);
             SumWeight sum;
             rig.cluster.visitWeights([&](const SumWeight& w, std::span<const float>) { sum += w; });
-            rig.simulated.agenda().visitMessages([&](Due, const ModelMessage& m) { sum += m.weight; });
+            rig.simulated.calendar().visitMessages([&](EventType, const ModelMessage& m) { sum += m.weight; });
             QVERIFY(std::abs(sum.value() + rig.ledger.weight - 1.0) < 1e-9);
         }
     }
@@ -455,7 +455,7 @@ void TestSimulated::manySoftmaxWorkersLearn()
         scenarioFrom(R"({"dataset": {"train_limit": 10240, "test_limit": 1000}, "model": {"id": "softmax"},
         "workers": {"count": 256}, "clock": "simulated", "protocol": {"probability": 0.2}, "training": {"batch": 4, "learning_rate": 0.05},
         "stop": {"seconds": 1}, "evaluation": {"worker_samples": 20}})");
-    if (!datasets::catalogue()[0].available) {
+    if (!datasets::catalog()[0].available) {
         QSKIP("Fashion-MNIST is not on this machine (package dataset-fashion-mnist)");
     }
     auto run = Run::start(scenario, *datasets::load(scenario.dataset), {.folder = {}, .threads = 2});

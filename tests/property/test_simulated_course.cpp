@@ -70,18 +70,18 @@ void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker()
     RunUpdate update;
     const auto paused = [&] {
         run->drain(update);
-        return update.now.state == RunState::paused;
+        return update.status.state == RunState::paused;
     };
     QTRY_VERIFY(paused());
     std::vector<std::uint64_t> before;
-    for (const WorkerStatus& status : update.now.workers) {
+    for (const WorkerStatus& status : update.status.workers) {
         before.push_back(status.steps);
     }
     for (std::uint64_t step = 1; step <= 3; ++step) {
         run->singleStep();
         QTRY_VERIFY(paused());
         for (std::size_t worker = 0; worker < 4; ++worker) {
-            QCOMPARE(update.now.workers[worker].steps, before[worker] + step);
+            QCOMPARE(update.status.workers[worker].steps, before[worker] + step);
         }
     }
 }
@@ -100,21 +100,21 @@ void TestSimulatedCourse::aSingleStepEndsWhereNobodyCanStep()
     RunUpdate update;
     const auto state = [&] {
         (*run)->drain(update);
-        return update.now.state;
+        return update.status.state;
     };
     QTRY_COMPARE(state(), RunState::stalled);  // the others wait for worker 1
     (*run)->pause();
     QTRY_COMPARE(state(), RunState::paused);
-    const double timeS = update.now.timeS;
+    const double timeS = update.status.timeS;
     (*run)->singleStep();
     QTRY_COMPARE(state(), RunState::paused);
-    QCOMPARE(update.now.timeS, timeS);
+    QCOMPARE(update.status.timeS, timeS);
     Fault rejoin = crash;
     rejoin.kind = FaultKind::rejoin;
     (*run)->post(rejoin);
     (*run)->singleStep();
-    QTRY_VERIFY(state() == RunState::paused && update.now.workers[0].steps == 2);
-    QCOMPARE(update.now.workers[2].steps, std::uint64_t(2));
+    QTRY_VERIFY(state() == RunState::paused && update.status.workers[0].steps == 2);
+    QCOMPARE(update.status.workers[2].steps, std::uint64_t(2));
 }
 
 void TestSimulatedCourse::endsAreExact()
@@ -166,7 +166,7 @@ void TestSimulatedCourse::everyInstantHasOneRecord()
 
     const auto run =
         startRun(scenario, {.folder = dir.filePath(QStringLiteral("stopped")).toStdString(), .horizonS = 0.25});
-    QVERIFY(run->goUntil(0.25));
+    QVERIFY(run->runUntil(0.25));
     run->requestStop();
     run->wait();
     QCOMPARE(timesOf("stopped"), (QList<QByteArray>{"0", "0.25", "0.250000001"}));
@@ -184,7 +184,7 @@ void TestSimulatedCourse::withAWatcherAStalledRunWaits()
     RunUpdate update;
     const auto stalled = [&] {
         run->drain(update);
-        return update.now.state == RunState::stalled && update.now.timeS >= 0.5;
+        return update.status.state == RunState::stalled && update.status.timeS >= 0.5;
     };
     QTRY_VERIFY(stalled());
     QVERIFY(!run->hasEnded());
@@ -206,12 +206,12 @@ void TestSimulatedCourse::aPaceIsKept()
     RunUpdate first;
     run->drain(first);
     RunUpdate last;
-    QTRY_VERIFY2_WITH_TIMEOUT((run->drain(last), last.now.timeS > first.now.timeS + 2.0),
-                              qPrintable(QString::number(last.now.timeS)), 20'000);
+    QTRY_VERIFY2_WITH_TIMEOUT((run->drain(last), last.status.timeS > first.status.timeS + 2.0),
+                              qPrintable(QString::number(last.status.timeS)), 20'000);
     // At most ten virtual seconds in each of ours, and the step that was under way when the pace was set.
     const double most = 10.0 * double(real.elapsed()) * 1e-3 + 0.1;
-    QVERIFY2(last.now.timeS - first.now.timeS <= most,
-             qPrintable(QStringLiteral("%1 > %2").arg(last.now.timeS - first.now.timeS).arg(most)));
+    QVERIFY2(last.status.timeS - first.status.timeS <= most,
+             qPrintable(QStringLiteral("%1 > %2").arg(last.status.timeS - first.status.timeS).arg(most)));
     run->requestStop();
 }
 

@@ -53,33 +53,34 @@ void TestSplit::splitsHoldForRandomSets()
         classNames.push_back("class " + std::to_string(i));
         lotNames.push_back("lot " + std::to_string(i));
     }
-    std::vector<ToSplit> samples;
+    std::vector<SplitCandidate> samples;
     for (std::size_t i = 0; i < count; ++i) {
-        ToSplit sample{names[i], classNames[below(classes)], "", below(contents), std::nullopt, below(20) == 0};
-        sample.together = grouped ? std::string_view(lotNames[below(lots)]) : std::string_view();
-        sample.given = given && below(4) != 0 ? std::optional(Part(below(3))) : std::nullopt;
+        SplitCandidate sample{names[i], classNames[below(classes)], "", below(contents), std::nullopt, below(20) == 0};
+        sample.lot = grouped ? std::string_view(lotNames[below(lots)]) : std::string_view();
+        sample.givenSplit = given && below(4) != 0 ? std::optional(Split(below(3))) : std::nullopt;
         samples.push_back(sample);
     }
     SplitSpec how;
     how.kind = grouped ? SplitKind::group : given ? SplitKind::given : SplitKind::random;
     how.testShare = 0.05 + 0.01 * double(below(50));
     how.validationShare = below(2) == 0 ? 0.0 : 0.2;
-    const Split split = splitSamples(samples, how);
-    QCOMPARE(split.parts.size(), count);
-    std::map<std::uint64_t, std::set<Part>> partsOfContent;
-    std::map<std::string_view, std::set<Part>> partsOfLot;
+    const SplitResult split = splitSamples(samples, how);
+    QCOMPARE(split.assignments.size(), count);
+    std::map<std::uint64_t, std::set<Split>> partsOfContent;
+    std::map<std::string_view, std::set<Split>> partsOfLot;
     for (std::size_t i = 0; i < count; ++i) {
-        if (split.parts[i] != Part::leftOut) {
-            partsOfContent[samples[i].content].insert(split.parts[i]);
-            partsOfLot[samples[i].together].insert(split.parts[i]);
+        if (split.assignments[i] != Split::excluded) {
+            partsOfContent[samples[i].contentHash].insert(split.assignments[i]);
+            partsOfLot[samples[i].lot].insert(split.assignments[i]);
         }
     }
     for (std::size_t i = 0; i < count; ++i) {
-        QVERIFY(partsOfContent[samples[i].content].size() == 1);  // also: of what is left out a copy is used
-        QVERIFY(!grouped || partsOfLot[samples[i].together].size() <= 1);
-        if (how.kind == SplitKind::given && samples[i].given && !split.givenIgnored && !split.validationTests &&
-            split.parts[i] != Part::leftOut && *samples[i].given == Part::test) {
-            QCOMPARE(int(split.parts[i]), int(Part::test));
+        QVERIFY(partsOfContent[samples[i].contentHash].size() == 1);  // also: of what is left out a copy is used
+        QVERIFY(!grouped || partsOfLot[samples[i].lot].size() <= 1);
+        if (how.kind == SplitKind::given && samples[i].givenSplit && !split.givenIgnored &&
+            !split.validationUsedAsTest && split.assignments[i] != Split::excluded &&
+            *samples[i].givenSplit == Split::test) {
+            QCOMPARE(int(split.assignments[i]), int(Split::test));
         }
     }
 }
@@ -90,17 +91,17 @@ void TestSplit::aSplitFollowsNamesAndSeedOnly()
     for (int i = 0; i < 400; ++i) {
         names.push_back(std::to_string(i) + ".png");
     }
-    std::vector<ToSplit> samples;
+    std::vector<SplitCandidate> samples;
     for (std::size_t i = 0; i < names.size(); ++i) {
         samples.push_back({names[i], i % 4 == 0 ? "ng" : "ok", "", i, std::nullopt, false});
     }
     SplitSpec how;
     how.kind = SplitKind::random;
-    const auto tested = [&how](const std::vector<ToSplit>& all) {
-        const Split split = splitSamples(all, how);
+    const auto tested = [&how](const std::vector<SplitCandidate>& all) {
+        const SplitResult split = splitSamples(all, how);
         std::set<std::string_view> found;
         for (std::size_t i = 0; i < all.size(); ++i) {
-            if (split.parts[i] == Part::test) {
+            if (split.assignments[i] == Split::test) {
                 found.insert(all[i].name);
             }
         }
@@ -127,24 +128,24 @@ void TestSplit::whatIsAddedLaterMovesFew()
     }
     SplitSpec how;
     how.kind = SplitKind::random;
-    std::vector<ToSplit> samples;
+    std::vector<SplitCandidate> samples;
     for (std::size_t i = 0; i < 900; ++i) {
         samples.push_back({names[i], "a", "", i, std::nullopt, false});
     }
-    const Split before = splitSamples(samples, how);
+    const SplitResult before = splitSamples(samples, how);
     for (std::size_t i = 900; i < 1000; ++i) {
         samples.push_back({names[i], "a", "", i, std::nullopt, false});
     }
-    const Split after = splitSamples(samples, how);
+    const SplitResult after = splitSamples(samples, how);
     int moved = 0;
     for (std::size_t i = 0; i < 900; ++i) {
-        moved += before.parts[i] == after.parts[i] ? 0 : 1;
-        samples[i].tested = before.parts[i] == Part::test;
+        moved += before.assignments[i] == after.assignments[i] ? 0 : 1;
+        samples[i].inFrozenTest = before.assignments[i] == Split::test;
     }
     QVERIFY2(moved < 20, qPrintable(QString::number(moved)));
-    const Split frozen = splitSamples(samples, how);
+    const SplitResult frozen = splitSamples(samples, how);
     for (std::size_t i = 0; i < 900; ++i) {
-        QVERIFY(before.parts[i] != Part::test || frozen.parts[i] == Part::test);
+        QVERIFY(before.assignments[i] != Split::test || frozen.assignments[i] == Split::test);
     }
 }
 

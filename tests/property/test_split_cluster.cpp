@@ -13,7 +13,7 @@ using namespace gossip::test;
 
 namespace {
 
-constexpr int kLarge = int(Courier::kWindowBytes / sizeof(float)) + 1;
+constexpr int kLarge = int(ReliableChannel::kWindowBytes / sizeof(float)) + 1;
 
 Scenario averaging(const QString& settings, quint64 seed = 1)
 {
@@ -51,7 +51,7 @@ QStringList offered()
 {
     QStringList all;
     for (const ProtocolInfo& protocol : protocols()) {
-        if (protocol.whyOnOnePc.empty() && protocol.exchanges) {
+        if (protocol.singleNodeReason.empty() && protocol.exchanges) {
             all << QString::fromStdString("protocol.id=" + protocol.id);
             for (const ParameterInfo& parameter : protocol.parameters) {
                 all.last() += parameter.key == "probability" ? " protocol.probability=0.3"
@@ -111,7 +111,7 @@ double totalOf(const WeightAccount& account)
 template <class Kind>
 std::optional<Kind> contentOf(const SplitRig::Travelling& each)
 {
-    const auto dispatch = std::get<Dispatch>(readHead(each.letter.head)->text);
+    const auto dispatch = std::get<ChannelMessage>(decodeEnvelope(each.letter.header)->payload);
     return std::holds_alternative<Kind>(dispatch) ? std::optional(std::get<Kind>(dispatch)) : std::nullopt;
 }
 
@@ -124,16 +124,16 @@ void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
         message.kind = std::uint8_t(50 * random.below(3) + random.below(5));
         break;
     case 1:
-        message.content = Content(random.below(4));
+        message.content = MessageContent(random.below(4));
         break;
     case 2:
         message.round = odd();
         break;
     case 3:
-        message.mark = odd();
+        message.tag = odd();
         break;
     case 4:
-        message.merging = Merging(random.below(3));
+        message.mergePolicy = MergePolicy(random.below(3));
         break;
     case 5:
         (random.below(2) == 0 ? message.from : message.to) = int(random.below(kWorkers + 3)) - 1;
@@ -142,7 +142,7 @@ void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
         message.weight = SumWeight(double(odd()));
         break;
     case 7: {
-        WorkerSet nodes = WorkerSet::everybody(1 + int(random.below(kWorkers)));
+        WorkerSet nodes = WorkerSet::allWorkers(1 + int(random.below(kWorkers)));
         message.members =
             random.below(2) == 0 ? nullptr : std::make_shared<const Membership>(Membership{odd(), odd(), nodes});
         break;
@@ -152,7 +152,7 @@ void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
         message.count = 0;
         break;
     default:
-        message.parameters = arrays.take();
+        message.parameters = arrays.acquire();
         message.count =
             random.below(2) == 0 ? message.parameters->size() : random.below(std::uint32_t(message.parameters->size()));
         message.offset = random.below(std::uint32_t(message.parameters->size() - message.count + 1));
@@ -176,7 +176,7 @@ private Q_SLOTS:
             rig.cutOff = round % 30 > 22 ? round / 30 % int(rig.parts.size()) : -1;
             rig.round();
             QVERIFY(rig.account().inFlight > -1e-12);  // nothing was taken twice
-            QVERIFY(std::abs(*valueMeanOf(rig.balances()) - before) < 1e-5);
+            QVERIFY(std::abs(*computeValueMean(rig.balances()) - before) < 1e-5);
         }
         rig.rest();
         QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
@@ -189,7 +189,7 @@ private Q_SLOTS:
     void theLedgerMakesOneUnderFaultsAndKills()
     {
         SplitRig rig = fetchedRig();
-        RandomStream random(rig.scenario.seed, Purpose::link, 1000);
+        RandomStream random(rig.scenario.seed, RandomPurpose::link, 1000);
         rig.mishap = 0.1;
         for (int round = 0; round < 300; ++round) {
             if (random.below(8) == 0) {
@@ -260,7 +260,7 @@ private Q_SLOTS:
         for (int round = 0; round < kRounds; ++round) {
             rig.round();
             const std::vector<FlatArray> now = rig.models();
-            mean += std::pow(metrics::consensus(now, metrics::meanModel(now, all)).distance, 2) / 24 / kRounds;
+            mean += std::pow(metrics::consensus(now, metrics::averageModels(now, all)).distance, 2) / 24 / kRounds;
         }
         QVERIFY2(std::abs(mean / expected.at(rig.scenario.protocol.id) - 1.0) < 0.1, qPrintable(QString::number(mean)));
     }
@@ -306,7 +306,7 @@ private Q_SLOTS:
     {
         SplitRig rig = fetchedRig(" protocol.timeout_s=2 workload_options.dimension=5");
         const bool hasServer = rig.holderOf(0).server().has_value();
-        RandomStream random(rig.scenario.seed, Purpose::link, 1000);
+        RandomStream random(rig.scenario.seed, RandomPurpose::link, 1000);
         for (int round = 0; round < 30; ++round) {
             rig.apply(randomFault(random, true, hasServer));
             rig.rounds(5);
@@ -406,16 +406,16 @@ private Q_SLOTS:
         QFETCH(int, parts);
         QFETCH(quint64, seed);
         SplitRig rig(averaging(settings + " protocol.timeout_s=1", seed), parts);
-        RandomStream random(seed, Purpose::link, 1000);
+        RandomStream random(seed, RandomPurpose::link, 1000);
         ArrayPool arrays(24);
         int forged = 0;
         rig.onTheWay = [&](SplitRig::Travelling& each) {
             auto push = contentOf<Push>(each);
-            auto message = push ? rig.codec.messageOf(push->message, each.letter.body, arrays) : std::nullopt;
+            auto message = push ? rig.codec.decodeMessage(push->message, each.letter.body, arrays) : std::nullopt;
             for (; message && random.below(3) == 0; ++forged) {
                 forge(*message, arrays, random);
-                push->message = Codec::headOf(*message);
-                each.letter = {write({0, *push}), rig.codec.bodyOf(*message)};
+                push->message = ModelCodec::encodeHeader(*message);
+                each.letter = {encodeEnvelope({0, *push}), rig.codec.encodeBody(*message)};
             }
         };
         for (int life = 0; life < 6; ++life) {
@@ -431,7 +431,7 @@ private Q_SLOTS:
         rig.stopped = 1;
         rig.rounds(12);
         for (int worker = 0; worker < kWorkers; worker += 2) {
-            QCOMPARE(rig.parts[0]->courier.waiting(worker), 1);
+            QCOMPARE(rig.parts[0]->courier.queuedCount(worker), 1);
         }
         QCOMPARE(rig.parts[0]->cluster.network().totals().sent, 12U * 4U);  // and keeps none from sending
         QVERIFY(std::ranges::none_of(rig.letters, [](const auto& each) { return bool(each.letter.body); }));

@@ -32,11 +32,11 @@ Result<void> restore(Rig& rig, std::string_view bytes)
 
 /// Some rounds under faults that depend on nothing but \p random.
 template <class Rig>
-void disturb(Rig& rig, RandomStream& random, int rounds, nn::Slot* slot = nullptr)
+void disturb(Rig& rig, RandomStream& random, int rounds, nn::ExecutionSlot* slot = nullptr)
 {
     for (int round = 0; round < rounds; ++round) {
         if (random.below(6) == 0) {
-            rig.serial.apply(randomFault(random, true));
+            rig.serial.applyCommand(randomFault(random, true));
         }
         rig.serial.round(slot);
     }
@@ -65,7 +65,7 @@ std::vector<std::string> tracesFrom(const Listener& listener, std::size_t first)
                             .arg(t.id)
                             .arg(t.from)
                             .arg(t.to)
-                            .arg(int(t.fate))
+                            .arg(int(t.status))
                             .arg(t.sentS, 0, 'g', 17)
                             .arg(t.arrivesS, 0, 'g', 17)
                             .toStdString());
@@ -91,10 +91,10 @@ struct TrainingRig {
           slot(setup.net)
     {}
     Listener listener;
-    WeightSums ledger;
+    LostWeightLedger ledger;
     SerialScheduler serial;
     Cluster& cluster;
-    nn::Slot slot;
+    nn::ExecutionSlot slot;
 };
 
 }  // namespace
@@ -116,7 +116,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit_data()
     QTest::addColumn<QString>("protocol");
     QTest::addColumn<quint64>("seed");
     for (const ProtocolInfo& protocol : protocols()) {
-        for (quint64 seed = 1; seed <= 10 && protocol.id != "pooled"; ++seed) {  // which is for pictures only
+        for (quint64 seed = 1; seed <= 10 && protocol.id != "pooled"; ++seed) {  // which is for images only
             QTest::addRow("%s, seed %d", protocol.id.c_str(), int(seed)) << QString::fromStdString(protocol.id) << seed;
         }
     }
@@ -137,7 +137,7 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     const Result<Scenario> checked = checkScenario(scenario);
     QVERIFY(checked);
     SerialRig rig(*checked);
-    RandomStream random(seed, Purpose::link, 1000);
+    RandomStream random(seed, RandomPurpose::link, 1000);
     disturb(rig, random, 40 + int(seed) * 7);
     const std::string saved = stateOf(rig);
     const std::size_t traces = rig.listener.traces.size();
@@ -175,7 +175,7 @@ void TestClusterState::trainingGoesOnBitForBit()
     const Result<RunSetup> setup = prepareRun(*scenario, *datasets::load(spec), 1);
     QVERIFY(setup);
     TrainingRig rig(*setup);
-    RandomStream random(4, Purpose::link, 1000);
+    RandomStream random(4, RandomPurpose::link, 1000);
     disturb(rig, random, 15, &rig.slot);
     const std::string saved = stateOf(rig);
     TrainingRig again(*setup);
@@ -191,7 +191,7 @@ void TestClusterState::sumWeightsStillMakeOne()
 {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         SerialRig rig(vectorScenario(Workload::randomWalk, kFaultWorkers, 16, 0.4, seed));
-        RandomStream random(seed, Purpose::link, 1000);
+        RandomStream random(seed, RandomPurpose::link, 1000);
         disturb(rig, random, 120);
         SerialRig again(rig.scenario);
         QVERIFY(restore(again, stateOf(rig)));
@@ -206,7 +206,7 @@ void TestClusterState::sumWeightsStillMakeOne()
 void TestClusterState::damagedStatesAreRefused()
 {
     SerialRig rig(vectorScenario(Workload::randomWalk, kFaultWorkers, 4, 0.4, 3));
-    RandomStream random(3, Purpose::link, 1000);
+    RandomStream random(3, RandomPurpose::link, 1000);
     disturb(rig, random, 60);
     const std::string saved = stateOf(rig);
     for (std::size_t length = 0; length < saved.size(); length += 97) {

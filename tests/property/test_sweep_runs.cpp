@@ -141,7 +141,7 @@ void TestSweepRuns::aRunThatBrokeOffGoesOnFromItsCheckpoint()
         double timeS = 0.0;
         const auto hasGoneOn = [&] {
             const SweepProgress now = (*sweep)->progress();
-            timeS = now.going.empty() ? 0.0 : now.going.front().timeS;
+            timeS = now.active.empty() ? 0.0 : now.active.front().timeS;
             return timeS > 0.0;
         };
         QTRY_VERIFY(hasGoneOn());
@@ -161,14 +161,14 @@ void TestSweepRuns::aRunThatGoesOnIsLookedAtFromItsFirstMoment()
     QVERIFY(scenario);
     for (int i = 0; i < 2; ++i) {
         const Result<std::unique_ptr<Run>> run =
-            sweep::RunPlace(at("looks"), only).start(*scenario, gossip::test::stripes(), 1);
+            sweep::TrialDirectory(at("looks"), only).start(*scenario, gossip::test::stripes(), 1);
         QVERIFY(run);
         RunUpdate begun;
         (*run)->drain(begun);
-        QVERIFY(begun.now.timeS >= 2.0 * i);  // where the first one was stopped
-        std::vector<double> looks;            // at each of which it can be stopped
-        sweep::goOn(**run, [&](const RunUpdate& update) {
-            looks.push_back(update.now.timeS - begun.now.timeS);
+        QVERIFY(begun.status.timeS >= 2.0 * i);  // where the first one was stopped
+        std::vector<double> looks;               // at each of which it can be stopped
+        sweep::runToEnd(**run, [&](const RunUpdate& update) {
+            looks.push_back(update.status.timeS - begun.status.timeS);
             if (looks.back() > 2.0) {
                 (*run)->requestStop();
             }
@@ -195,7 +195,7 @@ void TestSweepRuns::aPausedSweepStandsStill()
     QVERIFY(sweep);
     const auto timeS = [&] {
         const SweepProgress now = (*sweep)->progress();
-        return now.going.empty() ? 0.0 : now.going.front().timeS;
+        return now.active.empty() ? 0.0 : now.active.front().timeS;
     };
     QTRY_VERIFY(timeS() > 0.0);
     (*sweep)->pause();
@@ -239,7 +239,7 @@ void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
 
 void TestSweepRuns::aRunThatCannotBeDoneIsToldAndTheOthersGoOn()
 {
-    // Only the data show that the pictures are smaller.
+    // Only the data show that the images are smaller.
     const SweepPlan plan = planOf(smallSweep(R"("keys": {"training.augment.crop": [0, 100]})"));
     const SweepOutcome outcome = run(plan, {}, "partly");
     QCOMPARE(outcome.rows.size(), std::size_t(1));
@@ -254,7 +254,7 @@ void TestSweepRuns::halvingIsTheSameAfterAStop()
         "goal": {"best": "accuracy"}, "keys": {"training.learning_rate": {"from": 0.0001, "to": 0.1, "scale": "log"}})"));
     const SweepOutcome whole = run(plan, {.workers = 2, .threads = 2}, "halved");
     QVERIFY(whole.isComplete);
-    QCOMPARE(whole.rows.size(), plan.allRuns);
+    QCOMPARE(whole.rows.size(), plan.totalRuns);
     for (bool isComplete = false; !isComplete;) {
         // Not the sweep's own rows, to which those of later rounds come only after it has begun: it would be stopped
         // before it does anything.
@@ -267,7 +267,7 @@ void TestSweepRuns::halvingIsTheSameAfterAStop()
         isComplete = (*sweep)->wait().isComplete;
     }
     QCOMPARE(table("again"), table("halved"));
-    QCOMPARE(readSweepFolder(at("again"))->rows.size(), plan.allRuns);
+    QCOMPARE(readSweepFolder(at("again"))->rows.size(), plan.totalRuns);
 }
 
 void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
@@ -295,7 +295,7 @@ void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
 
 void TestSweepRuns::anEstimateNamesEveryRun()
 {
-    const std::vector<std::size_t> runs = sweepShare(m_plan, 1, 2);
+    const std::vector<std::size_t> runs = runsOfShard(m_plan, 1, 2);
     const Result<SweepEstimate> estimate = estimateSweep(m_plan, runs, load, {}, [](double) { return true; });
     QVERIFY(estimate);
     QCOMPARE(estimate->runs.size(), runs.size());

@@ -41,7 +41,7 @@ std::optional<double> measuredRate(SerialRig& rig, int first, int every)
             std::iota(all.begin(), all.end(), std::size_t{0});
             row.steps = std::uint64_t(round) * all.size();
             row.consensusDistance =
-                metrics::consensus(snapshot.parameters, metrics::meanModel(snapshot.parameters, all)).distance;
+                metrics::consensus(snapshot.parameters, metrics::averageModels(snapshot.parameters, all)).distance;
             rate.add(row, int(all.size()));
         }
         rig.serial.round(nullptr);
@@ -63,8 +63,8 @@ private Q_SLOTS:
     void rejoinersAskWhoMaySendToThem();
     void workersAgreeAboutAsFastAsPredicted_data();
     void workersAgreeAboutAsFastAsPredicted();
-    void neighboursInStepAgreeAsFastAsTheGapSays_data();
-    void neighboursInStepAgreeAsFastAsTheGapSays();
+    void neighborsInStepAgreeAsFastAsTheGapSays_data();
+    void neighborsInStepAgreeAsFastAsTheGapSays();
     void predictsOnlyWhereItHolds();
 };
 
@@ -120,10 +120,10 @@ void TestTopologyRuns::islandsFollowTheLinks()
 {
     SerialRig ring(on("ring"));
     QCOMPARE(ring.cluster.islands().size(), std::size_t(1));
-    ring.serial.apply(faultOf(FaultKind::crash, {0, 3}));
+    ring.serial.applyCommand(faultOf(FaultKind::crash, {0, 3}));
     QCOMPARE(ring.cluster.islands(), (std::vector<std::vector<int>>{{1, 2}, {4, 5}}));
     SerialRig star(on("star"));
-    star.serial.apply(faultOf(FaultKind::crash, {0}));
+    star.serial.applyCommand(faultOf(FaultKind::crash, {0}));
     QCOMPARE(star.cluster.islands().size(), std::size_t(kNodes - 1));
 }
 
@@ -132,17 +132,17 @@ void TestTopologyRuns::oneWayIslands()
     // A one-way cycle with one pair linked both ways: without worker 3 only that pair still hears from one another.
     SerialRig rig(on("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}, {1, 0}}));
     QCOMPARE(rig.cluster.islands().size(), std::size_t(1));
-    rig.serial.apply(faultOf(FaultKind::crash, {3}));
+    rig.serial.applyCommand(faultOf(FaultKind::crash, {3}));
     QCOMPARE(rig.cluster.islands(), (std::vector<std::vector<int>>{{0, 1}, {2}, {4}, {5}}));
 }
 
 void TestTopologyRuns::rejoinersAskWhoMaySendToThem()
 {
     SerialRig rig(on("edges", {{0, 1}, {1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 0}}));
-    rig.serial.apply(faultOf(FaultKind::crash, {2}));
+    rig.serial.applyCommand(faultOf(FaultKind::crash, {2}));
     rig.serial.round(nullptr);
     rig.listener.traces.clear();
-    rig.serial.apply(faultOf(FaultKind::rejoin, {2}));
+    rig.serial.applyCommand(faultOf(FaultKind::rejoin, {2}));
     for (int round = 0; round < 5; ++round) {
         rig.serial.round(nullptr);
     }
@@ -161,7 +161,7 @@ void TestTopologyRuns::workersAgreeAboutAsFastAsPredicted_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<int>("workers");
-    QTest::addColumn<double>("walk");  // 1 − λ₂ of the walk to a random neighbour, by its own closed form
+    QTest::addColumn<double>("walk");  // 1 − λ₂ of the walk to a random neighbor, by its own closed form
     const auto cosine = [](int n) { return std::cos(2.0 * std::numbers::pi / n); };
     QTest::newRow("complete 8") << "complete" << 8 << 8.0 / 7.0;
     QTest::newRow("ring 8") << "ring" << 8 << 1.0 - cosine(8);
@@ -188,7 +188,7 @@ void TestTopologyRuns::workersAgreeAboutAsFastAsPredicted()
     QVERIFY2(ratio > 0.6 && ratio < 2.0, qPrintable(QString::number(ratio)));
 }
 
-void TestTopologyRuns::neighboursInStepAgreeAsFastAsTheGapSays_data()
+void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays_data()
 {
     QTest::addColumn<QString>("id");
     for (const char* id : {"ring", "torus", "star", "exponential", "erdos-renyi"}) {
@@ -196,7 +196,7 @@ void TestTopologyRuns::neighboursInStepAgreeAsFastAsTheGapSays_data()
     }
 }
 
-void TestTopologyRuns::neighboursInStepAgreeAsFastAsTheGapSays()
+void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays()
 {
     QFETCH(QString, id);
     Scenario scenario = scenarioOf("d-psgd", {}, Workload::averaging, 3, 16, 60);

@@ -17,9 +17,9 @@
 
 using namespace gossip;
 
-/// As many pictures as people have, from the folder to the split. Times are printed; what is checked is memory, and
+/// As many images as people have, from the folder to the split. Times are printed; what is checked is memory, and
 /// that nothing is lost.
-class TestManyPictures : public QObject {
+class TestManyImages : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -31,8 +31,8 @@ private Q_SLOTS:
 
 private:
     /// Imports the folder twice, the second time from the cache.
-    /// \return [bytes] that it took at most beyond what was there before; very much when not all pictures were used
-    [[nodiscard]] std::size_t imported(std::size_t pictures) const;
+    /// \return [bytes] that it took at most beyond what was there before; very much when not all images were used
+    [[nodiscard]] std::size_t imported(std::size_t images) const;
     [[nodiscard]] QDir data() const { return QDir(m_folder->filePath(QStringLiteral("data"))); }
     std::unique_ptr<QTemporaryDir> m_folder;
 };
@@ -46,19 +46,19 @@ std::size_t memoryFromNowOn()
     if (!peak.open(QIODevice::WriteOnly) || peak.write("5") != 1) {
         qWarning("The peak of memory may be that of an earlier test");
     }
-    return platform::processUse().residentBytes;
+    return platform::processUsage().residentBytes;
 }
 
 }  // namespace
 
-void TestManyPictures::init()
+void TestManyImages::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
     qputenv("XDG_DATA_HOME", m_folder->filePath(QStringLiteral("share")).toUtf8());
 }
 
-std::size_t TestManyPictures::imported(std::size_t pictures) const
+std::size_t TestManyImages::imported(std::size_t images) const
 {
     Result<Scenario> scenario = parseScenario("{}", {});
     scenario->dataset.path = data().path().toStdString();
@@ -66,23 +66,23 @@ std::size_t TestManyPictures::imported(std::size_t pictures) const
     for (const char* time : {"first", "second"}) {
         QElapsedTimer timer;
         timer.start();
-        const auto import = datasets::inspect(*scenario);
+        const auto import = datasets::inspectDataset(*scenario);
         qInfo("%s opening: %.1f s", time, double(timer.elapsed()) / 1000.0);
-        if (!import || import->data->train.count() + import->data->test.count() != pictures) {
+        if (!import || import->data->train.count() + import->data->test.count() != images) {
             return std::numeric_limits<std::size_t>::max();
         }
     }
-    const std::size_t peak = platform::processUse().peakResidentBytes;
+    const std::size_t peak = platform::processUsage().peakResidentBytes;
     qInfo("at most %zu MB more than before", (peak - before) >> 20U);
     return peak - before;
 }
 
-void TestManyPictures::photographsOfTwentyMegapixels()
+void TestManyImages::photographsOfTwentyMegapixels()
 {
     // Twenty different ones, each under a hundred names. Noise, so that the files are as large as a camera's.
     std::minstd_rand random(1);
     for (int i = 0; i < 20; ++i) {
-        QImage photograph = pictures::colourful(5472, 3648, i);
+        QImage photograph = images::colourful(5472, 3648, i);
         for (int y = 0; y < photograph.height(); ++y) {
             auto* row = reinterpret_cast<QRgb*>(photograph.scanLine(y));
             std::transform(row, row + photograph.width(), row,
@@ -90,7 +90,7 @@ void TestManyPictures::photographsOfTwentyMegapixels()
         }
         const QByteArray folder = i % 2 == 0 ? "ok/" : "ng/";
         const QByteArray name = folder + QByteArray::number(i);
-        ownfiles::write(data(), {{name + ".jpg", pictures::written(photograph, "jpeg", 90)}});
+        ownfiles::write(data(), {{name + ".jpg", images::written(photograph, "jpeg", 90)}});
         const std::string file = data().filePath(QString::fromLatin1(name)).toStdString();
         for (int copy = 1; copy < 100; ++copy) {
             std::filesystem::create_hard_link(file + ".jpg", file + "-" + std::to_string(copy) + ".jpg");
@@ -99,21 +99,21 @@ void TestManyPictures::photographsOfTwentyMegapixels()
     QVERIFY(imported(2000) < std::size_t{400} << 20U);
 }
 
-void TestManyPictures::manySmallOnes()
+void TestManyImages::manySmallOnes()
 {
     for (int i = 0; i < 60000; ++i) {
-        QImage image = pictures::colourful(32, 32, i);  // repeats itself after 256
+        QImage image = images::colourful(32, 32, i);  // repeats itself after 256
         for (int place = 0; place < 16 * 16; ++place) {
             image.setPixel(place % 16, place / 16, qRgb(i / 256, i / 256, i / 256));
         }
         ownfiles::write(data(), {{"class " + QByteArray::number(i % 10) + "/" + QByteArray::number(i) + ".jpg",
-                                  pictures::written(image, "jpeg", 90)}});
+                                  images::written(image, "jpeg", 90)}});
     }
     constexpr std::size_t kSamples = std::size_t(60000) * 3 * 32 * 32;
     QVERIFY(imported(60000) < 3 * kSamples);
 }
 
-void TestManyPictures::aMillionNames()
+void TestManyImages::aMillionNames()
 {
     datasets::ListingBuilder builder;
     const std::size_t before = memoryFromNowOn();
@@ -122,23 +122,23 @@ void TestManyPictures::aMillionNames()
     };
     QElapsedTimer timer;
     timer.start();
-    for (std::size_t i = 0; i < datasets::kMostEntries; ++i) {
+    for (std::size_t i = 0; i < datasets::kMaxEntries; ++i) {
         QVERIFY(add(i));
     }
-    const auto oneMore = add(datasets::kMostEntries);
+    const auto oneMore = add(datasets::kMaxEntries);
     QVERIFY(!oneMore);
     QCOMPARE(QString::fromStdString(oneMore.error().str()),
              QStringLiteral("There are more than 1000000 files; choose the folder that holds the pictures only"));
     const auto tree = std::make_shared<test::MemoryTree>(builder.finish("folder"));
-    const auto source = datasets::kClassFolders.open({tree, {}}, {});
+    const auto source = datasets::kClassFoldersLayout.open({tree, {}}, {});
     QVERIFY(source && *source);
-    QCOMPARE((*source)->files->files().size(), datasets::kMostEntries);
+    QCOMPARE((*source)->files->files().size(), datasets::kMaxEntries);
     qInfo("found in %.1f s", double(timer.elapsed()) / 1000.0);
-    QVERIFY(platform::processUse().peakResidentBytes - before < std::size_t{1} << 30U);
+    QVERIFY(platform::processUsage().peakResidentBytes - before < std::size_t{1} << 30U);
 }
 
 /// Some kilobytes each that become 190 MB, and as many again when they are decoded.
-void TestManyPictures::packedOnes()
+void TestManyImages::packedOnes()
 {
     constexpr int kSide = 14000;
     for (int i = 0; i < 4; ++i) {
@@ -150,5 +150,5 @@ void TestManyPictures::packedOnes()
     QVERIFY(imported(4) < std::size_t{600} << 20U);
 }
 
-QTEST_GUILESS_MAIN(TestManyPictures)
+QTEST_GUILESS_MAIN(TestManyImages)
 #include "test_many_pictures.moc"

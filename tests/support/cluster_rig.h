@@ -46,7 +46,7 @@ class FullLedger : public WeightLedger {
 public:
     explicit FullLedger(std::size_t dimension) : weighted(dimension, 0.0) {}
     void add(WeightLoss, const SumWeight& w, std::span<const float> x) override { book(w.value(), x); }
-    void takeBack(const SumWeight& w, std::span<const float> x) override { book(-w.value(), x); }
+    void restore(const SumWeight& w, std::span<const float> x) override { book(-w.value(), x); }
 
     void save(StateWriter& out) const override
     {

@@ -10,7 +10,8 @@ namespace gossip::test {
 /// A number that has nothing to do with any other: where a worker starts (step −1), or how a step moves it.
 inline double driftOf(int worker, int step, std::size_t place)
 {
-    return double(float(RandomStream(place, Purpose::noise, std::uint32_t(worker), std::uint64_t(step + 1)).normal()));
+    return double(
+        float(RandomStream(place, RandomPurpose::noise, std::uint32_t(worker), std::uint64_t(step + 1)).normal()));
 }
 
 /// A whole run on the simulated clock in which steps add driftOf(), or nothing where the workload is averaging. Keeps
@@ -42,7 +43,7 @@ public:
     [[nodiscard]] std::vector<MessageTrace> sent() const
     {
         std::vector<MessageTrace> all = listener.traces;
-        std::erase_if(all, [](const MessageTrace& each) { return each.fate != MessageFate::inFlight; });
+        std::erase_if(all, [](const MessageTrace& each) { return each.status != MessageStatus::inFlight; });
         return all;
     }
 
@@ -55,8 +56,8 @@ public:
 private:
     struct Work : LocalWork {
         Work(DriftingRig& owner, int number) : rig(owner), worker(number) {}
-        void freeze(const StepInput&) override {}
-        float compute(std::span<const float>, nn::Slot*) override { return 0.0F; }
+        void prepareStep(const StepInput&) override {}
+        float compute(std::span<const float>, nn::ExecutionSlot*) override { return 0.0F; }
         void apply(std::span<float> x) override
         {
             const int step = rig.stepsOf(worker);
@@ -74,7 +75,7 @@ private:
         [[nodiscard]] std::size_t parameterCount() const override { return flatSize(); }
         [[nodiscard]] int samplesPerStep() const override { return 0; }
         [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
-        void initialise(int worker, std::span<float> x) const override
+        void initialize(int worker, std::span<float> x) const override
         {
             for (std::size_t i = 0; i < x.size(); ++i) {
                 x[i] = float(driftOf(start == Start::apart ? worker : 0, -1, i));

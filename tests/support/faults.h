@@ -20,17 +20,17 @@ inline Fault faultOf(FaultKind kind, std::vector<int> workers = {}, double facto
 }
 
 /// What is in force after these have acted one after the other.
-inline std::shared_ptr<const Disturbances> inForce(const NetworkSpec& network, int workers,
+inline std::shared_ptr<const ActiveFaults> inForce(const NetworkSpec& network, int workers,
                                                    const std::vector<Fault>& faults)
 {
-    auto all = std::make_shared<Disturbances>(network, workers, false);
+    auto all = std::make_shared<ActiveFaults>(network, workers, false);
     for (const Fault& fault : faults) {
-        all->act(fault, 0.0);
+        all->apply(fault, 0.0);
     }
     return all;
 }
 
-/// What ends all disturbances of a cluster and brings everybody back.
+/// What ends all faults of a cluster and brings everybody back.
 inline std::vector<Fault> mendingFaults(int workers, bool server)
 {
     Fault good = faultOf(FaultKind::network);

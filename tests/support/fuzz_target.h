@@ -34,10 +34,10 @@ inline void must(bool holds)
 /// Nothing in it that would break a line or steer a terminal.
 inline bool isOneLine(const std::string& text)
 {
-    return shortened(text, text.size()) == text;
+    return truncateForDisplay(text, text.size()) == text;
 }
 
-inline void mustBeOneSentence(const Message& message)
+inline void mustBeOneSentence(const LocalizedText& message)
 {
     must(!message.text.empty() && isOneLine(message.str()));
 }

@@ -15,7 +15,7 @@
 namespace gossip::fuzz {
 
 /// Names that lead nowhere else and can be shown.
-inline void mustBeSound(const datasets::Listing& listing)
+inline void mustBeSound(const datasets::FileListing& listing)
 {
     for (const datasets::TreeFile& file : listing.files) {
         const std::string path = "/" + file.name + "/";
@@ -25,10 +25,10 @@ inline void mustBeSound(const datasets::Listing& listing)
                         [](const datasets::TreeFile& a, const datasets::TreeFile& b) { return a.name < b.name; }));
 }
 
-/// Lists an archive, reads every file in it, and looks for pictures in folders of classes.
+/// Lists an archive, reads every file in it, and looks for images in folders of classes.
 inline void readArchive(const std::string& path)
 {
-    auto opened = datasets::openTree(path, {});
+    auto opened = datasets::openFileTree(path, {});
     if (!opened) {
         mustBeOneSentence(opened.error().message);
         return;
@@ -49,9 +49,9 @@ inline void readArchive(const std::string& path)
     if (!visited) {
         mustBeOneSentence(visited.error().message);
     }
-    const auto found = datasets::kClassFolders.open({tree, {}}, {});
+    const auto found = datasets::kClassFoldersLayout.open({tree, {}}, {});
     if (found && *found) {
-        for (const datasets::PictureFile& file : (*found)->files->files()) {
+        for (const datasets::ImageFile& file : (*found)->files->files()) {
             must(!file.foundClass.empty());
         }
     }

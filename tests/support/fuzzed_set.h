@@ -76,7 +76,7 @@ inline std::vector<int> fuzzSeeds()
 /// What holds for every data set that load() lets through.
 inline bool isSound(const Dataset& data)
 {
-    const auto part = [&](const LabelledImages& images) {
+    const auto part = [&](const LabeledSamples& images) {
         return images.count() > 0 && images.pixels.size() == images.count() * data.shape.size() &&
                std::all_of(images.labels.begin(), images.labels.end(),
                            [&](std::uint16_t label) { return label < data.classNames.size(); });

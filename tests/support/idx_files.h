@@ -32,8 +32,8 @@ inline QByteArray header(std::uint32_t magic, std::initializer_list<std::uint32_
     return bytes;
 }
 
-/// Pictures whose pixel values count up from 0.
-inline QByteArray pictures(std::uint32_t count, std::uint32_t height, std::uint32_t width)
+/// Images whose pixel values count up from 0.
+inline QByteArray images(std::uint32_t count, std::uint32_t height, std::uint32_t width)
 {
     QByteArray bytes = header(0x803, {count, height, width});
     for (std::uint32_t i = 0; i < count * height * width; ++i) {
@@ -86,13 +86,13 @@ inline QString write(const QDir& folder, const QString& name, const QByteArray& 
     return file.fileName();
 }
 
-/// A whole data set: 40 training and 20 test pictures of 6 × 5 pixels, 10 classes.
+/// A whole data set: 40 training and 20 test images of 6 × 5 pixels, 10 classes.
 inline void writeDataset(const QDir& folder)
 {
     folder.mkpath(QStringLiteral("."));
-    write(folder, QStringLiteral("train-images-idx3-ubyte.gz"), gzip(pictures(40, 6, 5)));
+    write(folder, QStringLiteral("train-images-idx3-ubyte.gz"), gzip(images(40, 6, 5)));
     write(folder, QStringLiteral("train-labels-idx1-ubyte.gz"), gzip(labels(40)));
-    write(folder, QStringLiteral("t10k-images-idx3-ubyte"), pictures(20, 6, 5));
+    write(folder, QStringLiteral("t10k-images-idx3-ubyte"), images(20, 6, 5));
     write(folder, QStringLiteral("t10k-labels-idx1-ubyte"), labels(20));
 }
 

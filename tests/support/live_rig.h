@@ -31,7 +31,7 @@ inline Scenario liveScenario(const std::string& protocol)
     return scenario;
 }
 
-/// A random disturbance in the times of the live clock: seconds become milliseconds.
+/// A random fault in the times of the live clock: seconds become milliseconds.
 inline Fault randomLiveFault(RandomStream& random, bool server)
 {
     Fault fault = randomFault(random, true, server);
@@ -65,7 +65,7 @@ inline void disturb(Run& run, RandomStream& random, int faults, bool server)
     }
 }
 
-/// Ends all disturbances and brings everybody back.
+/// Ends all faults and brings everybody back.
 inline void mend(Run& run, bool server)
 {
     for (int time = 0; time < 2; ++time) {
@@ -85,10 +85,10 @@ inline bool everybodySteps(Run& run, std::uint64_t more)
 {
     RunUpdate update;
     run.drain(update);
-    const std::vector<WorkerStatus> before = update.now.workers;
+    const std::vector<WorkerStatus> before = update.status.workers;
     for (int i = 0; i < 2000; ++i) {
         run.drain(update);
-        const bool all = std::equal(before.begin(), before.end(), update.now.workers.begin(),
+        const bool all = std::equal(before.begin(), before.end(), update.status.workers.begin(),
                                     [&](const WorkerStatus& old, const WorkerStatus& now) {
                                         return now.steps >= old.steps + more || now.state == WorkerState::diverged;
                                     });
@@ -108,8 +108,8 @@ inline QString surviveLiveFaults(const std::string& protocol, std::uint64_t seed
     const auto run = startRun(scenario, {.folder = {}, .threads = 3, .waitWhenStalled = true});
     RunUpdate update;
     run->drain(update);
-    const bool server = update.now.server.has_value();
-    RandomStream random(seed, Purpose::link, 7);
+    const bool server = update.status.server.has_value();
+    RandomStream random(seed, RandomPurpose::link, 7);
     disturb(*run, random, faults, server);
     mend(*run, server);
     if (!everybodySteps(*run, 5)) {

@@ -61,7 +61,7 @@ inline std::vector<std::pair<int, int>> delivered(const Listener& listener)
 {
     std::vector<std::pair<int, int>> pairs;
     for (const MessageTrace& trace : listener.traces) {
-        if (trace.fate == MessageFate::delivered) {
+        if (trace.status == MessageStatus::delivered) {
             pairs.emplace_back(trace.from, trace.to);
         }
     }

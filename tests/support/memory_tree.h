@@ -14,12 +14,11 @@ namespace gossip::test {
 /// A folder of own data that is on no disk. Files have the content that `contents` gives to their names, or none.
 class MemoryTree final : public datasets::FileTree {
 public:
-    explicit MemoryTree(datasets::Listing listing) : FileTree(std::move(listing)) {}
+    explicit MemoryTree(datasets::FileListing listing) : FileTree(std::move(listing)) {}
 
     std::map<std::string, std::vector<std::uint8_t>> contents;
 
-    Result<void> visit(std::span<const std::size_t> wanted,
-                       const datasets::PictureFiles::Visitor& visitor) const override
+    Result<void> visit(std::span<const std::size_t> wanted, const datasets::ImageFiles::Visitor& visitor) const override
     {
         for (const std::size_t number : wanted) {
             const auto content = contents.find(m_listing.files[number].name);

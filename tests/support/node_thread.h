@@ -12,25 +12,25 @@ namespace gossip::test {
 struct NodeThread {
     /// \param data  what it has, whatever the scenario asks for
     NodeThread(const std::string& memberFile, const std::vector<std::string>& peers, const DatasetPtr& data = {})
-        : station(std::move(*Station::open({.memberFile = memberFile, .peers = peers, .beacon = false, .port = 0}))),
+        : station(std::move(*NodeAgent::open({.memberFile = memberFile, .peers = peers, .beacon = false, .port = 0}))),
           address("127.0.0.1:" + std::to_string(station->status().port)),
           thread([this, memberFile, data](const std::stop_token& stop) {
               (void)station->serve({.dataPath = "/secret-folder",
                                     .folder = memberFile + "-secret-runs",
                                     .threads = 1,
                                     .load = [data](const Scenario&) { return data; },
-                                    .tell = [](const Message&) {},
-                                    .goesOn = [&stop] { return !stop.stop_requested(); }});
+                                    .notify = [](const LocalizedText&) {},
+                                    .shouldContinue = [&stop] { return !stop.stop_requested(); }});
           })
     {}
 
-    [[nodiscard]] PcFigures figures() const
+    [[nodiscard]] PcMetrics figures() const
     {
         const ClusterStatus status = station->status();
-        return std::ranges::find(status.pcs, status.self, &PcStatus::name)->figures;
+        return std::ranges::find(status.pcs, status.self, &PcStatus::name)->metrics;
     }
 
-    std::unique_ptr<Station> station;
+    std::unique_ptr<NodeAgent> station;
     std::string address;
     std::jthread thread;
 };

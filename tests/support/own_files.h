@@ -13,7 +13,7 @@
 #include <filesystem>
 #include <fstream>
 
-/// Small folders and archives of own pictures.
+/// Small folders and archives of own images.
 namespace ownfiles {
 
 struct File {
@@ -22,8 +22,8 @@ struct File {
 };
 using Files = QList<File>;
 
-/// A grey picture (PGM) of 16 × 16 pixels; another one for each \p seed, in the brightness \p base.
-inline QByteArray picture(int seed, int base = 60)
+/// A gray image (PGM) of 16 × 16 pixels; another one for each \p seed, in the brightness \p base.
+inline QByteArray image(int seed, int base = 60)
 {
     QByteArray bytes = "P5 16 16 255\n";
     std::uint32_t state = std::uint32_t(seed) * 2654435761U + 1U;
@@ -34,12 +34,12 @@ inline QByteArray picture(int seed, int base = 60)
     return bytes;
 }
 
-/// \p count pictures "<folder>/<n>.pgm", each different from those of another \p seed.
-inline Files pictures(const QByteArray& folder, int count, int seed, int base = 60)
+/// \p count images "<folder>/<n>.pgm", each different from those of another \p seed.
+inline Files images(const QByteArray& folder, int count, int seed, int base = 60)
 {
     Files files;
     for (int i = 0; i < count; ++i) {
-        files.append({folder + "/" + QByteArray::number(i) + ".pgm", picture(1000 * seed + i, base)});
+        files.append({folder + "/" + QByteArray::number(i) + ".pgm", image(1000 * seed + i, base)});
     }
     return files;
 }

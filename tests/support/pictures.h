@@ -13,8 +13,8 @@
 #include <utility>
 #include <vector>
 
-/// Picture files that tests make themselves.
-namespace gossip::pictures {
+/// Image files that tests make themselves.
+namespace gossip::images {
 
 inline std::vector<std::uint8_t> bytesOf(const QByteArray& content)
 {
@@ -29,7 +29,7 @@ inline QByteArray written(const QImage& image, const char* format, int quality =
     return image.save(&buffer, format, quality) ? content : QByteArray();
 }
 
-/// Colours that change everywhere, and other ones for each seed.
+/// Colors that change everywhere, and other ones for each seed.
 inline QImage colourful(int width, int height, int seed = 0)
 {
     QImage image(width, height, QImage::Format_RGB32);
@@ -43,7 +43,7 @@ inline QImage colourful(int width, int height, int seed = 0)
 }
 
 /// A source whose files lie in memory.
-class MemoryFiles final : public datasets::PictureFiles {
+class MemoryFiles final : public datasets::ImageFiles {
 public:
     void add(const std::string& name, const QByteArray& content, std::int64_t changedNs = 1)
     {
@@ -52,9 +52,9 @@ public:
     }
     /// What a visit finds: the file has vanished.
     void lose(std::size_t number) { m_contents[number] = QByteArray(); }
-    void touch(std::size_t number) { ++m_files[number].changedNs; }
+    void touch(std::size_t number) { ++m_files[number].modifiedNs; }
 
-    [[nodiscard]] const std::vector<datasets::PictureFile>& files() const override { return m_files; }
+    [[nodiscard]] const std::vector<datasets::ImageFile>& files() const override { return m_files; }
     Result<void> visit(std::span<const std::size_t> wanted, const Visitor& visitor) const override
     {
         for (const std::size_t number : wanted) {
@@ -72,9 +72,9 @@ public:
     [[nodiscard]] const QByteArray& content(std::size_t number) const { return m_contents[number]; }
 
 private:
-    std::vector<datasets::PictureFile> m_files;
+    std::vector<datasets::ImageFile> m_files;
     std::vector<QByteArray> m_contents;
     std::shared_ptr<std::atomic<int>> m_reads = std::make_shared<std::atomic<int>>(0);
 };
 
-}  // namespace gossip::pictures
+}  // namespace gossip::images

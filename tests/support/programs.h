@@ -66,7 +66,7 @@ inline QJsonObject jsonFile(const QString& path)
     return QJsonDocument::fromJson(contentOf(path)).object();
 }
 
-/// A run of seconds, without files: small pictures, small network.
+/// A run of seconds, without files: small images, small network.
 inline constexpr const char* kSmallRun =
     R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"}, "model": {"id": "mlp"},
     "workers": {"count": 4}, "protocol": {"id": "gosgd", "probability": 0.2}, "stop": {"steps": 400},

@@ -89,10 +89,10 @@ inline std::map<std::string, double> often(const QString& id)
 inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
 {
     SerialRig rig(scenario);
-    RandomStream random(scenario.seed, Purpose::link, 1000);
+    RandomStream random(scenario.seed, RandomPurpose::link, 1000);
     for (int round = 0; round < rounds; ++round) {
         if (random.below(8) == 0) {
-            rig.serial.apply(randomFault(random, true, rig.cluster.server().has_value()));
+            rig.serial.applyCommand(randomFault(random, true, rig.cluster.server().has_value()));
         }
         rig.serial.round(nullptr);
         const Network::Totals totals = rig.cluster.network().totals();
@@ -107,7 +107,7 @@ inline QString surviveRandomFaults(const Scenario& scenario, int rounds)
     std::vector<std::uint64_t> stepsBefore;
     for (int part = 0; part < 2; ++part) {
         for (const Fault& fault : mending) {
-            rig.serial.apply(fault);
+            rig.serial.applyCommand(fault);
         }
         for (int round = 0; round < 400; ++round) {
             rig.serial.round(nullptr);

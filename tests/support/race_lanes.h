@@ -23,10 +23,10 @@ inline RacePoint pointAt(double timeS, double accuracy)
 }
 
 /// One seed, \p timeS on its way, at the goal after \p targetS.
-inline RaceLane laneOf(const std::string& protocol, RaceLane::State state, double timeS,
-                       std::optional<double> targetS = std::nullopt)
+inline RaceRun laneOf(const std::string& protocol, RaceRun::State state, double timeS,
+                      std::optional<double> targetS = std::nullopt)
 {
-    RaceLane lane;
+    RaceRun lane;
     lane.protocol = protocol;
     lane.state = state;
     lane.timeS = timeS;
@@ -40,7 +40,7 @@ inline RaceLane laneOf(const std::string& protocol, RaceLane::State state, doubl
 }
 
 /// Of one protocol's lanes.
-inline RaceProgress progressOf(const std::vector<RaceLane>& lanes)
+inline RaceProgress progressOf(const std::vector<RaceRun>& lanes)
 {
     return raceProgress({lanes.front().protocol}, lanes).front();
 }

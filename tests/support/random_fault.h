@@ -11,7 +11,7 @@ namespace gossip::test {
 
 inline constexpr int kFaultWorkers = 8;
 
-/// A disturbance of a cluster of kFaultWorkers, about half of them timed (1 to 21 s).
+/// A fault of a cluster of kFaultWorkers, about half of them timed (1 to 21 s).
 /// \param corrupts  also kinds that make workers send what they do not have
 /// \param server    the server may be hit too
 inline Fault randomFault(RandomStream& random, bool corrupts, bool server = false)

@@ -19,7 +19,7 @@ public:
     explicit SerialScheduler(const ClusterSetup& setup)
         : m_cluster(setup, *this),
           m_agenda(m_cluster),
-          m_random(setup.scenario.seed, Purpose::scheduler, std::uint32_t(m_cluster.workers())),
+          m_random(setup.scenario.seed, RandomPurpose::scheduler, std::uint32_t(m_cluster.workers())),
           m_order(std::size_t(m_cluster.workers()))
     {
         std::iota(m_order.begin(), m_order.end(), 0);
@@ -27,28 +27,28 @@ public:
     [[nodiscard]] Cluster& cluster() { return m_cluster; }
 
     /// One round: what is due by now happens, then every worker that can steps.
-    void round(nn::Slot* slot)
+    void round(nn::ExecutionSlot* slot)
     {
         m_nowS += 1.0;
-        while (m_agenda.next() <= toTicks(m_nowS)) {
+        while (m_agenda.nextTime() <= toTicks(m_nowS)) {
             Outbox outbox;
-            happen(m_agenda.pop(), m_cluster, m_nowS, outbox, m_withAgenda);
-            dispatch(outbox);
+            dispatch(m_agenda.pop(), m_cluster, m_nowS, outbox, m_withAgenda);
+            flushOutbox(outbox);
         }
         for (std::size_t i = m_order.size(); i > 1; --i) {
             std::swap(m_order[i - 1], m_order[m_random.below(std::uint32_t(i))]);
         }
         for (const int worker : m_order) {
-            if (m_cluster.isHere(worker)) {
+            if (m_cluster.isLocal(worker)) {
                 step(worker, slot);
             }
         }
     }
-    void apply(const Fault& fault)
+    void applyCommand(const Fault& fault)
     {
         Outbox outbox;
-        obey({fault}, m_cluster, m_nowS, outbox, m_withAgenda);
-        dispatch(outbox);
+        apply({fault}, m_cluster, m_nowS, outbox, m_withAgenda);
+        flushOutbox(outbox);
     }
     /// As LiveScheduler's.
     template <class Act>
@@ -56,7 +56,7 @@ public:
     {
         Outbox outbox;
         act(outbox);
-        dispatch(outbox);
+        flushOutbox(outbox);
     }
     [[nodiscard]] double now() const { return m_nowS; }
 
@@ -77,7 +77,7 @@ public:
     {
         m_cluster.load(in);
         in.section("rounds");
-        m_nowS = in.number(0.0, kLongestS);
+        m_nowS = in.number(0.0, kMaxTimeS);
         m_random.load(in);
         for (int& worker : m_order) {
             worker = in.integer<std::int32_t>(0, m_cluster.workers() - 1);
@@ -89,44 +89,45 @@ public:
     template <class Visit>
     void visitFlying(Visit visit) const
     {
-        m_agenda.visitMessages([&](Due, const ModelMessage& message) { visit(message); });
+        m_agenda.visitMessages([&](EventType, const ModelMessage& message) { visit(message); });
     }
     /// Messages on their way, without those that wait to be sent again.
     [[nodiscard]] std::size_t inFlight() const
     {
         std::size_t count = 0;
-        m_agenda.visitMessages([&](Due kind, const ModelMessage&) { count += kind == Due::resend ? 0 : 1; });
+        m_agenda.visitMessages(
+            [&](EventType kind, const ModelMessage&) { count += kind == EventType::resend ? 0 : 1; });
         return count;
     }
 
 private:
-    void mayStep(int) override {}  // everybody is asked in every round
-    void sendAgain(ModelMessage message, double atS) override
+    void onRunnable(int) override {}  // everybody is asked in every round
+    void scheduleResend(ModelMessage message, double atS) override
     {
-        m_agenda.add(toTicks(atS), Due::resend, Flight{std::move(message), {}});
+        m_agenda.add(toTicks(atS), EventType::resend, Flight{std::move(message), {}});
     }
-    void wake(const TimerTicket& ticket, double atS) override { m_agenda.add(toTicks(atS), ticket); }
-    void expectAnswer(const RejoinTicket& ticket, double untilS) override
+    void scheduleTimer(const TimerTicket& ticket, double atS) override { m_agenda.add(toTicks(atS), ticket); }
+    void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override
     {
-        m_agenda.add(toTicks(untilS), Due::answerOverdue, std::uint32_t(ticket.node), ticket.life);
+        m_agenda.add(toTicks(untilS), EventType::rejoinTimeout, std::uint32_t(ticket.node), ticket.incarnation);
     }
 
-    void step(int worker, nn::Slot* slot)
+    void step(int worker, nn::ExecutionSlot* slot)
     {
         Outbox outbox;
-        const std::optional<StepTicket> ticket = m_cluster.begin(worker, m_nowS, outbox);
-        dispatch(outbox);
+        const std::optional<StepTicket> ticket = m_cluster.beginStep(worker, m_nowS, outbox);
+        flushOutbox(outbox);
         if (ticket) {
-            m_cluster.finish(*ticket, m_cluster.compute(*ticket, slot), m_nowS, outbox);
-            dispatch(outbox);
+            m_cluster.finishStep(*ticket, m_cluster.computeStep(*ticket, slot), m_nowS, outbox);
+            flushOutbox(outbox);
         }
     }
-    void dispatch(Outbox& outbox)
+    void flushOutbox(Outbox& outbox)
     {
         while (!outbox.empty()) {
             Outbox answers;
             for (ModelMessage& message : outbox) {
-                std::optional<Flight> flight = m_cluster.mail().depart(std::move(message), m_nowS);
+                std::optional<Flight> flight = m_cluster.router().send(std::move(message), m_nowS);
                 if (!flight) {
                     continue;
                 }
@@ -135,7 +136,7 @@ private:
                 if (deliveredS <= m_nowS) {
                     m_cluster.deliver(std::move(flight->message), m_nowS, answers);
                 } else {
-                    m_agenda.add(toTicks(deliveredS), Due::arrival, std::move(*flight));
+                    m_agenda.add(toTicks(deliveredS), EventType::arrival, std::move(*flight));
                 }
             }
             outbox = std::move(answers);
@@ -143,8 +144,8 @@ private:
     }
 
     Cluster m_cluster;
-    Agenda m_agenda;
-    OwnAgenda m_withAgenda{m_agenda};
+    EventCalendar m_agenda;
+    UnlockedCalendarAccess m_withAgenda{m_agenda};
     RandomStream m_random;
     std::vector<int> m_order;
     double m_nowS = 0.0;

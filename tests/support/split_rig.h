@@ -8,8 +8,8 @@
 
 namespace gossip::test {
 
-/// One cluster of vectors in several parts, each with a scheduler and a Courier of its own, joined by a loopback that
-/// treats letters as badly as it is told to. One thread, repeatable.
+/// One cluster of vectors in several parts, each with a scheduler and a ReliableChannel of its own, joined by a
+/// loopback that treats letters as badly as it is told to. One thread, repeatable.
 class SplitRig {
 public:
     using ProcessId = transport::ProcessId;
@@ -17,7 +17,7 @@ public:
         ProcessId from;
         int host;  ///< the sender's
         ProcessId to;
-        transport::Letter letter;
+        transport::WireMessage letter;
     };
 
     struct Process : transport::Wire {
@@ -31,7 +31,7 @@ public:
               cluster(serial.cluster())
         {}
         ~Process() override { courier.close(); }
-        void send(ProcessId to, transport::Lane, transport::Letter letter) override
+        void send(ProcessId to, transport::Lane, transport::WireMessage letter) override
         {
             rig.letters.push_back({id, host, to, std::move(letter)});
         }
@@ -40,7 +40,7 @@ public:
         void inTurn(const Act& act)
         {
             serial.intervene([&](Outbox& outbox) {
-                act(distributed::Courier::Turn{cluster, rig.codec, serial.now(), outbox});
+                act(distributed::ReliableChannel::CallContext{cluster, rig.codec, serial.now(), outbox});
             });
         }
         /// Of workers, inboxes and the modelled network.
@@ -55,19 +55,19 @@ public:
         const ProcessId id;
         Listener listener;
         FullLedger ledger;
-        distributed::Courier courier;
+        distributed::ReliableChannel courier;
         SerialScheduler serial;
         Cluster& cluster;
         double initial = 0.0;
         std::map<int, ProcessId> sees;
     };
 
-    /// Node n is in part n mod \p count, or with its neighbours in runs of \p together.
+    /// Node n is in part n mod \p count, or with its neighbors in runs of \p together.
     SplitRig(const Scenario& wanted, int count, int together = 1)
         : scenario(wanted),
           codec(scenario, nullptr),
           m_work(makeWorkFactory(scenario, nullptr, nullptr)),
-          m_random(scenario.seed, Purpose::link, 2000)
+          m_random(scenario.seed, RandomPurpose::link, 2000)
     {
         for (int node = 0; node < scenario.workers.count + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0);
              ++node) {
@@ -85,7 +85,7 @@ public:
     {
         tell();
         for (const auto& part : parts) {
-            part->courier.remind();
+            part->courier.resendControlMessages();
             part->serial.round(nullptr);
         }
         carry();
@@ -99,7 +99,7 @@ public:
     void apply(const Fault& fault)
     {
         for (const auto& part : parts) {
-            part->serial.apply(fault);
+            part->serial.applyCommand(fault);
         }
     }
     /// Kills a part's process, and starts another that knows nothing.
@@ -115,14 +115,14 @@ public:
         if (StateReader in(state); !state.empty()) {
             part.serial.load(in);
         }
-        part.inTurn([](const auto& turn) { turn.cluster.lives().setAway(true, turn.nowS, turn.outbox); });
+        part.inTurn([](const auto& turn) { turn.cluster.lifecycle().setAway(true, turn.nowS, turn.outbox); });
         part.ledger.weight = 0.0;
     }
     void join(int host)
     {
         tell();
         parts[std::size_t(host)]->inTurn(
-            [](const auto& turn) { turn.cluster.lives().setAway(false, turn.nowS, turn.outbox); });
+            [](const auto& turn) { turn.cluster.lifecycle().setAway(false, turn.nowS, turn.outbox); });
     }
     /// Mends the lines, and lets all arrive without another step.
     void rest()
@@ -133,19 +133,19 @@ public:
         do {
             carry();
             for (const auto& part : parts) {
-                part->courier.remind();
+                part->courier.resendControlMessages();
             }
         } while (!letters.empty());
     }
 
-    [[nodiscard]] WeightAccount account() const { return distributed::accountOf(balances()); }
-    [[nodiscard]] std::map<ProcessId, distributed::Balance> balances() const
+    [[nodiscard]] WeightAccount account() const { return distributed::computeWeightAccount(balances()); }
+    [[nodiscard]] std::map<ProcessId, distributed::WeightBalance> balances() const
     {
-        std::map<ProcessId, distributed::Balance> all;
+        std::map<ProcessId, distributed::WeightBalance> all;
         for (const auto& part : parts) {
-            distributed::Balance& balance = all[part->id] = {part->initial, {}, part->ledger.weight, {}};
+            distributed::WeightBalance& balance = all[part->id] = {part->initial, {}, part->ledger.weight, {}};
             part->visitWeights([&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
-            part->courier.weigh(balance);
+            part->courier.addToBalance(balance);
         }
         return all;
     }
@@ -161,7 +161,7 @@ public:
     [[nodiscard]] Cluster& holderOf(int node) const { return parts[std::size_t(m_hostOf[std::size_t(node)])]->cluster; }
 
     const Scenario scenario;
-    const distributed::Codec codec;
+    const distributed::ModelCodec codec;
     std::vector<Travelling> letters;
     std::vector<std::unique_ptr<Process>> parts;
     double mishap = 0.0;  ///< chance of a letter to be lost, and again to be late, and to come twice
@@ -181,22 +181,22 @@ private:
             }
         }
     }
-    void hear(Process& part, Process& other, const distributed::Courier::Turn& turn) const
+    void hear(Process& part, Process& other, const distributed::ReliableChannel::CallContext& turn) const
     {
         if (part.host == cutOff || other.host == cutOff) {
             part.sees.erase(other.host);
-            part.cluster.directory().lose(other.host);
-            return part.courier.lose(other.host, turn);
+            part.cluster.directory().markHostDown(other.host);
+            return part.courier.onHostDown(other.host, turn);
         }
         if (std::exchange(part.sees[other.host], other.id) != other.id) {
-            part.courier.reach(other.host, other.id, turn);
+            part.courier.onHostUp(other.host, other.id, turn);
         }
-        for (const NodeReport& report : other.cluster.directory().tell(turn.nowS)) {
-            part.cluster.directory().hear(report, 0, turn.nowS);
+        for (const NodeReport& report : other.cluster.directory().localReports(turn.nowS)) {
+            part.cluster.directory().updateProxy(report, 0, turn.nowS);
         }
         const std::vector<std::uint64_t> steps = other.cluster.directory().steps();
         for (std::size_t node = 0; node < steps.size(); ++node) {
-            part.cluster.directory().hearSteps(int(node), steps[node], turn.nowS);
+            part.cluster.directory().updateSteps(int(node), steps[node], turn.nowS);
         }
     }
     void carry()
@@ -204,7 +204,7 @@ private:
         std::vector<Travelling> late;
         for (int hop = 0; hop < 100; ++hop) {
             for (const auto& part : parts) {
-                part->inTurn([&](const auto& turn) { part->courier.work(turn); });
+                part->inTurn([&](const auto& turn) { part->courier.processOutgoing(turn); });
             }
             if (letters.empty()) {
                 break;
@@ -229,9 +229,10 @@ private:
     void deliver(Travelling& each, Process& to)
     {
         onTheWay(each);
-        const auto dispatch = std::get<distributed::Dispatch>(distributed::readHead(each.letter.head)->text);
+        const auto dispatch =
+            std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(each.letter.header)->payload);
         to.inTurn([&](const auto& turn) {
-            if (const char* why = to.courier.take(each.host, each.from, dispatch, each.letter.body, turn)) {
+            if (const char* why = to.courier.handleMessage(each.host, each.from, dispatch, each.letter.body, turn)) {
                 ++refused[why];
             }
         });

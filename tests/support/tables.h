@@ -31,10 +31,10 @@ inline Dataset learntFrom(const datasets::CsvTable& table, datasets::TableSample
         if (sample.reason.text.empty()) {
             const auto name = std::find(found.foundClasses.begin(), found.foundClasses.end(), sample.foundClass);
             data.train.labels.push_back(std::uint16_t(name - found.foundClasses.begin()));
-            sample.part = datasets::Part::training;
+            sample.part = datasets::Split::training;
         }
     }
-    datasets::fillIn(data, table, found.columns, found.samples);
+    datasets::encodeTableFeatures(data, table, found.columns, found.samples);
     return data;
 }
 
@@ -42,7 +42,7 @@ inline Dataset learntFrom(const datasets::CsvTable& table, datasets::TableSample
 inline Dataset learntFrom(const QByteArray& csv, const DatasetSpec& spec = {})
 {
     const auto table = readCsv(csv);
-    auto found = table ? datasets::samplesOf(*table, "a.csv", spec) : Result<datasets::TableSamples>(table.error());
+    auto found = table ? datasets::analyzeTable(*table, "a.csv", spec) : Result<datasets::TableSamples>(table.error());
     if (!found) {
         qFatal("%s", found.error().str().c_str());
     }

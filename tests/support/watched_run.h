@@ -49,8 +49,8 @@ struct Watcher {
     {
         for (int i = 0; i < 2000; ++i) {
             run.drain(update);
-            events.insert(events.end(), update.news.events.begin(), update.news.events.end());
-            records.insert(records.end(), update.news.records.begin(), update.news.records.end());
+            events.insert(events.end(), update.delta.events.begin(), update.delta.events.end());
+            records.insert(records.end(), update.delta.records.begin(), update.delta.records.end());
             if (done()) {
                 return true;
             }

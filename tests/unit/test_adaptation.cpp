@@ -30,7 +30,7 @@ double relativeDistance(const SerialRig& rig)
     for (std::size_t i = 0; i < now.size(); ++i) {
         all.push_back(i);
     }
-    return metrics::consensus(now, metrics::meanModel(now, all)).relative;
+    return metrics::consensus(now, metrics::averageModels(now, all)).relative;
 }
 
 }  // namespace
@@ -104,7 +104,7 @@ void TestAdaptation::networkFillsEachWorkersOwnLine()
     Fault narrow = faultOf(FaultKind::link);
     narrow.workers = {2};
     narrow.bandwidthMbps = 0.00025;
-    rig.serial.apply(narrow);
+    rig.serial.applyCommand(narrow);
     const std::vector<WorkerRow> rows = rowsAfter(rig, 600);
     QVERIFY2(std::abs(*rows[2].probability - 0.2 / 1.344) < 0.02, qPrintable(QString::number(*rows[2].probability)));
     QVERIFY(*rows[0].probability > 0.3);
@@ -145,12 +145,12 @@ void TestAdaptation::commandsAreWhatItGoesOnFrom()
     QCOMPARE(rowsAfter(rig, 5)[0].probability, std::optional(0.5));
     Fault crash = faultOf(FaultKind::crash);  // no command for p
     crash.workers = {7};
-    rig.serial.apply(crash);
+    rig.serial.applyCommand(crash);
     QCOMPARE(rig.cluster.statuses()[0].probability, 0.5);
     Fault off = faultOf(FaultKind::probability);
     off.workers = {0};
     off.forS = 10.0;
-    rig.serial.apply(off);
+    rig.serial.applyCommand(off);
     QCOMPARE(rowsAfter(rig, 5)[0].probability, std::optional(0.0));  // 0 stays
     QCOMPARE(rowsAfter(rig, 10)[0].probability, std::optional(0.5));
 }

@@ -18,7 +18,7 @@ namespace {
 constexpr int kWorkers = 4;
 constexpr int kBatch = 8;
 constexpr int kSteps = 20;
-constexpr int kPictures = 160;  // 40 a worker: the steps go through them exactly four times
+constexpr int kImages = 160;  // 40 a worker: the steps go through them exactly four times
 
 struct TrainingRig {
     explicit TrainingRig(const RunSetup& setup)
@@ -27,10 +27,10 @@ struct TrainingRig {
           slot(setup.net)
     {}
     Listener listener;
-    WeightSums ledger;
+    LostWeightLedger ledger;
     SerialScheduler serial;
     Cluster& cluster;
-    nn::Slot slot;
+    nn::ExecutionSlot slot;
 };
 
 Scenario scenarioOf(const char* protocol)
@@ -46,12 +46,12 @@ std::shared_ptr<Dataset> stripes()
     DatasetSpec spec;
     spec.id = "stripes";
     auto set = std::make_shared<Dataset>(**datasets::load(spec));
-    set->train.labels.resize(kPictures);
-    set->train.pixels.resize(kPictures * set->shape.size());
+    set->train.labels.resize(kImages);
+    set->train.pixels.resize(kImages * set->shape.size());
     return set;
 }
 
-/// What the workers of \p setup draw, put where a single worker draws the same pictures step by step.
+/// What the workers of \p setup draw, put where a single worker draws the same images step by step.
 std::shared_ptr<Dataset> asPooledDraws(const Dataset& set, const RunSetup& setup)
 {
     const std::size_t size = set.shape.size();
@@ -61,12 +61,12 @@ std::shared_ptr<Dataset> asPooledDraws(const Dataset& set, const RunSetup& setup
         all[i] = std::uint32_t(i);
     }
     std::vector<std::uint32_t> places(kDrawn);
-    data::BatchOrder(all, setup.scenario.seed, 0).next(places);
+    data::BatchSampler(all, setup.scenario.seed, 0).next(places);
     auto pooled = std::make_shared<Dataset>(set);
     pooled->train.labels.resize(kDrawn);
     pooled->train.pixels.resize(kDrawn * size);
     for (std::size_t worker = 0; worker < kWorkers; ++worker) {
-        data::BatchOrder order(setup.data->parts[worker], setup.scenario.seed, std::uint32_t(worker));
+        data::BatchSampler order(setup.data->parts[worker], setup.scenario.seed, std::uint32_t(worker));
         for (std::size_t step = 0; step < kSteps; ++step) {
             std::vector<std::uint32_t> drawn(kBatch);
             order.next(drawn);

@@ -13,14 +13,14 @@
 #include <vector>
 
 using namespace gossip;
-using data::Look;
+using data::Augmentation;
 
 namespace {
 
-/// A picture in which every pixel differs from its neighbours.
-LabelledImages somePictures(const ImageShape& shape, int count)
+/// An image in which every pixel differs from its neighbors.
+LabeledSamples someImages(const ImageShape& shape, int count)
 {
-    LabelledImages images;
+    LabeledSamples images;
     for (std::size_t i = 0; i < shape.size() * std::size_t(count); ++i) {
         images.pixels.push_back(std::uint8_t(i * 37 % 251 + i / 97 % 5));
     }
@@ -31,7 +31,7 @@ LabelledImages somePictures(const ImageShape& shape, int count)
 /// One plane as rows; each setting is a step of its own, as people describe it.
 using Plane = std::vector<std::vector<int>>;
 
-Plane moved(const Plane& from, const Look& look, int height, int width)
+Plane moved(const Plane& from, const Augmentation& look, int height, int width)
 {
     const auto at = [&](int y, int x) {
         const auto row = std::size_t(std::clamp(y, 0, int(from.size()) - 1));
@@ -40,7 +40,8 @@ Plane moved(const Plane& from, const Look& look, int height, int width)
     Plane window(std::size_t(height), std::vector<int>(std::size_t(width), 0));
     for (int y = 0; y < height; ++y) {
         for (int x = 0; x < width; ++x) {
-            window[std::size_t(y)][std::size_t(x)] = at(look.view.top + y - look.down, look.view.left + x - look.right);
+            window[std::size_t(y)][std::size_t(x)] =
+                at(look.crop.top + y - look.shiftDown, look.crop.left + x - look.shiftRight);
         }
     }
     return window;
@@ -57,22 +58,22 @@ Plane turnedClockwise(const Plane& from)
     return turned;
 }
 
-int changedLevel(int value, const Look& look)
+int changedLevel(int value, const Augmentation& look)
 {
     const double level = (value - 127.5) * look.contrast + 127.5 + look.brightness * 255.0;
     return int(std::floor(std::min(255.0, std::max(0.0, level)) + 0.5));
 }
 
 /// What a look shows of a plane, step by step.
-Plane seen(Plane plane, const Look& look, const ImageShape& window)
+Plane seen(Plane plane, const Augmentation& look, const ImageShape& window)
 {
     plane = moved(plane, look, window.height, window.width);
-    if (look.view.mirrored) {
+    if (look.crop.mirrored) {
         for (std::vector<int>& row : plane) {
             std::reverse(row.begin(), row.end());
         }
     }
-    if (look.upsideDown) {
+    if (look.flipVertical) {
         std::reverse(plane.begin(), plane.end());
     }
     for (int turn = 0; turn < look.quarterTurns; ++turn) {
@@ -107,17 +108,17 @@ AugmentSpec everything()
             .contrast = 0.5};
 }
 
-std::vector<Look> drawn(const AugmentSpec& augment, std::uint64_t seed = 1, std::uint32_t worker = 2,
-                        std::uint64_t step = 3, std::size_t count = 64)
+std::vector<Augmentation> drawn(const AugmentSpec& augment, std::uint64_t seed = 1, std::uint32_t worker = 2,
+                                std::uint64_t step = 3, std::size_t count = 64)
 {
-    std::vector<Look> looks(count);
-    data::drawLooks(augment, {1, 10, 11}, {1, 8, 8}, seed, worker, step, looks);
+    std::vector<Augmentation> looks(count);
+    data::drawAugmentations(augment, {1, 10, 11}, {1, 8, 8}, seed, worker, step, looks);
     return looks;
 }
 
 }  // namespace
 
-/// What training makes of pictures.
+/// What training makes of images.
 class TestAugment : public QObject {
     Q_OBJECT
 
@@ -137,20 +138,20 @@ void TestAugment::everyLookIsThatOfPlainSteps()
 {
     const ImageShape shape{2, 10, 11};
     const ImageShape window{2, 8, 8};
-    const LabelledImages images = somePictures(shape, 5);
-    const data::Scaling scaling{{10.0F, 120.5F}, {3.0F, 50.0F}};
-    const std::vector<Look> looks = drawn(everything(), 7, 0, 0, 200);
-    std::vector<std::uint32_t> pictures;
+    const LabeledSamples images = someImages(shape, 5);
+    const data::Standardization scaling{{10.0F, 120.5F}, {3.0F, 50.0F}};
+    const std::vector<Augmentation> looks = drawn(everything(), 7, 0, 0, 200);
+    std::vector<std::uint32_t> indices;
     for (std::size_t i = 0; i < looks.size(); ++i) {
-        pictures.push_back(std::uint32_t(i % 5));
+        indices.push_back(std::uint32_t(i % 5));
     }
     std::vector<float> out(looks.size() * window.size() + 1, -77.0F);
     data::Augmenter augmenter(shape, window);
-    augmenter(images, pictures, looks, scaling, std::span(out).first(out.size() - 1));
+    augmenter(images, indices, looks, scaling, std::span(out).first(out.size() - 1));
     const float* got = out.data();
     for (std::size_t i = 0; i < looks.size(); ++i) {
         for (std::size_t channel = 0; channel < 2; ++channel) {
-            const std::uint8_t* pixels = images.pixels.data() + pictures[i] * shape.size() + channel * 110;
+            const std::uint8_t* pixels = images.pixels.data() + indices[i] * shape.size() + channel * 110;
             for (const std::vector<int>& row : seen(planeOf(pixels, shape), looks[i], window)) {
                 for (const int value : row) {
                     QCOMPARE(*got++, (float(value) - scaling.mean[channel]) / scaling.deviation[channel]);
@@ -165,44 +166,45 @@ void TestAugment::aPlainLookIsWhatGatherCopies()
 {
     const ImageShape shape{3, 9, 13};
     const ImageShape window{3, 6, 11};
-    const LabelledImages images = somePictures(shape, 4);
-    const data::Scaling scaling{{10.0F, 120.5F, 99.0F}, {3.0F, 50.0F, 7.0F}};
-    const std::vector<std::uint32_t> pictures{3, 0, 1};
-    const std::vector<data::View> views{{0, 0, false}, {3, 2, true}, {1, 1, false}};
-    std::vector<Look> looks(3);
-    std::transform(views.begin(), views.end(), looks.begin(), [](const data::View& view) {
-        Look look;
-        look.view = view;
+    const LabeledSamples images = someImages(shape, 4);
+    const data::Standardization scaling{{10.0F, 120.5F, 99.0F}, {3.0F, 50.0F, 7.0F}};
+    const std::vector<std::uint32_t> indices{3, 0, 1};
+    const std::vector<data::ImageCrop> views{{0, 0, false}, {3, 2, true}, {1, 1, false}};
+    std::vector<Augmentation> looks(3);
+    std::transform(views.begin(), views.end(), looks.begin(), [](const data::ImageCrop& view) {
+        Augmentation look;
+        look.crop = view;
         return look;
     });
     std::vector<float> gathered(3 * window.size());
     std::vector<float> augmented(3 * window.size());
-    data::Gather(shape, window, scaling)(images, pictures, views, gathered);
-    data::Augmenter(shape, window)(images, pictures, looks, scaling, augmented);
+    data::BatchGatherer(shape, window, scaling)(images, indices, views, gathered);
+    data::Augmenter(shape, window)(images, indices, looks, scaling, augmented);
     QVERIFY(gathered == augmented);
 }
 
 void TestAugment::viewsStayThoseWithoutOtherSettings()
 {
-    // A run with crop and flip keeps its pictures when something else is switched on, too.
-    std::vector<data::View> views(64);
-    data::drawViews({1, 10, 11}, {1, 8, 8}, true, 1, 2, 3, views);
-    const std::vector<Look> looks = drawn(everything());
+    // A run with crop and flip keeps its images when something else is switched on, too.
+    std::vector<data::ImageCrop> views(64);
+    data::drawCrops({1, 10, 11}, {1, 8, 8}, true, 1, 2, 3, views);
+    const std::vector<Augmentation> looks = drawn(everything());
     for (std::size_t i = 0; i < views.size(); ++i) {
-        QCOMPARE(looks[i].view, views[i]);
+        QCOMPARE(looks[i].crop, views[i]);
     }
 }
 
 void TestAugment::noSettingChangesWhatAnotherDraws()
 {
-    const std::vector<Look> all = drawn(everything());
+    const std::vector<Augmentation> all = drawn(everything());
     AugmentSpec one;
     one.crop = 8;
     one.quarterTurns = true;
-    std::vector<Look> alone = drawn(one);
+    std::vector<Augmentation> alone = drawn(one);
     for (std::size_t i = 0; i < all.size(); ++i) {
         QCOMPARE(alone[i].quarterTurns, all[i].quarterTurns);
-        QVERIFY(!alone[i].upsideDown && alone[i].down == 0 && alone[i].contrast == 1.0 && alone[i].brightness == 0.0);
+        QVERIFY(!alone[i].flipVertical && alone[i].shiftDown == 0 && alone[i].contrast == 1.0 &&
+                alone[i].brightness == 0.0);
     }
     one.quarterTurns = false;
     one.brightness = 0.3;
@@ -214,7 +216,7 @@ void TestAugment::noSettingChangesWhatAnotherDraws()
 
 void TestAugment::drawsDependOnSeedWorkerAndStepOnly()
 {
-    const std::vector<Look> first = drawn(everything());
+    const std::vector<Augmentation> first = drawn(everything());
     QVERIFY(drawn(everything()) == first);
     QVERIFY(drawn(everything(), 2) != first);
     QVERIFY(drawn(everything(), 1, 1) != first);
@@ -224,22 +226,22 @@ void TestAugment::drawsDependOnSeedWorkerAndStepOnly()
 void TestAugment::drawsCoverTheirRangesEvenly()
 {
     constexpr int kDraws = 20000;
-    const std::vector<Look> looks = drawn(everything(), 5, 0, 0, kDraws);
+    const std::vector<Augmentation> looks = drawn(everything(), 5, 0, 0, kDraws);
     std::map<int, int> turns;
     std::map<std::pair<int, int>, int> shifts;
     double upsideDown = 0.0;
     double contrast = 0.0;
     double squares = 0.0;
     std::set<bool> signs;
-    for (const Look& look : looks) {
+    for (const Augmentation& look : looks) {
         ++turns[look.quarterTurns];
-        ++shifts[{look.down, look.right}];
-        upsideDown += look.upsideDown ? 1.0 : 0.0;
+        ++shifts[{look.shiftDown, look.shiftRight}];
+        upsideDown += look.flipVertical ? 1.0 : 0.0;
         contrast += look.contrast;
         squares += look.brightness * look.brightness;
         signs.insert(look.brightness > 0.0);
         QVERIFY(look.contrast >= 0.5 && look.contrast <= 1.5 && std::abs(look.brightness) <= 0.3);
-        QVERIFY(std::abs(look.down) <= 3 && std::abs(look.right) <= 3);
+        QVERIFY(std::abs(look.shiftDown) <= 3 && std::abs(look.shiftRight) <= 3);
     }
     const auto isEven = [](const auto& counts, std::size_t cells) {
         const double expected = double(kDraws) / double(cells);
@@ -258,18 +260,18 @@ void TestAugment::drawsCoverTheirRangesEvenly()
 void TestAugment::previewsAreWhatTrainingSees()
 {
     const ImageShape shape{1, 10, 11};
-    const LabelledImages images = somePictures(shape, 1);
+    const LabeledSamples images = someImages(shape, 1);
     const auto previews = augmentedPreviews(everything(), images.pixels, shape, 12, 1);
     QVERIFY(previews);
     QCOMPARE(previews->count(), std::size_t(12));
     QCOMPARE(previews->shape, (ImageShape{1, 8, 8}));
-    const std::vector<Look> looks = drawn(everything(), 1, 0, 0, 12);
+    const std::vector<Augmentation> looks = drawn(everything(), 1, 0, 0, 12);
     std::vector<float> trained(12 * 64);
     data::Augmenter(shape, previews->shape)(images, std::vector<std::uint32_t>(12, 0), looks, {{0.0F}, {1.0F}},
                                             trained);
     QVERIFY(std::equal(trained.begin(), trained.end(), previews->pixels.begin()));
     QVERIFY(augmentedPreviews(everything(), images.pixels, shape, 12, 2)->pixels != previews->pixels);
-    // Without augmentation all look alike: the picture itself.
+    // Without augmentation all look alike: the image itself.
     const auto plain = augmentedPreviews({}, images.pixels, shape, 2);
     QVERIFY(std::equal(images.pixels.begin(), images.pixels.end(), plain->pixels.begin() + 110));
 }
@@ -297,7 +299,7 @@ void TestAugment::whatDoesNotFitIsRefusedInASentence()
     augment.crop = crop;
     augment.quarterTurns = turns;
     augment.shift = shift;
-    const auto previews = augmentedPreviews(augment, somePictures(shape, 1).pixels, shape, 1);
+    const auto previews = augmentedPreviews(augment, someImages(shape, 1).pixels, shape, 1);
     QCOMPARE(bool(previews), said.isEmpty());
     if (!previews) {
         QVERIFY2(previews.error().str().find(said.toStdString()) != std::string::npos, previews.error().str().c_str());

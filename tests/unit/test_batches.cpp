@@ -29,10 +29,10 @@ std::vector<std::uint16_t> someLabels()
     return labels;
 }
 
-LabelledImages someImages(const ImageShape& shape, int count)
+LabeledSamples someImages(const ImageShape& shape, int count)
 {
-    LabelledImages images;
-    RandomStream random(5, Purpose::init, 0);
+    LabeledSamples images;
+    RandomStream random(5, RandomPurpose::init, 0);
     for (std::size_t i = 0; i < shape.size() * std::size_t(count); ++i) {
         images.pixels.push_back(std::uint8_t(random.below(256)));
     }
@@ -50,7 +50,7 @@ Dataset someData()
 
 }  // namespace
 
-/// What a step learns from: labels, order, windows, scaling and gathering of pictures.
+/// What a step learns from: labels, order, windows, scaling and gathering of images.
 class TestBatches : public QObject {
     Q_OBJECT
 
@@ -69,8 +69,8 @@ private Q_SLOTS:
     void ordersDifferByPassWorkerAndSeed();
     void gatherEqualsTheNaiveCopy();
     void gatherCutsAndMirrorsLikeTheNaiveLoop();
-    void gatherTakesTheCentreForTesting_data();
-    void gatherTakesTheCentreForTesting();
+    void gatherTakesTheCenterForTesting_data();
+    void gatherTakesTheCenterForTesting();
     void viewsAreSpreadEvenly();
     void viewsDependOnSeedWorkerAndStepOnly();
 };
@@ -113,18 +113,18 @@ void TestBatches::singleWorkersHaveNoiseOfTheirOwn()
     scenario.workers.count = 4;
     scenario.dataset.labelNoise = 0.1;
     scenario.dataset.labelNoiseByWorker = {{1, 0.5}, {2, 0.0}};
-    const auto told = data::toldLabels(scenario, dataset);
+    const auto told = data::trainingLabels(scenario, dataset);
     QVERIFY(told);
     const auto parts = *data::partition(scenario, dataset, 4);
     const std::vector<double> shares{0.1, 0.5, 0.0, 0.1};
     for (std::size_t worker = 0; worker < 4; ++worker) {
-        const auto wrong = std::count_if(parts[worker].begin(), parts[worker].end(), [&](std::uint32_t picture) {
-            return (*told)[picture] != dataset.train.labels[picture];
+        const auto wrong = std::count_if(parts[worker].begin(), parts[worker].end(), [&](std::uint32_t image) {
+            return (*told)[image] != dataset.train.labels[image];
         });
         QCOMPARE(double(wrong), std::round(shares[worker] * double(parts[worker].size())));
     }
     scenario.dataset.labelNoiseByWorker.clear();
-    QVERIFY(*data::toldLabels(scenario, dataset) == data::noisyLabels(dataset.train.labels, kClasses, 0.1, 1));
+    QVERIFY(*data::trainingLabels(scenario, dataset) == data::noisyLabels(dataset.train.labels, kClasses, 0.1, 1));
 }
 
 void TestBatches::pooledDataHaveTheWrongLabelsOfAllWorkers()
@@ -132,17 +132,17 @@ void TestBatches::pooledDataHaveTheWrongLabelsOfAllWorkers()
     const Dataset dataset = someData();
     Scenario scenario;
     scenario.dataset.labelNoiseByWorker = {{3, 0.4}};
-    const auto apart = data::toldLabels(scenario, dataset);
+    const auto apart = data::trainingLabels(scenario, dataset);
     scenario.protocol.id = "pooled";
     QVERIFY(apart && *apart != dataset.train.labels);
-    QVERIFY(*data::toldLabels(scenario, dataset) == *apart);
+    QVERIFY(*data::trainingLabels(scenario, dataset) == *apart);
 }
 
 void TestBatches::classWeightsHaveTheMeanOne()
 {
     const std::vector<std::string> names{"OK", "scratch", "dent"};
     const std::vector<std::uint16_t> labels{0, 0, 0, 0, 0, 0, 1, 1, 2, 2};
-    const data::Parts parts{{0, 1, 2, 3}, {4, 5, 6, 7, 8}};  // nobody holds the last one
+    const data::WorkerParts parts{{0, 1, 2, 3}, {4, 5, 6, 7, 8}};  // nobody holds the last one
     TrainingSpec training;
     QVERIFY(data::classWeights(training, names, labels, parts)->empty());
     training.classWeights = ClassWeights::balanced;
@@ -168,8 +168,8 @@ void TestBatches::weightsOfUnknownClassesAreRefused()
 void TestBatches::scalingEqualsTheNaiveOne()
 {
     const ImageShape shape{3, 5, 7};
-    const LabelledImages images = someImages(shape, 11);
-    const data::Scaling scaling = data::measureScaling(images, shape);
+    const LabeledSamples images = someImages(shape, 11);
+    const data::Standardization scaling = data::computeStandardization(images, shape);
     for (std::size_t channel = 0; channel < 3; ++channel) {
         std::vector<double> values;
         for (std::size_t i = 0; i < images.pixels.size(); ++i) {
@@ -190,13 +190,13 @@ void TestBatches::scalingEqualsTheNaiveOne()
 void TestBatches::scalingOfAConstantChannelIsUsable()
 {
     const ImageShape shape{2, 4, 4};
-    LabelledImages images = someImages(shape, 3);
+    LabeledSamples images = someImages(shape, 3);
     for (std::size_t i = 0; i < images.pixels.size(); ++i) {
         if (i / 16 % 2 == 1) {
             images.pixels[i] = 200;
         }
     }
-    const data::Scaling scaling = data::measureScaling(images, shape);
+    const data::Standardization scaling = data::computeStandardization(images, shape);
     QCOMPARE(scaling.mean[1], 200.0F);
     QCOMPARE(scaling.deviation[1], 1.0F);
 }
@@ -206,20 +206,20 @@ void TestBatches::columnsOfATableAreScaledLikeTheNaiveOnes()
     // A usual column, one of large numbers that hardly differ, a category, and one that is the same everywhere.
     constexpr std::size_t kRows = 200;
     const ImageShape shape{4, 1, 1};
-    LabelledImages table;
-    RandomStream random(3, Purpose::init, 0);
+    LabeledSamples table;
+    RandomStream random(3, RandomPurpose::init, 0);
     for (std::size_t row = 0; row < kRows; ++row) {
         table.values.insert(table.values.end(), {float(random.normal()) * 7.0F - 3.0F, 1e6F + float(random.below(9)),
                                                  random.below(20) == 0 ? 1.0F : 0.0F, 0.1F});
         table.labels.push_back(0);
     }
-    const data::Scaling scaling = data::measureScaling(table, shape);
+    const data::Standardization scaling = data::computeStandardization(table, shape);
     std::vector<std::uint32_t> rows(kRows);
     std::iota(rows.rbegin(), rows.rend(), 0U);
     std::vector<float> out(kRows * 4);
-    data::Gather(shape, shape, scaling)(table, rows, out);
+    data::BatchGatherer(shape, shape, scaling)(table, rows, out);
     std::vector<float> again(kRows * 4);
-    data::Gather(shape, shape, scaling)(table, rows, std::vector<data::View>(kRows), again);
+    data::BatchGatherer(shape, shape, scaling)(table, rows, std::vector<data::ImageCrop>(kRows), again);
     QVERIFY(out == again);
     for (std::size_t column = 0; column < 4; ++column) {
         double mean = 0.0;
@@ -241,7 +241,7 @@ void TestBatches::columnsOfATableAreScaledLikeTheNaiveOnes()
 void TestBatches::everyPassIsAPermutationOfThePart()
 {
     const std::vector<std::uint32_t> part{4, 8, 15, 16, 23, 42, 77};
-    data::BatchOrder order(part, 9, 3);
+    data::BatchSampler order(part, 9, 3);
     std::set<std::vector<std::uint32_t>> arrangements;
     for (int pass = 0; pass < 50; ++pass) {
         std::vector<std::uint32_t> drawn(part.size());
@@ -259,9 +259,9 @@ void TestBatches::batchesRunAcrossPassesWhateverTheirSize()
     std::vector<std::uint32_t> part(10);
     std::iota(part.begin(), part.end(), 100U);
     std::vector<std::uint32_t> one(120);
-    data::BatchOrder(part, 1, 0).next(one);
+    data::BatchSampler(part, 1, 0).next(one);
     for (const std::size_t size : {1U, 3U, 7U, 32U}) {
-        data::BatchOrder order(part, 1, 0);
+        data::BatchSampler order(part, 1, 0);
         std::vector<std::uint32_t> pieces;
         std::vector<std::uint32_t> batch(size);
         while (pieces.size() < one.size()) {
@@ -278,7 +278,7 @@ void TestBatches::ordersDifferByPassWorkerAndSeed()
     std::iota(part.begin(), part.end(), 0U);
     const auto firstPass = [&](std::uint64_t seed, std::uint32_t worker) {
         std::vector<std::uint32_t> drawn(part.size());
-        data::BatchOrder(part, seed, worker).next(drawn);
+        data::BatchSampler(part, seed, worker).next(drawn);
         return drawn;
     };
     QVERIFY(firstPass(1, 0) == firstPass(1, 0));
@@ -290,16 +290,16 @@ void TestBatches::ordersDifferByPassWorkerAndSeed()
 void TestBatches::gatherEqualsTheNaiveCopy()
 {
     const ImageShape shape{3, 4, 6};
-    const LabelledImages images = someImages(shape, 9);
-    const data::Scaling scaling{{10.0F, 120.5F, 200.0F}, {3.0F, 50.0F, 0.5F}};
-    const data::Gather gather(shape, shape, scaling);
-    const std::vector<std::uint32_t> pictures{8, 0, 3, 3};
-    std::vector<float> out(pictures.size() * shape.size() + 1, -77.0F);
-    gather(images, pictures, std::span(out).first(out.size() - 1));
-    for (std::size_t n = 0; n < pictures.size(); ++n) {
+    const LabeledSamples images = someImages(shape, 9);
+    const data::Standardization scaling{{10.0F, 120.5F, 200.0F}, {3.0F, 50.0F, 0.5F}};
+    const data::BatchGatherer gather(shape, shape, scaling);
+    const std::vector<std::uint32_t> indices{8, 0, 3, 3};
+    std::vector<float> out(indices.size() * shape.size() + 1, -77.0F);
+    gather(images, indices, std::span(out).first(out.size() - 1));
+    for (std::size_t n = 0; n < indices.size(); ++n) {
         for (std::size_t i = 0; i < shape.size(); ++i) {
             const std::size_t channel = i / 24;
-            const float pixel = images.pixels[pictures[n] * shape.size() + i];
+            const float pixel = images.pixels[indices[n] * shape.size() + i];
             QCOMPARE(out[n * shape.size() + i], (pixel - scaling.mean[channel]) / scaling.deviation[channel]);
         }
     }
@@ -310,28 +310,28 @@ void TestBatches::gatherCutsAndMirrorsLikeTheNaiveLoop()
 {
     const ImageShape shape{2, 9, 13};
     const ImageShape window{2, 6, 11};
-    const LabelledImages images = someImages(shape, 5);
-    const data::Scaling scaling{{10.0F, 120.5F}, {3.0F, 50.0F}};
-    const data::Gather gather(shape, window, scaling);
-    std::vector<std::uint32_t> pictures;
-    std::vector<data::View> views;
+    const LabeledSamples images = someImages(shape, 5);
+    const data::Standardization scaling{{10.0F, 120.5F}, {3.0F, 50.0F}};
+    const data::BatchGatherer gather(shape, window, scaling);
+    std::vector<std::uint32_t> indices;
+    std::vector<data::ImageCrop> views;
     for (int top = 0; top <= 3; ++top) {
         for (int left = 0; left <= 2; ++left) {
             for (const bool mirrored : {false, true}) {
                 views.push_back({top, left, mirrored});
-                pictures.push_back(std::uint32_t(views.size() * 3 % 5));
+                indices.push_back(std::uint32_t(views.size() * 3 % 5));
             }
         }
     }
-    std::vector<float> out(pictures.size() * window.size() + 1, -77.0F);
-    gather(images, pictures, views, std::span(out).first(out.size() - 1));
+    std::vector<float> out(indices.size() * window.size() + 1, -77.0F);
+    gather(images, indices, views, std::span(out).first(out.size() - 1));
     const float* got = out.data();
-    for (std::size_t n = 0; n < pictures.size(); ++n) {
+    for (std::size_t n = 0; n < indices.size(); ++n) {
         for (int channel = 0; channel < 2; ++channel) {
             for (int y = 0; y < window.height; ++y) {
                 for (int x = 0; x < window.width; ++x) {
                     const int column = views[n].left + (views[n].mirrored ? window.width - 1 - x : x);
-                    const int at = ((int(pictures[n]) * 2 + channel) * 9 + views[n].top + y) * 13 + column;
+                    const int at = ((int(indices[n]) * 2 + channel) * 9 + views[n].top + y) * 13 + column;
                     const auto c = std::size_t(channel);
                     QCOMPARE(*got++, (float(images.pixels[std::size_t(at)]) - scaling.mean[c]) / scaling.deviation[c]);
                 }
@@ -341,7 +341,7 @@ void TestBatches::gatherCutsAndMirrorsLikeTheNaiveLoop()
     QCOMPARE(out.back(), -77.0F);
 }
 
-void TestBatches::gatherTakesTheCentreForTesting_data()
+void TestBatches::gatherTakesTheCenterForTesting_data()
 {
     QTest::addColumn<int>("side");
     QTest::addColumn<int>("top");
@@ -351,21 +351,21 @@ void TestBatches::gatherTakesTheCentreForTesting_data()
     QTest::newRow("no margin above") << 8 << 0 << 1;
 }
 
-void TestBatches::gatherTakesTheCentreForTesting()
+void TestBatches::gatherTakesTheCenterForTesting()
 {
     QFETCH(int, side);
     QFETCH(int, top);
     QFETCH(int, left);
     const ImageShape shape{3, 8, 10};
     const ImageShape window{3, side, side};
-    const LabelledImages images = someImages(shape, 4);
-    const data::Gather gather(shape, window, {{1.0F, 2.0F, 3.0F}, {2.0F, 3.0F, 4.0F}});
-    const std::vector<std::uint32_t> pictures{3, 1};
-    std::vector<float> centre(2 * window.size());
+    const LabeledSamples images = someImages(shape, 4);
+    const data::BatchGatherer gather(shape, window, {{1.0F, 2.0F, 3.0F}, {2.0F, 3.0F, 4.0F}});
+    const std::vector<std::uint32_t> indices{3, 1};
+    std::vector<float> center(2 * window.size());
     std::vector<float> placed(2 * window.size());
-    gather(images, pictures, centre);
-    gather(images, pictures, std::vector<data::View>(2, data::View{top, left, false}), placed);
-    QVERIFY(centre == placed);
+    gather(images, indices, center);
+    gather(images, indices, std::vector<data::ImageCrop>(2, data::ImageCrop{top, left, false}), placed);
+    QVERIFY(center == placed);
 }
 
 void TestBatches::viewsAreSpreadEvenly()
@@ -373,10 +373,10 @@ void TestBatches::viewsAreSpreadEvenly()
     // 25 places of a 28-window in 32 pixels, each mirrored or not: 50 cells, 1000 expected in each.
     constexpr int kDraws = 50000;
     std::map<std::tuple<int, int, bool>, int> counts;
-    std::vector<data::View> views(100);
+    std::vector<data::ImageCrop> views(100);
     for (int step = 0; step < kDraws / 100; ++step) {
-        data::drawViews({3, 32, 32}, {3, 28, 28}, true, 7, 2, std::uint64_t(step), views);
-        for (const data::View& view : views) {
+        data::drawCrops({3, 32, 32}, {3, 28, 28}, true, 7, 2, std::uint64_t(step), views);
+        for (const data::ImageCrop& view : views) {
             ++counts[{view.top, view.left, view.mirrored}];
         }
     }
@@ -393,8 +393,8 @@ void TestBatches::viewsAreSpreadEvenly()
 void TestBatches::viewsDependOnSeedWorkerAndStepOnly()
 {
     const auto drawn = [](std::uint64_t seed, std::uint32_t worker, std::uint64_t step, bool flip = true) {
-        std::vector<data::View> views(64);
-        data::drawViews({3, 32, 32}, {3, 28, 28}, flip, seed, worker, step, views);
+        std::vector<data::ImageCrop> views(64);
+        data::drawCrops({3, 32, 32}, {3, 28, 28}, flip, seed, worker, step, views);
         return views;
     };
     const auto first = drawn(1, 0, 5);
@@ -404,7 +404,7 @@ void TestBatches::viewsDependOnSeedWorkerAndStepOnly()
     QVERIFY(drawn(1, 0, 6) != first);
     const auto upright = drawn(1, 0, 5, false);
     for (std::size_t i = 0; i < upright.size(); ++i) {
-        QCOMPARE(upright[i], (data::View{first[i].top, first[i].left, false}));
+        QCOMPARE(upright[i], (data::ImageCrop{first[i].top, first[i].left, false}));
     }
 }
 

@@ -20,8 +20,8 @@ private Q_SLOTS:
     void surfacesAreTheSameEveryTime();
     void surfacesHaveTheImbalanceThatIsAskedFor();
     void surfacesHaveTheNoiseThatIsAskedFor();
-    void plantsHaveMostlyTheirOwnDefects();
-    void limitsKeepPlantsAndPicturesTogether();
+    void sitesHaveMostlyTheirOwnDefects();
+    void limitsKeepSitesAndImagesTogether();
     void mnistIsFoundWhereItIsPut_data();
     void mnistIsFoundWhereItIsPut();
 };
@@ -38,18 +38,18 @@ Dataset loaded(const std::string& id, const SurfaceSpec& surface = {}, int train
     return data ? **data : (qWarning("%s", data.error().str().c_str()), Dataset());
 }
 
-/// Pins the pictures: results of different machines may only be compared when they trained on the same ones.
-int sumOf(const LabelledImages& images)
+/// Pins the images: results of different machines may only be compared when they trained on the same ones.
+int sumOf(const LabeledSamples& images)
 {
     return qChecksum(
         QByteArrayView(reinterpret_cast<const char*>(images.pixels.data()), qsizetype(images.pixels.size())));
 }
 
-std::size_t countOf(const LabelledImages& images, int label, int plant)
+std::size_t countOf(const LabeledSamples& images, int label, int site)
 {
     std::size_t count = 0;
     for (std::size_t i = 0; i < images.count(); ++i) {
-        count += images.labels[i] == label && images.groups[i] == plant ? 1U : 0U;
+        count += images.labels[i] == label && images.groups[i] == site ? 1U : 0U;
     }
     return count;
 }
@@ -121,25 +121,24 @@ void TestBuiltInSets::surfacesHaveTheNoiseThatIsAskedFor()
     QVERIFY(std::abs(deviation - 0.04) < 0.001);
 }
 
-void TestBuiltInSets::plantsHaveMostlyTheirOwnDefects()
+void TestBuiltInSets::sitesHaveMostlyTheirOwnDefects()
 {
     const Dataset data = loaded("surface", {6000, 3, 0.05, 1.0});
     const std::vector<std::vector<int>> own{{1, 2}, {3}, {4}};
-    for (int plant = 0; plant < 3; ++plant) {
+    for (int site = 0; site < 3; ++site) {
         std::size_t all = 0;
         std::size_t typical = 0;
         for (int label = 1; label <= 4; ++label) {
-            const std::size_t count = countOf(data.train, label, plant);
+            const std::size_t count = countOf(data.train, label, site);
             QVERIFY(count > 5);  // a few of each kind, everywhere
             all += count;
-            typical +=
-                std::count(own[std::size_t(plant)].begin(), own[std::size_t(plant)].end(), label) > 0 ? count : 0;
+            typical += std::count(own[std::size_t(site)].begin(), own[std::size_t(site)].end(), label) > 0 ? count : 0;
         }
         QVERIFY(double(typical) > 0.85 * double(all));
     }
 }
 
-void TestBuiltInSets::limitsKeepPlantsAndPicturesTogether()
+void TestBuiltInSets::limitsKeepSitesAndImagesTogether()
 {
     const Dataset all = loaded("surface", {200, 2, 0.05, 1.0});
     const Dataset some = loaded("surface", {200, 2, 0.05, 1.0}, 31);

@@ -18,10 +18,10 @@ class TestCifar10 : public QObject {
 
 private Q_SLOTS:
     void init();
-    void everyPlaceGivesTheSamePictures_data();
-    void everyPlaceGivesTheSamePictures();
-    void limitsKeepTheFirstPictures_data();
-    void limitsKeepTheFirstPictures();
+    void everyPlaceGivesTheSameImages_data();
+    void everyPlaceGivesTheSameImages();
+    void limitsKeepTheFirstImages_data();
+    void limitsKeepTheFirstImages();
     void classNamesComeFromTheirFile();
     void badFilesAreOneSentence_data();
     void badFilesAreOneSentence();
@@ -65,12 +65,12 @@ void TestCifar10::init()
 void TestCifar10::compareWithTruth(const Dataset& data, int trainLimit)
 {
     QCOMPARE(data.shape, (ImageShape{3, 32, 32}));
-    std::size_t picture = 0;
-    const auto compare = [&](const LabelledImages& images, int start, int count) {
-        for (int n = 0; n < count && picture < images.count(); ++n, ++picture) {
-            QCOMPARE(int(images.labels[picture]), (start + n) % 10);
+    std::size_t image = 0;
+    const auto compare = [&](const LabeledSamples& images, int start, int count) {
+        for (int n = 0; n < count && image < images.count(); ++n, ++image) {
+            QCOMPARE(int(images.labels[image]), (start + n) % 10);
             for (int i = 0; i < 3072; ++i) {
-                QCOMPARE(images.pixels[picture * 3072 + std::size_t(i)], cifarfiles::pixel(start, n, i));
+                QCOMPARE(images.pixels[image * 3072 + std::size_t(i)], cifarfiles::pixel(start, n, i));
             }
         }
     };
@@ -79,12 +79,12 @@ void TestCifar10::compareWithTruth(const Dataset& data, int trainLimit)
     for (int k = 1; k <= 5; ++k) {
         compare(data.train, 100 * k, 3 + k);
     }
-    picture = 0;
+    image = 0;
     compare(data.test, 600, 12);
     QCOMPARE(data.test.pixels.size(), data.test.count() * 3072);
 }
 
-void TestCifar10::everyPlaceGivesTheSamePictures_data()
+void TestCifar10::everyPlaceGivesTheSameImages_data()
 {
     QTest::addColumn<QString>("path");
     QTest::addColumn<QString>("id");
@@ -102,7 +102,7 @@ void TestCifar10::everyPlaceGivesTheSamePictures_data()
                                             << "other";
 }
 
-void TestCifar10::everyPlaceGivesTheSamePictures()
+void TestCifar10::everyPlaceGivesTheSameImages()
 {
     QFETCH(QString, path);
     QFETCH(QString, id);
@@ -123,7 +123,7 @@ void TestCifar10::everyPlaceGivesTheSamePictures()
     QCOMPARE(folder.entryList(QDir::AllEntries | QDir::NoDotAndDotDot).size(), 6);  // nothing was unpacked beside them
 }
 
-void TestCifar10::limitsKeepTheFirstPictures_data()
+void TestCifar10::limitsKeepTheFirstImages_data()
 {
     QTest::addColumn<bool>("packed");
     QTest::addColumn<int>("limit");
@@ -134,7 +134,7 @@ void TestCifar10::limitsKeepTheFirstPictures_data()
     }
 }
 
-void TestCifar10::limitsKeepTheFirstPictures()
+void TestCifar10::limitsKeepTheFirstImages()
 {
     QFETCH(bool, packed);
     QFETCH(int, limit);
@@ -339,7 +339,7 @@ void TestCifar10::catalogueFindsFolderAndArchive()
 {
     QFETCH(QString, place);
     const auto available = [] {
-        const auto all = datasets::catalogue();
+        const auto all = datasets::catalog();
         return std::find_if(all.begin(), all.end(), [](const auto& info) { return info.id == "cifar-10"; })->available;
     };
     const QByteArray home = qgetenv("XDG_DATA_HOME");
@@ -349,9 +349,9 @@ void TestCifar10::catalogueFindsFolderAndArchive()
     DatasetSpec wanted;
     wanted.id = "cifar-10";
     const auto absent = datasets::load(wanted);
-    const auto all = datasets::catalogue();
+    const auto all = datasets::catalog();
     const auto set = std::find_if(all.begin(), all.end(), [](const auto& info) { return info.id == "cifar-10"; });
-    const QString toldPlace = QString::fromStdString(set->whereToGet.str());
+    const QString toldPlace = QString::fromStdString(set->installHint.str());
     const bool before = available();
     const QString path = at("gossiplab/datasets/" + place);
     QDir().mkpath(QFileInfo(path).path());
@@ -389,7 +389,7 @@ void TestCifar10::theRealSetLoadsWhereItIsPresent()
     QVERIFY2(data, data ? "" : data.error().str().c_str());
     QCOMPARE((*data)->train.count(), std::size_t(50000));
     QCOMPARE((*data)->test.count(), std::size_t(10000));
-    for (const LabelledImages* part : {&(*data)->train, &(*data)->test}) {
+    for (const LabeledSamples* part : {&(*data)->train, &(*data)->test}) {
         for (int label = 0; label < 10; ++label) {
             QCOMPARE(std::size_t(std::count(part->labels.begin(), part->labels.end(), label)), part->count() / 10);
         }

@@ -30,8 +30,8 @@ void TestClassCounts::countsAreThoseOfTheDivisionThatARunUses()
         QVERIFY(counts && parts);
         for (std::size_t worker = 0; worker < parts->size(); ++worker) {
             std::vector<std::uint32_t> expected(5, 0);
-            for (const std::uint32_t picture : (*parts)[worker]) {
-                ++expected[labels[picture]];
+            for (const std::uint32_t image : (*parts)[worker]) {
+                ++expected[labels[image]];
             }
             QCOMPARE((*counts)[worker], expected);
         }
@@ -46,7 +46,7 @@ void TestClassCounts::pooledDataAreAllWithOneWorker()
     const std::vector<std::uint16_t> labels{0, 1, 2, 2};
     for (const int workers : {8, 1}) {  // as it is written, and as a run's folder is read
         scenario.workers.count = workers;
-        QCOMPARE(workersInForce(scenario), 1);
+        QCOMPARE(effectiveWorkerCount(scenario), 1);
         const auto counts = classCounts(scenario, labels, 3);
         QVERIFY(counts);
         QCOMPARE(*counts, (std::vector<std::vector<std::uint32_t>>{{1, 1, 2}}));

@@ -21,7 +21,7 @@ private Q_SLOTS:
 
 void TestClassScores::countsOneClassAgainstAllOthers()
 {
-    // Rows are true classes. By hand for "b": right 3, said 1 + 3 + 2 = 6 times, 5 of them exist, 11 pictures are
+    // Rows are true classes. By hand for "b": right 3, said 1 + 3 + 2 = 6 times, 5 of them exist, 11 images are
     // others.
     const auto scores = classScores({{4, 1, 0}, {1, 3, 1}, {2, 2, 2}}, {"a", "b", "c"});
     QCOMPARE(scores.size(), std::size_t(3));
@@ -37,7 +37,7 @@ void TestClassScores::countsOneClassAgainstAllOthers()
 
 void TestClassScores::whatWasNeverSeenOrSaidStaysEmpty()
 {
-    // Class 1 has no pictures and is never said; all pictures are class 0.
+    // Class 1 has no images and is never said; all images are class 0.
     const auto scores = classScores({{5, 0}, {0, 0}}, {"only"});
     QCOMPARE(*scores[0].recall, 1.0);
     QVERIFY(!scores[0].falseAlarmRate);
@@ -56,20 +56,20 @@ void TestClassScores::emptyMatrixGivesNoScores()
 void TestClassScores::balancedAccuracyCountsEveryClassTheSame()
 {
     // Of 8 good parts 7 are right, of 2 scratched ones 1; nobody looked at a dent.
-    metrics::Scoring scoring(3);
+    metrics::ScoreAccumulator scoring(3);
     const std::vector<float> good{2.0F, 1.0F, 0.0F};
     const std::vector<float> scratched{1.0F, 2.0F, 0.0F};
     for (int i = 0; i < 8; ++i) {
         scoring.add(i < 7 ? good : scratched, 0);
     }
-    metrics::Scoring more(3);
+    metrics::ScoreAccumulator more(3);
     more.add(good, 1);
     more.add(scratched, 1);
     scoring.add(more);
     QCOMPARE(scoring.result().accuracy, 0.8);
     QCOMPARE(scoring.result().balancedAccuracy, (7.0 / 8.0 + 1.0 / 2.0) / 2.0);
     // Who answers nonsense is right in nothing.
-    metrics::Scoring broken(2);
+    metrics::ScoreAccumulator broken(2);
     broken.add(std::vector<float>(2, std::numeric_limits<float>::quiet_NaN()), 0);
     QCOMPARE(broken.result().balancedAccuracy, 0.0);
 }

@@ -23,7 +23,7 @@ void TestClusterFaults::aCutMayNameTheServer()
     Fault cut;
     cut.kind = FaultKind::partition;
     cut.groups = {{0, 1}, {2, 3, kServerNode}};
-    rig.serial.apply(cut);
+    rig.serial.applyCommand(cut);
     const Network& network = rig.cluster.network();
     QVERIFY(network.connected(2, kServer) && network.connected(kServer, 3));
     QVERIFY(!network.connected(0, kServer) && !network.connected(1, kServer));

@@ -26,9 +26,9 @@ ComparedRun runOf(const Scenario& scenario, double seconds = 9.0, const std::str
     ComparedRun run{.folder = "/runs/a",
                     .scenario = scenario,
                     .records = {},
-                    .ended = RunState::finished,
-                    .testData = testData,
-                    .damages = {}};
+                    .outcome = RunState::finished,
+                    .testSetId = testData,
+                    .fileWarnings = {}};
     for (double timeS = 0.0; timeS <= seconds; timeS += 1.0) {
         Record record;
         record.metrics.timeS = timeS;
@@ -50,8 +50,8 @@ std::string cell(const Comparison& comparison, std::size_t run, const char* colu
 
 bool isSaid(const Comparison& comparison, const char* beginning)
 {
-    return std::any_of(comparison.cautions.begin(), comparison.cautions.end(),
-                       [beginning](const Message& caution) { return caution.str().starts_with(beginning); });
+    return std::any_of(comparison.caveats.begin(), comparison.caveats.end(),
+                       [beginning](const LocalizedText& caution) { return caution.str().starts_with(beginning); });
 }
 
 }  // namespace
@@ -113,9 +113,9 @@ void TestComparison::runsAreFoundOnceWhereverTheyLie()
     const FoundRuns found = findRuns({run, race, link, run + "/", dir.path().toStdString()});
     QCOMPARE(found.runs.size(), std::size_t(3));
     QCOMPARE(found.runs[1].scenario.protocol.id, std::string("gosgd"));
-    QVERIFY(found.runs[0].ended == RunState::finished && !found.runs[0].testData.empty());
-    QCOMPARE(found.refused.size(), std::size_t(1));  // the folder around them
-    QVERIFY(found.refused[0].str().starts_with(dir.path().toStdString()));
+    QVERIFY(found.runs[0].outcome == RunState::finished && !found.runs[0].testSetId.empty());
+    QCOMPARE(found.errors.size(), std::size_t(1));  // the folder around them
+    QVERIFY(found.errors[0].str().starts_with(dir.path().toStdString()));
     QVERIFY(findRuns({link}, {found.runs[0].folder}).runs.empty());
 }
 
@@ -129,7 +129,7 @@ void TestComparison::whatBrokeOffCountsAsFarAsItGoes()
     QVERIFY(metrics.resize(metrics.size() / 2));
     const FoundRuns found = findRuns({folder});
     QCOMPARE(found.runs.size(), std::size_t(1));
-    QVERIFY(!found.runs[0].ended && found.runs[0].records.size() < whole);
+    QVERIFY(!found.runs[0].outcome && found.runs[0].records.size() < whole);
     QVERIFY(cell(compareRuns(found.runs), 0, "Accuracy at the end [%]") != "–");
 }
 
@@ -138,11 +138,11 @@ void TestComparison::noMoreThanCanBeToldApart()
     const QTemporaryDir dir;
     const std::string run = runIn(dir, crashing());
     Keys known;
-    for (std::size_t i = 0; i < kMostComparedRuns; ++i) {
+    for (std::size_t i = 0; i < kMaxComparedRuns; ++i) {
         known.push_back("/runs/" + std::to_string(i));
     }
     const FoundRuns found = findRuns({run}, known);
-    QVERIFY(found.runs.empty() && found.leftOut == 1);
+    QVERIFY(found.runs.empty() && found.skippedCount == 1);
     known.pop_back();
     QCOMPARE(findRuns({run}, known).runs.size(), std::size_t(1));
 }
@@ -151,7 +151,7 @@ void TestComparison::aRaceHasTheSameFiguresRunByRun()
 {
     const QTemporaryDir dir;
     const std::string race = raceIn(dir, {"allreduce", "gosgd"}, {1});  // as their folders are sorted
-    const Result<report::Document> document = report::documentOf(race);
+    const Result<report::Document> document = report::buildReport(race);
     QVERIFY(document);
     const auto section = std::find_if(document->sections.begin(), document->sections.end(),
                                       [](const auto& each) { return each.title.text == "Time, traffic, quality"; });
@@ -164,14 +164,14 @@ void TestComparison::aRaceHasTheSameFiguresRunByRun()
             QCOMPARE(comparison.table.rows[row].cells[i].str(), standings.rows[row].cells[i].str());
         }
     }
-    QVERIFY(comparison.cautions.empty());
+    QVERIFY(comparison.caveats.empty());
 }
 
 void TestComparison::allAreTimedByTheLowestGoal()
 {
     const Comparison comparison = compareRuns(
         {runOf(small({"evaluation.goal=0.75"})), runOf(small({"evaluation.goal=0.55"})), runOf(small(), 3.0)});
-    QCOMPARE(comparison.goal, 0.55);
+    QCOMPARE(comparison.targetAccuracy, 0.55);
     QCOMPARE(cell(comparison, 0, "Time to 55 % [s]"), std::string("6.00"));
     QCOMPARE(cell(comparison, 1, "Data sent until then [MB]"), std::string("6.00"));
     QCOMPARE(cell(comparison, 2, "Time to 55 % [s]"), std::string("not reached"));
@@ -183,13 +183,13 @@ void TestComparison::whatCannotBeComparedIsSaid()
     const ComparedRun live = runOf(small());
     const ComparedRun simulated = runOf(small({"clock=simulated"}));
     ComparedRun other = runOf(small({"clock=simulated"}), 9.0, "100 (CRC 2)");
-    QVERIFY(compareRuns({live}).cautions.empty());
-    QVERIFY(compareRuns({simulated, simulated}).cautions.empty());
+    QVERIFY(compareRuns({live}).caveats.empty());
+    QVERIFY(compareRuns({simulated, simulated}).caveats.empty());
     QVERIFY(isSaid(compareRuns({live, live}), "Seconds do not compare speeds"));
     QVERIFY(isSaid(compareRuns({simulated, live}), "Seconds cannot be compared"));
     QVERIFY(isSaid(compareRuns({simulated, other}), "Accuracy cannot be compared"));
-    other.testData.clear();  // it broke off, and its scenario names the same data
-    QVERIFY(compareRuns({simulated, other}).cautions.empty());
+    other.testSetId.clear();  // it broke off, and its scenario names the same data
+    QVERIFY(compareRuns({simulated, other}).caveats.empty());
     other.scenario.dataset.id = "digits";
     QVERIFY(isSaid(compareRuns({simulated, other}), "Accuracy cannot be compared"));
 }
@@ -204,7 +204,7 @@ void TestComparison::numbersWithoutTrainingHaveTheirDistance()
     const Comparison comparison = compareRuns({run, run});
     QCOMPARE(cell(comparison, 0, "Consensus distance"), std::string("0.125"));
     QCOMPARE(cell(comparison, 0, "Accuracy at the end [%]"), std::string("–"));
-    QVERIFY(comparison.goal == 0.0 && comparison.cautions.empty());
+    QVERIFY(comparison.targetAccuracy == 0.0 && comparison.caveats.empty());
 }
 
 QTEST_GUILESS_MAIN(TestComparison)

@@ -14,7 +14,7 @@ namespace {
 
 std::vector<float> someValues(std::size_t count)
 {
-    RandomStream random(7, Purpose::noise, 1);
+    RandomStream random(7, RandomPurpose::noise, 1);
     std::vector<float> values(count);
     for (std::size_t i = 0; i < count; ++i) {
         values[i] = float(random.normal() * std::pow(10.0, double(i / 256) - 2.0));  // blocks of very different size
@@ -61,17 +61,17 @@ void TestCompression::bf16()
 {
     std::vector<float> exact = {0.0F, -0.0F, 1.0F, -2.5F, 1.0078125F, 3.0e38F};
     const std::vector<float> before = exact;
-    roundAsSent({exact.data(), 5}, Compression::bf16);
+    quantizeInPlace({exact.data(), 5}, Compression::bf16);
     for (std::size_t i = 0; i < 5; ++i) {
         QCOMPARE(exact[i], before[i]);  // eight bits are enough for these
     }
-    std::vector<float> ties = {1.00390625F, 1.01171875F};  // half way: to the even neighbour
-    roundAsSent(ties, Compression::bf16);
+    std::vector<float> ties = {1.00390625F, 1.01171875F};  // half way: to the even neighbor
+    quantizeInPlace(ties, Compression::bf16);
     QCOMPARE(ties[0], 1.0F);
     QCOMPARE(ties[1], 1.015625F);
     std::vector<float> values = someValues(2000);
     const std::vector<float> were = values;
-    roundAsSent(values, Compression::bf16);
+    quantizeInPlace(values, Compression::bf16);
     bool anyRounded = false;
     for (std::size_t i = 0; i < values.size(); ++i) {
         QVERIFY(std::abs(values[i] - were[i]) <= std::abs(were[i]) / 256.0F);
@@ -84,7 +84,7 @@ void TestCompression::int8()
 {
     std::vector<float> values = someValues(1000);
     const std::vector<float> were = values;
-    roundAsSent(values, Compression::int8);
+    quantizeInPlace(values, Compression::int8);
     for (std::size_t first = 0; first < values.size(); first += 256) {
         const std::size_t count = std::min<std::size_t>(256, values.size() - first);
         const float largest = largestOf({were.data() + first, count});
@@ -96,10 +96,10 @@ void TestCompression::int8()
         }
     }
     std::vector<float> nothing(300, 0.0F);
-    roundAsSent(nothing, Compression::int8);
+    quantizeInPlace(nothing, Compression::int8);
     QCOMPARE(nothing, std::vector<float>(300, 0.0F));
     std::vector<float> untouched = were;
-    roundAsSent(untouched, Compression::none);
+    quantizeInPlace(untouched, Compression::none);
     QCOMPARE(untouched, were);
 }
 
@@ -110,14 +110,14 @@ void TestCompression::whatIsNotFiniteStaysSo()
             for (const float other : {0.0F, 1.0F}) {
                 std::vector<float> values(10, other);
                 values[3] = bad;
-                roundAsSent(values, compression);
+                quantizeInPlace(values, compression);
                 QVERIFY(!allFinite(values));
             }
         }
     }
     std::vector<float> values = someValues(100);
     values[5] = std::numeric_limits<float>::quiet_NaN();
-    keepLargest(values, 10);
+    keepTopK(values, 10);
     QVERIFY(!allFinite(values));
 }
 
@@ -133,18 +133,18 @@ void TestCompression::bytesOnTheWire()
 void TestCompression::largestAreKept()
 {
     std::vector<float> values = {0.1F, -5.0F, 3.0F, -3.0F, 0.0F, 3.0F};
-    keepLargest(values, 3);
+    keepTopK(values, 3);
     QCOMPARE(values, (std::vector<float>{0.0F, -5.0F, 3.0F, -3.0F, 0.0F, 0.0F}));  // of equals the first
     std::vector<float> one = {1.0F, 2.0F, -1.5F};
-    keepLargest(one, 1);
+    keepTopK(one, 1);
     QCOMPARE(one, (std::vector<float>{0.0F, 2.0F, 0.0F}));
     std::vector<float> all = someValues(100);
     const std::vector<float> were = all;
-    keepLargest(all, all.size());
+    keepTopK(all, all.size());
     QCOMPARE(all, were);
-    QCOMPARE(countKept(100, 1.0), std::size_t(100));
-    QCOMPARE(countKept(3, 0.0001), std::size_t(1));
-    QCOMPARE(countKept(100, 0.07), std::size_t(7));  // although 0.07 × 100 is a little more
+    QCOMPARE(topKCount(100, 1.0), std::size_t(100));
+    QCOMPARE(topKCount(3, 0.0001), std::size_t(1));
+    QCOMPARE(topKCount(100, 0.07), std::size_t(7));  // although 0.07 × 100 is a little more
 }
 
 void TestCompression::messagesCountWhatTheyCarry_data()
@@ -182,7 +182,7 @@ void TestCompression::receiversGetRoundedNumbers()
     rig.serial.round(nullptr);
     const MessageTrace& push = rig.listener.traces.front();  // mixed before its receiver stepped
     FlatArray sent = start[std::size_t(push.from)];
-    roundAsSent(sent, Compression::int8);
+    quantizeInPlace(sent, Compression::int8);
     const FlatArray& mine = start[std::size_t(push.to)];
     const FlatArray found = models(rig)[std::size_t(push.to)];
     bool anyDiffers = false;

@@ -51,7 +51,7 @@ void TestCore::streamsOfDifferentKeysDiffer()
 {
     std::set<std::uint64_t> firsts;
     for (const std::uint64_t seed : {1ULL, 2ULL, 1ULL << 40}) {
-        for (const Purpose purpose : {Purpose::init, Purpose::shuffle, Purpose::noise}) {
+        for (const RandomPurpose purpose : {RandomPurpose::init, RandomPurpose::shuffle, RandomPurpose::noise}) {
             for (const std::uint32_t worker : {0U, 1U, 1000U}) {
                 RandomStream stream(seed, purpose, worker);
                 firsts.insert(std::uint64_t(stream.next()) << 32 | stream.next());
@@ -63,11 +63,11 @@ void TestCore::streamsOfDifferentKeysDiffer()
 
 void TestCore::aStreamContinuesWhereItsBlockSays()
 {
-    RandomStream whole(5, Purpose::exchange, 2);
+    RandomStream whole(5, RandomPurpose::exchange, 2);
     for (int i = 0; i < 8; ++i) {
         whole.next();
     }
-    RandomStream resumed(5, Purpose::exchange, 2, 2);
+    RandomStream resumed(5, RandomPurpose::exchange, 2, 2);
     for (int i = 0; i < 20; ++i) {
         QCOMPARE(resumed.next(), whole.next());
     }
@@ -80,9 +80,9 @@ void TestCore::whatIsDiscardedCountsAsDrawn()
         stream.save(out);
         return out.finish();
     };
-    RandomStream drawn(5, Purpose::link, 2);
+    RandomStream drawn(5, RandomPurpose::link, 2);
     RandomStream sparing = drawn;
-    RandomStream choice(1, Purpose::noise, 0);
+    RandomStream choice(1, RandomPurpose::noise, 0);
     for (int i = 0; i < 500; ++i) {
         const auto words = int(choice.below(10));
         sparing.discard(words);
@@ -97,7 +97,7 @@ void TestCore::whatIsDiscardedCountsAsDrawn()
         }
         if (choice.below(3) == 0) {
             sparing.normal();
-            sparing.takeBackNormal();
+            sparing.undoNormal();
         }
         if (choice.below(2) == 0) {
             QCOMPARE(sparing.next(), drawn.next());
@@ -107,7 +107,7 @@ void TestCore::whatIsDiscardedCountsAsDrawn()
 
 void TestCore::boundedDrawsAreUniform()
 {
-    RandomStream stream(1, Purpose::exchange, 0);
+    RandomStream stream(1, RandomPurpose::exchange, 0);
     std::array<int, 7> counts{};
     constexpr int kDraws = 70000;
     for (int i = 0; i < kDraws; ++i) {
@@ -120,7 +120,7 @@ void TestCore::boundedDrawsAreUniform()
 
 void TestCore::normalsHaveMeanZeroAndVarianceOne()
 {
-    RandomStream stream(1, Purpose::noise, 0);
+    RandomStream stream(1, RandomPurpose::noise, 0);
     double sum = 0.0;
     double squares = 0.0;
     constexpr int kDraws = 100000;
@@ -135,7 +135,7 @@ void TestCore::normalsHaveMeanZeroAndVarianceOne()
 
 void TestCore::sumWeightsAddLikeDoubles()
 {
-    RandomStream stream(1, Purpose::noise, 1);
+    RandomStream stream(1, RandomPurpose::noise, 1);
     for (int i = 0; i < 1000; ++i) {
         const double a = stream.uniform();
         const double b = std::ldexp(stream.uniform(), -int(stream.below(i % 2 == 0 ? 3 : 1060)));
@@ -165,7 +165,7 @@ void TestCore::sumWeightsSurviveFarBelowTheSmallestDouble()
 void TestCore::mixingMatchesANaiveLoop()
 {
     for (const std::size_t size : {1U, 7U, 16U, 1001U}) {
-        RandomStream stream(size, Purpose::noise, 0);
+        RandomStream stream(size, RandomPurpose::noise, 0);
         FlatArray x(size);
         FlatArray y(size);
         for (std::size_t i = 0; i < size; ++i) {
@@ -203,12 +203,12 @@ void TestCore::pooledArraysAreAlignedAndComeBack()
     ArrayPool pool(100);
     const float* first = nullptr;
     {
-        const ArrayPool::Loan loan = pool.take();
+        const ArrayPool::PooledArray loan = pool.acquire();
         first = loan->data();
         QCOMPARE(loan->size(), std::size_t(100));
         QCOMPARE(reinterpret_cast<std::uintptr_t>(first) % 64, std::uintptr_t(0));
     }
-    QCOMPARE(pool.take()->data(), first);
+    QCOMPARE(pool.acquire()->data(), first);
 }
 
 void TestCore::messagesFillTheirGaps()
@@ -223,7 +223,7 @@ void TestCore::roundingUpForgivesTheArithmetic()
         for (const std::uint64_t batch : {1U, 7U, 50U, 64U}) {
             for (std::uint64_t hundredths = 0; hundredths <= 1000; ++hundredths) {
                 const double steps = double(hundredths) / 100.0 * double(samples) / double(batch);
-                QCOMPARE(wholeUp(steps), (hundredths * samples + 100 * batch - 1) / (100 * batch));
+                QCOMPARE(ceilWithTolerance(steps), (hundredths * samples + 100 * batch - 1) / (100 * batch));
             }
         }
     }

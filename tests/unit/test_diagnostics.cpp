@@ -25,10 +25,10 @@ void TestDiagnostics::versionsMachineSettingsAndNewestMessagesAreThere()
     log.close();
     Scenario scenario;
     scenario.seed = 4711;
-    const QString text = QString::fromStdString(diagnosticsText({.folder = folder.path().toStdString(),
-                                                                 .scenario = scenario,
-                                                                 .window = "Qt 6",
-                                                                 .sentence = "Something went wrong."}));
+    const QString text = QString::fromStdString(supportReportText({.folder = folder.path().toStdString(),
+                                                                   .scenario = scenario,
+                                                                   .window = "Qt 6",
+                                                                   .message = "Something went wrong."}));
     for (const char* part : {"oneDNN", "TBB", "Window: Qt 6\n", "System: ", " core", "Memory: ", " GB free",
                              "Message: Something went wrong.\n", "{\"line\":70}", "{\"line\":99}"}) {
         QVERIFY2(text.contains(QLatin1String(part)), qPrintable(text));
@@ -36,9 +36,9 @@ void TestDiagnostics::versionsMachineSettingsAndNewestMessagesAreThere()
     QVERIFY(!text.contains(QStringLiteral("{\"line\":69}")));
     const QString json = text.section(QStringLiteral("Scenario: "), 1);
     QCOMPARE(parseScenario(json.toStdString())->seed, std::uint64_t(4711));
-    QVERIFY(!diagnosticsText({}).empty());
+    QVERIFY(!supportReportText({}).empty());
     QVERIFY(log.resize(0));
-    QVERIFY(diagnosticsText({.folder = folder.path().toStdString()}).find("Log") == std::string::npos);
+    QVERIFY(supportReportText({.folder = folder.path().toStdString()}).find("Log") == std::string::npos);
 }
 
 void TestDiagnostics::noPathIsTold()
@@ -57,9 +57,9 @@ void TestDiagnostics::noPathIsTold()
     scenario.dataset.path = base.filePath(QStringLiteral("line 3/parts")).toStdString();
     scenario.dataset.import.exclude = {"NG/hidden-face.png"};
     const QString text =
-        QString::fromStdString(diagnosticsText({.folder = folder.toStdString(),
-                                                .scenario = scenario,
-                                                .sentence = "There is no folder or file /home/hidden/pictures"}));
+        QString::fromStdString(supportReportText({.folder = folder.toStdString(),
+                                                  .scenario = scenario,
+                                                  .message = "There is no folder or file /home/hidden/pictures"}));
     for (const char* secret : {"Taro", "secret", "our runs", "line 3", "hidden", "srv", "home", "~"}) {
         QVERIFY2(!text.contains(QLatin1String(secret)), qPrintable(text));
     }

@@ -18,11 +18,11 @@ private Q_SLOTS:
 void TestEvaluationJob::itHurriesWhenItIsBehindAndCanBeInTime()
 {
     const auto setup =
-        prepareRun(bench::scenarioOf(bench::kLenet5, 1, 0.0), bench::randomPictures(bench::kLenet5, 100, 200), 1);
+        prepareRun(bench::scenarioOf(bench::kLenet5, 1, 0.0), bench::makeRandomDataset(bench::kLenet5, 100, 200), 1);
     QVERIFY(setup);
     EvaluationJob job(setup->net, setup->data);
     job.add(FlatArray(setup->net->flatSize()), {});
-    nn::Slot slot(setup->net);
+    nn::ExecutionSlot slot(setup->net);
     QVERIFY(job.runChunk(slot));
     QCOMPARE(job.shareDone(), 0.25);
     const double wholeS = 4.0 * job.cpuSeconds();

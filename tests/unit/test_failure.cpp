@@ -39,7 +39,7 @@ void TestFailure::aRateThatIsTooLargeIsADivergence()
     const Result<gossip::RunFiles> files = readRunFolder(folder);
     QVERIFY(files && files->summary);
     QCOMPARE(files->summary->failure, FailureKind::diverged);
-    QCOMPARE(failureSentence(files->scenario, *files->summary).str(), summary.reason.str());
+    QCOMPARE(describeFailure(files->scenario, *files->summary).str(), summary.reason.str());
 
     const std::vector<Remedy> remedies = remediesFor(summary.failure, scenario, folder);
     QCOMPARE(remedies.size(), std::size_t(2));
@@ -68,13 +68,13 @@ void TestFailure::aFullDiskIsToldByTheFolderAndLeavesAWayOn()
     const Result<gossip::RunFiles> files = readRunFolder(folder);
     QVERIFY(files && files->summary);  // there was room for that
     QCOMPARE(files->summary->failure, FailureKind::diskFull);
-    QVERIFY(failureSentence(files->scenario, *files->summary).str().starts_with("The disk was full after "));
+    QVERIFY(describeFailure(files->scenario, *files->summary).str().starts_with("The disk was full after "));
     QVERIFY(contentOf(folder + "/log.jsonl").contains(R"("failure":"disk_full")"));
 
     const std::vector<Remedy> remedies = remediesFor(summary.failure, scenario, folder);
     QCOMPARE(remedies.size(), std::size_t(2));
-    QCOMPARE(remedies[0].act, Remedy::Act::goOn);
-    QCOMPARE(remedies[1].act, Remedy::Act::chooseFolder);
+    QCOMPARE(remedies[0].action, Remedy::Action::resume);
+    QCOMPARE(remedies[1].action, Remedy::Action::chooseFolder);
     const auto resumed = Run::start(run->scenario(), nullptr, {.folder = folder, .resume = true});
     QVERIFY2(bool(resumed), resumed ? "" : resumed.error().str().c_str());
     QVERIFY(QFile::remove(state));
@@ -89,7 +89,7 @@ void TestFailure::aRemovedFolderAsksForAnother()
     QVERIFY(QDir(QString::fromStdString(folder)).removeRecursively());
     const Summary& summary = run->wait();
     QCOMPARE(summary.failure, FailureKind::folder);
-    QCOMPARE(remediesFor(summary.failure, run->scenario(), folder).front().act, Remedy::Act::chooseFolder);
+    QCOMPARE(remediesFor(summary.failure, run->scenario(), folder).front().action, Remedy::Action::chooseFolder);
     QVERIFY(!QFile::exists(QString::fromStdString(folder)));
 }
 
@@ -118,7 +118,7 @@ void TestFailure::missingAndOtherDataAreSaidToBeSo()
     const auto missing = datasets::load(spec);
     QVERIFY(!missing);
     QCOMPARE(missing.error().kind, FailureKind::data);
-    QCOMPARE(remediesFor(FailureKind::data, {}, {}).front().act, Remedy::Act::findData);
+    QCOMPARE(remediesFor(FailureKind::data, {}, {}).front().action, Remedy::Action::findData);
 
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();

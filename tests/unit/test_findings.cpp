@@ -12,8 +12,8 @@ using namespace gossip;
 
 namespace {
 
-/// Workers 0 to 3 in plant A with classes 0 to 4, 4 to 7 in plant B with the others.
-Scenario twoPlants()
+/// Workers 0 to 3 in site A with classes 0 to 4, 4 to 7 in site B with the others.
+Scenario twoSites()
 {
     Scenario scenario;
     scenario.workers.count = 8;
@@ -41,15 +41,15 @@ class TestFindings : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void protocolsBelongToTheFamilyOfWhatTheyDo();
-    void theLimitOfOnePlantCountsTestPictures();
-    void aPlantKnowsTheClassesAmongItsOwnSamples();
+    void theLimitOfOneSiteCountsTestImages();
+    void aSiteKnowsTheClassesAmongItsOwnSamples();
     void onlyWhoLearnsAloneHasALimit();
     void anIslandIsItsGroupEvenWhileSomeOfItAreDown();
     void aGoalIsReachedWhenTheNextEvaluationConfirmsIt();
     void aGoalGoesByTheChosenMeasure();
     void whoHasNoGoalNeverReachesIt();
     void aFieldsRangeIsTheOneThatTheScenarioTakes();
-    void accuraciesAreMeasuredOnSoManyPictures();
+    void accuraciesAreMeasuredOnSoManyImages();
     void precisionIsSettledByTimeAndTold_data();
     void precisionIsSettledByTimeAndTold();
 };
@@ -63,37 +63,37 @@ void TestFindings::protocolsBelongToTheFamilyOfWhatTheyDo()
     }
 }
 
-void TestFindings::theLimitOfOnePlantCountsTestPictures()
+void TestFindings::theLimitOfOneSiteCountsTestImages()
 {
-    Scenario scenario = twoPlants();
-    QCOMPARE(*onePlantLimit(scenario, nullptr), 0.5);
+    Scenario scenario = twoSites();
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, nullptr), 0.5);
     auto dataset = std::make_shared<Dataset>();
-    dataset->test.labels = {0, 1, 2, 3, 5, 5, 6, 7, 8, 9};  // four of plant A's classes, six of plant B's
-    QCOMPARE(*onePlantLimit(scenario, dataset), 0.6);
+    dataset->test.labels = {0, 1, 2, 3, 5, 5, 6, 7, 8, 9};  // four of site A's classes, six of site B's
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.6);
     scenario.dataset.partition.holders = {{4, {7}}, {0, {1, 5}}};  // B has them now, and one of them also A
-    QCOMPARE(*onePlantLimit(scenario, dataset), 0.7);
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.7);
     scenario.dataset.partition.kind = PartitionKind::iid;
-    QVERIFY(!onePlantLimit(scenario, dataset));
+    QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
 }
 
-void TestFindings::aPlantKnowsTheClassesAmongItsOwnSamples()
+void TestFindings::aSiteKnowsTheClassesAmongItsOwnSamples()
 {
-    Scenario scenario = twoPlants();
+    Scenario scenario = twoSites();
     scenario.dataset.partition.kind = PartitionKind::sites;
-    QVERIFY(!onePlantLimit(scenario, nullptr));
+    QVERIFY(!singleSiteAccuracyLimit(scenario, nullptr));
     auto dataset = std::make_shared<Dataset>();
     dataset->groupNames = {"A", "B"};
     dataset->train.labels = {0, 1, 0, 2, 1, 0};
     dataset->train.groups = {0, 0, 0, 1, 0, 1};
     dataset->test.labels = {0, 0, 1, 2, 2, 2, 2, 2, 0, 0};  // A knows 0 and 1, B 0 and 2
-    QCOMPARE(*onePlantLimit(scenario, dataset), 0.9);
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.9);
     dataset->train.groups[3] = 0;  // now A has seen everything
-    QVERIFY(!onePlantLimit(scenario, dataset));
+    QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
 }
 
 void TestFindings::onlyWhoLearnsAloneHasALimit()
 {
-    Scenario scenario = twoPlants();
+    Scenario scenario = twoSites();
     const auto limitOf = [&](const char* protocol) {
         scenario.protocol.id = protocol;
         return accuracyLimit(scenario, nullptr);
@@ -106,23 +106,23 @@ void TestFindings::onlyWhoLearnsAloneHasALimit()
 
 void TestFindings::anIslandIsItsGroupEvenWhileSomeOfItAreDown()
 {
-    const Scenario scenario = twoPlants();
+    const Scenario scenario = twoSites();
     QCOMPARE(islandNames(Islands{{0, 1, 2, 3}, {4, 5, 6, 7}}, scenario), (Names{"A", "B"}));
     const Islands someDown{{0, 2}, {4, 5, 6, 7}};
     QCOMPARE(islandNames(someDown, scenario), (Names{"A", "B"}));
-    QVERIFY(areGroups(someDown, scenario));
+    QVERIFY(islandsMatchGroups(someDown, scenario));
     // Two parts of one group, or parts of two groups, are no group.
     const Islands oneOut{{0}, {1, 2, 3}};
     QCOMPARE(islandNames(oneOut, scenario), (Names{"A-1", "A-2+A-3+A-4"}));
-    QVERIFY(!areGroups(oneOut, scenario));
+    QVERIFY(!islandsMatchGroups(oneOut, scenario));
     QCOMPARE(islandNames(Islands{{3, 4}, {5}}, scenario), (Names{"A-4+B-1", "B-2"}));
-    QVERIFY(!areGroups({{0, 4}, {1, 5}}, Scenario()));
+    QVERIFY(!islandsMatchGroups({{0, 4}, {1, 5}}, Scenario()));
 }
 
 void TestFindings::aGoalIsReachedWhenTheNextEvaluationConfirmsIt()
 {
-    GoalWatch watch(twoPlants());
-    QCOMPARE(watch.goal(), 0.8);
+    TargetAccuracyMonitor watch(twoSites());
+    QCOMPARE(watch.target(), 0.8);
     watch.add(evaluatedAt(10, 0.81));
     QVERIFY(!watch.reached());
     watch.add(evaluatedAt(12, 0.79));
@@ -136,9 +136,9 @@ void TestFindings::aGoalIsReachedWhenTheNextEvaluationConfirmsIt()
 
 void TestFindings::aGoalGoesByTheChosenMeasure()
 {
-    Scenario scenario = twoPlants();
+    Scenario scenario = twoSites();
     scenario.evaluation.metric = Metric::balancedAccuracy;
-    GoalWatch watch(scenario);
+    TargetAccuracyMonitor watch(scenario);
     const auto add = [&watch](double timeS, double accuracy, double balanced) {
         Record record = evaluatedAt(timeS, accuracy);
         record.metrics.balancedAccuracy = balanced;
@@ -154,36 +154,36 @@ void TestFindings::aGoalGoesByTheChosenMeasure()
 
 void TestFindings::whoHasNoGoalNeverReachesIt()
 {
-    Scenario scenario = twoPlants();
+    Scenario scenario = twoSites();
     scenario.evaluation.goal = 0.0;
-    GoalWatch none(scenario);
+    TargetAccuracyMonitor none(scenario);
     none.add(evaluatedAt(1, 0.9));
     none.add(evaluatedAt(2, 0.9));
     QVERIFY(!none.reached());
     scenario = Scenario();
     scenario.workload = Workload::averaging;  // has no accuracy
-    QCOMPARE(GoalWatch(scenario).goal(), 0.0);
+    QCOMPARE(TargetAccuracyMonitor(scenario).target(), 0.0);
 }
 
 void TestFindings::aFieldsRangeIsTheOneThatTheScenarioTakes()
 {
     Scenario scenario = *checkScenario(Scenario());
-    const double most = fieldOf(scenario, "workers.count")->maximum;
+    const double most = effectiveFieldInfo(scenario, "workers.count")->maximum;
     QVERIFY(setFieldValue(scenario, "workers.count", std::to_string(int(most))));
     QVERIFY(!setFieldValue(scenario, "workers.count", std::to_string(int(most) + 1)));
     scenario.workload = Workload::averaging;
-    QVERIFY(fieldOf(scenario, "workers.count")->maximum > most);
-    QVERIFY(!fieldOf(scenario, "workers.groups") && !fieldOf(scenario, "nothing"));
+    QVERIFY(effectiveFieldInfo(scenario, "workers.count")->maximum > most);
+    QVERIFY(!effectiveFieldInfo(scenario, "workers.groups") && !effectiveFieldInfo(scenario, "nothing"));
 }
 
-void TestFindings::accuraciesAreMeasuredOnSoManyPictures()
+void TestFindings::accuraciesAreMeasuredOnSoManyImages()
 {
     EvaluationSpec evaluation;
     evaluation.samples = 0;
     evaluation.workerSamples = 1000;
-    QCOMPARE(testedPictures(evaluation, 10000).outputModel, 10000);
-    QCOMPARE(testedPictures(evaluation, 10000).singleWorkers, 1000);
-    QCOMPARE(testedPictures(evaluation, 600).singleWorkers, 600);
+    QCOMPARE(evaluationSampleCounts(evaluation, 10000).outputModel, 10000);
+    QCOMPARE(evaluationSampleCounts(evaluation, 10000).localModels, 1000);
+    QCOMPARE(evaluationSampleCounts(evaluation, 600).localModels, 600);
 }
 
 void TestFindings::precisionIsSettledByTimeAndTold_data()
@@ -216,14 +216,14 @@ void TestFindings::precisionIsSettledByTimeAndTold()
     QFETCH(QString, note);
     const bool isComparable = wanted != Precision::f32 && hasBf16;
     int measured = 0;
-    const auto found = settlePrecision(wanted, hasBf16, [&] {
+    const auto found = resolvePrecision(wanted, hasBf16, [&] {
         ++measured;
         return StepTimes{54.0, bf16Ms};
     });
     QCOMPARE(measured, isComparable ? 1 : 0);
     QTEST(wanted, "used");
     QVERIFY(!found || found->used == wanted);
-    const std::optional<Message> told = found ? precisionNote(*found) : std::nullopt;
+    const std::optional<LocalizedText> told = found ? precisionNote(*found) : std::nullopt;
     QCOMPARE(told ? QString::fromStdString(told->str()) : QString(), note);
 }
 

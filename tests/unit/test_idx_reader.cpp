@@ -19,15 +19,15 @@ class TestIdxReader : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void init();
-    void picturesReadBackPlainAndGzipped_data();
-    void picturesReadBackPlainAndGzipped();
+    void imagesReadBackPlainAndGzipped_data();
+    void imagesReadBackPlainAndGzipped();
     void labelsReadBack();
     void gzipOfSeveralMembersIsOneContent();
     void zerosBehindAGzipMemberArePadding();
     void relativesOfTheFormatAreTheSameContent();
-    void aLimitReadsTheFirstPicturesOnly();
-    void hostilePicturesAreOneSentence_data();
-    void hostilePicturesAreOneSentence();
+    void aLimitReadsTheFirstImagesOnly();
+    void hostileImagesAreOneSentence_data();
+    void hostileImagesAreOneSentence();
     void hostileLabelsAreOneSentence_data();
     void hostileLabelsAreOneSentence();
     void whatIsNoReadableFileIsOneSentence();
@@ -64,28 +64,28 @@ void TestIdxReader::init()
     QVERIFY(m_folder->isValid());
 }
 
-void TestIdxReader::picturesReadBackPlainAndGzipped_data()
+void TestIdxReader::imagesReadBackPlainAndGzipped_data()
 {
     QTest::addColumn<bool>("packed");
     QTest::newRow("plain") << false;
     QTest::newRow("gzip") << true;
 }
 
-void TestIdxReader::picturesReadBackPlainAndGzipped()
+void TestIdxReader::imagesReadBackPlainAndGzipped()
 {
     QFETCH(bool, packed);
-    const QByteArray content = idxfiles::pictures(7, 3, 4);
+    const QByteArray content = idxfiles::images(7, 3, 4);
     const QString path =
         idxfiles::write(folder(), QStringLiteral("絵 (1).idx"), packed ? idxfiles::gzip(content) : content);
-    const auto pictures = readIdxPictures(path.toStdString());
-    QVERIFY2(pictures, pictures ? "" : pictures.error().str().c_str());
-    QCOMPARE(pictures->shape.channels, 1);
-    QCOMPARE(pictures->shape.height, 3);
-    QCOMPARE(pictures->shape.width, 4);
-    QCOMPARE(pictures->total, std::size_t(7));
-    QCOMPARE(pictures->pixels.size(), std::size_t(84));
+    const auto images = readIdxImages(path.toStdString());
+    QVERIFY2(images, images ? "" : images.error().str().c_str());
+    QCOMPARE(images->shape.channels, 1);
+    QCOMPARE(images->shape.height, 3);
+    QCOMPARE(images->shape.width, 4);
+    QCOMPARE(images->total, std::size_t(7));
+    QCOMPARE(images->pixels.size(), std::size_t(84));
     for (std::size_t i = 0; i < 84; ++i) {
-        QCOMPARE(pictures->pixels[i], std::uint8_t(i));
+        QCOMPARE(images->pixels[i], std::uint8_t(i));
     }
 }
 
@@ -102,23 +102,23 @@ void TestIdxReader::labelsReadBack()
 
 void TestIdxReader::gzipOfSeveralMembersIsOneContent()
 {
-    const QByteArray content = idxfiles::pictures(7, 3, 4);
+    const QByteArray content = idxfiles::images(7, 3, 4);
     const QByteArray packed =
         idxfiles::gzip(content.left(9)) + idxfiles::gzip(content.mid(9, 20)) + idxfiles::gzip(content.mid(29));
-    const auto pictures = readIdxPictures(idxfiles::write(folder(), QStringLiteral("p.gz"), packed).toStdString());
-    QVERIFY2(pictures, pictures ? "" : pictures.error().str().c_str());
-    QCOMPARE(pictures->pixels.back(), std::uint8_t(83));
+    const auto images = readIdxImages(idxfiles::write(folder(), QStringLiteral("p.gz"), packed).toStdString());
+    QVERIFY2(images, images ? "" : images.error().str().c_str());
+    QCOMPARE(images->pixels.back(), std::uint8_t(83));
 }
 
 void TestIdxReader::zerosBehindAGzipMemberArePadding()
 {
-    const QByteArray content = idxfiles::pictures(7, 3, 4);
+    const QByteArray content = idxfiles::images(7, 3, 4);
     const QByteArray zeros(100000, '\0');  // more than is read at once
     for (const QByteArray& packed : {idxfiles::gzip(content) + zeros, idxfiles::gzip(content.left(9)) + zeros +
                                                                           idxfiles::gzip(content.mid(9)) + zeros}) {
-        const auto pictures = readIdxPictures(idxfiles::write(folder(), QStringLiteral("p.gz"), packed).toStdString());
-        QVERIFY2(pictures, pictures ? "" : pictures.error().str().c_str());
-        QCOMPARE(pictures->pixels.back(), std::uint8_t(83));
+        const auto images = readIdxImages(idxfiles::write(folder(), QStringLiteral("p.gz"), packed).toStdString());
+        QVERIFY2(images, images ? "" : images.error().str().c_str());
+        QCOMPARE(images->pixels.back(), std::uint8_t(83));
     }
 }
 
@@ -128,10 +128,10 @@ void TestIdxReader::relativesOfTheFormatAreTheSameContent()
     const auto at = [this](const QByteArray& content) {
         return write(folder(), QStringLiteral("f"), content).toStdString();
     };
-    const QByteArray pixels = pictures(7, 3, 4).mid(16);
+    const QByteArray pixels = images(7, 3, 4).mid(16);
     const std::vector<std::uint8_t> expected(pixels.begin(), pixels.end());
     for (const QByteArray& head : {header(0x804, {7, 3, 4, 1}), header(0x804, {7, 1, 3, 4})}) {
-        const auto read = readIdxPictures(at(head + pixels));
+        const auto read = readIdxImages(at(head + pixels));
         QVERIFY2(read, read ? "" : read.error().str().c_str());
         QCOMPARE(read->shape, (ImageShape{1, 3, 4}));
         QCOMPARE(read->pixels, expected);
@@ -142,30 +142,30 @@ void TestIdxReader::relativesOfTheFormatAreTheSameContent()
         QVERIFY2(read, read ? "" : read.error().str().c_str());
         QCOMPARE(*read, *usual);
     }
-    const auto colour = readIdxPictures(at(header(0x804, {1, 3, 4, 3}) + QByteArray(36, 'x')));
-    QVERIFY(!colour && colour.error().str().find("pictures with 3 values a pixel") != std::string::npos);
+    const auto color = readIdxImages(at(header(0x804, {1, 3, 4, 3}) + QByteArray(36, 'x')));
+    QVERIFY(!color && color.error().str().find("pictures with 3 values a pixel") != std::string::npos);
     const auto negative = readIdxLabels(at(header(0xC01, {2}) + number(3) + number(0xFFFFFFFFU)));
     QVERIFY(!negative && negative.error().str().find("label -1 of picture 1 is not possible") != std::string::npos);
 }
 
-void TestIdxReader::aLimitReadsTheFirstPicturesOnly()
+void TestIdxReader::aLimitReadsTheFirstImagesOnly()
 {
     // What lies behind the limit is not even looked at: here it is missing, which only a plain file's size betrays.
-    const QByteArray packed = idxfiles::gzip(idxfiles::pictures(900, 30, 30));
+    const QByteArray packed = idxfiles::gzip(idxfiles::images(900, 30, 30));
     const QString path = idxfiles::write(folder(), QStringLiteral("p.gz"), packed.left(packed.size() - 30));
-    const auto pictures = readIdxPictures(path.toStdString(), 2);
-    QVERIFY2(pictures, pictures ? "" : pictures.error().str().c_str());
-    QCOMPARE(pictures->total, std::size_t(900));
-    QCOMPARE(pictures->pixels.size(), std::size_t(1800));
-    QVERIFY(!readIdxPictures(path.toStdString()));
+    const auto images = readIdxImages(path.toStdString(), 2);
+    QVERIFY2(images, images ? "" : images.error().str().c_str());
+    QCOMPARE(images->total, std::size_t(900));
+    QCOMPARE(images->pixels.size(), std::size_t(1800));
+    QVERIFY(!readIdxImages(path.toStdString()));
 }
 
-void TestIdxReader::hostilePicturesAreOneSentence_data()
+void TestIdxReader::hostileImagesAreOneSentence_data()
 {
     using namespace idxfiles;
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("reason");
-    const QByteArray good = pictures(4, 3, 2);
+    const QByteArray good = images(4, 3, 2);
     QByteArray packed = gzip(good);
     QTest::newRow("empty") << QByteArray() << "ends too early";
     QTest::newRow("cut in the header") << good.left(13) << "ends too early";
@@ -197,14 +197,14 @@ void TestIdxReader::hostilePicturesAreOneSentence_data()
     QTest::newRow("packed twice") << gzip(gzip(good)) << "starts with 0x1f8b";
 }
 
-void TestIdxReader::hostilePicturesAreOneSentence()
+void TestIdxReader::hostileImagesAreOneSentence()
 {
     QFETCH(QByteArray, content);
     QFETCH(QString, reason);
     const QString path = idxfiles::write(folder(), QStringLiteral("pictures"), content);
-    const auto pictures = readIdxPictures(path.toStdString());
-    QVERIFY(!pictures);
-    const QString sentence = QString::fromStdString(pictures.error().str());
+    const auto images = readIdxImages(path.toStdString());
+    QVERIFY(!images);
+    const QString sentence = QString::fromStdString(images.error().str());
     QVERIFY2(sentence.contains(reason) && sentence.contains(path) && !sentence.contains(QLatin1Char('\n')),
              qPrintable(sentence));
 }
@@ -214,7 +214,7 @@ void TestIdxReader::hostileLabelsAreOneSentence_data()
     using namespace idxfiles;
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("reason");
-    QTest::newRow("pictures instead") << pictures(4, 3, 2) << "starts with 0x00000803 instead of 0x00000801";
+    QTest::newRow("pictures instead") << images(4, 3, 2) << "starts with 0x00000803 instead of 0x00000801";
     QTest::newRow("none") << header(0x801, {0}) << "0 entries";
     QTest::newRow("fewer than it says") << labels(9).left(16) << "ends too early";
     QTest::newRow("more than it says") << labels(9) + '\1' << "more than its header says";
@@ -235,8 +235,8 @@ void TestIdxReader::hostileLabelsAreOneSentence()
 void TestIdxReader::whatIsNoReadableFileIsOneSentence()
 {
     const auto failure = [](const QString& path) {
-        const auto pictures = readIdxPictures(path.toStdString());
-        return pictures ? QString() : QString::fromStdString(pictures.error().str());
+        const auto images = readIdxImages(path.toStdString());
+        return images ? QString() : QString::fromStdString(images.error().str());
     };
     QVERIFY(failure(folder().filePath(QStringLiteral("nothing"))).startsWith(QStringLiteral("There is no file")));
     QVERIFY(failure(folder().path()).endsWith(QStringLiteral("is not a file")));
@@ -249,10 +249,10 @@ void TestIdxReader::theHeadersClaimIsCheckedBeforeMemoryIsTaken()
 {
     // 17 bytes that claim 4 TB; and a packed file that could hold what it claims, but more than is taken into memory.
     const auto claim = idxfiles::header(0x803, {0xFFFFFFFFU, 32, 32});
-    const auto lie = readIdxPictures(idxfiles::write(folder(), QStringLiteral("lie"), claim + 'x').toStdString());
+    const auto lie = readIdxImages(idxfiles::write(folder(), QStringLiteral("lie"), claim + 'x').toStdString());
     QVERIFY(!lie && QString::fromStdString(lie.error().str()).contains(QStringLiteral("ends too early")));
     const QByteArray bomb = idxfiles::gzip(idxfiles::header(0x803, {2000, 1024, 1024})) + QByteArray(3 << 20, '\0');
-    const auto large = readIdxPictures(idxfiles::write(folder(), QStringLiteral("bomb"), bomb).toStdString());
+    const auto large = readIdxImages(idxfiles::write(folder(), QStringLiteral("bomb"), bomb).toStdString());
     QVERIFY(!large);
     QVERIFY2(
         QString::fromStdString(large.error().str()).contains(QStringLiteral("holds 2000 MB, more than the 1024 MB")),
@@ -261,15 +261,15 @@ void TestIdxReader::theHeadersClaimIsCheckedBeforeMemoryIsTaken()
 
 void TestIdxReader::aBombIsUnpackedNoFurtherThanItsHeaderSays()
 {
-    // 20 MB of zeros behind a header that claims four pictures. The packed data are cut off at their end: a reader that
+    // 20 MB of zeros behind a header that claims four images. The packed data are cut off at their end: a reader that
     // unpacked them all would complain about that instead.
-    const QByteArray bomb = idxfiles::gzip(idxfiles::pictures(4, 3, 2) + QByteArray(20 << 20, '\0'));
+    const QByteArray bomb = idxfiles::gzip(idxfiles::images(4, 3, 2) + QByteArray(20 << 20, '\0'));
     QVERIFY(bomb.size() < 1 << 20);
-    const auto pictures =
-        readIdxPictures(idxfiles::write(folder(), QStringLiteral("bomb.gz"), bomb.left(bomb.size() - 9)).toStdString());
-    QVERIFY(!pictures);
-    QVERIFY2(QString::fromStdString(pictures.error().str()).contains(QStringLiteral("more than its header says")),
-             pictures.error().str().c_str());
+    const auto images =
+        readIdxImages(idxfiles::write(folder(), QStringLiteral("bomb.gz"), bomb.left(bomb.size() - 9)).toStdString());
+    QVERIFY(!images);
+    QVERIFY2(QString::fromStdString(images.error().str()).contains(QStringLiteral("more than its header says")),
+             images.error().str().c_str());
 }
 
 void TestIdxReader::aFolderLoadsWithClassesNamedByNumbers()
@@ -309,13 +309,13 @@ void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence_data()
     QTest::addColumn<QString>("file");
     QTest::addColumn<QByteArray>("content");  // empty: the file is removed
     QTest::addColumn<QString>("reason");
-    const auto testPictures = QStringLiteral("t10k-images-idx3-ubyte");
+    const auto testImages = QStringLiteral("t10k-images-idx3-ubyte");
     const auto testLabels = QStringLiteral("t10k-labels-idx1-ubyte");
-    QTest::newRow("missing pictures") << testPictures << QByteArray()
+    QTest::newRow("missing pictures") << testImages << QByteArray()
                                       << "There is no file t10k-images-idx3-ubyte or t10k-images-idx3-ubyte.gz";
     QTest::newRow("missing labels") << testLabels << QByteArray() << "There is no file t10k-labels-idx1-ubyte";
     QTest::newRow("another number of labels") << testLabels << labels(19) << "holds 20 pictures but";
-    QTest::newRow("another size") << testPictures << pictures(20, 5, 6) << "differ in size";
+    QTest::newRow("another size") << testImages << images(20, 5, 6) << "differ in size";
     QTest::newRow("label beyond training's")
         << testLabels << labels(20, 11) << "label 10 of picture 10 is out of range";
 }
@@ -359,7 +359,7 @@ void TestIdxReader::relativesOfMnistLoadUnderTheirNames()
     QFETCH(QString, testing);
     const bool wide = training.startsWith(QLatin1String("qmnist"));
     for (const auto& [name, count] : {std::pair(training, 40U), std::pair(testing, 20U)}) {
-        write(folder(), name.arg(QStringLiteral("images")), pictures(count, 6, 5));
+        write(folder(), name.arg(QStringLiteral("images")), images(count, 6, 5));
         write(folder(), name.arg(QStringLiteral("labels")), wide ? wideLabels(count, 8) : labels(count));
     }
     DatasetSpec spec;
@@ -440,7 +440,7 @@ void TestIdxReader::theFolderOfTheEnvironmentComesFirst()
     idxfiles::writeDataset(QDir(folder().filePath(QStringLiteral("fashion-mnist"))));
     qputenv("GOSSIPLAB_DATA", folder().path().toUtf8());
     const auto data = load(DatasetSpec{});
-    const auto known = catalogue();
+    const auto known = catalog();
     qunsetenv("GOSSIPLAB_DATA");
     QVERIFY2(data, data ? "" : data.error().str().c_str());
     QCOMPARE((*data)->train.count(), std::size_t(40));
@@ -480,7 +480,7 @@ void TestIdxReader::anUnknownDatasetIsOneSentence()
 
 void TestIdxReader::fashionMnistIsTheRealOne()
 {
-    if (!catalogue()[0].available) {
+    if (!catalog()[0].available) {
         QSKIP("Fashion-MNIST is not on this machine (package dataset-fashion-mnist)");
     }
     const auto data = load(DatasetSpec{});

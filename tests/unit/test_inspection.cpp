@@ -25,9 +25,9 @@ using Pile = std::vector<Piece>;
 
 constexpr int kGood = 1;  // of three classes
 
-LabelledImages labelsOf(const Pile& pile)
+LabeledSamples labelsOf(const Pile& pile)
 {
-    LabelledImages part;
+    LabeledSamples part;
     for (const Piece& piece : pile) {
         part.labels.push_back(piece.isDefect ? 2 : kGood);
     }
@@ -39,7 +39,7 @@ Evaluation answersTo(const Pile& pile)
 {
     Evaluation answers;
     for (std::size_t i = pile.size(); i-- > 0;) {
-        answers.looked.push_back(std::uint32_t(i));
+        answers.sampleIndices.push_back(std::uint32_t(i));
         answers.probabilities.insert(answers.probabilities.end(),
                                      {0.25F * pile[i].score, 1.0F - pile[i].score, 0.75F * pile[i].score});
     }
@@ -52,7 +52,7 @@ Inspection inspected(const Pile& test, const Pile& validation = {})
     data.classNames = {"dent", "good", "scratch"};
     data.test = labelsOf(test);
     data.validation = labelsOf(validation);
-    return *inspect(data, kGood, answersTo(test), answersTo(validation));
+    return *computeInspection(data, kGood, answersTo(test), answersTo(validation));
 }
 
 /// A model that is right more often than not.
@@ -68,9 +68,9 @@ Pile randomPile(std::mt19937& random, int size)
     return pile;
 }
 
-WrongPieces counted(const Pile& pile, double threshold)
+InspectionErrors counted(const Pile& pile, double threshold)
 {
-    WrongPieces wrong;
+    InspectionErrors wrong;
     for (const Piece& piece : pile) {
         const bool sortedOut = double(piece.score) >= threshold;
         wrong.misses += piece.isDefect && !sortedOut ? 1 : 0;
@@ -97,12 +97,12 @@ private Q_SLOTS:
     void theCheapestThresholdIsCheaperThanAllOthers();
     void withoutMissCostsTheFewestFalseAlarms();
     void aLongCurveIsShortAndKeepsWhatMatters();
-    void theThresholdIsChosenByOtherPicturesThanItIsJudgedBy();
+    void theThresholdIsChosenByOtherImagesThanItIsJudgedBy();
     void byFewPiecesNoThresholdIsChosen();
     void whoseDefectsAreRareGetsMostlyFalseAlarms();
     void sentencesSayWhatSoManyPiecesShow();
     void pairedModelsAreJudgedLikeCoins();
-    void onlyPicturesThatBothLookedAtAreCompared();
+    void onlyImagesThatBothLookedAtAreCompared();
     void theSurestMistakesComeFirst();
     void aRunFolderGivesItBack();
     void whatNoRunWritesIsNoInspection();
@@ -112,19 +112,20 @@ private Q_SLOTS:
 void TestInspection::limitsAreWhereTheCountBecomesRare()
 {
     constexpr double kSquare = 1.959964 * 1.959964;
-    for (const Share share : {Share{1, 7}, Share{3, 50}, Share{25, 50}, Share{999, 1000}, Share{7, 7}}) {
-        const Limits limits = wilsonLimits(share);
-        QVERIFY(limits.low < share.rate() && (limits.high > share.rate() || share.count == share.of));
+    for (const Proportion share :
+         {Proportion{1, 7}, Proportion{3, 50}, Proportion{25, 50}, Proportion{999, 1000}, Proportion{7, 7}}) {
+        const ConfidenceInterval limits = wilsonInterval(share);
+        QVERIFY(limits.low < share.rate() && (limits.high > share.rate() || share.count == share.total));
         for (const double p : {limits.low, limits.high}) {
             const double distance = share.rate() - p;
-            QVERIFY(isNear(distance * distance, kSquare * p * (1.0 - p) / double(share.of), 1e-7));
+            QVERIFY(isNear(distance * distance, kSquare * p * (1.0 - p) / double(share.total), 1e-7));
         }
     }
     const std::pair<std::uint64_t, double> ofNone[] = {{5, 43.4},  {10, 27.8},  {20, 16.1}, {30, 11.4},
                                                        {50, 7.13}, {100, 3.70}, {300, 1.26}};
     for (const auto& [of, percent] : ofNone) {
-        QVERIFY(isNear(100.0 * wilsonLimits({0, of}).high, percent, 0.06));
-        QCOMPARE(wilsonLimits({0, of}).low, 0.0);
+        QVERIFY(isNear(100.0 * wilsonInterval({0, of}).high, percent, 0.06));
+        QCOMPARE(wilsonInterval({0, of}).low, 0.0);
     }
 }
 
@@ -133,13 +134,13 @@ void TestInspection::withoutAHitTheLimitIsAsTabulated()
     const std::pair<std::uint64_t, double> table[] = {{5, 45.1},  {10, 25.9},  {20, 13.9}, {30, 9.5},
                                                       {50, 5.82}, {100, 2.95}, {300, 0.99}};
     for (const auto& [of, percent] : table) {
-        QVERIFY(isNear(100.0 * limitOfNone(of), percent, 0.06));
-        QVERIFY(isNear(std::pow(1.0 - limitOfNone(of), double(of)), 0.05, 1e-12));
-        QCOMPARE(limitsOf({0, of}).high, limitOfNone(of));
+        QVERIFY(isNear(100.0 * zeroCountUpperBound(of), percent, 0.06));
+        QVERIFY(isNear(std::pow(1.0 - zeroCountUpperBound(of), double(of)), 0.05, 1e-12));
+        QCOMPARE(confidenceIntervalOf({0, of}).high, zeroCountUpperBound(of));
     }
-    QCOMPARE(neededWithoutHit(0.01), 299U);
-    QVERIFY(limitOfNone(299) < 0.01 && limitOfNone(298) > 0.01);
-    QCOMPARE(limitsOf({1, 50}).high, wilsonLimits({1, 50}).high);
+    QCOMPARE(zeroCountSampleSize(0.01), 299U);
+    QVERIFY(zeroCountUpperBound(299) < 0.01 && zeroCountUpperBound(298) > 0.01);
+    QCOMPARE(confidenceIntervalOf({1, 50}).high, wilsonInterval({1, 50}).high);
 }
 
 void TestInspection::theGoodClassIsTheOnlyOneThatSaysSo()
@@ -176,7 +177,7 @@ void TestInspection::everyPointOfTheCurveCountsRight()
             QVERIFY(point.threshold > before);
             before = point.threshold;
             QVERIFY(point.test == counted(pile, point.threshold));
-            QVERIFY(point.chosenBy == point.test);
+            QVERIFY(point.selection == point.test);
         }
         QCOMPARE(inspection.point().threshold, 0.5);
     }
@@ -189,8 +190,8 @@ void TestInspection::theCheapestThresholdIsCheaperThanAllOthers()
     for (int i = 0; i < test::seeds(100); ++i) {
         const Pile pile = randomPile(random, 400);
         const Inspection inspection = inspected(pile);
-        const LineTerms terms{1000.0 * price(random) / 101.0, price(random), price(random)};
-        const auto costOf = [&](const WrongPieces& wrong) {  // of 1,000 pieces
+        const ProductionAssumptions terms{1000.0 * price(random) / 101.0, price(random), price(random)};
+        const auto costOf = [&](const InspectionErrors& wrong) {  // of 1,000 pieces
             const double missed = terms.defectsPerThousand * double(wrong.misses) / double(inspection.test.defects);
             const double alarms =
                 (1000.0 - terms.defectsPerThousand) * double(wrong.falseAlarms) / double(inspection.test.good);
@@ -203,7 +204,7 @@ void TestInspection::theCheapestThresholdIsCheaperThanAllOthers()
         for (const Piece& piece : pile) {
             least = std::min(least, costOf(counted(pile, piece.score)));
         }
-        const ThresholdPoint& found = inspection.curve[cheapestPlace(inspection, terms)];
+        const ThresholdPoint& found = inspection.curve[lowestCostIndex(inspection, terms)];
         QVERIFY2(costOf(found.test) <= least * (1.0 + 1e-12),
                  qPrintable(QStringLiteral("%1 %2").arg(costOf(found.test)).arg(least)));
     }
@@ -215,12 +216,12 @@ void TestInspection::withoutMissCostsTheFewestFalseAlarms()
     for (int i = 0; i < test::seeds(50); ++i) {
         const Pile pile = randomPile(random, 300);
         const Inspection inspection = inspected(pile);
-        const ThresholdPoint& found = inspection.curve[placeWithoutMiss(inspection)];
+        const ThresholdPoint& found = inspection.curve[zeroMissIndex(inspection)];
         float lowest = 1.0F;  // score of a defect
         for (const Piece& piece : pile) {
             lowest = piece.isDefect ? std::min(lowest, piece.score) : lowest;
         }
-        QVERIFY((found.test == WrongPieces{0, counted(pile, lowest).falseAlarms}));
+        QVERIFY((found.test == InspectionErrors{0, counted(pile, lowest).falseAlarms}));
     }
 }
 
@@ -239,7 +240,7 @@ void TestInspection::aLongCurveIsShortAndKeepsWhatMatters()
     QVERIFY(inspection.curve.back().test.falseAlarms < 200);
 }
 
-void TestInspection::theThresholdIsChosenByOtherPicturesThanItIsJudgedBy()
+void TestInspection::theThresholdIsChosenByOtherImagesThanItIsJudgedBy()
 {
     Pile validation;
     Pile test;
@@ -250,12 +251,12 @@ void TestInspection::theThresholdIsChosenByOtherPicturesThanItIsJudgedBy()
         test.push_back({i < 10 ? 0.25F : 0.35F, true});
     }
     const Inspection inspection = inspected(test, validation);
-    QVERIFY((inspection.validation == std::optional(Pieces{40, 40})));
+    QVERIFY((inspection.validation == std::optional(PieceCounts{40, 40})));
     const ThresholdPoint& point = inspection.point();
     QVERIFY(isNear(point.threshold, 0.3, 1e-6));
-    QVERIFY((point.chosenBy == WrongPieces{0, 0}));
-    QVERIFY((point.test == WrongPieces{10, 0}));
-    QCOMPARE(inspection.misses(point), (Share{10, 40}));
+    QVERIFY((point.selection == InspectionErrors{0, 0}));
+    QVERIFY((point.test == InspectionErrors{10, 0}));
+    QCOMPARE(inspection.misses(point), (Proportion{10, 40}));
     QCOMPARE(inspection.rule().goodClass, std::string("good"));
 }
 
@@ -273,22 +274,24 @@ void TestInspection::byFewPiecesNoThresholdIsChosen()
     Dataset data;  // without a defect nothing can be said
     data.classNames = {"dent", "good", "scratch"};
     data.test = labelsOf({{0.1F, false}});
-    QVERIFY(!inspect(data, kGood, answersTo({{0.1F, false}})));
+    QVERIFY(!computeInspection(data, kGood, answersTo({{0.1F, false}})));
 }
 
 void TestInspection::whoseDefectsAreRareGetsMostlyFalseAlarms()
 {
-    const Pieces tried{100, 100};
-    const WrongPieces wrong{5, 5};  // 95 % found, 5 % false alarms
-    const auto share = [&](double defects) { return onTheLine(tried, wrong, {defects, 0.0, 0.0}).trueAlarms(); };
+    const PieceCounts tried{100, 100};
+    const InspectionErrors wrong{5, 5};  // 95 % found, 5 % false alarms
+    const auto share = [&](double defects) {
+        return forecastProduction(tried, wrong, {defects, 0.0, 0.0}).precision();
+    };
     QVERIFY(isNear(share(500.0), 0.95, 0.001));
     QVERIFY(isNear(share(10.0), 0.16, 0.002));
     QVERIFY(isNear(share(1.0), 0.019, 0.0005));
-    const LineView view = onTheLine(tried, wrong, {10.0, 100.0, 2.0});
-    QVERIFY(isNear(view.toLookAt(), 9.5 + 49.5, 1e-9));
+    const ProductionForecast view = forecastProduction(tried, wrong, {10.0, 100.0, 2.0});
+    QVERIFY(isNear(view.rejected(), 9.5 + 49.5, 1e-9));
     QVERIFY(isNear(view.cost, 0.5 * 100.0 + 49.5 * 2.0, 1e-9));
-    QCOMPARE(onTheLine({30, 70}, {0, 0}, {}).defects, 300.0);  // not told: as many as were tested
-    QCOMPARE(onTheLine({1, 1}, {1, 0}, {}).trueAlarms(), 0.0);
+    QCOMPARE(forecastProduction({30, 70}, {0, 0}, {}).defects, 300.0);  // not told: as many as were tested
+    QCOMPARE(forecastProduction({1, 1}, {1, 0}, {}).precision(), 0.0);
 }
 
 void TestInspection::sentencesSayWhatSoManyPiecesShow()
@@ -299,7 +302,7 @@ void TestInspection::sentencesSayWhatSoManyPiecesShow()
         pile.insert(pile.end(), std::size_t(missed), {0.2F, true});
         const Inspection inspection = inspected(pile);
         QStringList said;
-        for (const Message& sentence : conclusions(inspection, inspection.point())) {
+        for (const LocalizedText& sentence : inspectionConclusions(inspection, inspection.point())) {
             said << QString::fromStdString(sentence.str());
         }
         return said;
@@ -325,8 +328,8 @@ void TestInspection::pairedModelsAreJudgedLikeCoins()
         for (std::uint64_t k = 0; 2 * k <= n; ++k) {
             tail += row[k];
             const double chance = std::min(1.0, 2.0 * tail / std::exp2(double(n)));
-            QVERIFY(isNear(pairedModels(k, n - k).chance, chance, 1e-12));
-            QVERIFY(isNear(pairedModels(n - k, k).chance, chance, 1e-12));
+            QVERIFY(isNear(mcNemarTest(k, n - k).pValue, chance, 1e-12));
+            QVERIFY(isNear(mcNemarTest(n - k, k).pValue, chance, 1e-12));
         }
         std::vector<double> next(n + 2, 1.0);
         for (std::size_t k = 1; k <= n; ++k) {
@@ -334,40 +337,40 @@ void TestInspection::pairedModelsAreJudgedLikeCoins()
         }
         row = std::move(next);
     }
-    QVERIFY(!pairedModels(0, 5).differ());
-    QVERIFY(pairedModels(0, 6).differ());
+    QVERIFY(!mcNemarTest(0, 5).isSignificant());
+    QVERIFY(mcNemarTest(0, 6).isSignificant());
     // Of many, as the normal distribution has it: 1,900 and 2,100 are √10 deviations from the middle, less half a one.
     QVERIFY(
-        isNear(pairedModels(1900, 2100).chance, std::erfc((100.0 - 0.5) / std::sqrt(1000.0) / std::sqrt(2.0)), 1e-4));
-    const Message better = sentenceOf(pairedModels(2, 20), "Mean model", "A-1");
+        isNear(mcNemarTest(1900, 2100).pValue, std::erfc((100.0 - 0.5) / std::sqrt(1000.0) / std::sqrt(2.0)), 1e-4));
+    const LocalizedText better = describeMcNemarResult(mcNemarTest(2, 20), "Mean model", "A-1");
     QCOMPARE(better.str(), std::string("A-1 is better than Mean model, and not by chance: A-1 alone is right on 20 "
                                        "pictures, Mean model alone on 2."));
-    QVERIFY(sentenceOf(pairedModels(2, 4), "a", "b").str().find("nobody can tell") != std::string::npos);
+    QVERIFY(describeMcNemarResult(mcNemarTest(2, 4), "a", "b").str().find("nobody can tell") != std::string::npos);
 }
 
-void TestInspection::onlyPicturesThatBothLookedAtAreCompared()
+void TestInspection::onlyImagesThatBothLookedAtAreCompared()
 {
-    LabelledImages pictures;
-    pictures.labels = {0, 1, 0, 1};
+    LabeledSamples images;
+    images.labels = {0, 1, 0, 1};
     Evaluation first;
-    first.looked = {3, 2, 1, 0};
+    first.sampleIndices = {3, 2, 1, 0};
     first.probabilities = {0.1F, 0.9F, 0.8F, 0.2F, 0.3F, 0.7F, 0.9F, 0.1F};  // all right
     Evaluation second;
-    second.looked = {3, 2};
+    second.sampleIndices = {3, 2};
     second.probabilities = {0.8F, 0.2F, 0.8F, 0.2F};  // wrong, right
-    const PairedModels models = pairedModels(first, second, pictures);
+    const McNemarResult models = mcNemarTest(first, second, images);
     QCOMPARE(models.onlyFirst, 1U);
     QCOMPARE(models.onlySecond, 0U);
 }
 
 void TestInspection::theSurestMistakesComeFirst()
 {
-    LabelledImages pictures;
-    pictures.labels = {0, 1, 0, 1, 0};
+    LabeledSamples images;
+    images.labels = {0, 1, 0, 1, 0};
     Evaluation answers;
-    answers.looked = {4, 3, 2, 1, 0};
+    answers.sampleIndices = {4, 3, 2, 1, 0};
     answers.probabilities = {0.4F, 0.6F, 0.1F, 0.9F, 0.05F, 0.95F, 0.6F, 0.4F, NAN, NAN};
-    const std::vector<SureMistake> found = sureMistakes(answers, pictures);
+    const std::vector<ConfidentMistake> found = mistakesByConfidence(answers, images);
     QCOMPARE(found.size(), std::size_t(3));
     QCOMPARE(found[0].mistake, (Mistake{2, 0, 1}));
     QCOMPARE(found[0].probability, 0.95F);
@@ -392,7 +395,7 @@ void TestInspection::aRunFolderGivesItBack()
         QCOMPARE(read->goodClass, inspection.goodClass);
         QVERIFY(read->test == inspection.test && read->validation == inspection.validation);
         QVERIFY(read->curve == inspection.curve);
-        QCOMPARE(read->place, inspection.place);
+        QCOMPARE(read->selectedIndex, inspection.selectedIndex);
     }
 }
 

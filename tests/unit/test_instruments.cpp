@@ -38,7 +38,7 @@ double distanceOf(const FlatArray& a, const FlatArray& b)
     return std::sqrt(sum);
 }
 
-double distanceOf(const PathPlane::Place& a, const PathPlane::Place& b)
+double distanceOf(const TrajectoryProjection::Point& a, const TrajectoryProjection::Point& b)
 {
     return std::hypot(double(a.x) - double(b.x), double(a.y) - double(b.y));
 }
@@ -110,7 +110,7 @@ void TestInstruments::brokenModelsDoNotAgree()
     QCOMPARE(metrics::consensus(still, still.front()).relative, 0.0);
     for (const float broken : {std::numeric_limits<float>::quiet_NaN(), std::numeric_limits<float>::infinity()}) {
         const std::vector<FlatArray> models{{1.0F, 2.0F}, {broken, 2.0F}};
-        const FlatArray mean = metrics::meanModel(models, std::vector<std::size_t>{0, 1});
+        const FlatArray mean = metrics::averageModels(models, std::vector<std::size_t>{0, 1});
         QVERIFY(!std::isfinite(metrics::consensus(models, mean).relative));
     }
 }
@@ -124,7 +124,7 @@ void TestInstruments::layersAddUpToTheWhole()
     }
     std::vector<std::size_t> all(5);
     std::iota(all.begin(), all.end(), std::size_t{0});
-    const FlatArray mean = metrics::meanModel(models, all);
+    const FlatArray mean = metrics::averageModels(models, all);
     const std::vector<metrics::LayerSpan> layers{
         {"layer0", 0, 100, 100}, {"layer1", 100, 650, 640}, {"layer2", 750, 250, 250}};
     const auto found = metrics::layerDistances(models, mean, layers);
@@ -202,24 +202,24 @@ void TestInstruments::aWalkOnAPlaneIsShownWhole()
     std::mt19937 random(4);
     const FlatArray one = randomModel(5000, random);
     const FlatArray other = randomModel(5000, random);
-    metrics::Paths paths;
+    metrics::TrajectoryProjector paths;
     for (int t = 0; t <= 20; ++t) {
         paths.add(t, sketchesOf(walkersAt(t, one, other)));
     }
-    const PathPlane plane = paths.fit();
+    const TrajectoryProjection plane = paths.fit();
     QCOMPARE(plane.timesS.size(), std::size_t(21));
-    QCOMPARE(plane.places.size(), std::size_t(63));
-    QVERIFY2(plane.shownShare > 0.9999, qPrintable(QString::number(plane.shownShare)));
+    QCOMPARE(plane.points.size(), std::size_t(63));
+    QVERIFY2(plane.explainedVariance > 0.9999, qPrintable(QString::number(plane.explainedVariance)));
     const auto first = walkersAt(0, one, other);
     const auto last = walkersAt(20, one, other);
     for (std::size_t worker = 0; worker < 3; ++worker) {
-        const double shown = distanceOf(plane.places[worker], plane.places[60 + worker]);
+        const double shown = distanceOf(plane.points[worker], plane.points[60 + worker]);
         const double real = distanceOf(first[worker], last[worker]);
         QVERIFY2(std::abs(shown / real - 1.0) < 0.35,
                  qPrintable(QString::number(shown / real)));  // one sketch: 18 % on the square
     }
     // The second worker walks between the two others.
-    QVERIFY(distanceOf(plane.places[60], plane.places[62]) > 1.9 * distanceOf(plane.places[60], plane.places[61]));
+    QVERIFY(distanceOf(plane.points[60], plane.points[62]) > 1.9 * distanceOf(plane.points[60], plane.points[61]));
 }
 
 void TestInstruments::pathsKeepTheirSenseAndStayBounded()
@@ -227,9 +227,9 @@ void TestInstruments::pathsKeepTheirSenseAndStayBounded()
     std::mt19937 random(5);
     const FlatArray one = randomModel(800, random);
     const FlatArray other = randomModel(800, random);
-    metrics::Paths paths;
-    QVERIFY(paths.fit().places.empty());
-    PathPlane before;
+    metrics::TrajectoryProjector paths;
+    QVERIFY(paths.fit().points.empty());
+    TrajectoryProjection before;
     for (int t = 0; t < 1500; ++t) {
         auto sketches = sketchesOf(walkersAt(t, one, other));
         if (t % 3 == 0) {
@@ -239,18 +239,18 @@ void TestInstruments::pathsKeepTheirSenseAndStayBounded()
         if (t % 50 != 49) {
             continue;
         }
-        PathPlane now = paths.fit();
-        QVERIFY(now.timesS.size() <= metrics::Paths::kMostInstants);
+        TrajectoryProjection now = paths.fit();
+        QVERIFY(now.timesS.size() <= metrics::TrajectoryProjector::kMaxFrames);
         QCOMPARE(now.timesS.front(), 0.0);
-        if (!before.places.empty()) {  // the third worker's way from the first to the newest instant points as before
+        if (!before.points.empty()) {  // the third worker's way from the first to the newest instant points as before
             const std::size_t end = (before.timesS.size() - 1) * 3 + 2;
-            const double dx = double(before.places[end].x - before.places[2].x) *
-                              double(now.places[(now.timesS.size() - 1) * 3 + 2].x - now.places[2].x);
+            const double dx = double(before.points[end].x - before.points[2].x) *
+                              double(now.points[(now.timesS.size() - 1) * 3 + 2].x - now.points[2].x);
             QVERIFY(dx > 0.0);
         }
         before = std::move(now);
     }
-    QVERIFY(std::isnan(before.places[1].x));
+    QVERIFY(std::isnan(before.points[1].x));
     QVERIFY(before.timesS.back() > 1400.0);
 }
 
@@ -259,7 +259,7 @@ void TestInstruments::savedPathsGoOnAsIfNeverInterrupted()
     std::mt19937 random(6);
     const FlatArray one = randomModel(640, random);
     const FlatArray other = randomModel(640, random);
-    metrics::Paths whole;
+    metrics::TrajectoryProjector whole;
     for (int t = 0; t < 300; ++t) {
         whole.add(t, sketchesOf(walkersAt(t, one, other)));
         if (t == 270) {
@@ -270,18 +270,18 @@ void TestInstruments::savedPathsGoOnAsIfNeverInterrupted()
     whole.save(out);
     const std::string bytes = out.finish();
     StateReader in(bytes);
-    metrics::Paths resumed;
+    metrics::TrajectoryProjector resumed;
     resumed.load(in, 3);
     QVERIFY(bool(in.end()));
     for (int t = 300; t < 330; ++t) {
         whole.add(t, sketchesOf(walkersAt(t, one, other)));
         resumed.add(t, sketchesOf(walkersAt(t, one, other)));
     }
-    const PathPlane a = whole.fit();
-    const PathPlane b = resumed.fit();
+    const TrajectoryProjection a = whole.fit();
+    const TrajectoryProjection b = resumed.fit();
     QCOMPARE(b.timesS, a.timesS);
-    for (std::size_t i = 0; i < a.places.size(); ++i) {
-        QVERIFY(a.places[i].x == b.places[i].x && a.places[i].y == b.places[i].y);
+    for (std::size_t i = 0; i < a.points.size(); ++i) {
+        QVERIFY(a.points[i].x == b.points[i].x && a.points[i].y == b.points[i].y);
     }
 }
 
@@ -314,15 +314,15 @@ void TestInstruments::filesSayWhatRecordsSay()
     run->drain(update);
     const auto layers = rowsOf(folder, "layers.csv");
     const auto instruments = rowsOf(folder, "instruments.csv");
-    QCOMPARE(layers.size(), update.news.records.size() + 1);
-    QCOMPARE(instruments.size(), update.news.records.size() + 1);
+    QCOMPARE(layers.size(), update.delta.records.size() + 1);
+    QCOMPARE(instruments.size(), update.delta.records.size() + 1);
     QCOMPARE(instruments[0].join(','), QByteArray(exporters::kInstrumentsHeader));
-    for (std::size_t i = 0; i < update.news.records.size(); ++i) {
-        const auto& taken = update.news.records[i].instruments;
+    for (std::size_t i = 0; i < update.delta.records.size(); ++i) {
+        const auto& taken = update.delta.records[i].diagnostics;
         QVERIFY(taken != nullptr);
         // One layer that is all: its distance is the run's.
-        QVERIFY(std::abs(taken->layers.at(0).distance - *update.news.records[i].metrics.consensusDistance) <
-                1e-6 * (1.0 + *update.news.records[i].metrics.consensusDistance));
+        QVERIFY(std::abs(taken->layers.at(0).distance - *update.delta.records[i].metrics.consensusDistance) <
+                1e-6 * (1.0 + *update.delta.records[i].metrics.consensusDistance));
         QCOMPARE(layers[i + 1][3].toDouble(), taken->layers[0].distance);
         QCOMPARE(instruments[i + 1][1].isEmpty(), !taken->contraction.has_value());
         if (taken->contraction) {
@@ -330,7 +330,7 @@ void TestInstruments::filesSayWhatRecordsSay()
         }
         QVERIFY(taken->predictedContraction && *taken->predictedContraction < 1.0);
     }
-    const auto& last = *update.news.records.back().instruments;
+    const auto& last = *update.delta.records.back().diagnostics;
     const auto pairs = rowsOf(folder, "pairs.csv");
     QCOMPARE(pairs.size(), std::size_t(1 + 6 * 5));
     for (std::size_t row = 1; row < pairs.size(); ++row) {
@@ -339,12 +339,12 @@ void TestInstruments::filesSayWhatRecordsSay()
         const double expected = pairs[row][4].toDouble();
         const double sent = pairs[row][3].toDouble();
         // On a ring half of p to each side; 2,000 steps: deviation 0.01.
-        const bool neighbours = (pairs[row][0].toInt() + 1) % 6 == pairs[row][1].toInt() ||
-                                (pairs[row][1].toInt() + 1) % 6 == pairs[row][0].toInt();
-        QCOMPARE(expected, neighbours ? 0.25 : 0.0);
-        QVERIFY2(std::abs(sent - expected) < (neighbours ? 0.05 : 1e-12), qPrintable(QString::number(sent)));
+        const bool neighbors = (pairs[row][0].toInt() + 1) % 6 == pairs[row][1].toInt() ||
+                               (pairs[row][1].toInt() + 1) % 6 == pairs[row][0].toInt();
+        QCOMPARE(expected, neighbors ? 0.25 : 0.0);
+        QVERIFY2(std::abs(sent - expected) < (neighbors ? 0.05 : 1e-12), qPrintable(QString::number(sent)));
     }
-    QCOMPARE(rowsOf(folder, "paths.csv").size(), 1 + last.paths->places.size());
+    QCOMPARE(rowsOf(folder, "paths.csv").size(), 1 + last.trajectories->points.size());
 }
 
 void TestInstruments::filesDoNotDependOnThreadsAndSurviveResuming()
@@ -380,18 +380,18 @@ void TestInstruments::withoutBeingAskedNothingIsComputed()
     run->wait();
     RunUpdate update;
     run->drain(update);
-    for (const Record& record : update.news.records) {
-        QVERIFY(record.instruments == nullptr);
+    for (const Record& record : update.delta.records) {
+        QVERIFY(record.diagnostics == nullptr);
     }
     QVERIFY(!QFile::exists(QString::fromStdString(folder + "/layers.csv")) &&
             !QFile::exists(QString::fromStdString(folder + "/pairs.csv")));
     const auto watched = startRun(
         scenarioFrom(kAveraging, {"recording.instruments=false", "clock=live", "workers.step_ms=1", "stop.seconds=1"}));
-    watched->watch(true);
+    watched->setDiagnosticsEnabled(true);
     watched->wait();
     watched->drain(update);
-    QVERIFY(std::any_of(update.news.records.begin(), update.news.records.end(),
-                        [](const Record& record) { return record.instruments != nullptr; }));
+    QVERIFY(std::any_of(update.delta.records.begin(), update.delta.records.end(),
+                        [](const Record& record) { return record.diagnostics != nullptr; }));
 }
 
 QTEST_GUILESS_MAIN(TestInstruments)

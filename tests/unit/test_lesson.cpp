@@ -81,7 +81,8 @@ void TestLesson::everyShippedLessonIsSound()
         QCOMPARE(lesson->id, name.toStdString());
         QVERIFY(lesson->title.at("en") != lesson->title.at("ja"));
         QVERIFY(lesson->steps.size() >= 3 && lesson->steps.size() <= 5);
-        QVERIFY(!lesson->steps.front().why.empty() && lesson->steps.back().why.empty());  // the last one is the pupil's
+        QVERIFY(!lesson->steps.front().explanation.empty() &&
+                lesson->steps.back().explanation.empty());  // the last one is the pupil's
     }
 }
 
@@ -171,18 +172,18 @@ void TestLesson::whatIsNoFileIsNotRead()
 void TestLesson::gapsAreFilled()
 {
     const auto twice = [](const std::string& gap) { return gap + gap; };
-    QCOMPARE(withFigures("{a} of {b}.", twice), std::string("aa of bb."));
-    QCOMPARE(withFigures("none", twice), std::string("none"));
-    QCOMPARE(withFigures("{a} {open", twice), std::string("aa {open"));
+    QCOMPARE(fillPlaceholders("{a} of {b}.", twice), std::string("aa of bb."));
+    QCOMPARE(fillPlaceholders("none", twice), std::string("none"));
+    QCOMPARE(fillPlaceholders("{a} {open", twice), std::string("aa {open"));
 }
 
 void TestLesson::answersLieBetweenLimits()
 {
     LessonStep step;
     step.limits = {0.1, 0.5};
-    QCOMPARE(rightAnswer(step, 0.0), std::size_t(0));
-    QCOMPARE(rightAnswer(step, 0.3), std::size_t(1));
-    QCOMPARE(rightAnswer(step, 1.0), std::size_t(2));
+    QCOMPARE(correctAnswerIndex(step, 0.0), std::size_t(0));
+    QCOMPARE(correctAnswerIndex(step, 0.3), std::size_t(1));
+    QCOMPARE(correctAnswerIndex(step, 1.0), std::size_t(2));
 }
 
 void TestLesson::dataInOnePlaceAreLearntByOneMachine()
@@ -194,7 +195,7 @@ void TestLesson::dataInOnePlaceAreLearntByOneMachine()
     Summary summary;
     summary.final.metrics.timeS = 10.0;
     summary.final.metrics.steps = 100;
-    QCOMPARE(lessonFigures(scenario, MetricsRow(), summary).at("steps_done"), 1.0);
+    QCOMPARE(lessonMetrics(scenario, MetricsRow(), summary).at("steps_done"), 1.0);
 }
 
 QTEST_APPLESS_MAIN(TestLesson)

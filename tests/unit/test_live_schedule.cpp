@@ -55,8 +55,8 @@ using Wake = std::function<void(LiveScheduler&)>;
 class CountingWork : public LocalWork {
 public:
     explicit CountingWork(Crowd& crowd) : m_crowd(crowd) {}
-    void freeze(const StepInput&) override {}
-    float compute(std::span<const float>, nn::Slot*) override
+    void prepareStep(const StepInput&) override {}
+    float compute(std::span<const float>, nn::ExecutionSlot*) override
     {
         const int now = ++m_crowd.now;
         for (int most = m_crowd.most; most < now && !m_crowd.most.compare_exchange_weak(most, now);) {}
@@ -82,7 +82,7 @@ public:
     [[nodiscard]] std::size_t parameterCount() const override { return 16; }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
-    void initialise(int, std::span<float>) const override {}
+    void initialize(int, std::span<float>) const override {}
     [[nodiscard]] std::unique_ptr<LocalWork> makeLocal(int) const override
     {
         return std::make_unique<CountingWork>(m_crowd);
@@ -219,7 +219,7 @@ void TestLiveSchedule::whoWaitsForASlowWorkerMakesItNoSlower()
     LiveScheduler live({scenario, work, listener, ledger}, nullptr, {.threads = 2});
     live.start();
     QTRY_VERIFY_WITH_TIMEOUT(live.ended(), 30000);
-    QCOMPARE(live.end(), ClusterEnd::limit);
+    QCOMPARE(live.endReason(), ClusterEnd::limit);
 }
 
 void TestLiveSchedule::aSleeperStepsAsSoonAsItMay_data()

@@ -12,7 +12,7 @@ using namespace gossip::test;
 
 namespace {
 
-const std::string kPlants = R"(workers.groups={"A": [0, 1, 2, 3], "B": [4, 5, 6]})";
+const std::string kSites = R"(workers.groups={"A": [0, 1, 2, 3], "B": [4, 5, 6]})";
 
 }  // namespace
 
@@ -30,7 +30,7 @@ private Q_SLOTS:
 
 void TestMeasured::messagesTakeAsLongAsTheTablesSay()
 {
-    const DriftingRig rig({kPlants, "protocol.probability=1", "network.latency_ms=1",
+    const DriftingRig rig({kSites, "protocol.probability=1", "network.latency_ms=1",
                            R"(network.matrix=["from,to,latency_ms,bandwidth_mbps", "A,B,20,0.96", "0,4,5,", "4,0,7,"])",
                            R"(network.trace=["time_s,from,to,latency_ms", "0.605,7,,90", "0.305,7,,50", "9,,7,3"])",
                            R"(faults=[{"at_s": 0.805, "kind": "network", "latency_ms": 2, "for_s": 0.1}])"});
@@ -47,7 +47,7 @@ void TestMeasured::messagesTakeAsLongAsTheTablesSay()
 
 void TestMeasured::stepsTakeAsLongAsTheTraceSays()
 {
-    const DriftingRig rig({kPlants, R"(workers.trace=["time_s,worker,speed", "0.2,B,0.25", "0.6,B,1", "0,6,0.5"])"});
+    const DriftingRig rig({kSites, R"(workers.trace=["time_s,worker,speed", "0.2,B,0.25", "0.6,B,1", "0,6,0.5"])"});
     QCOMPARE(rig.stepsOf(0), 100);
     QCOMPARE(rig.stepsOf(4), 20 + 10 + 40);
     QCOMPARE(rig.stepsOf(6), 50);
@@ -76,8 +76,8 @@ void TestMeasured::aFileBecomesPartOfTheScenario()
                                             "from, to,\"loss\"\r\n0,server,0.5\r\n,,\r\n";
     const std::string json = R"({"network": {"matrix": "lines.csv"}})";
     const Scenario read = *parseScenario(toJson(*parseScenario(json, {}, folder)));
-    QCOMPARE(Measured::read(read)->link(8, 0, 0.0).loss, 0.5);
-    QVERIFY(!parseScenario(json));  // what came inside a picture or a model reads no files
+    QCOMPARE(NetworkTrace::read(read)->link(8, 0, 0.0).loss, 0.5);
+    QVERIFY(!parseScenario(json));  // what came inside an image or a model reads no files
     QVERIFY(!parseScenario(R"({"network": {"matrix": "/dev/zero"}})", {}, folder));
 }
 
@@ -105,7 +105,7 @@ void TestMeasured::damagedTablesAreRefusedOrSound()
         const auto read =
             parseScenario(seed % 2 == 0 ? tests::mutateBytes(valid, random)
                                         : tests::mutateStructure(nlohmann::ordered_json::parse(valid), random));
-        QVERIFY(!read || (Measured::read(*read)->link(1, 2, 3.0).latencyMs >= 0.0 && checkScenario(*read)));
+        QVERIFY(!read || (NetworkTrace::read(*read)->link(1, 2, 3.0).latencyMs >= 0.0 && checkScenario(*read)));
     }
 }
 

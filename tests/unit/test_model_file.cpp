@@ -29,12 +29,12 @@ void write(const std::string& path, const std::string& bytes)
     std::ofstream(path, std::ios::binary) << bytes;
 }
 
-/// Linear on 2 × 9 × 6 pictures, of which it sees the centre, 2 × 5 × 4; three classes.
+/// Linear on 2 × 9 × 6 images, of which it sees the center, 2 × 5 × 4; three classes.
 TrainedModel linearModel()
 {
     TrainedModel model;
     model.layers = {{.kind = LayerKind::linear, .units = 3}};
-    model.pictures = {2, 9, 6};
+    model.sampleShape = {2, 9, 6};
     model.input = {2, 5, 4};
     model.dims = {{3, 40}, {3}};
     model.parameters.resize(123);
@@ -70,7 +70,7 @@ std::string changed(const std::string& bytes, const Change& change, bool seals)
     proto.mutable_metadata_props()->RemoveLast();  // the checksum
     change(proto);
     const std::string saved = proto.SerializeAsString();
-    return seals ? saved + exporters::sealOf(saved) : saved;
+    return seals ? saved + exporters::checksumTrailer(saved) : saved;
 }
 
 std::string& entryOf(onnx::ModelProto& proto, const std::string& key)
@@ -83,14 +83,14 @@ std::string& entryOf(onnx::ModelProto& proto, const std::string& key)
     qFatal("no entry %s", key.c_str());
 }
 
-LabelledImages noise(const ImageShape& shape, std::size_t count)
+LabeledSamples noise(const ImageShape& shape, std::size_t count)
 {
-    LabelledImages pictures;
-    pictures.labels.resize(count);
+    LabeledSamples images;
+    images.labels.resize(count);
     for (std::size_t i = 0; i < count * shape.size(); ++i) {
-        pictures.pixels.push_back(std::uint8_t(i * i * 31 >> 3U));
+        images.pixels.push_back(std::uint8_t(i * i * 31 >> 3U));
     }
-    return pictures;
+    return images;
 }
 
 }  // namespace
@@ -133,7 +133,7 @@ void TestModelFile::aFileGivesBackTheValueThatItWasMadeOf()
     const Result<TrainedModel> back = fromOnnx(bytes, "m.onnx");
     QVERIFY2(bool(back), back ? "" : back.error().str().c_str());
     QCOMPARE(back->layers, model.layers);
-    QCOMPARE(back->pictures, model.pictures);
+    QCOMPARE(back->sampleShape, model.sampleShape);
     QCOMPARE(back->input, model.input);
     QCOMPARE(back->dims, model.dims);
     QCOMPARE(back->parameters, model.parameters);
@@ -172,11 +172,11 @@ void TestModelFile::answersAreThoseOfTheRun()
     const DatasetPtr data = stripes();
     QCOMPARE(back->classNames(), data->classNames);
     QCOMPARE(back->shape(), data->shape);
-    QVERIFY(back->preprocessing().empty() && !back->isForTables());
-    QCOMPARE(expected->looked.size(), data->test.count());
+    QVERIFY(back->preprocessing().empty() && !back->isTabular());
+    QCOMPARE(expected->sampleIndices.size(), data->test.count());
     const std::size_t classes = data->classNames.size();
-    for (std::size_t i = 0; i < expected->looked.size(); ++i) {
-        const Answer answer = back->answer(data->test, expected->looked[i]);
+    for (std::size_t i = 0; i < expected->sampleIndices.size(); ++i) {
+        const Prediction answer = back->predict(data->test, expected->sampleIndices[i]);
         QCOMPARE(answer.probabilities.size(), classes);
         for (std::size_t k = 0; k < classes; ++k) {
             QVERIFY(std::abs(answer.probabilities[k] - expected->probabilities[i * classes + k]) < 1e-5F);
@@ -309,19 +309,19 @@ void TestModelFile::whatCoveringTakesFromALinearModelIsItsWeights()
 {
     const TrainedModel model = linearModel();
     write(file(), bytesOf(model));
-    const LabelledImages pictures = noise(model.pictures, 3);
+    const LabeledSamples images = noise(model.sampleShape, 3);
     const ModelFilePtr back = read();
-    const auto pixel = [&](int picture, int channel, int y, int x) {
-        const std::uint8_t value = pictures.pixels[std::size_t(((picture * 2 + channel) * 9 + y) * 6 + x)];
+    const auto pixel = [&](int image, int channel, int y, int x) {
+        const std::uint8_t value = images.pixels[std::size_t(((image * 2 + channel) * 9 + y) * 6 + x)];
         return (double(value) - double(model.mean[std::size_t(channel)])) /
                double(model.deviation[std::size_t(channel)]);
     };
-    // The seen centre begins at row 2, column 1.
+    // The seen center begins at row 2, column 1.
     const auto weight = [&](int label, int channel, int y, int x) {
         return double(model.parameters[std::size_t(label * 40 + (channel * 5 + y - 2) * 4 + x - 1)]);
     };
     for (int label = 0; label < 3; ++label) {
-        const OcclusionMap map = back->explain(pictures, 2, label);
+        const OcclusionMap map = back->explain(images, 2, label);
         QCOMPARE(map.label, label);
         QCOMPARE(map.side, 1);
         QCOMPARE(map.patches.size(), std::size_t(20));
@@ -347,14 +347,14 @@ void TestModelFile::whatCoveringTakesFromALinearModelIsItsWeights()
 void TestModelFile::whatSpeaksForAClassIsWhereItsWeightIs()
 {
     TrainedModel model = linearModel();
-    model.pictures = model.input = {1, 30, 40};
+    model.sampleShape = model.input = {1, 30, 40};
     model.dims = {{3, 1200}, {3}};
     model.parameters.assign(3603, 0.0F);
     model.parameters[1200 + 17 * 40 + 39] = 2.0F;  // of the second class, at the right edge
     model.mean = {0.0F};
     model.deviation = {1.0F};
     write(file(), bytesOf(model));
-    LabelledImages white;
+    LabeledSamples white;
     white.pixels.assign(1200, 255);
     const OcclusionMap map = read()->explain(white, 0, 1);
     QCOMPARE(map.side, 5);
@@ -369,18 +369,18 @@ void TestModelFile::manyThreadsAskAtOnce()
 {
     write(file(), bytesOf(linearModel()));
     const ModelFilePtr model = read();
-    const LabelledImages pictures = noise(model->shape(), 40);
+    const LabeledSamples images = noise(model->shape(), 40);
     std::vector<std::vector<float>> alone;
-    for (std::size_t i = 0; i < pictures.count(); ++i) {
-        alone.push_back(model->answer(pictures, i).probabilities);
+    for (std::size_t i = 0; i < images.count(); ++i) {
+        alone.push_back(model->predict(images, i).probabilities);
     }
     std::vector<int> equal(4, 0);
     {
         std::vector<std::jthread> threads;
         for (int& count : equal) {
             threads.emplace_back([&] {
-                for (std::size_t i = 0; i < pictures.count(); ++i) {
-                    count += model->answer(pictures, i).probabilities == alone[i] ? 1 : 0;
+                for (std::size_t i = 0; i < images.count(); ++i) {
+                    count += model->predict(images, i).probabilities == alone[i] ? 1 : 0;
                 }
             });
         }

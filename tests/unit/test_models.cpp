@@ -36,8 +36,8 @@ private Q_SLOTS:
     void namedModelsHaveTheirPublishedSizes();
     void namedModelsFollowTheData();
     void dropoutStandsBeforeTheLastLayerOfEasgdCnn();
-    void smallCnnGrowsWithThePictures_data();
-    void smallCnnGrowsWithThePictures();
+    void smallCnnGrowsWithTheImages_data();
+    void smallCnnGrowsWithTheImages();
     void everyNamedModelCompilesForItsData();
     void flattenIsInsertedWhereItIsMeant();
     void poolingStrideIsSpelledOut();
@@ -70,7 +70,7 @@ void TestModels::dropoutStandsBeforeTheLastLayerOfEasgdCnn()
     QCOMPARE(layers[layers.size() - 2].rate, 0.5);
 }
 
-void TestModels::smallCnnGrowsWithThePictures_data()
+void TestModels::smallCnnGrowsWithTheImages_data()
 {
     QTest::addColumn<int>("height");
     QTest::addColumn<int>("width");
@@ -83,7 +83,7 @@ void TestModels::smallCnnGrowsWithThePictures_data()
     QTest::newRow("long") << 16 << 64 << QList<int>{16, 32, 64, 128};
 }
 
-void TestModels::smallCnnGrowsWithThePictures()
+void TestModels::smallCnnGrowsWithTheImages()
 {
     QFETCH(int, height);
     QFETCH(int, width);

@@ -86,9 +86,9 @@ std::vector<float> rowAsSent(const std::vector<double>& row, int compressor, dou
 {
     std::vector<float> sent(row.begin(), row.end());
     if (compressor == 1) {
-        keepLargest(sent, countKept(sent.size(), keep));
+        keepTopK(sent, topKCount(sent.size(), keep));
     } else if (compressor == 2) {
-        roundAsSent(sent, Compression::int8);
+        quantizeInPlace(sent, Compression::int8);
     }
     return sent;
 }
@@ -101,7 +101,7 @@ public:
     [[nodiscard]] std::size_t parameterCount() const override { return m_numbers; }
     [[nodiscard]] int samplesPerStep() const override { return 0; }
     [[nodiscard]] std::size_t samplesPerEpoch() const override { return 0; }
-    void initialise(int worker, std::span<float> x) const override
+    void initialize(int worker, std::span<float> x) const override
     {
         std::iota(x.begin(), x.begin() + std::ptrdiff_t(m_numbers), float(worker));
     }
@@ -109,8 +109,8 @@ public:
 
 private:
     struct Nothing : LocalWork {
-        void freeze(const StepInput&) override {}
-        float compute(std::span<const float>, nn::Slot*) override { return 0.0F; }
+        void prepareStep(const StepInput&) override {}
+        float compute(std::span<const float>, nn::ExecutionSlot*) override { return 0.0F; }
         void apply(std::span<float>) override {}
     };
     std::size_t m_numbers;
@@ -127,9 +127,9 @@ void addTopologies()
 
 }  // namespace
 
-/// The protocols that mix with their neighbours, round for round against their matrix forms (engine/DESIGN.md, section
+/// The protocols that mix with their neighbors, round for round against their matrix forms (engine/DESIGN.md, section
 /// 7), and where one of them must be another one.
-class TestNeighbourProtocols : public QObject {
+class TestNeighborProtocols : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void dPsgd_data() { addTopologies(); }
@@ -154,7 +154,7 @@ private Q_SLOTS:
     void barriersStallUntilTheCrashedOneIsBack();
 };
 
-void TestNeighbourProtocols::dPsgd()
+void TestNeighborProtocols::dPsgd()
 {
     QFETCH(QString, topology);
     const Scenario scenario = on(qPrintable(topology), "d-psgd", {}, Workload::randomWalk, 8);
@@ -168,7 +168,7 @@ void TestNeighbourProtocols::dPsgd()
     }
 }
 
-void TestNeighbourProtocols::gossipPga()
+void TestNeighborProtocols::gossipPga()
 {
     QFETCH(QString, topology);
     constexpr std::uint64_t kPeriod = 3;
@@ -184,7 +184,7 @@ void TestNeighbourProtocols::gossipPga()
     }
 }
 
-void TestNeighbourProtocols::gossipPgaOfPeriodOneIsAllReduce()
+void TestNeighborProtocols::gossipPgaOfPeriodOneIsAllReduce()
 {
     SerialRig gossip(on("ring", "gossip-pga", {{"period", 1.0}}, Workload::randomWalk));
     SerialRig reduce(on("ring", "allreduce", {}, Workload::randomWalk));
@@ -196,7 +196,7 @@ void TestNeighbourProtocols::gossipPgaOfPeriodOneIsAllReduce()
     QCOMPARE(gossip.cluster.network().totals().bytes, reduce.cluster.network().totals().bytes);
 }
 
-void TestNeighbourProtocols::choco_data()
+void TestNeighborProtocols::choco_data()
 {
     QTest::addColumn<QString>("topology");
     QTest::addColumn<int>("compressor");
@@ -206,7 +206,7 @@ void TestNeighbourProtocols::choco_data()
     }
 }
 
-void TestNeighbourProtocols::choco()
+void TestNeighborProtocols::choco()
 {
     QFETCH(QString, topology);
     QFETCH(int, compressor);
@@ -239,7 +239,7 @@ void TestNeighbourProtocols::choco()
     }
 }
 
-void TestNeighbourProtocols::chocoChoosesAmongParametersOnly_data()
+void TestNeighborProtocols::chocoChoosesAmongParametersOnly_data()
 {
     QTest::addColumn<int>("compressor");
     QTest::addColumn<std::size_t>("payload");  // of a difference
@@ -247,7 +247,7 @@ void TestNeighbourProtocols::chocoChoosesAmongParametersOnly_data()
     QTest::newRow("int8") << 2 << std::size_t(40 + 4);
 }
 
-void TestNeighbourProtocols::chocoChoosesAmongParametersOnly()
+void TestNeighborProtocols::chocoChoosesAmongParametersOnly()
 {
     QFETCH(int, compressor);
     QFETCH(std::size_t, payload);
@@ -267,7 +267,7 @@ void TestNeighbourProtocols::chocoChoosesAmongParametersOnly()
     QCOMPARE((after.bytes - before.bytes) / (after.sent - before.sent), std::uint64_t(payload + kHeaderBytes));
 }
 
-void TestNeighbourProtocols::chocoOfEverythingIsDPsgd()
+void TestNeighborProtocols::chocoOfEverythingIsDPsgd()
 {
     QFETCH(QString, topology);
     SerialRig choco(on(qPrintable(topology), "choco", {{"gamma", 1.0}, {"compressor", 0.0}}, Workload::averaging, 8));
@@ -285,7 +285,7 @@ void TestNeighbourProtocols::chocoOfEverythingIsDPsgd()
     QVERIFY(spread(models(choco)) < (topology == "complete" ? 1e-3 : 2.0));
 }
 
-void TestNeighbourProtocols::pushSum()
+void TestNeighborProtocols::pushSum()
 {
     QFETCH(QString, topology);
     constexpr int kNodes = 4;
@@ -338,7 +338,7 @@ void TestNeighbourProtocols::pushSum()
     QVERIFY(topology == "star" || least == 1.0);
 }
 
-void TestNeighbourProtocols::pushSumKeepsItsWeightsOnRegularGraphs_data()
+void TestNeighborProtocols::pushSumKeepsItsWeightsOnRegularGraphs_data()
 {
     QTest::addColumn<QString>("topology");
     QTest::addColumn<double>("latencyMs");
@@ -348,7 +348,7 @@ void TestNeighbourProtocols::pushSumKeepsItsWeightsOnRegularGraphs_data()
     }
 }
 
-void TestNeighbourProtocols::pushSumKeepsItsWeightsOnRegularGraphs()
+void TestNeighborProtocols::pushSumKeepsItsWeightsOnRegularGraphs()
 {
     QFETCH(QString, topology);
     QFETCH(double, latencyMs);
@@ -371,7 +371,7 @@ void TestNeighbourProtocols::pushSumKeepsItsWeightsOnRegularGraphs()
     }
 }
 
-void TestNeighbourProtocols::overlappedPushSumNeverWaits()
+void TestNeighborProtocols::overlappedPushSumNeverWaits()
 {
     for (const double overlap : {0.0, 1.0}) {
         Scenario scenario = on("ring", "push-sum", {{"overlap", overlap}}, Workload::randomWalk);
@@ -390,7 +390,7 @@ void TestNeighbourProtocols::overlappedPushSumNeverWaits()
     }
 }
 
-void TestNeighbourProtocols::dPsgdAfterACutTakesTheLargerGroups_data()
+void TestNeighborProtocols::dPsgdAfterACutTakesTheLargerGroups_data()
 {
     QTest::addColumn<QString>("topology");
     QTest::addColumn<bool>("largerHasWorker0");
@@ -400,7 +400,7 @@ void TestNeighbourProtocols::dPsgdAfterACutTakesTheLargerGroups_data()
     }
 }
 
-void TestNeighbourProtocols::dPsgdAfterACutTakesTheLargerGroups()
+void TestNeighborProtocols::dPsgdAfterACutTakesTheLargerGroups()
 {
     QFETCH(QString, topology);
     QFETCH(bool, largerHasWorker0);
@@ -411,7 +411,7 @@ void TestNeighbourProtocols::dPsgdAfterACutTakesTheLargerGroups()
     const std::vector<int> larger =
         largerHasWorker0 ? std::vector<int>{0, 1, 2, 3, 4} : std::vector<int>{3, 4, 5, 6, 7};
     cut.groups = {larger};
-    rig.serial.apply(cut);
+    rig.serial.applyCommand(cut);
     for (int round = 0; round < 400; ++round) {
         rig.serial.round(nullptr);
     }
@@ -422,7 +422,7 @@ void TestNeighbourProtocols::dPsgdAfterACutTakesTheLargerGroups()
     }
     QVERIFY(spread(inLarger) < 1e-3);  // each group has agreed, on something else than the other
     QVERIFY(spread(apart) > 0.1);
-    rig.serial.apply(faultOf(FaultKind::heal));
+    rig.serial.applyCommand(faultOf(FaultKind::heal));
     for (int round = 0; round < 60; ++round) {
         rig.serial.round(nullptr);
     }
@@ -432,7 +432,7 @@ void TestNeighbourProtocols::dPsgdAfterACutTakesTheLargerGroups()
     QVERIFY2(spread(joined) < 1e-3, qPrintable(QString::number(spread(joined))));
 }
 
-void TestNeighbourProtocols::barriersStallUntilTheCrashedOneIsBack_data()
+void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack_data()
 {
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("topology");
@@ -443,7 +443,7 @@ void TestNeighbourProtocols::barriersStallUntilTheCrashedOneIsBack_data()
     }
 }
 
-void TestNeighbourProtocols::barriersStallUntilTheCrashedOneIsBack()
+void TestNeighborProtocols::barriersStallUntilTheCrashedOneIsBack()
 {
     QFETCH(QString, id);
     QFETCH(QString, topology);
@@ -458,16 +458,16 @@ void TestNeighbourProtocols::barriersStallUntilTheCrashedOneIsBack()
         QCOMPARE(run(before), std::uint64_t(8 * before));
         Fault crash = faultOf(FaultKind::crash);
         crash.workers = {2};
-        rig.serial.apply(crash);
+        rig.serial.applyCommand(crash);
         const std::uint64_t stalled = run(10);  // the news travels round the graph
         QVERIFY(stalled <= std::uint64_t(8 * before + 7 * 8));
         QCOMPARE(run(30), stalled);
         Fault rejoin = faultOf(FaultKind::rejoin);
         rejoin.workers = {2};
-        rig.serial.apply(rejoin);
+        rig.serial.applyCommand(rejoin);
         QVERIFY2(run(20) > stalled + 100, qPrintable(QStringLiteral("crash after %1 rounds").arg(before)));
     }
 }
 
-QTEST_GUILESS_MAIN(TestNeighbourProtocols)
+QTEST_GUILESS_MAIN(TestNeighborProtocols)
 #include "test_neighbour_protocols.moc"

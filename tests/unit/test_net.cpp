@@ -25,17 +25,17 @@ std::shared_ptr<const nn::Net> netOf(const char* id, int batch, const ImageShape
     return *nn::Net::compile({*resolveModel(model, input, 10), input, batch, inferenceBatch});
 }
 
-/// Parameters as the network has them after initialise(), in plain order.
+/// Parameters as the network has them after initialize(), in plain order.
 std::vector<float> initialPlain(const nn::Net& net, std::uint64_t seed)
 {
     Floats flat(net.flatSize(), 9.0F);
-    net.initialise(seed, flat);
+    net.initialize(seed, flat);
     std::vector<float> plain(net.parameterCount());
     net.exportPlain(flat, plain);
     return plain;
 }
 
-/// The mask of a dropout layer, seen from outside: one picture, hidden values all 1, so that the gradient of the last
+/// The mask of a dropout layer, seen from outside: one image, hidden values all 1, so that the gradient of the last
 /// layer's weights is the mask times a constant, and that of the hidden biases is it once more on the way back.
 class MaskedNet {
 public:
@@ -80,7 +80,7 @@ public:
 
 private:
     std::shared_ptr<const nn::Net> m_net;
-    std::optional<nn::Slot> m_slot;
+    std::optional<nn::ExecutionSlot> m_slot;
     Floats m_x;
     Floats m_gradient;
 };
@@ -98,7 +98,7 @@ private Q_SLOTS:
     void initialValuesFillTheirRange();
     void slotsGiveTheSameBitsOnAnyThread();
     void inferenceDoesNotDisturbTraining();
-    void fewPicturesAreInferredAsMany();
+    void fewImagesAreInferredAsMany();
     void dropoutDropsItsShareAndScalesTheRest();
     void dropoutPassesBackWhatItPassedOn();
     void dropoutMasksDependOnTheirKeyOnly();
@@ -175,12 +175,12 @@ void TestNet::slotsGiveTheSameBitsOnAnyThread()
 {
     const auto net = netOf("easgd-cnn", 5, {3, 28, 28});
     Floats x(net->flatSize());
-    net->initialise(1, x);
+    net->initialize(1, x);
     const std::vector<float> input = fill(5 * 3 * 28 * 28, 3, 1.0);
     const std::vector<std::uint16_t> labels{1, 2, 3, 9, 0};
     const auto gradient = [&](Floats& result) {
         nn::useOneThread();
-        nn::Slot slot(net);
+        nn::ExecutionSlot slot(net);
         std::copy(input.begin(), input.end(), slot.trainingInput().begin());
         slot.gradient(x, result, labels, {1, 2, 3});
     };
@@ -196,8 +196,8 @@ void TestNet::inferenceDoesNotDisturbTraining()
 {
     const auto net = netOf("lenet5", 3, {1, 28, 28});
     Floats x(net->flatSize());
-    net->initialise(1, x);
-    nn::Slot slot(net);
+    net->initialize(1, x);
+    nn::ExecutionSlot slot(net);
     const std::vector<float> input = fill(slot.trainingInput().size(), 3, 1.0);
     std::copy(input.begin(), input.end(), slot.trainingInput().begin());
     const std::vector<std::uint16_t> labels{1, 2, 3};
@@ -210,12 +210,12 @@ void TestNet::inferenceDoesNotDisturbTraining()
     QCOMPARE(after, before);
 }
 
-void TestNet::fewPicturesAreInferredAsMany()
+void TestNet::fewImagesAreInferredAsMany()
 {
     const auto net = netOf("lenet5", 3, {1, 28, 28});
     Floats x(net->flatSize());
-    net->initialise(1, x);
-    nn::Slot slot(net);
+    net->initialize(1, x);
+    nn::ExecutionSlot slot(net);
     const std::vector<float> input = fill(slot.inferenceInput().size(), 3, 1.0);
     std::copy(input.begin(), input.end(), slot.inferenceInput().begin());
     const auto all = slot.infer(x, 20);
@@ -290,7 +290,7 @@ void TestNet::convolutionsAreOwnWhereVectorsAreWide()
     const std::vector<std::string> passes = net->implementations();
     const auto own =
         std::count_if(passes.begin(), passes.end(), [](const auto& pass) { return pass.ends_with(": own"); });
-    QCOMPARE(own, nn::vectorsInUse() == nn::Vectors::narrower ? 0 : 7);  // by the input: only the second one's
+    QCOMPARE(own, nn::activeSimdLevel() == nn::SimdLevel::baseline ? 0 : 7);  // by the input: only the second one's
 }
 
 void TestNet::bf16FollowsF32OrIsRefused_data()
@@ -323,8 +323,8 @@ void TestNet::bf16FollowsF32OrIsRefused()
     const auto gradientOf = [&](const nn::Net& of, const std::shared_ptr<const nn::Net>& shared) {
         Floats x(of.flatSize());
         Floats gradient(of.flatSize());
-        of.initialise(7, x);
-        nn::Slot slot(shared);
+        of.initialize(7, x);
+        nn::ExecutionSlot slot(shared);
         std::ranges::generate(slot.trainingInput(), [i = 0]() mutable { return std::sin(float(++i)); });
         const std::vector<std::uint16_t> labels{0, 1, 2, 3, 4, 5, 6, 7};
         const float loss = slot.gradient(x, gradient, labels, {});

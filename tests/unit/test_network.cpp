@@ -23,7 +23,7 @@ private Q_SLOTS:
     void whatIsOnALinkOrWaitsForOneIsCounted();
     void lossHasItsRateAndStillOccupiesTheUplink();
     void jitterIsHalfNormal();
-    void strengthZeroIsExactlyNoDisturbance();
+    void strengthZeroIsExactlyNoFault();
     void aCutLosesOnlyWhatCrossesIt();
     void aLinkFaultTouchesOnlyItsLink();
     void everyMessageIsCounted();
@@ -80,20 +80,20 @@ void TestNetwork::whatIsOnALinkOrWaitsForOneIsCounted()
     Network network(spec, 3, 1);
     const auto first = network.depart(0, 2, 1000000, 0.0);
     const auto second = network.depart(0, 2, 1000000, 0.0);
-    QCOMPARE(network.underWay(0, 0.5), 2);
-    QCOMPARE(network.underWay(0, 1.5), 1);
-    QCOMPARE(network.underWay(0, 2.0), 0);  // latency fills no link
-    QCOMPARE(network.underWay(1, 0.5), 0);
+    QCOMPARE(network.messagesInFlight(0, 0.5), 2);
+    QCOMPARE(network.messagesInFlight(0, 1.5), 1);
+    QCOMPARE(network.messagesInFlight(0, 2.0), 0);  // latency fills no link
+    QCOMPARE(network.messagesInFlight(1, 0.5), 0);
     const auto other = network.depart(1, 2, 3000000, 1.0);
     QCOMPARE(network.arrive(0, 2, first), 6.0);
     QCOMPARE(network.arrive(1, 2, other), 9.0);
     QCOMPARE(network.arrive(0, 2, second), 10.0);
-    QCOMPARE(network.underWay(0, 6.5), 1);  // waits for the receiver's downlink
-    QCOMPARE(network.underWay(0, 10.0), 0);
+    QCOMPARE(network.messagesInFlight(0, 6.5), 1);  // waits for the receiver's downlink
+    QCOMPARE(network.messagesInFlight(0, 10.0), 0);
     Network unlimited({}, 3, 1);
     const auto quick = unlimited.depart(0, 2, 1000000, 0.0);
     (void)unlimited.arrive(0, 2, quick);
-    QCOMPARE(unlimited.underWay(0, 0.0), 0);
+    QCOMPARE(unlimited.messagesInFlight(0, 0.0), 0);
 }
 
 void TestNetwork::lossHasItsRateAndStillOccupiesTheUplink()
@@ -127,7 +127,7 @@ void TestNetwork::jitterIsHalfNormal()
     QVERIFY(std::abs(sum / kMessages - 0.01 * std::sqrt(2.0 / M_PI)) < 0.0003);
 }
 
-void TestNetwork::strengthZeroIsExactlyNoDisturbance()
+void TestNetwork::strengthZeroIsExactlyNoFault()
 {
     // A network fault of strength 0 in the middle changes no later draw.
     NetworkSpec spec;
@@ -139,7 +139,7 @@ void TestNetwork::strengthZeroIsExactlyNoDisturbance()
     silence.loss = 0.0;
     for (int i = 0; i < 300; ++i) {
         if (i == 100 || i == 101) {
-            disturbed.follow(inForce(spec, 2, i == 100 ? std::vector{silence} : std::vector<Fault>()));
+            disturbed.setActiveFaults(inForce(spec, 2, i == 100 ? std::vector{silence} : std::vector<Fault>()));
         }
         const auto a = plain.depart(0, 1, 100, i);
         const auto b = disturbed.depart(0, 1, 100, i);
@@ -153,12 +153,12 @@ void TestNetwork::aCutLosesOnlyWhatCrossesIt()
     Network network({}, 4, 1);
     Fault cut = faultOf(FaultKind::partition);
     cut.groups = {{0, 1}};
-    network.follow(inForce({}, 4, {cut}));
+    network.setActiveFaults(inForce({}, 4, {cut}));
     QVERIFY(!network.depart(0, 1, 1, 0.0).lost);
     QVERIFY(!network.depart(2, 3, 1, 0.0).lost);
     QVERIFY(network.depart(0, 2, 1, 0.0).lost);
     QVERIFY(network.depart(3, 1, 1, 0.0).lost);
-    network.follow(inForce({}, 4, {}));
+    network.setActiveFaults(inForce({}, 4, {}));
     QVERIFY(!network.depart(0, 2, 1, 0.0).lost);
 }
 
@@ -172,7 +172,7 @@ void TestNetwork::aLinkFaultTouchesOnlyItsLink()
     Fault allOfNode = faultOf(FaultKind::link);
     allOfNode.workers = {2};
     allOfNode.latencyMs = 500.0;
-    network.follow(inForce({}, 3, {oneWay, allOfNode}));
+    network.setActiveFaults(inForce({}, 3, {oneWay, allOfNode}));
     QCOMPARE(network.depart(0, 1, 1, 0.0).firstBitS, 1.0);
     QCOMPARE(network.depart(1, 0, 1, 0.0).firstBitS, 0.0);
     QCOMPARE(network.depart(2, 0, 1, 0.0).firstBitS, 0.5);

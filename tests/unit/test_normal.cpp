@@ -21,11 +21,11 @@ private Q_SLOTS:
 
 void TestNormal::agreesWithTheFormula()
 {
-    RandomStream random(3, Purpose::noise, 7);
-    RandomStream words(3, Purpose::noise, 7);
+    RandomStream random(3, RandomPurpose::noise, 7);
+    RandomStream words(3, RandomPurpose::noise, 7);
     for (int round = 0; round < 5000; ++round) {
         std::array<float, 16> x{};
-        addNormals(x, random);
+        addGaussianNoise(x, random);
         std::array<double, 16> uniform{};
         for (double& u : uniform) {
             u = double(words.next() >> 8U);
@@ -43,9 +43,9 @@ void TestNormal::agreesWithTheFormula()
 
 void TestNormal::tailsAndMomentsAreThoseOfANormal()
 {
-    RandomStream random(1, Purpose::noise, 0);
+    RandomStream random(1, RandomPurpose::noise, 0);
     std::vector<float> x(1000000, 0.0F);
-    addNormals(x, random);
+    addGaussianNoise(x, random);
     double sum = 0.0;
     double squares = 0.0;
     double fourth = 0.0;
@@ -65,12 +65,12 @@ void TestNormal::tailsAndMomentsAreThoseOfANormal()
 
 void TestNormal::partsOfSixteenAddOnlyToWhatIsThere()
 {
-    RandomStream random(5, Purpose::noise, 1);
-    RandomStream again(5, Purpose::noise, 1);
+    RandomStream random(5, RandomPurpose::noise, 1);
+    RandomStream again(5, RandomPurpose::noise, 1);
     std::vector<float> whole(16, 10.0F);
     std::vector<float> part(5, 10.0F);
-    addNormals(whole, random);
-    addNormals(part, again);
+    addGaussianNoise(whole, random);
+    addGaussianNoise(part, again);
     QVERIFY(std::equal(part.begin(), part.end(), whole.begin()));
     QCOMPARE(random.next(), again.next());
 }

@@ -17,7 +17,7 @@ using exporters::TrainedModel;
 
 namespace {
 
-/// conv 2×3×3 padding 1 → relu → average pool 2 → dropout → linear 3, on 2×4×4 pictures; parameters count up.
+/// conv 2×3×3 padding 1 → relu → average pool 2 → dropout → linear 3, on 2×4×4 images; parameters count up.
 TrainedModel smallModel()
 {
     TrainedModel model;
@@ -26,7 +26,7 @@ TrainedModel smallModel()
                     {.kind = LayerKind::averagePool, .kernel = 2, .stride = 0},
                     {.kind = LayerKind::dropout, .rate = 0.5},
                     {.kind = LayerKind::linear, .units = 3}};
-    model.pictures = {2, 4, 4};
+    model.sampleShape = {2, 4, 4};
     model.input = {2, 4, 4};
     model.dims = {{2, 2, 3, 3}, {2}, {3, 8}, {3}};
     model.parameters.resize(36 + 2 + 24 + 3);
@@ -78,9 +78,9 @@ class TestOnnx : public QObject {
 
 private Q_SLOTS:
     void graphHoldsScalingLayersAndSoftmaxInOrder();
-    void largerPicturesAreCutToTheirCentreFirst();
+    void largerImagesAreCutToTheirCenterFirst();
     void dropoutIsLeftOutAndPoolingWithoutStrideUsesItsKernel();
-    void inputLeavesTheNumberOfPicturesFree();
+    void inputLeavesTheNumberOfImagesFree();
     void aTablesModelTakesRows();
     void parametersAreStoredUnderTheirLayersUnchanged();
     void metadataReadsBackWithAnyClassName();
@@ -111,10 +111,10 @@ void TestOnnx::graphHoldsScalingLayersAndSoftmaxInOrder()
     QCOMPARE(ints(proto.graph().node(6), "transB"), Ints{1});
 }
 
-void TestOnnx::largerPicturesAreCutToTheirCentreFirst()
+void TestOnnx::largerImagesAreCutToTheirCenterFirst()
 {
     TrainedModel model = smallModel();
-    model.pictures = {2, 9, 6};
+    model.sampleShape = {2, 9, 6};
     const auto bytes = toOnnx(model);
     QVERIFY2(bytes, bytes ? "" : bytes.error().str().c_str());
     const onnx::ModelProto proto = parsed(*bytes);
@@ -136,7 +136,7 @@ void TestOnnx::largerPicturesAreCutToTheirCentreFirst()
     QCOMPARE(constant(1), (Ints{2, 1}));
     QCOMPARE(constant(2), (Ints{6, 5}));
     QCOMPARE(constant(3), (Ints{2, 3}));
-    model.pictures = {2, 3, 9};
+    model.sampleShape = {2, 3, 9};
     QVERIFY(!toOnnx(model));
 }
 
@@ -152,7 +152,7 @@ void TestOnnx::dropoutIsLeftOutAndPoolingWithoutStrideUsesItsKernel()
                          [](const auto& node) { return node.op_type() == "Dropout"; }));
 }
 
-void TestOnnx::inputLeavesTheNumberOfPicturesFree()
+void TestOnnx::inputLeavesTheNumberOfImagesFree()
 {
     const onnx::ModelProto proto = parsed(*toOnnx(smallModel()));
     QCOMPARE(proto.graph().input(0).name(), std::string("pictures"));
@@ -173,9 +173,9 @@ void TestOnnx::aTablesModelTakesRows()
 {
     TrainedModel model;
     model.layers = {{.kind = LayerKind::flatten}, {.kind = LayerKind::linear, .units = 2}};
-    model.pictures = {3, 1, 1};
+    model.sampleShape = {3, 1, 1};
     model.isTable = true;
-    model.input = model.pictures;
+    model.input = model.sampleShape;
     model.dims = {{2, 3}, {2}};
     model.parameters = {1, 2, 3, 4, 5, 6, 7, 8};
     model.mean = {10.0F, 20.0F, 30.0F};

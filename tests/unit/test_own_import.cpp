@@ -32,9 +32,9 @@ using ownfiles::Files;
 
 namespace {
 
-using Kind = Concern::Kind;
+using Kind = DataWarning::Kind;
 
-std::size_t countOf(const ImportReport& report, Part part)
+std::size_t countOf(const ImportReport& report, Split part)
 {
     return std::size_t(std::count_if(report.samples.begin(), report.samples.end(),
                                      [part](const SampleReport& each) { return each.part == part; }));
@@ -44,37 +44,37 @@ std::size_t countOf(const ImportReport& report, Part part)
 QString said(const ImportReport& report, Kind kind)
 {
     const auto found = std::find_if(report.concerns.begin(), report.concerns.end(),
-                                    [kind](const Concern& each) { return each.kind == kind; });
+                                    [kind](const DataWarning& each) { return each.kind == kind; });
     return found == report.concerns.end() ? QString() : QString::fromStdString(found->text.str());
 }
 
-std::set<std::string> namesOf(const LabelledImages& images)
+std::set<std::string> namesOf(const LabeledSamples& images)
 {
     return {images.names.begin(), images.names.end()};
 }
 
-/// Where each picture went, by its name; reasons for those that are left out.
+/// Where each image went, by its name; reasons for those that are left out.
 std::map<std::string, std::string> places(const ImportReport& report)
 {
     std::map<std::string, std::string> found;
     for (const SampleReport& sample : report.samples) {
-        found[sample.name] = sample.part == Part::leftOut      ? sample.reason.str()
-                             : sample.part == Part::test       ? "test"
-                             : sample.part == Part::validation ? "validation"
-                                                               : "training";
+        found[sample.name] = sample.part == Split::excluded     ? sample.reason.str()
+                             : sample.part == Split::test       ? "test"
+                             : sample.part == Split::validation ? "validation"
+                                                                : "training";
     }
     return found;
 }
 
 }  // namespace
 
-/// From own pictures to a data set: who is for training and who for testing, what is said about it, what is proposed.
+/// From own images to a data set: who is for training and who for testing, what is said about it, what is proposed.
 class TestOwnImport : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void init();
-    void everyPictureHasOnePlace();
+    void everyImageHasOnePlace();
     void loadingGivesTheSameData();
     void givenPartsStayAndTheirLeaksAreToldAndLeftOut();
     void partsWithOneClassToLearnFromAreMixedAnew();
@@ -87,7 +87,7 @@ private Q_SLOTS:
     void lotsOnBothSidesAreTold();
     void copiesAndContradictionsAreTold();
     void contradictionsAreFoundAmongWhatIsUsed();
-    void aFewColoursInGreyAreTold();
+    void aFewColorsInGrayAreTold();
     void whatCannotBeLearntIsOneSentence_data();
     void whatCannotBeLearntIsOneSentence();
     void aTestSetThatWasLookedAtKeepsItsMembers();
@@ -114,9 +114,9 @@ private:
     }
     void write(const Files& files) const { ownfiles::write(m_folder->filePath(QStringLiteral("data")), files); }
     /// Ends the test when there is none.
-    [[nodiscard]] Import inspected(const std::vector<std::string>& settings = {}) const
+    [[nodiscard]] ImportResult inspected(const std::vector<std::string>& settings = {}) const
     {
-        Result<Import> import = inspect(scenario(settings));
+        Result<ImportResult> import = inspectDataset(scenario(settings));
         if (!import) {
             qFatal("%s", import.error().str().c_str());
         }
@@ -133,34 +133,34 @@ void TestOwnImport::init()
     qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
 }
 
-void TestOwnImport::everyPictureHasOnePlace()
+void TestOwnImport::everyImageHasOnePlace()
 {
-    write(ownfiles::pictures("A/ok", 30, 1) + ownfiles::pictures("A/ng", 10, 2) + ownfiles::pictures("B/ok", 20, 3) +
-          ownfiles::pictures("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no picture"}, {"logo.png", "x"}});
-    const Import import = inspected({"dataset.split.validation_share=0.1"});
+    write(ownfiles::images("A/ok", 30, 1) + ownfiles::images("A/ng", 10, 2) + ownfiles::images("B/ok", 20, 3) +
+          ownfiles::images("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no picture"}, {"logo.png", "x"}});
+    const ImportResult import = inspected({"dataset.split.validation_share=0.1"});
     const ImportReport& report = import.report;
     const Dataset& data = *import.data;
     QCOMPARE(report.samples.size(), std::size_t(72));
-    QCOMPARE(countOf(report, Part::leftOut), std::size_t(2));
+    QCOMPARE(countOf(report, Split::excluded), std::size_t(2));
     QCOMPARE(data.test.count(), std::size_t(14));       // 20 % of 50 and of 20
     QCOMPARE(data.validation.count(), std::size_t(7));  // 10 %
     QCOMPARE(data.train.count(), std::size_t(49));
     QVERIFY(data.classNames == (std::vector<std::string>{"ng", "ok"}));
     QVERIFY(data.groupNames == (std::vector<std::string>{"A", "B"}));
     QCOMPARE(report.goodClass, std::string("ok"));
-    std::set<std::pair<Part, std::size_t>> seen;
+    std::set<std::pair<Split, std::size_t>> seen;
     for (const SampleReport& sample : report.samples) {
-        if (sample.part == Part::leftOut) {
+        if (sample.part == Split::excluded) {
             QVERIFY(!sample.reason.text.empty());
             continue;
         }
-        const LabelledImages& part = sample.part == Part::training     ? data.train
-                                     : sample.part == Part::validation ? data.validation
-                                                                       : data.test;
-        QVERIFY(seen.emplace(sample.part, sample.place).second);
-        QCOMPARE(part.names[sample.place], sample.name);
-        QCOMPARE(int(part.labels[sample.place]), sample.label);
-        QCOMPARE(int(part.groups[sample.place]), sample.group);
+        const LabeledSamples& part = sample.part == Split::training     ? data.train
+                                     : sample.part == Split::validation ? data.validation
+                                                                        : data.test;
+        QVERIFY(seen.emplace(sample.part, sample.indexInSplit).second);
+        QCOMPARE(part.names[sample.indexInSplit], sample.name);
+        QCOMPARE(int(part.labels[sample.indexInSplit]), sample.label);
+        QCOMPARE(int(part.groups[sample.indexInSplit]), sample.group);
         QCOMPARE(data.classNames[std::size_t(sample.label)], sample.foundClass);
         QCOMPARE(part.pixels.size(), part.count() * data.shape.size());
     }
@@ -170,8 +170,8 @@ void TestOwnImport::everyPictureHasOnePlace()
 
 void TestOwnImport::loadingGivesTheSameData()
 {
-    write(ownfiles::pictures("ok", 12, 1) + ownfiles::pictures("ng", 12, 2));
-    const Import import = inspected();
+    write(ownfiles::images("ok", 12, 1) + ownfiles::images("ng", 12, 2));
+    const ImportResult import = inspected();
     const auto loaded = load(scenario().dataset);
     QVERIFY2(loaded, loaded ? "" : loaded.error().str().c_str());
     QCOMPARE((*loaded)->id, std::string("data"));
@@ -183,47 +183,48 @@ void TestOwnImport::loadingGivesTheSameData()
 
 void TestOwnImport::givenPartsStayAndTheirLeaksAreToldAndLeftOut()
 {
-    Files files = ownfiles::pictures("train/ok", 10, 1) + ownfiles::pictures("train/ng", 10, 2) +
-                  ownfiles::pictures("test/ok", 5, 3) + ownfiles::pictures("test/ng", 5, 4);
+    Files files = ownfiles::images("train/ok", 10, 1) + ownfiles::images("train/ng", 10, 2) +
+                  ownfiles::images("test/ok", 5, 3) + ownfiles::images("test/ng", 5, 4);
     files.append(File{"train/ng/again.pgm", files.back().content});
     write(files);
-    const Import import = inspected();
+    const ImportResult import = inspected();
     QCOMPARE(import.data->train.count(), std::size_t(20));
     QCOMPARE(import.data->test.count(), std::size_t(10));
     QCOMPARE(places(import.report)["train/ng/again.pgm"],
              std::string("a copy of it is on the other side of the split"));
     QVERIFY(said(import.report, Kind::leak).startsWith("The same content for training and for testing: 1 times."));
-    const Import mixed = inspected({"dataset.split.kind=random"});
+    const ImportResult mixed = inspected({"dataset.split.kind=random"});
     QCOMPARE(mixed.data->test.count() + mixed.data->train.count(), std::size_t(31));  // copies stay together
     QVERIFY(said(mixed.report, Kind::leak).isEmpty());
 }
 
 void TestOwnImport::partsWithOneClassToLearnFromAreMixedAnew()
 {
-    write(ownfiles::pictures("train/good", 20, 1) + ownfiles::pictures("test/good", 5, 2) +
-          ownfiles::pictures("test/dent", 10, 3));
-    const Import import = inspected();
+    write(ownfiles::images("train/good", 20, 1) + ownfiles::images("test/good", 5, 2) +
+          ownfiles::images("test/dent", 10, 3));
+    const ImportResult import = inspected();
     QVERIFY(import.report.classes[0].training > 0 && import.report.classes[1].training > 0);
     QVERIFY(said(import.report, Kind::assumed).startsWith("The training part has only one class"));
 }
 
 void TestOwnImport::classesAreMergedAndLeftOut()
 {
-    write(ownfiles::pictures("good", 20, 1) + ownfiles::pictures("dent", 10, 2) + ownfiles::pictures("stain", 10, 3) +
-          ownfiles::pictures("other", 10, 4));
-    const Import all = inspected();
-    const Import merged = inspected({R"(dataset.import.classes={"NG": ["stain", "dent"], "OK": ["good"]})",
-                                     R"(dataset.import.exclude=["good/3.pgm"])"});
+    write(ownfiles::images("good", 20, 1) + ownfiles::images("dent", 10, 2) + ownfiles::images("stain", 10, 3) +
+          ownfiles::images("other", 10, 4));
+    const ImportResult all = inspected();
+    const ImportResult merged = inspected({R"(dataset.import.classes={"NG": ["stain", "dent"], "OK": ["good"]})",
+                                           R"(dataset.import.exclude=["good/3.pgm"])"});
     QVERIFY(merged.data->classNames == (std::vector<std::string>{"NG", "OK"}));
     QCOMPARE(merged.report.goodClass, std::string("OK"));
     std::map<std::string, std::string> where = places(merged.report);
     const std::map<std::string, std::string> before = places(all.report);
     QCOMPARE(where["other/1.pgm"], std::string("its class is left out"));
     QCOMPARE(where["good/3.pgm"], std::string("left out by hand"));
-    for (const auto& [name, place] : before) {  // the same pictures are for testing whatever is made of them
+    for (const auto& [name, place] : before) {  // the same images are for testing whatever is made of them
         QVERIFY(name.starts_with("other") || name == "good/3.pgm" || where[name] == place);
     }
-    Result<Import> unknown = inspect(scenario({R"(dataset.import.classes={"NG": ["dint"], "OK": ["good"]})"}));
+    Result<ImportResult> unknown =
+        inspectDataset(scenario({R"(dataset.import.classes={"NG": ["dint"], "OK": ["good"]})"}));
     QVERIFY(!unknown);
     QCOMPARE(QString::fromStdString(unknown.error().str()),
              QStringLiteral("dataset.import.classes: there is no class \"dint\" in these data; there are: \"dent\", "
@@ -233,17 +234,17 @@ void TestOwnImport::classesAreMergedAndLeftOut()
 
 void TestOwnImport::limitsKeepTheProportions()
 {
-    write(ownfiles::pictures("a", 75, 1) + ownfiles::pictures("b", 25, 2));
-    const Import import = inspected({"dataset.train_limit=40", "dataset.test_limit=8"});
+    write(ownfiles::images("a", 75, 1) + ownfiles::images("b", 25, 2));
+    const ImportResult import = inspected({"dataset.train_limit=40", "dataset.test_limit=8"});
     QCOMPARE(import.data->train.count(), std::size_t(40));
     QCOMPARE(import.report.classes[0].training, std::size_t(30));
     QCOMPARE(import.report.classes[0].test, std::size_t(6));
-    QCOMPARE(countOf(import.report, Part::leftOut), std::size_t(52));
+    QCOMPARE(countOf(import.report, Split::excluded), std::size_t(52));
 }
 
 void TestOwnImport::whatIsLeftOutForGoodIsNotToldAgain()
 {
-    write(ownfiles::pictures("ok", 10, 1) + ownfiles::pictures("ng", 10, 2) +
+    write(ownfiles::images("ok", 10, 1) + ownfiles::images("ng", 10, 2) +
           Files{{"ok/broken.png", "no picture"}, {"ng/broken.png", "none either"}});
     QVERIFY(said(inspected().report, Kind::unreadable).startsWith("Pictures that could not be read: 2 of 22."));
     const ImportReport one = inspected({R"(dataset.import.exclude=["ok/broken.png"])"}).report;
@@ -256,11 +257,11 @@ void TestOwnImport::whatIsLeftOutForGoodIsNotToldAgain()
     write(Files{{"../rows.csv", "x,class\n5,a\n2,b\n9,a\n4,b\n7,a\n1,b\n8,a,torn\n"}});
     Scenario table = scenario();
     table.dataset.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
-    const Result<Import> torn = inspect(table);
+    const Result<ImportResult> torn = inspectDataset(table);
     QVERIFY2(torn, torn ? "" : torn.error().str().c_str());
     QVERIFY(!said(torn->report, Kind::unreadable).isEmpty());
     table.dataset.import.exclude = {"row 8"};
-    const Result<Import> settled = inspect(table);
+    const Result<ImportResult> settled = inspectDataset(table);
     QVERIFY(settled);
     QVERIFY(said(settled->report, Kind::unreadable).isEmpty());
     QCOMPARE(places(settled->report)["row 8"], std::string("left out by hand"));
@@ -268,7 +269,7 @@ void TestOwnImport::whatIsLeftOutForGoodIsNotToldAgain()
 
 void TestOwnImport::lotsStayOnOneSide_data()
 {
-    QTest::addColumn<QString>("place");  // of picture %3 of class %1 and lot %2
+    QTest::addColumn<QString>("place");  // of image %3 of class %1 and lot %2
     QTest::addColumn<bool>("listed");
     QTest::addColumn<QString>("from");
     QTest::newRow("days below classes") << "%1/2024-01-%2/%3.pgm" << false << "folder";
@@ -290,31 +291,32 @@ void TestOwnImport::lotsStayOnOneSide()
     std::map<std::string, QString> lotOf;
     for (int i = 0; i < 80; ++i) {
         const QString label = i % 2 == 0 ? QStringLiteral("OK") : QStringLiteral("NG");
-        const int plant = i / 2 % 4;
+        const int site = i / 2 % 4;
         const QString lot = QString::number(10 + i / 8);
-        QString name = place.arg(label, lot).replace(QStringLiteral("%3"), QString::number(plant));
-        name.replace(QStringLiteral("train"), plant < 2 ? QStringLiteral("train") : QStringLiteral("test"));
-        files.append({name.toUtf8(), ownfiles::picture(i)});
+        QString name = place.arg(label, lot).replace(QStringLiteral("%3"), QString::number(site));
+        name.replace(QStringLiteral("train"), site < 2 ? QStringLiteral("train") : QStringLiteral("test"));
+        files.append({name.toUtf8(), ownfiles::image(i)});
         list += name.toUtf8() + "," + label.toUtf8() + "\n";
-        lotOf[name.toStdString()] = place.startsWith(QStringLiteral("plant")) ? lot + QString::number(plant) : lot;
+        lotOf[name.toStdString()] = place.startsWith(QStringLiteral("plant")) ? lot + QString::number(site) : lot;
     }
     write(files + (listed ? Files{{"labels.csv", list}} : Files()));
-    const Import import = inspected({"dataset.split.kind=group", "dataset.split.group_from=" + from.toStdString(),
-                                     from == QStringLiteral("pattern") ? "dataset.split.pattern=^([^_]+)_" : "seed=1"});
-    std::map<QString, std::set<Part>> sides;
+    const ImportResult import =
+        inspected({"dataset.split.kind=group", "dataset.split.group_from=" + from.toStdString(),
+                   from == QStringLiteral("pattern") ? "dataset.split.pattern=^([^_]+)_" : "seed=1"});
+    std::map<QString, std::set<Split>> sides;
     for (const SampleReport& sample : import.report.samples) {
         sides[lotOf.at(sample.name)].insert(sample.part);
     }
     for (const auto& [lot, parts] : sides) {
-        QVERIFY2(parts.size() == 1 && !parts.contains(Part::leftOut), qPrintable(lot));
+        QVERIFY2(parts.size() == 1 && !parts.contains(Split::excluded), qPrintable(lot));
     }
-    QCOMPARE(countOf(import.report, Part::test), std::size_t(16));
+    QCOMPARE(countOf(import.report, Split::test), std::size_t(16));
     QVERIFY(said(import.report, Kind::leak).isEmpty());
 }
 
 void TestOwnImport::lotsOnBothSidesAreTold_data()
 {
-    QTest::addColumn<QString>("place");  // of picture %2 of lot %1
+    QTest::addColumn<QString>("place");  // of image %2 of lot %1
     QTest::addColumn<QStringList>("settings");
     QTest::addColumn<QString>("lot");
     QTest::newRow("folders") << "2024-01-0%1/%2.pgm" << QStringList() << "2024-01-02";
@@ -340,7 +342,7 @@ void TestOwnImport::lotsOnBothSidesAreTold()
         const int number = i < 20 ? 1 + i / 10 : i / 10;
         QString name = part + '/' + label + '/' + place.arg(number).arg(i);
         name.replace(QStringLiteral("OK/dent"), QStringLiteral("OK"));
-        files.append({name.toUtf8(), ownfiles::picture(i)});
+        files.append({name.toUtf8(), ownfiles::image(i)});
         list += (name + ',' + label + ',' + part + ",L%1\n").arg(number).toUtf8();
     }
     write(files + (lot == QStringLiteral("L2") ? Files{{"labels.csv", list}} : Files()));
@@ -349,7 +351,7 @@ void TestOwnImport::lotsOnBothSidesAreTold()
         wanted.push_back(setting.toStdString());
     }
     const ImportReport report = inspected(wanted).report;
-    QCOMPARE(countOf(report, Part::test), std::size_t(20));
+    QCOMPARE(countOf(report, Split::test), std::size_t(20));
     const QString sentence =
         QStringLiteral("Parts, lots or days for training and for testing at once: 1, such as %1. What belongs together "
                        "looks alike, so the test will look better than the line: split by groups");
@@ -358,10 +360,10 @@ void TestOwnImport::lotsOnBothSidesAreTold()
 
 void TestOwnImport::copiesAndContradictionsAreTold()
 {
-    Files files = ownfiles::pictures("a", 20, 1) + ownfiles::pictures("b", 20, 2);
+    Files files = ownfiles::images("a", 20, 1) + ownfiles::images("b", 20, 2);
     files.append(File{"a/copy.pgm", files[3].content});
     files.append(File{"b/wrong.pgm", files[5].content});
-    files.append(File{"c/1.pgm", ownfiles::picture(99)});
+    files.append(File{"c/1.pgm", ownfiles::image(99)});
     files.append(File{"d/", {}});
     write(files);
     const ImportReport report = inspected().report;
@@ -371,7 +373,7 @@ void TestOwnImport::copiesAndContradictionsAreTold()
     QCOMPARE(said(report, Kind::emptyClass), QStringLiteral("Classes without a picture: \"d\""));
     QVERIFY(report.concerns.front().serious && !report.concerns.back().serious);
     QCOMPARE(report.classes.back().name, std::string("d"));
-    for (const Concern& concern : report.concerns) {
+    for (const DataWarning& concern : report.concerns) {
         if (concern.kind == Kind::conflict) {
             QCOMPARE(report.samples[concern.samples[0]].name, std::string("a/5.pgm"));
             QCOMPARE(report.samples[concern.samples[1]].name, std::string("b/wrong.pgm"));
@@ -381,7 +383,7 @@ void TestOwnImport::copiesAndContradictionsAreTold()
 
 void TestOwnImport::contradictionsAreFoundAmongWhatIsUsed()
 {
-    Files files = ownfiles::pictures("a", 20, 1) + ownfiles::pictures("b", 20, 2) + ownfiles::pictures("c", 20, 3);
+    Files files = ownfiles::images("a", 20, 1) + ownfiles::images("b", 20, 2) + ownfiles::images("c", 20, 3);
     files.append(File{"b/again.pgm", files[3].content});
     files.append(File{"c/again.pgm", files[3].content});
     write(files);
@@ -390,12 +392,12 @@ void TestOwnImport::contradictionsAreFoundAmongWhatIsUsed()
     QVERIFY(report.samples[report.concerns.front().samples[0]].name == "b/again.pgm");
 }
 
-void TestOwnImport::aFewColoursInGreyAreTold()
+void TestOwnImport::aFewColorsInGrayAreTold()
 {
-    Files files = ownfiles::pictures("a", 30, 1) + ownfiles::pictures("b", 30, 2);
+    Files files = ownfiles::images("a", 30, 1) + ownfiles::images("b", 30, 2);
     files.append(File{"b/stray.ppm", "P6 16 16 255\n" + QByteArray("\x80\x10\x20").repeated(256)});
     write(files);
-    const Import import = inspected();
+    const ImportResult import = inspected();
     QCOMPARE(import.data->shape.channels, 1);
     QCOMPARE(said(import.report, Kind::assumed),
              QStringLiteral("Pictures with colours: only 1 of 61. All are learnt in grey"));
@@ -433,10 +435,10 @@ void TestOwnImport::whatCannotBeLearntIsOneSentence()
     QFETCH(QString, setting);
     QFETCH(QString, sentence);
     for (int i = 0; i < folders.size(); ++i) {
-        write(ownfiles::pictures(folders[i].toUtf8(), 5, i));
+        write(ownfiles::images(folders[i].toUtf8(), 5, i));
     }
     const Scenario asked = scenario({setting.toStdString()});
-    const Result<Import> import = inspect(asked);
+    const Result<ImportResult> import = inspectDataset(asked);
     QVERIFY(!import);
     QCOMPARE(QString::fromStdString(import.error().str()),
              sentence.replace(QStringLiteral("%1"), QString::fromStdString(asked.dataset.path)));
@@ -444,55 +446,55 @@ void TestOwnImport::whatCannotBeLearntIsOneSentence()
 
 void TestOwnImport::aTestSetThatWasLookedAtKeepsItsMembers()
 {
-    write(ownfiles::pictures("a", 50, 1) + ownfiles::pictures("b", 50, 2));
+    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
     const Scenario asked = scenario();
     const auto first = load(asked.dataset);
     QVERIFY(first);
-    QVERIFY(rememberedTest(asked.dataset).empty());
-    QVERIFY(rememberTestSet(asked.dataset, **first));
-    write(ownfiles::pictures("a/new", 60, 5));
-    const Import later = inspected();
+    QVERIFY(loadFrozenTestSet(asked.dataset).empty());
+    QVERIFY(freezeTestSet(asked.dataset, **first));
+    write(ownfiles::images("a/new", 60, 5));
+    const ImportResult later = inspected();
     const std::set<std::string> now = namesOf(later.data->test);
     for (const std::string& name : (*first)->test.names) {
         QVERIFY2(now.contains(name), name.c_str());
     }
     QVERIFY(now.size() > (*first)->test.count());
-    QVERIFY(rememberedTest(scenario({"dataset.split.seed=2"}).dataset).empty());  // another split, another test
+    QVERIFY(loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).empty());  // another split, another test
     // A damaged file is none.
     const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
     QCOMPARE(kept.entryList(QDir::Files).size(), 1);
     idxfiles::write(kept, kept.entryList(QDir::Files).first(), "{\"subject\": 3, \"names");
-    QVERIFY(rememberedTest(asked.dataset).empty());
+    QVERIFY(loadFrozenTestSet(asked.dataset).empty());
 }
 
 void TestOwnImport::aLimitKeepsWhatWasLookedAt()
 {
-    write(ownfiles::pictures("a", 50, 1) + ownfiles::pictures("b", 50, 2));
+    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
     const Scenario asked = scenario({"dataset.test_limit=8"});
     const auto first = load(asked.dataset);
     QVERIFY(first);
-    QVERIFY(rememberTestSet(asked.dataset, **first));
-    write(ownfiles::pictures("a/new", 300, 5));
-    const Import later = inspected({"dataset.test_limit=8"});
+    QVERIFY(freezeTestSet(asked.dataset, **first));
+    write(ownfiles::images("a/new", 300, 5));
+    const ImportResult later = inspected({"dataset.test_limit=8"});
     QVERIFY(namesOf(later.data->test) == namesOf((*first)->test));
 }
 
 void TestOwnImport::aMovedFolderKeepsItsTestSet()
 {
-    write(ownfiles::pictures("a", 50, 1) + ownfiles::pictures("b", 50, 2));
+    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
     Scenario asked = scenario();
     const auto first = load(asked.dataset);
     QVERIFY(first);
-    Dataset judged;  // by pictures that would not be drawn for it again
+    Dataset judged;  // by images that would not be drawn for it again
     judged.test.names.assign((*first)->train.names.begin(), (*first)->train.names.begin() + 10);
-    QVERIFY(rememberTestSet(asked.dataset, judged));
+    QVERIFY(freezeTestSet(asked.dataset, judged));
     const std::unordered_set<std::string_view> present(judged.test.names.begin(), judged.test.names.end());
     const std::filesystem::path place = m_folder->filePath(QStringLiteral("elsewhere/data")).toStdString();
     asked.dataset.path = place.string();
-    QVERIFY(rememberedTest(asked.dataset, present).empty());  // the old place is still there: these are others
+    QVERIFY(loadFrozenTestSet(asked.dataset, present).empty());  // the old place is still there: these are others
     std::filesystem::create_directory(place.parent_path());
     std::filesystem::rename(scenario().dataset.path, place);
-    QVERIFY(rememberedTest(asked.dataset, {"a/1.pgm", "b/other.pgm"}).empty());
+    QVERIFY(loadFrozenTestSet(asked.dataset, {"a/1.pgm", "b/other.pgm"}).empty());
     const auto later = load(asked.dataset);
     QVERIFY(later);
     const std::set<std::string> now = namesOf((*later)->test);
@@ -510,7 +512,7 @@ void TestOwnImport::programsAtOnceForgetNoTestSet()
         programs.emplace_back([&spec, i] {
             Dataset data;
             data.test.names = {"common", std::to_string(i)};
-            if (!rememberTestSet(spec, data)) {
+            if (!freezeTestSet(spec, data)) {
                 qWarning("not written");
             }
         });
@@ -518,7 +520,7 @@ void TestOwnImport::programsAtOnceForgetNoTestSet()
     for (std::thread& program : programs) {
         program.join();
     }
-    QCOMPARE(rememberedTest(spec).size(), std::size_t(kPrograms + 1));
+    QCOMPARE(loadFrozenTestSet(spec).size(), std::size_t(kPrograms + 1));
 }
 
 void TestOwnImport::filesMayChangeWhileTheyAreRead_data()
@@ -526,8 +528,8 @@ void TestOwnImport::filesMayChangeWhileTheyAreRead_data()
     QTest::addColumn<QByteArray>("content");
     QTest::addColumn<QString>("sentence");
     const QString changed = QStringLiteral("it was changed while the folder was read; open the folder again");
-    QTest::newRow("another picture") << ownfiles::picture(77) << changed;
-    QTest::newRow("half of it") << ownfiles::picture(5).chopped(100) << changed;
+    QTest::newRow("another picture") << ownfiles::image(77) << changed;
+    QTest::newRow("half of it") << ownfiles::image(5).chopped(100) << changed;
     QTest::newRow("gone") << QByteArray() << QStringLiteral("it cannot be read: No such file or directory");
     QTest::newRow("a pipe, and nobody writes")
         << QByteArray("pipe") << QStringLiteral("it cannot be read: Operation not supported");
@@ -537,14 +539,14 @@ void TestOwnImport::filesMayChangeWhileTheyAreRead()
 {
     QFETCH(QByteArray, content);
     QFETCH(QString, sentence);
-    const Files files = ownfiles::pictures("ng", 20, 1) + ownfiles::pictures("ok", 20, 2);
+    const Files files = ownfiles::images("ng", 20, 1) + ownfiles::images("ok", 20, 2);
     write(files);
     const std::filesystem::path file = m_folder->filePath(QStringLiteral("data/ok/5.pgm")).toStdString();
     const auto time = std::filesystem::last_write_time(file) - std::chrono::hours(1);
     std::filesystem::last_write_time(file, time);
     bool changed = false;
     // The first file has been read when this is called, the others have only been listed.
-    const auto import = inspect(scenario(), [&](double done) {
+    const auto import = inspectDataset(scenario(), [&](double done) {
         if (done > 0.0 && !std::exchange(changed, true)) {
             std::filesystem::remove(file);
             if (content == "pipe") {
@@ -557,20 +559,20 @@ void TestOwnImport::filesMayChangeWhileTheyAreRead()
     });
     QVERIFY2(import, import ? "" : import.error().str().c_str());
     QCOMPARE(QString::fromStdString(places(import->report)["ok/5.pgm"]), sentence);
-    QCOMPARE(countOf(import->report, Part::leftOut), std::size_t(1));
+    QCOMPARE(countOf(import->report, Split::excluded), std::size_t(1));
     // Put back from a copy, with the time that it had: nothing else is taken for it.
     std::filesystem::remove(file);
     write({files[25]});
     std::filesystem::last_write_time(file, time);
-    const Import next = inspected();
-    QCOMPARE(countOf(next.report, Part::leftOut), std::size_t(0));
+    const ImportResult next = inspected();
+    QCOMPARE(countOf(next.report, Split::excluded), std::size_t(0));
     QVERIFY(QDir(m_folder->filePath(QStringLiteral("cache"))).removeRecursively());
     QVERIFY(next.data->train.pixels == inspected().data->train.pixels);
 }
 
 void TestOwnImport::whatAloneTellsTheClassesIsFoundOut_data()
 {
-    // How pictures of one class differ from those of the other, by three deviations.
+    // How images of one class differ from those of the other, by three deviations.
     QTest::addColumn<float>("brighter");
     QTest::addColumn<float>("sharper");
     QTest::addColumn<int>("wider");
@@ -594,7 +596,7 @@ void TestOwnImport::whatAloneTellsTheClassesIsFoundOut()
     QFETCH(QString, sentence);
     ImportReport report;
     report.classNames = {"a", "b"};
-    std::vector<PictureTraits> all;
+    std::vector<ImageTraits> all;
     std::mt19937 random(1);
     std::normal_distribution<float> noise;
     for (int i = 0; i < 200; ++i) {
@@ -602,14 +604,14 @@ void TestOwnImport::whatAloneTellsTheClassesIsFoundOut()
         sample.name = std::to_string(i);
         sample.label = i % 2;
         report.samples.push_back(sample);
-        // Each picture is a little different, whatever its class.
-        PictureTraits traits;
+        // Each image is a little different, whatever its class.
+        ImageTraits traits;
         traits.brightness = 0.5F + 0.05F * noise(random) + (i % 2 == 0 ? 0.0F : brighter);
         traits.sharpness = 0.01F * std::exp(0.3F * noise(random)) * (i % 2 == 0 ? 1.0F : sharper);
         traits.height = 200;
         traits.width = int(300.0F + 10.0F * noise(random)) + (i % 2 == 0 ? 0 : wider);
         const double day = std::round(19000.0 + 10.0 * double(noise(random))) + 0.5;
-        traits.changedNs = std::int64_t(kDay * (day + (i % 2 == 0 ? 0.0 : later)));
+        traits.modifiedNs = std::int64_t(kDay * (day + (i % 2 == 0 ? 0.0 : later)));
         all.push_back(traits);
     }
     const auto found = findShortcut(report, all);
@@ -617,7 +619,8 @@ void TestOwnImport::whatAloneTellsTheClassesIsFoundOut()
     QCOMPARE(bool(found), !sentence.isEmpty());
     if (found) {
         // Two normal distributions 3 deviations apart: a threshold in the middle is right in 93.3 %.
-        QVERIFY2(std::abs(found->rate - 0.933) < 0.05, qPrintable(QString::number(found->rate)));
+        QVERIFY2(std::abs(found->balancedAccuracy - 0.933) < 0.05,
+                 qPrintable(QString::number(found->balancedAccuracy)));
         QCOMPARE(found->chance, 0.5);
     }
 }
@@ -629,11 +632,11 @@ void TestOwnImport::nearCopiesAreThoseOfANaiveSearch()
     for (std::size_t i = 0; i < 400; ++i) {
         SampleReport sample;
         sample.label = i % 10 == 0 ? -1 : 0;  // left out: not looked at
-        sample.likeness = random();
+        sample.perceptualHash = random();
         if (i > 0 && i % 3 == 0) {
-            sample.likeness = report.samples[random() % i].likeness;
+            sample.perceptualHash = report.samples[random() % i].perceptualHash;
             for (std::uint64_t flips = random() % 14; flips > 0; --flips) {
-                sample.likeness ^= std::uint64_t{1} << (random() % 64);
+                sample.perceptualHash ^= std::uint64_t{1} << (random() % 64);
             }
         }
         report.samples.push_back(sample);
@@ -642,32 +645,33 @@ void TestOwnImport::nearCopiesAreThoseOfANaiveSearch()
         std::vector<std::tuple<int, std::size_t, std::size_t>> expected;
         for (std::size_t a = 0; a < report.samples.size(); ++a) {
             for (std::size_t b = a + 1; b < report.samples.size(); ++b) {
-                const int differing = std::popcount(report.samples[a].likeness ^ report.samples[b].likeness);
+                const int differing =
+                    std::popcount(report.samples[a].perceptualHash ^ report.samples[b].perceptualHash);
                 if (report.samples[a].label >= 0 && report.samples[b].label >= 0 && differing <= bits) {
                     expected.emplace_back(differing, a, b);
                 }
             }
         }
         std::sort(expected.begin(), expected.end());
-        const auto found = nearCopies(report, bits, 10000);
+        const auto found = findNearDuplicates(report, bits, 10000);
         QCOMPARE(found.size(), expected.size());
         for (std::size_t i = 0; i < found.size(); ++i) {
             QCOMPARE(found[i], std::pair(std::get<1>(expected[i]), std::get<2>(expected[i])));
         }
     }
-    QCOMPARE(nearCopies(report, 15, 5).size(), std::size_t(5));
+    QCOMPARE(findNearDuplicates(report, 15, 5).size(), std::size_t(5));
 }
 
 void TestOwnImport::proposalsAreScenariosThatStart()
 {
-    write(ownfiles::pictures("A/ok", 200, 1) + ownfiles::pictures("A/ng", 20, 2) + ownfiles::pictures("B/ok", 100, 3) +
-          ownfiles::pictures("B/ng", 10, 4));
+    write(ownfiles::images("A/ok", 200, 1) + ownfiles::images("A/ng", 20, 2) + ownfiles::images("B/ok", 100, 3) +
+          ownfiles::images("B/ng", 10, 4));
     Scenario base = scenario();
     base.title["en"] = "Another story";
     base.workers.count = 3;
     base.faults.emplace_back();
     base.faults.back().workers = {2};
-    const Result<Import> import = inspect(base);
+    const Result<ImportResult> import = inspectDataset(base);
     QVERIFY2(import, import ? "" : import.error().str().c_str());
     const Scenario& proposal = import->report.proposal;
     QVERIFY(checkScenario(proposal));
@@ -685,11 +689,10 @@ void TestOwnImport::proposalsAreScenariosThatStart()
 
 void TestOwnImport::theReportIsCsvAndJson()
 {
-    write(ownfiles::pictures("a", 10, 1) + ownfiles::pictures("b", 10, 2) +
-          Files{{"b/=1,\"x\".pgm", ownfiles::picture(77)}});
+    write(ownfiles::images("a", 10, 1) + ownfiles::images("b", 10, 2) + Files{{"b/=1,\"x\".pgm", ownfiles::image(77)}});
     const ImportReport report = inspected().report;
-    const QStringList lines = QString::fromStdString(whereItWent(report)).split(QLatin1Char('\n'));
-    QVERIFY(whereItWent(report).starts_with("\xEF\xBB\xBFname,"));  // else Excel garbles Japanese
+    const QStringList lines = QString::fromStdString(splitAssignmentCsv(report)).split(QLatin1Char('\n'));
+    QVERIFY(splitAssignmentCsv(report).starts_with("\xEF\xBB\xBFname,"));  // else Excel garbles Japanese
     QCOMPARE(lines.size(), 23);
     QCOMPARE(lines.first(), QStringLiteral("name,class,group,part,reason"));
     QVERIFY(lines[21].startsWith("\"b/=1,\"\"x\"\".pgm\",b,,t"));

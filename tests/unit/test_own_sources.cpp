@@ -13,11 +13,11 @@
 #include <sys/fsuid.h>
 
 using namespace gossip;
-using datasets::PictureSource;
+using datasets::ImageSource;
 using ownfiles::File;
 using ownfiles::Files;
 
-/// What is found in folders, lists and archives of own pictures, before any of them is read. Names like "B1.4" are
+/// What is found in folders, lists and archives of own images, before any of them is read. Names like "B1.4" are
 /// those of what has broken other programs.
 class TestOwnSources : public QObject {
     Q_OBJECT
@@ -28,8 +28,8 @@ private Q_SLOTS:
     void namesAreComposedAsUnicodeSays();
     void everyLayoutIsRecognised_data();
     void everyLayoutIsRecognised();
-    void listsOfAnyKindNameTheirPictures_data();
-    void listsOfAnyKindNameTheirPictures();
+    void listsOfAnyKindNameTheirImages_data();
+    void listsOfAnyKindNameTheirImages();
     void contentsComeInTheirOrderFromEveryContainer_data();
     void contentsComeInTheirOrderFromEveryContainer();
     void namesOfJapaneseArchivesAreReadBeforeTheirPathsAre_data();
@@ -46,11 +46,11 @@ private Q_SLOTS:
 
 private:
     [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
-    static Result<PictureSource> open(const QString& path, const DatasetSpec& wanted = {})
+    static Result<ImageSource> open(const QString& path, const DatasetSpec& wanted = {})
     {
         DatasetSpec spec = wanted;
         spec.path = path.toStdString();
-        return datasets::openPictures(spec, {});
+        return datasets::openImageSource(spec, {});
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -58,23 +58,23 @@ private:
 
 namespace {
 
-/// One line a picture: "name: class, plant, part".
-QString told(const PictureSource& source)
+/// One line an image: "name: class, site, part".
+QString told(const ImageSource& source)
 {
     QStringList lines;
-    for (const datasets::PictureFile& file : source.files->files()) {
+    for (const datasets::ImageFile& file : source.files->files()) {
         QString line = QString::fromStdString(file.name + ": " + file.foundClass);
         line += file.group.empty() ? QString() : QString::fromStdString(", " + file.group);
-        line += !file.part                                 ? QString()
-                : *file.part == datasets::Part::training   ? QStringLiteral(", training")
-                : *file.part == datasets::Part::validation ? QStringLiteral(", validation")
-                                                           : QStringLiteral(", test");
+        line += !file.split                                  ? QString()
+                : *file.split == datasets::Split::training   ? QStringLiteral(", training")
+                : *file.split == datasets::Split::validation ? QStringLiteral(", validation")
+                                                             : QStringLiteral(", test");
         lines << line;
     }
     for (const std::string& name : source.emptyClasses) {
         lines << QString::fromStdString("(" + name + ")");
     }
-    for (const auto& [name, why] : source.unused) {
+    for (const auto& [name, why] : source.unlabeled) {
         lines << QString::fromStdString(name + ": - " + why.str());
     }
     return lines.join(QLatin1Char('\n'));
@@ -98,7 +98,7 @@ void TestOwnSources::namesAreComposedAsUnicodeSays()
         const QString whole = QString::fromUcs4(&character, 1);
         const QString apart = whole.normalized(QString::NormalizationForm_D);
         if (apart != whole && apart.normalized(QString::NormalizationForm_C) == whole) {
-            QCOMPARE(datasets::composed(apart.toStdString()), whole.toStdString());
+            QCOMPARE(datasets::normalizeNfc(apart.toStdString()), whole.toStdString());
         }
     }
     std::mt19937 random(1);
@@ -112,7 +112,7 @@ void TestOwnSources::namesAreComposedAsUnicodeSays()
             text += marks[random() % marks.size()];
         }
         const QString apart = QString::fromStdU32String(text).normalized(QString::NormalizationForm_D);
-        QCOMPARE(QString::fromStdString(datasets::composed(apart.toStdString())),
+        QCOMPARE(QString::fromStdString(datasets::normalizeNfc(apart.toStdString())),
                  apart.normalized(QString::NormalizationForm_C));
     }
 }
@@ -196,7 +196,7 @@ void TestOwnSources::everyLayoutIsRecognised()
     }
 }
 
-void TestOwnSources::listsOfAnyKindNameTheirPictures_data()
+void TestOwnSources::listsOfAnyKindNameTheirImages_data()
 {
     QTest::addColumn<QByteArray>("list");
     QTest::addColumn<QString>("expected");
@@ -226,7 +226,7 @@ void TestOwnSources::listsOfAnyKindNameTheirPictures_data()
                                                          "img/部品3.png: - it is not in the list");
 }
 
-void TestOwnSources::listsOfAnyKindNameTheirPictures()
+void TestOwnSources::listsOfAnyKindNameTheirImages()
 {
     QFETCH(QByteArray, list);
     QFETCH(QString, expected);
@@ -253,7 +253,7 @@ void TestOwnSources::contentsComeInTheirOrderFromEveryContainer_data()
 void TestOwnSources::contentsComeInTheirOrderFromEveryContainer()
 {
     QFETCH(QString, path);
-    Files files = ownfiles::pictures("b", 3, 1) + ownfiles::pictures("a", 3, 2);
+    Files files = ownfiles::images("b", 3, 1) + ownfiles::images("a", 3, 2);
     std::swap(files[0], files[5]);
     const QDir folder(m_folder->path());
     ownfiles::write(at("data"), files);
@@ -303,9 +303,9 @@ void TestOwnSources::namesOfJapaneseArchivesAreReadBeforeTheirPathsAre()
 
 void TestOwnSources::whatIsNoSourceIsOneSentence_data()
 {
-    QTest::addColumn<QByteArray>("content");  // null: a folder without pictures
+    QTest::addColumn<QByteArray>("content");  // null: a folder without images
     QTest::addColumn<QString>("sentence");
-    const QByteArray good = ownfiles::zip(ownfiles::pictures("a", 2, 1) + ownfiles::pictures("b", 2, 2));
+    const QByteArray good = ownfiles::zip(ownfiles::images("a", 2, 1) + ownfiles::images("b", 2, 2));
     const QString damaged =
         QStringLiteral("%1 is no zip archive, or it is damaged or cut off; copy or download it again");
     const QString none = QStringLiteral(
@@ -347,7 +347,7 @@ void TestOwnSources::damagedFilesInAnArchiveAreToldOneByOne_data()
 {
     QTest::addColumn<QByteArray>("archive");
     QTest::addColumn<QString>("sentence");
-    const Files files = ownfiles::pictures("a", 1, 1) + ownfiles::pictures("b", 1, 2);
+    const Files files = ownfiles::images("a", 1, 1) + ownfiles::images("b", 1, 2);
     const QString damaged = QStringLiteral("its data in the archive are damaged; copy or download the archive again");
     QTest::newRow("a flipped bit") << ownfiles::zip(files, {.packed = false}).replace(100, 1, "\xFF") << damaged;
     QTest::newRow("another size") << ownfiles::zip(files, {.claimedSize = 5}) << damaged;
@@ -426,8 +426,8 @@ void TestOwnSources::whatIsClosedIsTold()
     }
     QVERIFY(source);
     QCOMPARE(told(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok\n(dent)"));
-    QVERIFY(source->concerns.back().serious);
-    QCOMPARE(QString::fromStdString(source->concerns.back().text.str()),
+    QVERIFY(source->warnings.back().serious);
+    QCOMPARE(QString::fromStdString(source->warnings.back().text.str()),
              QStringLiteral("The folder dent cannot be read: Permission denied"));
     QCOMPARE(why, QStringLiteral("it cannot be read: Permission denied"));
 }
@@ -436,7 +436,7 @@ void TestOwnSources::aMillionFilesAreRefusedOrListedInBoundedMemory()
 {
     const QByteArray entry = ownfiles::zip({{"a/1.png", ""}}, {.packed = false}).mid(30 + 7, 46 + 7);  // of the list
     QVERIFY(entry.startsWith("PK\1\2"));
-    const std::size_t many = datasets::kMostEntries + 1;
+    const std::size_t many = datasets::kMaxEntries + 1;
     const QByteArray list = entry.repeated(qsizetype(many));
     // More than 65,535 files need the larger record.
     const auto large = ownfiles::little<std::uint64_t>;
@@ -461,7 +461,7 @@ void TestOwnSources::lookingThroughCanBeCancelled()
     for (const char* name : {"data", "a.tar"}) {
         DatasetSpec spec;
         spec.path = at(name).toStdString();
-        const auto source = datasets::openPictures(spec, [](double) { return false; });
+        const auto source = datasets::openImageSource(spec, [](double) { return false; });
         QVERIFY(!source);
         QCOMPARE(QString::fromStdString(source.error().str()), QStringLiteral("Loading the data set was cancelled"));
     }

@@ -18,7 +18,7 @@ namespace {
 
 constexpr int kClasses = 10;
 
-/// Labels in a fixed irregular order; class c has 40 + 4 c pictures, so that classes differ in size.
+/// Labels in a fixed irregular order; class c has 40 + 4 c images, so that classes differ in size.
 std::vector<std::uint16_t> unevenLabels()
 {
     std::vector<std::uint16_t> labels;
@@ -41,7 +41,7 @@ Scenario scenarioWith(PartitionKind kind, std::uint64_t seed, int workers)
     return scenario;
 }
 
-Scenario twoPlants(std::uint64_t seed)
+Scenario twoSites(std::uint64_t seed)
 {
     Scenario scenario = scenarioWith(PartitionKind::groups, seed, 8);
     scenario.workers.groups = {{"A", {0, 1, 2, 3}}, {"B", {4, 5, 6, 7}}};
@@ -49,8 +49,8 @@ Scenario twoPlants(std::uint64_t seed)
     return scenario;
 }
 
-/// Workers dealt to three plants; of partition kind groups each class belongs to one, of sites each sample does.
-Scenario threePlants(PartitionKind kind, std::uint64_t seed, int workers)
+/// Workers dealt to three sites; of partition kind groups each class belongs to one, of sites each sample does.
+Scenario threeSites(PartitionKind kind, std::uint64_t seed, int workers)
 {
     Scenario scenario = scenarioWith(kind, seed, workers);
     scenario.workers.groups = {{"Kyoto", {}}, {"Osaka", {}}, {"工場", {}}};
@@ -61,7 +61,7 @@ Scenario threePlants(PartitionKind kind, std::uint64_t seed, int workers)
     return scenario;
 }
 
-/// The data set names its plants in another order than the scenario; a third of them has most samples.
+/// The data set names its sites in another order than the scenario; a third of them has most samples.
 Dataset threeOrigins(const std::vector<std::uint16_t>& labels)
 {
     Dataset dataset;
@@ -77,8 +77,8 @@ Dataset threeOrigins(const std::vector<std::uint16_t>& labels)
 std::vector<std::size_t> classCounts(const std::vector<std::uint32_t>& part, const std::vector<std::uint16_t>& labels)
 {
     std::vector<std::size_t> counts(kClasses, 0);
-    for (const std::uint32_t picture : part) {
-        ++counts[labels[picture]];
+    for (const std::uint32_t image : part) {
+        ++counts[labels[image]];
     }
     return counts;
 }
@@ -86,14 +86,14 @@ std::vector<std::size_t> classCounts(const std::vector<std::uint32_t>& part, con
 std::set<int> classesOf(const std::vector<std::uint32_t>& part, const std::vector<std::uint16_t>& labels)
 {
     std::set<int> classes;
-    for (const std::uint32_t picture : part) {
-        classes.insert(labels[picture]);
+    for (const std::uint32_t image : part) {
+        classes.insert(labels[image]);
     }
     return classes;
 }
 
 /// Mean over workers of the share of their most frequent class: 1/classes when even, 1 when each worker has one class.
-double skew(const data::Parts& parts, const std::vector<std::uint16_t>& labels)
+double skew(const data::WorkerParts& parts, const std::vector<std::uint16_t>& labels)
 {
     double sum = 0.0;
     for (const auto& part : parts) {
@@ -117,19 +117,19 @@ double meanDirichletSkew(double alpha)
 
 }  // namespace
 
-/// Who gets which pictures.
+/// Who gets which images.
 class TestPartition : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void everyPictureIsInExactlyOnePart_data();
-    void everyPictureIsInExactlyOnePart();
-    void partsRepeatWithTheSeedAndDifferWithAnother_data() { everyPictureIsInExactlyOnePart_data(); }
+    void everyImageIsInExactlyOnePart_data();
+    void everyImageIsInExactlyOnePart();
+    void partsRepeatWithTheSeedAndDifferWithAnother_data() { everyImageIsInExactlyOnePart_data(); }
     void partsRepeatWithTheSeedAndDifferWithAnother();
     void iidPartsHaveEqualSizes();
     void dirichletSkewGrowsAsAlphaFalls();
     void dirichletSharesHaveTheDistributionsMoments();
-    void dirichletGivesEveryWorkerAPicture();
+    void dirichletGivesEveryWorkerAnImage();
     void shardsHoldFewClasses();
     void labelsGiveEachWorkerExactlySoManyClassesAndEachClassFairly();
     void labelsLeaveClassesWithoutHolderOut();
@@ -137,16 +137,16 @@ private Q_SLOTS:
     void groupsHoldOnlyTheirClassesAndShareThemEqually();
     void aClassOfTwoGroupsIsDividedAmongBoth();
     void aClassOfNoGroupIsUsedByNobody();
-    void everyPlantKeepsItsOwnSamplesAndSharesThemEvenly();
+    void everySiteKeepsItsOwnSamplesAndSharesThemEvenly();
     void sitesThatDoNotFitTheDataAreSentences();
-    void classesGivenByHandGoToTheirHoldersAndTheOthersStay_data() { everyPictureIsInExactlyOnePart_data(); }
+    void classesGivenByHandGoToTheirHoldersAndTheOthersStay_data() { everyImageIsInExactlyOnePart_data(); }
     void classesGivenByHandGoToTheirHoldersAndTheOthersStay();
     void whatNobodyHoldsIsTold();
     void pooledDataAreOnePart();
     void impossibleDivisionsAreSentences();
 };
 
-void TestPartition::everyPictureIsInExactlyOnePart_data()
+void TestPartition::everyImageIsInExactlyOnePart_data()
 {
     QTest::addColumn<int>("kind");
     QTest::newRow("iid") << int(PartitionKind::iid);
@@ -158,13 +158,13 @@ void TestPartition::everyPictureIsInExactlyOnePart_data()
     QTest::newRow("sites") << int(PartitionKind::sites);
 }
 
-void TestPartition::everyPictureIsInExactlyOnePart()
+void TestPartition::everyImageIsInExactlyOnePart()
 {
     QFETCH(int, kind);
     const auto labels = unevenLabels();
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
         const int workers = 3 + int(seed * 7 % 23);
-        Scenario scenario = threePlants(PartitionKind(kind), seed, workers);
+        Scenario scenario = threeSites(PartitionKind(kind), seed, workers);
         scenario.dataset.partition.alpha = seed % 2 == 0 ? 0.05 : 2.0;
         // Together they hold every class
         scenario.dataset.partition.labelsPerWorker = (kClasses + workers - 1) / workers;
@@ -189,7 +189,7 @@ void TestPartition::partsRepeatWithTheSeedAndDifferWithAnother()
     QFETCH(int, kind);
     const auto labels = unevenLabels();
     const Dataset dataset = threeOrigins(labels);
-    Scenario scenario = threePlants(PartitionKind(kind), 11, 8);
+    Scenario scenario = threeSites(PartitionKind(kind), 11, 8);
     const auto first = data::partition(scenario, dataset, 8);
     scenario.protocol.id = "isolated";
     scenario.protocol.parameters["probability"] = 0.7;
@@ -223,7 +223,7 @@ void TestPartition::dirichletSkewGrowsAsAlphaFalls()
 
 void TestPartition::dirichletSharesHaveTheDistributionsMoments()
 {
-    // One class of 20,000 pictures: a worker's share has mean 1/M and variance (M−1)/(M²(Mα+1)).
+    // One class of 20,000 images: a worker's share has mean 1/M and variance (M−1)/(M²(Mα+1)).
     const std::vector<std::uint16_t> labels(20000, 0);
     for (const double alpha : {0.3, 3.0}) {
         constexpr int kWorkers = 4;
@@ -247,9 +247,9 @@ void TestPartition::dirichletSharesHaveTheDistributionsMoments()
     }
 }
 
-void TestPartition::dirichletGivesEveryWorkerAPicture()
+void TestPartition::dirichletGivesEveryWorkerAnImage()
 {
-    // As many workers as pictures: at this skew nearly all would be left with nothing.
+    // As many workers as images: at this skew nearly all would be left with nothing.
     const std::vector<std::uint16_t> labels(50, 3);
     Scenario scenario = scenarioWith(PartitionKind::dirichlet, 1, 50);
     scenario.dataset.partition.alpha = 0.001;
@@ -324,7 +324,7 @@ void TestPartition::groupsHoldOnlyTheirClassesAndShareThemEqually()
 {
     const auto labels = unevenLabels();
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-        const auto parts = data::partition(twoPlants(seed), labels, kClasses, 8);
+        const auto parts = data::partition(twoSites(seed), labels, kClasses, 8);
         QVERIFY(parts);
         std::size_t used = 0;
         for (std::size_t w = 0; w < 8; ++w) {
@@ -346,20 +346,20 @@ void TestPartition::groupsHoldOnlyTheirClassesAndShareThemEqually()
 void TestPartition::aClassOfTwoGroupsIsDividedAmongBoth()
 {
     const auto labels = unevenLabels();
-    Scenario scenario = twoPlants(1);
+    Scenario scenario = twoSites(1);
     scenario.dataset.partition.classes[1].second.push_back(0);  // B holds 0 as well
     const auto parts = data::partition(scenario, labels, kClasses, 8);
     std::set<std::size_t> counts;
     for (const auto& part : *parts) {
         counts.insert(classCounts(part, labels)[0]);
     }
-    QCOMPARE(counts, std::set<std::size_t>{5});  // 40 pictures of class 0 among all eight
+    QCOMPARE(counts, std::set<std::size_t>{5});  // 40 images of class 0 among all eight
 }
 
 void TestPartition::aClassOfNoGroupIsUsedByNobody()
 {
     const auto labels = unevenLabels();
-    Scenario scenario = twoPlants(1);
+    Scenario scenario = twoSites(1);
     scenario.dataset.partition.classes[1].second = {5, 6, 7, 8};
     const auto parts = data::partition(scenario, labels, kClasses, 8);
     std::size_t used = 0;
@@ -370,18 +370,18 @@ void TestPartition::aClassOfNoGroupIsUsedByNobody()
     QCOMPARE(used, labels.size() - std::size_t(std::count(labels.begin(), labels.end(), 9)));
 }
 
-void TestPartition::everyPlantKeepsItsOwnSamplesAndSharesThemEvenly()
+void TestPartition::everySiteKeepsItsOwnSamplesAndSharesThemEvenly()
 {
     const auto labels = unevenLabels();
     const Dataset dataset = threeOrigins(labels);
-    const Scenario scenario = threePlants(PartitionKind::sites, 4, 8);
+    const Scenario scenario = threeSites(PartitionKind::sites, 4, 8);
     const auto parts = *data::partition(scenario, dataset, 8);
-    for (const auto& [plant, workers] : scenario.workers.groups) {
+    for (const auto& [site, workers] : scenario.workers.groups) {
         std::set<std::size_t> sizes;
         std::vector<std::set<std::size_t>> ofClass(kClasses);
         for (const int worker : workers) {
             const auto& part = parts[std::size_t(worker)];
-            QVERIFY(std::all_of(part.begin(), part.end(), [&, name = plant](std::uint32_t sample) {
+            QVERIFY(std::all_of(part.begin(), part.end(), [&, name = site](std::uint32_t sample) {
                 return dataset.groupNames[dataset.train.groups[sample]] == name;
             }));
             sizes.insert(part.size());
@@ -404,7 +404,7 @@ void TestPartition::sitesThatDoNotFitTheDataAreSentences()
         const auto parts = data::partition(scenario, data, 8);
         return parts ? QString() : QString::fromStdString(parts.error().str());
     };
-    Scenario scenario = threePlants(PartitionKind::sites, 1, 8);
+    Scenario scenario = threeSites(PartitionKind::sites, 1, 8);
     QCOMPARE(failure(scenario, dataset), QString());
     scenario.workers.groups[1].first = "Nara";
     QCOMPARE(failure(scenario, dataset), QStringLiteral("workers.groups: no sample comes from a plant \"Nara\"; the "
@@ -421,7 +421,7 @@ void TestPartition::classesGivenByHandGoToTheirHoldersAndTheOthersStay()
     QFETCH(int, kind);
     const auto labels = unevenLabels();
     const Dataset dataset = threeOrigins(labels);
-    Scenario scenario = threePlants(PartitionKind(kind), 3, 8);
+    Scenario scenario = threeSites(PartitionKind(kind), 3, 8);
     const auto before = *data::partition(scenario, dataset, 8);
     scenario.dataset.partition.holders = {{4, {1, 6}}, {9, {2}}};
     const auto after = data::partition(scenario, dataset, 8);
@@ -444,9 +444,9 @@ void TestPartition::whatNobodyHoldsIsTold()
     const auto labels = unevenLabels();
     std::vector<std::string> names(kClasses, "class");
     names[9] = "cat";
-    Scenario scenario = twoPlants(1);
+    Scenario scenario = twoSites(1);
     const auto told = [&] {
-        const auto unused = unusedClasses(*gossip::classCounts(scenario, labels, kClasses), labels, names);
+        const auto unused = unusedClassesWarning(*gossip::classCounts(scenario, labels, kClasses), labels, names);
         return unused ? QString::fromStdString(unused->str()) : QString();
     };
     QCOMPARE(told(), QString());
@@ -461,7 +461,7 @@ void TestPartition::whatNobodyHoldsIsTold()
 void TestPartition::pooledDataAreOnePart()
 {
     const auto labels = unevenLabels();
-    Scenario scenario = twoPlants(1);
+    Scenario scenario = twoSites(1);
     scenario.protocol.id = "pooled";
     const auto parts = data::partition(scenario, labels, kClasses, 1);
     QVERIFY(parts);
@@ -484,13 +484,13 @@ void TestPartition::impossibleDivisionsAreSentences()
     scenario = scenarioWith(PartitionKind::labels, 1, 8);
     scenario.dataset.partition.labelsPerWorker = 11;
     QVERIFY(failure(scenario, 8).contains(QStringLiteral("11 is more than the 10 classes")));
-    scenario = twoPlants(1);
+    scenario = twoSites(1);
     scenario.dataset.partition.classes[1].second = {5, 10};
     QVERIFY(failure(scenario, 8).contains(QStringLiteral("class 10 does not exist")));
-    scenario = twoPlants(1);
+    scenario = twoSites(1);
     scenario.dataset.partition.classes[1].first = "C";
     QVERIFY(failure(scenario, 8).contains(QStringLiteral("no group \"C\"")));
-    scenario = twoPlants(1);
+    scenario = twoSites(1);
     scenario.workers.groups[0].second = {0, 1, 2};
     scenario.workers.names = {"a", "b", "c", "lonely", "e", "f", "g", "h"};
     QVERIFY(failure(scenario, 8).contains(QStringLiteral("worker lonely would get no training picture")));

@@ -21,13 +21,13 @@
 #include <unistd.h>
 
 using namespace gossip;
-using datasets::DecodedPictures;
-using pictures::colourful;
-using pictures::MemoryFiles;
-using pictures::written;
+using datasets::DecodedImages;
+using images::colourful;
+using images::MemoryFiles;
+using images::written;
 
-/// All pictures of a source at once, and what is kept of them for the next opening.
-class TestPictureStore : public QObject {
+/// All images of a source at once, and what is kept of them for the next opening.
+class TestImageStore : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
@@ -36,7 +36,7 @@ private Q_SLOTS:
     void importingIsPreprocessingBitForBit();
     void sizeIsProposedFromWhatIsThere_data();
     void sizeIsProposedFromWhatIsThere();
-    void colourIsProposedFromWhatIsThere();
+    void colorIsProposedFromWhatIsThere();
     void filesInHandTakeBoundedMemory();
     void cameraDataAreScaledByTheirOwnRange();
     void copiesAreKnownByTheirPixels();
@@ -44,7 +44,7 @@ private Q_SLOTS:
     void brightnessAndSharpnessAreWhatTheyAreCalled();
     void whatCannotBeReadDoesNotStopTheRest();
     void cancellingEndsIt();
-    void secondOpeningReadsNoPicture();
+    void secondOpeningReadsNoImage();
     void anyChangeIsReadAnew_data();
     void anyChangeIsReadAnew();
     void damagedCacheIsReadAnew();
@@ -69,30 +69,30 @@ namespace {
 
 const std::string kSource = "/some/where/検査";
 
-DecodedPictures decoded(const MemoryFiles& files, const ImportSpec& how = {}, const std::string& source = kSource)
+DecodedImages decoded(const MemoryFiles& files, const ImportSpec& how = {}, const std::string& source = kSource)
 {
-    auto pictures = datasets::decodePictures(files, source, how, {});
-    return pictures ? std::move(*pictures) : (qWarning("%s", pictures.error().str().c_str()), DecodedPictures());
+    auto images = datasets::decodeImages(files, source, how, {});
+    return images ? std::move(*images) : (qWarning("%s", images.error().str().c_str()), DecodedImages());
 }
 
-std::vector<std::uint8_t> sampleAt(const DecodedPictures& pictures, std::size_t number)
+std::vector<std::uint8_t> sampleAt(const DecodedImages& images, std::size_t number)
 {
-    const auto from = pictures.pixels.begin() + std::ptrdiff_t(number * pictures.shape.size());
-    return {from, from + std::ptrdiff_t(pictures.shape.size())};
+    const auto from = images.pixels.begin() + std::ptrdiff_t(number * images.shape.size());
+    return {from, from + std::ptrdiff_t(images.shape.size())};
 }
 
-bool areEqual(const DecodedPictures& a, const DecodedPictures& b)
+bool areEqual(const DecodedImages& a, const DecodedImages& b)
 {
-    const auto sameFacts = [](const datasets::PictureFacts& x, const datasets::PictureFacts& y) {
-        return x.refusal.str() == y.refusal.str() && x.height == y.height && x.width == y.width && x.grey == y.grey &&
-               x.content == y.content && x.likeness == y.likeness && x.brightness == y.brightness &&
-               x.sharpness == y.sharpness;
+    const auto sameFacts = [](const datasets::ImageMetadata& x, const datasets::ImageMetadata& y) {
+        return x.rejection.str() == y.rejection.str() && x.height == y.height && x.width == y.width &&
+               x.gray == y.gray && x.contentHash == y.contentHash && x.perceptualHash == y.perceptualHash &&
+               x.brightness == y.brightness && x.sharpness == y.sharpness;
     };
     return a.shape == b.shape && a.pixels == b.pixels && a.preprocessing == b.preprocessing &&
-           std::equal(a.facts.begin(), a.facts.end(), b.facts.begin(), b.facts.end(), sameFacts);
+           std::equal(a.metadata.begin(), a.metadata.end(), b.metadata.begin(), b.metadata.end(), sameFacts);
 }
 
-/// Pictures of every sort, one that is none, and names as they come.
+/// Images of every sort, one that is none, and names as they come.
 MemoryFiles mixedFiles()
 {
     MemoryFiles files;
@@ -108,48 +108,48 @@ MemoryFiles mixedFiles()
 
 }  // namespace
 
-void TestPictureStore::init()
+void TestImageStore::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CACHE_HOME", m_folder->path().toUtf8());
 }
 
-void TestPictureStore::importingIsPreprocessingBitForBit_data()
+void TestImageStore::importingIsPreprocessingBitForBit_data()
 {
     QTest::addColumn<int>("colour");
     QTest::addColumn<int>("fit");
     QTest::addColumn<int>("range");
-    for (const auto& [name, colour] :
-         {std::pair{"automatic", ImportColour::automatic}, {"grey", ImportColour::grey}, {"rgb", ImportColour::rgb}}) {
-        QTest::addRow("%s, pad", name) << int(colour) << int(ImportFit::pad) << int(ImportRange::automatic);
-        QTest::addRow("%s, stretch", name) << int(colour) << int(ImportFit::stretch) << int(ImportRange::full);
-        QTest::addRow("%s, cut", name) << int(colour) << int(ImportFit::cut) << int(ImportRange::automatic);
+    for (const auto& [name, color] :
+         {std::pair{"automatic", ImportColor::automatic}, {"grey", ImportColor::gray}, {"rgb", ImportColor::rgb}}) {
+        QTest::addRow("%s, pad", name) << int(color) << int(ImportFit::pad) << int(ImportRange::automatic);
+        QTest::addRow("%s, stretch", name) << int(color) << int(ImportFit::stretch) << int(ImportRange::full);
+        QTest::addRow("%s, cut", name) << int(color) << int(ImportFit::cut) << int(ImportRange::automatic);
     }
 }
 
-void TestPictureStore::importingIsPreprocessingBitForBit()
+void TestImageStore::importingIsPreprocessingBitForBit()
 {
-    QFETCH(int, colour);
+    QFETCH(int, color);
     QFETCH(int, fit);
     QFETCH(int, range);
     ImportSpec how;
     how.height = 24;
     how.width = 28;
-    how.colour = ImportColour(colour);
+    how.color = ImportColor(color);
     how.fit = ImportFit(fit);
     how.range = ImportRange(range);
     const MemoryFiles files = mixedFiles();
-    const DecodedPictures pictures = decoded(files, how);
-    QCOMPARE(pictures.shape, (ImageShape{how.colour == ImportColour::grey ? 1 : 3, 24, 28}));
-    QCOMPARE(pictures.facts.size(), files.files().size());
-    for (std::size_t i = 0; i < pictures.facts.size(); ++i) {
-        const auto sample = datasets::applyPreprocessing(pictures.preprocessing, pictures::bytesOf(files.content(i)));
-        QCOMPARE(bool(sample), pictures.facts[i].refusal.text.empty());
-        QCOMPARE(sampleAt(pictures, i), sample ? *sample : std::vector<std::uint8_t>(pictures.shape.size()));
+    const DecodedImages images = decoded(files, how);
+    QCOMPARE(images.shape, (ImageShape{how.color == ImportColor::gray ? 1 : 3, 24, 28}));
+    QCOMPARE(images.metadata.size(), files.files().size());
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        const auto sample = datasets::applyPreprocessing(images.preprocessing, images::bytesOf(files.content(i)));
+        QCOMPARE(bool(sample), images.metadata[i].rejection.text.empty());
+        QCOMPARE(sampleAt(images, i), sample ? *sample : std::vector<std::uint8_t>(images.shape.size()));
     }
 }
 
-void TestPictureStore::sizeIsProposedFromWhatIsThere_data()
+void TestImageStore::sizeIsProposedFromWhatIsThere_data()
 {
     QTest::addColumn<QList<QSize>>("sizes");
     QTest::addColumn<QSize>("proposed");
@@ -161,7 +161,7 @@ void TestPictureStore::sizeIsProposedFromWhatIsThere_data()
     QTest::newRow("tiny ones neither") << QList<QSize>(3, QSize(8, 8)) << QSize(16, 16);
 }
 
-void TestPictureStore::sizeIsProposedFromWhatIsThere()
+void TestImageStore::sizeIsProposedFromWhatIsThere()
 {
     QFETCH(QList<QSize>, sizes);
     QFETCH(QSize, proposed);
@@ -173,45 +173,45 @@ void TestPictureStore::sizeIsProposedFromWhatIsThere()
     QCOMPARE(QSize(shape.width, shape.height), proposed);
 }
 
-void TestPictureStore::colourIsProposedFromWhatIsThere()
+void TestImageStore::colorIsProposedFromWhatIsThere()
 {
     MemoryFiles files;
-    for (int i = 0; i < 19; ++i) {  // grey, though their files have three channels
-        const QImage grey = colourful(16, 16, i).convertToFormat(QImage::Format_Grayscale8);
-        files.add(std::to_string(i), written(grey.convertToFormat(QImage::Format_RGB32), "png"));
+    for (int i = 0; i < 19; ++i) {  // gray, though their files have three channels
+        const QImage gray = colourful(16, 16, i).convertToFormat(QImage::Format_Grayscale8);
+        files.add(std::to_string(i), written(gray.convertToFormat(QImage::Format_RGB32), "png"));
     }
-    const DecodedPictures grey = decoded(files);
-    QCOMPARE(grey.shape.channels, 1);
-    QVERIFY(grey.facts.front().grey);
+    const DecodedImages gray = decoded(files);
+    QCOMPARE(gray.shape.channels, 1);
+    QVERIFY(gray.metadata.front().gray);
 
     files.add("coloured", written(colourful(16, 16), "png"));
-    const DecodedPictures coloured = decoded(files);
-    QCOMPARE(coloured.shape.channels, 3);
-    QVERIFY(!coloured.facts.back().grey);
+    const DecodedImages colored = decoded(files);
+    QCOMPARE(colored.shape.channels, 3);
+    QVERIFY(!colored.metadata.back().gray);
     for (std::size_t i = 0; i < 19; ++i) {
-        const std::vector<std::uint8_t> one = sampleAt(grey, i);
+        const std::vector<std::uint8_t> one = sampleAt(gray, i);
         std::vector<std::uint8_t> thrice = one;
         thrice.insert(thrice.end(), one.begin(), one.end());
         thrice.insert(thrice.end(), one.begin(), one.end());
-        QCOMPARE(sampleAt(coloured, i), thrice);
+        QCOMPARE(sampleAt(colored, i), thrice);
     }
 
     files.add("broken", "no picture");  // does not count
     QCOMPARE(decoded(files).shape.channels, 3);
     files.add("another", written(colourful(16, 16).convertToFormat(QImage::Format_Grayscale8), "png"));
-    const DecodedPictures stray = decoded(files);
+    const DecodedImages stray = decoded(files);
     QCOMPARE(stray.shape.channels, 1);
     ImportSpec how;
-    how.colour = ImportColour::grey;
+    how.color = ImportColor::gray;
     QVERIFY(stray.pixels == decoded(files, how).pixels);
 }
 
 /// Each of these is more than half of what all may take.
-void TestPictureStore::filesInHandTakeBoundedMemory()
+void TestImageStore::filesInHandTakeBoundedMemory()
 {
     std::atomic<int> inHand = 0;
     std::atomic<int> most = 0;
-    datasets::Crew crew(
+    datasets::DecodePool crew(
         [&](std::size_t /*number*/, const std::vector<std::uint8_t>& /*content*/) {
             most = std::max(int(most), ++inHand);
             for (int look = 0; look < 50 && inHand < 2; ++look) {  // time enough for another one
@@ -228,7 +228,7 @@ void TestPictureStore::filesInHandTakeBoundedMemory()
     QCOMPARE(int(most), 1);
 }
 
-void TestPictureStore::cameraDataAreScaledByTheirOwnRange()
+void TestImageStore::cameraDataAreScaledByTheirOwnRange()
 {
     MemoryFiles files;
     for (const int value : {64, 1023, 4095}) {  // 12 bits in files of 16
@@ -238,7 +238,7 @@ void TestPictureStore::cameraDataAreScaledByTheirOwnRange()
         }
         files.add(std::to_string(value), written(image, value == 1023 ? "tiff" : "png"));
     }
-    const DecodedPictures own = decoded(files);
+    const DecodedImages own = decoded(files);
     QCOMPARE(sampleAt(own, 0).front(), std::uint8_t(0));
     QCOMPARE(sampleAt(own, 1).front(), std::uint8_t(61));  // (1023 − 64) / (4095 − 64), the same for all
     QCOMPARE(sampleAt(own, 2).front(), std::uint8_t(255));
@@ -247,25 +247,25 @@ void TestPictureStore::cameraDataAreScaledByTheirOwnRange()
     QCOMPARE(sampleAt(decoded(files, how), 2).front(), std::uint8_t(16));
 }
 
-void TestPictureStore::copiesAreKnownByTheirPixels()
+void TestImageStore::copiesAreKnownByTheirPixels()
 {
-    const QImage grey = colourful(50, 40).convertToFormat(QImage::Format_Grayscale8);
-    QImage changed = grey;
+    const QImage gray = colourful(50, 40).convertToFormat(QImage::Format_Grayscale8);
+    QImage changed = gray;
     changed.scanLine(39)[49] ^= 1;
     MemoryFiles files;
-    files.add("a.png", written(grey, "png"));
-    files.add("b.bmp", written(grey.convertToFormat(QImage::Format_RGB32), "bmp"));
-    files.add("c.tif", written(grey.convertToFormat(QImage::Format_ARGB32), "tiff"));
+    files.add("a.png", written(gray, "png"));
+    files.add("b.bmp", written(gray.convertToFormat(QImage::Format_RGB32), "bmp"));
+    files.add("c.tif", written(gray.convertToFormat(QImage::Format_ARGB32), "tiff"));
     files.add("changed.png", written(changed, "png"));
-    files.add("cut.png", written(grey.copy(0, 0, 40, 50), "png"));
-    const std::vector<datasets::PictureFacts> facts = decoded(files).facts;
-    QCOMPARE(facts[1].content, facts[0].content);
-    QCOMPARE(facts[2].content, facts[0].content);
-    QVERIFY(facts[3].content != facts[0].content);
-    QVERIFY(facts[4].content != facts[0].content);
+    files.add("cut.png", written(gray.copy(0, 0, 40, 50), "png"));
+    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
+    QCOMPARE(facts[1].contentHash, facts[0].contentHash);
+    QCOMPARE(facts[2].contentHash, facts[0].contentHash);
+    QVERIFY(facts[3].contentHash != facts[0].contentHash);
+    QVERIFY(facts[4].contentHash != facts[0].contentHash);
 }
 
-void TestPictureStore::nearCopiesDifferInFewBits()
+void TestImageStore::nearCopiesDifferInFewBits()
 {
     // Soft shapes, as photographs have.
     const auto photograph = [](int seed) {
@@ -276,12 +276,12 @@ void TestPictureStore::nearCopiesDifferInFewBits()
     files.add("smaller",
               written(photograph(1).scaled(90, 70, Qt::IgnoreAspectRatio, Qt::SmoothTransformation), "jpeg", 60));
     files.add("another", written(photograph(1).mirrored(true, false), "png"));
-    const std::vector<datasets::PictureFacts> facts = decoded(files).facts;
-    QVERIFY(std::popcount(facts[0].likeness ^ facts[1].likeness) <= 4);
-    QVERIFY(std::popcount(facts[0].likeness ^ facts[2].likeness) > 12);
+    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
+    QVERIFY(std::popcount(facts[0].perceptualHash ^ facts[1].perceptualHash) <= 4);
+    QVERIFY(std::popcount(facts[0].perceptualHash ^ facts[2].perceptualHash) > 12);
 }
 
-void TestPictureStore::brightnessAndSharpnessAreWhatTheyAreCalled()
+void TestImageStore::brightnessAndSharpnessAreWhatTheyAreCalled()
 {
     QImage board(18, 18, QImage::Format_Grayscale8);
     for (int y = 0; y < 18; ++y) {
@@ -294,43 +294,43 @@ void TestPictureStore::brightnessAndSharpnessAreWhatTheyAreCalled()
     MemoryFiles files;
     files.add("board", written(board, "png"));
     files.add("flat", written(flat, "png"));
-    const std::vector<datasets::PictureFacts> facts = decoded(files).facts;
+    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
     QCOMPARE(facts[0].brightness, 0.5F);
     QCOMPARE(facts[0].sharpness, 16.0F);  // the Laplacian is 4 and −4 by turns
     QCOMPARE(facts[1].brightness, 0.2F);
     QVERIFY(facts[1].sharpness < 1e-9F);
 }
 
-void TestPictureStore::whatCannotBeReadDoesNotStopTheRest()
+void TestImageStore::whatCannotBeReadDoesNotStopTheRest()
 {
     MemoryFiles files = mixedFiles();
     files.lose(1);
-    const DecodedPictures pictures = decoded(files);
-    QCOMPARE(pictures.facts[1].refusal.str(), std::string("The file is gone"));
-    QVERIFY(!pictures.facts[5].refusal.text.empty());
-    QCOMPARE(std::count_if(pictures.facts.begin(), pictures.facts.end(),
-                           [](const auto& facts) { return facts.refusal.text.empty(); }),
+    const DecodedImages images = decoded(files);
+    QCOMPARE(images.metadata[1].rejection.str(), std::string("The file is gone"));
+    QVERIFY(!images.metadata[5].rejection.text.empty());
+    QCOMPARE(std::count_if(images.metadata.begin(), images.metadata.end(),
+                           [](const auto& facts) { return facts.rejection.text.empty(); }),
              5);
     QVERIFY(kept().isEmpty());  // the lost file may be back next time
 }
 
-void TestPictureStore::cancellingEndsIt()
+void TestImageStore::cancellingEndsIt()
 {
     MemoryFiles files;
     for (int i = 0; i < 1000; ++i) {
         files.add(std::to_string(i), written(colourful(16, 16, i), "png"));
     }
-    const auto pictures = datasets::decodePictures(files, kSource, {}, [](double /*share*/) { return false; });
-    QVERIFY(!pictures);
+    const auto images = datasets::decodeImages(files, kSource, {}, [](double /*share*/) { return false; });
+    QVERIFY(!images);
     QVERIFY(files.reads() < 200);  // some were looked at for their size
     QVERIFY(kept().isEmpty());
 }
 
-void TestPictureStore::secondOpeningReadsNoPicture()
+void TestImageStore::secondOpeningReadsNoImage()
 {
     const MemoryFiles files = mixedFiles();
-    const DecodedPictures first = decoded(files);
-    QVERIFY(first.notKept.text.empty());
+    const DecodedImages first = decoded(files);
+    QVERIFY(first.cacheWarning.text.empty());
     const int reads = files.reads();
     QVERIFY(areEqual(decoded(files), first));
     QCOMPARE(files.reads(), reads);
@@ -339,7 +339,7 @@ void TestPictureStore::secondOpeningReadsNoPicture()
     QVERIFY(files.reads() > reads);
 }
 
-void TestPictureStore::anyChangeIsReadAnew_data()
+void TestImageStore::anyChangeIsReadAnew_data()
 {
     QTest::addColumn<int>("change");
     QTest::newRow("a file is newer") << 0;
@@ -349,7 +349,7 @@ void TestPictureStore::anyChangeIsReadAnew_data()
     QTest::newRow("another colour") << 4;
 }
 
-void TestPictureStore::anyChangeIsReadAnew()
+void TestImageStore::anyChangeIsReadAnew()
 {
     QFETCH(int, change);
     MemoryFiles files = mixedFiles();
@@ -369,7 +369,7 @@ void TestPictureStore::anyChangeIsReadAnew()
         how.fit = ImportFit::cut;
         break;
     default:
-        how.colour = ImportColour::grey;
+        how.color = ImportColor::gray;
         break;
     }
     const int reads = files.reads();
@@ -378,10 +378,10 @@ void TestPictureStore::anyChangeIsReadAnew()
     QVERIFY(!kept().isEmpty());  // in place of the old one
 }
 
-void TestPictureStore::damagedCacheIsReadAnew()
+void TestImageStore::damagedCacheIsReadAnew()
 {
     const MemoryFiles files = mixedFiles();
-    const DecodedPictures first = decoded(files);
+    const DecodedImages first = decoded(files);
     const auto content = [&] {
         QFile file(kept());
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
@@ -405,16 +405,16 @@ void TestPictureStore::damagedCacheIsReadAnew()
     QVERIFY(isReadAnewFrom(whole + 'x'));
 }
 
-void TestPictureStore::programKilledWhileWritingLeavesNothingToRead()
+void TestImageStore::programKilledWhileWritingLeavesNothingToRead()
 {
     const MemoryFiles files = mixedFiles();
-    const DecodedPictures pictures = decoded(files);
+    const DecodedImages images = decoded(files);
     QVERIFY(cache().removeRecursively());
     const pid_t child = fork();
     if (child == 0) {
         const rlimit little{2000, 2000};  // the system kills whoever writes more into a file
         setrlimit(RLIMIT_FSIZE, &little);
-        _exit(datasets::keep(kSource, 1, pictures) ? 0 : 1);
+        _exit(datasets::writeImageCache(kSource, 1, images) ? 0 : 1);
     }
     int status = 0;
     QCOMPARE(waitpid(child, &status, 0), child);
@@ -434,7 +434,7 @@ void TestPictureStore::programKilledWhileWritingLeavesNothingToRead()
     QVERIFY(!left.exists());
 }
 
-void TestPictureStore::fullDiskOnlyMeansNoCache()
+void TestImageStore::fullDiskOnlyMeansNoCache()
 {
     const MemoryFiles files = mixedFiles();
     rlimit usual{};
@@ -442,26 +442,26 @@ void TestPictureStore::fullDiskOnlyMeansNoCache()
     const rlimit little{2000, usual.rlim_max};
     const auto handler = std::signal(SIGXFSZ, SIG_IGN);
     setrlimit(RLIMIT_FSIZE, &little);
-    const DecodedPictures pictures = decoded(files);
+    const DecodedImages images = decoded(files);
     setrlimit(RLIMIT_FSIZE, &usual);
     std::signal(SIGXFSZ, handler);
-    QVERIFY(!pictures.pixels.empty());
-    QCOMPARE(pictures.notKept.str(), std::string("The decoded pictures could not be kept (File too large): the next "
-                                                 "opening will take as long as this one"));
+    QVERIFY(!images.pixels.empty());
+    QCOMPARE(images.cacheWarning.str(), std::string("The decoded pictures could not be kept (File too large): the next "
+                                                    "opening will take as long as this one"));
     QVERIFY(cache().entryList(QDir::Files).isEmpty());
 }
 
-void TestPictureStore::oldestSourcesMakeRoom()
+void TestImageStore::oldestSourcesMakeRoom()
 {
-    const DecodedPictures pictures = decoded(mixedFiles());
+    const DecodedImages images = decoded(mixedFiles());
     const auto bytes = std::uint64_t(QFileInfo(kept()).size());
     QVERIFY(cache().removeRecursively());
     const auto keep = [&](const std::string& source) {
         QTest::qWait(20);  // times of files are not finer on every system
-        return bool(datasets::keep(source, 1, pictures, 2 * bytes + 100));
+        return bool(datasets::writeImageCache(source, 1, images, 2 * bytes + 100));
     };
     const auto isKept = [&](const std::string& source) {
-        return datasets::readKept(source, 1, pictures.facts.size()).has_value();
+        return datasets::readImageCache(source, 1, images.metadata.size()).has_value();
     };
     QVERIFY(keep("a") && keep("b"));
     QTest::qWait(20);
@@ -470,10 +470,10 @@ void TestPictureStore::oldestSourcesMakeRoom()
     QVERIFY(isKept("a") && !isKept("b") && isKept("c"));
 }
 
-void TestPictureStore::severalProgramsMayOpenTheSameSource()
+void TestImageStore::severalProgramsMayOpenTheSameSource()
 {
     const MemoryFiles files = mixedFiles();
-    const DecodedPictures wanted = decoded(files);
+    const DecodedImages wanted = decoded(files);
     const QString name = kept();
     std::atomic<int> right = 0;
     std::vector<std::thread> threads;
@@ -493,5 +493,5 @@ void TestPictureStore::severalProgramsMayOpenTheSameSource()
     QVERIFY(cache().entryList({QStringLiteral("*.part")}, QDir::Files).isEmpty());
 }
 
-QTEST_GUILESS_MAIN(TestPictureStore)
+QTEST_GUILESS_MAIN(TestImageStore)
 #include "test_picture_store.moc"

@@ -13,28 +13,28 @@
 #include <numeric>
 
 using namespace gossip;
-using pictures::bytesOf;
-using pictures::written;
+using images::bytesOf;
+using images::written;
 
 using Sample = std::vector<std::uint8_t>;
 
-/// From the content of a picture file to a sample: what own pictures are like, and what has broken other programs.
-class TestPictures : public QObject {
+/// From the content of an image file to a sample: what own images are like, and what has broken other programs.
+class TestImages : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
     void camerasThatWereTurned_data();
     void camerasThatWereTurned();
-    void everyKindGivesTheSameColours_data();
-    void everyKindGivesTheSameColours();
-    void printersColours_data();
-    void printersColours();
+    void everyKindGivesTheSameColors_data();
+    void everyKindGivesTheSameColors();
+    void printersColors_data();
+    void printersColors();
     void transparentPixelsLieOnWhite();
     void theKindIsToldByTheContent_data();
     void theKindIsToldByTheContent();
     void whatCannotBeReadIsOneSentence_data();
     void whatCannotBeReadIsOneSentence();
-    void wholePicturesWithoutTheirEndMarkerAreRead();
+    void wholeImagesWithoutTheirEndMarkerAreRead();
     void lineScansAreLargerThanQtAllows();
     void largePhotographsAreMadeSmallerOnTheWay();
     void sixteenBitsKeepTheirRange_data();
@@ -49,14 +49,13 @@ private Q_SLOTS:
 
 namespace {
 
-std::string how(int height, int width, const char* colour, const char* fit = "stretch", int black = 0,
-                int white = 65535)
+std::string how(int height, int width, const char* color, const char* fit = "stretch", int black = 0, int white = 65535)
 {
     return QStringLiteral(R"({"kind": "pictures", "height": %1, "width": %2, "colour": "%3", "fit": "%4",)"
                           R"( "range": [%5, %6]})")
         .arg(height)
         .arg(width)
-        .arg(QLatin1String(colour), QLatin1String(fit))
+        .arg(QLatin1String(color), QLatin1String(fit))
         .arg(black)
         .arg(white)
         .toStdString();
@@ -109,11 +108,11 @@ constexpr int kBehindHeader = 33;  ///< of a PNG file
 
 }  // namespace
 
-void TestPictures::camerasThatWereTurned_data()
+void TestImages::camerasThatWereTurned_data()
 {
     QTest::addColumn<int>("orientation");
     QTest::addColumn<Sample>("upright");  // top left, top right, bottom left, bottom right
-    // What the EXIF standard says of the stored picture's first row and column; stored are 30, 90, 150, 210.
+    // What the EXIF standard says of the stored image's first row and column; stored are 30, 90, 150, 210.
     QTest::newRow("taken away by a program, though the pixels are turned") << 0 << Sample{30, 90, 150, 210};
     QTest::newRow("top, left") << 1 << Sample{30, 90, 150, 210};
     QTest::newRow("top, right: mirrored") << 2 << Sample{90, 30, 210, 150};
@@ -125,7 +124,7 @@ void TestPictures::camerasThatWereTurned_data()
     QTest::newRow("left, bottom") << 8 << Sample{90, 210, 30, 150};
 }
 
-void TestPictures::camerasThatWereTurned()
+void TestImages::camerasThatWereTurned()
 {
     QFETCH(int, orientation);
     QFETCH(Sample, upright);
@@ -138,18 +137,18 @@ void TestPictures::camerasThatWereTurned()
     const QByteArray file = orientation == 0 ? jpeg : held(jpeg, char(orientation));
     QVERIFY(isNear(sampleOf(file, how(2, 2, "grey")), upright, 1));
     const auto content = bytesOf(file);
-    const auto picture = datasets::Picture::open(content);
-    QVERIFY(picture);
-    QCOMPARE((*picture)->size(), (orientation < 5 ? datasets::PictureSize{16, 32} : datasets::PictureSize{32, 16}));
+    const auto image = datasets::ImageDecoder::open(content);
+    QVERIFY(image);
+    QCOMPARE((*image)->size(), (orientation < 5 ? datasets::ImageSize{16, 32} : datasets::ImageSize{32, 16}));
 }
 
-void TestPictures::everyKindGivesTheSameColours_data()
+void TestImages::everyKindGivesTheSameColors_data()
 {
     QTest::addColumn<QByteArray>("file");
     QTest::addColumn<Sample>("colour");
     QTest::addColumn<int>("tolerance");
-    const Sample colour{200, 100, 50};
-    const Sample grey{60, 60, 60};
+    const Sample color{200, 100, 50};
+    const Sample gray{60, 60, 60};
     QImage plain(16, 16, QImage::Format_RGB32);
     plain.fill(qRgb(200, 100, 50));
     QImage dark(16, 16, QImage::Format_RGB32);
@@ -158,33 +157,33 @@ void TestPictures::everyKindGivesTheSameColours_data()
         const auto row = [&](const char* what, const QImage& image, QImage::Format format, const Sample& wanted) {
             QTest::addRow("%s, %s", kind, what) << written(image.convertToFormat(format), kind) << wanted << 0;
         };
-        row("8 bits, grey", dark, QImage::Format_Grayscale8, grey);
-        row("8 bits, colour", plain, QImage::Format_RGB888, colour);
-        row("8 bits, with alpha", plain, QImage::Format_ARGB32, colour);
-        row("16 bits, grey", dark, QImage::Format_Grayscale16, grey);
-        row("16 bits, colour", plain, QImage::Format_RGBX64, colour);
-        row("16 bits, with alpha", plain, QImage::Format_RGBA64, colour);
-        row("palette", plain, QImage::Format_Indexed8, colour);
+        row("8 bits, grey", dark, QImage::Format_Grayscale8, gray);
+        row("8 bits, colour", plain, QImage::Format_RGB888, color);
+        row("8 bits, with alpha", plain, QImage::Format_ARGB32, color);
+        row("16 bits, grey", dark, QImage::Format_Grayscale16, gray);
+        row("16 bits, colour", plain, QImage::Format_RGBX64, color);
+        row("16 bits, with alpha", plain, QImage::Format_RGBA64, color);
+        row("palette", plain, QImage::Format_Indexed8, color);
     }
     QImage white(16, 16, QImage::Format_Mono);
     white.setColorTable({qRgb(0, 0, 0), qRgb(255, 255, 255)});
     white.fill(1);
     QTest::newRow("png, 1 bit") << written(white, "png") << Sample{255, 255, 255} << 0;
     QTest::newRow("pbm") << written(white, "pbm") << Sample{255, 255, 255} << 0;
-    QTest::newRow("bmp") << written(plain, "bmp") << colour << 0;
-    QTest::newRow("ppm") << written(plain, "ppm") << colour << 0;
-    QTest::newRow("pgm") << written(dark.convertToFormat(QImage::Format_Grayscale8), "pgm") << grey << 0;
+    QTest::newRow("bmp") << written(plain, "bmp") << color << 0;
+    QTest::newRow("ppm") << written(plain, "ppm") << color << 0;
+    QTest::newRow("pgm") << written(dark.convertToFormat(QImage::Format_Grayscale8), "pgm") << gray << 0;
     QTest::newRow("pgm, 16 bits") << QByteArray("P5\n# by hand\n16 16\n65535\n") + QByteArray("\x3C\x3C").repeated(256)
-                                  << grey << 0;
-    QTest::newRow("pgm, 10 bits") << QByteArray("P5 16 16 1023 ") + QByteArray("\x00\xF1", 2).repeated(256) << grey
+                                  << gray << 0;
+    QTest::newRow("pgm, 10 bits") << QByteArray("P5 16 16 1023 ") + QByteArray("\x00\xF1", 2).repeated(256) << gray
                                   << 0;
     QTest::newRow("ppm, 16 bits") << QByteArray("P6 16 16 65535\n") +
                                          QByteArray("\xC8\xC8\x64\x64\x32\x32").repeated(256)
-                                  << colour << 0;
-    QTest::newRow("webp") << written(plain, "webp") << colour << 2;
-    QTest::newRow("jpeg, colour") << written(plain, "jpeg") << colour << 1;
-    QTest::newRow("jpeg, grey") << written(dark.convertToFormat(QImage::Format_Grayscale8), "jpeg") << grey << 1;
-    // A profile for grey in a picture with colours; all that decoders look at is its head.
+                                  << color << 0;
+    QTest::newRow("webp") << written(plain, "webp") << color << 2;
+    QTest::newRow("jpeg, colour") << written(plain, "jpeg") << color << 1;
+    QTest::newRow("jpeg, grey") << written(dark.convertToFormat(QImage::Format_Grayscale8), "jpeg") << gray << 1;
+    // A profile for gray in an image with colors; all that decoders look at is its head.
     QByteArray profile(132, '\0');
     qToBigEndian(quint32(profile.size()), profile.data());
     profile.replace(8, 16, QByteArray("\x02\x40\0\0mntrGRAYXYZ ", 16)).replace(36, 4, "acsp");
@@ -192,22 +191,22 @@ void TestPictures::everyKindGivesTheSameColours_data()
     QTest::newRow("png, with a profile for grey")
         << png.left(kBehindHeader) + chunk("iCCP", QByteArray("grey\0\0", 6) + qCompress(profile).mid(4)) +
                png.mid(kBehindHeader)
-        << colour << 0;
+        << color << 0;
 }
 
-void TestPictures::everyKindGivesTheSameColours()
+void TestImages::everyKindGivesTheSameColors()
 {
     QFETCH(QByteArray, file);
-    QFETCH(Sample, colour);
+    QFETCH(Sample, color);
     QFETCH(int, tolerance);
     QVERIFY(!file.isEmpty());
-    QVERIFY(isNear(sampleOf(file, how(1, 1, "rgb")), colour, tolerance));
+    QVERIFY(isNear(sampleOf(file, how(1, 1, "rgb")), color, tolerance));
     // ITU-R BT.601
-    const int brightness = (299 * colour[0] + 587 * colour[1] + 114 * colour[2] + 500) / 1000;
+    const int brightness = (299 * color[0] + 587 * color[1] + 114 * color[2] + 500) / 1000;
     QVERIFY(isNear(sampleOf(file, how(1, 1, "grey")), {std::uint8_t(brightness)}, tolerance));
 }
 
-void TestPictures::printersColours_data()
+void TestImages::printersColors_data()
 {
     QTest::addColumn<QByteArray>("file");
     QTest::addColumn<Sample>("colour");
@@ -215,23 +214,23 @@ void TestPictures::printersColours_data()
     QVERIFY(stored.open(QIODevice::ReadOnly));
     const QByteArray ycck = stored.readAll();
     constexpr int kTransform = 17;  // in Adobe's segment, which is the first and 16 bytes long
-    // The same numbers read as ink: Y, Cb, Cr of the colour, each darkened by K.
+    // The same numbers read as ink: Y, Cb, Cr of the color, each darkened by K.
     const Sample asInk{76, 142, 46};
     QTest::newRow("YCCK") << ycck << Sample{200, 100, 50};
     QTest::newRow("CMYK, inverted by Adobe") << QByteArray(ycck).replace(kTransform, 1, QByteArray(1, '\0')) << asInk;
     QTest::newRow("CMYK, not marked") << ycck.left(2) + ycck.mid(18) << asInk;
 }
 
-void TestPictures::printersColours()
+void TestImages::printersColors()
 {
     QFETCH(QByteArray, file);
-    QFETCH(Sample, colour);
+    QFETCH(Sample, color);
     const Sample sample = sampleOf(file, how(1, 2, "rgb"));
     QCOMPARE(sample.size(), std::size_t(6));
-    QVERIFY(isNear({sample[0], sample[2], sample[4]}, colour, 3));
+    QVERIFY(isNear({sample[0], sample[2], sample[4]}, color, 3));
 }
 
-void TestPictures::transparentPixelsLieOnWhite()
+void TestImages::transparentPixelsLieOnWhite()
 {
     QImage ink(4, 4, QImage::Format_ARGB32);
     ink.fill(qRgba(0, 0, 0, 0));
@@ -241,38 +240,38 @@ void TestPictures::transparentPixelsLieOnWhite()
     QCOMPARE(sampleOf(written(ink.convertToFormat(QImage::Format_RGBA64), "png"), how(1, 1, "grey")), (Sample{204}));
 }
 
-void TestPictures::theKindIsToldByTheContent_data()
+void TestImages::theKindIsToldByTheContent_data()
 {
     QTest::addColumn<QByteArray>("file");
-    QTest::newRow("png") << written(pictures::colourful(8, 8), "png");
-    QTest::newRow("bmp") << written(pictures::colourful(8, 8), "bmp");
-    QTest::newRow("packed once more by a web server") << idxfiles::gzip(written(pictures::colourful(8, 8), "png"));
+    QTest::newRow("png") << written(images::colourful(8, 8), "png");
+    QTest::newRow("bmp") << written(images::colourful(8, 8), "bmp");
+    QTest::newRow("packed once more by a web server") << idxfiles::gzip(written(images::colourful(8, 8), "png"));
 }
 
-void TestPictures::theKindIsToldByTheContent()
+void TestImages::theKindIsToldByTheContent()
 {
     QFETCH(QByteArray, file);
     const Sample sample = sampleOf(file, how(8, 8, "rgb"));
     QCOMPARE(sample.size(), std::size_t(192));
-    const QImage image = pictures::colourful(8, 8);
+    const QImage image = images::colourful(8, 8);
     for (int i = 0; i < 64; ++i) {
         const QRgb pixel = image.pixel(i % 8, i / 8);
         QCOMPARE(qRgb(sample[std::size_t(i)], sample[std::size_t(64 + i)], sample[std::size_t(128 + i)]), pixel);
     }
 }
 
-void TestPictures::whatCannotBeReadIsOneSentence_data()
+void TestImages::whatCannotBeReadIsOneSentence_data()
 {
     QTest::addColumn<QByteArray>("file");
     QTest::addColumn<QString>("sentence");
-    const QString noPicture =
+    const QString noImage =
         QStringLiteral("It is no JPEG, PNG, BMP, PGM, PPM, TIFF or WebP picture, whatever its name says");
     const QString cutOff = QStringLiteral("The file ends in the middle of the picture; copy it again");
     const QString damaged = QStringLiteral("The picture is damaged; save or copy it again");
-    const QImage image = pictures::colourful(300, 200);
+    const QImage image = images::colourful(300, 200);
     QTest::newRow("empty") << QByteArray("") << "The file is empty";
-    QTest::newRow("a text") << QByteArray("<html>not found</html>") << noPicture;
-    QTest::newRow("packed twice") << idxfiles::gzip(idxfiles::gzip("x")) << noPicture;
+    QTest::newRow("a text") << QByteArray("<html>not found</html>") << noImage;
+    QTest::newRow("packed twice") << idxfiles::gzip(idxfiles::gzip("x")) << noImage;
     for (const char* kind : {"png", "bmp", "ppm", "tiff", "webp", "jpeg"}) {
         const QByteArray whole = written(image, kind);
         QTest::addRow("half of a %s", kind)
@@ -300,7 +299,7 @@ void TestPictures::whatCannotBeReadIsOneSentence_data()
            "into pieces";
 }
 
-void TestPictures::whatCannotBeReadIsOneSentence()
+void TestImages::whatCannotBeReadIsOneSentence()
 {
     QFETCH(QByteArray, file);
     QFETCH(QString, sentence);
@@ -312,39 +311,39 @@ void TestPictures::whatCannotBeReadIsOneSentence()
     }
 }
 
-void TestPictures::wholePicturesWithoutTheirEndMarkerAreRead()
+void TestImages::wholeImagesWithoutTheirEndMarkerAreRead()
 {
-    const QByteArray whole = written(pictures::colourful(64, 48), "jpeg");
+    const QByteArray whole = written(images::colourful(64, 48), "jpeg");
     const std::string same = how(48, 64, "rgb");
     QCOMPARE(sampleOf(whole.chopped(2), same), sampleOf(whole, same));
     QCOMPARE(sampleOf(whole + QByteArray(100, '\0'), same), sampleOf(whole, same));
 }
 
-void TestPictures::lineScansAreLargerThanQtAllows()
+void TestImages::lineScansAreLargerThanQtAllows()
 {
     QImage scan(45000, 1000, QImage::Format_Grayscale8);  // Qt counts 4 bytes a pixel and allows 128 MB
     scan.fill(77);
     QCOMPARE(sampleOf(written(scan, "bmp"), how(2, 2, "grey")), Sample(4, 77));
 }
 
-void TestPictures::largePhotographsAreMadeSmallerOnTheWay()
+void TestImages::largePhotographsAreMadeSmallerOnTheWay()
 {
     QImage photograph(3001, 2003, QImage::Format_Grayscale8);
     for (int y = 0; y < photograph.height(); ++y) {
         std::fill_n(photograph.scanLine(y), photograph.width(), uchar(y < photograph.height() / 2 ? 40 : 200));
     }
     const auto content = bytesOf(held(written(photograph, "jpeg", 90), 6));
-    const auto picture = datasets::Picture::open(content);
-    QVERIFY(picture);
-    QVERIFY((*picture)->decode());
-    QCOMPARE((*picture)->size(), (datasets::PictureSize{3001, 2003}));
-    QCOMPARE((*picture)->decodedSize(), (datasets::PictureSize{1500, 1001}));
+    const auto image = datasets::ImageDecoder::open(content);
+    QVERIFY(image);
+    QVERIFY((*image)->decode());
+    QCOMPARE((*image)->size(), (datasets::ImageSize{3001, 2003}));
+    QCOMPARE((*image)->decodedSize(), (datasets::ImageSize{1500, 1001}));
     const auto sample = datasets::applyPreprocessing(how(2, 2, "grey"), content);
     QVERIFY(sample);
     QVERIFY(isNear(*sample, {200, 40, 200, 40}, 1));  // turned: what was above is on the right
 }
 
-void TestPictures::sixteenBitsKeepTheirRange_data()
+void TestImages::sixteenBitsKeepTheirRange_data()
 {
     QTest::addColumn<int>("value");
     QTest::addColumn<int>("sample");
@@ -355,7 +354,7 @@ void TestPictures::sixteenBitsKeepTheirRange_data()
     QTest::newRow("above") << 65535 << 255;
 }
 
-void TestPictures::sixteenBitsKeepTheirRange()
+void TestImages::sixteenBitsKeepTheirRange()
 {
     QFETCH(int, value);
     QFETCH(int, sample);
@@ -368,7 +367,7 @@ void TestPictures::sixteenBitsKeepTheirRange()
     }
 }
 
-void TestPictures::scalingIsTheMeanOverArea_data()
+void TestImages::scalingIsTheMeanOverArea_data()
 {
     QTest::addColumn<int>("from");
     QTest::addColumn<int>("to");
@@ -378,17 +377,17 @@ void TestPictures::scalingIsTheMeanOverArea_data()
     }
 }
 
-void TestPictures::scalingIsTheMeanOverArea()
+void TestImages::scalingIsTheMeanOverArea()
 {
     QFETCH(int, from);
     QFETCH(int, to);
     std::vector<std::uint16_t> pixels(std::size_t(from) * std::size_t(from));
     std::iota(pixels.begin(), pixels.end(), std::uint16_t(7));
     std::transform(pixels.begin(), pixels.end(), pixels.begin(), [](int i) { return std::uint16_t(i * i % 251); });
-    const datasets::Scaling scaling{{0.0, double(from)}, from, to};
-    datasets::Scaler scaler(scaling, scaling, 1);
+    const datasets::AxisScaling scaling{{0.0, double(from)}, from, to};
+    datasets::ImageScaler scaler(scaling, scaling, 1);
     for (int y = 0; y < from; ++y) {
-        scaler.add(y, std::span(pixels).subspan(std::size_t(y * from), std::size_t(from)));
+        scaler.addRow(y, std::span(pixels).subspan(std::size_t(y * from), std::size_t(from)));
     }
     // Each pixel becomes to × to small ones, of which from × from make a new one.
     for (int y = 0; y < to; ++y) {
@@ -403,13 +402,13 @@ void TestPictures::scalingIsTheMeanOverArea()
     }
 }
 
-void TestPictures::otherShapes_data()
+void TestImages::otherShapes_data()
 {
     QTest::addColumn<QString>("fit");
     QTest::addColumn<int>("height");
     QTest::addColumn<int>("width");
     QTest::addColumn<Sample>("sample");
-    // The picture is 4 wide and 2 high: columns 0, 100, 200, 40 in both rows.
+    // The image is 4 wide and 2 high: columns 0, 100, 200, 40 in both rows.
     QTest::newRow("pad") << "pad" << 4 << 4 << Sample{85, 85, 85, 85, 0, 100, 200, 40, 0, 100, 200, 40, 85, 85, 85, 85};
     QTest::newRow("stretch") << "stretch" << 1 << 2 << Sample{50, 120};
     QTest::newRow("cut") << "cut" << 2 << 2 << Sample{100, 200, 100, 200};
@@ -419,7 +418,7 @@ void TestPictures::otherShapes_data()
                                         << Sample{0, 25, 75, 125, 175, 160, 80, 40, 0, 25, 75, 125, 175, 160, 80, 40};
 }
 
-void TestPictures::otherShapes()
+void TestImages::otherShapes()
 {
     QFETCH(QString, fit);
     QFETCH(int, height);
@@ -432,10 +431,10 @@ void TestPictures::otherShapes()
     QCOMPARE(sampleOf(written(image, "png"), how(height, width, "grey", fit.toLatin1().constData())), sample);
 }
 
-void TestPictures::onlyWhatWasWrittenIsTakenForPreprocessing_data()
+void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing_data()
 {
     QTest::addColumn<QString>("text");
-    const QString good = QString::fromStdString(datasets::preprocessingFor({3, 32, 48}));
+    const QString good = QString::fromStdString(datasets::defaultPreprocessing({3, 32, 48}));
     QTest::newRow("nothing") << "";
     QTest::newRow("no JSON") << "{";
     QTest::newRow("a list") << "[]";
@@ -452,16 +451,17 @@ void TestPictures::onlyWhatWasWrittenIsTakenForPreprocessing_data()
     QTest::newRow("something more") << QString(good).replace(QStringLiteral("{"), QStringLiteral("{\"new\": 1, "));
 }
 
-void TestPictures::onlyWhatWasWrittenIsTakenForPreprocessing()
+void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing()
 {
     QFETCH(QString, text);
-    const auto file = bytesOf(written(pictures::colourful(8, 8), "png"));
-    QCOMPARE(datasets::applyPreprocessing(datasets::preprocessingFor({3, 32, 48}), file)->size(), std::size_t(4608));
+    const auto file = bytesOf(written(images::colourful(8, 8), "png"));
+    QCOMPARE(datasets::applyPreprocessing(datasets::defaultPreprocessing({3, 32, 48}), file)->size(),
+             std::size_t(4608));
     const auto sample = datasets::applyPreprocessing(text.toStdString(), file);
     QVERIFY(!sample);
     QCOMPARE(sample.error().str(),
              std::string("How the pictures were prepared is written in a way that this version does not know"));
 }
 
-QTEST_GUILESS_MAIN(TestPictures)
+QTEST_GUILESS_MAIN(TestImages)
 #include "test_pictures.moc"

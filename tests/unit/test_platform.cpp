@@ -108,18 +108,18 @@ void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
 {
     const std::string folder = m_folder.path().toStdString();
     {
-        const auto lock = platform::FolderLock::take(folder);
-        QVERIFY(lock && platform::FolderLock::isTaken(folder));
-        const auto second = platform::FolderLock::take(folder);  // of the same process: a window has a race and runs
+        const auto lock = platform::FolderLock::acquire(folder);
+        QVERIFY(lock && platform::FolderLock::isHeld(folder));
+        const auto second = platform::FolderLock::acquire(folder);  // of the same process: a window has a race and runs
         QVERIFY(!second);
         const QString owner = QStringLiteral("is being written by unit_tests (process %1, since 20")
                                   .arg(QCoreApplication::applicationPid());
         QVERIFY2(QString::fromStdString(second.error().str()).contains(owner), second.error().str().c_str());
     }
-    QVERIFY(!platform::FolderLock::isTaken(folder));
+    QVERIFY(!platform::FolderLock::isHeld(folder));
     QVERIFY(!QFile::exists(m_folder.filePath(QStringLiteral(".lock"))));
-    QVERIFY(platform::FolderLock::take(folder));
-    QVERIFY(!platform::FolderLock::take(folder + "/missing"));
+    QVERIFY(platform::FolderLock::acquire(folder));
+    QVERIFY(!platform::FolderLock::acquire(folder + "/missing"));
 }
 
 void TestPlatform::aLockEndsWithItsProcessHoweverThatEnds()
@@ -127,18 +127,18 @@ void TestPlatform::aLockEndsWithItsProcessHoweverThatEnds()
     const std::string folder = m_folder.path().toStdString();
     const pid_t child = fork();
     if (child == 0) {
-        const auto lock = platform::FolderLock::take(folder);
+        const auto lock = platform::FolderLock::acquire(folder);
         for (;;) {
             pause();
         }
     }
-    QTRY_VERIFY(platform::FolderLock::isTaken(folder));
-    QVERIFY(!platform::FolderLock::take(folder));
+    QTRY_VERIFY(platform::FolderLock::isHeld(folder));
+    QVERIFY(!platform::FolderLock::acquire(folder));
     QCOMPARE(kill(child, SIGKILL), 0);
     QCOMPARE(waitpid(child, nullptr, 0), child);
     QVERIFY(QFile::exists(m_folder.filePath(QStringLiteral(".lock"))));
-    QVERIFY(!platform::FolderLock::isTaken(folder));
-    QVERIFY(platform::FolderLock::take(folder));
+    QVERIFY(!platform::FolderLock::isHeld(folder));
+    QVERIFY(platform::FolderLock::acquire(folder));
 }
 
 void TestPlatform::programsThatAreStartedDoNotInheritALock()
@@ -148,11 +148,11 @@ void TestPlatform::programsThatAreStartedDoNotInheritALock()
     char* const arguments[] = {name.data(), seconds.data(), nullptr};
     pid_t program = 0;
     {
-        const auto lock = platform::FolderLock::take(folder);
+        const auto lock = platform::FolderLock::acquire(folder);
         // Not QProcess: after its vfork ThreadSanitizer takes this process for the child, in which no thread may begin.
         QCOMPARE(posix_spawnp(&program, name.c_str(), nullptr, nullptr, arguments, environ), 0);
     }
-    QVERIFY(platform::FolderLock::take(folder));
+    QVERIFY(platform::FolderLock::acquire(folder));
     QCOMPARE(kill(program, SIGKILL), 0);
     QCOMPARE(waitpid(program, nullptr, 0), program);
 }
@@ -187,7 +187,7 @@ void TestPlatform::machineNameTellsTheCores()
     const int cores = platform::coreCount();
     QVERIFY(cores >= 1);
     QVERIFY(cores <= int(std::thread::hardware_concurrency()));
-    const QString name = QString::fromStdString(platform::machineName());
+    const QString name = QString::fromStdString(platform::cpuDescription());
     QVERIFY2(QRegularExpression(QStringLiteral("^\\S.*, %1 cores?$").arg(cores)).match(name).hasMatch(),
              qPrintable(name));
 }

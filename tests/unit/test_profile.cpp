@@ -46,8 +46,8 @@ void TestProfile::everyLayerThatComputesIsTimedAndCounts()
     options.inferenceBatch = 4;
     const auto net = Net::compile(options);
     QVERIFY(net);
-    Profile profile(*net, isTraining);
-    profile.round();
+    Profiler profile(*net, isTraining);
+    profile.runRound();
     const std::vector<PassTime> times = profile.times();
     QCOMPARE(times.size(), 2 * options.layers.size() + 1);
     double sum = 0.0;
@@ -57,21 +57,22 @@ void TestProfile::everyLayerThatComputesIsTimedAndCounts()
         QCOMPARE(time.layer, int(row / 2));
         QCOMPARE(time.isBackward, row % 2 == 1);
         const bool runs = isTraining || !time.isBackward;
-        const bool isFused = kind == LayerKind::maxPool && vectorsInUse() != Vectors::narrower;  // into the convolution
+        const bool isFused =
+            kind == LayerKind::maxPool && activeSimdLevel() != SimdLevel::baseline;  // into the convolution
         if (kind == LayerKind::convolution || kind == LayerKind::linear || kind == LayerKind::averagePool ||
             (kind == LayerKind::maxPool && !isFused)) {
             QCOMPARE(time.chained > 0.0, runs);
             QCOMPARE(time.limit > 0.0, runs);
-            QCOMPARE(time.fastest != Fastest::nobody, runs);
+            QCOMPARE(time.fastest != FastestKernel::none, runs);
         }
         if (kind == LayerKind::flatten || isFused) {
             QCOMPARE(time.chained, 0.0);
         }
         if (kind == LayerKind::flatten || kind == LayerKind::dropout) {
             QCOMPARE(time.limit, 0.0);
-            QVERIFY(time.fastest == Fastest::nobody);
+            QVERIFY(time.fastest == FastestKernel::none);
         }
-        QVERIFY(time.limit > 0.0 || time.fastest == Fastest::nobody);
+        QVERIFY(time.limit > 0.0 || time.fastest == FastestKernel::none);
         sum += time.limit;
     }
     QCOMPARE(profile.limit(), sum);

@@ -28,7 +28,7 @@ Scenario proposed(std::size_t samples, const Scenario& base = {})
     }
     datasets::ImportReport report;
     report.classes = {{"dent", samples / 2, 0, 0}, {"good", samples / 2, 0, 0}};
-    return datasets::propose(base, report, data);
+    return datasets::proposeScenario(base, report, data);
 }
 
 }  // namespace

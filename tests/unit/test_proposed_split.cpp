@@ -11,7 +11,7 @@
 using namespace gossip;
 using namespace gossip::datasets;
 
-/// How many pictures are held back to choose a threshold by when nobody has said anything about it.
+/// How many images are held back to choose a threshold by when nobody has said anything about it.
 class TestProposedSplit : public QObject {
     Q_OBJECT
 
@@ -22,12 +22,12 @@ private Q_SLOTS:
     void whereAThresholdIsOfNoUseNothingIsHeldBack();
 
 private:
-    [[nodiscard]] Import looked(const ownfiles::Files& files, Holding holding) const
+    [[nodiscard]] ImportResult looked(const ownfiles::Files& files, ValidationPolicy holding) const
     {
         ownfiles::write(m_folder->filePath(QStringLiteral("data")), files);
         Scenario asked;
         asked.dataset.path = m_folder->filePath(QStringLiteral("data")).toStdString();
-        Result<Import> import = inspect(*checkScenario(asked), {}, holding);
+        Result<ImportResult> import = inspectDataset(*checkScenario(asked), {}, holding);
         if (!import) {
             qFatal("%s", import.error().str().c_str());
         }
@@ -47,33 +47,33 @@ void TestProposedSplit::init()
 void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
 {
     const ownfiles::Files files =
-        ownfiles::pictures("good", 200, 1) + ownfiles::pictures("dent", 120, 2) + ownfiles::pictures("scratch", 100, 3);
-    const Import import = looked(files, Holding::proposed);
+        ownfiles::images("good", 200, 1) + ownfiles::images("dent", 120, 2) + ownfiles::images("scratch", 100, 3);
+    const ImportResult import = looked(files, ValidationPolicy::proposed);
     const DatasetSpec& spec = import.report.proposal.dataset;
     QCOMPARE(spec.split.validationShare, kValidationShare);
     std::uint64_t defects = 0;
     for (const ClassReport& each : import.report.classes) {
         defects += each.name == "good" ? 0 : each.validation;
     }
-    QVERIFY(isEnough({defects, import.data->validation.count() - defects}));
+    QVERIFY(hasEnoughPieces({defects, import.data->validation.count() - defects}));
     const Result<DatasetPtr> loaded = load(spec);
     QVERIFY2(bool(loaded), loaded ? "" : loaded.error().str().c_str());
     QCOMPARE((*loaded)->validation.names, import.data->validation.names);
-    QVERIFY(looked({}, Holding::asked).data->validation.names.empty());
+    QVERIFY(looked({}, ValidationPolicy::fromScenario).data->validation.names.empty());
 }
 
 void TestProposedSplit::whereAThresholdIsOfNoUseNothingIsHeldBack_data()
 {
     QTest::addColumn<ownfiles::Files>("files");
-    QTest::newRow("too few defects") << ownfiles::pictures("good", 260, 1) + ownfiles::pictures("dent", 190, 2);
-    QTest::newRow("too few good pieces") << ownfiles::pictures("good", 190, 1) + ownfiles::pictures("dent", 260, 2);
-    QTest::newRow("nothing is good") << ownfiles::pictures("cat", 220, 1) + ownfiles::pictures("dog", 220, 2);
+    QTest::newRow("too few defects") << ownfiles::images("good", 260, 1) + ownfiles::images("dent", 190, 2);
+    QTest::newRow("too few good pieces") << ownfiles::images("good", 190, 1) + ownfiles::images("dent", 260, 2);
+    QTest::newRow("nothing is good") << ownfiles::images("cat", 220, 1) + ownfiles::images("dog", 220, 2);
 }
 
 void TestProposedSplit::whereAThresholdIsOfNoUseNothingIsHeldBack()
 {
     QFETCH(ownfiles::Files, files);
-    const Import import = looked(files, Holding::proposed);
+    const ImportResult import = looked(files, ValidationPolicy::proposed);
     QCOMPARE(import.report.proposal.dataset.split.validationShare, 0.0);
     QVERIFY(import.data->validation.labels.empty());
 }

@@ -218,15 +218,15 @@ void TestProtocolForms::barrierStallsUntilTheCrashedOneIsBack()
     QCOMPARE(run(5), 40U);
     Fault crash = faultOf(FaultKind::crash);
     crash.workers = {2};
-    rig.serial.apply(crash);
+    rig.serial.applyCommand(crash);
     const std::uint64_t stalled = run(3);  // each of the others makes one more step and waits
     QCOMPARE(stalled, 47U);
     QCOMPARE(run(30), stalled);
-    QVERIFY(!rig.cluster.anyoneCanStep());
+    QVERIFY(!rig.cluster.anyWorkerCanStep());
     QCOMPARE(rig.cluster.statuses()[0].state, WorkerState::waiting);
     Fault rejoin = faultOf(FaultKind::rejoin);
     rejoin.workers = {2};
-    rig.serial.apply(rejoin);
+    rig.serial.applyCommand(rejoin);
     QVERIFY(run(20) > stalled + 100);
     QVERIFY(spread(models(rig)) < 1e-4);  // and all are alike again
     QVERIFY(rig.cluster.snapshot(rig.serial.now()).rows[0].waitedS >= 30.0);
@@ -239,7 +239,7 @@ void TestProtocolForms::barrierWithTimeOutGoesOnWithoutTheCrashedOne()
     SerialRig rig(scenario);
     Fault cut = faultOf(FaultKind::partition);
     cut.groups = {{0, 1, 2}, {3, 4, 5, 6, 7}};
-    rig.serial.apply(cut);
+    rig.serial.applyCommand(cut);
     for (int round = 0; round < 60; ++round) {
         rig.serial.round(nullptr);
     }
@@ -247,7 +247,7 @@ void TestProtocolForms::barrierWithTimeOutGoesOnWithoutTheCrashedOne()
     QVERIFY(spread({apart.begin(), apart.begin() + 3}) < 1e-4);
     QVERIFY(spread({apart.begin() + 3, apart.end()}) < 1e-4);
     QVERIFY(spread(apart) > 0.1);
-    rig.serial.apply(faultOf(FaultKind::heal));
+    rig.serial.applyCommand(faultOf(FaultKind::heal));
     for (int round = 0; round < 10; ++round) {
         rig.serial.round(nullptr);
     }
@@ -278,8 +278,8 @@ void TestProtocolForms::serverMayCrash()
     crash.workers = {kServerNode};
     crash.forS = 20.0;
     rig.serial.round(nullptr);
-    rig.serial.apply(crash);
-    QVERIFY(!rig.cluster.isLiving(*rig.cluster.server()));
+    rig.serial.applyCommand(crash);
+    QVERIFY(!rig.cluster.isAlive(*rig.cluster.server()));
     QCOMPARE(rig.cluster.islands().size(), std::size_t(kWorkers));
     for (int round = 0; round < 15; ++round) {
         rig.serial.round(nullptr);
@@ -289,7 +289,7 @@ void TestProtocolForms::serverMayCrash()
     for (int round = 0; round < 40; ++round) {
         rig.serial.round(nullptr);
     }
-    QVERIFY(rig.cluster.isLiving(*rig.cluster.server()));
+    QVERIFY(rig.cluster.isAlive(*rig.cluster.server()));
     QCOMPARE(rig.cluster.islands().size(), std::size_t(1));
     QVERIFY(rig.cluster.network().totals().delivered > before + 100);
     QVERIFY(std::any_of(rig.listener.events.begin(), rig.listener.events.end(),

@@ -18,12 +18,12 @@ using namespace gossip::test;
 namespace {
 
 /// A run that has ended: reached its goal at \p timeS (0: never) after \p bytes, and came to \p accuracy.
-RaceLane ended(const std::string& protocol, std::uint64_t seed, double timeS, std::uint64_t bytes, double accuracy)
+RaceRun ended(const std::string& protocol, std::uint64_t seed, double timeS, std::uint64_t bytes, double accuracy)
 {
-    RaceLane lane;
+    RaceRun lane;
     lane.protocol = protocol;
     lane.seed = seed;
-    lane.state = RaceLane::State::ended;
+    lane.state = RaceRun::State::ended;
     lane.outcome = RunState::finished;
     lane.timeS = 100.0;
     RacePoint point;
@@ -43,8 +43,8 @@ struct Judged {
     [[nodiscard]] std::string headline() const { return verdict.headline.str(); }
     [[nodiscard]] bool says(const std::string& sentence) const
     {
-        for (const auto* part : {&verdict.reasons, &verdict.costs, &verdict.others, &verdict.notes}) {
-            if (std::any_of(part->begin(), part->end(), [&](const Message& m) { return m.str() == sentence; })) {
+        for (const auto* part : {&verdict.reasons, &verdict.tradeOffs, &verdict.otherWinners, &verdict.notes}) {
+            if (std::any_of(part->begin(), part->end(), [&](const LocalizedText& m) { return m.str() == sentence; })) {
                 return true;
             }
         }
@@ -52,7 +52,7 @@ struct Judged {
     }
 };
 
-Judged judged(const std::vector<std::string>& protocols, const std::vector<RaceLane>& lanes,
+Judged judged(const std::vector<std::string>& protocols, const std::vector<RaceRun>& lanes,
               const Scenario& scenario = {})
 {
     Judged all;
@@ -62,7 +62,7 @@ Judged judged(const std::vector<std::string>& protocols, const std::vector<RaceL
 }
 
 using Names = std::vector<std::string>;
-using LaneState = RaceLane::State;
+using LaneState = RaceRun::State;
 
 }  // namespace
 
@@ -103,20 +103,20 @@ void TestRace::progressGrowsUntilTheGoalAndThenStands()
     QVERIFY(later.state == RaceProgress::State::reached && later.seconds == 12.0 && later.waitedShare == 0.25 &&
             later.bytes == 12'000'000);
     QCOMPARE(later.accuracy, std::optional(0.7));  // of the end, not of the goal
-    QCOMPARE(later.ownAccuracy, std::optional(0.6));
+    QCOMPARE(later.localAccuracy, std::optional(0.6));
     QVERIFY(progressOf({laneOf("gosgd", LaneState::ended, 40.0)}).state == RaceProgress::State::missed);
 }
 
 void TestRace::withSeveralSeedsProgressNeverShrinks()
 {
-    std::vector<RaceLane> lanes = {laneOf("gosgd", LaneState::ended, 30.0, 12.0),
-                                   laneOf("gosgd", LaneState::queued, 0.0)};
+    std::vector<RaceRun> lanes = {laneOf("gosgd", LaneState::ended, 30.0, 12.0),
+                                  laneOf("gosgd", LaneState::queued, 0.0)};
     QCOMPARE(progressOf(lanes).seconds, 12.0);
     lanes[1] = laneOf("gosgd", LaneState::running, 2.0);
     QCOMPARE(progressOf(lanes).seconds, 12.0);
     lanes[1] = laneOf("gosgd", LaneState::running, 20.0, 16.0);
     const RaceProgress both = progressOf(lanes);
-    QVERIFY(both.seconds == 14.0 && both.fromS == 12.0 && both.toS == 16.0 && both.reached == 2 && both.seeds == 2);
+    QVERIFY(both.seconds == 14.0 && both.minS == 12.0 && both.maxS == 16.0 && both.reached == 2 && both.seeds == 2);
     lanes[1] = laneOf("gosgd", LaneState::ended, 40.0);
     const RaceProgress half = progressOf(lanes);
     QVERIFY(half.state == RaceProgress::State::reached && half.seconds == 12.0 && half.reached == 1 && half.seeds == 2);
@@ -128,26 +128,26 @@ void TestRace::usualConditionsSlowOneMachineOnOrdinaryLines()
     scenario.clock = Clock::live;
     scenario.workers.count = 4;
     scenario.stop.epochs = 20.0;
-    const Scenario race = usualRaceConditions(scenario);
+    const Scenario race = withDefaultRaceConditions(scenario);
     QCOMPARE(race.clock, Clock::simulated);
     QCOMPARE(race.workers.speed, (std::vector<double>{1.0, 1.0, 1.0, 0.25}));
     QVERIFY(race.network.bandwidthMbps == 100.0 && race.network.latencyMs == 20.0);
     QCOMPARE(race.stop.epochs, 8.0);
     QVERIFY(checkScenario(race));
-    QCOMPARE(usualRacers(), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
+    QCOMPARE(defaultRaceProtocols(), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
 }
 
 void TestRace::aSpreadCoversAllSeeds()
 {
     const Judged race = judged(
         {"gosgd"}, {ended("gosgd", 1, 10, 100, 0.8), ended("gosgd", 2, 13, 100, 0.8), ended("gosgd", 3, 10, 100, 0.8)});
-    const Spread& time = *race.standings[0].timeToTargetS;
+    const SeedStats& time = *race.standings[0].timeToTargetS;
     QCOMPARE(time.count, 3);
     QCOMPARE(time.mean, 11.0);
     QCOMPARE(time.minimum, 10.0);
     QCOMPARE(time.maximum, 13.0);
-    QCOMPARE(time.width(), 2.0);
-    QCOMPARE(race.standings[0].accuracy->width(), 0.0);  // equal values: the mean is none other
+    QCOMPARE(time.maxDeviation(), 2.0);
+    QCOMPARE(race.standings[0].accuracy->maxDeviation(), 0.0);  // equal values: the mean is none other
     QCOMPARE(race.headline(), std::string("Only Gossip (GoSGD) reached 80 %, after 11.0 s."));
 }
 
@@ -157,7 +157,7 @@ void TestRace::aClearWinnerIsNamedWithWhatItLost()
         judged({"easgd", "gosgd"}, {ended("gosgd", 1, 10, 3000000, 0.81), ended("gosgd", 2, 12, 3000000, 0.82),
                                     ended("easgd", 1, 20, 1000000, 0.84), ended("easgd", 2, 24, 1000000, 0.85)});
     QCOMPARE(race.verdict.time.order, (Names{"gosgd", "easgd"}));
-    QVERIFY(race.verdict.time.equals.empty());
+    QVERIFY(race.verdict.time.tiedWithFirst.empty());
     QCOMPARE(race.headline(), std::string("Gossip (GoSGD) was the fastest: 80 % after 11.0 s, 2 times as fast as "
                                           "Elastic server (EASGD), with 3 times its traffic."));
     QVERIFY(race.says("For that Gossip (GoSGD) sent 3.0 MB, 3 times as much as Elastic server (EASGD)."));
@@ -178,11 +178,11 @@ void TestRace::overlappingRangesHaveNoClearWinner()
                                 ended("easgd", 1, 15, 1000, 0.83), ended("easgd", 2, 17, 1000, 0.85),
                                 ended("allreduce", 1, 30, 3000, 0.86), ended("allreduce", 2, 31, 3000, 0.88)});
     QCOMPARE(race.verdict.time.order, (Names{"gosgd", "easgd", "allreduce"}));
-    QCOMPARE(race.verdict.time.equals, (Names{"easgd"}));
+    QCOMPARE(race.verdict.time.tiedWithFirst, (Names{"easgd"}));
     QCOMPARE(race.headline(), std::string("Gossip (GoSGD) was the fastest on average, 80 % after 13.0 s, but the "
                                           "difference to Elastic server (EASGD) (16.0 s) is "
                                           "within the spread of the seeds."));
-    QVERIFY(race.verdict.quality.equals.empty());  // 0.86 is above all others
+    QVERIFY(race.verdict.quality.tiedWithFirst.empty());  // 0.86 is above all others
     const Judged once = judged({"gosgd", "easgd"},
                                {ended("gosgd", 1, 10, 30, 0.8), ended("gosgd", 2, 16, 30, 0.8),
                                 ended("easgd", 1, 12, 10, 0.8), ended("easgd", 2, 0, 0, 0.79)});  // did not get there
@@ -192,7 +192,7 @@ void TestRace::overlappingRangesHaveNoClearWinner()
     QVERIFY(!race.says("Gossip (GoSGD) lost neither in traffic nor in final accuracy."));
     const Judged close = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 10, 0.80), ended("gosgd", 2, 11, 10, 0.84),
                                                      ended("easgd", 1, 20, 20, 0.83), ended("easgd", 2, 21, 20, 0.85)});
-    QCOMPARE(close.verdict.quality.equals, (Names{"gosgd"}));
+    QCOMPARE(close.verdict.quality.tiedWithFirst, (Names{"gosgd"}));
     QVERIFY(
         close.says("Gossip (GoSGD) lost neither in traffic nor in final accuracy."));  // within the spread is not lost
     QVERIFY(close.says("Best final accuracy: Elastic server (EASGD) with 84 %, but Gossip (GoSGD) (82 %) is within the "
@@ -201,12 +201,13 @@ void TestRace::overlappingRangesHaveNoClearWinner()
         judged({"gosgd", "easgd", "downpour"},
                {ended("gosgd", 1, 10, 10, 0.8), ended("gosgd", 2, 30, 10, 0.8), ended("easgd", 1, 21, 20, 0.8),
                 ended("easgd", 2, 23, 20, 0.8), ended("downpour", 1, 25, 20, 0.8), ended("downpour", 2, 26, 20, 0.8)});
-    QCOMPARE(three.verdict.time.equals, (Names{"easgd", "downpour"}));
+    QCOMPARE(three.verdict.time.tiedWithFirst, (Names{"easgd", "downpour"}));
     QVERIFY(
         three.headline().find(
             "but the differences to 2 others, first of all Elastic server (EASGD) (22.0 s), are within the spread") !=
         std::string::npos);
-    for (const Message& sentence : once.verdict.others) {  // one seed needed less, the other never got there
+    for (const LocalizedText& sentence :
+         once.verdict.otherWinners) {  // one seed needed less, the other never got there
         QVERIFY(!sentence.str().starts_with("Least traffic"));
     }
 }
@@ -232,12 +233,12 @@ void TestRace::notReachedIsWorseThanAnyTime()
                                                     ended("gosgd", 3, 0, 30, 0.6), ended("easgd", 1, 9, 10, 0.8),
                                                     ended("easgd", 2, 9, 10, 0.8), ended("easgd", 3, 9, 10, 0.8)});
     QCOMPARE(race.verdict.time.order, (Names{"easgd", "gosgd"}));
-    QCOMPARE(race.verdict.time.equals, (Names{"gosgd"}));
+    QCOMPARE(race.verdict.time.tiedWithFirst, (Names{"gosgd"}));
     QCOMPARE(race.standings[0].reached, 2);
     QCOMPARE(race.standings[0].runs, 3);
     const Judged both = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 5, 30, 0.8), ended("gosgd", 2, 0, 30, 0.6),
                                                     ended("easgd", 1, 9, 10, 0.8), ended("easgd", 2, 0, 10, 0.8)});
-    QCOMPARE(both.verdict.time.equals, (Names{"easgd"}));
+    QCOMPARE(both.verdict.time.tiedWithFirst, (Names{"easgd"}));
     QVERIFY(both.says("Gossip (GoSGD) got there with 1 of 2 seeds only."));
 }
 
@@ -260,7 +261,7 @@ void TestRace::whoCannotReachTheGoalIsNotToldToTrainOn()
     scenario.dataset.partition.kind = PartitionKind::groups;
     scenario.dataset.partition.classes = {{"A", {0, 1, 2, 3, 4}}, {"B", {5, 6, 7, 8, 9}}};
     const std::string more = "Everybody stopped at epoch 2.5: with more epochs, others may reach the goal, too.";
-    const RaceLane alone = ended("isolated", 1, 0, 0, 0.47);
+    const RaceRun alone = ended("isolated", 1, 0, 0, 0.47);
     const Judged race = judged({"gosgd", "isolated"}, {ended("gosgd", 1, 9, 30, 0.8), alone}, scenario);
     QVERIFY(!race.says(more));
     QVERIFY(race.says("No exchange (isolated) cannot reach 80 % however long it learns: a plant alone comes to 50 % at "
@@ -270,14 +271,14 @@ void TestRace::whoCannotReachTheGoalIsNotToldToTrainOn()
 
 void TestRace::machinesOwnModelsHaveAFigureOfTheirOwn()
 {
-    RaceLane lane = ended("gosgd", 1, 9, 30, 0.824);
+    RaceRun lane = ended("gosgd", 1, 9, 30, 0.824);
     lane.curve.back().workerAccuracyMean = 0.678;
     const Judged race = judged({"gosgd"}, {lane});
     QCOMPARE(race.standings[0].accuracy->mean, 0.824);
     QCOMPARE(race.standings[0].workerAccuracyMean->mean, 0.678);
-    RaceLane alone = ended("isolated", 1, 0, 0, 0.1);  // the mean of models that never met
+    RaceRun alone = ended("isolated", 1, 0, 0, 0.1);  // the mean of models that never met
     alone.curve.back().workerAccuracyMean = 0.45;
-    RaceLane pooled = ended("pooled", 1, 9, 0, 0.9);
+    RaceRun pooled = ended("pooled", 1, 9, 0, 0.9);
     pooled.curve.back().workerAccuracyMean = 0.9;
     QVERIFY(judged({"pooled", "isolated", "gosgd"}, {lane, alone, pooled})
                 .says("On average a machine that learns alone is right on 45 % of the test pictures, with its own "
@@ -288,18 +289,18 @@ void TestRace::nobodyReachesTheGoal()
 {
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 0, 3000, 0.7), ended("easgd", 1, 0, 1000, 0.75)});
     QCOMPARE(race.headline(), std::string("Nobody reached 80 %. Elastic server (EASGD) came closest, with 75 %."));
-    QVERIFY(race.verdict.time.order.empty() && race.verdict.traffic.order.empty() && race.verdict.costs.empty());
+    QVERIFY(race.verdict.time.order.empty() && race.verdict.traffic.order.empty() && race.verdict.tradeOffs.empty());
     const Judged none = judged({"gosgd", "easgd"}, {});
     QCOMPARE(none.headline(), std::string("No run has come to its end yet."));
     QVERIFY(raceVerdict(Scenario(), {}).headline.str().empty());
-    RaceLane diverged = ended("gosgd", 1, 0, 3000, 0.1);
+    RaceRun diverged = ended("gosgd", 1, 0, 3000, 0.1);
     diverged.outcome = RunState::failed;
     QCOMPARE(judged({"gosgd"}, {diverged}).headline(), std::string("Nobody reached 80 %: all runs failed."));
 }
 
 void TestRace::anInterruptedRaceComparesEqualSeeds()
 {
-    RaceLane stopped = ended("easgd", 2, 11, 10, 0.8);
+    RaceRun stopped = ended("easgd", 2, 11, 10, 0.8);
     stopped.outcome = RunState::stopped;
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 30, 0.8), ended("easgd", 1, 20, 10, 0.8),
                                                     ended("gosgd", 2, 40, 30, 0.8), stopped});
@@ -311,11 +312,11 @@ void TestRace::anInterruptedRaceComparesEqualSeeds()
 
 void TestRace::whoHasNotRunYetMayBeTheBest()
 {
-    RaceLane stopped = ended("isolated", 1, 5, 0, 0.8);
+    RaceRun stopped = ended("isolated", 1, 5, 0, 0.8);
     stopped.outcome = RunState::stopped;
     const Judged race = judged({"gosgd", "isolated"}, {ended("gosgd", 1, 10, 30, 0.8), stopped});
     QCOMPARE(race.headline(), std::string("Nothing is decided yet: only 1 of 2 protocols came to the end of a run."));
-    QVERIFY(race.verdict.time.order.empty() && race.verdict.costs.empty() && race.verdict.others.empty());
+    QVERIFY(race.verdict.time.order.empty() && race.verdict.tradeOffs.empty() && race.verdict.otherWinners.empty());
 }
 
 void TestRace::equalTimesAreATie()
@@ -323,7 +324,7 @@ void TestRace::equalTimesAreATie()
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 0, 0.8), ended("easgd", 1, 10, 0, 0.8)});
     QCOMPARE(race.headline(),
              std::string("Gossip (GoSGD) and Elastic server (EASGD) were equally fast: 80 % after 10.0 s."));
-    QCOMPARE(race.verdict.traffic.equals, (Names{"easgd"}));  // nothing sent by either: no division by it
+    QCOMPARE(race.verdict.traffic.tiedWithFirst, (Names{"easgd"}));  // nothing sent by either: no division by it
     QVERIFY(race.says("Least traffic until then: Gossip (GoSGD) with 0 B, but Elastic server (EASGD) (0 B) is within "
                       "the spread of the seeds."));
     const Judged silent =
@@ -340,11 +341,11 @@ void TestRace::equalTimesAreATie()
 
 void TestRace::reasonsComeFromWaitingAndBusyLines()
 {
-    RaceLane waits = ended("allreduce", 1, 40, 3000, 0.8);
+    RaceRun waits = ended("allreduce", 1, 40, 3000, 0.8);
     waits.waitedS = 60.0;
-    RaceLane busy = ended("easgd", 1, 30, 3000, 0.8);
+    RaceRun busy = ended("easgd", 1, 30, 3000, 0.8);
     busy.bottleneckShare = 0.97;
-    RaceLane winner = ended("gosgd", 1, 10, 3000, 0.8);
+    RaceRun winner = ended("gosgd", 1, 10, 3000, 0.8);
     winner.waitedS = 1.0;
     const Judged race = judged({"gosgd", "easgd", "allreduce"}, {winner, busy, waits});
     QVERIFY(race.says("All in step (all-reduce) lost 60 % of its time waiting for others, Gossip (GoSGD) lost 1 %."));
@@ -355,16 +356,16 @@ void TestRace::reasonsComeFromWaitingAndBusyLines()
 
 void TestRace::whatDivergedOrWasStoppedHasNoFigures()
 {
-    RaceLane diverged = ended("easgd", 1, 5, 100, 0.1);
+    RaceRun diverged = ended("easgd", 1, 5, 100, 0.1);
     diverged.outcome = RunState::failed;
     diverged.target.reset();
-    RaceLane wild = ended("gosgd", 3, 20, 100, 0.8);
+    RaceRun wild = ended("gosgd", 3, 20, 100, 0.8);
     // Parameters near the end of the range
     wild.curve.back().consensusDistance = std::numeric_limits<double>::quiet_NaN();
-    RaceLane stopped = ended("gosgd", 2, 5, 100, 0.9);
+    RaceRun stopped = ended("gosgd", 2, 5, 100, 0.9);
     stopped.outcome = RunState::stopped;
-    RaceLane queued = ended("easgd", 2, 5, 100, 0.9);
-    queued.state = RaceLane::State::queued;
+    RaceRun queued = ended("easgd", 2, 5, 100, 0.9);
+    queued.state = RaceRun::State::queued;
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 100, 0.8), diverged, stopped, queued, wild});
     QCOMPARE(race.standings[0].runs, 2);
     QVERIFY(!race.standings[0].consensusDistance);
@@ -382,7 +383,7 @@ void TestRace::cutsCountWhatSomebodyHad()
     QVERIFY(!attainableAccuracy(record, Metric::balancedAccuracy));
     record.metrics.balancedAccuracy = 0.7;
     QCOMPARE(*attainableAccuracy(record, Metric::balancedAccuracy), 0.7);
-    record.meanModelCouldExist = false;
+    record.averagedModelAttainable = false;
     record.groups = {{1.0, "A", {0, 1, 2}, 0.6, 0.4}, {1.0, "B", {3}, 0.2, 0.0}};
     QCOMPARE(*attainableAccuracy(record, Metric::accuracy), 0.5);  // (3 · 0.6 + 0.2) / 4
     QVERIFY(qFuzzyCompare(*attainableAccuracy(record, Metric::balancedAccuracy), 0.3));
@@ -405,12 +406,12 @@ void TestRace::standingsAreATableOfTheirOwn()
 
 void TestRace::runsThatEndedEarlyAreDone()
 {
-    RaceLane running;
-    running.share = 0.5;
-    RaceLane stopped = ended("gosgd", 1, 1.0, 1, 0.5);  // at its goal, long before its limit
-    stopped.share = 0.1;
-    QCOMPARE(raceShare({running, stopped}), 0.75);
-    QCOMPARE(raceShare({}), 0.0);
+    RaceRun running;
+    running.progress = 0.5;
+    RaceRun stopped = ended("gosgd", 1, 1.0, 1, 0.5);  // at its goal, long before its limit
+    stopped.progress = 0.1;
+    QCOMPARE(raceFractionDone({running, stopped}), 0.75);
+    QCOMPARE(raceFractionDone({}), 0.0);
 }
 
 void TestRace::shippedScenariosCanBeRacedByAnybody()

@@ -15,7 +15,7 @@ namespace {
 
 report::Document read(const std::string& folder, const report::Options& options = {})
 {
-    Result<report::Document> document = report::documentOf(folder, options);
+    Result<report::Document> document = report::buildReport(folder, options);
     if (!document) {
         qFatal("%s", document.error().str().c_str());
     }
@@ -95,8 +95,8 @@ private Q_SLOTS:
     void howManyThingsDifferDecidesTheFigure_data();
     void howManyThingsDifferDecidesTheFigure();
     void aGoalThatNobodyReachedIsSaidToBe();
-    void ofFiguresOnlyThereIsAReportButNoPicture();
-    void wrongPicturesComeOnlyWhenAskedFor();
+    void ofFiguresOnlyThereIsAReportButNoImage();
+    void wrongImagesComeOnlyWhenAskedFor();
     void otherFoldersAreRefused();
 };
 
@@ -107,18 +107,18 @@ void TestReport::aRunBecomesADocument()
     QCOMPARE(document.title.at("ja"), std::string("1台が故障"));
     QVERIFY(document.warnings.empty());
     QVERIFY(!document.answer.empty());
-    QCOMPARE(document.facts.size(), std::size_t(3));
-    QCOMPARE(document.day.size(), std::size_t(10));
+    QCOMPARE(document.keyMetrics.size(), std::size_t(3));
+    QCOMPARE(document.date.size(), std::size_t(10));
 
-    const auto* disturbances = first<report::Table>(find(document, "What the disturbances did"));
-    QVERIFY(disturbances != nullptr);
-    QCOMPARE(disturbances->rows.size(), std::size_t(1));
-    QCOMPARE(disturbances->rows[0].cells[0].str(), std::string("Down: 1"));
-    QCOMPARE(disturbances->rows[0].cells[5].str(), std::string("did not wait"));
+    const auto* faults = first<report::Table>(find(document, "What the disturbances did"));
+    QVERIFY(faults != nullptr);
+    QCOMPARE(faults->rows.size(), std::size_t(1));
+    QCOMPARE(faults->rows[0].cells[0].str(), std::string("Down: 1"));
+    QCOMPARE(faults->rows[0].cells[5].str(), std::string("did not wait"));
 
-    const auto* exchanges = first<report::Figures>(find(document, "Who exchanged with whom"));
+    const auto* exchanges = first<report::FigureRow>(find(document, "Who exchanged with whom"));
     QVERIFY(exchanges != nullptr);
-    QCOMPARE(std::get<report::Matrix>(exchanges->figures[0]).counts.size(), std::size_t(4));
+    QCOMPARE(std::get<report::MatrixFigure>(exchanges->figures[0]).counts.size(), std::size_t(4));
     for (const char* title : {"Time, traffic, quality", "What the model gets wrong", "What it would cost",
                               "How it was made", "What this does not show"}) {
         QVERIFY2(find(document, title) != nullptr, title);
@@ -172,9 +172,9 @@ void TestReport::aRaceIsReadBack()
     const Result<RaceFolder> race = readRaceFolder(folder);
     QVERIFY(race);
     QVERIFY(race->result.isComplete);
-    QVERIFY(race->damages.empty());
+    QVERIFY(race->warnings.empty());
     QCOMPARE(race->protocols, (std::vector<std::string>{"gosgd", "allreduce"}));
-    QCOMPARE(race->result.lanes.size(), std::size_t(4));
+    QCOMPARE(race->result.runs.size(), std::size_t(4));
     // The same figures as the race itself wrote, and so the same sentences.
     QCOMPARE(QByteArray::fromStdString(standingsCsv(race->result.standings)), contentOf(folder + "/standings.csv"));
 
@@ -184,7 +184,7 @@ void TestReport::aRaceIsReadBack()
     const auto* standings = first<report::Table>(find(document, "Time, traffic, quality"));
     QVERIFY(standings != nullptr);
     QCOMPARE(standings->rows.size(), std::size_t(2));
-    const auto* exchanges = first<report::Figures>(find(document, "Who exchanged with whom"));
+    const auto* exchanges = first<report::FigureRow>(find(document, "Who exchanged with whom"));
     QVERIFY(exchanges != nullptr);
     QCOMPARE(exchanges->figures.size(), std::size_t(2));
 }
@@ -227,7 +227,7 @@ void TestReport::damagedRacesAreReadAsFarAsTheyGo()
     file.close();
     const Result<RaceFolder> race = readRaceFolder(folder);
     QVERIFY(race);
-    QCOMPARE(race->damages.size(), std::size_t(1));
+    QCOMPARE(race->warnings.size(), std::size_t(1));
     QCOMPARE(race->result.standings.at(0).runs, 2);
 }
 
@@ -239,12 +239,12 @@ void TestReport::aSweepComparesItsSettings()
     QVERIFY(document.warnings.empty());
     QCOMPARE(document.kind.str(), std::string("Search among 4 settings"));
     QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % soonest?"));
-    QCOMPARE(document.facts.size(), std::size_t(3));
+    QCOMPARE(document.keyMetrics.size(), std::size_t(3));
     // Whoever sets it in type finds what the settings are called.
-    QVERIFY(document.names.contains(document.facts[0].note.arguments.at(0)));
+    QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0)));
 
     const report::Section* settings = find(document, "The settings compared");
-    const auto* figures = first<report::Figures>(settings);
+    const auto* figures = first<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     const auto& map = std::get<report::HeatMap>(figures->figures.at(0));
     QCOMPARE(map.columnNames.at(1).str(), std::string("100 %"));
@@ -252,7 +252,7 @@ void TestReport::aSweepComparesItsSettings()
     for (const auto& row : map.cells) {
         for (const report::HeatMap::Cell& cell : row) {
             best += cell.isBest ? 1 : 0;
-            QVERIFY(!cell.isBest || cell.merit == 1.0);
+            QVERIFY(!cell.isBest || cell.score == 1.0);
         }
     }
     QCOMPARE(best, 1);
@@ -265,9 +265,9 @@ void TestReport::aSweepComparesItsSettings()
     const auto* made = first<report::Table>(find(document, "How it was made"));
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("10 %, 100 %"));
     QCOMPARE(valueOf(made, "seed"), std::string("1, 2"));
-    const Result<Scenario> best1 = report::scenarioOf(folder);
+    const Result<Scenario> best1 = report::readReportScenario(folder);
     QVERIFY(best1 && best1->network.loss == document.scenario.network.loss);
-    const Result<report::Pictures> wrong = report::wrongPictures(folder, *stripes());
+    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, *stripes());
     QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
 }
 
@@ -285,7 +285,7 @@ void TestReport::aSweepThatBrokeOffSaysSo()
     for (const QString& name : names) {
         QFile::remove(runs.filePath(name + QStringLiteral("/summary.json")));
     }
-    QVERIFY(!report::documentOf(folder));
+    QVERIFY(!report::buildReport(folder));
 }
 
 void TestReport::howManyThingsDifferDecidesTheFigure_data()
@@ -316,7 +316,7 @@ void TestReport::howManyThingsDifferDecidesTheFigure()
     const QTemporaryDir dir;
     const report::Document document = read(sweepIn(dir, easySweep(rest.toStdString())));
     const report::Section* settings = find(document, "The settings compared");
-    const auto* figures = first<report::Figures>(settings);
+    const auto* figures = first<report::FigureRow>(settings);
     QVERIFY(figures != nullptr);
     QCOMPARE(std::holds_alternative<report::HeatMap>(figures->figures.at(0)), isMap);
     QCOMPARE(first<report::Table>(settings)->columns.size(), std::size_t(columns + 3));
@@ -328,46 +328,46 @@ void TestReport::aGoalThatNobodyReachedIsSaidToBe()
     const QTemporaryDir dir;
     const report::Document document =
         read(sweepIn(dir, smallSweep(R"("keys": {"stop.steps": [8, 16], "network.loss": [0, 0.5]})")));
-    QCOMPARE(document.facts.at(0).value.str(), std::string("not reached"));
+    QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not reached"));
     const report::Section* settings = find(document, "The settings compared");
-    const auto& map = std::get<report::HeatMap>(first<report::Figures>(settings)->figures.at(0));
+    const auto& map = std::get<report::HeatMap>(first<report::FigureRow>(settings)->figures.at(0));
     QCOMPARE(map.title.str(), std::string("Accuracy at the end"));
     QCOMPARE(first<report::Table>(settings)->columns.at(2).title.str(), std::string("Accuracy at the end [%]"));
 }
 
-void TestReport::ofFiguresOnlyThereIsAReportButNoPicture()
+void TestReport::ofFiguresOnlyThereIsAReportButNoImage()
 {
     const QTemporaryDir dir;
     const std::string folder = sweepIn(dir, smallSweep(R"("keep": "figures", "keys": {"network.loss": [0, 0.5]})"));
     const report::Document document = read(folder);
     QVERIFY(find(document, "What the model gets wrong") == nullptr);
     QVERIFY(find(document, "What this does not show") != nullptr);
-    QVERIFY(!report::wrongPictures(folder, *stripes()));
+    QVERIFY(!report::misclassifiedImages(folder, *stripes()));
 }
 
-void TestReport::wrongPicturesComeOnlyWhenAskedFor()
+void TestReport::wrongImagesComeOnlyWhenAskedFor()
 {
     const QTemporaryDir dir;
     const std::string folder = runIn(dir, crashing());
     const report::Document without = read(folder);
-    QVERIFY(first<report::Pictures>(find(without, "What the model gets wrong")) == nullptr);
-    const Result<report::Pictures> wrong = report::wrongPictures(folder, *stripes());
+    QVERIFY(first<report::ImageGrid>(find(without, "What the model gets wrong")) == nullptr);
+    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, *stripes());
     QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
     report::Options options;
-    options.pictures = *wrong;
-    if (wrong->pictures.empty()) {
+    options.images = *wrong;
+    if (wrong->images.empty()) {
         QSKIP("The model makes no mistake");
     }
-    QCOMPARE(wrong->pictures[0].pixels.size(), wrong->shape.size());
+    QCOMPARE(wrong->images[0].pixels.size(), wrong->shape.size());
     const report::Document with = read(folder, options);
-    QVERIFY(first<report::Pictures>(find(with, "What the model gets wrong")) != nullptr);
+    QVERIFY(first<report::ImageGrid>(find(with, "What the model gets wrong")) != nullptr);
 }
 
 void TestReport::otherFoldersAreRefused()
 {
     const QTemporaryDir dir;
-    QVERIFY(!report::documentOf(dir.path().toStdString()));
-    QVERIFY(!report::documentOf("/nowhere"));
+    QVERIFY(!report::buildReport(dir.path().toStdString()));
+    QVERIFY(!report::buildReport("/nowhere"));
 }
 
 QTEST_GUILESS_MAIN(TestReport)

@@ -34,7 +34,7 @@ std::shared_ptr<Dataset> someTable()
     table->shape = {3, 1, 1};
     table->classNames = {"good", "bad"};
     std::mt19937 random(1);
-    for (LabelledImages* part : {&table->train, &table->test}) {
+    for (LabeledSamples* part : {&table->train, &table->test}) {
         for (int row = 0; row < 600; ++row) {
             const auto draw = [&] { return float(random() % 2001) / 1000.0F - 1.0F; };
             const float a = draw();
@@ -65,9 +65,9 @@ private Q_SLOTS:
     void whoDivergedIsSaidWhereTheRunIsSaidToBeFinished();
     void learnsASmallDataSetAndLeavesEveryFile();
     void theEndIsOneInstant();
-    void aTableIsLearntAsPicturesAre();
-    void whatOnlyPicturesHaveIsRefusedForATable_data();
-    void whatOnlyPicturesHaveIsRefusedForATable();
+    void aTableIsLearntAsImagesAre();
+    void whatOnlyImagesHaveIsRefusedForATable_data();
+    void whatOnlyImagesHaveIsRefusedForATable();
     void aChangedNumberOfATableIsAnotherDataSet();
     void pausedRunsStandStill();
     void oneStepIsOneStepOfEveryWorker();
@@ -75,7 +75,7 @@ private Q_SLOTS:
     void divergenceFailsTheRunWithAReason();
     void pooledIsOneWorkerWithEverything();
     void modelsLeaveARunningRun();
-    void mistakesAreTheFirstPicturesThatTheModelTakesForSomethingElse();
+    void mistakesAreTheFirstImagesThatTheModelTakesForSomethingElse();
     void anEvaluationTellsItsProgressAndCanBeGivenUp();
     void probabilitiesAreThoseThatTheAnswersComeFrom();
     void aFewOfSomebodysFilesAreTakenFromAllOfThem();
@@ -143,16 +143,16 @@ void TestRun::theEndIsOneInstant()
 {
     const auto run = startRun(training(R"(, "stop": {"epochs": 100000})"));
     Watcher watcher(*run);
-    QVERIFY(watcher.until([&] { return watcher.update.now.steps > 20; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.steps > 20; }));
     run->requestStop();
     const double endS = run->wait().final.metrics.timeS;  // its evaluation came later
     QVERIFY(watcher.until([&] { return watcher.saw("stopped"); }));
     QCOMPARE(watcher.events.back().timeS, endS);
     QCOMPARE(watcher.records.back().metrics.timeS, endS);
-    QCOMPARE(watcher.update.now.timeS, endS);
+    QCOMPARE(watcher.update.status.timeS, endS);
 }
 
-void TestRun::aTableIsLearntAsPicturesAre()
+void TestRun::aTableIsLearntAsImagesAre()
 {
     const DatasetPtr table = someTable();
     for (const char* model : {"softmax", "mlp"}) {
@@ -164,12 +164,12 @@ void TestRun::aTableIsLearntAsPicturesAre()
         const auto judged = (*run)->evaluate({}, {.mistakes = 1000});
         QCOMPARE(double(judged->mistakes.size()), std::round((1.0 - judged->accuracy) * 600.0));
         for (const Mistake& mistake : judged->mistakes) {
-            QCOMPARE(mistake.truth, int(table->test.labels[mistake.picture]));
+            QCOMPARE(mistake.truth, int(table->test.labels[mistake.image]));
         }
     }
 }
 
-void TestRun::whatOnlyPicturesHaveIsRefusedForATable_data()
+void TestRun::whatOnlyImagesHaveIsRefusedForATable_data()
 {
     QTest::addColumn<std::string>("setting");
     QTest::addColumn<std::string>("sentence");
@@ -186,7 +186,7 @@ void TestRun::whatOnlyPicturesHaveIsRefusedForATable_data()
                                                  "it out");
 }
 
-void TestRun::whatOnlyPicturesHaveIsRefusedForATable()
+void TestRun::whatOnlyImagesHaveIsRefusedForATable()
 {
     QFETCH(std::string, setting);
     QFETCH(std::string, sentence);
@@ -216,19 +216,19 @@ void TestRun::pausedRunsStandStill()
 {
     const auto run = startRun(vectors(4, 1.0, 0.2));
     Watcher watcher(*run);
-    QVERIFY(watcher.until([&] { return watcher.update.now.steps > 20; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.steps > 20; }));
     run->pause();
-    QVERIFY(
-        watcher.until([&] { return watcher.update.now.state == RunState::paused; }));  // the steps in flight are done
-    const std::uint64_t steps = watcher.update.now.steps;
-    const double timeS = watcher.update.now.timeS;
+    QVERIFY(watcher.until(
+        [&] { return watcher.update.status.state == RunState::paused; }));  // the steps in flight are done
+    const std::uint64_t steps = watcher.update.status.steps;
+    const double timeS = watcher.update.status.timeS;
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
     watcher.until([] { return true; });
-    QCOMPARE(watcher.update.now.state, RunState::paused);
-    QCOMPARE(watcher.update.now.steps, steps);
-    QCOMPARE(watcher.update.now.timeS, timeS);
+    QCOMPARE(watcher.update.status.state, RunState::paused);
+    QCOMPARE(watcher.update.status.steps, steps);
+    QCOMPARE(watcher.update.status.timeS, timeS);
     run->resume();
-    QVERIFY(watcher.until([&] { return watcher.update.now.steps > steps + 20; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.steps > steps + 20; }));
     QVERIFY(watcher.saw("paused") && watcher.saw("resumed"));
 }
 
@@ -237,16 +237,16 @@ void TestRun::oneStepIsOneStepOfEveryWorker()
     const auto run = startRun(vectors(4, 1.0, 0.2));
     run->pause();
     Watcher watcher(*run);
-    QVERIFY(watcher.until([&] { return watcher.update.now.state == RunState::paused; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::paused; }));
     std::vector<std::uint64_t> before;
-    for (const WorkerStatus& status : watcher.update.now.workers) {
+    for (const WorkerStatus& status : watcher.update.status.workers) {
         before.push_back(status.steps);
     }
     for (std::uint64_t step = 1; step <= 3; ++step) {
         run->singleStep();
-        QVERIFY(watcher.until([&] { return watcher.update.now.state == RunState::paused; }));
+        QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::paused; }));
         for (std::size_t worker = 0; worker < 4; ++worker) {
-            QCOMPARE(watcher.update.now.workers[worker].steps, before[worker] + step);
+            QCOMPARE(watcher.update.status.workers[worker].steps, before[worker] + step);
         }
     }
 }
@@ -306,7 +306,7 @@ void TestRun::modelsLeaveARunningRun()
     QVERIFY(!run->exportModel(dir.filePath(QStringLiteral("no/such/folder.onnx")).toStdString(), {}));
 }
 
-void TestRun::mistakesAreTheFirstPicturesThatTheModelTakesForSomethingElse()
+void TestRun::mistakesAreTheFirstImagesThatTheModelTakesForSomethingElse()
 {
     const auto run = startRun(training(R"(, "stop": {"steps": 40})"));
     run->wait();
@@ -318,10 +318,10 @@ void TestRun::mistakesAreTheFirstPicturesThatTheModelTakesForSomethingElse()
         counted[label][label] = 0;
     }
     for (const Mistake& mistake : all->mistakes) {
-        QVERIFY(mistake.picture < data->test.count());
-        QCOMPARE(mistake.truth, int(data->test.labels[mistake.picture]));
-        QVERIFY(mistake.truth != mistake.taken);
-        --counted[std::size_t(mistake.truth)][std::size_t(mistake.taken)];
+        QVERIFY(mistake.image < data->test.count());
+        QCOMPARE(mistake.truth, int(data->test.labels[mistake.image]));
+        QVERIFY(mistake.truth != mistake.predicted);
+        --counted[std::size_t(mistake.truth)][std::size_t(mistake.predicted)];
     }
     for (const auto& row : counted) {
         QCOMPARE(row, std::vector<std::uint64_t>(row.size(), 0));
@@ -356,14 +356,14 @@ void TestRun::probabilitiesAreThoseThatTheAnswersComeFrom()
     const auto answers = run->evaluate({}, {.samples = 101, .probabilities = true});
     QVERIFY(bool(answers));
     const std::size_t classes = data->classNames.size();
-    QCOMPARE(answers->looked.size(), std::size_t(101));
+    QCOMPARE(answers->sampleIndices.size(), std::size_t(101));
     QCOMPARE(answers->probabilities.size(), 101 * classes);
     auto left = answers->confusion;
-    for (std::size_t row = 0; row < answers->looked.size(); ++row) {
+    for (std::size_t row = 0; row < answers->sampleIndices.size(); ++row) {
         const auto first = answers->probabilities.begin() + std::ptrdiff_t(row * classes);
         const auto last = first + std::ptrdiff_t(classes);
         QVERIFY(std::abs(std::accumulate(first, last, 0.0) - 1.0) < 1e-5);
-        --left[data->test.labels[answers->looked[row]]][std::size_t(std::max_element(first, last) - first)];
+        --left[data->test.labels[answers->sampleIndices[row]]][std::size_t(std::max_element(first, last) - first)];
     }
     for (const auto& row : left) {
         QCOMPARE(row, std::vector<std::uint64_t>(classes, 0));
@@ -382,8 +382,8 @@ void TestRun::aFewOfSomebodysFilesAreTakenFromAllOfThem()
     (*run)->wait();
     const auto answers = (*run)->evaluate({}, {.samples = int(count) / 4, .probabilities = true});
     QVERIFY(bool(answers));
-    const auto late = std::count_if(answers->looked.begin(), answers->looked.end(),
-                                    [count](std::uint32_t picture) { return picture >= count / 2; });
+    const auto late = std::count_if(answers->sampleIndices.begin(), answers->sampleIndices.end(),
+                                    [count](std::uint32_t image) { return image >= count / 2; });
     QVERIFY2(std::size_t(late) > count / 12 && std::size_t(late) < count / 6, qPrintable(QString::number(late)));
 }
 
@@ -407,9 +407,9 @@ void TestRun::withAGoodClassARunTellsWhatALineWouldSee()
     QVERIFY(told.has_value());
     const auto validation = (*run)->evaluate({}, {.onValidation = true, .probabilities = true});
     QVERIFY(bool(validation));
-    const auto expected = inspect(*data, 2, *summary.evaluation, *validation);
+    const auto expected = computeInspection(*data, 2, *summary.evaluation, *validation);
     QVERIFY(told->curve == expected->curve);
-    QVERIFY(told->place == expected->place && told->validation == expected->validation);
+    QVERIFY(told->selectedIndex == expected->selectedIndex && told->validation == expected->validation);
     QCOMPARE(told->test.defects, std::uint64_t(half - half / 4));
 
     scenario.dataset.import.goodClass = "round";

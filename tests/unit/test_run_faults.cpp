@@ -11,7 +11,7 @@
 using namespace gossip;
 using namespace gossip::test;
 
-/// Disturbances of whole runs on the live clock, through the public interface only.
+/// Faults of whole runs on the live clock, through the public interface only.
 class TestRunFaults : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -33,13 +33,13 @@ void TestRunFaults::aCrashStopsNobodyAndARejoinerTakesAPeersParameters()
     const auto run = startRun(vectors(4, 1.0, 0.2));
     Watcher watcher(*run);
     run->post(faultOf(FaultKind::crash, {1}));
-    QVERIFY(watcher.until([&] { return watcher.update.now.workers[1].state == WorkerState::crashed; }));
-    const std::uint64_t stepsOfCrashed = watcher.update.now.workers[1].steps;
-    const std::uint64_t stepsOfOther = watcher.update.now.workers[0].steps;
-    QVERIFY(watcher.until([&] { return watcher.update.now.workers[0].steps > stepsOfOther + 50; }));
-    QCOMPARE(watcher.update.now.workers[1].steps, stepsOfCrashed);
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[1].state == WorkerState::crashed; }));
+    const std::uint64_t stepsOfCrashed = watcher.update.status.workers[1].steps;
+    const std::uint64_t stepsOfOther = watcher.update.status.workers[0].steps;
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[0].steps > stepsOfOther + 50; }));
+    QCOMPARE(watcher.update.status.workers[1].steps, stepsOfCrashed);
     run->post(faultOf(FaultKind::rejoin, {1}));
-    QVERIFY(watcher.until([&] { return watcher.update.now.workers[1].steps > stepsOfCrashed; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[1].steps > stepsOfCrashed; }));
     const auto rejoined =
         std::find_if(watcher.events.begin(), watcher.events.end(), [](const Event& e) { return e.kind == "rejoined"; });
     QVERIFY(rejoined != watcher.events.end());
@@ -52,7 +52,7 @@ void TestRunFaults::aWorkerAloneGoesOnFromItsOwnState()
     const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
     Watcher watcher(*run);
     run->post(faultOf(FaultKind::crash, {0, 1}));
-    QVERIFY(watcher.until([&] { return watcher.update.now.state == RunState::stalled; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::stalled; }));
     run->post(faultOf(FaultKind::rejoin, {0}));
     QVERIFY(watcher.until([&] { return watcher.saw("rejoined"); }));
     QCOMPARE(watcher.events.back().detail, std::string("alone"));
@@ -65,11 +65,12 @@ void TestRunFaults::slowingOneWorkerSlowsOnlyThatOne()
     slow.factor = 4.0;
     run->post(slow);
     Watcher watcher(*run);
-    QVERIFY(watcher.until([&] { return watcher.update.now.workers[0].steps >= 200; }));
-    const double ratio = double(watcher.update.now.workers[0].steps) / double(watcher.update.now.workers[2].steps);
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[0].steps >= 200; }));
+    const double ratio =
+        double(watcher.update.status.workers[0].steps) / double(watcher.update.status.workers[2].steps);
     QVERIFY2(ratio > 3.0 && ratio < 5.0, qPrintable(QString::number(ratio)));
-    QCOMPARE(watcher.update.now.workers[2].state, WorkerState::slow);
-    QCOMPARE(watcher.update.now.workers[2].speed, 0.25);
+    QCOMPARE(watcher.update.status.workers[2].state, WorkerState::slow);
+    QCOMPARE(watcher.update.status.workers[2].speed, 0.25);
 }
 
 void TestRunFaults::aCutMakesIslandsAndHealingEndsThem()
@@ -81,13 +82,13 @@ void TestRunFaults::aCutMakesIslandsAndHealingEndsThem()
     run->post(cut);
     std::optional<Record> record;
     QVERIFY(watcher.until([&] { return (record = watcher.newestEvaluated()) && record->groups.size() == 2; }));
-    QVERIFY(!record->meanModelCouldExist);
+    QVERIFY(!record->averagedModelAttainable);
     QCOMPARE(record->groups[0].workers, (std::vector<int>{0, 1}));
     QVERIFY(record->groups[1].testAccuracy > 0.0);
-    QCOMPARE(watcher.update.now.islands.size(), std::size_t(2));
+    QCOMPARE(watcher.update.status.islands.size(), std::size_t(2));
     run->post(faultOf(FaultKind::heal));
     QVERIFY(watcher.until([&] { return (record = watcher.newestEvaluated())->groups.empty(); }));
-    QVERIFY(record->meanModelCouldExist);
+    QVERIFY(record->averagedModelAttainable);
 }
 
 void TestRunFaults::timelineActsAtItsTimes()
@@ -134,12 +135,12 @@ void TestRunFaults::withAWatcherAStalledRunWaits()
     const auto run = startRun(vectors(3, 1.0, 0.2), {.folder = {}, .threads = 0, .waitWhenStalled = true});
     Watcher watcher(*run);
     run->post(faultOf(FaultKind::crash, {0, 1, 2}));
-    QVERIFY(watcher.until([&] { return watcher.update.now.state == RunState::stalled; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::stalled; }));
     QVERIFY(!run->hasEnded());
     run->post(faultOf(FaultKind::rejoin, {0, 1, 2}));
     QVERIFY(watcher.until([&] {
-        return watcher.update.now.state == RunState::running &&
-               watcher.update.now.workers[2].state == WorkerState::running;
+        return watcher.update.status.state == RunState::running &&
+               watcher.update.status.workers[2].state == WorkerState::running;
     }));
 }
 
@@ -151,10 +152,11 @@ void TestRunFaults::waitingForAnswersOnTheirWayIsNoStall()
     scenario.network.latencyMs = 100.0;  // nearly always both wait for the server
     const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
     Watcher watcher(*run);
-    QVERIFY(watcher.until(
-        [&] { return watcher.update.now.state == RunState::stalled || watcher.update.now.workers[0].steps >= 5; }));
-    QCOMPARE(watcher.update.now.state, RunState::running);
-    QVERIFY(watcher.update.now.server && watcher.update.now.server->alive);
+    QVERIFY(watcher.until([&] {
+        return watcher.update.status.state == RunState::stalled || watcher.update.status.workers[0].steps >= 5;
+    }));
+    QCOMPARE(watcher.update.status.state, RunState::running);
+    QVERIFY(watcher.update.status.server && watcher.update.status.server->alive);
 }
 
 void TestRunFaults::corruptParametersAreRejectedAndCounted()
@@ -181,7 +183,7 @@ void TestRunFaults::commandsBecomeAScenarioThatReplaysThem()
     probability.probability = 0.7;
     run->post(probability);
     QVERIFY(watcher.until([&] { return watcher.saw("crash") && watcher.saw("probability"); }));
-    QCOMPARE(watcher.update.now.probability, 0.7);
+    QCOMPARE(watcher.update.status.probability, 0.7);
     const Scenario recorded = run->recordedScenario();
     QCOMPARE(recorded.faults.size(), std::size_t(2));
     const Result<Scenario> readBack = parseScenario(toJson(recorded));
@@ -204,9 +206,9 @@ void TestRunFaults::aChangedTimelineActsInARunningRun()
     QVERIFY(watcher.until([&] { return watcher.saw("crash"); }));
     QVERIFY(bool(run->setTimeline({at(0.05, 3), at(0.9, 2)})));  // 3's time is over
     QCOMPARE(run->recordedScenario().faults.back().workers, std::vector<int>{2});
-    QVERIFY(watcher.until([&] { return watcher.update.now.timeS > 1.0; }));
+    QVERIFY(watcher.until([&] { return watcher.update.status.timeS > 1.0; }));
     std::vector<WorkerState> states;
-    for (const WorkerStatus& worker : watcher.update.now.workers) {
+    for (const WorkerStatus& worker : watcher.update.status.workers) {
         states.push_back(worker.state);
     }
     const auto crashed = WorkerState::crashed;

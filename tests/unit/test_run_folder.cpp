@@ -347,7 +347,7 @@ void TestRunFolder::summaryHoldsEveryFigureUnderItsName()
     summary.meanMoved = 0.125;
     summary.sumWeightWaiting = 0.125;
     summary.halfExchanges = 6;
-    summary.precision = PrecisionFinding{Precision::f32, true, 54.0, 93.5};
+    summary.precision = PrecisionChoice{Precision::f32, true, 54.0, 93.5};
     summary.consensusContraction = 0.875;
     summary.modelParameters = 44426;
     summary.expectedMessages = 12.5;

@@ -64,7 +64,7 @@ void TestRunLog::everyLineTellsWhenWhatAndTheNumbers()
     summary.outcome = RunState::failed;
     summary.failure = FailureKind::diverged;
     summary.reason = {"After %1 steps", {"12"}};
-    log->end(summary);
+    log->addSummary(summary);
 
     const std::vector<Json> told = lines();
     QCOMPARE(told.size(), std::size_t(6));
@@ -122,15 +122,15 @@ void TestRunLog::theLevelDecidesWhatIsTold()
     log->add(Event{0.0, "rejected", "1", "from=2"});
     Summary summary;
     summary.outcome = RunState::failed;
-    log->end(summary);
+    log->addSummary(summary);
     QCOMPARE(int(lines().size()), count);
     QCOMPARE(m_folder->isValid() && QFile::exists(m_folder->filePath(QStringLiteral("log.jsonl"))), count > 0);
 }
 
 void TestRunLog::whoGoesOnAppends()
 {
-    open()->end(Summary());
-    open()->end(Summary());
+    open()->addSummary(Summary());
+    open()->addSummary(Summary());
     QCOMPARE(lines().size(), std::size_t(4));
     QCOMPARE(lines()[0], [this] {
         Json first = lines()[2];
@@ -150,7 +150,7 @@ void TestRunLog::itsFilesAreBoundedAndTheNewestStays()
     const QStringList files = QDir(m_folder->path()).entryList(QDir::Files, QDir::Name);
     QCOMPARE(files, (QStringList{QStringLiteral("log.1.jsonl"), QStringLiteral("log.jsonl")}));
     for (const QString& file : files) {
-        QVERIFY(QFileInfo(m_folder->filePath(file)).size() <= qint64(RunLog::kLongest));
+        QVERIFY(QFileInfo(m_folder->filePath(file)).size() <= qint64(RunLog::kMaxFileBytes));
     }
     QCOMPARE(lines().back().at("time_s"), Json(double(kLines - 1)));
     QCOMPARE(lines("log.1.jsonl").back().at("time_s").get<double>() + 1.0, lines().front().at("time_s").get<double>());

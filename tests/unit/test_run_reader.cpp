@@ -15,7 +15,7 @@ using namespace gossip::test;
 
 namespace {
 
-/// Two plants, a cut, a crash and a slow worker, on the simulated clock.
+/// Two sites, a cut, a crash and a slow worker, on the simulated clock.
 Scenario disturbed()
 {
     return scenarioFrom(
@@ -46,8 +46,8 @@ struct Both {
         summary = run->wait();
         RunUpdate update;
         run->drain(update);
-        records = std::move(update.news.records);
-        events = std::move(update.news.events);
+        records = std::move(update.delta.records);
+        events = std::move(update.delta.events);
     }
     void write(const char* name, const QByteArray& bytes) const
     {
@@ -93,8 +93,8 @@ void TestRunReader::whatAWatcherGotIsReadBack()
     const Both both(disturbed());
     const auto read = readRunFolder(both.folder);
     QVERIFY2(bool(read), read ? "" : read.error().str().c_str());
-    QVERIFY(read->damages.empty());
-    QCOMPARE(read->recordsLeftOut, std::size_t(0));
+    QVERIFY(read->readWarnings.empty());
+    QCOMPARE(read->droppedRecords, std::size_t(0));
     QCOMPARE(read->records.size(), both.records.size());
     for (std::size_t i = 0; i < both.records.size(); ++i) {
         const Record& a = both.records[i];
@@ -155,7 +155,7 @@ void TestRunReader::foldersOfEarlierVersionsAreRead()
     both.write("summary.json", summary.replace("\"balanced_accuracy\"", "\"unknown\""));
     const auto read = readRunFolder(both.folder);
     QVERIFY(bool(read));
-    QVERIFY(read->damages.empty());
+    QVERIFY(read->readWarnings.empty());
     QCOMPARE(read->records.size(), both.records.size());
     QVERIFY(read->records.back().metrics.testAccuracy && !read->records.back().metrics.balancedAccuracy);
     QVERIFY(std::any_of(read->records.begin(), read->records.end(), [](const Record& r) { return !r.groups.empty(); }));
@@ -202,8 +202,8 @@ void TestRunReader::eventsTellTheirFaultsAgain()
             continue;
         }
         ++faults;
-        QVERIFY(b.course == a.course && b.id == a.id);
-        if (a.course == Event::Course::ends) {  // its settings stand in the event that began it
+        QVERIFY(b.phase == a.phase && b.id == a.id);
+        if (a.phase == Event::Phase::ends) {  // its settings stand in the event that began it
             QCOMPARE(b.fault->kind, a.fault->kind);
             QCOMPARE(b.fault->workers, a.fault->workers);
         } else {
@@ -223,7 +223,7 @@ void TestRunReader::aTornLastLineIsLeftOut()
     }
     const auto read = readRunFolder(both.folder);
     QVERIFY(bool(read));
-    QVERIFY(read->damages.empty());
+    QVERIFY(read->readWarnings.empty());
     QCOMPARE(read->records.size(), both.records.size() - 1);
     QCOMPARE(read->events.size(), both.events.size() - 1);
 }
@@ -238,8 +238,8 @@ void TestRunReader::aDamagedLineEndsItsFileAndIsSaid()
     const auto read = readRunFolder(both.folder);
     QVERIFY(bool(read));
     QCOMPARE(read->records.size(), std::size_t(4));
-    QCOMPARE(read->damages.size(), std::size_t(1));
-    QCOMPARE(read->damages[0].arguments, (std::vector<std::string>{"metrics.csv", "6"}));
+    QCOMPARE(read->readWarnings.size(), std::size_t(1));
+    QCOMPARE(read->readWarnings[0].arguments, (std::vector<std::string>{"metrics.csv", "6"}));
 }
 
 void TestRunReader::aFolderThatIsNoRunIsRefused()
@@ -261,9 +261,9 @@ void TestRunReader::anInterruptedRunHasNoSummary()
     QVERIFY(QFile::remove(QString::fromStdString(both.folder + "/summary.json")));
     const auto read = readRunFolder(both.folder);
     QVERIFY(bool(read));
-    QVERIFY(!read->summary && read->damages.empty());
+    QVERIFY(!read->summary && read->readWarnings.empty());
     both.write("summary.json", "[1, 2");
-    QCOMPARE(readRunFolder(both.folder)->damages.size(), std::size_t(1));
+    QCOMPARE(readRunFolder(both.folder)->readWarnings.size(), std::size_t(1));
 }
 
 void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
@@ -279,7 +279,7 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
     const auto read = readRunFolder(both.folder);
     QVERIFY(bool(read));
     QVERIFY(read->records.size() <= 20000 && read->records.size() > 5000);
-    QCOMPARE(read->records.size() + read->recordsLeftOut, std::size_t(kRows));
+    QCOMPARE(read->records.size() + read->droppedRecords, std::size_t(kRows));
     const auto evaluated = std::count_if(read->records.begin(), read->records.end(),
                                          [](const Record& r) { return r.metrics.testAccuracy.has_value(); });
     QVERIFY2(evaluated >= kRows / 16 - 2, qPrintable(QString::number(evaluated)));
@@ -291,7 +291,7 @@ void TestRunReader::textsThatNoRunWritesAreNoFaults()
 {
     const auto fault = [](const char* kind, const char* subject, const char* detail) {
         Event event{1.0, kind, subject, detail};
-        exporters::interpret(event);
+        exporters::parseEventFields(event);
         return event.fault;
     };
     QVERIFY(fault("crash", "3", "").has_value());

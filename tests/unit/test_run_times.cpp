@@ -43,9 +43,9 @@ void TestRunTimes::theNearestLimitCounts()
     stop.epochs = 10.0;
     stop.steps = 1000;
     TimeLeft left(stop);
-    left.take(statusAt(0.0, 0), at(100));
+    left.update(statusAt(0.0, 0), at(100));
     QVERIFY(!left.seconds());
-    left.take(statusAt(2.0, 500), at(110));
+    left.update(statusAt(2.0, 500), at(110));
     QCOMPARE(*left.seconds(), 10.0);  // by steps; the epochs would take 40
 }
 
@@ -54,17 +54,17 @@ void TestRunTimes::whatWasDoneBeforeAndPausesSayNothing()
     StopSpec stop;
     stop.epochs = 10.0;
     TimeLeft left(stop);
-    left.take(statusAt(6.0, 0), at(0));  // resumed
-    left.take(statusAt(7.0, 0), at(10));
-    left.take(statusAt(7.0, 0, RunState::paused), at(1000));
+    left.update(statusAt(6.0, 0), at(0));  // resumed
+    left.update(statusAt(7.0, 0), at(10));
+    left.update(statusAt(7.0, 0, RunState::paused), at(1000));
     QCOMPARE(*left.seconds(), 30.0);
 }
 
 void TestRunTimes::withoutALimitNobodyKnows()
 {
     TimeLeft left;
-    left.take(statusAt(0.0, 0), at(0));
-    left.take(statusAt(1.0, 100), at(10));
+    left.update(statusAt(0.0, 0), at(0));
+    left.update(statusAt(1.0, 100), at(10));
     QVERIFY(!left.seconds());
 }
 
@@ -72,12 +72,12 @@ void TestRunTimes::aKilledRunLosesHalfAtMost()
 {
     double lastS = 0.0;
     while (lastS < 100.0) {
-        const double nextS = lastS + gossip::checkpointAfterS(30.0, lastS);
+        const double nextS = lastS + gossip::checkpointDelayS(30.0, lastS);
         QVERIFY(nextS <= 2.0 || nextS <= 2.0 * lastS);
         QVERIFY(nextS - lastS <= 30.0);
         lastS = nextS;
     }
-    QCOMPARE(gossip::checkpointAfterS(0.5, 0.0), 0.5);  // who wants them closer has them closer
+    QCOMPARE(gossip::checkpointDelayS(0.5, 0.0), 0.5);  // who wants them closer has them closer
 }
 
 QTEST_APPLESS_MAIN(TestRunTimes)

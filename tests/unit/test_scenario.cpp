@@ -49,7 +49,7 @@ private Q_SLOTS:
     void refusals();
     void shippedScenariosReadBackAsTheyWereWritten_data();
     void shippedScenariosReadBackAsTheyWereWritten();
-    void twoPlantsIsTheFirstScenario();
+    void twoSitesIsTheFirstScenario();
     void randomScenariosReadBackAsTheyWereWritten();
     void overridesLieOverTheDocument();
     void overridesThatCannotBeAreRefused_data();
@@ -238,7 +238,7 @@ void TestScenario::shippedScenariosReadBackAsTheyWereWritten()
     QCOMPARE(scenario->name + ".json", name.toStdString());
 }
 
-void TestScenario::twoPlantsIsTheFirstScenario()
+void TestScenario::twoSitesIsTheFirstScenario()
 {
     const Scenario s = parsed(shipped(QStringLiteral("two-plants.json")));
     QCOMPARE(s.title.at("en"), std::string("Two plants learn together"));
@@ -355,13 +355,13 @@ void TestScenario::overridesThatCannotBeAreRefused()
 
 void TestScenario::anotherProtocolDropsTheOldOnesParameters()
 {
-    const std::string plants = shipped(QStringLiteral("two-plants.json"));
-    const Result<Scenario> isolated = parseScenario(plants, {"protocol.id=isolated"});
+    const std::string sites = shipped(QStringLiteral("two-plants.json"));
+    const Result<Scenario> isolated = parseScenario(sites, {"protocol.id=isolated"});
     QCOMPARE(sentence(isolated), QString());
     QVERIFY(isolated->protocol.parameters.empty());
-    QCOMPARE(sentence(parseScenario(plants, {"protocol.id=isolated", "protocol.probability=0.1"})),
+    QCOMPARE(sentence(parseScenario(sites, {"protocol.id=isolated", "protocol.probability=0.1"})),
              QStringLiteral("protocol.probability: this key is not known; allowed: id, timeout_s"));
-    Scenario form = parsed(plants);
+    Scenario form = parsed(sites);
     QVERIFY(setFieldValue(form, "protocol.id", "\"pooled\""));
     QCOMPARE(form.protocol.parameters.size(), std::size_t(1));
     QCOMPARE(form.protocol.parameters.at("batch_multiple"), 1.0);

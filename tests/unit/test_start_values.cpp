@@ -44,7 +44,7 @@ void TestStartValues::patternsAreWhatTheirNamesSay()
     QCOMPARE(startValues(starting(R"("camps")", 4)), (Values{0, 0, 100, 100}));
     QCOMPARE(startValues(starting(R"("ramp")")), (Values{0, 25, 50, 75, 100}));
     QCOMPARE(startValues(starting(R"("ramp")", 1)), Values{0});
-    QVERIFY(startValues(*parseScenario("{}")).empty());  // it learns from pictures
+    QVERIFY(startValues(*parseScenario("{}")).empty());  // it learns from images
 }
 
 void TestStartValues::numbersByHandAreTaken()
@@ -73,7 +73,7 @@ void TestStartValues::atRandomIsAsItAlwaysWas()
     const SerialRig rig(starting(R"("random")"));
     FlatArray x;
     rig.cluster.copyParameters(3, x);
-    RandomStream random(rig.scenario.seed, Purpose::init, 3);
+    RandomStream random(rig.scenario.seed, RandomPurpose::init, 3);
     for (const float number : x) {
         QCOMPARE(number, float(random.normal()));
     }

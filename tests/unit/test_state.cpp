@@ -97,9 +97,9 @@ private Q_SLOTS:
     void aStreamGoesOnAfterAnyNumberOfDraws();
     void aTinySumWeightComesBackExactly();
     void batchesGoOnInTheMiddleOfAPass();
-    void ordersOfOtherPicturesAreRefused();
+    void ordersOfOtherImagesAreRefused();
     void aNetworkGoesOnUnderItsFaults();
-    void disturbancesAndMessagesComeBack();
+    void faultsAndMessagesComeBack();
     void theServerIsKnownOnlyWhereThereIsOne();
 };
 
@@ -144,7 +144,7 @@ void TestState::valuesComeBack()
 void TestState::lentArraysComeBack()
 {
     ArrayPool arrays(3);
-    ArrayPool::Loan lent = arrays.take();
+    ArrayPool::PooledArray lent = arrays.acquire();
     *lent = {1.0F, 2.0F, 3.0F};
     throughBytes(
         [&](StateWriter& out) {
@@ -152,7 +152,7 @@ void TestState::lentArraysComeBack()
             out.array(nullptr);
         },
         [&](StateReader& in) {
-            const ArrayPool::Loan back = in.array(arrays);
+            const ArrayPool::PooledArray back = in.array(arrays);
             QVERIFY(back && *back == *lent);
             QVERIFY(!in.array(arrays));
         });
@@ -240,11 +240,11 @@ void TestState::impossibleValuesAreRefused()
 void TestState::aStreamGoesOnAfterAnyNumberOfDraws()
 {
     for (int draws = 0; draws < 9; ++draws) {
-        RandomStream stream(42, Purpose::exchange, 3);
+        RandomStream stream(42, RandomPurpose::exchange, 3);
         for (int i = 0; i < draws; ++i) {
             stream.next();
         }
-        RandomStream again(42, Purpose::exchange, 3);
+        RandomStream again(42, RandomPurpose::exchange, 3);
         throughBytes([&](StateWriter& out) { stream.save(out); }, [&](StateReader& in) { again.load(in); });
         for (int i = 0; i < 9; ++i) {
             QCOMPARE(again.next(), stream.next());
@@ -268,11 +268,11 @@ void TestState::batchesGoOnInTheMiddleOfAPass()
 {
     std::vector<std::uint32_t> part(10);
     std::iota(part.begin(), part.end(), 100U);
-    data::BatchOrder order(part, 5, 2);
+    data::BatchSampler order(part, 5, 2);
     std::vector<std::uint32_t> batch(7);
     order.next(batch);
     order.next(batch);  // in the second pass
-    data::BatchOrder again(part, 5, 2);
+    data::BatchSampler again(part, 5, 2);
     throughBytes([&](StateWriter& out) { order.save(out); }, [&](StateReader& in) { again.load(in); });
     QCOMPARE(again.drawn(), std::uint64_t(14));
     std::vector<std::uint32_t> other(7);
@@ -283,13 +283,13 @@ void TestState::batchesGoOnInTheMiddleOfAPass()
     }
 }
 
-void TestState::ordersOfOtherPicturesAreRefused()
+void TestState::ordersOfOtherImagesAreRefused()
 {
-    const data::BatchOrder order({1, 2, 3}, 5, 2);
+    const data::BatchSampler order({1, 2, 3}, 5, 2);
     StateWriter out;
     order.save(out);
     const std::string bytes = out.finish();
-    data::BatchOrder another({1, 2, 4}, 5, 2);
+    data::BatchSampler another({1, 2, 4}, 5, 2);
     StateReader in(bytes);
     another.load(in);
     QVERIFY(in.failed());
@@ -309,7 +309,7 @@ void TestState::aNetworkGoesOnUnderItsFaults()
     const auto inForce = test::inForce(
         base, 4,
         {faultOf(FaultKind::network, {}, &Fault::latencyMs, 8.0), faultOf(FaultKind::link, {1}, &Fault::loss, 0.5)});
-    network.follow(inForce);
+    network.setActiveFaults(inForce);
     for (int i = 0; i < 20; ++i) {
         const auto departure = network.depart(i % 4, (i + 1) % 4, 1000, 0.001 * i);
         if (departure.lost) {
@@ -321,7 +321,7 @@ void TestState::aNetworkGoesOnUnderItsFaults()
     }
     Network again(NetworkSpec{}, 4, 9);
     throughBytes([&](StateWriter& out) { network.save(out); }, [&](StateReader& in) { again.load(in); });
-    again.follow(inForce);
+    again.setActiveFaults(inForce);
     for (int i = 0; i < 40; ++i) {
         const auto expected = network.depart(i % 4, (i + 2) % 4, 500, 0.05);
         const auto departure = again.depart(i % 4, (i + 2) % 4, 500, 0.05);
@@ -339,17 +339,17 @@ void TestState::aNetworkGoesOnUnderItsFaults()
     QCOMPARE(again.exchanges()[3].delivered, network.exchanges()[3].delivered);
 }
 
-void TestState::disturbancesAndMessagesComeBack()
+void TestState::faultsAndMessagesComeBack()
 {
-    const auto calm = [](int workers) { return Disturbances(NetworkSpec(), workers, false); };
-    Disturbances disturbances = calm(3);
-    disturbances.act(slowness({0, 2}, 4.0), 1.0);
-    const auto later = disturbances.act(slowness({2}, 9.0), 2.0);
+    const auto calm = [](int workers) { return ActiveFaults(NetworkSpec(), workers, false); };
+    ActiveFaults faults = calm(3);
+    faults.apply(slowness({0, 2}, 4.0), 1.0);
+    const auto later = faults.apply(slowness({2}, 9.0), 2.0);
     Fault corruption = slowness({1}, 1.0);
     corruption.kind = FaultKind::corrupt;
     corruption.mode = CorruptMode::noise;
-    disturbances.act(corruption, 3.0);
-    disturbances.undo(disturbances.endAll(4.0), 5.0);
+    faults.apply(corruption, 3.0);
+    faults.undo(faults.endAll(4.0), 5.0);
     ArrayPool arrays(2);
     ModelMessage message;
     message.from = 2;
@@ -358,21 +358,21 @@ void TestState::disturbancesAndMessagesComeBack()
     message.senderStep = 77;
     message.id = 9;
     message.sentS = 1.5;
-    message.parameters = arrays.take();
+    message.parameters = arrays.acquire();
     *message.parameters = {4.0F, -4.0F};
     message.count = 2;
 
-    Disturbances again = calm(3);
+    ActiveFaults again = calm(3);
     ModelMessage back;
     const auto save = [&](StateWriter& out) {
-        saveDisturbances(out, disturbances);
+        saveActiveFaults(out, faults);
         message.save(out);
     };
     throughBytes(save, [&](StateReader& in) {
-        loadDisturbances(in, again, 3, false);
+        loadActiveFaults(in, again, 3, false);
         back.load(in, arrays, 3);
     });
-    QVERIFY(again.all() == disturbances.all());
+    QVERIFY(again.all() == faults.all());
     QCOMPARE(again.slowFactor(2), 9.0);
     again.undo(later, 6.0);
     QCOMPARE(again.slowFactor(2), 4.0);
@@ -386,7 +386,7 @@ void TestState::disturbancesAndMessagesComeBack()
     const std::string bytes = out.finish();
     StateReader in(bytes);
     again = calm(2);
-    loadDisturbances(in, again, 2, false);
+    loadActiveFaults(in, again, 2, false);
     QVERIFY(in.failed());
 }
 

@@ -26,7 +26,7 @@ using namespace gossip::transport;
 namespace {
 
 constexpr int kWaitMs = 60000;
-const GoesOn kAlways = [] { return true; };
+const ContinuePredicate kAlways = [] { return true; };
 
 Scenario endless(const std::vector<std::string>& settings = {})
 {
@@ -36,10 +36,10 @@ Scenario endless(const std::vector<std::string>& settings = {})
                           settings);
 }
 
-DatasetPtr pictures(std::uint32_t count, std::uint32_t brightest)
+DatasetPtr images(std::uint32_t count, std::uint32_t brightest)
 {
     Dataset set{"secret-set", {1, 4, 4}, {"OK", "NG"}, {}, {}};
-    RandomStream random(count, Purpose::noise, 0);
+    RandomStream random(count, RandomPurpose::noise, 0);
     for (std::uint32_t i = 0; i < count; ++i) {
         set.train.labels.push_back(i % 2);
         set.train.names.push_back("secret-" + std::to_string(i));
@@ -49,19 +49,20 @@ DatasetPtr pictures(std::uint32_t count, std::uint32_t brightest)
     return std::make_shared<const Dataset>(set);
 }
 
-struct Plant {
-    Plant()
+struct Site {
+    Site()
     {
-        (void)foundCluster(net);
+        (void)createCluster(net);
         for (const char* name : {"A", "B"}) {
             (void)inviteMember(net, {name}, file(name));
         }
     }
     [[nodiscard]] std::string file(const std::string& name) const { return net + "/../" + name + ".member"; }
-    [[nodiscard]] std::unique_ptr<Station> owner(const std::vector<std::string>& peers) const
+    [[nodiscard]] std::unique_ptr<NodeAgent> owner(const std::vector<std::string>& peers) const
     {
-        auto station = std::move(*Station::open({.memberFile = ownerFile(net), .peers = peers, .beacon = false}));
-        (void)QTest::qWaitFor([&] { return station->status().present().size() == peers.size(); }, kWaitMs);
+        auto station =
+            std::move(*NodeAgent::open({.memberFile = ownerMemberFile(net), .peers = peers, .beacon = false}));
+        (void)QTest::qWaitFor([&] { return station->status().connectedNodes().size() == peers.size(); }, kWaitMs);
         return station;
     }
 
@@ -74,34 +75,34 @@ struct Insider {
     Insider(const std::string& file, const NodeThread& node, std::optional<int> port = {})
         : mesh(std::move(*Mesh::open({file, port, {node.address}})))
     {
-        mesh->largestBody = 1 << 20;
+        mesh->maxBodyBytes = 1 << 20;
     }
     bool until(const std::function<bool()>& isDone)
     {
         return QTest::qWaitFor(
             [&] {
-                for (const Mesh::Arrival& arrival : mesh->receive(0.0)) {
-                    heard += arrival.letter.head + (arrival.letter.body ? *arrival.letter.body : "");
-                    const Head head = *readHead(arrival.letter.head);
-                    newest[head.text.index()] = arrival.letter;
+                for (const Mesh::ReceivedMessage& arrival : mesh->receive(0.0)) {
+                    heard += arrival.message.header + (arrival.message.body ? *arrival.message.body : "");
+                    const Envelope head = *decodeEnvelope(arrival.message.header);
+                    newest[head.payload.index()] = arrival.message;
                     run = head.run;
                 }
                 return isDone();
             },
             kWaitMs);
     }
-    void send(const Letter& letter)
+    void send(const WireMessage& letter)
     {
-        for (const auto& [process, contact] : mesh->contacts()) {
+        for (const auto& [process, contact] : mesh->connectedPeers()) {
             mesh->send(process, Lane::control, letter);
         }
     }
-    void say(const Text& text) { send({write({run, text})}); }
-    [[nodiscard]] bool has(const Text& kind) const { return newest.contains(kind.index()); }
+    void say(const Payload& text) { send({encodeEnvelope({run, text})}); }
+    [[nodiscard]] bool has(const Payload& kind) const { return newest.contains(kind.index()); }
     /// As the PC with workers 2 and 3.
-    static Report report()
+    static StatusReport report()
     {
-        Report told;
+        StatusReport told;
         told.stampS = steadyS();
         told.steps.resize(4);
         told.nodes.emplace_back().node = 2;
@@ -112,7 +113,7 @@ struct Insider {
     std::unique_ptr<Mesh> mesh;
     std::uint64_t run = 0;
     std::string heard;
-    std::map<std::size_t, Letter> newest;
+    std::map<std::size_t, WireMessage> newest;
 };
 
 /// With the checksum made right again.
@@ -137,28 +138,28 @@ private Q_SLOTS:
     void keysAreTheirUsersAloneAndNeverWrittenOver()
     {
         using std::filesystem::perms;
-        const Plant plant;
-        for (const std::string& path : {plant.file("A"), ownerFile(plant.net), plant.net + "/owner.key"}) {
+        const Site site;
+        for (const std::string& path : {site.file("A"), ownerMemberFile(site.net), site.net + "/owner.key"}) {
             QVERIFY(std::filesystem::status(path).permissions() == (perms::owner_read | perms::owner_write));
         }
-        QVERIFY(!foundCluster(plant.net));
-        QVERIFY(!inviteMember(plant.net, {"C"}, plant.file("A")));
-        QVERIFY(!inviteMember(plant.net, {"C"}, plant.file("nowhere/C")));
+        QVERIFY(!createCluster(site.net));
+        QVERIFY(!inviteMember(site.net, {"C"}, site.file("A")));
+        QVERIFY(!inviteMember(site.net, {"C"}, site.file("nowhere/C")));
         for (const char* name : {"A", "", "../C", "C\x1b", "\xff"}) {
-            QVERIFY(!inviteMember(plant.net, {name}, plant.file("C")));
+            QVERIFY(!inviteMember(site.net, {name}, site.file("C")));
         }
         for (const char* address : {"a:b", ":1", "a:0", "a:65536", "a;b:1", "a:"}) {
-            QVERIFY(!inviteMember(plant.net, {.name = "C", .address = address}, plant.file("C")));
+            QVERIFY(!inviteMember(site.net, {.name = "C", .address = address}, site.file("C")));
         }
-        QCOMPARE(MemberFile::read(ownerFile(plant.net))->list.members.size(), 3U);
+        QCOMPARE(MemberFile::read(ownerMemberFile(site.net))->list.members.size(), 3U);
     }
 
     void onlyTheOwnersListCounts()
     {
-        const Plant plant;
-        const MemberFile a = *MemberFile::read(plant.file("A"));
+        const Site site;
+        const MemberFile a = *MemberFile::read(site.file("A"));
         QVERIFY(MemberList::read(a.list.text, a.ownerKey));
-        QVERIFY(!MemberList::read(MemberFile::read(Plant().file("A"))->list.text, a.ownerKey));
+        QVERIFY(!MemberList::read(MemberFile::read(Site().file("A"))->list.text, a.ownerKey));
         QVERIFY(!MemberList::read("{\"list\":" + std::string(30000, '[') + std::string(30000, ']') + "}", a.ownerKey));
         for (std::size_t i = 0; i < a.list.text.size(); i += 3) {
             std::string altered = a.list.text;
@@ -169,14 +170,14 @@ private Q_SLOTS:
 
     void whoIsRevokedOrExpiredIsNotAdmitted()
     {
-        const Plant plant;
-        QVERIFY(revokeMember(plant.net, "A"));
-        QVERIFY(!revokeMember(plant.net, "owner"));
-        QVERIFY(inviteMember(plant.net, {"A"}, plant.file("again")));
-        QVERIFY(inviteMember(plant.net, {.name = "第二工場", .days = -1}, plant.file("over")));
-        const std::vector<std::string> keys = MemberFile::read(ownerFile(plant.net))->list.admitted();
+        const Site site;
+        QVERIFY(revokeMember(site.net, "A"));
+        QVERIFY(!revokeMember(site.net, "owner"));
+        QVERIFY(inviteMember(site.net, {"A"}, site.file("again")));
+        QVERIFY(inviteMember(site.net, {.name = "第二工場", .days = -1}, site.file("over")));
+        const std::vector<std::string> keys = MemberFile::read(ownerMemberFile(site.net))->list.admittedKeys();
         for (const auto& [name, times] : {std::pair("A", 0), {"again", 1}, {"over", 0}, {"B", 1}}) {
-            QCOMPARE(std::ranges::count(keys, MemberFile::read(plant.file(name))->self()->key), times);
+            QCOMPARE(std::ranges::count(keys, MemberFile::read(site.file(name))->self()->key), times);
         }
     }
 
@@ -186,33 +187,34 @@ private Q_SLOTS:
              {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=40",
               R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})", R"(nodes.hosts={"A": [0, 1, 2, 4]})",
               R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
-            QVERIFY2(spread(endless({setting}), {"A", "B"}).error().str().starts_with(setting.substr(0, 7)),
-                     setting.c_str());
+            QVERIFY2(
+                makeDistributedScenario(endless({setting}), {"A", "B"}).error().str().starts_with(setting.substr(0, 7)),
+                setting.c_str());
         }
-        const Scenario sent = *spread(endless({R"(protocol={"id": "easgd"})"}), {"A", "B", "C"});
+        const Scenario sent = *makeDistributedScenario(endless({R"(protocol={"id": "easgd"})"}), {"A", "B", "C"});
         QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServerNode}}, {"B", {2}}, {"C", {3}}}));
         QVERIFY(!Run::start(sent, nullptr, {}));
         Scenario prying = sent;
         prying.dataset.path = "/home";
-        QVERIFY(Chronicle::of(1, {1, toJson(sent)}));
-        QVERIFY(!Chronicle::of(1, {1, toJson(prying)}));
+        QVERIFY(CommandLog::create(1, {1, toJson(sent)}));
+        QVERIFY(!CommandLog::create(1, {1, toJson(prying)}));
     }
 
-    void pooledScalingIsThatOfAllPictures()
+    void pooledScalingIsThatOfAllImages()
     {
-        LabelledImages all;
-        std::vector<DataFacts> facts;
-        for (const DatasetPtr& set : {pictures(30, 60), pictures(100, 256)}) {
-            facts.push_back(factsOf(*set));
+        LabeledSamples all;
+        std::vector<DatasetProfile> facts;
+        for (const DatasetPtr& set : {images(30, 60), images(100, 256)}) {
+            facts.push_back(profileDataset(*set));
             all.pixels.insert(all.pixels.end(), set->train.pixels.begin(), set->train.pixels.end());
         }
-        all.labels.resize(pooled(facts).samples);
-        const data::Scaling expected = data::measureScaling(all, facts[0].shape);
-        QCOMPARE(pooled(facts).scaling.mean[0], expected.mean[0]);
-        QCOMPARE(pooled(facts).scaling.deviation[0], expected.deviation[0]);
-        QVERIFY(checkFit("A", facts[0], "B", facts[1], true));
+        all.labels.resize(mergeProfiles(facts).samples);
+        const data::Standardization expected = data::computeStandardization(all, facts[0].shape);
+        QCOMPARE(mergeProfiles(facts).scaling.mean[0], expected.mean[0]);
+        QCOMPARE(mergeProfiles(facts).scaling.deviation[0], expected.deviation[0]);
+        QVERIFY(checkCompatible("A", facts[0], "B", facts[1], true));
         facts[1].layout = 1;
-        QVERIFY(!checkFit("A", facts[0], "B", facts[1], true));
+        QVERIFY(!checkCompatible("A", facts[0], "B", facts[1], true));
     }
 
     void aColumnMayBeConstantOrASwitchOnOnePcOnly()
@@ -221,56 +223,56 @@ private Q_SLOTS:
             return Dataset{"", {4, 1, 1}, {}, {{}, std::vector<std::uint16_t>(values.size() / 4), values}, {}};
         };
         const Dataset all = table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7, 0.02F, 5, 0, 7});
-        const DataFacts facts =
-            pooled({factsOf(table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7})), factsOf(table({0.02F, 5, 0, 7}))});
+        const DatasetProfile facts = mergeProfiles(
+            {profileDataset(table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7})), profileDataset(table({0.02F, 5, 0, 7}))});
         for (std::size_t i = 0; i < 4; ++i) {
-            QCOMPARE(facts.scaling.mean[i], data::measureScaling(all.train, all.shape).mean[i]);
-            QCOMPARE(facts.scaling.deviation[i], data::measureScaling(all.train, all.shape).deviation[i]);
+            QCOMPARE(facts.scaling.mean[i], data::computeStandardization(all.train, all.shape).mean[i]);
+            QCOMPARE(facts.scaling.deviation[i], data::computeStandardization(all.train, all.shape).deviation[i]);
         }
     }
 
     void anOrderWaitsForTheOneBeforeIt()
     {
-        const Charter charter{1, toJson(*spread(endless(), {"A"}))};
-        const auto giver = *Chronicle::of(1, charter);
-        const auto cutOff = *Chronicle::of(1, charter);
-        QVERIFY(giver->give(1.0, Flow::pause) && giver->give(1.0, Flow::resume));
+        const RunManifest charter{1, toJson(*makeDistributedScenario(endless(), {"A"}))};
+        const auto giver = *CommandLog::create(1, charter);
+        const auto cutOff = *CommandLog::create(1, charter);
+        QVERIFY(giver->issue(1.0, FlowCommand::pause) && giver->issue(1.0, FlowCommand::resume));
         for (const std::size_t comes : {1, 0, 1}) {
-            QVERIFY(cutOff->add(giver->orders()[comes]));
+            QVERIFY(cutOff->add(giver->entries()[comes]));
         }
-        QCOMPARE(cutOff->orders().back().id, giver->orders().back().id);
+        QCOMPARE(cutOff->entries().back().id, giver->entries().back().id);
     }
 
     void onlyAControllersCharterBeginsARun()
     {
-        const Plant plant;
-        QVERIFY(inviteMember(plant.net, {"C", {.controller = false}}, plant.file("C")));
-        const NodeThread a(plant.file("A"), {});
-        Insider worker(plant.file("C"), a, 0);
+        const Site site;
+        QVERIFY(inviteMember(site.net, {"C", {.controller = false}}, site.file("C")));
+        const NodeThread a(site.file("A"), {});
+        Insider worker(site.file("C"), a, 0);
         const auto passOn = [&](const Signer& signer) {
-            Charter charter{1, toJson(*spread(endless(), {"A"})), false, {}, {{"C", 1}}};
-            charter.signature = signer.sign(write({7, charter}));
-            worker.send({write({7, charter})});
+            RunManifest charter{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
+            charter.signature = signer.sign(encodeEnvelope({7, charter}));
+            worker.send({encodeEnvelope({7, charter})});
         };
         QVERIFY(
             worker.until([&] { return passOn(worker.mesh->signer()), a.figures().refused.contains("not-allowed"); }));
         QVERIFY(!a.station->status().run);
-        passOn(Signer(MemberFile::read(plant.file("B"))->secret));
+        passOn(Signer(MemberFile::read(site.file("B"))->secret));
         QVERIFY(worker.until([&] { return a.station->status().run.has_value(); }));
     }
 
     void packedValuesAreThoseOfTheModelledNetwork()
     {
-        RandomStream random(1, Purpose::noise, 0);
+        RandomStream random(1, RandomPurpose::noise, 0);
         for (const Compression compression : {Compression::none, Compression::bf16, Compression::int8}) {
             std::vector<float> values(700);
             std::generate_n(values.begin(), 400, [&] { return float(random.normal()); });
             std::vector<float> come(values.size());
-            unpack(*Codec(endless(), nullptr).packed(values, compression), compression, come);
-            roundAsSent(values, compression);
+            unpack(*ModelCodec(endless(), nullptr).encodeValues(values, compression), compression, come);
+            quantizeInPlace(values, compression);
             QCOMPARE(come, values);
             values[5] = NAN;
-            unpack(*Codec(endless(), nullptr).packed(values, compression), compression, come);
+            unpack(*ModelCodec(endless(), nullptr).encodeValues(values, compression), compression, come);
             QVERIFY(std::isnan(come[5]));
         }
     }
@@ -281,7 +283,7 @@ private Q_SLOTS:
         double squares = 0.0;
         for (int seed = 0; seed < 40; ++seed) {
             const FlatArray sketch =
-                Codec(endless({"workload_options.dimension=20000", "seed=" + std::to_string(seed)}), nullptr)
+                ModelCodec(endless({"workload_options.dimension=20000", "seed=" + std::to_string(seed)}), nullptr)
                     .sketch(ones);
             squares +=
                 std::pow(std::inner_product(sketch.begin(), sketch.end(), sketch.begin(), 0.0) / 20000 - 1.0, 2) / 40;
@@ -291,25 +293,25 @@ private Q_SLOTS:
 
     void whatIsDoneToAnObservedRunIsDoneEverywhere()
     {
-        const Plant plant;
-        const NodeThread a(plant.file("A"), {});
-        const NodeThread b(plant.file("B"), {a.address});
-        const auto owner = plant.owner({a.address, b.address});
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        const NodeThread b(site.file("B"), {a.address});
+        const auto owner = site.owner({a.address, b.address});
         QVERIFY(owner->start(endless(), kAlways));
         const auto run = std::move(*owner->observe(nullptr, {}, {}));
         RunUpdate update;
-        const auto now = [&] { return run->drain(update), update.now; };
+        const auto now = [&] { return run->drain(update), update.status; };
         QTRY_VERIFY_WITH_TIMEOUT(now().steps > 40, kWaitMs);
         Fault crash;
         crash.workers = {3};
         const std::uint64_t number = run->post(crash);
         QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::crashed, kWaitMs);
-        run->takeBack(number);
+        run->undo(number);
         QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::running, kWaitMs);
         run->pause();
         std::uint64_t steps = 0;
         while (steps != now().steps) {
-            steps = update.now.steps;
+            steps = update.status.steps;
             QTest::qWait(1000);
         }
         run->singleStep();
@@ -324,10 +326,10 @@ private Q_SLOTS:
 
     void theLedgerIsExactAtEveryEvaluation()
     {
-        const Plant plant;
-        const NodeThread a(plant.file("A"), {});
-        const NodeThread b(plant.file("B"), {a.address});
-        const auto owner = plant.owner({a.address, b.address});
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        const NodeThread b(site.file("B"), {a.address});
+        const auto owner = site.owner({a.address, b.address});
         QVERIFY(
             owner->start(endless({"workers.step_ms=1", "protocol.probability=1", "evaluation.every_s=0.1"}), kAlways));
         const auto run = std::move(*owner->observe(nullptr, {}, {}));
@@ -336,7 +338,7 @@ private Q_SLOTS:
             [&] {
                 RunUpdate update;
                 run->drain(update);
-                std::ranges::copy_if(update.news.records, std::back_inserter(weighed),
+                std::ranges::copy_if(update.delta.records, std::back_inserter(weighed),
                                      [](const Record& each) { return each.weights.has_value(); });
                 return weighed.size() > 25;
             },
@@ -352,23 +354,27 @@ private Q_SLOTS:
 
     void aPushFromBeyondACutIsNotCountedBeforeIt()
     {
-        const Plant plant;
-        const NodeThread a(plant.file("A"), {});
-        QVERIFY(plant.owner({a.address})->start(endless({"nodes.min_peers=1", "protocol.probability=0"}), kAlways));
-        Insider b(plant.file("B"), a, 0);
-        QVERIFY(b.until([&] { return b.has(Report()) && !b.mesh->contacts().empty(); }));
-        const Codec codec(endless(), nullptr);
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        QVERIFY(site.owner({a.address})->start(endless({"nodes.min_peers=1", "protocol.probability=0"}), kAlways));
+        Insider b(site.file("B"), a, 0);
+        QVERIFY(b.until([&] { return b.has(StatusReport()) && !b.mesh->connectedPeers().empty(); }));
+        const ModelCodec codec(endless(), nullptr);
         ModelMessage message;
         message.from = 2;
         message.count = std::size_t(endless().dimension);
         message.weight = SumWeight(0.125);
-        b.send({write({b.run, Push{1, 1, Codec::headOf(message), 5}}), codec.plain(FlatArray(message.count, 1.0F))});
+        b.send({encodeEnvelope({b.run, Push{1, 1, ModelCodec::encodeHeader(message), 5}}),
+                codec.encodeModel(FlatArray(message.count, 1.0F))});
         for (const auto& cutAndHeld : {std::pair(5U, 0.5), {6U, 0.625}}) {
-            Sight last;
+            SnapshotReply last;
             QVERIFY(b.until([&] {
-                b.say(Look{cutAndHeld.first, false, cutAndHeld.first});
-                last = b.has(Sight()) ? std::get<Sight>(readHead(b.newest[Text(Sight()).index()].head)->text) : last;
-                return last.look == cutAndHeld.first && last.balance;
+                b.say(SnapshotRequest{cutAndHeld.first, false, cutAndHeld.first});
+                last = b.has(SnapshotReply())
+                           ? std::get<SnapshotReply>(
+                                 decodeEnvelope(b.newest[Payload(SnapshotReply()).index()].header)->payload)
+                           : last;
+                return last.requestId == cutAndHeld.first && last.balance;
             }));
             QCOMPARE(last.balance->held.weight, cutAndHeld.second);
         }
@@ -376,7 +382,7 @@ private Q_SLOTS:
 
     void outagesLastFromWhenTheyAreNoticed()
     {
-        Outages outages(*spread(endless(), {"A", "network"}));
+        OutageTracker outages(*makeDistributedScenario(endless(), {"A", "network"}));
         for (const Event& event : std::vector<Event>{{1, "pc-up", "A", ""},
                                                      {2, "pc-silent", "network", ""},
                                                      {3, "pc-cut", "network", ""},
@@ -384,18 +390,18 @@ private Q_SLOTS:
                                                      {5, "pc-dead", "network", ""},
                                                      {6, "pc-up", "network", ""},
                                                      {7, "pc-silent", "X", ""}}) {
-            outages.take(event);
+            outages.update(event);
         }
-        const std::vector<Disturbance> all = outages.with({});
+        const std::vector<FaultInstance> all = outages.combinedWith({});
         QCOMPARE(all.size(), 2U);
         QVERIFY(all[0].fault.workers == (std::vector{2, 3}) && all[0].fault.atS == 2 && all[0].endedS == 6);
-        QVERIFY(all[1].fault.kind == FaultKind::partition && all[1].inForce() && outages.isCut());
+        QVERIFY(all[1].fault.kind == FaultKind::partition && all[1].isActive() && outages.isPartitioned());
     }
 
     void aScenarioMayFixTheScaling()
     {
         const auto prepared = [](const std::string& scaling) {
-            return prepareRun(endless({"workload=training", "dataset.scaling=" + scaling}), pictures(200, 256), 1, {},
+            return prepareRun(endless({"workload=training", "dataset.scaling=" + scaling}), images(200, 256), 1, {},
                               {});
         };
         QCOMPARE(prepared("[[100, 50]]")->data->scaling.mean, std::vector{100.0F});
@@ -409,25 +415,27 @@ private Q_SLOTS:
 
     void whatDiffersIsNamed()
     {
-        DataFacts a;
-        DataFacts b;
+        DatasetProfile a;
+        DatasetProfile b;
         a.columns = {7, 8, 9};
         b.columns = {7, 9};
-        QCOMPARE(checkFit("A", a, "B", b, true).error().message.arguments,
+        QCOMPARE(checkCompatible("A", a, "B", b, true).error().message.arguments,
                  (std::vector<std::string>{"A", "3", "B", "2", "2"}));
-        Socket socket(makeContext(), 0);
-        QCOMPARE(std::get<Channel::Refused>(Channel(socket, {}).take("gossiplab 1.9 \x1b[", 0, {})).version, "1.9");
+        Socket socket(makeZmqContext(), 0);
+        QCOMPARE(
+            std::get<Connection::Rejection>(Connection(socket, {}).receiveFrame("gossiplab 1.9 \x1b[", 0, {})).version,
+            "1.9");
     }
 
     void aNodeFileFillsInWhatOptionsLeaveOpen()
     {
         const QTemporaryDir folder;
         const std::string path = folder.path().toStdString();
-        StationOptions station{.memberFile = path + "/A.member", .port = 0};
+        NodeAgentOptions station{.memberFile = path + "/A.member", .port = 0};
         NodeOptions node;
         const auto with = [&](const char* text) {
             (void)platform::writeFileAtomically(path + "/node.json", text);
-            return completeFromNodeFile(station, node);
+            return applyNodeConfigFile(station, node);
         };
         QVERIFY(with(R"({"data": "pictures", "port": 9, "interface": "lo", "threads": 3, "peers": ["b:1"]})"));
         QCOMPARE(node.dataPath, path + "/pictures");
@@ -437,23 +445,24 @@ private Q_SLOTS:
         }
     }
 
-    void evenWithTheKeysNoPictureNameOrPathIsToBeRead()
+    void evenWithTheKeysNoImageNameOrPathIsToBeRead()
     {
-        const Plant plant;
-        const DatasetPtr data = pictures(64, 256);
-        const NodeThread a(plant.file("A"), {}, data);
-        const auto owner = plant.owner({a.address});
+        const Site site;
+        const DatasetPtr data = images(64, 256);
+        const NodeThread a(site.file("A"), {}, data);
+        const auto owner = site.owner({a.address});
         QVERIFY(owner->start(endless({"workload=training", "nodes.min_peers=1", "dataset.path=/secret-of-the-owner",
                                       R"(dataset.import.exclude=["secret-1"])"}),
                              kAlways));
         for (const std::optional<int> port : {std::optional(0), std::optional<int>()}) {
-            Insider insider(plant.file("B"), a, port);
+            Insider insider(site.file("B"), a, port);
             QVERIFY(insider.until([&] {
-                for (const Text& text : {Text(Presence()), Text(Insider::report()), Text(Look{randomId(), !port})}) {
+                for (const Payload& text :
+                     {Payload(Heartbeat()), Payload(Insider::report()), Payload(SnapshotRequest{randomId(), !port})}) {
                     insider.say(text);
                 }
-                return insider.has(Charter()) && insider.has(Report()) && insider.has(Sight()) &&
-                       (!port || insider.has(Dispatch()));
+                return insider.has(RunManifest()) && insider.has(StatusReport()) && insider.has(SnapshotReply()) &&
+                       (!port || insider.has(ChannelMessage()));
             }));
             QVERIFY(insider.heard.find("schema_version") != std::string::npos);
             QCOMPARE(insider.heard.find("secret"), std::string::npos);
@@ -465,58 +474,59 @@ private Q_SLOTS:
 
     void aMemberIsHeldToItsRoleAndToTheForms()
     {
-        const Plant plant;
-        const NodeThread a(plant.file("A"), {});
-        QVERIFY(plant.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
         QTRY_VERIFY_WITH_TIMEOUT(a.figures().state == PcState::running, kWaitMs);
-        QVERIFY(inviteMember(plant.net, {"guest", {.worker = false, .controller = false}}, plant.file("guest")));
-        Insider guest(plant.file("guest"), a);
-        QVERIFY(guest.until([&] { return guest.run != 0 && !guest.mesh->contacts().empty(); }));
-        guest.say(Orders{{1, 0.0, Flow::stop}});
-        guest.say(Charter());
-        guest.say(Look{1, true});
+        QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .controller = false}}, site.file("guest")));
+        Insider guest(site.file("guest"), a);
+        QVERIFY(guest.until([&] { return guest.run != 0 && !guest.mesh->connectedPeers().empty(); }));
+        guest.say(LogEntries{{1, 0.0, FlowCommand::stop}});
+        guest.say(RunManifest());
+        guest.say(SnapshotRequest{1, true});
         guest.say(Push());
         guest.send({"rubbish"});
-        guest.send({write({guest.run + 1, Push()})});
+        guest.send({encodeEnvelope({guest.run + 1, Push()})});
         guest.send({"", std::make_shared<const std::string>(1 << 20, 'x')});
         const std::string expected = "malformed 1, not-allowed 4, other-scenario 1, oversized 1";
-        QVERIFY2(guest.until([&] { return refusalsOf(a.figures()).starts_with(expected); }),
-                 refusalsOf(a.figures()).c_str());
-        QVERIFY(a.figures().state == PcState::running && !guest.has(Sight()));
+        QVERIFY2(guest.until([&] { return formatRejections(a.figures()).starts_with(expected); }),
+                 formatRejections(a.figures()).c_str());
+        QVERIFY(a.figures().state == PcState::running && !guest.has(SnapshotReply()));
     }
 
     /// A worker's PC is believed, so the run may end by it; node and observer must stand it.
     void mutatedLettersBreakNobody()
     {
         for (int seed = 1; seed <= seeds(4); ++seed) {
-            const Plant plant;
-            const NodeThread a(plant.file("A"), {});
-            const auto owner = plant.owner({a.address});
+            const Site site;
+            const NodeThread a(site.file("A"), {});
+            const auto owner = site.owner({a.address});
             QVERIFY(owner->start(endless({"nodes.min_peers=1", "nodes.dead_after_s=2", "stop={\"steps\": 1e12}"}),
                                  kAlways));
-            const auto run = std::move(*owner->observe(nullptr, {}, {.folder = plant.net + "/seen"}));
-            Insider rogue(plant.file("B"), a, 0);
-            QVERIFY(rogue.until([&] { return rogue.run != 0 && rogue.mesh->contacts().size() == 2; }));
-            RandomStream random(std::uint64_t(seed), Purpose::noise, 0);
+            const auto run = std::move(*owner->observe(nullptr, {}, {.folder = site.net + "/seen"}));
+            Insider rogue(site.file("B"), a, 0);
+            QVERIFY(rogue.until([&] { return rogue.run != 0 && rogue.mesh->connectedPeers().size() == 2; }));
+            RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 0);
             Fault fault;
             fault.kind = FaultKind(2 * seed);
             fault.workers = {1};
             fault.forS = 0.1;
-            Report detailed = Insider::report();
-            detailed.balance = Balance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
+            StatusReport detailed = Insider::report();
+            detailed.balance = WeightBalance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
             detailed.details =
-                Details{{{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, "rejoined", "", ""}}, {{0.0, 2}}, {{}}};
+                ObserverDetails{{{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, "rejoined", "", ""}}, {{0.0, 2}}, {{}}};
             detailed.details->events.front().worker = 2;
             int rounds = 0;
             QVERIFY(rogue.until([&] {
                 detailed.stampS = steadyS();
-                for (const Text& text : std::vector<Text>{Insider::report(), detailed, Presence(), Look(), Sight{1, 2},
-                                                          Receipt{5, {4}}, Offer{1}, Grant{1}, Push{1, 1, "x"},
-                                                          Orders{{random(), 0.0, fault},
-                                                                 {random(), 0.0, End{{1}}},
-                                                                 {random(), 0.0, std::vector{fault}}}}) {
+                for (const Payload& text :
+                     std::vector<Payload>{Insider::report(), detailed, Heartbeat(), SnapshotRequest(),
+                                          SnapshotReply{1, 2}, Ack{5, {4}}, Offer{1}, Grant{1}, Push{1, 1, "x"},
+                                          LogEntries{{random(), 0.0, fault},
+                                                     {random(), 0.0, EndFaults{{1}}},
+                                                     {random(), 0.0, std::vector{fault}}}}) {
                     for (int again = 0; again < 3; ++again) {
-                        rogue.send({mutated(write({rogue.run, text}), random)});
+                        rogue.send({mutated(encodeEnvelope({rogue.run, text}), random)});
                     }
                 }
                 return ++rounds > 100;

@@ -21,7 +21,7 @@ using Texts = std::vector<std::string>;
 Texts sentences(const SweepPlan& plan, const std::vector<SweepRow>& rows)
 {
     Texts texts;
-    for (const Message& each : sweepFindings(plan, rows)) {
+    for (const LocalizedText& each : sweepFindings(plan, rows)) {
         texts.push_back(each.str());
     }
     return texts;
@@ -81,7 +81,7 @@ void TestSweep::aGridHasEveryValueWithEveryOther()
     QCOMPARE(last->network.loss, 0.5);
     QCOMPARE(last->clock, Clock::simulated);  // since nothing says otherwise
     const SweepPlan live = planOf(smallSweep(R"("keys": {"clock": ["live"]})"));
-    QCOMPARE(live.first.clock, Clock::live);
+    QCOMPARE(live.firstScenario.clock, Clock::live);
 }
 
 void TestSweep::tiedKeysChangeTogether()
@@ -100,9 +100,9 @@ void TestSweep::tiedKeysChangeTogether()
     QCOMPARE(sweepSettingText(plan, plan.runs[0]), std::string("protocol.probability 0.01"));
     QCOMPARE(sweepSettingText(plan, plan.runs[3]), std::string("tau 3"));
     QVERIFY(plan.runs[5].values[2].empty());  // the second entry says nothing of it
-    QCOMPARE(plan.repeated, std::size_t(0));
+    QCOMPARE(plan.duplicateRuns, std::size_t(0));
     const SweepPlan idle = planOf(smallSweep(std::string(R"("protocols": ["gosgd", "isolated"], )") + kRates));
-    QCOMPARE(idle.repeated, std::size_t(2));  // who never sends has no probability
+    QCOMPARE(idle.duplicateRuns, std::size_t(2));  // who never sends has no probability
 }
 
 void TestSweep::aKeyForAllCountsBeforeWhatTheScenarioSetsForOne()
@@ -143,8 +143,8 @@ void TestSweep::sobolsFirstPointsAreTheKnownOnes()
         QCOMPARE(points.next(), point);
     }
     // Every dimension: of 64 points each 64th holds exactly one (the origin is the one left out).
-    sweep::Sobol many(sweep::Sobol::kMostDimensions);
-    std::vector<std::set<int>> places(sweep::Sobol::kMostDimensions, {0});
+    sweep::Sobol many(sweep::Sobol::kMaxDimensions);
+    std::vector<std::set<int>> places(sweep::Sobol::kMaxDimensions, {0});
     for (int i = 1; i < 64; ++i) {
         const std::vector<double> point = many.next();
         for (std::size_t d = 0; d < point.size(); ++d) {
@@ -268,10 +268,10 @@ void TestSweep::aSweepFileReadsBackAsItsPlan()
 void TestSweep::sharesAreTheWholeAndNothingTwice()
 {
     const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2, 3], )") + kRates));
-    QCOMPARE(sweepShare(plan, 1, 1), (std::vector<std::size_t>{0, 3, 6, 1, 4, 7, 2, 5, 8}));  // every setting first
+    QCOMPARE(runsOfShard(plan, 1, 1), (std::vector<std::size_t>{0, 3, 6, 1, 4, 7, 2, 5, 8}));  // every setting first
     std::multiset<std::size_t> all;
     for (int shard = 1; shard <= 4; ++shard) {
-        const std::vector<std::size_t> share = sweepShare(plan, shard, 4);
+        const std::vector<std::size_t> share = runsOfShard(plan, shard, 4);
         QVERIFY(share.size() == 2 || share.size() == 3);
         all.insert(share.begin(), share.end());
     }
@@ -291,7 +291,7 @@ void TestSweep::aRowFollowsFromASummary()
     summary.final.metrics.bytesSent = 3'000'000;
     summary.final.workers.resize(2);
     summary.final.workers[1].waitedS = 4.0;
-    const std::optional<SweepRow> row = sweepRow(summaryJson(scenario, summary, {}));
+    const std::optional<SweepRow> row = parseSweepRow(summaryJson(scenario, summary, {}));
     QVERIFY(row);
     QCOMPARE(row->outcome, RunState::finished);
     QCOMPARE(row->timeToTargetS, std::optional(2.25));
@@ -304,14 +304,14 @@ void TestSweep::aRowFollowsFromASummary()
     QCOMPARE(row->wallS, std::optional(0.5));
 
     summary.outcome = RunState::stopped;
-    QVERIFY(!sweepRow(summaryJson(scenario, summary, {})));
+    QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
     summary.outcome = RunState::failed;
     summary.stoppedBy = "error";  // the disk was full: no result
-    QVERIFY(!sweepRow(summaryJson(scenario, summary, {})));
+    QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
     summary.stoppedBy = "divergence";
-    QVERIFY(sweepRow(summaryJson(scenario, summary, {})));
+    QVERIFY(parseSweepRow(summaryJson(scenario, summary, {})));
     for (const char* broken : {"", "{", "3", R"({"outcome": 3})", R"({"outcome": "running"})"}) {
-        QVERIFY(!sweepRow(broken));
+        QVERIFY(!parseSweepRow(broken));
     }
 }
 
@@ -411,7 +411,7 @@ void TestSweep::theFrontHasWhatNothingBeats()
                                      rowOf(2, 9, 4e6, 0.7),  // slower, more, equally good: beaten
                                      rowOf(3, 9, 5e6, 0.8), rowOf(4, 5, 5e6, 0.7),  // equal to another: not beaten
                                      rowOf(5, 0, 0, 0.9)};
-    QCOMPARE(sweepFront(sweepSettings(plan, rows)), (std::vector<std::size_t>{1, 4, 0, 3}));
+    QCOMPARE(sweepParetoFront(sweepSettings(plan, rows)), (std::vector<std::size_t>{1, 4, 0, 3}));
 }
 
 void TestSweep::halvingLetsTheBestThirdGoOn()
@@ -419,7 +419,7 @@ void TestSweep::halvingLetsTheBestThirdGoOn()
     SweepPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 5, "seeds": [1, 2, 3], "keys": {
         "protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}})"));
     QCOMPARE(plan.runs.size(), std::size_t(9));  // 9/9 + 3/3 + 3 of the one that is left
-    QCOMPARE(plan.allRuns, std::size_t(15));
+    QCOMPARE(plan.totalRuns, std::size_t(15));
     QCOMPARE(plan.keys, (Texts{"protocol.probability", "stop.steps"}));
     QCOMPARE(sweepScenario(plan, plan.runs[0])->stop.steps, std::uint64_t(23));
     std::vector<SweepRow> rows;

@@ -64,11 +64,12 @@ private Q_SLOTS:
     void hostilePreprocessingIsRefused();
 
 private:
-    [[nodiscard]] Result<Import> inspected(const QByteArray& name, const std::vector<std::string>& settings = {}) const
+    [[nodiscard]] Result<ImportResult> inspected(const QByteArray& name,
+                                                 const std::vector<std::string>& settings = {}) const
     {
         Result<Scenario> scenario = parseScenario("{}", settings);
         scenario->dataset.path = m_folder->filePath(QString::fromUtf8(name)).toStdString();
-        return inspect(*scenario);
+        return inspectDataset(*scenario);
     }
     void write(const ownfiles::Files& files) const { ownfiles::write(m_folder->path(), files); }
 
@@ -157,7 +158,7 @@ void TestTableData::howItWasReadIsToldAndCanBeChanged()
     write({{"a.csv", csv}});
     const auto import = inspected("a.csv", {"dataset.import.label_column=column 3"});
     QVERIFY2(import, import ? "" : import.error().str().c_str());
-    QCOMPARE(howItWasRead(*import->report.text).str(),
+    QCOMPARE(describeTextFormat(*import->report.text).str(),
              std::string("Read as UTF-8, cells separated by \";\", decimal sign \",\"; the first row is data already"));
     QCOMPARE(import->report.samples.size(), std::size_t(41));
     const auto named = inspected("a.csv", {"dataset.import.header=yes", "dataset.import.label_column=a"});
@@ -177,7 +178,7 @@ void TestTableData::anotherTableIsTreatedAlike()
     QVERIFY(again);
     QVERIFY(again->samples.values == learnt.train.values);
     QCOMPARE(again->samples.count(), std::size_t(100));
-    QCOMPARE(again->numbers.front(), std::size_t(2));
+    QCOMPARE(again->rowNumbers.front(), std::size_t(2));
 
     // Other order, other separator and decimal sign, no class, a category that is new, and an empty cell.
     const float median = valuesOf(learnt, "x,noise,shift\n1,,A\n")[1];

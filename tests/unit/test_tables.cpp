@@ -44,7 +44,7 @@ TableSamples samplesFrom(const QByteArray& csv, const DatasetSpec& spec = {})
     if (!table) {
         qFatal("%s", table.error().str().c_str());
     }
-    auto samples = samplesOf(*table, "a.csv", spec);
+    auto samples = analyzeTable(*table, "a.csv", spec);
     if (!samples) {
         qFatal("%s", samples.error().str().c_str());
     }
@@ -57,7 +57,7 @@ std::string refusalOf(const QByteArray& csv, const DatasetSpec& spec = {})
     if (!table) {
         return table.error().str();
     }
-    const auto samples = samplesOf(*table, "a.csv", spec);
+    const auto samples = analyzeTable(*table, "a.csv", spec);
     return samples ? "" : samples.error().str();
 }
 
@@ -73,10 +73,10 @@ QString columnsFor(const TableSamples& samples, ColumnReport::Role role)
     return names.join(',');
 }
 
-std::vector<std::string> concernsOf(const TableSamples& samples, Concern::Kind kind)
+std::vector<std::string> concernsOf(const TableSamples& samples, DataWarning::Kind kind)
 {
     std::vector<std::string> texts;
-    for (const Concern& concern : samples.concerns) {
+    for (const DataWarning& concern : samples.warnings) {
         if (concern.kind == kind) {
             texts.push_back(concern.text.str());
         }
@@ -304,7 +304,7 @@ void TestTables::readsNumbersAsTheyAreWritten()
     QFETCH(double, withComma);
     const std::string text = cell.toStdString();
     for (const auto& [decimal, expected] : {std::pair('.', withPoint), std::pair(',', withComma)}) {
-        const std::optional<double> number = numberIn(text, decimal);
+        const std::optional<double> number = parseCellNumber(text, decimal);
         QCOMPARE(number.has_value(), !std::isnan(expected));
         QCOMPARE(number.value_or(0.0), number ? expected : 0.0);
     }
@@ -348,7 +348,7 @@ void TestTables::samplesEqualTheNaiveOnes()
         QCOMPARE(samples.samples[std::size_t(row)].name, "row " + std::to_string(row + 2));
         QCOMPARE(samples.samples[std::size_t(row)].foundClass, cells[3].toStdString());
     }
-    QCOMPARE(std::set(samples.content.begin(), samples.content.end()).size(), std::size_t(300));
+    QCOMPARE(std::set(samples.contentHashes.begin(), samples.contentHashes.end()).size(), std::size_t(300));
 }
 
 void TestTables::takesColumnsForWhatTheyAre_data()
@@ -404,15 +404,15 @@ void TestTables::takesColumnsForWhatTheyAre()
     QCOMPARE(columnsFor(samples, Role::label), label);
     QCOMPARE(columnsFor(samples, Role::number), numbers);
     QCOMPARE(columnsFor(samples, Role::category), categories);
-    QCOMPARE(columnsFor(samples, Role::leftOut), leftOut);
+    QCOMPARE(columnsFor(samples, Role::excluded), leftOut);
     DatasetSpec named;
     named.import.labelColumn = label.toStdString();
     if (!numbers.isEmpty() && !categories.isEmpty()) {
         named.import.leaveOut = {categories.toStdString()};
         const TableSamples less = samplesFrom(csv, named);
         QCOMPARE(columnsFor(less, Role::label), label);
-        QCOMPARE(columnsFor(less, Role::leftOut), categories);
-        QVERIFY(less.concerns.size() < samples.concerns.size());  // nothing was assumed about the class
+        QCOMPARE(columnsFor(less, Role::excluded), categories);
+        QVERIFY(less.warnings.size() < samples.warnings.size());  // nothing was assumed about the class
     }
 }
 
@@ -426,17 +426,17 @@ void TestTables::leavesOutRowsWithTheirReason()
     QCOMPARE(samples.samples[3].reason.str(), std::string("it has 5 cells, the table 4 columns"));
     QCOMPARE(samples.groupNames, (std::vector<std::string>{"north", "south"}));
     QCOMPARE(samples.samples[4].group, 1);
-    QCOMPARE(samples.part, (std::vector<std::string>{"train", "test", "train", "", "test"}));
-    const std::vector<std::string> torn = concernsOf(samples, Concern::Kind::unreadable);
+    QCOMPARE(samples.splitNames, (std::vector<std::string>{"train", "test", "train", "", "test"}));
+    const std::vector<std::string> torn = concernsOf(samples, DataWarning::Kind::unreadable);
     QCOMPARE(torn.size(), std::size_t(1));
 
     DatasetSpec byLot;
     byLot.split.kind = SplitKind::group;
-    QCOMPARE(samplesFrom("x,plant,class\n1,north,a\n2,south,b\n3,north,a\n", byLot).together,
+    QCOMPARE(samplesFrom("x,plant,class\n1,north,a\n2,south,b\n3,north,a\n", byLot).lots,
              (std::vector<std::string>{"north", "south", "north"}));
     byLot.split.pattern = "lot";
     const TableSamples lots = samplesFrom("x,lot,class\n1,7,a\n5,8,b\n3,7,a\n4,9,b\n", byLot);
-    QCOMPARE(lots.together, (std::vector<std::string>{"7", "8", "7", "9"}));
+    QCOMPARE(lots.lots, (std::vector<std::string>{"7", "8", "7", "9"}));
     QCOMPARE(columnsFor(lots, ColumnReport::Role::number), QString("x"));
 }
 
@@ -455,7 +455,7 @@ void TestTables::fillsOrDropsMissingValues()
     const std::vector<float> last(values.end() - 9, values.end());
     const float median = (14.0F * 14.0F + 15.0F * 15.0F) / 2.0F;
     QCOMPARE(last, (std::vector<float>{median, 0, 1, median, 1, 0, median, 0, 1}));
-    const auto told = concernsOf(filled, Concern::Kind::assumed);
+    const auto told = concernsOf(filled, DataWarning::Kind::assumed);
     QVERIFY(std::any_of(told.begin(), told.end(), [](const std::string& text) {
         return text ==
                "Cells of the column \"x\" that are no numbers count as empty: 1, the first is \"broken\" in row 34";
@@ -481,7 +481,7 @@ void TestTables::warnsOfAColumnThatTellsTheClass()
                ',' + QByteArray::number(bad ? 900 + i % 97 : i % 800) + (bad ? ",bad\n" : ",good\n");
     }
     const TableSamples samples = samplesFrom(csv);
-    const std::vector<std::string> told = concernsOf(samples, Concern::Kind::tellingColumn);
+    const std::vector<std::string> told = concernsOf(samples, DataWarning::Kind::tellingColumn);
     QCOMPARE(told.size(), std::size_t(3));
     QVERIFY2(told[0].starts_with("Wherever the column \"repair\" says \"done\", the class is \"bad\" (33 of 50 rows"),
              told[0].c_str());
@@ -506,7 +506,7 @@ void TestTables::doesNotWarnOfChance()
             csv += row < 2 ? "pq"[row] : "pq"[random() % 2];
             csv += '\n';
         }
-        warnings += concernsOf(samplesFrom(csv), Concern::Kind::tellingColumn).size();
+        warnings += concernsOf(samplesFrom(csv), DataWarning::Kind::tellingColumn).size();
     }
     QVERIFY2(warnings <= 2, qPrintable(QString::number(warnings)));
 }

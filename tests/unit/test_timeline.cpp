@@ -10,8 +10,8 @@
 
 using namespace gossip;
 using exporters::Activity;
-using exporters::Awaited;
-using exporters::Stretch;
+using exporters::TimelineSpan;
+using exporters::WaitAttribution;
 
 /// Who did what when, as a file, and who kept whom waiting.
 class TestTimeline : public QObject {
@@ -29,7 +29,7 @@ private Q_SLOTS:
 namespace {
 
 /// Writes them into a run folder, so many at a time, and reads them back.
-exporters::Timeline written(const std::vector<Stretch>& stretches, std::size_t together)
+exporters::Timeline written(const std::vector<TimelineSpan>& stretches, std::size_t together)
 {
     const QTemporaryDir dir;
     const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
@@ -39,7 +39,7 @@ exporters::Timeline written(const std::vector<Stretch>& stretches, std::size_t t
     for (std::size_t at = 0; at < stretches.size(); at += together) {
         const auto begin = stretches.begin() + std::ptrdiff_t(at);
         const auto end = stretches.begin() + std::ptrdiff_t(std::min(at + together, stretches.size()));
-        if (!(*run)->append(std::vector<Stretch>(begin, end))) {
+        if (!(*run)->append(std::vector<TimelineSpan>(begin, end))) {
             return {};
         }
     }
@@ -50,15 +50,15 @@ exporters::Timeline written(const std::vector<Stretch>& stretches, std::size_t t
 
 void TestTimeline::linesReadBack()
 {
-    const std::vector<Stretch> all{{0.0, 0.0105, 3, Activity::step},
-                                   {0.0105, 0.25, 3, Activity::wait},
-                                   {0.1, 0.25, 8, Activity::model, 3},  // from the server
-                                   {0.2, 0.3, 0, Activity::lost, 7}};
+    const std::vector<TimelineSpan> all{{0.0, 0.0105, 3, Activity::step},
+                                        {0.0105, 0.25, 3, Activity::wait},
+                                        {0.1, 0.25, 8, Activity::model, 3},  // from the server
+                                        {0.2, 0.3, 0, Activity::lost, 7}};
     const exporters::Timeline timeline = written(all, 2);
-    QCOMPARE(timeline.stretches.size(), all.size());
-    QVERIFY(!timeline.isFull);
+    QCOMPARE(timeline.spans.size(), all.size());
+    QVERIFY(!timeline.isTruncated);
     for (std::size_t i = 0; i < all.size(); ++i) {
-        const Stretch& read = timeline.stretches[i];
+        const TimelineSpan& read = timeline.spans[i];
         QVERIFY(read.sinceS == all[i].sinceS && read.untilS == all[i].untilS && read.node == all[i].node);
         QVERIFY(read.activity == all[i].activity && read.peer == all[i].peer);
     }
@@ -66,10 +66,10 @@ void TestTimeline::linesReadBack()
 
 void TestTimeline::aFullFileEndsAtTheSameLineHoweverItIsWritten()
 {
-    const std::vector<Stretch> many(700'000, {1.0, 2.0, 1, Activity::step});
+    const std::vector<TimelineSpan> many(700'000, {1.0, 2.0, 1, Activity::step});
     const exporters::Timeline atOnce = written(many, many.size());
-    QVERIFY(atOnce.isFull && atOnce.stretches.size() < many.size());
-    QCOMPARE(written(many, 9'973).stretches.size(), atOnce.stretches.size());
+    QVERIFY(atOnce.isTruncated && atOnce.spans.size() < many.size());
+    QCOMPARE(written(many, 9'973).spans.size(), atOnce.spans.size());
 }
 
 void TestTimeline::inARingTheSlowestIsWaitedFor_data()
@@ -83,7 +83,7 @@ void TestTimeline::inARingTheSlowestIsWaitedFor()
 {
     QFETCH(double, latencyS);
     // Of four workers 2 is the last to have computed; its message goes twice round the ring.
-    std::vector<Stretch> all;
+    std::vector<TimelineSpan> all;
     for (const int worker : {0, 1, 3}) {
         all.push_back({0.0, 0.1 + 0.01 * worker, worker, Activity::step});
     }
@@ -93,31 +93,31 @@ void TestTimeline::inARingTheSlowestIsWaitedFor()
         all.push_back({atS, atS + latencyS, (2 + hop) % 4, Activity::model, (3 + hop) % 4});
         atS += latencyS;
     }
-    const Awaited awaited(all, 4);
-    QCOMPARE(awaited.in({0.1, atS, 0, Activity::wait}).value_or(-1), 2);
+    const WaitAttribution awaited(all, 4);
+    QCOMPARE(awaited.causeOf({0.1, atS, 0, Activity::wait}).value_or(-1), 2);
 }
 
 void TestTimeline::whoAnswersAtOnceIsStillWaitedFor()
 {
-    const Awaited awaited(
+    const WaitAttribution awaited(
         {{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 0, Activity::model, 1}, {0.2, 0.3, 1, Activity::model, 0}}, 2);
-    QCOMPARE(awaited.in({0.1, 0.3, 0, Activity::wait}).value_or(-1), 1);
+    QCOMPARE(awaited.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 1);
 }
 
 void TestTimeline::aServerIsWaitedForItself()
 {
-    const Awaited awaited({{0.0, 0.1, 0, Activity::step},
-                           {0.05, 0.15, 1, Activity::model, 2},
-                           {0.1, 0.2, 0, Activity::model, 2},
-                           {0.2, 0.3, 2, Activity::model, 0}},
-                          2);
-    QCOMPARE(awaited.in({0.1, 0.3, 0, Activity::wait}).value_or(-1), 2);
+    const WaitAttribution awaited({{0.0, 0.1, 0, Activity::step},
+                                   {0.05, 0.15, 1, Activity::model, 2},
+                                   {0.1, 0.2, 0, Activity::model, 2},
+                                   {0.2, 0.3, 2, Activity::model, 0}},
+                                  2);
+    QCOMPARE(awaited.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 2);
 }
 
 void TestTimeline::aTimeOutHasNobody()
 {
-    const Awaited awaited({{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 1, Activity::lost, 0}}, 2);
-    QVERIFY(!awaited.in({0.1, 0.2, 0, Activity::wait}));
+    const WaitAttribution awaited({{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 1, Activity::lost, 0}}, 2);
+    QVERIFY(!awaited.causeOf({0.1, 0.2, 0, Activity::wait}));
 }
 
 QTEST_GUILESS_MAIN(TestTimeline)

@@ -31,10 +31,10 @@ Topology graph(const std::string& id, int workers, std::uint64_t seed = 1)
     return *made;
 }
 
-std::vector<int> listed(const Neighbours& neighbours)
+std::vector<int> listed(const Neighbors& neighbors)
 {
     std::vector<int> list;
-    for (const int worker : neighbours) {
+    for (const int worker : neighbors) {
         list.push_back(worker);
     }
     return list;
@@ -79,7 +79,7 @@ class TestTopology : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void neighboursOfEach();
+    void neighborsOfEach();
     void completeStoresNothing();
     void gapsOfTheTable_data();
     void gapsOfTheTable();
@@ -95,7 +95,7 @@ private Q_SLOTS:
     void refusals();
 };
 
-void TestTopology::neighboursOfEach()
+void TestTopology::neighborsOfEach()
 {
     QCOMPARE(listed(graph("ring", 5).out(0)), (std::vector<int>{1, 4}));
     QCOMPARE(listed(graph("ring", 2).out(0)), (std::vector<int>{1}));
@@ -271,7 +271,7 @@ void TestTopology::everyGraphMixes_data()
     QTest::addColumn<int>("workers");
     for (const TopologyInfo& info : topologies()) {
         for (const int workers : {6, 16, 25}) {
-            if (!info.ownLinks) {
+            if (!info.hasEdgeList) {
                 QTest::addRow("%s %d", info.id.c_str(), workers) << QString::fromStdString(info.id) << workers;
             }
         }

@@ -48,7 +48,7 @@ void TestTraffic::ratiosReadAsPeopleSayThem()
 {
     QFETCH(double, ratio);
     QFETCH(QString, text);
-    QCOMPARE(QString::fromStdString(ratioText(ratio)), text);
+    QCOMPARE(QString::fromStdString(formatRatio(ratio)), text);
 }
 
 QTEST_APPLESS_MAIN(TestTraffic)

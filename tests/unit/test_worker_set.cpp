@@ -15,7 +15,7 @@ class TestWorkerSet : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void behavesAsAPlainSet();
-    void everybodyAndAPlantTakeTheSameRoom();
+    void everybodyAndASiteTakeTheSameRoom();
     void savedSetsComeBackAndWrongOnesAreRefused();
 };
 
@@ -23,7 +23,7 @@ void TestWorkerSet::behavesAsAPlainSet()
 {
     constexpr int kWorkers = 12;
     for (std::uint64_t seed = 1; seed <= 200; ++seed) {
-        RandomStream random(seed, Purpose::noise, 1);
+        RandomStream random(seed, RandomPurpose::noise, 1);
         WorkerSet found;
         std::set<int> plain;
         for (std::uint32_t left = 1 + random.below(2 * kWorkers); left > 0; --left) {
@@ -41,32 +41,32 @@ void TestWorkerSet::behavesAsAPlainSet()
         QVERIFY(found == ascending);
         for (int worker = 0; worker < kWorkers; ++worker) {
             const auto next = plain.upper_bound(worker);
-            QCOMPARE(found.has(worker), plain.count(worker) > 0);
-            QCOMPARE(found.placeOf(worker), int(std::distance(plain.begin(), plain.lower_bound(worker))));
+            QCOMPARE(found.contains(worker), plain.count(worker) > 0);
+            QCOMPARE(found.indexOf(worker), int(std::distance(plain.begin(), plain.lower_bound(worker))));
             QCOMPARE(found.next(worker), next == plain.end() ? *plain.begin() : *next);
         }
     }
 }
 
-void TestWorkerSet::everybodyAndAPlantTakeTheSameRoom()
+void TestWorkerSet::everybodyAndASiteTakeTheSameRoom()
 {
     const auto room = [](const WorkerSet& set) {
         StateWriter out;
         set.save(out);
         return out.finish().size();
     };
-    WorkerSet plant;
+    WorkerSet site;
     for (int worker = 400; worker < 900; ++worker) {
-        plant.insert(worker);
+        site.insert(worker);
     }
-    QCOMPARE(room(WorkerSet::everybody(1000)), room(WorkerSet::everybody(8)));
-    QCOMPARE(room(plant), room(WorkerSet::everybody(8)));
-    QVERIFY(WorkerSet::everybody(8) < plant);  // it has the lowest number
+    QCOMPARE(room(WorkerSet::allWorkers(1000)), room(WorkerSet::allWorkers(8)));
+    QCOMPARE(room(site), room(WorkerSet::allWorkers(8)));
+    QVERIFY(WorkerSet::allWorkers(8) < site);  // it has the lowest number
 }
 
 void TestWorkerSet::savedSetsComeBackAndWrongOnesAreRefused()
 {
-    WorkerSet set = WorkerSet::everybody(3);
+    WorkerSet set = WorkerSet::allWorkers(3);
     set.insert(7);
     StateWriter out;
     set.save(out);

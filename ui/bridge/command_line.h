@@ -7,13 +7,15 @@
 
 namespace gossip::ui {
 
-/// The gossiplab-cli line (for a shell of POSIX) that runs exactly this scenario: the file or shipped name with what
-/// was changed as --set, or the whole scenario through standard input where that would not give the same. \param path
-/// file that the scenario was opened from or saved to; may be empty \param command  run, or race
+/// Returns the gossiplab-cli command, for a POSIX shell, that runs exactly this scenario. It names the file or bundled
+/// scenario and passes changes as --set options. If that would not reproduce the scenario, it passes the whole scenario
+/// on standard input.
+/// \param path  The file that the scenario was opened from or saved to; may be empty.
+/// \param command  "run" or "race".
 QString commandLine(const gossip::Scenario& scenario, const QString& path,
                     const QString& command = QStringLiteral("run"));
 
-/// \p text as one word of a shell.
+/// Quotes \p text as a single shell word.
 QString shellQuoted(const QString& text);
 
 }  // namespace gossip::ui

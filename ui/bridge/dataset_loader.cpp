@@ -9,8 +9,9 @@ namespace gossip::ui {
 
 namespace {
 
-/// Which samples are read and how, as a file would say it; how they are spread is the engine's affair.
-std::string reading(const gossip::DatasetSpec& spec)
+/// Returns a key for comparison: the JSON of the settings that determine which samples are loaded and how. Partitioning
+/// and label noise are left out because the engine applies them later.
+std::string datasetCacheKey(const gossip::DatasetSpec& spec)
 {
     gossip::Scenario only;
     only.dataset = spec;
@@ -22,39 +23,39 @@ std::string reading(const gossip::DatasetSpec& spec)
 
 }  // namespace
 
-bool readsSame(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b)
+bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b)
 {
-    return reading(a) == reading(b);
+    return datasetCacheKey(a) == datasetCacheKey(b);
 }
 
 gossip::Result<gossip::DatasetPtr> DatasetLoader::load(const gossip::DatasetSpec& spec,
                                                        const gossip::datasets::LoadProgress& progress)
 {
-    gossip::DatasetPtr data = held(spec);
+    gossip::DatasetPtr data = cached(spec);
     if (!data) {
         auto loaded = gossip::datasets::load(spec, progress);
         if (!loaded) {
             return loaded;
         }
         data = *loaded;
-        keep(spec, data);
+        store(spec, data);
     }
-    // Where this cannot be written no run folder can either, and that says so.
-    static_cast<void>(gossip::datasets::rememberTestSet(spec, *data));
+    // Errors are ignored: if this cannot be written, neither can the run folder, and that failure is reported.
+    static_cast<void>(gossip::datasets::freezeTestSet(spec, *data));
     return data;
 }
 
-gossip::DatasetPtr DatasetLoader::held(const gossip::DatasetSpec& spec)
+gossip::DatasetPtr DatasetLoader::cached(const gossip::DatasetSpec& spec)
 {
     const Lock lock(m_mutex);
-    return m_newest && readsSame(m_spec, spec) ? m_newest : nullptr;
+    return m_cached && loadsSameData(m_spec, spec) ? m_cached : nullptr;
 }
 
-void DatasetLoader::keep(const gossip::DatasetSpec& spec, const gossip::DatasetPtr& dataset)
+void DatasetLoader::store(const gossip::DatasetSpec& spec, const gossip::DatasetPtr& dataset)
 {
     const Lock lock(m_mutex);
     m_spec = spec;
-    m_newest = dataset;
+    m_cached = dataset;
 }
 
 }  // namespace gossip::ui

@@ -7,26 +7,29 @@
 
 namespace gossip::ui {
 
-/// Whether both read the same samples in the same way; how these are spread over the workers does not count.
-bool readsSame(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b);
+/// Returns true if both specifications load the same samples in the same way. Partitioning and label noise are ignored.
+bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b);
 
-/// Reads data sets and keeps the newest: whoever asks for the same pictures again has them at once. Runs and races
-/// share one. Safe from any thread.
+/// Loads datasets and caches the most recent one, so that a repeated request returns immediately. Runs and races share
+/// one loader.
+///
+/// Threading: thread-safe.
 class DatasetLoader {
 public:
-    /// For a run or race, whose results people will choose by: the test set is remembered (rememberTestSet). Blocks.
-    /// \param progress  told the share that is read, on the calling thread; false gives up
+    /// Loads a dataset for a run or race, blocking until it is ready. Because users select models by these results, the
+    /// test set is recorded with freezeTestSet().
+    /// \param progress  Called on the calling thread with the fraction loaded; returning false cancels loading.
     gossip::Result<gossip::DatasetPtr> load(const gossip::DatasetSpec& spec,
                                             const gossip::datasets::LoadProgress& progress);
-    /// The newest, if it is what load() would give; else null.
-    [[nodiscard]] gossip::DatasetPtr held(const gossip::DatasetSpec& spec);
-    /// Somebody has read them already: \p dataset is what load() would give.
-    void keep(const gossip::DatasetSpec& spec, const gossip::DatasetPtr& dataset);
+    /// Returns the cached dataset if it matches \p spec, otherwise null.
+    [[nodiscard]] gossip::DatasetPtr cached(const gossip::DatasetSpec& spec);
+    /// Caches a dataset that was loaded elsewhere. It must be what load() would return for \p spec.
+    void store(const gossip::DatasetSpec& spec, const gossip::DatasetPtr& dataset);
 
 private:
     Mutex m_mutex;
-    gossip::DatasetSpec m_spec GUARDED_BY(m_mutex);  ///< of the newest
-    gossip::DatasetPtr m_newest GUARDED_BY(m_mutex);
+    gossip::DatasetSpec m_spec GUARDED_BY(m_mutex);  ///< The specification of the cached dataset.
+    gossip::DatasetPtr m_cached GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip::ui

@@ -14,29 +14,29 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kPauseMs = 250;          // after an edit: more may follow
-constexpr double kToldEvery = 0.002;   // of the whole
-constexpr double kSurelyAfterS = 1.5;  // an estimate of the first moments would jump about
-constexpr double kSurelyAbove = 0.02;
+constexpr int kImportDebounceMs = 250;           // Delay after an edit, in case more follow.
+constexpr double kImportProgressStep = 0.002;    // The smallest progress increment that is reported.
+constexpr double kMinElapsedForEstimateS = 1.5;  // Earlier estimates would fluctuate too much.
+constexpr double kMinProgressForEstimate = 0.02;
 
 }  // namespace
 
-/// Another wish. The stack does it when it is pushed.
-class ImportSession::Step : public QUndoCommand {
+/// An undoable change of the import settings. QUndoStack applies it when it is pushed.
+class ImportSession::EditCommand : public QUndoCommand {
 public:
-    Step(ImportSession* session, Wishes after, const QString& what, std::string field)
-        : QUndoCommand(what),
+    EditCommand(ImportSession* session, Settings after, const QString& description, std::string field)
+        : QUndoCommand(description),
           m_session(session),
-          m_before(session->m_wishes),
+          m_before(session->m_settings),
           m_after(std::move(after)),
           m_field(std::move(field))
     {}
-    void undo() override { m_session->adopt(m_before); }
-    void redo() override { m_session->adopt(m_after); }
+    void undo() override { m_session->applySettings(m_before); }
+    void redo() override { m_session->applySettings(m_after); }
     [[nodiscard]] int id() const override { return m_field.empty() ? -1 : 0; }
     bool mergeWith(const QUndoCommand* newer) override
     {
-        const auto* next = static_cast<const Step*>(newer);
+        const auto* next = static_cast<const EditCommand*>(newer);
         if (next->m_field != m_field) {
             return false;
         }
@@ -47,17 +47,17 @@ public:
 
 private:
     ImportSession* m_session;
-    Wishes m_before;
-    Wishes m_after;
+    Settings m_before;
+    Settings m_after;
     std::string m_field;
 };
 
 ImportSession::ImportSession(Inspect inspect, QObject* parent) : QObject(parent), m_inspect(std::move(inspect))
 {
-    m_soon.setSingleShot(true);
-    m_soon.setInterval(kPauseMs);
+    m_debounce.setSingleShot(true);
+    m_debounce.setInterval(kImportDebounceMs);
     setObjectName(QStringLiteral("importSession"));
-    connect(&m_soon, &QTimer::timeout, this, &ImportSession::look);
+    connect(&m_debounce, &QTimer::timeout, this, &ImportSession::startInspection);
 }
 
 ImportSession::~ImportSession()
@@ -65,61 +65,62 @@ ImportSession::~ImportSession()
     m_thread.request_stop();
 }
 
-void ImportSession::open(const gossip::Scenario& asked, gossip::datasets::Holding holding)
+void ImportSession::open(const gossip::Scenario& asked, gossip::datasets::ValidationPolicy holding)
 {
     m_history.clear();
     m_found.reset();
-    m_wishes = {asked, {}, holding, ++m_looks};
-    look();
+    m_settings = {asked, {}, holding, ++m_lastRevision};
+    startInspection();
     Q_EMIT changed();
 }
 
-bool ImportSession::isAbout(const gossip::DatasetSpec& dataset) const
+bool ImportSession::isImporting(const gossip::DatasetSpec& dataset) const
 {
-    return !isEmpty() && (readsSame(m_wishes.asked.dataset, dataset) ||
-                          (m_found && readsSame(m_found->report.proposal.dataset, dataset)));
+    return !isEmpty() && (loadsSameData(m_settings.requested.dataset, dataset) ||
+                          (m_found && loadsSameData(m_found->report.proposal.dataset, dataset)));
 }
 
-bool ImportSession::isLooking() const
+bool ImportSession::isInspecting() const
 {
-    return !isEmpty() && m_wishes.look != m_foundLook && m_wishes.look != m_failedLook;
+    return !isEmpty() && m_settings.revision != m_foundRevision && m_settings.revision != m_failedRevision;
 }
 
 QString ImportSession::failure() const
 {
-    return !isEmpty() && m_wishes.look == m_failedLook ? m_failure : QString();
+    return !isEmpty() && m_settings.revision == m_failedRevision ? m_failure : QString();
 }
 
 std::optional<double> ImportSession::secondsLeft(double share) const
 {
-    const double sinceS = double(m_since.elapsed()) / 1000.0;
-    if (sinceS < kSurelyAfterS || share < kSurelyAbove) {
+    const double sinceS = double(m_inspectionTimer.elapsed()) / 1000.0;
+    if (sinceS < kMinElapsedForEstimateS || share < kMinProgressForEstimate) {
         return std::nullopt;
     }
     return sinceS * (1.0 - share) / share;
 }
 
-void ImportSession::read(const gossip::DatasetSpec& dataset, const QString& what, const std::string& field)
+void ImportSession::setDatasetSpec(const gossip::DatasetSpec& dataset, const QString& description,
+                                   const std::string& field)
 {
-    Wishes next = m_wishes;
-    if (dataset.split.validationShare != m_wishes.asked.dataset.split.validationShare) {
-        next.holding = gossip::datasets::Holding::asked;
+    Settings next = m_settings;
+    if (dataset.split.validationShare != m_settings.requested.dataset.split.validationShare) {
+        next.holding = gossip::datasets::ValidationPolicy::fromScenario;
     }
-    next.asked.dataset = dataset;
-    next.look = ++m_looks;
-    m_history.push(new Step(this, std::move(next), what, field));
+    next.requested.dataset = dataset;
+    next.revision = ++m_lastRevision;
+    m_history.push(new EditCommand(this, std::move(next), description, field));
 }
 
-void ImportSession::choose(const Choices& choices, const QString& what, const std::string& field)
+void ImportSession::setOverrides(const Overrides& choices, const QString& description, const std::string& field)
 {
-    Wishes next = m_wishes;
-    next.choices = choices;
-    m_history.push(new Step(this, std::move(next), what, field));
+    Settings next = m_settings;
+    next.overrides = choices;
+    m_history.push(new EditCommand(this, std::move(next), description, field));
 }
 
-void ImportSession::lookAgain()
+void ImportSession::reinspect()
 {
-    read(m_wishes.asked.dataset, tr("Look again"));
+    setDatasetSpec(m_settings.requested.dataset, tr("Look again"));
 }
 
 void ImportSession::cancel()
@@ -127,83 +128,85 @@ void ImportSession::cancel()
     while (m_found && !isReady() && m_history.canUndo()) {
         m_history.undo();
     }
-    if (!isReady()) {  // there is nothing to go back to
+    if (!isReady()) {  // There is no earlier state to revert to.
         m_history.clear();
         m_found.reset();
-        m_wishes = {};
+        m_settings = {};
     }
     m_thread.request_stop();
     Q_EMIT changed();
 }
 
-void ImportSession::adopt(const Wishes& wishes)
+void ImportSession::applySettings(const Settings& settings)
 {
-    m_wishes = wishes;
-    if (isLooking()) {
-        m_soon.start();
+    m_settings = settings;
+    if (isInspecting()) {
+        m_debounce.start();
     } else if (isReady()) {
-        adoptShare();  // it was asked for before the look told
+        applyProposedValidationShare();  // These settings were saved before the inspection proposed a fraction.
     }
     Q_EMIT changed();
 }
 
-void ImportSession::adoptShare()
+void ImportSession::applyProposedValidationShare()
 {
-    if (m_wishes.holding == gossip::datasets::Holding::proposed) {
-        m_wishes.asked.dataset.split.validationShare = m_found->report.proposal.dataset.split.validationShare;
+    if (m_settings.holding == gossip::datasets::ValidationPolicy::proposed) {
+        m_settings.requested.dataset.split.validationShare = m_found->report.proposal.dataset.split.validationShare;
     }
 }
 
-void ImportSession::look()
+void ImportSession::startInspection()
 {
     if (m_thread.joinable()) {
-        if (m_runningLook != m_wishes.look) {
-            m_thread.request_stop();  // its end begins the next one
+        if (m_runningRevision != m_settings.revision) {
+            m_thread.request_stop();  // finish() then starts the next inspection.
         }
         return;
     }
-    if (!isLooking()) {
+    if (!isInspecting()) {
         return;
     }
-    m_runningLook = m_wishes.look;
-    m_since.start();
-    const auto onThread = [this, wishes = m_wishes](const std::stop_token& stop) {
-        double told = 0.0;
-        const auto tell = [this, stop, &told](double share) {
-            if (share >= told + kToldEvery) {
-                told = share;
+    m_runningRevision = m_settings.revision;
+    m_inspectionTimer.start();
+    const auto onThread = [this, settings = m_settings](const std::stop_token& stop) {
+        double reported = 0.0;
+        const auto reportProgress = [this, stop, &reported](double share) {
+            if (share >= reported + kImportProgressStep) {
+                reported = share;
                 QMetaObject::invokeMethod(
                     this, [this, share] { Q_EMIT progressed(share); }, Qt::QueuedConnection);
             }
             return !stop.stop_requested();
         };
-        auto outcome = m_inspect(wishes.asked, tell, wishes.holding);
+        auto outcome = m_inspect(settings.requested, reportProgress, settings.holding);
         QMetaObject::invokeMethod(
             this,
-            [this, look = wishes.look, outcome = std::move(outcome)]() mutable { finish(look, std::move(outcome)); },
+            [this, revision = settings.revision, outcome = std::move(outcome)]() mutable {
+                finish(revision, std::move(outcome));
+            },
             Qt::QueuedConnection);
     };
-    if (const QString refused = startThread(m_thread, onThread); !refused.isEmpty()) {
-        m_failure = refused;
-        m_failedLook = m_wishes.look;
+    if (const QString threadError = startThread(m_thread, onThread); !threadError.isEmpty()) {
+        m_failure = threadError;
+        m_failedRevision = m_settings.revision;
         Q_EMIT changed();
     }
 }
 
-void ImportSession::finish(std::uint64_t look, gossip::Result<gossip::datasets::Import> outcome)
+void ImportSession::finish(std::uint64_t revision, gossip::Result<gossip::datasets::ImportResult> outcome)
 {
     const bool wasStopped = m_thread.get_stop_token().stop_requested();
     m_thread.join();
-    if (wasStopped || look != m_wishes.look) {
-        return this->look();  // something else is wanted by now, perhaps nothing
+    if (wasStopped || revision != m_settings.revision) {
+        return this->startInspection();  // The result is outdated. Inspect the current settings, if there are any.
     }
     if (outcome) {
-        m_found = std::make_shared<const gossip::datasets::Import>(std::move(*outcome));
-        m_foundLook = look;
-        adoptShare();
+        m_found = std::make_shared<const gossip::datasets::ImportResult>(std::move(*outcome));
+        m_foundRevision = revision;
+        applyProposedValidationShare();
     } else {
         m_failure = engineText(outcome.error());
-        m_failedLook = look;
+        m_failedRevision = revision;
     }
     Q_EMIT changed();
 }

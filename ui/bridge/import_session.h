@@ -21,51 +21,56 @@
 
 namespace gossip::ui {
 
-/// Own data that are being looked at before anything is learnt from them: what a person wants of them, what the newest
-/// look found, and every step in between with its undo.
+/// The state of importing a user dataset before training: the user's import settings, the result of the latest
+/// inspection of the data, and the undo history of the settings.
 ///
-/// Threading: lives on the window's thread; looks at the data on a thread of its own, at one version at a time, and
-/// gives up a look whose outcome nobody wants any more.
+/// Threading: lives on the GUI thread. Inspections run on a background thread, one at a time, and are canceled when
+/// their settings become outdated.
 /// Ownership: the destructor stops and joins that thread.
 class ImportSession : public QObject {
     Q_OBJECT
 public:
-    /// As gossip::datasets::inspect().
-    using Inspect = std::function<gossip::Result<gossip::datasets::Import>(
-        const gossip::Scenario&, const gossip::datasets::LoadProgress&, gossip::datasets::Holding)>;
-    using Found = std::shared_ptr<const gossip::datasets::Import>;
-    using Choices = std::map<std::string, std::string>;  ///< key of the scenario → JSON
+    /// Has the signature of gossip::datasets::inspect().
+    using Inspect = std::function<gossip::Result<gossip::datasets::ImportResult>(
+        const gossip::Scenario&, const gossip::datasets::LoadProgress&, gossip::datasets::ValidationPolicy)>;
+    using ImportPtr = std::shared_ptr<const gossip::datasets::ImportResult>;
+    using Overrides = std::map<std::string, std::string>;  ///< Maps a scenario key to its value as JSON.
 
     explicit ImportSession(Inspect inspect, QObject* parent = nullptr);
     ~ImportSession() override;
 
-    /// Turns to other data: `dataset` of \p asked says which and how to read them, the proposal is built on the rest.
-    /// \param holding  proposed: until a person enters another share
-    void open(const gossip::Scenario& asked, gossip::datasets::Holding holding = gossip::datasets::Holding::asked);
-    /// Whether these are the data that it is about, read in the same way.
-    [[nodiscard]] bool isAbout(const gossip::DatasetSpec& dataset) const;
-    [[nodiscard]] bool isEmpty() const { return m_wishes.look == 0; }  ///< about no data yet
+    /// Starts importing another dataset. The `dataset` section of \p asked specifies the data and how to read it; the
+    /// rest is the base of the proposed scenario.
+    /// \param holding  If `proposed`, the inspection chooses the validation fraction until the user enters another.
+    void open(const gossip::Scenario& asked,
+              gossip::datasets::ValidationPolicy holding = gossip::datasets::ValidationPolicy::fromScenario);
+    /// Returns true if \p dataset is the data being imported, read in the same way.
+    [[nodiscard]] bool isImporting(const gossip::DatasetSpec& dataset) const;
+    [[nodiscard]] bool isEmpty() const { return m_settings.revision == 0; }  ///< True if no dataset has been opened.
 
-    /// What was asked for last.
-    [[nodiscard]] const gossip::Scenario& asked() const { return m_wishes.asked; }
-    /// Values in place of the proposal's.
-    [[nodiscard]] const Choices& choices() const { return m_wishes.choices; }
-    /// Of the newest look that came to something; null before that.
-    [[nodiscard]] const Found& found() const { return m_found; }
-    [[nodiscard]] bool isLooking() const;
-    /// Why the data as they are asked for now cannot be used; empty: nothing is known against them.
+    /// Returns the most recently requested scenario.
+    [[nodiscard]] const gossip::Scenario& requested() const { return m_settings.requested; }
+    /// Returns the values that the user has set in place of the proposed ones.
+    [[nodiscard]] const Overrides& overrides() const { return m_settings.overrides; }
+    /// Returns the result of the latest successful inspection, or null if there is none yet.
+    [[nodiscard]] const ImportPtr& found() const { return m_found; }
+    [[nodiscard]] bool isInspecting() const;
+    /// Returns why the data cannot be used with the current settings, or an empty string if no problem is known.
     [[nodiscard]] QString failure() const;
-    /// found() is of what is asked for now.
-    [[nodiscard]] bool isReady() const { return !isEmpty() && m_wishes.look == m_foundLook; }
-    /// How long a look will still take, from how long it took so far; empty: too early to tell.
+    /// True if found() matches the current import settings.
+    [[nodiscard]] bool isReady() const { return !isEmpty() && m_settings.revision == m_foundRevision; }
+    /// Estimates the remaining time of the inspection from its elapsed time and the completed fraction \p share.
+    /// Returns nullopt if it is too early to estimate.
     [[nodiscard]] std::optional<double> secondsLeft(double share) const;
 
-    /// Reads the data in another way, which is looked at soon after. Can be undone.
-    /// \param field  steps of one field in a row are one step; empty: a step of its own
-    void read(const gossip::DatasetSpec& dataset, const QString& what, const std::string& field = {});
-    void choose(const Choices& choices, const QString& what, const std::string& field);
-    void lookAgain();  ///< the files may have changed
-    /// Gives up the look that goes on, or what has failed: back to what the newest one found, or to nothing.
+    /// Changes how the data is read, as an undoable step, and schedules a new inspection.
+    /// \param field  Consecutive changes to the same field merge into one undo step. If empty, the step is never
+    /// merged.
+    void setDatasetSpec(const gossip::DatasetSpec& dataset, const QString& description, const std::string& field = {});
+    void setOverrides(const Overrides& choices, const QString& description, const std::string& field);
+    void reinspect();  ///< Inspects the data again, in case the files have changed.
+    /// Cancels the running inspection or discards a failed one. The settings revert to those of the latest successful
+    /// inspection; if there is none, the session becomes empty.
     void cancel();
     [[nodiscard]] QUndoStack* history() { return &m_history; }
 
@@ -74,30 +79,30 @@ Q_SIGNALS:
     void progressed(double share);
 
 private:
-    struct Wishes {
-        gossip::Scenario asked;
-        Choices choices;
-        gossip::datasets::Holding holding = gossip::datasets::Holding::asked;
-        std::uint64_t look = 0;  ///< another number wherever the data have to be looked at again; 0: nothing is asked
+    struct Settings {
+        gossip::Scenario requested;
+        Overrides overrides;
+        gossip::datasets::ValidationPolicy holding = gossip::datasets::ValidationPolicy::fromScenario;
+        std::uint64_t revision = 0;  ///< Changes whenever the data must be inspected again; 0 if no dataset is open.
     };
-    class Step;
-    void adopt(const Wishes& wishes);
-    void adoptShare();  ///< what the newest look proposes to hold back
-    void look();
-    void finish(std::uint64_t look, gossip::Result<gossip::datasets::Import> outcome);
+    class EditCommand;
+    void applySettings(const Settings& settings);
+    void applyProposedValidationShare();  ///< Uses the validation fraction that the latest inspection proposes.
+    void startInspection();
+    void finish(std::uint64_t revision, gossip::Result<gossip::datasets::ImportResult> outcome);
 
     Inspect m_inspect;
-    Wishes m_wishes;
-    std::uint64_t m_looks = 0;  ///< numbers given so far
-    Found m_found;
-    std::uint64_t m_foundLook = 0;
-    std::uint64_t m_failedLook = 0;
-    QString m_failure;                ///< of m_failedLook
-    std::uint64_t m_runningLook = 0;  ///< of the thread
+    Settings m_settings;
+    std::uint64_t m_lastRevision = 0;  ///< The highest revision number assigned so far.
+    ImportPtr m_found;
+    std::uint64_t m_foundRevision = 0;
+    std::uint64_t m_failedRevision = 0;
+    QString m_failure;                    ///< The error message for m_failedRevision.
+    std::uint64_t m_runningRevision = 0;  ///< The revision that the thread is inspecting.
     QUndoStack m_history;
-    QTimer m_soon;  ///< one look for a burst of edits
-    QElapsedTimer m_since;
-    std::jthread m_thread;  // last: joined before what it reports to is gone
+    QTimer m_debounce;  ///< Coalesces a burst of edits into one inspection.
+    QElapsedTimer m_inspectionTimer;
+    std::jthread m_thread;  // Declared last, so that the thread is joined before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -3,76 +3,77 @@
 
 namespace gossip::ui {
 
-Lab::Lab(QObject* parent) : QObject(parent)
+Workspace::Workspace(QObject* parent) : QObject(parent)
 {
-    connect(&m_document, &ScenarioDocument::changed, this, [this] {  // before any view hears of it
-        if (m_document.change() != ScenarioChange::judged) {
-            m_run.rest();
+    // Connected first, so that it runs before any view is notified.
+    connect(&m_document, &ScenarioDocument::changed, this, [this] {
+        if (m_document.lastChange() != ScenarioChange::analysisOnly) {
+            m_run.resetToIdle();
         }
-        if (m_document.change() == ScenarioChange::replaced) {
-            m_run.forgetFailure();
+        if (m_document.lastChange() == ScenarioChange::replaced) {
+            m_run.clearFailure();
         }
     });
 }
 
-const gossip::Scenario& Lab::scenario() const
+const gossip::Scenario& Workspace::scenario() const
 {
     return m_run.isActive() ? m_run.scenario() : m_document.scenario();
 }
 
-void Lab::setObstacle(Obstacle what, bool stands)
+void Workspace::setBlocker(Blocker blocker, bool active)
 {
-    if (stands == has(what)) {
+    if (active == hasBlocker(blocker)) {
         return;
     }
-    if (stands) {
-        m_obstacles.insert(what);
-        Q_EMIT arisen(what);
+    if (active) {
+        m_blockers.insert(blocker);
+        Q_EMIT blockerSet(blocker);
     } else {
-        m_obstacles.erase(what);
-        Q_EMIT cleared(what);
+        m_blockers.erase(blocker);
+        Q_EMIT blockerCleared(blocker);
     }
 }
 
-bool Lab::isHinderedBy(Obstacle what)
+bool Workspace::checkBlocked(Blocker blocker)
 {
-    Q_EMIT entriesWanted();
-    const bool hindered = m_obstacles.contains(what);
-    if (hindered) {
-        Q_EMIT refused(what);
+    Q_EMIT commitRequested();
+    const bool blocked = m_blockers.contains(blocker);
+    if (blocked) {
+        Q_EMIT refused(blocker);
     }
-    return hindered;
+    return blocked;
 }
 
-bool Lab::mayBegin()
+bool Workspace::checkCanStart()
 {
-    return !m_run.isActive() && !isHinderedBy(Obstacle::invalidEntry) && !isHinderedBy(Obstacle::race) &&
-           !isHinderedBy(Obstacle::search) && !isHinderedBy(Obstacle::data) && !isHinderedBy(Obstacle::guess);
+    return !m_run.isActive() && !checkBlocked(Blocker::invalidEntry) && !checkBlocked(Blocker::race) &&
+           !checkBlocked(Blocker::sweep) && !checkBlocked(Blocker::data) && !checkBlocked(Blocker::guess);
 }
 
-void Lab::start()
+void Workspace::start()
 {
-    if (mayBegin()) {
+    if (checkCanStart()) {
         m_run.start(m_document.scenario());
     }
 }
 
-void Lab::step()
+void Workspace::step()
 {
     if (m_run.isActive()) {
         m_run.step();
-    } else if (mayBegin()) {
+    } else if (checkCanStart()) {
         m_run.start(m_document.scenario(), true);
     }
 }
 
-void Lab::goOn(const QString& folder)
+void Workspace::resumeFromCheckpoint(const QString& folder)
 {
-    if (m_run.isActive() || isHinderedBy(Obstacle::race) || isHinderedBy(Obstacle::search)) {
+    if (m_run.isActive() || checkBlocked(Blocker::race) || checkBlocked(Blocker::sweep)) {
         return;
     }
     if (QString why; m_document.open(folder, &why)) {
-        m_run.goOn(folder, m_document.scenario());
+        m_run.resumeFromCheckpoint(folder, m_document.scenario());
     } else {
         Q_EMIT m_run.failed(why);
     }

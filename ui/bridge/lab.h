@@ -9,49 +9,53 @@
 
 namespace gossip::ui {
 
-/// The scenario being edited, the run being watched, and the way from the one to the other. Lives on the window's
-/// thread.
-class Lab : public QObject {
+/// The application's central state: the scenario being edited, the run being displayed, and the logic that starts a run
+/// from the scenario.
+///
+/// Threading: GUI thread only.
+class Workspace : public QObject {
     Q_OBJECT
 public:
-    explicit Lab(QObject* parent = nullptr);
+    explicit Workspace(QObject* parent = nullptr);
 
     [[nodiscard]] ScenarioDocument* document() { return &m_document; }
     [[nodiscard]] RunSession* run() { return &m_run; }
-    [[nodiscard]] DatasetLoader& data() { return m_data; }
-    /// What the window is about now: the scenario of an active run, else the one being edited.
+    [[nodiscard]] DatasetLoader& datasetLoader() { return m_datasetLoader; }
+    /// Returns the scenario of the active run or, if no run is active, the scenario being edited.
     [[nodiscard]] const gossip::Scenario& scenario() const;
 
-    /// What keeps runs from beginning: an entry that is not allowed (also races and saving), a race or a search under
-    /// way (each also the other), own data in front that cannot be learnt from yet, a pupil's guess that is not made
-    /// yet.
-    enum class Obstacle { invalidEntry, race, search, data, guess };
-    Q_ENUM(Obstacle)
-    void setObstacle(Obstacle what, bool stands);
-    [[nodiscard]] bool has(Obstacle what) const { return m_obstacles.contains(what); }
-    /// Whether what somebody wants now cannot be because of it; then refused() says so.
-    [[nodiscard]] bool isHinderedBy(Obstacle what);
-    /// No run is active, and nothing hinders one.
-    [[nodiscard]] bool mayBegin();
+    /// A condition that prevents a run from starting:
+    /// - invalidEntry: a form field is invalid. This also blocks races and saving.
+    /// - race, sweep: a race or a sweep is in progress. Each also blocks the other.
+    /// - data: the user dataset being shown is not ready for training.
+    /// - guess: the student has not yet made the lesson's prediction.
+    enum class Blocker { invalidEntry, race, sweep, data, guess };
+    Q_ENUM(Blocker)
+    void setBlocker(Blocker blocker, bool active);
+    [[nodiscard]] bool hasBlocker(Blocker blocker) const { return m_blockers.contains(blocker); }
+    /// Commits pending edits, then returns true and emits refused() if \p blocker is active.
+    [[nodiscard]] bool checkBlocked(Blocker blocker);
+    /// Returns true if no run is active and no blocker is set. Emits refused() for the first active blocker.
+    [[nodiscard]] bool checkCanStart();
 
 public Q_SLOTS:
-    void start();  ///< runs the scenario being edited
-    void step();   ///< one step of every worker; starts the run paused if there is none
-    /// Goes on with a run that broke off, from its checkpoint; its scenario becomes the one being edited.
-    void goOn(const QString& folder);
+    void start();  ///< Runs the scenario being edited.
+    void step();   ///< Advances every worker by one step. If no run is active, starts one in the paused state.
+    /// Resumes the interrupted run in \p folder from its checkpoint and opens its scenario for editing.
+    void resumeFromCheckpoint(const QString& folder);
 
 Q_SIGNALS:
-    /// What is being typed counts now: who has such fields takes it into the document, or sets an obstacle.
-    void entriesWanted();
-    void refused(gossip::ui::Lab::Obstacle why);
-    void arisen(gossip::ui::Lab::Obstacle what);
-    void cleared(gossip::ui::Lab::Obstacle what);  ///< it is no more
+    /// Asks all forms to commit the text being typed to the document, or to set a blocker if it is invalid.
+    void commitRequested();
+    void refused(gossip::ui::Workspace::Blocker why);
+    void blockerSet(gossip::ui::Workspace::Blocker blocker);
+    void blockerCleared(gossip::ui::Workspace::Blocker blocker);
 
 private:
-    std::set<Obstacle> m_obstacles;
-    DatasetLoader m_data;
+    std::set<Blocker> m_blockers;
+    DatasetLoader m_datasetLoader;
     ScenarioDocument m_document;
-    RunSession m_run{m_data};
+    RunSession m_run{m_datasetLoader};
 };
 
 }  // namespace gossip::ui

@@ -12,9 +12,9 @@ QString engineText(const std::string& text)
     return text.empty() ? QString() : QCoreApplication::translate("engine", text.c_str());
 }
 
-QString engineText(const gossip::Message& message)
+QString engineText(const gossip::LocalizedText& message)
 {
-    return filledText(message, [](const std::string& text) { return engineText(text); });
+    return formatLocalizedText(message, [](const std::string& text) { return engineText(text); });
 }
 
 QString engineText(const gossip::Error& error)

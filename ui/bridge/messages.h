@@ -9,11 +9,11 @@
 
 namespace gossip::ui {
 
-/// A text marked with GOSSIP_TEXT in engine or datasets, in the window's language (translation context "engine").
+/// Translates a text that is marked with GOSSIP_TEXT in the engine or dataset code (translation context "engine").
 QString engineText(const std::string& text);
 
-/// A sentence of the engine in the window's language, its gaps filled.
-QString engineText(const gossip::Message& message);
+/// Translates an engine message and fills in its placeholders.
+QString engineText(const gossip::LocalizedText& message);
 QString engineText(const gossip::Error& error);
 
 }  // namespace gossip::ui

@@ -11,23 +11,25 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr auto kKey = "runs folder";
+constexpr auto kRunsFolderSettingsKey = "runs folder";
 
 }  // namespace
 
 QString runsFolder()
 {
-    return QSettings().value(QLatin1String(kKey), QDir::homePath() + QLatin1String("/gossiplab")).toString();
+    return QSettings()
+        .value(QLatin1String(kRunsFolderSettingsKey), QDir::homePath() + QLatin1String("/gossiplab"))
+        .toString();
 }
 
 void setRunsFolder(const QString& folder)
 {
-    QSettings().setValue(QLatin1String(kKey), folder);
+    QSettings().setValue(QLatin1String(kRunsFolderSettingsKey), folder);
 }
 
-QString newFolder(gossip::Scenario scenario, const std::string& kind)
+QString uniqueRunFolder(gossip::Scenario scenario, const std::string& prefix)
 {
-    scenario.name = kind + scenario.name;
+    scenario.name = prefix + scenario.name;
     const QString root = runsFolder();
     const QString name = QFileInfo(QString::fromStdString(gossip::defaultRunFolder(scenario))).fileName();
     QString folder = root + QLatin1Char('/') + name;

@@ -9,11 +9,12 @@
 
 namespace gossip::ui {
 
-/// Where runs are written, each into a folder of its own.
+/// Returns the folder under which each run gets its own subfolder.
 QString runsFolder();
 void setRunsFolder(const QString& folder);
 
-/// A folder that does not exist yet for what begins with a scenario. \param kind  "race-", "search-"; empty: a run
-QString newFolder(gossip::Scenario scenario, const std::string& kind = {});
+/// Returns an unused path under runsFolder() for the output of \p scenario. The folder is not created.
+/// \param prefix  Prepended to the scenario's name: "race-", "search-", or empty for a single run.
+QString uniqueRunFolder(gossip::Scenario scenario, const std::string& prefix = {});
 
 }  // namespace gossip::ui

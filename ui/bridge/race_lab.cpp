@@ -18,52 +18,52 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kPollMs = 100;
+constexpr int kRacePollMs = 100;
 
-struct Prepared {
+struct PreparedRace {
     std::unique_ptr<gossip::Race> race;
     std::optional<gossip::Error> error;
 };
 
 }  // namespace
 
-struct RaceLab::Impl {
-    Impl(RaceLab* owner, DatasetLoader& loader) : lab(owner), data(loader) {}
+struct RaceController::Impl {
+    Impl(RaceController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
 
     void setPhase(Phase next);
     void prepare(const std::stop_token& stop);
-    void adopt(Prepared prepared);
+    void onPrepared(PreparedRace prepared);
     void poll();
 
-    RaceLab* lab;
+    RaceController* controller;
     DatasetLoader& data;
     Phase phase = Phase::idle;
     gossip::Scenario scenario;
     gossip::RaceOptions options;
-    std::vector<gossip::RaceLane> lanes;
+    std::vector<gossip::RaceRun> lanes;
     std::optional<gossip::RaceResult> result;
     QElapsedTimer clock;
     QTimer timer;
     std::unique_ptr<gossip::Race> race;
-    std::jthread preparation;  // last: joined before what it reports to is gone
+    std::jthread preparation;  // Declared last, so that the thread is joined before the other members are destroyed.
 };
 
-void RaceLab::Impl::setPhase(Phase next)
+void RaceController::Impl::setPhase(Phase next)
 {
     if (next == phase) {
         return;
     }
     phase = next;
-    Q_EMIT lab->phaseChanged(next);
+    Q_EMIT controller->phaseChanged(next);
 }
 
-/// Runs on the preparation thread; reports through the window's event loop only.
-void RaceLab::Impl::prepare(const std::stop_token& stop)
+/// Runs on the preparation thread and reports only through the GUI thread's event loop.
+void RaceController::Impl::prepare(const std::stop_token& stop)
 {
-    auto prepared = std::make_shared<Prepared>();
+    auto prepared = std::make_shared<PreparedRace>();
     const auto progress = [this, stop](double share) {
         QMetaObject::invokeMethod(
-            lab, [this, share] { Q_EMIT lab->loadProgress(share); }, Qt::QueuedConnection);
+            controller, [this, share] { Q_EMIT controller->loadProgress(share); }, Qt::QueuedConnection);
         return !stop.stop_requested();
     };
     const auto dataset = data.load(scenario.dataset, progress);
@@ -78,17 +78,17 @@ void RaceLab::Impl::prepare(const std::stop_token& stop)
         }
     }
     QMetaObject::invokeMethod(
-        lab, [this, prepared] { adopt(std::move(*prepared)); }, Qt::QueuedConnection);
+        controller, [this, prepared] { onPrepared(std::move(*prepared)); }, Qt::QueuedConnection);
 }
 
-void RaceLab::Impl::adopt(Prepared prepared)
+void RaceController::Impl::onPrepared(PreparedRace prepared)
 {
     preparation.join();
     if (phase == Phase::stopping || prepared.error) {
-        const bool wanted = phase == Phase::stopping;
+        const bool wasStopped = phase == Phase::stopping;
         setPhase(Phase::idle);
-        if (!wanted) {
-            Q_EMIT lab->failed(engineText(*prepared.error));
+        if (!wasStopped) {
+            Q_EMIT controller->failed(engineText(*prepared.error));
         }
         return;
     }
@@ -98,82 +98,84 @@ void RaceLab::Impl::adopt(Prepared prepared)
     timer.start();
 }
 
-void RaceLab::Impl::poll()
+void RaceController::Impl::poll()
 {
     const bool over = race->hasEnded();
-    lanes = race->lanes();
+    lanes = race->runs();
     if (!over) {
-        Q_EMIT lab->updated();
+        Q_EMIT controller->updated();
         return;
     }
     timer.stop();
-    result = race->wait();  // does not block: it has ended
+    result = race->wait();  // Does not block, because the race has ended.
     race.reset();
-    lanes = result->lanes;
+    lanes = result->runs;
     setPhase(Phase::idle);
-    Q_EMIT lab->ended();
+    Q_EMIT controller->ended();
     if (result->failure) {
-        Q_EMIT lab->failed(engineText(*result->failure));
+        Q_EMIT controller->failed(engineText(*result->failure));
     }
 }
 
-RaceLab::RaceLab(DatasetLoader& data, QObject* parent) : QObject(parent), m_impl(std::make_unique<Impl>(this, data))
+RaceController::RaceController(DatasetLoader& data, QObject* parent)
+    : QObject(parent),
+      m_impl(std::make_unique<Impl>(this, data))
 {
-    m_impl->timer.setInterval(kPollMs);
+    m_impl->timer.setInterval(kRacePollMs);
     connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
 }
 
-RaceLab::~RaceLab()
+RaceController::~RaceController()
 {
     m_impl->timer.stop();
     m_impl->preparation.request_stop();
 }
 
-RaceLab::Phase RaceLab::phase() const
+RaceController::Phase RaceController::phase() const
 {
     return m_impl->phase;
 }
-const std::vector<gossip::RaceLane>& RaceLab::lanes() const
+const std::vector<gossip::RaceRun>& RaceController::lanes() const
 {
     return m_impl->lanes;
 }
-const gossip::RaceResult* RaceLab::result() const
+const gossip::RaceResult* RaceController::result() const
 {
     return m_impl->result ? &*m_impl->result : nullptr;
 }
-const gossip::Scenario& RaceLab::scenario() const
+const gossip::Scenario& RaceController::scenario() const
 {
     return m_impl->scenario;
 }
-const gossip::RaceOptions& RaceLab::options() const
+const gossip::RaceOptions& RaceController::options() const
 {
     return m_impl->options;
 }
-double RaceLab::elapsedS() const
+double RaceController::elapsedS() const
 {
     return m_impl->clock.isValid() ? 1e-3 * double(m_impl->clock.elapsed()) : 0.0;
 }
 
-void RaceLab::start(const gossip::Scenario& scenario, gossip::RaceOptions options)
+void RaceController::start(const gossip::Scenario& scenario, gossip::RaceOptions options)
 {
     if (isActive()) {
         return;
     }
     m_impl->scenario = scenario;
     m_impl->options = std::move(options);
-    m_impl->options.folder = QDir::toNativeSeparators(newFolder(scenario, "race-")).toStdString();
+    m_impl->options.folder = QDir::toNativeSeparators(uniqueRunFolder(scenario, "race-")).toStdString();
     m_impl->lanes.clear();
     m_impl->result.reset();
     m_impl->clock.invalidate();
     m_impl->setPhase(Phase::loading);
     const auto prepare = [this](const std::stop_token& stop) { m_impl->prepare(stop); };
-    if (const QString refused = startThread(m_impl->preparation, prepare); !refused.isEmpty()) {
+    if (const QString threadError = startThread(m_impl->preparation, prepare); !threadError.isEmpty()) {
         m_impl->setPhase(Phase::idle);
-        Q_EMIT failed(refused);
+        Q_EMIT failed(threadError);
     }
 }
 
-void RaceLab::stop()
+void RaceController::stop()
 {
     if (m_impl->phase == Phase::loading) {
         m_impl->preparation.request_stop();

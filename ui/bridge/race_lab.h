@@ -13,36 +13,39 @@ namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Meeting point of window and engine for races. Threading and ownership as RunSession's.
-class RaceLab : public QObject {
+/// Starts, polls and stops a race for the GUI. Threading and ownership are the same as for RunSession.
+class RaceController : public QObject {
     Q_OBJECT
 public:
     enum class Phase { idle, loading, racing, stopping };
     Q_ENUM(Phase)
 
-    /// \param data  must outlive it
-    explicit RaceLab(DatasetLoader& data, QObject* parent = nullptr);
-    ~RaceLab() override;
+    /// \param data  Must outlive this object.
+    explicit RaceController(DatasetLoader& data, QObject* parent = nullptr);
+    ~RaceController() override;
 
     [[nodiscard]] Phase phase() const;
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
-    [[nodiscard]] const std::vector<gossip::RaceLane>& lanes() const;  ///< newest of the current or last race
-    [[nodiscard]] const gossip::RaceResult* result() const;  ///< of the last race that ended; null while none did
-    [[nodiscard]] const gossip::Scenario& scenario() const;  ///< of the current or last race
+    /// The latest lane states of the current or last race.
+    [[nodiscard]] const std::vector<gossip::RaceRun>& lanes() const;
+    /// The result of the last race, or null if it has not ended.
+    [[nodiscard]] const gossip::RaceResult* result() const;
+    [[nodiscard]] const gossip::Scenario& scenario() const;  ///< The scenario of the current or last race.
     [[nodiscard]] const gossip::RaceOptions& options() const;
-    [[nodiscard]] double elapsedS() const;  ///< real time since the first step
+    [[nodiscard]] double elapsedS() const;  ///< Wall-clock seconds since the race started.
 
 public Q_SLOTS:
-    /// \param options  a folder is chosen here, below the one of the runs
+    /// Loads the data and starts a race. Does nothing if a race is active.
+    /// \param options  Its folder is replaced by a new one under runsFolder().
     void start(const gossip::Scenario& scenario, gossip::RaceOptions options);
     void stop();
 
 Q_SIGNALS:
-    void phaseChanged(gossip::ui::RaceLab::Phase phase);
+    void phaseChanged(gossip::ui::RaceController::Phase phase);
     void loadProgress(double share);
-    void updated();  ///< a few times a second
-    void ended();    ///< result() is set
-    void failed(const QString& sentence);
+    void updated();  ///< Emitted several times a second during a race.
+    void ended();    ///< Emitted once result() is available.
+    void failed(const QString& message);
 
 private:
     struct Impl;

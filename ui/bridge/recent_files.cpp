@@ -8,29 +8,29 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kMost = 8;
+constexpr int kMaxRecentFiles = 8;
 
-QString keyOf(Recent kind)
+QString recentFilesSettingsKey(RecentKind kind)
 {
-    return kind == Recent::scenarios ? QStringLiteral("recent files")
-           : kind == Recent::data    ? QStringLiteral("recent data")
-                                     : QStringLiteral("recent runs");
+    return kind == RecentKind::scenarios ? QStringLiteral("recent files")
+           : kind == RecentKind::data    ? QStringLiteral("recent data")
+                                         : QStringLiteral("recent runs");
 }
 
 }  // namespace
 
-QStringList recentFiles(Recent kind)
+QStringList recentFiles(RecentKind kind)
 {
-    return QSettings().value(keyOf(kind)).toStringList();
+    return QSettings().value(recentFilesSettingsKey(kind)).toStringList();
 }
 
-void rememberFile(Recent kind, const QString& path)
+void addRecentFile(RecentKind kind, const QString& path)
 {
     const QString absolute = QFileInfo(path).absoluteFilePath();
     QStringList files = recentFiles(kind);
     files.removeAll(absolute);
     files.prepend(absolute);
-    QSettings().setValue(keyOf(kind), files.mid(0, kMost));
+    QSettings().setValue(recentFilesSettingsKey(kind), files.mid(0, kMaxRecentFiles));
 }
 
 }  // namespace gossip::ui

@@ -4,16 +4,16 @@
 #include <QString>
 #include <QStringList>
 
-/// What a person had to do with last, newest first; kept in the application's settings.
+/// Lists of recently used files, newest first, stored in the application settings.
 namespace gossip::ui {
 
-enum class Recent {
-    scenarios,  ///< of their own, that were opened or saved
-    data,       ///< that were learnt from
-    runs        ///< folders
+enum class RecentKind {
+    scenarios,  ///< The user's own scenario files that were opened or saved.
+    data,       ///< Datasets that were used for training.
+    runs        ///< Run folders.
 };
 
-QStringList recentFiles(Recent kind);
-void rememberFile(Recent kind, const QString& path);
+QStringList recentFiles(RecentKind kind);
+void addRecentFile(RecentKind kind, const QString& path);
 
 }  // namespace gossip::ui

@@ -12,61 +12,61 @@ namespace gossip::ui {
 RunReplay::RunReplay(gossip::RunFiles files, gossip::RunState end)
     : m_files(std::move(files)),
       m_end(end),
-      m_disturbances(m_files.scenario, gossip::findProtocol(m_files.scenario.protocol.id)->hasServer)
+      m_activeFaults(m_files.scenario, gossip::findProtocol(m_files.scenario.protocol.id)->hasServer)
 {}
 
 bool RunReplay::next(gossip::RunUpdate& update)
 {
     const std::size_t all = m_files.records.size();
-    if (m_record == all) {
+    if (m_nextRecord == all) {
         return false;
     }
     update = {};
-    const std::size_t until = std::min(all, m_record + 1 + all / kMostUpdates);
-    for (; m_record < until; ++m_record) {
-        gossip::Record& record = m_files.records[m_record];
-        takeEvents(m_record + 1 == all ? INFINITY : record.metrics.timeS, update.news.events);
+    const std::size_t until = std::min(all, m_nextRecord + 1 + all / kMaxUpdates);
+    for (; m_nextRecord < until; ++m_nextRecord) {
+        gossip::Record& record = m_files.records[m_nextRecord];
+        replayEvents(m_nextRecord + 1 == all ? INFINITY : record.metrics.timeS, update.delta.events);
         if (record.metrics.testAccuracy) {
-            m_meanCouldExist = record.groups.empty();
+            m_averagedModelAttainable = record.groups.empty();
         }
-        record.meanModelCouldExist = m_meanCouldExist;
-        update.news.records.push_back(std::move(record));
+        record.averagedModelAttainable = m_averagedModelAttainable;
+        update.delta.records.push_back(std::move(record));
     }
-    update.now.state = m_record < all ? RunState::running : m_end;
-    takeStatus(update.news.records.back(), update);
+    update.status.state = m_nextRecord < all ? RunState::running : m_end;
+    fillStatus(update.delta.records.back(), update);
     return true;
 }
 
-void RunReplay::takeEvents(double untilS, std::vector<gossip::Event>& events)
+void RunReplay::replayEvents(double untilS, std::vector<gossip::Event>& events)
 {
-    for (; m_event < m_files.events.size() && m_files.events[m_event].timeS <= untilS; ++m_event) {
-        take(m_files.events[m_event]);
-        events.push_back(std::move(m_files.events[m_event]));
+    for (; m_nextEvent < m_files.events.size() && m_files.events[m_nextEvent].timeS <= untilS; ++m_nextEvent) {
+        applyEvent(m_files.events[m_nextEvent]);
+        events.push_back(std::move(m_files.events[m_nextEvent]));
     }
 }
 
-void RunReplay::takeStatus(const gossip::Record& record, gossip::RunUpdate& update)
+void RunReplay::fillStatus(const gossip::Record& record, gossip::RunUpdate& update)
 {
     const gossip::MetricsRow& row = record.metrics;
-    update.now.timeS = row.timeS;
-    update.now.steps = row.steps;
-    update.now.epochs = row.epochs;
-    update.now.messagesSent = row.messagesSent;
-    update.now.bytesSent = row.bytesSent;
-    if (!m_told) {
-        m_told = std::make_shared<const gossip::Disturbances>(m_disturbances);
+    update.status.timeS = row.timeS;
+    update.status.steps = row.steps;
+    update.status.epochs = row.epochs;
+    update.status.messagesSent = row.messagesSent;
+    update.status.bytesSent = row.bytesSent;
+    if (!m_sharedFaults) {
+        m_sharedFaults = std::make_shared<const gossip::ActiveFaults>(m_activeFaults);
     }
-    update.now.disturbances = m_told;
-    update.now.network = m_disturbances.network();
-    update.now.probability = m_disturbances.highestProbability();
-    update.now.workers.resize(std::size_t(m_files.scenario.workers.count));
+    update.status.faults = m_sharedFaults;
+    update.status.network = m_activeFaults.network();
+    update.status.probability = m_activeFaults.highestProbability();
+    update.status.workers.resize(std::size_t(m_files.scenario.workers.count));
     for (const gossip::WorkerRow& worker : record.workers) {
-        update.now.workers[std::size_t(worker.worker)] = statusOf(worker);
+        update.status.workers[std::size_t(worker.worker)] = statusOf(worker);
     }
     if (gossip::findProtocol(m_files.scenario.protocol.id)->hasServer) {
-        update.now.server = gossip::ServerStatus{!m_disturbances.isDown(gossip::kServerNode), 0};
+        update.status.server = gossip::ServerStatus{!m_activeFaults.isDown(gossip::kServerNode), 0};
     }
-    update.now.islands = islandsOf(record);
+    update.status.islands = islandsOf(record);
 }
 
 gossip::WorkerStatus RunReplay::statusOf(const gossip::WorkerRow& row) const
@@ -74,7 +74,7 @@ gossip::WorkerStatus RunReplay::statusOf(const gossip::WorkerRow& row) const
     gossip::WorkerStatus status;
     status.state = row.alive                         ? (row.speed < 1.0 ? WorkerState::slow : WorkerState::running)
                    : m_diverged.contains(row.worker) ? WorkerState::diverged
-                   : m_disturbances.isDown(row.worker) || m_files.scenario.clock == gossip::Clock::distributed
+                   : m_activeFaults.isDown(row.worker) || m_files.scenario.clock == gossip::Clock::distributed
                        ? WorkerState::crashed
                        : WorkerState::rejoining;
     status.steps = row.steps;
@@ -86,11 +86,11 @@ gossip::WorkerStatus RunReplay::statusOf(const gossip::WorkerRow& row) const
     return status;
 }
 
-void RunReplay::take(const gossip::Event& event)
+void RunReplay::applyEvent(const gossip::Event& event)
 {
     if (event.fault) {
-        m_disturbances.take(event);
-        m_told.reset();
+        m_activeFaults.replay(event);
+        m_sharedFaults.reset();
     } else if (event.worker && event.kind == "diverged") {
         m_diverged.insert(*event.worker);
     } else if (event.worker && event.kind == "rejoined") {
@@ -107,7 +107,7 @@ std::vector<std::vector<int>> RunReplay::islandsOf(const gossip::Record& record)
         }
         return islands;
     }
-    const std::vector<int>& sides = m_disturbances.sides();
+    const std::vector<int>& sides = m_activeFaults.sides();
     islands.resize(std::size_t(*std::max_element(sides.begin(), sides.end())) + 1);
     for (const gossip::WorkerRow& row : record.workers) {
         if (row.alive) {

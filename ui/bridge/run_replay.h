@@ -11,34 +11,35 @@
 
 namespace gossip::ui {
 
-/// Turns what a run folder says into the updates that a watcher of the run would have got: one per record, in order, or
-/// per few records of long runs (at most kMostUpdates). What is not in the files (messages on their way, losses of
-/// single steps, who waited) is not there. Pure logic.
+/// Converts the contents of a run folder into the sequence of updates that a live observer would have received. There
+/// is one update per record or, for long runs, per several records (at most kMaxUpdates in total). Data that the files
+/// lack (messages in flight, per-step losses, waiting states) is omitted. The class has no GUI dependencies.
 class RunReplay {
 public:
-    static constexpr std::size_t kMostUpdates = 1500;
+    static constexpr std::size_t kMaxUpdates = 1500;
 
-    /// \param end  what the last update says of the run
+    /// \param end  The run state that the last update reports.
     RunReplay(gossip::RunFiles files, gossip::RunState end);
 
-    /// The next update; false when there is none.
+    /// Writes the next update to \p update. Returns false if there are no more.
     bool next(gossip::RunUpdate& update);
 
 private:
-    void takeEvents(double untilS, std::vector<gossip::Event>& events);
-    void takeStatus(const gossip::Record& record, gossip::RunUpdate& update);
-    void take(const gossip::Event& event);
+    void replayEvents(double untilS, std::vector<gossip::Event>& events);
+    void fillStatus(const gossip::Record& record, gossip::RunUpdate& update);
+    void applyEvent(const gossip::Event& event);
     [[nodiscard]] std::vector<std::vector<int>> islandsOf(const gossip::Record& record) const;
     [[nodiscard]] gossip::WorkerStatus statusOf(const gossip::WorkerRow& row) const;
 
     gossip::RunFiles m_files;
     gossip::RunState m_end;
-    std::size_t m_record = 0;
-    std::size_t m_event = 0;
-    gossip::Disturbances m_disturbances;                 ///< these as they were at the record
-    std::shared_ptr<const gossip::Disturbances> m_told;  ///< the same, until the next change
+    std::size_t m_nextRecord = 0;
+    std::size_t m_nextEvent = 0;
+    gossip::ActiveFaults m_activeFaults;  ///< The fault state at the current record.
+    /// A copy of m_activeFaults that updates share until the next change.
+    std::shared_ptr<const gossip::ActiveFaults> m_sharedFaults;
     std::set<int> m_diverged;
-    bool m_meanCouldExist = true;  ///< as last evaluated
+    bool m_averagedModelAttainable = true;  ///< As of the latest evaluation.
 };
 
 }  // namespace gossip::ui

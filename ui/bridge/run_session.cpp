@@ -24,14 +24,14 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kUpdateMs = 33;  // 30 updates a second
+constexpr int kRunPollMs = 33;  // 30 updates a second.
 
-/// What acted, and what of the plan was still to come.
-std::vector<gossip::Fault> faultsOf(const gossip::RunFiles& files)
+/// Returns the faults that occurred, followed by the planned faults that were still in the future when the run ended.
+std::vector<gossip::Fault> recordedAndPendingFaults(const gossip::RunFiles& files)
 {
     std::vector<gossip::Fault> faults;
     for (const gossip::Event& event : files.events) {
-        if (event.fault && event.course != gossip::Event::Course::ends) {
+        if (event.fault && event.phase != gossip::Event::Phase::ends) {
             faults.push_back(*event.fault);
             faults.back().atS = event.timeS;
         }
@@ -44,16 +44,16 @@ std::vector<gossip::Fault> faultsOf(const gossip::RunFiles& files)
 
 }  // namespace
 
-/// What the preparation thread hands to the window's thread.
-struct RunSession::Prepared {
+/// The result that the preparation thread passes to the GUI thread.
+struct RunSession::PreparedRun {
     std::shared_ptr<gossip::Run> run;
     gossip::DatasetPtr dataset;
     std::optional<gossip::Error> error;
 };
 
-RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_data(data)
+RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_datasetLoader(data)
 {
-    m_timer.setInterval(kUpdateMs);
+    m_timer.setInterval(kRunPollMs);
     m_timer.setTimerType(Qt::PreciseTimer);
     connect(&m_timer, &QTimer::timeout, this, &RunSession::poll);
 }
@@ -69,7 +69,7 @@ void RunSession::setPhase(Phase next)
     if (next != m_phase) {
         m_phase = next;
         if (!isActive()) {
-            m_station.reset();
+            m_agent.reset();
         }
         Q_EMIT phaseChanged(next);
     }
@@ -78,27 +78,28 @@ void RunSession::setPhase(Phase next)
 void RunSession::start(const gossip::Scenario& scenario, bool paused)
 {
     m_startsPaused = paused;
-    begin(scenario, newFolder(scenario), false);
+    begin(scenario, uniqueRunFolder(scenario), false);
 }
 
-void RunSession::goOn(const QString& folder, const gossip::Scenario& scenario)
+void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario)
 {
     m_startsPaused = false;
     begin(scenario, folder, true);
 }
 
-void RunSession::share(std::shared_ptr<gossip::Station> station, const gossip::Scenario& scenario, bool begins)
+void RunSession::attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
+                                   bool startsRun)
 {
-    m_station = std::move(station);
-    m_beginsThere = begins;
+    m_agent = std::move(agent);
+    m_startsDistributedRun = startsRun;
     start(scenario);
 }
 
 void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume)
 {
-    m_stopAsked = false;
-    m_hasPast = resume;
-    m_last = {m_scenario, m_folder};
+    m_stopRequested = false;
+    m_historyPending = resume;
+    m_previous = {m_scenario, m_folder};
     m_scenario = scenario;
     m_folder = folder;
     gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
@@ -111,19 +112,19 @@ void RunSession::load(Work&& work)
 {
     setFailure({});
     setPhase(Phase::loading);
-    if (const QString refused = startThread(m_preparation, std::forward<Work>(work)); !refused.isEmpty()) {
-        backToLastRun();
+    if (const QString threadError = startThread(m_preparation, std::forward<Work>(work)); !threadError.isEmpty()) {
+        restorePreviousRun();
         setPhase(Phase::idle);
-        Q_EMIT failed(refused);
+        Q_EMIT failed(threadError);
     }
 }
 
-/// Runs on the preparation thread; reports through the window's event loop only.
+/// Runs on the preparation thread and reports only through the GUI thread's event loop.
 void RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options)
 {
-    Prepared prepared;
+    PreparedRun prepared;
     if (m_scenario.workload == gossip::Workload::training) {
-        const auto loaded = m_data.load(m_scenario.dataset, [this, stop](double share) {
+        const auto loaded = m_datasetLoader.load(m_scenario.dataset, [this, stop](double share) {
             QMetaObject::invokeMethod(
                 this, [this, share] { Q_EMIT loadProgress(share); }, Qt::QueuedConnection);
             return !stop.stop_requested();
@@ -143,37 +144,37 @@ void RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& 
         }
     }
     QMetaObject::invokeMethod(
-        this, [this, result = std::move(prepared)]() mutable { adopt(std::move(result)); }, Qt::QueuedConnection);
+        this, [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); }, Qt::QueuedConnection);
 }
 
 gossip::Result<std::unique_ptr<gossip::Run>>
 RunSession::launch(const gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
 {
-    if (!m_station) {
+    if (!m_agent) {
         return gossip::Run::start(m_scenario, dataset, options);
     }
-    const auto begun = m_beginsThere ? m_station->start(m_scenario, [&stop] { return !stop.stop_requested(); })
-                                     : gossip::Result<void>();
-    return begun ? m_station->observe(dataset, m_scenario.dataset.path, options) : begun.error();
+    const auto begun = m_startsDistributedRun ? m_agent->start(m_scenario, [&stop] { return !stop.stop_requested(); })
+                                              : gossip::Result<void>();
+    return begun ? m_agent->observe(dataset, m_scenario.dataset.path, options) : begun.error();
 }
 
-/// Nothing came of a load: what there was before stays, under its own name.
-void RunSession::backToLastRun()
+/// Restores the scenario and folder of the previous run after loading has failed or was canceled.
+void RunSession::restorePreviousRun()
 {
-    std::tie(m_scenario, m_folder) = std::exchange(m_last, {});
+    std::tie(m_scenario, m_folder) = std::exchange(m_previous, {});
 }
 
-void RunSession::adopt(Prepared prepared)
+void RunSession::onPrepared(PreparedRun prepared)
 {
     m_preparation.join();
-    if (m_stopAsked || prepared.error) {
+    if (m_stopRequested || prepared.error) {
         gossip::Scenario wanted = m_scenario;
-        backToLastRun();
-        if (!m_stopAsked && prepared.error->kind != gossip::FailureKind::other) {
+        restorePreviousRun();
+        if (!m_stopRequested && prepared.error->kind != gossip::FailureKind::other) {
             setFailure(RunFailure{prepared.error->kind, prepared.error->message, std::move(wanted), {}});
         }
         setPhase(Phase::idle);
-        if (!m_stopAsked) {
+        if (!m_stopRequested) {
             Q_EMIT failed(engineText(*prepared.error));
         }
         return;
@@ -184,10 +185,11 @@ void RunSession::adopt(Prepared prepared)
     m_latest = {};
     m_summary.reset();
     m_scenario = m_run->scenario();
-    m_left = gossip::TimeLeft(m_scenario.stop);
-    m_run->setPace(m_pace);  // it may have changed meanwhile
-    if (m_hasPast) {
-        m_scenario.faults = m_run->recordedScenario().faults;  // its timeline may have been changed before it broke off
+    m_timeLeft = gossip::TimeLeft(m_scenario.stop);
+    m_run->setPace(m_pace);  // The pace may have changed during loading.
+    if (m_historyPending) {
+        // The timeline may have been edited before the run was interrupted.
+        m_scenario.faults = m_run->recordedScenario().faults;
     }
     if (m_startsPaused) {
         m_run->pause();
@@ -200,8 +202,8 @@ void RunSession::adopt(Prepared prepared)
 
 void RunSession::open(const QString& folder)
 {
-    m_stopAsked = false;
-    m_last = {m_scenario, m_folder};
+    m_stopRequested = false;
+    m_previous = {m_scenario, m_folder};
     m_folder = QFileInfo(folder).absoluteFilePath();
     load([this, path = QDir::toNativeSeparators(m_folder).toStdString()] {
         auto read = gossip::readRunFolder(path);
@@ -209,10 +211,10 @@ void RunSession::open(const QString& folder)
             this,
             [this, read = std::move(read)]() mutable {
                 m_preparation.join();
-                if (read && !m_stopAsked) {
-                    return show(std::move(*read));
+                if (read && !m_stopRequested) {
+                    return showRunFiles(std::move(*read));
                 }
-                backToLastRun();
+                restorePreviousRun();
                 setPhase(Phase::idle);
                 if (!read) {
                     Q_EMIT failed(engineText(read.error()));
@@ -222,7 +224,7 @@ void RunSession::open(const QString& folder)
     });
 }
 
-void RunSession::show(gossip::RunFiles files)
+void RunSession::showRunFiles(gossip::RunFiles files)
 {
     m_run.reset();
     m_dataset.reset();
@@ -233,13 +235,13 @@ void RunSession::show(gossip::RunFiles files)
     Q_EMIT started();
     gossip::Summary summary = files.summary.value_or(gossip::Summary());
     if (!files.summary) {
-        summary.outcome = gossip::RunState::failed;  // it broke off
+        summary.outcome = gossip::RunState::failed;  // A folder without a summary belongs to an interrupted run.
     }
-    std::vector<gossip::Fault> acted = faultsOf(files);
-    const std::vector<gossip::Message> damages = files.damages;
-    tell(std::move(files), summary.outcome);
+    std::vector<gossip::Fault> acted = recordedAndPendingFaults(files);
+    const std::vector<gossip::LocalizedText> damages = files.readWarnings;
+    emitHistory(std::move(files), summary.outcome);
     m_scenario.faults = std::move(acted);
-    keepSummary(std::move(summary));
+    setSummary(std::move(summary));
     setPhase(Phase::ended);
     Q_EMIT ended();
     if (!damages.empty()) {
@@ -247,7 +249,7 @@ void RunSession::show(gossip::RunFiles files)
     }
 }
 
-void RunSession::tell(gossip::RunFiles past, gossip::RunState end)
+void RunSession::emitHistory(gossip::RunFiles past, gossip::RunState end)
 {
     RunReplay replay(std::move(past), end);
     while (replay.next(m_latest)) {
@@ -257,29 +259,29 @@ void RunSession::tell(gossip::RunFiles past, gossip::RunState end)
 
 void RunSession::poll()
 {
-    const bool isFirst = !m_latest.now.disturbances;
-    const bool over = m_run->hasEnded();  // asked before draining: nothing can come after what we drain now
+    const bool isFirst = !m_latest.status.faults;
+    const bool over = m_run->hasEnded();  // Checked before draining, so that no update can follow the final drain.
     m_run->drain(m_latest);
-    if (std::exchange(m_hasPast, false)) {
+    if (std::exchange(m_historyPending, false)) {
         gossip::RunUpdate now = std::exchange(m_latest, {});
         gossip::RunFiles past;
         past.scenario = m_scenario;
-        past.records = std::exchange(now.news.records, {});
-        past.events = std::exchange(now.news.events, {});
-        tell(std::move(past), gossip::RunState::running);
+        past.records = std::exchange(now.delta.records, {});
+        past.events = std::exchange(now.delta.events, {});
+        emitHistory(std::move(past), gossip::RunState::running);
         m_latest = std::move(now);
     }
-    if (const auto late = isFirst ? gossip::lateNote(m_scenario, m_latest.now.timeS) : std::nullopt) {
+    if (const auto late = isFirst ? gossip::lateRecordingNote(m_scenario, m_latest.status.timeS) : std::nullopt) {
         Q_EMIT failed(engineText(*late));
     }
-    m_left.take(m_latest.now, gossip::TimeLeft::Clock::now());
-    if (m_latest.now.state == gossip::RunState::paused) {
+    m_timeLeft.update(m_latest.status, gossip::TimeLeft::Clock::now());
+    if (m_latest.status.state == gossip::RunState::paused) {
         setPhase(Phase::paused);
-    } else if (m_latest.now.state == gossip::RunState::running ||
-               (m_latest.now.state == gossip::RunState::stalled && !over)) {
-        setPhase(Phase::running);  // a stalled run waits for whoever brings somebody back
+    } else if (m_latest.status.state == gossip::RunState::running ||
+               (m_latest.status.state == gossip::RunState::stalled && !over)) {
+        setPhase(Phase::running);  // A stalled run waits for the user to restart a worker.
     } else if (!over) {
-        setPhase(Phase::stopping);  // or ended, with files still being written
+        setPhase(Phase::stopping);  // Also covers a run that has ended but is still writing its files.
     }
     Q_EMIT updated(m_latest);
     if (over) {
@@ -290,7 +292,7 @@ void RunSession::poll()
 void RunSession::finish()
 {
     m_timer.stop();
-    keepSummary(m_run->wait());  // does not block: the run has ended
+    setSummary(m_run->wait());  // Does not block, because the run has ended.
     setPhase(Phase::ended);
     Q_EMIT ended();
     if (m_summary->outcome == gossip::RunState::failed) {
@@ -298,12 +300,12 @@ void RunSession::finish()
     }
 }
 
-void RunSession::keepSummary(gossip::Summary summary)
+void RunSession::setSummary(gossip::Summary summary)
 {
     m_summary = std::move(summary);
     if (m_summary->outcome == gossip::RunState::failed && m_summary->failure != gossip::FailureKind::other) {
         setFailure(
-            RunFailure{m_summary->failure, gossip::failureSentence(m_scenario, *m_summary), m_scenario, m_folder});
+            RunFailure{m_summary->failure, gossip::describeFailure(m_scenario, *m_summary), m_scenario, m_folder});
     }
 }
 
@@ -318,16 +320,16 @@ void RunSession::setFailure(std::optional<RunFailure> failure)
 
 std::optional<double> RunSession::secondsLeft() const
 {
-    return isUnderWay() ? m_left.seconds() : std::nullopt;
+    return isInProgress() ? m_timeLeft.seconds() : std::nullopt;
 }
 
-bool RunSession::canGoOn() const
+bool RunSession::canResumeFromCheckpoint() const
 {
     return m_phase == Phase::ended && m_summary->outcome == gossip::RunState::stopped &&
            QFileInfo::exists(m_folder + QLatin1String("/checkpoint/state"));
 }
 
-void RunSession::rest()
+void RunSession::resetToIdle()
 {
     if (m_phase == Phase::ended) {
         setPhase(Phase::idle);
@@ -343,48 +345,48 @@ void RunSession::setPace(double timesRealTime)
     Q_EMIT paceChanged();
 }
 
-bool RunSession::saveReplay(const QString& path, QString* why) const
+bool RunSession::saveReplay(const QString& path, QString* error) const
 {
     if (!m_hasRun) {
-        *why = tr("Nothing was run yet, so there is nothing to repeat. Start a run first.");
+        *error = tr("Nothing was run yet, so there is nothing to repeat. Start a run first.");
         return false;
     }
-    return writeScenario(m_run ? m_run->recordedScenario() : m_scenario, path, why);
+    return writeScenario(m_run ? m_run->recordedScenario() : m_scenario, path, error);
 }
 
-bool RunSession::mayCommand()
+bool RunSession::checkCanCommand()
 {
-    const bool onlyLooks = isUnderWay() && m_station && !m_station->status().roles.controller;
-    if (onlyLooks) {
+    const bool observerOnly = isInProgress() && m_agent && !m_agent->status().roles.controller;
+    if (observerOnly) {
         Q_EMIT failed(tr("This member file only allows watching. The run goes on as it was."));
     }
-    return isUnderWay() && !onlyLooks;
+    return isInProgress() && !observerOnly;
 }
 
 void RunSession::pause()
 {
-    if (m_phase == Phase::running && mayCommand()) {
+    if (m_phase == Phase::running && checkCanCommand()) {
         m_run->pause();
     }
 }
 
 void RunSession::resume()
 {
-    if (m_phase == Phase::paused && mayCommand()) {
+    if (m_phase == Phase::paused && checkCanCommand()) {
         m_run->resume();
     }
 }
 
 void RunSession::step()
 {
-    if (mayCommand()) {
+    if (checkCanCommand()) {
         m_run->singleStep();
     }
 }
 
 void RunSession::stop()
 {
-    if (isUnderWay()) {
+    if (isInProgress()) {
         m_run->requestStop();
     } else {
         leave();
@@ -394,42 +396,42 @@ void RunSession::stop()
 void RunSession::leave()
 {
     if (m_phase == Phase::loading) {
-        m_stopAsked = true;
+        m_stopRequested = true;
         m_preparation.request_stop();
         setPhase(Phase::stopping);
-    } else if (isUnderWay()) {
+    } else if (isInProgress()) {
         m_run->leave();
     }
 }
 
 std::uint64_t RunSession::post(const gossip::Fault& command)
 {
-    return mayCommand() ? m_run->post(command) : 0;
+    return checkCanCommand() ? m_run->post(command) : 0;
 }
 
-std::uint64_t RunSession::takeBack(std::uint64_t command)
+std::uint64_t RunSession::undo(std::uint64_t command)
 {
-    return mayCommand() ? m_run->takeBack(command) : 0;
+    return checkCanCommand() ? m_run->undo(command) : 0;
 }
 
-std::uint64_t RunSession::end(const std::vector<std::uint64_t>& disturbances)
+std::uint64_t RunSession::endFaults(const std::vector<std::uint64_t>& faults)
 {
-    return mayCommand() ? m_run->end(disturbances) : 0;
+    return checkCanCommand() ? m_run->endFaults(faults) : 0;
 }
 
 std::uint64_t RunSession::restoreAll()
 {
-    return mayCommand() ? m_run->restoreAll() : 0;
+    return checkCanCommand() ? m_run->restoreAll() : 0;
 }
 
-bool RunSession::setTimeline(const std::vector<gossip::Fault>& faults, QString* why)
+bool RunSession::setTimeline(const std::vector<gossip::Fault>& faults, QString* error)
 {
-    if (!isUnderWay()) {
-        *why = tr("Nothing runs now.");
+    if (!isInProgress()) {
+        *error = tr("Nothing runs now.");
         return false;
     }
     if (const auto taken = m_run->setTimeline(faults); !taken) {
-        *why = engineText(taken.error());
+        *error = engineText(taken.error());
         return false;
     }
     m_scenario.faults = faults;

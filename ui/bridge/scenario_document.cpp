@@ -11,22 +11,22 @@
 
 namespace gossip::ui {
 
-/// An edit, or another scenario in place of this one. The stack does it when it is pushed.
-class ScenarioDocument::Step : public QUndoCommand {
+/// An undoable edit or replacement of the scenario. QUndoStack applies it when it is pushed.
+class ScenarioDocument::EditCommand : public QUndoCommand {
 public:
-    Step(ScenarioDocument* document, Content after, ScenarioEdit edit)
-        : QUndoCommand(edit.what),
+    EditCommand(ScenarioDocument* document, Content after, ScenarioEdit edit)
+        : QUndoCommand(edit.description),
           m_document(document),
           m_before(document->m_content),
           m_after(std::move(after)),
           m_edit(std::move(edit))
     {}
-    void undo() override { change(m_after, m_before); }
-    void redo() override { change(m_before, m_after); }
+    void undo() override { applyTransition(m_after, m_before); }
+    void redo() override { applyTransition(m_before, m_after); }
     [[nodiscard]] int id() const override { return m_edit.field.empty() ? -1 : 0; }
     bool mergeWith(const QUndoCommand* newer) override
     {
-        const auto* next = static_cast<const Step*>(newer);
+        const auto* next = static_cast<const EditCommand*>(newer);
         if (next->m_edit.field != m_edit.field) {
             return false;
         }
@@ -37,15 +37,16 @@ public:
     }
 
 private:
-    /// File and modified mark change only with the scenario as a whole: an edit may be undone after it was saved.
-    void change(const Content& from, const Content& to)
+    /// Switches to \p to. The path and saved state change only if the whole scenario is replaced, because an edit may
+    /// be undone after the file was saved.
+    void applyTransition(const Content& from, const Content& to)
     {
         Content next = to;
-        if (from.path == to.path && from.saved == to.saved) {
+        if (from.path == to.path && from.savedJson == to.savedJson) {
             next.path = m_document->m_content.path;
-            next.saved = m_document->m_content.saved;
+            next.savedJson = m_document->m_content.savedJson;
         }
-        m_document->show(std::move(next), m_edit.kind);
+        m_document->setContent(std::move(next), m_edit.kind);
     }
     ScenarioDocument* m_document;
     Content m_before;
@@ -53,7 +54,7 @@ private:
     ScenarioEdit m_edit;
 };
 
-void ScenarioDocument::show(Content content, ScenarioChange change)
+void ScenarioDocument::setContent(Content content, ScenarioChange change)
 {
     m_change = change;
     m_content = std::move(content);
@@ -63,50 +64,53 @@ void ScenarioDocument::show(Content content, ScenarioChange change)
 void ScenarioDocument::edit(const gossip::Scenario& scenario, const ScenarioEdit& edit)
 {
     if (gossip::toJson(scenario) != gossip::toJson(m_content.scenario)) {
-        m_history.push(new Step(this, {scenario, m_content.saved, m_content.path}, edit));
+        m_history.push(new EditCommand(this, {scenario, m_content.savedJson, m_content.path}, edit));
     }
 }
 
 void ScenarioDocument::setScenario(const gossip::Scenario& scenario)
 {
     m_history.clear();
-    show({scenario, m_content.saved, m_content.path});
+    setContent({scenario, m_content.savedJson, m_content.path});
 }
 
-std::optional<ScenarioDocument::Content> ScenarioDocument::read(const QString& path, QString* why)
+std::optional<ScenarioDocument::Content> ScenarioDocument::read(const QString& path, QString* error)
 {
-    const std::optional<gossip::Scenario> found = readScenario(path, why);
+    const std::optional<gossip::Scenario> found = readScenario(path, error);
     if (!found) {
         return std::nullopt;
     }
     const QFileInfo info(path);
-    const bool ownFile = !info.isDir() && !isShipped(path);
+    const bool ownFile = !info.isDir() && !isBundled(path);
     return Content{*found, gossip::toJson(*found), ownFile ? info.absoluteFilePath() : QString()};
 }
 
-bool ScenarioDocument::open(const QString& path, QString* why)
+bool ScenarioDocument::open(const QString& path, QString* error)
 {
-    std::optional<Content> content = read(path, why);
+    std::optional<Content> content = read(path, error);
     if (content) {
         m_history.clear();
-        show(std::move(*content));
+        setContent(std::move(*content));
     }
     return content.has_value();
 }
 
-bool ScenarioDocument::replaceBy(const QString& path, QString* why)
+bool ScenarioDocument::replaceWith(const QString& path, QString* error)
 {
-    std::optional<Content> content = read(path, why);
-    const bool isSo = content && !isModified() && content->saved == m_content.saved && content->path == m_content.path;
-    if (content && !isSo) {
-        m_history.push(new Step(this, std::move(*content), {tr("Another scenario"), {}, ScenarioChange::replaced}));
+    std::optional<Content> content = read(path, error);
+    const bool unchanged =
+        content && !isModified() && content->savedJson == m_content.savedJson && content->path == m_content.path;
+    if (content && !unchanged) {
+        m_history.push(
+            new EditCommand(this, std::move(*content), {tr("Another scenario"), {}, ScenarioChange::replaced}));
     }
     return content.has_value();
 }
 
-void ScenarioDocument::replaceBy(const gossip::Scenario& scenario, const QString& what)
+void ScenarioDocument::replaceWith(const gossip::Scenario& scenario, const QString& description)
 {
-    m_history.push(new Step(this, {scenario, gossip::toJson(scenario), {}}, {what, {}, ScenarioChange::replaced}));
+    m_history.push(
+        new EditCommand(this, {scenario, gossip::toJson(scenario), {}}, {description, {}, ScenarioChange::replaced}));
 }
 
 void ScenarioDocument::makeNew()
@@ -117,16 +121,16 @@ void ScenarioDocument::makeNew()
     made.title = unnamed.title;
     made.description = unnamed.description;
     m_history.clear();
-    show({made, gossip::toJson(made), {}});
+    setContent({made, gossip::toJson(made), {}});
 }
 
-bool ScenarioDocument::save(const QString& path, QString* why)
+bool ScenarioDocument::save(const QString& path, QString* error)
 {
-    if (!writeScenario(m_content.scenario, path, why)) {
+    if (!writeScenario(m_content.scenario, path, error)) {
         return false;
     }
     m_content.path = QFileInfo(path).absoluteFilePath();
-    m_content.saved = gossip::toJson(m_content.scenario);
+    m_content.savedJson = gossip::toJson(m_content.scenario);
     Q_EMIT saved();
     return true;
 }

@@ -12,60 +12,65 @@
 
 namespace gossip::ui {
 
-/// How the scenario being edited became another.
+/// The kind of change made to the scenario being edited.
 enum class ScenarioChange {
-    replaced,  ///< by one that has nothing to do with it
-    edited,    ///< also where an edit is undone or redone
-    planned,   ///< the same, of what disturbs a run or who is linked
-    judged,    ///< the same, of how results are read only: what has run is still about this scenario
+    replaced,          ///< An unrelated scenario has replaced it.
+    edited,            ///< An ordinary edit, or its undo or redo.
+    faultsOrTopology,  ///< An edit of the faults or the topology.
+    /// An edit that affects only how results are interpreted, so the last run still matches the scenario.
+    analysisOnly,
 };
 
-/// What somebody changed, for the list of what can be undone.
+/// Describes an edit for the undo stack.
 struct ScenarioEdit {
-    QString what;       ///< in words
-    std::string field;  ///< changes of one field in a row are one step; empty: a step of its own
+    QString description;  ///< The text shown for undo and redo.
+    /// Consecutive edits of the same field merge into one undo step. If empty, the edit is never merged.
+    std::string field;
     ScenarioChange kind = ScenarioChange::edited;
 };
 
-/// The scenario being edited, the file that it belongs to, and every edit since it was opened. Lives on the window's
-/// thread.
+/// The scenario being edited, together with its file path and the undo history since it was opened.
+///
+/// Threading: GUI thread only.
 class ScenarioDocument : public QObject {
     Q_OBJECT
 public:
     using QObject::QObject;
 
     [[nodiscard]] const gossip::Scenario& scenario() const { return m_content.scenario; }
-    [[nodiscard]] bool isModified() const { return gossip::toJson(scenario()) != m_content.saved; }
-    [[nodiscard]] QString path() const { return m_content.path; }  ///< empty: not saved yet, or shipped
-    /// Changes it so that it can be undone. What changes nothing is no step.
+    [[nodiscard]] bool isModified() const { return gossip::toJson(scenario()) != m_content.savedJson; }
+    [[nodiscard]] QString path() const { return m_content.path; }  ///< Empty if the scenario is unsaved or bundled.
+    /// Applies an undoable edit. An edit that changes nothing is ignored.
     void edit(const gossip::Scenario& scenario, const ScenarioEdit& edit);
-    /// As open(), but one more edit: undo brings back what there was, with its file.
-    bool replaceBy(const QString& path, QString* why);
-    /// The same of one that the window proposes. It has no file, and nothing to save before somebody edits it.
-    void replaceBy(const gossip::Scenario& scenario, const QString& what);
-    /// What can be undone and redone; ends with the next three.
+    /// Like open(), but undoable: undo restores the previous scenario and its file path.
+    bool replaceWith(const QString& path, QString* error);
+    /// Replaces the scenario with one that the application proposes, as an undoable step. It has no file and counts as
+    /// unmodified until it is edited.
+    void replaceWith(const gossip::Scenario& scenario, const QString& description);
+    /// Returns the undo stack. setScenario(), open() and makeNew() clear it.
     [[nodiscard]] QUndoStack* history() { return &m_history; }
-    void setScenario(const gossip::Scenario& scenario);  ///< from elsewhere; marks modified
-    bool open(const QString& path, QString* why);        ///< file or run folder
-    void makeNew();  ///< what is open becomes a new scenario: without name, texts and file
-    bool save(const QString& path, QString* why);
+    /// Sets the content without an undo step; the document becomes modified.
+    void setScenario(const gossip::Scenario& scenario);
+    bool open(const QString& path, QString* error);  ///< Opens a scenario file or a run folder.
+    void makeNew();  ///< Turns the current content into a new scenario without name, title, description or file.
+    bool save(const QString& path, QString* error);
 
-    /// While changed() is told: how.
-    [[nodiscard]] ScenarioChange change() const { return m_change; }
+    /// Returns the kind of the latest change, for use in handlers of changed().
+    [[nodiscard]] ScenarioChange lastChange() const { return m_change; }
 
 Q_SIGNALS:
-    void changed();  ///< its content, perhaps path and modified mark, too
-    void saved();    ///< only path and modified mark have changed
+    void changed();  ///< The content has changed, and possibly the path and modified flag.
+    void saved();    ///< Only the path and modified flag have changed.
 
 private:
     struct Content {
         gossip::Scenario scenario;
-        std::string saved = gossip::toJson(gossip::Scenario());  ///< as on the disk, or as it came
+        std::string savedJson = gossip::toJson(gossip::Scenario());  ///< The scenario as last saved or loaded.
         QString path;
     };
-    class Step;
-    [[nodiscard]] static std::optional<Content> read(const QString& path, QString* why);
-    void show(Content content, ScenarioChange change = ScenarioChange::replaced);
+    class EditCommand;
+    [[nodiscard]] static std::optional<Content> read(const QString& path, QString* error);
+    void setContent(Content content, ScenarioChange change = ScenarioChange::replaced);
 
     Content m_content;
     QUndoStack m_history;

@@ -15,37 +15,37 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr qint64 kLargestScenario = 1 << 20;  // bytes, as parseScenario allows
+constexpr qint64 kMaxScenarioFileBytes = 1 << 20;  // The limit of parseScenario().
 
 }  // namespace
 
-std::optional<gossip::Scenario> readScenario(const QString& path, QString* why)
+std::optional<gossip::Scenario> readScenario(const QString& path, QString* error)
 {
     const QFileInfo info(path);
     QFile file(info.isDir() ? path + QLatin1String("/scenario.json") : path);
     const QString shown = QDir::toNativeSeparators(path);
     if (info.isDir() && !file.exists()) {
-        *why = ScenarioDocument::tr(
-                   "%1 is not a run folder: it holds no scenario.json. Choose a folder that a run has written, or "
-                   "a scenario file.")
-                   .arg(shown);
+        *error = ScenarioDocument::tr(
+                     "%1 is not a run folder: it holds no scenario.json. Choose a folder that a run has written, or "
+                     "a scenario file.")
+                     .arg(shown);
         return std::nullopt;
     }
-    if (file.exists() && !QFileInfo(file).isFile()) {  // a pipe would keep the window waiting for ever
-        *why = ScenarioDocument::tr("%1 is not an ordinary file. Choose a scenario file (JSON) or a run folder.")
-                   .arg(QDir::toNativeSeparators(file.fileName()));
+    if (file.exists() && !QFileInfo(file).isFile()) {  // Reading a pipe could block the GUI forever.
+        *error = ScenarioDocument::tr("%1 is not an ordinary file. Choose a scenario file (JSON) or a run folder.")
+                     .arg(QDir::toNativeSeparators(file.fileName()));
         return std::nullopt;
     }
     if (!file.open(QIODevice::ReadOnly)) {
-        *why = ScenarioDocument::tr("%1 cannot be read: %2.")
-                   .arg(QDir::toNativeSeparators(file.fileName()), file.errorString());
+        *error = ScenarioDocument::tr("%1 cannot be read: %2.")
+                     .arg(QDir::toNativeSeparators(file.fileName()), file.errorString());
         return std::nullopt;
     }
-    const QByteArray json = file.read(kLargestScenario + 1);
+    const QByteArray json = file.read(kMaxScenarioFileBytes + 1);
     const std::string folder = QFileInfo(file).absolutePath().toStdString();
     auto parsed = gossip::parseScenario({json.constData(), std::size_t(json.size())}, {}, folder);
     if (!parsed) {
-        *why =
+        *error =
             ScenarioDocument::tr("%1 is not a scenario that can be opened. %2").arg(shown, engineText(parsed.error()));
         return std::nullopt;
     }
@@ -53,7 +53,7 @@ std::optional<gossip::Scenario> readScenario(const QString& path, QString* why)
     return *parsed;
 }
 
-bool writeScenario(const gossip::Scenario& scenario, const QString& path, QString* why)
+bool writeScenario(const gossip::Scenario& scenario, const QString& path, QString* error)
 {
     QSaveFile file(path);
     const std::string json = gossip::toPortableJson(scenario, QFileInfo(path).absolutePath().toStdString());
@@ -61,7 +61,7 @@ bool writeScenario(const gossip::Scenario& scenario, const QString& path, QStrin
     if (file.open(QIODevice::WriteOnly) && file.write(json.data(), size) == size && file.commit()) {
         return true;
     }
-    *why = ScenarioDocument::tr("%1 cannot be written: %2.").arg(QDir::toNativeSeparators(path), file.errorString());
+    *error = ScenarioDocument::tr("%1 cannot be written: %2.").arg(QDir::toNativeSeparators(path), file.errorString());
     return false;
 }
 

@@ -9,12 +9,12 @@
 
 namespace gossip::ui {
 
-/// The scenario in a file or in a run folder, paths in it made absolute. Whatever else \p path may be (a folder without
-/// one, a pipe, gigabytes) costs neither time nor memory; \p why then says what is wrong
-/// and what to do.
-std::optional<gossip::Scenario> readScenario(const QString& path, QString* why);
+/// Reads the scenario from a file or run folder and makes the paths in it absolute. Unsuitable input (a folder without
+/// a scenario, a pipe, a huge file) is rejected without blocking or reading it all. On failure, returns nullopt and
+/// sets \p error to the problem and its remedy.
+std::optional<gossip::Scenario> readScenario(const QString& path, QString* error);
 
-/// Replaces the file as a whole or not at all. Paths in it do not tell whose they are where that can be avoided.
-bool writeScenario(const gossip::Scenario& scenario, const QString& path, QString* why);
+/// Writes the scenario atomically. Where possible, paths are stored in a form that does not reveal the user's name.
+bool writeScenario(const gossip::Scenario& scenario, const QString& path, QString* error);
 
 }  // namespace gossip::ui

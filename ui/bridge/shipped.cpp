@@ -7,14 +7,14 @@
 
 namespace gossip::ui {
 
-QString shippedPath(const QString& name)
+QString bundledPath(const QString& name)
 {
-    return QFile::decodeName(gossip::sharedFolder().c_str()) + QLatin1Char('/') + name;
+    return QFile::decodeName(gossip::resourceFolder().c_str()) + QLatin1Char('/') + name;
 }
 
-bool isShipped(const QString& path)
+bool isBundled(const QString& path)
 {
-    return path.startsWith(shippedPath(QString()));
+    return path.startsWith(bundledPath(QString()));
 }
 
 }  // namespace gossip::ui

@@ -5,10 +5,11 @@
 
 namespace gossip::ui {
 
-/// The path of a file or folder that comes with the program, e.g. of "scenarios/two-plants.json" or "lessons".
-QString shippedPath(const QString& name);
+/// Returns the path of a file or folder that is installed with the program, such as "scenarios/two-plants.json" or
+/// "lessons".
+QString bundledPath(const QString& name);
 
-/// Whether \p path names such a file: those are read, never written or remembered.
-bool isShipped(const QString& path);
+/// Returns true if \p path is a bundled file. Bundled files are never overwritten or added to the recent files.
+bool isBundled(const QString& path);
 
 }  // namespace gossip::ui

@@ -13,7 +13,8 @@
 
 namespace gossip::ui {
 
-/// Gives \p thread its work. \return the sentence for people when the system refuses another thread; empty: it runs
+/// Starts \p work on \p thread.
+/// \return An empty string on success, or a translated error message if the system cannot create the thread.
 template <class Work>
 QString startThread(std::jthread& thread, Work&& work)
 {
@@ -21,7 +22,7 @@ QString startThread(std::jthread& thread, Work&& work)
         thread = std::jthread(std::forward<Work>(work));
         return {};
     } catch (const std::system_error&) {
-        return engineText(gossip::threadRefused());
+        return engineText(gossip::threadLimitError());
     }
 }
 

@@ -22,28 +22,29 @@ constexpr int kSweepPollMs = 200;
 
 struct PreparedSweep {
     std::unique_ptr<gossip::Sweep> sweep;
-    std::optional<gossip::SweepOutcome> outcome;  ///< of a folder that is only looked at, the next
+    /// This and `folder` are set if an existing folder was opened for viewing.
+    std::optional<gossip::SweepOutcome> outcome;
     QString folder;
     std::optional<gossip::Error> error;
 };
 
 }  // namespace
 
-struct SweepLab::Impl {
-    Impl(SweepLab* owner, DatasetLoader& loader) : lab(owner), data(loader) {}
+struct SweepController::Impl {
+    Impl(SweepController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
 
     void setPhase(Phase next);
     template <class Task>
     void prepare(Task work);
     void begin(gossip::SweepPlan first, bool resumes);
-    void adopt(PreparedSweep prepared);
-    void rest(gossip::SweepOutcome outcome);
+    void onPrepared(PreparedSweep prepared);
+    void showOutcome(gossip::SweepOutcome outcome);
     void poll();
     void finish();
     [[nodiscard]] gossip::DataLoader loader(const std::stop_token& stop);
     void estimateNext();
 
-    SweepLab* lab;
+    SweepController* controller;
     DatasetLoader& data;
     Phase phase = Phase::idle;
     std::shared_ptr<const gossip::SweepPlan> plan;
@@ -53,47 +54,49 @@ struct SweepLab::Impl {
     bool isComplete = true;
     QTimer timer;
     std::unique_ptr<gossip::Sweep> sweep;
-    std::optional<gossip::SweepPlan> asked;  ///< the newest question that nobody works at yet
-    std::jthread preparation;                // these two last: joined before what they report to is gone
+    std::optional<gossip::SweepPlan> pendingEstimate;  ///< The latest estimate request that has not been started yet.
+    // The threads are declared last, so that they are joined before the other members are destroyed.
+    std::jthread preparation;
     std::jthread estimation;
 };
 
-void SweepLab::Impl::setPhase(Phase next)
+void SweepController::Impl::setPhase(Phase next)
 {
     if (next != phase) {
         phase = next;
-        Q_EMIT lab->phaseChanged(next);
+        Q_EMIT controller->phaseChanged(next);
     }
 }
 
-gossip::DataLoader SweepLab::Impl::loader(const std::stop_token& stop)
+gossip::DataLoader SweepController::Impl::loader(const std::stop_token& stop)
 {
-    return [&from = data, stop](const gossip::Scenario& scenario) {  // the sweep may outlive this for a moment
+    // Does not capture `this`, which the sweep may briefly outlive.
+    return [&from = data, stop](const gossip::Scenario& scenario) {
         return scenario.workload == gossip::Workload::training
                    ? from.load(scenario.dataset, [stop](double) { return !stop.stop_requested(); })
                    : gossip::Result<gossip::DatasetPtr>(nullptr);
     };
 }
 
-/// Does \p work on the preparation thread; what comes of it is adopted through the window's event loop.
+/// Runs \p work on the preparation thread and passes its result to onPrepared() through the GUI thread's event loop.
 template <class Task>
-void SweepLab::Impl::prepare(Task work)
+void SweepController::Impl::prepare(Task work)
 {
     setPhase(Phase::preparing);
     const auto onThread = [this, work = std::move(work)](const std::stop_token& stop) {
         auto prepared = std::make_shared<PreparedSweep>(work(stop));
         QMetaObject::invokeMethod(
-            lab, [this, prepared] { adopt(std::move(*prepared)); }, Qt::QueuedConnection);
+            controller, [this, prepared] { onPrepared(std::move(*prepared)); }, Qt::QueuedConnection);
     };
-    if (const QString refused = startThread(preparation, onThread); !refused.isEmpty()) {
+    if (const QString threadError = startThread(preparation, onThread); !threadError.isEmpty()) {
         setPhase(Phase::idle);
-        Q_EMIT lab->failed(refused);
+        Q_EMIT controller->failed(threadError);
     }
 }
 
-void SweepLab::Impl::begin(gossip::SweepPlan first, bool resumes)
+void SweepController::Impl::begin(gossip::SweepPlan first, bool resumes)
 {
-    lab->forgetEstimate();
+    controller->cancelEstimate();
     const gossip::SweepOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(), .resume = resumes};
     prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
         PreparedSweep prepared;
@@ -107,17 +110,17 @@ void SweepLab::Impl::begin(gossip::SweepPlan first, bool resumes)
     });
 }
 
-void SweepLab::Impl::adopt(PreparedSweep prepared)
+void SweepController::Impl::onPrepared(PreparedSweep prepared)
 {
     preparation.join();
     if (prepared.error) {
         const bool wasStopped = phase == Phase::stopping;
         setPhase(Phase::idle);
-        return wasStopped ? void() : Q_EMIT lab->failed(engineText(*prepared.error));
+        return wasStopped ? void() : Q_EMIT controller->failed(engineText(*prepared.error));
     }
     if (prepared.outcome) {
         folder = prepared.folder;
-        return rest(std::move(*prepared.outcome));
+        return showOutcome(std::move(*prepared.outcome));
     }
     sweep = std::move(prepared.sweep);
     plan = sweep->plan();
@@ -130,17 +133,17 @@ void SweepLab::Impl::adopt(PreparedSweep prepared)
     poll();
 }
 
-/// Shows what a sweep has come to that does not go on.
-void SweepLab::Impl::rest(gossip::SweepOutcome outcome)
+/// Displays the results of a sweep that is not running, and returns to the idle phase.
+void SweepController::Impl::showOutcome(gossip::SweepOutcome outcome)
 {
     plan = std::make_shared<const gossip::SweepPlan>(std::move(outcome.plan));
     rows = std::move(outcome.rows);
     isComplete = outcome.isComplete;
     setPhase(Phase::idle);
-    Q_EMIT lab->updated();
+    Q_EMIT controller->updated();
 }
 
-void SweepLab::Impl::poll()
+void SweepController::Impl::poll()
 {
     if (sweep->hasEnded()) {
         return finish();
@@ -148,128 +151,130 @@ void SweepLab::Impl::poll()
     plan = sweep->plan();
     rows = sweep->rows();
     progress = sweep->progress();
-    Q_EMIT lab->updated();
+    Q_EMIT controller->updated();
 }
 
-void SweepLab::Impl::finish()
+void SweepController::Impl::finish()
 {
     timer.stop();
-    const gossip::SweepOutcome outcome = sweep->wait();  // does not block: it has ended
+    const gossip::SweepOutcome outcome = sweep->wait();  // Does not block, because the sweep has ended.
     sweep.reset();
     const bool wasStopped = phase == Phase::stopping;
-    rest(outcome);
+    showOutcome(outcome);
     if (outcome.failure) {
-        Q_EMIT lab->failed(engineText(*outcome.failure));
+        Q_EMIT controller->failed(engineText(*outcome.failure));
     } else if (!outcome.problems.empty() && !wasStopped) {
-        Q_EMIT lab->failed(engineText(outcome.problems.front().reason));
+        Q_EMIT controller->failed(engineText(outcome.problems.front().reason));
     }
 }
 
-/// One estimate at a time: what was asked meanwhile comes next.
-void SweepLab::Impl::estimateNext()
+/// Starts the pending estimate unless one is still running; estimates run one at a time.
+void SweepController::Impl::estimateNext()
 {
-    if (estimation.joinable() || !asked) {
+    if (estimation.joinable() || !pendingEstimate) {
         return;
     }
-    const auto work = [this, of = *std::exchange(asked, std::nullopt)](const std::stop_token& stop) {
+    const auto work = [this, of = *std::exchange(pendingEstimate, std::nullopt)](const std::stop_token& stop) {
         const std::size_t all = of.runs.size();
-        std::vector<std::size_t> some = {0};
+        std::vector<std::size_t> sampledRuns = {0};
         for (const std::size_t run : {all / 2, all - 1}) {
-            if (run != some.back()) {
-                some.push_back(run);
+            if (run != sampledRuns.back()) {
+                sampledRuns.push_back(run);
             }
         }
-        const auto goesOn = [&stop](double) { return !stop.stop_requested(); };
-        const auto estimate = gossip::estimateSweep(of, some, loader(stop), {}, goesOn);
-        const bool counts = estimate && !stop.stop_requested();
-        const double seconds = counts ? estimate->seconds * double(all) / double(some.size()) : 0.0;
+        const auto shouldContinue = [&stop](double) { return !stop.stop_requested(); };
+        const auto estimate = gossip::estimateSweep(of, sampledRuns, loader(stop), {}, shouldContinue);
+        const bool isValid = estimate && !stop.stop_requested();
+        const double seconds = isValid ? estimate->seconds * double(all) / double(sampledRuns.size()) : 0.0;
         QMetaObject::invokeMethod(
-            lab,
-            [this, counts, seconds] {
+            controller,
+            [this, isValid, seconds] {
                 estimation.join();
-                if (counts && !asked) {
-                    Q_EMIT lab->estimated(seconds);
+                if (isValid && !pendingEstimate) {
+                    Q_EMIT controller->estimated(seconds);
                 }
                 estimateNext();
             },
             Qt::QueuedConnection);
     };
-    startThread(estimation, work);  // refused: then nobody is told
+    startThread(estimation, work);  // If the thread cannot be created, no estimate is emitted.
 }
 
-SweepLab::SweepLab(DatasetLoader& data, QObject* parent) : QObject(parent), m_impl(std::make_unique<Impl>(this, data))
+SweepController::SweepController(DatasetLoader& data, QObject* parent)
+    : QObject(parent),
+      m_impl(std::make_unique<Impl>(this, data))
 {
     m_impl->timer.setInterval(kSweepPollMs);
     connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
 }
 
-SweepLab::~SweepLab()
+SweepController::~SweepController()
 {
     m_impl->timer.stop();
     m_impl->preparation.request_stop();
     m_impl->estimation.request_stop();
 }
 
-SweepLab::Phase SweepLab::phase() const
+SweepController::Phase SweepController::phase() const
 {
     return m_impl->phase;
 }
-const std::shared_ptr<const gossip::SweepPlan>& SweepLab::plan() const
+const std::shared_ptr<const gossip::SweepPlan>& SweepController::plan() const
 {
     return m_impl->plan;
 }
-const std::vector<gossip::SweepRow>& SweepLab::rows() const
+const std::vector<gossip::SweepRow>& SweepController::rows() const
 {
     return m_impl->rows;
 }
-const gossip::SweepProgress& SweepLab::progress() const
+const gossip::SweepProgress& SweepController::progress() const
 {
     return m_impl->progress;
 }
-const QString& SweepLab::folder() const
+const QString& SweepController::folder() const
 {
     return m_impl->folder;
 }
 
-bool SweepLab::canGoOn() const
+bool SweepController::canRunRemaining() const
 {
     return !isActive() && m_impl->plan != nullptr && !m_impl->isComplete;
 }
 
-void SweepLab::estimate(const gossip::SweepPlan& plan)
+void SweepController::estimate(const gossip::SweepPlan& plan)
 {
     m_impl->estimation.request_stop();
-    m_impl->asked = plan;
+    m_impl->pendingEstimate = plan;
     m_impl->estimateNext();
 }
 
-void SweepLab::forgetEstimate()
+void SweepController::cancelEstimate()
 {
-    m_impl->asked.reset();
+    m_impl->pendingEstimate.reset();
     m_impl->estimation.request_stop();
 }
 
-void SweepLab::start(const gossip::SweepPlan& plan)
+void SweepController::start(const gossip::SweepPlan& plan)
 {
     if (isActive()) {
         return;
     }
-    m_impl->folder = newFolder(plan.first, "search-");
+    m_impl->folder = uniqueRunFolder(plan.firstScenario, "search-");
     m_impl->plan = std::make_shared<const gossip::SweepPlan>(plan);
     m_impl->rows.clear();
     m_impl->progress = {};
-    m_impl->isComplete = true;  // until its folder is there, it cannot go on
+    m_impl->isComplete = true;  // The sweep cannot be continued until its folder exists.
     m_impl->begin(plan, false);
 }
 
-void SweepLab::goOn()
+void SweepController::runRemaining()
 {
-    if (canGoOn()) {
+    if (canRunRemaining()) {
         m_impl->begin(*m_impl->plan, true);
     }
 }
 
-void SweepLab::open(const QString& folder)
+void SweepController::open(const QString& folder)
 {
     if (isActive()) {
         return;
@@ -287,7 +292,7 @@ void SweepLab::open(const QString& folder)
     });
 }
 
-void SweepLab::pause()
+void SweepController::pause()
 {
     if (m_impl->phase == Phase::running) {
         m_impl->sweep->pause();
@@ -295,7 +300,7 @@ void SweepLab::pause()
     }
 }
 
-void SweepLab::resume()
+void SweepController::resume()
 {
     if (m_impl->phase == Phase::paused) {
         m_impl->sweep->resume();
@@ -303,7 +308,7 @@ void SweepLab::resume()
     }
 }
 
-void SweepLab::stop()
+void SweepController::stop()
 {
     if (m_impl->phase == Phase::preparing) {
         m_impl->preparation.request_stop();

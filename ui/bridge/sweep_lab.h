@@ -13,48 +13,48 @@ namespace gossip::ui {
 
 class DatasetLoader;
 
-/// Meeting point of window and engine for sweeps: one that goes on here, or one that a folder holds.
+/// Starts, polls and stops a sweep for the GUI, or loads one from a folder.
 ///
-/// Threading: lives on the window's thread; data, folders and estimates are on threads of their own.
-/// Ownership: the destructor stops the sweep, which can go on later, and joins all threads.
-class SweepLab : public QObject {
+/// Threading: lives on the GUI thread. Loading and time estimates run on background threads.
+/// Ownership: the destructor stops the sweep, which can be continued later, and joins all threads.
+class SweepController : public QObject {
     Q_OBJECT
 public:
     enum class Phase { idle, preparing, running, paused, stopping };
     Q_ENUM(Phase)
 
-    /// \param data  must outlive it
-    explicit SweepLab(DatasetLoader& data, QObject* parent = nullptr);
-    ~SweepLab() override;
+    /// \param data  Must outlive this object.
+    explicit SweepController(DatasetLoader& data, QObject* parent = nullptr);
+    ~SweepController() override;
 
     [[nodiscard]] Phase phase() const;
     [[nodiscard]] bool isActive() const { return phase() != Phase::idle; }
-    /// Of the current or last sweep; null before the first.
+    /// Returns the plan of the current or last sweep, or null before the first.
     [[nodiscard]] const std::shared_ptr<const gossip::SweepPlan>& plan() const;
-    [[nodiscard]] const std::vector<gossip::SweepRow>& rows() const;  ///< what has ended of it
+    [[nodiscard]] const std::vector<gossip::SweepRow>& rows() const;  ///< The results of the runs that have ended.
     [[nodiscard]] const gossip::SweepProgress& progress() const;
     [[nodiscard]] const QString& folder() const;
-    /// It rests, and runs are missing.
-    [[nodiscard]] bool canGoOn() const;
+    /// Returns true if the sweep is idle and some of its runs are still missing.
+    [[nodiscard]] bool canRunRemaining() const;
 
-    /// Tells by estimated() what all runs will take, from a moment with the first, a middle and the last one. Only the
-    /// newest question is answered.
+    /// Estimates the total duration of \p plan by briefly timing its first, middle and last run, then emits
+    /// estimated(). A new request supersedes any earlier one.
     void estimate(const gossip::SweepPlan& plan);
-    void forgetEstimate();
+    void cancelEstimate();
 
 public Q_SLOTS:
-    void start(const gossip::SweepPlan& plan);  ///< in a folder of its own, beside those of the runs
-    void goOn();                                ///< with what is missing in folder()
-    void open(const QString& folder);           ///< shows what a folder holds
+    void start(const gossip::SweepPlan& plan);  ///< Starts a sweep in a new folder under runsFolder().
+    void runRemaining();                        ///< Executes the runs that are missing from folder().
+    void open(const QString& folder);           ///< Loads and displays the sweep in a folder.
     void pause();
     void resume();
     void stop();
 
 Q_SIGNALS:
-    void phaseChanged(gossip::ui::SweepLab::Phase phase);
-    void updated();  ///< a few times a second while it runs, and at its end
+    void phaseChanged(gossip::ui::SweepController::Phase phase);
+    void updated();  ///< Emitted several times a second during the sweep, and at its end.
     void estimated(double seconds);
-    void failed(const QString& sentence);
+    void failed(const QString& message);
 
 private:
     struct Impl;

@@ -14,15 +14,15 @@
 namespace gossip::ui {
 namespace {
 
-QColor inkColor()
+QColor islandCurveColor()
 {
     return theme().ink;
 }
-QColor ownColor()
+QColor localModelsColor()
 {
     return theme().running;
 }
-QColor collectedColor()
+QColor unattainableCurveColor()
 {
     return theme().resting;
 }
@@ -31,21 +31,21 @@ QColor collectedColor()
 
 AccuracyChart::AccuracyChart(TimeAxis* axis, QWidget* parent)
     : TimeChart(axis, parent),
-      m_workerBand(addBand(ownColor, 0.13)),
+      m_workerBand(addBand(localModelsColor, 0.13)),
       m_raw(addLine(QStringLiteral("test_accuracy_percent"),
                     {[this] { return protocolColor(); }, 1.0, Qt::SolidLine, 0.35})),
-      m_own(addLine(QStringLiteral("worker_accuracy_mean_percent"), {ownColor, 2.0})),
-      m_collected(addLine(QString(), {collectedColor, 3.0})),
-      m_mean(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
+      m_local(addLine(QStringLiteral("worker_accuracy_mean_percent"), {localModelsColor, 2.0})),
+      m_unattainable(addLine(QString(), {unattainableCurveColor, 3.0})),
+      m_averaged(addLine(QString(), {[this] { return protocolColor(); }, 3.0})),
       m_balanced(
           addLine(QStringLiteral("balanced_accuracy_percent"), {[this] { return protocolColor(); }, 2.0, Qt::DotLine}))
 {
-    m_mean.digits = m_collected.digits = &m_rawMean;
-    m_raw.atEnd = false;
-    m_raw.inHover = false;
+    m_averaged.rawValues = m_unattainable.rawValues = &m_rawMean;
+    m_raw.showEndLabel = false;
+    m_raw.showInHover = false;
     for (std::size_t i = 0; i < kIslandPens.size(); ++i) {
         m_islands.push_back(
-            &addLine(QStringLiteral("island_%1_accuracy_percent").arg(i + 1), {inkColor, 2.0, kIslandPens[i]}));
+            &addLine(QStringLiteral("island_%1_accuracy_percent").arg(i + 1), {islandCurveColor, 2.0, kIslandPens[i]}));
     }
     setFixedRange(0.0, 100.0, {0.0, 25.0, 50.0, 75.0, 100.0});
 }
@@ -64,12 +64,12 @@ void AccuracyChart::setReferencesShown(bool shown)
 
 void AccuracyChart::configure()
 {
-    m_mean.label = tr("Mean model");
-    m_collected.label = tr("If collected");
-    m_own.label = tr("Workers' models");
+    m_averaged.label = tr("Mean model");
+    m_unattainable.label = tr("If collected");
+    m_local.label = tr("Workers' models");
     m_balanced.label = tr("Balanced");
-    for (std::size_t i = 0; i < m_islandGroups.size(); ++i) {
-        m_islands[i]->label = islandLabel(m_islandGroups[i]);
+    for (std::size_t i = 0; i < m_islandNames.size(); ++i) {
+        m_islands[i]->label = islandLabel(m_islandNames[i]);
     }
     setFixedRange(0.0, 100.0, {0.0, 25.0, 50.0, 75.0, 100.0});
     updateReferences();
@@ -79,29 +79,29 @@ void AccuracyChart::updateReferences()
 {
     std::vector<ReferenceLine> lines;
     if (m_referencesShown && scenario().workload == gossip::Workload::training) {
-        const double goal = 100.0 * scenario().goalInForce();
+        const double goal = 100.0 * scenario().effectiveTargetAccuracy();
         if (goal > 0.0) {
-            const QString text = goalText(scenario().goalInForce(), scenario().evaluation.metric);
+            const QString text = targetAccuracyText(scenario().effectiveTargetAccuracy(), scenario().evaluation.metric);
             lines.push_back({goal, tr("Goal %1").arg(text), Qt::DashDotLine});
         }
-        if (const auto limit = gossip::onePlantLimit(scenario(), m_dataset)) {
+        if (const auto limit = gossip::singleSiteAccuracyLimit(scenario(), m_dataset)) {
             lines.push_back({100.0 * *limit, tr("Limit of one plant"), Qt::DotLine});
         }
     }
     setReferenceLines(std::move(lines));
 }
 
-void AccuracyChart::take(const gossip::RunUpdate& update)
+void AccuracyChart::appendData(const gossip::RunUpdate& update)
 {
-    for (const gossip::Record& record : update.news.records) {
-        takeMean(record);
-        takeBalanced(record);
-        takeWorkers(record);
-        takeIslands(record);
+    for (const gossip::Record& record : update.delta.records) {
+        appendAveraged(record);
+        appendBalanced(record);
+        appendWorkers(record);
+        appendIslands(record);
     }
 }
 
-void AccuracyChart::takeMean(const gossip::Record& record)
+void AccuracyChart::appendAveraged(const gossip::Record& record)
 {
     if (!record.metrics.testAccuracy) {
         return;
@@ -109,33 +109,33 @@ void AccuracyChart::takeMean(const gossip::Record& record)
     m_rawMean.append(record.metrics.timeS, 100.0 * *record.metrics.testAccuracy);
     m_raw.buffer.append(record.metrics.timeS, 100.0 * *record.metrics.testAccuracy);
     m_medianMean.append(record.metrics.timeS, NAN);
-    m_possible.push_back(record.meanModelCouldExist);
+    m_attainable.push_back(record.averagedModelAttainable);
 
-    // The newest two medians may still change; a stretch between a possible and an impossible mean is grey.
+    // The last two medians may still change. A segment between an attainable and an unattainable point is gray.
     const std::size_t count = m_rawMean.size();
     for (std::size_t i = count > 3 ? count - 3 : 0; i < count; ++i) {
         m_medianMean.setValue(i, medianOfFive(m_rawMean, i));
     }
     const double timeS = m_rawMean.at(count - 1).x();
-    m_mean.buffer.append(timeS, NAN);
-    m_collected.buffer.append(timeS, NAN);
+    m_averaged.buffer.append(timeS, NAN);
+    m_unattainable.buffer.append(timeS, NAN);
     for (std::size_t i = count > 4 ? count - 4 : 0; i < count; ++i) {
-        const bool greyHere = !m_possible[i];
-        const bool greyBeside = (i > 0 && !m_possible[i - 1]) || (i + 1 < count && !m_possible[i + 1]);
-        m_mean.buffer.setValue(i, greyHere ? NAN : m_medianMean.at(i).y());
-        m_collected.buffer.setValue(i, greyHere || greyBeside ? m_medianMean.at(i).y() : NAN);
+        const bool grayHere = !m_attainable[i];
+        const bool grayBeside = (i > 0 && !m_attainable[i - 1]) || (i + 1 < count && !m_attainable[i + 1]);
+        m_averaged.buffer.setValue(i, grayHere ? NAN : m_medianMean.at(i).y());
+        m_unattainable.buffer.setValue(i, grayHere || grayBeside ? m_medianMean.at(i).y() : NAN);
     }
 }
 
-void AccuracyChart::takeBalanced(const gossip::Record& record)
+void AccuracyChart::appendBalanced(const gossip::Record& record)
 {
     const auto balanced = gossip::attainableAccuracy(record, gossip::Metric::balancedAccuracy);
-    if (balanced && goesByBalanced()) {
+    if (balanced && usesBalancedAccuracy()) {
         m_balanced.buffer.append(record.metrics.timeS, 100.0 * *balanced);
     }
 }
 
-void AccuracyChart::takeWorkers(const gossip::Record& record)
+void AccuracyChart::appendWorkers(const gossip::Record& record)
 {
     double lowest = NAN;
     double highest = NAN;
@@ -156,39 +156,39 @@ void AccuracyChart::takeWorkers(const gossip::Record& record)
         m_workerBand.append(metrics.timeS, lowest, highest);
     }
     if (metrics.workerAccuracyMean) {
-        m_own.buffer.append(metrics.timeS, 100.0 * *metrics.workerAccuracyMean);
+        m_local.buffer.append(metrics.timeS, 100.0 * *metrics.workerAccuracyMean);
     } else if (count > 0) {
-        m_own.buffer.append(metrics.timeS, sum / count);
+        m_local.buffer.append(metrics.timeS, sum / count);
     }
 }
 
-void AccuracyChart::takeIslands(const gossip::Record& record)
+void AccuracyChart::appendIslands(const gossip::Record& record)
 {
     if (!record.metrics.testAccuracy && record.groups.empty()) {
         return;
     }
-    // More islands than dashes can tell apart (`isolated`: every worker is one): the workers' band shows them.
+    // With more islands than dash styles (in `isolated` every worker is an island), only the workers' band shows them.
     const bool drawable = record.groups.size() <= m_islands.size();
     std::vector<bool> present(m_islands.size(), false);
     const std::vector<std::string> names = gossip::islandNames(record.groups, scenario());
     for (std::size_t island = 0; drawable && island < names.size(); ++island) {
         const std::string& name = names[island];
-        auto found = std::find(m_islandGroups.begin(), m_islandGroups.end(), name);
-        if (found == m_islandGroups.end() && m_islandGroups.size() == m_islands.size()) {
-            // A new cut along other lines takes over the oldest line that is not in use now.
-            for (std::size_t i = 0; i < m_islands.size() && found == m_islandGroups.end(); ++i) {
+        auto found = std::find(m_islandNames.begin(), m_islandNames.end(), name);
+        if (found == m_islandNames.end() && m_islandNames.size() == m_islands.size()) {
+            // An island of a new, different partition reuses the first curve that is currently unused.
+            for (std::size_t i = 0; i < m_islands.size() && found == m_islandNames.end(); ++i) {
                 if (!present[i] && !m_islands[i]->buffer.newest()) {
-                    found = m_islandGroups.begin() + std::ptrdiff_t(i);
+                    found = m_islandNames.begin() + std::ptrdiff_t(i);
                 }
             }
-            if (found == m_islandGroups.end()) {
+            if (found == m_islandNames.end()) {
                 continue;
             }
             *found = name;
-        } else if (found == m_islandGroups.end()) {
-            found = m_islandGroups.insert(found, name);
+        } else if (found == m_islandNames.end()) {
+            found = m_islandNames.insert(found, name);
         }
-        const auto index = std::size_t(found - m_islandGroups.begin());
+        const auto index = std::size_t(found - m_islandNames.begin());
         m_islands[index]->label = islandLabel(name);
         m_islands[index]->buffer.append(record.metrics.timeS, 100.0 * record.groups[island].testAccuracy);
         present[index] = true;
@@ -206,12 +206,12 @@ QString AccuracyChart::islandLabel(const std::string& name) const
     return few ? tr("%1 only").arg(QString::fromStdString(name)) : islandText(name);
 }
 
-void AccuracyChart::forget()
+void AccuracyChart::clearData()
 {
     m_rawMean.clear();
     m_medianMean.clear();
-    m_possible.clear();
-    m_islandGroups.clear();
+    m_attainable.clear();
+    m_islandNames.clear();
     setFixedRange(0.0, 100.0, {0.0, 25.0, 50.0, 75.0, 100.0});
 }
 
@@ -235,8 +235,8 @@ QString AccuracyChart::valueText(double value) const
 
 QStringList AccuracyChart::labelsToReserve() const
 {
-    QStringList labels{m_mean.label, m_collected.label, m_own.label};
-    if (goesByBalanced()) {
+    QStringList labels{m_averaged.label, m_unattainable.label, m_local.label};
+    if (usesBalancedAccuracy()) {
         labels.append(m_balanced.label);
     }
     for (const auto& [name, workers] : scenario().workers.groups) {

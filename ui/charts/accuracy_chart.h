@@ -9,28 +9,30 @@
 
 namespace gossip::ui {
 
-/// Accuracy over time: the mean model, the workers' own models and, while the network is cut, each island's mean model.
+/// Plots accuracy over time for the averaged model, the local models and, during a network partition, each island's
+/// averaged model.
 ///
-/// While nobody could have formed the mean over all workers its line is grey and says so: it would look healthy
-/// though no plant has such a model. Where the goal is one in balanced accuracy that has a line, too, always of models
-/// that somebody could have.
+/// While the workers could not really form the average of all models, its curve is gray and labeled accordingly.
+/// Otherwise it would look healthy although no site has such a model. If the target is a balanced accuracy, that metric
+/// gets its own curve, which always refers to attainable models.
 class AccuracyChart : public TimeChart {
     Q_OBJECT
 public:
-    /// Of the islands' lines; the names beside them show a sample of each.
+    /// The pen styles of the island curves. Each curve's label shows a sample of its style.
     static constexpr std::array kIslandPens{Qt::DashLine, Qt::DotLine, Qt::DashDotLine, Qt::DashDotDotLine};
 
     explicit AccuracyChart(TimeAxis* axis, QWidget* parent = nullptr);
 
-    /// Test pictures that the limit of one plant is counted on; null: all classes count the same.
+    /// Sets the dataset whose test images determine the single-site limit. If it is null, all classes have equal
+    /// weight.
     void setDataset(const gossip::DatasetPtr& dataset);
-    /// Goal and limit of one plant; not while somebody is to guess without them.
+    /// Shows or hides the target and single-site limit lines. They are hidden while a student makes a prediction.
     void setReferencesShown(bool shown);
 
 protected:
     void configure() override;
-    void take(const gossip::RunUpdate& update) override;
-    void forget() override;
+    void appendData(const gossip::RunUpdate& update) override;
+    void clearData() override;
     [[nodiscard]] QString title() const override;
     [[nodiscard]] QString emptyText() const override;
     [[nodiscard]] bool isMeasured() const override { return scenario().workload == gossip::Workload::training; }
@@ -38,12 +40,12 @@ protected:
     [[nodiscard]] QStringList labelsToReserve() const override;
 
 private:
-    void takeMean(const gossip::Record& record);
-    void takeBalanced(const gossip::Record& record);
-    void takeWorkers(const gossip::Record& record);
-    void takeIslands(const gossip::Record& record);
+    void appendAveraged(const gossip::Record& record);
+    void appendBalanced(const gossip::Record& record);
+    void appendWorkers(const gossip::Record& record);
+    void appendIslands(const gossip::Record& record);
     void updateReferences();
-    [[nodiscard]] bool goesByBalanced() const
+    [[nodiscard]] bool usesBalancedAccuracy() const
     {
         return scenario().evaluation.metric == gossip::Metric::balancedAccuracy;
     }
@@ -51,17 +53,17 @@ private:
 
     gossip::DatasetPtr m_dataset;
     bool m_referencesShown = true;
-    SeriesBuffer m_rawMean;  // all evaluations, whoever could have formed that model
+    SeriesBuffer m_rawMean;  // All evaluations of the averaged model, attainable or not.
     SeriesBuffer m_medianMean;
-    std::vector<bool> m_possible;  // beside m_rawMean
+    std::vector<bool> m_attainable;  // Parallel to m_rawMean.
     ChartBand& m_workerBand;
     ChartLine& m_raw;
-    ChartLine& m_own;
-    ChartLine& m_collected;
-    ChartLine& m_mean;
-    ChartLine& m_balanced;  ///< where goals go by it
+    ChartLine& m_local;
+    ChartLine& m_unattainable;
+    ChartLine& m_averaged;
+    ChartLine& m_balanced;  ///< Used only if the target metric is balanced accuracy.
     std::vector<ChartLine*> m_islands;
-    std::vector<std::string> m_islandGroups;  // group that a line of m_islands shows
+    std::vector<std::string> m_islandNames;  // The island that each curve in m_islands shows.
 };
 
 }  // namespace gossip::ui

@@ -9,13 +9,13 @@ namespace gossip::ui {
 namespace {
 
 constexpr std::array kMantissas{1.0, 2.0, 5.0, 10.0};
-constexpr double kSlack = 1e-9;  // relative; keeps 0.3 / 0.1 from counting as more than 3
-constexpr int kIntervals = 4;    // five lines with both ends
+constexpr double kTickTolerance = 1e-9;  // Relative tolerance, so that 0.3 / 0.1 does not count as more than 3.
+constexpr int kAxisIntervals = 4;        // Five grid lines, including both ends.
 
-std::vector<double> oneTwoFive(double low, double high)
+std::vector<double> oneTwoFiveTicks(double low, double high)
 {
     std::vector<double> values;
-    for (double value = niceStep(low); value <= high * (1.0 + kSlack); value = niceStep(value * 1.5)) {
+    for (double value = niceStep(low); value <= high * (1.0 + kTickTolerance); value = niceStep(value * 1.5)) {
         values.push_back(value);
     }
     return values;
@@ -27,7 +27,7 @@ double niceStep(double least)
 {
     const double decade = std::pow(10.0, std::floor(std::log10(least)));
     for (const double mantissa : kMantissas) {
-        if (mantissa * decade >= least * (1.0 - kSlack)) {
+        if (mantissa * decade >= least * (1.0 - kTickTolerance)) {
             return mantissa * decade;
         }
     }
@@ -38,7 +38,7 @@ double niceStepBelow(double most)
 {
     const double decade = std::pow(10.0, std::floor(std::log10(most)));
     for (auto mantissa = kMantissas.rbegin(); mantissa != kMantissas.rend(); ++mantissa) {
-        if (*mantissa * decade <= most * (1.0 + kSlack)) {
+        if (*mantissa * decade <= most * (1.0 + kTickTolerance)) {
             return *mantissa * decade;
         }
     }
@@ -52,10 +52,10 @@ std::vector<double> linearTicks(double low, double high, int maxLines)
         return ticks;
     }
     double step = niceStep((high - low) / maxLines);
-    if (std::floor(high / step + kSlack) - std::ceil(low / step - kSlack) + 1 > maxLines) {
+    if (std::floor(high / step + kTickTolerance) - std::ceil(low / step - kTickTolerance) + 1 > maxLines) {
         step = niceStep(step * 1.5);
     }
-    for (double i = std::ceil(low / step - kSlack); i * step <= high + step * kSlack; i += 1.0) {
+    for (double i = std::ceil(low / step - kTickTolerance); i * step <= high + step * kTickTolerance; i += 1.0) {
         ticks.push_back(i * step);
     }
     return ticks;
@@ -63,12 +63,12 @@ std::vector<double> linearTicks(double low, double high, int maxLines)
 
 std::vector<double> logTicks(double low, double high, int maxLines)
 {
-    std::vector<double> ticks = oneTwoFive(low, high);
+    std::vector<double> ticks = oneTwoFiveTicks(low, high);
     if (int(ticks.size()) <= maxLines) {
         return ticks;
     }
-    const double first = std::ceil(std::log10(low) - kSlack);
-    const double last = std::floor(std::log10(high) + kSlack);
+    const double first = std::ceil(std::log10(low) - kTickTolerance);
+    const double last = std::floor(std::log10(high) + kTickTolerance);
     const double stride = std::max(1.0, std::ceil((last - first + 1.0) / maxLines));
     ticks.clear();
     for (double power = first; power <= last; power += stride) {
@@ -80,15 +80,15 @@ std::vector<double> logTicks(double low, double high, int maxLines)
 void SteppedRange::growTo(double low, double high)
 {
     if (m_empty) {
-        return settleTo(low, high);
+        return fitTo(low, high);
     }
     if (low >= m_low && high <= m_high) {
         return;
     }
-    settleTo(std::min(low, m_low), std::max(high, m_high));
+    fitTo(std::min(low, m_low), std::max(high, m_high));
 }
 
-void SteppedRange::settleTo(double low, double high)
+void SteppedRange::fitTo(double low, double high)
 {
     m_empty = false;
     if (m_scale == Scale::logarithmic) {
@@ -100,9 +100,9 @@ void SteppedRange::settleTo(double low, double high)
         return;
     }
     const double below = std::min(low, 0.0);
-    const double step = niceStep(std::max(high - below, 1e-12) / kIntervals);
-    m_low = below < 0.0 ? step * std::floor(below / step + kSlack) : 0.0;
-    m_high = step * std::max(1.0, std::ceil(high / step - kSlack));
+    const double step = niceStep(std::max(high - below, 1e-12) / kAxisIntervals);
+    m_low = below < 0.0 ? step * std::floor(below / step + kTickTolerance) : 0.0;
+    m_high = step * std::max(1.0, std::ceil(high / step - kTickTolerance));
 }
 
 void SteppedRange::clear()

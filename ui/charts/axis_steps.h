@@ -5,35 +5,36 @@
 
 namespace gossip::ui {
 
-/// The smallest of 1, 2, 5 × 10^k that is not below \p least. \p least > 0.
+/// Returns the smallest value of the form {1, 2, 5} × 10^k that is not below \p least, which must be positive.
 double niceStep(double least);
 
-/// The largest of 1, 2, 5 × 10^k that is not above \p most. \p most > 0.
+/// Returns the largest value of the form {1, 2, 5} × 10^k that is not above \p most, which must be positive.
 double niceStepBelow(double most);
 
-/// Multiples of a 1-2-5 step between two values, at most \p maxLines of them.
+/// Returns at most \p maxLines ticks between \p low and \p high, at multiples of a 1-2-5 step.
 std::vector<double> linearTicks(double low, double high, int maxLines);
 
-/// Values 1, 2, 5 × 10^k between two positive values; whole decades, then every n-th, when those are more than \p
-/// maxLines.
+/// Returns the ticks {1, 2, 5} × 10^k between two positive values. If there are more than \p maxLines, returns only the
+/// powers of ten, or every n-th of them.
 std::vector<double> logTicks(double low, double high, int maxLines);
 
-/// Range of a value axis: grows in 1-2-5 steps as soon as the data ask for it, shrinks only when told that all is at
-/// rest.
+/// The range of a value axis. It grows in 1-2-5 steps as soon as the data requires it, and shrinks only when fitTo() is
+/// called.
 class SteppedRange {
 public:
     enum class Scale { linear, logarithmic };
 
     explicit SteppedRange(Scale scale = Scale::linear) : m_scale(scale), m_low(scale == Scale::linear ? 0.0 : 0.1) {}
 
-    /// Makes room for data between two values; linear ranges always have 0 in them. Logarithmic: \p low > 0.
+    /// Extends the range to include the given interval. A linear range always includes 0; a logarithmic one requires
+    /// \p low > 0.
     void growTo(double low, double high);
-    /// Fits the range to the data, smaller too.
-    void settleTo(double low, double high);
+    /// Fits the range to the given interval, shrinking it if possible.
+    void fitTo(double low, double high);
     void clear();
 
     [[nodiscard]] Scale scale() const { return m_scale; }
-    [[nodiscard]] bool isEmpty() const { return m_empty; }  ///< nothing was seen yet that it can show
+    [[nodiscard]] bool isEmpty() const { return m_empty; }  ///< True until the range has been fitted to data.
     [[nodiscard]] double low() const { return m_low; }
     [[nodiscard]] double high() const { return m_high; }
     [[nodiscard]] std::vector<double> ticks(int maxLines) const;

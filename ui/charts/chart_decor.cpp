@@ -14,18 +14,18 @@
 namespace gossip::ui {
 namespace {
 
-constexpr int kSmall = 12;       // px: ticks, names at line ends
-constexpr double kMargin = 4.0;  // px between plot, sample and name
+constexpr int kChartLabelFontPx = 12;      // Tick labels and curve labels.
+constexpr double kChartLabelMargin = 4.0;  // Pixels between plot, line sample and label.
 constexpr double kPxPerTick = 90.0;
-constexpr int kStripText = 11;       // px
-constexpr double kLeastName = 24.0;  // px: less shows no letter
+constexpr int kStripFontPx = 11;
+constexpr double kMinStripLabelWidth = 24.0;  // Pixels; a narrower label would show no letter.
 
-QFont scaled(int px, double scale, bool bold = false)
+QFont chartFont(int px, double scale, bool bold = false)
 {
-    return plainFont(int(std::lround(px * scale)), bold);
+    return unscaledFont(int(std::lround(px * scale)), bold);
 }
 
-QColor translucent(QColor color, double alpha)
+QColor colorWithAlpha(QColor color, double alpha)
 {
     color.setAlphaF(float(alpha));
     return color;
@@ -48,7 +48,7 @@ QColor faultColor(FaultKind kind)
 
 }  // namespace
 
-double ChartFrame::share(double value) const
+double ChartFrame::heightFraction(double value) const
 {
     if (range->scale() == SteppedRange::Scale::linear) {
         return (value - range->low()) / (range->high() - range->low());
@@ -59,8 +59,8 @@ double ChartFrame::share(double value) const
     return std::log(value / range->low()) / std::log(range->high() / range->low());
 }
 
-void drawValuesAt(double x, const QRectF& plot, double scale, QPainter& painter, const QString& heading,
-                  const std::vector<HoverValue>& values, const QStringList& notes)
+void drawHoverReadout(double x, const QRectF& plot, double scale, QPainter& painter, const QString& heading,
+                      const std::vector<HoverValue>& values, const QStringList& notes)
 {
     painter.setPen(QPen(theme().muted, 1));
     painter.drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
@@ -69,9 +69,9 @@ void drawValuesAt(double x, const QRectF& plot, double scale, QPainter& painter,
         painter.setPen(QPen(value.pen.color(), 1.6 * scale));
         painter.drawEllipse(value.at, 3.5 * scale, 3.5 * scale);
     }
-    painter.setFont(scaled(kSmall, scale));
+    painter.setFont(chartFont(kChartLabelFontPx, scale));
     const QFontMetricsF metrics(painter.font());
-    const double textLeft = (ChartDecor::kSample + 6) * scale;
+    const double textLeft = (ChartDecor::kLineSampleLength + 6) * scale;
     double width = metrics.horizontalAdvance(heading);
     for (const HoverValue& value : values) {
         width = std::max(width, metrics.horizontalAdvance(value.text) + textLeft);
@@ -96,7 +96,7 @@ void drawValuesAt(double x, const QRectF& plot, double scale, QPainter& painter,
     for (const HoverValue& value : values) {
         painter.setPen(value.pen);
         painter.drawLine(QPointF(line.left(), line.center().y()),
-                         QPointF(line.left() + ChartDecor::kSample * scale, line.center().y()));
+                         QPointF(line.left() + ChartDecor::kLineSampleLength * scale, line.center().y()));
         write(line.adjusted(textLeft, 0, 0, 0), theme().ink, value.text);
     }
     for (const QString& note : notes) {
@@ -104,34 +104,34 @@ void drawValuesAt(double x, const QRectF& plot, double scale, QPainter& painter,
     }
 }
 
-void ChartDecor::ground()
+void ChartDecor::drawBackground()
 {
-    m_painter.fillRect(m_frame.all, theme().panel);
+    m_painter.fillRect(m_frame.viewRect, theme().panel);
 }
 
-void ChartDecor::title(const QString& quantity, const QString& clock)
+void ChartDecor::drawTitle(const QString& quantity, const QString& clock)
 {
     const double scale = m_frame.scale;
-    const QFont bold = scaled(13, scale, true);
-    const QRectF line(m_frame.all.left() + 12 * scale, m_frame.all.top() + 6 * scale, m_frame.all.width() - 24 * scale,
-                      20 * scale);
+    const QFont bold = chartFont(13, scale, true);
+    const QRectF line(m_frame.viewRect.left() + 12 * scale, m_frame.viewRect.top() + 6 * scale,
+                      m_frame.viewRect.width() - 24 * scale, 20 * scale);
     m_painter.setFont(bold);
     m_painter.setPen(theme().ink);
     m_painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter, quantity);
     const QRectF rest = line.adjusted(QFontMetricsF(bold).horizontalAdvance(quantity) + 20 * scale, 0, 0, 0);
-    m_painter.setFont(scaled(kSmall, scale));
+    m_painter.setFont(chartFont(kChartLabelFontPx, scale));
     m_painter.setPen(theme().muted);
     const QFontMetricsF metrics(m_painter.font());
     m_painter.drawText(rest, Qt::AlignLeft | Qt::AlignVCenter, metrics.elidedText(clock, Qt::ElideRight, rest.width()));
 }
 
-void ChartDecor::bands(const std::vector<FaultBand>& bands, const std::vector<FaultMark>& marks,
-                       const std::function<QString(int)>& workerName)
+void ChartDecor::drawFaults(const std::vector<FaultBand>& bands, const std::vector<FaultMark>& marks,
+                            const std::function<QString(int)>& workerName)
 {
     m_painter.save();
-    const double above = kStrip * m_frame.scale;
+    const double above = kStripHeight * m_frame.scale;
     m_painter.setClipRect(m_frame.plot.adjusted(-1, -above, 1, 0));
-    for (const FaultStretch& one : stackedStretches(bands, m_frame.newestS)) {
+    for (const ChartFaultStrip& one : layOutFaultStrips(bands, m_frame.newestS)) {
         if (one.endS < m_frame.fromS || one.beginS > m_frame.toS) {
             continue;
         }
@@ -139,53 +139,54 @@ void ChartDecor::bands(const std::vector<FaultBand>& bands, const std::vector<Fa
         for (const int worker : one.workers) {
             workers << workerName(worker);
         }
-        strip(one, faultName(one.kind, workers.join(tr(", ", "between names"))));
+        drawStrip(one, faultName(one.kind, workers.join(tr(", ", "between names"))));
     }
     for (const FaultMark& one : marks) {
-        mark(one);
+        drawMark(one);
     }
     m_painter.restore();
 }
 
-void ChartDecor::strip(const FaultStretch& stretch, const QString& name)
+void ChartDecor::drawStrip(const ChartFaultStrip& stretch, const QString& name)
 {
     const double scale = m_frame.scale;
     const QColor color = faultColor(stretch.kind);
     const double left = std::max(m_frame.x(stretch.beginS), m_frame.plot.left() - 1.0);
     const double right = std::max(left + 2.0, m_frame.x(stretch.endS));
-    const QRectF place(left, m_frame.plot.top() + (stretch.row - 1) * kStrip * scale, right - left,
-                       (kStrip - 1.0) * scale);
-    m_painter.fillRect(place, theme().panel);  // lines and grid do not shine through the name
-    m_painter.fillRect(place, translucent(color, theme().dark ? 0.30 : 0.18));
+    const QRectF place(left, m_frame.plot.top() + (stretch.row - 1) * kStripHeight * scale, right - left,
+                       (kStripHeight - 1.0) * scale);
+    m_painter.fillRect(place, theme().panel);  // An opaque base keeps curves and grid from showing through the label.
+    m_painter.fillRect(place, colorWithAlpha(color, theme().dark ? 0.30 : 0.18));
     m_painter.fillRect(QRectF(place.topLeft(), QSizeF(std::min(3.0 * scale, place.width()), place.height())), color);
     if (stretch.kind == FaultKind::partition) {
         m_painter.setPen(QPen(color, 2.0 * scale, Qt::DashLine, Qt::FlatCap));
         m_painter.drawLine(place.bottomLeft(), QPointF(left, m_frame.plot.bottom()));
     } else {
-        hairline(left, place.bottom(), translucent(color, 0.6));
+        drawHairline(left, place.bottom(), colorWithAlpha(color, 0.6));
     }
     if (stretch.endS < m_frame.newestS) {
-        hairline(right, place.bottom(), translucent(color, 0.6));
+        drawHairline(right, place.bottom(), colorWithAlpha(color, 0.6));
     }
-    const QRectF room = place.adjusted(6.0 * scale, 0, -2.0 * scale, 0);
-    m_painter.setFont(scaled(kStripText, scale));
+    const QRectF textRect = place.adjusted(6.0 * scale, 0, -2.0 * scale, 0);
+    m_painter.setFont(chartFont(kStripFontPx, scale));
     const QFontMetricsF metrics(m_painter.font());
-    if (room.width() > kLeastName * scale) {
+    if (textRect.width() > kMinStripLabelWidth * scale) {
         m_painter.setPen(theme().ink);
-        m_painter.drawText(room, Qt::AlignLeft | Qt::AlignVCenter,
-                           metrics.elidedText(name, Qt::ElideRight, room.width()));
+        m_painter.drawText(textRect, Qt::AlignLeft | Qt::AlignVCenter,
+                           metrics.elidedText(name, Qt::ElideRight, textRect.width()));
     }
 }
 
-/// Down to the time axis. Whole pixels: a long line costs fifty times as much where its edges are smoothed.
-void ChartDecor::hairline(double x, double top, const QColor& color)
+/// Draws a vertical line down to the time axis. It is aligned to whole pixels because an antialiased long line costs
+/// fifty times as much.
+void ChartDecor::drawHairline(double x, double top, const QColor& color)
 {
     const int width = std::max(1, int(std::lround(m_frame.scale)));
     m_painter.fillRect(QRect(int(std::lround(x)) - width / 2, int(top), width, int(m_frame.plot.bottom() - top)),
                        color);
 }
 
-void ChartDecor::mark(const FaultMark& mark)
+void ChartDecor::drawMark(const FaultMark& mark)
 {
     const double x = m_frame.x(mark.timeS);
     const double size = 5 * m_frame.scale;
@@ -196,27 +197,27 @@ void ChartDecor::mark(const FaultMark& mark)
     m_painter.drawPolygon(QPolygonF({top, top + QPointF(size, 1.8 * size), top + QPointF(-size, 1.8 * size)}));
 }
 
-void ChartDecor::grid(const std::vector<double>& ticks, const std::function<QString(double)>& text)
+void ChartDecor::drawGrid(const std::vector<double>& ticks, const std::function<QString(double)>& text)
 {
     const QRectF& plot = m_frame.plot;
-    m_painter.setFont(scaled(kSmall, m_frame.scale));
+    m_painter.setFont(chartFont(kChartLabelFontPx, m_frame.scale));
     for (const double tick : ticks) {
-        const double y = std::round(m_frame.y(tick)) + 0.5;  // hairlines sharp
+        const double y = std::round(m_frame.y(tick)) + 0.5;  // Centered on a pixel to keep the line sharp.
         m_painter.setPen(QPen(theme().grid, 1));
         m_painter.drawLine(QPointF(plot.left(), y), QPointF(plot.right(), y));
         m_painter.setPen(theme().muted);
-        m_painter.drawText(QRectF(m_frame.all.left(), y - 10 * m_frame.scale, plot.left() - m_frame.all.left() - 6,
-                                  20 * m_frame.scale),
+        m_painter.drawText(QRectF(m_frame.viewRect.left(), y - 10 * m_frame.scale,
+                                  plot.left() - m_frame.viewRect.left() - 6, 20 * m_frame.scale),
                            Qt::AlignRight | Qt::AlignVCenter, text(tick));
     }
 }
 
-void ChartDecor::timeTicks()
+void ChartDecor::drawTimeTicks()
 {
     const QRectF& plot = m_frame.plot;
-    const int most = std::max(2, int(plot.width() / (kPxPerTick * m_frame.scale)));
-    m_painter.setFont(scaled(kSmall, m_frame.scale));
-    for (const double tick : linearTicks(m_frame.fromS, m_frame.toS, most)) {
+    const int maxTicks = std::max(2, int(plot.width() / (kPxPerTick * m_frame.scale)));
+    m_painter.setFont(chartFont(kChartLabelFontPx, m_frame.scale));
+    for (const double tick : linearTicks(m_frame.fromS, m_frame.toS, maxTicks)) {
         const double x = std::round(m_frame.x(tick)) + 0.5;
         m_painter.setPen(QPen(theme().border, 1));
         m_painter.drawLine(QPointF(x, plot.bottom()), QPointF(x, plot.bottom() + 3));
@@ -226,7 +227,7 @@ void ChartDecor::timeTicks()
     }
 }
 
-void ChartDecor::referenceLine(double value, const QPen& pen)
+void ChartDecor::drawReferenceLine(double value, const QPen& pen)
 {
     const double y = m_frame.y(value);
     if (!m_frame.plot.adjusted(0, -1, 0, 1).contains(m_frame.plot.left(), y)) {
@@ -236,40 +237,41 @@ void ChartDecor::referenceLine(double value, const QPen& pen)
     m_painter.drawLine(QPointF(m_frame.plot.left(), y), QPointF(m_frame.plot.right(), y));
 }
 
-void ChartDecor::endLabels(std::vector<EndLabel> labels)
+void ChartDecor::drawEndLabels(std::vector<EndLabel> labels)
 {
     const double scale = m_frame.scale;
     const QRectF& plot = m_frame.plot;
-    const auto ended = std::stable_partition(labels.begin(), labels.end(), [](const EndLabel& l) { return l.goesOn; });
-    endedLabels({ended, labels.end()});
+    const auto ended =
+        std::stable_partition(labels.begin(), labels.end(), [](const EndLabel& l) { return l.isOngoing; });
+    drawEndedCurveLabels({ended, labels.end()});
     labels.erase(ended, labels.end());
     std::vector<double> wanted;
     for (const EndLabel& label : labels) {
         wanted.push_back(label.anchor.y());
     }
     const std::vector<double> places = placeLabels(wanted, kLabelGap * scale, plot.top(), plot.bottom());
-    m_painter.setFont(scaled(kSmall, scale));
+    m_painter.setFont(chartFont(kChartLabelFontPx, scale));
     const QFontMetricsF metrics(m_painter.font());
     for (std::size_t i = 0; i < places.size(); ++i) {
         const EndLabel& label = labels[i];
-        const double left = plot.right() + kMargin * scale;
+        const double left = plot.right() + kChartLabelMargin * scale;
         if (std::abs(places[i] - label.anchor.y()) > 3 || plot.right() - label.anchor.x() > 6) {
-            m_painter.setPen(QPen(translucent(theme().muted, 0.6), 1));
+            m_painter.setPen(QPen(colorWithAlpha(theme().muted, 0.6), 1));
             m_painter.drawLine(label.anchor, QPointF(plot.right(), label.anchor.y()));
             m_painter.drawLine(QPointF(plot.right(), label.anchor.y()), QPointF(left, places[i]));
         }
         m_painter.setPen(label.pen);
-        m_painter.drawLine(QPointF(left, places[i]), QPointF(left + kSample * scale, places[i]));
-        const double textLeft = left + (kSample + kMargin) * scale;
+        m_painter.drawLine(QPointF(left, places[i]), QPointF(left + kLineSampleLength * scale, places[i]));
+        const double textLeft = left + (kLineSampleLength + kChartLabelMargin) * scale;
         m_painter.setPen(theme().ink);
-        m_painter.drawText(QRectF(textLeft, places[i] - 10 * scale, m_frame.all.right() - textLeft, 20 * scale),
+        m_painter.drawText(QRectF(textLeft, places[i] - 10 * scale, m_frame.viewRect.right() - textLeft, 20 * scale),
                            Qt::AlignLeft | Qt::AlignVCenter,
-                           metrics.elidedText(label.text, Qt::ElideRight, m_frame.all.right() - textLeft));
+                           metrics.elidedText(label.text, Qt::ElideRight, m_frame.viewRect.right() - textLeft));
     }
 }
 
-/// Names of lines that ended, beside where they did.
-void ChartDecor::endedLabels(const std::vector<EndLabel>& labels)
+/// Draws the labels of curves that have ended, next to their last points.
+void ChartDecor::drawEndedCurveLabels(const std::vector<EndLabel>& labels)
 {
     const double scale = m_frame.scale;
     const QRectF& plot = m_frame.plot;
@@ -278,30 +280,31 @@ void ChartDecor::endedLabels(const std::vector<EndLabel>& labels)
         wanted.push_back(label.anchor.y());
     }
     const std::vector<double> places = placeLabels(wanted, kLabelGap * scale, plot.top(), plot.bottom());
-    m_painter.setFont(scaled(kSmall, scale));
+    m_painter.setFont(chartFont(kChartLabelFontPx, scale));
     const QFontMetricsF metrics(m_painter.font());
     for (std::size_t i = 0; i < places.size(); ++i) {
         const QSizeF size(metrics.horizontalAdvance(labels[i].text) + 4 * scale, metrics.height());
-        const double right = labels[i].anchor.x() + kMargin * scale;
-        const double left =
-            right + size.width() <= plot.right() ? right : labels[i].anchor.x() - kMargin * scale - size.width();
+        const double right = labels[i].anchor.x() + kChartLabelMargin * scale;
+        const double left = right + size.width() <= plot.right()
+                                ? right
+                                : labels[i].anchor.x() - kChartLabelMargin * scale - size.width();
         if (left < plot.left()) {
-            continue;  // it would cover the axis
+            continue;  // The label would cover the axis.
         }
         const QRectF box(QPointF(left, places[i] - size.height() / 2), size);
-        m_painter.fillRect(box, translucent(theme().panel, 0.75));
+        m_painter.fillRect(box, colorWithAlpha(theme().panel, 0.75));
         m_painter.setPen(theme().muted);
         m_painter.drawText(box, Qt::AlignCenter, labels[i].text);
     }
 }
 
-void ChartDecor::hover(double timeS, const std::vector<HoverValue>& values, const QStringList& notes)
+void ChartDecor::drawHover(double timeS, const std::vector<HoverValue>& values, const QStringList& notes)
 {
-    drawValuesAt(m_frame.x(timeS), m_frame.plot, m_frame.scale, m_painter,
-                 tr("%1 s").arg(QLocale().toString(timeS, 'f', 1)), values, notes);
+    drawHoverReadout(m_frame.x(timeS), m_frame.plot, m_frame.scale, m_painter,
+                     tr("%1 s").arg(QLocale().toString(timeS, 'f', 1)), values, notes);
 }
 
-void ChartDecor::moment(double timeS)
+void ChartDecor::drawMomentMarker(double timeS)
 {
     const double size = 5 * m_frame.scale;
     const QPointF top(m_frame.x(timeS), m_frame.plot.top());
@@ -311,20 +314,21 @@ void ChartDecor::moment(double timeS)
     m_painter.drawPolygon(QPolygonF({top, top + QPointF(size, -1.4 * size), top + QPointF(-size, -1.4 * size)}));
 }
 
-void ChartDecor::emptyText(const QString& text)
+void ChartDecor::drawPlaceholder(const QString& text)
 {
-    m_painter.setFont(scaled(13, m_frame.scale));
+    m_painter.setFont(chartFont(13, m_frame.scale));
     constexpr int kFlags = Qt::AlignCenter | Qt::TextWordWrap;
-    const QRectF room = m_frame.plot.adjusted(12, 0, -12, 0);
-    m_painter.fillRect(m_painter.boundingRect(room, kFlags, text).adjusted(-8, -2, 8, 2),
-                       theme().panel);  // over the grid
+    const QRectF textRect = m_frame.plot.adjusted(12, 0, -12, 0);
+    m_painter.fillRect(m_painter.boundingRect(textRect, kFlags, text).adjusted(-8, -2, 8, 2),
+                       theme().panel);  // Hides the grid behind the text.
     m_painter.setPen(theme().muted);
-    m_painter.drawText(room, kFlags, text);
+    m_painter.drawText(textRect, kFlags, text);
 }
 
 double ChartDecor::labelWidth(const QString& text, double scale)
 {
-    return QFontMetricsF(scaled(kSmall, scale)).horizontalAdvance(text) + (kSample + 3 * kMargin) * scale;
+    return QFontMetricsF(chartFont(kChartLabelFontPx, scale)).horizontalAdvance(text) +
+           (kLineSampleLength + 3 * kChartLabelMargin) * scale;
 }
 
 QString ChartDecor::faultName(FaultKind kind, const QString& workers)

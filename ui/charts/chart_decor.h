@@ -16,9 +16,9 @@ class QPainter;
 
 namespace gossip::ui {
 
-/// Where things are in a chart at one moment, in px of the view.
+/// The geometry of a chart for one frame: maps times and values to pixel coordinates of the view.
 struct ChartFrame {
-    QRectF all;
+    QRectF viewRect;
     QRectF plot;
     double fromS = 0.0;
     double toS = 1.0;
@@ -28,66 +28,69 @@ struct ChartFrame {
 
     [[nodiscard]] double x(double timeS) const { return plot.left() + (timeS - fromS) / (toS - fromS) * plot.width(); }
     [[nodiscard]] double timeAt(double px) const { return fromS + (px - plot.left()) / plot.width() * (toS - fromS); }
-    /// Share of the range's height, 0 at the bottom; NaN for what the scale cannot show.
-    [[nodiscard]] double share(double value) const;
-    [[nodiscard]] double y(double value) const { return plot.bottom() - share(value) * plot.height(); }
+    /// Returns the position of \p value in the range, from 0 at the bottom to 1 at the top, or NaN if the scale cannot
+    /// show it.
+    [[nodiscard]] double heightFraction(double value) const;
+    [[nodiscard]] double y(double value) const { return plot.bottom() - heightFraction(value) * plot.height(); }
 };
 
-/// A name beside the end of what it names.
+/// A label drawn at the end of a curve, in place of a legend.
 struct EndLabel {
     QString text;
-    QPen pen;            ///< of the sample
-    QPointF anchor;      ///< end of the line [px]
-    bool goesOn = true;  ///< false: the line ended there, and its name stands there
+    QPen pen;               ///< The pen of the line sample next to the text.
+    QPointF anchor;         ///< The end of the curve, in pixels.
+    bool isOngoing = true;  ///< If false, the curve has ended and the label is drawn at the anchor.
 };
 
-/// A value under the pointer.
+/// The value of one curve at the mouse position.
 struct HoverValue {
     QString text;
     QPen pen;
     QPointF at;
 };
 
-/// A line at \p x [px] and, beside it, what is known there: a heading, values with samples of their lines, notes.
-void drawValuesAt(double x, const QRectF& plot, double scale, QPainter& painter, const QString& heading,
-                  const std::vector<HoverValue>& values, const QStringList& notes);
+/// Draws a vertical cursor line at \p x (in pixels) and a box next to it with a heading, the values with their line
+/// samples, and notes.
+void drawHoverReadout(double x, const QRectF& plot, double scale, QPainter& painter, const QString& heading,
+                      const std::vector<HoverValue>& values, const QStringList& notes);
 
-/// The parts of a chart that are not lines of data.
+/// Paints everything in a chart except the data curves: background, title, grid, fault strips, labels and cursors.
 class ChartDecor {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::ChartDecor)
 public:
-    static constexpr double kLabelGap = 16.0;  // px between two line names at scale 1
-    static constexpr double kSample = 24.0;    // px of a line shown before its name: every dash pattern repeats in it
+    static constexpr double kLabelGap = 16.0;          // Pixels between two curve labels at scale 1.
+    static constexpr double kLineSampleLength = 24.0;  // Pixels; long enough for every dash pattern to repeat.
     static constexpr int kMaxGridLines = 5;
-    static constexpr double kStrip = 15.0;  // px of a disturbance's row; the first stands above the plot
+    static constexpr double kStripHeight = 15.0;  // Pixels per row of fault strips. The first row is above the plot.
 
     ChartDecor(QPainter& painter, const ChartFrame& frame) : m_painter(painter), m_frame(frame) {}
 
-    void ground();
-    void title(const QString& quantity, const QString& clock);
-    /// Strips above the plot, each with its name; what overlaps stands in rows below each other.
-    /// \param workerName  of a worker's number
-    void bands(const std::vector<FaultBand>& bands, const std::vector<FaultMark>& marks,
-               const std::function<QString(int)>& workerName);
-    void grid(const std::vector<double>& ticks, const std::function<QString(double)>& text);
-    void timeTicks();
-    void referenceLine(double value, const QPen& pen);
-    void endLabels(std::vector<EndLabel> labels);
-    void endedLabels(const std::vector<EndLabel>& labels);
-    void hover(double timeS, const std::vector<HoverValue>& values, const QStringList& notes);
-    /// The moment of the past that the window shows.
-    void moment(double timeS);
-    void emptyText(const QString& text);
+    void drawBackground();
+    void drawTitle(const QString& quantity, const QString& clock);
+    /// Draws the faults as labeled strips above the plot. Overlapping strips are stacked in rows.
+    /// \param workerName  Returns the name for a worker index.
+    void drawFaults(const std::vector<FaultBand>& bands, const std::vector<FaultMark>& marks,
+                    const std::function<QString(int)>& workerName);
+    void drawGrid(const std::vector<double>& ticks, const std::function<QString(double)>& text);
+    void drawTimeTicks();
+    void drawReferenceLine(double value, const QPen& pen);
+    void drawEndLabels(std::vector<EndLabel> labels);
+    void drawEndedCurveLabels(const std::vector<EndLabel>& labels);
+    void drawHover(double timeS, const std::vector<HoverValue>& values, const QStringList& notes);
+    /// Marks the past moment that the window is showing.
+    void drawMomentMarker(double timeS);
+    void drawPlaceholder(const QString& text);
 
-    /// Width that a line's name needs right of the plot, sample and margins included [px].
+    /// Returns the width in pixels that a curve label needs to the right of the plot, including line sample and
+    /// margins.
     static double labelWidth(const QString& text, double scale);
-    /// "Line cut", "Down: A-2", …
+    /// Returns the label of a fault strip, such as "Down: A-2".
     static QString faultName(FaultKind kind, const QString& workers);
 
 private:
-    void strip(const FaultStretch& stretch, const QString& name);
-    void mark(const FaultMark& mark);
-    void hairline(double x, double top, const QColor& color);
+    void drawStrip(const ChartFaultStrip& stretch, const QString& name);
+    void drawMark(const FaultMark& mark);
+    void drawHairline(double x, double top, const QColor& color);
 
     QPainter& m_painter;
     const ChartFrame& m_frame;

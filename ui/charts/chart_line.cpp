@@ -10,8 +10,9 @@
 namespace gossip::ui {
 namespace {
 
-/// A stretch in shares of the plot; what the scale cannot show (zero on a logarithmic one) is left out.
-QList<QPointF> heights(const QList<QPointF>& points, const DrawContext& context)
+/// Maps a segment to the plot's 0…1 coordinates. Points that the scale cannot show, such as zero on a logarithmic
+/// scale, are omitted.
+QList<QPointF> toPlotCoordinates(const QList<QPointF>& points, const DrawContext& context)
 {
     QList<QPointF> mapped;
     mapped.reserve(points.size());
@@ -24,7 +25,7 @@ QList<QPointF> heights(const QList<QPointF>& points, const DrawContext& context)
     return mapped;
 }
 
-void attachTo(const DrawContext& context, QAbstractSeries* series)
+void attachSeries(const DrawContext& context, QAbstractSeries* series)
 {
     context.chart->addSeries(series);
     series->attachAxis(context.timeAxis);
@@ -47,12 +48,12 @@ QPen ChartLine::pen(double scale) const
     return pen;
 }
 
-QLineSeries* ChartLine::stretch(std::size_t index, const DrawContext& context)
+QLineSeries* ChartLine::segmentSeries(std::size_t index, const DrawContext& context)
 {
     while (m_series.size() <= index) {
         auto* series = new QLineSeries;
         series->setPen(pen(context.scale));
-        attachTo(context, series);
+        attachSeries(context, series);
         m_series.push_back(series);
     }
     return m_series[index];
@@ -60,11 +61,11 @@ QLineSeries* ChartLine::stretch(std::size_t index, const DrawContext& context)
 
 void ChartLine::draw(const DrawContext& context)
 {
-    const auto stretches = buffer.window(context.fromS, context.toS, std::min(maxPoints, context.mostPoints));
-    for (std::size_t i = 0; i < stretches.size(); ++i) {
-        stretch(i, context)->replace(heights(stretches[i], context));
+    const auto segments = buffer.window(context.fromS, context.toS, std::min(maxPoints, context.maxPoints));
+    for (std::size_t i = 0; i < segments.size(); ++i) {
+        segmentSeries(i, context)->replace(toPlotCoordinates(segments[i], context));
     }
-    for (std::size_t i = stretches.size(); i < m_series.size(); ++i) {
+    for (std::size_t i = segments.size(); i < m_series.size(); ++i) {
         if (m_series[i]->count() > 0) {
             m_series[i]->clear();
         }
@@ -92,14 +93,14 @@ void ChartBand::clear()
     high.clear();
 }
 
-QAreaSeries* ChartBand::stretch(std::size_t index, const DrawContext& context)
+QAreaSeries* ChartBand::segmentSeries(std::size_t index, const DrawContext& context)
 {
     while (m_series.size() <= index) {
         auto* series = new QAreaSeries;
         series->setPen(Qt::NoPen);
         series->setUpperSeries(new QLineSeries(series));
         series->setLowerSeries(new QLineSeries(series));
-        attachTo(context, series);
+        attachSeries(context, series);
         m_series.push_back(series);
     }
     return m_series[index];
@@ -107,14 +108,14 @@ QAreaSeries* ChartBand::stretch(std::size_t index, const DrawContext& context)
 
 void ChartBand::draw(const DrawContext& context)
 {
-    const auto lower = low.window(context.fromS, context.toS, std::min(maxPoints, context.mostPoints));
-    const auto upper = high.window(context.fromS, context.toS, std::min(maxPoints, context.mostPoints));
+    const auto lower = low.window(context.fromS, context.toS, std::min(maxPoints, context.maxPoints));
+    const auto upper = high.window(context.fromS, context.toS, std::min(maxPoints, context.maxPoints));
     QColor tint = m_color();
     tint.setAlphaF(float(m_opacity));
     for (std::size_t i = 0; i < lower.size(); ++i) {
-        QAreaSeries* series = stretch(i, context);
-        series->lowerSeries()->replace(heights(lower[i], context));
-        series->upperSeries()->replace(heights(upper[i], context));
+        QAreaSeries* series = segmentSeries(i, context);
+        series->lowerSeries()->replace(toPlotCoordinates(lower[i], context));
+        series->upperSeries()->replace(toPlotCoordinates(upper[i], context));
     }
     for (std::size_t i = 0; i < m_series.size(); ++i) {
         m_series[i]->setVisible(i < lower.size());

@@ -15,16 +15,16 @@
 
 namespace gossip::ui {
 
-/// How a line looks; the colour is asked for at each drawing, so that a change of theme shows.
+/// The appearance of a curve. The color is queried on every redraw, so that theme changes take effect.
 struct LineStyle {
     std::function<QColor()> color;
-    double width = 2.0;  ///< px at scale 1
+    double width = 2.0;  ///< Pixels at scale 1.
     Qt::PenStyle pen = Qt::SolidLine;
     double opacity = 1.0;
 };
 
-/// Where a line is drawn. The axes stay at 0…1 and points are mapped to that: a moving axis would make Qt Charts
-/// work out every line once more.
+/// The chart and coordinate mapping that a curve is drawn with. The axes stay fixed at 0…1 and points are mapped to
+/// that range, because changing an axis would make Qt Charts recompute every series.
 struct DrawContext {
     QChart* chart = nullptr;
     QValueAxis* timeAxis = nullptr;
@@ -32,56 +32,58 @@ struct DrawContext {
     double fromS = 0.0;
     double toS = 1.0;
     double scale = 1.0;
-    int mostPoints = SeriesBuffer::kMaxPoints;  ///< more than the plot has columns show nothing more
-    std::function<double(double)> toHeight;     ///< value to 0…1; NaN: cannot be drawn
+    /// Limited to the plot's width in pixels; more points would add no detail.
+    int maxPoints = SeriesBuffer::kMaxPoints;
+    std::function<double(double)> toHeight;  ///< Maps a value to 0…1, or to NaN if it cannot be drawn.
 };
 
-/// One drawn quantity: its history and the Qt Charts series that show it, one per stretch without gaps.
+/// One curve of a chart: its data and the Qt Charts series that display it, one per gap-free segment.
 class ChartLine {
 public:
     ChartLine(QString column, QString label, LineStyle style);
 
     SeriesBuffer buffer;
-    QString column;  ///< heading in CSV and table
-    QString label;   ///< at the line's end and in hover values; empty: unnamed
+    QString column;  ///< The column heading in CSV exports and the table view.
+    QString label;   ///< Shown at the curve's end and in the hover readout; may be empty.
     LineStyle style;
-    bool atEnd = true;  ///< named at the line's end
-    bool inHover = true;
-    const SeriesBuffer* digits = nullptr;  ///< values as measured, at the same times, where the line itself is smoothed
+    bool showEndLabel = true;
+    bool showInHover = true;
+    const SeriesBuffer* rawValues = nullptr;  ///< If the curve is smoothed, the measured values at the same times.
     int maxPoints = SeriesBuffer::kMaxPoints;
 
-    /// Puts the line in front of everything attached before it.
-    void attach(const DrawContext& context) { stretch(0, context); }
-    /// One replace() per stretch. Stretches that are no longer needed stay, emptied, for the next gap.
+    /// Adds the curve to the chart, in front of everything attached earlier.
+    void attach(const DrawContext& context) { segmentSeries(0, context); }
+    /// Updates the series with one replace() per segment. Series that are no longer needed are emptied and kept for
+    /// reuse.
     void draw(const DrawContext& context);
     [[nodiscard]] QPen pen(double scale) const;
 
 private:
-    QLineSeries* stretch(std::size_t index, const DrawContext& context);
+    QLineSeries* segmentSeries(std::size_t index, const DrawContext& context);
 
-    std::vector<QLineSeries*> m_series;  // owned by the chart
+    std::vector<QLineSeries*> m_series;  // Owned by the chart.
 };
 
-/// The room between two quantities, as a tint.
+/// A tinted area between a lower and an upper curve.
 class ChartBand {
 public:
     ChartBand(std::function<QColor()> color, double opacity);
 
     SeriesBuffer low;
-    SeriesBuffer high;  ///< same times and gaps as `low`
+    SeriesBuffer high;  ///< Has the same times and gaps as `low`.
     int maxPoints = SeriesBuffer::kMaxPoints;
 
     void append(double timeS, double lowest, double highest);
     void clear();
-    void attach(const DrawContext& context) { stretch(0, context); }
+    void attach(const DrawContext& context) { segmentSeries(0, context); }
     void draw(const DrawContext& context);
 
 private:
-    QAreaSeries* stretch(std::size_t index, const DrawContext& context);
+    QAreaSeries* segmentSeries(std::size_t index, const DrawContext& context);
 
     std::function<QColor()> m_color;
     double m_opacity;
-    std::vector<QAreaSeries*> m_series;  // owned by the chart
+    std::vector<QAreaSeries*> m_series;  // Owned by the chart.
 };
 
 }  // namespace gossip::ui

@@ -22,18 +22,18 @@ DivergenceChart::DivergenceChart(TimeAxis* axis, QWidget* parent)
 void DivergenceChart::configure()
 {
     m_distance.label = tr("All workers");
-    m_factor = gossip::predictedContraction(scenario());
-    m_predicted.label = m_factor ? tr("Rough forecast") : QString();
+    m_contractionFactor = gossip::predictedContraction(scenario());
+    m_predicted.label = m_contractionFactor ? tr("Rough forecast") : QString();
 }
 
-void DivergenceChart::take(const gossip::RunUpdate& update)
+void DivergenceChart::appendData(const gossip::RunUpdate& update)
 {
-    for (const gossip::Record& record : update.news.records) {
+    for (const gossip::Record& record : update.delta.records) {
         if (record.metrics.consensusDistance) {
             m_distance.buffer.append(record.metrics.timeS, *record.metrics.consensusDistance);
-            const auto& disturbed = update.now.disturbances;
-            if (m_factor && (!disturbed || disturbed->all().empty() ||
-                             record.metrics.timeS <= disturbed->all().front().fault.atS)) {
+            const auto& disturbed = update.status.faults;
+            if (m_contractionFactor && (!disturbed || disturbed->all().empty() ||
+                                        record.metrics.timeS <= disturbed->all().front().fault.atS)) {
                 predict(record.metrics);
             }
         }
@@ -42,10 +42,11 @@ void DivergenceChart::take(const gossip::RunUpdate& update)
 
 void DivergenceChart::predict(const gossip::MetricsRow& row)
 {
-    constexpr double kRounding = 1e-7;  // nothing that is measured falls further
-    m_first = m_first.value_or(*row.consensusDistance);
-    if (const double left = std::pow(*m_factor, double(row.steps) / scenario().workers.count); left > kRounding) {
-        m_predicted.buffer.append(row.timeS, left * *m_first);
+    constexpr double kRounding = 1e-7;  // Rounding errors keep the measured distance from falling further.
+    m_initialDistance = m_initialDistance.value_or(*row.consensusDistance);
+    if (const double left = std::pow(*m_contractionFactor, double(row.steps) / scenario().workers.count);
+        left > kRounding) {
+        m_predicted.buffer.append(row.timeS, left * *m_initialDistance);
     }
 }
 

@@ -5,8 +5,8 @@
 
 namespace gossip::ui {
 
-/// How far the workers' models are apart (consensus distance), on a logarithmic scale. Where they only exchange, what
-/// the spectral gap predicts lies over it, until somebody disturbs them.
+/// Plots the consensus distance between the workers' models on a logarithmic scale. For workloads that only
+/// communicate, it also shows the decay predicted by the spectral gap, up to the first fault.
 class DivergenceChart : public TimeChart {
     Q_OBJECT
 public:
@@ -14,8 +14,8 @@ public:
 
 protected:
     void configure() override;
-    void take(const gossip::RunUpdate& update) override;
-    void forget() override { m_first.reset(); }
+    void appendData(const gossip::RunUpdate& update) override;
+    void clearData() override { m_initialDistance.reset(); }
     [[nodiscard]] QString title() const override;
     [[nodiscard]] QString emptyText() const override;
     [[nodiscard]] QString valueText(double value) const override;
@@ -25,8 +25,8 @@ private:
 
     ChartLine& m_distance;
     ChartLine& m_predicted;
-    std::optional<double> m_factor;  ///< on the distance, a round
-    std::optional<double> m_first;   ///< distance
+    std::optional<double> m_contractionFactor;  ///< The predicted factor by which the distance shrinks per round.
+    std::optional<double> m_initialDistance;
 };
 
 }  // namespace gossip::ui

@@ -6,10 +6,10 @@
 
 namespace gossip::ui {
 
-std::vector<FaultBand> faultBands(const Disturbances& disturbances, const Outages& outages)
+std::vector<FaultBand> faultBands(const ActiveFaults& faults, const OutageTracker& outages)
 {
     std::vector<FaultBand> all;
-    for (const Disturbance& one : outages.with(disturbances)) {
+    for (const FaultInstance& one : outages.combinedWith(faults)) {
         const Fault& fault = one.fault;
         const bool ofWorkers =
             fault.kind == FaultKind::crash || fault.kind == FaultKind::slow || fault.kind == FaultKind::corrupt;
@@ -25,9 +25,9 @@ std::vector<FaultBand> faultBands(const Disturbances& disturbances, const Outage
     });
     std::vector<FaultBand> bands;
     for (const FaultBand& band : all) {
-        const bool goesOn = !bands.empty() && bands.back().kind == band.kind && bands.back().worker == band.worker &&
-                            band.beginS <= bands.back().endS;
-        if (goesOn) {
+        const bool continuesPrevious = !bands.empty() && bands.back().kind == band.kind &&
+                                       bands.back().worker == band.worker && band.beginS <= bands.back().endS;
+        if (continuesPrevious) {
             bands.back().endS = std::max(bands.back().endS, band.endS);
         } else {
             bands.push_back(band);

@@ -7,25 +7,25 @@
 
 namespace gossip::ui {
 
-/// A disturbance as a stretch of time.
+/// The time interval during which a fault is active.
 struct FaultBand {
     FaultKind kind = FaultKind::crash;
-    int worker = kServerNode;  ///< of kinds that have one
+    int worker = kServerNode;  ///< The affected worker, for fault kinds that have one.
     double beginS = 0.0;
-    double endS = 0.0;  ///< infinite: still going on
+    double endS = 0.0;  ///< Infinite while the fault is still active.
 
     [[nodiscard]] bool covers(double timeS) const { return beginS <= timeS && timeS < endS; }
     bool operator==(const FaultBand&) const = default;
 };
 
-/// A moment worth a mark: a worker diverged.
+/// Marks the time at which a worker diverged.
 struct FaultMark {
     int worker = kServerNode;
     double timeS = 0.0;
 };
 
-/// What charts shade: a band for each kind and worker that is disturbed, whatever number of disturbances follow each
-/// other in it. The exchange probability is a setting and shades nothing.
-std::vector<FaultBand> faultBands(const Disturbances& disturbances, const Outages& outages = {});
+/// Returns the fault intervals that charts display. Overlapping or adjacent faults of the same kind and worker merge
+/// into one band. Changes of the exchange probability are settings and produce no band.
+std::vector<FaultBand> faultBands(const ActiveFaults& faults, const OutageTracker& outages = {});
 
 }  // namespace gossip::ui

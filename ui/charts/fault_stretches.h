@@ -7,16 +7,17 @@
 
 namespace gossip::ui {
 
-/// Disturbances of one kind that overlap, as a chart names them: "Down: A-2, B-1".
-struct FaultStretch {
+/// A labeled strip above a chart that combines overlapping faults of one kind, such as "Down: A-2, B-1".
+struct ChartFaultStrip {
     FaultKind kind = FaultKind::crash;
-    std::vector<int> workers;  ///< whom it concerned, in the order in which it did; empty: network or groups
+    std::vector<int> workers;  ///< The affected workers in order of occurrence; empty for network and partition faults.
     double beginS = 0.0;
     double endS = 0.0;
-    int row = 0;  ///< so that stretches that overlap stand below each other
+    int row = 0;  ///< Overlapping strips are placed in different rows.
 };
 
-/// \param newestS  how far the run is: no stretch reaches further
-std::vector<FaultStretch> stackedStretches(std::vector<FaultBand> bands, double newestS);
+/// Merges \p bands into strips and assigns the strips to rows.
+/// \param newestS  The current run time, at which ongoing strips end.
+std::vector<ChartFaultStrip> layOutFaultStrips(std::vector<FaultBand> bands, double newestS);
 
 }  // namespace gossip::ui

@@ -16,23 +16,24 @@
 namespace gossip::ui {
 namespace {
 
-constexpr Px kFlag(22);    // a flag's height; as much is left above and below the plot for it
-constexpr int kGrip = 5;   // px on either side of the line where it can be taken hold of
-constexpr int kSpan = 14;  // px, for the stroke between guess and truth, right of the flags
+constexpr Px kFlag(22);    // Height of a flag, and of the margin for it above and below the plot.
+constexpr int kGrip = 5;   // The line can be grabbed within this many pixels.
+constexpr int kSpan = 14;  // Pixels right of the flags for the line that joins guess and measurement.
 
 QFont flagFont()
 {
     return uiFont(12, true);
 }
 
-void drawFlag(QPainter& painter, const QRect& place, const QString& text, const QColor& ground, const QColor& ink)
+void drawFlag(QPainter& painter, const QRect& position, const QString& text, const QColor& background,
+              const QColor& ink)
 {
     painter.setPen(Qt::NoPen);
-    painter.setBrush(ground);
-    painter.drawRoundedRect(place, 4, 4);
+    painter.setBrush(background);
+    painter.drawRoundedRect(position, 4, 4);
     painter.setPen(ink);
     painter.setFont(flagFont());
-    painter.drawText(place, Qt::AlignCenter, text);
+    painter.drawText(position, Qt::AlignCenter, text);
 }
 
 }  // namespace
@@ -44,77 +45,78 @@ GuessMark::GuessMark(QChartView* view, const TimeAxis* time) : QSlider(Qt::Verti
     setRange(0, 100);
     setSingleStep(1);
     setPageStep(10);
-    connect(view->chart(), &QChart::plotAreaChanged, this, &GuessMark::follow);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &GuessMark::arrange);
+    connect(view->chart(), &QChart::plotAreaChanged, this, &GuessMark::onPlotAreaChanged);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &GuessMark::updateFlags);
     connect(time, &TimeAxis::changed, this, qOverload<>(&QWidget::update));
-    follow(view->chart()->plotArea());
+    onPlotAreaChanged(view->chart()->plotArea());
     setAccessibleName(tr("Your guess"));
     hide();
 }
 
-void GuessMark::setDrawn(double untilS)
+void GuessMark::setCurveDuration(double untilS)
 {
     constexpr std::size_t kPoints = 41;
     m_untilS = untilS;
-    m_course.assign(untilS > 0.0 ? kPoints : 0, value());
-    arrange();
+    m_curve.assign(untilS > 0.0 ? kPoints : 0, value());
+    updateFlags();
 }
 
 void GuessMark::setLocked(bool locked)
 {
     setEnabled(!locked);
-    setAttribute(Qt::WA_TransparentForMouseEvents, locked);  // the chart below is zoomed and dragged again
-    setCursor(locked ? Qt::ArrowCursor : m_course.empty() ? Qt::SizeVerCursor : Qt::CrossCursor);
+    setAttribute(Qt::WA_TransparentForMouseEvents, locked);  // Lets the chart underneath be zoomed and dragged.
+    setCursor(locked ? Qt::ArrowCursor : m_curve.empty() ? Qt::SizeVerCursor : Qt::CrossCursor);
 }
 
-void GuessMark::setTruth(std::optional<double> percent)
+void GuessMark::setMeasuredValue(std::optional<double> percent)
 {
-    m_truth = percent;
-    arrange();
+    m_measured = percent;
+    updateFlags();
 }
 
-void GuessMark::follow(const QRectF& plot)
+void GuessMark::onPlotAreaChanged(const QRectF& plot)
 {
-    setGeometry(plot.toRect().adjusted(0, -kFlag.whole(), 0, kFlag.whole()));
-    arrange();
+    setGeometry(plot.toRect().adjusted(0, -kFlag.rounded(), 0, kFlag.rounded()));
+    updateFlags();
 }
 
 double GuessMark::yOf(double percent) const
 {
-    return kFlag.whole() + (1.0 - percent / 100.0) * (height() - 2 * kFlag.whole());
+    return kFlag.rounded() + (1.0 - percent / 100.0) * (height() - 2 * kFlag.rounded());
 }
 int GuessMark::percentAt(double y) const
 {
-    const double share = 1.0 - (y - kFlag.whole()) / std::max(1, height() - 2 * kFlag.whole());
+    const double share = 1.0 - (y - kFlag.rounded()) / std::max(1, height() - 2 * kFlag.rounded());
     return std::clamp(int(std::lround(100.0 * share)), 0, 100);
 }
 double GuessMark::xOf(std::size_t point) const
 {
-    const double timeS = m_untilS * double(point) / double(m_course.size() - 1);
+    const double timeS = m_untilS * double(point) / double(m_curve.size() - 1);
     return width() * (timeS - m_time->fromS()) / (m_time->toS() - m_time->fromS());
 }
 
 QPolygonF GuessMark::line() const
 {
     QPolygonF points;
-    for (std::size_t i = 0; i < m_course.size(); ++i) {
-        points << QPointF(xOf(i), yOf(m_course[i]));
+    for (std::size_t i = 0; i < m_curve.size(); ++i) {
+        points << QPointF(xOf(i), yOf(m_curve[i]));
     }
     return points.isEmpty() ? QPolygonF{{0.0, yOf(value())}, {double(width()), yOf(value())}} : points;
 }
 
-/// What lies ahead of the pen stays level with it: whoever stops short of the end has guessed what they drew last.
-void GuessMark::drawTo(const QPointF& place)
+/// Extends the drawn curve to \p position. The rest of the curve stays level with the pointer, so a student who stops
+/// early has guessed the last value drawn.
+void GuessMark::drawTo(const QPointF& position)
 {
-    const double wide = place.x() - m_pen.x();
-    for (std::size_t i = 0; i < m_course.size(); ++i) {
-        const double along = wide == 0.0 ? (xOf(i) < place.x() ? -1.0 : 1.0) : (xOf(i) - m_pen.x()) / wide;
+    const double wide = position.x() - m_pen.x();
+    for (std::size_t i = 0; i < m_curve.size(); ++i) {
+        const double along = wide == 0.0 ? (xOf(i) < position.x() ? -1.0 : 1.0) : (xOf(i) - m_pen.x()) / wide;
         if (along >= 0.0 && (along <= 1.0 || wide > 0.0)) {
-            m_course[i] = percentAt(std::lerp(m_pen.y(), place.y(), std::min(along, 1.0)));
+            m_curve[i] = percentAt(std::lerp(m_pen.y(), position.y(), std::min(along, 1.0)));
         }
     }
-    m_pen = place;
-    setValue(m_course.back());
+    m_pen = position;
+    setValue(m_curve.back());
     update();
 }
 
@@ -122,33 +124,33 @@ QString GuessMark::guessText() const
 {
     return tr("Your guess: %1").arg(percentText(value() / 100.0, 0));
 }
-QString GuessMark::truthText() const
+QString GuessMark::measuredText() const
 {
-    return tr("Measured: %1").arg(percentText(std::round(*m_truth) / 100.0, 0));
+    return tr("Measured: %1").arg(percentText(std::round(*m_measured) / 100.0, 0));
 }
 
 QRect GuessMark::flagAt(double percent, const QString& text, bool above) const
 {
     const int wide = QFontMetrics(flagFont()).horizontalAdvance(text) + 16;
     const int y = int(std::lround(yOf(percent)));
-    return {width() - kSpan - wide, above ? y - kFlag.whole() : y, wide, kFlag.whole()};
+    return {width() - kSpan - wide, above ? y - kFlag.rounded() : y, wide, kFlag.rounded()};
 }
 
-/// Guess and truth have their flags on the far sides of each other; what is between them stays clear.
-void GuessMark::arrange()
+/// Places the flags of guess and measurement on opposite sides, which keeps the space between them clear.
+void GuessMark::updateFlags()
 {
-    const bool guessAbove = !m_truth || value() >= *m_truth;
+    const bool guessAbove = !m_measured || value() >= *m_measured;
     m_flag = flagAt(value(), guessText(), guessAbove);
-    m_truthFlag = m_truth ? flagAt(*m_truth, truthText(), !guessAbove) : QRect();
+    m_measuredFlag = m_measured ? flagAt(*m_measured, measuredText(), !guessAbove) : QRect();
     const auto strip = [this](double percent) { return QRect(0, int(yOf(percent)) - kGrip, width(), 2 * kGrip); };
     QRegion all = QRegion(strip(value())) | m_flag.adjusted(-2, -2, 2, 2);
-    if (m_truth) {
-        const int top = int(std::min(yOf(value()), yOf(*m_truth)));
-        const int bottom = int(std::max(yOf(value()), yOf(*m_truth)));
-        all |= strip(*m_truth).intersected(QRect(m_truthFlag.left(), 0, width(), height()));
-        all |= QRegion(m_truthFlag.adjusted(-1, -1, 1, 1)) | QRect(width() - kSpan, top, kSpan, bottom - top);
+    if (m_measured) {
+        const int top = int(std::min(yOf(value()), yOf(*m_measured)));
+        const int bottom = int(std::max(yOf(value()), yOf(*m_measured)));
+        all |= strip(*m_measured).intersected(QRect(m_measuredFlag.left(), 0, width(), height()));
+        all |= QRegion(m_measuredFlag.adjusted(-1, -1, 1, 1)) | QRect(width() - kSpan, top, kSpan, bottom - top);
     }
-    setMask(m_course.empty() ? all : QRegion(rect()));  // elsewhere the chart has pointer and wheel
+    setMask(m_curve.empty() ? all : QRegion(rect()));  // Outside the mask, the chart receives mouse and wheel events.
     update();
 }
 
@@ -156,9 +158,9 @@ void GuessMark::sliderChange(SliderChange change)
 {
     QSlider::sliderChange(change);
     const auto level =
-        std::find_if(m_course.rbegin(), m_course.rend(), [this](int each) { return each != m_course.back(); });
-    std::fill(m_course.rbegin(), level, value());  // keys move its level end
-    arrange();
+        std::find_if(m_curve.rbegin(), m_curve.rend(), [this](int each) { return each != m_curve.back(); });
+    std::fill(m_curve.rbegin(), level, value());  // The keys move the flat end of the curve.
+    updateFlags();
 }
 
 void GuessMark::paintEvent(QPaintEvent*)
@@ -169,14 +171,15 @@ void GuessMark::paintEvent(QPaintEvent*)
     const double guessY = yOf(value());
     painter.setPen(QPen(colors.*m_color, 2.0, Qt::DashLine));
     painter.drawPolyline(line());
-    if (m_truth) {
-        const double truthY = yOf(*m_truth);
+    if (m_measured) {
+        const double truthY = yOf(*m_measured);
         const double x = width() - kSpan / 2.0;
         painter.setPen(QPen(colors.ink, 2.0));
-        painter.drawLine(QPointF(m_truthFlag.left(), truthY),
-                         QPointF(width(), truthY));  // the curve itself stays to be seen
+        painter.drawLine(QPointF(m_measuredFlag.left(), truthY),
+                         // Only as wide as the flag, so that the chart's curve stays visible.
+                         QPointF(width(), truthY));
         painter.drawLine(QPointF(x, guessY), QPointF(x, truthY));
-        drawFlag(painter, m_truthFlag, truthText(), colors.ink, colors.panel);
+        drawFlag(painter, m_measuredFlag, measuredText(), colors.ink, colors.panel);
     }
     drawFlag(painter, m_flag, guessText(), colors.*m_color, colors.primaryText);
     if (hasFocus()) {
@@ -191,10 +194,10 @@ void GuessMark::mousePressEvent(QMouseEvent* event)
     if (event->button() != Qt::LeftButton) {
         return event->ignore();
     }
-    m_grabbed = event->position().y() - yOf(value());
+    m_grabOffset = event->position().y() - yOf(value());
     m_pen = event->position();
-    if (std::count(m_course.begin(), m_course.end(), value()) == std::ssize(m_course) && !m_course.empty()) {
-        setValue(percentAt(m_pen.y()));  // nothing is drawn yet: the line begins level with the pen
+    if (std::count(m_curve.begin(), m_curve.end(), value()) == std::ssize(m_curve) && !m_curve.empty()) {
+        setValue(percentAt(m_pen.y()));  // Nothing is drawn yet, so start the curve at the pointer's height.
     }
     setSliderDown(true);
 }
@@ -204,8 +207,8 @@ void GuessMark::mouseMoveEvent(QMouseEvent* event)
     if (!isSliderDown()) {
         return event->ignore();
     }
-    if (m_course.empty()) {
-        setValue(percentAt(event->position().y() - m_grabbed));
+    if (m_curve.empty()) {
+        setValue(percentAt(event->position().y() - m_grabOffset));
     } else {
         drawTo(event->position());
     }
@@ -218,7 +221,7 @@ void GuessMark::mouseReleaseEvent(QMouseEvent*)
 void GuessMark::wheelEvent(QWheelEvent* event)
 {
     event->ignore();
-}  // zooms the chart
+}  // The ignored event zooms the chart.
 
 void GuessMark::changeEvent(QEvent* event)
 {
@@ -227,7 +230,7 @@ void GuessMark::changeEvent(QEvent* event)
         return;
     }
     setAccessibleName(tr("Your guess"));
-    arrange();
+    updateFlags();
 }
 
 }  // namespace gossip::ui

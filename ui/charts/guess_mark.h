@@ -13,27 +13,28 @@ namespace gossip::ui {
 
 class TimeAxis;
 
-/// A guess that is dragged over a chart of 0–100 %, by mouse or keys; later what was measured stands beside it.
-///
-/// A slider for whoever cannot see it. Lies over the plot, wherever that goes, and leaves the rest of the chart to the
-/// chart.
+/// A marker that the student drags over a 0–100 % chart, with the mouse or the keys, to make a guess. The measured
+/// value is later shown next to it.
+/// It is a QSlider so that screen readers can operate it. It follows the chart's plot area and passes input outside the
+/// marker on to the chart.
 class GuessMark : public QSlider {
     Q_OBJECT
 public:
-    /// \param view  whose vertical axis goes from 0 to 100; becomes the parent
+    /// \param view A chart whose vertical axis runs from 0 to 100. Its viewport becomes the parent.
     GuessMark(QChartView* view, const TimeAxis* time);
 
-    /// From now on the guess is a line that is drawn from 0 to \p untilS, level at first; value() is its end. 0: a
-    /// mark.
-    void setDrawn(double untilS);
-    [[nodiscard]] const std::vector<int>& course() const { return m_course; }  ///< [%] at even times; empty: a mark
+    /// Makes the guess a curve that the student draws from time 0 to \p untilS. The curve is flat at first, and value()
+    /// is its end. An \p untilS of 0 selects a single marker.
+    void setCurveDuration(double untilS);
+    /// Percentages at evenly spaced times; empty for a single marker.
+    [[nodiscard]] const std::vector<int>& curve() const { return m_curve; }
 
-    void setColor(QColor Theme::*color) { m_color = color; }  ///< that of the line which is guessed
+    void setColor(QColor Theme::*color) { m_color = color; }  ///< Sets the theme color of the chart line being guessed.
     /// A locked guess can be seen but no longer moved.
     void setLocked(bool locked);
-    /// \param percent  what was measured; empty: not yet
-    void setTruth(std::optional<double> percent);
-    /// Where the guess is taken hold of, in this widget.
+    /// Shows the measured value, in percent, or hides it if \p percent is nullopt.
+    void setMeasuredValue(std::optional<double> percent);
+    /// Returns the rectangle of the flag by which the guess is dragged, in widget coordinates.
     [[nodiscard]] QRect flag() const { return m_flag; }
 
 protected:
@@ -46,26 +47,26 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void follow(const QRectF& plot);
-    void arrange();
-    void drawTo(const QPointF& place);
+    void onPlotAreaChanged(const QRectF& plot);
+    void updateFlags();
+    void drawTo(const QPointF& position);
     [[nodiscard]] QPolygonF line() const;
     [[nodiscard]] double xOf(std::size_t point) const;
     [[nodiscard]] int percentAt(double y) const;
     [[nodiscard]] double yOf(double percent) const;
     [[nodiscard]] QRect flagAt(double percent, const QString& text, bool above) const;
     [[nodiscard]] QString guessText() const;
-    [[nodiscard]] QString truthText() const;
+    [[nodiscard]] QString measuredText() const;
 
     const TimeAxis* m_time;
     QColor Theme::*m_color = &Theme::primary;
     double m_untilS = 0.0;
-    std::vector<int> m_course;
-    QPointF m_pen;  ///< where drawing has got to
-    std::optional<double> m_truth;
+    std::vector<int> m_curve;
+    QPointF m_pen;  ///< The last pointer position while drawing.
+    std::optional<double> m_measured;
     QRect m_flag;
-    QRect m_truthFlag;
-    double m_grabbed = 0.0;  ///< px between the pointer and the line
+    QRect m_measuredFlag;
+    double m_grabOffset = 0.0;  ///< Vertical distance between the pointer and the line, in pixels.
 };
 
 }  // namespace gossip::ui

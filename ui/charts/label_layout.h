@@ -5,11 +5,12 @@
 
 namespace gossip::ui {
 
-/// Moves labels on a vertical line apart with the least movement (sum of squares).
+/// Spreads labels along a vertical line so that they do not overlap, minimizing the sum of squared displacements.
 ///
-/// \param wanted  where each label would like its middle [px], most important first; any order of heights
-/// \param gap     least distance between two middles [px]
-/// \return middles within [\p low, \p high], one per label that fits: when room is short, the last ones are left out
+/// \param wanted  The preferred center of each label in pixels, most important label first; need not be sorted by
+/// position.
+/// \param gap  The minimum distance between two centers in pixels.
+/// \return The centers, within [\p low, \p high]. If not all labels fit, the last ones are omitted.
 std::vector<double> placeLabels(const std::vector<double>& wanted, double gap, double low, double high);
 
 }  // namespace gossip::ui

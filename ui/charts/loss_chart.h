@@ -5,7 +5,7 @@
 
 namespace gossip::ui {
 
-/// Training loss.
+/// Plots the training loss of each worker and the mean.
 class LossChart : public WorkersChart {
     Q_OBJECT
 public:

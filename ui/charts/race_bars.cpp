@@ -21,20 +21,20 @@ using gossip::RaceProgress;
 
 namespace {
 
-constexpr double kHeading = 30.0;      // px
-constexpr double kRow = 58.0;          // at least
-constexpr double kHighestRow = 140.0;  // where few share a large window
-constexpr double kBarShare = 0.45;     // of a row
+constexpr double kHeading = 30.0;  // All lengths are in pixels.
+constexpr double kMinRaceRowHeight = 58.0;
+constexpr double kMaxRaceRowHeight = 140.0;  // Reached when few protocols share a large window.
+constexpr double kBarShare = 0.45;           // Fraction of the row height.
 constexpr double kMargin = 12.0;
-constexpr double kSample = 28.0;    // px of a protocol's line beside its name
-constexpr double kFlagRoom = 92.0;  // right of the longest bar: flag and seconds
-constexpr double kEndText = 20.0;   // from a bar's end to its seconds
-constexpr double kHatch = 6.0;      // px between the lines of waiting
-constexpr double kFoot = 52.0;      // axis, and below it what solid and hatched mean
+constexpr double kSample = 28.0;     // Length of the line sample next to a protocol's name.
+constexpr double kFlagWidth = 92.0;  // Space for the flag and the time to the right of the longest bar.
+constexpr double kEndText = 20.0;    // Distance from the end of a bar to its time.
+constexpr double kHatch = 6.0;       // Spacing of the hatching lines.
+constexpr double kFoot = 52.0;       // Height of the axis and the legend below it.
 constexpr double kAxisText = 20.0;
 constexpr QSizeF kLegendBox(20.0, 12.0);
 constexpr int kTicks = 6;
-constexpr double kAhead = 1.05;  // of the longest bar, while somebody runs
+constexpr double kAxisHeadroom = 1.05;  // Axis length relative to the longest bar while the race is running.
 
 QString secondsText(double seconds)
 {
@@ -43,15 +43,16 @@ QString secondsText(double seconds)
 
 }  // namespace
 
+/// The horizontal layout of the chart, in pixels.
 struct RaceBars::Columns {
     double width = 0.0;
-    double rowHeight = kRow;
-    double left = 0.0;  ///< of the bars
+    double rowHeight = kMinRaceRowHeight;
+    double left = 0.0;  ///< Left edge of the bars.
     double right = 0.0;
-    double quality = 0.0;  ///< right edges of the columns of numbers
-    double own = 0.0;
+    double accuracy = 0.0;  ///< This and the next two are the right edges of the numeric columns.
+    double localAccuracy = 0.0;
     double traffic = 0.0;
-    double longestS = 1.0;  ///< that `right` stands for
+    double longestS = 1.0;  ///< The time that corresponds to `right`.
 
     [[nodiscard]] double x(double seconds) const { return left + seconds / longestS * (right - left); }
 };
@@ -61,28 +62,29 @@ RaceBars::RaceBars(QWidget* parent) : QWidget(parent)
     setObjectName(QStringLiteral("raceBars"));
     setFocusPolicy(Qt::StrongFocus);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
-    followTheme(this);
-    describe();
+    updateOnThemeChange(this);
+    updateAccessibleText();
 }
 
-void RaceBars::setGoal(double accuracy, gossip::Metric metric)
+void RaceBars::setTargetAccuracy(double accuracy, gossip::Metric metric)
 {
-    m_goal = accuracy;
+    m_targetAccuracy = accuracy;
     m_metric = metric;
-    describe();
+    updateAccessibleText();
     update();
 }
 
 void RaceBars::setBars(std::vector<RaceProgress> bars)
 {
-    // Who is at the goal leads; all others keep their places, so that rows move only when something is decided.
+    // Protocols that reached the target move to the top. The others keep their order, so rows move only when a result
+    // is final.
     std::stable_sort(bars.begin(), bars.end(), [](const RaceProgress& a, const RaceProgress& b) {
         const bool first = a.state == RaceProgress::State::reached;
         const bool second = b.state == RaceProgress::State::reached;
         return first != second ? first : first && a.seconds < b.seconds;
     });
     m_bars = std::move(bars);
-    describe();
+    updateAccessibleText();
     updateGeometry();
     update();
 }
@@ -90,7 +92,7 @@ void RaceBars::setBars(std::vector<RaceProgress> bars)
 QSize RaceBars::minimumSizeHint() const
 {
     const double rows = double(std::max<std::size_t>(m_bars.size(), 2));
-    return (QSizeF(640.0, kHeading + kRow * rows + kFoot) * textScale()).toSize();
+    return (QSizeF(640.0, kHeading + kMinRaceRowHeight * rows + kFoot) * textScale()).toSize();
 }
 
 QSize RaceBars::sizeHint() const
@@ -108,21 +110,21 @@ void RaceBars::paintEvent(QPaintEvent*)
 void RaceBars::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
-        describe();
+        updateAccessibleText();
         update();
     }
     QWidget::changeEvent(event);
 }
 
-/// The picture in words, for those who cannot see it.
-void RaceBars::describe()
+/// Describes the chart for screen readers.
+void RaceBars::updateAccessibleText()
 {
     QStringList lines;
     for (const RaceProgress& bar : m_bars) {
         lines << tr("%1: %2, accuracy of the mean model %3, of the machines' own models %4, %5 sent")
                      .arg(protocolText(bar.protocol),
                           bar.state == RaceProgress::State::reached ? secondsText(bar.seconds) : tr("goal not reached"),
-                          percentText(bar.accuracy), percentText(bar.ownAccuracy), dataText(bar.bytes));
+                          percentText(bar.accuracy), percentText(bar.localAccuracy), byteCountText(bar.bytes));
     }
     setAccessibleName(tr("Race: time to the goal of each protocol"));
     setAccessibleDescription(lines.join(QLatin1Char('\n')));
@@ -130,34 +132,34 @@ void RaceBars::describe()
 
 RaceBars::Columns RaceBars::columnsFor(const QSizeF& size) const
 {
-    const QFontMetricsF metrics(plainFont(14, true));
-    const QFontMetricsF small(plainFont(12));
+    const QFontMetricsF metrics(unscaledFont(14, true));
+    const QFontMetricsF small(unscaledFont(12));
     Columns columns;
     columns.width = size.width();
     columns.rowHeight = std::clamp((size.height() - kHeading - kFoot) / double(std::max<std::size_t>(m_bars.size(), 1)),
-                                   kRow, kHighestRow);
+                                   kMinRaceRowHeight, kMaxRaceRowHeight);
     double name = 0.0;
     double longest = 0.0;
     for (const RaceProgress& bar : m_bars) {
         name = std::max(name, metrics.horizontalAdvance(protocolText(bar.protocol)));
-        longest = std::max({longest, bar.seconds, bar.toS});
+        longest = std::max({longest, bar.seconds, bar.maxS});
     }
     columns.left = kMargin + kSample + 8.0 + name + 14.0;
     columns.traffic = size.width() - kMargin;
-    columns.own = columns.traffic -
-                  std::max(small.horizontalAdvance(tr("Data to the goal")),
-                           metrics.horizontalAdvance(QStringLiteral("88.88 GB"))) -
-                  24.0;
+    columns.localAccuracy = columns.traffic -
+                            std::max(small.horizontalAdvance(tr("Data to the goal")),
+                                     metrics.horizontalAdvance(QStringLiteral("88.88 GB"))) -
+                            24.0;
     const auto widthOf = [&](const QString& heading) {
         return std::max(small.horizontalAdvance(heading), metrics.horizontalAdvance(QStringLiteral("88.8 %"))) + 24.0;
     };
-    columns.quality = columns.own - widthOf(tr("Machines' own models"));
-    columns.right = columns.quality - widthOf(tr("Mean model")) - kFlagRoom;
-    // While they run all are equally long: the axis goes on in steps, so that they are seen to grow.
+    columns.accuracy = columns.localAccuracy - widthOf(tr("Machines' own models"));
+    columns.right = columns.accuracy - widthOf(tr("Mean model")) - kFlagWidth;
+    // Running bars are all equally long, so extend the axis in steps to make their growth visible.
     const bool over = std::none_of(m_bars.begin(), m_bars.end(), [](const RaceProgress& bar) {
         return bar.state == RaceProgress::State::running || bar.state == RaceProgress::State::waiting;
     });
-    columns.longestS = longest <= 0.0 ? 1.0 : over ? longest : niceStep(kAhead * longest);
+    columns.longestS = longest <= 0.0 ? 1.0 : over ? longest : niceStep(kAxisHeadroom * longest);
     return columns;
 }
 
@@ -177,15 +179,16 @@ void RaceBars::draw(QPainter& painter, const QSizeF& size) const
 
 void RaceBars::drawHeading(QPainter& painter, const Columns& columns) const
 {
-    painter.setFont(plainFont(12));
+    painter.setFont(unscaledFont(12));
     painter.setPen(theme().muted);
     const QRectF line(0, 0, columns.width, kHeading);
     const QString goal =
         m_metric == gossip::Metric::balancedAccuracy ? tr("Time to %1 balanced accuracy") : tr("Time to %1 accuracy");
-    const QString time = m_goal > 0.0 ? goal.arg(percentText(m_goal, 0)) : tr("Time to the goal");
+    const QString time = m_targetAccuracy > 0.0 ? goal.arg(percentText(m_targetAccuracy, 0)) : tr("Time to the goal");
     painter.drawText(line.adjusted(columns.left, 0, 0, 0), int(Qt::AlignLeft | Qt::AlignVCenter), time);
-    painter.drawText(QRectF(0, 0, columns.quality, kHeading), int(Qt::AlignRight | Qt::AlignVCenter), tr("Mean model"));
-    painter.drawText(QRectF(0, 0, columns.own, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
+    painter.drawText(QRectF(0, 0, columns.accuracy, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
+                     tr("Mean model"));
+    painter.drawText(QRectF(0, 0, columns.localAccuracy, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
                      tr("Machines' own models"));
     painter.drawText(QRectF(0, 0, columns.traffic, kHeading), int(Qt::AlignRight | Qt::AlignVCenter),
                      tr("Data to the goal"));
@@ -197,7 +200,7 @@ void RaceBars::drawAxis(QPainter& painter, const Columns& columns) const
         return;
     }
     const double bottom = kHeading + columns.rowHeight * double(m_bars.size());
-    painter.setFont(plainFont(12));
+    painter.setFont(unscaledFont(12));
     for (const double tick : linearTicks(0.0, columns.longestS, kTicks)) {
         const double x = std::round(columns.x(tick)) + 0.5;
         painter.setPen(QPen(theme().grid, 1.0));
@@ -212,7 +215,7 @@ void RaceBars::drawLegend(QPainter& painter, const Columns& columns) const
 {
     QRectF box(QPointF(columns.left, kHeading + columns.rowHeight * double(m_bars.size()) + kAxisText + 9.0),
                kLegendBox);
-    painter.setFont(plainFont(12));
+    painter.setFont(unscaledFont(12));
     for (const bool waits : {false, true}) {
         if (waits) {
             drawWaiting(painter, theme().muted, box);
@@ -251,7 +254,7 @@ void RaceBars::drawBar(QPainter& painter, const Columns& columns, const RaceProg
     painter.setPen(theme().protocolPen(bar.protocol));
     painter.drawLine(QPointF(kMargin, row.center().y()), QPointF(kMargin + kSample, row.center().y()));
     painter.setPen(theme().ink);
-    painter.setFont(plainFont(14, true));
+    painter.setFont(unscaledFont(14, true));
     painter.drawText(QRectF(kMargin + kSample + 8, row.top(), columns.left, row.height()),
                      int(Qt::AlignLeft | Qt::AlignVCenter), protocolText(bar.protocol));
 
@@ -271,15 +274,15 @@ void RaceBars::drawBar(QPainter& painter, const Columns& columns, const RaceProg
 
 void RaceBars::drawMissed(QPainter& painter, const Columns& columns, const RaceProgress& bar, const QRectF& box) const
 {
-    painter.setFont(plainFont(12));
+    painter.setFont(unscaledFont(12));
     const QString text = tr("Goal not reached (ended at %1)").arg(secondsText(bar.seconds));
     const double width = QFontMetricsF(painter.font()).horizontalAdvance(text);
     const bool inside = width + 16 < box.width();
-    const double left = inside ? box.left() + 8 : std::min(box.right() + 8, columns.right + kFlagRoom - width);
+    const double left = inside ? box.left() + 8 : std::min(box.right() + 8, columns.right + kFlagWidth - width);
     const QRectF edge = box.adjusted(0.7, 0.7, -0.7, -0.7);
     painter.setPen(QPen(theme().protocolColor(bar.protocol), 1.4, Qt::DashLine, Qt::FlatCap));
     painter.drawPolyline(QPolygonF({edge.topRight(), edge.topLeft(), edge.bottomLeft(), edge.bottomRight()}));
-    if (inside || left > box.right()) {  // else the text stands there
+    if (inside || left > box.right()) {  // Otherwise the text covers the right edge.
         painter.drawLine(edge.topRight(), edge.bottomRight());
     }
     painter.setPen(theme().ink);
@@ -293,17 +296,17 @@ void RaceBars::drawEnd(QPainter& painter, const Columns& columns, const RaceProg
     }
     const double y = box.center().y();
     double end = box.right();
-    if (bar.toS > bar.fromS) {  // what the seeds came to
+    if (bar.maxS > bar.minS) {  // Whiskers show the range over the seeds.
         painter.setPen(QPen(theme().ink, 1.6));
-        const double from = columns.x(bar.fromS);
-        const double to = columns.x(bar.toS);
+        const double from = columns.x(bar.minS);
+        const double to = columns.x(bar.maxS);
         painter.drawLine(QPointF(from, y), QPointF(to, y));
         for (const double x : {from, to}) {
             painter.drawLine(QPointF(x, y - 6), QPointF(x, y + 6));
         }
         end = std::max(end, to);
     }
-    painter.setFont(plainFont(14, true));
+    painter.setFont(unscaledFont(14, true));
     if (bar.state == RaceProgress::State::reached) {
         const double pole = end + 5;
         painter.setPen(QPen(theme().ink, 1.6));
@@ -312,10 +315,10 @@ void RaceBars::drawEnd(QPainter& painter, const Columns& columns, const RaceProg
         painter.drawPolygon(QPolygonF({{pole, y - 11}, {pole + 11, y - 7}, {pole, y - 2}}));
     }
     painter.setPen(bar.state == RaceProgress::State::reached ? theme().ink : theme().muted);
-    painter.drawText(QRectF(end + kEndText, y - 12, kFlagRoom, 24), int(Qt::AlignLeft | Qt::AlignVCenter),
+    painter.drawText(QRectF(end + kEndText, y - 12, kFlagWidth, 24), int(Qt::AlignLeft | Qt::AlignVCenter),
                      secondsText(bar.seconds));
     if (bar.reached < bar.seeds && bar.state == RaceProgress::State::reached) {
-        painter.setFont(plainFont(11));
+        painter.setFont(unscaledFont(11));
         painter.setPen(theme().muted);
         painter.drawText(QRectF(columns.left, box.bottom() + 1, columns.right - columns.left, 15),
                          int(Qt::AlignLeft | Qt::AlignVCenter),
@@ -326,13 +329,13 @@ void RaceBars::drawEnd(QPainter& painter, const Columns& columns, const RaceProg
 void RaceBars::drawNumbers(QPainter& painter, const Columns& columns, const RaceProgress& bar, const QRectF& row) const
 {
     painter.setPen(theme().ink);
-    painter.setFont(plainFont(14, true));
-    painter.drawText(QRectF(0, row.top(), columns.quality, row.height()), int(Qt::AlignRight | Qt::AlignVCenter),
+    painter.setFont(unscaledFont(14, true));
+    painter.drawText(QRectF(0, row.top(), columns.accuracy, row.height()), int(Qt::AlignRight | Qt::AlignVCenter),
                      percentText(bar.accuracy));
-    painter.drawText(QRectF(0, row.top(), columns.own, row.height()), int(Qt::AlignRight | Qt::AlignVCenter),
-                     percentText(bar.ownAccuracy));
+    painter.drawText(QRectF(0, row.top(), columns.localAccuracy, row.height()), int(Qt::AlignRight | Qt::AlignVCenter),
+                     percentText(bar.localAccuracy));
     painter.drawText(QRectF(0, row.top(), columns.traffic, row.height()), int(Qt::AlignRight | Qt::AlignVCenter),
-                     bar.seconds > 0.0 && bar.state != RaceProgress::State::missed ? dataText(bar.bytes)
+                     bar.seconds > 0.0 && bar.state != RaceProgress::State::missed ? byteCountText(bar.bytes)
                                                                                    : QStringLiteral("–"));
 }
 

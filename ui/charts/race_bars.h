@@ -10,18 +10,20 @@
 
 namespace gossip::ui {
 
-/// The race's one picture: a bar of time for each protocol, those at the goal first and the fastest on top; solid while
-/// they compute, hatched while they wait; quality and traffic as numbers beside it.
+/// The main chart of a race: one time bar per protocol, with accuracy and traffic printed next to it. Protocols that
+/// reached the target accuracy come first, the fastest on top. A bar is solid for time spent computing and hatched for
+/// time spent waiting.
 class RaceBars : public QWidget {
     Q_OBJECT
 public:
     explicit RaceBars(QWidget* parent = nullptr);
 
-    void setGoal(double accuracy, gossip::Metric metric);
-    /// In the order of the protocols; they are sorted here.
+    void setTargetAccuracy(double accuracy, gossip::Metric metric);
+    /// Sets the bars, given in protocol order. They are sorted for display.
     void setBars(std::vector<gossip::RaceProgress> bars);
-    [[nodiscard]] const std::vector<gossip::RaceProgress>& bars() const { return m_bars; }  ///< top first
-    /// Draws into any device; \p size in px.
+    /// In display order, from the top.
+    [[nodiscard]] const std::vector<gossip::RaceProgress>& bars() const { return m_bars; }
+    /// Draws the chart on any paint device. \p size is in pixels.
     void draw(QPainter& painter, const QSizeF& size) const;
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -43,10 +45,10 @@ private:
     void drawNumbers(QPainter& painter, const Columns& columns, const gossip::RaceProgress& bar,
                      const QRectF& row) const;
     [[nodiscard]] Columns columnsFor(const QSizeF& size) const;
-    void describe();
+    void updateAccessibleText();
 
     std::vector<gossip::RaceProgress> m_bars;
-    double m_goal = 0.0;
+    double m_targetAccuracy = 0.0;
     gossip::Metric m_metric = gossip::Metric::accuracy;
 };
 

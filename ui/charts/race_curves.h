@@ -16,40 +16,42 @@ namespace gossip::ui {
 
 struct HoverValue;
 
-/// What a race's curves run over.
+/// The quantity on the x axis of RaceCurves.
 enum class RaceAxis { time, traffic, steps, epochs };
 
-/// Accuracy of every protocol over virtual time, data sent or steps; one line a seed, thin, and named at the end of the
-/// first. Wheel zooms, drag pans, double click shows all again; the pointer tells the values below it. The same of runs
-/// that have names of their own, and of other quantities.
+/// A line chart of each protocol's accuracy over time, data sent, steps or epochs. Each seed has a line: the first is
+/// labeled at its end and the others are thin. It can also show named runs and other quantities.
+/// The wheel zooms, dragging pans, a double click resets the view, and hovering shows the values under the pointer.
 class RaceCurves : public QWidget {
     Q_OBJECT
 public:
+    /// One curve of the chart.
     struct Line {
-        std::string protocol;  ///< whose colour and dashes it has
-        bool named = true;
-        std::vector<QPointF> points;    ///< seconds, bytes, steps or epochs, ascending; accuracy 0–1
-        QString name = {};              ///< empty: the protocol's
-        std::vector<QPointF> raw = {};  ///< as measured, where `points` are smoothed: pale behind them
-        bool isSecond = false;          ///< another line has this colour: dots and dashes tell them apart
+        std::string protocol;  ///< Determines the color and the dash pattern.
+        bool isLabeled = true;
+        std::vector<QPointF> points;    ///< x ascends in seconds, bytes, steps or epochs; an accuracy y is from 0 to 1.
+        QString name = {};              ///< If empty, the protocol's name is used.
+        std::vector<QPointF> raw = {};  ///< The raw measurements if `points` is smoothed; drawn faintly behind it.
+        bool reusesColor = false;       ///< Another line has the same color, so this one is drawn dash-dotted.
 
         [[nodiscard]] QPen pen() const;
     };
 
     explicit RaceCurves(QWidget* parent = nullptr);
-    void setLines(RaceAxis axis, double goal, std::vector<Line> lines);
-    /// What lines and goal are measured in.
+    void setLines(RaceAxis axis, double targetAccuracy, std::vector<Line> lines);
+    /// Sets the accuracy metric of the lines and the target.
     void setMetric(gossip::Metric metric);
-    /// Another quantity than accuracy, from 0 to the largest there is. \param title  with its unit; empty: accuracy
+    /// Plots a quantity other than accuracy, on an axis from 0 to its maximum.
+    /// \param title The quantity with its unit. An empty title selects accuracy.
     void setQuantity(const QString& title);
-    /// Equal ways along the axis are equal factors. Until somebody chooses, they are as soon as the lines' lengths
-    /// differ so much that the short ones would be squeezed.
+    /// Switches between a logarithmic and a linear x axis. Until this is called, the axis becomes logarithmic
+    /// automatically when the lines differ so much in length that the short ones would be squeezed.
     void setLogarithmic(bool logarithmic);
     [[nodiscard]] bool isLogarithmic() const { return m_logarithmic; }
     void draw(QPainter& painter, const QSizeF& size) const;
-    /// Places of the lines' names, for what overlaps; px of a widget of this size.
-    [[nodiscard]] std::vector<QRectF> labelPlaces(const QSizeF& size) const;
-    /// What stands at a place of the axis between 0 (left) and 1, as shown now.
+    /// Returns the rectangles of the line labels in a widget of the given size, in pixels, for checking overlaps.
+    [[nodiscard]] std::vector<QRectF> labelRects(const QSizeF& size) const;
+    /// Returns the x value at a fraction of the visible axis, from 0 (left) to 1 (right).
     [[nodiscard]] double valueAt(double share) const;
 
 protected:
@@ -64,15 +66,15 @@ protected:
 private:
     struct Label {
         const Line* line;
-        double y = 0.0;  ///< middle [px]
+        double y = 0.0;  ///< Vertical center, in pixels.
     };
 
-    [[nodiscard]] QSizeF ownSize() const;  ///< of the widget, in px of the drawing
-    [[nodiscard]] QRectF plotIn(const QSizeF& size) const;
-    void measure();
-    void show(double from, double to);
-    [[nodiscard]] double shareOf(double value) const;
-    [[nodiscard]] QPointF place(const QPointF& point, const QRectF& plot) const;
+    [[nodiscard]] QSizeF logicalSize() const;  ///< The widget's size divided by the text scale.
+    [[nodiscard]] QRectF plotRect(const QSizeF& size) const;
+    void updateRanges();
+    void setVisibleRange(double from, double to);
+    [[nodiscard]] double axisFractionOf(double value) const;
+    [[nodiscard]] QPointF mapToPlot(const QPointF& point, const QRectF& plot) const;
     [[nodiscard]] QPolygonF path(const std::vector<QPointF>& points, const QRectF& plot) const;
     [[nodiscard]] QString nameOf(const Line& line) const;
     [[nodiscard]] QString valueText(double value) const;
@@ -87,18 +89,18 @@ private:
     [[nodiscard]] QString axisTitle() const;
 
     RaceAxis m_axis = RaceAxis::time;
-    double m_goal = 0.0;
+    double m_targetAccuracy = 0.0;
     gossip::Metric m_metric = gossip::Metric::accuracy;
-    QString m_quantity;     ///< empty: accuracy
-    double m_height = 1.0;  ///< value at the plot's top
+    QString m_quantity;  ///< Empty if accuracy is plotted.
+    double m_maxY = 1.0;
     std::vector<Line> m_lines;
-    double m_least = 1.0;  ///< positive value that a line has, and the largest of all
-    double m_most = 1.0;
+    double m_minPositiveX = 1.0;
+    double m_maxX = 1.0;
     bool m_logarithmic = false;
-    bool m_isChosen = false;
-    double m_from = 0.0;  ///< shown part of the whole, 0–1
+    bool m_isScaleExplicit = false;
+    double m_from = 0.0;  ///< m_from to m_to is the visible part of the x axis, as fractions from 0 to 1.
     double m_to = 1.0;
-    std::optional<double> m_hover;  ///< px
+    std::optional<double> m_hover;  ///< The pointer's x position, in pixels.
     double m_dragX = 0.0;
 };
 

@@ -32,10 +32,10 @@ SeriesBuffer::Span SeriesBuffer::indices(double fromS, double toS) const
     auto first = std::lower_bound(m_points.begin(), m_points.end(), fromS, earlier);
     auto last = std::upper_bound(first, m_points.end(), toS, later);
     if (first != m_points.begin()) {
-        --first;  // the line comes in from outside …
+        --first;  // Include the point from which the curve enters the range.
     }
     if (last != m_points.end()) {
-        ++last;  // … and leaves again
+        ++last;  // Include the point toward which it leaves.
     }
     return {std::size_t(first - m_points.begin()), std::size_t(last - m_points.begin())};
 }
@@ -57,11 +57,11 @@ std::vector<SeriesBuffer::Span> SeriesBuffer::segments(Span all) const
 
 std::vector<QList<QPointF>> SeriesBuffer::window(double fromS, double toS, int maxPoints) const
 {
-    constexpr std::size_t kLeast = 4;  // both ends, lowest, highest
-    const auto limit = std::size_t(std::max(maxPoints, int(kLeast)));
+    constexpr std::size_t kMinPointsPerSegment = 4;  // Both ends, the minimum and the maximum.
+    const auto limit = std::size_t(std::max(maxPoints, int(kMinPointsPerSegment)));
     std::vector<Span> spans = segments(indices(fromS, toS));
-    if (spans.size() > limit / kLeast) {
-        spans.erase(spans.begin(), spans.end() - std::ptrdiff_t(limit / kLeast));
+    if (spans.size() > limit / kMinPointsPerSegment) {
+        spans.erase(spans.begin(), spans.end() - std::ptrdiff_t(limit / kMinPointsPerSegment));
     }
     std::size_t total = 0;
     for (const Span& span : spans) {
@@ -70,22 +70,22 @@ std::vector<QList<QPointF>> SeriesBuffer::window(double fromS, double toS, int m
 
     std::vector<QList<QPointF>> result;
     result.reserve(spans.size());
-    const std::size_t spare = limit - kLeast * spans.size();
+    const std::size_t spare = limit - kMinPointsPerSegment * spans.size();
     for (const Span& span : spans) {
         const std::size_t length = span.second - span.first;
-        result.push_back(thinned(span, total <= limit ? length : kLeast + spare * length / total));
+        result.push_back(downsampled(span, total <= limit ? length : kMinPointsPerSegment + spare * length / total));
     }
     return result;
 }
 
-QList<QPointF> SeriesBuffer::thinned(Span segment, std::size_t budget) const
+QList<QPointF> SeriesBuffer::downsampled(Span segment, std::size_t budget) const
 {
     const auto [first, end] = segment;
     if (end - first <= budget) {
         return {m_points.begin() + std::ptrdiff_t(first), m_points.begin() + std::ptrdiff_t(end)};
     }
 
-    // Buckets start at multiples of a power of two, so a growing history does not redraw its past differently.
+    // Buckets start at multiples of a power of two, so that old parts of a growing series do not change between frames.
     std::size_t width = 2;
     while (2 * ((end - 1) / width - first / width + 1) + 2 > budget) {
         width *= 2;

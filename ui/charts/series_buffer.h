@@ -11,15 +11,16 @@
 
 namespace gossip::ui {
 
-/// History of one quantity over time: x is seconds of the run's clock, y the value. NaN is a gap.
-/// Not thread-safe; no Widgets.
+/// A time series for a chart: x is seconds on the run's clock and y is the value. NaN marks a gap.
+///
+/// The class is not thread-safe and does not depend on Qt Widgets.
 class SeriesBuffer {
 public:
-    static constexpr int kMaxPoints = 1000;  // per drawn line: Qt Charts pays per point
+    static constexpr int kMaxPoints = 1000;  // Per drawn curve; the cost of Qt Charts grows with every point.
 
-    /// Times must not decrease; an earlier time is taken as the newest one's.
+    /// Appends a point. A time earlier than the last point's is clamped to that time.
     void append(double timeS, double value);
-    /// Replaces the value at \p index, for smoothing that still learns about its newest points.
+    /// Replaces the value at \p index. Used by smoothing, which revises the latest points as new ones arrive.
     void setValue(std::size_t index, double value);
     void clear();
 
@@ -27,30 +28,30 @@ public:
     [[nodiscard]] std::size_t size() const { return m_points.size(); }
     [[nodiscard]] const QPointF& at(std::size_t index) const { return m_points[index]; }
 
-    /// The points to draw between two times (and one beyond each side), split at gaps, in order.
-    /// More than \p maxPoints are thinned out: every bucket keeps its lowest and highest point, a segment its ends.
+    /// Returns the points between two times, plus one on each side, in order and split into segments at gaps. More than
+    /// \p maxPoints points are downsampled, keeping each bucket's minimum and maximum and each segment's end points.
     [[nodiscard]] std::vector<QList<QPointF>> window(double fromS, double toS, int maxPoints = kMaxPoints) const;
-    /// Lowest and highest value between two times; empty when there is none.
+    /// Returns the minimum and maximum value between two times, or nullopt if there are no values.
     [[nodiscard]] std::optional<std::pair<double, double>> extremes(double fromS, double toS) const;
-    /// What was known at \p timeS: the newest point until then; nothing when that is a gap.
+    /// Returns the last point at or before \p timeS, or nullopt if there is none or it is a gap.
     [[nodiscard]] std::optional<QPointF> asOf(double timeS) const;
-    /// Where the line ended, or still is, at \p timeS: the newest value until then, gaps left out.
+    /// Returns the last point at or before \p timeS that is not a gap.
     [[nodiscard]] std::optional<QPointF> lastValue(double timeS) const;
-    /// The newest point when it is a value and not a gap.
+    /// Returns the last point, or nullopt if there is none or it is a gap.
     [[nodiscard]] std::optional<QPointF> newest() const;
 
 private:
-    using Span = std::pair<std::size_t, std::size_t>;  // first, one past the last
+    using Span = std::pair<std::size_t, std::size_t>;  // A half-open index range.
 
     [[nodiscard]] Span indices(double fromS, double toS) const;
     [[nodiscard]] std::vector<Span> segments(Span all) const;
-    [[nodiscard]] QList<QPointF> thinned(Span segment, std::size_t budget) const;
+    [[nodiscard]] QList<QPointF> downsampled(Span segment, std::size_t budget) const;
 
     std::vector<QPointF> m_points;
 };
 
-/// Median of the values at index - 2 … index + 2, fewer at the ends, so that the newest point is the raw one.
-/// NaN when the value itself is a gap; gaps beside it are left out.
+/// Returns the median of the values from index - 2 to index + 2. The window shrinks near the ends, so the latest point
+/// keeps its raw value. Neighboring gaps are ignored; if the value itself is a gap, the result is NaN.
 double medianOfFive(const SeriesBuffer& raw, std::size_t index);
 
 }  // namespace gossip::ui

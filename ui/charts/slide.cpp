@@ -18,49 +18,50 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr QSize kSize(1280, 720);
+constexpr QSize kSlideSize(1280, 720);
 constexpr int kPngScale = 2;
-constexpr double kMargin = 32.0;  // px
-constexpr int kTitle = 26;
-constexpr int kConditions = 16;
-constexpr double kGap = 10.0;
+constexpr double kSlideMargin = 32.0;  // px
+constexpr int kSlideTitleFontPx = 26;
+constexpr int kSlideConditionsFontPx = 16;
+constexpr double kSlideTextGap = 10.0;
 
-/// Writes words from line to line and returns the room that they took.
-double write(QPainter& painter, const QRectF& room, int flags, const QString& text)
+/// Draws word-wrapped text and returns the height it used, including the gap that follows.
+double drawSlideText(QPainter& painter, const QRectF& area, int flags, const QString& text)
 {
     QRectF taken;
-    painter.drawText(room, flags | int(Qt::TextWordWrap), text, &taken);
-    return taken.height() + kGap;
+    painter.drawText(area, flags | int(Qt::TextWordWrap), text, &taken);
+    return taken.height() + kSlideTextGap;
 }
 
 }  // namespace
 
 void Slide::paint(QPainter& painter) const
 {
-    const ExportColors colors;
+    const ScopedExportTheme colors;
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.fillRect(QRectF(QPointF(), kSize), theme().panel);
-    QRectF room = QRectF(QPointF(), kSize).adjusted(kMargin, kMargin / 2.0, -kMargin, -kMargin / 2.0);
-    painter.setFont(uiFont(kTitle, true));
+    painter.fillRect(QRectF(QPointF(), kSlideSize), theme().panel);
+    QRectF area =
+        QRectF(QPointF(), kSlideSize).adjusted(kSlideMargin, kSlideMargin / 2.0, -kSlideMargin, -kSlideMargin / 2.0);
+    painter.setFont(uiFont(kSlideTitleFontPx, true));
     painter.setPen(theme().ink);
     if (!title.isEmpty()) {
-        room.setTop(room.top() + write(painter, room, int(Qt::AlignLeft | Qt::AlignTop), title));
+        area.setTop(area.top() + drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignTop), title));
     }
-    painter.setFont(uiFont(kConditions));
-    room.setBottom(room.bottom() - write(painter, room, int(Qt::AlignLeft | Qt::AlignBottom), conditions));
-    painter.translate(room.topLeft());
-    painter.scale(enlarged, enlarged);
-    draw(painter, room.size() / enlarged);
+    painter.setFont(uiFont(kSlideConditionsFontPx));
+    area.setBottom(area.bottom() - drawSlideText(painter, area, int(Qt::AlignLeft | Qt::AlignBottom), conditions));
+    painter.translate(area.topLeft());
+    painter.scale(drawingScale, drawingScale);
+    draw(painter, area.size() / drawingScale);
 }
 
-std::string Slide::originFor(const QString& path) const
+std::string Slide::provenanceFor(const QString& path) const
 {
     return gossip::provenanceJson(scenario, QFileInfo(path).absolutePath().toStdString());
 }
 
-QImage Slide::picture() const
+QImage Slide::toImage() const
 {
-    QImage image(kSize * kPngScale, QImage::Format_RGB32);
+    QImage image(kSlideSize * kPngScale, QImage::Format_RGB32);
     image.setDevicePixelRatio(kPngScale);
     QPainter painter(&image);
     paint(painter);
@@ -69,11 +70,11 @@ QImage Slide::picture() const
 
 bool Slide::savePng(const QString& path) const
 {
-    QImage image = picture();
-    image.setText(QLatin1String(gossip::kProvenanceName), QString::fromStdString(originFor(path)));
+    QImage image = toImage();
+    image.setText(QLatin1String(gossip::kProvenanceName), QString::fromStdString(provenanceFor(path)));
     QByteArray bytes;
     QBuffer buffer(&bytes);
-    return image.save(&buffer, "PNG") && writeFile(path, bytes);
+    return image.save(&buffer, "PNG") && saveFileAtomically(path, bytes);
 }
 
 bool Slide::saveSvg(const QString& path) const
@@ -82,16 +83,16 @@ bool Slide::saveSvg(const QString& path) const
     QBuffer buffer(&bytes);
     QSvgGenerator generator;
     generator.setOutputDevice(&buffer);
-    generator.setSize(kSize);
-    generator.setViewBox(QRect(QPoint(), kSize));
+    generator.setSize(kSlideSize);
+    generator.setViewBox(QRect(QPoint(), kSlideSize));
     generator.setTitle(title);
     generator.setDescription(conditions);
     QPainter painter(&generator);
     paint(painter);
     painter.end();
     bytes.replace(bytes.indexOf("<defs>"), 0,
-                  "<metadata id=\"gossiplab\">" + QByteArray::fromStdString(originFor(path)) + "</metadata>\n");
-    return writeFile(path, bytes);
+                  "<metadata id=\"gossiplab\">" + QByteArray::fromStdString(provenanceFor(path)) + "</metadata>\n");
+    return saveFileAtomically(path, bytes);
 }
 
 bool Slide::savePdf(const QString& path) const
@@ -106,16 +107,16 @@ bool Slide::savePdf(const QString& path) const
         writer.setTitle(title.isEmpty() ? conditions : title);
         writer.setCreator(QStringLiteral("Gossip Lab"));
         writer.setResolution(kPixelsPerInch);
-        writer.setPageSize(QPageSize(QSizeF(kSize) * kPointsPerPixel, QPageSize::Point));
+        writer.setPageSize(QPageSize(QSizeF(kSlideSize) * kPointsPerPixel, QPageSize::Point));
         writer.setPageMargins({});
-        writer.setDocumentXmpMetadata(QByteArray::fromStdString(gossip::provenanceXmp(originFor(path))));
+        writer.setDocumentXmpMetadata(QByteArray::fromStdString(gossip::provenanceXmp(provenanceFor(path))));
         QPainter painter(&writer);
         paint(painter);
     }
-    return writeFile(path, bytes);
+    return saveFileAtomically(path, bytes);
 }
 
-bool writeFile(const QString& path, const QByteArray& content)
+bool saveFileAtomically(const QString& path, const QByteArray& content)
 {
     QSaveFile file(path);
     return file.open(QIODevice::WriteOnly) && file.write(content) == content.size() && file.commit();

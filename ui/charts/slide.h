@@ -15,27 +15,28 @@ class QPainter;
 
 namespace gossip::ui {
 
-/// A picture that stands by itself on a slide: white, in the light theme's ink, with what it was measured under.
+/// A figure exported for presentations. It uses the light theme on white and states the conditions under which the data
+/// was measured.
 struct Slide {
-    QString title;       ///< empty: the drawing has its own
-    QString conditions;  ///< scenario, clock, seeds, …
+    QString title;       ///< Empty if the drawing has its own title.
+    QString conditions;  ///< Scenario, clock, seeds and so on.
     std::function<void(QPainter& painter, const QSizeF& size)> draw;
-    gossip::Scenario scenario;  ///< that it comes from; goes into every file
-    double enlarged = 1.5;      ///< how large it is drawn beside the window's; 1: it sees to that itself
+    gossip::Scenario scenario;  ///< The source scenario, embedded in every exported file.
+    double drawingScale = 1.5;  ///< Magnification relative to the window; 1 if `draw` scales itself.
 
-    /// Twice 1280 × 720 px.
-    [[nodiscard]] QImage picture() const;
-    /// That picture, or drawings. False when the file cannot be written; then nothing is.
+    /// Renders the slide at 1280 × 720 with a device pixel ratio of 2.
+    [[nodiscard]] QImage toImage() const;
+    /// These save the slide as a raster or vector file. On failure they return false and leave no partial file.
     [[nodiscard]] bool savePng(const QString& path) const;
     [[nodiscard]] bool saveSvg(const QString& path) const;
     [[nodiscard]] bool savePdf(const QString& path) const;
 
 private:
     void paint(QPainter& painter) const;
-    [[nodiscard]] std::string originFor(const QString& path) const;
+    [[nodiscard]] std::string provenanceFor(const QString& path) const;
 };
 
-/// Writes all or nothing.
-bool writeFile(const QString& path, const QByteArray& content);
+/// Writes a file atomically. Returns false on failure.
+bool saveFileAtomically(const QString& path, const QByteArray& content);
 
 }  // namespace gossip::ui

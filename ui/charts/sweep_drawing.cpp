@@ -13,11 +13,11 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kWideSpan = 20.0;  // largest beside smallest number from which on equal ways are equal factors
-constexpr double kBox = 20.0;       // px
+constexpr double kWideSpan = 20.0;  // Above this ratio of maximum to minimum, a scale is logarithmic.
+constexpr double kBox = 20.0;       // Pixels.
 constexpr double kLine = 20.0;
 
-/// How far a value is on the way from one to another; 1 where these are the same.
+/// Returns the position of \p value between \p from (0) and \p to (1), or 1 if these are equal.
 double shareBetween(double from, double to, double value)
 {
     const double low = std::min(from, to);
@@ -29,31 +29,31 @@ double shareBetween(double from, double to, double value)
 
 }  // namespace
 
-double sweepAxisShare(const SweepAxis& axis, int place)
+double sweepAxisPosition(const SweepAxis& axis, int valueIndex)
 {
     const auto count = double(axis.values.size());
     if (count < 2) {
         return 0.5;
     }
     return axis.numbers.empty()
-               ? double(place) / (count - 1.0)
-               : shareBetween(axis.numbers.front(), axis.numbers.back(), axis.numbers[std::size_t(place)]);
+               ? double(valueIndex) / (count - 1.0)
+               : shareBetween(axis.numbers.front(), axis.numbers.back(), axis.numbers[std::size_t(valueIndex)]);
 }
 
-std::optional<double> sweepValue(const SweepPoint& point, int figure)
+std::optional<double> sweepValue(const SweepPoint& point, int metric)
 {
-    const std::optional<gossip::Spread>& spread = point.figures[std::size_t(figure)];
+    const std::optional<gossip::SeedStats>& spread = point.metrics[std::size_t(metric)];
     return spread && spread->count >= point.runs ? std::optional(spread->mean) : std::nullopt;
 }
 
-int bestSweepPoint(const SweepTable& table, const std::vector<int>& points, int figure)
+int bestSweepPoint(const SweepTable& table, const std::vector<int>& points, int metric)
 {
-    const double sign = table.figures[std::size_t(figure)].moreIsBetter ? 1.0 : -1.0;
+    const double sign = table.metrics[std::size_t(metric)].moreIsBetter ? 1.0 : -1.0;
     int best = -1;
     for (const int each : points) {
-        const std::optional<double> value = sweepValue(table.points[std::size_t(each)], figure);
+        const std::optional<double> value = sweepValue(table.points[std::size_t(each)], metric);
         const std::optional<double> before =
-            best >= 0 ? sweepValue(table.points[std::size_t(best)], figure) : std::nullopt;
+            best >= 0 ? sweepValue(table.points[std::size_t(best)], metric) : std::nullopt;
         if (best < 0 || (value && (!before || sign * *value > sign * *before))) {
             best = each;
         }
@@ -61,16 +61,16 @@ int bestSweepPoint(const SweepTable& table, const std::vector<int>& points, int 
     return best;
 }
 
-std::optional<std::pair<double, double>> sweepRange(const SweepTable& table, int figure)
+std::optional<std::pair<double, double>> sweepRange(const SweepTable& table, int metric)
 {
     std::optional<std::pair<double, double>> range;
     for (const SweepPoint& point : table.points) {
-        if (const std::optional<double> value = sweepValue(point, figure)) {
+        if (const std::optional<double> value = sweepValue(point, metric)) {
             range = range ? std::pair(std::min(range->first, *value), std::max(range->second, *value))
                           : std::pair(*value, *value);
         }
     }
-    if (range && !table.figures[std::size_t(figure)].moreIsBetter) {
+    if (range && !table.metrics[std::size_t(metric)].moreIsBetter) {
         std::swap(range->first, range->second);
     }
     return range;
@@ -81,21 +81,21 @@ QColor sweepColor(double value, const std::pair<double, double>& range)
     return heatColor(shareBetween(range.first, range.second, value));
 }
 
-double drawSweepScale(const SweepCanvas& canvas, int figure, double top)
+double drawSweepScale(const SweepPaintContext& context, int metric, double top)
 {
-    const auto range = sweepRange(canvas.table, figure);
+    const auto range = sweepRange(context.table, metric);
     if (!range) {
-        return canvas.size.width();
+        return context.size.width();
     }
-    QPainter& painter = canvas.painter;
-    painter.setFont(plainFont(12));
+    QPainter& painter = context.painter;
+    painter.setFont(unscaledFont(12));
     painter.setPen(theme().muted);
     const QFontMetricsF metrics(painter.font());
-    const SweepFigure& shown = canvas.table.figures[std::size_t(figure)];
+    const SweepChartMetric& shown = context.table.metrics[std::size_t(metric)];
     const QString worst = shown.text(range->first);
     const QString best = shown.text(range->second);
-    double x = canvas.size.width() - metrics.horizontalAdvance(best) - 2.0;
-    painter.drawText(QRectF(x, top, canvas.size.width() - x, kLine), int(Qt::AlignLeft | Qt::AlignVCenter), best);
+    double x = context.size.width() - metrics.horizontalAdvance(best) - 2.0;
+    painter.drawText(QRectF(x, top, context.size.width() - x, kLine), int(Qt::AlignLeft | Qt::AlignVCenter), best);
     x -= 6.0 + kBox * double(theme().heat.size());
     for (std::size_t i = 0; i < theme().heat.size(); ++i) {
         painter.fillRect(QRectF(x + kBox * double(i), top + 4.0, kBox, kLine - 8.0), theme().heat[i]);
@@ -105,12 +105,12 @@ double drawSweepScale(const SweepCanvas& canvas, int figure, double top)
     return x - width;
 }
 
-void drawSweepTitle(const SweepCanvas& canvas, const QString& title, double width)
+void drawSweepTitle(const SweepPaintContext& context, const QString& title, double width)
 {
-    canvas.painter.setFont(plainFont(13, true));
-    canvas.painter.setPen(theme().ink);
-    canvas.painter.drawText(QRectF(0, 0, width, kLine), int(Qt::AlignLeft | Qt::AlignVCenter),
-                            QFontMetricsF(canvas.painter.font()).elidedText(title, Qt::ElideRight, width));
+    context.painter.setFont(unscaledFont(13, true));
+    context.painter.setPen(theme().ink);
+    context.painter.drawText(QRectF(0, 0, width, kLine), int(Qt::AlignLeft | Qt::AlignVCenter),
+                             QFontMetricsF(context.painter.font()).elidedText(title, Qt::ElideRight, width));
 }
 
 }  // namespace gossip::ui

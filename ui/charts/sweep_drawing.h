@@ -9,45 +9,49 @@
 
 #include <utility>
 
-/// The four pictures of a sweep. Each draws itself and tells where its settings are, so that the window can point at
-/// them.
+/// The four charts of a sweep. Each drawing function returns the areas of the settings that it drew, for hit testing.
 namespace gossip::ui {
 
-struct SweepMark {
+/// The area that one setting occupies in a chart.
+struct SweepHitArea {
     QPainterPath area;
-    int point = 0;  ///< in SweepTable::points
+    int point = 0;  ///< Index into SweepTable::points.
 };
-using SweepMarks = std::vector<SweepMark>;
+using SweepHitAreas = std::vector<SweepHitArea>;
 
-struct SweepCanvas {
+/// Everything that a drawing function needs: the painter, the data and the user's choices.
+struct SweepPaintContext {
     QPainter& painter;
     QSizeF size;
     const SweepTable& table;
-    SweepChoice choice;
-    int pointed = -1;  ///< the point that is being looked at
+    SweepChartOptions choice;
+    int hoveredPoint = -1;  ///< Index into SweepTable::points, or -1.
 
-    [[nodiscard]] const SweepFigure& figure() const { return table.figures[std::size_t(choice.figure)]; }
+    [[nodiscard]] const SweepChartMetric& metric() const { return table.metrics[std::size_t(choice.metric)]; }
 };
 
-SweepMarks drawSweepMap(const SweepCanvas& canvas);
-SweepMarks drawSweepLines(const SweepCanvas& canvas);
-SweepMarks drawSweepFront(const SweepCanvas& canvas);
-SweepMarks drawSweepParallel(const SweepCanvas& canvas);
+SweepHitAreas drawSweepHeatMap(const SweepPaintContext& context);
+SweepHitAreas drawSweepLines(const SweepPaintContext& context);
+SweepHitAreas drawSweepParetoFront(const SweepPaintContext& context);
+SweepHitAreas drawSweepParallel(const SweepPaintContext& context);
 
-/// Where one of an axis' values stands, 0–1: numbers by their size, or by their factor where they span much; words
-/// evenly.
-double sweepAxisShare(const SweepAxis& axis, int place);
-/// A figure's mean; empty: some run has none, as it missed the goal: a mean of the lucky ones would say too much.
-std::optional<double> sweepValue(const SweepPoint& point, int figure);
-/// Of several points the one with the best figure, else the first; -1 of none. Who has it beats who has not.
-int bestSweepPoint(const SweepTable& table, const std::vector<int>& points, int figure);
-/// Worst and best value of a figure; empty: nobody has it.
-std::optional<std::pair<double, double>> sweepRange(const SweepTable& table, int figure);
-/// Heat-map colour of a value between worst and best.
+/// Returns the position of an axis value, from 0 to 1. Numbers are placed linearly, or logarithmically if they span a
+/// wide range; other values are spaced evenly.
+double sweepAxisPosition(const SweepAxis& axis, int valueIndex);
+/// Returns the mean of a metric over a setting's seeds. Returns nullopt if any run has no value because it missed the
+/// target accuracy, as the mean of the other runs would be too optimistic.
+std::optional<double> sweepValue(const SweepPoint& point, int metric);
+/// Returns the point with the best value of the metric, the first point if none has a value, or -1 if \p points is
+/// empty.
+int bestSweepPoint(const SweepTable& table, const std::vector<int>& points, int metric);
+/// Returns the worst and the best value of a metric, or nullopt if no setting has a value.
+std::optional<std::pair<double, double>> sweepRange(const SweepTable& table, int metric);
+/// Returns the heat map color of \p value within \p range, which runs from worst to best.
 QColor sweepColor(double value, const std::pair<double, double>& range);
-/// The colours with worst and best value, at the right end of a line that begins at \p top. \return its left edge
-double drawSweepScale(const SweepCanvas& canvas, int figure, double top);
-/// The line above a picture.
-void drawSweepTitle(const SweepCanvas& canvas, const QString& title, double width);
+/// Draws the color scale with its worst and best value, right-aligned in the row that begins at \p top.
+/// \return The left edge of the scale.
+double drawSweepScale(const SweepPaintContext& context, int metric, double top);
+/// Draws the title above a chart.
+void drawSweepTitle(const SweepPaintContext& context, const QString& title, double width);
 
 }  // namespace gossip::ui

@@ -10,132 +10,133 @@
 
 namespace gossip::ui {
 
-SweepPicture::SweepPicture(QWidget* parent) : QWidget(parent)
+SweepChartView::SweepChartView(QWidget* parent) : QWidget(parent)
 {
     setObjectName(QStringLiteral("sweepPicture"));
     setFocusPolicy(Qt::StrongFocus);
     setMouseTracking(true);
     setMinimumSize(400, 240);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
-void SweepPicture::setTable(SweepTable table)
+void SweepChartView::setTable(SweepTable table)
 {
     m_table = std::move(table);
-    m_marks.clear();
-    point(m_pointed < int(m_table.points.size()) ? m_pointed : -1);
+    m_hitAreas.clear();
+    setHoveredPoint(m_hoveredPoint < int(m_table.points.size()) ? m_hoveredPoint : -1);
     update();
 }
 
-void SweepPicture::setChoice(const SweepChoice& choice)
+void SweepChartView::setChoice(const SweepChartOptions& choice)
 {
     m_choice = choice;
-    m_marks.clear();
-    point(-1);
+    m_hitAreas.clear();
+    setHoveredPoint(-1);
     update();
 }
 
-SweepMarks SweepPicture::paint(QPainter& painter, const QSizeF& size, int pointed) const
+SweepHitAreas SweepChartView::paint(QPainter& painter, const QSizeF& size, int hoveredPoint) const
 {
     if (m_table.points.empty() || m_table.axes.empty()) {
         return {};
     }
     painter.setRenderHint(QPainter::Antialiasing);
-    const SweepCanvas canvas{painter, size, m_table, m_choice, pointed};
+    const SweepPaintContext canvas{painter, size, m_table, m_choice, hoveredPoint};
     switch (m_choice.chart) {
     case SweepChart::map:
-        return drawSweepMap(canvas);
+        return drawSweepHeatMap(canvas);
     case SweepChart::lines:
         return drawSweepLines(canvas);
     case SweepChart::front:
-        return drawSweepFront(canvas);
+        return drawSweepParetoFront(canvas);
     case SweepChart::parallel:
         break;
     }
     return drawSweepParallel(canvas);
 }
 
-void SweepPicture::draw(QPainter& painter, const QSizeF& size) const
+void SweepChartView::draw(QPainter& painter, const QSizeF& size) const
 {
     paint(painter, size, -1);
 }
 
-void SweepPicture::paintEvent(QPaintEvent*)
+void SweepChartView::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.scale(textScale(), textScale());
-    m_marks = paint(painter, QSizeF(size()) / textScale(), m_pointed);
+    m_hitAreas = paint(painter, QSizeF(size()) / textScale(), m_hoveredPoint);
 }
 
-QRectF SweepPicture::placeOf(int point) const
+QRectF SweepChartView::pointRect(int point) const
 {
-    const auto found =
-        std::find_if(m_marks.begin(), m_marks.end(), [point](const SweepMark& mark) { return mark.point == point; });
-    if (found == m_marks.end()) {
+    const auto found = std::find_if(m_hitAreas.begin(), m_hitAreas.end(),
+                                    [point](const SweepHitArea& mark) { return mark.point == point; });
+    if (found == m_hitAreas.end()) {
         return {};
     }
     const QRectF area = found->area.boundingRect();
     return {area.topLeft() * textScale(), area.size() * textScale()};
 }
 
-int SweepPicture::pointAt(const QPointF& position) const
+int SweepChartView::pointAt(const QPointF& position) const
 {
-    const auto found = std::find_if(m_marks.rbegin(), m_marks.rend(),
-                                    [&](const SweepMark& mark) { return mark.area.contains(position / textScale()); });
-    return found == m_marks.rend() ? -1 : found->point;
+    const auto found = std::find_if(m_hitAreas.rbegin(), m_hitAreas.rend(), [&](const SweepHitArea& mark) {
+        return mark.area.contains(position / textScale());
+    });
+    return found == m_hitAreas.rend() ? -1 : found->point;
 }
 
-void SweepPicture::point(int index)
+void SweepChartView::setHoveredPoint(int index)
 {
-    if (index != m_pointed) {
-        m_pointed = index;
+    if (index != m_hoveredPoint) {
+        m_hoveredPoint = index;
         setCursor(index >= 0 ? Qt::PointingHandCursor : Qt::ArrowCursor);
-        Q_EMIT pointed(index);
+        Q_EMIT pointHovered(index);
         update();
     }
 }
 
-void SweepPicture::mouseMoveEvent(QMouseEvent* event)
+void SweepChartView::mouseMoveEvent(QMouseEvent* event)
 {
-    point(pointAt(event->position()));
+    setHoveredPoint(pointAt(event->position()));
 }
 
-void SweepPicture::leaveEvent(QEvent*)
+void SweepChartView::leaveEvent(QEvent*)
 {
-    point(-1);
+    setHoveredPoint(-1);
 }
 
-void SweepPicture::mouseReleaseEvent(QMouseEvent* event)
+void SweepChartView::mouseReleaseEvent(QMouseEvent* event)
 {
     if (const int index = pointAt(event->position()); index >= 0 && event->button() == Qt::LeftButton) {
-        Q_EMIT picked(index);
+        Q_EMIT pointActivated(index);
     }
 }
 
-void SweepPicture::pointAtNext(int by)
+void SweepChartView::moveHover(int by)
 {
-    if (m_marks.empty()) {
+    if (m_hitAreas.empty()) {
         return;
     }
-    const auto now =
-        std::find_if(m_marks.begin(), m_marks.end(), [this](const SweepMark& mark) { return mark.point == m_pointed; });
-    const auto count = int(m_marks.size());
-    const int place = now == m_marks.end() ? (by > 0 ? 0 : count - 1) : int(now - m_marks.begin()) + by;
-    point(m_marks[std::size_t(std::clamp(place, 0, count - 1))].point);
+    const auto now = std::find_if(m_hitAreas.begin(), m_hitAreas.end(),
+                                  [this](const SweepHitArea& mark) { return mark.point == m_hoveredPoint; });
+    const auto count = int(m_hitAreas.size());
+    const int place = now == m_hitAreas.end() ? (by > 0 ? 0 : count - 1) : int(now - m_hitAreas.begin()) + by;
+    setHoveredPoint(m_hitAreas[std::size_t(std::clamp(place, 0, count - 1))].point);
 }
 
-void SweepPicture::keyPressEvent(QKeyEvent* event)
+void SweepChartView::keyPressEvent(QKeyEvent* event)
 {
     switch (event->key()) {
     case Qt::Key_Left:
     case Qt::Key_Up:
-        return pointAtNext(-1);
+        return moveHover(-1);
     case Qt::Key_Right:
     case Qt::Key_Down:
-        return pointAtNext(1);
+        return moveHover(1);
     case Qt::Key_Return:
     case Qt::Key_Enter:
-        return m_pointed >= 0 ? Q_EMIT picked(m_pointed) : QWidget::keyPressEvent(event);
+        return m_hoveredPoint >= 0 ? Q_EMIT pointActivated(m_hoveredPoint) : QWidget::keyPressEvent(event);
     default:
         QWidget::keyPressEvent(event);
     }

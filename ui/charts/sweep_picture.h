@@ -7,22 +7,24 @@
 
 namespace gossip::ui {
 
-/// One of the four pictures of a sweep. The pointer, or the arrow keys, point at a setting; a click or Enter picks it.
-class SweepPicture : public QWidget {
+/// Displays one of the four charts of a sweep. The pointer or the arrow keys highlight a setting, and a click or Enter
+/// activates it.
+class SweepChartView : public QWidget {
     Q_OBJECT
 public:
-    explicit SweepPicture(QWidget* parent = nullptr);
+    explicit SweepChartView(QWidget* parent = nullptr);
 
     void setTable(SweepTable table);
-    void setChoice(const SweepChoice& choice);
+    void setChoice(const SweepChartOptions& choice);
     [[nodiscard]] const SweepTable& table() const { return m_table; }
     void draw(QPainter& painter, const QSizeF& size) const;
-    /// Where a setting stands in the widget; empty: nowhere in this picture.
-    [[nodiscard]] QRectF placeOf(int point) const;
+    /// Returns the bounding rectangle of a setting in widget coordinates, or an empty rectangle if this chart does not
+    /// show it.
+    [[nodiscard]] QRectF pointRect(int point) const;
 
 Q_SIGNALS:
-    void pointed(int point);  ///< in SweepTable::points; -1: at none
-    void picked(int point);
+    void pointHovered(int point);  ///< \p point is an index into SweepTable::points, or -1 for none.
+    void pointActivated(int point);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -32,15 +34,15 @@ protected:
     void leaveEvent(QEvent* event) override;
 
 private:
-    SweepMarks paint(QPainter& painter, const QSizeF& size, int pointed) const;
+    SweepHitAreas paint(QPainter& painter, const QSizeF& size, int hoveredPoint) const;
     [[nodiscard]] int pointAt(const QPointF& position) const;
-    void pointAtNext(int by);
-    void point(int index);
+    void moveHover(int by);
+    void setHoveredPoint(int index);
 
     SweepTable m_table;
-    SweepChoice m_choice;
-    SweepMarks m_marks;  ///< as last painted, px of the drawing
-    int m_pointed = -1;
+    SweepChartOptions m_choice;
+    SweepHitAreas m_hitAreas;  ///< From the last paint, in unscaled pixels.
+    int m_hoveredPoint = -1;
 };
 
 }  // namespace gossip::ui

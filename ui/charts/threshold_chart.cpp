@@ -17,16 +17,16 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kLeft = 44.0;  // px around the plot
-constexpr double kTop = 30.0;
-constexpr double kRight = 16.0;
-constexpr double kBottom = 40.0;
+constexpr double kThresholdPlotLeft = 44.0;  // Margins around the plot, in px.
+constexpr double kThresholdPlotTop = 30.0;
+constexpr double kThresholdPlotRight = 16.0;
+constexpr double kThresholdPlotBottom = 40.0;
 constexpr double kChartMargin = 6.0;
-constexpr double kDot = 6.0;
-constexpr std::array kPercents{0, 1, 5, 10, 25, 50, 100};
+constexpr double kSelectedPointRadius = 6.0;
+constexpr std::array kTickPercents{0, 1, 5, 10, 25, 50, 100};
 
-/// Place of a rate on an axis, 0–1: a good model makes few mistakes, and they are to be told apart.
-double share(double rate)
+/// Maps a rate to an axis position in 0–1. The square root keeps the small error rates of good models distinguishable.
+double sqrtAxisPosition(double rate)
 {
     return std::sqrt(rate);
 }
@@ -38,40 +38,41 @@ ThresholdChart::ThresholdChart(QWidget* parent) : QWidget(parent)
     setObjectName(QStringLiteral("thresholdChart"));
     setMinimumSize(320, 150);
     setCursor(Qt::PointingHandCursor);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
 QSize ThresholdChart::sizeHint() const
 {
-    return {Px(560).whole(), Px(190).whole()};
+    return {Px(560).rounded(), Px(190).rounded()};
 }
 
-void ThresholdChart::setInspection(const std::optional<gossip::Inspection>& inspection, std::size_t place)
+void ThresholdChart::setInspection(const std::optional<gossip::Inspection>& inspection, std::size_t index)
 {
     m_inspection = inspection;
-    m_place = place;
+    m_selectedIndex = index;
     update();
 }
 
 QRectF ThresholdChart::plot() const
 {
     const QSizeF all = QSizeF(size()) / textScale();
-    return {QPointF(kLeft, kTop), QPointF(all.width() - kRight, all.height() - kBottom)};
+    return {QPointF(kThresholdPlotLeft, kThresholdPlotTop),
+            QPointF(all.width() - kThresholdPlotRight, all.height() - kThresholdPlotBottom)};
 }
 
-QPointF ThresholdChart::at(const gossip::ThresholdPoint& point) const
+QPointF ThresholdChart::mapToPlot(const gossip::ThresholdPoint& point) const
 {
     const QRectF area = plot();
-    return {area.left() + area.width() * share(m_inspection->falseAlarms(point).rate()),
-            area.bottom() - area.height() * share(m_inspection->misses(point).rate())};
+    return {area.left() + area.width() * sqrtAxisPosition(m_inspection->falseAlarms(point).rate()),
+            area.bottom() - area.height() * sqrtAxisPosition(m_inspection->misses(point).rate())};
 }
 
-QPointF ThresholdChart::positionOf(std::size_t place) const
+QPointF ThresholdChart::positionOf(std::size_t index) const
 {
-    return at(m_inspection->curve[place]) * textScale();
+    return mapToPlot(m_inspection->curve[index]) * textScale();
 }
 
-void ThresholdChart::pick(const QPointF& where)
+void ThresholdChart::pickNearest(const QPointF& where)
 {
     if (!m_inspection) {
         return;
@@ -82,17 +83,17 @@ void ThresholdChart::pick(const QPointF& where)
             nearest = i;
         }
     }
-    Q_EMIT placePicked(int(nearest));
+    Q_EMIT pointPicked(int(nearest));
 }
 
 void ThresholdChart::mousePressEvent(QMouseEvent* event)
 {
-    pick(event->position());
+    pickNearest(event->position());
 }
 
-void ThresholdChart::mouseMoveEvent(QMouseEvent* event)  // only while a button is down
+void ThresholdChart::mouseMoveEvent(QMouseEvent* event)  // Called only while a button is pressed.
 {
-    pick(event->position());
+    pickNearest(event->position());
 }
 
 void ThresholdChart::changeEvent(QEvent* event)
@@ -117,42 +118,43 @@ void ThresholdChart::paintEvent(QPaintEvent*)
 void ThresholdChart::drawAxes(QPainter& painter) const
 {
     const QRectF area = plot();
-    painter.setFont(plainFont(12));
-    for (const int percent : kPercents) {
-        const double x = area.left() + area.width() * share(percent / 100.0);
-        const double y = area.bottom() - area.height() * share(percent / 100.0);
+    painter.setFont(unscaledFont(12));
+    for (const int percent : kTickPercents) {
+        const double x = area.left() + area.width() * sqrtAxisPosition(percent / 100.0);
+        const double y = area.bottom() - area.height() * sqrtAxisPosition(percent / 100.0);
         painter.setPen(QPen(theme().grid, 1.0));
         painter.drawLine(QPointF(area.left(), y), QPointF(area.right(), y));
         painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom()));
         painter.setPen(theme().muted);
         const QString text = QLocale().toString(percent);
-        painter.drawText(QRectF(0, y - 10, kLeft - kChartMargin, 20), int(Qt::AlignRight | Qt::AlignVCenter), text);
+        painter.drawText(QRectF(0, y - 10, kThresholdPlotLeft - kChartMargin, 20),
+                         int(Qt::AlignRight | Qt::AlignVCenter), text);
         painter.drawText(QRectF(x - 30, area.bottom() + 3, 60, 16), int(Qt::AlignHCenter | Qt::AlignTop), text);
     }
     painter.drawText(QRectF(area.left(), area.bottom() + 19, area.width(), 18), int(Qt::AlignRight | Qt::AlignVCenter),
                      tr("False alarms [% of the good pieces]"));
     painter.setPen(theme().ink);
-    painter.setFont(plainFont(13, true));
+    painter.setFont(unscaledFont(13, true));
     const int tested = m_inspection ? int(m_inspection->test.defects + m_inspection->test.good) : 0;
     painter.drawText(QRectF(kChartMargin, 2, area.right(), 20), int(Qt::AlignLeft | Qt::AlignVCenter),
-                     picturesText(tr("Missed defects [%]"), tested));
+                     withTestCount(tr("Missed defects [%]"), tested));
 }
 
 void ThresholdChart::drawCurve(QPainter& painter) const
 {
     QPolygonF line;
     for (const gossip::ThresholdPoint& point : m_inspection->curve) {
-        line << at(point);
+        line << mapToPlot(point);
     }
     painter.setPen(QPen(theme().primary, 2.4, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
     painter.drawPolyline(line);
-    const QPointF here = at(m_inspection->curve[m_place]);
+    const QPointF here = mapToPlot(m_inspection->curve[m_selectedIndex]);
     painter.setPen(QPen(theme().muted, 1.2, Qt::DashLine));
     painter.drawLine(here, QPointF(here.x(), plot().bottom()));
     painter.drawLine(here, QPointF(plot().left(), here.y()));
     painter.setPen(QPen(theme().ink, 2.0));
     painter.setBrush(theme().primary);
-    painter.drawEllipse(here, kDot, kDot);
+    painter.drawEllipse(here, kSelectedPointRadius, kSelectedPointRadius);
 }
 
 }  // namespace gossip::ui

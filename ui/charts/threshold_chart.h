@@ -10,21 +10,22 @@
 
 namespace gossip::ui {
 
-/// Misses against false alarms, a point for every threshold; nearer to the lower left corner is better. Both axes are
-/// the same for every model and give small rates more room. A click chooses the threshold whose point is nearest.
+/// Plots the miss rate against the false alarm rate, with one point per threshold; the lower left corner is best. Both
+/// axes are fixed and use a square-root scale, which spreads out small rates. A click selects the threshold of the
+/// nearest point.
 class ThresholdChart : public QWidget {
     Q_OBJECT
 public:
     explicit ThresholdChart(QWidget* parent = nullptr);
 
-    /// \param place  in the curve: the threshold that is in force
-    void setInspection(const std::optional<gossip::Inspection>& inspection, std::size_t place);
-    /// Where a point of the curve is, in px of the widget.
-    [[nodiscard]] QPointF positionOf(std::size_t place) const;
+    /// \param index The curve index of the selected threshold.
+    void setInspection(const std::optional<gossip::Inspection>& inspection, std::size_t index);
+    /// Returns the position of a curve point in widget coordinates.
+    [[nodiscard]] QPointF positionOf(std::size_t index) const;
     [[nodiscard]] QSize sizeHint() const override;
 
 Q_SIGNALS:
-    void placePicked(int place);
+    void pointPicked(int index);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -33,14 +34,14 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    [[nodiscard]] QRectF plot() const;  ///< in px of the drawing
-    [[nodiscard]] QPointF at(const gossip::ThresholdPoint& point) const;
-    void pick(const QPointF& where);
+    [[nodiscard]] QRectF plot() const;  ///< The plot area, before scaling by the text scale.
+    [[nodiscard]] QPointF mapToPlot(const gossip::ThresholdPoint& point) const;
+    void pickNearest(const QPointF& where);
     void drawAxes(QPainter& painter) const;
     void drawCurve(QPainter& painter) const;
 
     std::optional<gossip::Inspection> m_inspection;
-    std::size_t m_place = 0;
+    std::size_t m_selectedIndex = 0;
 };
 
 }  // namespace gossip::ui

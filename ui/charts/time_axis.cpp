@@ -9,22 +9,23 @@
 namespace gossip::ui {
 namespace {
 
-constexpr double kShortestS = 10.0;      // range while little has happened
-constexpr double kNarrowestS = 0.5;      // deepest zoom
-constexpr double kStepsPerRange = 25.0;  // growth step: at most so small a part of the range
-constexpr double kLabelWidth = 96.0;     // px
+constexpr double kInitialTimeRangeS = 10.0;  // The range at the beginning of a run.
+constexpr double kMinTimeRangeS = 0.5;       // The range at maximum zoom.
+// The growth step is the run time divided by this, rounded up to a 1-2-5 value.
+constexpr double kStepsPerRange = 25.0;
+constexpr double kMinEndLabelWidth = 96.0;  // px
 
 }  // namespace
 
-TimeAxis::TimeAxis(QObject* parent) : QObject(parent), m_toS(kShortestS) {}
+TimeAxis::TimeAxis(QObject* parent) : QObject(parent), m_toS(kInitialTimeRangeS) {}
 
-double TimeAxis::wholeS() const
+double TimeAxis::fullRangeEndS() const
 {
     if (m_plannedS > 0.0 && m_newestS <= m_plannedS) {
         return m_plannedS;
     }
-    if (m_newestS <= (m_over ? 0.0 : kShortestS)) {
-        return kShortestS;
+    if (m_newestS <= (m_over ? 0.0 : kInitialTimeRangeS)) {
+        return kInitialTimeRangeS;
     }
     const double step = niceStep(m_newestS / kStepsPerRange);
     return std::ceil(m_newestS / step) * step;
@@ -35,11 +36,11 @@ void TimeAxis::setNewest(double timeS, bool over)
     m_newestS = timeS;
     m_over = over;
     if (m_following) {
-        setRange(0.0, wholeS(), true);
+        setRange(0.0, fullRangeEndS(), true);
     }
 }
 
-void TimeAxis::setPlanned(double untilS)
+void TimeAxis::setPlannedDuration(double untilS)
 {
     m_plannedS = untilS;
     follow();
@@ -48,10 +49,10 @@ void TimeAxis::setPlanned(double untilS)
 void TimeAxis::zoom(double factor, double aroundS)
 {
     if (m_newestS <= 0.0) {
-        return;  // there is nothing to look closer at
+        return;  // There is no data to zoom into.
     }
-    const double whole = wholeS();
-    const double width = std::clamp((m_toS - m_fromS) * factor, kNarrowestS, whole);
+    const double whole = fullRangeEndS();
+    const double width = std::clamp((m_toS - m_fromS) * factor, kMinTimeRangeS, whole);
     const double share = (aroundS - m_fromS) / (m_toS - m_fromS);
     const double from = std::clamp(aroundS - share * width, 0.0, whole - width);
     setRange(from, from + width, width >= whole);
@@ -60,13 +61,13 @@ void TimeAxis::zoom(double factor, double aroundS)
 void TimeAxis::pan(double byS)
 {
     const double width = m_toS - m_fromS;
-    const double from = std::clamp(m_fromS + byS, 0.0, std::max(0.0, wholeS() - width));
-    setRange(from, from + width, width >= wholeS());
+    const double from = std::clamp(m_fromS + byS, 0.0, std::max(0.0, fullRangeEndS() - width));
+    setRange(from, from + width, width >= fullRangeEndS());
 }
 
 void TimeAxis::follow()
 {
-    setRange(0.0, wholeS(), true);
+    setRange(0.0, fullRangeEndS(), true);
 }
 
 void TimeAxis::setHover(std::optional<double> timeS)
@@ -89,27 +90,27 @@ void TimeAxis::setMoment(std::optional<double> timeS)
 
 double TimeAxis::labelWidth() const
 {
-    double widest = kLabelWidth;
-    for (const auto& [who, width] : m_labelWidths) {
+    double widest = kMinEndLabelWidth;
+    for (const auto& [chart, width] : m_labelWidths) {
         widest = std::max(widest, width);
     }
     return widest;
 }
 
-void TimeAxis::requestLabelWidth(const QObject* who, double width)
+void TimeAxis::requestLabelWidth(const QObject* chart, double width)
 {
     const double before = labelWidth();
-    double& wish = m_labelWidths[who];
-    wish = std::max(wish, width);
+    double& requested = m_labelWidths[chart];
+    requested = std::max(requested, width);
     if (labelWidth() != before) {
         Q_EMIT changed();
     }
 }
 
-void TimeAxis::dropLabelWidth(const QObject* who)
+void TimeAxis::dropLabelWidth(const QObject* chart)
 {
     const double before = labelWidth();
-    m_labelWidths.erase(who);
+    m_labelWidths.erase(chart);
     if (labelWidth() != before) {
         Q_EMIT changed();
     }

@@ -8,7 +8,8 @@
 
 namespace gossip::ui {
 
-/// The time range, hovered moment and right margin that charts below each other share.
+/// The state shared by vertically stacked charts: the visible time range, the hovered time and the width of the right
+/// margin.
 class TimeAxis : public QObject {
     Q_OBJECT
 public:
@@ -22,31 +23,34 @@ public:
     [[nodiscard]] std::optional<double> momentS() const { return m_momentS; }
     [[nodiscard]] double labelWidth() const;
 
-    /// Tells how far the run has come; while following, the range grows to it in steps, and fits it when it is \p over.
+    /// Sets the current run time. In follow mode the range grows in steps to include it, and is fitted to it once the
+    /// run is \p over.
     void setNewest(double timeS, bool over = false);
-    /// Shrinks (\p factor < 1) or widens the range around a moment. Leaves following, unless all is shown.
+    /// Zooms in (\p factor < 1) or out around a time. This ends follow mode unless the whole run is visible.
     void zoom(double factor, double aroundS);
-    /// Moves the range; leaves following as zoom() does.
+    /// Shifts the range. Ends follow mode under the same condition as zoom().
     void pan(double byS);
-    /// Shows everything up to the newest again.
+    /// Returns to follow mode, which shows the whole run up to the current time.
     void follow();
     void setHover(std::optional<double> timeS);
-    /// The moment of the past that the window shows; empty: now.
+    /// Sets the past moment that the window is showing, or nullopt for the live view.
     void setMoment(std::optional<double> timeS);
-    /// Asks for room right of the plots [px]; the widest wish counts, so that all plots end at the same place.
-    /// \param who  a wish only grows, until its chart takes it back
-    void requestLabelWidth(const QObject* who, double width);
-    void dropLabelWidth(const QObject* who);
-    void setPlanned(double untilS);  ///< so much is shown from the start; 0: it grows with the run
+    /// Requests space in pixels for labels to the right of the plots. The largest request applies to all charts, so
+    /// that their plots line up.
+    /// \param chart  The requester. Its request can only grow until it calls dropLabelWidth().
+    void requestLabelWidth(const QObject* chart, double width);
+    void dropLabelWidth(const QObject* chart);
+    /// Shows this duration from the start; with 0, the range grows with the run.
+    void setPlannedDuration(double untilS);
     void clear();
 
 Q_SIGNALS:
-    void changed();       ///< range, following or label width
-    void hoverChanged();  ///< the moment, too
+    void changed();       ///< The range, follow mode or label width has changed.
+    void hoverChanged();  ///< The hovered time or the shown moment has changed.
 
 private:
     void setRange(double fromS, double toS, bool following);
-    [[nodiscard]] double wholeS() const;  ///< end of the range that shows everything
+    [[nodiscard]] double fullRangeEndS() const;  ///< The end of the range that shows the whole run.
 
     double m_fromS = 0.0;
     double m_toS;

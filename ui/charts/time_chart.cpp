@@ -16,13 +16,13 @@
 namespace gossip::ui {
 namespace {
 
-constexpr int kRefreshMs = 100;  // the map beside it moves 30 times a second; curves need not
-constexpr double kLeft = 52.0;   // px around the plot
-constexpr double kTop = 46.0;    // title, and the first row of disturbances
-constexpr double kBottom = 24.0;
-constexpr int kFewestPoints = 200;
+constexpr int kChartRefreshMs = 100;      // Curves do not need the 30 frames a second of the network map.
+constexpr double kPlotMarginLeft = 52.0;  // Margins around the plot, in pixels.
+constexpr double kPlotMarginTop = 46.0;   // Holds the title and the first row of fault strips.
+constexpr double kPlotMarginBottom = 24.0;
+constexpr int kMinPointsPerCurve = 200;
 
-bool isOver(gossip::RunState state)
+bool isTerminalRunState(gossip::RunState state)
 {
     return state == gossip::RunState::finished || state == gossip::RunState::stopped ||
            state == gossip::RunState::failed;
@@ -35,7 +35,7 @@ TimeChart::TimeChart(TimeAxis* axis, QWidget* parent)
       m_axis(axis),
       m_unitX(new QValueAxis(this)),
       m_unitY(new QValueAxis(this)),
-      m_toNewest(new QPushButton(this))
+      m_followButton(new QPushButton(this))
 {
     chart()->setBackgroundVisible(false);
     chart()->setMargins({});
@@ -51,15 +51,15 @@ TimeChart::TimeChart(TimeAxis* axis, QWidget* parent)
     setRenderHint(QPainter::Antialiasing);
     setMouseTracking(true);
     setMinimumSize(240, 120);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);  // what it shows now is no wish for as much room
-    m_toNewest->setObjectName(QStringLiteral("toNewest"));
-    m_toNewest->setCursor(Qt::PointingHandCursor);
-    m_toNewest->hide();
-    m_refresh.setSingleShot(true);
-    m_refresh.setInterval(kRefreshMs);
-    connect(&m_refresh, &QTimer::timeout, this, &TimeChart::refresh);
-    connect(m_toNewest, &QPushButton::clicked, m_axis, &TimeAxis::follow);
-    connect(m_axis, &TimeAxis::changed, this, &TimeChart::refreshSoon);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);  // The current content must not influence the size hint.
+    m_followButton->setObjectName(QStringLiteral("toNewest"));
+    m_followButton->setCursor(Qt::PointingHandCursor);
+    m_followButton->hide();
+    m_refreshTimer.setSingleShot(true);
+    m_refreshTimer.setInterval(kChartRefreshMs);
+    connect(&m_refreshTimer, &QTimer::timeout, this, &TimeChart::refresh);
+    connect(m_followButton, &QPushButton::clicked, m_axis, &TimeAxis::follow);
+    connect(m_axis, &TimeAxis::changed, this, &TimeChart::scheduleRefresh);
     connect(m_axis, &TimeAxis::hoverChanged, viewport(), qOverload<>(&QWidget::update));
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] { setScale(m_scale, m_lineScale); });
     m_frame.range = &m_range;
@@ -69,37 +69,37 @@ void TimeChart::setScenario(const gossip::Scenario& scenario)
 {
     m_scenario = scenario;
     clear();
-    renameAll();
+    updateLabels();
 }
 
 void TimeChart::apply(const gossip::RunUpdate& update)
 {
-    for (const gossip::Event& event : update.news.events) {
+    for (const gossip::Event& event : update.delta.events) {
         if (event.kind == "diverged" && event.worker) {
             m_marks.push_back({*event.worker, event.timeS});
         }
-        if (m_outages.take(event) != nullptr) {
-            m_disturbances.reset();
+        if (m_outages.update(event) != nullptr) {
+            m_activeFaults.reset();
         }
     }
-    if (update.now.disturbances != m_disturbances) {
-        m_disturbances = update.now.disturbances;
-        m_bands = faultBands(*m_disturbances, m_outages);
+    if (update.status.faults != m_activeFaults) {
+        m_activeFaults = update.status.faults;
+        m_bands = faultBands(*m_activeFaults, m_outages);
     }
     m_started = true;
-    const bool atRest = update.now.state != gossip::RunState::running;
-    m_linesStale |= atRest != m_atRest;
-    m_atRest = atRest;
-    m_axis->setNewest(update.now.timeS, isOver(update.now.state));
-    take(update);
-    m_linesStale |= !update.news.records.empty();
-    refreshSoon();
+    const bool atRest = update.status.state != gossip::RunState::running;
+    m_linesStale |= atRest != m_isIdle;
+    m_isIdle = atRest;
+    m_axis->setNewest(update.status.timeS, isTerminalRunState(update.status.state));
+    appendData(update);
+    m_linesStale |= !update.delta.records.empty();
+    scheduleRefresh();
 }
 
 void TimeChart::clear()
 {
-    m_disturbances.reset();
-    m_outages = gossip::Outages(m_scenario);
+    m_activeFaults.reset();
+    m_outages = gossip::OutageTracker(m_scenario);
     m_bands.clear();
     m_marks.clear();
     m_started = false;
@@ -107,12 +107,12 @@ void TimeChart::clear()
     for (const auto& line : m_lines) {
         line->buffer.clear();
     }
-    for (const auto& tint : m_tints) {
+    for (const auto& tint : m_areaBands) {
         tint->clear();
     }
-    forget();
+    clearData();
     m_axis->clear();
-    linesChanged();
+    invalidateLines();
 }
 
 void TimeChart::setScale(double text, double lines)
@@ -120,7 +120,7 @@ void TimeChart::setScale(double text, double lines)
     m_scale = text;
     m_lineScale = lines;
     m_axis->dropLabelWidth(this);
-    renameAll();
+    updateLabels();
 }
 
 double TimeChart::textSize() const
@@ -142,9 +142,9 @@ ChartLine& TimeChart::addLine(const QString& column, LineStyle style)
 
 ChartBand& TimeChart::addBand(std::function<QColor()> color, double opacity)
 {
-    m_tints.push_back(std::make_unique<ChartBand>(std::move(color), opacity));
-    m_tints.back()->attach(drawContext());
-    return *m_tints.back();
+    m_areaBands.push_back(std::make_unique<ChartBand>(std::move(color), opacity));
+    m_areaBands.back()->attach(drawContext());
+    return *m_areaBands.back();
 }
 
 void TimeChart::setReferenceLines(std::vector<ReferenceLine> lines)
@@ -153,12 +153,12 @@ void TimeChart::setReferenceLines(std::vector<ReferenceLine> lines)
     for (const ReferenceLine& line : m_references) {
         m_axis->requestLabelWidth(this, ChartDecor::labelWidth(line.label, textSize()));
     }
-    refreshSoon();
+    scheduleRefresh();
 }
 
 void TimeChart::setFixedRange(double low, double high, std::vector<double> ticks)
 {
-    m_range.settleTo(low, high);
+    m_range.fitTo(low, high);
     m_fixedTicks = std::move(ticks);
 }
 
@@ -172,46 +172,46 @@ QColor TimeChart::protocolColor() const
     return theme().protocolColor(m_scenario.protocol.id);
 }
 
-void TimeChart::renameAll()
+void TimeChart::updateLabels()
 {
     configure();
-    m_toNewest->setText(tr("To the newest"));
-    m_toNewest->setFont(uiFont(12));
-    m_toNewest->adjustSize();
+    m_followButton->setText(tr("To the newest"));
+    m_followButton->setFont(uiFont(12));
+    m_followButton->adjustSize();
     setAccessibleName(title());
     for (const QString& label : labelsToReserve()) {
         m_axis->requestLabelWidth(this, ChartDecor::labelWidth(label, textSize()));
     }
-    linesChanged();
+    invalidateLines();
 }
 
-void TimeChart::refreshSoon()
+void TimeChart::scheduleRefresh()
 {
-    if (isVisible() && !m_refresh.isActive()) {
-        m_refresh.start();
+    if (isVisible() && !m_refreshTimer.isActive()) {
+        m_refreshTimer.start();
     }
 }
 
 DrawContext TimeChart::drawContext()
 {
-    const int columns = std::clamp(int(m_frame.plot.width()), kFewestPoints, SeriesBuffer::kMaxPoints);
+    const int columns = std::clamp(int(m_frame.plot.width()), kMinPointsPerCurve, SeriesBuffer::kMaxPoints);
     return {chart(),     m_unitX,     m_unitY, m_frame.fromS,
-            m_frame.toS, lineScale(), columns, [this](double value) { return m_frame.share(value); }};
+            m_frame.toS, lineScale(), columns, [this](double value) { return m_frame.heightFraction(value); }};
 }
 
-void TimeChart::linesChanged()
+void TimeChart::invalidateLines()
 {
     m_linesStale = true;
-    refreshSoon();
+    scheduleRefresh();
 }
 
 void TimeChart::layOut()
 {
     const ChartFrame before = m_frame;
-    m_frame.all = QRectF(viewport()->rect());
-    setSceneRect(m_frame.all);
-    m_frame.plot =
-        m_frame.all.adjusted(kLeft * textSize(), kTop * textSize(), -m_axis->labelWidth(), -kBottom * textSize());
+    m_frame.viewRect = QRectF(viewport()->rect());
+    setSceneRect(m_frame.viewRect);
+    m_frame.plot = m_frame.viewRect.adjusted(kPlotMarginLeft * textSize(), kPlotMarginTop * textSize(),
+                                             -m_axis->labelWidth(), -kPlotMarginBottom * textSize());
     m_frame.fromS = m_axis->fromS();
     m_frame.toS = m_axis->toS();
     m_frame.newestS = m_axis->newestS();
@@ -220,9 +220,9 @@ void TimeChart::layOut()
     if (before.plot != m_frame.plot) {
         chart()->setPlotArea(m_frame.plot);
     }
-    m_toNewest->move(int(m_frame.plot.right()) - m_toNewest->width() - 4,
-                     int(m_frame.plot.bottom()) - m_toNewest->height() - 4);
-    m_toNewest->setVisible(!m_axis->isFollowing());
+    m_followButton->move(int(m_frame.plot.right()) - m_followButton->width() - 4,
+                         int(m_frame.plot.bottom()) - m_followButton->height() - 4);
+    m_followButton->setVisible(!m_axis->isFollowing());
 }
 
 void TimeChart::updateRange()
@@ -241,18 +241,18 @@ void TimeChart::updateRange()
     for (const auto& line : m_lines) {
         include(line->buffer);
     }
-    for (const auto& tint : m_tints) {
+    for (const auto& tint : m_areaBands) {
         include(tint->high);
     }
     if (!span) {
         return;
     }
     if (m_range.scale() == SteppedRange::Scale::logarithmic) {
-        // Models that start equal have distance 0; that point is not drawn and must not stretch the axis.
+        // Models that start out equal have distance 0. That point is not drawn and must not extend the axis.
         double least = span->second;
         for (const auto& line : m_lines) {
-            for (const auto& stretch : line->buffer.window(m_frame.fromS, m_frame.toS)) {
-                for (const QPointF& point : stretch) {
+            for (const auto& segment : line->buffer.window(m_frame.fromS, m_frame.toS)) {
+                for (const QPointF& point : segment) {
                     least = point.y() > 0.0 ? std::min(least, point.y()) : least;
                 }
             }
@@ -262,8 +262,8 @@ void TimeChart::updateRange()
         }
         span->first = least;
     }
-    if (m_atRest) {
-        m_range.settleTo(span->first, span->second);
+    if (m_isIdle) {
+        m_range.fitTo(span->first, span->second);
     } else {
         m_range.growTo(span->first, span->second);
     }
@@ -276,7 +276,7 @@ void TimeChart::refresh()
         m_linesStale = false;
         updateRange();
         const DrawContext context = drawContext();
-        for (const auto& tint : m_tints) {
+        for (const auto& tint : m_areaBands) {
             tint->draw(context);
         }
         for (const auto& line : m_lines) {
@@ -301,7 +301,7 @@ std::vector<EndLabel> TimeChart::endLabels() const
     std::vector<EndLabel> labels;
     for (const auto& line : m_lines) {
         const auto shown = line->buffer.lastValue(m_frame.toS);
-        if (!line->atEnd || line->label.isEmpty() || !shown || shown->x() < m_frame.fromS) {
+        if (!line->showEndLabel || line->label.isEmpty() || !shown || shown->x() < m_frame.fromS) {
             continue;
         }
         const double y = m_frame.y(shown->y());
@@ -326,11 +326,11 @@ std::vector<HoverValue> TimeChart::hoverValues(double timeS) const
         return values;
     }
     for (const auto& line : m_lines) {
-        const auto point = line->inHover && !line->label.isEmpty() ? line->buffer.asOf(timeS) : std::nullopt;
-        if (!point || std::isnan(m_frame.share(point->y()))) {
+        const auto point = line->showInHover && !line->label.isEmpty() ? line->buffer.asOf(timeS) : std::nullopt;
+        if (!point || std::isnan(m_frame.heightFraction(point->y()))) {
             continue;
         }
-        const auto measured = line->digits != nullptr ? line->digits->asOf(timeS) : point;
+        const auto measured = line->rawValues != nullptr ? line->rawValues->asOf(timeS) : point;
         //: %1 is a line's name, %2 its value at the pointer
         values.push_back({tr("%1: %2").arg(line->label, valueText(measured.value_or(*point).y())),
                           line->pen(lineScale()),
@@ -349,52 +349,53 @@ QStringList TimeChart::hoverNotes(double timeS) const
         notes.append(ChartDecor::faultName(band.kind, QString::fromStdString(m_scenario.workerName(band.worker))));
     }
     notes.removeDuplicates();
-    constexpr qsizetype kMost = 4;
-    if (notes.size() > kMost) {
-        const int more = int(notes.size() - kMost);
-        notes.resize(kMost);
+    constexpr qsizetype kMaxNotes = 4;
+    if (notes.size() > kMaxNotes) {
+        const int more = int(notes.size() - kMaxNotes);
+        notes.resize(kMaxNotes);
         notes.append(tr("and %n more", nullptr, more));
     }
     return notes;
 }
 
-QString TimeChart::notice() const
+QString TimeChart::placeholderText() const
 {
     if (!hasData()) {
         return m_started && isMeasured() ? tr("The first measurement is on its way.") : emptyText();
     }
-    const bool hasNoPlace = m_range.scale() == SteppedRange::Scale::logarithmic && m_range.isEmpty();
-    return hasNoPlace ? tr("0 so far. A logarithmic scale has no place for it.") : QString();
+    const bool allZeroOnLogScale = m_range.scale() == SteppedRange::Scale::logarithmic && m_range.isEmpty();
+    return allZeroOnLogScale ? tr("0 so far. A logarithmic scale has no place for it.") : QString();
 }
 
 void TimeChart::drawBackground(QPainter* painter, const QRectF&)
 {
     ChartDecor decor(*painter, m_frame);
-    decor.ground();
-    decor.grid(m_fixedTicks.empty() ? m_range.ticks(ChartDecor::kMaxGridLines) : m_fixedTicks,
-               [](double value) { return QLocale().toString(value, 'g', 6); });
-    decor.timeTicks();
+    decor.drawBackground();
+    decor.drawGrid(m_fixedTicks.empty() ? m_range.ticks(ChartDecor::kMaxGridLines) : m_fixedTicks,
+                   [](double value) { return QLocale().toString(value, 'g', 6); });
+    decor.drawTimeTicks();
     for (const ReferenceLine& line : m_references) {
-        decor.referenceLine(line.value, referencePen(line));
+        decor.drawReferenceLine(line.value, referencePen(line));
     }
-    decor.bands(m_bands, m_marks, [this](int worker) { return workerText(m_scenario, worker); });
+    decor.drawFaults(m_bands, m_marks, [this](int worker) { return workerText(m_scenario, worker); });
 }
 
 void TimeChart::drawForeground(QPainter* painter, const QRectF&)
 {
     ChartDecor decor(*painter, m_frame);
-    decor.title(title(), m_scenario.clock == gossip::Clock::simulated ? tr("virtual time [s]") : tr("real time [s]"));
-    decor.endLabels(endLabels());
-    if (const QString instead = notice(); !instead.isEmpty()) {
-        return decor.emptyText(instead);
+    decor.drawTitle(title(),
+                    m_scenario.clock == gossip::Clock::simulated ? tr("virtual time [s]") : tr("real time [s]"));
+    decor.drawEndLabels(endLabels());
+    if (const QString placeholder = placeholderText(); !placeholder.isEmpty()) {
+        return decor.drawPlaceholder(placeholder);
     }
     const auto momentS = m_axis->momentS();
     const auto timeS = m_axis->hoverS() ? m_axis->hoverS() : momentS;
     if (timeS && *timeS >= m_frame.fromS && *timeS <= m_frame.toS) {
-        decor.hover(*timeS, hoverValues(*timeS), hoverNotes(*timeS));
+        decor.drawHover(*timeS, hoverValues(*timeS), hoverNotes(*timeS));
     }
     if (momentS && *momentS >= m_frame.fromS && *momentS <= m_frame.toS) {
-        decor.moment(*momentS);
+        decor.drawMomentMarker(*momentS);
     }
 }
 
@@ -414,7 +415,7 @@ void TimeChart::changeEvent(QEvent* event)
 {
     QChartView::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
-        renameAll();
+        updateLabels();
     }
 }
 

@@ -17,46 +17,48 @@ class QPushButton;
 
 namespace gossip::ui {
 
-/// Quantities of a run over its time: base of all live charts.
+/// The base class of all live charts, which plot metrics of a run over time.
 ///
-/// Fed with every update; draws at most ten times a second and only while visible. Charts that share a TimeAxis show
-/// the same stretch of time, with the same fault bands. Wheel zooms, drag pans, double click follows the newest again;
-/// the context menu saves PNG, SVG and CSV and shows a table.
+/// A chart receives every update, but redraws at most ten times a second and only while it is visible. Charts that
+/// share a TimeAxis show the same time range and fault strips. The mouse wheel zooms, dragging pans, and a double click
+/// returns to follow mode. The context menu exports PNG, SVG, PDF and CSV and shows the data as a table.
 class TimeChart : public QChartView {
     Q_OBJECT
 public:
-    /// \param axis  shared with the other charts; must outlive this one
+    /// \param axis  Shared with the other charts; must outlive this chart.
     explicit TimeChart(TimeAxis* axis, QWidget* parent = nullptr);
 
-    /// Forgets the past and prepares for a run of this scenario.
+    /// Clears the data and prepares the chart for a run of \p scenario.
     void setScenario(const gossip::Scenario& scenario);
     void apply(const gossip::RunUpdate& update);
     void clear();
-    /// Size of texts and of lines; 1 in the window, more when shown to a room.
+    /// Sets the scale factors of text and lines: 1 in the normal window, larger for presentations.
     void setScale(double text, double lines);
 
-    /// Writes the stretch of time now shown as a slide; false when the file cannot be written.
+    /// These export the visible time range as a Slide. They return false if the file cannot be written.
     bool savePng(const QString& path);
     bool saveSvg(const QString& path);
     bool savePdf(const QString& path);
-    void copyPicture();  ///< to the clipboard
-    enum class Stretch { whole, shown };
-    /// Values as measured, one row per time, UTF-8 (see csvStart()).
-    bool saveCsv(const QString& path, Stretch stretch = Stretch::whole) const;
-    /// Heading and rows of what saveCsv() writes; empty cells where a quantity was not measured.
-    [[nodiscard]] std::vector<QStringList> table(Stretch stretch = Stretch::whole) const;
-    /// The chart's title without its clock.
+    void copyImage();  ///< Copies the slide to the clipboard.
+    /// The time range to export: the whole run or only the visible part.
+    enum class ExportRange { whole, visible };
+    /// Writes the measured values as UTF-8 CSV with one row per time. See csvByteOrderMark().
+    bool saveCsv(const QString& path, ExportRange range = ExportRange::whole) const;
+    /// Returns the header and rows that saveCsv() writes. A cell is empty if its metric was not measured at that time.
+    [[nodiscard]] std::vector<QStringList> table(ExportRange range = ExportRange::whole) const;
+    /// Returns the chart's title without the name of the clock.
     [[nodiscard]] QString name() const { return title(); }
     void showTable();
     [[nodiscard]] const std::vector<FaultBand>& bands() const { return m_bands; }
-    [[nodiscard]] std::vector<EndLabel> endLabels() const;                  ///< names of the lines shown
-    [[nodiscard]] std::vector<HoverValue> hoverValues(double timeS) const;  ///< what was known then
-    [[nodiscard]] QString notice() const;                                   ///< what stands in the place of lines
+    [[nodiscard]] std::vector<EndLabel> endLabels() const;                  ///< The labels of the visible curves.
+    [[nodiscard]] std::vector<HoverValue> hoverValues(double timeS) const;  ///< Each curve's latest value at that time.
+    [[nodiscard]] QString placeholderText() const;  ///< The text shown instead of the curves, or an empty string.
 
 Q_SIGNALS:
-    void saveFailed(const QString& sentence);
+    void saveFailed(const QString& message);
 
 protected:
+    /// A labeled horizontal line, such as the target accuracy.
     struct ReferenceLine {
         double value = 0.0;
         QString label;
@@ -69,16 +71,16 @@ protected:
     void setReferenceLines(std::vector<ReferenceLine> lines);
     void setFixedRange(double low, double high, std::vector<double> ticks);
     void setScaleKind(SteppedRange::Scale scale);
-    void refreshSoon();
-    void linesChanged();  ///< as refreshSoon(), with the lines themselves
+    void scheduleRefresh();
+    void invalidateLines();  ///< Like scheduleRefresh(), and also rebuilds the curves.
     [[nodiscard]] QColor protocolColor() const;
 
-    virtual void configure() = 0;  ///< a new scenario; also after a change of language
-    virtual void take(const gossip::RunUpdate& update) = 0;
-    virtual void forget() {}  ///< clear what is beside the lines' buffers
+    virtual void configure() = 0;  ///< Sets up labels and references after a change of scenario or language.
+    virtual void appendData(const gossip::RunUpdate& update) = 0;  ///< Appends the update's values to the curves.
+    virtual void clearData() {}  ///< Clears any state that the subclass keeps besides the curves' buffers.
     [[nodiscard]] virtual QString title() const = 0;
     [[nodiscard]] virtual QString emptyText() const = 0;
-    /// Whether this scenario has the quantity at all.
+    /// Returns true if the current scenario produces this chart's metric.
     [[nodiscard]] virtual bool isMeasured() const { return true; }
     [[nodiscard]] virtual QString valueText(double value) const = 0;
     [[nodiscard]] virtual QStringList labelsToReserve() const { return {}; }
@@ -100,9 +102,9 @@ private:
     void refresh();
     void layOut();
     void updateRange();
-    void renameAll();
-    /// Lays the chart out as a slide for as long as \p take has it.
-    void withSlide(const std::function<void(const Slide& slide)>& take);
+    void updateLabels();
+    /// Temporarily lays the chart out as a slide and passes it to \p use.
+    void withSlide(const std::function<void(const Slide& slide)>& use);
     bool save(const QString& path, bool (Slide::*write)(const QString&) const);
     void layOutFor(const QSize& size, double text, double lines);
     void askAndSave(const QString& filter, const std::function<bool(const QString&)>& save);
@@ -116,25 +118,25 @@ private:
     TimeAxis* m_axis;
     QValueAxis* m_unitX;
     QValueAxis* m_unitY;
-    QPushButton* m_toNewest;
-    QTimer m_refresh;
+    QPushButton* m_followButton;
+    QTimer m_refreshTimer;
     gossip::Scenario m_scenario;
-    std::shared_ptr<const gossip::Disturbances> m_disturbances;  ///< that the bands show
-    gossip::Outages m_outages;
+    std::shared_ptr<const gossip::ActiveFaults> m_activeFaults;  ///< The fault state that m_bands was built from.
+    gossip::OutageTracker m_outages;
     std::vector<FaultBand> m_bands;
     std::vector<FaultMark> m_marks;
-    std::vector<std::unique_ptr<ChartBand>> m_tints;
+    std::vector<std::unique_ptr<ChartBand>> m_areaBands;
     std::vector<std::unique_ptr<ChartLine>> m_lines;
     std::vector<ReferenceLine> m_references;
     SteppedRange m_range;
-    std::vector<double> m_fixedTicks;  ///< empty: the range follows the data
+    std::vector<double> m_fixedTicks;  ///< If empty, the value range adapts to the data.
     ChartFrame m_frame;
-    double m_scale = 1.0;  ///< of texts, beside the window's
+    double m_scale = 1.0;  ///< The text scale, relative to the window's.
     double m_lineScale = 1.0;
-    double m_dragX = -1.0;  ///< px; negative: not dragging
+    double m_dragX = -1.0;  ///< In pixels; negative while not dragging.
     bool m_started = false;
-    bool m_atRest = false;
-    bool m_linesStale = true;  ///< lines differ from what the series hold
+    bool m_isIdle = false;
+    bool m_linesStale = true;  ///< True if the series no longer match the curves' data.
 };
 
 }  // namespace gossip::ui

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person does with a chart: looking closer, and taking it away.
+// The interactive part of TimeChart: zooming, panning, the context menu and exports.
 #include "ui/charts/time_chart.h"
 
 #include "ui/look/csv_choice.h"
@@ -28,9 +28,9 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kZoomPerNotch = 0.8;
-constexpr double kNotch = 120.0;    // eighths of a degree
-constexpr double kSlideText = 1.6;  // beside the window's
-constexpr double kSlideLines = 1.5;
+constexpr double kWheelNotch = 120.0;    // In eighths of a degree.
+constexpr double kSlideTextScale = 1.6;  // Relative to the window.
+constexpr double kSlideLineScale = 1.5;
 
 }  // namespace
 
@@ -39,7 +39,7 @@ void TimeChart::wheelEvent(QWheelEvent* event)
     if (event->angleDelta().y() == 0) {
         return event->ignore();
     }
-    m_axis->zoom(std::pow(kZoomPerNotch, event->angleDelta().y() / kNotch), m_frame.timeAt(event->position().x()));
+    m_axis->zoom(std::pow(kZoomPerNotch, event->angleDelta().y() / kWheelNotch), m_frame.timeAt(event->position().x()));
     event->accept();
 }
 
@@ -95,14 +95,14 @@ void TimeChart::contextMenuEvent(QContextMenuEvent* event)
     menu.addAction(tr("Save as PDF…"), this, [this] {
         askAndSave(tr("Document (*.pdf)"), [this](const QString& path) { return savePdf(path); });
     });
-    menu.addAction(tr("Copy as picture"), this, &TimeChart::copyPicture);
+    menu.addAction(tr("Copy as picture"), this, &TimeChart::copyImage);
     menu.addSeparator();
-    const auto saveValues = [this](Stretch stretch) {
-        askAndSave(tr("Table (*.csv)"), [this, stretch](const QString& path) { return saveCsv(path, stretch); });
+    const auto saveValues = [this](ExportRange range) {
+        askAndSave(tr("Table (*.csv)"), [this, range](const QString& path) { return saveCsv(path, range); });
     };
-    menu.addAction(tr("Save values as CSV…"), this, [saveValues] { saveValues(Stretch::whole); });
-    menu.addAction(tr("Save values shown as CSV…"), this, [saveValues] { saveValues(Stretch::shown); });
-    addCsvChoice(menu);
+    menu.addAction(tr("Save values as CSV…"), this, [saveValues] { saveValues(ExportRange::whole); });
+    menu.addAction(tr("Save values shown as CSV…"), this, [saveValues] { saveValues(ExportRange::visible); });
+    addCsvBomAction(menu);
     menu.addSeparator();
     menu.addAction(tr("Show as table"), this, &TimeChart::showTable);
     menu.addAction(tr("To the newest"), m_axis, &TimeAxis::follow)->setEnabled(!m_axis->isFollowing());
@@ -133,9 +133,9 @@ bool TimeChart::savePdf(const QString& path)
     return save(path, &Slide::savePdf);
 }
 
-void TimeChart::copyPicture()
+void TimeChart::copyImage()
 {
-    withSlide([](const Slide& slide) { QGuiApplication::clipboard()->setImage(slide.picture()); });
+    withSlide([](const Slide& slide) { QGuiApplication::clipboard()->setImage(slide.toImage()); });
 }
 
 bool TimeChart::save(const QString& path, bool (Slide::*write)(const QString&) const)
@@ -145,25 +145,26 @@ bool TimeChart::save(const QString& path, bool (Slide::*write)(const QString&) c
     return saved;
 }
 
-void TimeChart::withSlide(const std::function<void(const Slide& slide)>& take)
+void TimeChart::withSlide(const std::function<void(const Slide& slide)>& use)
 {
     const QSize shownSize = viewport()->size();
     const double text = m_scale;
     const double lines = m_lineScale;
-    m_axis->setHover(std::nullopt);  // where the pointer is belongs to the window
+    m_axis->setHover(std::nullopt);  // The hover readout must not appear in the export.
     const Slide slide{{},
                       conditionsOf(m_scenario).join(QStringLiteral(" · ")),
                       [this](QPainter& painter, QSizeF size) {
-                          layOutFor(size.toSize(), kSlideText, kSlideLines);
+                          layOutFor(size.toSize(), kSlideTextScale, kSlideLineScale);
                           render(&painter, QRectF(QPointF(), size), QRect(mapFromScene(QPointF()), size.toSize()));
                       },
                       m_scenario,
                       1.0};
-    take(slide);
+    use(slide);
     layOutFor(shownSize, text, lines);
 }
 
-/// For a picture of this size, however large the chart is in the window and whether it was ever shown.
+/// Lays the chart out for an image of the given size, regardless of its size on screen and of whether it was ever
+/// shown.
 void TimeChart::layOutFor(const QSize& size, double text, double lines)
 {
     setScale(text, lines);
@@ -175,20 +176,20 @@ void TimeChart::layOutFor(const QSize& size, double text, double lines)
     chart()->layout()->activate();
 }
 
-bool TimeChart::saveCsv(const QString& path, Stretch stretch) const
+bool TimeChart::saveCsv(const QString& path, ExportRange range) const
 {
-    QByteArray text = csvStart();
-    for (const QStringList& row : table(stretch)) {
+    QByteArray text = csvByteOrderMark();
+    for (const QStringList& row : table(range)) {
         QStringList cells;
         for (const QString& cell : row) {
             cells.append(QString::fromStdString(csvField(cell.toStdString())));
         }
         text += cells.join(u',').toUtf8() + '\n';
     }
-    return writeFile(path, text);
+    return saveFileAtomically(path, text);
 }
 
-std::vector<QStringList> TimeChart::table(Stretch stretch) const
+std::vector<QStringList> TimeChart::table(ExportRange range) const
 {
     std::map<double, std::vector<double>> rows;
     std::vector<const ChartLine*> columns;
@@ -209,7 +210,7 @@ std::vector<QStringList> TimeChart::table(Stretch stretch) const
         heading.append(line->column);
     }
     std::vector<QStringList> result{heading};
-    if (stretch == Stretch::shown) {
+    if (range == ExportRange::visible) {
         rows.erase(rows.begin(), rows.lower_bound(m_axis->fromS()));
         rows.erase(rows.upper_bound(m_axis->toS()), rows.end());
     }

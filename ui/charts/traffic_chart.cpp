@@ -27,9 +27,9 @@ void TrafficChart::configure()
     m_allReduce.label = tr("All-reduce (computed)");
 }
 
-void TrafficChart::take(const gossip::RunUpdate& update)
+void TrafficChart::appendData(const gossip::RunUpdate& update)
 {
-    for (const gossip::Record& record : update.news.records) {
+    for (const gossip::Record& record : update.delta.records) {
         const gossip::MetricsRow& row = record.metrics;
         m_sent.buffer.append(row.timeS, double(row.bytesSent) / kMegabyte);
         const auto model = gossip::modelBytes(scenario(), m_dataset, row.bytesSent, row.messagesSent);

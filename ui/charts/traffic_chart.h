@@ -7,18 +7,18 @@
 
 namespace gossip::ui {
 
-/// Data sent since the start, and what all-reduce would have sent for the same steps, marked as computed.
+/// Plots the total data sent, together with the calculated amount that all-reduce would have sent for the same steps.
 class TrafficChart : public TimeChart {
     Q_OBJECT
 public:
     explicit TrafficChart(TimeAxis* axis, QWidget* parent = nullptr);
 
-    /// Gives the model's size; null: it is taken from what the messages carry.
+    /// Sets the dataset, which determines the model's size. If it is null, the size is inferred from the messages.
     void setDataset(const gossip::DatasetPtr& dataset) { m_dataset = dataset; }
 
 protected:
     void configure() override;
-    void take(const gossip::RunUpdate& update) override;
+    void appendData(const gossip::RunUpdate& update) override;
     [[nodiscard]] QString title() const override;
     [[nodiscard]] QString emptyText() const override;
     [[nodiscard]] QString valueText(double value) const override;

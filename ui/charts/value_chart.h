@@ -5,7 +5,8 @@
 
 namespace gossip::ui {
 
-/// The numbers that workers without pictures hold, and their mean: a level line as long as exchanges keep it.
+/// Plots the workers' values and their mean, for workloads without data. The mean stays constant as long as the
+/// exchanges preserve it.
 class ValueChart : public WorkersChart {
     Q_OBJECT
 public:

@@ -8,7 +8,7 @@
 
 namespace gossip::ui {
 
-/// From the lowest to the highest of the numbers that workers have held: where each lies on the heat scale.
+/// Tracks the range of the values that workers have held, and maps a value to its position on the heat map scale.
 class ValueScale {
 public:
     void include(double value)
@@ -16,12 +16,12 @@ public:
         m_low = std::min(m_low, value);
         m_high = std::max(m_high, value);
     }
-    /// 0–1; the middle while all are the same.
-    [[nodiscard]] double share(double value) const
+    /// Returns the position of \p value from 0 to 1, or 0.5 while all values are equal.
+    [[nodiscard]] double fraction(double value) const
     {
         return m_high > m_low ? std::clamp((value - m_low) / (m_high - m_low), 0.0, 1.0) : 0.5;
     }
-    /// By which a person changes a number at least.
+    /// Returns the smallest increment by which the user can change a value.
     [[nodiscard]] double step() const { return m_high > m_low ? niceStep((m_high - m_low) / kSteps) : 1.0; }
 
 private:

@@ -5,12 +5,12 @@
 
 namespace gossip::ui {
 
-/// A button without a text yet, which \p parent owns and tests find by \p name.
+/// Creates a button without text, owned by \p parent. Tests find it by its object name \p name.
 inline QPushButton* namedButton(const char* name, QWidget* parent)
 {
-    auto* made = new QPushButton(parent);
-    made->setObjectName(QLatin1String(name));
-    return made;
+    auto* button = new QPushButton(parent);
+    button->setObjectName(QLatin1String(name));
+    return button;
 }
 
 }  // namespace gossip::ui

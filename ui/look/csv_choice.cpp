@@ -9,22 +9,24 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr const char* kKey = "csvForExcel";
+constexpr const char* kCsvBomSettingsKey = "csvForExcel";
 
 }  // namespace
 
-QByteArray csvStart()
+QByteArray csvByteOrderMark()
 {
-    return QSettings().value(QLatin1String(kKey), false).toBool() ? QByteArray("\xEF\xBB\xBF") : QByteArray();
+    return QSettings().value(QLatin1String(kCsvBomSettingsKey), false).toBool() ? QByteArray("\xEF\xBB\xBF")
+                                                                                : QByteArray();
 }
 
-void addCsvChoice(QMenu& menu)
+void addCsvBomAction(QMenu& menu)
 {
     QAction* choice = menu.addAction(QCoreApplication::translate("CsvChoice", "Write CSV files for Excel"));
     choice->setObjectName(QStringLiteral("csvForExcel"));
     choice->setCheckable(true);
-    choice->setChecked(!csvStart().isEmpty());
-    QObject::connect(choice, &QAction::toggled, choice, [](bool on) { QSettings().setValue(QLatin1String(kKey), on); });
+    choice->setChecked(!csvByteOrderMark().isEmpty());
+    QObject::connect(choice, &QAction::toggled, choice,
+                     [](bool on) { QSettings().setValue(QLatin1String(kCsvBomSettingsKey), on); });
 }
 
 }  // namespace gossip::ui

@@ -7,11 +7,11 @@ class QMenu;
 
 namespace gossip::ui {
 
-/// What CSV files that leave the window begin with: the mark by which Excel knows UTF-8 or, unless the person wants it,
-/// nothing, as most other programs expect.
-QByteArray csvStart();
+/// Returns the prefix for exported CSV files: the UTF-8 byte order mark that Excel needs if the user has enabled it,
+/// otherwise nothing, as most other programs expect.
+QByteArray csvByteOrderMark();
 
-/// Lets the person choose, from then on.
-void addCsvChoice(QMenu& menu);
+/// Adds a checkable action to \p menu that turns the byte order mark on or off. The setting is persistent.
+void addCsvBomAction(QMenu& menu);
 
 }  // namespace gossip::ui

@@ -10,28 +10,28 @@ namespace gossip::ui {
 
 namespace {
 
-/// A sign on a field of 16 × 16: lines are stroked, areas filled.
-struct Drawing {
+/// The geometry of an icon on a 16 × 16 grid. Lines are stroked and areas are filled.
+struct IconPaths {
     QPainterPath lines;
     QPainterPath areas;
 };
 
-void line(QPainterPath& path, double x1, double y1, double x2, double y2)
+void addIconLine(QPainterPath& path, double x1, double y1, double x2, double y2)
 {
     path.moveTo(x1, y1);
     path.lineTo(x2, y2);
 }
 
-Drawing flowControl(Sign sign)
+IconPaths playbackIconPaths(IconShape shape)
 {
-    Drawing d;
-    if (sign == Sign::play || sign == Sign::step) {
-        const double left = sign == Sign::play ? 4 : 3;
+    IconPaths d;
+    if (shape == IconShape::play || shape == IconShape::step) {
+        const double left = shape == IconShape::play ? 4 : 3;
         d.areas.addPolygon(QPolygonF({{left, 2.5}, {left + 9, 8}, {left, 13.5}, {left, 2.5}}));
-        if (sign == Sign::step) {
+        if (shape == IconShape::step) {
             d.areas.addRect(12.2, 2.5, 2.0, 11);
         }
-    } else if (sign == Sign::pause) {
+    } else if (shape == IconShape::pause) {
         d.areas.addRect(3.5, 2.5, 3.2, 11);
         d.areas.addRect(9.3, 2.5, 3.2, 11);
     } else {
@@ -40,24 +40,24 @@ Drawing flowControl(Sign sign)
     return d;
 }
 
-Drawing pageSign(Sign sign)
+IconPaths pageIconPaths(IconShape shape)
 {
-    Drawing d;
-    if (sign == Sign::prepare) {
+    IconPaths d;
+    if (shape == IconShape::prepare) {
         for (const auto& [y, x] : {std::pair{3.5, 10.5}, {8.0, 5.0}, {12.5, 9.0}}) {
-            line(d.lines, 1.5, y, 14.5, y);
+            addIconLine(d.lines, 1.5, y, 14.5, y);
             d.areas.addEllipse(QPointF(x, y), 2.1, 2.1);
         }
-    } else if (sign == Sign::nodes) {
+    } else if (shape == IconShape::nodes) {
         d.lines.addPolygon(QPolygonF({{3.5, 3.5}, {12.5, 3.5}, {12.5, 12.5}, {3.5, 12.5}, {3.5, 3.5}, {12.5, 12.5}}));
         for (const auto& at : {QPointF(3.5, 3.5), QPointF(12.5, 3.5), QPointF(12.5, 12.5), QPointF(3.5, 12.5)}) {
             d.areas.addEllipse(at, 2.4, 2.4);
         }
-    } else if (sign == Sign::bars) {
+    } else if (shape == IconShape::bars) {
         d.areas.addRect(2, 2.5, 6, 2.6);
         d.areas.addRect(2, 6.7, 9, 2.6);
         d.areas.addRect(2, 10.9, 12, 2.6);
-    } else if (sign == Sign::results) {
+    } else if (shape == IconShape::results) {
         d.lines.addRoundedRect(2.5, 2, 11, 12, 1.2, 1.2);
         d.lines.addPolygon(QPolygonF({{5, 8.2}, {7.2, 10.4}, {11, 5.6}}));
     } else {
@@ -72,25 +72,25 @@ Drawing pageSign(Sign sign)
                                       {14.5, 3.2},
                                       {11, 2.8},
                                       {8, 4}}));
-        line(d.lines, 8, 4, 8, 13.4);
+        addIconLine(d.lines, 8, 4, 8, 13.4);
     }
     return d;
 }
 
-Drawing disturbance(Sign sign)
+IconPaths faultIconPaths(IconShape shape)
 {
-    Drawing d;
-    if (sign == Sign::crash || sign == Sign::close) {
-        line(d.lines, 3.5, 3.5, 12.5, 12.5);
-        line(d.lines, 12.5, 3.5, 3.5, 12.5);
-    } else if (sign == Sign::slow) {
+    IconPaths d;
+    if (shape == IconShape::crash || shape == IconShape::close) {
+        addIconLine(d.lines, 3.5, 3.5, 12.5, 12.5);
+        addIconLine(d.lines, 12.5, 3.5, 3.5, 12.5);
+    } else if (shape == IconShape::slow) {
         d.lines.addEllipse(QPointF(8, 8), 6, 6);
         d.lines.addPolygon(QPolygonF({{8, 4.4}, {8, 8}, {10.6, 9.6}}));
-    } else if (sign == Sign::cut) {
-        line(d.lines, 1, 8, 5, 8);
-        line(d.lines, 11, 8, 15, 8);
+    } else if (shape == IconShape::cut) {
+        addIconLine(d.lines, 1, 8, 5, 8);
+        addIconLine(d.lines, 11, 8, 15, 8);
         for (const double y : {1.5, 6.5, 11.5}) {
-            line(d.lines, 8, y, 8, y + 3);
+            addIconLine(d.lines, 8, y, 8, y + 3);
         }
     } else {
         d.lines.arcMoveTo(2.5, 2.5, 11, 11, 60);
@@ -100,17 +100,17 @@ Drawing disturbance(Sign sign)
     return d;
 }
 
-Drawing drawing(Sign sign)
+IconPaths iconPaths(IconShape shape)
 {
-    if (sign <= Sign::stop) {
-        return flowControl(sign);
+    if (shape <= IconShape::stop) {
+        return playbackIconPaths(shape);
     }
-    return sign <= Sign::learn ? pageSign(sign) : disturbance(sign);
+    return shape <= IconShape::learn ? pageIconPaths(shape) : faultIconPaths(shape);
 }
 
-class SignIconEngine : public QIconEngine {
+class ThemedIconEngine : public QIconEngine {
 public:
-    SignIconEngine(Sign sign, bool onPrimary) : m_sign(sign), m_onPrimary(onPrimary) {}
+    ThemedIconEngine(IconShape shape, bool onPrimary) : m_shape(shape), m_onPrimary(onPrimary) {}
 
     void paint(QPainter* painter, const QRect& rect, QIcon::Mode mode, QIcon::State state) override
     {
@@ -119,7 +119,7 @@ public:
         if (mode == QIcon::Disabled) {
             color = t.resting;
         }
-        drawSign(*painter, m_sign, rect, color);
+        drawIcon(*painter, m_shape, rect, color);
     }
     QPixmap pixmap(const QSize& size, QIcon::Mode mode, QIcon::State state) override
     {
@@ -129,18 +129,18 @@ public:
         paint(&painter, result.rect(), mode, state);
         return result;
     }
-    QIconEngine* clone() const override { return new SignIconEngine(*this); }
+    QIconEngine* clone() const override { return new ThemedIconEngine(*this); }
 
 private:
-    Sign m_sign;
+    IconShape m_shape;
     bool m_onPrimary;
 };
 
 }  // namespace
 
-void drawSign(QPainter& painter, Sign sign, const QRectF& area, const QColor& color)
+void drawIcon(QPainter& painter, IconShape shape, const QRectF& area, const QColor& color)
 {
-    const Drawing d = drawing(sign);
+    const IconPaths d = iconPaths(shape);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     painter.translate(area.topLeft());
@@ -150,9 +150,9 @@ void drawSign(QPainter& painter, Sign sign, const QRectF& area, const QColor& co
     painter.restore();
 }
 
-QIcon signIcon(Sign sign, bool onPrimary)
+QIcon themedIcon(IconShape shape, bool onPrimary)
 {
-    return QIcon(new SignIconEngine(sign, onPrimary));
+    return QIcon(new ThemedIconEngine(shape, onPrimary));
 }
 
 }  // namespace gossip::ui

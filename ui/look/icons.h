@@ -9,13 +9,29 @@ class QPainter;
 
 namespace gossip::ui {
 
-enum class Sign { play, pause, step, stop, prepare, nodes, bars, results, learn, crash, slow, cut, restore, close };
+/// The vector icons of the application.
+enum class IconShape {
+    play,
+    pause,
+    step,
+    stop,
+    prepare,
+    nodes,
+    bars,
+    results,
+    learn,
+    crash,
+    slow,
+    cut,
+    restore,
+    close
+};
 
-/// Draws a sign into the square \p area with the given colour. Paths, because fonts lack these signs.
-void drawSign(QPainter& painter, Sign sign, const QRectF& area, const QColor& color);
+/// Draws an icon into the square \p area in the given color. Icons are painter paths because fonts lack these symbols.
+void drawIcon(QPainter& painter, IconShape shape, const QRectF& area, const QColor& color);
 
-/// An icon that takes its colour from the theme in force whenever it is painted.
-/// \param onPrimary  it stands on the blue button
-QIcon signIcon(Sign sign, bool onPrimary = false);
+/// Returns an icon that takes its color from the current theme each time it is painted.
+/// \param onPrimary  True if the icon is shown on a primary (blue) button.
+QIcon themedIcon(IconShape shape, bool onPrimary = false);
 
 }  // namespace gossip::ui

@@ -9,15 +9,15 @@
 
 namespace gossip::ui {
 
-/// Says what a menu's entries are about. QMenu::addSection() would do, but styled menus do not draw its text.
-inline void addHeading(QMenu& menu, const QString& text)
+/// Adds a section heading to a menu. QMenu::addSection() is not used because styled menus do not draw its text.
+inline void addMenuHeading(QMenu& menu, const QString& text)
 {
     auto* label = new QLabel(text);
     setRole(label, "muted");
     label->setTextFormat(Qt::PlainText);
     label->setContentsMargins(14, 5, 14, 3);
     auto* action = new QWidgetAction(&menu);
-    action->setText(text);  // for who reads the menu aloud
+    action->setText(text);  // For screen readers.
     action->setDefaultWidget(label);
     action->setEnabled(false);
     menu.addAction(action);

@@ -8,8 +8,8 @@
 
 namespace gossip::ui {
 
-/// Tells the style sheet (resources/themes/window.css) what a widget is for: "primary", "panel", "muted", … or nothing.
-/// Counts at once, on a widget that is already shown, too.
+/// Sets the role by which the style sheet (window.css) selects a widget: "primary", "panel", "muted" and so on, or
+/// empty. It takes effect immediately, even if the widget is already visible.
 inline void setRole(QWidget* widget, QAnyStringView role)
 {
     if (widget->property("role").toString() == role) {

@@ -6,18 +6,18 @@
 
 namespace gossip::ui {
 
-QString askWhereToSave(QWidget* parent, const QString& title, const QString& proposal, const QString& filter)
+QString askWhereToSave(QWidget* parent, const QString& title, const QString& suggestedPath, const QString& filter)
 {
     QFileDialog dialog(parent, title, QString(), filter);
     dialog.setAcceptMode(QFileDialog::AcceptSave);
-    const auto follow = [&dialog](const QString& kind) {
+    const auto updateDefaultSuffix = [&dialog](const QString& kind) {
         dialog.setDefaultSuffix(kind.section(QLatin1String("*."), 1, 1).section(QLatin1Char(')'), 0, 0));
     };
-    follow(filter);
-    QObject::connect(&dialog, &QFileDialog::filterSelected, follow);
-    if (!proposal.isEmpty()) {
-        dialog.setDirectory(QFileInfo(proposal).absolutePath());
-        dialog.selectFile(QFileInfo(proposal).fileName());
+    updateDefaultSuffix(filter);
+    QObject::connect(&dialog, &QFileDialog::filterSelected, updateDefaultSuffix);
+    if (!suggestedPath.isEmpty()) {
+        dialog.setDirectory(QFileInfo(suggestedPath).absolutePath());
+        dialog.selectFile(QFileInfo(suggestedPath).fileName());
     }
     return dialog.exec() == QDialog::Accepted ? dialog.selectedFiles().value(0) : QString();
 }

@@ -7,10 +7,11 @@ class QWidget;
 
 namespace gossip::ui {
 
-/// Asks where to save. A name without an ending gets that of the filter, and the dialog asks before it replaces a file.
-/// \param proposal  folder and name; empty: the folder of the last dialog
-/// \param filter    kinds of files, "PNG (*.png);;SVG (*.svg)"
-/// \return empty: given up
-QString askWhereToSave(QWidget* parent, const QString& title, const QString& proposal, const QString& filter);
+/// Shows a save dialog. A name without an extension gets that of the selected filter, and the dialog asks before
+/// overwriting a file.
+/// \param suggestedPath  The initial folder and file name. If empty, the dialog opens in the last used folder.
+/// \param filter  The file types, for example "PNG (*.png);;SVG (*.svg)".
+/// \return The chosen path, or an empty string if the user canceled.
+QString askWhereToSave(QWidget* parent, const QString& title, const QString& suggestedPath, const QString& filter);
 
 }  // namespace gossip::ui

@@ -10,7 +10,7 @@
 namespace gossip::ui {
 
 namespace {
-constexpr int kGap = 4;  // px between control and the ring's outer edge
+constexpr int kSpotlightGap = 4;  // Pixels between the control and the ring's outer edge.
 }
 
 Spotlight::Spotlight(QWidget* page) : QWidget(page)
@@ -20,25 +20,25 @@ Spotlight::Spotlight(QWidget* page) : QWidget(page)
     hide();
 }
 
-void Spotlight::turnOn(QWidget* lit, const QList<QWidget*>& others)
+void Spotlight::turnOn(QWidget* target, const QList<QWidget*>& others)
 {
     turnOff();
-    m_lit = lit;
+    m_target = target;
     for (QWidget* other : others) {
         auto* effect = new QGraphicsOpacityEffect(other);
-        effect->setOpacity(kDimmed);
+        effect->setOpacity(kDimmedOpacity);
         other->setGraphicsEffect(effect);
         m_dimmed << other;
     }
-    for (QWidget* widget = lit; widget != nullptr && widget != parentWidget(); widget = widget->parentWidget()) {
-        widget->installEventFilter(this);  // it moves with whatever it stands on
+    for (QWidget* widget = target; widget != nullptr && widget != parentWidget(); widget = widget->parentWidget()) {
+        widget->installEventFilter(this);  // The target moves whenever one of its ancestors does.
     }
-    follow();
+    moveToTarget();
 }
 
 void Spotlight::turnOff()
 {
-    for (QWidget* widget = m_lit; widget != nullptr && widget != parentWidget(); widget = widget->parentWidget()) {
+    for (QWidget* widget = m_target; widget != nullptr && widget != parentWidget(); widget = widget->parentWidget()) {
         widget->removeEventFilter(this);
     }
     for (QWidget* other : std::as_const(m_dimmed)) {
@@ -47,7 +47,7 @@ void Spotlight::turnOff()
         }
     }
     m_dimmed.clear();
-    m_lit.clear();
+    m_target.clear();
     hide();
 }
 
@@ -55,19 +55,19 @@ bool Spotlight::eventFilter(QObject*, QEvent* event)
 {
     if (event->type() == QEvent::Move || event->type() == QEvent::Resize || event->type() == QEvent::Show ||
         event->type() == QEvent::Hide) {
-        follow();
+        moveToTarget();
     }
     return false;
 }
 
-void Spotlight::follow()
+void Spotlight::moveToTarget()
 {
-    if (m_lit == nullptr) {
+    if (m_target == nullptr) {
         return;
     }
-    const QRect place(m_lit->mapTo(parentWidget(), QPoint()), m_lit->size());
-    setGeometry(place.adjusted(-kGap, -kGap, kGap, kGap));
-    setVisible(m_lit->isVisibleTo(parentWidget()));
+    const QRect place(m_target->mapTo(parentWidget(), QPoint()), m_target->size());
+    setGeometry(place.adjusted(-kSpotlightGap, -kSpotlightGap, kSpotlightGap, kSpotlightGap));
+    setVisible(m_target->isVisibleTo(parentWidget()));
     raise();
 }
 

@@ -7,15 +7,16 @@
 
 namespace gossip::ui {
 
-/// Leads the eye to one control of a page: a ring around it, the others at 60 %. None of them is locked.
+/// Highlights one control of a page by drawing a ring around it and dimming the others to 60 % opacity. All controls
+/// remain usable.
 class Spotlight : public QWidget {
     Q_OBJECT
 public:
-    static constexpr double kDimmed = 0.6;
+    static constexpr double kDimmedOpacity = 0.6;
 
     explicit Spotlight(QWidget* page);
-    /// \param lit  somewhere on the page
-    void turnOn(QWidget* lit, const QList<QWidget*>& others);
+    /// Highlights \p target, which must be a descendant of the page, and dims \p others.
+    void turnOn(QWidget* target, const QList<QWidget*>& others);
     void turnOff();
 
 protected:
@@ -23,9 +24,9 @@ protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    void follow();
+    void moveToTarget();
 
-    QPointer<QWidget> m_lit;
+    QPointer<QWidget> m_target;
     QList<QPointer<QWidget>> m_dimmed;
 };
 

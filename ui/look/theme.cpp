@@ -21,10 +21,10 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr auto kSettingsKey = "look/theme";
-constexpr double kUsualText = 13.0;  // px
+constexpr auto kThemeSettingsKey = "look/theme";
+constexpr double kDefaultTextSize = 13.0;  // px
 
-ThemeStore* g_instance = nullptr;
+ThemeStore* g_themeStore = nullptr;
 double g_textScale = 1.0;
 bool g_exporting = false;
 
@@ -43,9 +43,9 @@ const QString& fontFamily()
     return family;
 }
 
-Theme readTheme(const QString& part)
+Theme readTheme(const QString& variant)
 {
-    const QJsonObject all = themeFile().value(part).toObject();
+    const QJsonObject all = themeFile().value(variant).toObject();
     const auto color = [&all](const char* name) {
         const QColor found(all.value(QLatin1String(name)).toString());
         if (!found.isValid()) {
@@ -54,7 +54,7 @@ Theme readTheme(const QString& part)
         return found;
     };
     Theme t;
-    t.dark = part == QLatin1String("dark");
+    t.dark = variant == QLatin1String("dark");
     const std::pair<const char*, QColor*> names[] = {{"background", &t.background},
                                                      {"panel", &t.panel},
                                                      {"ink", &t.ink},
@@ -87,10 +87,10 @@ Theme readTheme(const QString& part)
     return t;
 }
 
-QColor mixed(const QColor& a, const QColor& b, double shareOfB)
+QColor blendColors(const QColor& a, const QColor& b, double shareOfB)
 {
-    const auto part = [shareOfB](int x, int y) { return int(x + (y - x) * shareOfB + 0.5); };
-    return {part(a.red(), b.red()), part(a.green(), b.green()), part(a.blue(), b.blue())};
+    const auto variant = [shareOfB](int x, int y) { return int(x + (y - x) * shareOfB + 0.5); };
+    return {variant(a.red(), b.red()), variant(a.green(), b.green()), variant(a.blue(), b.blue())};
 }
 
 QPalette paletteOf(const Theme& t)
@@ -114,12 +114,12 @@ QPalette paletteOf(const Theme& t)
     p.setColor(QPalette::Mid, t.grid);
     p.setColor(QPalette::Dark, t.border);
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {
-        p.setColor(QPalette::Disabled, role, mixed(t.muted, t.panel, 0.4));
+        p.setColor(QPalette::Disabled, role, blendColors(t.muted, t.panel, 0.4));
     }
     return p;
 }
 
-/// window.css with its @names replaced by the theme's colours.
+/// Returns window.css with its color placeholders replaced by the theme's colors.
 QString styleSheetOf(const Theme& t)
 {
     QFile file(QStringLiteral(":/themes/window.css"));
@@ -127,10 +127,10 @@ QString styleSheetOf(const Theme& t)
         qFatal("The style sheet is missing from the program's resources.");
     }
     QString css = QString::fromUtf8(file.readAll());
-    // Longer names first: @primary is the beginning of @primaryText.
+    // Replace longer names first, because "primary" is a prefix of "primaryText".
     const std::pair<const char*, QString> names[] = {
         {"@primaryText", t.primaryText.name()},
-        {"@primaryHover", mixed(t.primary, t.ink, 0.15).name()},
+        {"@primaryHover", blendColors(t.primary, t.ink, 0.15).name()},
         {"@primary", t.primary.name()},
         {"@background", t.background.name()},
         {"@panel", t.panel.name()},
@@ -138,9 +138,9 @@ QString styleSheetOf(const Theme& t)
         {"@muted", t.muted.name()},
         {"@grid", t.grid.name()},
         {"@border", t.border.name()},
-        {"@hover", mixed(t.background, t.primary, t.dark ? 0.22 : 0.10).name()},
+        {"@hover", blendColors(t.background, t.primary, t.dark ? 0.22 : 0.10).name()},
         {"@link", t.primary.name()},
-        {"@faint", mixed(t.muted, t.panel, 0.4).name()},
+        {"@faint", blendColors(t.muted, t.panel, 0.4).name()},
         {"@slowText", t.slowText.name()},
         {"@failedText", t.failedText.name()},
         {"@mode", QLatin1String(t.dark ? "dark" : "light")}};
@@ -150,16 +150,16 @@ QString styleSheetOf(const Theme& t)
     return css;
 }
 
-ThemeChoice storedChoice()
+ThemeChoice storedThemeChoice()
 {
-    const QString stored = QSettings().value(QLatin1String(kSettingsKey)).toString();
+    const QString stored = QSettings().value(QLatin1String(kThemeSettingsKey)).toString();
     if (stored == QLatin1String("light")) {
         return ThemeChoice::light;
     }
     return stored == QLatin1String("dark") ? ThemeChoice::dark : ThemeChoice::system;
 }
 
-QString nameOf(ThemeChoice choice)
+QString themeChoiceName(ThemeChoice choice)
 {
     switch (choice) {
     case ThemeChoice::light:
@@ -172,7 +172,7 @@ QString nameOf(ThemeChoice choice)
     return QStringLiteral("system");
 }
 
-/// Qt 6.4 cannot be asked for the system's colour scheme; its palette before ours tells.
+/// Qt 6.4 has no API for the system color scheme, so it is inferred from the palette before the theme replaces it.
 bool systemIsDark()
 {
     static const bool dark = qApp->palette().color(QPalette::Window).lightness() < 128;
@@ -204,31 +204,31 @@ QColor Theme::protocolColor(const std::string& protocolId) const
 QPen Theme::protocolPen(const std::string& protocolId) const
 {
     QPen pen(protocolColor(protocolId), 2.4, Qt::SolidLine, Qt::FlatCap, Qt::BevelJoin);
-    const std::vector<double> dashes = dashesOf(protocolId);
-    pen.setDashPattern({dashes.begin(), dashes.end()});  // none leaves it solid
+    const std::vector<double> dashes = dashPatternOf(protocolId);
+    pen.setDashPattern({dashes.begin(), dashes.end()});  // An empty pattern leaves the pen solid.
     return pen;
 }
 
-ThemeStore::ThemeStore(QObject* parent) : QObject(parent), m_choice(storedChoice())
+ThemeStore::ThemeStore(QObject* parent) : QObject(parent), m_choice(storedThemeChoice())
 {
-    Q_ASSERT_X(g_instance == nullptr, "ThemeStore", "one per application");
-    g_instance = this;
-    // Else a widget keeps the size of text that it had when the style sheet first met it.
+    Q_ASSERT_X(g_themeStore == nullptr, "ThemeStore", "one per application");
+    g_themeStore = this;
+    // Without this attribute, a widget keeps the font size it had when the style sheet was first applied to it.
     QCoreApplication::setAttribute(Qt::AA_UseStyleSheetPropagationInWidgetStyles);
-    (void)systemIsDark();  // ask before our own palette hides the answer
+    (void)systemIsDark();  // Cache the result before the theme replaces the system palette.
     qApp->setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
     apply();
 }
 
 ThemeStore::~ThemeStore()
 {
-    g_instance = nullptr;
+    g_themeStore = nullptr;
 }
 
 ThemeStore& ThemeStore::instance()
 {
-    Q_ASSERT_X(g_instance != nullptr, "ThemeStore", "main() makes it first");
-    return *g_instance;
+    Q_ASSERT_X(g_themeStore != nullptr, "ThemeStore", "main() makes it first");
+    return *g_themeStore;
 }
 
 void ThemeStore::setChoice(ThemeChoice choice)
@@ -237,18 +237,18 @@ void ThemeStore::setChoice(ThemeChoice choice)
         return;
     }
     m_choice = choice;
-    QSettings().setValue(QLatin1String(kSettingsKey), nameOf(choice));
+    QSettings().setValue(QLatin1String(kThemeSettingsKey), themeChoiceName(choice));
     apply();
 }
 
 void ThemeStore::setTextSize(int px)
 {
-    const double scale = px / kUsualText;
+    const double scale = px / kDefaultTextSize;
     if (scale == g_textScale) {
         return;
     }
     g_textScale = scale;
-    applyText();  // without the style sheet, which costs a second when all widgets read it anew
+    applyText();  // Skip the style sheet: reapplying it to all widgets takes about a second.
 }
 
 void ThemeStore::apply()
@@ -257,7 +257,8 @@ void ThemeStore::apply()
     m_theme = readTheme(dark ? QStringLiteral("dark") : QStringLiteral("light"));
     qApp->setPalette(paletteOf(m_theme));
     qApp->setStyleSheet(styleSheetOf(m_theme));
-    for (QWidget* widget : QApplication::allWidgets()) {  // it changes fonts without telling whoever has measured them
+    // A style sheet changes fonts without notifying widgets that cached their metrics.
+    for (QWidget* widget : QApplication::allWidgets()) {
         QEvent event(QEvent::FontChange);
         QCoreApplication::sendEvent(widget, &event);
         widget->updateGeometry();
@@ -277,15 +278,15 @@ const Theme& theme()
     return g_exporting ? exported : ThemeStore::instance().theme();
 }
 
-ExportColors::ExportColors() : m_textScale(std::exchange(g_textScale, 1.0))
+ScopedExportTheme::ScopedExportTheme() : m_savedTextScale(std::exchange(g_textScale, 1.0))
 {
     g_exporting = true;
 }
 
-ExportColors::~ExportColors()
+ScopedExportTheme::~ScopedExportTheme()
 {
     g_exporting = false;
-    g_textScale = m_textScale;
+    g_textScale = m_savedTextScale;
 }
 
 double textScale()
@@ -293,7 +294,7 @@ double textScale()
     return g_textScale;
 }
 
-void followTheme(QWidget* widget)
+void updateOnThemeChange(QWidget* widget)
 {
     QObject::connect(&ThemeStore::instance(), &ThemeStore::changed, widget, [widget] {
         widget->updateGeometry();
@@ -303,12 +304,12 @@ void followTheme(QWidget* widget)
 
 QFont uiFont(int pixelSize, bool bold)
 {
-    return plainFont(int(pixelSize * g_textScale + 0.5), bold);
+    return unscaledFont(int(pixelSize * g_textScale + 0.5), bold);
 }
 
-QFont plainFont(int pixelSize, bool bold)
+QFont unscaledFont(int pixelSize, bool bold)
 {
-    // Its figures all have one width by default, so that counting digits do not jump.
+    // This font has tabular digits by default, so changing numbers do not jitter.
     QFont font(fontFamily());
     font.setPixelSize(pixelSize);
     font.setBold(bold);

@@ -16,36 +16,36 @@ class QWidget;
 
 namespace gossip::ui {
 
-/// Colours and fonts of the window, read from resources/themes/theme.json, the one place that names them.
+/// The colors and fonts of the GUI. They are read from theme.json, the only place that defines them.
 struct Theme {
     bool dark = false;
     QColor background, panel, ink, muted, grid, border;
     QColor primary, primaryText;
     QColor running, slow, slowText, failed, failedText, cut,
-        resting;                 ///< worker and link states; resting: rejoining, not started
-    QColor gauge;                ///< fill of a node
-    std::array<QColor, 6> heat;  ///< heat maps, from nothing to most
-    QColor gossip, allReduce, server, localSgd, isolated, pooled;  ///< protocols
+        resting;                 ///< Worker and link states. "resting" means rejoining or not started.
+    QColor gauge;                ///< The fill color of a node.
+    std::array<QColor, 6> heat;  ///< Heat map color stops, from lowest to highest.
+    QColor gossip, allReduce, server, localSgd, isolated, pooled;  ///< Protocol families.
 
-    /// Colour and pen of a protocol's line.
+    /// The color and the pen of a protocol's curve in charts.
     [[nodiscard]] QColor protocolColor(const std::string& protocolId) const;
     [[nodiscard]] QPen protocolPen(const std::string& protocolId) const;
 };
 
-/// How the theme is chosen.
+/// The user's theme setting.
 enum class ThemeChoice { system, light, dark };
 
-/// Holds the theme in force and tells when it changes. One per application, created by the window's main().
+/// Holds the current theme and signals changes to it. There is one instance per application, created by main().
 class ThemeStore : public QObject {
     Q_OBJECT
 public:
     explicit ThemeStore(QObject* parent = nullptr);
     ~ThemeStore() override;
-    static ThemeStore& instance();  ///< set up by the first construction
+    static ThemeStore& instance();  ///< Returns the first instance that was constructed.
     [[nodiscard]] const Theme& theme() const { return m_theme; }
     [[nodiscard]] ThemeChoice choice() const { return m_choice; }
-    void setChoice(ThemeChoice choice);  ///< applies palette and style sheet to the application
-    void setTextSize(int px);            ///< of ordinary text, 13 px at first: every uiFont() and Px follows
+    void setChoice(ThemeChoice choice);  ///< Applies the palette and style sheet to the application.
+    void setTextSize(int px);  ///< Sets the body text size (initially 13 px). Every uiFont() and Px scales with it.
 
 Q_SIGNALS:
     void changed();
@@ -58,40 +58,42 @@ private:
     ThemeChoice m_choice = ThemeChoice::system;
 };
 
-/// Short for ThemeStore::instance().theme(), but see ExportColors.
+/// Shorthand for ThemeStore::instance().theme(), except while a ScopedExportTheme exists.
 const Theme& theme();
 
-/// While it lives, colours and sizes of text are those of exported figures: the light theme's, whatever the window has.
-class ExportColors {
+/// A scope guard for exporting charts. While it exists, theme() returns the light theme and text has its default size,
+/// regardless of the window's settings.
+class ScopedExportTheme {
 public:
-    ExportColors();
-    ~ExportColors();
-    Q_DISABLE_COPY_MOVE(ExportColors)
+    ScopedExportTheme();
+    ~ScopedExportTheme();
+    Q_DISABLE_COPY_MOVE(ScopedExportTheme)
 
 private:
-    double m_textScale;  ///< the window's
+    double m_savedTextScale;  ///< The window's text scale, restored by the destructor.
 };
 
-/// How large text is beside its usual size: it follows the window (ThemeStore::setTextSize()).
+/// Returns the current text size relative to the default. It depends on the window size; see ThemeStore::setTextSize().
 double textScale();
 
-/// Lays \p widget out and paints it anew whenever colours or the size of text change.
-void followTheme(QWidget* widget);
+/// Lays out and repaints \p widget whenever the colors or the text size change.
+void updateOnThemeChange(QWidget* widget);
 
-/// A length that holds text or stands beside it: \p usual px at the usual size of text.
+/// A length in pixels that scales with the text size. The constructor takes the length at the default text size.
 class Px {
 public:
-    constexpr explicit Px(double usual) : m_usual(usual) {}
-    operator double() const { return m_usual * textScale(); }
-    [[nodiscard]] int whole() const { return int(*this + 0.5); }
+    constexpr explicit Px(double base) : m_base(base) {}
+    operator double() const { return m_base * textScale(); }
+    [[nodiscard]] int rounded() const { return int(*this + 0.5); }
 
 private:
-    double m_usual;
+    double m_base;
 };
 
-/// The family with Japanese glyphs ("Noto Sans CJK JP"), 13 px at the usual size of text; tabular figures.
+/// Returns the GUI font, which has Japanese glyphs ("Noto Sans CJK JP") and tabular digits. \p pixelSize is multiplied
+/// by textScale().
 QFont uiFont(int pixelSize = 13, bool bold = false);
-/// The same of exactly this size, for pictures that are scaled as a whole.
-QFont plainFont(int pixelSize = 13, bool bold = false);
+/// Like uiFont(), but at exactly \p pixelSize, for drawings that are scaled as a whole.
+QFont unscaledFont(int pixelSize = 13, bool bold = false);
 
 }  // namespace gossip::ui

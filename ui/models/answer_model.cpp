@@ -10,110 +10,111 @@
 
 namespace gossip::ui {
 
-using datasets::TriedSample;
+using datasets::SamplePrediction;
 
 QString verdictText(datasets::Verdict verdict)
 {
     return verdict == datasets::Verdict::none   ? QString()
-           : verdict == datasets::Verdict::good ? AnswerModel::tr("OK")
-                                                : AnswerModel::tr("NG");
+           : verdict == datasets::Verdict::good ? PredictionTableModel::tr("OK")
+                                                : PredictionTableModel::tr("NG");
 }
 
-void AnswerModel::begin(std::shared_ptr<const datasets::Trial> trial)
+void PredictionTableModel::begin(std::shared_ptr<const datasets::Predictor> predictor)
 {
     beginResetModel();
-    m_trial = std::move(trial);
-    m_answers.clear();
-    m_unread = 0;
+    m_predictor = std::move(predictor);
+    m_predictions.clear();
+    m_unreadable = 0;
     endResetModel();
 }
 
-void AnswerModel::append(const std::vector<TriedSample>& answers)
+void PredictionTableModel::append(const std::vector<SamplePrediction>& results)
 {
-    if (answers.empty()) {
+    if (results.empty()) {
         return;
     }
-    beginInsertRows({}, int(m_answers.size()), int(m_answers.size() + answers.size()) - 1);
-    m_answers.insert(m_answers.end(), answers.begin(), answers.end());
+    beginInsertRows({}, int(m_predictions.size()), int(m_predictions.size() + results.size()) - 1);
+    m_predictions.insert(m_predictions.end(), results.begin(), results.end());
     endInsertRows();
-    m_unread += std::size_t(std::count_if(answers.begin(), answers.end(),
-                                          [](const TriedSample& answer) { return !answer.refusal.text.empty(); }));
+    m_unreadable += std::size_t(std::count_if(
+        results.begin(), results.end(), [](const SamplePrediction& sample) { return !sample.rejection.text.empty(); }));
 }
 
-void AnswerModel::retranslate()
+void PredictionTableModel::retranslate()
 {
     Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
-    if (!m_answers.empty()) {
-        Q_EMIT dataChanged(index(0, 0), index(int(m_answers.size()) - 1, ColumnCount - 1));
+    if (!m_predictions.empty()) {
+        Q_EMIT dataChanged(index(0, 0), index(int(m_predictions.size()) - 1, ColumnCount - 1));
     }
 }
 
-int AnswerModel::rowCount(const QModelIndex& parent) const
+int PredictionTableModel::rowCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : int(m_answers.size());
+    return parent.isValid() ? 0 : int(m_predictions.size());
 }
 
-int AnswerModel::columnCount(const QModelIndex& parent) const
+int PredictionTableModel::columnCount(const QModelIndex& parent) const
 {
     return parent.isValid() ? 0 : ColumnCount;
 }
 
-QString AnswerModel::text(const TriedSample& answer, int column) const
+QString PredictionTableModel::text(const SamplePrediction& sample, int column) const
 {
-    if (column == File) {  // with its folder, which often says what it is
-        const QString name = QString::fromStdString(m_trial->fileName(answer.file)).section(QLatin1Char('/'), -2, -1);
-        return answer.row == 0 ? name : tr("%1, row %2").arg(name).arg(answer.row);
+    if (column == File) {  // Include the folder, which often names the true class.
+        const QString name =
+            QString::fromStdString(m_predictor->fileName(sample.file)).section(QLatin1Char('/'), -2, -1);
+        return sample.row == 0 ? name : tr("%1, row %2").arg(name).arg(sample.row);
     }
-    if (!answer.refusal.text.empty()) {
+    if (!sample.rejection.text.empty()) {
         return column == Class ? tr("not readable") : QString();
     }
-    const auto label = std::size_t(answer.answer.label);
+    const auto label = std::size_t(sample.answer.label);
     switch (column) {
     case Verdict:
-        return verdictText(answer.verdict);
+        return verdictText(sample.verdict);
     case Class:
-        return engineText(m_trial->model().classNames()[label]);
-    case Sure:
-        return percentText(double(answer.answer.probabilities[label]));
+        return engineText(m_predictor->model().classNames()[label]);
+    case Confidence:
+        return percentText(double(sample.answer.probabilities[label]));
     default:
         return {};
     }
 }
 
-QVariant AnswerModel::data(const QModelIndex& index, int role) const
+QVariant PredictionTableModel::data(const QModelIndex& index, int role) const
 {
-    if (!index.isValid() || std::size_t(index.row()) >= m_answers.size()) {
+    if (!index.isValid() || std::size_t(index.row()) >= m_predictions.size()) {
         return {};
     }
-    const TriedSample& answer = m_answers[std::size_t(index.row())];
-    const bool isUnread = !answer.refusal.text.empty();
+    const SamplePrediction& sample = m_predictions[std::size_t(index.row())];
+    const bool isUnreadable = !sample.rejection.text.empty();
     switch (role) {
     case Qt::DisplayRole:
-        return text(answer, index.column());
+        return text(sample, index.column());
     case Qt::ToolTipRole:
-        return isUnread ? engineText(answer.refusal) : QString::fromStdString(m_trial->fileName(answer.file));
+        return isUnreadable ? engineText(sample.rejection) : QString::fromStdString(m_predictor->fileName(sample.file));
     case kSortRole:
-        return index.column() == Sure && !isUnread
-                   ? QVariant(answer.answer.probabilities[std::size_t(answer.answer.label)])
-                   : QVariant(text(answer, index.column()));
+        return index.column() == Confidence && !isUnreadable
+                   ? QVariant(sample.answer.probabilities[std::size_t(sample.answer.label)])
+                   : QVariant(text(sample, index.column()));
     case Qt::TextAlignmentRole:
-        return int((index.column() == Sure ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+        return int((index.column() == Confidence ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     case Qt::ForegroundRole:
-        return isUnread                                                                   ? theme().muted
-               : answer.verdict == datasets::Verdict::defect && index.column() == Verdict ? theme().failedText
+        return isUnreadable                                                               ? theme().muted
+               : sample.verdict == datasets::Verdict::defect && index.column() == Verdict ? theme().failedText
                                                                                           : theme().ink;
     default:
         return {};
     }
 }
 
-QVariant AnswerModel::headerData(int section, Qt::Orientation orientation, int role) const
+QVariant PredictionTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation != Qt::Horizontal || section < 0 || section >= ColumnCount) {
         return {};
     }
     if (role == Qt::TextAlignmentRole) {
-        return int((section == Sure ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+        return int((section == Confidence ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
     }
     if (role == Qt::DisplayRole) {
         const QString titles[ColumnCount] = {tr("Verdict"), tr("Answer"), tr("Sure"), tr("File")};

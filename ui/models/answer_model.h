@@ -10,23 +10,25 @@
 
 namespace gossip::ui {
 
-/// What a model says of files that it was tried on, a row each, in the order in which they were found. Lives on the
-/// window's thread.
-class AnswerModel : public QAbstractTableModel {
+/// A table model of a trained model's predictions for the user's files, with one row per sample in the order in which
+/// they were found.
+///
+/// Threading: GUI thread only.
+class PredictionTableModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Verdict, Class, Sure, File, ColumnCount };
-    static constexpr int kSortRole = Qt::UserRole;  ///< numbers as numbers
+    enum Column { Verdict, Class, Confidence, File, ColumnCount };
+    static constexpr int kSortRole = Qt::UserRole;  ///< Sorts the confidence numerically rather than as text.
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// Forgets all answers; those to come are \p trial's.
-    void begin(std::shared_ptr<const datasets::Trial> trial);
-    void append(const std::vector<datasets::TriedSample>& answers);
+    /// Discards all rows. The following predictions come from \p predictor.
+    void begin(std::shared_ptr<const datasets::Predictor> predictor);
+    void append(const std::vector<datasets::SamplePrediction>& results);
     void retranslate();
 
-    [[nodiscard]] const std::vector<datasets::TriedSample>& answers() const { return m_answers; }
-    [[nodiscard]] std::size_t unreadCount() const { return m_unread; }
+    [[nodiscard]] const std::vector<datasets::SamplePrediction>& predictions() const { return m_predictions; }
+    [[nodiscard]] std::size_t unreadableCount() const { return m_unreadable; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -35,14 +37,14 @@ public:
                                       int role = Qt::DisplayRole) const override;
 
 private:
-    [[nodiscard]] QString text(const datasets::TriedSample& answer, int column) const;
+    [[nodiscard]] QString text(const datasets::SamplePrediction& sample, int column) const;
 
-    std::shared_ptr<const datasets::Trial> m_trial;
-    std::vector<datasets::TriedSample> m_answers;
-    std::size_t m_unread = 0;
+    std::shared_ptr<const datasets::Predictor> m_predictor;
+    std::vector<datasets::SamplePrediction> m_predictions;
+    std::size_t m_unreadable = 0;
 };
 
-/// "OK" or "NG"; empty where no class is known to be good.
+/// Returns "OK" or "NG", or an empty string if no good class is known.
 QString verdictText(datasets::Verdict verdict);
 
 }  // namespace gossip::ui

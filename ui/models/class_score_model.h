@@ -9,7 +9,9 @@
 
 namespace gossip::ui {
 
-/// Scores of every class, one against all. Lives on the window's thread.
+/// A table model of the per-class scores (one-vs-rest).
+///
+/// Threading: GUI thread only.
 class ClassScoreModel : public QAbstractTableModel {
     Q_OBJECT
 public:
@@ -17,7 +19,7 @@ public:
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// Same classes as before: changed in place; others: a reset.
+    /// Sets the scores. The rows are updated in place if the classes are unchanged; otherwise the model is reset.
     void setScores(const std::vector<gossip::ClassScore>& scores);
     void retranslate();
 

@@ -38,33 +38,33 @@ QColor heatColor(double share)
     return QColor::fromRgbF(mix(a.redF(), b.redF()), mix(a.greenF(), b.greenF()), mix(a.blueF(), b.blueF()));
 }
 
-QColor heatTextColor(const QColor& ground)
+QColor heatTextColor(const QColor& background)
 {
-    // Black and white have equal contrast on a ground of luminance √(1.05 · 0.05) − 0.05.
+    // Black and white have equal contrast on a background of luminance √(1.05 · 0.05) − 0.05.
     constexpr double kEqualContrast = 0.179;
-    return luminance(ground) > kEqualContrast ? QColor(Qt::black) : QColor(Qt::white);
+    return luminance(background) > kEqualContrast ? QColor(Qt::black) : QColor(Qt::white);
 }
 
-std::uint64_t picturesIn(const std::vector<std::vector<std::uint64_t>>& confusion)
+std::uint64_t totalImageCount(const std::vector<std::vector<std::uint64_t>>& confusion)
 {
-    std::uint64_t pictures = 0;
+    std::uint64_t images = 0;
     for (const std::vector<std::uint64_t>& row : confusion) {
-        pictures = std::accumulate(row.begin(), row.end(), pictures);
+        images = std::accumulate(row.begin(), row.end(), images);
     }
-    return pictures;
+    return images;
 }
 
 std::vector<Confusion> worstConfusions(const std::vector<std::vector<std::uint64_t>>& confusion, std::size_t count)
 {
     std::vector<Confusion> found;
     for (std::size_t truth = 0; truth < confusion.size(); ++truth) {
-        for (std::size_t taken = 0; taken < confusion[truth].size(); ++taken) {
-            if (truth != taken && confusion[truth][taken] > 0) {
-                found.push_back({int(truth), int(taken), confusion[truth][taken]});
+        for (std::size_t predicted = 0; predicted < confusion[truth].size(); ++predicted) {
+            if (truth != predicted && confusion[truth][predicted] > 0) {
+                found.push_back({int(truth), int(predicted), confusion[truth][predicted]});
             }
         }
     }
-    std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return a.pictures > b.pictures; });
+    std::stable_sort(found.begin(), found.end(), [](const auto& a, const auto& b) { return a.images > b.images; });
     found.resize(std::min(found.size(), count));
     return found;
 }

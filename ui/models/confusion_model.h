@@ -11,25 +11,28 @@
 
 namespace gossip::ui {
 
-/// Colour of a heat map for a share 0–1, between the theme's six; and the text colour that reads best on it.
+/// Returns the heat map color for a fraction from 0 to 1, interpolated between the theme's six color stops.
 QColor heatColor(double share);
-QColor heatTextColor(const QColor& ground);
+/// Returns black or white, whichever has the higher contrast on \p background.
+QColor heatTextColor(const QColor& background);
 
-/// A pair of classes that a model mixes up.
+/// An off-diagonal entry of a confusion matrix: how many images of one class were predicted as another.
 struct Confusion {
-    int truth = 0;
-    int taken = 0;
-    std::uint64_t pictures = 0;
+    int trueClass = 0;
+    int predictedClass = 0;
+    std::uint64_t images = 0;
 };
 
-/// How many pictures such a matrix was counted on.
-std::uint64_t picturesIn(const std::vector<std::vector<std::uint64_t>>& confusion);
+/// Returns the total number of images counted in a confusion matrix.
+std::uint64_t totalImageCount(const std::vector<std::vector<std::uint64_t>>& confusion);
 
-/// The most frequent wrong answers, worst first; at most \p count.
+/// Returns at most \p count of the most frequent misclassifications, in descending order of frequency.
 std::vector<Confusion> worstConfusions(const std::vector<std::vector<std::uint64_t>>& confusion, std::size_t count);
 
-/// Confusion matrix: rows are the true classes, columns what the model says. A cell's ground tells its share of the
-/// row. Lives on the window's thread.
+/// Table model of a confusion matrix. Rows are true classes and columns are predicted classes. A cell's background
+/// color shows its fraction of the row.
+///
+/// Threading: GUI thread only.
 class ConfusionModel : public QAbstractTableModel {
     Q_OBJECT
 public:
@@ -37,7 +40,7 @@ public:
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// Same classes as before: changed in place; others: a reset.
+    /// Updates the cells in place if the classes are unchanged, and resets the model otherwise.
     void setConfusion(const Matrix& confusion, const std::vector<std::string>& classNames);
     void retranslate();
 

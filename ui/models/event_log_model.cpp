@@ -15,11 +15,12 @@ namespace gossip::ui {
 
 namespace {
 
+/// Provides the translation context for the free functions in this file.
 struct Events {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::Events)
 };
 
-QString networkChange(const gossip::Fault& fault)
+QString networkChangeText(const gossip::Fault& fault)
 {
     QStringList changes;
     if (fault.latencyMs) {
@@ -38,7 +39,7 @@ QString networkChange(const gossip::Fault& fault)
     return changes.join(Events::tr(", "));
 }
 
-QString faultText(const gossip::Fault& fault)
+QString faultStartText(const gossip::Fault& fault)
 {
     switch (fault.kind) {
     case FaultKind::crash:
@@ -53,9 +54,9 @@ QString faultText(const gossip::Fault& fault)
     case FaultKind::heal:
         return Events::tr("The line was repaired");
     case FaultKind::link:
-        return Events::tr("Link changed: %1").arg(networkChange(fault));
+        return Events::tr("Link changed: %1").arg(networkChangeText(fault));
     case FaultKind::network:
-        return Events::tr("Network changed: %1").arg(networkChange(fault));
+        return Events::tr("Network changed: %1").arg(networkChangeText(fault));
     case FaultKind::corrupt:
         return Events::tr("Sends damaged data");
     case FaultKind::probability:
@@ -64,8 +65,8 @@ QString faultText(const gossip::Fault& fault)
     return {};
 }
 
-/// An end has no settings: what was before is back.
-QString endText(gossip::FaultKind kind)
+/// Describes the end of a fault. It has no parameters, because the previous state is simply restored.
+QString faultEndText(gossip::FaultKind kind)
 {
     switch (kind) {
     case FaultKind::crash:
@@ -84,12 +85,12 @@ QString endText(gossip::FaultKind kind)
         return Events::tr("Exchange frequency as before");
     case FaultKind::rejoin:
     case FaultKind::heal:
-        break;  // do not last
+        break;  // These have no duration.
     }
     return {};
 }
 
-QString kindText(const QString& kind)
+QString eventKindText(const QString& kind)
 {
     static const QHash<QString, const char*> kTexts = {
         {QStringLiteral("started"), QT_TRANSLATE_NOOP("gossip::ui::Events", "The run started")},
@@ -116,7 +117,7 @@ QString kindText(const QString& kind)
     return text ? Events::tr(text) : kind;
 }
 
-QString names(const std::vector<int>& workers, const gossip::Scenario& scenario)
+QString joinWorkerNames(const std::vector<int>& workers, const gossip::Scenario& scenario)
 {
     QStringList list;
     for (int worker : workers) {
@@ -134,15 +135,15 @@ QString eventText(const gossip::Event& event)
         return Events::tr("Workers in its average from now on: %1").arg(*event.counted);
     }
     if (!event.fault) {
-        return kindText(kind);
+        return eventKindText(kind);
     }
-    return event.course == gossip::Event::Course::ends ? endText(event.fault->kind) : faultText(*event.fault);
+    return event.phase == gossip::Event::Phase::ends ? faultEndText(event.fault->kind) : faultStartText(*event.fault);
 }
 
 QString eventSubject(const gossip::Event& event, const gossip::Scenario& scenario)
 {
     if (event.fault && !event.fault->workers.empty()) {
-        return names(event.fault->workers, scenario);
+        return joinWorkerNames(event.fault->workers, scenario);
     }
     const QString subject = QString::fromStdString(event.subject);
     if (subject == QLatin1String("network")) {
@@ -173,7 +174,7 @@ void EventLogModel::append(const std::vector<gossip::Event>& events)
     beginInsertRows({}, before, before + int(events.size()) - 1);
     m_events.insert(m_events.end(), events.begin(), events.end());
     endInsertRows();
-    const int surplus = int(m_events.size()) - kMostEvents;
+    const int surplus = int(m_events.size()) - kMaxEvents;
     if (surplus <= 0) {
         return;
     }

@@ -11,26 +11,28 @@
 
 namespace gossip::ui {
 
-/// What happened, in plain words: "Went down".
+/// Returns a translated description of the event, for example "Went down".
 QString eventText(const gossip::Event& event);
 
-/// What happened to whom: "A-1, A-2", "network", "run".
+/// Returns what the event concerns, for example "A-1, A-2", "network" or "run".
 QString eventSubject(const gossip::Event& event, const gossip::Scenario& scenario);
 
-/// The event log of one run, oldest first. Rows are only added at the end; beyond kMostEvents the oldest go (events.csv
-/// has all). Lives on the window's thread.
+/// A table model of one run's events, oldest first. Rows are only appended; beyond kMaxEvents the oldest are dropped
+/// (events.csv keeps all of them).
+///
+/// Threading: GUI thread only.
 class EventLogModel : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum Column { Time, What, Subject, ColumnCount };
-    static constexpr int kMostEvents = 5000;
+    static constexpr int kMaxEvents = 5000;
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    void begin(const gossip::Scenario& scenario);  ///< empties the log
+    void begin(const gossip::Scenario& scenario);  ///< Clears the log for a new run.
     void append(const std::vector<gossip::Event>& events);
     void retranslate();
-    [[nodiscard]] int rowAt(double timeS) const;  ///< of the event nearest to a moment; -1 when there is none
+    [[nodiscard]] int rowAt(double timeS) const;  ///< Returns the row of the nearest event, or -1 if the log is empty.
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;

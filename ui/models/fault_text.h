@@ -7,7 +7,7 @@
 
 namespace gossip::ui {
 
-/// "A-2 down", "Line cut", … for the timeline.
+/// Returns a short translated label of a fault for the timeline, such as "A-2 down".
 QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario);
 
 }  // namespace gossip::ui

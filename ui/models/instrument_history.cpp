@@ -3,48 +3,48 @@
 
 namespace gossip::ui {
 
-void InstrumentHistory::begin()
+void DiagnosticsHistory::reset()
 {
     *this = {};
 }
 
-void InstrumentHistory::add(const gossip::Record& record)
+void DiagnosticsHistory::add(const gossip::Record& record)
 {
-    if (!record.instruments) {
+    if (!record.diagnostics) {
         return;
     }
-    m_newest = record.instruments;
-    if (!m_newest->paths) {
-        return;  // between evaluations only the newest is kept: they have no matrices
+    m_newest = record.diagnostics;
+    if (!m_newest->trajectories) {
+        return;  // Diagnostics between evaluations have no matrices, so only the latest is kept.
     }
     m_newestEvaluated = m_newest;
-    if (m_offered++ % m_every != 0) {
+    if (m_evaluationCount++ % m_stride != 0) {
         return;
     }
-    m_kept.push_back(m_newest);
-    if (m_kept.size() <= kMostKept) {
+    m_entries.push_back(m_newest);
+    if (m_entries.size() <= kMaxEntries) {
         return;
     }
-    std::vector<std::shared_ptr<const gossip::Instruments>> kept;
-    for (std::size_t i = 0; i < m_kept.size(); i += 2) {
-        kept.push_back(std::move(m_kept[i]));
+    std::vector<std::shared_ptr<const gossip::Diagnostics>> kept;
+    for (std::size_t i = 0; i < m_entries.size(); i += 2) {
+        kept.push_back(std::move(m_entries[i]));
     }
-    m_kept = std::move(kept);
-    m_every *= 2;
-    m_offered = 1;
+    m_entries = std::move(kept);
+    m_stride *= 2;
+    m_evaluationCount = 1;
 }
 
-std::shared_ptr<const gossip::Instruments> InstrumentHistory::at(std::optional<double> timeS) const
+std::shared_ptr<const gossip::Diagnostics> DiagnosticsHistory::at(std::optional<double> timeS) const
 {
     return !timeS || (m_newest && m_newest->timeS <= *timeS) ? m_newest : evaluatedAt(timeS);
 }
 
-std::shared_ptr<const gossip::Instruments> InstrumentHistory::evaluatedAt(std::optional<double> timeS) const
+std::shared_ptr<const gossip::Diagnostics> DiagnosticsHistory::evaluatedAt(std::optional<double> timeS) const
 {
     if (!timeS || (m_newestEvaluated && m_newestEvaluated->timeS <= *timeS)) {
         return m_newestEvaluated;
     }
-    for (auto kept = m_kept.rbegin(); kept != m_kept.rend(); ++kept) {
+    for (auto kept = m_entries.rbegin(); kept != m_entries.rend(); ++kept) {
         if ((*kept)->timeS <= *timeS) {
             return *kept;
         }

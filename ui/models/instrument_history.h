@@ -10,31 +10,31 @@
 
 namespace gossip::ui {
 
-/// The instruments of a run's records, to look back at: at most kMostKept, thinned by halves like RunRecording. Pure
-/// logic.
-class InstrumentHistory {
+/// Stores the diagnostics of a run's records so that past moments can be viewed. When there are more than kMaxEntries,
+/// every second entry is dropped, as in RunRecording. The class has no GUI dependencies.
+class DiagnosticsHistory {
 public:
-    static constexpr std::size_t kMostKept = 100;  ///< with 64 workers and full paths 20 MB
+    static constexpr std::size_t kMaxEntries = 100;  ///< About 20 MB with 64 workers and full paths.
 
-    void begin();
+    void reset();
     void add(const gossip::Record& record);
 
-    /// The newest at or before a moment; null when there is none.
-    [[nodiscard]] std::shared_ptr<const gossip::Instruments> at(std::optional<double> timeS) const;
-    /// The same with pairs and paths: those of the newest evaluation.
-    [[nodiscard]] std::shared_ptr<const gossip::Instruments> evaluatedAt(std::optional<double> timeS) const;
-    /// The newest course; it holds all earlier ones.
-    [[nodiscard]] const std::shared_ptr<const gossip::Instruments>& newestEvaluated() const
+    /// Returns the latest diagnostics at or before \p timeS (nullopt means now), or null if there are none.
+    [[nodiscard]] std::shared_ptr<const gossip::Diagnostics> at(std::optional<double> timeS) const;
+    /// Like at(), but considers only diagnostics from evaluations, which include the pairwise matrices and paths.
+    [[nodiscard]] std::shared_ptr<const gossip::Diagnostics> evaluatedAt(std::optional<double> timeS) const;
+    /// Returns the diagnostics of the latest evaluation. Their trajectory includes all earlier ones.
+    [[nodiscard]] const std::shared_ptr<const gossip::Diagnostics>& newestEvaluated() const
     {
         return m_newestEvaluated;
     }
 
 private:
-    std::vector<std::shared_ptr<const gossip::Instruments>> m_kept;
-    std::shared_ptr<const gossip::Instruments> m_newest;
-    std::shared_ptr<const gossip::Instruments> m_newestEvaluated;
-    std::size_t m_every = 1;
-    std::size_t m_offered = 0;
+    std::vector<std::shared_ptr<const gossip::Diagnostics>> m_entries;
+    std::shared_ptr<const gossip::Diagnostics> m_newest;
+    std::shared_ptr<const gossip::Diagnostics> m_newestEvaluated;
+    std::size_t m_stride = 1;
+    std::size_t m_evaluationCount = 0;
 };
 
 }  // namespace gossip::ui

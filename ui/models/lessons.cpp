@@ -16,9 +16,9 @@ namespace {
 constexpr auto kHandInKey = "class/hand in";
 }
 
-QString ownLessonsFolder()
+QString userLessonsFolder()
 {
-    return QString::fromStdString(datasets::ownLessonsFolder().string());
+    return QString::fromStdString(datasets::userLessonsFolder().string());
 }
 
 QString handInFolder()
@@ -33,20 +33,20 @@ void setHandInFolder(const QString& folder)
     QSettings().setValue(QLatin1String(kHandInKey), folder);
 }
 
-Lessons readLessons(const QStringList& further)
+LessonLibrary readLessons(const QStringList& extraFolders)
 {
     std::vector<std::filesystem::path> folders = datasets::lessonFolders();
-    for (const QString& folder : further) {
+    for (const QString& folder : extraFolders) {
         if (std::find(folders.begin(), folders.end(), folder.toStdString()) == folders.end()) {
             folders.emplace_back(folder.toStdString());
         }
     }
-    Lessons lessons;
+    LessonLibrary lessons;
     for (const std::filesystem::path& folder : folders) {
         if (gossip::Result<gossip::Lesson> lesson = gossip::readLesson(folder.string())) {
             lessons.all.push_back(std::move(*lesson));
         } else {
-            lessons.refused << QString::fromStdString(folder.filename().string() + ": ") + engineText(lesson.error());
+            lessons.errors << QString::fromStdString(folder.filename().string() + ": ") + engineText(lesson.error());
         }
     }
     return lessons;

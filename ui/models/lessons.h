@@ -10,20 +10,20 @@
 
 namespace gossip::ui {
 
-/// The lessons that there are on this PC.
-struct Lessons {
-    std::vector<gossip::Lesson> all;  ///< in the order of learning: those of the program, then a person's own
-    QStringList refused;              ///< a sentence for each folder that is no lesson
+/// The lessons that are available on this computer.
+struct LessonLibrary {
+    std::vector<gossip::Lesson> all;  ///< In teaching order: the built-in lessons, then the user's.
+    QStringList errors;               ///< One message for each folder that is not a valid lesson.
 };
 
-/// Reads all of them from the disk, so that a folder is there as soon as somebody has put it there.
-/// \param further  folders of lessons that lie elsewhere
-Lessons readLessons(const QStringList& further = {});
+/// Reads all lessons from disk. Nothing is cached, so a newly added folder appears at once.
+/// \param extraFolders Lesson folders outside the standard locations.
+LessonLibrary readLessons(const QStringList& extraFolders = {});
 
-/// Where a person's own lessons are, a folder each.
-QString ownLessonsFolder();
+/// Returns the folder for the user's lessons, which has one subfolder per lesson.
+QString userLessonsFolder();
 
-/// Where locked windows hand their guesses in, unless they are told otherwise.
+/// Returns the folder to which locked windows write the students' guesses by default.
 QString handInFolder();
 void setHandInFolder(const QString& folder);
 

@@ -10,28 +10,31 @@
 
 namespace gossip::ui {
 
-/// Says in one or two short sentences what is happening now. Pure logic: facts in, words out.
+/// Produces the one or two short status sentences that describe what is happening in a run. It has no state and no
+/// widgets: the text depends only on the arguments.
 class Narrator {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::Narrator)
 public:
-    /// Before anything ran, and while the data are loaded.
-    [[nodiscard]] static QString beforeRun(const gossip::Scenario& scenario, bool loading);
-    /// While a run goes on, is paused or has ended. Lines are separated by '\n'; at most two.
-    [[nodiscard]] static QString sentence(const gossip::Scenario& scenario, const RunFacts& facts);
+    /// Returns the text shown before a run has started or, if \p loading is true, while the dataset is being loaded.
+    [[nodiscard]] static QString textBeforeRun(const gossip::Scenario& scenario, bool loading);
+    /// Returns the status of a running, paused or finished run, as at most two lines separated by '\n'.
+    [[nodiscard]] static QString statusText(const gossip::Scenario& scenario, const RunOverview& facts);
 
-    /// What the scenario's script says now; empty: nothing. A script that knows of no faults is silent during them.
-    [[nodiscard]] static QString scene(const gossip::Scenario& scenario, const RunFacts& facts);
+    /// Returns the caption of the scenario's current scripted scene, or an empty string if there is none or the run is
+    /// not running. If the scenario plans no faults, its captions are suppressed while a fault is active, because they
+    /// would no longer be true.
+    [[nodiscard]] static QString sceneCaption(const gossip::Scenario& scenario, const RunOverview& facts);
 
 private:
-    static QString ended(const RunFacts& facts);
-    static QString alone(const gossip::Scenario& scenario, const RunFacts& facts);
-    static QString troubles(const gossip::Scenario& scenario, const RunFacts& facts);
-    static QString cut(const gossip::Scenario& scenario, const RunFacts& facts);
-    static QString repaired(const gossip::Scenario& scenario, const RunFacts& facts);
-    static QString whoIsApart(const gossip::Scenario& scenario, const std::vector<std::vector<int>>& parts);
-    static QString disturbed(const gossip::Scenario& scenario, const RunFacts& facts);
-    static QString calm(const gossip::Scenario& scenario, const RunFacts& facts);
-    static QString howTheyExchange(const gossip::Scenario& scenario);
+    static QString describeEnd(const RunOverview& facts);
+    static QString describeNoExchange(const gossip::Scenario& scenario, const RunOverview& facts);
+    static QString listAffectedWorkers(const gossip::Scenario& scenario, const RunOverview& facts);
+    static QString describePartition(const gossip::Scenario& scenario, const RunOverview& facts);
+    static QString describeReconnection(const gossip::Scenario& scenario, const RunOverview& facts);
+    static QString describeIslands(const gossip::Scenario& scenario, const std::vector<std::vector<int>>& parts);
+    static QString describeWorkerFaults(const gossip::Scenario& scenario, const RunOverview& facts);
+    static QString describeNormalRun(const gossip::Scenario& scenario, const RunOverview& facts);
+    static QString describeExchange(const gossip::Scenario& scenario);
 };
 
 }  // namespace gossip::ui

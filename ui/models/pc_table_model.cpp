@@ -8,47 +8,47 @@
 
 namespace gossip::ui {
 
-void PcTableModel::show(std::vector<gossip::PcStatus> pcs)
+void NodeTableModel::setNodes(std::vector<gossip::PcStatus> pcs)
 {
-    if (!std::ranges::equal(pcs, m_pcs, {}, &gossip::PcStatus::name, &gossip::PcStatus::name)) {
+    if (!std::ranges::equal(pcs, m_nodes, {}, &gossip::PcStatus::name, &gossip::PcStatus::name)) {
         beginResetModel();
-        m_pcs = std::move(pcs);
+        m_nodes = std::move(pcs);
         endResetModel();
     } else if (!pcs.empty()) {
-        m_pcs = std::move(pcs);
-        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, kColumns - 1));
+        m_nodes = std::move(pcs);
+        Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, kColumnCount - 1));
     }
 }
 
-QStringList PcTableModel::cellsOf(const gossip::PcStatus& pc)
+QStringList NodeTableModel::cellsOf(const gossip::PcStatus& pc)
 {
-    const gossip::PcFigures& told = pc.figures;
+    const gossip::PcMetrics& reported = pc.metrics;
     const QString none = numberText(std::nullopt);
     const auto ifHeard = [&](const QString& text) { return pc.heardAgoS ? text : none; };
     const auto servers = std::ranges::count(pc.workers, gossip::kServerNode);
     const QString workers = QString::number(std::ssize(pc.workers) - servers);
     std::uint64_t refused = 0;
-    for (const auto& [why, count] : told.refused) {
+    for (const auto& [why, count] : reported.refused) {
         refused += count;
     }
     return {QString::fromStdString(pc.name),
-            engineText(gossip::wordsFor(told.state)),
+            engineText(gossip::pcStateLabel(reported.state)),
             ifHeard(QString::fromStdString(pc.host)),
             pc.workers.empty() ? none
             : servers > 0      ? tr("%1 + server").arg(workers)
                                : workers,
             ifHeard(timeText(pc.heardAgoS.value_or(0.0))),
-            ifHeard(dataText(told.residentBytes)),
-            ifHeard(dataText(told.exchangeBytes)),
-            pc.modelledBytes ? dataText(*pc.modelledBytes, told.exchangeBytes) : none,
-            ifHeard(dataText(told.measuringBytes)),
+            ifHeard(byteCountText(reported.residentBytes)),
+            ifHeard(byteCountText(reported.exchangeBytes)),
+            pc.modelledBytes ? byteCountText(*pc.modelledBytes, reported.exchangeBytes) : none,
+            ifHeard(byteCountText(reported.measuringBytes)),
             ifHeard(QString::number(refused))};
 }
 
-QVariant PcTableModel::data(const QModelIndex& index, int role) const
+QVariant NodeTableModel::data(const QModelIndex& index, int role) const
 {
     if (role == Qt::ToolTipRole && index.column() == kRefused) {
-        return QString::fromStdString(gossip::refusalsOf(at(index.row()).figures)).toHtmlEscaped();
+        return QString::fromStdString(gossip::formatRejections(at(index.row()).metrics)).toHtmlEscaped();
     }
     if (role == Qt::TextAlignmentRole) {
         return headerData(index.column(), Qt::Horizontal, role);
@@ -56,7 +56,7 @@ QVariant PcTableModel::data(const QModelIndex& index, int role) const
     return role == Qt::DisplayRole ? cellsOf(at(index.row())).at(index.column()) : QVariant();
 }
 
-QVariant PcTableModel::headerData(int section, Qt::Orientation orientation, int role) const
+QVariant NodeTableModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (role == Qt::TextAlignmentRole) {
         return int(Qt::AlignVCenter | (section < kWorkers ? Qt::AlignLeft : Qt::AlignRight));

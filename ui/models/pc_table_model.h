@@ -7,8 +7,8 @@
 
 namespace gossip::ui {
 
-/// The PCs of a cluster, a row each.
-class PcTableModel : public QAbstractTableModel {
+/// A table model with one row for each node of a cluster.
+class NodeTableModel : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum Column {
@@ -16,26 +16,27 @@ public:
         kState,
         kAddress,
         kWorkers,
-        kHeard,
+        kLastHeard,
         kMemory,
         kSent,
         kModelled,
         kMeasuring,
         kRefused,
-        kColumns
+        kColumnCount
     };
     using QAbstractTableModel::QAbstractTableModel;
 
-    void show(std::vector<gossip::PcStatus> pcs);
-    [[nodiscard]] const gossip::PcStatus& at(int row) const { return m_pcs[std::size_t(row)]; }
+    /// Replaces the rows. The model is reset only if the list of node names changed.
+    void setNodes(std::vector<gossip::PcStatus> pcs);
+    [[nodiscard]] const gossip::PcStatus& at(int row) const { return m_nodes[std::size_t(row)]; }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override
     {
-        return parent.isValid() ? 0 : int(m_pcs.size());
+        return parent.isValid() ? 0 : int(m_nodes.size());
     }
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override
     {
-        return parent.isValid() ? 0 : kColumns;
+        return parent.isValid() ? 0 : kColumnCount;
     }
     [[nodiscard]] QVariant data(const QModelIndex& index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
@@ -43,7 +44,7 @@ public:
 private:
     [[nodiscard]] static QStringList cellsOf(const gossip::PcStatus& pc);
 
-    std::vector<gossip::PcStatus> m_pcs;
+    std::vector<gossip::PcStatus> m_nodes;
 };
 
 }  // namespace gossip::ui

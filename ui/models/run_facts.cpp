@@ -10,11 +10,11 @@ namespace gossip::ui {
 
 namespace {
 
-std::vector<gossip::Fault> inForce(const gossip::RunStatus& now, gossip::FaultKind kind)
+std::vector<gossip::Fault> activeFaultsOfKind(const gossip::RunStatus& now, gossip::FaultKind kind)
 {
     std::vector<gossip::Fault> faults;
-    if (now.disturbances) {
-        for (const gossip::Disturbance& each : now.disturbances->inForce()) {
+    if (now.faults) {
+        for (const gossip::FaultInstance& each : now.faults->active()) {
             if (each.fault.kind == kind) {
                 faults.push_back(each.fault);
             }
@@ -23,21 +23,22 @@ std::vector<gossip::Fault> inForce(const gossip::RunStatus& now, gossip::FaultKi
     return faults;
 }
 
-/// The newest cut in force; where none is (a ring lost two workers), the instant at which it was seen.
-double beginOfCut(const gossip::RunStatus& now)
+/// Returns the start of the latest active partition fault. If the network split without one (for example, a ring lost
+/// two workers), returns the current time.
+double partitionStartS(const gossip::RunStatus& now)
 {
-    const std::vector<gossip::Fault> cuts = inForce(now, gossip::FaultKind::partition);
+    const std::vector<gossip::Fault> cuts = activeFaultsOfKind(now, gossip::FaultKind::partition);
     return cuts.empty() ? now.timeS : cuts.back().atS;
 }
 
-/// When the cut since \p sinceS was healed; where none was (a ring got a worker back), the instant at which it was
-/// seen.
-double endOfCut(const gossip::RunStatus& now, double sinceS)
+/// Returns when the partition that began at \p sinceS was healed. If it ended without a heal (for example, a worker
+/// rejoined a ring), returns the current time.
+double partitionEndS(const gossip::RunStatus& now, double sinceS)
 {
     double endS = sinceS;
-    if (now.disturbances) {
-        for (const gossip::Disturbance& each : now.disturbances->all()) {
-            if (each.fault.kind == gossip::FaultKind::partition && !each.inForce()) {
+    if (now.faults) {
+        for (const gossip::FaultInstance& each : now.faults->all()) {
+            if (each.fault.kind == gossip::FaultKind::partition && !each.isActive()) {
                 endS = std::max(endS, each.endedS);
             }
         }
@@ -47,98 +48,98 @@ double endOfCut(const gossip::RunStatus& now, double sinceS)
 
 }  // namespace
 
-void RunWatch::start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+void RunOverviewTracker::start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
 {
     m_facts = {};
-    m_goal = gossip::GoalWatch(scenario);
-    m_facts.workers = gossip::workersInForce(scenario);
-    m_facts.goal = m_goal.goal();
+    m_targetTracker = gossip::TargetAccuracyMonitor(scenario);
+    m_facts.workers = gossip::effectiveWorkerCount(scenario);
+    m_facts.targetAccuracy = m_targetTracker.target();
     m_facts.metric = scenario.evaluation.metric;
     const gossip::ProtocolInfo* protocol = gossip::findProtocol(scenario.protocol.id);
     m_protocolSends = m_facts.exchanges = protocol == nullptr || protocol->exchanges;
-    m_hasProbability = gossip::startProbability(scenario.protocol).has_value();
+    m_hasProbability = gossip::initialExchangeProbability(scenario.protocol).has_value();
     if (dataset) {
         const int limit = scenario.dataset.testLimit;
-        const int pictures = int(dataset->test.count());
-        m_facts.pictures =
-            gossip::testedPictures(scenario.evaluation, limit > 0 ? std::min(limit, pictures) : pictures);
+        const int images = int(dataset->test.count());
+        m_facts.testImageCounts =
+            gossip::evaluationSampleCounts(scenario.evaluation, limit > 0 ? std::min(limit, images) : images);
     }
-    m_facts.groupLimit = gossip::onePlantLimit(scenario, dataset);
+    m_facts.singleSiteLimit = gossip::singleSiteAccuracyLimit(scenario, dataset);
 }
 
-void RunWatch::apply(const gossip::RunUpdate& update)
+void RunOverviewTracker::apply(const gossip::RunUpdate& update)
 {
-    m_facts.state = update.now.state;
-    m_facts.exchanges = m_protocolSends &&
-                        (!m_hasProbability || update.now.probability > 0.0);  // at 0 each is alone, but no line is cut
-    m_facts.timeS = update.now.timeS;
-    m_facts.steps = update.now.steps;
-    m_facts.bytesSent = update.now.bytesSent;
-    m_facts.messagesSent = update.now.messagesSent;
-    m_facts.loss = update.now.network.loss;
-    m_facts.parts = update.now.islands;
-    m_facts.singleLinesDisturbed = !inForce(update.now, gossip::FaultKind::link).empty();
-    applyCut(update);  // first: records are of before or after its end
-    for (const gossip::Record& record : update.news.records) {
+    m_facts.state = update.status.state;
+    // At probability 0 the workers are isolated, but this is not a partition.
+    m_facts.exchanges = m_protocolSends && (!m_hasProbability || update.status.probability > 0.0);
+    m_facts.timeS = update.status.timeS;
+    m_facts.steps = update.status.steps;
+    m_facts.bytesSent = update.status.bytesSent;
+    m_facts.messagesSent = update.status.messagesSent;
+    m_facts.messageLoss = update.status.network.loss;
+    m_facts.components = update.status.islands;
+    m_facts.hasLinkFaults = !activeFaultsOfKind(update.status, gossip::FaultKind::link).empty();
+    applyPartition(update);  // Must come first, because records are compared with the time of the heal.
+    for (const gossip::Record& record : update.delta.records) {
         applyRecord(record);
     }
     applyWorkers(update);
 }
 
-void applyRecord(const gossip::Record& record, RunFacts& facts)
+void applyRecord(const gossip::Record& record, RunOverview& facts)
 {
     const gossip::MetricsRow& row = record.metrics;
-    const auto keep = [](std::optional<double>& known, const std::optional<double>& value) {
+    const auto updateIfSet = [](std::optional<double>& known, const std::optional<double>& value) {
         if (value) {
             known = value;
         }
     };
     const bool isSinceHeal = row.workerAccuracyMean && facts.healedS && row.timeS > *facts.healedS;
-    if (isSinceHeal && !facts.workersMeanAtHeal) {
-        facts.workersMeanAtHeal = facts.workersMean;
+    if (isSinceHeal && !facts.workerAccuracyMeanAtHeal) {
+        facts.workerAccuracyMeanAtHeal = facts.workerAccuracyMean;
     }
-    keep(facts.workersMean, row.workerAccuracyMean);
-    keep(facts.workersMin, row.workerAccuracyMin);
-    keep(facts.distance, row.consensusDistance);
-    keep(facts.relativeDistance, row.relativeConsensusDistance);
-    keep(facts.valueMean, row.valueMean);
-    keep(facts.samplesPerSecond, row.samplesPerSecond);
+    updateIfSet(facts.workerAccuracyMean, row.workerAccuracyMean);
+    updateIfSet(facts.workerAccuracyMin, row.workerAccuracyMin);
+    updateIfSet(facts.consensusDistance, row.consensusDistance);
+    updateIfSet(facts.relativeDistance, row.relativeConsensusDistance);
+    updateIfSet(facts.valueMean, row.valueMean);
+    updateIfSet(facts.samplesPerSecond, row.samplesPerSecond);
     if (!row.testAccuracy) {
-        return;  // what was measured last keeps the name that it had then
+        return;  // No new evaluation: keep the last accuracy together with its attainability.
     }
     facts.accuracy = row.testAccuracy;
-    facts.meanBalanced = row.balancedAccuracy;
-    facts.balanced = gossip::attainableAccuracy(record, gossip::Metric::balancedAccuracy);
-    facts.meanCouldExist = record.meanModelCouldExist;
-    if (!record.groups.empty() || record.meanModelCouldExist) {
+    facts.averagedBalancedAccuracy = row.balancedAccuracy;
+    facts.attainableBalancedAccuracy = gossip::attainableAccuracy(record, gossip::Metric::balancedAccuracy);
+    facts.averagedModelAttainable = record.averagedModelAttainable;
+    if (!record.groups.empty() || record.averagedModelAttainable) {
         facts.islands = record.groups;
     }
 }
 
-void RunWatch::applyRecord(const gossip::Record& record)
+void RunOverviewTracker::applyRecord(const gossip::Record& record)
 {
     ui::applyRecord(record, m_facts);
-    m_goal.add(record);
-    if (const auto reached = m_goal.reached()) {
-        m_facts.goalReachedS = reached->timeS;
+    m_targetTracker.add(record);
+    if (const auto reached = m_targetTracker.reached()) {
+        m_facts.targetReachedS = reached->timeS;
     }
     const std::optional<double>& accuracy = record.metrics.testAccuracy;
-    const bool passed = m_facts.groupLimit && record.meanModelCouldExist && accuracy > m_facts.groupLimit;
-    if (passed && !m_facts.groupLimitPassedS) {
-        m_facts.groupLimitPassedS = record.metrics.timeS;
+    const bool passed = m_facts.singleSiteLimit && record.averagedModelAttainable && accuracy > m_facts.singleSiteLimit;
+    if (passed && !m_facts.singleSiteLimitPassedS) {
+        m_facts.singleSiteLimitPassedS = record.metrics.timeS;
     }
 }
 
-void RunWatch::applyWorkers(const gossip::RunUpdate& update)
+void RunOverviewTracker::applyWorkers(const gossip::RunUpdate& update)
 {
-    if (!update.now.workers.empty()) {
-        m_facts.workers = int(update.now.workers.size());
+    if (!update.status.workers.empty()) {
+        m_facts.workers = int(update.status.workers.size());
     }
     m_facts.down.clear();
     m_facts.diverged.clear();
     m_facts.slow.clear();
-    for (int i = 0; i < int(update.now.workers.size()); ++i) {
-        const gossip::WorkerStatus& worker = update.now.workers[std::size_t(i)];
+    for (int i = 0; i < int(update.status.workers.size()); ++i) {
+        const gossip::WorkerStatus& worker = update.status.workers[std::size_t(i)];
         if (worker.state == gossip::WorkerState::crashed || worker.state == gossip::WorkerState::diverged) {
             m_facts.down.push_back(i);
         }
@@ -151,19 +152,19 @@ void RunWatch::applyWorkers(const gossip::RunUpdate& update)
     }
 }
 
-void RunWatch::applyCut(const gossip::RunUpdate& update)
+void RunOverviewTracker::applyPartition(const gossip::RunUpdate& update)
 {
-    const bool cut = m_facts.exchanges && update.now.islands.size() > 1;
-    if (cut && !m_facts.cutSinceS) {
-        m_facts.cutSinceS = beginOfCut(update.now);
-        m_facts.everCut = true;
-    } else if (!cut && m_facts.cutSinceS) {
-        const double sinceS = *std::exchange(m_facts.cutSinceS, std::nullopt);
-        if (!inForce(update.now, gossip::FaultKind::partition).empty()) {
-            return;  // all of one side are down, or nobody sends; the line is not back
+    const bool cut = m_facts.exchanges && update.status.islands.size() > 1;
+    if (cut && !m_facts.partitionedSinceS) {
+        m_facts.partitionedSinceS = partitionStartS(update.status);
+        m_facts.everPartitioned = true;
+    } else if (!cut && m_facts.partitionedSinceS) {
+        const double sinceS = *std::exchange(m_facts.partitionedSinceS, std::nullopt);
+        if (!activeFaultsOfKind(update.status, gossip::FaultKind::partition).empty()) {
+            return;  // The partition is still active; one side is entirely down, or no worker is sending.
         }
-        m_facts.healedS = endOfCut(update.now, sinceS);
-        m_facts.workersMeanAtHeal.reset();
+        m_facts.healedS = partitionEndS(update.status, sinceS);
+        m_facts.workerAccuracyMeanAtHeal.reset();
     }
 }
 

@@ -7,36 +7,36 @@ namespace gossip::ui {
 
 RunHistory::RunHistory(RunSession* run, QObject* parent) : QObject(parent), m_run(run)
 {
-    connect(run, &RunSession::started, this, [this] { begin(m_run->scenario(), m_run->dataset()); });
-    connect(run, &RunSession::updated, this, &RunHistory::take);
+    connect(run, &RunSession::started, this, [this] { reset(m_run->scenario(), m_run->dataset()); });
+    connect(run, &RunSession::updated, this, &RunHistory::addUpdate);
 }
 
-void RunHistory::begin(const gossip::Scenario& scenario)
+void RunHistory::reset(const gossip::Scenario& scenario)
 {
-    begin(scenario, nullptr);
+    reset(scenario, nullptr);
 }
 
-void RunHistory::begin(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+void RunHistory::reset(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
 {
     m_scenario = scenario;
     m_dataset = dataset;
-    m_watch.start(scenario, dataset);
-    m_recording.begin();
-    m_workers.begin(scenario.workers.count);
-    m_instruments.begin();
+    m_tracker.start(scenario, dataset);
+    m_recording.reset();
+    m_workers.reset(scenario.workers.count);
+    m_diagnostics.reset();
     m_momentS.reset();
-    Q_EMIT began();
+    Q_EMIT wasReset();
 }
 
-void RunHistory::take(const gossip::RunUpdate& update)
+void RunHistory::addUpdate(const gossip::RunUpdate& update)
 {
-    m_watch.apply(update);
-    m_recording.add(update, m_watch.facts());
+    m_tracker.apply(update);
+    m_recording.add(update, m_tracker.facts());
     m_workers.apply(update);
-    for (const gossip::Record& record : update.news.records) {
-        m_instruments.add(record);
+    for (const gossip::Record& record : update.delta.records) {
+        m_diagnostics.add(record);
     }
-    Q_EMIT grew(update);
+    Q_EMIT updateAdded(update);
 }
 
 void RunHistory::lookBack(double timeS)
@@ -48,7 +48,7 @@ void RunHistory::lookBack(double timeS)
         return backToLive();
     }
     m_momentS = std::max(0.0, timeS);
-    show(m_recording.at(*m_momentS));
+    showMoment(m_recording.at(*m_momentS));
 }
 
 void RunHistory::lookBackBy(double seconds)
@@ -60,13 +60,13 @@ void RunHistory::backToLive()
 {
     if (m_momentS) {
         m_momentS.reset();
-        show(m_recording.newest());
+        showMoment(m_recording.newest());
     }
 }
 
-void RunHistory::show(const RunRecording::Moment& moment)
+void RunHistory::showMoment(const RunRecording::Moment& moment)
 {
-    m_factsOfThen = moment.facts;
+    m_pastFacts = moment.facts;
     Q_EMIT momentChanged(moment.update);
 }
 

@@ -13,52 +13,56 @@
 
 namespace gossip::ui {
 
-/// The run that the window shows, with its history: the one model that all views of it draw from. While somebody looks
-/// back it stands at a moment of the past, and what goes on is recorded meanwhile. Lives on the window's thread.
+/// The displayed run and its history: the single model that all run views read from. While the user looks back, it
+/// presents a past moment and keeps recording new updates.
+///
+/// Threading: GUI thread only.
 class RunHistory : public QObject {
     Q_OBJECT
 public:
     explicit RunHistory(RunSession* run, QObject* parent = nullptr);
 
-    /// Forgets the run: another scenario is shown, of which there is none yet.
-    void begin(const gossip::Scenario& scenario);
+    /// Discards the run and shows \p scenario, which has not been run yet.
+    void reset(const gossip::Scenario& scenario);
 
     [[nodiscard]] RunSession* run() const { return m_run; }
     [[nodiscard]] const gossip::Scenario& scenario() const { return m_scenario; }
-    [[nodiscard]] const gossip::DatasetPtr& dataset() const { return m_dataset; }  ///< null before a run
+    [[nodiscard]] const gossip::DatasetPtr& dataset() const { return m_dataset; }  ///< Null before a run.
     [[nodiscard]] bool isEmpty() const { return m_recording.isEmpty(); }
     [[nodiscard]] double newestS() const { return m_recording.newestS(); }
-    [[nodiscard]] std::optional<double> momentS() const { return m_momentS; }  ///< of the past; empty: now is shown
-    [[nodiscard]] const RunFacts& facts() const { return m_momentS ? m_factsOfThen : m_watch.facts(); }
-    [[nodiscard]] const RunFacts& newestFacts() const { return m_watch.facts(); }
+    /// The past time being shown, or nullopt if the view is live.
+    [[nodiscard]] std::optional<double> momentS() const { return m_momentS; }
+    [[nodiscard]] const RunOverview& facts() const { return m_momentS ? m_pastFacts : m_tracker.facts(); }
+    [[nodiscard]] const RunOverview& newestFacts() const { return m_tracker.facts(); }
     [[nodiscard]] const WorkerHistories& workers() const { return m_workers; }
-    [[nodiscard]] const InstrumentHistory& instruments() const { return m_instruments; }
+    [[nodiscard]] const DiagnosticsHistory& diagnostics() const { return m_diagnostics; }
 
 public Q_SLOTS:
     void lookBack(double timeS);
-    void lookBackBy(double seconds);  ///< from what is shown now; negative: later
+    void lookBackBy(double seconds);  ///< Relative to the moment shown; a negative value moves forward.
     void backToLive();
 
 Q_SIGNALS:
-    void began();  ///< anew, with another run or scenario
-    void grew(const gossip::RunUpdate& update);
-    /// Another moment is shown, or now again. \p moment has all that led to it, as one update of a run that just began.
+    void wasReset();  ///< Emitted when another run or scenario replaces the history.
+    void updateAdded(const gossip::RunUpdate& update);
+    /// Emitted when another moment is shown or the view returns to live. \p moment holds the state at that time as a
+    /// single update, as if it were the first of a run.
     void momentChanged(const gossip::RunUpdate& moment);
 
 private:
-    void begin(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
-    void take(const gossip::RunUpdate& update);
-    void show(const RunRecording::Moment& moment);
+    void reset(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
+    void addUpdate(const gossip::RunUpdate& update);
+    void showMoment(const RunRecording::Moment& moment);
 
     RunSession* m_run;
     gossip::Scenario m_scenario;
     gossip::DatasetPtr m_dataset;
-    RunWatch m_watch;
+    RunOverviewTracker m_tracker;
     RunRecording m_recording;
     WorkerHistories m_workers;
-    InstrumentHistory m_instruments;
+    DiagnosticsHistory m_diagnostics;
     std::optional<double> m_momentS;
-    RunFacts m_factsOfThen;
+    RunOverview m_pastFacts;
 };
 
 }  // namespace gossip::ui

@@ -8,29 +8,30 @@
 
 namespace gossip::ui {
 
-/// How long a run will be [s of its clock]: before it as its scenario plans it, then by how fast it comes nearer to its
-/// limits. Pure logic.
-class RunLength {
+/// Estimates the total duration of a run in seconds of its clock: at first from the scenario, later from the measured
+/// progress toward the stop conditions. The class has no GUI dependencies.
+class RunDurationEstimator {
 public:
-    /// The same scenario once more is expected to take as long as the last time.
-    void begin(const gossip::Scenario& scenario);
-    void take(const gossip::RunStatus& now);
-    /// 0: nobody knows.
+    /// Starts estimating a new run. A repeated scenario is expected to take as long as it did the last time.
+    void reset(const gossip::Scenario& scenario);
+    void update(const gossip::RunStatus& now);
+    /// Returns the estimated total duration, or 0 if it is unknown.
     [[nodiscard]] double seconds() const;
 
 private:
-    /// How far the run has come at some time.
-    struct Point {
+    /// The progress of the run at a point in time.
+    struct ProgressSample {
         double timeS = 0.0;
-        double share = 0.0;  ///< of its way to the nearest limit
+        double progress = 0.0;  ///< The completed fraction of the nearest stop condition.
     };
     std::string m_name;
     gossip::StopSpec m_stop;
     double m_plannedS = 0.0;
-    double m_expectedS = 0.0;  ///< before anything is measured
-    Point m_earlier;           ///< of two that move on with the run, so that between this and now lies about half of it
-    Point m_later;
-    Point m_now;
+    double m_expectedS = 0.0;  ///< The estimate used before progress can be measured.
+    /// This and m_later advance with the run, so that roughly its latter half lies between m_earlier and m_now.
+    ProgressSample m_earlier;
+    ProgressSample m_later;
+    ProgressSample m_now;
 };
 
 }  // namespace gossip::ui

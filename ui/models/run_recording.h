@@ -13,52 +13,57 @@
 
 namespace gossip::ui {
 
-/// What a run looked like, to look back at. Every update is a moment until kMostMoments or kMostBytes are kept; then
-/// every second one goes and from there only every second update (fourth, eighth, …) is kept, so that a run of any
-/// length stays within the bound and its moments evenly spread. The newest is always there. Pure logic; lives on the
-/// window's thread.
+/// Records the states of a run ("moments") so that the user can look back at them.
+///
+/// Every update is stored until kMaxMoments or kMaxBytes is exceeded. Then every second moment is dropped and only
+/// every second (later fourth, eighth, …) update is stored, so a run of any length stays within the limits with evenly
+/// spaced moments. The latest state is always available. The class has no GUI dependencies and is used on the GUI
+/// thread.
 class RunRecording {
 public:
-    static constexpr std::size_t kMostMoments = 2000;
-    static constexpr std::size_t kMostBytes = 48 << 20;
-    static constexpr std::size_t kMostEvents = 5000;  ///< as the log keeps; beyond, the oldest go
+    static constexpr std::size_t kMaxMoments = 2000;
+    static constexpr std::size_t kMaxBytes = 48 << 20;
+    /// The same limit as in the event log; the oldest events are dropped first.
+    static constexpr std::size_t kMaxEvents = 5000;
 
-    /// All that views need to show an instant, as one update of a run that only just began: the newest record and the
-    /// newest evaluation of that time (which may have become known later), and all events. No losses, no messages.
+    /// Everything that views need to show one point in time, as a single update of a new run: the latest record and
+    /// evaluation for that time (even if they arrived later), and all events up to it. Per-step losses and messages are
+    /// not included.
     struct Moment {
         gossip::RunUpdate update;
-        RunFacts facts;
+        RunOverview facts;
     };
 
-    void begin();
-    void add(const gossip::RunUpdate& update, const RunFacts& facts);
+    void reset();
+    void add(const gossip::RunUpdate& update, const RunOverview& facts);
 
     [[nodiscard]] bool isEmpty() const { return !m_newest; }
     [[nodiscard]] double newestS() const { return m_newest ? m_newest->status.timeS : 0.0; }
-    /// The last moment at or before \p timeS, or the first. Not while empty.
+    /// Returns the last moment at or before \p timeS, or the first moment if there is none. The recording must not be
+    /// empty.
     [[nodiscard]] Moment at(double timeS) const;
     [[nodiscard]] Moment newest() const { return momentOf(*m_newest); }
-    [[nodiscard]] std::size_t moments() const { return m_moments.size(); }
+    [[nodiscard]] std::size_t momentCount() const { return m_moments.size(); }
     [[nodiscard]] std::size_t bytes() const { return m_bytes; }
 
 private:
-    struct Stored {
+    struct StoredMoment {
         gossip::RunStatus status;
-        std::shared_ptr<const gossip::Record> record;  ///< shared by the moments up to the next one
+        std::shared_ptr<const gossip::Record> record;  ///< Shared by all moments until the next record.
         std::shared_ptr<const gossip::Record> evaluated;
-        RunFacts facts;
-        std::size_t events = 0;  ///< how many had happened
+        RunOverview facts;
+        std::size_t eventCount = 0;  ///< The number of events up to this moment.
     };
     [[nodiscard]] static std::size_t sizeOf(const gossip::Record& record);
-    [[nodiscard]] std::size_t sizeOf(const Stored& moment, const Stored* before) const;
-    [[nodiscard]] Moment momentOf(Stored stored) const;
-    void thin();
+    [[nodiscard]] std::size_t sizeOf(const StoredMoment& moment, const StoredMoment* before) const;
+    [[nodiscard]] Moment momentOf(StoredMoment stored) const;
+    void downsample();
 
-    std::vector<Stored> m_moments;
-    std::optional<Stored> m_newest;
+    std::vector<StoredMoment> m_moments;
+    std::optional<StoredMoment> m_newest;
     std::deque<gossip::Event> m_events;
-    std::size_t m_eventsGone = 0;
-    std::size_t m_every = 1;  ///< every how many updates a moment is kept
+    std::size_t m_droppedEvents = 0;
+    std::size_t m_stride = 1;  ///< One moment is stored per this many updates.
     std::size_t m_updates = 0;
     std::size_t m_bytes = 0;
 };

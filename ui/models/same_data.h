@@ -5,7 +5,7 @@
 
 namespace gossip::ui {
 
-/// Whether both take their samples from the same place: then what is found out with the one can be written into the
+/// Returns true if both scenarios use the same data source, so that settings found with one can be applied to the
 /// other.
 inline bool haveSameData(const gossip::Scenario& a, const gossip::Scenario& b)
 {

@@ -12,19 +12,19 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kAfterS = 5.0;     // how long after a disturbance its outcome is looked at
-constexpr double kPaceS = 3.0;      // stretch over which steps a second are counted
-constexpr double kTogetherS = 1.0;  // disturbances of one kind so close are one
-constexpr double kChanged = 0.02;   // accuracy points that are more than the usual wavering
-constexpr double kStood = 0.01;
-constexpr double kDistanceRose = 1.25;
-constexpr double kDistanceFell = 0.8;
-constexpr double kRateFell = 0.6;  // a fall in steps of the schedule shows far more than wavering
-constexpr double kPaceKept = 0.85;
-constexpr double kPaceLost = 0.6;
-constexpr std::size_t kNamesAtMost = 4;
+constexpr double kObservationDelayS = 5.0;           // Time after a fault at which its effect is assessed.
+constexpr double kStepRateWindowS = 3.0;             // Window over which steps per second are measured.
+constexpr double kCrashMergeWindowS = 1.0;           // Crashes this close together count as one.
+constexpr double kSignificantAccuracyChange = 0.02;  // Larger than the usual noise.
+constexpr double kNegligibleAccuracyChange = 0.01;
+constexpr double kDistanceRoseRatio = 1.25;
+constexpr double kDistanceFellRatio = 0.8;
+constexpr double kDecayDistanceRatio = 0.6;  // A step decay reduces the distance far more than noise does.
+constexpr double kStepRateKeptRatio = 0.85;
+constexpr double kStepRateLostRatio = 0.6;
+constexpr std::size_t kMaxInsightNames = 4;
 
-std::optional<double> meanOf(const std::vector<std::optional<double>>& values, const std::vector<int>& which)
+std::optional<double> meanOverWorkers(const std::vector<std::optional<double>>& values, const std::vector<int>& which)
 {
     double sum = 0.0;
     for (const int i : which) {
@@ -38,75 +38,78 @@ std::optional<double> meanOf(const std::vector<std::optional<double>>& values, c
 
 }  // namespace
 
-void WhyFinder::start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+void InsightDetector::start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
 {
     *this = {};
     m_scenario = scenario;
-    m_groupLimit = gossip::onePlantLimit(scenario, dataset);
-    m_goal = gossip::GoalWatch(scenario);
+    m_siteLimit = gossip::singleSiteAccuracyLimit(scenario, dataset);
+    m_target = gossip::TargetAccuracyMonitor(scenario);
 }
 
-std::vector<WhyNote> WhyFinder::apply(const gossip::RunUpdate& update)
+std::vector<Insight> InsightDetector::apply(const gossip::RunUpdate& update)
 {
-    std::vector<WhyNote> notes;
-    // What is measured up to an event is what was before it.
-    auto event = update.news.events.begin();
-    for (const gossip::Record& record : update.news.records) {
-        for (; event != update.news.events.end() && event->timeS <= record.metrics.timeS; ++event) {
-            take(*event);
+    std::vector<Insight> insights;
+    // Interleave events and records by time, so that an event's baseline is the last record before it.
+    auto event = update.delta.events.begin();
+    for (const gossip::Record& record : update.delta.records) {
+        for (; event != update.delta.events.end() && event->timeS <= record.metrics.timeS; ++event) {
+            process(*event);
         }
-        take(record, notes);
+        process(record, insights);
     }
-    for (; event != update.news.events.end(); ++event) {
-        take(*event);
+    for (; event != update.delta.events.end(); ++event) {
+        process(*event);
     }
-    notes.insert(notes.end(), m_early.begin(), m_early.end());
-    m_early.clear();
-    return notes;
+    insights.insert(insights.end(), m_eventInsights.begin(), m_eventInsights.end());
+    m_eventInsights.clear();
+    return insights;
 }
 
-void WhyFinder::take(const gossip::Event& event)
+void InsightDetector::process(const gossip::Event& event)
 {
     if (event.kind == "diverged" || event.kind == "rejected") {
-        WhyNote told;
-        told.kind = event.kind == "diverged" ? WhyNote::Kind::diverged : WhyNote::Kind::refused;
-        told.atS = told.seenS = event.timeS;
-        told.name = m_scenario.workerName(event.worker.value_or(gossip::kServerNode));
+        Insight insight;
+        insight.kind = event.kind == "diverged" ? Insight::Kind::diverged : Insight::Kind::rejected;
+        insight.atS = insight.observedS = event.timeS;
+        insight.name = m_scenario.workerName(event.worker.value_or(gossip::kServerNode));
         if (event.from) {
-            told.other = m_scenario.workerName(*event.from);
+            insight.other = m_scenario.workerName(*event.from);
         }
-        m_early.push_back(told);
-        m_open.reset();
+        m_eventInsights.push_back(insight);
+        m_pending.reset();
         return;
     }
     if (!event.fault) {
         return;
     }
     const gossip::Fault& fault = *event.fault;
-    const bool ends = event.course == gossip::Event::Course::ends;
-    const bool goesOn = m_open && event.timeS - m_open->atS < kTogetherS;
-    if (!ends && fault.kind == gossip::FaultKind::crash && goesOn && m_open->what == Open::What::crash) {
-        m_open->workers.insert(m_open->workers.end(), fault.workers.begin(), fault.workers.end());
+    const bool ends = event.phase == gossip::Event::Phase::ends;
+    const bool isSameBurst = m_pending && event.timeS - m_pending->atS < kCrashMergeWindowS;
+    if (!ends && fault.kind == gossip::FaultKind::crash && isSameBurst &&
+        m_pending->type == PendingChange::Type::crash) {
+        m_pending->workers.insert(m_pending->workers.end(), fault.workers.begin(), fault.workers.end());
         return;
     }
-    m_open.reset();  // whatever follows now could have two causes
+    m_pending.reset();  // Any later effect could have two causes.
     if (ends) {
-        return fault.kind == gossip::FaultKind::partition ? open(Open::What::heal, event.timeS, fault) : void();
+        return fault.kind == gossip::FaultKind::partition
+                   ? beginObserving(PendingChange::Type::heal, event.timeS, fault)
+                   : void();
     }
     switch (fault.kind) {
     case gossip::FaultKind::partition:
-        return open(Open::What::cut, event.timeS, fault);
+        return beginObserving(PendingChange::Type::partition, event.timeS, fault);
     case gossip::FaultKind::heal:
-        return open(Open::What::heal, event.timeS, fault);
+        return beginObserving(PendingChange::Type::heal, event.timeS, fault);
     case gossip::FaultKind::crash:
-        return open(Open::What::crash, event.timeS, fault);
+        return beginObserving(PendingChange::Type::crash, event.timeS, fault);
     case gossip::FaultKind::network:
-        return open(Open::What::network, event.timeS, fault);
+        return beginObserving(PendingChange::Type::network, event.timeS, fault);
     case gossip::FaultKind::probability:
-        return open(Open::What::probability, event.timeS, fault);
+        return beginObserving(PendingChange::Type::probability, event.timeS, fault);
     case gossip::FaultKind::slow:
         if (fault.factor > 1.0) {
-            open(Open::What::slow, event.timeS, fault);
+            beginObserving(PendingChange::Type::slow, event.timeS, fault);
         }
         return;
     default:
@@ -114,21 +117,21 @@ void WhyFinder::take(const gossip::Event& event)
     }
 }
 
-void WhyFinder::open(Open::What what, double atS, const gossip::Fault& fault)
+void InsightDetector::beginObserving(PendingChange::Type type, double atS, const gossip::Fault& fault)
 {
-    m_open = Open{what, atS, fault.workers, fault.probability, m_now, pace(atS - kPaceS)};
+    m_pending = PendingChange{type, atS, fault.workers, fault.probability, m_latest, stepRates(atS - kStepRateWindowS)};
 }
 
-std::vector<double> WhyFinder::pace(double sinceS) const
+std::vector<double> InsightDetector::stepRates(double sinceS) const
 {
-    const auto from =
-        std::find_if(m_past.begin(), m_past.end(), [sinceS](const Steps& steps) { return steps.timeS >= sinceS; });
-    if (from == m_past.end()) {
+    const auto from = std::find_if(m_recentSteps.begin(), m_recentSteps.end(),
+                                   [sinceS](const StepCounts& steps) { return steps.timeS >= sinceS; });
+    if (from == m_recentSteps.end()) {
         return {};
     }
-    const Steps& last = m_past.back();
+    const StepCounts& last = m_recentSteps.back();
     const double seconds = last.timeS - from->timeS;
-    if (seconds < 0.5 * kPaceS || from->workers.size() != last.workers.size()) {
+    if (seconds < 0.5 * kStepRateWindowS || from->workers.size() != last.workers.size()) {
         return {};
     }
     std::vector<double> perSecond;
@@ -138,210 +141,215 @@ std::vector<double> WhyFinder::pace(double sinceS) const
     return perSecond;
 }
 
-void WhyFinder::take(const gossip::Record& record, std::vector<WhyNote>& notes)
+void InsightDetector::process(const gossip::Record& record, std::vector<Insight>& insights)
 {
-    const double epochsBefore = m_now.epochs;
-    measure(record);
-    findGoals(record, notes);
-    findRateStep(epochsBefore);
-    if (m_open && m_now.timeS >= m_open->atS + kAfterS && record.metrics.testAccuracy) {
-        conclude(record, notes);
-        m_open.reset();
+    const double epochsBefore = m_latest.epochs;
+    updateSample(record);
+    detectMilestones(record, insights);
+    detectLearningRateDecay(epochsBefore);
+    if (m_pending && m_latest.timeS >= m_pending->atS + kObservationDelayS && record.metrics.testAccuracy) {
+        conclude(record, insights);
+        m_pending.reset();
     }
 }
 
-void WhyFinder::measure(const gossip::Record& record)
+void InsightDetector::updateSample(const gossip::Record& record)
 {
     const gossip::MetricsRow& row = record.metrics;
-    m_now.timeS = row.timeS;
-    m_now.epochs = row.epochs;
-    m_now.sent = row.messagesSent;
-    m_now.lost = row.messagesLost;
+    m_latest.timeS = row.timeS;
+    m_latest.epochs = row.epochs;
+    m_latest.sent = row.messagesSent;
+    m_latest.lost = row.messagesLost;
     if (row.testAccuracy) {
-        m_now.accuracy = record.meanModelCouldExist ? row.testAccuracy : std::nullopt;
+        m_latest.accuracy = record.averagedModelAttainable ? row.testAccuracy : std::nullopt;
     }
     if (row.workerAccuracyMean) {
-        m_now.ownModels = row.workerAccuracyMean;
+        m_latest.localAccuracyMean = row.workerAccuracyMean;
     }
     if (row.consensusDistance) {
-        m_now.distance = row.consensusDistance;
+        m_latest.distance = row.consensusDistance;
     }
     for (const gossip::WorkerRow& worker : record.workers) {
         if (worker.worker < 0) {
             continue;
         }
-        if (std::size_t(worker.worker) >= m_now.workers.size()) {
-            m_now.workers.resize(std::size_t(worker.worker) + 1);
+        if (std::size_t(worker.worker) >= m_latest.workers.size()) {
+            m_latest.workers.resize(std::size_t(worker.worker) + 1);
         }
         if (worker.testAccuracy) {
-            m_now.workers[std::size_t(worker.worker)] = worker.testAccuracy;
+            m_latest.workers[std::size_t(worker.worker)] = worker.testAccuracy;
         }
     }
-    Steps steps{row.timeS, {}};
+    StepCounts steps{row.timeS, {}};
     for (const gossip::WorkerRow& worker : record.workers) {
         steps.workers.push_back(worker.steps);
     }
-    m_past.push_back(std::move(steps));
-    while (m_past.size() > 2 && m_past.front().timeS < row.timeS - 2.0 * kPaceS) {
-        m_past.pop_front();
+    m_recentSteps.push_back(std::move(steps));
+    while (m_recentSteps.size() > 2 && m_recentSteps.front().timeS < row.timeS - 2.0 * kStepRateWindowS) {
+        m_recentSteps.pop_front();
     }
 }
 
-void WhyFinder::findGoals(const gossip::Record& record, std::vector<WhyNote>& notes)
+void InsightDetector::detectMilestones(const gossip::Record& record, std::vector<Insight>& insights)
 {
-    const auto tell = [&](WhyNote::Kind kind, double atS, double level, std::uint64_t bytes) {
-        WhyNote told;
-        told.kind = kind;
-        told.atS = atS;
-        told.seenS = m_now.timeS;
-        told.share = level;
-        told.bytes = bytes;
-        notes.push_back(told);
+    const auto report = [&](Insight::Kind kind, double atS, double level, std::uint64_t bytes) {
+        Insight insight;
+        insight.kind = kind;
+        insight.atS = atS;
+        insight.observedS = m_latest.timeS;
+        insight.fraction = level;
+        insight.bytes = bytes;
+        insights.push_back(insight);
     };
     const std::optional<double>& accuracy = record.metrics.testAccuracy;
-    if (m_groupLimit && !m_limitTold && record.meanModelCouldExist && accuracy > m_groupLimit) {
-        m_limitTold = true;
-        tell(WhyNote::Kind::limitPassed, m_now.timeS, *m_groupLimit, record.metrics.bytesSent);
+    if (m_siteLimit && !m_limitReported && record.averagedModelAttainable && accuracy > m_siteLimit) {
+        m_limitReported = true;
+        report(Insight::Kind::siteLimitPassed, m_latest.timeS, *m_siteLimit, record.metrics.bytesSent);
     }
-    const bool wasReached = m_goal.reached().has_value();
-    m_goal.add(record);
-    if (const auto reached = m_goal.reached(); reached && !wasReached) {
-        tell(WhyNote::Kind::goalReached, reached->timeS, m_goal.goal(), reached->bytesSent);
+    const bool wasReached = m_target.reached().has_value();
+    m_target.add(record);
+    if (const auto reached = m_target.reached(); reached && !wasReached) {
+        report(Insight::Kind::targetReached, reached->timeS, m_target.target(), reached->bytesSent);
     }
 }
 
-void WhyFinder::findRateStep(double epochsBefore)
+void InsightDetector::detectLearningRateDecay(double epochsBefore)
 {
     const gossip::ScheduleSpec& schedule = m_scenario.training.schedule;
     if (schedule.kind != gossip::Schedule::step || schedule.factor >= 1.0) {
         return;
     }
     for (const double epoch : schedule.atEpochs) {
-        if (epochsBefore < epoch && m_now.epochs >= epoch) {
-            open(Open::What::rate, m_now.timeS, {});
+        if (epochsBefore < epoch && m_latest.epochs >= epoch) {
+            beginObserving(PendingChange::Type::learningRate, m_latest.timeS, {});
         }
     }
 }
 
-WhyNote WhyFinder::note(WhyNote::Kind kind) const
+Insight InsightDetector::makeInsight(Insight::Kind kind) const
 {
-    WhyNote told;
-    told.kind = kind;
-    told.atS = m_open->atS;
-    told.seenS = m_now.timeS;
-    told.share = m_open->share;
-    told.name = namesOf(m_open->workers);
-    return told;
+    Insight insight;
+    insight.kind = kind;
+    insight.atS = m_pending->atS;
+    insight.observedS = m_latest.timeS;
+    insight.fraction = m_pending->probability;
+    insight.name = namesOf(m_pending->workers);
+    return insight;
 }
 
-void WhyFinder::conclude(const gossip::Record& record, std::vector<WhyNote>& notes) const
+void InsightDetector::conclude(const gossip::Record& record, std::vector<Insight>& insights) const
 {
-    const Sample& before = m_open->before;
-    const auto tell = [&](WhyNote::Kind kind, std::optional<double> was, std::optional<double> is) {
-        notes.push_back(note(kind));
-        notes.back().before = was.value_or(0.0);
-        notes.back().after = is.value_or(0.0);
+    const Sample& before = m_pending->before;
+    const auto report = [&](Insight::Kind kind, std::optional<double> was, std::optional<double> is) {
+        insights.push_back(makeInsight(kind));
+        insights.back().before = was.value_or(0.0);
+        insights.back().after = is.value_or(0.0);
     };
-    const bool distances = before.distance && m_now.distance && *before.distance > 0.0;
-    const double ratio = distances ? *m_now.distance / *before.distance : 1.0;
-    const bool means = before.accuracy && m_now.accuracy;
-    switch (m_open->what) {
-    case Open::What::cut:
-        return concludeCut(record, notes);
-    case Open::What::heal:
-        if (before.ownModels && m_now.ownModels && *m_now.ownModels - *before.ownModels >= kChanged) {
-            tell(WhyNote::Kind::cameTogether, before.ownModels, m_now.ownModels);
+    const bool distances = before.distance && m_latest.distance && *before.distance > 0.0;
+    const double ratio = distances ? *m_latest.distance / *before.distance : 1.0;
+    const bool means = before.accuracy && m_latest.accuracy;
+    switch (m_pending->type) {
+    case PendingChange::Type::partition:
+        return concludePartition(record, insights);
+    case PendingChange::Type::heal:
+        if (before.localAccuracyMean && m_latest.localAccuracyMean &&
+            *m_latest.localAccuracyMean - *before.localAccuracyMean >= kSignificantAccuracyChange) {
+            report(Insight::Kind::recoveredAfterHeal, before.localAccuracyMean, m_latest.localAccuracyMean);
         }
         return;
-    case Open::What::crash:
+    case PendingChange::Type::crash:
         if (means) {
-            tell(*m_now.accuracy > *before.accuracy - kChanged ? WhyNote::Kind::keptLevel : WhyNote::Kind::fell,
-                 before.accuracy, m_now.accuracy);
+            report(*m_latest.accuracy > *before.accuracy - kSignificantAccuracyChange
+                       ? Insight::Kind::accuracyHeldAfterCrash
+                       : Insight::Kind::accuracyFellAfterCrash,
+                   before.accuracy, m_latest.accuracy);
         }
         return;
-    case Open::What::slow:
-        return concludeSlow(notes);
-    case Open::What::rate:
-        if (distances && ratio <= kRateFell) {
-            tell(WhyNote::Kind::rateFell, before.distance, m_now.distance);
+    case PendingChange::Type::slow:
+        return concludeSlowdown(insights);
+    case PendingChange::Type::learningRate:
+        if (distances && ratio <= kDecayDistanceRatio) {
+            report(Insight::Kind::learningRateFell, before.distance, m_latest.distance);
         }
         return;
-    case Open::What::network:
-        if (means && m_now.lost > before.lost) {
-            tell(WhyNote::Kind::messagesLost, before.accuracy, m_now.accuracy);
-            notes.back().share =
-                double(m_now.lost - before.lost) / double(std::max<std::uint64_t>(1, m_now.sent - before.sent));
+    case PendingChange::Type::network:
+        if (means && m_latest.lost > before.lost) {
+            report(Insight::Kind::messagesLost, before.accuracy, m_latest.accuracy);
+            insights.back().fraction =
+                double(m_latest.lost - before.lost) / double(std::max<std::uint64_t>(1, m_latest.sent - before.sent));
         }
         return;
-    case Open::What::probability:
-        if (distances && (ratio >= kDistanceRose || ratio <= kDistanceFell)) {
-            tell(WhyNote::Kind::frequencyChanged, before.distance, m_now.distance);
+    case PendingChange::Type::probability:
+        if (distances && (ratio >= kDistanceRoseRatio || ratio <= kDistanceFellRatio)) {
+            report(Insight::Kind::frequencyChanged, before.distance, m_latest.distance);
         }
         return;
     }
 }
 
-void WhyFinder::concludeCut(const gossip::Record& record, std::vector<WhyNote>& notes) const
+void InsightDetector::concludePartition(const gossip::Record& record, std::vector<Insight>& insights) const
 {
-    const Sample& before = m_open->before;
-    if (before.distance && m_now.distance && *m_now.distance >= kDistanceRose * *before.distance) {
-        notes.push_back(note(WhyNote::Kind::driftApart));
-        notes.back().before = *before.distance;
-        notes.back().after = *m_now.distance;
+    const Sample& before = m_pending->before;
+    if (before.distance && m_latest.distance && *m_latest.distance >= kDistanceRoseRatio * *before.distance) {
+        insights.push_back(makeInsight(Insight::Kind::driftApart));
+        insights.back().before = *before.distance;
+        insights.back().after = *m_latest.distance;
     }
-    if (record.groups.size() > kNamesAtMost) {
+    if (record.groups.size() > kMaxInsightNames) {
         return;
     }
     const std::vector<std::string> names = gossip::islandNames(record.groups, m_scenario);
     for (std::size_t i = 0; i < names.size(); ++i) {
         const gossip::GroupRow& part = record.groups[i];
-        const auto was = meanOf(before.workers, part.workers);
-        const auto is = meanOf(m_now.workers, part.workers);
-        if (!was || !is || (std::abs(*is - *was) > kStood && std::abs(*is - *was) < kChanged)) {
-            continue;  // nothing that could be told from wavering
+        const auto was = meanOverWorkers(before.workers, part.workers);
+        const auto is = meanOverWorkers(m_latest.workers, part.workers);
+        if (!was || !is ||
+            (std::abs(*is - *was) > kNegligibleAccuracyChange && std::abs(*is - *was) < kSignificantAccuracyChange)) {
+            continue;  // The change cannot be distinguished from noise.
         }
-        const bool stood = std::abs(*is - *was) <= kStood;
-        notes.push_back(note(stood        ? WhyNote::Kind::partStood
-                             : *is < *was ? WhyNote::Kind::partFell
-                                          : WhyNote::Kind::partRose));
-        notes.back().name = names[i];
-        notes.back().before = *was;
-        notes.back().after = *is;
+        const bool stood = std::abs(*is - *was) <= kNegligibleAccuracyChange;
+        insights.push_back(makeInsight(stood        ? Insight::Kind::islandAccuracyStalled
+                                       : *is < *was ? Insight::Kind::islandAccuracyFell
+                                                    : Insight::Kind::islandAccuracyRose));
+        insights.back().name = names[i];
+        insights.back().before = *was;
+        insights.back().after = *is;
     }
 }
 
-void WhyFinder::concludeSlow(std::vector<WhyNote>& notes) const
+void InsightDetector::concludeSlowdown(std::vector<Insight>& insights) const
 {
-    const std::vector<double> now = pace(m_now.timeS - kPaceS);
-    const std::vector<double>& was = m_open->paceBefore;
+    const std::vector<double> now = stepRates(m_latest.timeS - kStepRateWindowS);
+    const std::vector<double>& was = m_pending->stepRatesBefore;
     if (now.size() != was.size() || now.empty()) {
         return;
     }
     double before = 0.0;
     double after = 0.0;
     for (std::size_t i = 0; i < now.size(); ++i) {
-        if (std::find(m_open->workers.begin(), m_open->workers.end(), int(i)) != m_open->workers.end()) {
+        if (std::find(m_pending->workers.begin(), m_pending->workers.end(), int(i)) != m_pending->workers.end()) {
             continue;
         }
         before += was[i];
         after += now[i];
     }
-    const auto others = double(now.size() - m_open->workers.size());
-    if (others < 1.0 || before <= 0.0 || (after > kPaceLost * before && after < kPaceKept * before)) {
+    const auto others = double(now.size() - m_pending->workers.size());
+    if (others < 1.0 || before <= 0.0 || (after > kStepRateLostRatio * before && after < kStepRateKeptRatio * before)) {
         return;
     }
-    notes.push_back(note(after >= kPaceKept * before ? WhyNote::Kind::othersKeptPace : WhyNote::Kind::othersSlowed));
-    notes.back().before = before / others;
-    notes.back().after = after / others;
+    insights.push_back(makeInsight(after >= kStepRateKeptRatio * before ? Insight::Kind::othersKeptPace
+                                                                        : Insight::Kind::othersSlowed));
+    insights.back().before = before / others;
+    insights.back().after = after / others;
 }
 
-std::string WhyFinder::namesOf(const std::vector<int>& workers) const
+std::string InsightDetector::namesOf(const std::vector<int>& workers) const
 {
     std::string names;
-    for (std::size_t i = 0; i < workers.size() && i < kNamesAtMost; ++i) {
+    for (std::size_t i = 0; i < workers.size() && i < kMaxInsightNames; ++i) {
         names += (i > 0 ? ", " : "") + m_scenario.workerName(workers[i]);
     }
-    return workers.size() > kNamesAtMost ? names + ", …" : names;
+    return workers.size() > kMaxInsightNames ? names + ", …" : names;
 }
 
 }  // namespace gossip::ui

@@ -16,100 +16,106 @@
 
 namespace gossip::ui {
 
-/// Something that the measured numbers of a run show, tied to what happened before.
-struct WhyNote {
+/// An observation from a run's measured metrics, linked to the event that preceded it. `kind` determines which fields
+/// are used.
+struct Insight {
     enum class Kind {
-        driftApart,  ///< distance rose since a cut
-        partFell,
-        partStood,
-        partRose,      ///< own models of a part since a cut (`name`)
-        cameTogether,  ///< own models since the repair
-        keptLevel,
-        fell,  ///< mean model since workers went down (`name`)
+        driftApart,  ///< The consensus distance rose after a partition.
+        islandAccuracyFell,
+        islandAccuracyStalled,
+        islandAccuracyRose,  ///< These three: the local models' accuracy on island `name` since a partition.
+        recoveredAfterHeal,  ///< The local models' accuracy rose after reconnection.
+        accuracyHeldAfterCrash,
+        accuracyFellAfterCrash,  ///< These two: the averaged model's accuracy since workers `name` crashed.
         othersKeptPace,
-        othersSlowed,      ///< steps a second of the others since workers became slow (`name`)
-        rateFell,          ///< distance since the learning rate fell
-        messagesLost,      ///< share lost since the network changed, accuracy before and after
-        frequencyChanged,  ///< distance since the exchange probability changed (`share`)
-        goalReached,
-        limitPassed,  ///< the mean model; `share`: the level, `bytes` until then
+        othersSlowed,      ///< These two: the other workers' steps per second since workers `name` became slow.
+        learningRateFell,  ///< The consensus distance fell after a learning rate decay.
+        messagesLost,  ///< The fraction of messages lost since the network changed, and the accuracy before and after.
+        frequencyChanged,  ///< The consensus distance since the exchange probability changed to `fraction`.
+        targetReached,
+        siteLimitPassed,  ///< These two: the averaged model passed the accuracy `fraction` after `bytes` of traffic.
         diverged,
-        refused  ///< a worker (`name`), a sender (`other`)
+        rejected  ///< Worker `name` rejected a message from sender `other`.
     };
     Kind kind = Kind::driftApart;
-    double atS = 0.0;    ///< when it happened
-    double seenS = 0.0;  ///< when the numbers showed it
+    double atS = 0.0;        ///< Time of the triggering event.
+    double observedS = 0.0;  ///< Time at which the metrics showed the effect.
     std::string name;
     std::string other;
-    double before = 0.0;  ///< accuracies 0–1, distances, steps a second
+    double before = 0.0;  ///< An accuracy (0–1), a distance or steps per second, depending on `kind`.
     double after = 0.0;
-    double share = 0.0;
+    double fraction = 0.0;
     std::uint64_t bytes = 0;
 };
 
-/// One or two sentences in the window's language.
-QString whyText(const WhyNote& note);
+/// Returns the insight as one or two sentences in the UI language.
+QString insightText(const Insight& insight);
 
-/// Looks for notes in a run. What followed a disturbance is told only when nothing else disturbed in between, and only
-/// with the numbers that were measured. Pure logic; lives on the window's thread.
-class WhyFinder {
+/// Derives insights from the updates of a run. The effect of a fault is reported only if no other fault intervened, and
+/// only with values that were measured. The class has no widgets.
+///
+/// Threading: GUI thread only.
+class InsightDetector {
 public:
     void start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
-    /// \return what is new, oldest first
-    std::vector<WhyNote> apply(const gossip::RunUpdate& update);
+    /// Processes an update and returns the new insights. Those derived from records come first, oldest first, followed
+    /// by those that events report directly.
+    std::vector<Insight> apply(const gossip::RunUpdate& update);
 
 private:
-    /// The newest of everything that notes compare.
+    /// The latest value of every metric that insights compare.
     struct Sample {
         double timeS = 0.0;
         double epochs = 0.0;
-        std::optional<double> accuracy;  ///< of a mean model that could exist
-        std::optional<double> ownModels;
+        std::optional<double> accuracy;  ///< Accuracy of the averaged model, if that model could be formed.
+        std::optional<double> localAccuracyMean;
         std::optional<double> distance;
-        std::vector<std::optional<double>> workers;  ///< accuracy of each one's own model
+        std::vector<std::optional<double>> workers;  ///< Accuracy of each worker's local model.
         std::uint64_t sent = 0;
         std::uint64_t lost = 0;
     };
-    struct Steps {
+    /// The workers' step counts at one time.
+    struct StepCounts {
         double timeS = 0.0;
         std::vector<std::uint64_t> workers;
     };
-    /// A disturbance whose outcome is awaited.
-    struct Open {
-        enum class What { cut, heal, crash, slow, rate, network, probability };
-        What what = What::cut;
+    /// A fault or other change whose effect has not been assessed yet.
+    struct PendingChange {
+        enum class Type { partition, heal, crash, slow, learningRate, network, probability };
+        Type type = Type::partition;
         double atS = 0.0;
         std::vector<int> workers;
-        double share = 0.0;
+        double probability = 0.0;
         Sample before;
-        std::vector<double> paceBefore;  ///< steps a second of every worker
+        std::vector<double> stepRatesBefore;  ///< Steps per second of each worker.
     };
 
-    void take(const gossip::Event& event);
-    void open(Open::What what, double atS, const gossip::Fault& fault);
-    void take(const gossip::Record& record, std::vector<WhyNote>& notes);
-    void measure(const gossip::Record& record);
-    void findGoals(const gossip::Record& record, std::vector<WhyNote>& notes);
-    void findRateStep(double epochsBefore);
-    void conclude(const gossip::Record& record, std::vector<WhyNote>& notes) const;
-    void concludeCut(const gossip::Record& record, std::vector<WhyNote>& notes) const;
-    void concludeSlow(std::vector<WhyNote>& notes) const;
-    [[nodiscard]] WhyNote note(WhyNote::Kind kind) const;
-    [[nodiscard]] std::vector<double> pace(double sinceS) const;
+    void process(const gossip::Event& event);
+    void beginObserving(PendingChange::Type type, double atS, const gossip::Fault& fault);
+    void process(const gossip::Record& record, std::vector<Insight>& insights);
+    void updateSample(const gossip::Record& record);
+    void detectMilestones(const gossip::Record& record, std::vector<Insight>& insights);
+    void detectLearningRateDecay(double epochsBefore);
+    void conclude(const gossip::Record& record, std::vector<Insight>& insights) const;
+    void concludePartition(const gossip::Record& record, std::vector<Insight>& insights) const;
+    void concludeSlowdown(std::vector<Insight>& insights) const;
+    [[nodiscard]] Insight makeInsight(Insight::Kind kind) const;
+    [[nodiscard]] std::vector<double> stepRates(double sinceS) const;
     [[nodiscard]] std::string namesOf(const std::vector<int>& workers) const;
 
     gossip::Scenario m_scenario;
-    std::optional<double> m_groupLimit;
-    Sample m_now;
-    std::deque<Steps> m_past;  ///< the last seconds
-    std::optional<Open> m_open;
-    std::vector<WhyNote> m_early;  ///< told by events themselves
-    gossip::GoalWatch m_goal;
-    bool m_limitTold = false;
+    std::optional<double> m_siteLimit;
+    Sample m_latest;
+    std::deque<StepCounts> m_recentSteps;  ///< Covers the last few seconds.
+    std::optional<PendingChange> m_pending;
+    std::vector<Insight> m_eventInsights;  ///< Insights that follow directly from events.
+    gossip::TargetAccuracyMonitor m_target;
+    bool m_limitReported = false;
 };
 
-/// The notes of one run, oldest first; rows are only added. Role Qt::UserRole is the moment [s].
-class WhyModel : public QAbstractListModel {
+/// A list model of one run's insights, oldest first. Rows are only appended. Qt::UserRole holds the time of the
+/// triggering event in seconds.
+class InsightModel : public QAbstractListModel {
     Q_OBJECT
 public:
     using QAbstractListModel::QAbstractListModel;
@@ -122,8 +128,8 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex& index, int role = Qt::DisplayRole) const override;
 
 private:
-    WhyFinder m_finder;
-    std::vector<WhyNote> m_notes;
+    InsightDetector m_detector;
+    std::vector<Insight> m_insights;
 };
 
 }  // namespace gossip::ui

@@ -18,7 +18,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kSmallestPercent = 0.001;  ///< shares below are told as powers of two
+constexpr double kMinFractionShownAsPercent = 0.001;  ///< Smaller fractions are shown as powers of two.
 const QString kDash = QStringLiteral("–");
 
 struct Words {
@@ -27,7 +27,7 @@ struct Words {
 
 }  // namespace
 
-QString byLanguage(const std::map<std::string, std::string>& texts)
+QString textInCurrentLanguage(const std::map<std::string, std::string>& texts)
 {
     const std::string language = QLocale().name().section(QLatin1Char('_'), 0, 0).toStdString();
     for (const std::string& wanted : {language, std::string("en")}) {
@@ -39,12 +39,12 @@ QString byLanguage(const std::map<std::string, std::string>& texts)
     return {};
 }
 
-QString percentText(std::optional<double> share, int decimals)
+QString percentText(std::optional<double> fraction, int decimals)
 {
-    if (!share || !std::isfinite(*share)) {
+    if (!fraction || !std::isfinite(*fraction)) {
         return kDash;
     }
-    return Words::tr("%1 %").arg(QLocale().toString(100.0 * *share, 'f', decimals));
+    return Words::tr("%1 %").arg(QLocale().toString(100.0 * *fraction, 'f', decimals));
 }
 
 QString numberText(std::optional<double> value, int digits)
@@ -55,39 +55,39 @@ QString numberText(std::optional<double> value, int digits)
     return QLocale().toString(*value, 'g', digits);
 }
 
-QString levelText(double share)
+QString compactPercentText(double fraction)
 {
-    return Words::tr("%1 %").arg(QLocale().toString(100.0 * share, 'g', 3));
+    return Words::tr("%1 %").arg(QLocale().toString(100.0 * fraction, 'g', 3));
 }
 
-QString goalText(double share, gossip::Metric metric)
+QString targetAccuracyText(double fraction, gossip::Metric metric)
 {
     //: A goal in balanced accuracy: each class counts the same
-    return metric == gossip::Metric::balancedAccuracy ? Words::tr("%1 (balanced)").arg(levelText(share))
-                                                      : levelText(share);
+    return metric == gossip::Metric::balancedAccuracy ? Words::tr("%1 (balanced)").arg(compactPercentText(fraction))
+                                                      : compactPercentText(fraction);
 }
 
-QString picturesText(const QString& what, int pictures)
+QString withTestCount(const QString& what, int images)
 {
-    //: %1 is an accuracy's name, %n on how many pictures, or rows of a table, it was measured
-    return pictures > 0 ? Words::tr("%1 · %Ln tests", nullptr, pictures).arg(what) : what;
+    //: %1 is an accuracy's name, %n on how many images, or rows of a table, it was measured
+    return images > 0 ? Words::tr("%1 · %Ln tests", nullptr, images).arg(what) : what;
 }
 
-QString dataText(std::uint64_t bytes)
+QString byteCountText(std::uint64_t bytes)
 {
-    return dataText(bytes, bytes);
+    return byteCountText(bytes, bytes);
 }
 
-QString dataText(std::uint64_t bytes, std::uint64_t beside)
+QString byteCountText(std::uint64_t bytes, std::uint64_t reference)
 {
     const double value = double(bytes);
-    if (beside < 1000) {
+    if (reference < 1000) {
         return Words::tr("%1 B").arg(QLocale().toString(qulonglong(bytes)));
     }
-    if (beside < 1000000) {
+    if (reference < 1000000) {
         return Words::tr("%1 kB").arg(QLocale().toString(value / 1e3, 'f', 1));
     }
-    if (beside < 100000000) {
+    if (reference < 100000000) {
         return Words::tr("%1 MB").arg(QLocale().toString(value / 1e6, 'f', 1));
     }
     return Words::tr("%1 GB").arg(QLocale().toString(value / 1e9, 'f', 2));
@@ -95,7 +95,7 @@ QString dataText(std::uint64_t bytes, std::uint64_t beside)
 
 QString timeText(double seconds)
 {
-    if (seconds < 10.0) {  // what is short has tenths
+    if (seconds < 10.0) {  // Short durations are shown with tenths of a second.
         return Words::tr("%1 s").arg(
             QLocale().toString(std::floor(10.0 * std::max(0.0, seconds) + 1e-6) / 10.0, 'f', 1));
     }
@@ -105,11 +105,11 @@ QString timeText(double seconds)
 QString clockText(double seconds)
 {
     const qlonglong whole = qlonglong(std::max(0.0, seconds));
-    const auto two = [](qlonglong number) { return QStringLiteral("%1").arg(number, 2, 10, QLatin1Char('0')); };
+    const auto twoDigits = [](qlonglong number) { return QStringLiteral("%1").arg(number, 2, 10, QLatin1Char('0')); };
     if (whole < 3600) {
-        return QStringLiteral("%1:%2").arg(whole / 60).arg(two(whole % 60));
+        return QStringLiteral("%1:%2").arg(whole / 60).arg(twoDigits(whole % 60));
     }
-    return QStringLiteral("%1:%2:%3").arg(whole / 3600).arg(two(whole / 60 % 60), two(whole % 60));
+    return QStringLiteral("%1:%2:%3").arg(whole / 3600).arg(twoDigits(whole / 60 % 60), twoDigits(whole % 60));
 }
 
 QString weightText(double log2Weight)
@@ -117,18 +117,19 @@ QString weightText(double log2Weight)
     if (!std::isfinite(log2Weight)) {
         return kDash;
     }
-    const double share = std::exp2(log2Weight);
-    if (share >= kSmallestPercent) {
-        return percentText(share, share >= 0.1 ? 1 : 2);
+    const double fraction = std::exp2(log2Weight);
+    if (fraction >= kMinFractionShownAsPercent) {
+        return percentText(fraction, fraction >= 0.1 ? 1 : 2);
     }
     QString exponent = QString::number(log2Weight, 'f', 0);
-    for (QChar& sign : exponent) {  // as superscripts
-        sign = sign == QLatin1Char('-') ? QChar(0x207B) : QStringLiteral("⁰¹²³⁴⁵⁶⁷⁸⁹").at(sign.digitValue());
+    for (QChar& character : exponent) {  // Convert to superscript characters.
+        character =
+            character == QLatin1Char('-') ? QChar(0x207B) : QStringLiteral("⁰¹²³⁴⁵⁶⁷⁸⁹").at(character.digitValue());
     }
     return QLatin1Char('2') + exponent;
 }
 
-QString stateText(gossip::WorkerState state)
+QString workerStateText(gossip::WorkerState state)
 {
     switch (state) {
     case WorkerState::running:
@@ -147,7 +148,7 @@ QString stateText(gossip::WorkerState state)
     return {};
 }
 
-QString outcomeText(gossip::RunState state)
+QString runStateText(gossip::RunState state)
 {
     switch (state) {
     case RunState::running:
@@ -188,7 +189,7 @@ QString classText(const std::string& name)
 {
     static const std::set<std::string> shipped = [] {
         std::set<std::string> names;
-        for (const auto& set : gossip::datasets::catalogue()) {
+        for (const auto& set : gossip::datasets::catalog()) {
             names.insert(set.classNames.begin(), set.classNames.end());
         }
         return names;
@@ -198,35 +199,35 @@ QString classText(const std::string& name)
 
 QString scenarioTitle(const gossip::Scenario& scenario)
 {
-    const QString title = byLanguage(scenario.title);
+    const QString title = textInCurrentLanguage(scenario.title);
     if (title.isEmpty() && scenario.name == gossip::Scenario().name) {
         return Words::tr("Untitled");
     }
     return title.isEmpty() ? QString::fromStdString(scenario.name) : title;
 }
 
-QString titleWithData(const gossip::Scenario& scenario)
+QString titleWithDataNote(const gossip::Scenario& scenario)
 {
-    const bool isMade =
+    const bool synthetic =
         scenario.workload == gossip::Workload::training && gossip::datasets::isSynthetic(scenario.dataset);
-    return isMade ? Words::tr("%1 (synthetic data)").arg(scenarioTitle(scenario)) : scenarioTitle(scenario);
+    return synthetic ? Words::tr("%1 (synthetic data)").arg(scenarioTitle(scenario)) : scenarioTitle(scenario);
 }
 
 QStringList conditionsOf(const gossip::Scenario& scenario)
 {
-    return {titleWithData(scenario), protocolText(scenario.protocol.id),
+    return {titleWithDataNote(scenario), protocolText(scenario.protocol.id),
             Words::tr("%n worker(s)", nullptr, scenario.workers.count),
             choiceText("clock", gossip::clockName(scenario.clock)), Words::tr("seed %1").arg(scenario.seed)};
 }
 
 QString sceneText(const gossip::Scene& scene)
 {
-    return byLanguage(scene.sentence);
+    return textInCurrentLanguage(scene.sentence);
 }
 
 QString scenarioDescription(const gossip::Scenario& scenario)
 {
-    return byLanguage(scenario.description);
+    return textInCurrentLanguage(scenario.description);
 }
 
 QString workerText(const gossip::Scenario& scenario, int worker)
@@ -237,7 +238,7 @@ QString workerText(const gossip::Scenario& scenario, int worker)
     return QString::fromStdString(scenario.workerName(worker));
 }
 
-QString plantText(const std::string& group)
+QString siteText(const std::string& group)
 {
     const QString name = QString::fromStdString(group);
     return name.size() == 1 ? Words::tr("Plant %1").arg(name) : name;

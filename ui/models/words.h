@@ -13,74 +13,79 @@
 #include <string>
 #include <string_view>
 
-/// Texts and numbers as people read them, in the language in force.
+/// Functions that format numbers and names for display in the current language.
 namespace gossip::ui {
 
-/// "80.7 %"; a dash when not measured.
-QString percentText(std::optional<double> share, int decimals = 1);
+/// Formats a fraction as a percentage, such as "80.7 %". Returns a dash if the value is missing or not finite.
+QString percentText(std::optional<double> fraction, int decimals = 1);
 
-/// A level that was set or worked out, as short as it is exact: "80 %", "82.5 %".
-QString levelText(double share);
-/// A goal with what it is measured in, where that is not the plain accuracy: "80 % (balanced)".
-QString goalText(double share, gossip::Metric metric);
+/// Formats a target or limit as a percentage without trailing zeros, such as "80 %" or "82.5 %".
+QString compactPercentText(double fraction);
+/// Formats a target accuracy and names its metric unless that is plain accuracy, such as "80 % (balanced)".
+QString targetAccuracyText(double fraction, gossip::Metric metric);
 
-/// An accuracy's name with how many test pictures it was measured on; 0: not known.
-QString picturesText(const QString& what, int pictures);
+/// Appends the number of test images to the name of an accuracy. A count of 0 means unknown and is omitted.
+QString withTestCount(const QString& what, int images);
 
-/// A number with \p digits significant digits and without needless zeros; a dash when it is missing or not finite.
+/// Formats a number with \p digits significant digits and no trailing zeros. Returns a dash if the value is missing or
+/// not finite.
 QString numberText(std::optional<double> value, int digits = 3);
 
-/// "0.29 GB": 10^n bytes.
-QString dataText(std::uint64_t bytes);
-/// In the unit in which \p beside is shown, so that the two compare.
-QString dataText(std::uint64_t bytes, std::uint64_t beside);
+/// Formats a byte count in decimal units, such as "0.29 GB".
+QString byteCountText(std::uint64_t bytes);
+/// Formats \p bytes in the unit that \p reference would be shown in, so that the two are easy to compare.
+QString byteCountText(std::uint64_t bytes, std::uint64_t reference);
 
-/// Seconds as "8.4 s", "0:31" or "1:02:03"; never more than have passed.
+/// Formats a duration as "8.4 s", "0:31" or "1:02:03", always rounding down.
 QString timeText(double seconds);
 
-/// As a clock shows them while they pass: "0:08", "0:31", "1:02:03".
+/// Formats a duration like a stopwatch: "0:08", "0:31" or "1:02:03".
 QString clockText(double seconds);
 
-/// A share like a sum-weight that may be far below anything that decimals show: "12.5 %", else "2^-37".
+/// Formats a weight, given as its base-2 logarithm, as a percentage ("12.5 %") or, if it is tiny, as a power of two
+/// ("2⁻³⁷").
 QString weightText(double log2Weight);
 
-QString stateText(gossip::WorkerState state);
+QString workerStateText(gossip::WorkerState state);
 
-/// How a run stands or ended, in a word or two.
-QString outcomeText(gossip::RunState state);
+/// Returns a short label for the state or outcome of a run.
+QString runStateText(gossip::RunState state);
 
-/// A protocol by its name in this window ("gossip (GoSGD)").
+/// Returns the translated display name of a protocol, or \p id if the protocol is unknown.
 QString protocolText(const std::string& id);
 
-/// The value of a choice, e.g. "iid" of "dataset.partition.kind"; the value itself where it has no other name.
+/// Returns the display name of an enumerated scenario value, for example of "iid" for the key "dataset.partition.kind".
+/// Falls back to the value itself.
 QString choiceText(std::string_view path, const std::string& value);
 
-/// A class by its name: that of a shipped data set in the window's language, a person's own as it is.
+/// Returns the display name of a class. Class names of built-in datasets are translated; the user's are returned
+/// unchanged.
 QString classText(const std::string& name);
 
-/// The text in the window's language, else in English.
-QString byLanguage(const std::map<std::string, std::string>& texts);
+/// Returns the entry of \p texts for the current language, falling back to English and then to an empty string.
+QString textInCurrentLanguage(const std::map<std::string, std::string>& texts);
 
-/// The scenario's title or description in the window's language, else in English, else its name (empty for
-/// descriptions).
+/// Return the scenario's title or description in the current language, falling back to English. A missing title is
+/// replaced by the scenario's name, a missing description by an empty string.
 QString scenarioTitle(const gossip::Scenario& scenario);
 QString scenarioDescription(const gossip::Scenario& scenario);
-/// The title for results: synthetic data are called so beside it.
-QString titleWithData(const gossip::Scenario& scenario);
+/// Returns the scenario's title for results, with a note added if the data is synthetic.
+QString titleWithDataNote(const gossip::Scenario& scenario);
 
-/// What a run's figures are measured under: scenario, protocol, workers, clock, seed.
+/// Lists the conditions under which a run's metrics are measured: scenario, protocol, worker count, clock and seed.
 QStringList conditionsOf(const gossip::Scenario& scenario);
 
-/// A scene's sentence in the window's language, else in English.
+/// Returns a scene's caption in the current language, falling back to English.
 QString sceneText(const gossip::Scene& scene);
 
-/// The name of an island (gossip/findings.h) in short: "A", "A-1+A-2", "A-1 and 3 more".
+/// Abbreviates an island name from islandNames(): "A", "A-1+A-2" or "A-1 and 3 more".
 QString islandText(const std::string& name);
 
-/// A group's name as a place: "Plant A" of "A"; longer names say by themselves what they are.
-QString plantText(const std::string& group);
+/// Returns the display name of a site. A single-letter name gets a translated prefix; longer names are returned
+/// unchanged.
+QString siteText(const std::string& group);
 
-/// A worker's name, or "the server".
+/// Returns the worker's name, or "the server" for kServerNode.
 QString workerText(const gossip::Scenario& scenario, int worker);
 
 }  // namespace gossip::ui

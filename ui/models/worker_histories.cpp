@@ -7,9 +7,9 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr std::size_t kNumbersPerWorker = 3;
+constexpr std::size_t kValuesPerWorker = 3;
 
-void fillGaps(std::vector<float>& kept, const std::vector<float>& dropped)
+void fillMissingValues(std::vector<float>& kept, const std::vector<float>& dropped)
 {
     for (std::size_t i = 0; i < kept.size(); ++i) {
         if (std::isnan(kept[i])) {
@@ -20,60 +20,60 @@ void fillGaps(std::vector<float>& kept, const std::vector<float>& dropped)
 
 }  // namespace
 
-void WorkerHistories::begin(int workers)
+void WorkerHistories::reset(int workers)
 {
     m_workers = workers;
-    m_instants.clear();
+    m_samples.clear();
 }
 
 void WorkerHistories::apply(const gossip::RunUpdate& update)
 {
     const auto count = std::size_t(m_workers);
-    for (const gossip::Record& record : update.news.records) {
-        Instant instant{record.metrics.timeS, std::vector<float>(count, NAN), std::vector<float>(count, NAN),
-                        std::vector<float>(count, NAN), std::vector<bool>(count, true)};
+    for (const gossip::Record& record : update.delta.records) {
+        Sample sample{record.metrics.timeS, std::vector<float>(count, NAN), std::vector<float>(count, NAN),
+                      std::vector<float>(count, NAN), std::vector<bool>(count, true)};
         for (const gossip::WorkerRow& row : record.workers) {
             if (row.worker < 0 || row.worker >= m_workers) {
                 continue;
             }
             const auto i = std::size_t(row.worker);
-            instant.accuracy[i] = float(row.testAccuracy.value_or(NAN));
-            instant.loss[i] = float(row.trainLoss.value_or(NAN));
-            instant.probability[i] = float(row.probability.value_or(NAN));
-            instant.alive[i] = row.alive;
+            sample.accuracy[i] = float(row.testAccuracy.value_or(NAN));
+            sample.loss[i] = float(row.trainLoss.value_or(NAN));
+            sample.probability[i] = float(row.probability.value_or(NAN));
+            sample.alive[i] = row.alive;
         }
-        m_instants.push_back(std::move(instant));
-        if (m_instants.size() * count * kNumbersPerWorker > kMostNumbers && m_instants.size() > 2) {
-            thin();
+        m_samples.push_back(std::move(sample));
+        if (m_samples.size() * count * kValuesPerWorker > kMaxValues && m_samples.size() > 2) {
+            downsample();
         }
     }
 }
 
-void WorkerHistories::thin()
+void WorkerHistories::downsample()
 {
-    std::vector<Instant> kept;
-    for (std::size_t i = 0; i < m_instants.size(); ++i) {
+    std::vector<Sample> kept;
+    for (std::size_t i = 0; i < m_samples.size(); ++i) {
         if (i % 2 == 0) {
-            kept.push_back(std::move(m_instants[i]));
+            kept.push_back(std::move(m_samples[i]));
         } else {
-            fillGaps(kept.back().accuracy, m_instants[i].accuracy);
-            fillGaps(kept.back().loss, m_instants[i].loss);
+            fillMissingValues(kept.back().accuracy, m_samples[i].accuracy);
+            fillMissingValues(kept.back().loss, m_samples[i].loss);
         }
     }
-    m_instants = std::move(kept);
+    m_samples = std::move(kept);
 }
 
-std::vector<QPointF> WorkerHistories::series(std::vector<float> Instant::*quantity, int worker, bool withGaps) const
+std::vector<QPointF> WorkerHistories::series(std::vector<float> Sample::*quantity, int worker, bool withGaps) const
 {
     std::vector<QPointF> points;
     if (worker < 0 || worker >= m_workers) {
         return points;
     }
-    for (const Instant& instant : m_instants) {
-        const float value = (instant.*quantity)[std::size_t(worker)];
-        const bool gap = withGaps && !instant.alive[std::size_t(worker)];
+    for (const Sample& sample : m_samples) {
+        const float value = (sample.*quantity)[std::size_t(worker)];
+        const bool gap = withGaps && !sample.alive[std::size_t(worker)];
         if (gap || !std::isnan(value)) {
-            points.emplace_back(instant.timeS, gap ? NAN : double(value));
+            points.emplace_back(sample.timeS, gap ? NAN : double(value));
         }
     }
     return points;

@@ -9,40 +9,40 @@
 
 namespace gossip::ui {
 
-/// What every worker's figures were at the run's records. Bounded: when kMostNumbers are kept, every second instant
-/// goes, and each instant that stays takes over what only its dropped neighbour had measured. Pure logic; lives on the
-/// window's thread.
+/// Stores each worker's metrics at every record of a run. When there are more than kMaxValues values, every second
+/// sample is dropped, and missing values in the remaining samples are filled from their dropped neighbors. The class
+/// has no GUI dependencies and is used on the GUI thread.
 class WorkerHistories {
 public:
-    static constexpr std::size_t kMostNumbers = 6'000'000;  ///< floats: 24 MB
+    static constexpr std::size_t kMaxValues = 6'000'000;  ///< 24 MB of floats.
 
-    void begin(int workers);
+    void reset(int workers);
     void apply(const gossip::RunUpdate& update);
 
-    /// (seconds, value) in order; NaN: the worker was down.
-    [[nodiscard]] std::vector<QPointF> accuracy(int worker) const { return series(&Instant::accuracy, worker, true); }
-    [[nodiscard]] std::vector<QPointF> loss(int worker) const { return series(&Instant::loss, worker, true); }
+    /// Returns (seconds, value) points in time order. NaN means that the worker was down.
+    [[nodiscard]] std::vector<QPointF> accuracy(int worker) const { return series(&Sample::accuracy, worker, true); }
+    [[nodiscard]] std::vector<QPointF> loss(int worker) const { return series(&Sample::loss, worker, true); }
     [[nodiscard]] std::vector<QPointF> probability(int worker) const
     {
-        return series(&Instant::probability, worker, false);
+        return series(&Sample::probability, worker, false);
     }
-    [[nodiscard]] double newestS() const { return m_instants.empty() ? 0.0 : m_instants.back().timeS; }
-    [[nodiscard]] std::size_t instants() const { return m_instants.size(); }
+    [[nodiscard]] double newestS() const { return m_samples.empty() ? 0.0 : m_samples.back().timeS; }
+    [[nodiscard]] std::size_t sampleCount() const { return m_samples.size(); }
 
 private:
-    /// One number per worker each; NaN: not measured.
-    struct Instant {
+    /// The metrics at one record. Each vector has one entry per worker; NaN means not measured.
+    struct Sample {
         double timeS = 0.0;
         std::vector<float> accuracy;
         std::vector<float> loss;
         std::vector<float> probability;
         std::vector<bool> alive;
     };
-    [[nodiscard]] std::vector<QPointF> series(std::vector<float> Instant::*quantity, int worker, bool withGaps) const;
-    void thin();
+    [[nodiscard]] std::vector<QPointF> series(std::vector<float> Sample::*quantity, int worker, bool withGaps) const;
+    void downsample();
 
     int m_workers = 0;
-    std::vector<Instant> m_instants;
+    std::vector<Sample> m_samples;
 };
 
 }  // namespace gossip::ui

@@ -12,12 +12,12 @@ namespace gossip::ui {
 
 namespace {
 
-std::optional<double> finite(double value)
+std::optional<double> nanToNullopt(double value)
 {
     return std::isnan(value) ? std::optional<double>() : value;
 }
 
-/// The newest measurement of each kind; a record without an evaluation keeps the older accuracy.
+/// Copies a record's measurements into the rows. A record without an evaluation keeps the previous accuracy.
 void applyRecord(const gossip::Record& record, std::vector<WorkerTableRow>& rows)
 {
     for (const gossip::WorkerRow& measured : record.workers) {
@@ -25,7 +25,8 @@ void applyRecord(const gossip::Record& record, std::vector<WorkerTableRow>& rows
             continue;
         }
         WorkerTableRow& row = rows[std::size_t(measured.worker)];
-        if (measured.distanceToMean || !measured.alive) {  // of other PCs they are known at evaluations only
+        // For workers on other cluster nodes, these are known only at evaluations.
+        if (measured.distanceToMean || !measured.alive) {
             row.distanceToMean = measured.distanceToMean;
             row.value = measured.value;
         }
@@ -53,7 +54,7 @@ void WorkerTableModel::begin(const gossip::Scenario& scenario, int workers)
 
 void WorkerTableModel::apply(const gossip::RunUpdate& update)
 {
-    take(m_rows, update);
+    updateRows(m_rows, update);
 }
 
 void WorkerTableModel::showMoment(const gossip::RunUpdate& moment)
@@ -62,23 +63,23 @@ void WorkerTableModel::showMoment(const gossip::RunUpdate& moment)
     for (std::size_t worker = 0; worker < rows.size(); ++worker) {
         rows[worker].name = m_rows[worker].name;
     }
-    take(std::move(rows), moment);
+    updateRows(std::move(rows), moment);
 }
 
-/// \param rows  what was known before
-void WorkerTableModel::take(std::vector<WorkerTableRow> rows, const gossip::RunUpdate& update)
+/// Applies \p update on top of \p rows, the values known before, and stores the result.
+void WorkerTableModel::updateRows(std::vector<WorkerTableRow> rows, const gossip::RunUpdate& update)
 {
-    for (const gossip::Record& record : update.news.records) {
+    for (const gossip::Record& record : update.delta.records) {
         applyRecord(record, rows);
     }
-    for (std::size_t worker = 0; worker < std::min(rows.size(), update.now.workers.size()); ++worker) {
-        const gossip::WorkerStatus& status = update.now.workers[worker];
+    for (std::size_t worker = 0; worker < std::min(rows.size(), update.status.workers.size()); ++worker) {
+        const gossip::WorkerStatus& status = update.status.workers[worker];
         WorkerTableRow& row = rows[worker];
         row.started = true;
         row.state = status.state;
         row.steps = status.steps;
-        row.loss = finite(status.trainLoss);
-        row.log2SumWeight = finite(status.log2SumWeight);
+        row.loss = nanToNullopt(status.trainLoss);
+        row.log2SumWeight = nanToNullopt(status.log2SumWeight);
         row.inbox = status.inbox;
         row.speed = status.speed;
     }
@@ -115,7 +116,7 @@ QString WorkerTableModel::text(const WorkerTableRow& row, int column) const
     case Name:
         return row.name;
     case State:
-        return row.started ? stateText(row.state) : tr("not started");
+        return row.started ? workerStateText(row.state) : tr("not started");
     case Steps:
         return QLocale().toString(qulonglong(row.steps));
     case Loss:

@@ -11,26 +11,29 @@
 
 namespace gossip::ui {
 
-/// What is known of one worker now.
+/// The current state and metrics of one worker.
 struct WorkerTableRow {
     QString name;
     bool started = false;
     gossip::WorkerState state = gossip::WorkerState::running;
     std::uint64_t steps = 0;
-    std::optional<double> loss;  ///< minibatch mean cross-entropy [nat]
+    std::optional<double> loss;  ///< Mean cross-entropy of the mini-batch, in nats.
     std::optional<double> distanceToMean;
     std::optional<double> log2SumWeight;
     int inbox = 0;
-    std::optional<double> staleness;  ///< [sender's local steps]
+    std::optional<double> staleness;  ///< In local steps of the sender.
     double speed = 1.0;
-    std::optional<double> accuracy;  ///< 0–1, newest evaluation of its own model
-    std::optional<double> value;     ///< without pictures: the first of its numbers and, of that instant, its weight
+    std::optional<double> accuracy;  ///< The latest accuracy of the local model, 0–1.
+    /// Without training: the first component of the worker's value. `sumWeight` is from the same instant.
+    std::optional<double> value;
     std::optional<double> sumWeight;
     bool operator==(const WorkerTableRow&) const = default;
 };
 
-/// One row per worker, fed by the updates of a run. Rows are only changed in place while a run lasts: a selection
-/// and a scroll position survive. Lives on the window's thread.
+/// A table model with one row per worker, fed by the updates of a run. During a run, rows are only changed in place, so
+/// the selection and the scroll position are preserved.
+///
+/// Threading: GUI thread only.
 class WorkerTableModel : public QAbstractTableModel {
     Q_OBJECT
 public:
@@ -38,9 +41,9 @@ public:
 
     using QAbstractTableModel::QAbstractTableModel;
 
-    void begin(const gossip::Scenario& scenario, int workers);  ///< resets to so many fresh rows
-    void apply(const gossip::RunUpdate& update);                ///< signals only the rows that differ
-    void showMoment(const gossip::RunUpdate& moment);           ///< as if nothing had come before it
+    void begin(const gossip::Scenario& scenario, int workers);  ///< Resets the model to \p workers empty rows.
+    void apply(const gossip::RunUpdate& update);                ///< Emits dataChanged() only for rows that differ.
+    void showMoment(const gossip::RunUpdate& moment);  ///< Like apply(), but discards all earlier values first.
     void retranslate();
     [[nodiscard]] const WorkerTableRow& row(int worker) const { return m_rows[std::size_t(worker)]; }
 
@@ -51,7 +54,7 @@ public:
                                       int role = Qt::DisplayRole) const override;
 
 private:
-    void take(std::vector<WorkerTableRow> rows, const gossip::RunUpdate& update);
+    void updateRows(std::vector<WorkerTableRow> rows, const gossip::RunUpdate& update);
     [[nodiscard]] QString text(const WorkerTableRow& row, int column) const;
     std::vector<WorkerTableRow> m_rows;
 };

@@ -22,27 +22,27 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kPollMs = 100;
-constexpr qint64 kCheapMs = 700;  // a look that takes longer is only taken when asked for
+constexpr qint64 kMaxAutoEvaluationMs = 700;  // Slower evaluations run only on request.
 
 }  // namespace
 
-AnswersView::AnswersView(RunHistory* history, QWidget* parent)
+WorkerEvaluationView::WorkerEvaluationView(RunHistory* history, QWidget* parent)
     : QWidget(parent),
       m_history(history),
-      m_title(label(QStringLiteral("title"), this)),
-      m_look(new QPushButton(this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
+      m_evaluateButton(new QPushButton(this)),
       m_progress(new QProgressBar(this)),
-      m_note(label(QStringLiteral("muted"), this)),
+      m_note(makeRoleLabel(QStringLiteral("muted"), this)),
       m_gallery(new MistakeGallery(this)),
-      m_confusionTitle(label(QStringLiteral("title"), this)),
+      m_confusionTitle(makeRoleLabel(QStringLiteral("title"), this)),
       m_confusion(new HeatMap(this))
 {
-    m_look->setObjectName(QStringLiteral("look"));
+    m_evaluateButton->setObjectName(QStringLiteral("look"));
     m_progress->setRange(0, 100);
     m_progress->setTextVisible(false);
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
-    head->addWidget(m_look);
+    head->addWidget(m_evaluateButton);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(6);
@@ -53,120 +53,120 @@ AnswersView::AnswersView(RunHistory* history, QWidget* parent)
     }
     m_poll.setInterval(kPollMs);
     connect(&m_poll, &QTimer::timeout, this,
-            [this] { m_progress->setValue(int(std::lround(100.0 * m_shared->share))); });
-    connect(m_look, &QPushButton::clicked, this, &AnswersView::look);
-    connect(m_history, &RunHistory::began, this, &AnswersView::begin);
-    connect(m_history, &RunHistory::grew, this, &AnswersView::watch);
-    connect(m_history, &RunHistory::momentChanged, this, &AnswersView::refresh);
-    connect(&m_job, &BackgroundJob::busyChanged, this, &AnswersView::refresh);
+            [this] { m_progress->setValue(int(std::lround(100.0 * m_sharedProgress->fraction))); });
+    connect(m_evaluateButton, &QPushButton::clicked, this, &WorkerEvaluationView::evaluate);
+    connect(m_history, &RunHistory::wasReset, this, &WorkerEvaluationView::reset);
+    connect(m_history, &RunHistory::updateAdded, this, &WorkerEvaluationView::onRunUpdate);
+    connect(m_history, &RunHistory::momentChanged, this, &WorkerEvaluationView::refresh);
+    connect(&m_job, &BackgroundJob::busyChanged, this, &WorkerEvaluationView::refresh);
     retranslate();
 }
 
-AnswersView::~AnswersView()
+WorkerEvaluationView::~WorkerEvaluationView()
 {
-    if (m_shared) {
-        m_shared->givenUp = true;
+    if (m_sharedProgress) {
+        m_sharedProgress->canceled = true;
     }
 }
 
-bool AnswersView::canLook() const
+bool WorkerEvaluationView::canEvaluate() const
 {
-    return m_worker >= 0 && !m_history->momentS() && m_history->run()->live() != nullptr &&
+    return m_worker >= 0 && !m_history->momentS() && m_history->run()->engineRun() != nullptr &&
            m_history->dataset() != nullptr;
 }
 
-void AnswersView::begin()
+void WorkerEvaluationView::reset()
 {
-    if (m_shared) {
-        m_shared->givenUp = true;
+    if (m_sharedProgress) {
+        m_sharedProgress->canceled = true;
     }
-    m_looks.clear();
-    m_lastTookMs = 0;
+    m_results.clear();
+    m_lastDurationMs = 0;
     refresh();
 }
 
-void AnswersView::setWorker(int worker)
+void WorkerEvaluationView::setWorker(int worker)
 {
     if (worker == m_worker) {
         return;
     }
     m_worker = worker;
     refresh();
-    if (m_follows && isVisible() && shown() == nullptr) {
-        look();
+    if (m_autoEvaluate && isVisible() && displayedResult() == nullptr) {
+        evaluate();
     }
 }
 
-void AnswersView::showEvent(QShowEvent* event)
+void WorkerEvaluationView::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
     refresh();
 }
 
-void AnswersView::watch(const gossip::RunUpdate& update)
+void WorkerEvaluationView::onRunUpdate(const gossip::RunUpdate& update)
 {
     const bool evaluated =
-        std::any_of(update.news.records.begin(), update.news.records.end(),
+        std::any_of(update.delta.records.begin(), update.delta.records.end(),
                     [](const gossip::Record& record) { return record.metrics.testAccuracy.has_value(); });
-    if (evaluated && m_follows && isVisible() && m_lastTookMs < kCheapMs) {
-        look();
+    if (evaluated && m_autoEvaluate && isVisible() && m_lastDurationMs < kMaxAutoEvaluationMs) {
+        evaluate();
     }
 }
 
-void AnswersView::look()
+void WorkerEvaluationView::evaluate()
 {
-    if (!canLook() || m_job.isBusy()) {
+    if (!canEvaluate() || m_job.isBusy()) {
         return;
     }
-    m_follows = true;
+    m_autoEvaluate = true;
     auto progress = std::make_shared<Progress>();
-    m_shared = progress;
-    const std::shared_ptr<gossip::Run> watched = m_history->run()->live();
-    const Look wanted{m_worker, m_history->run()->latest().now.timeS, nullptr};
-    // The pictures that the map's figures are counted on, so that both say the same.
+    m_sharedProgress = progress;
+    const std::shared_ptr<gossip::Run> watched = m_history->run()->engineRun();
+    const WorkerResult wanted{m_worker, m_history->run()->latest().status.timeS, nullptr};
+    // Use the same test images as the accuracies on the map, so that both agree.
     const int samples = m_history->scenario().evaluation.workerSamples;
-    m_job.start([this, watched, wanted, progress, samples]() -> BackgroundJob::Outcome {
+    m_job.start([this, watched, wanted, progress, samples]() -> BackgroundJob::Completion {
         QElapsedTimer clock;
         clock.start();
-        const auto tell = [&progress](double share) {
-            progress->share = share;
-            return !progress->givenUp;
+        const auto reportProgress = [&progress](double share) {
+            progress->fraction = share;
+            return !progress->canceled;
         };
-        auto answers = watched->evaluate({wanted.worker}, {samples, MistakeGallery::kPictures, tell});
-        return [this, watched, wanted, answers = std::move(answers), took = clock.elapsed()] {
-            m_lastTookMs = took;
-            take(watched, wanted, answers);
+        auto evaluation = watched->evaluate({wanted.worker}, {samples, MistakeGallery::kMaxImages, reportProgress});
+        return [this, watched, wanted, evaluation = std::move(evaluation), took = clock.elapsed()] {
+            m_lastDurationMs = took;
+            storeResult(watched, wanted, evaluation);
         };
     });
     m_poll.start();
 }
 
-void AnswersView::take(const std::shared_ptr<gossip::Run>& of, Look look,
-                       const gossip::Result<gossip::Evaluation>& answers)
+void WorkerEvaluationView::storeResult(const std::shared_ptr<gossip::Run>& run, WorkerResult result,
+                                       const gossip::Result<gossip::Evaluation>& evaluation)
 {
     m_poll.stop();
-    if (!answers || of != m_history->run()->live()) {
+    if (!evaluation || run != m_history->run()->engineRun()) {
         return;
     }
-    look.answers = std::make_shared<const gossip::Evaluation>(*answers);
-    m_looks.push_back(std::move(look));
-    if (m_looks.size() > kMostLooks) {
-        m_looks.pop_front();
+    result.evaluation = std::make_shared<const gossip::Evaluation>(*evaluation);
+    m_results.push_back(std::move(result));
+    if (m_results.size() > kMaxStoredResults) {
+        m_results.pop_front();
     }
     refresh();
 }
 
-const AnswersView::Look* AnswersView::shown() const
+const WorkerEvaluationView::WorkerResult* WorkerEvaluationView::displayedResult() const
 {
-    for (auto look = m_looks.rbegin(); look != m_looks.rend(); ++look) {
-        if (look->worker == m_worker && (!m_history->momentS() || look->timeS <= *m_history->momentS())) {
-            return &*look;
+    for (auto result = m_results.rbegin(); result != m_results.rend(); ++result) {
+        if (result->worker == m_worker && (!m_history->momentS() || result->timeS <= *m_history->momentS())) {
+            return &*result;
         }
     }
     return nullptr;
 }
 
-QStringList AnswersView::classNames() const
+QStringList WorkerEvaluationView::classNames() const
 {
     QStringList names;
     if (const auto dataset = m_history->dataset()) {
@@ -177,59 +177,60 @@ QStringList AnswersView::classNames() const
     return names;
 }
 
-void AnswersView::refresh()
+void WorkerEvaluationView::refresh()
 {
-    const Look* look = shown();
-    if (m_job.isBusy() && m_look->hasFocus()) {
-        setFocus();  // not to whatever stands next on the page
+    const WorkerResult* result = displayedResult();
+    if (m_job.isBusy() && m_evaluateButton->hasFocus()) {
+        setFocus();  // Keep the focus from jumping to the next widget when the button is disabled.
     }
-    m_look->setEnabled(canLook() && !m_job.isBusy());
-    if (m_look->isEnabled() && hasFocus()) {
-        m_look->setFocus();
+    m_evaluateButton->setEnabled(canEvaluate() && !m_job.isBusy());
+    if (m_evaluateButton->isEnabled() && hasFocus()) {
+        m_evaluateButton->setFocus();
     }
-    m_look->setText(look != nullptr ? tr("Look again") : tr("Look now"));
+    m_evaluateButton->setText(result != nullptr ? tr("Look again") : tr("Look now"));
     m_progress->setVisible(m_job.isBusy());
     for (QWidget* part : std::initializer_list<QWidget*>{m_gallery, m_confusionTitle, m_confusion}) {
-        part->setVisible(look != nullptr);
+        part->setVisible(result != nullptr);
     }
-    if (look != nullptr) {
-        showLook(*look);
+    if (result != nullptr) {
+        showResult(*result);
     } else if (m_history->momentS()) {
         m_note->setText(tr("Nobody looked at these answers up to this moment. Go back to live to look at them."));
-    } else if (m_history->run()->hasRun() && m_history->run()->live() == nullptr) {
+    } else if (m_history->run()->hasRun() && m_history->run()->engineRun() == nullptr) {
         m_note->setText(tr("An opened folder holds figures, not models. Start the run again to look at its answers."));
     } else {
         m_note->setText(
-            canLook() ? tr("“Look now” tries this worker's own model on test pictures and shows which it gets wrong.")
-                      : tr("Start the run; then this worker's mistakes can be looked at here."));
+            canEvaluate()
+                ? tr("“Look now” tries this worker's own model on test pictures and shows which it gets wrong.")
+                : tr("Start the run; then this worker's mistakes can be looked at here."));
     }
-    Q_EMIT shownChanged();
+    Q_EMIT displayChanged();
 }
 
-void AnswersView::showLook(const Look& look)
+void WorkerEvaluationView::showResult(const WorkerResult& result)
 {
-    const gossip::Evaluation& answers = *look.answers;
-    std::uint64_t pictures = 0;
+    const gossip::Evaluation& evaluation = *result.evaluation;
+    std::uint64_t images = 0;
     HeatValues values;
-    values.most = 1.0;
-    for (std::size_t row = 0; row < answers.confusion.size(); ++row) {
+    values.maxValue = 1.0;
+    for (std::size_t row = 0; row < evaluation.confusion.size(); ++row) {
         std::uint64_t sum = 0;
-        for (const std::uint64_t count : answers.confusion[row]) {
+        for (const std::uint64_t count : evaluation.confusion[row]) {
             sum += count;
         }
-        pictures += sum;
+        images += sum;
         values.rows << classNames().value(int(row));
         values.columns << QString::number(row);
-        for (const std::uint64_t count : answers.confusion[row]) {
+        for (const std::uint64_t count : evaluation.confusion[row]) {
             values.cells.push_back(sum == 0 ? NAN : double(count) / double(sum));
         }
     }
     m_note->setText(
         tr("At %1: %2 of %3 tests right.")
-            .arg(timeText(look.timeS), percentText(answers.accuracy), QLocale().toString(qulonglong(pictures))));
-    m_gallery->setMistakes(answers.mistakes, m_history->dataset(), classNames());
+            .arg(timeText(result.timeS), percentText(evaluation.accuracy), QLocale().toString(qulonglong(images))));
+    m_gallery->setMistakes(evaluation.mistakes, m_history->dataset(), classNames());
     m_confusion->setValues(std::move(values));
-    const auto kept = look.answers;
+    const auto kept = result.evaluation;
     const QStringList names = classNames();
     m_confusion->setTexts(
         tr("Rows: what it is. Columns: the answer, by number."),
@@ -244,10 +245,10 @@ void AnswersView::showLook(const Look& look)
         [](double share) { return percentText(share, 0); });
 }
 
-void AnswersView::retranslate()
+void WorkerEvaluationView::retranslate()
 {
     m_title->setText(tr("What it gets wrong"));
-    m_look->setWhatsThis(
+    m_evaluateButton->setWhatsThis(
         tr("Tries this worker's own model on the test pictures, in the background. After that it looks again at every "
            "evaluation as long as that is quick."));
     m_progress->setAccessibleName(tr("Progress of looking"));

@@ -24,64 +24,67 @@ class HeatMap;
 class MistakeGallery;
 class RunHistory;
 
-/// What a worker's own model answers on test pictures: its share of right ones, pictures that it gets wrong, what it
-/// takes them for. Looks when asked to, and then again at each evaluation while it is seen and a look is cheap. Works
-/// off the window's thread.
-class AnswersView : public QWidget {
+/// Shows how the selected worker's local model performs on test images: its accuracy, some misclassified images and the
+/// confusion matrix. It evaluates on request, and after that at every evaluation of the run, as long as the view is
+/// visible and evaluating is fast.
+///
+/// Threading: the evaluation runs on a background thread.
+class WorkerEvaluationView : public QWidget {
     Q_OBJECT
 public:
-    AnswersView(RunHistory* history, QWidget* parent);
-    ~AnswersView() override;
+    WorkerEvaluationView(RunHistory* history, QWidget* parent);
+    ~WorkerEvaluationView() override;
 
-    void setWorker(int worker);  ///< -1: none
-    void look();                 ///< evaluates now, in the background
-    [[nodiscard]] bool isLooking() const { return m_job.isBusy(); }
+    void setWorker(int worker);  ///< Pass -1 for no worker.
+    void evaluate();             ///< Starts an evaluation in the background.
+    [[nodiscard]] bool isEvaluating() const { return m_job.isBusy(); }
     void retranslate();
 
 Q_SIGNALS:
-    void shownChanged();  ///< another look, or none, is shown
+    void displayChanged();  ///< The displayed result was updated or cleared.
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    /// One look at one worker's answers.
-    struct Look {
+    /// The result of evaluating one worker at one time.
+    struct WorkerResult {
         int worker = -1;
         double timeS = 0.0;
-        std::shared_ptr<const gossip::Evaluation> answers;
+        std::shared_ptr<const gossip::Evaluation> evaluation;
     };
-    /// What the working thread and this one share.
+    /// The state shared between the background thread and the GUI thread.
     struct Progress {
-        std::atomic<double> share{0.0};
-        std::atomic<bool> givenUp{false};
+        std::atomic<double> fraction{0.0};
+        std::atomic<bool> canceled{false};
     };
-    static constexpr std::size_t kMostLooks = 400;  ///< with ten classes and twelve mistakes, about half a megabyte
+    static constexpr std::size_t kMaxStoredResults = 400;  ///< About 0.5 MB with ten classes and twelve mistakes each.
 
-    void take(const std::shared_ptr<gossip::Run>& of, Look look, const gossip::Result<gossip::Evaluation>& answers);
-    void begin();
-    void watch(const gossip::RunUpdate& update);
+    void storeResult(const std::shared_ptr<gossip::Run>& run, WorkerResult result,
+                     const gossip::Result<gossip::Evaluation>& evaluation);
+    void reset();
+    void onRunUpdate(const gossip::RunUpdate& update);
     void refresh();
-    void showLook(const Look& look);
-    [[nodiscard]] const Look* shown() const;
-    [[nodiscard]] bool canLook() const;
+    void showResult(const WorkerResult& result);
+    [[nodiscard]] const WorkerResult* displayedResult() const;
+    [[nodiscard]] bool canEvaluate() const;
     [[nodiscard]] QStringList classNames() const;
 
     RunHistory* m_history;
     int m_worker = -1;
-    std::deque<Look> m_looks;
-    bool m_follows = false;  ///< somebody has asked to look
-    qint64 m_lastTookMs = 0;
+    std::deque<WorkerResult> m_results;
+    bool m_autoEvaluate = false;  ///< Set once the user has requested an evaluation.
+    qint64 m_lastDurationMs = 0;
     QLabel* m_title;
-    QPushButton* m_look;
+    QPushButton* m_evaluateButton;
     QProgressBar* m_progress;
     QLabel* m_note;
     MistakeGallery* m_gallery;
     QLabel* m_confusionTitle;
     HeatMap* m_confusion;
     QTimer m_poll;
-    std::shared_ptr<Progress> m_shared;
-    BackgroundJob m_job;  // last: its work ends before what it reports to
+    std::shared_ptr<Progress> m_sharedProgress;
+    BackgroundJob m_job;  ///< Declared last, so that its work ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -7,7 +7,7 @@ namespace gossip::ui {
 
 BackgroundJob::~BackgroundJob()
 {
-    // Queued outcomes die with the QObject; the thread must be over before.
+    // Queued completions are discarded with the QObject, so the thread must have finished before that.
     if (m_thread.joinable()) {
         m_thread.join();
     }
@@ -22,23 +22,23 @@ bool BackgroundJob::start(const Work& work)
     Q_EMIT busyChanged(true);
     const auto onThread = [this, work] {
         QMetaObject::invokeMethod(
-            this, [this, outcome = work()] { finish(outcome); }, Qt::QueuedConnection);
+            this, [this, completion = work()] { finish(completion); }, Qt::QueuedConnection);
     };
     if (!startThread(m_thread, onThread).isEmpty()) {
-        onThread();  // the system refuses another thread: then the window has to wait
+        onThread();  // No thread could be created: run synchronously, which blocks the GUI.
     }
     return true;
 }
 
-void BackgroundJob::finish(const Outcome& outcome)
+void BackgroundJob::finish(const Completion& completion)
 {
     if (m_thread.joinable()) {
         m_thread.join();
     }
     m_busy = false;
     Q_EMIT busyChanged(false);
-    if (outcome) {
-        outcome();
+    if (completion) {
+        completion();
     }
 }
 

@@ -8,21 +8,24 @@
 
 namespace gossip::ui {
 
-/// One piece of work at a time on a thread of its own, so that the window never waits for files or evaluations.
+/// Runs one task at a time on a background thread, so that the GUI never blocks on file access or evaluations.
 ///
-/// Threading: lives on the window's thread. Ownership: the destructor waits for work that is under way.
+/// Threading: the object lives on the GUI thread.
+/// Ownership: the destructor waits for a running task to finish.
 class BackgroundJob : public QObject {
     Q_OBJECT
 public:
-    /// What the window's thread does with the outcome.
-    using Outcome = std::function<void()>;
-    /// Runs on the other thread; must hold everything that it touches by value or shared ownership.
-    using Work = std::function<Outcome()>;
+    /// A callback that delivers the task's result. It runs on the GUI thread and may be empty.
+    using Completion = std::function<void()>;
+    /// The task itself. It runs on the background thread, so it must capture everything it uses by value or by shared
+    /// ownership.
+    using Work = std::function<Completion()>;
 
     using QObject::QObject;
     ~BackgroundJob() override;
 
-    /// False when another piece of work is still under way.
+    /// Starts \p work, or returns false if another task is still running. If no thread can be created, the task runs on
+    /// the calling thread.
     bool start(const Work& work);
     [[nodiscard]] bool isBusy() const { return m_busy; }
 
@@ -30,10 +33,10 @@ Q_SIGNALS:
     void busyChanged(bool busy);
 
 private:
-    void finish(const Outcome& outcome);
+    void finish(const Completion& completion);
 
     bool m_busy = false;
-    std::jthread m_thread;  // last: joined before what it reports to is gone
+    std::jthread m_thread;  // Declared last, so that the thread is joined before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -18,27 +18,27 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kDearest = 1e9;
-constexpr int kLongestCurrency = 8;
+constexpr double kMaxResourcePrice = 1e9;
+constexpr int kMaxCurrencyLength = 8;
 constexpr auto kHourKey = "prices/machine hour";
 constexpr auto kGigabyteKey = "prices/gigabyte";
 constexpr auto kCurrencyKey = "prices/currency";
 
-/// Of one machine or of all together: "24 s", "6.5 min", "3.2 h".
+/// Formats machine time, for example "24 s", "6.5 min" or "3.2 h".
 QString machineTimeText(double hours)
 {
     const double seconds = 3600.0 * hours;
-    return seconds < 60.0 ? BusinessPanel::tr("%1 s").arg(numberText(seconds))
-           : hours < 1.0  ? BusinessPanel::tr("%1 min").arg(numberText(60.0 * hours))
-                          : BusinessPanel::tr("%1 h").arg(numberText(hours));
+    return seconds < 60.0 ? CostPanel::tr("%1 s").arg(numberText(seconds))
+           : hours < 1.0  ? CostPanel::tr("%1 min").arg(numberText(60.0 * hours))
+                          : CostPanel::tr("%1 h").arg(numberText(hours));
 }
 
-/// 0 is shown as empty: nobody has said a price.
-QDoubleSpinBox* priceBox(const char* name, const char* key, QWidget* parent)
+/// Creates a spin box for a stored price. A price of 0 means "not set" and is shown as blank.
+QDoubleSpinBox* makePriceSpinBox(const char* name, const char* key, QWidget* parent)
 {
     auto* box = new QDoubleSpinBox(parent);
     box->setObjectName(QLatin1String(name));
-    box->setRange(0.0, kDearest);
+    box->setRange(0.0, kMaxResourcePrice);
     box->setDecimals(2);
     box->setSpecialValueText(QStringLiteral(" "));
     box->setValue(QSettings().value(QLatin1String(key), 0.0).toDouble());
@@ -47,46 +47,46 @@ QDoubleSpinBox* priceBox(const char* name, const char* key, QWidget* parent)
 
 }  // namespace
 
-BusinessPanel::BusinessPanel(RunSession* run, QWidget* parent)
+CostPanel::CostPanel(RunSession* run, QWidget* parent)
     : QFrame(parent),
       m_run(run),
       m_title(new QLabel(this)),
       m_mistakes(new QLabel(this)),
       m_hourLabel(new QLabel(this)),
-      m_hour(priceBox("priceHour", kHourKey, this)),
+      m_hour(makePriceSpinBox("priceHour", kHourKey, this)),
       m_gigabyteLabel(new QLabel(this)),
-      m_gigabyte(priceBox("priceGigabyte", kGigabyteKey, this)),
+      m_gigabyte(makePriceSpinBox("priceGigabyte", kGigabyteKey, this)),
       m_currencyLabel(new QLabel(this)),
       m_currency(new QLineEdit(this))
 {
     setRole(this, "panel");
     setRole(m_title, "title");
     m_currency->setObjectName(QStringLiteral("priceCurrency"));
-    m_currency->setMaxLength(kLongestCurrency);
+    m_currency->setMaxLength(kMaxCurrencyLength);
     m_currency->setFixedWidth(64);
     makeLayout();
-    connect(m_hour, &QDoubleSpinBox::valueChanged, this, &BusinessPanel::keepPrices);
-    connect(m_gigabyte, &QDoubleSpinBox::valueChanged, this, &BusinessPanel::keepPrices);
-    connect(m_currency, &QLineEdit::textEdited, this, &BusinessPanel::keepPrices);
-    connect(m_run, &RunSession::started, this, &BusinessPanel::begin);
+    connect(m_hour, &QDoubleSpinBox::valueChanged, this, &CostPanel::savePrices);
+    connect(m_gigabyte, &QDoubleSpinBox::valueChanged, this, &CostPanel::savePrices);
+    connect(m_currency, &QLineEdit::textEdited, this, &CostPanel::savePrices);
+    connect(m_run, &RunSession::started, this, &CostPanel::reset);
     connect(m_run, &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
-        for (const gossip::Event& event : update.news.events) {
+        for (const gossip::Event& event : update.delta.events) {
             m_meter.add(event);
         }
-        for (const gossip::Record& record : update.news.records) {
+        for (const gossip::Record& record : update.delta.records) {
             m_meter.add(record);
         }
-        if (!update.news.records.empty()) {
+        if (!update.delta.records.empty()) {
             refresh();
         }
     });
-    connect(m_run, &RunSession::ended, this, &BusinessPanel::refresh);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &BusinessPanel::retranslate);
-    begin();
+    connect(m_run, &RunSession::ended, this, &CostPanel::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &CostPanel::retranslate);
+    reset();
     retranslate();
 }
 
-void BusinessPanel::makeLayout()
+void CostPanel::makeLayout()
 {
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(12, 6, 12, 6);
@@ -106,8 +106,8 @@ void BusinessPanel::makeLayout()
     m_mistakes->setWordWrap(true);
     m_mistakes->setTextInteractionFlags(Qt::TextSelectableByMouse);
     grid->addWidget(m_mistakes, 1, 0, 1, 2);
-    for (int i = 0; i < int(m_lines.size()); ++i) {
-        QLabel*& line = m_lines[std::size_t(i)];
+    for (int i = 0; i < int(m_resultLabels.size()); ++i) {
+        QLabel*& line = m_resultLabels[std::size_t(i)];
         line = new QLabel(this);
         line->setTextFormat(Qt::PlainText);
         line->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -120,34 +120,35 @@ void BusinessPanel::makeLayout()
     m_currencyLabel->setBuddy(m_currency);
 }
 
-gossip::Prices BusinessPanel::prices() const
+gossip::Prices CostPanel::prices() const
 {
     return {m_hour->value(), m_gigabyte->value(), m_currency->text().toStdString()};
 }
 
-void BusinessPanel::setLine(const std::optional<gossip::LineView>& line, const gossip::LineTerms& terms)
+void CostPanel::setInspectionOutcome(const std::optional<gossip::ProductionForecast>& line,
+                                     const gossip::ProductionAssumptions& terms)
 {
-    m_line = line;
-    m_costOfNone = line ? line->defects * terms.missPrice : 0.0;
+    m_inspectionOutcome = line;
+    m_costWithoutInspection = line ? line->defects * terms.missPrice : 0.0;
     refresh();
 }
 
-QStringList BusinessPanel::texts() const
+QStringList CostPanel::texts() const
 {
     QStringList all{m_mistakes->text()};
-    for (const QLabel* line : m_lines) {
+    for (const QLabel* line : m_resultLabels) {
         all << line->text();
     }
     return all;
 }
 
-void BusinessPanel::begin()
+void CostPanel::reset()
 {
-    m_meter = gossip::BusinessMeter(m_run->scenario());
+    m_meter = gossip::CostEstimator(m_run->scenario());
     refresh();
 }
 
-void BusinessPanel::keepPrices()
+void CostPanel::savePrices()
 {
     QSettings settings;
     settings.setValue(QLatin1String(kHourKey), m_hour->value());
@@ -156,82 +157,86 @@ void BusinessPanel::keepPrices()
     refresh();
 }
 
-QString BusinessPanel::money(double amount) const
+QString CostPanel::formatMoney(double amount) const
 {
     return tr("%1 %2", "amount, currency")
-        .arg(QLocale().toString(amount, 'f', gossip::decimalsOf(m_currency->text().toStdString())), m_currency->text());
+        .arg(QLocale().toString(amount, 'f', gossip::currencyDecimals(m_currency->text().toStdString())),
+             m_currency->text());
 }
 
-/// Of 1,000 pieces; empty where nothing is there to be inspected.
-QString BusinessPanel::mistakesText() const
+/// Returns the cost of mistakes per 1,000 pieces, a hint on what to enter first, or an empty string if the data has
+/// nothing to inspect.
+QString CostPanel::mistakesText() const
 {
-    if (!m_line) {
+    if (!m_inspectionOutcome) {
         return m_run->scenario().dataset.path.empty()
                    ? QString()
                    : tr("What mistakes cost stands here once “Good or defective” knows the good class.");
     }
-    if (m_line->cost <= 0.0 && m_costOfNone <= 0.0) {
+    if (m_inspectionOutcome->cost <= 0.0 && m_costWithoutInspection <= 0.0) {
         return tr("Say under “Good or defective” what a mistake costs: then both stand here, mistakes with this model "
                   "and without any inspection.");
     }
     const QString both = tr("Mistakes among 1,000 pieces: %1. Without any inspection: %2.")
-                             .arg(money(m_line->cost), money(m_costOfNone));
-    return m_line->cost < m_costOfNone
+                             .arg(formatMoney(m_inspectionOutcome->cost), formatMoney(m_costWithoutInspection));
+    return m_inspectionOutcome->cost < m_costWithoutInspection
                ? both
                : both + QLatin1Char(' ') + tr("With this threshold the inspection does not pay.");
 }
 
-QString BusinessPanel::costText(const gossip::Business& business) const
+QString CostPanel::costText(const gossip::CostEstimate& estimate) const
 {
-    const QString machines = machineTimeText(business.machineHours);
+    const QString machines = machineTimeText(estimate.machineHours);
     if (m_hour->value() <= 0.0 && m_gigabyte->value() <= 0.0) {
         return tr("Machines: %1 together. With your prices above, the cost stands here.").arg(machines);
     }
-    const QString cost =
-        tr("Cost: %1 (machines, %2 together: %3; data: %4)")
-            .arg(money(business.cost()), machines, money(business.machineCost), money(business.trafficCost));
-    return business.costToTarget ? cost + tr("; until the goal %1").arg(money(*business.costToTarget)) : cost;
+    const QString cost = tr("Cost: %1 (machines, %2 together: %3; data: %4)")
+                             .arg(formatMoney(estimate.cost()), machines, formatMoney(estimate.machineCost),
+                                  formatMoney(estimate.trafficCost));
+    return estimate.costToTarget ? cost + tr("; until the goal %1").arg(formatMoney(*estimate.costToTarget)) : cost;
 }
 
-void BusinessPanel::refresh()
+void CostPanel::refresh()
 {
     m_mistakes->setText(mistakesText());
     const bool hasMistakes = !m_mistakes->text().isEmpty();
     m_mistakes->setVisible(hasMistakes);
-    for (QLabel* line : m_lines) {  // who learns on a PC of their own rents nothing
+    for (QLabel* line : m_resultLabels) {  // Hide the rental costs from inspection users who have entered no prices.
         line->setVisible(!hasMistakes || m_hour->value() > 0.0 || m_gigabyte->value() > 0.0);
     }
     const gossip::Prices prices = this->prices();
-    const gossip::Business business = gossip::rounded(m_meter.result(prices, m_run->summary()), prices.currency);
+    const gossip::CostEstimate estimate =
+        gossip::roundedForDisplay(m_meter.result(prices, m_run->summary()), prices.currency);
     const QString clock = m_run->scenario().clock == gossip::Clock::simulated
                               ? tr("virtual time")
                               : choiceText("clock", gossip::clockName(m_run->scenario().clock));
-    if (m_run->summary() == nullptr) {  // whether the goal counts as reached is decided at the end
-        m_lines[0]->setText(tr("So far: %1 (%2)").arg(timeText(business.seconds), clock));
+    if (m_run->summary() == nullptr) {  // Whether the target counts as reached is decided at the end of the run.
+        m_resultLabels[0]->setText(tr("So far: %1 (%2)").arg(timeText(estimate.seconds), clock));
     } else {
-        const bool hasGoal = gossip::GoalWatch(m_run->scenario()).goal() > 0.0;
-        m_lines[0]->setText(business.secondsToTarget
-                                ? tr("Goal reached after %1 (%2)").arg(timeText(*business.secondsToTarget), clock)
-                            : hasGoal ? tr("Goal not reached in %1 (%2)").arg(timeText(business.seconds), clock)
-                                      : tr("Length: %1 (%2)").arg(timeText(business.seconds), clock));
+        const bool hasTarget = gossip::TargetAccuracyMonitor(m_run->scenario()).target() > 0.0;
+        m_resultLabels[0]->setText(
+            estimate.secondsToTarget ? tr("Goal reached after %1 (%2)").arg(timeText(*estimate.secondsToTarget), clock)
+            : hasTarget              ? tr("Goal not reached in %1 (%2)").arg(timeText(estimate.seconds), clock)
+                                     : tr("Length: %1 (%2)").arg(timeText(estimate.seconds), clock));
     }
-    const QString sent = dataText(std::uint64_t(business.gigabytes * 1e9 + 0.5));
-    m_lines[1]->setText(business.gigabytesToTarget
-                            ? tr("Data sent: %1, until the goal %2")
-                                  .arg(sent, dataText(std::uint64_t(*business.gigabytesToTarget * 1e9 + 0.5)))
-                            : tr("Data sent: %1").arg(sent));
-    m_lines[2]->setText(costText(business));
-    QString outages = business.outageSeconds > 0.0
+    const QString sent = byteCountText(std::uint64_t(estimate.gigabytes * 1e9 + 0.5));
+    m_resultLabels[1]->setText(
+        estimate.gigabytesToTarget
+            ? tr("Data sent: %1, until the goal %2")
+                  .arg(sent, byteCountText(std::uint64_t(*estimate.gigabytesToTarget * 1e9 + 0.5)))
+            : tr("Data sent: %1").arg(sent));
+    m_resultLabels[2]->setText(costText(estimate));
+    QString outages = estimate.outageSeconds > 0.0
                           ? tr("Outages: %1 with machines or lines down; machines stood still for %2")
-                                .arg(timeText(business.outageSeconds), machineTimeText(business.idleMachineHours))
+                                .arg(timeText(estimate.outageSeconds), machineTimeText(estimate.idleMachineHours))
                           : tr("Outages: none");
-    if (business.idleCost > 0.0) {
-        outages += tr(" (%1)", "money").arg(money(business.idleCost));
+    if (estimate.idleCost > 0.0) {
+        outages += tr(" (%1)", "money").arg(formatMoney(estimate.idleCost));
     }
-    m_lines[3]->setText(outages);
+    m_resultLabels[3]->setText(outages);
 }
 
-void BusinessPanel::changeEvent(QEvent* event)
+void CostPanel::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
@@ -239,7 +244,7 @@ void BusinessPanel::changeEvent(QEvent* event)
     QFrame::changeEvent(event);
 }
 
-void BusinessPanel::retranslate()
+void CostPanel::retranslate()
 {
     m_title->setText(tr("What it would cost"));
     m_hourLabel->setText(tr("A rented machine for an hour"));

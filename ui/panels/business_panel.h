@@ -17,18 +17,20 @@ namespace gossip::ui {
 
 class RunSession;
 
-/// What it would cost. Where pieces are inspected, mistakes come first, beside the cost without any inspection; then,
-/// for those who rent machines, time to the goal, data, money, and what outages cost. Prices are a person's own
-/// and are kept.
-class BusinessPanel : public QFrame {
+/// The "What it would cost" panel. For inspection data, it first compares the cost of the model's mistakes with the
+/// cost of no inspection. For users who rent machines, it shows the time to the target accuracy, the traffic, the total
+/// cost and the cost of outages. The user enters the prices, which are stored in the settings.
+class CostPanel : public QFrame {
     Q_OBJECT
 public:
-    explicit BusinessPanel(RunSession* run, QWidget* parent = nullptr);
+    explicit CostPanel(RunSession* run, QWidget* parent = nullptr);
 
-    /// \param line  what mistakes cost there; empty: nothing is inspected yet
-    void setLine(const std::optional<gossip::LineView>& line, const gossip::LineTerms& terms);
+    /// Sets the inspection outcome whose cost is shown.
+    /// \param line The expected outcome on the production line, or nullopt if there is no inspection yet.
+    void setInspectionOutcome(const std::optional<gossip::ProductionForecast>& line,
+                              const gossip::ProductionAssumptions& terms);
     [[nodiscard]] gossip::Prices prices() const;
-    /// All that is shown, line by line.
+    /// Returns the displayed results, one string per label.
     [[nodiscard]] QStringList texts() const;
 
 protected:
@@ -36,21 +38,21 @@ protected:
 
 private:
     void makeLayout();
-    void begin();
-    void keepPrices();
+    void reset();
+    void savePrices();
     [[nodiscard]] QString mistakesText() const;
-    [[nodiscard]] QString costText(const gossip::Business& business) const;
+    [[nodiscard]] QString costText(const gossip::CostEstimate& estimate) const;
     void refresh();
     void retranslate();
-    [[nodiscard]] QString money(double amount) const;
+    [[nodiscard]] QString formatMoney(double amount) const;
 
     RunSession* m_run;
-    gossip::BusinessMeter m_meter;
-    std::optional<gossip::LineView> m_line;
-    double m_costOfNone = 0.0;  ///< of the same pieces without an inspection: every defect passes
+    gossip::CostEstimator m_meter;
+    std::optional<gossip::ProductionForecast> m_inspectionOutcome;
+    double m_costWithoutInspection = 0.0;  ///< The cost for the same pieces if every defect passes.
     QLabel* m_title;
     QLabel* m_mistakes;
-    std::array<QLabel*, 4> m_lines{};  ///< goal, data, cost, outages
+    std::array<QLabel*, 4> m_resultLabels{};  ///< Target accuracy, traffic, cost and outages.
     QLabel* m_hourLabel;
     QDoubleSpinBox* m_hour;
     QLabel* m_gigabyteLabel;

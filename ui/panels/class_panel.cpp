@@ -32,7 +32,7 @@ namespace gossip::ui {
 namespace {
 
 template <class Widget>
-Widget* namedPart(const char* name, QWidget* parent)
+Widget* makeNamedWidget(const char* name, QWidget* parent)
 {
     auto* made = new Widget(parent);
     made->setObjectName(QLatin1String(name));
@@ -45,39 +45,39 @@ std::vector<std::string> guessFiles(const QStringList& paths)
     for (const QString& path : paths) {
         given.push_back(path.toStdString());
     }
-    return gossip::findGuesses(given);
+    return gossip::findGuessFiles(given);
 }
 
-void addWords(QWidget* place, const QString& text, const char* role)
+void addTextLabel(QWidget* container, const QString& text, const char* role)
 {
-    QLabel* words = label(QLatin1String(role), place);
-    words->setTextFormat(Qt::PlainText);
-    words->setText(text);
-    place->layout()->addWidget(words);
+    QLabel* textLabel = makeRoleLabel(QLatin1String(role), container);
+    textLabel->setTextFormat(Qt::PlainText);
+    textLabel->setText(text);
+    container->layout()->addWidget(textLabel);
 }
 
 }  // namespace
 
-ClassPanel::ClassPanel(QWidget* parent)
+ClassroomPanel::ClassroomPanel(QWidget* parent)
     : QWidget(parent),
-      m_controls(panel(this)),
-      m_choice(namedPart<QComboBox>("classLesson", m_controls)),
-      m_command(namedPart<QLineEdit>("classCommand", m_controls)),
-      m_copy(namedPart<QPushButton>("classCopy", m_controls)),
-      m_try(namedPart<QPushButton>("classTry", m_controls)),
-      m_language(namedPart<QComboBox>("classLanguage", m_controls)),
-      m_worksheet(namedPart<QPushButton>("classWorksheet", m_controls)),
-      m_answers(namedPart<QPushButton>("classAnswers", m_controls)),
-      m_folder(namedPart<QLineEdit>("classFolder", m_controls)),
-      m_browse(namedPart<QPushButton>("classBrowse", m_controls)),
-      m_collect(namedPart<QPushButton>("classCollect", m_controls)),
-      m_said(namedPart<QLabel>("classSaid", this)),
+      m_controls(makePanel(this)),
+      m_choice(makeNamedWidget<QComboBox>("classLesson", m_controls)),
+      m_command(makeNamedWidget<QLineEdit>("classCommand", m_controls)),
+      m_copy(makeNamedWidget<QPushButton>("classCopy", m_controls)),
+      m_try(makeNamedWidget<QPushButton>("classTry", m_controls)),
+      m_language(makeNamedWidget<QComboBox>("classLanguage", m_controls)),
+      m_worksheet(makeNamedWidget<QPushButton>("classWorksheet", m_controls)),
+      m_answers(makeNamedWidget<QPushButton>("classAnswers", m_controls)),
+      m_folder(makeNamedWidget<QLineEdit>("classFolder", m_controls)),
+      m_browse(makeNamedWidget<QPushButton>("classBrowse", m_controls)),
+      m_collect(makeNamedWidget<QPushButton>("classCollect", m_controls)),
+      m_status(makeNamedWidget<QLabel>("classSaid", this)),
       m_progress(new QProgressBar(this)),
-      m_cancel(namedPart<QPushButton>("classCancel", this))
+      m_cancel(makeNamedWidget<QPushButton>("classCancel", this))
 {
     m_command->setReadOnly(true);
-    m_said->setWordWrap(true);
-    m_said->setTextFormat(Qt::PlainText);
+    m_status->setWordWrap(true);
+    m_status->setTextFormat(Qt::PlainText);
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
     setRole(m_collect, "primary");
@@ -86,12 +86,12 @@ ClassPanel::ClassPanel(QWidget* parent)
     retranslate();
 }
 
-ClassPanel::~ClassPanel()
+ClassroomPanel::~ClassroomPanel()
 {
     m_stop.request_stop();
 }
 
-void ClassPanel::layOut()
+void ClassroomPanel::layOut()
 {
     const std::vector<std::vector<QWidget*>> rows = {
         {m_choice}, {m_command, m_copy, m_try}, {m_language, m_worksheet, m_answers}, {m_folder, m_browse, m_collect}};
@@ -101,12 +101,12 @@ void ClassPanel::layOut()
     for (std::size_t row = 0; row < rows.size(); ++row) {
         m_titles[row] = new QLabel(m_controls);
         grid->addWidget(m_titles[row], int(row), 0);
-        for (std::size_t place = 0; place < rows[row].size(); ++place) {
-            grid->addWidget(rows[row][place], int(row), int(place) + 1);
+        for (std::size_t container = 0; container < rows[row].size(); ++container) {
+            grid->addWidget(rows[row][container], int(row), int(container) + 1);
         }
     }
     auto* state = new QHBoxLayout;
-    state->addWidget(m_said, 2);
+    state->addWidget(m_status, 2);
     state->addWidget(m_progress, 1);
     state->addWidget(m_cancel);
     auto* column = new QVBoxLayout(this);
@@ -115,21 +115,21 @@ void ClassPanel::layOut()
     column->addLayout(state);
 }
 
-void ClassPanel::connectButtons()
+void ClassroomPanel::connectButtons()
 {
     connect(m_choice, &QComboBox::currentIndexChanged, this, [this] {
         m_tally.reset();
-        say({});
+        showStatus({});
         showTally();
         refresh();
     });
     connect(m_copy, &QPushButton::clicked, this, [this] {
         QGuiApplication::clipboard()->setText(m_command->text());
-        say(tr("Copied. Start it on each pupil's PC, in a terminal or from a launcher."));
+        showStatus(tr("Copied. Start it on each pupil's PC, in a terminal or from a launcher."));
     });
     connect(m_try, &QPushButton::clicked, this, [this] {
         if (!QProcess::startDetached(QCoreApplication::applicationFilePath(), lockArguments())) {
-            say(tr("The system starts no second window. Copy the command and try it in a terminal."), true);
+            showStatus(tr("The system starts no second window. Copy the command and try it in a terminal."), true);
         }
     });
     connect(m_worksheet, &QPushButton::clicked, this, [this] { askAndWrite(Sheet::worksheet); });
@@ -145,33 +145,33 @@ void ClassPanel::connectButtons()
         setHandInFolder(QDir::home().absoluteFilePath(m_folder->text()));
         refresh();
     });
-    connect(m_collect, &QPushButton::clicked, this, [this] { collect({handInFolder()}); });
+    connect(m_collect, &QPushButton::clicked, this, [this] { collectGuesses({handInFolder()}); });
     connect(m_cancel, &QPushButton::clicked, this, [this] { m_stop.request_stop(); });
-    connect(&m_job, &BackgroundJob::busyChanged, this, &ClassPanel::refresh);
+    connect(&m_job, &BackgroundJob::busyChanged, this, &ClassroomPanel::refresh);
 }
 
-void ClassPanel::setLessons(const std::vector<gossip::Lesson>& lessons)
+void ClassroomPanel::setLessons(const std::vector<gossip::Lesson>& lessons)
 {
     const QVariant chosen = m_choice->currentData();
-    const QSignalBlocker quiet(m_choice);
+    const QSignalBlocker blocker(m_choice);
     m_lessons = lessons;
     m_choice->clear();
     for (const gossip::Lesson& each : m_lessons) {
-        m_choice->addItem(QStringLiteral("%1  %2").arg(m_choice->count() + 1).arg(byLanguage(each.title)),
+        m_choice->addItem(QStringLiteral("%1  %2").arg(m_choice->count() + 1).arg(textInCurrentLanguage(each.title)),
                           QString::fromStdString(each.folder));
     }
     m_choice->setCurrentIndex(std::max(0, m_choice->findData(chosen)));
     refresh();
 }
 
-QStringList ClassPanel::lockArguments() const
+QStringList ClassroomPanel::lockArguments() const
 {
     const QString folder = QString::fromStdString(lesson().folder);
-    return {QStringLiteral("--lesson"), isShipped(folder) ? QString::fromStdString(lesson().id) : folder,
+    return {QStringLiteral("--lesson"), isBundled(folder) ? QString::fromStdString(lesson().id) : folder,
             QStringLiteral("--locked"), QStringLiteral("--hand-in"), handInFolder()};
 }
 
-void ClassPanel::measure(int seeds, const WithAnswers& use)
+void ClassroomPanel::runExperiments(int seeds, const WithAnswers& use)
 {
     m_stop = {};
     const std::stop_token stop = m_stop.get_token();
@@ -188,17 +188,17 @@ void ClassPanel::measure(int seeds, const WithAnswers& use)
             },
         .stop = stop};
     m_progress->setValue(0);
-    say(tr("The lesson's experiments are run on this PC…"));
-    m_job.start([this, chosen = lesson(), options, use]() -> BackgroundJob::Outcome {
-        const gossip::Result<gossip::LessonAnswers> answers = gossip::answersOf(chosen, options);
+    showStatus(tr("The lesson's experiments are run on this PC…"));
+    m_job.start([this, chosen = lesson(), options, use]() -> BackgroundJob::Completion {
+        const gossip::Result<gossip::LessonAnswers> answers = gossip::computeLessonAnswers(chosen, options);
         if (options.stop.stop_requested()) {
-            return [this] { say({}); };
+            return [this] { showStatus({}); };
         }
-        return answers ? use(*answers) : [this, why = answers.error()] { say(engineText(why), true); };
+        return answers ? use(*answers) : [this, why = answers.error()] { showStatus(engineText(why), true); };
     });
 }
 
-void ClassPanel::askAndWrite(Sheet sheet)
+void ClassroomPanel::askAndWrite(Sheet sheet)
 {
     const bool isAnswers = sheet == Sheet::answers;
     const QString name = QString::fromStdString(lesson().id + (isAnswers ? "-answers-" : "-worksheet-")) +
@@ -206,38 +206,42 @@ void ClassPanel::askAndWrite(Sheet sheet)
     const QString path = askWhereToSave(this, (isAnswers ? m_answers : m_worksheet)->text(),
                                         QDir::home().filePath(name), QStringLiteral("PDF (*.pdf)"));
     if (!path.isEmpty()) {
-        write(sheet, isReportName(path.toStdString()) ? path : path + QStringLiteral(".pdf"));
+        writeSheet(sheet, hasReportExtension(path.toStdString()) ? path : path + QStringLiteral(".pdf"));
     }
 }
 
-void ClassPanel::write(Sheet sheet, const QString& path)
+void ClassroomPanel::writeSheet(Sheet sheet, const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    const auto set = [this, path, language](const gossip::report::Document& document) -> BackgroundJob::Outcome {
+    const auto writeDocument = [this, path,
+                                language](const gossip::report::Document& document) -> BackgroundJob::Completion {
         return [this, path, written = writeReport(document, path.toStdString(), language)] {
-            say(written ? tr("Written: %1").arg(QDir::toNativeSeparators(path)) : engineText(written.error()),
-                !written);
+            showStatus(written ? tr("Written: %1").arg(QDir::toNativeSeparators(path)) : engineText(written.error()),
+                       !written);
         };
     };
     if (sheet == Sheet::worksheet) {
-        m_job.start([set, document = gossip::report::worksheetOf(lesson(), language)] { return set(document); });
+        m_job.start([writeDocument, document = gossip::report::worksheetOf(lesson(), language)] {
+            return writeDocument(document);
+        });
         return;
     }
-    measure(gossip::AnswerOptions().seeds, [set, chosen = lesson(), language](const gossip::LessonAnswers& answers) {
-        return set(gossip::report::answerSheetOf(chosen, answers, language));
-    });
+    runExperiments(gossip::AnswerOptions().seeds,
+                   [writeDocument, chosen = lesson(), language](const gossip::LessonAnswers& answers) {
+                       return writeDocument(gossip::report::answerSheetOf(chosen, answers, language));
+                   });
 }
 
-bool ClassPanel::holdGuesses(const QStringList& paths)
+bool ClassroomPanel::containsGuessFiles(const QStringList& paths)
 {
     return !guessFiles(paths).empty();
 }
 
-void ClassPanel::chooseLessonOf(const std::vector<std::string>& files)
+void ClassroomPanel::chooseLessonOf(const std::vector<std::string>& files)
 {
     std::set<std::string> ids;
     for (const std::string& file : files) {
-        if (const auto id = gossip::lessonOfGuesses(file); id && *ids.insert(*id).first == lesson().id) {
+        if (const auto id = gossip::lessonIdOfGuessFile(file); id && *ids.insert(*id).first == lesson().id) {
             return;
         }
     }
@@ -248,7 +252,7 @@ void ClassPanel::chooseLessonOf(const std::vector<std::string>& files)
     }
 }
 
-void ClassPanel::collect(const QStringList& paths)
+void ClassroomPanel::collectGuesses(const QStringList& paths)
 {
     if (!m_controls->isEnabled()) {
         return;
@@ -257,29 +261,30 @@ void ClassPanel::collect(const QStringList& paths)
     m_tally.reset();
     showTally();
     if (files.empty()) {
-        return say(tr("There are no guesses in this folder yet. A locked window writes its file when the pupil runs "
-                      "the first step."),
-                   true);
+        return showStatus(
+            tr("There are no guesses in this folder yet. A locked window writes its file when the pupil runs "
+               "the first step."),
+            true);
     }
     chooseLessonOf(files);
-    m_counted = lesson();
-    measure(1, [this, chosen = lesson(), files](const gossip::LessonAnswers& answers) {
+    m_talliedLesson = lesson();
+    runExperiments(1, [this, chosen = lesson(), files](const gossip::LessonAnswers& answers) {
         return [this, counted = gossip::tallyGuesses(chosen, answers, files)] {
             m_tally = counted;
-            say({});
+            showStatus({});
             showTally();
         };
     });
 }
 
-void ClassPanel::showTally()
+void ClassroomPanel::showTally()
 {
     delete m_results;
     m_results = new QWidget(this);
     (new QVBoxLayout(m_results))->setContentsMargins(0, 0, 0, 0);
     layout()->addWidget(m_results);
     if (!m_tally) {
-        return addWords(
+        return addTextLabel(
             m_results,
             tr("The guesses of your class will stand here, one chart a question.\n\n"
                "1. Choose a folder that all PCs can write to, and start the command above on each of them.\n"
@@ -287,36 +292,38 @@ void ClassPanel::showTally()
                "3. Press [Count the guesses]. Without a shared folder, gather the files and drop them on this window."),
             "muted");
     }
-    addWords(m_results,
-             tr("Pupils counted: %1. Of them with every step run to its end and confirmed by the seed: %2. Files left "
-                "out: %3.")
-                 .arg(m_tally->pupils)
-                 .arg(m_tally->confirmed)
-                 .arg(m_tally->leftOut.size()),
-             "");
+    addTextLabel(
+        m_results,
+        tr("Pupils counted: %1. Of them with every step run to its end and confirmed by the seed: %2. Files left "
+           "out: %3.")
+            .arg(m_tally->students)
+            .arg(m_tally->confirmed)
+            .arg(m_tally->rejectedFiles.size()),
+        "");
     for (const gossip::StepTally& each : m_tally->steps) {
-        const gossip::LessonStep& step = m_counted.steps[each.step];
-        QFrame* card = panel(m_results);
+        const gossip::LessonStep& step = m_talliedLesson.steps[each.step];
+        QFrame* card = makePanel(m_results);
         (new QVBoxLayout(card))->setContentsMargins(18, 12, 18, 8);
-        addWords(card, QStringLiteral("%1  %2").arg(each.step + 1).arg(scenarioDescription(step.scenario)), "title");
-        addWords(card, byLanguage(step.question), "");
+        addTextLabel(card, QStringLiteral("%1  %2").arg(each.step + 1).arg(scenarioDescription(step.scenario)),
+                     "title");
+        addTextLabel(card, textInCurrentLanguage(step.question), "");
         card->layout()->addWidget(new GuessHistogram(step, each, card));
         m_results->layout()->addWidget(card);
     }
     QStringList leftOut;
-    for (const auto& [file, why] : m_tally->leftOut) {
-        leftOut << tr("Left out: %1. %2").arg(QString::fromStdString(file), engineText(why));
+    for (const auto& [file, reason] : m_tally->rejectedFiles) {
+        leftOut << tr("Left out: %1. %2").arg(QString::fromStdString(file), engineText(reason));
     }
-    addWords(m_results, leftOut.join(QLatin1Char('\n')), "warning");
+    addTextLabel(m_results, leftOut.join(QLatin1Char('\n')), "warning");
 }
 
-void ClassPanel::say(const QString& sentence, bool isError)
+void ClassroomPanel::showStatus(const QString& sentence, bool isError)
 {
-    setRole(m_said, isError ? "error" : "");
-    m_said->setText(sentence);
+    setRole(m_status, isError ? "error" : "");
+    m_status->setText(sentence);
 }
 
-void ClassPanel::refresh()
+void ClassroomPanel::refresh()
 {
     m_controls->setEnabled(!m_job.isBusy() && !m_lessons.empty());
     m_progress->setVisible(m_job.isBusy());
@@ -330,7 +337,7 @@ void ClassPanel::refresh()
     m_command->setCursorPosition(0);
 }
 
-void ClassPanel::changeEvent(QEvent* event)
+void ClassroomPanel::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
@@ -338,7 +345,7 @@ void ClassPanel::changeEvent(QEvent* event)
     QWidget::changeEvent(event);
 }
 
-void ClassPanel::retranslate()
+void ClassroomPanel::retranslate()
 {
     const auto field = [this](std::size_t row, QWidget* control, const QString& name, const QString& text) {
         m_titles[row]->setText(name);
@@ -368,8 +375,8 @@ void ClassPanel::retranslate()
           tr("Shows what the class guessed on each question. The experiments are run again here, and files that tell "
              "other figures are left out."));
     press(m_cancel, tr("Cancel"), tr("Ends the experiments that are run for answers or guesses. Nothing is written."));
-    m_language->setCurrentIndex(m_language->findData(byLanguage({{"en", "en"}, {"ja", "ja"}})));
-    say({});
+    m_language->setCurrentIndex(m_language->findData(textInCurrentLanguage({{"en", "en"}, {"ja", "ja"}})));
+    showStatus({});
     setLessons(m_lessons);
     showTally();
 }

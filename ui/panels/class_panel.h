@@ -19,27 +19,29 @@
 
 namespace gossip::ui {
 
-/// What a teacher needs of a lesson: its locked window, worksheet and answers, and the pupils' guesses counted.
-class ClassPanel : public QWidget {
+/// The teacher's tools for a lesson: the command that opens it in a locked window, the worksheet and answer sheet, and
+/// a tally of the students' guesses.
+class ClassroomPanel : public QWidget {
     Q_OBJECT
 public:
     enum class Sheet { worksheet, answers };
 
-    explicit ClassPanel(QWidget* parent = nullptr);
-    ~ClassPanel() override;
+    explicit ClassroomPanel(QWidget* parent = nullptr);
+    ~ClassroomPanel() override;
 
-    void setLessons(const std::vector<gossip::Lesson>& lessons);  ///< the chosen one stays chosen
-    static bool holdGuesses(const QStringList& paths);
-    /// Counts the guesses in these files and folders. Where none is of the chosen lesson, theirs is chosen.
-    void collect(const QStringList& paths);
-    void write(Sheet sheet, const QString& path);
+    void setLessons(const std::vector<gossip::Lesson>& lessons);  ///< Keeps the current selection.
+    static bool containsGuessFiles(const QStringList& paths);
+    /// Tallies the guesses in these files and folders. If none belongs to the selected lesson, their lesson is selected
+    /// instead.
+    void collectGuesses(const QStringList& paths);
+    void writeSheet(Sheet sheet, const QString& path);
     [[nodiscard]] const std::optional<gossip::ClassTally>& tally() const { return m_tally; }
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    using WithAnswers = std::function<BackgroundJob::Outcome(const gossip::LessonAnswers&)>;
+    using WithAnswers = std::function<BackgroundJob::Completion(const gossip::LessonAnswers&)>;
 
     [[nodiscard]] const gossip::Lesson& lesson() const { return m_lessons[std::size_t(m_choice->currentIndex())]; }
     [[nodiscard]] QStringList lockArguments() const;
@@ -47,18 +49,18 @@ private:
     void connectButtons();
     void askAndWrite(Sheet sheet);
     void chooseLessonOf(const std::vector<std::string>& files);
-    /// Runs the lesson's experiments with so many seeds, and then \p use, on another thread.
-    void measure(int seeds, const WithAnswers& use);
-    void say(const QString& sentence, bool isError = false);
+    /// Runs the lesson's experiments with the given number of seeds and then calls \p use, both on a background thread.
+    void runExperiments(int seeds, const WithAnswers& use);
+    void showStatus(const QString& sentence, bool isError = false);
     void showTally();
     void refresh();
     void retranslate();
 
     std::vector<gossip::Lesson> m_lessons;
     std::optional<gossip::ClassTally> m_tally;
-    gossip::Lesson m_counted;  ///< as it was for the tally
+    gossip::Lesson m_talliedLesson;  ///< Copy of the lesson at the time of the tally.
     QFrame* m_controls;
-    std::array<QLabel*, 4> m_titles{};  ///< of its rows
+    std::array<QLabel*, 4> m_titles{};  ///< The row titles of m_controls.
     QComboBox* m_choice;
     QLineEdit* m_command;
     QPushButton *m_copy, *m_try;
@@ -66,12 +68,12 @@ private:
     QPushButton *m_worksheet, *m_answers;
     QLineEdit* m_folder;
     QPushButton *m_browse, *m_collect;
-    QLabel* m_said;
+    QLabel* m_status;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
     QWidget* m_results = nullptr;
     std::stop_source m_stop;
-    BackgroundJob m_job;  ///< last: over before what it reports to is gone
+    BackgroundJob m_job;  ///< Declared last, so that it finishes before the members that it uses are destroyed.
 };
 
 }  // namespace gossip::ui

@@ -7,12 +7,12 @@
 
 namespace gossip::ui {
 
-ComparePages::ComparePages(QWidget* race, QWidget* search, QWidget* finished, QWidget* parent) : QTabWidget(parent)
+ComparePages::ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWidget* parent) : QTabWidget(parent)
 {
     setObjectName(QStringLiteral("compareTabs"));
     setDocumentMode(true);
     addTab(race, QString());
-    addTab(search, QString());
+    addTab(sweep, QString());
     addTab(finished, QString());
     retranslate();
 }
@@ -34,7 +34,7 @@ void ComparePages::retranslate()
         this, tr("What to compare"),
         tr("Chooses between a race of protocols under the same conditions, a search for the best values, and "
            "runs that are over side by side. Only one race or search goes on at a time."));
-    setToolTip({});  // it would stand over all pages
+    setToolTip({});  // Otherwise the tooltip would appear over every page.
 }
 
 }  // namespace gossip::ui

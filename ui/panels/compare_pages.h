@@ -5,11 +5,11 @@
 
 namespace gossip::ui {
 
-/// 比較: the race of several protocols, the search for the best setting, and runs that are over side by side.
+/// The Compare page (比較), with tabs for a race of protocols, a parameter sweep and the comparison of finished runs.
 class ComparePages : public QTabWidget {
     Q_OBJECT
 public:
-    ComparePages(QWidget* race, QWidget* search, QWidget* finished, QWidget* parent = nullptr);
+    ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWidget* parent = nullptr);
 
 protected:
     void changeEvent(QEvent* event) override;

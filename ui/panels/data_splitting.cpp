@@ -11,7 +11,7 @@ namespace gossip::ui {
 
 namespace {
 
-std::vector<int> holdersOf(const gossip::Scenario& scenario, const gossip::ClassCounts& counts, int label)
+std::vector<int> classHolders(const gossip::Scenario& scenario, const gossip::ClassCounts& counts, int label)
 {
     const auto& given = scenario.dataset.partition.holders;
     if (const auto byHand = given.find(label); byHand != given.end()) {
@@ -28,7 +28,7 @@ std::vector<int> holdersOf(const gossip::Scenario& scenario, const gossip::Class
 
 }  // namespace
 
-std::vector<int> plantOf(const gossip::Scenario& scenario, int worker)
+std::vector<int> workersAtSameSite(const gossip::Scenario& scenario, int worker)
 {
     for (const auto& [name, members] : scenario.workers.groups) {
         if (std::find(members.begin(), members.end(), worker) != members.end()) {
@@ -38,7 +38,7 @@ std::vector<int> plantOf(const gossip::Scenario& scenario, int worker)
     return {worker};
 }
 
-gossip::Scenario withClassGiven(gossip::Scenario scenario, int label, std::vector<int> workers)
+gossip::Scenario withClassAssigned(gossip::Scenario scenario, int label, std::vector<int> workers)
 {
     std::sort(workers.begin(), workers.end());
     scenario.dataset.partition.holders[label] = std::move(workers);
@@ -48,7 +48,7 @@ gossip::Scenario withClassGiven(gossip::Scenario scenario, int label, std::vecto
 gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenario, const gossip::ClassCounts& counts,
                                                   int label, int worker)
 {
-    std::vector<int> holders = holdersOf(scenario, counts, label);
+    std::vector<int> holders = classHolders(scenario, counts, label);
     if (std::erase(holders, worker) == 0) {
         holders.push_back(worker);
     }
@@ -58,7 +58,7 @@ gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenar
                                         "would be left out."),
             {scenario.workerName(worker), std::to_string(label)});
     }
-    return withClassGiven(scenario, label, std::move(holders));
+    return withClassAssigned(scenario, label, std::move(holders));
 }
 
 }  // namespace gossip::ui

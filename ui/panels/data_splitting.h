@@ -7,19 +7,19 @@
 
 #include <vector>
 
-/// What a person does by hand to who holds which classes. The classes that nobody touched stay divided as the
-/// scenario's partition says, whatever its kind.
+/// Functions for manually assigning classes to workers. Classes that are not assigned manually remain distributed by
+/// the scenario's partition, whatever its kind.
 namespace gossip::ui {
 
-/// \p worker and those of its plant; without plants it alone.
-std::vector<int> plantOf(const gossip::Scenario& scenario, int worker);
+/// Returns all workers at the site of \p worker, or only \p worker if it belongs to no site.
+std::vector<int> workersAtSameSite(const gossip::Scenario& scenario, int worker);
 
-/// Only \p workers hold the class, in equal parts.
-gossip::Scenario withClassGiven(gossip::Scenario scenario, int label, std::vector<int> workers);
+/// Assigns the class \p label exclusively to \p workers, in equal parts.
+gossip::Scenario withClassAssigned(gossip::Scenario scenario, int label, std::vector<int> workers);
 
-/// \p worker holds the class if it did not, and no longer if it did. Refused for the last one that holds it: its
-/// pictures would be left out.
-/// \param counts  who holds what now
+/// Toggles whether \p worker holds the class \p label. Removing the last holder is an error, because the class's images
+/// would go unused.
+/// \param counts  The current number of images per worker and class.
 gossip::Result<gossip::Scenario> withClassToggled(const gossip::Scenario& scenario, const gossip::ClassCounts& counts,
                                                   int label, int worker);
 

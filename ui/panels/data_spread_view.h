@@ -11,24 +11,27 @@
 
 namespace gossip::ui {
 
-/// Heat map of the pictures that each worker gets of each class: rows are workers, columns classes. A class, at its
-/// number or anywhere below, is dragged to a worker, which alone holds it then, or with Shift to the worker's plant; a
-/// click gives or takes it. After the arrow keys Enter does what a drop does, and Space what a click does.
-class DataSpreadView : public QWidget {
+/// An editable heat map of how many images of each class (column) each worker (row) receives.
+///
+/// Dragging a class, by its header or any of its cells, onto a worker assigns it exclusively to that worker or, with
+/// Shift, to the worker's site. Clicking a cell toggles whether the worker holds the class. With the keyboard, the
+/// arrow keys select a cell, Enter acts as a drop and Space as a click.
+class DataDistributionView : public QWidget {
     Q_OBJECT
 public:
-    explicit DataSpreadView(QWidget* parent = nullptr);
+    explicit DataDistributionView(QWidget* parent = nullptr);
 
-    /// Without any, there is nothing to change.
+    /// Sets the data to display. With empty \p counts the view is not editable.
     void setCounts(const gossip::ClassCounts& counts, const QStringList& workers, const QStringList& classes);
-    /// The middle of a cell.
-    [[nodiscard]] QPoint placeOf(int label, int worker) const;
+    /// Returns the center of a cell in widget coordinates.
+    [[nodiscard]] QPoint cellCenter(int label, int worker) const;
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 Q_SIGNALS:
-    void toggleWanted(int label, int worker);              ///< whether the worker holds the class
-    void giveWanted(int label, int worker, bool toPlant);  ///< to this worker alone, or to those of its plant
+    void toggleRequested(int label, int worker);  ///< The user toggled whether the worker holds the class.
+    /// The user assigned the class to this worker or to its whole site.
+    void assignRequested(int label, int worker, bool toSite);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -41,9 +44,9 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    static constexpr int kHead = -1;
+    static constexpr int kHeaderRow = -1;
     struct Cell {
-        int worker = 0;  ///< kHead: the class's number
+        int worker = 0;  ///< kHeaderRow for the header with the class numbers.
         int label = 0;
         bool operator==(const Cell&) const = default;
     };
@@ -51,19 +54,19 @@ private:
     [[nodiscard]] Cell nearestCell(const QPoint& position) const;
     [[nodiscard]] QRectF rectOf(const Cell& cell) const;
     void paintMarks(QPainter& painter) const;
-    [[nodiscard]] QRectF cells() const;
+    [[nodiscard]] QRectF gridRect() const;
     [[nodiscard]] double rowHeight() const;
-    [[nodiscard]] bool namesRows() const;
+    [[nodiscard]] bool showsRowLabels() const;
     [[nodiscard]] QString cellText(const QPoint& position) const;
     void paintCells(QPainter& painter) const;
 
     gossip::ClassCounts m_counts;
     QStringList m_workers;
     QStringList m_classes;
-    std::uint32_t m_most = 0;
-    Cell m_current;                 ///< of the keyboard
-    std::optional<Cell> m_dragged;  ///< where the button was pressed
-    Cell m_target;                  ///< where the pointer is since
+    std::uint32_t m_maxCount = 0;
+    Cell m_current;                    ///< The cell with keyboard focus.
+    std::optional<Cell> m_dragSource;  ///< The cell in which the mouse button was pressed.
+    Cell m_dragTarget;                 ///< The cell under the mouse during a drag.
 };
 
 }  // namespace gossip::ui

@@ -36,18 +36,19 @@ namespace {
 constexpr Px kClosedWidth(28);
 constexpr Px kOpenWidth(312);  // 360 px at 1920×1080
 constexpr Px kRowHeight(24);
-constexpr Px kSign(17);           // of an upright word
-constexpr int kFlushMs = 250;     // figures change at most four times a second
-constexpr int kCellMargins = 14;  // px beside a cell\'s text
+constexpr Px kVerticalGlyphHeight(17);  // Height per character of vertical Japanese text.
+constexpr int kFlushMs = 250;           // Metrics are refreshed at most four times a second.
+constexpr int kCellMargins = 14;        // Horizontal space around a cell's text, in px.
 
-/// The strip that opens and closes the drawer: an arrow and the word, upright; Japanese signs below each other.
-class Handle : public QAbstractButton {
+/// The strip that opens and closes the drawer. It shows an arrow and a vertical caption: rotated Latin text or stacked
+/// Japanese characters.
+class DrawerHandle : public QAbstractButton {
 public:
-    explicit Handle(QWidget* parent) : QAbstractButton(parent)
+    explicit DrawerHandle(QWidget* parent) : QAbstractButton(parent)
     {
         setCheckable(true);
-        follow();
-        connect(&ThemeStore::instance(), &ThemeStore::changed, this, &Handle::follow);
+        updateWidth();
+        connect(&ThemeStore::instance(), &ThemeStore::changed, this, &DrawerHandle::updateWidth);
         setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
         setCursor(Qt::PointingHandCursor);
         setFocusPolicy(Qt::StrongFocus);
@@ -67,17 +68,18 @@ protected:
         painter.drawPolyline(QPolygonF({{middle - point, 12}, {middle + point, 17}, {middle - point, 22}}));
         painter.setPen(theme().muted);
         painter.setFont(uiFont(12));
-        paintWord(painter);
+        paintCaption(painter);
     }
 
 private:
-    void follow() { setFixedWidth(kClosedWidth.whole()); }
-    void paintWord(QPainter& painter) const
+    void updateWidth() { setFixedWidth(kClosedWidth.rounded()); }
+    void paintCaption(QPainter& painter) const
     {
-        const bool signsStack = !text().isEmpty() && text().front().unicode() > 0x2E7F;
-        if (signsStack) {
+        const bool isCjk = !text().isEmpty() && text().front().unicode() > 0x2E7F;
+        if (isCjk) {
             for (int i = 0; i < text().size(); ++i) {
-                painter.drawText(QRectF(0, 34 + kSign * i, width(), kSign), int(Qt::AlignCenter), text().mid(i, 1));
+                painter.drawText(QRectF(0, 34 + kVerticalGlyphHeight * i, width(), kVerticalGlyphHeight),
+                                 int(Qt::AlignCenter), text().mid(i, 1));
             }
             return;
         }
@@ -98,7 +100,7 @@ QTableView* makeTable(QWidget* parent, QAbstractItemModel* model)
     table->setShowGrid(false);
     table->setWordWrap(false);
     table->verticalHeader()->hide();
-    table->verticalHeader()->setDefaultSectionSize(kRowHeight.whole());
+    table->verticalHeader()->setDefaultSectionSize(kRowHeight.rounded());
     table->horizontalHeader()->setHighlightSections(false);
     return table;
 }
@@ -110,7 +112,7 @@ DetailDrawer::DetailDrawer(RunHistory* history, QWidget* parent)
       m_history(history),
       m_workers(new WorkerTableModel(this)),
       m_events(new EventLogModel(this)),
-      m_handle(new Handle(this)),
+      m_handle(new DrawerHandle(this)),
       m_tabs(new QTabWidget(this)),
       m_axis(new TimeAxis(this))
 {
@@ -126,43 +128,43 @@ DetailDrawer::DetailDrawer(RunHistory* history, QWidget* parent)
     connect(m_handle, &QAbstractButton::clicked, this, &DetailDrawer::setOpen);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] {
         for (QTableView* table : {m_table, m_log}) {
-            table->verticalHeader()->setDefaultSectionSize(kRowHeight.whole());
+            table->verticalHeader()->setDefaultSectionSize(kRowHeight.rounded());
         }
         sizeColumns();
         setOpen(isOpen());
         update();
     });
-    m_flushSoon.setSingleShot(true);
-    m_flushSoon.setInterval(kFlushMs);
-    connect(&m_flushSoon, &QTimer::timeout, this, &DetailDrawer::flush);
+    m_flushTimer.setSingleShot(true);
+    m_flushTimer.setInterval(kFlushMs);
+    connect(&m_flushTimer, &QTimer::timeout, this, &DetailDrawer::flush);
     connectRun();
     retranslate();
-    begin();
+    reset();
     setOpen(false);
 }
 
 DetailDrawer::~DetailDrawer()
 {
-    // The charts use the axis until the end; as children they would go in any order.
-    takeBackCharts();
+    // The charts use the axis until they are destroyed, so they must be deleted before it.
+    reclaimCharts();
     delete m_tabs;
 }
 
 void DetailDrawer::makeTabs()
 {
     m_panel = new WorkerPanel(m_history, m_workers, m_tabs);
-    m_instruments = new InstrumentPanel(m_history, 1, m_tabs);
+    m_diagnostics = new DiagnosticsPanel(m_history, 1, m_tabs);
     m_table = makeTable(m_tabs, m_workers);
     m_table->setObjectName(QStringLiteral("workerTable"));
     m_tabs->setDocumentMode(true);
     m_tabs->tabBar()->setExpanding(true);
     m_tabs->tabBar()->setUsesScrollButtons(false);
     m_tabs->tabBar()->setStyleSheet(QStringLiteral("QTabBar::tab { padding: 6px 5px; }"));
-    for (QWidget* page : std::initializer_list<QWidget*>{m_panel, m_table, makeCharts(), m_instruments, makeLog()}) {
+    for (QWidget* page : std::initializer_list<QWidget*>{m_panel, m_table, makeCharts(), m_diagnostics, makeLog()}) {
         m_tabs->addTab(page, QString());
     }
     connect(m_tabs, &QTabWidget::currentChanged, this, &DetailDrawer::flush);
-    connect(m_panel, &WorkerPanel::command, this, &DetailDrawer::command);
+    connect(m_panel, &WorkerPanel::commandRequested, this, &DetailDrawer::commandRequested);
 }
 
 QWidget* DetailDrawer::makeCharts()
@@ -186,7 +188,7 @@ void DetailDrawer::lendCharts(QLayout* loss, QLayout* traffic)
     m_tabs->setTabVisible(m_tabs->indexOf(m_chartsPage), false);
 }
 
-void DetailDrawer::takeBackCharts()
+void DetailDrawer::reclaimCharts()
 {
     for (QWidget* chart : std::initializer_list<QWidget*>{m_loss, m_traffic}) {
         static_cast<QVBoxLayout*>(m_chartsPage->layout())->addWidget(chart, 1);
@@ -197,20 +199,20 @@ void DetailDrawer::takeBackCharts()
 QWidget* DetailDrawer::makeLog()
 {
     auto* page = new QWidget(m_tabs);
-    m_why = new WhyPanel(page);
+    m_insights = new InsightPanel(page);
     m_log = makeTable(page, m_events);
     m_log->setObjectName(QStringLiteral("eventLog"));
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(m_why, 2);
+    column->addWidget(m_insights, 2);
     column->addWidget(m_log, 3);
-    connect(m_why, &WhyPanel::momentPicked, this, &DetailDrawer::showMoment);
-    connect(m_why, &WhyPanel::momentPicked, m_history, &RunHistory::lookBack);
+    connect(m_insights, &InsightPanel::momentPicked, this, &DetailDrawer::selectEventAt);
+    connect(m_insights, &InsightPanel::momentPicked, m_history, &RunHistory::lookBack);
     return page;
 }
 
-/// Marks what the log says of a moment.
-void DetailDrawer::showMoment(double timeS)
+/// Selects the log entry nearest to \p timeS and scrolls to it.
+void DetailDrawer::selectEventAt(double timeS)
 {
     const int row = m_events->rowAt(timeS);
     if (row < 0) {
@@ -233,7 +235,7 @@ void DetailDrawer::setUpTables()
     m_log->horizontalHeader()->setSectionResizeMode(EventLogModel::What, QHeaderView::Stretch);
     m_log->setColumnWidth(EventLogModel::Time, 52);
     m_log->setColumnWidth(EventLogModel::Subject, 76);
-    // A log follows its newest line as long as nobody scrolled up.
+    // Keep the newest entry in view unless the user has scrolled up.
     connect(m_events, &QAbstractItemModel::rowsAboutToBeInserted, m_log, [this] {
         const QScrollBar* bar = m_log->verticalScrollBar();
         if (bar->value() == bar->maximum()) {
@@ -244,21 +246,21 @@ void DetailDrawer::setUpTables()
 
 void DetailDrawer::connectRun()
 {
-    connect(m_history, &RunHistory::began, this, &DetailDrawer::begin);
-    connect(m_history, &RunHistory::grew, this, &DetailDrawer::apply);
-    connect(m_history, &RunHistory::momentChanged, this, &DetailDrawer::present);
+    connect(m_history, &RunHistory::wasReset, this, &DetailDrawer::reset);
+    connect(m_history, &RunHistory::updateAdded, this, &DetailDrawer::apply);
+    connect(m_history, &RunHistory::momentChanged, this, &DetailDrawer::onMomentChanged);
     connect(m_history->run(), &RunSession::ended, this, &DetailDrawer::flush);
     connect(m_history->run(), &RunSession::phaseChanged, m_panel, &WorkerPanel::refresh);
 }
 
-void DetailDrawer::begin()
+void DetailDrawer::reset()
 {
     const gossip::Scenario& scenario = m_history->scenario();
-    const int workers = gossip::workersInForce(scenario);
+    const int workers = gossip::effectiveWorkerCount(scenario);
     m_pending = {};
     m_workers->begin(scenario, workers);
     m_events->begin(scenario);
-    m_why->begin(scenario, m_history->dataset());
+    m_insights->begin(scenario, m_history->dataset());
     m_panel->begin();
     m_axis->clear();
     m_traffic->setDataset(m_history->dataset());
@@ -272,29 +274,29 @@ void DetailDrawer::apply(const gossip::RunUpdate& update)
 {
     m_loss->apply(update);
     m_traffic->apply(update);
-    m_why->apply(update);
+    m_insights->apply(update);
     if (m_history->momentS()) {
         return m_panel->refresh();
     }
-    m_events->append(update.news.events);
-    std::vector<gossip::Record> records = std::move(m_pending.news.records);
-    records.insert(records.end(), update.news.records.begin(), update.news.records.end());
-    m_pending.now.workers = update.now.workers;
-    m_pending.news.records = std::move(records);
-    if (!m_flushSoon.isActive()) {
-        m_flushSoon.start();
+    m_events->append(update.delta.events);
+    std::vector<gossip::Record> records = std::move(m_pending.delta.records);
+    records.insert(records.end(), update.delta.records.begin(), update.delta.records.end());
+    m_pending.status.workers = update.status.workers;
+    m_pending.delta.records = std::move(records);
+    if (!m_flushTimer.isActive()) {
+        m_flushTimer.start();
     }
 }
 
-/// Shows another moment; the charts' histories go on.
-void DetailDrawer::present(const gossip::RunUpdate& moment)
+/// Shows the state at another time. The charts keep their complete histories.
+void DetailDrawer::onMomentChanged(const gossip::RunUpdate& moment)
 {
     m_axis->setMoment(m_history->momentS());
-    m_pending.news.records.clear();
+    m_pending.delta.records.clear();
     m_workers->showMoment(moment);
-    if (m_events->rowCount() != int(moment.news.events.size())) {
+    if (m_events->rowCount() != int(moment.delta.events.size())) {
         m_events->begin(m_history->scenario());
-        m_events->append(moment.news.events);
+        m_events->append(moment.delta.events);
         m_log->scrollToBottom();
     }
     m_panel->refresh();
@@ -306,7 +308,7 @@ void DetailDrawer::flush()
         return;
     }
     m_workers->apply(m_pending);
-    m_pending.news.records.clear();
+    m_pending.delta.records.clear();
     m_panel->refresh();
 }
 
@@ -320,7 +322,7 @@ void DetailDrawer::setOpen(bool open)
     const bool was = !m_tabs->isHidden();
     m_handle->setChecked(open);
     m_tabs->setVisible(open);
-    setFixedWidth((open ? kOpenWidth : kClosedWidth).whole());
+    setFixedWidth((open ? kOpenWidth : kClosedWidth).rounded());
     if (open != was) {
         Q_EMIT openChanged(open);
     }
@@ -330,9 +332,9 @@ void DetailDrawer::setSelectedWorker(int worker)
 {
     m_selected = worker;
     m_panel->setWorker(worker);
-    m_instruments->setSelectedWorker(worker);
+    m_diagnostics->setSelectedWorker(worker);
     m_loss->selectWorker(worker);
-    const QSignalBlocker quiet(m_table->selectionModel());
+    const QSignalBlocker blocker(m_table->selectionModel());
     if (worker >= 0 && worker < m_workers->rowCount()) {
         m_table->selectRow(worker);
     } else {
@@ -360,16 +362,16 @@ void DetailDrawer::retranslate()
 
 void DetailDrawer::sizeColumns()
 {
-    // Wide enough for what may come, so that columns do not jump four times a second.
+    // Size the columns for the widest expected content, so that they do not jump with every refresh.
     const QFontMetrics metrics(m_table->font());
-    const auto room = [&metrics](const QString& text) { return metrics.horizontalAdvance(text) + kCellMargins; };
+    const auto cellWidth = [&metrics](const QString& text) { return metrics.horizontalAdvance(text) + kCellMargins; };
     for (int column = 0; column < WorkerTableModel::ColumnCount; ++column) {
         const QString heading = m_workers->headerData(column, Qt::Horizontal, Qt::DisplayRole).toString();
-        int width = std::max(room(heading), room(QStringLiteral("88,888")));
+        int width = std::max(cellWidth(heading), cellWidth(QStringLiteral("88,888")));
         if (column == WorkerTableModel::State) {
             for (const auto state : {WorkerState::running, WorkerState::slow, WorkerState::crashed,
                                      WorkerState::rejoining, WorkerState::diverged, WorkerState::waiting}) {
-                width = std::max(width, room(stateText(state)));
+                width = std::max(width, cellWidth(workerStateText(state)));
             }
         }
         m_table->setColumnWidth(column, width);

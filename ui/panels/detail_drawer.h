@@ -16,16 +16,17 @@ class QTableView;
 
 namespace gossip::ui {
 
-class InstrumentPanel;
+class DiagnosticsPanel;
 class LossChart;
 class RunHistory;
 class TimeAxis;
 class TrafficChart;
-class WhyPanel;
+class InsightPanel;
 class WorkerPanel;
 
-/// The drawer "Details" at the right of the run page: the selected worker, all workers, training loss and traffic, the
-/// event log. Closed it is a strip of 28 px. Figures change at most four times a second and only while they are seen.
+/// The "Details" drawer at the right of the run page. Its tabs show the selected worker, all workers, the loss and
+/// traffic charts, the diagnostics and the event log. When closed, it is a strip 28 px wide. Metrics are refreshed at
+/// most four times a second, and only while they are visible.
 class DetailDrawer : public QWidget {
     Q_OBJECT
 public:
@@ -35,17 +36,17 @@ public:
     [[nodiscard]] bool isOpen() const;
     void setOpen(bool open);
     [[nodiscard]] int selectedWorker() const { return m_selected; }
-    [[nodiscard]] WhyPanel* why() const { return m_why; }
-    /// Loss and traffic stand elsewhere, in a layout of the caller's, until taken back; their tab is hidden meanwhile.
+    [[nodiscard]] InsightPanel* insightPanel() const { return m_insights; }
+    /// Moves the loss and traffic charts into the caller's layouts and hides their tab until reclaimCharts() is called.
     void lendCharts(QLayout* loss, QLayout* traffic);
-    void takeBackCharts();
+    void reclaimCharts();
 
 public Q_SLOTS:
-    void setSelectedWorker(int worker);  ///< -1: none
+    void setSelectedWorker(int worker);  ///< Pass -1 for no worker.
 
 Q_SIGNALS:
-    void workerSelected(int worker);           ///< by a person, in the table
-    void command(const gossip::Fault& fault);  ///< what a person wants to be done to the selected worker
+    void workerSelected(int worker);                    ///< The user selected a worker in the table.
+    void commandRequested(const gossip::Fault& fault);  ///< The user requested an action on the selected worker.
     void openChanged(bool open);
 
 protected:
@@ -55,13 +56,13 @@ private:
     void makeTabs();
     QWidget* makeCharts();
     QWidget* makeLog();
-    void showMoment(double timeS);
+    void selectEventAt(double timeS);
     void setUpTables();
     void connectRun();
-    void begin();
+    void reset();
     void apply(const gossip::RunUpdate& update);
     void flush();
-    void present(const gossip::RunUpdate& moment);
+    void onMomentChanged(const gossip::RunUpdate& moment);
     void retranslate();
     void sizeColumns();
 
@@ -74,13 +75,13 @@ private:
     WorkerPanel* m_panel = nullptr;
     QTableView* m_table = nullptr;
     QTableView* m_log = nullptr;
-    WhyPanel* m_why = nullptr;
+    InsightPanel* m_insights = nullptr;
     TimeAxis* m_axis;
     LossChart* m_loss = nullptr;
     TrafficChart* m_traffic = nullptr;
-    InstrumentPanel* m_instruments = nullptr;
-    gossip::RunUpdate m_pending;  ///< newest status with all records since the last flush
-    QTimer m_flushSoon;
+    DiagnosticsPanel* m_diagnostics = nullptr;
+    gossip::RunUpdate m_pending;  ///< The latest status and all records since the last flush().
+    QTimer m_flushTimer;
     int m_selected = -1;
 };
 

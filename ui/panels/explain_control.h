@@ -5,7 +5,7 @@
 
 namespace gossip::ui {
 
-/// Gives a control its name for screen readers and its sentences for tool tip and "What's this?".
+/// Sets a control's accessible name, and uses \p text as its tooltip and "What's This?" help.
 inline void explainControl(QWidget* control, const QString& name, const QString& text)
 {
     control->setAccessibleName(name);

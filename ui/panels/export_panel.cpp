@@ -42,16 +42,16 @@ namespace {
 
 bool copyTable(QFile& from, QFile& to)
 {
-    constexpr qint64 kPiece = 1 << 20;
-    bool written = to.write(csvStart()) >= 0;
+    constexpr qint64 kChunkBytes = 1 << 20;
+    bool written = to.write(csvByteOrderMark()) >= 0;
     while (written && !from.atEnd()) {
-        const QByteArray piece = from.read(kPiece);
-        written = !piece.isEmpty() && to.write(piece) == piece.size();
+        const QByteArray chunk = from.read(kChunkBytes);
+        written = !chunk.isEmpty() && to.write(chunk) == chunk.size();
     }
     return written && to.flush();
 }
 
-/// Copies every CSV file and the scenario; the sentence of what went wrong, or nothing.
+/// Copies all CSV files and the scenario. Returns an error message, or an empty string on success.
 QString copyCsv(const QString& from, const QString& to)
 {
     if (QDir(to).exists() && !QDir(to).isEmpty()) {
@@ -73,32 +73,32 @@ QString copyCsv(const QString& from, const QString& to)
             return ExportPanel::tr("%1 cannot be written: %2.").arg(name, failed.errorString());
         }
     }
-    // With it the folder says what the tables come from, and opens as a run.
-    QString why;
-    const std::optional<gossip::Scenario> scenario = readScenario(from, &why);
-    return scenario && writeScenario(*scenario, to + QLatin1String("/scenario.json"), &why) ? QString() : why;
+    // The scenario records where the tables come from and lets the folder be opened as a run.
+    QString error;
+    const std::optional<gossip::Scenario> scenario = readScenario(from, &error);
+    return scenario && writeScenario(*scenario, to + QLatin1String("/scenario.json"), &error) ? QString() : error;
 }
 
-/// Puts a chosen threshold into the model that a file holds.
-gossip::Result<void> keep(const gossip::InspectionRule& rule, const std::string& path)
+/// Writes the good class and the threshold into a model file. Does nothing if the rule has no good class.
+gossip::Result<void> writeInspectionRule(const gossip::InspectionRule& rule, const std::string& path)
 {
     return rule.goodClass.empty() ? gossip::Result<void>() : gossip::ModelFile::setInspection(path, rule);
 }
 
-/// \p folder, or one beside it that holds no such pictures yet.
-QString folderWithout(const QString& suffix, const QString& folder)
+/// Returns \p folder or, if it already holds files with this suffix, a numbered sibling that does not.
+QString unusedExportFolder(const QString& suffix, const QString& folder)
 {
-    QString free = folder;
-    for (int n = 2; !QDir(free).entryList({QLatin1String("*.") + suffix}, QDir::Files).isEmpty(); ++n) {
-        free = QStringLiteral("%1-%2").arg(folder).arg(n);
+    QString candidate = folder;
+    for (int n = 2; !QDir(candidate).entryList({QLatin1String("*.") + suffix}, QDir::Files).isEmpty(); ++n) {
+        candidate = QStringLiteral("%1-%2").arg(folder).arg(n);
     }
-    return free;
+    return candidate;
 }
 
 }  // namespace
 
-/// The charts of the run, whatever the window's own show meanwhile: another scenario, or a short stretch of time. They
-/// are only drawn into files.
+/// Off-screen charts of the whole run, used only for export. The visible charts may meanwhile show another scenario or
+/// a zoomed time range.
 struct ExportPanel::Charts {
     TimeAxis axis;
     AccuracyChart accuracy{&axis};
@@ -114,33 +114,33 @@ ExportPanel::ExportPanel(RunSession* run, QWidget* parent)
       m_modelLabel(new QLabel(this)),
       m_model(new QComboBox(this)),
       m_evaluate(new QPushButton(this)),
-      m_onnx(new QPushButton(this)),
-      m_figures(new QPushButton(this)),
-      m_pictures(new QPushButton(this)),
-      m_figureKinds(new QMenu(this)),
-      m_pictureKinds(new QMenu(this)),
+      m_exportModelButton(new QPushButton(this)),
+      m_metricsButton(new QPushButton(this)),
+      m_chartsButton(new QPushButton(this)),
+      m_metricsMenu(new QMenu(this)),
+      m_chartsMenu(new QMenu(this)),
       m_folder(new QPushButton(this)),
       m_progress(new QProgressBar(this)),
-      m_said(new QLabel(this))
+      m_status(new QLabel(this))
 {
-    const std::pair<QWidget*, const char*> names[] = {{m_model, "exportModelChoice"}, {m_evaluate, "evaluateNow"},
-                                                      {m_onnx, "exportOnnx"},         {m_figures, "exportFigures"},
-                                                      {m_pictures, "exportCharts"},   {m_folder, "openFolder"}};
+    const std::pair<QWidget*, const char*> names[] = {
+        {m_model, "exportModelChoice"},     {m_evaluate, "evaluateNow"},      {m_exportModelButton, "exportOnnx"},
+        {m_metricsButton, "exportFigures"}, {m_chartsButton, "exportCharts"}, {m_folder, "openFolder"}};
     for (const auto& [widget, name] : names) {
         widget->setObjectName(QLatin1String(name));
     }
     makeLayout();
     connect(m_evaluate, &QPushButton::clicked, this, &ExportPanel::evaluateNow);
-    connect(m_onnx, &QPushButton::clicked, this, &ExportPanel::askOnnx);
+    connect(m_exportModelButton, &QPushButton::clicked, this, &ExportPanel::promptModelExport);
     connect(m_model, &QComboBox::currentIndexChanged, this, &ExportPanel::refresh);
-    m_figures->setMenu(m_figureKinds);
-    m_pictures->setMenu(m_pictureKinds);
+    m_metricsButton->setMenu(m_metricsMenu);
+    m_chartsButton->setMenu(m_chartsMenu);
     connect(m_folder, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_run->folder())); });
     connect(&m_job, &BackgroundJob::busyChanged, this, &ExportPanel::refresh);
-    connect(m_run, &RunSession::started, m_said, &QLabel::clear);  // it was about another run
-    connect(m_run, &RunSession::ended, m_said, &QLabel::clear);    // about a model that has learnt more since
-    connect(m_run, &RunSession::started, this, &ExportPanel::beginCharts);
+    connect(m_run, &RunSession::started, m_status, &QLabel::clear);  // The status referred to another run.
+    connect(m_run, &RunSession::ended, m_status, &QLabel::clear);    // The model has been trained further since.
+    connect(m_run, &RunSession::started, this, &ExportPanel::resetCharts);
     connect(m_run, &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
         if (m_charts) {
             std::for_each(m_charts->all.begin(), m_charts->all.end(), [&](TimeChart* chart) { chart->apply(update); });
@@ -152,7 +152,7 @@ ExportPanel::ExportPanel(RunSession* run, QWidget* parent)
 
 ExportPanel::~ExportPanel() = default;
 
-void ExportPanel::beginCharts()
+void ExportPanel::resetCharts()
 {
     if (!m_charts) {
         m_charts = std::make_unique<Charts>();
@@ -170,52 +170,52 @@ void ExportPanel::makeLayout()
     m_progress->setRange(0, 0);
     m_progress->setFixedWidth(120);
     m_progress->setTextVisible(false);
-    m_said->setWordWrap(true);
-    m_said->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_status->setWordWrap(true);
+    m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_modelLabel->setBuddy(m_model);
     m_model->setMinimumWidth(130);
     auto* row = new QHBoxLayout;
     row->setSpacing(6);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_modelLabel, m_model, m_evaluate, m_onnx}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_modelLabel, m_model, m_evaluate, m_exportModelButton}) {
         row->addWidget(part);
     }
     row->addSpacing(8);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_figures, m_pictures, m_folder}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_metricsButton, m_chartsButton, m_folder}) {
         row->addWidget(part);
     }
     row->addStretch();
-    auto* news = new QHBoxLayout;
-    news->addWidget(m_progress);
-    news->addWidget(m_said, 1);
+    auto* statusRow = new QHBoxLayout;
+    statusRow->addWidget(m_progress);
+    statusRow->addWidget(m_status, 1);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addLayout(row);
-    column->addLayout(news);
+    column->addLayout(statusRow);
 }
 
 void ExportPanel::refresh()
 {
-    fillModels();  // what can be done depends on which is chosen
-    // A button that is disabled while it works would hand the keyboard to whatever comes next, a price for instance.
+    fillModels();  // The available actions depend on the chosen model.
+    // Disabling the focused button would pass the focus to the next widget, such as a price field.
     QWidget* const focused = QApplication::focusWidget();
     if (m_job.isBusy() && focused != nullptr && isAncestorOf(focused)) {
         m_focused = focused;
         setFocus();
     }
     const bool hasRun = m_run->hasRun() && !m_job.isBusy();
-    const bool hasModels = m_run->live() != nullptr && !m_job.isBusy();
+    const bool hasModels = m_run->engineRun() != nullptr && !m_job.isBusy();
     const bool trains = m_run->scenario().workload == gossip::Workload::training;
     const bool hasFolder = hasRun && !m_run->folder().isEmpty();
-    for (QWidget* part : std::initializer_list<QWidget*>{m_modelLabel, m_model, m_evaluate, m_onnx}) {
+    for (QWidget* part : std::initializer_list<QWidget*>{m_modelLabel, m_model, m_evaluate, m_exportModelButton}) {
         part->setVisible(trains);
     }
     m_model->setEnabled(hasModels || (hasRun && m_model->count() > 1));
-    // The best so far is known by its evaluation.
+    // The best model so far has already been evaluated.
     m_evaluate->setEnabled(hasModels && chosenModel().worker != gossip::ModelChoice::kBest);
-    m_onnx->setEnabled(hasModels || (hasRun && !modelFile().isEmpty()));
-    m_figures->setEnabled(hasFolder);
+    m_exportModelButton->setEnabled(hasModels || (hasRun && !modelFile().isEmpty()));
+    m_metricsButton->setEnabled(hasFolder);
     m_folder->setEnabled(hasFolder);
-    m_pictures->setEnabled(hasRun && m_charts);
+    m_chartsButton->setEnabled(hasRun && m_charts);
     m_progress->setVisible(m_job.isBusy());
     if (!m_job.isBusy() && m_focused && hasFocus()) {
         std::exchange(m_focused, nullptr)->setFocus();
@@ -224,7 +224,7 @@ void ExportPanel::refresh()
 
 QString ExportPanel::modelFile() const
 {
-    return m_run->live() == nullptr && !m_run->folder().isEmpty()
+    return m_run->engineRun() == nullptr && !m_run->folder().isEmpty()
                ? QString::fromStdString(gossip::modelFileIn(m_run->folder().toStdString(), chosenModel()))
                : QString();
 }
@@ -237,8 +237,8 @@ gossip::ModelChoice ExportPanel::chosenModel() const
 void ExportPanel::fillModels()
 {
     const gossip::Scenario& scenario = m_run->scenario();
-    const bool ofFolder = m_run->hasRun() && m_run->live() == nullptr;  // it keeps no single worker's
-    const int workers = ofFolder ? 0 : gossip::workersInForce(scenario);
+    const bool ofFolder = m_run->hasRun() && m_run->engineRun() == nullptr;  // A run folder holds no local models.
+    const int workers = ofFolder ? 0 : gossip::effectiveWorkerCount(scenario);
     const int chosen = std::max(0, m_model->currentIndex());
     QStringList names{tr("Mean model")};
     if (!ofFolder || QFileInfo::exists(m_run->folder() + QLatin1String("/best.onnx"))) {
@@ -255,7 +255,7 @@ void ExportPanel::fillModels()
     if (names == shown) {
         return;
     }
-    const QSignalBlocker quiet(m_model);
+    const QSignalBlocker blocker(m_model);
     m_model->clear();
     for (int i = 0; i < int(names.size()); ++i) {
         const int other = i == 0 ? gossip::ModelChoice::kOutput : gossip::ModelChoice::kBest;
@@ -264,79 +264,81 @@ void ExportPanel::fillModels()
     m_model->setCurrentIndex(std::min(chosen, m_model->count() - 1));
 }
 
-QString ExportPanel::said() const
+QString ExportPanel::statusText() const
 {
-    return m_said->text();
+    return m_status->text();
 }
 
-void ExportPanel::say(const QString& sentence, bool wentWell)
+void ExportPanel::showStatus(const QString& message, bool success)
 {
-    m_said->setText(sentence);
-    setRole(m_said, wentWell ? QStringLiteral("muted") : QStringLiteral("error"));
+    m_status->setText(message);
+    setRole(m_status, success ? QStringLiteral("muted") : QStringLiteral("error"));
 }
 
-void ExportPanel::run(const QString& sentence, BackgroundJob::Work work)
+void ExportPanel::startJob(const QString& message, BackgroundJob::Work work)
 {
-    say(sentence, true);
+    showStatus(message, true);
     if (!m_job.start(std::move(work))) {
-        say(tr("Something else is still being written. Try again in a moment."), false);
+        showStatus(tr("Something else is still being written. Try again in a moment."), false);
     }
 }
 
-void ExportPanel::offerModel()
+void ExportPanel::focusExportButton()
 {
-    m_onnx->setFocus(Qt::ShortcutFocusReason);
+    m_exportModelButton->setFocus(Qt::ShortcutFocusReason);
 }
 
 void ExportPanel::evaluateNow()
 {
-    const std::shared_ptr<gossip::Run> watched = m_run->live();
+    const std::shared_ptr<gossip::Run> watched = m_run->engineRun();
     if (!watched) {
         return;
     }
     const gossip::ModelChoice choice = chosenModel();
     const QString name = m_model->currentText();
-    run(tr("%1 is being tried on all that is held back …").arg(name),
-        [this, watched, choice, name]() -> BackgroundJob::Outcome {
-            auto evaluation = watched->evaluate(choice, {.probabilities = true});
-            return [this, evaluation = std::move(evaluation), choice, name] {
-                if (!evaluation) {
-                    return say(engineText(evaluation.error()), false);
-                }
-                say(tr("%1 gets %2 of all %3 tests right.")
-                        .arg(name, percentText(evaluation->accuracy),
-                             QLocale().toString(qulonglong(picturesIn(evaluation->confusion)))),
-                    true);
-                Q_EMIT evaluated(*evaluation, choice.worker);
-            };
-        });
+    startJob(tr("%1 is being tried on all that is held back …").arg(name),
+             [this, watched, choice, name]() -> BackgroundJob::Completion {
+                 auto evaluation = watched->evaluate(choice, {.probabilities = true});
+                 return [this, evaluation = std::move(evaluation), choice, name] {
+                     if (!evaluation) {
+                         return showStatus(engineText(evaluation.error()), false);
+                     }
+                     showStatus(tr("%1 gets %2 of all %3 tests right.")
+                                    .arg(name, percentText(evaluation->accuracy),
+                                         QLocale().toString(qulonglong(totalImageCount(evaluation->confusion)))),
+                                true);
+                     Q_EMIT evaluated(*evaluation, choice.worker);
+                 };
+             });
 }
 
-void ExportPanel::exportOnnx(const QString& path)
+void ExportPanel::exportModel(const QString& path)
 {
-    const std::shared_ptr<gossip::Run> watched = m_run->live();
+    const std::shared_ptr<gossip::Run> watched = m_run->engineRun();
     if (!watched) {
         return copyModel(path);
     }
     const gossip::ModelChoice choice = chosenModel();
     const std::string target = QDir::toNativeSeparators(path).toStdString();
-    const gossip::InspectionRule rule = m_rule ? m_rule() : gossip::InspectionRule();
-    run(tr("The model is being written …"), [this, watched, choice, rule, target, path]() -> BackgroundJob::Outcome {
-        gossip::Result<void> written = watched->exportModel(target, choice);
-        if (written && path.endsWith(QLatin1String(".onnx"))) {
-            written = keep(rule, target);
-        }
-        return [this, written, path] {
-            say(written ? tr("The model is in %1.").arg(QDir::toNativeSeparators(path)) : engineText(written.error()),
-                bool(written));
-        };
-    });
+    const gossip::InspectionRule rule = m_ruleProvider ? m_ruleProvider() : gossip::InspectionRule();
+    startJob(tr("The model is being written …"),
+             [this, watched, choice, rule, target, path]() -> BackgroundJob::Completion {
+                 gossip::Result<void> written = watched->exportModel(target, choice);
+                 if (written && path.endsWith(QLatin1String(".onnx"))) {
+                     written = writeInspectionRule(rule, target);
+                 }
+                 return [this, written, path] {
+                     showStatus(written ? tr("The model is in %1.").arg(QDir::toNativeSeparators(path))
+                                        : engineText(written.error()),
+                                bool(written));
+                 };
+             });
 }
 
 void ExportPanel::copyModel(const QString& path)
 {
-    const gossip::InspectionRule rule = m_rule ? m_rule() : gossip::InspectionRule();
-    run(tr("The model is being written …"), [this, from = modelFile(), rule, path]() -> BackgroundJob::Outcome {
+    const gossip::InspectionRule rule = m_ruleProvider ? m_ruleProvider() : gossip::InspectionRule();
+    startJob(tr("The model is being written …"), [this, from = modelFile(), rule, path]() -> BackgroundJob::Completion {
         const bool isOnnx = path.endsWith(QLatin1String(".onnx"));
         QFile file(from);
         QSaveFile target(path);
@@ -344,13 +346,14 @@ void ExportPanel::copyModel(const QString& path)
                                           target.write(file.readAll()) == file.size() && target.commit()
                                     : bool(gossip::ModelFile::convert(from.toStdString(), path.toStdString()));
         if (written && isOnnx) {
-            (void)keep(rule, path.toStdString());  // refused by those of old versions only, which have no threshold
+            // Fails only for files of older versions, which have no threshold.
+            (void)writeInspectionRule(rule, path.toStdString());
         }
         return [this, written, path] {
             const QString shown = QDir::toNativeSeparators(path);
-            say(written ? tr("The model is in %1.").arg(shown)
-                        : tr("%1 cannot be written. Choose a folder that you may write to.").arg(shown),
-                written);
+            showStatus(written ? tr("The model is in %1.").arg(shown)
+                               : tr("%1 cannot be written. Choose a folder that you may write to.").arg(shown),
+                       written);
         };
     });
 }
@@ -358,11 +361,11 @@ void ExportPanel::copyModel(const QString& path)
 void ExportPanel::exportCsv(const QString& folder)
 {
     const QString from = m_run->folder();
-    run(tr("The figures are being copied …"), [this, from, folder]() -> BackgroundJob::Outcome {
-        const QString why = copyCsv(from, folder);
-        return [this, why, folder] {
-            say(why.isEmpty() ? tr("The figures are in %1.").arg(QDir::toNativeSeparators(folder)) : why,
-                why.isEmpty());
+    startJob(tr("The figures are being copied …"), [this, from, folder]() -> BackgroundJob::Completion {
+        const QString error = copyCsv(from, folder);
+        return [this, error, folder] {
+            showStatus(error.isEmpty() ? tr("The figures are in %1.").arg(QDir::toNativeSeparators(folder)) : error,
+                       error.isEmpty());
         };
     });
 }
@@ -370,17 +373,17 @@ void ExportPanel::exportCsv(const QString& folder)
 void ExportPanel::exportFile(const QString& path)
 {
     const std::string from = m_run->folder().toStdString();
-    run(tr("The file is being written …"), [this, from, path]() -> BackgroundJob::Outcome {
+    startJob(tr("The file is being written …"), [this, from, path]() -> BackgroundJob::Completion {
         const auto written = gossip::exportFolder(from, path.toStdString());
         return [this, written, path] {
             if (!written) {
-                return say(engineText(written.error()), false);
+                return showStatus(engineText(written.error()), false);
             }
-            QString sentence = tr("All is in %1.").arg(QDir::toNativeSeparators(path));
-            for (const gossip::Message& note : *written) {
-                sentence += QLatin1Char(' ') + engineText(note);
+            QString message = tr("All is in %1.").arg(QDir::toNativeSeparators(path));
+            for (const gossip::LocalizedText& note : *written) {
+                message += QLatin1Char(' ') + engineText(note);
             }
-            say(sentence, true);
+            showStatus(message, true);
         };
     });
 }
@@ -390,25 +393,25 @@ void ExportPanel::exportCharts(const QString& wanted, const QString& suffix)
     if (!m_charts) {
         return;
     }
-    const QString folder = folderWithout(suffix, wanted);
+    const QString folder = unusedExportFolder(suffix, wanted);
     if (!QDir().mkpath(folder)) {
-        return say(
+        return showStatus(
             tr("The folder %1 cannot be made. Choose one that you may write to.").arg(QDir::toNativeSeparators(folder)),
             false);
     }
-    // Charts are widgets: they can only be painted here. That takes tens of milliseconds each.
+    // Charts are widgets and can only be painted on the GUI thread. Each takes tens of milliseconds.
     for (TimeChart* chart : m_charts->all) {
-        const QString path = QStringLiteral("%1/%2.%3").arg(folder, fileName(chart->name()), suffix);
+        const QString path = QStringLiteral("%1/%2.%3").arg(folder, fileNameFromTitle(chart->name()), suffix);
         const bool written = suffix == QLatin1String("svg")   ? chart->saveSvg(path)
                              : suffix == QLatin1String("pdf") ? chart->savePdf(path)
                                                               : chart->savePng(path);
         if (!written) {
-            return say(
+            return showStatus(
                 tr("%1 cannot be written. Choose a folder that you may write to.").arg(QDir::toNativeSeparators(path)),
                 false);
         }
     }
-    say(tr("The charts are in %1.").arg(QDir::toNativeSeparators(folder)), true);
+    showStatus(tr("The charts are in %1.").arg(QDir::toNativeSeparators(folder)), true);
 }
 
 }  // namespace gossip::ui

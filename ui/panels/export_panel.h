@@ -24,34 +24,37 @@ namespace gossip::ui {
 
 class RunSession;
 
-/// Which model to look at or take away, and what else can be taken out of a run: figures, charts, the run folder.
-/// Everything that may last runs on another thread and says in plain words how it went.
+/// Lets the user choose a model to evaluate or export, export the run's metrics and charts, and open the run folder.
+/// Long operations run on a background thread and report their outcome in a status label.
 class ExportPanel : public QWidget {
     Q_OBJECT
 public:
     explicit ExportPanel(RunSession* run, QWidget* parent = nullptr);
     ~ExportPanel() override;
 
-    /// Tells the good class and the threshold that go with exported models; no class: those of the run.
-    void setRule(std::function<gossip::InspectionRule()> rule) { m_rule = std::move(rule); }
-    void refresh();                      ///< follows the run
-    [[nodiscard]] QString said() const;  ///< how the last export or evaluation went
+    /// Sets the callback that supplies the good class and the threshold for exported models. If it returns no class,
+    /// the run's own rule is kept.
+    void setRuleProvider(std::function<gossip::InspectionRule()> rule) { m_ruleProvider = std::move(rule); }
+    void refresh();                            ///< Updates the controls for the current state of the run.
+    [[nodiscard]] QString statusText() const;  ///< The outcome of the last export or evaluation.
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
 
 public Q_SLOTS:
-    void offerModel();  ///< the keyboard goes to the button that exports it
+    void focusExportButton();  ///< Gives the keyboard focus to the "Export model" button.
     void evaluateNow();
-    /// As ONNX or safetensors, by the path's ending.
-    void exportOnnx(const QString& path);
+    /// Exports the chosen model as ONNX or safetensors, depending on the file extension.
+    void exportModel(const QString& path);
     void exportCsv(const QString& folder);
-    /// Any other file that a run folder can become (gossip/run_export.h).
+    /// Exports the run folder in any other format that gossip::exportFolder() supports.
     void exportFile(const QString& path);
-    /// The run's charts as pictures. Where \p folder has such pictures, they go into one beside it.
-    /// \param suffix  "png", "svg" or "pdf"
+    /// Saves the run's charts as image files. If \p folder already holds files of this type, a numbered sibling folder
+    /// is used.
+    /// \param suffix "png", "svg" or "pdf".
     void exportCharts(const QString& folder, const QString& suffix);
 
 Q_SIGNALS:
-    /// \param worker  -1: the mean model
+    /// Emitted when evaluateNow() has succeeded.
+    /// \param worker The evaluated worker, or -1 for the averaged model.
     void evaluated(const gossip::Evaluation& evaluation, int worker);
 
 protected:
@@ -60,38 +63,38 @@ protected:
 private:
     struct Charts;
     void makeLayout();
-    void beginCharts();
+    void resetCharts();
     void retranslate();
     void makeMenus();
-    /// A name for a file from what it shows.
-    [[nodiscard]] static QString fileName(const QString& title);
+    /// Turns a title into a file name of letters, digits and hyphens.
+    [[nodiscard]] static QString fileNameFromTitle(const QString& title);
     void fillModels();
     [[nodiscard]] gossip::ModelChoice chosenModel() const;
-    [[nodiscard]] QString modelFile() const;  ///< that an opened folder holds; empty: none
-    void askOnnx();
-    /// \param kind  filter of the dialog, "Excel (*.xlsx)"
-    void askFile(const QString& kind);
+    [[nodiscard]] QString modelFile() const;  ///< The chosen model's file in an opened run folder, or empty.
+    void promptModelExport();
+    /// \param kind The file dialog's filter, for example "Excel (*.xlsx)".
+    void promptFileExport(const QString& kind);
     void copyModel(const QString& path);
-    void askCsv();
-    void askCharts(const QString& suffix);
-    void say(const QString& sentence, bool wentWell);
-    void run(const QString& sentence, BackgroundJob::Work work);
+    void promptCsvExport();
+    void promptChartExport(const QString& suffix);
+    void showStatus(const QString& message, bool success);
+    void startJob(const QString& message, BackgroundJob::Work work);
 
     RunSession* m_run;
-    std::function<gossip::InspectionRule()> m_rule;
-    std::unique_ptr<Charts> m_charts;  ///< null until a run has begun
+    std::function<gossip::InspectionRule()> m_ruleProvider;
+    std::unique_ptr<Charts> m_charts;  ///< Null until a run has started.
     QLabel* m_modelLabel;
     QComboBox* m_model;
     QPushButton* m_evaluate;
-    QPushButton* m_onnx;
-    QPushButton* m_figures;
-    QPushButton* m_pictures;
-    QMenu* m_figureKinds;
-    QMenu* m_pictureKinds;
+    QPushButton* m_exportModelButton;
+    QPushButton* m_metricsButton;
+    QPushButton* m_chartsButton;
+    QMenu* m_metricsMenu;
+    QMenu* m_chartsMenu;
     QPushButton* m_folder;
     QProgressBar* m_progress;
-    QLabel* m_said;
-    QPointer<QWidget> m_focused;  ///< gets the keyboard back when the job is done
+    QLabel* m_status;
+    QPointer<QWidget> m_focused;  ///< Gets the focus back when the job is done.
     BackgroundJob m_job;
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the export panel says, offers and asks.
+// The texts, menus and file dialogs of ExportPanel.
 #include "ui/panels/export_panel.h"
 
 #include "ui/bridge/run_session.h"
@@ -19,37 +19,38 @@
 
 namespace gossip::ui {
 
-QString ExportPanel::fileName(const QString& title)
+QString ExportPanel::fileNameFromTitle(const QString& title)
 {
     QString name;
-    for (const QChar sign : title) {
-        name += sign.isLetterOrNumber() ? sign : QLatin1Char(' ');
+    for (const QChar character : title) {
+        name += character.isLetterOrNumber() ? character : QLatin1Char(' ');
     }
     return name.simplified().replace(QLatin1Char(' '), QLatin1Char('-'));
 }
 
-void ExportPanel::askOnnx()
+void ExportPanel::promptModelExport()
 {
-    const QString of = m_model->currentIndex() > 0 ? QLatin1Char(' ') + m_model->currentText() : QString();
-    const QString name = fileName(QString::fromStdString(m_run->scenario().name) + of) + QStringLiteral(".onnx");
+    const QString modelSuffix = m_model->currentIndex() > 0 ? QLatin1Char(' ') + m_model->currentText() : QString();
+    const QString name =
+        fileNameFromTitle(QString::fromStdString(m_run->scenario().name) + modelSuffix) + QStringLiteral(".onnx");
     const QString path = askWhereToSave(this, tr("Export the model"), QDir::home().filePath(name),
                                         tr("ONNX model (*.onnx)") + QLatin1String(";;safetensors (*.safetensors)"));
     if (!path.isEmpty()) {
-        exportOnnx(path);
+        exportModel(path);
     }
 }
 
-void ExportPanel::askFile(const QString& kind)
+void ExportPanel::promptFileExport(const QString& kind)
 {
     const QString ending = kind.section(QLatin1Char('*'), 1).chopped(1);
-    const QString name = fileName(QString::fromStdString(m_run->scenario().name)) + ending;
+    const QString name = fileNameFromTitle(QString::fromStdString(m_run->scenario().name)) + ending;
     const QString path = askWhereToSave(this, tr("Export the figures"), QDir::home().filePath(name), kind);
     if (!path.isEmpty()) {
         exportFile(path);
     }
 }
 
-void ExportPanel::askCsv()
+void ExportPanel::promptCsvExport()
 {
     const QString parent = QFileDialog::getExistingDirectory(this, tr("Where to put the figures"), QDir::homePath());
     if (!parent.isEmpty()) {
@@ -57,32 +58,32 @@ void ExportPanel::askCsv()
     }
 }
 
-void ExportPanel::askCharts(const QString& suffix)
+void ExportPanel::promptChartExport(const QString& suffix)
 {
     const QString folder = QFileDialog::getExistingDirectory(this, tr("Where to put the charts"), QDir::homePath());
-    if (!folder.isEmpty()) {  // a folder of the run's own, so that no other run's charts are lost
+    if (!folder.isEmpty()) {  // Use a subfolder per run, so that other runs' charts are not overwritten.
         exportCharts(QDir(folder).filePath(QFileInfo(m_run->folder()).fileName() + QStringLiteral("-charts")), suffix);
     }
 }
 
-/// What they offer, in the language of now.
+/// Rebuilds the export menus in the current language.
 void ExportPanel::makeMenus()
 {
-    m_figureKinds->clear();
+    m_metricsMenu->clear();
     const std::pair<QString, QString> kinds[] = {
         {tr("Excel workbook…"), QStringLiteral("Excel (*.xlsx)")},
         {tr("TensorBoard…"), QStringLiteral("TensorBoard (*.tfevents)")},
         {tr("Who waited for whom (Perfetto)…"), QStringLiteral("Perfetto (*.json)")}};
     for (const auto& [text, kind] : kinds) {
-        m_figureKinds->addAction(text, this, [this, filter = kind] { askFile(filter); });
+        m_metricsMenu->addAction(text, this, [this, filter = kind] { promptFileExport(filter); });
     }
-    m_figureKinds->addAction(tr("CSV files…"), this, &ExportPanel::askCsv);
-    m_figureKinds->addSeparator();
-    addCsvChoice(*m_figureKinds);
-    m_pictureKinds->clear();
+    m_metricsMenu->addAction(tr("CSV files…"), this, &ExportPanel::promptCsvExport);
+    m_metricsMenu->addSeparator();
+    addCsvBomAction(*m_metricsMenu);
+    m_chartsMenu->clear();
     for (const char* suffix : {"png", "svg", "pdf"}) {
         const QString name = QString::fromLatin1(suffix);
-        m_pictureKinds->addAction(tr("All as %1…").arg(name.toUpper()), this, [this, name] { askCharts(name); });
+        m_chartsMenu->addAction(tr("All as %1…").arg(name.toUpper()), this, [this, name] { promptChartExport(name); });
     }
 }
 
@@ -92,11 +93,11 @@ void ExportPanel::retranslate()
     m_modelLabel->setText(tr("Model:"));
     m_evaluate->setText(tr("Evaluate now"));
     m_evaluate->setToolTip(tr("Tests the model on all that is held back for it, while the run goes on too"));
-    m_onnx->setText(tr("Export model…"));
-    m_figures->setText(tr("Figures"));
-    m_pictures->setText(tr("Charts"));
+    m_exportModelButton->setText(tr("Export model…"));
+    m_metricsButton->setText(tr("Figures"));
+    m_chartsButton->setText(tr("Charts"));
     m_folder->setText(tr("Open run folder"));
-    m_said->clear();  // said in another language
+    m_status->clear();  // The status is in the previous language.
     m_model->setAccessibleName(tr("Model to evaluate or export"));
     m_progress->setAccessibleName(tr("Work in progress"));
     fillModels();

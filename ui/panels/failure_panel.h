@@ -14,14 +14,14 @@ namespace gossip::ui {
 
 class RunSession;
 
-/// What went wrong with the last run, and what to try, a button each. Not there when nothing did.
+/// Explains why the last run failed and offers a button for each remedy. The panel is hidden if there was no failure.
 class FailurePanel : public QFrame {
     Q_OBJECT
 public:
     explicit FailurePanel(RunSession* run, QWidget* parent = nullptr);
 
 Q_SIGNALS:
-    void remedyWanted(const gossip::Remedy& remedy);
+    void remedyRequested(const gossip::Remedy& remedy);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -36,8 +36,8 @@ private:
     RunSession* m_run;
     std::vector<gossip::Remedy> m_remedies;
     QLabel* m_title;
-    QLabel* m_what;
-    QLabel* m_where;
+    QLabel* m_errorLabel;
+    QLabel* m_folderLabel;
     std::array<Row, 2> m_rows;
 };
 

@@ -30,20 +30,21 @@ namespace gossip::ui {
 
 namespace {
 
-using Type = gossip::FieldInfo::Type;
+using FormFieldType = gossip::FieldInfo::Type;
 
-constexpr Px kEditorWidth(130);  // px
-constexpr Px kWideWidth(304);    // px, for choices and texts
-constexpr Px kNarrowWidth(152);  // px, where there is little room
-constexpr Px kNarrowEditor(66);
-constexpr Px kNumberWidth(112);  // px, with its unit
-constexpr Px kSideWidth(78);     // px, unit or range
-constexpr Px kWordsWidth(460);   // px, at most
-constexpr Px kReset(26);
-constexpr Px kBrowseWidth(34);  // px
+constexpr Px kWideNumberEditWidth(130);
+constexpr Px kWideFieldWidth(304);    // For combo boxes and text fields.
+constexpr Px kNarrowFieldWidth(152);  // The same in the narrow layouts.
+constexpr Px kNarrowNumberEditWidth(66);
+constexpr Px kNumberColumnWidth(112);  // Includes the unit.
+constexpr Px kUnitLabelWidth(78);      // For the unit or the range.
+constexpr Px kMaxFieldLabelWidth(460);
+constexpr Px kResetButtonSize(26);
+constexpr Px kBrowseWidth(34);
 
-/// Has the keys of undo only while something typed can be undone; then they are about the scenario.
-class Entry : public QLineEdit {
+/// A line edit that handles the undo and redo shortcuts only while it has typing to undo or redo. Otherwise they apply
+/// to the scenario.
+class FormLineEdit : public QLineEdit {
 public:
     using QLineEdit::QLineEdit;
 
@@ -62,8 +63,9 @@ protected:
     }
 };
 
-/// Scrolling the page must not change choices that pass under the pointer. A text that is too long ends in dots.
-class CalmComboBox : public QComboBox {
+/// A combo box that ignores the mouse wheel unless it has focus, so that scrolling the page does not change it. Long
+/// text is elided.
+class FormComboBox : public QComboBox {
 public:
     using QComboBox::QComboBox;
 
@@ -99,52 +101,55 @@ QLabel* mutedLabel(QWidget* parent, bool wraps)
 
 }  // namespace
 
-FieldEditor::FieldEditor(const FormField& field, std::string defaultJson, QWidget* parent, FieldRoom room)
+FieldEditor::FieldEditor(const FormField& field, std::string defaultJson, QWidget* parent, FieldLayout fieldLayout)
     : QWidget(parent),
       m_field(field),
-      m_room(room),
+      m_fieldLayout(fieldLayout),
       m_default(std::move(defaultJson)),
       m_label(new QLabel(this)),
       m_help(mutedLabel(this, true)),
       m_range(mutedLabel(this, false)),
       m_unit(mutedLabel(this, false)),
-      m_refusal(new QLabel(this)),
+      m_error(new QLabel(this)),
       m_reset(new QPushButton(this))
 {
     setObjectName(QString::fromStdString(field.info.path));
-    m_refusal->setProperty("role", QStringLiteral("error"));
-    m_refusal->setWordWrap(true);
-    m_refusal->hide();
+    m_error->setProperty("role", QStringLiteral("error"));
+    m_error->setWordWrap(true);
+    m_error->hide();
     makeEditor();
     makeLayout();
     m_reset->setObjectName(QStringLiteral("reset"));
     connect(m_reset, &QPushButton::clicked, this, [this] { Q_EMIT edited(m_field.info.path, m_default); });
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FieldEditor::retranslate);  // text may have grown
+    // The text size may have changed.
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FieldEditor::retranslate);
     retranslate();
 }
 
 void FieldEditor::makeEditor()
 {
-    if (m_field.info.type == Type::choice) {
-        m_choice = new CalmComboBox(this);
+    if (m_field.info.type == FormFieldType::choice) {
+        m_choice = new FormComboBox(this);
         m_choice->setFocusPolicy(Qt::StrongFocus);
-        connect(m_choice, &QComboBox::activated, this,
-                [this](int index) { Q_EMIT edited(m_field.info.path, jsonOf(m_choice->itemData(index).toString())); });
-    } else if (m_field.info.type == Type::boolean) {
+        connect(m_choice, &QComboBox::activated, this, [this](int index) {
+            Q_EMIT edited(m_field.info.path, toJsonString(m_choice->itemData(index).toString()));
+        });
+    } else if (m_field.info.type == FormFieldType::boolean) {
         m_check = new QCheckBox(this);
         connect(m_check, &QCheckBox::clicked, this,
                 [this](bool on) { Q_EMIT edited(m_field.info.path, on ? "true" : "false"); });
     } else {
-        m_line = new Entry(this);
-        connect(m_line, &QLineEdit::editingFinished, this, &FieldEditor::commit);
+        m_lineEdit = new FormLineEdit(this);
+        connect(m_lineEdit, &QLineEdit::editingFinished, this, &FieldEditor::commit);
         if (m_field.isPath) {
-            makeBrowser();
+            makeBrowseButton();
         }
     }
 }
 
-/// What a person has may be a folder or one file, and the system's dialogs choose either one or the other.
-void FieldEditor::makeBrowser()
+/// Creates a browse button with two actions, because the data may be a folder or a single file and native dialogs
+/// select only one kind.
+void FieldEditor::makeBrowseButton()
 {
     m_browse = new QToolButton(this);
     m_browse->setObjectName(QStringLiteral("browse"));
@@ -153,37 +158,37 @@ void FieldEditor::makeBrowser()
     setRole(m_browse, "browse");
     auto* menu = new QMenu(m_browse);
     m_chooseFolder = menu->addAction(QString(), this, [this] {
-        adoptPath(QFileDialog::getExistingDirectory(this, m_chooseFolder->text(), m_line->text()));
+        submitPath(QFileDialog::getExistingDirectory(this, m_chooseFolder->text(), m_lineEdit->text()));
     });
     m_chooseFile = menu->addAction(QString(), this, [this] {
-        adoptPath(QFileDialog::getOpenFileName(this, m_chooseFile->text(), m_line->text(),
-                                               tr("Archives (*.tar.gz *.tgz *.tar);;All files (*)")));
+        submitPath(QFileDialog::getOpenFileName(this, m_chooseFile->text(), m_lineEdit->text(),
+                                                tr("Archives (*.tar.gz *.tgz *.tar);;All files (*)")));
     });
     m_browse->setMenu(menu);
 }
 
-void FieldEditor::adoptPath(const QString& path)
+void FieldEditor::submitPath(const QString& path)
 {
     if (!path.isEmpty()) {
-        Q_EMIT edited(m_field.info.path, jsonOf(path));
+        Q_EMIT edited(m_field.info.path, toJsonString(path));
     }
 }
 
 void FieldEditor::makeLayout()
 {
     m_reset->setProperty("role", QStringLiteral("quiet"));
-    m_reset->setIcon(signIcon(Sign::restore));
+    m_reset->setIcon(themedIcon(IconShape::restore));
     QSizePolicy keepsPlace = m_reset->sizePolicy();
     keepsPlace.setRetainSizeWhenHidden(true);
     m_reset->setSizePolicy(keepsPlace);
 
-    auto* explained = new QWidget(this);
-    auto* words = new QVBoxLayout(explained);
-    words->setContentsMargins(0, 0, 0, 0);
-    words->setSpacing(1);
-    words->addWidget(m_label);
-    words->addWidget(m_help);
-    words->addWidget(m_refusal);
+    auto* labelBox = new QWidget(this);
+    auto* labelColumn = new QVBoxLayout(labelBox);
+    labelColumn->setContentsMargins(0, 0, 0, 0);
+    labelColumn->setSpacing(1);
+    labelColumn->addWidget(m_label);
+    labelColumn->addWidget(m_help);
+    labelColumn->addWidget(m_error);
 
     auto* entry = new QHBoxLayout;
     entry->setSpacing(6);
@@ -192,27 +197,27 @@ void FieldEditor::makeLayout()
         entry->addWidget(m_browse);
     }
     m_range->setObjectName(QStringLiteral("range"));
-    const bool isNumber = m_line != nullptr && m_field.info.type != Type::text;
+    const bool isNumber = m_lineEdit != nullptr && m_field.info.type != FormFieldType::text;
     if (isNumber) {
         auto* side = new QVBoxLayout;
         side->setSpacing(0);
         side->addWidget(m_unit);
         side->addWidget(m_range);
-        entry->addLayout(side, 1);  // all the room there is, whatever range comes
+        entry->addLayout(side, 1);  // Takes all remaining space, so that any range text fits.
     } else {
         entry->addStretch();
     }
     m_unit->setVisible(isNumber);
-    m_range->setVisible(isNumber && m_room == FieldRoom::wide);
+    m_range->setVisible(isNumber && m_fieldLayout == FieldLayout::wide);
     auto* entryBox = new QWidget(this);
     entryBox->setLayout(entry);
     entry->setContentsMargins(0, 0, 0, 0);
 
-    const bool isWide = m_room == FieldRoom::wide;
+    const bool isWide = m_fieldLayout == FieldLayout::wide;
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, isWide ? 5 : 2, 0, isWide ? 5 : 2);
     row->setSpacing(isWide ? 10 : 4);
-    row->addWidget(explained, 1);
+    row->addWidget(labelBox, 1);
     const Qt::Alignment place = isWide ? Qt::AlignTop : Qt::AlignVCenter;
     row->addWidget(entryBox, 0, place);
     row->addWidget(m_reset, 0, place);
@@ -223,26 +228,26 @@ void FieldEditor::makeLayout()
     m_label->setBuddy(editor());
 }
 
-/// Widths that hold text, which may have grown.
+/// Updates the widths that depend on the text size.
 void FieldEditor::fitWidths()
 {
-    const bool isWide = m_room == FieldRoom::wide;
-    const int widest = (isWide ? kWideWidth : kNarrowWidth).whole();
+    const bool isWide = m_fieldLayout == FieldLayout::wide;
+    const int widest = (isWide ? kWideFieldWidth : kNarrowFieldWidth).rounded();
     if (m_choice != nullptr) {
         m_choice->setFixedWidth(widest);
-    } else if (m_line != nullptr) {
-        const bool isText = m_field.info.type == Type::text;
-        m_line->setFixedWidth((isText   ? widest
-                               : isWide ? kEditorWidth.whole()
-                                        : kNarrowEditor.whole()) -
-                              (m_browse != nullptr ? kBrowseWidth.whole() : 0));
+    } else if (m_lineEdit != nullptr) {
+        const bool isText = m_field.info.type == FormFieldType::text;
+        m_lineEdit->setFixedWidth((isText   ? widest
+                                   : isWide ? kWideNumberEditWidth.rounded()
+                                            : kNarrowNumberEditWidth.rounded()) -
+                                  (m_browse != nullptr ? kBrowseWidth.rounded() : 0));
     }
-    m_unit->setMinimumWidth(isWide ? kSideWidth.whole() : 0);
-    m_range->setMinimumWidth(kSideWidth.whole());
-    m_reset->setFixedSize(kReset.whole(), kReset.whole());
-    m_label->parentWidget()->setMaximumWidth(
-        kWordsWidth.whole());  // in a wide window the entry stays beside what it is about
-    const int entry = m_room == FieldRoom::numbers ? kNumberWidth.whole() : widest + (isWide ? 20 : 0);
+    m_unit->setMinimumWidth(isWide ? kUnitLabelWidth.rounded() : 0);
+    m_range->setMinimumWidth(kUnitLabelWidth.rounded());
+    m_reset->setFixedSize(kResetButtonSize.rounded(), kResetButtonSize.rounded());
+    // Keeps the input next to its label in a wide window.
+    m_label->parentWidget()->setMaximumWidth(kMaxFieldLabelWidth.rounded());
+    const int entry = m_fieldLayout == FieldLayout::numbers ? kNumberColumnWidth.rounded() : widest + (isWide ? 20 : 0);
     editor()->parentWidget()->setFixedWidth(entry);
 }
 
@@ -251,63 +256,65 @@ QWidget* FieldEditor::editor() const
     if (m_choice != nullptr) {
         return m_choice;
     }
-    return m_check != nullptr ? static_cast<QWidget*>(m_check) : m_line;
+    return m_check != nullptr ? static_cast<QWidget*>(m_check) : m_lineEdit;
 }
 
-QString FieldEditor::refusal() const
+QString FieldEditor::errorText() const
 {
-    return m_refusal->text();
+    return m_error->text();
 }
 
-QString FieldEditor::shown(double value) const
+QString FieldEditor::formatNumber(double value) const
 {
     QLocale locale;
     locale.setNumberOptions(QLocale::OmitGroupSeparator);
     const double scaled = m_field.percent ? value * 100.0 : value;
-    // Twelve digits: 0.07 · 100 must not show as 7.000000000000001.
+    // Limit to twelve digits, so that 0.07 · 100 does not appear as 7.000000000000001.
     return locale.toString(scaled, 'g', 12);
 }
 
 void FieldEditor::setValue(const std::string& json)
 {
     m_value = json;
-    m_refusal->clear();
-    m_refusal->hide();
-    const QJsonValue value = valueOfJson(json);
+    m_error->clear();
+    m_error->hide();
+    const QJsonValue value = parseJsonValue(json);
     if (m_choice != nullptr) {
-        m_choice->setPlaceholderText(QString::fromStdString(json));  // what a file says and nobody can choose here
+        // Shows a value from a file that is not among the choices.
+        m_choice->setPlaceholderText(QString::fromStdString(json));
         m_choice->setCurrentIndex(m_choice->findData(value.toString()));
     } else if (m_check != nullptr) {
         m_check->setChecked(value.toBool());
-    } else if (m_field.info.type == Type::text) {
-        m_line->setText(value.toString());
-    } else if (m_field.info.type == Type::integer && !m_field.percent) {
-        m_line->setText(QString::fromStdString(json));  // seeds exceed what a double holds
+    } else if (m_field.info.type == FormFieldType::text) {
+        m_lineEdit->setText(value.toString());
+    } else if (m_field.info.type == FormFieldType::integer && !m_field.percent) {
+        m_lineEdit->setText(QString::fromStdString(json));  // Seeds can exceed the precision of a double.
     } else if (value.isDouble()) {
-        m_line->setText(shown(value.toDouble()));
+        m_lineEdit->setText(formatNumber(value.toDouble()));
     } else {
-        m_line->setText(value.isString() ? value.toString()
-                                         : QString::fromStdString(json));  // several values, as in a file
+        m_lineEdit->setText(value.isString()
+                                ? value.toString()
+                                : QString::fromStdString(json));  // A compound value is shown as it appears in a file.
     }
-    if (m_line != nullptr) {
-        m_typed = m_line->text();
-        m_line->setCursorPosition(0);
+    if (m_lineEdit != nullptr) {
+        m_enteredText = m_lineEdit->text();
+        m_lineEdit->setCursorPosition(0);
     }
     m_reset->setVisible(json != m_default);
 }
 
-void FieldEditor::refuse(const QString& sentence)
+void FieldEditor::showError(const QString& message)
 {
-    m_refusal->setText(sentence);
-    m_refusal->show();
+    m_error->setText(message);
+    m_error->show();
     m_reset->show();
-    editor()->setAccessibleDescription(sentence);
+    editor()->setAccessibleDescription(message);
 }
 
 void FieldEditor::setDefault(const std::string& json)
 {
     m_default = json;
-    m_reset->setVisible(m_value != m_default || !m_refusal->text().isEmpty());
+    m_reset->setVisible(m_value != m_default || !m_error->text().isEmpty());
 }
 
 void FieldEditor::setRange(double minimum, double maximum)
@@ -319,24 +326,24 @@ void FieldEditor::setRange(double minimum, double maximum)
     }
 }
 
-void FieldEditor::enter(const QString& text)
+void FieldEditor::enterText(const QString& text)
 {
-    if (m_line != nullptr) {
-        m_line->setText(text);
+    if (m_lineEdit != nullptr) {
+        m_lineEdit->setText(text);
         commit();
     }
 }
 
 void FieldEditor::commit()
 {
-    if (m_line == nullptr || m_line->text() == m_typed) {
+    if (m_lineEdit == nullptr || m_lineEdit->text() == m_enteredText) {
         return;
     }
-    m_typed = m_line->text();
-    if (m_field.info.type == Type::text) {
-        Q_EMIT edited(m_field.info.path, jsonOf(m_line->text().trimmed()));
+    m_enteredText = m_lineEdit->text();
+    if (m_field.info.type == FormFieldType::text) {
+        Q_EMIT edited(m_field.info.path, toJsonString(m_lineEdit->text().trimmed()));
     } else {
-        commitNumber(m_line->text().normalized(QString::NormalizationForm_KC).trimmed());
+        commitNumber(m_lineEdit->text().normalized(QString::NormalizationForm_KC).trimmed());
     }
 }
 
@@ -353,20 +360,20 @@ void FieldEditor::commitNumber(const QString& text)
         value = QLocale::c().toDouble(plain.trimmed(), &readable);
     }
     const double scaled = m_field.percent ? value / 100.0 : value;
-    const bool whole = m_field.info.type != Type::integer || value == std::floor(value);
+    const bool whole = m_field.info.type != FormFieldType::integer || value == std::floor(value);
     if (!readable || !whole || scaled < m_field.info.minimum || scaled > m_field.info.maximum) {
         const QString label = engineText(m_field.info.label);
-        refuse(text.isEmpty() ? tr("%1 is empty; allowed is %2.").arg(label, rangeText(m_field))
-                              : tr("%1: allowed is %2 (entered: %3).").arg(label, rangeText(m_field), text));
+        showError(text.isEmpty() ? tr("%1 is empty; allowed is %2.").arg(label, rangeText(m_field))
+                                 : tr("%1: allowed is %2 (entered: %3).").arg(label, rangeText(m_field), text));
         return;
     }
-    const QString json =
-        m_field.info.type == Type::integer ? QString::number(qulonglong(value)) : QString::number(scaled, 'g', 15);
+    const QString json = m_field.info.type == FormFieldType::integer ? QString::number(qulonglong(value))
+                                                                     : QString::number(scaled, 'g', 15);
     Q_EMIT edited(m_field.info.path, json.toStdString());
 }
 
-/// From the least to the greatest value that is allowed.
-QString FieldEditor::range(const FormField& field)
+/// Formats the allowed minimum and maximum, such as "0–100".
+QString FieldEditor::boundsText(const FormField& field)
 {
     const auto text = [scale = field.percent ? 100.0 : 1.0](double value) {
         return QLocale().toString(scale * value, 'f', QLocale::FloatingPointShortest);
@@ -379,8 +386,8 @@ QString FieldEditor::rangeText(const FormField& field)
     const QString unit = field.percent             ? QStringLiteral(" %")
                          : field.info.unit.empty() ? QString()
                                                    : QLatin1Char(' ') + engineText(field.info.unit);
-    const QString whole = field.info.type == Type::integer ? tr("a whole number ") : QString();
-    return whole + range(field) + unit;
+    const QString whole = field.info.type == FormFieldType::integer ? tr("a whole number ") : QString();
+    return whole + boundsText(field) + unit;
 }
 
 void FieldEditor::retranslate()
@@ -391,11 +398,11 @@ void FieldEditor::retranslate()
     m_label->setText(label);
     m_help->setText(help);
     m_help->setFont(uiFont(12));
-    m_help->setVisible(!help.isEmpty() && m_room == FieldRoom::wide);
-    m_range->setText(range(m_field));
+    m_help->setVisible(!help.isEmpty() && m_fieldLayout == FieldLayout::wide);
+    m_range->setText(boundsText(m_field));
     m_range->setFont(uiFont(11));
     m_unit->setText(m_field.percent ? QStringLiteral("%") : engineText(m_field.info.unit));
-    m_unit->setVisible(m_line != nullptr && m_field.info.type != Type::text && !m_unit->text().isEmpty());
+    m_unit->setVisible(m_lineEdit != nullptr && m_field.info.type != FormFieldType::text && !m_unit->text().isEmpty());
     m_reset->setToolTip(tr("Back to the default"));
     m_reset->setAccessibleName(tr("%1: back to the default").arg(label));
     editor()->setAccessibleName(label);
@@ -418,7 +425,7 @@ void FieldEditor::retranslate()
     }
     m_choice->setEnabled(m_choice->count() > 1);
     if (!m_value.empty()) {
-        m_choice->setCurrentIndex(m_choice->findData(valueOfJson(m_value).toString()));
+        m_choice->setCurrentIndex(m_choice->findData(parseJsonValue(m_value).toString()));
     }
 }
 

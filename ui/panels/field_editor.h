@@ -17,38 +17,39 @@ class QToolButton;
 
 namespace gossip::ui {
 
-/// How much room a line has.
-enum class FieldRoom {
+/// The layout of a form row, depending on the available width.
+enum class FieldLayout {
     wide,
-    narrow,  ///< beside other things: help and range stand in the tool tip only
-    numbers  ///< the same in a column of numbers and ticks
+    narrow,  ///< For use next to other content; help and range are not shown inline.
+    numbers  ///< Like `narrow`, for a column of numbers and check boxes.
 };
 
-/// One line of the scenario form: label and a sentence of help, the editor with unit and range, a button back to the
-/// default, and the reason beside it when an entry was refused. What was typed stays until it is mended.
+/// One row of the scenario form: a label with help text, the input widget with unit and range, a reset button, and an
+/// error message if the input was rejected. Invalid input stays in the field until it is corrected.
 class FieldEditor : public QWidget {
     Q_OBJECT
 public:
-    /// \param defaultJson  the value that the reset button brings back
+    /// \param defaultJson  The value that the reset button restores.
     FieldEditor(const FormField& field, std::string defaultJson, QWidget* parent = nullptr,
-                FieldRoom room = FieldRoom::wide);
+                FieldLayout fieldLayout = FieldLayout::wide);
 
     [[nodiscard]] const FormField& field() const { return m_field; }
-    [[nodiscard]] QString refusal() const;
-    [[nodiscard]] QWidget* editor() const;   ///< the widget that takes the entry
-    void setValue(const std::string& json);  ///< shows the value and forgets a refusal
+    [[nodiscard]] QString errorText() const;
+    [[nodiscard]] QWidget* editor() const;   ///< The input widget.
+    void setValue(const std::string& json);  ///< Displays the value and clears any error.
     void setDefault(const std::string& json);
     void setRange(double minimum, double maximum);
-    void refuse(const QString& sentence);
-    void commit();                                                    ///< what is being typed counts as entered
-    void enter(const QString& text);                                  ///< as if a person had typed it; not for choices
-    [[nodiscard]] const QString& entered() const { return m_typed; }  ///< whether it was taken or not
+    void showError(const QString& message);
+    void commit();                        ///< Submits the text that is being typed.
+    void enterText(const QString& text);  ///< Submits text as if the user had typed it; only for line edits.
+    /// The last submitted text, whether or not it was accepted.
+    [[nodiscard]] const QString& enteredText() const { return m_enteredText; }
     [[nodiscard]] const std::string& value() const { return m_value; }
-    /// What may be entered: "a whole number 1–4,096", "0–100 %".
+    /// Describes the valid input, such as "a whole number 1–4,096" or "0–100 %".
     [[nodiscard]] static QString rangeText(const FormField& field);
 
 Q_SIGNALS:
-    /// A person entered a value that is within the field's own range.
+    /// Emitted when the user enters a value within the field's own range.
     void edited(const std::string& path, const std::string& json);
 
 protected:
@@ -56,30 +57,30 @@ protected:
 
 private:
     void makeEditor();
-    void makeBrowser();
-    void adoptPath(const QString& path);
+    void makeBrowseButton();
+    void submitPath(const QString& path);
     void makeLayout();
     void fitWidths();
     void retranslate();
     void commitNumber(const QString& text);
-    [[nodiscard]] static QString range(const FormField& field);
-    [[nodiscard]] QString shown(double value) const;
+    [[nodiscard]] static QString boundsText(const FormField& field);
+    [[nodiscard]] QString formatNumber(double value) const;
 
     FormField m_field;
-    FieldRoom m_room;
+    FieldLayout m_fieldLayout;
     std::string m_default;
     std::string m_value;
-    QString m_typed;  ///< the last text that was looked at: leaving the field again says nothing new
+    QString m_enteredText;  ///< The last text that was processed, so that leaving the field does not submit it again.
     QLabel* m_label;
     QLabel* m_help;
     QLabel* m_range;
     QLabel* m_unit;
-    QLabel* m_refusal;
+    QLabel* m_error;
     QPushButton* m_reset;
-    QLineEdit* m_line = nullptr;
+    QLineEdit* m_lineEdit = nullptr;
     QComboBox* m_choice = nullptr;
     QCheckBox* m_check = nullptr;
-    QToolButton* m_browse = nullptr;  ///< beside a path
+    QToolButton* m_browse = nullptr;  ///< Only for path fields.
     QAction* m_chooseFolder = nullptr;
     QAction* m_chooseFile = nullptr;
 };

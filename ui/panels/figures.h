@@ -13,19 +13,22 @@
 
 namespace gossip::ui {
 
-/// One figure: title, large digits, and beside them a note, above which one line may stand out.
-class FigureCard : public QFrame {
+/// A card that shows one metric: a title, the value in large digits, and beside it a note with an optional emphasized
+/// ratio above.
+class MetricCard : public QFrame {
     Q_OBJECT
 public:
-    explicit FigureCard(QWidget* parent = nullptr);
-    void display(const QString& title, const QString& digits, const QString& note, bool healthy = true);
-    /// As above, with what \p digits are compared with, larger than the note.
-    void displayRatio(const QString& title, const QString& digits, const QString& ratio, const QString& note);
-    /// As display(), of an accuracy that was measured on so many pictures; 0: not known.
-    void displayAccuracy(const QString& title, int pictures, const QString& digits, const QString& note,
+    explicit MetricCard(QWidget* parent = nullptr);
+    /// Sets the card's texts. If \p healthy is false, the value is grayed out and the note is emphasized.
+    void display(const QString& title, const QString& value, const QString& note, bool healthy = true);
+    /// Like display(), and also shows \p ratio, a comparison of the value with a reference, in a larger font than the
+    /// note.
+    void displayRatio(const QString& title, const QString& value, const QString& ratio, const QString& note);
+    /// Like display(), for an accuracy. The title also states the number of test \p images, unless it is 0 (unknown).
+    void displayAccuracy(const QString& title, int images, const QString& value, const QString& note,
                          bool healthy = true);
-    [[nodiscard]] QString title() const { return m_plainTitle; }  ///< without the number of pictures
-    [[nodiscard]] QString digits() const { return m_digits->text(); }
+    [[nodiscard]] QString title() const { return m_plainTitle; }  ///< The title without the image count.
+    [[nodiscard]] QString valueText() const { return m_value->text(); }
     [[nodiscard]] QString ratio() const { return m_ratio->text(); }
     [[nodiscard]] QString note() const { return m_note->text(); }
     [[nodiscard]] bool isHealthy() const { return m_healthy; }
@@ -34,27 +37,29 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void dress();
+    void applyTheme();
 
     QString m_plainTitle;
     QLabel* m_title;
-    QLabel* m_digits;
+    QLabel* m_value;
     QLabel* m_ratio;
     QLabel* m_note;
     bool m_healthy = true;
 };
 
-/// The four figures of the run page. Digits change at most four times a second.
-class Figures : public QWidget {
+/// The row of four metric cards on the run page. While a run is in progress, the values change at most four times a
+/// second.
+class MetricCards : public QWidget {
     Q_OBJECT
 public:
-    explicit Figures(QWidget* parent = nullptr);
-    /// \param dataset  null before a run and for workloads without data
+    explicit MetricCards(QWidget* parent = nullptr);
+    /// Resets the cards for a new run of \p scenario.
+    /// \param dataset  Null before a run and for workloads without data.
     void start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
-    void apply(const RunFacts& facts);
-    void showAtOnce(const RunFacts& facts);  ///< as apply(), however soon after the last
-    enum Card { accuracy, ownModels, running, traffic };
-    [[nodiscard]] const FigureCard& card(Card which) const { return *m_cards[which]; }
+    void apply(const RunOverview& facts);
+    void applyImmediately(const RunOverview& facts);  ///< Like apply(), but bypasses the rate limit.
+    enum Card { accuracy, localModels, running, traffic };
+    [[nodiscard]] const MetricCard& card(Card which) const { return *m_cards[which]; }
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -62,17 +67,17 @@ protected:
 private:
     void refresh();
     void showAccuracy();
-    [[nodiscard]] QString goalNote() const;
+    [[nodiscard]] QString targetNote() const;
     void showDistance();
     void showWorkers();
     void showTraffic();
 
-    FigureCard* m_cards[4];
+    MetricCard* m_cards[4];
     gossip::Scenario m_scenario;
-    RunFacts m_facts;
+    RunOverview m_facts;
     gossip::DatasetPtr m_dataset;
     bool m_started = false;
-    QElapsedTimer m_shown;
+    QElapsedTimer m_sinceRefresh;
 };
 
 }  // namespace gossip::ui

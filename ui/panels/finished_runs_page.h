@@ -21,24 +21,26 @@ namespace gossip::ui {
 
 class BackgroundJob;
 
-/// 終わった実験: runs of any folders in one chart and one table, and in what their settings differ.
+/// The PredictionReorderBuffer runs tab (終わった実験). Shows runs from arbitrary folders in one chart and one table,
+/// and lists the settings in which they differ.
 class FinishedRunsPage : public QWidget {
     Q_OBJECT
 public:
     explicit FinishedRunsPage(QWidget* parent = nullptr);
 
-    /// Whether one of these is the folder of a run, a race or a sweep, readable or not.
-    static bool holdRuns(const QStringList& paths);
-    /// Reads the runs at these folders and puts them beside those that are here.
-    void add(const QStringList& folders);
-    /// Asks for folders to compare \p run with, and adds them all. \return false: nobody chose any
-    bool addWith(const QString& run);
+    /// Returns true if any of the paths is the folder of a run, race or sweep, whether or not it is readable.
+    static bool containsRunFolder(const QStringList& paths);
+    /// Reads the runs in \p folders in the background and adds them to the comparison.
+    void addFolders(const QStringList& folders);
+    /// Asks the user for folders to compare \p run with, and adds them together with \p run.
+    /// \return False if the user chose no folder.
+    bool compareWith(const QString& run);
     [[nodiscard]] const std::vector<gossip::ComparedRun>& runs() const { return m_runs; }
-    [[nodiscard]] Slide slide() const;  ///< the chart; there must be runs
+    [[nodiscard]] Slide slide() const;  ///< Returns the chart for export. Requires at least one run.
 
 Q_SIGNALS:
     void failed(const QString& sentence);
-    void runWanted(const QString& folder);  ///< to be looked at in Results
+    void openRunRequested(const QString& folder);  ///< The user asked to open this run on the Results page.
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -51,30 +53,30 @@ private:
     void makeExports();
     void askAndAdd();
     QStringList askForFolders(const QString& beside);
-    void readWanted();
-    void take(const gossip::FoundRuns& found);
+    void readPendingFolders();
+    void onRunsRead(const gossip::FoundRuns& found);
     void removeSelected();
     void refresh();
     void refreshCurves();
     void refreshRuns();
     void refreshDifferences();
-    void ask(const QString& filter, bool (Slide::*save)(const QString&) const);
+    void askAndExport(const QString& filter, bool (Slide::*save)(const QString&) const);
     [[nodiscard]] QString conditionsText() const;
     void retranslate();
-    void explain();
+    void updateHelpTexts();
 
     std::vector<gossip::ComparedRun> m_runs;
-    gossip::Comparison m_comparison;  ///< of them
-    QStringList m_names;              ///< of them
+    gossip::Comparison m_comparison;  ///< Comparison of m_runs.
+    QStringList m_names;              ///< Display name of each run.
     std::vector<RaceCurves::Line> m_lines;
-    QStringList m_wanted;  ///< folders still to be read
-    BackgroundJob* m_reading;
+    QStringList m_pendingFolders;
+    BackgroundJob* m_readJob;
     QPushButton* m_add;
-    QLabel *m_figureLabel, *m_axisLabel;
-    QComboBox *m_figure, *m_axis;
+    QLabel *m_metricLabel, *m_axisLabel;
+    QComboBox *m_metric, *m_axis;
     QPushButton *m_logarithmic, *m_export;
     QAction *m_png = nullptr, *m_svg = nullptr, *m_pdf = nullptr, *m_copy = nullptr;
-    QLabel* m_cautions;
+    QLabel* m_caveats;
     QLabel* m_empty;
     RaceCurves* m_curves;
     QLabel* m_runsTitle;
@@ -82,7 +84,7 @@ private:
     QTableWidget* m_table;
     QLabel* m_differencesTitle;
     QTableWidget* m_differences;
-    std::vector<QWidget*> m_full;  ///< what is there once there are runs
+    std::vector<QWidget*> m_resultPanels;  ///< Visible only while there are runs.
 };
 
 }  // namespace gossip::ui

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the page of finished runs says about its controls, what it asks for, and what leaves it as a file.
+// The texts, file dialogs and exports of FinishedRunsPage.
 #include "ui/panels/finished_runs_page.h"
 
 #include "ui/look/save_dialog.h"
@@ -18,7 +18,7 @@
 
 namespace gossip::ui {
 
-/// \param beside  a run, whose neighbours are shown first
+/// \param beside A run folder; the dialog starts in its parent directory.
 QStringList FinishedRunsPage::askForFolders(const QString& beside)
 {
     const QString start = beside.isEmpty()
@@ -27,7 +27,7 @@ QStringList FinishedRunsPage::askForFolders(const QString& beside)
     QFileDialog dialog(this, tr("Folders of finished runs"), start);
     dialog.setFileMode(QFileDialog::Directory);
     dialog.setOption(QFileDialog::ShowDirsOnly);
-    dialog.setOption(QFileDialog::DontUseNativeDialog);  // the system's takes one folder at a time
+    dialog.setOption(QFileDialog::DontUseNativeDialog);  // Native dialogs select only one folder at a time.
     for (const char* view : {"listView", "treeView"}) {
         dialog.findChild<QAbstractItemView*>(QLatin1String(view))
             ->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -38,15 +38,15 @@ QStringList FinishedRunsPage::askForFolders(const QString& beside)
 void FinishedRunsPage::makeExports()
 {
     auto* menu = new QMenu(this);
-    m_png = menu->addAction(QString(), this, [this] { ask(QStringLiteral("PNG (*.png)"), &Slide::savePng); });
-    m_svg = menu->addAction(QString(), this, [this] { ask(QStringLiteral("SVG (*.svg)"), &Slide::saveSvg); });
-    m_pdf = menu->addAction(QString(), this, [this] { ask(QStringLiteral("PDF (*.pdf)"), &Slide::savePdf); });
+    m_png = menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PNG (*.png)"), &Slide::savePng); });
+    m_svg = menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("SVG (*.svg)"), &Slide::saveSvg); });
+    m_pdf = menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PDF (*.pdf)"), &Slide::savePdf); });
     menu->addSeparator();
-    m_copy = menu->addAction(QString(), this, [this] { QGuiApplication::clipboard()->setImage(slide().picture()); });
+    m_copy = menu->addAction(QString(), this, [this] { QGuiApplication::clipboard()->setImage(slide().toImage()); });
     m_export->setMenu(menu);
 }
 
-void FinishedRunsPage::ask(const QString& filter, bool (Slide::*save)(const QString&) const)
+void FinishedRunsPage::askAndExport(const QString& filter, bool (Slide::*save)(const QString&) const)
 {
     const QString ending = filter.section(QLatin1Char('*'), 1).chopped(1);
     const QString path = askWhereToSave(this, tr("Save the comparison"),
@@ -56,26 +56,26 @@ void FinishedRunsPage::ask(const QString& filter, bool (Slide::*save)(const QStr
     }
 }
 
-/// Its file leads back to the first run's scenario.
+/// The exported file embeds the first run's scenario.
 Slide FinishedRunsPage::slide() const
 {
     return {tr("%n finished runs", nullptr, int(m_runs.size())), conditionsText(),
             [this](QPainter& painter, const QSizeF& size) { m_curves->draw(painter, size); }, m_runs.front().scenario};
 }
 
-/// Of which scenarios the runs are, and what must not be compared.
+/// Returns the titles of the runs' scenarios, followed by the caveats or a note on the clock.
 QString FinishedRunsPage::conditionsText() const
 {
     QStringList titles;
     for (const gossip::ComparedRun& run : m_runs) {
-        titles << titleWithData(run.scenario);
+        titles << titleWithDataNote(run.scenario);
     }
     titles.removeDuplicates();
     const QString clock = m_runs.front().scenario.clock == gossip::Clock::simulated
                               ? tr("Seconds are virtual time (simulation).")
                               : QString();
     return titles.join(tr(", ", "between scenarios")) + tr(".", "after scenarios") + QLatin1Char(' ') +
-           (m_cautions->text().isEmpty() ? clock : m_cautions->text());
+           (m_caveats->text().isEmpty() ? clock : m_caveats->text());
 }
 
 void FinishedRunsPage::retranslate()
@@ -84,10 +84,10 @@ void FinishedRunsPage::retranslate()
         tr("Here runs that are over stand side by side, whatever their scenarios: one chart, one table, and "
            "what differs in their settings. Drop their folders on the window, or choose them."));
     m_add->setText(tr("Add runs…"));
-    m_figureLabel->setText(tr("Show"));
+    m_metricLabel->setText(tr("Show"));
     const QString figures[] = {tr("Accuracy"), tr("Training loss"), tr("Model divergence")};
-    for (int i = 0; i < m_figure->count(); ++i) {
-        m_figure->setItemText(i, figures[i]);
+    for (int i = 0; i < m_metric->count(); ++i) {
+        m_metric->setItemText(i, figures[i]);
     }
     m_axisLabel->setText(tr("over"));
     const QString axes[] = {tr("Time"), tr("Data sent"), tr("Steps"), tr("Epochs")};
@@ -102,18 +102,18 @@ void FinishedRunsPage::retranslate()
     m_copy->setText(tr("Copy as picture"));
     m_runsTitle->setText(tr("What came of them"));
     m_remove->setText(tr("Remove from here"));
-    explain();
+    updateHelpTexts();
     refresh();
 }
 
-void FinishedRunsPage::explain()
+void FinishedRunsPage::updateHelpTexts()
 {
     explainControl(
         m_add, m_add->text(),
         tr("Puts more runs beside these; several folders can be chosen at once. Folders of races and searches "
            "bring all their runs."));
     explainControl(
-        m_figure, m_figureLabel->text(),
+        m_metric, m_metricLabel->text(),
         tr("What the chart shows of each run. The thick line is smoothed; what was measured stands pale behind "
            "it."));
     explainControl(m_axis, m_axisLabel->text(),
@@ -131,7 +131,7 @@ void FinishedRunsPage::explain()
     explainControl(
         m_differences, tr("What differs"),
         tr("The settings that are not the same in all runs. A dash says that a setting plays no part there."));
-    m_table->setToolTip({});  // cells have their own
+    m_table->setToolTip({});  // The cells have their own tooltips.
     m_differences->setToolTip({});
     m_curves->setAccessibleName(tr("Chart of the finished runs"));
 }

@@ -26,28 +26,28 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kMostPoints = 4000;  // of a line: zoomed in, it still has a point for every few px
-constexpr int kMostParts = 2;      // settings in a name
-constexpr int kLongestPart = 32;   // characters
-constexpr int kDigits = 15;        // seeds are long, and 100 × 0.07 is 7
+constexpr int kMaxRunLinePoints = 4000;  // Leaves a point every few pixels even when zoomed in.
+constexpr int kMaxSettingsPerName = 2;
+constexpr int kMaxNameValueLength = 32;  // Characters.
+constexpr int kDigits = 15;              // Enough for long seeds, yet prints 100 × 0.07 as 7.
 
-struct Words {
+struct FinishedRunsTr {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::FinishedRunsView)
 };
 
 const QString kNone = QStringLiteral("–");
 
-/// Zeros that say something else.
+/// Returns the text for a key whose value 0 has a special meaning, or an empty string for other keys.
 QString zeroText(std::string_view path)
 {
     if (path == "network.bandwidth_mbps") {
         return engineText("unlimited");
     }
     if (path == "protocol.timeout_s") {
-        return Words::tr("without end");
+        return FinishedRunsTr::tr("without end");
     }
     const bool isLimit = path.ends_with("_limit") || path.ends_with("samples");
-    return isLimit ? Words::tr("all") : path.starts_with("stop.") ? kNone : QString();
+    return isLimit ? FinishedRunsTr::tr("all") : path.starts_with("stop.") ? kNone : QString();
 }
 
 QString faultsText(const gossip::Scenario& scenario)
@@ -60,11 +60,11 @@ QString faultsText(const gossip::Scenario& scenario)
     return all.isEmpty() ? kNone : all.join(QStringLiteral("; "));
 }
 
-/// Whether the form's line for it would count; what only the import page has counts with own data.
-bool playsAPart(const gossip::Scenario& scenario, const std::string& path)
+/// Returns true if the key has an effect in the scenario. Import and split settings apply only to a user dataset.
+bool keyApplies(const gossip::Scenario& scenario, const std::string& path)
 {
     const bool isOfImport = path.starts_with("dataset.import.") || path.starts_with("dataset.split.");
-    return isOfImport ? !scenario.dataset.path.empty() : fieldCounts(scenario, path);
+    return isOfImport ? !scenario.dataset.path.empty() : fieldApplies(scenario, path);
 }
 
 QString valueText(const gossip::Scenario& scenario, const SweepKey& key)
@@ -72,8 +72,8 @@ QString valueText(const gossip::Scenario& scenario, const SweepKey& key)
     if (key.path == "faults") {
         return faultsText(scenario);
     }
-    const std::string json = playsAPart(scenario, key.path) ? formValue(scenario, key.path) : std::string();
-    const QJsonValue value = valueOfJson(json);
+    const std::string json = keyApplies(scenario, key.path) ? formValue(scenario, key.path) : std::string();
+    const QJsonValue value = parseJsonValue(json);
     if (value.isDouble()) {
         if (const QString zero = zeroText(key.path); value.toDouble() == 0.0 && !zero.isEmpty()) {
             return zero;
@@ -92,21 +92,23 @@ bool areDistinct(const QStringList& names)
     return QStringList(names).removeDuplicates() == 0;
 }
 
-/// "exchange probability p 10 %"; a protocol says by itself what it is.
-QString partOf(const RunSetting& setting, int run)
+/// Returns a setting as part of a run's name, such as "exchange probability p 10 %". A protocol needs no label.
+QString runNamePart(const RunSetting& setting, int run)
 {
     const QString& value = setting.values.at(run);
-    return setting.path == "protocol.id" ? value : Words::tr("%1 %2", "a setting").arg(shortName(setting.name), value);
+    return setting.path == "protocol.id"
+               ? value
+               : FinishedRunsTr::tr("%1 %2", "a setting").arg(inlineLabel(setting.name), value);
 }
 
-std::optional<double> valueOf(const gossip::Record& record, RunFigure figure, gossip::Metric metric)
+std::optional<double> plottedValueOf(const gossip::Record& record, PlottedMetric figure, gossip::Metric metric)
 {
-    return figure == RunFigure::accuracy ? gossip::attainableAccuracy(record, metric)
-           : figure == RunFigure::loss   ? record.metrics.trainLoss
-                                         : record.metrics.consensusDistance;
+    return figure == PlottedMetric::accuracy ? gossip::attainableAccuracy(record, metric)
+           : figure == PlottedMetric::loss   ? record.metrics.trainLoss
+                                             : record.metrics.consensusDistance;
 }
 
-double placeOf(const gossip::MetricsRow& row, RaceAxis axis)
+double axisValueOf(const gossip::MetricsRow& row, RaceAxis axis)
 {
     switch (axis) {
     case RaceAxis::time:
@@ -124,13 +126,13 @@ double placeOf(const gossip::MetricsRow& row, RaceAxis axis)
 std::vector<QPointF> pointsOf(const SeriesBuffer& buffer)
 {
     std::vector<QPointF> points;
-    for (const QList<QPointF>& part : buffer.window(0.0, std::numeric_limits<double>::max(), kMostPoints)) {
+    for (const QList<QPointF>& part : buffer.window(0.0, std::numeric_limits<double>::max(), kMaxRunLinePoints)) {
         points.insert(points.end(), part.begin(), part.end());
     }
     return points;
 }
 
-/// For each run the first that differs from it by its seed only, or itself.
+/// Returns, for each run, the index of the first run that differs from it only in the seed, or else its own index.
 std::vector<std::size_t> firstSeeds(const std::vector<gossip::ComparedRun>& runs)
 {
     std::vector<std::pair<std::string, std::uint64_t>> settings;
@@ -147,11 +149,11 @@ std::vector<std::size_t> firstSeeds(const std::vector<gossip::ComparedRun>& runs
     return firsts;
 }
 
-/// Each its protocol's colour or, where another one has that, a free one; all seeds of a setting the same.
+/// Gives each line its protocol's color or, if that is taken, an unused one. All seeds of a setting share a color.
 void chooseColors(std::vector<RaceCurves::Line>& lines, const std::vector<std::size_t>& firsts)
 {
     const auto familyOf = [](const std::string& id) { return gossip::findProtocol(id)->family; };
-    std::vector<std::string> all;  // a protocol for each colour
+    std::vector<std::string> all;  // One representative protocol per color.
     for (const gossip::ProtocolInfo& protocol : gossip::protocols()) {
         if (std::none_of(all.begin(), all.end(), [&](const auto& id) { return familyOf(id) == protocol.family; })) {
             all.push_back(protocol.id);
@@ -169,19 +171,19 @@ void chooseColors(std::vector<RaceCurves::Line>& lines, const std::vector<std::s
                                       [&](const auto& id) { return familyOf(id) == familyOf(line.protocol); });
         own != free.end() ? void(free.erase(own)) : others.push_back(&line);
     }
-    bool isSecond = false;
+    bool reusesColor = false;
     for (RaceCurves::Line* line : others) {
         if (free.empty()) {
             free = all;
-            isSecond = true;
+            reusesColor = true;
         }
         line->protocol = free.front();
-        line->isSecond = isSecond;
+        line->reusesColor = reusesColor;
         free.erase(free.begin());
     }
     for (std::size_t i = 0; i < lines.size(); ++i) {
         lines[i].protocol = lines[firsts[i]].protocol;
-        lines[i].isSecond = lines[firsts[i]].isSecond;
+        lines[i].reusesColor = lines[firsts[i]].reusesColor;
     }
 }
 
@@ -212,19 +214,19 @@ QStringList runNames(const std::vector<gossip::ComparedRun>& runs, const std::ve
     std::vector<const RunSetting*> order;
     for (const RunSetting& setting : settings) {
         const bool isShort = std::all_of(setting.values.begin(), setting.values.end(),
-                                         [](const QString& value) { return value.size() <= kLongestPart; });
+                                         [](const QString& value) { return value.size() <= kMaxNameValueLength; });
         if (isShort) {
             order.insert(setting.path == "protocol.id" ? order.begin() : order.end(), &setting);
         }
     }
     QStringList names(qsizetype(runs.size()));
     int parts = 0;
-    for (auto next = order.begin(); next != order.end() && parts < kMostParts && !areDistinct(names); ++next) {
+    for (auto next = order.begin(); next != order.end() && parts < kMaxSettingsPerName && !areDistinct(names); ++next) {
         QStringList longer = names;
         for (int run = 0; run < names.size(); ++run) {
             if ((*next)->values.at(run) != kNone) {
-                longer[run] +=
-                    (longer[run].isEmpty() ? QString() : Words::tr(", ", "between settings")) + partOf(**next, run);
+                longer[run] += (longer[run].isEmpty() ? QString() : FinishedRunsTr::tr(", ", "between settings")) +
+                               runNamePart(**next, run);
             }
         }
         if (QStringList(longer).removeDuplicates() < QStringList(names).removeDuplicates()) {
@@ -246,22 +248,22 @@ QStringList runNames(const std::vector<gossip::ComparedRun>& runs, const std::ve
     return areDistinct(names) ? names : places;
 }
 
-QString endText(const gossip::ComparedRun& run)
+QString runOutcomeText(const gossip::ComparedRun& run)
 {
     //: how a run ended, and how long it was
-    return Words::tr("%1, %2").arg(outcomeText(run.ended.value_or(gossip::RunState::failed)),
-                                   timeText(run.records.back().metrics.timeS));
+    return FinishedRunsTr::tr("%1, %2").arg(runStateText(run.outcome.value_or(gossip::RunState::failed)),
+                                            timeText(run.records.back().metrics.timeS));
 }
 
 std::vector<RaceCurves::Line> runLines(const std::vector<gossip::ComparedRun>& runs, const QStringList& names,
-                                       RunFigure figure, RaceAxis axis, gossip::Metric metric)
+                                       PlottedMetric figure, RaceAxis axis, gossip::Metric metric)
 {
     std::vector<RaceCurves::Line> lines;
     for (std::size_t i = 0; i < runs.size(); ++i) {
         SeriesBuffer raw;
         for (const gossip::Record& record : runs[i].records) {
-            if (const auto value = valueOf(record, figure, metric); value && std::isfinite(*value)) {
-                raw.append(placeOf(record.metrics, axis), *value);
+            if (const auto value = plottedValueOf(record, figure, metric); value && std::isfinite(*value)) {
+                raw.append(axisValueOf(record.metrics, axis), *value);
             }
         }
         SeriesBuffer smooth;

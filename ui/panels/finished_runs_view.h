@@ -11,29 +11,30 @@
 #include <string>
 #include <vector>
 
-/// What the page of finished runs shows, from what the engine tells. Pure logic.
+/// Converts the engine's data into what FinishedRunsPage displays. Contains no widgets.
 namespace gossip::ui {
 
-/// A key of the scenario in which runs differ, in the words of the form.
+/// A scenario key in which runs differ, labeled as in the scenario form.
 struct RunSetting {
     std::string path;    ///< "protocol.probability"
     QString name;        ///< "Exchange probability p"
-    QStringList values;  ///< one a run: "10 %"; a dash where it plays no part
+    QStringList values;  ///< One value per run, such as "10 %"; a dash if the key does not apply to that run.
 };
 std::vector<RunSetting> differingSettings(const std::vector<gossip::ComparedRun>& runs);
 
-/// What to call each run: by the one or two settings that tell all apart, else by their folders.
+/// Returns a name for each run, made of the one or two settings that distinguish all runs, or else of its folder.
 QStringList runNames(const std::vector<gossip::ComparedRun>& runs, const std::vector<RunSetting>& settings);
 
-/// "finished, 1:38"
-QString endText(const gossip::ComparedRun& run);
+/// Returns the outcome and duration of a run, such as "finished, 1:38".
+QString runOutcomeText(const gossip::ComparedRun& run);
 
-enum class RunFigure { accuracy, loss, distance };
+/// The metric that the chart of finished runs plots.
+enum class PlottedMetric { accuracy, loss, distance };
 
-/// A smoothed line for each run with what was measured behind it. A run has its protocol's colour; those of the same
-/// protocol after it take others.
-/// \param metric  of accuracies
+/// Returns a smoothed line for each run, together with its raw measurements. A run gets its protocol's color unless an
+/// earlier run with other settings already has it.
+/// \param metric The accuracy metric to plot.
 std::vector<RaceCurves::Line> runLines(const std::vector<gossip::ComparedRun>& runs, const QStringList& names,
-                                       RunFigure figure, RaceAxis axis, gossip::Metric metric);
+                                       PlottedMetric figure, RaceAxis axis, gossip::Metric metric);
 
 }  // namespace gossip::ui

@@ -9,13 +9,13 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kLargestNumber = 100000;  // keeps "0-999999999" from filling the memory
+constexpr int kMaxGroupMemberIndex = 100000;  // Keeps a huge range from exhausting memory.
 
 struct GroupsText {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::GroupsText)
 };
 
-/// Appends "3" or "0-3"; false when it is neither.
+/// Parses "3" or "0-3" and appends the numbers. Returns false for any other text.
 bool appendRange(const QString& text, std::vector<int>& numbers)
 {
     static const QRegularExpression kRange(QStringLiteral("^(\\d{1,6})(?:\\s*[-–~]\\s*(\\d{1,6}))?$"));
@@ -25,7 +25,7 @@ bool appendRange(const QString& text, std::vector<int>& numbers)
     }
     const int first = match.captured(1).toInt();
     const int last = match.captured(2).isEmpty() ? first : match.captured(2).toInt();
-    if (last < first || last > kLargestNumber) {
+    if (last < first || last > kMaxGroupMemberIndex) {
         return false;
     }
     for (int number = first; number <= last; ++number) {
@@ -60,7 +60,7 @@ QString groupsToText(const gossip::Groups& groups)
     return parts.join(QStringLiteral("; "));
 }
 
-std::optional<gossip::Groups> groupsFromText(const QString& text, QString* why)
+std::optional<gossip::Groups> groupsFromText(const QString& text, QString* error)
 {
     gossip::Groups groups;
     QString plain = text.normalized(QString::NormalizationForm_KC);
@@ -79,8 +79,8 @@ std::optional<gossip::Groups> groupsFromText(const QString& text, QString* why)
             }
         }
         if (!readable) {
-            *why = GroupsText::tr("“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.")
-                       .arg(part.trimmed());
+            *error = GroupsText::tr("“%1” cannot be read. Write a name, a colon and numbers, like A: 0-3; B: 4-7.")
+                         .arg(part.trimmed());
             return std::nullopt;
         }
         groups.emplace_back(part.left(colon).trimmed().toStdString(), std::move(numbers));

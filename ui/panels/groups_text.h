@@ -9,14 +9,15 @@
 
 namespace gossip::ui {
 
-/// Named lists of numbers as people write them: "A: 0-3; B: 4, 5, 7".
+/// Formats named lists of numbers for editing, such as "A: 0-3; B: 4-5, 7".
 QString groupsToText(const gossip::Groups& groups);
 
-/// The reverse. Full-width signs and digits are understood. Empty text: no groups.
-/// \param why  filled with a sentence when the text cannot be read
-std::optional<gossip::Groups> groupsFromText(const QString& text, QString* why);
+/// Parses the format of groupsToText(), accepting full-width punctuation and digits. Empty text yields no groups.
+/// \param error  Receives a message if the text cannot be parsed.
+std::optional<gossip::Groups> groupsFromText(const QString& text, QString* error);
 
-/// \p count things divided into \p parts lists A, B, … of neighbours, as equal as possible (the first get one more).
+/// Divides \p count consecutive indices as evenly as possible into \p parts groups named A, B, …. The first groups get
+/// the remainder.
 gossip::Groups evenGroups(int parts, int count);
 
 }  // namespace gossip::ui

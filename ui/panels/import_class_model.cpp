@@ -15,59 +15,59 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kFaceSide = 64;  // px that are kept of a picture, enough for a screen at 200 %
-constexpr auto kMime = "application/x-gossiplab-classes";
+constexpr int kCachedThumbnailSide = 64;  // In pixels; sufficient for 200 % display scaling.
+constexpr auto kClassMimeType = "application/x-gossiplab-classes";
 
 }  // namespace
 
 void ClassTally::add(const ClassTally& other)
 {
     files += other.files;
-    learnt += other.learnt;
-    heldBack += other.heldBack;
-    plants.resize(std::max(plants.size(), other.plants.size()));
-    for (std::size_t i = 0; i < other.plants.size(); ++i) {
-        plants[i] += other.plants[i];
+    training += other.training;
+    heldOut += other.heldOut;
+    sites.resize(std::max(sites.size(), other.sites.size()));
+    for (std::size_t i = 0; i < other.sites.size(); ++i) {
+        sites[i] += other.sites[i];
     }
 }
 
-void ImportClassModel::present(const ImportSession::Found& found, const gossip::ImportSpec& import)
+void ImportClassModel::setImport(const ImportSession::ImportPtr& found, const gossip::ImportSpec& import)
 {
     beginResetModel();
-    if (found != m_found) {
-        m_found = found;
-        count();
+    if (found != m_result) {
+        m_result = found;
+        countSamples();
     }
-    const Names& names = m_found->report.foundClasses;
+    const ClassNameList& names = m_result->report.foundClasses;
     const auto numberOf = [&names](const std::string& name) {
         return std::size_t(std::find(names.begin(), names.end(), name) - names.begin());
     };
     m_rows.clear();
-    std::vector<bool> inForce(names.size(), false);
-    for (const auto& [name, members] : classesOf(import, names)) {
+    std::vector<bool> isClassActive(names.size(), false);
+    for (const auto& [name, members] : activeClasses(import, names)) {
         Row row{name, {}, true};
         for (const std::string& member : members) {
             row.members.push_back(numberOf(member));
-            inForce[row.members.back()] = true;
+            isClassActive[row.members.back()] = true;
         }
         m_rows.push_back(std::move(row));
     }
     for (std::size_t number = 0; number < names.size(); ++number) {
-        if (!inForce[number]) {
+        if (!isClassActive[number]) {
             m_rows.push_back({names[number], {number}, false});
         }
     }
-    m_most = 0;
+    m_maxClassSize = 0;
     for (int row = 0; row < rowCount(); ++row) {
-        m_most = std::max(m_most, tally(index(row, 0)).files);
+        m_maxClassSize = std::max(m_maxClassSize, tally(index(row, 0)).files);
     }
     endResetModel();
 }
 
-/// One pass over all samples for the counts, a second for pictures from everywhere in a class.
-void ImportClassModel::count()
+/// Counts the samples in a first pass and picks evenly spaced thumbnails in a second.
+void ImportClassModel::countSamples()
 {
-    const gossip::datasets::ImportReport& report = m_found->report;
+    const gossip::datasets::ImportReport& report = m_result->report;
     std::unordered_map<std::string, std::size_t> numbers;
     for (const std::string& name : report.foundClasses) {
         numbers.emplace(name, numbers.size());
@@ -75,7 +75,7 @@ void ImportClassModel::count()
     m_tallies.assign(report.foundClasses.size(), {});
     m_samples.assign(report.foundClasses.size(), {});
     for (ClassTally& tally : m_tallies) {
-        tally.plants.resize(report.groupNames.size());
+        tally.sites.resize(report.groupNames.size());
     }
     for (const auto& sample : report.samples) {
         const auto number = numbers.find(sample.foundClass);
@@ -84,14 +84,14 @@ void ImportClassModel::count()
         }
         ClassTally& tally = m_tallies[number->second];
         ++tally.files;
-        if (sample.part != gossip::datasets::Part::leftOut) {
-            ++(sample.part == gossip::datasets::Part::training ? tally.learnt : tally.heldBack);
+        if (sample.part != gossip::datasets::Split::excluded) {
+            ++(sample.part == gossip::datasets::Split::training ? tally.training : tally.heldOut);
             if (sample.group >= 0) {
-                ++tally.plants[std::size_t(sample.group)];
+                ++tally.sites[std::size_t(sample.group)];
             }
         }
     }
-    if (report.samples.empty()) {  // a set that brings its own parts, whose samples have no names
+    if (report.samples.empty()) {  // Standard datasets have no per-sample reports.
         std::transform(report.classes.begin(), report.classes.end(), m_tallies.begin(), [](const auto& each) {
             return ClassTally{each.training + each.test, each.training, each.test, {}};
         });
@@ -99,37 +99,37 @@ void ImportClassModel::count()
     std::vector<std::size_t> seen(m_tallies.size(), 0);
     for (std::size_t i = 0; i < report.samples.size(); ++i) {
         const auto number = numbers.find(report.samples[i].foundClass);
-        if (number == numbers.end() || report.samples[i].part == gossip::datasets::Part::leftOut) {
+        if (number == numbers.end() || report.samples[i].part == gossip::datasets::Split::excluded) {
             continue;
         }
-        const std::size_t every = (m_tallies[number->second].used() + kFaces - 1) / kFaces;
+        const std::size_t every = (m_tallies[number->second].used() + kThumbnailCount - 1) / kThumbnailCount;
         if (seen[number->second]++ % every == 0) {
             m_samples[number->second].push_back(i);
         }
     }
     for (std::size_t number = 0; number < m_samples.size(); ++number) {
         if (!m_samples[number].empty()) {
-            m_faces.erase(report.foundClasses[number]);
+            m_thumbnails.erase(report.foundClasses[number]);
         }
     }
 }
 
 void ImportClassModel::retranslate()
 {
-    if (m_found) {
+    if (m_result) {
         Q_EMIT headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
         Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
     }
 }
 
-bool ImportClassModel::canChange() const
+bool ImportClassModel::isEditable() const
 {
-    return m_found && !m_found->report.samples.empty();
+    return m_result && !m_result->report.samples.empty();
 }
 
-bool ImportClassModel::hasPictures() const
+bool ImportClassModel::hasImages() const
 {
-    return m_found && gossip::ui::hasPictures(*m_found);
+    return m_result && gossip::ui::hasImages(*m_result);
 }
 
 const ImportClassModel::Row* ImportClassModel::rowOf(const QModelIndex& index) const
@@ -138,7 +138,7 @@ const ImportClassModel::Row* ImportClassModel::rowOf(const QModelIndex& index) c
     return index.isValid() && number < m_rows.size() ? &m_rows[number] : nullptr;
 }
 
-std::vector<std::size_t> ImportClassModel::numbersOf(const QModelIndex& index) const
+std::vector<std::size_t> ImportClassModel::classIndicesOf(const QModelIndex& index) const
 {
     const Row* row = rowOf(index);
     if (row == nullptr) {
@@ -150,44 +150,45 @@ std::vector<std::size_t> ImportClassModel::numbersOf(const QModelIndex& index) c
 std::vector<std::string> ImportClassModel::membersOf(const QModelIndex& index) const
 {
     std::vector<std::string> names;
-    for (const std::size_t number : numbersOf(index)) {
-        names.push_back(m_found->report.foundClasses[number]);
+    for (const std::size_t number : classIndicesOf(index)) {
+        names.push_back(m_result->report.foundClasses[number]);
     }
     return names;
 }
 
-bool ImportClassModel::isInForce(const QModelIndex& index) const
+bool ImportClassModel::isActive(const QModelIndex& index) const
 {
     const Row* row = rowOf(index);
-    return row != nullptr && row->inForce;
+    return row != nullptr && row->active;
 }
 
 ClassTally ImportClassModel::tally(const QModelIndex& index) const
 {
     ClassTally sum;
-    for (const std::size_t number : numbersOf(index)) {
+    for (const std::size_t number : classIndicesOf(index)) {
         sum.add(m_tallies[number]);
     }
     return sum;
 }
 
-std::vector<QImage> ImportClassModel::faces(const QModelIndex& index) const
+std::vector<QImage> ImportClassModel::thumbnails(const QModelIndex& index) const
 {
     std::vector<QImage> all;
-    const std::vector<std::size_t> numbers = numbersOf(index);
+    const std::vector<std::size_t> numbers = classIndicesOf(index);
     for (const std::size_t number : numbers) {
-        auto& kept = m_faces[m_found->report.foundClasses[number]];
+        auto& kept = m_thumbnails[m_result->report.foundClasses[number]];
         if (kept.empty()) {
             for (const std::size_t sample : m_samples[number]) {
-                const QImage whole = sampleImage(*m_found, sample);
-                kept.push_back(whole.width() > kFaceSide || whole.height() > kFaceSide
-                                   ? whole.scaled(kFaceSide, kFaceSide, Qt::KeepAspectRatio, Qt::SmoothTransformation)
+                const QImage whole = sampleImage(*m_result, sample);
+                kept.push_back(whole.width() > kCachedThumbnailSide || whole.height() > kCachedThumbnailSide
+                                   ? whole.scaled(kCachedThumbnailSide, kCachedThumbnailSide, Qt::KeepAspectRatio,
+                                                  Qt::SmoothTransformation)
                                    : whole);
             }
         }
-        const std::size_t share = std::max<std::size_t>(1, kFaces / numbers.size());
+        const std::size_t share = std::max<std::size_t>(1, kThumbnailCount / numbers.size());
         all.insert(all.end(), kept.begin(), kept.begin() + std::ptrdiff_t(std::min(kept.size(), share)));
-        if (all.size() >= kFaces) {
+        if (all.size() >= kThumbnailCount) {
             break;
         }
     }
@@ -217,23 +218,23 @@ int ImportClassModel::rowCount(const QModelIndex& parent) const
 
 int ImportClassModel::columnCount(const QModelIndex&) const
 {
-    return FirstPlant + (m_found ? int(m_found->report.groupNames.size()) : 0);
+    return FirstSite + (m_result ? int(m_result->report.groupNames.size()) : 0);
 }
 
-QString ImportClassModel::aboutRow(const QModelIndex& index) const
+QString ImportClassModel::rowDescription(const QModelIndex& index) const
 {
     const ClassTally sum = tally(index);
     const QLocale locale;
     const auto text = [&locale](std::size_t count) { return locale.toString(qulonglong(count)); };
-    if (!isInForce(index)) {
+    if (!isActive(index)) {
         return tr("Left out: %1").arg(text(sum.files));
     }
-    QStringList lines = {tr("%1 for learning, %2 held back for testing").arg(text(sum.learnt), text(sum.heldBack))};
+    QStringList lines = {tr("%1 for learning, %2 held back for testing").arg(text(sum.training), text(sum.heldOut))};
     if (sum.files > sum.used()) {
         lines << tr("%1 left out").arg(text(sum.files - sum.used()));
     }
-    for (std::size_t plant = 0; plant < sum.plants.size(); ++plant) {
-        lines << tr("%1: %2").arg(plantText(m_found->report.groupNames[plant]), text(sum.plants[plant]));
+    for (std::size_t site = 0; site < sum.sites.size(); ++site) {
+        lines << tr("%1: %2").arg(siteText(m_result->report.groupNames[site]), text(sum.sites[site]));
     }
     return lines.join(QLatin1Char('\n'));
 }
@@ -247,10 +248,10 @@ QVariant ImportClassModel::data(const QModelIndex& index, int role) const
     const bool isClass = index.internalId() == 0;
     const QString name = QString::fromStdString(isClass ? row->name : membersOf(index).front());
     if (role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole) {
-        return name + QLatin1Char('\n') + aboutRow(index);
+        return name + QLatin1Char('\n') + rowDescription(index);
     }
-    if (role == Qt::CheckStateRole && isClass && index.column() == Name && canChange()) {
-        return int(row->inForce ? Qt::Checked : Qt::Unchecked);
+    if (role == Qt::CheckStateRole && isClass && index.column() == Name && isEditable()) {
+        return int(row->active ? Qt::Checked : Qt::Unchecked);
     }
     if (role != Qt::DisplayRole && role != Qt::EditRole) {
         return {};
@@ -259,12 +260,12 @@ QVariant ImportClassModel::data(const QModelIndex& index, int role) const
     switch (index.column()) {
     case Name:
         return name;
-    case Pictures:
-        return qulonglong(row->inForce ? sum.used() : sum.files);
-    case Faces:
+    case Images:
+        return qulonglong(row->active ? sum.used() : sum.files);
+    case Thumbnails:
         return {};
     default:
-        return qulonglong(sum.plants[std::size_t(index.column() - FirstPlant)]);
+        return qulonglong(sum.sites[std::size_t(index.column() - FirstSite)]);
     }
 }
 
@@ -275,7 +276,7 @@ bool ImportClassModel::setData(const QModelIndex& index, const QVariant& value, 
         return false;
     }
     if (role == Qt::CheckStateRole) {
-        Q_EMIT useWanted(membersOf(index), value.toInt() == Qt::Checked);
+        Q_EMIT useRequested(membersOf(index), value.toInt() == Qt::Checked);
         return true;
     }
     const std::string next = value.toString().normalized(QString::NormalizationForm_C).trimmed().toStdString();
@@ -283,13 +284,13 @@ bool ImportClassModel::setData(const QModelIndex& index, const QVariant& value, 
         return false;
     }
     const std::string name = row->name;
-    Q_EMIT renameWanted(name, next);
+    Q_EMIT renameRequested(name, next);
     return true;
 }
 
 QVariant ImportClassModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation != Qt::Horizontal || !m_found || section >= columnCount()) {
+    if (orientation != Qt::Horizontal || !m_result || section >= columnCount()) {
         return {};
     }
     if (role == Qt::TextAlignmentRole) {
@@ -301,12 +302,12 @@ QVariant ImportClassModel::headerData(int section, Qt::Orientation orientation, 
     switch (section) {
     case Name:
         return tr("Class");
-    case Pictures:
-        return m_found->report.kind == gossip::datasets::SourceKind::table ? tr("Rows") : tr("Pictures");
-    case Faces:
+    case Images:
+        return m_result->report.kind == gossip::datasets::SourceKind::table ? tr("Rows") : tr("Pictures");
+    case Thumbnails:
         return tr("Examples");
     default:
-        return plantText(m_found->report.groupNames[std::size_t(section - FirstPlant)]);
+        return siteText(m_result->report.groupNames[std::size_t(section - FirstSite)]);
     }
 }
 
@@ -315,14 +316,14 @@ Qt::ItemFlags ImportClassModel::flags(const QModelIndex& index) const
     if (!index.isValid()) {
         return Qt::NoItemFlags;
     }
-    if (!canChange()) {
+    if (!isEditable()) {
         return Qt::ItemIsEnabled | Qt::ItemIsSelectable;
     }
     Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsDragEnabled;
     if (index.internalId() == 0) {
-        flags |= isInForce(index) ? Qt::ItemIsDropEnabled : Qt::NoItemFlags;
+        flags |= isActive(index) ? Qt::ItemIsDropEnabled : Qt::NoItemFlags;
         if (index.column() == Name) {
-            flags |= Qt::ItemIsUserCheckable | (isInForce(index) ? Qt::ItemIsEditable : Qt::NoItemFlags);
+            flags |= Qt::ItemIsUserCheckable | (isActive(index) ? Qt::ItemIsEditable : Qt::NoItemFlags);
         }
     }
     return flags;
@@ -330,34 +331,34 @@ Qt::ItemFlags ImportClassModel::flags(const QModelIndex& index) const
 
 QStringList ImportClassModel::mimeTypes() const
 {
-    return {QLatin1String(kMime)};
+    return {QLatin1String(kClassMimeType)};
 }
 
 QMimeData* ImportClassModel::mimeData(const QModelIndexList& indexes) const
 {
     QStringList names;
     for (const QModelIndex& index : indexes) {
-        for (const std::string& member : index.column() == Name ? membersOf(index) : Names()) {
+        for (const std::string& member : index.column() == Name ? membersOf(index) : ClassNameList()) {
             names << QString::fromStdString(member);
         }
     }
     auto* data = new QMimeData;
-    data->setData(QLatin1String(kMime), names.join(QChar(0)).toUtf8());
+    data->setData(QLatin1String(kClassMimeType), names.join(QChar(0)).toUtf8());
     return data;
 }
 
 bool ImportClassModel::dropMimeData(const QMimeData* data, Qt::DropAction, int, int, const QModelIndex& parent)
 {
     const Row* target = rowOf(parent);
-    if (target == nullptr || !target->inForce || !data->hasFormat(QLatin1String(kMime))) {
+    if (target == nullptr || !target->active || !data->hasFormat(QLatin1String(kClassMimeType))) {
         return false;
     }
-    Names members;
-    for (const QString& name : QString::fromUtf8(data->data(QLatin1String(kMime))).split(QChar(0))) {
+    ClassNameList members;
+    for (const QString& name : QString::fromUtf8(data->data(QLatin1String(kClassMimeType))).split(QChar(0))) {
         members.push_back(name.toStdString());
     }
     const std::string into = target->name;
-    Q_EMIT mergeWanted(members, into);
+    Q_EMIT mergeRequested(members, into);
     return true;
 }
 

@@ -11,42 +11,43 @@
 
 namespace gossip::ui {
 
-/// How many pictures (or rows) of a class there are, and where they go.
+/// The number of images (or rows) of a class and how they are split.
 struct ClassTally {
-    std::size_t files = 0;  ///< that name the class, used or not
-    std::size_t learnt = 0;
-    std::size_t heldBack = 0;         ///< for the threshold and for testing
-    std::vector<std::size_t> plants;  ///< of the used ones, by ImportReport::groupNames
+    std::size_t files = 0;  ///< All samples of the class, whether used or not.
+    std::size_t training = 0;
+    std::size_t heldOut = 0;         ///< Validation and test samples.
+    std::vector<std::size_t> sites;  ///< Used samples per site, indexed like ImportReport::groupNames.
 
-    [[nodiscard]] std::size_t used() const { return learnt + heldBack; }
+    [[nodiscard]] std::size_t used() const { return training + heldOut; }
     void add(const ClassTally& other);
 };
 
-/// The classes of own data as a tree: those in force with a tick, below each what was merged into it; then those that
-/// are left out, without. Dropping rows on a class merges them into it. The model only tells what is wanted; it shows
-/// it once it is so.
+/// Tree model of the classes of a user dataset. Active classes come first, checked and with their merged classes as
+/// children, followed by the excluded classes, unchecked. Dropping rows on a class merges them into it.
+/// The model never applies an edit itself: it emits a request and shows the change when setImport() is called.
 class ImportClassModel : public QAbstractItemModel {
     Q_OBJECT
 public:
-    enum Column { Name, Pictures, Faces, FirstPlant };
-    static constexpr int kFaces = 8;  ///< pictures that stand for a class
+    enum Column { Name, Images, Thumbnails, FirstSite };
+    static constexpr int kThumbnailCount = 8;  ///< Example images per class.
 
     using QAbstractItemModel::QAbstractItemModel;
 
-    /// \param found  the newest look; its counts stand until there is another one
-    void present(const ImportSession::Found& found, const gossip::ImportSpec& import);
+    /// \param found  The latest import result. Its counts are shown until a new result arrives.
+    void setImport(const ImportSession::ImportPtr& found, const gossip::ImportSpec& import);
     void retranslate();
 
     [[nodiscard]] ClassTally tally(const QModelIndex& index) const;
-    [[nodiscard]] std::size_t most() const { return m_most; }  ///< pictures in the largest class
-    /// Some of its pictures; none of tables and of what was never in force.
-    [[nodiscard]] std::vector<QImage> faces(const QModelIndex& index) const;
-    [[nodiscard]] bool hasPictures() const;
-    /// Whether classes can be merged and left out: not those of sets that bring their own parts.
-    [[nodiscard]] bool canChange() const;
-    /// The found classes that a row stands for.
+    /// Number of samples in the largest class.
+    [[nodiscard]] std::size_t maxClassSize() const { return m_maxClassSize; }
+    /// Returns example images of a row's class. There are none for tables or for classes that were never active.
+    [[nodiscard]] std::vector<QImage> thumbnails(const QModelIndex& index) const;
+    [[nodiscard]] bool hasImages() const;
+    /// Returns true if classes can be merged and excluded, which is not possible for standard datasets.
+    [[nodiscard]] bool isEditable() const;
+    /// Returns the source classes that a row represents.
     [[nodiscard]] std::vector<std::string> membersOf(const QModelIndex& index) const;
-    [[nodiscard]] bool isInForce(const QModelIndex& index) const;
+    [[nodiscard]] bool isActive(const QModelIndex& index) const;
 
     [[nodiscard]] QModelIndex index(int row, int column, const QModelIndex& parent = {}) const override;
     [[nodiscard]] QModelIndex parent(const QModelIndex& child) const override;
@@ -62,28 +63,28 @@ public:
                       const QModelIndex& parent) override;
 
 Q_SIGNALS:
-    void renameWanted(const std::string& name, const std::string& next);
-    void useWanted(const std::vector<std::string>& members, bool use);
-    void mergeWanted(const std::vector<std::string>& members, const std::string& into);
+    void renameRequested(const std::string& name, const std::string& next);
+    void useRequested(const std::vector<std::string>& members, bool use);
+    void mergeRequested(const std::vector<std::string>& members, const std::string& into);
 
 private:
     struct Row {
         std::string name;
-        std::vector<std::size_t> members;  ///< numbers of found classes
-        bool inForce = true;
+        std::vector<std::size_t> members;  ///< Indices into ImportReport::foundClasses.
+        bool active = true;
     };
-    void count();
+    void countSamples();
     [[nodiscard]] const Row* rowOf(const QModelIndex& index) const;
-    [[nodiscard]] std::vector<std::size_t> numbersOf(const QModelIndex& index) const;
-    [[nodiscard]] QString aboutRow(const QModelIndex& index) const;
+    [[nodiscard]] std::vector<std::size_t> classIndicesOf(const QModelIndex& index) const;
+    [[nodiscard]] QString rowDescription(const QModelIndex& index) const;
 
-    ImportSession::Found m_found;
+    ImportSession::ImportPtr m_result;
     std::vector<Row> m_rows;
-    std::vector<ClassTally> m_tallies;                ///< one a found class
-    std::vector<std::vector<std::size_t>> m_samples;  ///< whose pictures stand for it
-    /// Made when they are first seen. A class that is left out keeps those that it had.
-    mutable std::map<std::string, std::vector<QImage>> m_faces;
-    std::size_t m_most = 0;
+    std::vector<ClassTally> m_tallies;                ///< One entry per source class.
+    std::vector<std::vector<std::size_t>> m_samples;  ///< For each source class, the samples shown as thumbnails.
+    /// Thumbnails are created on first use. An excluded class keeps those that it had.
+    mutable std::map<std::string, std::vector<QImage>> m_thumbnails;
+    std::size_t m_maxClassSize = 0;
 };
 
 }  // namespace gossip::ui

@@ -23,26 +23,26 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kFace(30);     // px a side
-constexpr Px kRow(36);      // px, with pictures
-constexpr Px kFlatRow(24);  // px, without
-constexpr Px kName(200);
-constexpr Px kWidestName(460);
-constexpr Px kLeastView(110);     // px in height, where much else is on the page
-constexpr Px kLeastFlatView(78);  // two classes, as most tables have
-constexpr Px kBar(130);
-constexpr Px kPlant(92);
-constexpr Px kNumber(50);  // of a bar's cell, for its figure
+constexpr Px kThumbnailSide(30);
+constexpr Px kImageRowHeight(36);
+constexpr Px kTextRowHeight(24);
+constexpr Px kMinNameColumnWidth(200);
+constexpr Px kMaxNameColumnWidth(460);
+constexpr Px kMinImageViewHeight(110);  // Applies when the page is crowded.
+constexpr Px kMinTextViewHeight(78);    // Fits two classes, which most tables have.
+constexpr Px kCountColumnWidth(130);
+constexpr Px kSiteColumnWidth(92);
+constexpr Px kCountLabelWidth(50);  // The part of a bar's cell that shows the number.
 
-/// Bars of counts, and pictures.
-class ClassCells : public QStyledItemDelegate {
+/// Paints the count bars and the thumbnails of the class tree.
+class ClassItemDelegate : public QStyledItemDelegate {
 public:
-    ClassCells(const ImportClassModel* model, QObject* parent) : QStyledItemDelegate(parent), m_model(model) {}
+    ClassItemDelegate(const ImportClassModel* model, QObject* parent) : QStyledItemDelegate(parent), m_model(model) {}
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
         return {QStyledItemDelegate::sizeHint(option, index).width(),
-                (m_model->hasPictures() ? kRow : kFlatRow).whole()};
+                (m_model->hasImages() ? kImageRowHeight : kTextRowHeight).rounded()};
     }
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override
@@ -54,8 +54,8 @@ public:
             painter->fillRect(option.rect, option.palette.highlight());
         }
         painter->save();
-        if (index.column() == ImportClassModel::Faces) {
-            paintFaces(*painter, option.rect, index);
+        if (index.column() == ImportClassModel::Thumbnails) {
+            paintThumbnails(*painter, option.rect, index);
         } else {
             paintBar(*painter, option.rect, index);
         }
@@ -63,40 +63,40 @@ public:
     }
 
 private:
-    void paintFaces(QPainter& painter, const QRect& cell, const QModelIndex& index) const
+    void paintThumbnails(QPainter& painter, const QRect& cell, const QModelIndex& index) const
     {
-        painter.setOpacity(m_model->isInForce(index) ? 1.0 : 0.4);
-        QRectF place(cell.left() + 2, cell.center().y() - kFace / 2, kFace, kFace);
-        for (const QImage& face : m_model->faces(index)) {
+        painter.setOpacity(m_model->isActive(index) ? 1.0 : 0.4);
+        QRectF place(cell.left() + 2, cell.center().y() - kThumbnailSide / 2, kThumbnailSide, kThumbnailSide);
+        for (const QImage& thumbnail : m_model->thumbnails(index)) {
             if (place.right() > cell.right()) {
                 break;
             }
-            const QSizeF size = QSizeF(face.size()).scaled(place.size(), Qt::KeepAspectRatio);
-            painter.drawImage(QRectF(place.center() - QPointF(size.width(), size.height()) / 2, size), face);
-            place.translate(kFace + 3, 0);
+            const QSizeF size = QSizeF(thumbnail.size()).scaled(place.size(), Qt::KeepAspectRatio);
+            painter.drawImage(QRectF(place.center() - QPointF(size.width(), size.height()) / 2, size), thumbnail);
+            place.translate(kThumbnailSide + 3, 0);
         }
     }
 
-    /// Solid: learnt from; hatched: held back. A plant's bar is not divided.
+    /// Paints the training samples solid and the held-out samples hatched. A site's bar is not divided.
     void paintBar(QPainter& painter, const QRect& cell, const QModelIndex& index) const
     {
-        const bool inForce = m_model->isInForce(index);
+        const bool active = m_model->isActive(index);
         const double count = index.data().toDouble();
-        const double room = cell.width() - kNumber - 6;
-        const double perPicture = m_model->most() > 0 ? room / double(m_model->most()) : 0.0;
-        QRectF bar(cell.left() + 2, cell.center().y() - 5, count * perPicture, 11);
-        painter.fillRect(bar, inForce ? theme().gauge : theme().grid);
+        const double availableWidth = cell.width() - kCountLabelWidth - 6;
+        const double perImage = m_model->maxClassSize() > 0 ? availableWidth / double(m_model->maxClassSize()) : 0.0;
+        QRectF bar(cell.left() + 2, cell.center().y() - 5, count * perImage, 11);
+        painter.fillRect(bar, active ? theme().gauge : theme().grid);
         const ClassTally tally = m_model->tally(index);
-        if (inForce && index.column() == ImportClassModel::Pictures && tally.heldBack > 0) {
-            bar.setLeft(bar.left() + double(tally.learnt) * perPicture);
+        if (active && index.column() == ImportClassModel::Images && tally.heldOut > 0) {
+            bar.setLeft(bar.left() + double(tally.training) * perImage);
             painter.fillRect(bar, theme().panel);
             painter.fillRect(bar, QBrush(theme().border, Qt::BDiagPattern));
             painter.setPen(theme().gauge);
             painter.drawRect(bar.adjusted(0, 0, -1, -1));
         }
         painter.setFont(uiFont(12));
-        painter.setPen(count > 0.0 && inForce ? theme().ink : theme().muted);
-        painter.drawText(QRectF(cell.right() - kNumber, cell.top(), kNumber, cell.height()),
+        painter.setPen(count > 0.0 && active ? theme().ink : theme().muted);
+        painter.drawText(QRectF(cell.right() - kCountLabelWidth, cell.top(), kCountLabelWidth, cell.height()),
                          int(Qt::AlignLeft | Qt::AlignVCenter), QLocale().toString(qulonglong(count)));
     }
 
@@ -109,20 +109,21 @@ ImportClasses::ImportClasses(QWidget* parent)
     : QFrame(parent),
       m_model(new ImportClassModel(this)),
       m_view(new QTreeView(this)),
-      m_title(label(QStringLiteral("title"), this)),
-      m_legend(label(QStringLiteral("muted"), this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
+      m_legend(makeRoleLabel(QStringLiteral("muted"), this)),
       m_merge(namedButton("importMerge", this)),
-      m_apart(namedButton("importApart", this)),
+      m_unmerge(namedButton("importApart", this)),
       m_okOrNot(namedButton("importOkOrNot", this)),
-      m_pictures(namedButton("importPictures", this))
+      m_images(namedButton("importPictures", this))
 {
     setProperty("role", QStringLiteral("panel"));
     m_view->setObjectName(QStringLiteral("importClasses"));
     m_view->setModel(m_model);
-    m_view->setItemDelegate(new ClassCells(m_model, m_view));
+    m_view->setItemDelegate(new ClassItemDelegate(m_model, m_view));
     m_view->setUniformRowHeights(true);
     m_view->setTextElideMode(Qt::ElideMiddle);
-    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);  // it scrolls; the page need not
+    // The view scrolls, so the page does not have to.
+    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_view->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_view->setEditTriggers(QAbstractItemView::EditKeyPressed | QAbstractItemView::SelectedClicked);
     m_view->setDragDropMode(QAbstractItemView::DragDrop);
@@ -138,7 +139,7 @@ ImportClasses::ImportClasses(QWidget* parent)
     head->addWidget(m_title);
     head->addWidget(m_legend, 1);
     auto* buttons = new QHBoxLayout;
-    for (QPushButton* each : {m_pictures, m_merge, m_apart, m_okOrNot}) {
+    for (QPushButton* each : {m_images, m_merge, m_unmerge, m_okOrNot}) {
         buttons->addWidget(each);
     }
     buttons->addStretch();
@@ -150,7 +151,7 @@ ImportClasses::ImportClasses(QWidget* parent)
     column->addLayout(buttons);
     makeButtons();
     connectModel();
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportClasses::dress);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportClasses::applyTheme);
     retranslate();
 }
 
@@ -158,33 +159,37 @@ void ImportClasses::makeButtons()
 {
     connect(m_merge, &QPushButton::clicked, this, [this] {
         const QModelIndex first = m_view->selectionModel()->selectedRows().value(0);
-        merge(chosen(), first.data().toString().toStdString());
+        merge(selectedClasses(), first.data().toString().toStdString());
     });
-    connect(m_apart, &QPushButton::clicked, this, [this] {
-        want(m_import, apart(classesOf(m_import, m_found->report.foundClasses), chosen()), tr("Take classes apart"));
+    connect(m_unmerge, &QPushButton::clicked, this, [this] {
+        requestClasses(m_import,
+                       unmergeClasses(activeClasses(m_import, m_result->report.foundClasses), selectedClasses()),
+                       tr("Take classes apart"));
     });
-    connect(m_okOrNot, &QPushButton::clicked, this, &ImportClasses::makeTwoClasses);
-    connect(m_pictures, &QPushButton::clicked, this, [this] { showPictures(m_view->currentIndex()); });
-    connect(m_view, &QAbstractItemView::doubleClicked, this, &ImportClasses::showPictures);
+    connect(m_okOrNot, &QPushButton::clicked, this, &ImportClasses::mergeToBinaryClasses);
+    connect(m_images, &QPushButton::clicked, this, [this] { showImages(m_view->currentIndex()); });
+    connect(m_view, &QAbstractItemView::doubleClicked, this, &ImportClasses::showImages);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ImportClasses::refreshButtons);
 }
 
-/// What the model tells comes out of an edit or a drop that the view has still to finish.
+/// The model's requests are queued, because it emits them during an edit or drop that the view has yet to finish.
 void ImportClasses::connectModel()
 {
     const auto later = [this](const std::function<void()>& act) {
         QMetaObject::invokeMethod(this, act, Qt::QueuedConnection);
     };
-    const auto classes = [this] { return classesOf(m_import, m_found->report.foundClasses); };
-    connect(m_model, &ImportClassModel::mergeWanted, this,
-            [=, this](const Names& members, const std::string& into) { later([=, this] { merge(members, into); }); });
-    connect(m_model, &ImportClassModel::useWanted, this, [=, this](const Names& members, bool use) {
+    const auto classes = [this] { return activeClasses(m_import, m_result->report.foundClasses); };
+    connect(m_model, &ImportClassModel::mergeRequested, this,
+            [=, this](const ClassNameList& members, const std::string& into) {
+                later([=, this] { merge(members, into); });
+            });
+    connect(m_model, &ImportClassModel::useRequested, this, [=, this](const ClassNameList& members, bool use) {
         later([=, this] {
-            want(m_import, use ? apart(classes(), members) : without(classes(), members),
-                 use ? tr("Take a class in") : tr("Leave a class out"));
+            requestClasses(m_import, use ? unmergeClasses(classes(), members) : excludeClasses(classes(), members),
+                           use ? tr("Take a class in") : tr("Leave a class out"));
         });
     });
-    connect(m_model, &ImportClassModel::renameWanted, this,
+    connect(m_model, &ImportClassModel::renameRequested, this,
             [=, this](const std::string& name, const std::string& next) {
                 later([=, this] {
                     const gossip::MergedClasses now = classes();
@@ -193,33 +198,34 @@ void ImportClasses::connectModel()
                     if (renamed != now.end()) {
                         gossip::ImportSpec import = m_import;
                         import.goodClass = import.goodClass == name ? next : import.goodClass;
-                        want(import, merged(now, renamed->second, next), tr("Rename a class"));
+                        requestClasses(import, moveToClass(now, renamed->second, next), tr("Rename a class"));
                     }
                 });
             });
 }
 
-void ImportClasses::merge(const Names& members, const std::string& into)
+void ImportClasses::merge(const ClassNameList& members, const std::string& into)
 {
-    const gossip::MergedClasses next = joined(classesOf(m_import, m_found->report.foundClasses), members, into);
+    const gossip::MergedClasses next =
+        mergeClasses(activeClasses(m_import, m_result->report.foundClasses), members, into);
     gossip::ImportSpec import = m_import;
-    if (into == m_found->report.goodClass) {  // and so is what joins it
+    if (into == m_result->report.goodClass) {  // Classes merged into the good class are good too.
         import.goodClass = next.back().first;
     }
-    want(import, next, tr("Merge classes"));
+    requestClasses(import, next, tr("Merge classes"));
 }
 
-void ImportClasses::want(gossip::ImportSpec import, const gossip::MergedClasses& classes, const QString& what)
+void ImportClasses::requestClasses(gossip::ImportSpec import, const gossip::MergedClasses& classes, const QString& what)
 {
-    if (!classes.empty()) {  // which would mean all of them
-        setClasses(import, classes, m_found->report.foundClasses);
-        Q_EMIT importWanted(import, what);
+    if (!classes.empty()) {  // An empty list would mean all classes.
+        setClasses(import, classes, m_result->report.foundClasses);
+        Q_EMIT importChangeRequested(import, what);
     }
 }
 
-std::vector<std::string> ImportClasses::chosen() const
+std::vector<std::string> ImportClasses::selectedClasses() const
 {
-    Names members;
+    ClassNameList members;
     for (const QModelIndex& row : m_view->selectionModel()->selectedRows()) {
         for (const std::string& member : m_model->membersOf(row)) {
             if (std::find(members.begin(), members.end(), member) == members.end()) {
@@ -230,55 +236,56 @@ std::vector<std::string> ImportClasses::chosen() const
     return members;
 }
 
-std::vector<std::string> ImportClasses::good() const
+std::vector<std::string> ImportClasses::goodClasses() const
 {
-    if (Names members = chosen(); !members.empty() || !m_found) {
+    if (ClassNameList members = selectedClasses(); !members.empty() || !m_result) {
         return members;
     }
-    for (const auto& [name, members] : classesOf(m_import, m_found->report.foundClasses)) {
-        if (name == m_found->report.goodClass) {
+    for (const auto& [name, members] : activeClasses(m_import, m_result->report.foundClasses)) {
+        if (name == m_result->report.goodClass) {
             return members;
         }
     }
     return {};
 }
 
-void ImportClasses::makeTwoClasses()
+void ImportClasses::mergeToBinaryClasses()
 {
     gossip::ImportSpec next = m_import;
-    next.goodClass = kOk;
-    want(next, okOrNot(classesOf(m_import, m_found->report.foundClasses), good()), tr("OK or not OK"));
+    next.goodClass = kOkClassName;
+    requestClasses(next, binaryClasses(activeClasses(m_import, m_result->report.foundClasses), goodClasses()),
+                   tr("OK or not OK"));
 }
 
-void ImportClasses::showPictures(const QModelIndex& index)
+void ImportClasses::showImages(const QModelIndex& index)
 {
-    if (index.isValid() && m_model->hasPictures()) {
-        Q_EMIT picturesWanted(index.siblingAtColumn(ImportClassModel::Name).data().toString(),
-                              m_model->membersOf(index));
+    if (index.isValid() && m_model->hasImages()) {
+        Q_EMIT imagesRequested(index.siblingAtColumn(ImportClassModel::Name).data().toString(),
+                               m_model->membersOf(index));
     }
 }
 
-void ImportClasses::present(const ImportSession::Found& found, const gossip::ImportSpec& import)
+void ImportClasses::setImport(const ImportSession::ImportPtr& found, const gossip::ImportSpec& import)
 {
-    const bool isSame = found == m_found && import.classes == m_import.classes;
-    m_found = found;
+    const bool isSame = found == m_result && import.classes == m_import.classes;
+    m_result = found;
     m_import = import;
     if (isSame) {
-        return;  // what is chosen stays so
+        return;  // Keep the selection.
     }
     const QModelIndex current = m_view->currentIndex().siblingAtColumn(ImportClassModel::Name);
     const QString name = current.data().toString();
     const int row = current.row();
-    m_model->present(found, import);
+    m_model->setImport(found, import);
     QModelIndex again = m_model->index(std::clamp(row, 0, std::max(0, m_model->rowCount() - 1)), 0);
     for (int i = 0; i < m_model->rowCount() && row >= 0; ++i) {
         if (m_model->index(i, 0).data().toString() == name) {
             again = m_model->index(i, 0);
         }
     }
-    // The keyboard stays where it was; nothing is chosen by itself.
+    // Keep the keyboard position without selecting anything.
     m_view->selectionModel()->setCurrentIndex(again, QItemSelectionModel::NoUpdate);
-    dress();
+    applyTheme();
     retranslate();
 }
 
@@ -287,12 +294,12 @@ void ImportClasses::refreshButtons()
     const QModelIndexList rows = m_view->selectionModel()->selectedRows();
     const bool some = !rows.isEmpty();
     m_merge->setEnabled(rows.size() > 1);
-    m_apart->setEnabled(some && std::any_of(rows.begin(), rows.end(), [this](const QModelIndex& row) {
-                            return m_model->membersOf(row).size() > 1 || row.parent().isValid();
-                        }));
-    m_pictures->setEnabled(m_view->currentIndex().isValid() && m_model->hasPictures());
-    const Names ok = good();
-    const std::size_t all = m_found ? m_found->report.foundClasses.size() : 0;
+    m_unmerge->setEnabled(some && std::any_of(rows.begin(), rows.end(), [this](const QModelIndex& row) {
+                              return m_model->membersOf(row).size() > 1 || row.parent().isValid();
+                          }));
+    m_images->setEnabled(m_view->currentIndex().isValid() && m_model->hasImages());
+    const ClassNameList ok = goodClasses();
+    const std::size_t all = m_result ? m_result->report.foundClasses.size() : 0;
     m_okOrNot->setEnabled(!ok.empty() && ok.size() < all);
     QStringList names;
     for (const std::string& name : ok) {
@@ -302,26 +309,31 @@ void ImportClasses::refreshButtons()
                                      : tr("OK: %1. Not OK: all others.").arg(names.join(tr(", "))));
 }
 
-/// Names get the room that the others leave.
+/// Gives the name column the width that the other columns leave.
 void ImportClasses::fitColumns()
 {
-    const int plants = m_model->columnCount() - ImportClassModel::FirstPlant;
-    const int room = m_view->viewport()->width() - kBar.whole() - plants * kPlant.whole();
-    const int fewFaces = int(3 * (kFace + 3));
-    const int allFaces = int(ImportClassModel::kFaces * (kFace + 3) + 4);
-    const int faces = m_model->hasPictures() ? std::clamp(room - kName.whole(), fewFaces, allFaces) : 0;
-    m_view->setColumnWidth(ImportClassModel::Name, std::clamp(room - faces, kName.whole(), kWidestName.whole()));
-    m_view->setColumnWidth(ImportClassModel::Pictures, kBar.whole());
-    m_view->setColumnHidden(ImportClassModel::Faces, faces == 0);
-    if (faces > 0) {
-        m_view->setColumnWidth(ImportClassModel::Faces, faces);
+    const int sites = m_model->columnCount() - ImportClassModel::FirstSite;
+    const int availableWidth =
+        m_view->viewport()->width() - kCountColumnWidth.rounded() - sites * kSiteColumnWidth.rounded();
+    const int minThumbnailsWidth = int(3 * (kThumbnailSide + 3));
+    const int maxThumbnailsWidth = int(ImportClassModel::kThumbnailCount * (kThumbnailSide + 3) + 4);
+    const int thumbnailsWidth = m_model->hasImages() ? std::clamp(availableWidth - kMinNameColumnWidth.rounded(),
+                                                                  minThumbnailsWidth, maxThumbnailsWidth)
+                                                     : 0;
+    m_view->setColumnWidth(
+        ImportClassModel::Name,
+        std::clamp(availableWidth - thumbnailsWidth, kMinNameColumnWidth.rounded(), kMaxNameColumnWidth.rounded()));
+    m_view->setColumnWidth(ImportClassModel::Images, kCountColumnWidth.rounded());
+    m_view->setColumnHidden(ImportClassModel::Thumbnails, thumbnailsWidth == 0);
+    if (thumbnailsWidth > 0) {
+        m_view->setColumnWidth(ImportClassModel::Thumbnails, thumbnailsWidth);
     }
-    for (int column = ImportClassModel::FirstPlant; column < m_model->columnCount(); ++column) {
-        m_view->setColumnWidth(column, kPlant.whole());
+    for (int column = ImportClassModel::FirstSite; column < m_model->columnCount(); ++column) {
+        m_view->setColumnWidth(column, kSiteColumnWidth.rounded());
     }
 }
 
-/// The view's room changes with the page and with its scroll bar.
+/// Refits the columns when the viewport is resized, by the page or by its scroll bar.
 bool ImportClasses::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_view->viewport() && event->type() == QEvent::Resize) {
@@ -330,10 +342,10 @@ bool ImportClasses::eventFilter(QObject* watched, QEvent* event)
     return QFrame::eventFilter(watched, event);
 }
 
-/// Sizes that follow the text's.
-void ImportClasses::dress()
+/// Updates the sizes that depend on the font size.
+void ImportClasses::applyTheme()
 {
-    m_view->setMinimumHeight((m_model->hasPictures() ? kLeastView : kLeastFlatView).whole());
+    m_view->setMinimumHeight((m_model->hasImages() ? kMinImageViewHeight : kMinTextViewHeight).rounded());
     m_legend->setFont(uiFont(12));
     fitColumns();
     m_view->doItemsLayout();
@@ -341,18 +353,18 @@ void ImportClasses::dress()
 
 void ImportClasses::retranslate()
 {
-    const int classes = m_found ? int(classesOf(m_import, m_found->report.foundClasses).size()) : 0;
+    const int classes = m_result ? int(activeClasses(m_import, m_result->report.foundClasses).size()) : 0;
     m_title->setText(tr("%n class(es)", nullptr, classes));
     m_legend->setText(tr("solid: for learning, hatched: held back for testing"));
-    for (QPushButton* each : {m_merge, m_apart, m_okOrNot}) {
-        each->setVisible(m_model->canChange());
+    for (QPushButton* each : {m_merge, m_unmerge, m_okOrNot}) {
+        each->setVisible(m_model->isEditable());
     }
-    m_pictures->setVisible(m_model->hasPictures());
+    m_images->setVisible(m_model->hasImages());
     m_merge->setText(tr("Merge"));
     m_merge->setToolTip(tr("Makes one class of the chosen. Dropping one class on another does the same."));
-    m_apart->setText(tr("Take apart"));
+    m_unmerge->setText(tr("Take apart"));
     m_okOrNot->setText(tr("OK or not OK"));
-    m_pictures->setText(tr("See its pictures"));
+    m_images->setText(tr("See its pictures"));
     m_view->setAccessibleName(tr("Classes of these data"));
     m_model->retranslate();
     refreshButtons();

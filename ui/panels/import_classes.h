@@ -11,20 +11,21 @@ class QTreeView;
 
 namespace gossip::ui {
 
-/// The classes of own data: counts, plants and examples; a tick leaves one out, dropping one on another merges them,
-/// and buttons do the same for the keyboard. Tells how the import is wanted; shows it once it is so.
+/// Panel that lists the classes of a user dataset with counts, sites and examples. Unchecking a class excludes it and
+/// dropping one class on another merges them; buttons offer the same actions for keyboard users.
+/// It emits importChangeRequested() and shows the change when setImport() is called.
 class ImportClasses : public QFrame {
     Q_OBJECT
 public:
     explicit ImportClasses(QWidget* parent = nullptr);
 
-    void present(const ImportSession::Found& found, const gossip::ImportSpec& import);
+    void setImport(const ImportSession::ImportPtr& found, const gossip::ImportSpec& import);
     [[nodiscard]] ImportClassModel& model() { return *m_model; }
     [[nodiscard]] QTreeView& view() { return *m_view; }
 
 Q_SIGNALS:
-    void importWanted(const gossip::ImportSpec& import, const QString& what);
-    void picturesWanted(const QString& title, const std::vector<std::string>& foundClasses);
+    void importChangeRequested(const gossip::ImportSpec& import, const QString& what);
+    void imagesRequested(const QString& title, const std::vector<std::string>& foundClasses);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -35,13 +36,14 @@ private:
     void makeButtons();
     void connectModel();
     void merge(const std::vector<std::string>& members, const std::string& into);
-    void want(gossip::ImportSpec import, const gossip::MergedClasses& classes, const QString& what);
-    void makeTwoClasses();
-    [[nodiscard]] std::vector<std::string> chosen() const;  ///< found classes of the chosen rows
-    [[nodiscard]] std::vector<std::string> good() const;    ///< that "OK or not OK" would take for good
-    void showPictures(const QModelIndex& index);
+    void requestClasses(gossip::ImportSpec import, const gossip::MergedClasses& classes, const QString& what);
+    void mergeToBinaryClasses();
+    [[nodiscard]] std::vector<std::string> selectedClasses() const;  ///< The source classes of the selected rows.
+    /// The classes that "OK or not OK" would treat as good.
+    [[nodiscard]] std::vector<std::string> goodClasses() const;
+    void showImages(const QModelIndex& index);
     void refreshButtons();
-    void dress();
+    void applyTheme();
     void retranslate();
 
     ImportClassModel* m_model;
@@ -49,10 +51,10 @@ private:
     QLabel* m_title;
     QLabel* m_legend;
     QPushButton* m_merge;
-    QPushButton* m_apart;
+    QPushButton* m_unmerge;
     QPushButton* m_okOrNot;
-    QPushButton* m_pictures;
-    ImportSession::Found m_found;
+    QPushButton* m_images;
+    ImportSession::ImportPtr m_result;
     gossip::ImportSpec m_import;
 };
 

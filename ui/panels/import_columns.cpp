@@ -23,20 +23,20 @@ namespace gossip::ui {
 namespace {
 
 using gossip::datasets::ColumnReport;
-using gossip::datasets::Concern;
+using gossip::datasets::DataWarning;
 
-constexpr Px kRow(22);
-constexpr Px kLeastColumn(84);
-constexpr Px kWidestColumn(170);
-constexpr int kRowsSeen = 8;  ///< with what stands above the file's own; more scroll
+constexpr Px kColumnPreviewRowHeight(22);
+constexpr Px kMinPreviewColumnWidth(84);
+constexpr Px kMaxPreviewColumnWidth(170);
+constexpr int kVisiblePreviewRows = 8;  ///< Includes the role and value rows; further rows scroll.
 
 }  // namespace
 
-void ImportColumnModel::present(const ImportSession::Found& found)
+void ImportColumnModel::setImport(const ImportSession::ImportPtr& found)
 {
-    if (found != m_found) {
+    if (found != m_result) {
         beginResetModel();
-        m_found = found;
+        m_result = found;
         endResetModel();
     }
 }
@@ -49,17 +49,17 @@ void ImportColumnModel::retranslate()
     }
 }
 
-const Concern* ImportColumnModel::concernOf(int column) const
+const DataWarning* ImportColumnModel::warningFor(int column) const
 {
-    const std::string& name = m_found->report.columns[std::size_t(column)].name;
-    const Concern* found = nullptr;
-    for (const Concern& concern : m_found->report.concerns) {
+    const std::string& name = m_result->report.columns[std::size_t(column)].name;
+    const DataWarning* found = nullptr;
+    for (const DataWarning& warning : m_result->report.concerns) {
         const bool isOfColumns =
-            concern.kind == Concern::Kind::tellingColumn || concern.kind == Concern::Kind::rowNumber;
-        const auto& named = concern.text.arguments;
+            warning.kind == DataWarning::Kind::tellingColumn || warning.kind == DataWarning::Kind::rowNumber;
+        const auto& named = warning.text.arguments;
         if (isOfColumns && std::find(named.begin(), named.end(), name) != named.end() &&
-            (found == nullptr || concern.serious)) {
-            found = &concern;
+            (found == nullptr || warning.serious)) {
+            found = &warning;
         }
     }
     return found;
@@ -67,17 +67,17 @@ const Concern* ImportColumnModel::concernOf(int column) const
 
 int ImportColumnModel::rowCount(const QModelIndex& parent) const
 {
-    return columnCount(parent) == 0 ? 0 : FirstRow + int(m_found->report.columns.front().examples.size());
+    return columnCount(parent) == 0 ? 0 : FirstRow + int(m_result->report.columns.front().examples.size());
 }
 
 int ImportColumnModel::columnCount(const QModelIndex& parent) const
 {
-    return parent.isValid() || !m_found ? 0 : int(m_found->report.columns.size());
+    return parent.isValid() || !m_result ? 0 : int(m_result->report.columns.size());
 }
 
 QString ImportColumnModel::text(int row, int column) const
 {
-    const ColumnReport& about = m_found->report.columns[std::size_t(column)];
+    const ColumnReport& about = m_result->report.columns[std::size_t(column)];
     if (row >= FirstRow) {
         return QString::fromStdString(about.examples[std::size_t(row - FirstRow)]).simplified();
     }
@@ -99,18 +99,18 @@ QString ImportColumnModel::text(int row, int column) const
         return tr("plant or lot");
     case ColumnReport::Role::split:
         return tr("learning or test");
-    case ColumnReport::Role::leftOut:
+    case ColumnReport::Role::excluded:
         return tr("left out");
     }
     return {};
 }
 
-/// A sentence where something stands out, else its name.
-QString ImportColumnModel::about(int column) const
+/// Returns the column's warning if it has one, otherwise its name.
+QString ImportColumnModel::columnToolTip(int column) const
 {
-    const Concern* concern = concernOf(column);
-    return concern != nullptr ? engineText(concern->text)
-                              : QString::fromStdString(m_found->report.columns[std::size_t(column)].name);
+    const DataWarning* warning = warningFor(column);
+    return warning != nullptr ? engineText(warning->text)
+                              : QString::fromStdString(m_result->report.columns[std::size_t(column)].name);
 }
 
 QVariant ImportColumnModel::data(const QModelIndex& index, int role) const
@@ -118,17 +118,17 @@ QVariant ImportColumnModel::data(const QModelIndex& index, int role) const
     if (!index.isValid()) {
         return {};
     }
-    const ColumnReport::Role use = m_found->report.columns[std::size_t(index.column())].role;
-    const Concern* concern = index.row() == Role ? concernOf(index.column()) : nullptr;
+    const ColumnReport::Role use = m_result->report.columns[std::size_t(index.column())].role;
+    const DataWarning* warning = index.row() == Role ? warningFor(index.column()) : nullptr;
     switch (role) {
     case Qt::DisplayRole:
         return text(index.row(), index.column());
     case Qt::ToolTipRole:
-        return index.row() == Role ? about(index.column()) : text(index.row(), index.column());
+        return index.row() == Role ? columnToolTip(index.column()) : text(index.row(), index.column());
     case Qt::ForegroundRole:
-        return concern != nullptr && concern->serious                        ? theme().failedText
-               : use == ColumnReport::Role::leftOut || index.row() == Values ? theme().muted
-                                                                             : theme().ink;
+        return warning != nullptr && warning->serious                         ? theme().failedText
+               : use == ColumnReport::Role::excluded || index.row() == Values ? theme().muted
+                                                                              : theme().ink;
     case Qt::FontRole:
         return use == ColumnReport::Role::label || index.row() == Role ? QVariant(uiFont(13, true)) : QVariant();
     default:
@@ -145,8 +145,8 @@ QVariant ImportColumnModel::headerData(int section, Qt::Orientation orientation,
         return int(Qt::AlignLeft | Qt::AlignVCenter);
     }
     if (orientation == Qt::Horizontal) {
-        return role == Qt::DisplayRole   ? QString::fromStdString(m_found->report.columns[std::size_t(section)].name)
-               : role == Qt::ToolTipRole ? about(section)
+        return role == Qt::DisplayRole   ? QString::fromStdString(m_result->report.columns[std::size_t(section)].name)
+               : role == Qt::ToolTipRole ? columnToolTip(section)
                                          : QVariant();
     }
     const QString titles[] = {tr("Taken for"), tr("Values"), tr("First rows")};
@@ -157,33 +157,33 @@ ImportColumns::ImportColumns(ImportSession* session, QWidget* parent)
     : QFrame(parent),
       m_session(session),
       m_model(new ImportColumnModel(this)),
-      m_title(label(QStringLiteral("title"), this)),
-      m_read(label(QStringLiteral("muted"), this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
+      m_formatSummary(makeRoleLabel(QStringLiteral("muted"), this)),
       m_change(namedButton("importReading", this)),
       m_view(new QTableView(this)),
       m_label(namedButton("importLabel", this)),
       m_group(namedButton("importGroup", this)),
-      m_leaveOut(namedButton("importColumnOut", this)),
-      m_use(namedButton("importColumnIn", this)),
-      m_reading(new ImportFields({"dataset.import.encoding", "dataset.import.separator", "dataset.import.decimal",
-                                  "dataset.import.header", "dataset.import.missing"},
-                                 QBoxLayout::TopToBottom, this))
+      m_exclude(namedButton("importColumnOut", this)),
+      m_include(namedButton("importColumnIn", this)),
+      m_formatFields(new ImportFields({"dataset.import.encoding", "dataset.import.separator", "dataset.import.decimal",
+                                       "dataset.import.header", "dataset.import.missing"},
+                                      QBoxLayout::TopToBottom, this))
 {
     setProperty("role", QStringLiteral("panel"));
-    m_read->setTextFormat(Qt::PlainText);
+    m_formatSummary->setTextFormat(Qt::PlainText);
     m_change->setCheckable(true);
-    m_reading->hide();
+    m_formatFields->hide();
     makeView();
     makeLayout();
-    connect(m_change, &QPushButton::toggled, m_reading, &QWidget::setVisible);
+    connect(m_change, &QPushButton::toggled, m_formatFields, &QWidget::setVisible);
     connect(m_label, &QPushButton::clicked, this, [this] { setRole(Role::label); });
     connect(m_group, &QPushButton::clicked, this, [this] { setRole(Role::group); });
-    connect(m_leaveOut, &QPushButton::clicked, this, [this] { setRole(Role::leftOut); });
-    connect(m_use, &QPushButton::clicked, this, [this] { setRole(Role::number); });
+    connect(m_exclude, &QPushButton::clicked, this, [this] { setRole(Role::excluded); });
+    connect(m_include, &QPushButton::clicked, this, [this] { setRole(Role::number); });
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ImportColumns::refreshButtons);
-    connect(m_reading, &ImportFields::edited, this,
+    connect(m_formatFields, &ImportFields::edited, this,
             [this](const std::string& path, const std::string&, const gossip::Scenario& changed) {
-                readDifferently(changed.dataset, path);
+                applyTextFormat(changed.dataset, path);
             });
     connect(m_session, &ImportSession::changed, this, &ImportColumns::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportColumns::retranslate);
@@ -208,10 +208,10 @@ void ImportColumns::makeLayout()
 {
     auto* head = new QHBoxLayout;
     head->addWidget(m_title);
-    head->addWidget(m_read, 1);
+    head->addWidget(m_formatSummary, 1);
     head->addWidget(m_change);
     auto* buttons = new QHBoxLayout;
-    for (QPushButton* each : {m_label, m_group, m_leaveOut, m_use}) {
+    for (QPushButton* each : {m_label, m_group, m_exclude, m_include}) {
         buttons->addWidget(each);
     }
     buttons->addStretch();
@@ -221,7 +221,7 @@ void ImportColumns::makeLayout()
     auto* body = new QHBoxLayout;
     body->setSpacing(12);
     body->addLayout(rows, 1);
-    body->addWidget(m_reading, 0, Qt::AlignTop);
+    body->addWidget(m_formatFields, 0, Qt::AlignTop);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 8, 12, 8);
     column->setSpacing(6);
@@ -229,7 +229,7 @@ void ImportColumns::makeLayout()
     column->addLayout(body, 1);
 }
 
-QList<int> ImportColumns::chosen() const
+QList<int> ImportColumns::selectedColumns() const
 {
     QList<int> columns;
     for (const QModelIndex& column : m_view->selectionModel()->selectedColumns()) {
@@ -238,12 +238,12 @@ QList<int> ImportColumns::chosen() const
     return columns;
 }
 
-/// Says what the chosen columns are for. `number` stands for learning from them, whatever they hold.
+/// Assigns a role to the selected columns. `Role::number` means "use as a feature", whatever the column's type.
 void ImportColumns::setRole(Role role)
 {
-    gossip::DatasetSpec dataset = m_session->asked().dataset;
+    gossip::DatasetSpec dataset = m_session->requested().dataset;
     gossip::ImportSpec& import = dataset.import;
-    for (const int column : chosen()) {
+    for (const int column : selectedColumns()) {
         const std::string& name = m_session->found()->report.columns[std::size_t(column)].name;
         std::erase(import.leaveOut, name);
         for (std::string* named : {&import.labelColumn, &import.groupColumn, &import.splitColumn}) {
@@ -253,24 +253,24 @@ void ImportColumns::setRole(Role role)
         }
         if (role == Role::label) {
             import.labelColumn = name;
-            import.classes.clear();  // they were another column's
+            import.classes.clear();  // They belonged to the previous label column.
             import.goodClass.clear();
         } else if (role == Role::group) {
             import.groupColumn = name;
-        } else if (role == Role::leftOut) {
+        } else if (role == Role::excluded) {
             import.leaveOut.push_back(name);
         }
     }
-    m_session->read(dataset, role == Role::label     ? m_label->text()
-                             : role == Role::group   ? m_group->text()
-                             : role == Role::leftOut ? m_leaveOut->text()
-                                                     : m_use->text());
+    m_session->setDatasetSpec(dataset, role == Role::label      ? m_label->text()
+                                       : role == Role::group    ? m_group->text()
+                                       : role == Role::excluded ? m_exclude->text()
+                                                                : m_include->text());
 }
 
-void ImportColumns::readDifferently(gossip::DatasetSpec dataset, const std::string& path)
+void ImportColumns::applyTextFormat(gossip::DatasetSpec dataset, const std::string& path)
 {
     if (path != "dataset.import.decimal" && path != "dataset.import.missing") {
-        // Columns may be called otherwise from now on, and what was chosen for the old ones would be refused.
+        // The column names may change, which would make the settings that refer to them invalid.
         gossip::ImportSpec& import = dataset.import;
         for (std::string* named : {&import.fileColumn, &import.labelColumn, &import.groupColumn, &import.splitColumn}) {
             named->clear();
@@ -279,7 +279,7 @@ void ImportColumns::readDifferently(gossip::DatasetSpec dataset, const std::stri
         import.classes.clear();
         import.goodClass.clear();
     }
-    m_session->read(dataset, engineText(m_reading->editor(path)->field().info.label), path);
+    m_session->setDatasetSpec(dataset, engineText(m_formatFields->editor(path)->field().info.label), path);
 }
 
 void ImportColumns::refresh()
@@ -287,64 +287,66 @@ void ImportColumns::refresh()
     if (m_session->found() == nullptr) {
         return;
     }
-    m_model->present(m_session->found());
-    const gossip::Scenario& asked = m_session->asked();
-    gossip::Scenario usual = asked;
-    usual.dataset.import = {};
-    m_reading->present(asked, usual);
+    m_model->setImport(m_session->found());
+    const gossip::Scenario& asked = m_session->requested();
+    gossip::Scenario defaults = asked;
+    defaults.dataset.import = {};
+    m_formatFields->setScenario(asked, defaults);
     m_title->setText(tr("%n column(s)", nullptr, m_model->columnCount()));
     const gossip::datasets::ImportReport& report = m_session->found()->report;
     QStringList about;
-    for (const ColumnReport& column : report.columns) {  // of many the class may be far to the right
+    // In a wide table, the class column may be scrolled out of view.
+    for (const ColumnReport& column : report.columns) {
         if (column.role == Role::label) {
             about << tr("Class: %1").arg(QString::fromStdString(column.name));
         }
     }
     if (report.text) {
-        about << engineText(gossip::datasets::howItWasRead(*report.text));
+        about << engineText(gossip::datasets::describeTextFormat(*report.text));
     }
-    m_read->setText(about.join(tr(" · ")));
+    m_formatSummary->setText(about.join(tr(" · ")));
     m_view->resizeColumnsToContents();
     refreshButtons();
 }
 
 void ImportColumns::refreshButtons()
 {
-    const QList<int> columns = chosen();
-    const auto isLeftOut = [this](int column) {  // by hand; what is left out by itself cannot be learnt from
-        const auto& out = m_session->asked().dataset.import.leaveOut;
+    const QList<int> columns = selectedColumns();
+    const auto isLeftOut = [this](int column) {  // Only manual exclusions can be undone.
+        const auto& out = m_session->requested().dataset.import.leaveOut;
         return std::find(out.begin(), out.end(), m_session->found()->report.columns[std::size_t(column)].name) !=
                out.end();
     };
     m_label->setEnabled(columns.size() == 1);
     m_group->setEnabled(columns.size() == 1);
-    m_leaveOut->setEnabled(!std::all_of(columns.begin(), columns.end(), isLeftOut));
-    m_use->setEnabled(std::any_of(columns.begin(), columns.end(), isLeftOut));
+    m_exclude->setEnabled(!std::all_of(columns.begin(), columns.end(), isLeftOut));
+    m_include->setEnabled(std::any_of(columns.begin(), columns.end(), isLeftOut));
 }
 
 void ImportColumns::commit()
 {
-    m_reading->commit();
+    m_formatFields->commit();
 }
 
-QString ImportColumns::refusal() const
+QString ImportColumns::validationError() const
 {
-    return m_reading->refusal();
+    return m_formatFields->validationError();
 }
 
 void ImportColumns::retranslate()
 {
     m_label->setText(tr("This is the class"));
     m_group->setText(tr("This is the plant or lot"));
-    m_leaveOut->setText(tr("Leave out"));
-    m_use->setText(tr("Learn from it"));
+    m_exclude->setText(tr("Leave out"));
+    m_include->setText(tr("Learn from it"));
     m_change->setText(tr("Read it differently"));
     m_view->setAccessibleName(tr("Columns of this table"));
-    m_view->verticalHeader()->setMinimumSectionSize(kRow.whole());
-    m_view->verticalHeader()->setDefaultSectionSize(kRow.whole());
-    m_view->horizontalHeader()->setMinimumSectionSize(kLeastColumn.whole());
-    m_view->horizontalHeader()->setMaximumSectionSize(kWidestColumn.whole());
-    m_view->setMinimumHeight((kRowsSeen + 2) * kRow.whole());  // the header and the scroll bar are as high as rows
+    m_view->verticalHeader()->setMinimumSectionSize(kColumnPreviewRowHeight.rounded());
+    m_view->verticalHeader()->setDefaultSectionSize(kColumnPreviewRowHeight.rounded());
+    m_view->horizontalHeader()->setMinimumSectionSize(kMinPreviewColumnWidth.rounded());
+    m_view->horizontalHeader()->setMaximumSectionSize(kMaxPreviewColumnWidth.rounded());
+    // The header and the scroll bar count as one row each.
+    m_view->setMinimumHeight((kVisiblePreviewRows + 2) * kColumnPreviewRowHeight.rounded());
     m_model->retranslate();
     refresh();
 }

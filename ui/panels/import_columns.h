@@ -16,15 +16,15 @@ namespace gossip::ui {
 
 class ImportFields;
 
-/// The columns of a table or list of own data as they stand in it: names above, then what each is taken for and how
-/// many values it has, then the first rows as they were read.
+/// Table model that previews the columns of an imported table or list. Below the column names it shows each column's
+/// role, its value counts, and the first rows as they were read.
 class ImportColumnModel : public QAbstractTableModel {
     Q_OBJECT
 public:
     enum Row { Role, Values, FirstRow };
     using QAbstractTableModel::QAbstractTableModel;
 
-    void present(const ImportSession::Found& found);
+    void setImport(const ImportSession::ImportPtr& found);
     void retranslate();
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
@@ -34,21 +34,23 @@ public:
 
 private:
     [[nodiscard]] QString text(int row, int column) const;
-    [[nodiscard]] QString about(int column) const;
-    /// What was found out about a column: a warning, the serious first; null: nothing.
-    [[nodiscard]] const gossip::datasets::Concern* concernOf(int column) const;
+    [[nodiscard]] QString columnToolTip(int column) const;
+    /// Returns the warning about a column, preferring a serious one, or nullptr if there is none.
+    [[nodiscard]] const gossip::datasets::DataWarning* warningFor(int column) const;
 
-    ImportSession::Found m_found;
+    ImportSession::ImportPtr m_result;
 };
 
-/// That table, with buttons that say what the chosen columns are for, and how the file was read.
+/// Panel with the column preview, buttons that assign roles to the selected columns, and the text format settings.
 class ImportColumns : public QFrame {
     Q_OBJECT
 public:
-    /// \param session  must outlive it; what is chosen becomes a wish there
+    /// \param session  Receives the user's edits; must outlive this widget.
     explicit ImportColumns(ImportSession* session, QWidget* parent = nullptr);
     [[nodiscard]] QTableView& view() { return *m_view; }
-    [[nodiscard]] QString refusal() const;
+    /// Returns the message of the first invalid entry, or an empty string.
+    [[nodiscard]] QString validationError() const;
+    /// Commits the text that is being typed.
     void commit();
 
 protected:
@@ -59,8 +61,8 @@ private:
     void makeView();
     void makeLayout();
     void setRole(Role role);
-    void readDifferently(gossip::DatasetSpec dataset, const std::string& path);
-    [[nodiscard]] QList<int> chosen() const;
+    void applyTextFormat(gossip::DatasetSpec dataset, const std::string& path);
+    [[nodiscard]] QList<int> selectedColumns() const;
     void refresh();
     void refreshButtons();
     void retranslate();
@@ -68,14 +70,14 @@ private:
     ImportSession* m_session;
     ImportColumnModel* m_model;
     QLabel* m_title;
-    QLabel* m_read;  ///< how, in a sentence
+    QLabel* m_formatSummary;  ///< Describes how the file was read.
     QPushButton* m_change;
     QTableView* m_view;
     QPushButton* m_label;
     QPushButton* m_group;
-    QPushButton* m_leaveOut;
-    QPushButton* m_use;
-    ImportFields* m_reading;
+    QPushButton* m_exclude;
+    QPushButton* m_include;
+    ImportFields* m_formatFields;
 };
 
 }  // namespace gossip::ui

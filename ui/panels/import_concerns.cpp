@@ -21,17 +21,17 @@ namespace gossip::ui {
 
 namespace {
 
-using gossip::datasets::Concern;
+using gossip::datasets::DataWarning;
 
-constexpr Px kSign(16);
-constexpr Px kMostHeight(132);  // px of all lines; more scroll
+constexpr Px kWarningIconSide(16);
+constexpr Px kMaxWarningListHeight(132);  // Longer lists scroll.
 
-/// Serious: "!" in a triangle, as a diverged worker has it; else a plain dot.
-class ConcernSign : public QWidget {
+/// Shows "!" in a triangle for a serious warning, like the mark of a diverged worker, and a dot otherwise.
+class DataWarningIcon : public QWidget {
 public:
-    ConcernSign(bool serious, QWidget* parent) : QWidget(parent), m_serious(serious)
+    DataWarningIcon(bool serious, QWidget* parent) : QWidget(parent), m_serious(serious)
     {
-        setFixedSize(kSign.whole(), kSign.whole());
+        setFixedSize(kWarningIconSide.rounded(), kWarningIconSide.rounded());
     }
 
 protected:
@@ -58,16 +58,16 @@ private:
 
 }  // namespace
 
-ImportConcerns::ImportConcerns(QWidget* parent)
+ImportWarnings::ImportWarnings(QWidget* parent)
     : QFrame(parent),
-      m_title(label(QStringLiteral("title"), this)),
-      m_nearCopies(new QPushButton(this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
+      m_nearDuplicates(new QPushButton(this)),
       m_scroll(new QScrollArea(this)),
       m_lines(new QWidget),
       m_column(new QVBoxLayout(m_lines))
 {
     setProperty("role", QStringLiteral("panel"));
-    m_nearCopies->setObjectName(QStringLiteral("importNearCopies"));
+    m_nearDuplicates->setObjectName(QStringLiteral("importNearCopies"));
     m_column->setContentsMargins(0, 0, 4, 0);
     m_column->setSpacing(2);
     m_scroll->setWidget(m_lines);
@@ -83,94 +83,94 @@ ImportConcerns::ImportConcerns(QWidget* parent)
     column->setSpacing(4);
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
-    head->addWidget(m_nearCopies, 0, Qt::AlignTop);
+    head->addWidget(m_nearDuplicates, 0, Qt::AlignTop);
     column->addLayout(head);
     column->addWidget(m_scroll);
-    connect(m_nearCopies, &QPushButton::clicked, this, &ImportConcerns::nearCopiesWanted);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportConcerns::fill);
-    fill();
+    connect(m_nearDuplicates, &QPushButton::clicked, this, &ImportWarnings::nearDuplicatesRequested);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportWarnings::rebuild);
+    rebuild();
 }
 
-void ImportConcerns::present(const ImportSession::Found& found)
+void ImportWarnings::setImport(const ImportSession::ImportPtr& found)
 {
-    if (found != m_found) {
-        m_found = found;
-        fill();
+    if (found != m_result) {
+        m_result = found;
+        rebuild();
     }
 }
 
-void ImportConcerns::fill()
+void ImportWarnings::rebuild()
 {
-    m_nearCopies->setText(tr("Look for near copies…"));
-    if (!m_found) {
+    m_nearDuplicates->setText(tr("Look for near copies…"));
+    if (!m_result) {
         return;
     }
     while (const QLayoutItem* item = m_column->takeAt(0)) {
         item->widget()->hide();
-        item->widget()->deleteLater();  // one of its buttons may be what was pressed
+        item->widget()->deleteLater();  // One of its buttons may have triggered this call.
         delete item;
     }
-    const auto& concerns = m_found->report.concerns;
+    const auto& concerns = m_result->report.concerns;
     std::vector<std::size_t> order(concerns.size());
     std::iota(order.begin(), order.end(), std::size_t(0));
     std::stable_partition(order.begin(), order.end(), [&concerns](std::size_t i) { return concerns[i].serious; });
-    for (const std::size_t concern : order) {
-        addLine(concern);
+    for (const std::size_t warningIndex : order) {
+        addWarningRow(warningIndex);
     }
     m_title->setText(concerns.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
                                       : tr("Before you learn from these"));
-    m_nearCopies->setVisible(hasPictures(*m_found));
+    m_nearDuplicates->setVisible(hasImages(*m_result));
     m_scroll->setVisible(!concerns.empty());
     fitHeight();
 }
 
-void ImportConcerns::addLine(std::size_t concern)
+void ImportWarnings::addWarningRow(std::size_t warningIndex)
 {
-    const Concern& about = m_found->report.concerns[concern];
+    const DataWarning& warning = m_result->report.concerns[warningIndex];
     auto* line = new QWidget(m_lines);
     auto* row = new QHBoxLayout(line);
     row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(new ConcernSign(about.serious, line), 0, Qt::AlignVCenter);
-    QLabel* text = label(QString(), line);
+    row->addWidget(new DataWarningIcon(warning.serious, line), 0, Qt::AlignVCenter);
+    QLabel* text = makeRoleLabel(QString(), line);
     text->setTextFormat(Qt::PlainText);
-    text->setText(engineText(about.text));
-    text->setAccessibleName(about.serious ? tr("Serious: %1").arg(text->text()) : text->text());
+    text->setText(engineText(warning.text));
+    text->setAccessibleName(warning.serious ? tr("Serious: %1").arg(text->text()) : text->text());
     row->addWidget(text, 1);
-    if (about.kind == Concern::Kind::unreadable && !about.samples.empty()) {
+    if (warning.kind == DataWarning::Kind::unreadable && !warning.samples.empty()) {
         auto* leave = new QPushButton(tr("Leave them out for good"), line);
         leave->setObjectName(QStringLiteral("importLeaveUnreadable"));
         leave->setWhatsThis(tr("Leaves these files out from now on. The files themselves stay as they are."));
         connect(leave, &QPushButton::clicked, this,
-                [this, samples = about.samples] { Q_EMIT leaveOutWanted(samples); });
+                [this, samples = warning.samples] { Q_EMIT excludeRequested(samples); });
         row->addWidget(leave);
     }
-    if (!about.samples.empty()) {
-        auto* look = new QPushButton(tr("Show"), line);
-        look->setObjectName(QStringLiteral("importShow"));
-        look->setWhatsThis(tr("Shows what this sentence is about. Nothing is changed by it."));
-        look->setAccessibleName(tr("Show: %1").arg(text->text()));
-        connect(look, &QPushButton::clicked, this, [this, concern] { Q_EMIT showWanted(concern); });
-        row->addWidget(look);
+    if (!warning.samples.empty()) {
+        auto* showButton = new QPushButton(tr("Show"), line);
+        showButton->setObjectName(QStringLiteral("importShow"));
+        showButton->setWhatsThis(tr("Shows what this sentence is about. Nothing is changed by it."));
+        showButton->setAccessibleName(tr("Show: %1").arg(text->text()));
+        connect(showButton, &QPushButton::clicked, this, [this, warningIndex] { Q_EMIT showRequested(warningIndex); });
+        row->addWidget(showButton);
     }
     m_column->addWidget(line);
 }
 
-/// As high as its lines, up to a limit.
-void ImportConcerns::fitHeight()
+/// Fits the height of the list to its rows, up to a limit.
+void ImportWarnings::fitHeight()
 {
     const int width = m_scroll->viewport()->width();
     const int need = m_column->hasHeightForWidth() ? m_column->heightForWidth(width) : m_column->sizeHint().height();
-    m_scroll->setFixedHeight(std::min(need, kMostHeight.whole()));
+    m_scroll->setFixedHeight(std::min(need, kMaxWarningListHeight.rounded()));
 }
 
-void ImportConcerns::resizeEvent(QResizeEvent* event)
+void ImportWarnings::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
     fitHeight();
 }
 
-/// New lines have a height only once they are shown, which their layout is told.
-bool ImportConcerns::eventFilter(QObject* watched, QEvent* event)
+/// New rows have a height only after they are shown, which is signaled by a layout request.
+bool ImportWarnings::eventFilter(QObject* watched, QEvent* event)
 {
     if (watched == m_lines && event->type() == QEvent::LayoutRequest) {
         fitHeight();
@@ -178,11 +178,11 @@ bool ImportConcerns::eventFilter(QObject* watched, QEvent* event)
     return QFrame::eventFilter(watched, event);
 }
 
-void ImportConcerns::changeEvent(QEvent* event)
+void ImportWarnings::changeEvent(QEvent* event)
 {
     QFrame::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
-        fill();
+        rebuild();
     }
 }
 

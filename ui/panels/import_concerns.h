@@ -14,18 +14,18 @@ class QVBoxLayout;
 
 namespace gossip::ui {
 
-/// What a person should know before learning from own data: the serious first, each with a sign, its sentence and what
-/// can be done at once.
-class ImportConcerns : public QFrame {
+/// Panel that lists the data warnings of an import, serious ones first, each with an icon, its text and the available
+/// actions.
+class ImportWarnings : public QFrame {
     Q_OBJECT
 public:
-    explicit ImportConcerns(QWidget* parent = nullptr);
-    void present(const ImportSession::Found& found);
+    explicit ImportWarnings(QWidget* parent = nullptr);
+    void setImport(const ImportSession::ImportPtr& found);
 
 Q_SIGNALS:
-    void showWanted(std::size_t concern);  ///< number in ImportReport::concerns
-    void nearCopiesWanted();
-    void leaveOutWanted(const std::vector<std::size_t>& samples);
+    void showRequested(std::size_t warningIndex);  ///< Index into ImportReport::concerns.
+    void nearDuplicatesRequested();
+    void excludeRequested(const std::vector<std::size_t>& samples);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -33,13 +33,13 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void fill();
-    void addLine(std::size_t concern);
+    void rebuild();
+    void addWarningRow(std::size_t warningIndex);
     void fitHeight();
 
-    ImportSession::Found m_found;
+    ImportSession::ImportPtr m_result;
     QLabel* m_title;
-    QPushButton* m_nearCopies;  ///< to look for them, whether or not a sentence speaks of any
+    QPushButton* m_nearDuplicates;  ///< Starts a search, whether or not a warning mentions near duplicates.
     QScrollArea* m_scroll;
     QWidget* m_lines;
     QVBoxLayout* m_column;

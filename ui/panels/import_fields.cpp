@@ -9,25 +9,27 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr auto kGroupFrom = "dataset.split.group_from";
-constexpr auto kPattern = "dataset.split.pattern";
-constexpr auto kUsualPattern = "^([^_]+)_";  // LOT12_0007.jpg is of LOT12
+constexpr auto kGroupFromKey = "dataset.split.group_from";
+constexpr auto kSplitPatternKey = "dataset.split.pattern";
+constexpr auto kDefaultLotPattern = "^([^_]+)_";  // Matches LOT12 in LOT12_0007.jpg.
 
-/// Of own data: whether the key plays a part in how they are divided.
-bool countsHere(const gossip::Scenario& scenario, const std::string& path)
+/// Returns true if a key applies to the scenario, taking its split settings into account.
+bool isImportFieldRelevant(const gossip::Scenario& scenario, const std::string& path)
 {
     const gossip::SplitSpec& split = scenario.dataset.split;
     const bool byGroup = split.kind == gossip::SplitKind::group;
-    if (path == kGroupFrom || path == kPattern) {
-        return byGroup && (path == kGroupFrom || split.groupFrom != gossip::GroupSource::folder);
+    if (path == kGroupFromKey || path == kSplitPatternKey) {
+        return byGroup && (path == kGroupFromKey || split.groupFrom != gossip::GroupSource::folder);
     }
-    return path.starts_with("dataset.") || fieldCounts(scenario, path);
+    return path.starts_with("dataset.") || fieldApplies(scenario, path);
 }
 
-gossip::Result<gossip::Scenario> changed(gossip::Scenario scenario, const std::string& path, const std::string& json)
+gossip::Result<gossip::Scenario> withImportField(gossip::Scenario scenario, const std::string& path,
+                                                 const std::string& json)
 {
-    if (path == kGroupFrom) {  // the same key means a pattern or a column, and a pattern cannot be empty
-        scenario.dataset.split.pattern = json == "\"pattern\"" ? kUsualPattern : "";
+    // `pattern` holds either a regular expression, which must not be empty, or a column name.
+    if (path == kGroupFromKey) {
+        scenario.dataset.split.pattern = json == "\"pattern\"" ? kDefaultLotPattern : "";
     }
     return withField(scenario, path, json);
 }
@@ -37,13 +39,13 @@ gossip::Result<gossip::Scenario> changed(gossip::Scenario scenario, const std::s
 ImportFields::ImportFields(std::vector<std::string> paths, QBoxLayout::Direction direction, QWidget* parent)
     : QWidget(parent),
       m_paths(std::move(paths)),
-      m_lines(new QBoxLayout(direction, this))
+      m_layout(new QBoxLayout(direction, this))
 {
-    m_lines->setContentsMargins(0, 0, 0, 0);
-    m_lines->setSpacing(direction == QBoxLayout::TopToBottom ? 0 : 14);
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->setSpacing(direction == QBoxLayout::TopToBottom ? 0 : 14);
 }
 
-void ImportFields::present(const gossip::Scenario& scenario, const gossip::Scenario& usual)
+void ImportFields::setScenario(const gossip::Scenario& scenario, const gossip::Scenario& defaults)
 {
     m_scenario = scenario;
     if (m_editors.empty()) {
@@ -54,18 +56,18 @@ void ImportFields::present(const gossip::Scenario& scenario, const gossip::Scena
             return field != fields.end() && field->info.type != gossip::FieldInfo::Type::choice &&
                    field->info.type != gossip::FieldInfo::Type::text;
         };
-        const FieldRoom room =
-            std::all_of(m_paths.begin(), m_paths.end(), isShort) ? FieldRoom::numbers : FieldRoom::narrow;
+        const FieldLayout room =
+            std::all_of(m_paths.begin(), m_paths.end(), isShort) ? FieldLayout::numbers : FieldLayout::narrow;
         for (const std::string& path : m_paths) {
             const auto field = std::find_if(fields.begin(), fields.end(),
                                             [&path](const FormField& each) { return each.info.path == path; });
             if (field != fields.end()) {
-                auto* made = new FieldEditor(*field, formValue(usual, path), this, room);
-                connect(made, &FieldEditor::edited, this, &ImportFields::take);
-                m_lines->addWidget(made);
+                auto* made = new FieldEditor(*field, formValue(defaults, path), this, room);
+                connect(made, &FieldEditor::edited, this, &ImportFields::onFieldEdited);
+                m_layout->addWidget(made);
                 m_editors.push_back(made);
                 if (const auto below = m_below.find(path); below != m_below.end()) {
-                    m_lines->addWidget(below->second);
+                    m_layout->addWidget(below->second);
                 }
             }
         }
@@ -73,9 +75,10 @@ void ImportFields::present(const gossip::Scenario& scenario, const gossip::Scena
     for (FieldEditor* editor : m_editors) {
         const std::string& path = editor->field().info.path;
         const std::string value = formValue(scenario, path);
-        editor->setVisible(countsHere(scenario, path));
-        editor->setDefault(formValue(usual, path));
-        if (editor->refusal().isEmpty() || editor->value() != value) {  // what was refused stays until it is mended
+        editor->setVisible(isImportFieldRelevant(scenario, path));
+        editor->setDefault(formValue(defaults, path));
+        // A rejected entry stays until the user corrects it.
+        if (editor->errorText().isEmpty() || editor->value() != value) {
             editor->setValue(value);
         }
     }
@@ -88,7 +91,7 @@ FieldEditor* ImportFields::editor(const std::string& path) const
     return found == m_editors.end() ? nullptr : *found;
 }
 
-std::vector<std::string> ImportFields::shown() const
+std::vector<std::string> ImportFields::fieldPaths() const
 {
     std::vector<std::string> paths;
     for (const FieldEditor* editor : m_editors) {
@@ -97,12 +100,12 @@ std::vector<std::string> ImportFields::shown() const
     return paths;
 }
 
-void ImportFields::take(const std::string& path, const std::string& json)
+void ImportFields::onFieldEdited(const std::string& path, const std::string& json)
 {
-    if (const auto next = changed(m_scenario, path, json)) {
+    if (const auto next = withImportField(m_scenario, path, json)) {
         Q_EMIT edited(path, json, *next);
     } else {
-        editor(path)->refuse(engineText(next.error()));
+        editor(path)->showError(engineText(next.error()));
     }
 }
 
@@ -113,11 +116,11 @@ void ImportFields::commit()
     }
 }
 
-QString ImportFields::refusal() const
+QString ImportFields::validationError() const
 {
     for (const FieldEditor* editor : m_editors) {
-        if (!editor->isHidden() && !editor->refusal().isEmpty()) {
-            return editor->refusal();
+        if (!editor->isHidden() && !editor->errorText().isEmpty()) {
+            return editor->errorText();
         }
     }
     return {};

@@ -14,35 +14,35 @@
 
 namespace gossip::ui {
 
-/// Some lines of the scenario form in little room, by the engine's own checks. Those that play no part in the scenario
-/// are hidden.
+/// A compact form for selected scenario fields, validated by the engine. Fields that do not apply to the scenario are
+/// hidden.
 class ImportFields : public QWidget {
     Q_OBJECT
 public:
-    /// \param paths      keys of the scenario; one that this scenario does not have has no line
-    /// \param direction  below or beside each other
+    /// \param paths  Scenario keys; a key that the scenario does not have gets no editor.
+    /// \param direction  Whether the editors are stacked or side by side.
     ImportFields(std::vector<std::string> paths, QBoxLayout::Direction direction, QWidget* parent = nullptr);
 
-    /// Has \p widget stand below the line of \p path; before the first present().
-    void putBelow(const std::string& path, QWidget* widget) { m_below[path] = widget; }
-    /// \param usual  whose values the reset buttons bring back
-    void present(const gossip::Scenario& scenario, const gossip::Scenario& usual);
-    [[nodiscard]] FieldEditor* editor(const std::string& path) const;  ///< null: no such line
-    [[nodiscard]] std::vector<std::string> shown() const;              ///< keys that have a line
-    void commit();                                                     ///< what is being typed counts as entered
-    [[nodiscard]] QString refusal() const;  ///< of the first entry that is not allowed; empty: none
+    /// Places \p widget below the editor of \p path. Call it before the first setScenario().
+    void insertBelow(const std::string& path, QWidget* widget) { m_below[path] = widget; }
+    /// \param defaults  The values that the reset buttons restore.
+    void setScenario(const gossip::Scenario& scenario, const gossip::Scenario& defaults);
+    [[nodiscard]] FieldEditor* editor(const std::string& path) const;  ///< Returns nullptr if the key has no editor.
+    [[nodiscard]] std::vector<std::string> fieldPaths() const;         ///< The keys that have an editor.
+    void commit();                                                     ///< Commits the text that is being typed.
+    [[nodiscard]] QString validationError() const;  ///< The message of the first invalid entry, or an empty string.
 
 Q_SIGNALS:
-    /// An entry that the scenario takes. \p changed is the scenario with it.
+    /// Emitted for a valid entry. \p changed is the scenario with the new value.
     void edited(const std::string& path, const std::string& json, const gossip::Scenario& changed);
 
 private:
-    void take(const std::string& path, const std::string& json);
+    void onFieldEdited(const std::string& path, const std::string& json);
 
     std::vector<std::string> m_paths;
     std::map<std::string, QWidget*> m_below;
     std::vector<FieldEditor*> m_editors;
-    QBoxLayout* m_lines;
+    QBoxLayout* m_layout;
     gossip::Scenario m_scenario;
 };
 

@@ -18,48 +18,48 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kCellPicture(80);  // px a side
-constexpr Px kCellWidth(92);    // of a cell
-constexpr Px kCellHeight(120);  // with its two lines of text
-constexpr Px kLine(15);
-constexpr int kKept = 1000;  // pictures; more than any screen shows
+constexpr Px kCellImageSide(80);
+constexpr Px kCellWidth(92);
+constexpr Px kCellHeight(120);  // Includes two lines of text.
+constexpr Px kCellTextLineHeight(15);
+constexpr int kCachedImageCount = 1000;  // More than any screen shows.
 
 }  // namespace
 
-ImportGallery::ImportGallery(QWidget* parent) : QAbstractScrollArea(parent), m_images(kKept)
+ImportGallery::ImportGallery(QWidget* parent) : QAbstractScrollArea(parent), m_images(kCachedImageCount)
 {
     setFocusPolicy(Qt::StrongFocus);
     setFrameShape(QFrame::NoFrame);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] {
-        layOut();
+        updateScrollRange();
         viewport()->update();
     });
 }
 
-void ImportGallery::present(const ImportSession::Found& found, std::vector<std::size_t> samples, bool pairs)
+void ImportGallery::setSamples(const ImportSession::ImportPtr& found, std::vector<std::size_t> samples, bool pairs)
 {
-    if (found != m_found) {
+    if (found != m_result) {
         m_images.clear();
     }
     const bool isOther = samples != m_samples;
-    m_found = found;
+    m_result = found;
     m_samples = std::move(samples);
     m_pairs = pairs;
     if (isOther) {
-        m_chosen.clear();
+        m_selection.clear();
         m_current = m_anchor = 0;
         verticalScrollBar()->setValue(0);
-        Q_EMIT chosenChanged();
+        Q_EMIT selectionChanged();
     }
-    layOut();
+    updateScrollRange();
     viewport()->update();
 }
 
-std::vector<std::size_t> ImportGallery::chosen() const
+std::vector<std::size_t> ImportGallery::selectedSamples() const
 {
     std::set<std::size_t> samples;
-    for (const int index : m_chosen) {
+    for (const int index : m_selection) {
         samples.insert(m_samples[std::size_t(index)]);
     }
     return {samples.begin(), samples.end()};
@@ -76,7 +76,7 @@ int ImportGallery::rows() const
     return (int(m_samples.size()) + columns() - 1) / columns();
 }
 
-void ImportGallery::layOut()
+void ImportGallery::updateScrollRange()
 {
     const int height = int(std::ceil(rows() * kCellHeight));
     verticalScrollBar()->setRange(0, std::max(0, height - viewport()->height()));
@@ -87,10 +87,10 @@ void ImportGallery::layOut()
 void ImportGallery::resizeEvent(QResizeEvent* event)
 {
     QAbstractScrollArea::resizeEvent(event);
-    layOut();
+    updateScrollRange();
 }
 
-QRectF ImportGallery::cell(int index) const
+QRectF ImportGallery::cellRect(int index) const
 {
     return {index % columns() * kCellWidth, index / columns() * kCellHeight - verticalScrollBar()->value(), kCellWidth,
             kCellHeight};
@@ -109,7 +109,7 @@ QImage ImportGallery::imageOf(std::size_t sample) const
     if (const QImage* kept = m_images.object(sample)) {
         return *kept;
     }
-    const QImage image = sampleImage(*m_found, sample);
+    const QImage image = sampleImage(*m_result, sample);
     m_images.insert(sample, new QImage(image));
     return image;
 }
@@ -119,7 +119,7 @@ void ImportGallery::paintEvent(QPaintEvent*)
     QPainter painter(viewport());
     painter.setFont(uiFont(11));
     const int first = int(verticalScrollBar()->value() / kCellHeight) * columns();
-    for (int index = first; index < int(m_samples.size()) && cell(index).top() < viewport()->height(); ++index) {
+    for (int index = first; index < int(m_samples.size()) && cellRect(index).top() < viewport()->height(); ++index) {
         paintCell(painter, index);
     }
 }
@@ -127,14 +127,14 @@ void ImportGallery::paintEvent(QPaintEvent*)
 void ImportGallery::paintCell(QPainter& painter, int index) const
 {
     const std::size_t sample = m_samples[std::size_t(index)];
-    const QRectF area = cell(index);
+    const QRectF area = cellRect(index);
     if (m_pairs && index % 2 == 0) {
         painter.setPen(QPen(theme().border, 1.0));
         painter.drawRoundedRect(QRectF(area.topLeft(), QSizeF(2 * kCellWidth, kCellHeight)).adjusted(1, 1, -3, -4), 5,
                                 5);
     }
     const QRectF inner = area.adjusted(3, 3, -5, -6);
-    if (m_chosen.contains(index)) {
+    if (m_selection.contains(index)) {
         painter.fillRect(inner, theme().grid);
         painter.setPen(QPen(theme().primary, 2.0));
         painter.drawRect(inner);
@@ -142,56 +142,57 @@ void ImportGallery::paintCell(QPainter& painter, int index) const
         painter.setPen(QPen(theme().primary, 1.0, Qt::DashLine));
         painter.drawRect(inner);
     }
-    const QRectF frame(area.center().x() - kCellPicture / 2 - 1, area.top() + 5, kCellPicture, kCellPicture - 4);
+    const QRectF frame(area.center().x() - kCellImageSide / 2 - 1, area.top() + 5, kCellImageSide, kCellImageSide - 4);
     if (const QImage image = imageOf(sample); !image.isNull()) {
         const QSizeF size = QSizeF(image.size()).scaled(frame.size(), Qt::KeepAspectRatio);
         painter.drawImage(QRectF(frame.center() - QPointF(size.width(), size.height()) / 2, size), image);
-    } else {  // left out: there are no pixels of it
+    } else {  // An excluded sample has no pixels.
         painter.fillRect(frame, theme().background);
         painter.setPen(theme().muted);
-        painter.drawText(frame, int(Qt::AlignCenter) | Qt::TextWordWrap, partText(gossip::datasets::Part::leftOut));
+        painter.drawText(frame, int(Qt::AlignCenter) | Qt::TextWordWrap,
+                         splitDisplayName(gossip::datasets::Split::excluded));
     }
     const QFontMetricsF metrics(painter.font());
-    QRectF line(area.left() + 4, frame.bottom() + 2, kCellWidth - 10, kLine);
+    QRectF line(area.left() + 4, frame.bottom() + 2, kCellWidth - 10, kCellTextLineHeight);
     painter.setPen(theme().ink);
     painter.drawText(line, int(Qt::AlignCenter),
-                     metrics.elidedText(classOf(m_found->report, sample), Qt::ElideRight, line.width()));
-    line.translate(0, kLine);
+                     metrics.elidedText(sampleClassText(m_result->report, sample), Qt::ElideRight, line.width()));
+    line.translate(0, kCellTextLineHeight);
     painter.setPen(theme().muted);
-    const QString file = QString::fromStdString(m_found->report.samples[sample].name).section(QLatin1Char('/'), -1);
+    const QString file = QString::fromStdString(m_result->report.samples[sample].name).section(QLatin1Char('/'), -1);
     painter.drawText(line, int(Qt::AlignCenter), metrics.elidedText(file, Qt::ElideMiddle, line.width()));
 }
 
-void ImportGallery::choose(int index, Qt::KeyboardModifiers keys)
+void ImportGallery::select(int index, Qt::KeyboardModifiers keys)
 {
     if (m_samples.empty()) {
         return;
     }
     index = std::clamp(index, 0, int(m_samples.size()) - 1);
     if (keys.testFlag(Qt::ShiftModifier)) {
-        m_chosen.clear();
+        m_selection.clear();
         for (int i = std::min(m_anchor, index); i <= std::max(m_anchor, index); ++i) {
-            m_chosen.insert(m_chosen.end(), i);
+            m_selection.insert(m_selection.end(), i);
         }
     } else if (keys.testFlag(Qt::ControlModifier)) {
-        if (m_chosen.erase(index) == 0) {
-            m_chosen.insert(index);
+        if (m_selection.erase(index) == 0) {
+            m_selection.insert(index);
         }
         m_anchor = index;
     } else {
-        m_chosen = {index};
+        m_selection = {index};
         m_anchor = index;
     }
     m_current = index;
-    reveal(index);
-    setAccessibleDescription(aboutSample(m_found->report, m_samples[std::size_t(index)]));
+    scrollToCell(index);
+    setAccessibleDescription(sampleDescription(m_result->report, m_samples[std::size_t(index)]));
     viewport()->update();
-    Q_EMIT chosenChanged();
+    Q_EMIT selectionChanged();
 }
 
-void ImportGallery::reveal(int index)
+void ImportGallery::scrollToCell(int index)
 {
-    const QRectF area = cell(index);
+    const QRectF area = cellRect(index);
     QScrollBar* bar = verticalScrollBar();
     if (area.top() < 0) {
         bar->setValue(int(bar->value() + area.top()));
@@ -203,7 +204,7 @@ void ImportGallery::reveal(int index)
 void ImportGallery::mousePressEvent(QMouseEvent* event)
 {
     if (const int index = indexAt(event->pos()); index >= 0 && event->button() == Qt::LeftButton) {
-        choose(index, event->modifiers());
+        select(index, event->modifiers());
     }
 }
 
@@ -216,15 +217,15 @@ void ImportGallery::keyPressEvent(QKeyEvent* event)
                                          {Qt::Key_Home, -m_current}, {Qt::Key_End, int(m_samples.size())}};
     for (const auto& [key, step] : moves) {
         if (event->key() == key) {
-            return choose(m_current + step, event->modifiers() & Qt::ShiftModifier);
+            return select(m_current + step, event->modifiers() & Qt::ShiftModifier);
         }
     }
     if (event->key() == Qt::Key_Space) {
-        return choose(m_current, Qt::ControlModifier);
+        return select(m_current, Qt::ControlModifier);
     }
     if (event->matches(QKeySequence::SelectAll)) {
         m_anchor = 0;
-        return choose(int(m_samples.size()) - 1, Qt::ShiftModifier);
+        return select(int(m_samples.size()) - 1, Qt::ShiftModifier);
     }
     event->ignore();
 }
@@ -244,7 +245,7 @@ void ImportGallery::focusOutEvent(QFocusEvent* event)
 bool ImportGallery::event(QEvent* event)
 {
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Space) {
-        event->accept();  // here it chooses, and does not pause the run
+        event->accept();  // Space selects here instead of pausing the run.
         return true;
     }
     return QAbstractScrollArea::event(event);
@@ -258,7 +259,8 @@ bool ImportGallery::viewportEvent(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     const int index = indexAt(help->pos());
     QToolTip::showText(help->globalPos(),
-                       index < 0 ? QString() : aboutSample(m_found->report, m_samples[std::size_t(index)]), viewport());
+                       index < 0 ? QString() : sampleDescription(m_result->report, m_samples[std::size_t(index)]),
+                       viewport());
     return true;
 }
 

@@ -13,22 +13,22 @@
 
 namespace gossip::ui {
 
-/// Any number of pictures of own data in rows: only those in sight are made and painted. Click, Ctrl+click, Shift and
-/// the arrow keys choose.
+/// A scrolling grid of any number of images from a user dataset. Only the visible ones are created and painted. Click,
+/// Ctrl+click, Shift and the arrow keys change the selection.
 class ImportGallery : public QAbstractScrollArea {
     Q_OBJECT
 public:
     explicit ImportGallery(QWidget* parent = nullptr);
 
-    /// \param samples  numbers in ImportReport::samples
-    /// \param pairs    two and two stand together
-    void present(const ImportSession::Found& found, std::vector<std::size_t> samples, bool pairs);
+    /// \param samples  Indices into ImportReport::samples.
+    /// \param pairs  Whether consecutive samples are framed as pairs.
+    void setSamples(const ImportSession::ImportPtr& found, std::vector<std::size_t> samples, bool pairs);
     [[nodiscard]] const std::vector<std::size_t>& samples() const { return m_samples; }
-    /// The chosen ones, by the same numbers, each once.
-    [[nodiscard]] std::vector<std::size_t> chosen() const;
+    /// Returns the selected samples as unique indices into ImportReport::samples.
+    [[nodiscard]] std::vector<std::size_t> selectedSamples() const;
 
 Q_SIGNALS:
-    void chosenChanged();
+    void selectionChanged();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -41,21 +41,21 @@ protected:
     bool viewportEvent(QEvent* event) override;
 
 private:
-    void layOut();
+    void updateScrollRange();
     [[nodiscard]] int columns() const;
     [[nodiscard]] int rows() const;
-    [[nodiscard]] QRectF cell(int index) const;  ///< in the viewport
+    [[nodiscard]] QRectF cellRect(int index) const;  ///< In viewport coordinates.
     [[nodiscard]] int indexAt(const QPoint& position) const;
     void paintCell(QPainter& painter, int index) const;
     [[nodiscard]] QImage imageOf(std::size_t sample) const;
-    /// \param keys  Ctrl adds or removes it, Shift takes everything from the last one on
-    void choose(int index, Qt::KeyboardModifiers keys);
-    void reveal(int index);
+    /// \param keys  Ctrl toggles the cell; Shift selects the range from the anchor.
+    void select(int index, Qt::KeyboardModifiers keys);
+    void scrollToCell(int index);
 
-    ImportSession::Found m_found;
+    ImportSession::ImportPtr m_result;
     std::vector<std::size_t> m_samples;
     bool m_pairs = false;
-    std::set<int> m_chosen;  ///< places in m_samples
+    std::set<int> m_selection;  ///< Indices into m_samples.
     int m_current = 0;
     int m_anchor = 0;
     mutable QCache<std::size_t, QImage> m_images;

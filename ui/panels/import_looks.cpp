@@ -15,11 +15,11 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kColumns = 6;
-constexpr Px kSide(42);  // px of a look with its gap
+constexpr int kPreviewColumns = 6;
+constexpr Px kPreviewPitch(42);  // Side of a preview including its gap.
 
-/// Crop changes the size of what the network sees, all else what stands in it.
-bool varies(const gossip::AugmentSpec& augment)
+/// Returns true if any augmentation is enabled. Cropping changes the input size; the others change its content.
+bool hasAugmentation(const gossip::AugmentSpec& augment)
 {
     return augment.crop > 0 || augment.flip || augment.flipVertical || augment.quarterTurns || augment.shift > 0 ||
            augment.brightness > 0.0 || augment.contrast > 0.0;
@@ -27,45 +27,50 @@ bool varies(const gossip::AugmentSpec& augment)
 
 }  // namespace
 
-ImportLooks::ImportLooks(QWidget* parent) : QWidget(parent)
+AugmentationPreview::AugmentationPreview(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    followTheme(this);
+    updateOnThemeChange(this);
     hide();
 }
 
-void ImportLooks::present(const gossip::AugmentSpec& augment, const gossip::DatasetPtr& dataset, std::size_t picture)
+void AugmentationPreview::setAugmentation(const gossip::AugmentSpec& augment, const gossip::DatasetPtr& dataset,
+                                          std::size_t image)
 {
-    m_looks.clear();
-    if (dataset && !dataset->train.pixels.empty() && varies(augment)) {
+    m_previews.clear();
+    if (dataset && !dataset->train.pixels.empty() && hasAugmentation(augment)) {
         const std::size_t size = dataset->shape.size();
-        const auto one = std::span(dataset->train.pixels).subspan(picture % dataset->train.count() * size, size);
-        if (auto made = gossip::augmentedPreviews(augment, one, dataset->shape, kLooks)) {
-            gossip::LabelledImages looks;
-            looks.pixels = std::move(made->pixels);
-            for (std::size_t look = 0; look < std::size_t(kLooks); ++look) {
-                m_looks.push_back(pictureOf(looks, made->shape, look));
+        const auto one = std::span(dataset->train.pixels).subspan(image % dataset->train.count() * size, size);
+        if (auto made = gossip::augmentedPreviews(augment, one, dataset->shape, kPreviewCount)) {
+            gossip::LabeledSamples augmented;
+            augmented.pixels = std::move(made->pixels);
+            for (std::size_t previewIndex = 0; previewIndex < std::size_t(kPreviewCount); ++previewIndex) {
+                m_previews.push_back(sampleImage(augmented, made->shape, previewIndex));
             }
         }
     }
     setAccessibleName(tr("Examples of varied pictures"));
     setToolTip(tr("One picture as training would vary it, anew each time. Tests use pictures as they are."));
-    setVisible(!m_looks.empty());
+    setVisible(!m_previews.empty());
     update();
 }
 
-QSize ImportLooks::sizeHint() const
+QSize AugmentationPreview::sizeHint() const
 {
-    return {int(kColumns * kSide), int((kLooks + kColumns - 1) / kColumns * kSide)};
+    return {int(kPreviewColumns * kPreviewPitch),
+            int((kPreviewCount + kPreviewColumns - 1) / kPreviewColumns * kPreviewPitch)};
 }
 
-void ImportLooks::paintEvent(QPaintEvent*)
+void AugmentationPreview::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    for (std::size_t look = 0; look < m_looks.size(); ++look) {
-        const QRectF place(double(look % kColumns) * kSide, double(look / kColumns) * kSide, kSide - 3, kSide - 3);
-        const QSizeF size = QSizeF(m_looks[look].size()).scaled(place.size(), Qt::KeepAspectRatio);
-        painter.drawImage(QRectF(place.center() - QPointF(size.width(), size.height()) / 2, size), m_looks[look]);
+    for (std::size_t previewIndex = 0; previewIndex < m_previews.size(); ++previewIndex) {
+        const QRectF place(double(previewIndex % kPreviewColumns) * kPreviewPitch,
+                           double(previewIndex / kPreviewColumns) * kPreviewPitch, kPreviewPitch - 3,
+                           kPreviewPitch - 3);
+        const QSizeF size = QSizeF(m_previews[previewIndex].size()).scaled(place.size(), Qt::KeepAspectRatio);
+        painter.drawImage(QRectF(place.center() - QPointF(size.width(), size.height()) / 2, size),
+                          m_previews[previewIndex]);
     }
 }
 

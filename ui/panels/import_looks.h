@@ -12,23 +12,23 @@
 
 namespace gossip::ui {
 
-/// Twelve looks at one picture as training would vary it; hidden while it is not varied.
-class ImportLooks : public QWidget {
+/// Shows twelve augmented versions of one training image. It is hidden while augmentation is off.
+class AugmentationPreview : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int kLooks = 12;
+    static constexpr int kPreviewCount = 12;
 
-    explicit ImportLooks(QWidget* parent = nullptr);
-    /// \param picture  any number: it goes round the training pictures
-    void present(const gossip::AugmentSpec& augment, const gossip::DatasetPtr& dataset, std::size_t picture);
-    [[nodiscard]] const std::vector<QImage>& looks() const { return m_looks; }
+    explicit AugmentationPreview(QWidget* parent = nullptr);
+    /// \param image  Index of the training image, taken modulo their number.
+    void setAugmentation(const gossip::AugmentSpec& augment, const gossip::DatasetPtr& dataset, std::size_t image);
+    [[nodiscard]] const std::vector<QImage>& previews() const { return m_previews; }
     [[nodiscard]] QSize sizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    std::vector<QImage> m_looks;
+    std::vector<QImage> m_previews;
 };
 
 }  // namespace gossip::ui

@@ -8,12 +8,12 @@ namespace gossip::ui {
 
 namespace {
 
-bool holds(const Names& names, const std::string& name)
+bool containsClassName(const ClassNameList& names, const std::string& name)
 {
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-gossip::MergedClasses asFound(const Names& found)
+gossip::MergedClasses unmergedClasses(const ClassNameList& found)
 {
     gossip::MergedClasses classes;
     for (const std::string& name : found) {
@@ -22,13 +22,14 @@ gossip::MergedClasses asFound(const Names& found)
     return classes;
 }
 
-/// What classes are called that nobody has named: "Cracking + Hot-Spot", and by their number where there are many.
-std::string ownName(Names members)
+/// Returns the automatic name of a merged class: "Cracking + Hot-Spot", or the first member and a count if there are
+/// many.
+std::string automaticClassName(ClassNameList members)
 {
-    constexpr std::size_t kMostNamed = 3;
+    constexpr std::size_t kMaxNamed = 3;
     std::sort(members.begin(), members.end());
     std::string name = members.front();
-    if (members.size() > kMostNamed) {
+    if (members.size() > kMaxNamed) {
         return name + " + " + std::to_string(members.size() - 1);
     }
     for (std::size_t i = 1; i < members.size(); ++i) {
@@ -37,14 +38,14 @@ std::string ownName(Names members)
     return name;
 }
 
-const Names* membersOf(const gossip::MergedClasses& classes, const std::string& name)
+const ClassNameList* membersOf(const gossip::MergedClasses& classes, const std::string& name)
 {
     const auto found =
         std::find_if(classes.begin(), classes.end(), [&](const auto& each) { return each.first == name; });
     return found == classes.end() ? nullptr : &found->second;
 }
 
-void sortAsFound(gossip::MergedClasses& classes, const Names& found)
+void sortAsFound(gossip::MergedClasses& classes, const ClassNameList& found)
 {
     const auto place = [&found](const std::string& name) { return std::find(found.begin(), found.end(), name); };
     for (auto& [name, members] : classes) {
@@ -58,17 +59,17 @@ void sortAsFound(gossip::MergedClasses& classes, const Names& found)
 
 }  // namespace
 
-gossip::MergedClasses classesOf(const gossip::ImportSpec& import, const Names& found)
+gossip::MergedClasses activeClasses(const gossip::ImportSpec& import, const ClassNameList& found)
 {
     if (import.classes.empty()) {
-        return asFound(found);
+        return unmergedClasses(found);
     }
-    // A list that was written for other data may name what is not here.
+    // A list that was written for other data may name classes that do not exist here.
     gossip::MergedClasses classes;
     for (const auto& [name, members] : import.classes) {
-        Names here;
+        ClassNameList here;
         std::copy_if(members.begin(), members.end(), std::back_inserter(here),
-                     [&found](const std::string& member) { return holds(found, member); });
+                     [&found](const std::string& member) { return containsClassName(found, member); });
         if (!here.empty()) {
             classes.emplace_back(name, here);
         }
@@ -77,25 +78,26 @@ gossip::MergedClasses classesOf(const gossip::ImportSpec& import, const Names& f
     return classes;
 }
 
-void setClasses(gossip::ImportSpec& import, const gossip::MergedClasses& classes, const Names& found)
+void setClasses(gossip::ImportSpec& import, const gossip::MergedClasses& classes, const ClassNameList& found)
 {
-    const gossip::MergedClasses before = classesOf(import, found);
-    const Names* good = membersOf(before, import.goodClass);
+    const gossip::MergedClasses before = activeClasses(import, found);
+    const ClassNameList* good = membersOf(before, import.goodClass);
     import.classes = classes;
     sortAsFound(import.classes, found);
-    if (membersOf(classes, import.goodClass) == nullptr) {  // it may only be called otherwise now
+    if (membersOf(classes, import.goodClass) == nullptr) {  // The good class may merely have been renamed.
         const auto same = std::find_if(import.classes.begin(), import.classes.end(),
                                        [good](const auto& each) { return good != nullptr && each.second == *good; });
         import.goodClass = same == import.classes.end() ? std::string() : same->first;
     }
-    if (import.classes == asFound(found)) {
+    if (import.classes == unmergedClasses(found)) {
         import.classes.clear();
     }
 }
 
-gossip::MergedClasses merged(const gossip::MergedClasses& classes, const Names& members, const std::string& into)
+gossip::MergedClasses moveToClass(const gossip::MergedClasses& classes, const ClassNameList& members,
+                                  const std::string& into)
 {
-    gossip::MergedClasses next = without(classes, members);
+    gossip::MergedClasses next = excludeClasses(classes, members);
     auto target = std::find_if(next.begin(), next.end(), [&into](const auto& each) { return each.first == into; });
     if (target == next.end()) {
         target = next.insert(next.end(), {into, {}});
@@ -104,57 +106,58 @@ gossip::MergedClasses merged(const gossip::MergedClasses& classes, const Names& 
     return next;
 }
 
-gossip::MergedClasses joined(const gossip::MergedClasses& classes, const Names& members, const std::string& into)
+gossip::MergedClasses mergeClasses(const gossip::MergedClasses& classes, const ClassNameList& members,
+                                   const std::string& into)
 {
-    const Names* target = membersOf(classes, into);
+    const ClassNameList* target = membersOf(classes, into);
     if (target == nullptr) {
-        return merged(classes, members, into);
+        return moveToClass(classes, members, into);
     }
-    Names all = *target;
+    ClassNameList all = *target;
     std::copy_if(members.begin(), members.end(), std::back_inserter(all),
-                 [target](const std::string& member) { return !holds(*target, member); });
-    return merged(classes, all, into == ownName(*target) ? ownName(all) : into);
+                 [target](const std::string& member) { return !containsClassName(*target, member); });
+    return moveToClass(classes, all, into == automaticClassName(*target) ? automaticClassName(all) : into);
 }
 
-gossip::MergedClasses without(const gossip::MergedClasses& classes, const Names& members)
+gossip::MergedClasses excludeClasses(const gossip::MergedClasses& classes, const ClassNameList& members)
 {
     gossip::MergedClasses next;
     for (const auto& [name, before] : classes) {
-        Names left;
+        ClassNameList left;
         std::copy_if(before.begin(), before.end(), std::back_inserter(left),
-                     [&members](const std::string& member) { return !holds(members, member); });
+                     [&members](const std::string& member) { return !containsClassName(members, member); });
         if (!left.empty()) {
-            next.emplace_back(name == ownName(before) ? ownName(left) : name, left);
+            next.emplace_back(name == automaticClassName(before) ? automaticClassName(left) : name, left);
         }
     }
     return next;
 }
 
-gossip::MergedClasses apart(const gossip::MergedClasses& classes, const Names& members)
+gossip::MergedClasses unmergeClasses(const gossip::MergedClasses& classes, const ClassNameList& members)
 {
-    gossip::MergedClasses next = without(classes, members);
+    gossip::MergedClasses next = excludeClasses(classes, members);
     for (const std::string& member : members) {
-        next = merged(next, {member}, member);
+        next = moveToClass(next, {member}, member);
     }
-    if ((membersOf(next, kOk) == nullptr) !=
-        (membersOf(next, kNotOk) == nullptr)) {  // what is left of two is no verdict
+    // OK or NG alone is no longer a verdict.
+    if ((membersOf(next, kOkClassName) == nullptr) != (membersOf(next, kNgClassName) == nullptr)) {
         for (auto& [name, left] : next) {
-            name = (name == kOk || name == kNotOk) && left.size() == 1 ? left.front() : name;
+            name = (name == kOkClassName || name == kNgClassName) && left.size() == 1 ? left.front() : name;
         }
     }
     return next;
 }
 
-gossip::MergedClasses okOrNot(const gossip::MergedClasses& classes, const Names& good)
+gossip::MergedClasses binaryClasses(const gossip::MergedClasses& classes, const ClassNameList& good)
 {
-    Names others;
+    ClassNameList others;
     for (const auto& [name, members] : classes) {
         std::copy_if(members.begin(), members.end(), std::back_inserter(others),
-                     [&good](const std::string& member) { return !holds(good, member); });
+                     [&good](const std::string& member) { return !containsClassName(good, member); });
     }
-    gossip::MergedClasses two = {{kOk, good}};
+    gossip::MergedClasses two = {{kOkClassName, good}};
     if (!others.empty()) {
-        two.emplace_back(kNotOk, others);
+        two.emplace_back(kNgClassName, others);
     }
     return two;
 }

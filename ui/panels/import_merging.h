@@ -6,37 +6,39 @@
 #include <string>
 #include <vector>
 
-/// What a person does to the classes of own data, without widgets. An import that lists none takes all as they are
-/// found; here every class stands with its members, and one that is left out is in no class.
+/// Operations for merging and excluding the classes of a user dataset, independent of widgets.
+/// In an ImportSpec, an empty class list means all classes as found. Here every class is listed with its members
+/// (source classes), and an excluded source class belongs to no class.
 namespace gossip::ui {
 
-using Names = std::vector<std::string>;
+using ClassNameList = std::vector<std::string>;
 
-/// The classes in force, in the order in which their first members were found.
-gossip::MergedClasses classesOf(const gossip::ImportSpec& import, const Names& found);
+/// Returns the active classes, in the order in which their first members were found.
+gossip::MergedClasses activeClasses(const gossip::ImportSpec& import, const ClassNameList& found);
 
-/// Takes \p classes; empty where that is how they are found. A good class that is called otherwise now stays good; one
-/// that is no more is forgotten.
-void setClasses(gossip::ImportSpec& import, const gossip::MergedClasses& classes, const Names& found);
+/// Stores \p classes in \p import, or an empty list if they equal the classes as found. A renamed good class stays the
+/// good class; one that no longer exists is cleared.
+void setClasses(gossip::ImportSpec& import, const gossip::MergedClasses& classes, const ClassNameList& found);
 
-/// Puts these found classes, wherever they are now, into the class \p into, which may be new.
-gossip::MergedClasses merged(const gossip::MergedClasses& classes, const Names& members, const std::string& into);
+/// Moves the source classes \p members into the class \p into, which is created if necessary.
+gossip::MergedClasses moveToClass(const gossip::MergedClasses& classes, const ClassNameList& members,
+                                  const std::string& into);
 
-/// The same with the class \p into as it is now. Unless somebody has named it, all its members do: "Cracking +
-/// Hot-Spot".
-gossip::MergedClasses joined(const gossip::MergedClasses& classes, const Names& members, const std::string& into);
+/// Like moveToClass(), but also renames \p into after its members ("Cracking + Hot-Spot") unless the user has named it.
+gossip::MergedClasses mergeClasses(const gossip::MergedClasses& classes, const ClassNameList& members,
+                                   const std::string& into);
 
-/// Takes these found classes out of theirs, and leaves them out.
-gossip::MergedClasses without(const gossip::MergedClasses& classes, const Names& members);
+/// Removes the source classes \p members from their classes, which excludes them.
+gossip::MergedClasses excludeClasses(const gossip::MergedClasses& classes, const ClassNameList& members);
 
-/// Each of these found classes for itself again, also those that were left out. Of "OK or not OK" a single class that
-/// remains gets its name back, too.
-gossip::MergedClasses apart(const gossip::MergedClasses& classes, const Names& members);
+/// Makes each of the source classes \p members a class of its own again, even if it was excluded. If only one of OK and
+/// NG remains and it has a single member, it gets that member's name back.
+gossip::MergedClasses unmergeClasses(const gossip::MergedClasses& classes, const ClassNameList& members);
 
-/// Two classes: OK, of these found classes, and NG, of all others that are in force.
-gossip::MergedClasses okOrNot(const gossip::MergedClasses& classes, const Names& good);
+/// Returns two classes: OK with the source classes \p good, and NG with all other active ones.
+gossip::MergedClasses binaryClasses(const gossip::MergedClasses& classes, const ClassNameList& good);
 
-inline constexpr auto kOk = "OK";
-inline constexpr auto kNotOk = "NG";
+inline constexpr auto kOkClassName = "OK";
+inline constexpr auto kNgClassName = "NG";
 
 }  // namespace gossip::ui

@@ -11,21 +11,21 @@ class QPushButton;
 
 namespace gossip::ui {
 
-/// What stands where nothing has been found in own data yet: what belongs here, how far the first look is, or what is
-/// wrong and what to do.
+/// The placeholder that the import page shows until there is a result: a prompt to choose data, the progress of the
+/// first scan, or an error with advice.
 class ImportNotice : public QWidget {
     Q_OBJECT
 public:
-    /// \param session  must outlive it
+    /// \param session  Must outlive this widget.
     explicit ImportNotice(ImportSession* session, QWidget* parent = nullptr);
 
-    /// How long the look that goes on will still take; empty: too early to tell.
-    [[nodiscard]] static QString leftText(const ImportSession& session, double share);
+    /// Returns the estimated remaining time of the current scan, or an empty string if it is too early to estimate.
+    [[nodiscard]] static QString remainingTimeText(const ImportSession& session, double share);
 
 Q_SIGNALS:
-    void folderWanted();
-    void fileWanted();
-    void findWanted();  ///< the data are no longer where they were
+    void folderRequested();
+    void fileRequested();
+    void relocateRequested();  ///< The user wants to locate data that has moved.
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -33,7 +33,7 @@ protected:
 private:
     void refresh();
     void showProgress(double share);
-    void say(const QString& title, const QString& text);
+    void showMessage(const QString& title, const QString& text);
     void retranslate();
 
     ImportSession* m_session;
@@ -42,8 +42,8 @@ private:
     QProgressBar* m_progress;
     QPushButton* m_folder;
     QPushButton* m_file;
-    QPushButton* m_find;
-    QPushButton* m_again;
+    QPushButton* m_relocate;
+    QPushButton* m_rescan;
     QPushButton* m_cancel;
 };
 

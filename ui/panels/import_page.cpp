@@ -39,13 +39,13 @@ namespace gossip::ui {
 
 namespace {
 
-using gossip::datasets::Concern;
-using gossip::datasets::Part;
+using gossip::datasets::DataWarning;
 using gossip::datasets::SourceKind;
+using gossip::datasets::Split;
 
-constexpr Px kSmallProgress(120);
+constexpr Px kRescanProgressWidth(120);
 constexpr int kProgressSteps = 1000;
-constexpr int kSizesNamed = 2;
+constexpr int kMaxListedSizes = 2;
 
 QProgressBar* progressBar(QWidget* parent)
 {
@@ -57,7 +57,7 @@ QProgressBar* progressBar(QWidget* parent)
 
 }  // namespace
 
-ImportPage::ImportPage(Lab* lab, ImportSession* session, QWidget* parent)
+ImportPage::ImportPage(Workspace* lab, ImportSession* session, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
       m_session(session)
@@ -69,19 +69,20 @@ ImportPage::ImportPage(Lab* lab, ImportSession* session, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(8, 8, 8, 8);
     column->addWidget(m_stack);
-    connectParts();
+    connectSignals();
     retranslate();
 }
 
-QPushButton* ImportPage::makeBack(QWidget* parent)
+QPushButton* ImportPage::makeBackButton(QWidget* parent)
 {
     QPushButton* back = namedButton("importToForm", parent);
     back->setProperty("role", QStringLiteral("quiet"));
     connect(back, &QPushButton::clicked, this, [this] {
-        m_leads = m_leads && m_session->found() != nullptr;  // who does not wait for them wants something else
-        Q_EMIT formWanted();
+        // Leaving before the scan has a result abandons the import.
+        m_ownsScenario = m_ownsScenario && m_session->found() != nullptr;
+        Q_EMIT scenarioFormRequested();
     });
-    m_backs.push_back(back);
+    m_backButtons.push_back(back);
     return back;
 }
 
@@ -89,66 +90,66 @@ QWidget* ImportPage::makeNotice()
 {
     auto* page = new QWidget(this);
     auto* notice = new ImportNotice(m_session, page);
-    connect(notice, &ImportNotice::folderWanted, this, &ImportPage::chooseFolder);
-    connect(notice, &ImportNotice::fileWanted, this, &ImportPage::chooseFile);
-    connect(notice, &ImportNotice::findWanted, this, &ImportPage::findAgain);
+    connect(notice, &ImportNotice::folderRequested, this, &ImportPage::chooseFolder);
+    connect(notice, &ImportNotice::fileRequested, this, &ImportPage::chooseFile);
+    connect(notice, &ImportNotice::relocateRequested, this, &ImportPage::relocateSource);
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
-    column->addWidget(makeBack(page), 0, Qt::AlignLeft);
+    column->addWidget(makeBackButton(page), 0, Qt::AlignLeft);
     column->addWidget(notice, 1);
     return page;
 }
 
-QWidget* ImportPage::makeHead()
+QWidget* ImportPage::makeHeader()
 {
     auto* head = new QWidget(this);
-    m_title = label(QStringLiteral("title"), head);
-    m_place = label(QStringLiteral("muted"), head);
-    for (QLabel* text : {m_title, m_place}) {
+    m_title = makeRoleLabel(QStringLiteral("title"), head);
+    m_pathLabel = makeRoleLabel(QStringLiteral("muted"), head);
+    for (QLabel* text : {m_title, m_pathLabel}) {
         text->setTextFormat(Qt::PlainText);
     }
-    m_other = namedButton("importOther", head);
-    m_other->setProperty("role", QStringLiteral("menu"));
-    m_otherMenu = new QMenu(m_other);
-    m_other->setMenu(m_otherMenu);
-    m_where = namedButton("importWhere", head);
-    m_again = new QWidget(head);
-    m_againText = label(QStringLiteral("muted"), m_again);
-    m_againProgress = progressBar(m_again);
-    m_againCancel = namedButton("importCancel", m_again);
-    auto* again = new QHBoxLayout(m_again);
+    m_otherDataButton = namedButton("importOther", head);
+    m_otherDataButton->setProperty("role", QStringLiteral("menu"));
+    m_otherMenu = new QMenu(m_otherDataButton);
+    m_otherDataButton->setMenu(m_otherMenu);
+    m_assignmentsButton = namedButton("importWhere", head);
+    m_rescanBar = new QWidget(head);
+    m_rescanText = makeRoleLabel(QStringLiteral("muted"), m_rescanBar);
+    m_rescanProgress = progressBar(m_rescanBar);
+    m_rescanCancel = namedButton("importCancel", m_rescanBar);
+    auto* again = new QHBoxLayout(m_rescanBar);
     again->setContentsMargins(0, 0, 0, 0);
-    again->addWidget(m_againText, 1);
-    again->addWidget(m_againProgress);
-    again->addWidget(m_againCancel);
+    again->addWidget(m_rescanText, 1);
+    again->addWidget(m_rescanProgress);
+    again->addWidget(m_rescanCancel);
 
-    auto* words = new QVBoxLayout;
-    words->setSpacing(1);
-    words->addWidget(m_title);
-    words->addWidget(m_place);
+    auto* labels = new QVBoxLayout;
+    labels->setSpacing(1);
+    labels->addWidget(m_title);
+    labels->addWidget(m_pathLabel);
     auto* row = new QHBoxLayout;
-    row->addWidget(makeBack(head), 0, Qt::AlignTop);
-    row->addLayout(words, 1);
-    row->addWidget(m_where, 0, Qt::AlignTop);
-    row->addWidget(m_other, 0, Qt::AlignTop);
+    row->addWidget(makeBackButton(head), 0, Qt::AlignTop);
+    row->addLayout(labels, 1);
+    row->addWidget(m_assignmentsButton, 0, Qt::AlignTop);
+    row->addWidget(m_otherDataButton, 0, Qt::AlignTop);
     auto* column = new QVBoxLayout(head);
     column->setContentsMargins(4, 2, 0, 0);
     column->addLayout(row);
-    column->addWidget(m_again);
+    column->addWidget(m_rescanBar);
     return head;
 }
 
 QWidget* ImportPage::makeOverview()
 {
     auto* overview = new QWidget(this);
-    m_concerns = new ImportConcerns(overview);
+    m_warnings = new ImportWarnings(overview);
     m_columns = new ImportColumns(m_session, overview);
     m_classes = new ImportClasses(overview);
     m_split = new ImportSplit(m_session, overview);
     auto* column = new QVBoxLayout(overview);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
-    column->addWidget(m_concerns);
+    column->addWidget(m_warnings);
     column->addWidget(m_columns, 3);
     column->addWidget(m_classes, 2);
     column->addWidget(m_split);
@@ -160,10 +161,10 @@ QWidget* ImportPage::makeContent()
     auto* page = new QWidget(this);
     m_views = new QStackedWidget(page);
     m_views->addWidget(makeOverview());
-    m_pictures = new ImportPictures(m_views);
-    m_views->addWidget(m_pictures);
-    m_places = new ImportPlaces(m_views);
-    m_views->addWidget(m_places);
+    m_images = new ImportImages(m_views);
+    m_views->addWidget(m_images);
+    m_assignments = new ImportAssignments(m_views);
+    m_views->addWidget(m_assignments);
     m_proposal = new ImportProposal(m_session, page);
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
@@ -172,58 +173,60 @@ QWidget* ImportPage::makeContent()
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
-    column->addWidget(makeHead());
+    column->addWidget(makeHeader());
     column->addLayout(row, 1);
     return page;
 }
 
-void ImportPage::connectParts()
+void ImportPage::connectSignals()
 {
     connect(m_session, &ImportSession::changed, this, &ImportPage::refresh);
     connect(m_session, &ImportSession::progressed, this, &ImportPage::showProgress);
-    connect(m_lab, &Lab::entriesWanted, this, &ImportPage::take);
+    connect(m_lab, &Workspace::commitRequested, this, &ImportPage::commitEditors);
     connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
-        if (m_lab->document()->change() == ScenarioChange::replaced && !m_isHandingOver) {
-            leave();
+        if (m_lab->document()->lastChange() == ScenarioChange::replaced && !m_isWritingToDocument) {
+            deactivate();
         }
     });
-    connect(m_proposal, &ImportProposal::learnWanted, this, &ImportPage::learnWanted);
-    connect(m_proposal, &ImportProposal::settingsWanted, this, [this] {
-        take();
-        Q_EMIT formWanted();
+    connect(m_proposal, &ImportProposal::trainingRequested, this, &ImportPage::trainingRequested);
+    connect(m_proposal, &ImportProposal::settingsRequested, this, [this] {
+        commitEditors();
+        Q_EMIT scenarioFormRequested();
     });
-    connect(m_classes, &ImportClasses::importWanted, this,
+    connect(m_classes, &ImportClasses::importChangeRequested, this,
             [this](const gossip::ImportSpec& import, const QString& what) {
-                gossip::DatasetSpec dataset = m_session->asked().dataset;
+                gossip::DatasetSpec dataset = m_session->requested().dataset;
                 dataset.import = import;
-                m_session->read(dataset, what);
+                m_session->setDatasetSpec(dataset, what);
             });
-    connect(m_classes, &ImportClasses::picturesWanted, this, [this](const QString& title, const auto& classes) {
-        m_pictures->showClasses(m_session->found(), title, classes);
-        m_views->setCurrentWidget(m_pictures);
-        m_pictures->gallery().setFocus();
+    connect(m_classes, &ImportClasses::imagesRequested, this, [this](const QString& title, const auto& classes) {
+        m_images->showClasses(m_session->found(), title, classes);
+        m_views->setCurrentWidget(m_images);
+        m_images->gallery().setFocus();
     });
-    connect(m_split, &ImportSplit::opened, m_classes, &QWidget::setHidden);
-    connect(m_concerns, &ImportConcerns::showWanted, this, &ImportPage::showConcern);
-    connect(m_concerns, &ImportConcerns::nearCopiesWanted, this, [this] {
-        m_pictures->showNearCopies(m_session->found());
-        m_views->setCurrentWidget(m_pictures);
-        m_pictures->gallery().setFocus();
+    connect(m_split, &ImportSplit::expandedChanged, m_classes, &QWidget::setHidden);
+    connect(m_warnings, &ImportWarnings::showRequested, this, &ImportPage::showWarning);
+    connect(m_warnings, &ImportWarnings::nearDuplicatesRequested, this, [this] {
+        m_images->showNearDuplicates(m_session->found());
+        m_views->setCurrentWidget(m_images);
+        m_images->gallery().setFocus();
     });
-    connect(m_concerns, &ImportConcerns::leaveOutWanted, this,
-            [this](const auto& samples) { leaveOut(samples, true); });
-    connect(m_pictures, &ImportPictures::leaveOutWanted, this,
-            [this](const auto& samples) { leaveOut(samples, true); });
-    connect(m_pictures, &ImportPictures::closeWanted, this, &ImportPage::showOverview);
-    connect(m_places, &ImportPlaces::leaveOutWanted, this, [this](const auto& samples) { leaveOut(samples, true); });
-    connect(m_places, &ImportPlaces::takeBackWanted, this, [this](const auto& samples) { leaveOut(samples, false); });
-    connect(m_places, &ImportPlaces::closeWanted, this, &ImportPage::showOverview);
-    connect(m_where, &QPushButton::clicked, this, [this] {
-        m_places->present(m_session->found());
-        m_views->setCurrentWidget(m_places);
-        m_places->setFocus();
+    connect(m_warnings, &ImportWarnings::excludeRequested, this,
+            [this](const auto& samples) { setExcluded(samples, true); });
+    connect(m_images, &ImportImages::excludeRequested, this,
+            [this](const auto& samples) { setExcluded(samples, true); });
+    connect(m_images, &ImportImages::closeRequested, this, &ImportPage::showOverview);
+    connect(m_assignments, &ImportAssignments::excludeRequested, this,
+            [this](const auto& samples) { setExcluded(samples, true); });
+    connect(m_assignments, &ImportAssignments::restoreRequested, this,
+            [this](const auto& samples) { setExcluded(samples, false); });
+    connect(m_assignments, &ImportAssignments::closeRequested, this, &ImportPage::showOverview);
+    connect(m_assignmentsButton, &QPushButton::clicked, this, [this] {
+        m_assignments->setSamples(m_session->found());
+        m_views->setCurrentWidget(m_assignments);
+        m_assignments->setFocus();
     });
-    connect(m_againCancel, &QPushButton::clicked, m_session, &ImportSession::cancel);
+    connect(m_rescanCancel, &QPushButton::clicked, m_session, &ImportSession::cancel);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportPage::retranslate);
 }
 
@@ -233,86 +236,87 @@ void ImportPage::open(const QString& path, const QStringList& folders)
     for (const QString& folder : folders) {
         asked.dataset.import.classes.push_back({folder.toStdString(), {folder.toStdString()}});
     }
-    asked.dataset.path = m_documentsPath = QFileInfo(path).absoluteFilePath().toStdString();
+    asked.dataset.path = m_documentDatasetPath = QFileInfo(path).absoluteFilePath().toStdString();
     const auto checked = gossip::checkScenario(asked);
-    m_taken.reset();
-    m_isDocuments = false;
-    m_leads = true;
-    m_session->open(checked ? *checked : asked, gossip::datasets::Holding::proposed);
+    m_lastSynced.reset();
+    m_isOpenedFromDocument = false;
+    m_ownsScenario = true;
+    m_session->open(checked ? *checked : asked, gossip::datasets::ValidationPolicy::proposed);
     showOverview();
 }
 
 void ImportPage::open(const gossip::Scenario& scenario)
 {
-    m_leads = true;
-    m_documentsPath = scenario.dataset.path;
-    if (m_session->isEmpty() || m_session->asked().dataset.path != scenario.dataset.path) {
-        m_isDocuments = true;
+    m_ownsScenario = true;
+    m_documentDatasetPath = scenario.dataset.path;
+    if (m_session->isEmpty() || m_session->requested().dataset.path != scenario.dataset.path) {
+        m_isOpenedFromDocument = true;
         m_session->open(scenario);
         showOverview();
     } else {
-        followElsewhere();
+        applyExternalEdits();
     }
 }
 
-QString ImportPage::hindrance() const
+QString ImportPage::blockingReason() const
 {
-    const bool holdsData = m_session->found() != nullptr || m_session->isLooking();
-    if (m_session->isEmpty() || !(isVisible() || (m_leads && holdsData))) {
+    const bool holdsData = m_session->found() != nullptr || m_session->isInspecting();
+    if (m_session->isEmpty() || !(isVisible() || (m_ownsScenario && holdsData))) {
         return {};
     }
-    for (const QString& refusal : {m_proposal->refusal(), m_split->refusal(), m_columns->refusal()}) {
+    for (const QString& refusal :
+         {m_proposal->validationError(), m_split->validationError(), m_columns->validationError()}) {
         if (!refusal.isEmpty()) {
             return refusal;
         }
     }
-    return m_session->isReady()     ? QString()
-           : m_session->isLooking() ? tr("These data are still being looked through. Learning can begin after that.")
-                                    : m_session->failure();
+    return m_session->isReady()        ? QString()
+           : m_session->isInspecting() ? tr("These data are still being looked through. Learning can begin after that.")
+                                       : m_session->failure();
 }
 
-void ImportPage::judge()
+void ImportPage::updateStartBlocker()
 {
-    m_lab->setObstacle(Lab::Obstacle::data, !hindrance().isEmpty());
+    m_lab->setBlocker(Workspace::Blocker::data, !blockingReason().isEmpty());
 }
 
-void ImportPage::take()
+void ImportPage::commitEditors()
 {
     if (isVisible() && !m_session->isEmpty()) {
         m_proposal->commit();
         m_split->commit();
         m_columns->commit();
     }
-    judge();
+    updateStartBlocker();
 }
 
-void ImportPage::handOver()
+void ImportPage::writeToDocument()
 {
     const gossip::Scenario shown = m_proposal->scenario();
-    if (m_taken && gossip::toJson(*m_taken) == gossip::toJson(shown)) {
+    if (m_lastSynced && gossip::toJson(*m_lastSynced) == gossip::toJson(shown)) {
         return;
     }
-    const QScopedValueRollback<bool> handingOver(m_isHandingOver, true);
+    const QScopedValueRollback<bool> handingOver(m_isWritingToDocument, true);
     ScenarioDocument* document = m_lab->document();
-    if (document->scenario().dataset.path != m_documentsPath) {
-        document->replaceBy(shown, tr("Own data"));
+    if (document->scenario().dataset.path != m_documentDatasetPath) {
+        document->replaceWith(shown, tr("Own data"));
     } else {
-        document->edit(m_proposal->within(document->scenario()), {tr("Own data"), {}, ScenarioChange::edited});
+        document->edit(m_proposal->appliedTo(document->scenario()), {tr("Own data"), {}, ScenarioChange::edited});
     }
-    m_taken = shown;
-    m_documentsPath = shown.dataset.path;
+    m_lastSynced = shown;
+    m_documentDatasetPath = shown.dataset.path;
 }
 
-void ImportPage::leave()
+void ImportPage::deactivate()
 {
-    m_leads = false;
-    judge();
-    Q_EMIT formWanted();
+    m_ownsScenario = false;
+    updateStartBlocker();
+    Q_EMIT scenarioFormRequested();
 }
 
-void ImportPage::leaveOut(const std::vector<std::size_t>& samples, bool out)
+void ImportPage::setExcluded(const std::vector<std::size_t>& samples, bool out)
 {
-    gossip::DatasetSpec dataset = m_session->asked().dataset;
+    gossip::DatasetSpec dataset = m_session->requested().dataset;
     std::vector<std::string>& exclude = dataset.import.exclude;
     for (const std::size_t sample : samples) {
         const std::string& name = m_session->found()->report.samples[sample].name;
@@ -322,34 +326,34 @@ void ImportPage::leaveOut(const std::vector<std::size_t>& samples, bool out)
             exclude.push_back(name);
         }
     }
-    m_session->read(dataset, out ? tr("Leave out") : tr("Take back"));
+    m_session->setDatasetSpec(dataset, out ? tr("Leave out") : tr("Take back"));
 }
 
-/// What has no pictures to show stands in the table, with its reason.
-void ImportPage::showConcern(std::size_t concern)
+/// Shows a warning's samples as images or, if it has no images to show, in the table with their reasons.
+void ImportPage::showWarning(std::size_t warningIndex)
 {
     const gossip::datasets::ImportReport& report = m_session->found()->report;
-    const Concern& about = report.concerns[concern];
-    const bool hasPictures = m_classes->model().hasPictures() &&
-                             std::any_of(about.samples.begin(), about.samples.end(), [&report](std::size_t sample) {
-                                 return report.samples[sample].part != Part::leftOut;
-                             });
-    if (hasPictures) {
-        m_pictures->showConcern(m_session->found(), concern);
-        m_views->setCurrentWidget(m_pictures);
-        m_pictures->gallery().setFocus();
+    const DataWarning& details = report.concerns[warningIndex];
+    const bool hasImages = m_classes->model().hasImages() &&
+                           std::any_of(details.samples.begin(), details.samples.end(), [&report](std::size_t sample) {
+                               return report.samples[sample].part != Split::excluded;
+                           });
+    if (hasImages) {
+        m_images->showWarning(m_session->found(), warningIndex);
+        m_views->setCurrentWidget(m_images);
+        m_images->gallery().setFocus();
     } else {
-        m_places->present(m_session->found(), engineText(about.text), about.samples);
-        m_views->setCurrentWidget(m_places);
-        m_places->setFocus();
+        m_assignments->setSamples(m_session->found(), engineText(details.text), details.samples);
+        m_views->setCurrentWidget(m_assignments);
+        m_assignments->setFocus();
     }
 }
 
 void ImportPage::showOverview()
 {
     m_views->setCurrentIndex(0);
-    m_pictures->clear();
-    m_places->clear();
+    m_images->clear();
+    m_assignments->clear();
 }
 
 void ImportPage::chooseFolder()
@@ -370,10 +374,10 @@ void ImportPage::chooseFile()
     }
 }
 
-/// How the data are read stays; only where they are is another place.
-void ImportPage::findAgain()
+/// Changes only the path and keeps all import settings.
+void ImportPage::relocateSource()
 {
-    gossip::Scenario asked = m_session->asked();
+    gossip::Scenario asked = m_session->requested();
     const bool wasFile = QFileInfo(QString::fromStdString(asked.dataset.path)).completeSuffix().size() > 0;
     const QString path = wasFile ? QFileDialog::getOpenFileName(this, tr("Where are these data now?"))
                                  : QFileDialog::getExistingDirectory(this, tr("Where are these data now?"));
@@ -389,53 +393,54 @@ void ImportPage::refresh()
     m_stack->setCurrentIndex(found ? 1 : 0);
     if (found) {
         const gossip::datasets::ImportReport& report = m_session->found()->report;
-        m_concerns->present(m_session->found());
+        m_warnings->setImport(m_session->found());
         m_columns->setVisible(!report.columns.empty());
-        m_classes->present(m_session->found(), m_session->asked().dataset.import);
+        m_classes->setImport(m_session->found(), m_session->requested().dataset.import);
         m_split->setVisible(report.kind != SourceKind::known);
-        m_pictures->follow(m_session->found());
-        m_places->follow(m_session->found());
-        refreshHead();
+        m_images->updateImport(m_session->found());
+        m_assignments->updateImport(m_session->found());
+        refreshHeader();
     }
-    judge();
-    if (!m_leads || !m_session->isReady() || m_isFollowing) {
+    updateStartBlocker();
+    if (!m_ownsScenario || !m_session->isReady() || m_isLoadingFromDocument) {
         return;
     }
-    m_lab->data().keep(m_session->found()->report.proposal.dataset, m_session->found()->data);
-    if (std::exchange(m_isDocuments, false)) {
+    m_lab->datasetLoader().store(m_session->found()->report.proposal.dataset, m_session->found()->data);
+    if (std::exchange(m_isOpenedFromDocument, false)) {
         const bool isNew = m_session->history()->count() == 0;
-        followDocument();
+        loadFromDocument();
         if (isNew) {
-            m_session->history()->clear();  // there was nothing before that
+            m_session->history()->clear();  // The initial state cannot be undone.
         }
-        if (!readsSame(m_session->asked().dataset, m_lab->document()->scenario().dataset)) {
-            m_taken.reset();  // somebody has changed it here meanwhile
+        if (!loadsSameData(m_session->requested().dataset, m_lab->document()->scenario().dataset)) {
+            m_lastSynced.reset();  // The user changed the settings on this page in the meantime.
         }
     }
-    handOver();
+    writeToDocument();
 }
 
-/// What changes the data (a picture left out on Results) is looked at again, and can be undone here, too.
-void ImportPage::followElsewhere()
+/// A change to the data, such as an image excluded on the Results page, triggers a rescan and can be undone here too.
+void ImportPage::applyExternalEdits()
 {
     const gossip::DatasetSpec& wanted = m_lab->document()->scenario().dataset;
-    if (!m_session->isAbout(wanted)) {
-        m_isDocuments = true;
-        m_session->read(wanted, m_lab->document()->history()->undoText(), documentsStep());
+    if (!m_session->isImporting(wanted)) {
+        m_isOpenedFromDocument = true;
+        m_session->setDatasetSpec(wanted, m_lab->document()->history()->undoText(), documentUndoKey());
     } else if (m_session->isReady()) {
-        followDocument();
+        loadFromDocument();
     }
 }
 
-void ImportPage::followDocument()
+void ImportPage::loadFromDocument()
 {
-    const QScopedValueRollback<bool> following(m_isFollowing, true);
-    m_proposal->follow(m_lab->document()->scenario(), m_lab->document()->history()->undoText(), documentsStep());
-    m_taken = m_proposal->scenario();
+    const QScopedValueRollback<bool> following(m_isLoadingFromDocument, true);
+    m_proposal->loadFromDocument(m_lab->document()->scenario(), m_lab->document()->history()->undoText(),
+                                 documentUndoKey());
+    m_lastSynced = m_proposal->scenario();
 }
 
-/// All that is taken from one state of the document is one step.
-std::string ImportPage::documentsStep() const
+/// Returns a key that merges all changes taken from one document state into a single undo step.
+std::string ImportPage::documentUndoKey() const
 {
     return "document " + std::to_string(m_lab->document()->history()->index());
 }
@@ -457,59 +462,59 @@ QString ImportPage::countsText() const
     }
     QStringList sizes;
     for (const gossip::datasets::SizeReport& size : report.sizes) {
-        if (sizes.size() < kSizesNamed) {
+        if (sizes.size() < kMaxListedSizes) {
             sizes << tr("%1 × %2 pixels").arg(size.width).arg(size.height);
         }
     }
-    if (int(report.sizes.size()) > kSizesNamed) {
-        sizes << tr("%n other size(s)", nullptr, int(report.sizes.size()) - kSizesNamed);
+    if (int(report.sizes.size()) > kMaxListedSizes) {
+        sizes << tr("%n other size(s)", nullptr, int(report.sizes.size()) - kMaxListedSizes);
     }
     parts << sizes;
     return parts.join(tr(" · "));
 }
 
-void ImportPage::refreshHead()
+void ImportPage::refreshHeader()
 {
-    const QString place = QString::fromStdString(m_session->asked().dataset.path);
+    const QString place = QString::fromStdString(m_session->requested().dataset.path);
     m_title->setText(tr("%1: %2").arg(QFileInfo(place).fileName(), countsText()));
     const std::size_t passedOver = m_session->found()->report.passedOver;
-    QStringList about = {QDir::toNativeSeparators(place), tr("Everything is only read, and stays on this PC.")};
+    QStringList details = {QDir::toNativeSeparators(place), tr("Everything is only read, and stays on this PC.")};
     if (passedOver > 0) {
-        about << tr("%n other file(s) passed over", nullptr, int(passedOver));
+        details << tr("%n other file(s) passed over", nullptr, int(passedOver));
     }
-    m_place->setText(about.join(tr(" · ")));
-    m_again->setVisible(!m_session->isReady());
-    m_againProgress->setVisible(m_session->isLooking());
-    m_againProgress->setValue(0);
-    setRole(m_againText, m_session->isLooking() ? "muted" : "error");
-    m_againText->setText(m_session->isLooking() ? tr("Looking at them in the new way") : m_session->failure());
-    m_againCancel->setText(m_session->isLooking() ? tr("Cancel") : tr("Undo"));
+    m_pathLabel->setText(details.join(tr(" · ")));
+    m_rescanBar->setVisible(!m_session->isReady());
+    m_rescanProgress->setVisible(m_session->isInspecting());
+    m_rescanProgress->setValue(0);
+    setRole(m_rescanText, m_session->isInspecting() ? "muted" : "error");
+    m_rescanText->setText(m_session->isInspecting() ? tr("Looking at them in the new way") : m_session->failure());
+    m_rescanCancel->setText(m_session->isInspecting() ? tr("Cancel") : tr("Undo"));
 }
 
 void ImportPage::showProgress(double share)
 {
-    m_againProgress->setValue(int(share * kProgressSteps));
-    if (const QString left = ImportNotice::leftText(*m_session, share); !left.isEmpty()) {
-        m_againText->setText(left);
+    m_rescanProgress->setValue(int(share * kProgressSteps));
+    if (const QString left = ImportNotice::remainingTimeText(*m_session, share); !left.isEmpty()) {
+        m_rescanText->setText(left);
     }
 }
 
 void ImportPage::retranslate()
 {
-    m_againProgress->setFixedWidth(kSmallProgress.whole());
+    m_rescanProgress->setFixedWidth(kRescanProgressWidth.rounded());
     m_title->setFont(uiFont(15, true));
-    for (QPushButton* back : m_backs) {
+    for (QPushButton* back : m_backButtons) {
         back->setText(tr("Back"));
         back->setToolTip(tr("To the form of the scenario, which stays as it was"));
     }
-    m_againProgress->setAccessibleName(tr("Progress of looking"));
-    m_againCancel->setText(tr("Cancel"));
-    m_where->setText(tr("Where did each one go?"));
-    m_other->setText(tr("Other data"));
+    m_rescanProgress->setAccessibleName(tr("Progress of looking"));
+    m_rescanCancel->setText(tr("Cancel"));
+    m_assignmentsButton->setText(tr("Where did each one go?"));
+    m_otherDataButton->setText(tr("Other data"));
     m_otherMenu->clear();
     m_otherMenu->addAction(tr("Choose a folder…"), this, &ImportPage::chooseFolder);
     m_otherMenu->addAction(tr("Choose a file…"), this, &ImportPage::chooseFile);
-    m_otherMenu->addAction(tr("Look again"), m_session, &ImportSession::lookAgain);
+    m_otherMenu->addAction(tr("Look again"), m_session, &ImportSession::reinspect);
     refresh();
 }
 
@@ -524,21 +529,22 @@ void ImportPage::changeEvent(QEvent* event)
 void ImportPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    if (m_taken && m_lab->document()->scenario().dataset.path == m_documentsPath) {
-        m_leads = true;
-        followElsewhere();
-    } else if (!m_leads && !m_session->isEmpty()) {  // another scenario was chosen; who comes back means these data
-        m_leads = true;
-        m_taken.reset();
+    if (m_lastSynced && m_lab->document()->scenario().dataset.path == m_documentDatasetPath) {
+        m_ownsScenario = true;
+        applyExternalEdits();
+        // Returning here after choosing another scenario reselects this data.
+    } else if (!m_ownsScenario && !m_session->isEmpty()) {
+        m_ownsScenario = true;
+        m_lastSynced.reset();
         refresh();
     }
-    judge();
+    updateStartBlocker();
 }
 
 void ImportPage::hideEvent(QHideEvent* event)
 {
     QWidget::hideEvent(event);
-    judge();
+    updateStartBlocker();
 }
 
 }  // namespace gossip::ui

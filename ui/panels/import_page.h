@@ -19,32 +19,34 @@ namespace gossip::ui {
 
 class ImportClasses;
 class ImportColumns;
-class ImportConcerns;
-class ImportPictures;
-class ImportPlaces;
+class ImportWarnings;
+class ImportImages;
+class ImportAssignments;
 class ImportProposal;
 class ImportSplit;
 
-/// Own data before anything is learnt from them: what is there, what should be known about it, and how it would be
-/// learnt. What it shows is the lab's document: that takes every change as soon as the data are looked through, and the
-/// page follows what is changed elsewhere. Until another scenario is chosen nothing starts that the page does not show.
+/// The page for inspecting a user dataset before training: its content, its warnings and the proposed training
+/// settings.
+/// The page is synchronized with the workspace's scenario document in both directions: the document receives every
+/// change as soon as the scan is complete, and the page follows edits made elsewhere. Until another scenario is chosen,
+/// a run can start only with the settings shown here.
 class ImportPage : public QWidget {
     Q_OBJECT
 public:
-    /// \param session  like \p lab, must outlive the page
-    ImportPage(Lab* lab, ImportSession* session, QWidget* parent = nullptr);
+    /// \p lab and \p session must outlive the page.
+    ImportPage(Workspace* lab, ImportSession* session, QWidget* parent = nullptr);
 
-    /// Turns to the data at a place.
-    /// \param folders  classes: only these folders in it; empty: all that is there
+    /// Opens the data at \p path.
+    /// \param folders  The subfolders to use as classes; empty for all.
     void open(const QString& path, const QStringList& folders = {});
-    /// Turns to the data of a scenario, unless it is about them already.
+    /// Opens the data of a scenario, unless the page already shows it.
     void open(const gossip::Scenario& scenario);
-    /// Why nothing can be learnt from the data yet, in a sentence; empty: it can.
-    [[nodiscard]] QString hindrance() const;
+    /// Returns why training cannot start yet, or an empty string if it can.
+    [[nodiscard]] QString blockingReason() const;
 
 Q_SIGNALS:
-    void learnWanted();
-    void formWanted();  ///< of the whole scenario, which is about these data now
+    void trainingRequested();
+    void scenarioFormRequested();  ///< Requests the form of the whole scenario, which now uses this data.
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -52,57 +54,59 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
-    QPushButton* makeBack(QWidget* parent);
+    QPushButton* makeBackButton(QWidget* parent);
     QWidget* makeNotice();
     QWidget* makeContent();
-    QWidget* makeHead();
+    QWidget* makeHeader();
     QWidget* makeOverview();
-    void connectParts();
+    void connectSignals();
     void refresh();
-    void refreshHead();
-    void followElsewhere();  ///< what the document says since it was changed on another page
-    void followDocument();
-    void handOver();  ///< what is shown, to the lab's document
-    void leave();     ///< another scenario counts now
-    [[nodiscard]] std::string documentsStep() const;
+    void refreshHeader();
+    void applyExternalEdits();  ///< Adopts changes that were made to the document on another page.
+    void loadFromDocument();
+    void writeToDocument();  ///< Writes the shown settings to the workspace's document.
+    void deactivate();       ///< Called when another scenario replaces this one.
+    [[nodiscard]] std::string documentUndoKey() const;
     void showProgress(double share);
-    void judge();  ///< tells the lab whether something keeps these data from being learnt
-    void take();   ///< what is being typed
-    void leaveOut(const std::vector<std::size_t>& samples, bool out);
-    void showConcern(std::size_t concern);
+    void updateStartBlocker();  ///< Reports to the workspace whether anything prevents training on this data.
+    void commitEditors();       ///< Commits the text that is being typed.
+    void setExcluded(const std::vector<std::size_t>& samples, bool out);
+    void showWarning(std::size_t warningIndex);
     void showOverview();
     void chooseFolder();
     void chooseFile();
-    void findAgain();  ///< the folder that has gone
+    void relocateSource();  ///< Asks for the new location of data that has moved.
     void retranslate();
     [[nodiscard]] QString countsText() const;
 
-    Lab* m_lab;
+    Workspace* m_lab;
     ImportSession* m_session;
-    std::optional<gossip::Scenario> m_taken;  ///< what the page said when the document last took it
-    bool m_isDocuments = false;               ///< the data are read as the document says, whose settings count
-    bool m_isFollowing = false;               ///< the page takes from the document now
-    bool m_isHandingOver = false;             ///< the document takes from the page now
-    bool m_leads = false;                     ///< what the page shows is what the window is about
-    std::string m_documentsPath;              ///< `dataset.path` of a document that is about these data
-    std::vector<QPushButton*> m_backs;        ///< to the form
-    QStackedWidget* m_stack = nullptr;        ///< notice, content
+    /// The page's scenario at the last synchronization with the document.
+    std::optional<gossip::Scenario> m_lastSynced;
+    /// True if the data is being read for the document, whose settings then take precedence.
+    bool m_isOpenedFromDocument = false;
+    bool m_isLoadingFromDocument = false;
+    bool m_isWritingToDocument = false;
+    bool m_ownsScenario = false;              ///< True while the page's data defines the window's scenario.
+    std::string m_documentDatasetPath;        ///< The `dataset.path` that identifies a document as using this data.
+    std::vector<QPushButton*> m_backButtons;  ///< They return to the scenario form.
+    QStackedWidget* m_stack = nullptr;        ///< Switches between the notice and the content.
     QLabel* m_title = nullptr;
-    QLabel* m_place = nullptr;
-    QPushButton* m_other = nullptr;
+    QLabel* m_pathLabel = nullptr;
+    QPushButton* m_otherDataButton = nullptr;
     QMenu* m_otherMenu = nullptr;
-    QPushButton* m_where = nullptr;
-    QWidget* m_again = nullptr;  ///< while it is looked at another time, or when that came to nothing
-    QLabel* m_againText = nullptr;
-    QProgressBar* m_againProgress = nullptr;
-    QPushButton* m_againCancel = nullptr;
-    QStackedWidget* m_views = nullptr;  ///< overview, pictures, places
-    ImportConcerns* m_concerns = nullptr;
+    QPushButton* m_assignmentsButton = nullptr;
+    QWidget* m_rescanBar = nullptr;  ///< Shown during a rescan or after it has failed.
+    QLabel* m_rescanText = nullptr;
+    QProgressBar* m_rescanProgress = nullptr;
+    QPushButton* m_rescanCancel = nullptr;
+    QStackedWidget* m_views = nullptr;  ///< Switches between the overview, the images and the assignments.
+    ImportWarnings* m_warnings = nullptr;
     ImportColumns* m_columns = nullptr;
     ImportClasses* m_classes = nullptr;
     ImportSplit* m_split = nullptr;
-    ImportPictures* m_pictures = nullptr;
-    ImportPlaces* m_places = nullptr;
+    ImportImages* m_images = nullptr;
+    ImportAssignments* m_assignments = nullptr;
     ImportProposal* m_proposal = nullptr;
 };
 

@@ -13,53 +13,54 @@ class QSlider;
 
 namespace gossip::ui {
 
-/// Pictures of own data to be looked at: of a class, of a concern, or pairs that look alike, with a slider for how
-/// much. Those that are chosen can be left out.
-class ImportPictures : public QFrame {
+/// Panel for browsing the images of a user dataset: those of a class, those of a warning, or similar pairs with a
+/// slider for the tolerance. Selected images can be excluded.
+class ImportImages : public QFrame {
     Q_OBJECT
 public:
-    explicit ImportPictures(QWidget* parent = nullptr);
+    explicit ImportImages(QWidget* parent = nullptr);
 
-    void showClasses(const ImportSession::Found& found, const QString& title, const std::vector<std::string>& classes);
-    void showConcern(const ImportSession::Found& found, std::size_t concern);
-    void showNearCopies(const ImportSession::Found& found);
-    /// Another look has come to something: the same is shown of it, as far as it is still there.
-    void follow(const ImportSession::Found& found);
-    void clear();  ///< holds on to no data any more
+    void showClasses(const ImportSession::ImportPtr& found, const QString& title,
+                     const std::vector<std::string>& classes);
+    void showWarning(const ImportSession::ImportPtr& found, std::size_t concern);
+    void showNearDuplicates(const ImportSession::ImportPtr& found);
+    /// Switches to a new import result and shows the same subject, as far as it still exists.
+    void updateImport(const ImportSession::ImportPtr& found);
+    void clear();  ///< Releases the import result.
     [[nodiscard]] ImportGallery& gallery() { return *m_gallery; }
 
 Q_SIGNALS:
-    void closeWanted();
-    void leaveOutWanted(const std::vector<std::size_t>& samples);  ///< numbers in ImportReport::samples
+    void closeRequested();
+    void excludeRequested(const std::vector<std::size_t>& samples);  ///< Indices into ImportReport::samples.
 
 protected:
     void changeEvent(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
 
 private:
-    enum class Subject { classes, concern, alike };
+    enum class Subject { classes, warning, nearDuplicates };
     void refresh();
-    void compare();
-    void refreshChosen();
+    void startSimilaritySearch();
+    void refreshSelection();
     void retranslate();
 
-    ImportSession::Found m_found;
+    ImportSession::ImportPtr m_result;
     Subject m_subject = Subject::classes;
-    QString m_name;                      ///< of the class
-    std::vector<std::string> m_classes;  ///< as found
-    gossip::datasets::Concern::Kind m_concern = {};
-    std::size_t m_concernNumber = 0;
+    QString m_className;
+    std::vector<std::string> m_classes;  ///< The source classes shown.
+    gossip::datasets::DataWarning::Kind m_warningKind = {};
+    std::size_t m_warningIndex = 0;
     QPushButton* m_back;
     QLabel* m_title;
     QLabel* m_note;
-    QWidget* m_alike;  ///< slider with its words
-    QLabel* m_alikeText;
-    QSlider* m_bits;
+    QWidget* m_toleranceRow;  ///< The slider and its label.
+    QLabel* m_toleranceLabel;
+    QSlider* m_toleranceSlider;
     ImportGallery* m_gallery;
-    QLabel* m_chosen;
-    QPushButton* m_leaveOut;
-    QTimer m_compareSoon;
-    BackgroundJob m_job;  ///< comparing all with all
+    QLabel* m_selectionLabel;
+    QPushButton* m_exclude;
+    QTimer m_searchTimer;
+    BackgroundJob m_job;  ///< Runs the similarity search.
 };
 
 }  // namespace gossip::ui

@@ -27,37 +27,37 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kPlaceRow(22);
-constexpr Px kSearch(200);
-constexpr Px kColumn(120);
-constexpr Px kReason(300);
+constexpr Px kAssignmentRowHeight(22);
+constexpr Px kAssignmentSearchWidth(200);
+constexpr Px kAssignmentColumnWidth(120);
+constexpr Px kReasonColumnWidth(300);
 
 }  // namespace
 
-void ImportPlacesModel::present(const ImportSession::Found& found, const std::vector<std::size_t>& among)
+void ImportAssignmentModel::setSamples(const ImportSession::ImportPtr& found, const std::vector<std::size_t>& subset)
 {
-    m_found = found;
-    m_among = among;
-    if (m_among.empty()) {
-        m_among.resize(found->report.samples.size());
-        std::iota(m_among.begin(), m_among.end(), std::size_t(0));
+    m_result = found;
+    m_subset = subset;
+    if (m_subset.empty()) {
+        m_subset.resize(found->report.samples.size());
+        std::iota(m_subset.begin(), m_subset.end(), std::size_t(0));
     }
-    find(m_searched);
+    setFilter(m_filter);
 }
 
-void ImportPlacesModel::clear()
+void ImportAssignmentModel::clear()
 {
     beginResetModel();
-    m_among.clear();
+    m_subset.clear();
     m_shown.clear();
-    m_found.reset();
+    m_result.reset();
     endResetModel();
 }
 
-void ImportPlacesModel::find(const QString& text)
+void ImportAssignmentModel::setFilter(const QString& text)
 {
     beginResetModel();
-    m_searched = text;
+    m_filter = text;
     m_shown.clear();
     const QStringList words = text.simplified().split(QLatin1Char(' '), Qt::SkipEmptyParts);
     const auto fits = [this, &words](std::size_t sample) {
@@ -68,53 +68,53 @@ void ImportPlacesModel::find(const QString& text)
         return std::all_of(words.begin(), words.end(),
                            [&line](const QString& word) { return line.contains(word, Qt::CaseInsensitive); });
     };
-    std::copy_if(m_among.begin(), m_among.end(), std::back_inserter(m_shown), fits);
+    std::copy_if(m_subset.begin(), m_subset.end(), std::back_inserter(m_shown), fits);
     endResetModel();
 }
 
-void ImportPlacesModel::retranslate()
+void ImportAssignmentModel::retranslate()
 {
-    if (m_found) {
+    if (m_result) {
         Q_EMIT headerDataChanged(Qt::Horizontal, 0, ColumnCount - 1);
-        find(m_searched);  // its words may stand elsewhere now
+        setFilter(m_filter);  // The translated texts may match the filter differently.
     }
 }
 
-int ImportPlacesModel::rowCount(const QModelIndex& parent) const
+int ImportAssignmentModel::rowCount(const QModelIndex& parent) const
 {
     return parent.isValid() ? 0 : int(m_shown.size());
 }
 
-int ImportPlacesModel::columnCount(const QModelIndex& parent) const
+int ImportAssignmentModel::columnCount(const QModelIndex& parent) const
 {
     return parent.isValid() ? 0 : int(ColumnCount);
 }
 
-QString ImportPlacesModel::text(std::size_t sample, int column) const
+QString ImportAssignmentModel::text(std::size_t sample, int column) const
 {
-    const gossip::datasets::SampleReport& one = m_found->report.samples[sample];
+    const gossip::datasets::SampleReport& one = m_result->report.samples[sample];
     switch (column) {
     case Name:
         return QString::fromStdString(one.name);
     case Class:
-        return classOf(m_found->report, sample);
-    case Plant:
-        return plantOf(m_found->report, sample);
-    case Place:
-        return partText(one.part);
+        return sampleClassText(m_result->report, sample);
+    case Site:
+        return sampleSiteText(m_result->report, sample);
+    case Assignment:
+        return splitDisplayName(one.part);
     default:
         return engineText(one.reason);
     }
 }
 
-QVariant ImportPlacesModel::data(const QModelIndex& index, int role) const
+QVariant ImportAssignmentModel::data(const QModelIndex& index, int role) const
 {
     const bool shown = index.isValid() && index.row() < rowCount();
     return shown && (role == Qt::DisplayRole || role == Qt::ToolTipRole) ? text(sampleAt(index.row()), index.column())
                                                                          : QVariant();
 }
 
-QVariant ImportPlacesModel::headerData(int section, Qt::Orientation orientation, int role) const
+QVariant ImportAssignmentModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
     if (orientation != Qt::Horizontal || section < 0 || section >= ColumnCount) {
         return {};
@@ -126,40 +126,40 @@ QVariant ImportPlacesModel::headerData(int section, Qt::Orientation orientation,
     return role == Qt::DisplayRole ? titles[section] : QVariant();
 }
 
-ImportPlaces::ImportPlaces(QWidget* parent)
+ImportAssignments::ImportAssignments(QWidget* parent)
     : QFrame(parent),
-      m_model(new ImportPlacesModel(this)),
+      m_model(new ImportAssignmentModel(this)),
       m_back(new QPushButton(this)),
-      m_title(label(QStringLiteral("title"), this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
       m_count(new QLabel(this)),
       m_find(new QLineEdit(this)),
       m_view(new QTableView(this)),
-      m_leaveOut(new QPushButton(this)),
-      m_takeBack(new QPushButton(this)),
+      m_exclude(new QPushButton(this)),
+      m_restore(new QPushButton(this)),
       m_save(new QPushButton(this)),
-      m_why(label(QStringLiteral("error"), this))
+      m_errorLabel(makeRoleLabel(QStringLiteral("error"), this))
 {
     setProperty("role", QStringLiteral("panel"));
     m_back->setObjectName(QStringLiteral("importBack"));
     m_find->setObjectName(QStringLiteral("importFind"));
     m_view->setObjectName(QStringLiteral("importPlaces"));
-    m_leaveOut->setObjectName(QStringLiteral("importLeaveOut"));
-    m_takeBack->setObjectName(QStringLiteral("importTakeBack"));
+    m_exclude->setObjectName(QStringLiteral("importLeaveOut"));
+    m_restore->setObjectName(QStringLiteral("importTakeBack"));
     m_save->setObjectName(QStringLiteral("importSave"));
     m_count->setProperty("role", QStringLiteral("muted"));
-    m_why->hide();
+    m_errorLabel->hide();
     m_view->setModel(m_model);
     m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_view->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_view->setTabKeyNavigation(false);
     m_view->setShowGrid(false);
     m_view->setWordWrap(false);
-    m_view->setTextElideMode(Qt::ElideMiddle);  // folders begin names, what tells files apart ends them
+    m_view->setTextElideMode(Qt::ElideMiddle);  // Keeps both the folder and the distinguishing end of a name visible.
     setFocusProxy(m_find);
     m_view->verticalHeader()->hide();
     m_view->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     m_view->horizontalHeader()->setHighlightSections(false);
-    m_view->horizontalHeader()->setSectionResizeMode(ImportPlacesModel::Name, QHeaderView::Stretch);
+    m_view->horizontalHeader()->setSectionResizeMode(ImportAssignmentModel::Name, QHeaderView::Stretch);
 
     auto* head = new QHBoxLayout;
     head->addWidget(m_back, 0, Qt::AlignTop);
@@ -167,9 +167,9 @@ ImportPlaces::ImportPlaces(QWidget* parent)
     head->addWidget(m_count, 0, Qt::AlignTop);
     head->addWidget(m_find, 0, Qt::AlignTop);
     auto* foot = new QHBoxLayout;
-    foot->addWidget(m_why, 1);
+    foot->addWidget(m_errorLabel, 1);
     foot->addStretch();
-    for (QPushButton* each : {m_takeBack, m_leaveOut, m_save}) {
+    for (QPushButton* each : {m_restore, m_exclude, m_save}) {
         foot->addWidget(each);
     }
     auto* column = new QVBoxLayout(this);
@@ -178,47 +178,47 @@ ImportPlaces::ImportPlaces(QWidget* parent)
     column->addWidget(m_view, 1);
     column->addLayout(foot);
 
-    connect(m_back, &QPushButton::clicked, this, &ImportPlaces::closeWanted);
+    connect(m_back, &QPushButton::clicked, this, &ImportAssignments::closeRequested);
     connect(m_find, &QLineEdit::textChanged, this, [this](const QString& text) {
-        m_model->find(text);
+        m_model->setFilter(text);
         refresh();
     });
-    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ImportPlaces::refresh);
-    connect(m_leaveOut, &QPushButton::clicked, this, [this] { Q_EMIT leaveOutWanted(chosen()); });
-    connect(m_takeBack, &QPushButton::clicked, this, [this] { Q_EMIT takeBackWanted(chosen()); });
-    connect(m_save, &QPushButton::clicked, this, &ImportPlaces::askAndSave);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportPlaces::dress);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ImportAssignments::refresh);
+    connect(m_exclude, &QPushButton::clicked, this, [this] { Q_EMIT excludeRequested(selectedSamples()); });
+    connect(m_restore, &QPushButton::clicked, this, [this] { Q_EMIT restoreRequested(selectedSamples()); });
+    connect(m_save, &QPushButton::clicked, this, &ImportAssignments::askAndSave);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportAssignments::applyTheme);
     retranslate();
 }
 
-void ImportPlaces::present(const ImportSession::Found& found, const QString& title,
-                           const std::vector<std::size_t>& among)
+void ImportAssignments::setSamples(const ImportSession::ImportPtr& found, const QString& title,
+                                   const std::vector<std::size_t>& subset)
 {
-    m_found = found;
-    m_name = title;
+    m_result = found;
+    m_subsetTitle = title;
     m_find->clear();
-    m_model->present(found, among);
-    m_why->hide();
+    m_model->setSamples(found, subset);
+    m_errorLabel->hide();
     retranslate();
 }
 
-void ImportPlaces::follow(const ImportSession::Found& found)
+void ImportAssignments::updateImport(const ImportSession::ImportPtr& found)
 {
-    if (m_found && found != m_found) {
-        m_found = found;
-        m_name.clear();
-        m_model->present(found, {});
+    if (m_result && found != m_result) {
+        m_result = found;
+        m_subsetTitle.clear();
+        m_model->setSamples(found, {});
         retranslate();
     }
 }
 
-void ImportPlaces::clear()
+void ImportAssignments::clear()
 {
     m_model->clear();
-    m_found.reset();
+    m_result.reset();
 }
 
-std::vector<std::size_t> ImportPlaces::chosen() const
+std::vector<std::size_t> ImportAssignments::selectedSamples() const
 {
     std::vector<std::size_t> samples;
     for (const QModelIndex& row : m_view->selectionModel()->selectedRows()) {
@@ -227,82 +227,84 @@ std::vector<std::size_t> ImportPlaces::chosen() const
     return samples;
 }
 
-/// What can be done to the chosen rows.
-void ImportPlaces::refresh()
+/// Updates the row count and enables the buttons that apply to the selection.
+void ImportAssignments::refresh()
 {
-    const std::vector<std::size_t> samples = chosen();
+    const std::vector<std::size_t> samples = selectedSamples();
     const auto isUsed = [this](std::size_t sample) {
-        return m_found->report.samples[sample].part != gossip::datasets::Part::leftOut;
+        return m_result->report.samples[sample].part != gossip::datasets::Split::excluded;
     };
-    m_leaveOut->setEnabled(std::any_of(samples.begin(), samples.end(), isUsed));
-    m_takeBack->setEnabled(!std::all_of(samples.begin(), samples.end(), isUsed));
+    m_exclude->setEnabled(std::any_of(samples.begin(), samples.end(), isUsed));
+    m_restore->setEnabled(!std::all_of(samples.begin(), samples.end(), isUsed));
     const QLocale locale;
     m_count->setText(
-        tr("%1 of %2").arg(locale.toString(m_model->rowCount()), locale.toString(qulonglong(m_model->all()))));
+        tr("%1 of %2")
+            .arg(locale.toString(m_model->rowCount()), locale.toString(qulonglong(m_model->unfilteredCount()))));
 }
 
-QString ImportPlaces::save(const QString& path) const
+QString ImportAssignments::save(const QString& path) const
 {
     QSaveFile file(path);
-    const QByteArray csv = QByteArray::fromStdString(gossip::datasets::whereItWent(m_found->report));
+    const QByteArray csv = QByteArray::fromStdString(gossip::datasets::splitAssignmentCsv(m_result->report));
     if (file.open(QIODevice::WriteOnly) && file.write(csv) == csv.size() && file.commit()) {
         return {};
     }
     return tr("%1 cannot be written: %2.").arg(QDir::toNativeSeparators(path), file.errorString());
 }
 
-void ImportPlaces::askAndSave()
+void ImportAssignments::askAndSave()
 {
     const QString path = askWhereToSave(this, m_save->text(), tr("where each one went.csv"), tr("Tables (*.csv)"));
     if (!path.isEmpty()) {
-        m_why->setText(save(path));
-        m_why->setVisible(!m_why->text().isEmpty());
+        m_errorLabel->setText(save(path));
+        m_errorLabel->setVisible(!m_errorLabel->text().isEmpty());
     }
 }
 
-void ImportPlaces::keyPressEvent(QKeyEvent* event)
+void ImportAssignments::keyPressEvent(QKeyEvent* event)
 {
     if (event->key() == Qt::Key_Escape) {
-        Q_EMIT closeWanted();
+        Q_EMIT closeRequested();
     } else {
         QFrame::keyPressEvent(event);
     }
 }
 
-/// Sizes that follow the text's.
-void ImportPlaces::dress()
+/// Updates the sizes that depend on the font size, and hides empty columns.
+void ImportAssignments::applyTheme()
 {
-    m_find->setFixedWidth(kSearch.whole());
-    m_view->verticalHeader()->setMinimumSectionSize(kPlaceRow.whole());
-    m_view->verticalHeader()->setDefaultSectionSize(kPlaceRow.whole());
-    for (const int column : {ImportPlacesModel::Class, ImportPlacesModel::Plant, ImportPlacesModel::Place}) {
-        m_view->setColumnWidth(column, kColumn.whole());
+    m_find->setFixedWidth(kAssignmentSearchWidth.rounded());
+    m_view->verticalHeader()->setMinimumSectionSize(kAssignmentRowHeight.rounded());
+    m_view->verticalHeader()->setDefaultSectionSize(kAssignmentRowHeight.rounded());
+    for (const int column :
+         {ImportAssignmentModel::Class, ImportAssignmentModel::Site, ImportAssignmentModel::Assignment}) {
+        m_view->setColumnWidth(column, kAssignmentColumnWidth.rounded());
     }
-    m_view->setColumnWidth(ImportPlacesModel::Reason, kReason.whole());
-    m_view->setColumnHidden(ImportPlacesModel::Plant, m_found && m_found->report.groupNames.empty());
-    const bool anyOut = m_found && std::any_of(m_found->report.samples.begin(), m_found->report.samples.end(),
-                                               [](const auto& sample) { return !sample.reason.text.empty(); });
-    m_view->setColumnHidden(ImportPlacesModel::Reason, !anyOut);
+    m_view->setColumnWidth(ImportAssignmentModel::Reason, kReasonColumnWidth.rounded());
+    m_view->setColumnHidden(ImportAssignmentModel::Site, m_result && m_result->report.groupNames.empty());
+    const bool anyOut = m_result && std::any_of(m_result->report.samples.begin(), m_result->report.samples.end(),
+                                                [](const auto& sample) { return !sample.reason.text.empty(); });
+    m_view->setColumnHidden(ImportAssignmentModel::Reason, !anyOut);
 }
 
-void ImportPlaces::retranslate()
+void ImportAssignments::retranslate()
 {
     m_back->setText(tr("Back"));
     m_back->setToolTip(tr("Esc"));
-    m_title->setText(m_name.isEmpty() ? tr("Where did each one go?") : m_name);
+    m_title->setText(m_subsetTitle.isEmpty() ? tr("Where did each one go?") : m_subsetTitle);
     m_find->setPlaceholderText(tr("Find"));
     m_find->setAccessibleName(tr("Find a file, class or reason"));
     m_view->setAccessibleName(tr("Where each one went"));
-    m_leaveOut->setText(tr("Leave out"));
-    m_takeBack->setText(tr("Take back"));
-    m_takeBack->setToolTip(tr("Uses again what was left out by hand."));
+    m_exclude->setText(tr("Leave out"));
+    m_restore->setText(tr("Take back"));
+    m_restore->setToolTip(tr("Uses again what was left out by hand."));
     m_save->setText(tr("Save as CSV…"));
     m_model->retranslate();
-    dress();
+    applyTheme();
     refresh();
 }
 
-void ImportPlaces::changeEvent(QEvent* event)
+void ImportAssignments::changeEvent(QEvent* event)
 {
     QFrame::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {

@@ -16,21 +16,21 @@ class QTableView;
 
 namespace gossip::ui {
 
-/// Every file or row of own data: class, plant, and where it went or why it was left out.
-class ImportPlacesModel : public QAbstractTableModel {
+/// Table model of the files or rows of a user dataset: class, site, and the split or the reason for exclusion.
+class ImportAssignmentModel : public QAbstractTableModel {
     Q_OBJECT
 public:
-    enum Column { Name, Class, Plant, Place, Reason, ColumnCount };
+    enum Column { Name, Class, Site, Assignment, Reason, ColumnCount };
     using QAbstractTableModel::QAbstractTableModel;
 
-    /// \param among  numbers in ImportReport::samples; empty: all
-    void present(const ImportSession::Found& found, const std::vector<std::size_t>& among);
+    /// \param subset  Indices into ImportReport::samples; empty for all samples.
+    void setSamples(const ImportSession::ImportPtr& found, const std::vector<std::size_t>& subset);
     void clear();
-    /// Shows those in which all words of \p text stand, anywhere.
-    void find(const QString& text);
+    /// Shows only the rows that contain every word of \p text in some column.
+    void setFilter(const QString& text);
     void retranslate();
     [[nodiscard]] std::size_t sampleAt(int row) const { return m_shown[std::size_t(row)]; }
-    [[nodiscard]] std::size_t all() const { return m_among.size(); }
+    [[nodiscard]] std::size_t unfilteredCount() const { return m_subset.size(); }
 
     [[nodiscard]] int rowCount(const QModelIndex& parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex& parent = {}) const override;
@@ -40,31 +40,34 @@ public:
 private:
     [[nodiscard]] QString text(std::size_t sample, int column) const;
 
-    ImportSession::Found m_found;
-    std::vector<std::size_t> m_among;
+    ImportSession::ImportPtr m_result;
+    std::vector<std::size_t> m_subset;
     std::vector<std::size_t> m_shown;
-    QString m_searched;
+    QString m_filter;
 };
 
-/// "Where did each picture go": that table with a search, and as CSV. What was left out by hand can be taken back.
-class ImportPlaces : public QFrame {
+/// Panel that shows the split assignment of every sample, with a search field and CSV export. Manually excluded samples
+/// can be restored here.
+class ImportAssignments : public QFrame {
     Q_OBJECT
 public:
-    explicit ImportPlaces(QWidget* parent = nullptr);
+    explicit ImportAssignments(QWidget* parent = nullptr);
 
-    /// \param title  what the samples are; empty: all
-    void present(const ImportSession::Found& found, const QString& title = {},
-                 const std::vector<std::size_t>& among = {});
-    void follow(const ImportSession::Found& found);  ///< another look: all are shown
-    void clear();                                    ///< holds on to no data any more
-    [[nodiscard]] ImportPlacesModel& model() { return *m_model; }
-    /// Writes the table of all samples. \return why it cannot be written; empty: it is
+    /// \param title  Describes the subset; empty if all samples are shown.
+    void setSamples(const ImportSession::ImportPtr& found, const QString& title = {},
+                    const std::vector<std::size_t>& subset = {});
+    /// Switches to a new import result and shows all its samples.
+    void updateImport(const ImportSession::ImportPtr& found);
+    void clear();  ///< Releases the import result.
+    [[nodiscard]] ImportAssignmentModel& model() { return *m_model; }
+    /// Writes the table of all samples as CSV.
+    /// \return An error message, or an empty string on success.
     [[nodiscard]] QString save(const QString& path) const;
 
 Q_SIGNALS:
-    void closeWanted();
-    void leaveOutWanted(const std::vector<std::size_t>& samples);
-    void takeBackWanted(const std::vector<std::size_t>& samples);
+    void closeRequested();
+    void excludeRequested(const std::vector<std::size_t>& samples);
+    void restoreRequested(const std::vector<std::size_t>& samples);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -72,23 +75,23 @@ protected:
 
 private:
     void askAndSave();
-    [[nodiscard]] std::vector<std::size_t> chosen() const;
+    [[nodiscard]] std::vector<std::size_t> selectedSamples() const;
     void refresh();
-    void dress();
+    void applyTheme();
     void retranslate();
 
-    ImportPlacesModel* m_model;
-    ImportSession::Found m_found;
-    QString m_name;
+    ImportAssignmentModel* m_model;
+    ImportSession::ImportPtr m_result;
+    QString m_subsetTitle;
     QPushButton* m_back;
     QLabel* m_title;
     QLabel* m_count;
     QLineEdit* m_find;
     QTableView* m_view;
-    QPushButton* m_leaveOut;
-    QPushButton* m_takeBack;
+    QPushButton* m_exclude;
+    QPushButton* m_restore;
     QPushButton* m_save;
-    QLabel* m_why;
+    QLabel* m_errorLabel;
 };
 
 }  // namespace gossip::ui

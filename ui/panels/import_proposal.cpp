@@ -26,18 +26,18 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kWidth(384);
+constexpr Px kProposalPanelWidth(384);
 constexpr Px kSizeWidth(152);
-/// Lines of the proposal.
-const std::vector<std::string> kLearning = {"model.id",       "training.batch", "training.class_weights",
-                                            "workers.count",  "stop.epochs",    "evaluation.metric",
-                                            "evaluation.goal"};
-const std::vector<std::string> kVarying = {"training.augment.flip",          "training.augment.flip_vertical",
-                                           "training.augment.quarter_turns", "training.augment.shift",
-                                           "training.augment.brightness",    "training.augment.contrast"};
-constexpr int kSides[] = {16, 24, 32, 48, 64, 96, 128, 224};  // px that a person may choose for every sample
+/// The scenario keys that the proposal form shows.
+const std::vector<std::string> kTrainingFieldPaths = {"model.id",       "training.batch", "training.class_weights",
+                                                      "workers.count",  "stop.epochs",    "evaluation.metric",
+                                                      "evaluation.goal"};
+const std::vector<std::string> kAugmentationFieldPaths = {
+    "training.augment.flip",  "training.augment.flip_vertical", "training.augment.quarter_turns",
+    "training.augment.shift", "training.augment.brightness",    "training.augment.contrast"};
+constexpr int kSampleSideChoices[] = {16, 24, 32, 48, 64, 96, 128, 224};  // In pixels.
 
-bool samePlants(const gossip::WorkersSpec& a, const gossip::WorkersSpec& b)
+bool sameSites(const gossip::WorkersSpec& a, const gossip::WorkersSpec& b)
 {
     return std::equal(a.groups.begin(), a.groups.end(), b.groups.begin(), b.groups.end(),
                       [](const auto& one, const auto& other) { return one.first == other.first; });
@@ -53,53 +53,54 @@ QString sizeText(int height, int width)
 ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     : QFrame(parent),
       m_session(session),
-      m_title(label(QStringLiteral("title"), this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
       m_sizeLabel(new QLabel(this)),
       m_size(new QComboBox(this)),
-      m_reading(new ImportFields({"dataset.import.colour", "dataset.import.fit"}, QBoxLayout::TopToBottom, this)),
-      m_learning(new ImportFields(kLearning, QBoxLayout::TopToBottom, this)),
-      m_plants(label(QStringLiteral("muted"), this)),
-      m_varyTitle(label(QStringLiteral("title"), this)),
-      m_varying(new ImportFields(kVarying, QBoxLayout::TopToBottom, this)),
-      m_otherPicture(new QPushButton(this)),
-      m_learn(new QPushButton(this)),
+      m_preprocessingFields(
+          new ImportFields({"dataset.import.colour", "dataset.import.fit"}, QBoxLayout::TopToBottom, this)),
+      m_trainingFields(new ImportFields(kTrainingFieldPaths, QBoxLayout::TopToBottom, this)),
+      m_sites(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_augmentationTitle(makeRoleLabel(QStringLiteral("title"), this)),
+      m_augmentationFields(new ImportFields(kAugmentationFieldPaths, QBoxLayout::TopToBottom, this)),
+      m_otherImage(new QPushButton(this)),
+      m_train(new QPushButton(this)),
       m_settings(new QPushButton(this))
 {
     setProperty("role", QStringLiteral("panel"));
     m_size->setObjectName(QStringLiteral("importSize"));
-    m_learn->setObjectName(QStringLiteral("importLearn"));
-    m_learn->setProperty("role", QStringLiteral("primary"));
-    m_learn->setIcon(signIcon(Sign::play, true));
+    m_train->setObjectName(QStringLiteral("importLearn"));
+    m_train->setProperty("role", QStringLiteral("primary"));
+    m_train->setIcon(themedIcon(IconShape::play, true));
     m_settings->setObjectName(QStringLiteral("importSettings"));
     m_settings->setProperty("role", QStringLiteral("quiet"));
     m_sizeLabel->setBuddy(m_size);
-    m_otherPicture->setObjectName(QStringLiteral("importOtherPicture"));
-    m_otherPicture->setProperty("role", QStringLiteral("quiet"));
-    for (const std::string& path : kVarying) {
-        m_looks[path] = new ImportLooks(m_varying);
-        m_looks[path]->setObjectName(QString::fromStdString(path));
-        m_varying->putBelow(path, m_looks[path]);
+    m_otherImage->setObjectName(QStringLiteral("importOtherPicture"));
+    m_otherImage->setProperty("role", QStringLiteral("quiet"));
+    for (const std::string& path : kAugmentationFieldPaths) {
+        m_previews[path] = new AugmentationPreview(m_augmentationFields);
+        m_previews[path]->setObjectName(QString::fromStdString(path));
+        m_augmentationFields->insertBelow(path, m_previews[path]);
     }
 
     auto* size = new QHBoxLayout;
     size->addWidget(m_sizeLabel, 1);
     size->addWidget(m_size);
-    size->addSpacing(Px(30).whole());  // as wide as the other lines' reset button
-    auto* varying = new QHBoxLayout;
-    varying->addWidget(m_varyTitle, 1);
-    varying->addWidget(m_otherPicture);
+    size->addSpacing(Px(30).rounded());  // The width of the reset button in the other rows.
+    auto* augmentationHeader = new QHBoxLayout;
+    augmentationHeader->addWidget(m_augmentationTitle, 1);
+    augmentationHeader->addWidget(m_otherImage);
     auto* form = new QWidget;
     auto* lines = new QVBoxLayout(form);
     lines->setContentsMargins(0, 0, 2, 0);
     lines->setSpacing(0);
     lines->addLayout(size);
-    lines->addWidget(m_reading);
-    lines->addWidget(m_learning);
+    lines->addWidget(m_preprocessingFields);
+    lines->addWidget(m_trainingFields);
     lines->addSpacing(4);
-    lines->addWidget(m_plants);
+    lines->addWidget(m_sites);
     lines->addSpacing(8);
-    lines->addLayout(varying);
-    lines->addWidget(m_varying);
+    lines->addLayout(augmentationHeader);
+    lines->addWidget(m_augmentationFields);
     lines->addStretch();
     auto* scroll = new QScrollArea(this);
     scroll->setWidget(form);
@@ -114,13 +115,13 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
     column->setSpacing(6);
     column->addWidget(m_title);
     column->addWidget(scroll, 1);
-    column->addWidget(m_learn);
+    column->addWidget(m_train);
     column->addWidget(m_settings);
 
     connectFields();
     connect(m_session, &ImportSession::changed, this, &ImportProposal::refresh);
-    connect(m_learn, &QPushButton::clicked, this, &ImportProposal::learnWanted);
-    connect(m_settings, &QPushButton::clicked, this, &ImportProposal::settingsWanted);
+    connect(m_train, &QPushButton::clicked, this, &ImportProposal::trainingRequested);
+    connect(m_settings, &QPushButton::clicked, this, &ImportProposal::settingsRequested);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportProposal::retranslate);
     retranslate();
 }
@@ -128,23 +129,24 @@ ImportProposal::ImportProposal(ImportSession* session, QWidget* parent)
 void ImportProposal::connectFields()
 {
     connect(m_size, &QComboBox::activated, this, &ImportProposal::chooseSize);
-    connect(m_otherPicture, &QPushButton::clicked, this, [this] {
-        // By the golden section: from class to class, and never the same few.
-        m_lookedAt += std::size_t(0.382 * double(m_session->found()->data->train.count())) + 1;
-        showLooks(scenario());
+    connect(m_otherImage, &QPushButton::clicked, this, [this] {
+        // A golden-ratio stride visits all classes and avoids short cycles.
+        m_previewImage += std::size_t(0.382 * double(m_session->found()->data->train.count())) + 1;
+        updatePreviews(scenario());
     });
-    connect(m_reading, &ImportFields::edited, this,
+    connect(m_preprocessingFields, &ImportFields::edited, this,
             [this](const std::string& path, const std::string&, const gossip::Scenario& changed) {
-                m_session->read(changed.dataset, engineText(m_reading->editor(path)->field().info.label), path);
+                m_session->setDatasetSpec(changed.dataset,
+                                          engineText(m_preprocessingFields->editor(path)->field().info.label), path);
             });
-    for (ImportFields* fields : {m_learning, m_varying}) {
+    for (ImportFields* fields : {m_trainingFields, m_augmentationFields}) {
         connect(fields, &ImportFields::edited, this, [this, fields](const std::string& path, const std::string& json) {
-            ImportSession::Choices choices = m_session->choices();
+            ImportSession::Overrides choices = m_session->overrides();
             choices[path] = json;
             if (json == formValue(m_session->found()->report.proposal, path)) {
-                choices.erase(path);  // nothing is wanted but what is proposed
+                choices.erase(path);  // A value equal to the proposal is not an override.
             }
-            m_session->choose(choices, engineText(fields->editor(path)->field().info.label), path);
+            m_session->setOverrides(choices, engineText(fields->editor(path)->field().info.label), path);
         });
     }
 }
@@ -152,15 +154,16 @@ void ImportProposal::connectFields()
 gossip::Scenario ImportProposal::scenario() const
 {
     gossip::Scenario scenario = m_session->found()->report.proposal;
-    for (const auto& [path, json] : m_session->choices()) {
-        if (auto changed = withField(scenario, path, json)) {  // else the newest look no longer allows it
+    for (const auto& [path, json] : m_session->overrides()) {
+        // An override that the latest import no longer allows is skipped.
+        if (auto changed = withField(scenario, path, json)) {
             scenario = std::move(*changed);
         }
     }
     return scenario;
 }
 
-gossip::Scenario ImportProposal::within(const gossip::Scenario& document) const
+gossip::Scenario ImportProposal::appliedTo(const gossip::Scenario& document) const
 {
     const gossip::Scenario shown = scenario();
     gossip::Scenario next = document;
@@ -168,8 +171,8 @@ gossip::Scenario ImportProposal::within(const gossip::Scenario& document) const
     next.dataset.import = shown.dataset.import;
     next.dataset.split = shown.dataset.split;
     next.model = shown.model;
-    // Who holds what may have been changed by hand, and means something as long as classes and plants are the same.
-    if (document.workers.count != shown.workers.count || !samePlants(document.workers, shown.workers) ||
+    // The user may have edited the partition, so keep it as long as the workers, classes and sites are unchanged.
+    if (document.workers.count != shown.workers.count || !sameSites(document.workers, shown.workers) ||
         document.dataset.import.classes != shown.dataset.import.classes) {
         next.dataset.partition = shown.dataset.partition;
         next.workers.count = shown.workers.count;
@@ -177,8 +180,8 @@ gossip::Scenario ImportProposal::within(const gossip::Scenario& document) const
         next.workers.names = shown.workers.names;
         next.workers.speed.clear();
     }
-    for (const ImportFields* fields : {m_learning, m_varying}) {
-        for (const std::string& path : fields->shown()) {
+    for (const ImportFields* fields : {m_trainingFields, m_augmentationFields}) {
+        for (const std::string& path : fields->fieldPaths()) {
             (void)gossip::setFieldValue(next, path, gossip::fieldValue(shown, path));
         }
     }
@@ -186,34 +189,34 @@ gossip::Scenario ImportProposal::within(const gossip::Scenario& document) const
     return checked ? *checked : shown;
 }
 
-void ImportProposal::follow(const gossip::Scenario& document, const QString& what, const std::string& field)
+void ImportProposal::loadFromDocument(const gossip::Scenario& document, const QString& what, const std::string& field)
 {
     const gossip::Scenario& proposal = m_session->found()->report.proposal;
-    ImportSession::Choices choices = m_session->choices();
-    for (const ImportFields* fields : {m_learning, m_varying}) {
-        for (const std::string& path : fields->shown()) {
+    ImportSession::Overrides choices = m_session->overrides();
+    for (const ImportFields* fields : {m_trainingFields, m_augmentationFields}) {
+        for (const std::string& path : fields->fieldPaths()) {
             choices[path] = formValue(document, path);
             if (choices[path] == formValue(proposal, path)) {
                 choices.erase(path);
             }
         }
     }
-    if (choices != m_session->choices()) {
-        m_session->choose(choices, what, field);
+    if (choices != m_session->overrides()) {
+        m_session->setOverrides(choices, what, field);
     }
 }
 
 void ImportProposal::commit()
 {
-    m_reading->commit();
-    m_learning->commit();
-    m_varying->commit();
+    m_preprocessingFields->commit();
+    m_trainingFields->commit();
+    m_augmentationFields->commit();
 }
 
-QString ImportProposal::refusal() const
+QString ImportProposal::validationError() const
 {
-    for (const ImportFields* fields : {m_reading, m_learning, m_varying}) {
-        if (const QString refusal = fields->refusal(); !refusal.isEmpty()) {
+    for (const ImportFields* fields : {m_preprocessingFields, m_trainingFields, m_augmentationFields}) {
+        if (const QString refusal = fields->validationError(); !refusal.isEmpty()) {
             return refusal;
         }
     }
@@ -226,52 +229,52 @@ void ImportProposal::refresh()
         return;
     }
     const gossip::datasets::ImportReport& report = m_session->found()->report;
-    const bool pictures = report.kind != gossip::datasets::SourceKind::table;
+    const bool images = report.kind != gossip::datasets::SourceKind::table;
     fillSizes();
-    for (QWidget* part : std::initializer_list<QWidget*>{m_sizeLabel, m_size, m_reading}) {
-        part->setVisible(pictures && report.kind != gossip::datasets::SourceKind::known);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_sizeLabel, m_size, m_preprocessingFields}) {
+        part->setVisible(images && report.kind != gossip::datasets::SourceKind::known);
     }
-    gossip::Scenario asked = report.proposal;  // with its plants: they tell what plays a part
-    asked.dataset = m_session->asked().dataset;
-    gossip::Scenario usual = asked;
-    usual.dataset.import = {};
-    m_reading->present(asked, usual);
+    gossip::Scenario asked = report.proposal;  // The proposal's sites determine which fields apply.
+    asked.dataset = m_session->requested().dataset;
+    gossip::Scenario defaults = asked;
+    defaults.dataset.import = {};
+    m_preprocessingFields->setScenario(asked, defaults);
     const gossip::Scenario shown = scenario();
-    m_learning->present(shown, report.proposal);
-    m_varying->present(shown, report.proposal);
-    m_varyTitle->setVisible(pictures);
-    m_varying->setVisible(pictures);
-    showLooks(shown);
-    m_plants->setText(plantsText(shown));
-    m_plants->setVisible(!m_plants->text().isEmpty());
-    m_learn->setEnabled(m_session->isReady());
+    m_trainingFields->setScenario(shown, report.proposal);
+    m_augmentationFields->setScenario(shown, report.proposal);
+    m_augmentationTitle->setVisible(images);
+    m_augmentationFields->setVisible(images);
+    updatePreviews(shown);
+    m_sites->setText(sitesText(shown));
+    m_sites->setVisible(!m_sites->text().isEmpty());
+    m_train->setEnabled(m_session->isReady());
     m_settings->setEnabled(m_session->isReady());
 }
 
-/// Each setting by itself: together nobody could tell which of them makes a defect disappear.
-void ImportProposal::showLooks(const gossip::Scenario& shown)
+/// Previews each augmentation separately, so that the user can see which one makes a defect disappear.
+void ImportProposal::updatePreviews(const gossip::Scenario& shown)
 {
     bool any = false;
-    for (const auto& [path, looks] : m_looks) {
+    for (const auto& [path, preview] : m_previews) {
         gossip::Scenario alone = shown;
         alone.training.augment = {};
         (void)gossip::setFieldValue(alone, path, gossip::fieldValue(shown, path));
-        looks->present(alone.training.augment, m_session->found()->data, m_lookedAt);
-        any = any || !looks->looks().empty();
+        preview->setAugmentation(alone.training.augment, m_session->found()->data, m_previewImage);
+        any = any || !preview->previews().empty();
     }
-    m_otherPicture->setVisible(any);
+    m_otherImage->setVisible(any);
 }
 
 void ImportProposal::fillSizes()
 {
-    const gossip::ImportSpec& import = m_session->asked().dataset.import;
+    const gossip::ImportSpec& import = m_session->requested().dataset.import;
     const gossip::ImageShape& shape = m_session->found()->data->shape;
     m_size->clear();
     const auto add = [this](const QString& text, int height, int width) {
         m_size->addItem(text, QSize(width, height));
     };
     add(import.height == 0 ? tr("%1 (proposed)").arg(sizeText(shape.height, shape.width)) : tr("as proposed"), 0, 0);
-    for (const int side : kSides) {
+    for (const int side : kSampleSideChoices) {
         add(sizeText(side, side), side, side);
     }
     const QSize now(import.width, import.height);
@@ -284,37 +287,37 @@ void ImportProposal::fillSizes()
 void ImportProposal::chooseSize(int index)
 {
     const QSize size = m_size->itemData(index).toSize();
-    gossip::DatasetSpec dataset = m_session->asked().dataset;
+    gossip::DatasetSpec dataset = m_session->requested().dataset;
     if (size != QSize(dataset.import.width, dataset.import.height)) {
         dataset.import.width = size.width();
         dataset.import.height = size.height();
-        m_session->read(dataset, m_sizeLabel->text(), "dataset.import.size");
+        m_session->setDatasetSpec(dataset, m_sizeLabel->text(), "dataset.import.size");
     }
 }
 
-/// "Plant A: 2, Plant B: 2", and what that means.
-QString ImportProposal::plantsText(const gossip::Scenario& scenario) const
+/// Returns the number of workers per site ("Site A: 2, Site B: 2") with an explanation.
+QString ImportProposal::sitesText(const gossip::Scenario& scenario) const
 {
     if (scenario.dataset.partition.kind != gossip::PartitionKind::sites) {
         return {};
     }
-    QStringList plants;
+    QStringList sites;
     for (const auto& [name, workers] : scenario.workers.groups) {
-        plants << tr("%1: %2").arg(plantText(name)).arg(workers.size());
+        sites << tr("%1: %2").arg(siteText(name)).arg(workers.size());
     }
-    return tr("%1. Each plant's machines learn from that plant's own data and no others.").arg(plants.join(tr(", ")));
+    return tr("%1. Each plant's machines learn from that plant's own data and no others.").arg(sites.join(tr(", ")));
 }
 
 void ImportProposal::retranslate()
 {
-    setFixedWidth(kWidth.whole());
-    m_size->setFixedWidth(kSizeWidth.whole());
+    setFixedWidth(kProposalPanelWidth.rounded());
+    m_size->setFixedWidth(kSizeWidth.rounded());
     m_title->setText(tr("How they will learn"));
-    m_varyTitle->setText(tr("Vary the pictures when learning"));
-    m_otherPicture->setText(tr("Another picture"));
+    m_augmentationTitle->setText(tr("Vary the pictures when learning"));
+    m_otherImage->setText(tr("Another picture"));
     m_sizeLabel->setText(tr("Picture size"));
     m_size->setAccessibleName(m_sizeLabel->text());
-    m_learn->setText(tr("Learn from these  F5"));
+    m_train->setText(tr("Learn from these  F5"));
     m_settings->setText(tr("All settings…"));
     refresh();
 }

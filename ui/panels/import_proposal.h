@@ -16,54 +16,54 @@ class QPushButton;
 namespace gossip::ui {
 
 class ImportFields;
-class ImportLooks;
+class AugmentationPreview;
 
-/// How the workers would learn from own data: the proposal as a form, and the button that begins.
+/// Panel that shows the proposed training settings for a user dataset as a form, with the button that starts training.
 class ImportProposal : public QFrame {
     Q_OBJECT
 public:
-    /// \param session  must outlive it; what is entered becomes a wish there
+    /// \param session  Receives the user's edits; must outlive this widget.
     explicit ImportProposal(ImportSession* session, QWidget* parent = nullptr);
 
-    /// The proposal with what was chosen in its place; only while the session has found something.
+    /// Returns the proposal with the user's overrides applied. The session must have a result.
     [[nodiscard]] gossip::Scenario scenario() const;
-    /// \p document, which is about the same data, with all that this page decides; the rest stays as it was set
-    /// elsewhere.
-    [[nodiscard]] gossip::Scenario within(const gossip::Scenario& document) const;
-    /// Shows what \p document says of the lines of this form, as a step like ImportSession::choose().
-    void follow(const gossip::Scenario& document, const QString& what, const std::string& field);
-    void commit();                          ///< what is being typed counts as entered
-    [[nodiscard]] QString refusal() const;  ///< of the first entry that is not allowed; empty: none
+    /// Returns \p document, which must use the same data, with this page's settings applied. All other settings are
+    /// kept.
+    [[nodiscard]] gossip::Scenario appliedTo(const gossip::Scenario& document) const;
+    /// Adopts this form's fields from \p document as one undoable step, like ImportSession::setOverrides().
+    void loadFromDocument(const gossip::Scenario& document, const QString& what, const std::string& field);
+    void commit();                                  ///< Commits the text that is being typed.
+    [[nodiscard]] QString validationError() const;  ///< The message of the first invalid entry, or an empty string.
 
 Q_SIGNALS:
-    void learnWanted();
-    void settingsWanted();  ///< all of them, on the page Prepare
+    void trainingRequested();
+    void settingsRequested();  ///< Requests the full settings on the Prepare page.
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
     void refresh();
-    void showLooks(const gossip::Scenario& shown);
+    void updatePreviews(const gossip::Scenario& shown);
     void connectFields();
     void fillSizes();
     void chooseSize(int index);
     void retranslate();
-    [[nodiscard]] QString plantsText(const gossip::Scenario& scenario) const;
+    [[nodiscard]] QString sitesText(const gossip::Scenario& scenario) const;
 
     ImportSession* m_session;
     QLabel* m_title;
     QLabel* m_sizeLabel;
     QComboBox* m_size;
-    ImportFields* m_reading;   ///< how files become samples
-    ImportFields* m_learning;  ///< the proposal's own
-    QLabel* m_plants;
-    QLabel* m_varyTitle;
-    ImportFields* m_varying;  ///< what training does to each picture
-    QPushButton* m_otherPicture;
-    std::map<std::string, ImportLooks*> m_looks;  ///< what each setting does, by its key
-    std::size_t m_lookedAt = 0;                   ///< the picture that they show
-    QPushButton* m_learn;
+    ImportFields* m_preprocessingFields;
+    ImportFields* m_trainingFields;
+    QLabel* m_sites;
+    QLabel* m_augmentationTitle;
+    ImportFields* m_augmentationFields;
+    QPushButton* m_otherImage;
+    std::map<std::string, AugmentationPreview*> m_previews;  ///< The preview of each augmentation, by scenario key.
+    std::size_t m_previewImage = 0;                          ///< Index of the training image that the previews show.
+    QPushButton* m_train;
     QPushButton* m_settings;
 };
 

@@ -16,41 +16,43 @@ namespace gossip::ui {
 
 namespace {
 
+/// Provides the translation context for this file.
 struct ImportSample {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::ImportSample)
 };
 
-using gossip::datasets::Part;
+using gossip::datasets::Split;
 
-const gossip::LabelledImages& imagesOf(const gossip::Dataset& data, Part part)
+const gossip::LabeledSamples& imagesOf(const gossip::Dataset& data, Split part)
 {
-    return part == Part::training ? data.train : part == Part::validation ? data.validation : data.test;
+    return part == Split::training ? data.train : part == Split::validation ? data.validation : data.test;
 }
 
 }  // namespace
 
-bool hasPictures(const gossip::datasets::Import& import)
+bool hasImages(const gossip::datasets::ImportResult& import)
 {
     return !import.report.samples.empty() && import.data && !import.data->train.pixels.empty();
 }
 
-QImage sampleImage(const gossip::datasets::Import& import, std::size_t sample)
+QImage sampleImage(const gossip::datasets::ImportResult& import, std::size_t sample)
 {
     const gossip::datasets::SampleReport& one = import.report.samples[sample];
-    if (one.part == Part::leftOut || !import.data) {
+    if (one.part == Split::excluded || !import.data) {
         return {};
     }
-    const gossip::LabelledImages& images = imagesOf(*import.data, one.part);
-    return images.pixels.empty() || one.place >= images.count() ? QImage()
-                                                                : pictureOf(images, import.data->shape, one.place);
+    const gossip::LabeledSamples& images = imagesOf(*import.data, one.part);
+    return images.pixels.empty() || one.indexInSplit >= images.count()
+               ? QImage()
+               : sampleImage(images, import.data->shape, one.indexInSplit);
 }
 
-double differenceOf(const gossip::datasets::Import& import, std::size_t one, std::size_t other)
+double pixelDifference(const gossip::datasets::ImportResult& import, std::size_t one, std::size_t other)
 {
     const auto pixelsOf = [&import](std::size_t sample) {
         const gossip::datasets::SampleReport& about = import.report.samples[sample];
         const std::size_t size = import.data->shape.size();
-        return std::span(imagesOf(*import.data, about.part).pixels).subspan(about.place * size, size);
+        return std::span(imagesOf(*import.data, about.part).pixels).subspan(about.indexInSplit * size, size);
     };
     const auto a = pixelsOf(one);
     const auto b = pixelsOf(other);
@@ -63,38 +65,38 @@ double differenceOf(const gossip::datasets::Import& import, std::size_t one, std
     return sum / count;
 }
 
-QString partText(Part part)
+QString splitDisplayName(Split part)
 {
     switch (part) {
-    case Part::training:
+    case Split::training:
         return ImportSample::tr("for learning");
-    case Part::validation:
+    case Split::validation:
         return ImportSample::tr("for the threshold");
-    case Part::test:
+    case Split::test:
         return ImportSample::tr("for testing");
-    case Part::leftOut:
+    case Split::excluded:
         break;
     }
     return ImportSample::tr("left out");
 }
 
-QString classOf(const gossip::datasets::ImportReport& report, std::size_t sample)
+QString sampleClassText(const gossip::datasets::ImportReport& report, std::size_t sample)
 {
     const gossip::datasets::SampleReport& one = report.samples[sample];
     return QString::fromStdString(one.label >= 0 ? report.classNames[std::size_t(one.label)] : one.foundClass);
 }
 
-QString plantOf(const gossip::datasets::ImportReport& report, std::size_t sample)
+QString sampleSiteText(const gossip::datasets::ImportReport& report, std::size_t sample)
 {
     const int group = report.samples[sample].group;
-    return group >= 0 ? plantText(report.groupNames[std::size_t(group)]) : QString();
+    return group >= 0 ? siteText(report.groupNames[std::size_t(group)]) : QString();
 }
 
-QString aboutSample(const gossip::datasets::ImportReport& report, std::size_t sample)
+QString sampleDescription(const gossip::datasets::ImportReport& report, std::size_t sample)
 {
     const gossip::datasets::SampleReport& one = report.samples[sample];
-    QStringList lines = {QString::fromStdString(one.name), classOf(report, sample), plantOf(report, sample),
-                         partText(one.part), engineText(one.reason)};
+    QStringList lines = {QString::fromStdString(one.name), sampleClassText(report, sample),
+                         sampleSiteText(report, sample), splitDisplayName(one.part), engineText(one.reason)};
     lines.removeAll(QString());
     return lines.join(QLatin1Char('\n'));
 }

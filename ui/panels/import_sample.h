@@ -8,29 +8,29 @@
 
 #include <cstddef>
 
-/// How one sample of own data is shown, wherever it is.
+/// Helpers for displaying a sample of a user dataset.
 namespace gossip::ui {
 
-/// Whether there is anything to be seen: not of tables, nor of sets that bring their own parts.
-bool hasPictures(const gossip::datasets::Import& import);
+/// Returns true if the import has images to show. Tables and standard datasets have none.
+bool hasImages(const gossip::datasets::ImportResult& import);
 
-/// What the network will be given of it; null for samples that are left out and for rows of tables.
-/// \param sample  number in ImportReport::samples
-QImage sampleImage(const gossip::datasets::Import& import, std::size_t sample);
+/// Returns a sample as the network receives it, or a null image for excluded samples and table rows.
+/// \param sample  Index into ImportReport::samples.
+QImage sampleImage(const gossip::datasets::ImportResult& import, std::size_t sample);
 
-/// How far two used pictures are apart, however bright each is: mean difference of their pixels, 0–255.
-double differenceOf(const gossip::datasets::Import& import, std::size_t one, std::size_t other);
+/// Returns the mean absolute pixel difference (0–255) of two used images after equalizing their mean brightness.
+double pixelDifference(const gossip::datasets::ImportResult& import, std::size_t one, std::size_t other);
 
-/// "for learning", "for testing" …
-QString partText(gossip::datasets::Part part);
+/// Returns the translated name of a split.
+QString splitDisplayName(gossip::datasets::Split part);
 
-/// Its class after merging, else the one that the source names.
-QString classOf(const gossip::datasets::ImportReport& report, std::size_t sample);
+/// Returns the sample's class after merging, or its source class if it is excluded.
+QString sampleClassText(const gossip::datasets::ImportReport& report, std::size_t sample);
 
-/// "Plant A"; empty: none.
-QString plantOf(const gossip::datasets::ImportReport& report, std::size_t sample);
+/// Returns the display name of the sample's site, or an empty string if it has none.
+QString sampleSiteText(const gossip::datasets::ImportReport& report, std::size_t sample);
 
-/// Name, class, plant, part, or why it is left out: one line each.
-QString aboutSample(const gossip::datasets::ImportReport& report, std::size_t sample);
+/// Returns the sample's name, class, site, split and reason for exclusion, one per line.
+QString sampleDescription(const gossip::datasets::ImportReport& report, std::size_t sample);
 
 }  // namespace gossip::ui

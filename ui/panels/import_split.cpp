@@ -30,22 +30,22 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kSquare(15);
-constexpr Px kStep(18);
-constexpr Px kCaption(16);
-constexpr int kColumns = 4;   // of squares on the side of learning
-constexpr int kHeldBack = 2;  // columns on the other side
-constexpr int kRows = 2;
-constexpr int kTryAfterMs = 250;
+constexpr Px kSplitSquareSide(15);
+constexpr Px kSplitSquarePitch(18);
+constexpr Px kSplitCaptionHeight(16);
+constexpr int kTrainingColumns = 4;
+constexpr int kTestColumns = 2;
+constexpr int kSplitRows = 2;
+constexpr int kLotPreviewDelayMs = 250;
 constexpr int kLotsShown = 8;
-constexpr auto kPattern = "dataset.split.pattern";
+constexpr auto kLotPatternKey = "dataset.split.pattern";
 
-/// Twelve pictures by the part that they show, row by row: what stands right of the wall is held back.
-constexpr std::array<std::string_view, kRows> kMixed = {"ABCDBA", "DACBCD"};
-constexpr std::array<std::string_view, kRows> kTogether = {"AAABDD", "BBCCCD"};
+/// The workpiece shown by each of the twelve images, row by row. The columns right of the divider are the test split.
+constexpr std::array<std::string_view, kSplitRows> kMixedExample = {"ABCDBA", "DACBCD"};
+constexpr std::array<std::string_view, kSplitRows> kGroupedExample = {"AAABDD", "BBCCCD"};
 
-/// "12 parts: LOT01 (34), LOT02 (30), … 5 names fit no part."
-/// \param lots  of each name; empty: none
+/// Summarizes the lots found, with the number of files in each and the number of files without a lot.
+/// \param lots  The lot of each file name; empty if the pattern does not match.
 QString lotsText(const std::vector<std::string>& lots)
 {
     std::map<std::string, int> counts;
@@ -71,36 +71,38 @@ QString lotsText(const std::vector<std::string>& lots)
 
 }  // namespace
 
-SplitDrawing::SplitDrawing(QWidget* parent) : QWidget(parent)
+SplitIllustration::SplitIllustration(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
-void SplitDrawing::setTogether(bool together)
+void SplitIllustration::setGrouped(bool together)
 {
-    m_together = together;
+    m_grouped = together;
     update();
 }
 
-QSize SplitDrawing::sizeHint() const
+QSize SplitIllustration::sizeHint() const
 {
-    return {int((kColumns + kHeldBack + 2) * kStep), int(kRows * kStep + kCaption + 2)};
+    return {int((kTrainingColumns + kTestColumns + 2) * kSplitSquarePitch),
+            int(kSplitRows * kSplitSquarePitch + kSplitCaptionHeight + 2)};
 }
 
-void SplitDrawing::paintEvent(QPaintEvent*)
+void SplitIllustration::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(uiFont(10, true));
-    const auto& rows = m_together ? kTogether : kMixed;
-    for (int row = 0; row < kRows; ++row) {
-        for (int column = 0; column < kColumns + kHeldBack; ++column) {
-            const bool isHeld = column >= kColumns;
+    const auto& rows = m_grouped ? kGroupedExample : kMixedExample;
+    for (int row = 0; row < kSplitRows; ++row) {
+        for (int column = 0; column < kTrainingColumns + kTestColumns; ++column) {
+            const bool isHeld = column >= kTrainingColumns;
             const char part = rows[std::size_t(row)][std::size_t(column)];
-            const QRectF square(column * kStep + (isHeld ? 1.4 * kStep : 0.0), row * kStep + 1, kSquare, kSquare);
-            // A part that stands on both sides is what the drawing is about.
-            const bool isOnBoth = !m_together;
+            const QRectF square(column * kSplitSquarePitch + (isHeld ? 1.4 * kSplitSquarePitch : 0.0),
+                                row * kSplitSquarePitch + 1, kSplitSquareSide, kSplitSquareSide);
+            // Highlight workpieces that appear in both splits, which is the point of the illustration.
+            const bool isOnBoth = !m_grouped;
             painter.setPen(QPen(isOnBoth && isHeld ? theme().failed : theme().border, isOnBoth && isHeld ? 1.8 : 1.0));
             painter.setBrush(theme().heat[std::size_t(part - 'A')]);
             painter.drawRoundedRect(square, 2, 2);
@@ -108,60 +110,61 @@ void SplitDrawing::paintEvent(QPaintEvent*)
             painter.drawText(square, int(Qt::AlignCenter), QString(QLatin1Char(part)));
         }
     }
-    const double wall = (kColumns + 0.65) * kStep;
+    const double dividerX = (kTrainingColumns + 0.65) * kSplitSquarePitch;
     painter.setPen(QPen(theme().muted, 1.4, Qt::DashLine));
-    painter.drawLine(QPointF(wall, 0), QPointF(wall, kRows * kStep));
+    painter.drawLine(QPointF(dividerX, 0), QPointF(dividerX, kSplitRows * kSplitSquarePitch));
     painter.setFont(uiFont(11));
     painter.setPen(theme().muted);
-    const double below = kRows * kStep;
-    painter.drawText(QRectF(0, below, wall, kCaption), int(Qt::AlignLeft | Qt::AlignVCenter),
-                     partText(gossip::datasets::Part::training));
-    painter.drawText(QRectF(wall, below, width() - wall, kCaption), int(Qt::AlignRight | Qt::AlignVCenter),
-                     partText(gossip::datasets::Part::test));
+    const double below = kSplitRows * kSplitSquarePitch;
+    painter.drawText(QRectF(0, below, dividerX, kSplitCaptionHeight), int(Qt::AlignLeft | Qt::AlignVCenter),
+                     splitDisplayName(gossip::datasets::Split::training));
+    painter.drawText(QRectF(dividerX, below, width() - dividerX, kSplitCaptionHeight),
+                     int(Qt::AlignRight | Qt::AlignVCenter), splitDisplayName(gossip::datasets::Split::test));
 }
 
 ImportSplit::ImportSplit(ImportSession* session, QWidget* parent)
     : QFrame(parent),
       m_session(session),
-      m_title(label(QStringLiteral("title"), this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
       m_change(new QPushButton(this)),
       m_details(new QWidget(this)),
       m_kind(new ImportFields({"dataset.split.kind", "dataset.split.group_from", "dataset.split.pattern"},
                               QBoxLayout::TopToBottom, this)),
       m_shares(new ImportFields({"dataset.split.test_share", "dataset.split.validation_share", "dataset.split.seed"},
                                 QBoxLayout::TopToBottom, this)),
-      m_drawing(new SplitDrawing(this)),
-      m_sentence(label(QStringLiteral("muted"), this)),
-      m_threshold(label(QStringLiteral("muted"), this)),
-      m_lots(label(QString(), this))
+      m_drawing(new SplitIllustration(this)),
+      m_explanation(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_threshold(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_lots(makeRoleLabel(QString(), this))
 {
     setProperty("role", QStringLiteral("panel"));
     m_lots->setTextFormat(Qt::PlainText);
     m_lots->setObjectName(QStringLiteral("importLots"));
     m_change->setObjectName(QStringLiteral("importSplit"));
     m_change->setCheckable(true);
-    layOut();
+    makeLayout();
     connect(m_change, &QPushButton::toggled, this, [this](bool open) {
         m_details->setVisible(open);
         refresh();
-        Q_EMIT opened(open);
+        Q_EMIT expandedChanged(open);
     });
     for (ImportFields* fields : {m_kind, m_shares}) {
         connect(fields, &ImportFields::edited, this,
                 [this, fields](const std::string& path, const std::string&, const gossip::Scenario& changed) {
-                    m_session->read(changed.dataset, engineText(fields->editor(path)->field().info.label), path);
+                    m_session->setDatasetSpec(changed.dataset, engineText(fields->editor(path)->field().info.label),
+                                              path);
                 });
     }
-    m_lotsSoon.setSingleShot(true);
-    m_lotsSoon.setInterval(kTryAfterMs);
-    connect(&m_lotsSoon, &QTimer::timeout, this, &ImportSplit::findLots);
+    m_lotPreviewTimer.setSingleShot(true);
+    m_lotPreviewTimer.setInterval(kLotPreviewDelayMs);
+    connect(&m_lotPreviewTimer, &QTimer::timeout, this, &ImportSplit::updateLotPreview);
     connect(m_session, &ImportSession::changed, this, &ImportSplit::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportSplit::refresh);
     refresh();
 }
 
-/// Most people need the figures only, and the room for their classes.
-void ImportSplit::layOut()
+/// The details start collapsed, because most users need only the counts and the class list needs the space.
+void ImportSplit::makeLayout()
 {
     auto* head = new QHBoxLayout;
     head->addWidget(m_title, 1);
@@ -173,7 +176,7 @@ void ImportSplit::layOut()
     auto* example = new QHBoxLayout;
     example->setSpacing(18);
     example->addWidget(m_drawing);
-    example->addWidget(m_sentence, 1);
+    example->addWidget(m_explanation, 1);
     auto* details = new QVBoxLayout(m_details);
     details->setContentsMargins(0, 0, 0, 0);
     details->addLayout(fields);
@@ -195,10 +198,10 @@ void ImportSplit::commit()
     m_shares->commit();
 }
 
-QString ImportSplit::refusal() const
+QString ImportSplit::validationError() const
 {
-    const QString first = m_kind->refusal();
-    return first.isEmpty() ? m_shares->refusal() : first;
+    const QString first = m_kind->validationError();
+    return first.isEmpty() ? m_shares->validationError() : first;
 }
 
 void ImportSplit::refresh()
@@ -207,20 +210,20 @@ void ImportSplit::refresh()
     if (m_session->found() == nullptr) {
         return;
     }
-    const gossip::Scenario& asked = m_session->asked();
-    gossip::Scenario usual = asked;
-    usual.dataset.split = {};
-    usual.dataset.split.validationShare = gossip::datasets::proposedValidationShare(m_session->found()->report);
-    m_kind->present(asked, usual);
-    m_shares->present(asked, usual);
+    const gossip::Scenario& asked = m_session->requested();
+    gossip::Scenario defaults = asked;
+    defaults.dataset.split = {};
+    defaults.dataset.split.validationShare = gossip::datasets::proposedValidationShare(m_session->found()->report);
+    m_kind->setScenario(asked, defaults);
+    m_shares->setScenario(asked, defaults);
     const bool together = asked.dataset.split.kind == gossip::SplitKind::group;
-    m_drawing->setTogether(together);
-    m_sentence->setFont(uiFont(12));
-    m_sentence->setText(together
-                            ? tr("Pictures of one part or lot stay on one side. So the test shows what the network "
-                                 "makes of parts that it has never seen.")
-                            : tr("Several pictures of the same part? If some are learnt and others tested, the test "
-                                 "only shows that the network remembers the part. Then keep groups together."));
+    m_drawing->setGrouped(together);
+    m_explanation->setFont(uiFont(12));
+    m_explanation->setText(together
+                               ? tr("Pictures of one part or lot stay on one side. So the test shows what the network "
+                                    "makes of parts that it has never seen.")
+                               : tr("Several pictures of the same part? If some are learnt and others tested, the test "
+                                    "only shows that the network remembers the part. Then keep groups together."));
     m_title->setText(countsText());
     m_threshold->setFont(uiFont(12));
     m_threshold->setText(thresholdText());
@@ -230,26 +233,26 @@ void ImportSplit::refresh()
 
 void ImportSplit::watchPattern()
 {
-    FieldEditor* pattern = m_kind->editor(kPattern);
-    const gossip::GroupSource from = m_session->asked().dataset.split.groupFrom;
+    FieldEditor* pattern = m_kind->editor(kLotPatternKey);
+    const gossip::GroupSource from = m_session->requested().dataset.split.groupFrom;
     const bool counts = pattern != nullptr && !pattern->isHidden() && from == gossip::GroupSource::pattern;
     m_lots->setVisible(counts);
     if (counts) {
-        connect(static_cast<QLineEdit*>(pattern->editor()), &QLineEdit::textChanged, &m_lotsSoon,
+        connect(static_cast<QLineEdit*>(pattern->editor()), &QLineEdit::textChanged, &m_lotPreviewTimer,
                 qOverload<>(&QTimer::start), Qt::UniqueConnection);
-        m_lotsSoon.start();
+        m_lotPreviewTimer.start();
     }
 }
 
-void ImportSplit::findLots()
+void ImportSplit::updateLotPreview()
 {
-    const QString pattern = static_cast<QLineEdit*>(m_kind->editor(kPattern)->editor())->text();
+    const QString pattern = static_cast<QLineEdit*>(m_kind->editor(kLotPatternKey)->editor())->text();
     if (pattern.isEmpty()) {
         return m_lots->setText(tr("A pattern with one pair of brackets finds the part in a file's name: with %1, "
                                   "\"LOT12_0007.jpg\" is of part LOT12.")
                                    .arg(QStringLiteral("([A-Z]+[0-9]+)_")));
     }
-    const bool begun = m_job.start([this, pattern, found = m_session->found()]() -> BackgroundJob::Outcome {
+    const bool begun = m_job.start([this, pattern, found = m_session->found()]() -> BackgroundJob::Completion {
         std::vector<std::string> names;
         for (const auto& sample : found->report.samples) {
             names.push_back(sample.name);
@@ -258,29 +261,30 @@ void ImportSplit::findLots()
         return [this, lots] { m_lots->setText(lots ? lotsText(*lots) : engineText(lots.error())); };
     });
     if (!begun) {
-        m_lotsSoon.start();
+        m_lotPreviewTimer.start();
     }
 }
 
 QString ImportSplit::countsText() const
 {
-    std::size_t learnt = 0;
-    std::size_t chosen = 0;
-    std::size_t tested = 0;
+    std::size_t trainingTotal = 0;
+    std::size_t validationTotal = 0;
+    std::size_t testTotal = 0;
     for (const gossip::datasets::ClassReport& each : m_session->found()->report.classes) {
-        learnt += each.training;
-        chosen += each.validation;
-        tested += each.test;
+        trainingTotal += each.training;
+        validationTotal += each.validation;
+        testTotal += each.test;
     }
     const QLocale locale;
     const auto text = [&locale](std::size_t count) { return locale.toString(qulonglong(count)); };
-    return chosen == 0 ? tr("%1 for learning, %2 held back for testing").arg(text(learnt), text(tested))
-                       : tr("%1 for learning, %2 to set the threshold, %3 held back for testing")
-                             .arg(text(learnt), text(chosen), text(tested));
+    return validationTotal == 0
+               ? tr("%1 for learning, %2 held back for testing").arg(text(trainingTotal), text(testTotal))
+               : tr("%1 for learning, %2 to set the threshold, %3 held back for testing")
+                     .arg(text(trainingTotal), text(validationTotal), text(testTotal));
 }
 
-/// What counts as defective when no picture is held back to choose that by; empty: some are, or nothing is known to be
-/// good.
+/// Explains the default decision threshold. Returns an empty string if there is a validation split to choose it from,
+/// or if no good class is known.
 QString ImportSplit::thresholdText() const
 {
     const gossip::datasets::ImportReport& report = m_session->found()->report;
@@ -291,7 +295,7 @@ QString ImportSplit::thresholdText() const
     if (gossip::datasets::proposedValidationShare(report) > 0.0) {
         return half;
     }
-    const double needed = std::ceil(double(gossip::kFewPieces) / gossip::datasets::kValidationShare);
+    const double needed = std::ceil(double(gossip::kMinPiecesPerClass) / gossip::datasets::kValidationShare);
     return half + QLatin1Char(' ') +
            tr("With %1 defects and as many good pieces, a better threshold could be chosen.")
                .arg(QLocale().toString(int(needed)));

@@ -14,57 +14,59 @@ namespace gossip::ui {
 
 class ImportFields;
 
-/// A drawn example of what a split does to pictures of the same part: twelve pictures of four parts, and on which side
-/// they come to stand.
-class SplitDrawing : public QWidget {
+/// Illustrates how a split treats images of the same workpiece: twelve images of four workpieces, either mixed across
+/// the splits or kept together.
+class SplitIllustration : public QWidget {
     Q_OBJECT
 public:
-    explicit SplitDrawing(QWidget* parent = nullptr);
-    void setTogether(bool together);
+    explicit SplitIllustration(QWidget* parent = nullptr);
+    void setGrouped(bool together);
     [[nodiscard]] QSize sizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    bool m_together = false;
+    bool m_grouped = false;
 };
 
-/// Which samples are learnt from and which are held back for testing.
+/// Panel that shows and edits how samples are divided into the training, validation and test splits.
 class ImportSplit : public QFrame {
     Q_OBJECT
 public:
-    /// \param session  must outlive it; what is entered becomes a wish there
+    /// \param session  Receives the user's edits; must outlive this widget.
     explicit ImportSplit(ImportSession* session, QWidget* parent = nullptr);
+    /// Commits the text that is being typed.
     void commit();
-    [[nodiscard]] QString refusal() const;
+    /// Returns the message of the first invalid entry, or an empty string.
+    [[nodiscard]] QString validationError() const;
 
 Q_SIGNALS:
-    void opened(bool open);  ///< needs the room for all its settings
+    void expandedChanged(bool open);  ///< While expanded, the panel needs space for all its settings.
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
     void refresh();
-    void layOut();
+    void makeLayout();
     [[nodiscard]] QString countsText() const;
     [[nodiscard]] QString thresholdText() const;
     void watchPattern();
-    void findLots();
+    void updateLotPreview();
 
     ImportSession* m_session;
     QLabel* m_title;
-    QPushButton* m_change;  ///< checked: m_details are shown
+    QPushButton* m_change;  ///< Shows m_details while checked.
     QWidget* m_details;
     ImportFields* m_kind;
     ImportFields* m_shares;
-    SplitDrawing* m_drawing;
-    QLabel* m_sentence;
+    SplitIllustration* m_drawing;
+    QLabel* m_explanation;
     QLabel* m_threshold;
-    QLabel* m_lots;  ///< what the pattern finds, also while it is typed
-    QTimer m_lotsSoon;
-    BackgroundJob m_job;  ///< trying the pattern on all names
+    QLabel* m_lots;  ///< The lots that the pattern finds, updated while typing.
+    QTimer m_lotPreviewTimer;
+    BackgroundJob m_job;  ///< Applies the pattern to all file names.
 };
 
 }  // namespace gossip::ui

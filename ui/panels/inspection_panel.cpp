@@ -31,99 +31,102 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kMostDefects = 999.0;  // of 1,000: a line without good pieces has nothing to sort
-constexpr double kDearest = 1e9;
-constexpr int kKeepAfterMs = 400;  // a slider that moves has not come to its place yet
+constexpr double kMaxDefectsPerThousand = 999.0;  // A line without any good pieces has nothing to sort.
+constexpr double kMaxMistakePrice = 1e9;
+constexpr int kSaveRuleDelayMs = 400;  // Wait until the slider has come to rest.
 
-/// What a person says of the line, and where it is kept.
-struct Term {
+/// A production line parameter that the user enters, with its settings key.
+struct LineTermField {
     const char* name;
     const char* key;
-    double most;
+    double maximum;
 };
-constexpr std::array kTerms{Term{"defectsPerThousand", "inspection/defects per thousand", kMostDefects},
-                            Term{"missPrice", "inspection/price of a miss", kDearest},
-                            Term{"falseAlarmPrice", "inspection/price of a false alarm", kDearest}};
+constexpr std::array kLineTermFields{
+    LineTermField{"defectsPerThousand", "inspection/defects per thousand", kMaxDefectsPerThousand},
+    LineTermField{"missPrice", "inspection/price of a miss", kMaxMistakePrice},
+    LineTermField{"falseAlarmPrice", "inspection/price of a false alarm", kMaxMistakePrice}};
 
-/// "2.5 %, in use 0.9 to 7.1 %"
-QString rateText(const gossip::Share& share)
+/// Formats a measured rate with its confidence interval, for example "2.5 %, in use 0.9 to 7.1 %".
+QString rateWithIntervalText(const gossip::Proportion& share)
 {
-    const gossip::Limits limits = gossip::limitsOf(share);
+    const gossip::ConfidenceInterval limits = gossip::confidenceIntervalOf(share);
     //: %1 is a rate that was measured, %2 and %3 the limits between which the true one lies
     return InspectionPanel::tr("%1\nin use %2 to %3")
         .arg(percentText(share.rate()), percentText(limits.low), percentText(limits.high));
 }
 
-QString countText(const gossip::Share& share)
+QString countOutOfText(const gossip::Proportion& share)
 {
     return InspectionPanel::tr("%1 of %2", "a count and of how many")
-        .arg(QLocale().toString(qulonglong(share.count)), QLocale().toString(qulonglong(share.of)));
+        .arg(QLocale().toString(qulonglong(share.count)), QLocale().toString(qulonglong(share.total)));
 }
 
-std::string modelFile(const std::string& folder)
+std::string modelPathInFolder(const std::string& folder)
 {
     return folder + "/model.onnx";
 }
 
-/// The threshold that the model has, where it is one of the curve's and about the same class; else the proposed one.
-std::size_t keptPlace(const gossip::Inspection& inspection, const std::string& file)
+/// Returns the curve index of the threshold stored in the model file, if it is on the curve and for the same good
+/// class. Otherwise returns the index of the proposed threshold.
+std::size_t storedThresholdIndex(const gossip::Inspection& inspection, const std::string& file)
 {
     const auto model = gossip::ModelFile::read(file);
     if (!model || (*model)->inspection().goodClass != inspection.goodClass) {
-        return inspection.place;
+        return inspection.selectedIndex;
     }
     const auto found = std::find_if(inspection.curve.begin(), inspection.curve.end(),
                                     [kept = (*model)->inspection().threshold](const gossip::ThresholdPoint& point) {
                                         return point.threshold == kept;
                                     });
-    return found == inspection.curve.end() ? inspection.place : std::size_t(found - inspection.curve.begin());
+    return found == inspection.curve.end() ? inspection.selectedIndex : std::size_t(found - inspection.curve.begin());
 }
 
 }  // namespace
 
-/// Counts what a live run's model answered; asks it about the validation part, too.
-std::optional<gossip::Inspection> InspectionPanel::inspected(const Shown& shown, int good,
-                                                             const std::atomic<bool>& givenUp)
+/// Computes the inspection results for a live run's model. Also evaluates the model on the validation set, if there is
+/// one.
+std::optional<gossip::Inspection> InspectionPanel::computeInspection(const Source& source, int good,
+                                                                     const std::atomic<bool>& canceled)
 {
     gossip::Result<gossip::Evaluation> validation = gossip::Evaluation();
-    if (shown.data->validation.count() > 0) {
-        const auto goesOn = [&givenUp](double) { return !givenUp; };
-        validation =
-            shown.run->evaluate({shown.worker}, {.progress = goesOn, .onValidation = true, .probabilities = true});
+    if (source.data->validation.count() > 0) {
+        const auto shouldContinue = [&canceled](double) { return !canceled; };
+        validation = source.run->evaluate({source.worker},
+                                          {.progress = shouldContinue, .onValidation = true, .probabilities = true});
     }
-    return validation ? gossip::inspect(*shown.data, good, *shown.answers, *validation) : std::nullopt;
+    return validation ? gossip::computeInspection(*source.data, good, *source.evaluation, *validation) : std::nullopt;
 }
 
 InspectionPanel::InspectionPanel(RunSession* run, ScenarioDocument* document, QWidget* parent)
     : QWidget(parent),
       m_run(run),
       m_document(document),
-      m_classLabel(label({}, this)),
+      m_classLabel(makeRoleLabel({}, this)),
       m_class(new QComboBox(this)),
-      m_figures(new QWidget(this)),
+      m_cardRow(new QWidget(this)),
       m_curve(new QWidget(this)),
       m_chart(new ThresholdChart(m_curve)),
-      m_careful(label(QStringLiteral("muted"), m_curve)),
+      m_fewerMissesLabel(makeRoleLabel(QStringLiteral("muted"), m_curve)),
       m_threshold(new QSlider(Qt::Horizontal, m_curve)),
-      m_generous(label(QStringLiteral("muted"), m_curve)),
-      m_line(new QWidget(this)),
-      m_thresholdText(label(QStringLiteral("title"), m_line)),
-      m_noMiss(new QPushButton(m_line)),
-      m_cheapest(new QPushButton(m_line)),
-      m_sentences(label(QStringLiteral("muted"), this))
+      m_fewerAlarmsLabel(makeRoleLabel(QStringLiteral("muted"), m_curve)),
+      m_lineForm(new QWidget(this)),
+      m_thresholdText(makeRoleLabel(QStringLiteral("title"), m_lineForm)),
+      m_noMiss(new QPushButton(m_lineForm)),
+      m_cheapest(new QPushButton(m_lineForm)),
+      m_conclusions(makeRoleLabel(QStringLiteral("muted"), this))
 {
     m_class->setObjectName(QStringLiteral("goodClass"));
-    m_class->setSizeAdjustPolicy(QComboBox::AdjustToContents);  // names come with every run
+    m_class->setSizeAdjustPolicy(QComboBox::AdjustToContents);  // The class names change with every run.
     m_threshold->setObjectName(QStringLiteral("threshold"));
     m_noMiss->setObjectName(QStringLiteral("withoutMiss"));
     m_cheapest->setObjectName(QStringLiteral("cheapest"));
-    for (std::size_t i = 0; i < kTerms.size(); ++i) {
-        m_termLabels[i] = label({}, m_line);
-        m_terms[i] = new QDoubleSpinBox(m_line);
-        m_terms[i]->setObjectName(QLatin1String(kTerms[i].name));
-        m_terms[i]->setRange(0.0, kTerms[i].most);
+    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
+        m_termLabels[i] = makeRoleLabel({}, m_lineForm);
+        m_terms[i] = new QDoubleSpinBox(m_lineForm);
+        m_terms[i]->setObjectName(QLatin1String(kLineTermFields[i].name));
+        m_terms[i]->setRange(0.0, kLineTermFields[i].maximum);
         m_terms[i]->setDecimals(i == 0 ? 1 : 2);
-        m_terms[i]->setValue(QSettings().value(QLatin1String(kTerms[i].key), 0.0).toDouble());
+        m_terms[i]->setValue(QSettings().value(QLatin1String(kLineTermFields[i].key), 0.0).toDouble());
         m_termLabels[i]->setBuddy(m_terms[i]);
     }
     makeLayout();
@@ -133,17 +136,17 @@ InspectionPanel::InspectionPanel(RunSession* run, ScenarioDocument* document, QW
 
 InspectionPanel::~InspectionPanel()
 {
-    *m_givenUp = true;
+    *m_canceled = true;
 }
 
 void InspectionPanel::makeLayout()
 {
-    m_sentences->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto* cards = new QHBoxLayout(m_figures);
+    m_conclusions->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    auto* cards = new QHBoxLayout(m_cardRow);
     cards->setContentsMargins(0, 0, 0, 0);
     cards->setSpacing(8);
-    for (FigureCard*& card : m_cards) {
-        card = new FigureCard(m_figures);
+    for (MetricCard*& card : m_cards) {
+        card = new MetricCard(m_cardRow);
         cards->addWidget(card, 1);
     }
     auto* row = new QHBoxLayout;
@@ -152,22 +155,22 @@ void InspectionPanel::makeLayout()
     row->addLayout(makeForm(), 2);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 8, 0, 0);
-    column->addWidget(m_figures);
+    column->addWidget(m_cardRow);
     column->addLayout(row, 1);
-    column->addWidget(m_sentences);
+    column->addWidget(m_conclusions);
     column->addStretch();
 }
 
 QWidget* InspectionPanel::makeCurve()
 {
-    for (QLabel* end : {m_careful, m_generous}) {
+    for (QLabel* end : {m_fewerMissesLabel, m_fewerAlarmsLabel}) {
         end->setWordWrap(false);
     }
     auto* slider = new QHBoxLayout;
     slider->setSpacing(8);
-    slider->addWidget(m_careful);
+    slider->addWidget(m_fewerMissesLabel);
     slider->addWidget(m_threshold, 1);
-    slider->addWidget(m_generous);
+    slider->addWidget(m_fewerAlarmsLabel);
     auto* column = new QVBoxLayout(m_curve);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
@@ -189,19 +192,19 @@ QLayout* InspectionPanel::makeForm()
     choices->addWidget(m_thresholdText, 1);
     choices->addWidget(m_noMiss);
     choices->addWidget(m_cheapest);
-    auto* line = new QGridLayout(m_line);
+    auto* line = new QGridLayout(m_lineForm);
     line->setContentsMargins(0, 0, 0, 0);
     line->setColumnStretch(0, 1);
     line->setVerticalSpacing(6);
     line->addLayout(choices, 0, 0, 1, 2);
-    for (std::size_t i = 0; i < kTerms.size(); ++i) {
+    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
         line->addWidget(m_termLabels[i], 1 + int(i), 0);
         line->addWidget(m_terms[i], 1 + int(i), 1);
     }
     auto* form = new QVBoxLayout;
     form->setSpacing(8);
     form->addLayout(classes);
-    form->addWidget(m_line);
+    form->addWidget(m_lineForm);
     form->addStretch();
     return form;
 }
@@ -209,160 +212,163 @@ QLayout* InspectionPanel::makeForm()
 void InspectionPanel::connectControls()
 {
     connect(m_class, &QComboBox::activated, this, &InspectionPanel::chooseGoodClass);
-    connect(m_document, &ScenarioDocument::changed, this, &InspectionPanel::followDocument);
-    connect(m_chart, &ThresholdChart::placePicked, m_threshold, &QSlider::setValue);
-    connect(m_threshold, &QSlider::valueChanged, this, &InspectionPanel::showPlace);
-    connect(m_threshold, &QSlider::valueChanged, &m_keepSoon, qOverload<>(&QTimer::start));
-    m_keepSoon.setSingleShot(true);
-    m_keepSoon.setInterval(kKeepAfterMs);
-    connect(&m_keepSoon, &QTimer::timeout, this, &InspectionPanel::keepRule);
+    connect(m_document, &ScenarioDocument::changed, this, &InspectionPanel::onDocumentChanged);
+    connect(m_chart, &ThresholdChart::pointPicked, m_threshold, &QSlider::setValue);
+    connect(m_threshold, &QSlider::valueChanged, this, &InspectionPanel::showSelectedThreshold);
+    connect(m_threshold, &QSlider::valueChanged, &m_saveTimer, qOverload<>(&QTimer::start));
+    m_saveTimer.setSingleShot(true);
+    m_saveTimer.setInterval(kSaveRuleDelayMs);
+    connect(&m_saveTimer, &QTimer::timeout, this, &InspectionPanel::saveRule);
     connect(m_noMiss, &QPushButton::clicked, this,
-            [this] { m_threshold->setValue(int(gossip::placeWithoutMiss(*m_inspection))); });
+            [this] { m_threshold->setValue(int(gossip::zeroMissIndex(*m_inspection))); });
     connect(m_cheapest, &QPushButton::clicked, this,
-            [this] { m_threshold->setValue(int(gossip::cheapestPlace(*m_inspection, terms()))); });
+            [this] { m_threshold->setValue(int(gossip::lowestCostIndex(*m_inspection, terms()))); });
     for (QDoubleSpinBox* term : m_terms) {
-        connect(term, &QDoubleSpinBox::valueChanged, this, &InspectionPanel::keepTerms);
+        connect(term, &QDoubleSpinBox::valueChanged, this, &InspectionPanel::saveTerms);
     }
 }
 
-gossip::LineTerms InspectionPanel::terms() const
+gossip::ProductionAssumptions InspectionPanel::terms() const
 {
     return {m_terms[0]->value(), m_terms[1]->value(), m_terms[2]->value()};
 }
 
 gossip::InspectionRule InspectionPanel::rule() const
 {
-    return m_inspection ? gossip::InspectionRule{m_inspection->goodClass, shownPoint().threshold}
+    return m_inspection ? gossip::InspectionRule{m_inspection->goodClass, selectedPoint().threshold}
                         : gossip::InspectionRule();
 }
 
-std::optional<gossip::LineView> InspectionPanel::line() const
+std::optional<gossip::ProductionForecast> InspectionPanel::lineOutcome() const
 {
-    return m_inspection ? std::optional(gossip::onTheLine(m_inspection->test, shownPoint().test, terms()))
+    return m_inspection ? std::optional(gossip::forecastProduction(m_inspection->test, selectedPoint().test, terms()))
                         : std::nullopt;
 }
 
-const gossip::ThresholdPoint& InspectionPanel::shownPoint() const
+const gossip::ThresholdPoint& InspectionPanel::selectedPoint() const
 {
     return m_inspection->curve[std::size_t(m_threshold->value())];
 }
 
-void InspectionPanel::keepTerms()
+void InspectionPanel::saveTerms()
 {
-    for (std::size_t i = 0; i < kTerms.size(); ++i) {
-        QSettings().setValue(QLatin1String(kTerms[i].key), m_terms[i]->value());
+    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
+        QSettings().setValue(QLatin1String(kLineTermFields[i].key), m_terms[i]->value());
     }
     retranslate();
 }
 
 void InspectionPanel::clear()
 {
-    m_shown = {};
-    m_good.reset();
+    m_source = {};
+    m_goodClass.reset();
     m_isStale = m_job.isBusy();
-    take({});
+    setInspection({});
 }
 
-void InspectionPanel::setAnswers(const gossip::Evaluation& answers, int worker)
+void InspectionPanel::setEvaluation(const gossip::Evaluation& evaluation, int worker)
 {
-    m_shown = {{}, m_run->live(), m_run->dataset(), m_run->folder().toStdString(), worker};
-    m_good.reset();
-    if (!answers.probabilities.empty()) {
-        m_shown.answers = std::make_shared<const gossip::Evaluation>(answers);
-        m_good = goodClassOf(isEditable() ? m_document->scenario() : m_run->scenario());
+    m_source = {{}, m_run->engineRun(), m_run->dataset(), m_run->folder().toStdString(), worker};
+    m_goodClass.reset();
+    if (!evaluation.probabilities.empty()) {
+        m_source.evaluation = std::make_shared<const gossip::Evaluation>(evaluation);
+        m_goodClass = goodClassOf(isEditable() ? m_document->scenario() : m_run->scenario());
     }
-    count();
+    recompute();
 }
 
-/// Whether the scenario being edited is about the data of the run, so that it can take what is chosen here.
+/// Returns true if the edited scenario uses the same data as the run, so that the good class can be stored in it.
 bool InspectionPanel::isEditable() const
 {
-    return m_shown.answers && haveSameData(m_document->scenario(), m_run->scenario());
+    return m_source.evaluation && haveSameData(m_document->scenario(), m_run->scenario());
 }
 
 std::optional<int> InspectionPanel::goodClassOf(const gossip::Scenario& scenario) const
 {
-    return gossip::findGoodClass(m_shown.data->classNames, scenario.dataset.import.goodClass);
+    return gossip::findGoodClass(m_source.data->classNames, scenario.dataset.import.goodClass);
 }
 
 void InspectionPanel::chooseGoodClass(int number)
 {
     gossip::Scenario scenario = m_document->scenario();
-    scenario.dataset.import.goodClass = m_shown.data->classNames[std::size_t(number)];
-    m_document->edit(scenario, {tr("Good class"), "dataset.import.good_class", ScenarioChange::judged});
+    scenario.dataset.import.goodClass = m_source.data->classNames[std::size_t(number)];
+    m_document->edit(scenario, {tr("Good class"), "dataset.import.good_class", ScenarioChange::analysisOnly});
 }
 
-void InspectionPanel::followDocument()
+void InspectionPanel::onDocumentChanged()
 {
-    if (isEditable() && goodClassOf(m_document->scenario()) != m_good) {
-        m_good = goodClassOf(m_document->scenario());
-        count();
-        m_keepSoon.start();
+    if (isEditable() && goodClassOf(m_document->scenario()) != m_goodClass) {
+        m_goodClass = goodClassOf(m_document->scenario());
+        recompute();
+        m_saveTimer.start();
     }
     refresh();
 }
 
-void InspectionPanel::count()
+void InspectionPanel::recompute()
 {
     if (m_job.isBusy()) {
         m_isStale = true;
         return;
     }
-    if (m_shown.answers ? !m_good : m_shown.folder.empty()) {
-        return take({});
+    if (m_source.evaluation ? !m_goodClass : m_source.folder.empty()) {
+        return setInspection({});
     }
-    m_job.start([this, shown = m_shown, good = m_good.value_or(0), givenUp = m_givenUp]() -> BackgroundJob::Outcome {
-        auto found = shown.answers ? inspected(shown, good, *givenUp) : gossip::readInspection(shown.folder);
-        if (found && shown.worker < 0) {
-            found->place = keptPlace(*found, modelFile(shown.folder));
+    m_job.start([this, source = m_source, good = m_goodClass.value_or(0),
+                 canceled = m_canceled]() -> BackgroundJob::Completion {
+        auto found =
+            source.evaluation ? computeInspection(source, good, *canceled) : gossip::readInspection(source.folder);
+        if (found && source.worker < 0) {
+            found->selectedIndex = storedThresholdIndex(*found, modelPathInFolder(source.folder));
         }
-        return [this, found = std::move(found)] { std::exchange(m_isStale, false) ? count() : take(found); };
+        return
+            [this, found = std::move(found)] { std::exchange(m_isStale, false) ? recompute() : setInspection(found); };
     });
 }
 
-/// Leaves the good class and the threshold in the run's model, where predicting finds them.
-void InspectionPanel::keepRule()
+/// Writes the good class and the threshold into the run's model file, where prediction reads them.
+void InspectionPanel::saveRule()
 {
     if (m_job.isBusy()) {
-        return m_keepSoon.start();
+        return m_saveTimer.start();
     }
-    if (!m_inspection || m_shown.worker >= 0 || m_run->summary() == nullptr) {
+    if (!m_inspection || m_source.worker >= 0 || m_run->summary() == nullptr) {
         return;
     }
-    const bool begun =
-        m_keeping.start([this, file = modelFile(m_shown.folder), rule = rule()]() -> BackgroundJob::Outcome {
+    const bool begun = m_saveJob.start(
+        [this, file = modelPathInFolder(m_source.folder), rule = rule()]() -> BackgroundJob::Completion {
             const gossip::Result<void> kept = gossip::ModelFile::setInspection(file, rule);
             return [this, kept] {
-                m_notKept = kept ? QString() : engineText(kept.error());
+                m_saveError = kept ? QString() : engineText(kept.error());
                 refresh();
             };
         });
     if (!begun) {
-        m_keepSoon.start();
+        m_saveTimer.start();
     }
 }
 
-void InspectionPanel::take(std::optional<gossip::Inspection> inspection)
+void InspectionPanel::setInspection(std::optional<gossip::Inspection> inspection)
 {
     m_inspection = std::move(inspection);
     if (m_inspection) {
-        const QSignalBlocker quiet(m_threshold);
+        const QSignalBlocker blocker(m_threshold);
         m_threshold->setRange(0, int(m_inspection->curve.size()) - 1);
-        m_threshold->setValue(int(m_inspection->place));
+        m_threshold->setValue(int(m_inspection->selectedIndex));
     }
     refresh();
-    Q_EMIT counted();
+    Q_EMIT inspectionChanged();
 }
 
 void InspectionPanel::fillClasses()
 {
     QStringList names;
     int chosen = -1;
-    if (m_shown.answers) {
-        for (const std::string& name : m_shown.data->classNames) {
+    if (m_source.evaluation) {
+        for (const std::string& name : m_source.data->classNames) {
             names << engineText(name);
         }
-        chosen = m_good.value_or(-1);
+        chosen = m_goodClass.value_or(-1);
     } else if (m_inspection) {
         names << engineText(m_inspection->goodClass);
         chosen = 0;
@@ -376,72 +382,72 @@ void InspectionPanel::fillClasses()
 void InspectionPanel::refresh()
 {
     fillClasses();
-    const bool canChoose = m_shown.answers != nullptr || m_inspection;
+    const bool canChoose = m_source.evaluation != nullptr || m_inspection;
     m_class->setVisible(canChoose);
     m_classLabel->setVisible(canChoose);
-    for (QWidget* part : {m_figures, m_curve, m_line}) {
+    for (QWidget* part : {m_cardRow, m_curve, m_lineForm}) {
         part->setVisible(m_inspection.has_value());
     }
-    m_sentences->setText(
-        !canChoose ? tr("Once the model has been evaluated, missed defects and false alarms stand here.")
-        : m_good   ? tr("Among the tests is no good piece, or no defect: nothing can be said.")
-                   : tr("Choose the class that is no defect: then missed defects and false alarms stand here."));
+    m_conclusions->setText(
+        !canChoose    ? tr("Once the model has been evaluated, missed defects and false alarms stand here.")
+        : m_goodClass ? tr("Among the tests is no good piece, or no defect: nothing can be said.")
+                      : tr("Choose the class that is no defect: then missed defects and false alarms stand here."));
     if (m_inspection) {
-        showPlace();
+        showSelectedThreshold();
     } else {
-        Q_EMIT lineChanged();
+        Q_EMIT outcomeChanged();
     }
 }
 
-void InspectionPanel::showPlace()
+void InspectionPanel::showSelectedThreshold()
 {
-    const gossip::ThresholdPoint& point = shownPoint();
+    const gossip::ThresholdPoint& point = selectedPoint();
     m_chart->setInspection(m_inspection, std::size_t(m_threshold->value()));
     m_thresholdText->setText(tr("Threshold: %1").arg(numberText(point.threshold, 2)));
-    const gossip::LineView line = *this->line();
-    m_cards[0]->display(tr("Missed defects"), countText(m_inspection->misses(point)),
-                        rateText(m_inspection->misses(point)));
-    m_cards[1]->display(tr("To look at again"), QLocale().toString(line.toLookAt(), 'f', 0),
-                        tr("of 1,000 pieces;\n%1 of them defective").arg(percentText(line.trueAlarms(), 0)));
-    m_cards[2]->display(tr("False alarms"), countText(m_inspection->falseAlarms(point)),
-                        rateText(m_inspection->falseAlarms(point)));
-    const bool isEnough = gossip::isEnough(m_inspection->chosenBy());
+    const gossip::ProductionForecast line = *this->lineOutcome();
+    m_cards[0]->display(tr("Missed defects"), countOutOfText(m_inspection->misses(point)),
+                        rateWithIntervalText(m_inspection->misses(point)));
+    m_cards[1]->display(tr("To look at again"), QLocale().toString(line.rejected(), 'f', 0),
+                        tr("of 1,000 pieces;\n%1 of them defective").arg(percentText(line.precision(), 0)));
+    m_cards[2]->display(tr("False alarms"), countOutOfText(m_inspection->falseAlarms(point)),
+                        rateWithIntervalText(m_inspection->falseAlarms(point)));
+    const bool isEnough = gossip::hasEnoughPieces(m_inspection->selectionPieces());
     m_cheapest->setEnabled(isEnough);
     QStringList sentences;
-    if (!m_notKept.isEmpty()) {
-        sentences << m_notKept;
+    if (!m_saveError.isEmpty()) {
+        sentences << m_saveError;
     }
-    for (const gossip::Message& sentence : gossip::conclusions(*m_inspection, point)) {
+    for (const gossip::LocalizedText& sentence : gossip::inspectionConclusions(*m_inspection, point)) {
         sentences << engineText(sentence);
     }
-    m_sentences->setText(sentences.join(QLatin1Char(' ')));
-    Q_EMIT lineChanged();
+    m_conclusions->setText(sentences.join(QLatin1Char(' ')));
+    Q_EMIT outcomeChanged();
 }
 
 void InspectionPanel::retranslate()
 {
     m_classLabel->setText(tr("Good class:"));
-    m_careful->setText(tr("fewer misses"));
-    m_generous->setText(tr("fewer false alarms"));
+    m_fewerMissesLabel->setText(tr("fewer misses"));
+    m_fewerAlarmsLabel->setText(tr("fewer false alarms"));
     m_noMiss->setText(tr("No miss at all"));
     m_cheapest->setText(terms().hasPrices() ? tr("Cheapest") : tr("Balanced"));
     m_termLabels[0]->setText(tr("Defects per 1,000 on your line"));
     m_termLabels[1]->setText(tr("A missed defect costs"));
     m_termLabels[2]->setText(tr("A false alarm costs"));
     m_terms[0]->setSpecialValueText(tr("as tested", "as many defects as among the test pictures"));
-    for (std::size_t i = 0; i < kTerms.size(); ++i) {
+    for (std::size_t i = 0; i < kLineTermFields.size(); ++i) {
         m_terms[i]->setAccessibleName(m_termLabels[i]->text());
     }
-    m_terms[1]->setSpecialValueText(QStringLiteral(" "));  // nobody has said a price
+    m_terms[1]->setSpecialValueText(QStringLiteral(" "));  // No price has been entered.
     m_terms[2]->setSpecialValueText(QStringLiteral(" "));
     m_class->setAccessibleName(tr("Class that is no defect"));
     m_threshold->setAccessibleName(tr("Threshold"));
     m_chart->setAccessibleName(tr("Missed defects against false alarms"));
-    explain();
+    setHelpTexts();
     refresh();
 }
 
-void InspectionPanel::explain()
+void InspectionPanel::setHelpTexts()
 {
     m_class->setWhatsThis(tr("The class that is no defect; all others count as defects. The scenario keeps the choice, "
                              "and it can be undone."));
@@ -456,7 +462,7 @@ void InspectionPanel::explain()
     m_cheapest->setWhatsThis(
         tr("Chooses the threshold at which mistakes cost least by your prices; without prices the one at which both "
            "rates together are lowest. It needs at least %1 defects and %1 good pieces.")
-            .arg(gossip::kFewPieces));
+            .arg(gossip::kMinPiecesPerClass));
     m_terms[0]->setWhatsThis(
         tr("How many of 1,000 pieces on your line are defective. Where defects are rare, most alarms are false ones."));
     m_terms[1]->setWhatsThis(

@@ -26,96 +26,100 @@ class QSlider;
 
 namespace gossip::ui {
 
-class FigureCard;
+class MetricCard;
 class RunSession;
 class ScenarioDocument;
 class ThresholdChart;
 
-/// What the model's mistakes mean where pieces are sorted: how many defects pass, how many pieces are looked at again,
-/// and the threshold that decides between the two. What a person says of the line is kept, and the threshold goes into
-/// the run's model.
+/// Shows what the model's mistakes mean for inspecting pieces: how many defects are missed, how many pieces must be
+/// checked again, and the threshold that trades one against the other. The user's production line parameters are stored
+/// in the settings, and the threshold is written into the run's model file.
 class InspectionPanel : public QWidget {
     Q_OBJECT
 public:
-    /// \param document  gets the good class that is chosen here
+    /// \param document Receives the good class that the user chooses here.
     InspectionPanel(RunSession* run, ScenarioDocument* document, QWidget* parent);
     ~InspectionPanel() override;
 
-    /// Nothing is evaluated yet.
+    /// Resets the panel to the state before any evaluation.
     void clear();
-    /// Shows what a model answered; counts in the background. Of answers without probabilities, as a folder has them,
-    /// what the folder says.
-    void setAnswers(const gossip::Evaluation& answers, int worker);
+    /// Shows a model's evaluation; the inspection results are computed in the background. If the evaluation has no
+    /// probabilities, as for an opened run folder, the results stored in the folder are shown.
+    void setEvaluation(const gossip::Evaluation& evaluation, int worker);
     [[nodiscard]] const std::optional<gossip::Inspection>& inspection() const { return m_inspection; }
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
-    [[nodiscard]] gossip::LineTerms terms() const;
-    /// What a line would see at the chosen threshold; empty without an inspection.
-    [[nodiscard]] std::optional<gossip::LineView> line() const;
-    /// The good class and the threshold that are chosen; without an inspection no class.
+    [[nodiscard]] gossip::ProductionAssumptions terms() const;
+    /// Returns the expected outcome on the production line at the chosen threshold, or nullopt if there is no
+    /// inspection.
+    [[nodiscard]] std::optional<gossip::ProductionForecast> lineOutcome() const;
+    /// Returns the chosen good class and threshold. The class is empty if there is no inspection.
     [[nodiscard]] gossip::InspectionRule rule() const;
 
 Q_SIGNALS:
-    void counted();      ///< inspection() is another one
-    void lineChanged();  ///< line() or rule() is another one
+    void inspectionChanged();  ///< inspection() has changed.
+    void outcomeChanged();     ///< lineOutcome() or rule() has changed.
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    /// What is shown, and what it was taken from.
-    struct Shown {
-        std::shared_ptr<const gossip::Evaluation> answers;  ///< with probabilities; null: those of a folder
+    /// The displayed evaluation and where it came from.
+    struct Source {
+        /// Includes probabilities. Null for an opened run folder.
+        std::shared_ptr<const gossip::Evaluation> evaluation;
         std::shared_ptr<gossip::Run> run;
         gossip::DatasetPtr data;
         std::string folder;
         int worker = -1;
     };
-    static std::optional<gossip::Inspection> inspected(const Shown& shown, int good, const std::atomic<bool>& givenUp);
+    static std::optional<gossip::Inspection> computeInspection(const Source& source, int good,
+                                                               const std::atomic<bool>& canceled);
     void makeLayout();
     QWidget* makeCurve();
     QLayout* makeForm();
     void connectControls();
     void fillClasses();
     void chooseGoodClass(int number);
-    void followDocument();
+    void onDocumentChanged();
     [[nodiscard]] bool isEditable() const;
     [[nodiscard]] std::optional<int> goodClassOf(const gossip::Scenario& scenario) const;
-    void count();
-    void take(std::optional<gossip::Inspection> inspection);
-    void keepRule();
-    void keepTerms();
+    void recompute();
+    void setInspection(std::optional<gossip::Inspection> inspection);
+    void saveRule();
+    void saveTerms();
     void refresh();
-    void showPlace();
-    [[nodiscard]] const gossip::ThresholdPoint& shownPoint() const;
+    void showSelectedThreshold();
+    [[nodiscard]] const gossip::ThresholdPoint& selectedPoint() const;
     void retranslate();
-    void explain();
+    void setHelpTexts();
 
     RunSession* m_run;
     ScenarioDocument* m_document;
-    Shown m_shown;
-    std::optional<int> m_good;  ///< class
+    Source m_source;
+    std::optional<int> m_goodClass;  ///< Class index.
     std::optional<gossip::Inspection> m_inspection;
-    bool m_isStale = false;  ///< what is being counted is wanted otherwise by now
+    bool m_isStale = false;  ///< The inputs changed while the background job was running.
     QLabel* m_classLabel;
     QComboBox* m_class;
-    QWidget* m_figures;
-    std::array<FigureCard*, 3> m_cards{};
+    QWidget* m_cardRow;
+    std::array<MetricCard*, 3> m_cards{};
     QWidget* m_curve;
     ThresholdChart* m_chart;
-    QLabel* m_careful;
-    QSlider* m_threshold;  ///< its value is a place in the curve
-    QLabel* m_generous;
-    QWidget* m_line;
+    QLabel* m_fewerMissesLabel;
+    QSlider* m_threshold;  ///< Its value is an index into the threshold curve.
+    QLabel* m_fewerAlarmsLabel;
+    QWidget* m_lineForm;
     QLabel* m_thresholdText;
     QPushButton* m_noMiss;
     QPushButton* m_cheapest;
     std::array<QLabel*, 3> m_termLabels{};
-    std::array<QDoubleSpinBox*, 3> m_terms{};  ///< defects, price of a miss, price of a false alarm
-    QLabel* m_sentences;
-    std::shared_ptr<std::atomic<bool>> m_givenUp = std::make_shared<std::atomic<bool>>(false);
-    QTimer m_keepSoon;
-    QString m_notKept;        ///< why the threshold is not in the model
-    BackgroundJob m_keeping;  // last: their work ends before what they report to
+    std::array<QDoubleSpinBox*, 3> m_terms{};  ///< Defects per 1,000, cost of a miss, cost of a false alarm.
+    QLabel* m_conclusions;
+    std::shared_ptr<std::atomic<bool>> m_canceled = std::make_shared<std::atomic<bool>>(false);
+    QTimer m_saveTimer;
+    QString m_saveError;  ///< Why the threshold could not be written to the model file.
+    /// The jobs are declared last, so that their work ends before the other members are destroyed.
+    BackgroundJob m_saveJob;
     BackgroundJob m_job;
 };
 

@@ -26,56 +26,56 @@ namespace gossip::ui {
 
 namespace {
 
-enum Tab { Distances, Exchanges, Layers, Agreement, Paths };
+enum DiagnosticsSection { Distances, Exchanges, Layers, Agreement, Paths };
 
 constexpr QSize kLargeSize(1100, 860);
 
-std::vector<double> cellsOf(const std::vector<float>& numbers)
+std::vector<double> toHeatCells(const std::vector<float>& numbers)
 {
     return {numbers.begin(), numbers.end()};
 }
 
-/// "×0.97 a round: half in 23 rounds".
-QString factorText(std::optional<double> factor)
+/// Formats a contraction factor per round, for example "× 0.9700, half in 23 rounds".
+QString contractionFactorText(std::optional<double> factor)
 {
     if (!factor) {
         return QStringLiteral("–");
     }
     const QString times = QLocale().toString(*factor, 'f', 4);
     if (*factor >= 1.0) {
-        return InstrumentPanel::tr("× %1").arg(times);
+        return DiagnosticsPanel::tr("× %1").arg(times);
     }
-    const double half = gossip::roundsToHalf(*factor);
-    return InstrumentPanel::tr("× %1, half in %2 rounds")
+    const double half = gossip::halfLifeRounds(*factor);
+    return DiagnosticsPanel::tr("× %1, half in %2 rounds")
         .arg(times, QLocale().toString(half, 'f', half < 10.0 ? 1 : 0));
 }
 
 }  // namespace
 
-InstrumentPanel::InstrumentPanel(RunHistory* history, int columns, QWidget* parent)
+DiagnosticsPanel::DiagnosticsPanel(RunHistory* history, int columns, QWidget* parent)
     : QWidget(parent),
       m_history(history),
       m_pages(new QStackedWidget(this)),
-      m_empty(label(QStringLiteral("muted"), this)),
-      m_note(label(QStringLiteral("muted"), this)),
+      m_empty(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_note(makeRoleLabel(QStringLiteral("muted"), this)),
       m_distances(new HeatMap(this)),
       m_sent(new HeatMap(this)),
       m_expected(new HeatMap(this)),
-      m_sentTitle(label(QStringLiteral("muted"), this)),
-      m_expectedTitle(label(QStringLiteral("muted"), this)),
+      m_sentTitle(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_expectedTitle(makeRoleLabel(QStringLiteral("muted"), this)),
       m_layers(new LayerBars(this)),
-      m_agreement(label(QString(), this)),
-      m_paths(new PathView(this))
+      m_contraction(makeRoleLabel(QString(), this)),
+      m_paths(new TrajectoryView(this))
 {
     for (QLabel*& title : m_titles) {
-        title = label(QStringLiteral("title"), this);
+        title = makeRoleLabel(QStringLiteral("title"), this);
     }
     m_empty->setAlignment(Qt::AlignCenter);
     m_empty->setContentsMargins(16, 0, 16, 0);
-    m_agreement->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_contraction->setTextInteractionFlags(Qt::TextSelectableByMouse);
     if (columns == 1) {
-        m_large = new QPushButton(this);
-        connect(m_large, &QPushButton::clicked, this, &InstrumentPanel::showLarge);
+        m_largeButton = new QPushButton(this);
+        connect(m_largeButton, &QPushButton::clicked, this, &DiagnosticsPanel::showLarge);
     }
     auto* area = new QScrollArea(this);
     area->setWidgetResizable(true);
@@ -89,33 +89,33 @@ InstrumentPanel::InstrumentPanel(RunHistory* history, int columns, QWidget* pare
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_pages);
-    connect(m_history, &RunHistory::began, this, &InstrumentPanel::begin);
-    connect(m_history, &RunHistory::grew, this, &InstrumentPanel::apply);
-    connect(m_history, &RunHistory::momentChanged, this, &InstrumentPanel::refresh);
+    connect(m_history, &RunHistory::wasReset, this, &DiagnosticsPanel::reset);
+    connect(m_history, &RunHistory::updateAdded, this, &DiagnosticsPanel::apply);
+    connect(m_history, &RunHistory::momentChanged, this, &DiagnosticsPanel::refresh);
     retranslate();
-    begin();
+    reset();
 }
 
-InstrumentPanel::~InstrumentPanel()
+DiagnosticsPanel::~DiagnosticsPanel()
 {
     delete m_window;
 }
 
-QWidget* InstrumentPanel::makeContent(int columns)
+QWidget* DiagnosticsPanel::makeContent(int columns)
 {
     auto* content = new QWidget;
     auto* grid = new QGridLayout(content);
     grid->setContentsMargins(12, 10, 8, 10);
     grid->setHorizontalSpacing(24);
     grid->setVerticalSpacing(12);
-    QWidget* const bodies[] = {m_distances, makeExchanges(), m_layers, m_agreement, m_paths};
+    QWidget* const bodies[] = {m_distances, makeExchanges(), m_layers, m_contraction, m_paths};
     auto* head = new QHBoxLayout;
     head->addWidget(m_note, 1);
-    if (m_large != nullptr) {
-        head->addWidget(m_large);
+    if (m_largeButton != nullptr) {
+        head->addWidget(m_largeButton);
     }
     grid->addLayout(head, 0, 0, 1, columns);
-    // Two columns: matrices at the left, the rest at the right, the paths tall.
+    // Grid positions as (row, column). With two columns, the matrices are on the left and the rest on the right.
     const QPoint places[2][5] = {{{1, 0}, {2, 0}, {3, 0}, {4, 0}, {5, 0}}, {{1, 0}, {2, 0}, {2, 1}, {3, 1}, {1, 1}}};
     for (int part = Distances; part <= Paths; ++part) {
         auto* cell = new QVBoxLayout;
@@ -135,7 +135,7 @@ QWidget* InstrumentPanel::makeContent(int columns)
     return content;
 }
 
-QWidget* InstrumentPanel::makeExchanges()
+QWidget* DiagnosticsPanel::makeExchanges()
 {
     auto* pair = new QWidget(this);
     auto* grid = new QGridLayout(pair);
@@ -151,64 +151,64 @@ QWidget* InstrumentPanel::makeExchanges()
     return pair;
 }
 
-void InstrumentPanel::watch()
+void DiagnosticsPanel::updateSampling()
 {
-    if (m_large == nullptr) {  // who opened it decides for both
-        Q_EMIT seenChanged();
+    if (m_largeButton == nullptr) {  // This is the large copy; the panel that opened it decides for both.
+        Q_EMIT visibilityChanged();
         return;
     }
-    const bool seen = isVisible() || (m_twin && m_twin->isVisible());
-    if (const auto& run = m_history->run()->live()) {
-        run->watch(seen);
+    const bool anyVisible = isVisible() || (m_largePanel && m_largePanel->isVisible());
+    if (const auto& run = m_history->run()->engineRun()) {
+        run->setDiagnosticsEnabled(anyVisible);
     }
 }
 
-void InstrumentPanel::begin()
+void DiagnosticsPanel::reset()
 {
     m_paths->setScenario(m_history->scenario());
-    watch();
+    updateSampling();
     refresh();
 }
 
-void InstrumentPanel::apply(const gossip::RunUpdate& update)
+void DiagnosticsPanel::apply(const gossip::RunUpdate& update)
 {
-    const bool any = std::any_of(update.news.records.begin(), update.news.records.end(),
-                                 [](const gossip::Record& record) { return record.instruments != nullptr; });
+    const bool any = std::any_of(update.delta.records.begin(), update.delta.records.end(),
+                                 [](const gossip::Record& record) { return record.diagnostics != nullptr; });
     if (any && !m_history->momentS()) {
         refresh();
     }
 }
 
-void InstrumentPanel::setSelectedWorker(int worker)
+void DiagnosticsPanel::setSelectedWorker(int worker)
 {
     m_selected = worker;
     m_paths->setSelected(worker);
-    if (m_twin) {
-        m_twin->setSelectedWorker(worker);
+    if (m_largePanel) {
+        m_largePanel->setSelectedWorker(worker);
     }
     refresh();
 }
 
-void InstrumentPanel::showLarge()
+void DiagnosticsPanel::showLarge()
 {
     if (!m_window) {
         auto* window = new QWidget(this, Qt::Window);
         window->setObjectName(QStringLiteral("page"));
         window->setAttribute(Qt::WA_DeleteOnClose);
-        m_twin = new InstrumentPanel(m_history, 2, window);
+        m_largePanel = new DiagnosticsPanel(m_history, 2, window);
         auto* column = new QVBoxLayout(window);
-        column->addWidget(m_twin);
+        column->addWidget(m_largePanel);
         window->resize(kLargeSize);
         m_window = window;
-        connect(m_twin, &InstrumentPanel::seenChanged, this, &InstrumentPanel::watch);
-        m_twin->setSelectedWorker(m_selected);
+        connect(m_largePanel, &DiagnosticsPanel::visibilityChanged, this, &DiagnosticsPanel::updateSampling);
+        m_largePanel->setSelectedWorker(m_selected);
         retranslate();
     }
     m_window->show();
     m_window->raise();
 }
 
-QStringList InstrumentPanel::namesOf(const std::vector<int>& workers) const
+QStringList DiagnosticsPanel::namesOf(const std::vector<int>& workers) const
 {
     QStringList names;
     for (const int worker : workers) {
@@ -217,20 +217,20 @@ QStringList InstrumentPanel::namesOf(const std::vector<int>& workers) const
     return names;
 }
 
-void InstrumentPanel::refresh()
+void DiagnosticsPanel::refresh()
 {
     if (!isVisible()) {
         return;
     }
     const std::optional<double> momentS = m_history->momentS();
-    const InstrumentHistory& instruments = m_history->instruments();
-    const auto now = instruments.at(momentS);
-    const auto evaluated = instruments.evaluatedAt(momentS);
+    const DiagnosticsHistory& diagnosticsHistory = m_history->diagnostics();
+    const auto now = diagnosticsHistory.at(momentS);
+    const auto evaluated = diagnosticsHistory.evaluatedAt(momentS);
     m_pages->setCurrentIndex(now && evaluated ? 1 : 0);
     const RunSession& run = *m_history->run();
     const bool hasPast = !m_history->isEmpty();
-    const bool ofFolder = hasPast && run.live() == nullptr;
-    const bool isPast = momentS || (hasPast && run.live() != nullptr && !run.isActive());
+    const bool ofFolder = hasPast && run.engineRun() == nullptr;
+    const bool isPast = momentS || (hasPast && run.engineRun() != nullptr && !run.isActive());
     m_empty->setText(isPast     ? tr("Nobody watched the instruments up to this moment. They fill while they are seen.")
                      : ofFolder ? tr("An opened folder holds no models. Start the run again to see its instruments.")
                      : run.isActive() ? tr("The instruments fill at the next evaluation.")
@@ -243,20 +243,20 @@ void InstrumentPanel::refresh()
                                ? tr(", %1 of %2 workers, evenly chosen").arg(evaluated->workers.size()).arg(all)
                                : QString();
     m_note->setText(tr("At %1%2").arg(timeText(evaluated->timeS), sample));
-    showPairs(*evaluated);
+    showPairwiseDistances(*evaluated);
     showExchanges(*evaluated);
     m_layers->setLayers(now->layers);
-    showAgreement(*now);
-    // The newest course holds all that came before: so the plane stays when one looks back.
-    const auto& course = instruments.newestEvaluated();
-    m_paths->setPaths(course->paths, course->workers, momentS);
+    showContraction(*now);
+    // The latest trajectories include all earlier points, so the projection plane stays fixed while scrubbing.
+    const auto& latest = diagnosticsHistory.newestEvaluated();
+    m_paths->setPaths(latest->trajectories, latest->workers, momentS);
 }
 
-void InstrumentPanel::showPairs(const gossip::Instruments& taken)
+void DiagnosticsPanel::showPairwiseDistances(const gossip::Diagnostics& diagnostics)
 {
-    const QStringList names = namesOf(taken.workers);
-    m_distances->setValues({names, names, cellsOf(taken.distances), 0.0});
-    const auto distances = taken.distances;
+    const QStringList names = namesOf(diagnostics.workers);
+    m_distances->setValues({names, names, toHeatCells(diagnostics.distances), 0.0});
+    const auto distances = diagnostics.distances;
     m_distances->setTexts(
         {},
         [names, distances](int row, int column) {
@@ -265,21 +265,21 @@ void InstrumentPanel::showPairs(const gossip::Instruments& taken)
                      numberText(distances[std::size_t(row * names.size() + column)]));
         },
         [](double value) { return numberText(value); });
-    const auto place = std::find(taken.workers.begin(), taken.workers.end(), m_selected);
-    m_distances->setMarked(place == taken.workers.end() ? -1 : int(place - taken.workers.begin()));
+    const auto place = std::find(diagnostics.workers.begin(), diagnostics.workers.end(), m_selected);
+    m_distances->setMarked(place == diagnostics.workers.end() ? -1 : int(place - diagnostics.workers.begin()));
 }
 
-void InstrumentPanel::showExchanges(const gossip::Instruments& taken)
+void DiagnosticsPanel::showExchanges(const gossip::Diagnostics& diagnostics)
 {
-    const QStringList names = namesOf(taken.workers);
-    double most = 0.0;
-    for (const auto* numbers : {&taken.sentPerStep, &taken.expectedPerStep}) {
+    const QStringList names = namesOf(diagnostics.workers);
+    double maximum = 0.0;
+    for (const auto* numbers : {&diagnostics.sentPerStep, &diagnostics.expectedPerStep}) {
         for (const float number : *numbers) {
-            most = std::max(most, double(number));
+            maximum = std::max(maximum, double(number));
         }
     }
     const auto fill = [&](HeatMap* map, const std::vector<float>& numbers) {
-        map->setValues({names, names, cellsOf(numbers), most});
+        map->setValues({names, names, toHeatCells(numbers), maximum});
         map->setTexts(
             {},
             [names, numbers](int row, int column) {
@@ -291,30 +291,30 @@ void InstrumentPanel::showExchanges(const gossip::Instruments& taken)
                 return percentText(value, value == 0.0 ? 0 : value < 0.01 ? 2 : 1);
             });
     };
-    fill(m_sent, taken.sentPerStep);
-    const bool known = !taken.expectedPerStep.empty();
+    fill(m_sent, diagnostics.sentPerStep);
+    const bool known = !diagnostics.expectedPerStep.empty();
     m_expected->setVisible(known);
     m_expectedTitle->setText(known ? tr("Expected")
                                    : tr("Nothing is expected: this protocol has no exchange frequency."));
     if (known) {
-        fill(m_expected, taken.expectedPerStep);
+        fill(m_expected, diagnostics.expectedPerStep);
     }
 }
 
-void InstrumentPanel::showAgreement(const gossip::Instruments& taken)
+void DiagnosticsPanel::showContraction(const gossip::Diagnostics& diagnostics)
 {
-    const QString predicted = taken.predictedContraction ? factorText(taken.predictedContraction)
-                                                         : tr("no rule for this protocol, topology or network");
+    const QString predicted = diagnostics.predictedContraction ? contractionFactorText(diagnostics.predictedContraction)
+                                                               : tr("no rule for this protocol, topology or network");
     QString text = tr("Measured since the record before: %1\nPredicted for exchanges alone: %2")
-                       .arg(factorText(taken.contraction), predicted);
+                       .arg(contractionFactorText(diagnostics.contraction), predicted);
     if (m_history->scenario().workload != gossip::Workload::averaging) {
         text += QLatin1Char('\n') + tr("Steps push the models apart again: that is the difference between the two.");
     }
-    m_agreement->setText(text);
-    m_agreement->setAccessibleDescription(text);  // the name does not say it
+    m_contraction->setText(text);
+    m_contraction->setAccessibleDescription(text);  // The accessible name does not include the values.
 }
 
-void InstrumentPanel::retranslate()
+void DiagnosticsPanel::retranslate()
 {
     const QString titles[] = {tr("Distances between models"), tr("Exchanges per step, from row to column"),
                               tr("Divergence by layer"), tr("Divergence from round to round"),
@@ -338,17 +338,18 @@ void InstrumentPanel::retranslate()
     m_layers->setWhatsThis(tr("How far the workers are from their mean in each layer of the network alone. The squares "
                               "of the bars add up to that of "
                               "the whole."));
-    m_agreement->setAccessibleName(titles[Agreement]);
-    m_agreement->setWhatsThis(tr("A round is one step of every worker; the factor tells what becomes of the divergence "
-                                 "in one. The prediction is a rule "
-                                 "of thumb for exchanges alone."));
+    m_contraction->setAccessibleName(titles[Agreement]);
+    m_contraction->setWhatsThis(
+        tr("A round is one step of every worker; the factor tells what becomes of the divergence "
+           "in one. The prediction is a rule "
+           "of thumb for exchanges alone."));
     m_paths->setAccessibleName(titles[Paths]);
     m_paths->setWhatsThis(tr("Every worker's model as a point that moves on the plane in which models move and differ "
                              "most (principal components). "
                              "The plane is fitted anew at each evaluation, so that the whole course lies in one."));
-    if (m_large != nullptr) {
-        m_large->setText(tr("Large"));
-        m_large->setWhatsThis(
+    if (m_largeButton != nullptr) {
+        m_largeButton->setText(tr("Large"));
+        m_largeButton->setWhatsThis(
             tr("Opens the instruments in a window of their own, twice as large. Both show the same."));
     }
     if (m_window) {
@@ -357,20 +358,20 @@ void InstrumentPanel::retranslate()
     refresh();
 }
 
-void InstrumentPanel::showEvent(QShowEvent* event)
+void DiagnosticsPanel::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    watch();
+    updateSampling();
     refresh();
 }
 
-void InstrumentPanel::hideEvent(QHideEvent* event)
+void DiagnosticsPanel::hideEvent(QHideEvent* event)
 {
     QWidget::hideEvent(event);
-    watch();
+    updateSampling();
 }
 
-void InstrumentPanel::changeEvent(QEvent* event)
+void DiagnosticsPanel::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {

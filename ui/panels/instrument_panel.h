@@ -15,24 +15,24 @@ namespace gossip::ui {
 
 class HeatMap;
 class LayerBars;
-class PathView;
+class TrajectoryView;
 class RunHistory;
 
-/// How the workers' models lie to each other: distances of pairs, exchanges beside expected ones, distance by layer,
-/// agreement per round beside the predicted one, everybody's path on one plane. The engine computes them while this is
-/// seen.
-class InstrumentPanel : public QWidget {
+/// Shows how the workers' models relate to each other: pairwise distances, observed and expected exchange rates,
+/// consensus distance per layer, measured and predicted contraction per round, and the models' trajectories on a plane.
+/// The engine computes these diagnostics only while the panel is visible.
+class DiagnosticsPanel : public QWidget {
     Q_OBJECT
 public:
-    /// \param columns  1 in the drawer; 2 in a window of its own
-    InstrumentPanel(RunHistory* history, int columns, QWidget* parent);
-    ~InstrumentPanel() override;
+    /// \param columns 1 in the drawer, 2 in a separate window.
+    DiagnosticsPanel(RunHistory* history, int columns, QWidget* parent);
+    ~DiagnosticsPanel() override;
 
     void setSelectedWorker(int worker);
-    void showLarge();  ///< a window of its own beside this one
+    void showLarge();  ///< Opens a larger copy of the panel in a separate window.
 
 Q_SIGNALS:
-    void seenChanged();  ///< of a large one: it was shown or hidden
+    void visibilityChanged();  ///< Emitted by the large copy when it is shown or hidden.
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -42,13 +42,13 @@ protected:
 private:
     QWidget* makeContent(int columns);
     QWidget* makeExchanges();
-    void begin();
+    void reset();
     void apply(const gossip::RunUpdate& update);
-    void watch();
+    void updateSampling();
     void refresh();
-    void showPairs(const gossip::Instruments& taken);
-    void showExchanges(const gossip::Instruments& taken);
-    void showAgreement(const gossip::Instruments& taken);
+    void showPairwiseDistances(const gossip::Diagnostics& diagnostics);
+    void showExchanges(const gossip::Diagnostics& diagnostics);
+    void showContraction(const gossip::Diagnostics& diagnostics);
     void retranslate();
     [[nodiscard]] QStringList namesOf(const std::vector<int>& workers) const;
 
@@ -57,7 +57,7 @@ private:
     QStackedWidget* m_pages;
     QLabel* m_empty;
     QLabel* m_note;
-    QPushButton* m_large = nullptr;
+    QPushButton* m_largeButton = nullptr;
     QLabel* m_titles[5];
     HeatMap* m_distances;
     HeatMap* m_sent;
@@ -65,10 +65,10 @@ private:
     QLabel* m_sentTitle;
     QLabel* m_expectedTitle;
     LayerBars* m_layers;
-    QLabel* m_agreement;
-    PathView* m_paths;
-    QPointer<QWidget> m_window;  ///< the large one
-    QPointer<InstrumentPanel> m_twin;
+    QLabel* m_contraction;
+    TrajectoryView* m_paths;
+    QPointer<QWidget> m_window;  ///< The separate window that holds m_largePanel.
+    QPointer<DiagnosticsPanel> m_largePanel;
 };
 
 }  // namespace gossip::ui

@@ -5,10 +5,10 @@
 #include <QLabel>
 #include <QString>
 
-/// Small pieces that pages are made of. The roles are the style sheet's (resources/themes/window.css).
+/// Factories for the basic widgets of a page. Roles are defined by the style sheet, window.css.
 namespace gossip::ui {
 
-inline QLabel* label(const QString& role, QWidget* parent)
+inline QLabel* makeRoleLabel(const QString& role, QWidget* parent)
 {
     auto* made = new QLabel(parent);
     made->setProperty("role", role);
@@ -16,7 +16,7 @@ inline QLabel* label(const QString& role, QWidget* parent)
     return made;
 }
 
-inline QFrame* panel(QWidget* parent)
+inline QFrame* makePanel(QWidget* parent)
 {
     auto* frame = new QFrame(parent);
     frame->setProperty("role", QStringLiteral("panel"));

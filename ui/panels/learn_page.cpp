@@ -23,9 +23,9 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kPageWidth(960);  // longer lines are hard to read
+constexpr Px kPageWidth(960);  // Longer lines are hard to read.
 
-/// How long a pupil takes, who reads and guesses for half a minute at each step.
+/// Estimates a lesson's duration, assuming half a minute of reading and guessing per step.
 int minutesOf(const gossip::Lesson& lesson)
 {
     constexpr double kReadingS = 30.0;
@@ -45,11 +45,11 @@ QLabel* cardText(const QString& text, int size, bool bold, QWidget* parent)
     return made;
 }
 
-/// How long it takes, and links to further reading.
-QLabel* footOf(const gossip::Lesson& lesson, QWidget* parent)
+/// Creates a card's footer with the duration and links to further reading.
+QLabel* makeCardFooter(const gossip::Lesson& lesson, QWidget* parent)
 {
     QStringList parts = {LearnPage::tr("About %1 min.").arg(minutesOf(lesson))};
-    for (const gossip::Reading& each : lesson.reading) {
+    for (const gossip::FurtherReading& each : lesson.reading) {
         parts << QStringLiteral("<a href=\"%1\" style=\"color:%2\">%3</a>")
                      .arg(QString::fromStdString(each.address).toHtmlEscaped(), theme().primary.name(),
                           QString::fromStdString(each.title).toHtmlEscaped());
@@ -62,7 +62,7 @@ QLabel* footOf(const gossip::Lesson& lesson, QWidget* parent)
     return foot;
 }
 
-/// Those of \p paths that are lessons, and the lessons in the others.
+/// Returns the lesson folders among \p paths and inside them.
 QStringList lessonsAmong(const QStringList& paths)
 {
     QStringList found;
@@ -82,14 +82,14 @@ QStringList lessonsAmong(const QStringList& paths)
 
 LearnPage::LearnPage(QWidget* parent)
     : QWidget(parent),
-      m_middle(new QWidget(this)),
-      m_tabs(new QTabBar(m_middle)),
-      m_class(new ClassPanel(m_middle)),
-      m_title(new QLabel(m_middle)),
-      m_text(new QLabel(m_middle)),
-      m_own(new QLabel(m_middle))
+      m_content(new QWidget(this)),
+      m_tabs(new QTabBar(m_content)),
+      m_classroom(new ClassroomPanel(m_content)),
+      m_title(new QLabel(m_content)),
+      m_text(new QLabel(m_content)),
+      m_userLessonsNote(new QLabel(m_content))
 {
-    auto* column = new QVBoxLayout(m_middle);
+    auto* column = new QVBoxLayout(m_content);
     column->setSpacing(10);
     m_tabs->setObjectName(QStringLiteral("learnTabs"));
     m_tabs->setExpanding(false);
@@ -98,11 +98,11 @@ LearnPage::LearnPage(QWidget* parent)
     m_tabs->addTab({});
     connect(m_tabs, &QTabBar::currentChanged, this, &LearnPage::showTab);
     column->addWidget(m_tabs);
-    column->addWidget(m_class);
-    for (QLabel* text : {m_title, m_text, m_own}) {
+    column->addWidget(m_classroom);
+    for (QLabel* text : {m_title, m_text, m_userLessonsNote}) {
         column->addWidget(text);
     }
-    for (QLabel* text : {m_text, m_own}) {
+    for (QLabel* text : {m_text, m_userLessonsNote}) {
         setRole(text, "muted");
         text->setTextFormat(Qt::PlainText);
         text->setWordWrap(true);
@@ -110,7 +110,7 @@ LearnPage::LearnPage(QWidget* parent)
     column->addStretch(2);
     auto* row = new QHBoxLayout(this);
     row->addStretch(1);
-    row->addWidget(m_middle, 20);
+    row->addWidget(m_content, 20);
     row->addStretch(1);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LearnPage::retranslate);
     retranslate();
@@ -118,31 +118,31 @@ LearnPage::LearnPage(QWidget* parent)
 
 void LearnPage::showEvent(QShowEvent* event)
 {
-    readAnew();
+    reloadLessons();
     QWidget::showEvent(event);
 }
 
-void LearnPage::readAnew()
+void LearnPage::reloadLessons()
 {
     m_lessons = readLessons(m_dropped);
-    m_class->setLessons(m_lessons.all);
+    m_classroom->setLessons(m_lessons.all);
     retranslate();
 }
 
-bool LearnPage::take(const QStringList& paths)
+bool LearnPage::handleDrop(const QStringList& paths)
 {
     const QStringList lessons = lessonsAmong(paths);
-    if (lessons.isEmpty() && !ClassPanel::holdGuesses(paths)) {
+    if (lessons.isEmpty() && !ClassroomPanel::containsGuessFiles(paths)) {
         return false;
     }
     m_dropped << lessons;
-    readAnew();
+    reloadLessons();
     m_tabs->setCurrentIndex(lessons.isEmpty() ? 1 : 0);
     if (lessons.isEmpty()) {
-        m_class->collect(paths);
+        m_classroom->collectGuesses(paths);
     } else if (auto* area = qobject_cast<QScrollArea*>(parent()->parent())) {
-        constexpr int kLaidOutMs = 100;  // they are the last ones
-        QTimer::singleShot(kLaidOutMs, this, [this, area] { area->ensureWidgetVisible(m_own); });
+        constexpr int kLaidOutMs = 100;  // Wait for the layout, then scroll to the new cards at the end.
+        QTimer::singleShot(kLaidOutMs, this, [this, area] { area->ensureWidgetVisible(m_userLessonsNote); });
     }
     return true;
 }
@@ -150,8 +150,8 @@ bool LearnPage::take(const QStringList& paths)
 void LearnPage::showTab()
 {
     const bool isForClass = m_tabs->currentIndex() == 1;
-    m_class->setVisible(isForClass);
-    for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_text, m_cards, m_own}) {
+    m_classroom->setVisible(isForClass);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_title, m_text, m_cards, m_userLessonsNote}) {
         part->setVisible(!isForClass);
     }
 }
@@ -159,24 +159,24 @@ void LearnPage::showTab()
 void LearnPage::makeCards()
 {
     delete m_cards;
-    m_cards = new QWidget(m_middle);
+    m_cards = new QWidget(m_content);
     auto* column = new QVBoxLayout(m_cards);
     column->setContentsMargins(0, 6, 0, 0);
     column->setSpacing(10);
     for (int lesson = 0; lesson < int(m_lessons.all.size()); ++lesson) {
         column->addWidget(makeCard(lesson));
     }
-    auto* all = static_cast<QVBoxLayout*>(m_middle->layout());
-    all->insertWidget(all->indexOf(m_own), m_cards);
+    auto* all = static_cast<QVBoxLayout*>(m_content->layout());
+    all->insertWidget(all->indexOf(m_userLessonsNote), m_cards);
 }
 
 QWidget* LearnPage::makeCard(int lesson)
 {
     const gossip::Lesson& shown = m_lessons.all[std::size_t(lesson)];
-    const QString title = byLanguage(shown.title);
+    const QString title = textInCurrentLanguage(shown.title);
     auto* frame = new QFrame(m_cards);
     setRole(frame, "panel");
-    auto* begin = new QPushButton(signIcon(Sign::play), tr("Begin"), frame);
+    auto* begin = new QPushButton(themedIcon(IconShape::play), tr("Begin"), frame);
     begin->setObjectName(QStringLiteral("beginLesson"));
     explainControl(
         begin, tr("Begin: %1").arg(title),
@@ -185,8 +185,8 @@ QWidget* LearnPage::makeCard(int lesson)
     auto* texts = new QVBoxLayout;
     texts->setSpacing(3);
     texts->addWidget(cardText(QStringLiteral("%1  %2").arg(lesson + 1).arg(title), 15, true, frame));
-    texts->addWidget(cardText(byLanguage(shown.summary), 14, false, frame));
-    texts->addWidget(footOf(shown, frame));
+    texts->addWidget(cardText(textInCurrentLanguage(shown.summary), 14, false, frame));
+    texts->addWidget(makeCardFooter(shown, frame));
     auto* row = new QHBoxLayout(frame);
     row->setContentsMargins(18, 12, 18, 12);
     row->setSpacing(24);
@@ -205,19 +205,19 @@ void LearnPage::changeEvent(QEvent* event)
 
 void LearnPage::retranslate()
 {
-    m_middle->setMaximumWidth(kPageWidth.whole());
+    m_content->setMaximumWidth(kPageWidth.rounded());
     m_title->setFont(uiFont(20, true));
     m_text->setFont(uiFont(14));
-    m_own->setFont(uiFont(12));
+    m_userLessonsNote->setFont(uiFont(12));
     m_title->setText(tr("Learn by trying"));
     m_text->setText(
         tr("Each step asks one question. Guess first, run the experiment, then see what was measured and why. "
            "The last step of each lesson is yours."));
-    QStringList own = m_lessons.refused;
+    QStringList own = m_lessons.errors;
     own << tr("Lessons of your own appear here, too. Drop their folders on this window to try them, or put them into "
               "%1 to keep them.")
-               .arg(QDir::toNativeSeparators(ownLessonsFolder()));
-    m_own->setText(own.join(QLatin1Char('\n')));
+               .arg(QDir::toNativeSeparators(userLessonsFolder()));
+    m_userLessonsNote->setText(own.join(QLatin1Char('\n')));
     m_tabs->setTabText(0, tr("Lessons"));
     m_tabs->setTabText(1, tr("For a class"));
     explainControl(m_tabs, tr("Alone or in a class"),

@@ -12,20 +12,21 @@
 
 namespace gossip::ui {
 
-class ClassPanel;
+class ClassroomPanel;
 
-/// 学ぶ: the lessons as cards, to be begun in any order, and behind a second tab what a class needs. Reads them anew
-/// whenever it is shown.
+/// The Learn page (学ぶ). Shows the lessons as cards, which can be started in any order, and the classroom tools on a
+/// second tab. Rereads the lessons whenever it is shown.
 class LearnPage : public QWidget {
     Q_OBJECT
 public:
     explicit LearnPage(QWidget* parent = nullptr);
-    /// What was dropped on the window: lessons, which stand beside the others while it is open, or guesses of pupils.
-    /// \return false: it is neither
-    bool take(const QStringList& paths);
+    /// Handles paths dropped on the window: lessons, which are listed until the window closes, or students' guess
+    /// files.
+    /// \return False if the paths contain neither.
+    bool handleDrop(const QStringList& paths);
 
 Q_SIGNALS:
-    /// \param lesson  its place in \p lessons
+    /// \param lesson Index into \p lessons.
     void lessonPicked(const std::vector<gossip::Lesson>& lessons, int lesson);
 
 protected:
@@ -35,19 +36,19 @@ protected:
 private:
     QWidget* makeCard(int lesson);
     void makeCards();
-    void readAnew();
+    void reloadLessons();
     void showTab();
     void retranslate();
 
-    Lessons m_lessons;
+    LessonLibrary m_lessons;
     QStringList m_dropped;
-    QWidget* m_middle;
+    QWidget* m_content;
     QTabBar* m_tabs;
-    ClassPanel* m_class;
+    ClassroomPanel* m_classroom;
     QLabel* m_title;
     QLabel* m_text;
     QWidget* m_cards = nullptr;
-    QLabel* m_own;  ///< where a person's own lessons go, and what is wrong with those there
+    QLabel* m_userLessonsNote;  ///< Says where the user's lessons go, and lists errors in them.
 };
 
 }  // namespace gossip::ui

@@ -17,49 +17,49 @@ namespace gossip::ui {
 class RunSession;
 class ScenarioDocument;
 
-/// The test pictures that a model is surest of and wrong about, page by page, the surest first. Often it is the label
-/// that is wrong: a picture of own data can then be left out, by the scenario, from the next run on.
+/// Shows the misclassified test images page by page, the most confident first. Often the label is what is wrong, so an
+/// image from a user dataset can be excluded in the scenario, starting with the next run.
 class MistakesPanel : public QWidget {
     Q_OBJECT
 public:
-    /// \param document  takes the names of what is left out
+    /// \param document Receives the names of the excluded images.
     MistakesPanel(RunSession* run, ScenarioDocument* document, QWidget* parent);
 
-    /// Of answers without probabilities, as a folder has them, nothing is shown.
-    /// \param dataset  that the answers are about; may be null without any
-    void setAnswers(const gossip::Evaluation& answers, const gossip::DatasetPtr& dataset);
+    /// Shows the mistakes of an evaluation. Nothing is shown if it has no probabilities, as for an opened run folder.
+    /// \param dataset The evaluated dataset. May be null if the evaluation is empty.
+    void setEvaluation(const gossip::Evaluation& evaluation, const gossip::DatasetPtr& dataset);
     [[nodiscard]] std::size_t count() const { return m_mistakes.size(); }
 
 Q_SIGNALS:
-    void whyWanted(std::size_t picture);  ///< what in this test picture speaks for the model's answer
+    void explanationRequested(std::size_t image);  ///< The user asked for the saliency map of this test image.
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
     void showPage(int page);
-    [[nodiscard]] QString textOf(const gossip::SureMistake& sure) const;
+    [[nodiscard]] QString textOf(const gossip::ConfidentMistake& entry) const;
     void refresh();
-    void leaveOutOrTakeBack();
-    void askWhy();
-    [[nodiscard]] std::vector<std::string> chosen() const;  ///< names of the selected pictures
-    [[nodiscard]] bool areLeftOut(const std::vector<std::string>& names) const;
+    void toggleExclusion();
+    void requestExplanation();
+    [[nodiscard]] std::vector<std::string> selectedNames() const;  ///< The names of the selected images.
+    [[nodiscard]] bool areExcluded(const std::vector<std::string>& names) const;
     [[nodiscard]] QString note() const;
     void retranslate();
 
     RunSession* m_run;
     ScenarioDocument* m_document;
     gossip::DatasetPtr m_data;
-    bool m_isAnswered = false;  ///< the pictures of m_data were looked at
-    std::vector<gossip::SureMistake> m_mistakes;
+    bool m_isEvaluated = false;  ///< True if the test images of m_data have been evaluated.
+    std::vector<gossip::ConfidentMistake> m_mistakes;
     int m_page = 0;
     QLabel* m_note;
-    QListWidget* m_pictures;
-    QPushButton* m_before;
-    QLabel* m_place;
+    QListWidget* m_images;
+    QPushButton* m_previous;
+    QLabel* m_rangeLabel;
     QPushButton* m_next;
-    QPushButton* m_why;
-    QPushButton* m_leaveOut;
+    QPushButton* m_explainButton;
+    QPushButton* m_excludeButton;
 };
 
 }  // namespace gossip::ui

@@ -13,10 +13,10 @@
 
 namespace gossip::ui {
 
-PlantsPanel::PlantsPanel(RunSession* run, QWidget* parent)
+SiteScoresPanel::SiteScoresPanel(RunSession* run, QWidget* parent)
     : QWidget(parent),
       m_run(run),
-      m_scores(label(QString(), this)),
+      m_scores(makeRoleLabel(QString(), this)),
       m_compare(new QPushButton(this))
 {
     m_scores->setObjectName(QStringLiteral("plantScores"));
@@ -26,47 +26,48 @@ PlantsPanel::PlantsPanel(RunSession* run, QWidget* parent)
     row->setContentsMargins(0, 0, 0, 0);
     row->addWidget(m_scores, 1);
     row->addWidget(m_compare);
-    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonWanted(m_run->scenario()); });
-    connect(m_run, &RunSession::phaseChanged, this, &PlantsPanel::refresh);
+    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonRequested(m_run->scenario()); });
+    connect(m_run, &RunSession::phaseChanged, this, &SiteScoresPanel::refresh);
     refresh();
 }
 
-void PlantsPanel::setAnswers(const gossip::Evaluation& evaluation)
+void SiteScoresPanel::setEvaluation(const gossip::Evaluation& evaluation)
 {
-    // Now, as the next run may have other data.
+    // Compute the scores now, because the next run may use another dataset.
     const auto dataset = m_run->dataset();
     const bool isKnown = dataset && !evaluation.probabilities.empty();
-    m_plants = isKnown ? gossip::plantScores(evaluation, *dataset) : std::vector<gossip::PlantScore>();
+    m_sites = isKnown ? gossip::siteScores(evaluation, *dataset) : std::vector<gossip::SiteScore>();
     refresh();
 }
 
-void PlantsPanel::setModelName(const QString& model)
+void SiteScoresPanel::setModelName(const QString& model)
 {
     m_model = model;
     refresh();
 }
 
-void PlantsPanel::refresh()
+void SiteScoresPanel::refresh()
 {
-    QStringList plants;
-    for (const gossip::PlantScore& score : m_plants) {
-        //: a plant's name, the share that is right, the number of pictures
-        plants << tr("%1 %2 (of %3)")
-                      .arg(plantText(score.plant), percentText(score.right.rate()),
-                           QLocale().toString(qulonglong(score.right.of)));
+    QStringList sites;
+    for (const gossip::SiteScore& score : m_sites) {
+        //: a site's name, the share that is right, the number of images
+        sites << tr("%1 %2 (of %3)")
+                     .arg(siteText(score.site), percentText(score.correct.rate()),
+                          QLocale().toString(qulonglong(score.correct.total)));
     }
-    m_scores->setText(plants.isEmpty()
+    m_scores->setText(sites.isEmpty()
                           ? QString()
-                          : tr("%1, right on each plant's own test pictures: %2").arg(m_model, plants.join(tr(", "))));
+                          : tr("%1, right on each plant's own test pictures: %2").arg(m_model, sites.join(tr(", "))));
     m_compare->setText(tr("Compare with machines that learn alone"));
     const gossip::Scenario& scenario = m_run->scenario();
-    const bool hasPlants = scenario.workload == gossip::Workload::training && scenario.workers.groups.size() > 1;
-    const bool canCompare = m_run->hasRun() && !m_run->isActive() && hasPlants && gossip::exchanges(scenario.protocol);
+    const bool hasSites = scenario.workload == gossip::Workload::training && scenario.workers.groups.size() > 1;
+    const bool canCompare =
+        m_run->hasRun() && !m_run->isActive() && hasSites && gossip::communicates(scenario.protocol);
     m_compare->setVisible(canCompare);
-    setVisible(canCompare || !plants.isEmpty());
+    setVisible(canCompare || !sites.isEmpty());
 }
 
-void PlantsPanel::changeEvent(QEvent* event)
+void SiteScoresPanel::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {

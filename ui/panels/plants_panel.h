@@ -14,20 +14,21 @@ namespace gossip::ui {
 
 class RunSession;
 
-/// What a model is worth to each plant, and the way to what machines would have had alone. Not there without plants.
-class PlantsPanel : public QWidget {
+/// Shows a model's accuracy on each site's test images and offers a comparison with local-only training. The panel is
+/// hidden if there are no sites.
+class SiteScoresPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit PlantsPanel(RunSession* run, QWidget* parent = nullptr);
+    explicit SiteScoresPanel(RunSession* run, QWidget* parent = nullptr);
 
-    /// \param evaluation  with probabilities, or empty
-    void setAnswers(const gossip::Evaluation& evaluation);
-    /// Whose answers they are, in the window's language.
+    /// \param evaluation An evaluation with probabilities, or an empty one to clear the scores.
+    void setEvaluation(const gossip::Evaluation& evaluation);
+    /// Sets the translated name of the evaluated model.
     void setModelName(const QString& model);
 
 Q_SIGNALS:
-    /// The same run once more, beside machines that learn alone.
-    void comparisonWanted(const gossip::Scenario& run);
+    /// The user asked to repeat the run and compare it with local-only training.
+    void comparisonRequested(const gossip::Scenario& run);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -36,7 +37,7 @@ private:
     void refresh();
 
     RunSession* m_run;
-    std::vector<gossip::PlantScore> m_plants;
+    std::vector<gossip::SiteScore> m_sites;
     QString m_model;
     QLabel* m_scores;
     QPushButton* m_compare;

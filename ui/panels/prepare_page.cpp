@@ -29,15 +29,15 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kListWidth(232);     // px, of the least window; what is more is shared with the form
-constexpr Px kPreviewWidth(264);  // px
-constexpr Px kUsualWidth(1200);   // px of this page
-constexpr Px kMostWider(220);     // px
+constexpr Px kScenarioListWidth(232);  // At the minimum window size; extra width is shared with the form.
+constexpr Px kPreviewWidth(264);       // px
+constexpr Px kPreparePageBaseWidth(1200);
+constexpr Px kMaxExtraColumnWidth(220);  // px
 constexpr int kPreviewDelayMs = 120;
 
 }  // namespace
 
-PreparePage::PreparePage(Lab* lab, QWidget* parent) : QWidget(parent), m_lab(lab)
+PreparePage::PreparePage(Workspace* workspace, QWidget* parent) : QWidget(parent), m_workspace(workspace)
 {
     setObjectName(QStringLiteral("page"));
     auto* columns = new QHBoxLayout(this);
@@ -47,39 +47,40 @@ PreparePage::PreparePage(Lab* lab, QWidget* parent) : QWidget(parent), m_lab(lab
     columns->addWidget(makeMiddle(), 1);
     columns->addWidget(makeRight());
     fillSections();
-    connectLab();
+    connectWorkspace();
     retranslate();
-    follow();
+    syncWithDocument();
 }
 
-void PreparePage::connectLab()
+void PreparePage::connectWorkspace()
 {
-    m_previewSoon.setSingleShot(true);
-    m_previewSoon.setInterval(kPreviewDelayMs);
-    connect(&m_previewSoon, &QTimer::timeout, this, [this] {
-        const gossip::Scenario& scenario = m_lab->document()->scenario();
-        m_preview->present(scenario, m_lab->data().held(scenario.dataset));
+    m_previewTimer.setSingleShot(true);
+    m_previewTimer.setInterval(kPreviewDelayMs);
+    connect(&m_previewTimer, &QTimer::timeout, this, [this] {
+        const gossip::Scenario& scenario = m_workspace->document()->scenario();
+        m_preview->setScenario(scenario, m_workspace->datasetLoader().cached(scenario.dataset));
     });
-    m_revealSoon.setSingleShot(true);
-    connect(&m_revealSoon, &QTimer::timeout, this, [this] {
+    m_revealTimer.setSingleShot(true);
+    connect(&m_revealTimer, &QTimer::timeout, this, [this] {
         if (m_revealed != nullptr) {
             m_scroll->ensureWidgetVisible(m_revealed);
-            aimAt(std::size_t(m_revealed->field().section));
+            pinSection(std::size_t(m_revealed->field().section));
         }
     });
-    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
-        if (m_lab->document()->change() == ScenarioChange::replaced) {
-            forgetRefusals();
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, [this] {
+        if (m_workspace->document()->lastChange() == ScenarioChange::replaced) {
+            clearErrors();
         }
-        follow();
+        syncWithDocument();
     });
-    connect(m_lab->document(), &ScenarioDocument::saved, this, &PreparePage::follow);
-    connect(m_lab->document()->history(), &QUndoStack::indexChanged, this, [this](int index) {
-        m_bringBack->setVisible(!m_bringBack->isHidden() && index > m_putAway);  // else they are back, or gone
+    connect(m_workspace->document(), &ScenarioDocument::saved, this, &PreparePage::syncWithDocument);
+    connect(m_workspace->document()->history(), &QUndoStack::indexChanged, this, [this](int index) {
+        // At or below that index the edits are already restored, or lost.
+        m_restoreEditsButton->setVisible(!m_restoreEditsButton->isHidden() && index > m_undoIndexBeforeSwitch);
     });
-    connect(m_lab, &Lab::entriesWanted, this, &PreparePage::takeEntries);
-    connect(m_lab->run(), &RunSession::phaseChanged, this, &PreparePage::showNotes);
-    connect(m_lab->run(), &RunSession::started, &m_previewSoon, qOverload<>(&QTimer::start));
+    connect(m_workspace, &Workspace::commitRequested, this, &PreparePage::commitEntries);
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, &PreparePage::showNotes);
+    connect(m_workspace->run(), &RunSession::started, &m_previewTimer, qOverload<>(&QTimer::start));
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &PreparePage::retranslate);
 }
 
@@ -91,15 +92,15 @@ QWidget* PreparePage::makeLeft()
     m_data = new QPushButton(left);
     m_data->setObjectName(QStringLiteral("ownData"));
     connect(m_data, &QPushButton::clicked, this, &PreparePage::dataRequested);
-    m_listTitle = label(QStringLiteral("title"), left);
+    m_listTitle = makeRoleLabel(QStringLiteral("title"), left);
     m_find = new QLineEdit(left);
     m_find->setObjectName(QStringLiteral("findScenario"));
     m_list = new ScenarioList(left);
-    m_bringBack = new QPushButton(left);
-    m_bringBack->setObjectName(QStringLiteral("bringBack"));
-    m_bringBack->hide();
-    m_why = label(QStringLiteral("error"), left);
-    m_why->hide();
+    m_restoreEditsButton = new QPushButton(left);
+    m_restoreEditsButton->setObjectName(QStringLiteral("bringBack"));
+    m_restoreEditsButton->hide();
+    m_loadError = makeRoleLabel(QStringLiteral("error"), left);
+    m_loadError->hide();
     auto* column = new QVBoxLayout(left);
     column->setContentsMargins(0, 4, 0, 0);
     column->addWidget(m_data);
@@ -107,11 +108,11 @@ QWidget* PreparePage::makeLeft()
     column->addWidget(m_listTitle);
     column->addWidget(m_find);
     column->addWidget(m_list, 1);
-    column->addWidget(m_why);
-    column->addWidget(m_bringBack);
-    connect(m_list, &ScenarioList::chosen, this, &PreparePage::choose);
-    connect(m_find, &QLineEdit::textChanged, m_list, &ScenarioList::find);
-    connect(m_bringBack, &QPushButton::clicked, this, &PreparePage::bringBack);
+    column->addWidget(m_loadError);
+    column->addWidget(m_restoreEditsButton);
+    connect(m_list, &ScenarioList::chosen, this, &PreparePage::loadScenario);
+    connect(m_find, &QLineEdit::textChanged, m_list, &ScenarioList::setFilter);
+    connect(m_restoreEditsButton, &QPushButton::clicked, this, &PreparePage::restoreEdits);
     return left;
 }
 
@@ -137,19 +138,19 @@ QWidget* PreparePage::makeNavigation()
 QWidget* PreparePage::makeMiddle()
 {
     auto* middle = new QWidget(this);
-    m_title = label(QStringLiteral("title"), middle);
-    m_description = label(QStringLiteral("muted"), middle);
-    m_runNote = label(QStringLiteral("warning"), middle);
+    m_title = makeRoleLabel(QStringLiteral("title"), middle);
+    m_description = makeRoleLabel(QStringLiteral("muted"), middle);
+    m_runNote = makeRoleLabel(QStringLiteral("warning"), middle);
     m_save = new QPushButton(middle);
     m_save->setObjectName(QStringLiteral("saveFromPrepare"));
     connect(m_save, &QPushButton::clicked, this, &PreparePage::saveRequested);
 
-    auto* words = new QVBoxLayout;
-    words->setSpacing(1);
-    words->addWidget(m_title);
-    words->addWidget(m_description);
+    auto* titleColumn = new QVBoxLayout;
+    titleColumn->setSpacing(1);
+    titleColumn->addWidget(m_title);
+    titleColumn->addWidget(m_description);
     auto* head = new QHBoxLayout;
-    head->addLayout(words, 1);
+    head->addLayout(titleColumn, 1);
     head->addWidget(m_save, 0, Qt::AlignTop);
 
     m_scroll = new QScrollArea(middle);
@@ -157,9 +158,10 @@ QWidget* PreparePage::makeMiddle()
     m_scroll->setFrameShape(QFrame::NoFrame);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     const QScrollBar* bar = m_scroll->verticalScrollBar();
-    connect(bar, &QScrollBar::actionTriggered, this, [this] { m_aimed.reset(); });  // by hand, and before it moves
-    connect(bar, &QScrollBar::valueChanged, this, &PreparePage::markSection);
-    connect(bar, &QScrollBar::rangeChanged, this, &PreparePage::markSection);
+    // Emitted for user scrolling only, before the bar moves.
+    connect(bar, &QScrollBar::actionTriggered, this, [this] { m_pinnedSection.reset(); });
+    connect(bar, &QScrollBar::valueChanged, this, &PreparePage::highlightCurrentSection);
+    connect(bar, &QScrollBar::rangeChanged, this, &PreparePage::highlightCurrentSection);
     auto* column = new QVBoxLayout(middle);
     column->setContentsMargins(0, 4, 0, 0);
     column->setSpacing(6);
@@ -179,8 +181,8 @@ void PreparePage::makeForm()
     column->setContentsMargins(0, 0, 6, 0);
     column->setSpacing(8);
     for (Section& section : m_sections) {
-        section.frame = panel(form);
-        section.title = label(QStringLiteral("title"), section.frame);
+        section.frame = makePanel(form);
+        section.title = makeRoleLabel(QStringLiteral("title"), section.frame);
         auto* lines = new QVBoxLayout(section.frame);
         lines->setContentsMargins(14, 10, 8, 10);
         lines->setSpacing(2);
@@ -193,7 +195,7 @@ void PreparePage::makeForm()
 
 QWidget* PreparePage::makeRight()
 {
-    auto* frame = panel(this);
+    auto* frame = makePanel(this);
     m_right = frame;
     auto* scroll = new QScrollArea(frame);
     scroll->setWidgetResizable(true);
@@ -203,7 +205,7 @@ QWidget* PreparePage::makeRight()
     connect(m_preview, &PreviewPanel::edited, this,
             [this](const gossip::Scenario& scenario, const QString& what, const std::string& field) {
                 const QScopedValueRollback<bool> applying(m_isApplying, true);
-                m_lab->document()->edit(scenario, {what, field});
+                m_workspace->document()->edit(scenario, {what, field});
             });
     scroll->setWidget(m_preview);
     scroll->viewport()->setAutoFillBackground(false);
@@ -214,26 +216,26 @@ QWidget* PreparePage::makeRight()
     return frame;
 }
 
-/// Lines for the protocol in force; another protocol brings other parameters, so the lines are made anew.
+/// Rebuilds the form's rows, which is necessary when the protocol changes because each protocol has its own parameters.
 void PreparePage::fillSections()
 {
     const auto defaults = gossip::checkScenario(gossip::Scenario{});
-    gossip::Scenario usual = defaults ? *defaults : gossip::Scenario{};
-    usual.protocol = {m_lab->document()->scenario().protocol.id, usual.protocol.timeoutS, {}};
-    if (const auto resolved = gossip::checkScenario(usual)) {
-        usual = *resolved;
+    gossip::Scenario defaultScenario = defaults ? *defaults : gossip::Scenario{};
+    defaultScenario.protocol = {m_workspace->document()->scenario().protocol.id, defaultScenario.protocol.timeoutS, {}};
+    if (const auto resolved = gossip::checkScenario(defaultScenario)) {
+        defaultScenario = *resolved;
     }
     for (Section& section : m_sections) {
         for (FieldEditor* old : section.editors) {
             old->hide();
-            old->deleteLater();  // it may be the one that is telling of the edit
+            old->deleteLater();  // Deferred, because this editor may be the one emitting the edit.
         }
         section.editors.clear();
     }
     QWidget* before = m_sections.back().jump;
-    for (const FormField& field : formFields(m_lab->document()->scenario())) {
+    for (const FormField& field : formFields(m_workspace->document()->scenario())) {
         Section& section = m_sections[std::size_t(field.section)];
-        auto* made = new FieldEditor(field, formValue(usual, field.info.path), section.frame);
+        auto* made = new FieldEditor(field, formValue(defaultScenario, field.info.path), section.frame);
         connect(made, &FieldEditor::edited, this, &PreparePage::apply);
         section.frame->layout()->addWidget(made);
         made->editor()->installEventFilter(this);
@@ -241,7 +243,7 @@ void PreparePage::fillSections()
         before = made->editor();
         section.editors.push_back(made);
     }
-    m_shownProtocol = m_lab->document()->scenario().protocol.id;
+    m_shownProtocol = m_workspace->document()->scenario().protocol.id;
 }
 
 FieldEditor* PreparePage::editor(const std::string& path) const
@@ -256,11 +258,11 @@ FieldEditor* PreparePage::editor(const std::string& path) const
     return nullptr;
 }
 
-FieldEditor* PreparePage::refusedEditor() const
+FieldEditor* PreparePage::firstInvalidEditor() const
 {
     for (const Section& section : m_sections) {
         for (FieldEditor* editor : section.editors) {
-            if (!editor->isHidden() && !editor->refusal().isEmpty()) {
+            if (!editor->isHidden() && !editor->errorText().isEmpty()) {
                 return editor;
             }
         }
@@ -268,69 +270,71 @@ FieldEditor* PreparePage::refusedEditor() const
     return nullptr;
 }
 
-QString PreparePage::refusal() const
+QString PreparePage::firstError() const
 {
-    const FieldEditor* refused = refusedEditor();
-    return refused == nullptr ? QString() : refused->refusal();
+    const FieldEditor* refused = firstInvalidEditor();
+    return refused == nullptr ? QString() : refused->errorText();
 }
 
-void PreparePage::revealRefusal()
+void PreparePage::revealFirstError()
 {
-    m_revealed = refusedEditor();
+    m_revealed = firstInvalidEditor();
     if (m_revealed != nullptr) {
-        m_revealed->editor()->setFocus(Qt::TabFocusReason);  // and what is typed replaces it
-        m_revealSoon.start();
+        m_revealed->editor()->setFocus(Qt::TabFocusReason);  // Tab focus selects the text, so typing replaces it.
+        m_revealTimer.start();
     }
 }
 
-/// A key can ask for a start in the middle of an entry.
-void PreparePage::takeEntries()
+/// Commits all editors, because a keyboard shortcut can start a run while the user is still typing.
+void PreparePage::commitEntries()
 {
     for (const Section& section : m_sections) {
         for (FieldEditor* editor : section.editors) {
             editor->commit();
         }
     }
-    tellOfRefusals();
+    updateInvalidEntryBlocker();
 }
 
-void PreparePage::tellOfRefusals()
+void PreparePage::updateInvalidEntryBlocker()
 {
-    m_lab->setObstacle(Lab::Obstacle::invalidEntry, refusedEditor() != nullptr);
+    m_workspace->setBlocker(Workspace::Blocker::invalidEntry, firstInvalidEditor() != nullptr);
 }
 
-/// What was refused stays, beside the value that is in force, until it is mended; another edit may have made it right.
-/// \param refused  by field: value and entry
-void PreparePage::judgeAgain(const std::map<std::string, std::pair<std::string, QString>>& refused)
+/// Submits rejected input again, because another edit may have made it valid. Input that is still invalid stays in its
+/// field.
+/// \param refused  Maps each field's key to its scenario value and the rejected text.
+void PreparePage::revalidate(const std::map<std::string, std::pair<std::string, QString>>& refused)
 {
     for (const auto& [path, entry] : refused) {
         FieldEditor* field = editor(path);
         if (field != nullptr && field->value() == entry.first) {
-            field->enter(entry.second);
+            field->enterText(entry.second);
         }
     }
 }
 
-/// Shows every line that counts, with its value. \return the first one that had another
-FieldEditor* PreparePage::fillIn()
+/// Shows every applicable row with its current value.
+/// \return The first editor whose value changed, or null.
+FieldEditor* PreparePage::updateEditors()
 {
-    const gossip::Scenario& scenario = m_lab->document()->scenario();
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
     FieldEditor* changed = nullptr;
     for (Section& section : m_sections) {
         bool any = false;
         for (FieldEditor* editor : section.editors) {
             const std::string path = editor->field().info.path;
-            const bool counts = fieldCounts(scenario, path);
-            editor->setVisible(counts);
-            if (const auto info = gossip::fieldOf(scenario, path)) {
+            const bool applies = fieldApplies(scenario, path);
+            editor->setVisible(applies);
+            if (const auto info = gossip::effectiveFieldInfo(scenario, path)) {
                 editor->setRange(info->minimum, info->maximum);
             }
             const std::string value = formValue(scenario, path);
-            if (changed == nullptr && counts && !editor->value().empty() && editor->value() != value) {
+            if (changed == nullptr && applies && !editor->value().empty() && editor->value() != value) {
                 changed = editor;
             }
             editor->setValue(value);
-            any = any || counts;
+            any = any || applies;
         }
         section.frame->setVisible(any);
         section.jump->setVisible(any);
@@ -338,66 +342,66 @@ FieldEditor* PreparePage::fillIn()
     return changed;
 }
 
-/// Another scenario takes the place of this one, with what was typed into it.
-void PreparePage::forgetRefusals()
+/// Discards rejected input. Called when another scenario replaces the current one.
+void PreparePage::clearErrors()
 {
     for (const Section& section : m_sections) {
         for (FieldEditor* editor : section.editors) {
-            if (!editor->refusal().isEmpty()) {
+            if (!editor->errorText().isEmpty()) {
                 editor->setValue(editor->value());
             }
         }
     }
-    tellOfRefusals();
+    updateInvalidEntryBlocker();
 }
 
-void PreparePage::follow()
+void PreparePage::syncWithDocument()
 {
-    const gossip::Scenario& scenario = m_lab->document()->scenario();
+    const gossip::Scenario& scenario = m_workspace->document()->scenario();
     std::map<std::string, std::pair<std::string, QString>> refused;
     for (const Section& section : m_sections) {
         for (const FieldEditor* field : section.editors) {
-            if (!field->refusal().isEmpty()) {
-                refused[field->field().info.path] = {field->value(), field->entered()};
+            if (!field->errorText().isEmpty()) {
+                refused[field->field().info.path] = {field->value(), field->enteredText()};
             }
         }
     }
     if (scenario.protocol.id != m_shownProtocol) {
         fillSections();
     }
-    FieldEditor* const changed = fillIn();
-    m_title->setText(m_lab->document()->isModified() ? tr("%1 (changed)").arg(scenarioTitle(scenario))
-                                                     : scenarioTitle(scenario));
+    FieldEditor* const changed = updateEditors();
+    m_title->setText(m_workspace->document()->isModified() ? tr("%1 (changed)").arg(scenarioTitle(scenario))
+                                                           : scenarioTitle(scenario));
     m_description->setText(scenarioDescription(scenario));
-    m_list->mark(scenario.name);
-    // A shipped scenario's card says it already.
+    m_list->setCurrentScenario(scenario.name);
+    // For a listed scenario, its card already shows the description.
     m_description->setVisible(m_list->currentRow() < 0 && !m_description->text().isEmpty());
     m_data->setText(scenario.dataset.path.empty() ? tr("Learn from your own data…") : tr("Back to your own data"));
-    judgeAgain(refused);
-    tellOfRefusals();
+    revalidate(refused);
+    updateInvalidEntryBlocker();
     if (std::exchange(m_shownName, scenario.name) == scenario.name && changed != nullptr && !m_isApplying) {
-        m_revealed = changed;  // undone or redone: it is to be seen
-        m_revealSoon.start();
+        m_revealed = changed;  // Scroll to the field that an undo or redo changed.
+        m_revealTimer.start();
     }
     showNotes();
-    markSection();
-    m_previewSoon.start();
+    highlightCurrentSection();
+    m_previewTimer.start();
 }
 
 void PreparePage::showNotes()
 {
-    m_runNote->setVisible(m_lab->run()->isActive());
+    m_runNote->setVisible(m_workspace->run()->isActive());
 }
 
 void PreparePage::apply(const std::string& path, const std::string& json)
 {
-    const auto changed = withField(m_lab->document()->scenario(), path, json);
+    const auto changed = withField(m_workspace->document()->scenario(), path, json);
     FieldEditor* origin = editor(path);
     if (!changed) {
         if (origin != nullptr) {
-            origin->refuse(engineText(changed.error()));
+            origin->showError(engineText(changed.error()));
             m_revealed = origin;
-            m_revealSoon.start();
+            m_revealTimer.start();
         }
         return;
     }
@@ -405,46 +409,47 @@ void PreparePage::apply(const std::string& path, const std::string& json)
         origin->setValue(formValue(*changed, path));
     }
     const QScopedValueRollback<bool> applying(m_isApplying, true);
-    m_lab->document()->edit(*changed, {origin != nullptr ? engineText(origin->field().info.label) : QString(), path});
-    tellOfRefusals();
+    m_workspace->document()->edit(*changed,
+                                  {origin != nullptr ? engineText(origin->field().info.label) : QString(), path});
+    updateInvalidEntryBlocker();
 }
 
-void PreparePage::choose(const QString& path)
+void PreparePage::loadScenario(const QString& path)
 {
-    const bool hadEdits = m_lab->document()->isModified();
-    const int before = m_lab->document()->history()->index();
-    QString why;
-    const bool opened = m_lab->document()->replaceBy(path, &why);
-    m_why->setText(why);
-    m_why->setVisible(!opened);
+    const bool hadEdits = m_workspace->document()->isModified();
+    const int before = m_workspace->document()->history()->index();
+    QString error;
+    const bool opened = m_workspace->document()->replaceWith(path, &error);
+    m_loadError->setText(error);
+    m_loadError->setVisible(!opened);
     if (opened) {
-        forgetRefusals();  // also of the one that was chosen before
+        clearErrors();  // Needed even if the same scenario was chosen again.
     }
     if (opened && hadEdits) {
-        m_putAway = before;
-        m_bringBack->show();
+        m_undoIndexBeforeSwitch = before;
+        m_restoreEditsButton->show();
     }
 }
 
-void PreparePage::bringBack()
+void PreparePage::restoreEdits()
 {
-    m_lab->document()->history()->setIndex(m_putAway);
+    m_workspace->document()->history()->setIndex(m_undoIndexBeforeSwitch);
 }
 
 void PreparePage::jumpTo(std::size_t section)
 {
     for (FieldEditor* editor : m_sections[section].editors) {
         if (editor->isVisible()) {
-            editor->editor()->setFocus(Qt::TabFocusReason);  // and what is typed replaces it
+            editor->editor()->setFocus(Qt::TabFocusReason);  // Tab focus selects the text, so typing replaces it.
             break;
         }
     }
-    // Focus may have scrolled to the line only; the section's title belongs on the screen too.
+    // Setting the focus may have scrolled only to the row, but the section title should be visible too.
     m_scroll->verticalScrollBar()->setValue(m_sections[section].frame->y());
-    aimAt(section);
+    pinSection(section);
 }
 
-/// The keyboard has come to a line.
+/// Pins the section of an editor that receives keyboard focus.
 bool PreparePage::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() != QEvent::FocusIn) {
@@ -453,22 +458,22 @@ bool PreparePage::eventFilter(QObject* watched, QEvent* event)
     for (const Section& section : m_sections) {
         for (const FieldEditor* editor : section.editors) {
             if (editor->editor() == watched) {
-                aimAt(std::size_t(editor->field().section));
+                pinSection(std::size_t(editor->field().section));
             }
         }
     }
     return QWidget::eventFilter(watched, event);
 }
 
-void PreparePage::aimAt(std::size_t section)
+void PreparePage::pinSection(std::size_t section)
 {
-    m_aimed = section;
-    markSection();
+    m_pinnedSection = section;
+    highlightCurrentSection();
 }
 
-/// Where the keyboard is or somebody went to, until they scroll on; then what is being read: as far down the view as
-/// the view is down the form, so that every section has its turn.
-void PreparePage::markSection()
+/// Highlights the pinned section until the user scrolls. Otherwise highlights the section at a reading position that
+/// moves down the viewport in proportion to the scroll position, so that every section can become current.
+void PreparePage::highlightCurrentSection()
 {
     const QScrollBar* bar = m_scroll->verticalScrollBar();
     const double share = bar->maximum() > 0 ? double(bar->value()) / bar->maximum() : 0.0;
@@ -479,8 +484,8 @@ void PreparePage::markSection()
             marked = i;
         }
     }
-    if (m_aimed && !m_sections[*m_aimed].frame->isHidden()) {
-        marked = *m_aimed;
+    if (m_pinnedSection && !m_sections[*m_pinnedSection].frame->isHidden()) {
+        marked = *m_pinnedSection;
     }
     for (std::size_t i = 0; i < m_sections.size(); ++i) {
         m_sections[i].jump->setChecked(i == marked);
@@ -490,21 +495,21 @@ void PreparePage::markSection()
 void PreparePage::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    shareWidth();
+    updateColumnWidths();
 }
 
-void PreparePage::shareWidth()
+void PreparePage::updateColumnWidths()
 {
-    const double wider = std::clamp<double>((width() - kUsualWidth) / 4.0, 0.0, kMostWider);
-    m_left->setFixedWidth(int(kListWidth + wider));
+    const double wider = std::clamp<double>((width() - kPreparePageBaseWidth) / 4.0, 0.0, kMaxExtraColumnWidth);
+    m_left->setFixedWidth(int(kScenarioListWidth + wider));
     m_right->setFixedWidth(int(kPreviewWidth + wider));
 }
 
 void PreparePage::retranslate()
 {
-    shareWidth();
+    updateColumnWidths();
     if (isVisible()) {
-        m_previewSoon.start();
+        m_previewTimer.start();
     }
     const QString titles[] = {tr("Data"), tr("Model and training"), tr("Workers"), tr("Protocol"), tr("Network"),
                               tr("End"),  tr("Evaluation"),         tr("Scenario")};
@@ -518,7 +523,7 @@ void PreparePage::retranslate()
     m_find->setPlaceholderText(tr("Find"));
     m_find->setAccessibleName(tr("Find a scenario"));
     m_title->setFont(uiFont(16, true));
-    m_bringBack->setText(tr("Bring back my changes"));
+    m_restoreEditsButton->setText(tr("Bring back my changes"));
     m_runNote->setText(tr("A run is going on. What you change here counts for the next run."));
     m_save->setText(tr("Save scenario…"));
 }
@@ -530,13 +535,13 @@ void PreparePage::changeEvent(QEvent* event)
         return;
     }
     retranslate();
-    follow();
+    syncWithDocument();
 }
 
 void PreparePage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    m_previewSoon.start();
+    m_previewTimer.start();
 }
 
 }  // namespace gossip::ui

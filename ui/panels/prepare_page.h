@@ -23,26 +23,27 @@ class QScrollArea;
 
 namespace gossip::ui {
 
-class Lab;
+class Workspace;
 class PreviewPanel;
 class ScenarioList;
 
-/// The page "Prepare": the shipped scenarios, the form of the scenario being edited, and what follows from it.
-/// Every entry goes through the engine's own checks; what is refused is said beside the field and changes nothing.
+/// The Prepare page: the list of bundled scenarios, the form for the scenario being edited, and a preview of its
+/// consequences. The engine validates every input. Invalid input is reported next to its field and leaves the scenario
+/// unchanged.
 class PreparePage : public QWidget {
     Q_OBJECT
 public:
-    explicit PreparePage(Lab* lab, QWidget* parent = nullptr);
+    explicit PreparePage(Workspace* workspace, QWidget* parent = nullptr);
 
-    /// The line of a key; null when the form does not show it now.
+    /// Returns the editor for a scenario key, or null if the form is not currently showing it.
     [[nodiscard]] FieldEditor* editor(const std::string& path) const;
-    /// What is wrong with the first entry that is not allowed; empty: nothing.
-    [[nodiscard]] QString refusal() const;
-    void revealRefusal();  ///< scrolls there and gives it the keyboard
+    /// Returns the error message of the first invalid field, or an empty string.
+    [[nodiscard]] QString firstError() const;
+    void revealFirstError();  ///< Scrolls to the first invalid field and focuses it.
 
 Q_SIGNALS:
-    void saveRequested();  ///< the person wants to keep this scenario in a file
-    void dataRequested();  ///< to see own data, or to bring some
+    void saveRequested();  ///< The user wants to save the scenario to a file.
+    void dataRequested();  ///< The user wants to view or import a user dataset.
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -56,24 +57,24 @@ private:
     QWidget* makeMiddle();
     QWidget* makeRight();
     QWidget* makeNavigation();
-    void connectLab();
+    void connectWorkspace();
     void fillSections();
     void retranslate();
-    void shareWidth();
-    void forgetRefusals();
-    void follow();  ///< shows the lab's scenario
-    FieldEditor* fillIn();
+    void updateColumnWidths();
+    void clearErrors();
+    void syncWithDocument();  ///< Displays the workspace's current scenario.
+    FieldEditor* updateEditors();
     void showNotes();
-    void takeEntries();
-    void tellOfRefusals();  ///< whether there are any, to the lab
-    [[nodiscard]] FieldEditor* refusedEditor() const;
-    void judgeAgain(const std::map<std::string, std::pair<std::string, QString>>& refused);
+    void commitEntries();
+    void updateInvalidEntryBlocker();  ///< Reports to the workspace whether any field is invalid.
+    [[nodiscard]] FieldEditor* firstInvalidEditor() const;
+    void revalidate(const std::map<std::string, std::pair<std::string, QString>>& refused);
     void apply(const std::string& path, const std::string& json);
-    void choose(const QString& path);
-    void bringBack();
+    void loadScenario(const QString& path);
+    void restoreEdits();
     void jumpTo(std::size_t section);
-    void aimAt(std::size_t section);
-    void markSection();  ///< on the navigation
+    void pinSection(std::size_t section);
+    void highlightCurrentSection();  ///< Checks the current section's button in the navigation bar.
 
     struct Section {
         QFrame* frame = nullptr;
@@ -82,11 +83,11 @@ private:
         std::vector<FieldEditor*> editors;
     };
 
-    Lab* m_lab;
-    std::string m_shownProtocol;  ///< whose parameters the form has lines for
+    Workspace* m_workspace;
+    std::string m_shownProtocol;  ///< The protocol whose parameters the form currently shows.
     std::array<Section, std::size_t(FormSection::Count)> m_sections;
-    std::optional<std::size_t> m_aimed;  ///< section where somebody went to
-    int m_putAway = 0;                   ///< in the scenario's history: before another one was chosen
+    std::optional<std::size_t> m_pinnedSection;  ///< The section that the user navigated to.
+    int m_undoIndexBeforeSwitch = 0;             ///< The undo stack index before another scenario was chosen.
     QWidget* m_left = nullptr;
     QFrame* m_right = nullptr;
     QLineEdit* m_find = nullptr;
@@ -97,15 +98,15 @@ private:
     QLabel* m_title = nullptr;
     QLabel* m_description = nullptr;
     QLabel* m_runNote = nullptr;
-    QLabel* m_why = nullptr;
-    QPushButton* m_bringBack = nullptr;
+    QLabel* m_loadError = nullptr;
+    QPushButton* m_restoreEditsButton = nullptr;
     QPushButton* m_save = nullptr;
     QPushButton* m_data = nullptr;
     QPointer<FieldEditor> m_revealed;
-    std::string m_shownName;    ///< of the scenario
-    bool m_isApplying = false;  ///< an entry of this page
-    QTimer m_revealSoon;        ///< its sentence made the line taller; its place is known once all is laid out
-    QTimer m_previewSoon;       ///< dividing 60,000 pictures once per burst of edits is enough
+    std::string m_shownName;    ///< The name of the displayed scenario.
+    bool m_isApplying = false;  ///< True while an edit from this page is being applied.
+    QTimer m_revealTimer;       ///< Defers scrolling until the layout has made space for the error message.
+    QTimer m_previewTimer;      ///< Partitions the images (up to 60,000) only once per burst of edits.
 };
 
 }  // namespace gossip::ui

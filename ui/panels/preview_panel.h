@@ -13,48 +13,49 @@ class QSlider;
 
 namespace gossip::ui {
 
-class DataSpreadView;
+class DataDistributionView;
 
-/// What follows from the form: how the data are spread, how large the model is, what exchanges cost. The spread can be
-/// changed where it is seen.
+/// Previews the consequences of the form's settings: data distribution, model size and communication cost. The data
+/// distribution can be edited in place.
 class PreviewPanel : public QWidget {
     Q_OBJECT
 public:
     explicit PreviewPanel(QWidget* parent = nullptr);
 
-    /// \param dataset  the scenario's pictures when they are loaded; may be null: then equally large classes are
-    /// assumed, and said
-    void present(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
+    /// Updates the preview.
+    /// \param dataset  The scenario's dataset, or null if it is not loaded. In that case the preview assumes equally
+    /// large classes and says so.
+    void setScenario(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
 
 Q_SIGNALS:
-    /// \param field  edits of one field in a row are one step; empty: a step of its own
-    void edited(const gossip::Scenario& scenario, const QString& what, const std::string& field);
+    /// \param field  Consecutive edits of the same field merge into one undo step. If empty, the edit is never merged.
+    void edited(const gossip::Scenario& scenario, const QString& description, const std::string& field);
 
 private:
-    void connectSpread();
-    void takeSplit(const gossip::Scenario& changed);
+    void connectDistribution();
+    void applyAssignment(const gossip::Scenario& changed);
     [[nodiscard]] gossip::Result<gossip::ClassCounts> countsOf(const gossip::Scenario& scenario) const;
-    void takeSkew(int position);
-    void showSpread(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
-    void showSplitting(const gossip::Scenario& scenario);
+    void applySkew(int position);
+    void showDistribution(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
+    void showAssignmentControls(const gossip::Scenario& scenario);
     void showCosts(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
-    void showSpreading(const gossip::Scenario& scenario);
+    void showSpectralGap(const gossip::Scenario& scenario);
 
-    QLabel* m_spreadTitle;
-    QLabel* m_spreadNote;
-    DataSpreadView* m_spread;
-    QLabel* m_skewText;  ///< with Dirichlet
+    QLabel* m_distributionTitle;
+    QLabel* m_distributionNote;
+    DataDistributionView* m_distribution;
+    QLabel* m_skewText;  ///< Shown only for the Dirichlet partition.
     QSlider* m_skew;
-    QLabel* m_splitNote;      ///< what can be done to the grid by hand, or why it was refused
-    QPushButton* m_takeBack;  ///< what was done by hand
-    QLabel* m_unused;         ///< pictures that nobody gets
+    QLabel* m_assignmentNote;         ///< Explains how to edit the grid, or why an edit was rejected.
+    QPushButton* m_resetAssignments;  ///< Removes all manual assignments.
+    QLabel* m_unused;                 ///< Warns about images that no worker receives.
     QLabel* m_costTitle;
     QLabel* m_costs;
-    QLabel* m_spreading;  ///< how fast the topology lets news travel
-    QLabel* m_spreadingNote;
+    QLabel* m_spectralGap;  ///< How fast information mixes on the topology.
+    QLabel* m_spectralGapNote;
     gossip::Scenario m_scenario;
     gossip::DatasetPtr m_dataset;
-    gossip::ClassCounts m_counts;  ///< that the grid shows
+    gossip::ClassCounts m_counts;  ///< The counts that the grid shows.
 };
 
 }  // namespace gossip::ui

@@ -15,11 +15,11 @@ ProtocolMenu::ProtocolMenu(QWidget* parent) : QMenu(parent)
         QAction* action = addAction(QString());
         action->setCheckable(true);
         action->setData(QString::fromStdString(protocol.id));
-        connect(action, &QAction::toggled, this, &ProtocolMenu::pickChanged);
+        connect(action, &QAction::toggled, this, &ProtocolMenu::selectionChanged);
     }
 }
 
-std::vector<std::string> ProtocolMenu::picked() const
+std::vector<std::string> ProtocolMenu::checkedIds() const
 {
     std::vector<std::string> ids;
     for (const QAction* action : actions()) {
@@ -30,7 +30,7 @@ std::vector<std::string> ProtocolMenu::picked() const
     return ids;
 }
 
-void ProtocolMenu::pick(const std::vector<std::string>& ids)
+void ProtocolMenu::setCheckedIds(const std::vector<std::string>& ids)
 {
     for (QAction* action : actions()) {
         action->setChecked(std::find(ids.begin(), ids.end(), action->data().toString().toStdString()) != ids.end());

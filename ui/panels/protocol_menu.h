@@ -8,18 +8,18 @@
 
 namespace gossip::ui {
 
-/// All protocols by their names, to be ticked.
+/// A menu with a checkable entry for every protocol.
 class ProtocolMenu : public QMenu {
     Q_OBJECT
 public:
     explicit ProtocolMenu(QWidget* parent);
 
-    [[nodiscard]] std::vector<std::string> picked() const;  ///< ids
-    void pick(const std::vector<std::string>& ids);         ///< these and no others
+    [[nodiscard]] std::vector<std::string> checkedIds() const;
+    void setCheckedIds(const std::vector<std::string>& ids);  ///< Unchecks all other protocols.
     void retranslate();
 
 Q_SIGNALS:
-    void pickChanged();
+    void selectionChanged();
 };
 
 }  // namespace gossip::ui

@@ -26,17 +26,17 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kMostSeeds = 10;
-constexpr double kFewestEpochs = 0.1;
-constexpr double kMostEpochs = 1000.0;
-enum Conditions { usual, asScenario };
+constexpr int kMaxSeeds = 10;
+constexpr double kMinEpochs = 0.1;
+constexpr double kMaxEpochs = 1000.0;
+enum RaceConditionsChoice { usual, asScenario };
 
 }  // namespace
 
-RacePage::RacePage(Lab* lab, QWidget* parent)
+RacePage::RacePage(Workspace* lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
-      m_race(new RaceLab(lab->data(), this)),
+      m_race(new RaceController(lab->datasetLoader(), this)),
       m_protocols(new QPushButton(this)),
       m_protocolMenu(new ProtocolMenu(this)),
       m_conditionsLabel(new QLabel(this)),
@@ -52,10 +52,10 @@ RacePage::RacePage(Lab* lab, QWidget* parent)
       m_export(new QPushButton(this)),
       m_report(new QPushButton(this)),
       m_progress(new QProgressBar(this)),
-      m_left(new QLabel(this)),
+      m_progressLabel(new QLabel(this)),
       m_headline(new QLabel(this)),
       m_reasons(new QLabel(this)),
-      m_grey(new QLabel(this)),
+      m_conditionsNote(new QLabel(this)),
       m_tabs(new QTabWidget(this)),
       m_bars(new RaceBars),
       m_curves(new RaceCurves),
@@ -66,7 +66,7 @@ RacePage::RacePage(Lab* lab, QWidget* parent)
     column->setContentsMargins(0, 4, 8, 4);
     column->setSpacing(6);
     column->addWidget(makeControls());
-    column->addWidget(makeSentences());
+    column->addWidget(makeSummaryPanel());
     auto* scroll = new QScrollArea;
     scroll->setWidget(m_bars);
     scroll->setWidgetResizable(true);
@@ -77,14 +77,14 @@ RacePage::RacePage(Lab* lab, QWidget* parent)
     m_tabs->setDocumentMode(true);
     column->addWidget(m_tabs, 1);
     makeExports();
-    m_protocolMenu->pick(gossip::usualRacers());
+    m_protocolMenu->setCheckedIds(gossip::defaultRaceProtocols());
     connectRace();
     retranslate();
 }
 
 RacePage::~RacePage()
 {
-    delete m_race;  // its race ends before what it reports to
+    delete m_race;  // Stop the race before the widgets that it updates are destroyed.
 }
 
 QWidget* RacePage::makeControls()
@@ -93,7 +93,7 @@ QWidget* RacePage::makeControls()
     setRole(panel, "panel");
     setRole(m_start, "primary");
     setRole(m_cancel, "quiet");
-    setRole(m_left, "muted");
+    setRole(m_progressLabel, "muted");
     m_start->setObjectName(QStringLiteral("raceStart"));
     m_cancel->setObjectName(QStringLiteral("raceCancel"));
     m_protocols->setObjectName(QStringLiteral("raceProtocols"));
@@ -107,11 +107,12 @@ QWidget* RacePage::makeControls()
     setRole(m_export, "menu");
     m_conditions->addItems({QString(), QString()});
     m_clock->addItems({QString(), QString()});
-    m_seeds->setRange(1, kMostSeeds);
-    m_epochs->setRange(kFewestEpochs, kMostEpochs);
+    m_seeds->setRange(1, kMaxSeeds);
+    m_epochs->setRange(kMinEpochs, kMaxEpochs);
     m_epochs->setDecimals(1);
     for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_seeds, m_epochs}) {
-        box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);  // not to what was there before
+        // Clamp instead of reverting to the previous value.
+        box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
     }
     suggestEpochs();
     m_progress->setRange(0, 1000);
@@ -134,21 +135,21 @@ QWidget* RacePage::makeControls()
     return panel;
 }
 
-QWidget* RacePage::makeSentences()
+QWidget* RacePage::makeSummaryPanel()
 {
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
-    setRole(m_grey, "muted");
-    for (QLabel* label : {m_headline, m_reasons, m_grey}) {
+    setRole(m_conditionsNote, "muted");
+    for (QLabel* label : {m_headline, m_reasons, m_conditionsNote}) {
         label->setWordWrap(true);
         label->setTextFormat(Qt::PlainText);
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
     m_headline->setObjectName(QStringLiteral("raceHeadline"));
-    m_grey->setObjectName(QStringLiteral("raceGrey"));
+    m_conditionsNote->setObjectName(QStringLiteral("raceGrey"));
     auto* progress = new QHBoxLayout;
     progress->addWidget(m_progress);
-    progress->addWidget(m_left, 1);
+    progress->addWidget(m_progressLabel, 1);
     auto* column = new QVBoxLayout(panel);
     column->setContentsMargins(14, 8, 14, 8);
     column->setSpacing(4);
@@ -160,7 +161,7 @@ QWidget* RacePage::makeSentences()
     column->addLayout(head);
     column->addLayout(progress);
     column->addWidget(m_reasons);
-    column->addWidget(m_grey);
+    column->addWidget(m_conditionsNote);
     return panel;
 }
 
@@ -193,54 +194,55 @@ QWidget* RacePage::makeCurves()
 void RacePage::connectRace()
 {
     connect(m_start, &QPushButton::clicked, this, &RacePage::start);
-    connect(m_cancel, &QPushButton::clicked, m_race, &RaceLab::stop);
-    connect(m_race, &RaceLab::phaseChanged, this, [this] {
-        m_lab->setObstacle(Lab::Obstacle::race, m_race->isActive());
-        if (!m_race->isActive() && std::exchange(m_epochsAreOfRace, false)) {
+    connect(m_cancel, &QPushButton::clicked, m_race, &RaceController::stop);
+    connect(m_race, &RaceController::phaseChanged, this, [this] {
+        m_lab->setBlocker(Workspace::Blocker::race, m_race->isActive());
+        if (!m_race->isActive() && std::exchange(m_epochsUpdatePending, false)) {
             suggestEpochs();
         }
         refresh();
     });
-    connect(m_race, &RaceLab::loadProgress, this, [this](double share) { m_progress->setValue(int(1000 * share)); });
-    connect(m_race, &RaceLab::updated, this, [this] {
+    connect(m_race, &RaceController::loadProgress, this,
+            [this](double share) { m_progress->setValue(int(1000 * share)); });
+    connect(m_race, &RaceController::updated, this, [this] {
         showRace();
         refreshProgress();
     });
-    connect(m_race, &RaceLab::ended, this, [this] {
+    connect(m_race, &RaceController::ended, this, [this] {
         showRace();
         refresh();
     });
-    connect(m_race, &RaceLab::failed, this, &RacePage::failed);
-    connect(m_protocolMenu, &ProtocolMenu::pickChanged, this, &RacePage::pickChanged);
-    connect(m_conditions, &QComboBox::currentIndexChanged, this, &RacePage::pickChanged);
-    connect(m_clock, &QComboBox::currentIndexChanged, this, &RacePage::pickChanged);
-    connect(m_lab->run(), &RunSession::phaseChanged, this, &RacePage::pickChanged);
+    connect(m_race, &RaceController::failed, this, &RacePage::failed);
+    connect(m_protocolMenu, &ProtocolMenu::selectionChanged, this, &RacePage::onOptionsChanged);
+    connect(m_conditions, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
+    connect(m_clock, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
+    connect(m_lab->run(), &RunSession::phaseChanged, this, &RacePage::onOptionsChanged);
     connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
-        m_epochsAreOfRace = m_race->isActive();
-        if (!m_epochsAreOfRace) {
+        m_epochsUpdatePending = m_race->isActive();
+        if (!m_epochsUpdatePending) {
             suggestEpochs();
         }
-        pickChanged();
+        onOptionsChanged();
     });
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RacePage::retranslate);
 }
 
 gossip::Scenario RacePage::scenario() const
 {
-    gossip::Scenario race = m_conditions->currentIndex() == Conditions::usual
-                                ? gossip::usualRaceConditions(m_lab->document()->scenario())
+    gossip::Scenario race = m_conditions->currentIndex() == RaceConditionsChoice::usual
+                                ? gossip::withDefaultRaceConditions(m_lab->document()->scenario())
                                 : m_lab->document()->scenario();
-    race = gossip::onClock(race, m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
+    race = gossip::withClock(race, m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
     race.stop.epochs = m_epochs->value();
     return race;
 }
 
-/// As far as the scenario being edited goes; the usual way where it has no such limit.
+/// Sets the epoch limit to the edited scenario's if its conditions are selected and it has one, or else to the default.
 void RacePage::suggestEpochs()
 {
     const gossip::Scenario& edited = m_lab->document()->scenario();
-    const bool isOwn = m_conditions->currentIndex() == Conditions::asScenario && edited.stop.epochs > 0.0;
-    m_epochs->setValue(isOwn ? edited.stop.epochs : gossip::usualRaceConditions(edited).stop.epochs);
+    const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
+    m_epochs->setValue(isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
 }
 
 bool RacePage::hasRace() const
@@ -248,17 +250,17 @@ bool RacePage::hasRace() const
     return m_race->isActive() || m_race->result() != nullptr;
 }
 
-/// Of the race that is shown; before the first, of the one that would start.
+/// Returns the scenario of the displayed race or, before the first race, of the one configured.
 gossip::Scenario RacePage::shownScenario() const
 {
     return hasRace() ? m_race->scenario() : scenario();
 }
 
-/// Who would race now, and how often.
+/// Returns the protocols and seeds of a race started now.
 gossip::RaceOptions RacePage::options() const
 {
     gossip::RaceOptions options;
-    options.protocols = picked();
+    options.protocols = selectedProtocols();
     const gossip::Scenario race = scenario();
     for (int i = 0; i < m_seeds->value(); ++i) {
         options.seeds.push_back(race.seed + std::uint64_t(i));
@@ -269,23 +271,23 @@ gossip::RaceOptions RacePage::options() const
 
 void RacePage::start()
 {
-    if (!m_lab->isHinderedBy(Lab::Obstacle::invalidEntry) && !m_lab->isHinderedBy(Lab::Obstacle::search)) {
+    if (!m_lab->checkBlocked(Workspace::Blocker::invalidEntry) && !m_lab->checkBlocked(Workspace::Blocker::sweep)) {
         m_race->start(scenario(), options());
     }
 }
 
-void RacePage::compareWithAlone(const gossip::Scenario& run)
+void RacePage::compareWithBaselines(const gossip::Scenario& run)
 {
-    if (m_lab->isHinderedBy(Lab::Obstacle::search)) {
+    if (m_lab->checkBlocked(Workspace::Blocker::sweep)) {
         return;
     }
-    m_protocolMenu->pick({run.protocol.id, "isolated", "pooled"});
-    m_conditions->setCurrentIndex(Conditions::asScenario);
+    m_protocolMenu->setCheckedIds({run.protocol.id, "isolated", "pooled"});
+    m_conditions->setCurrentIndex(RaceConditionsChoice::asScenario);
     m_clock->setCurrentIndex(0);
     m_seeds->setValue(1);
     gossip::RaceOptions same = options();
     same.seeds = {run.seed};
-    m_race->start(gossip::onClock(run, gossip::Clock::simulated), same);
+    m_race->start(gossip::withClock(run, gossip::Clock::simulated), same);
 }
 
 QString RacePage::command() const
@@ -304,7 +306,7 @@ QString RacePage::command() const
            seeds.join(QLatin1Char(','));
 }
 
-void RacePage::pickChanged()
+void RacePage::onOptionsChanged()
 {
     refreshControls();
     if (!m_race->isActive()) {
@@ -317,9 +319,9 @@ void RacePage::refreshControls()
     const bool racing = m_race->isActive();
     const bool trains = m_lab->document()->scenario().workload == gossip::Workload::training;
     const bool hadFocus = m_start->hasFocus() || m_cancel->hasFocus();
-    m_cancel->setEnabled(m_race->phase() != RaceLab::Phase::stopping ||
-                         hadFocus);  // a disabled button would pass the keyboard on
-    m_start->setEnabled(!racing && !m_lab->run()->isActive() && trains && !picked().empty());
+    // Disabling a focused button would move the focus.
+    m_cancel->setEnabled(m_race->phase() != RaceController::Phase::stopping || hadFocus);
+    m_start->setEnabled(!racing && !m_lab->run()->isActive() && trains && !selectedProtocols().empty());
     m_start->setVisible(!racing);
     m_cancel->setVisible(racing);
     if (hadFocus) {
@@ -328,14 +330,14 @@ void RacePage::refreshControls()
     for (QWidget* control : std::initializer_list<QWidget*>{m_protocols, m_conditions, m_clock, m_seeds, m_epochs}) {
         control->setEnabled(!racing);
     }
-    m_protocols->setText(tr("%n protocols", nullptr, int(picked().size())));
+    m_protocols->setText(tr("%n protocols", nullptr, int(selectedProtocols().size())));
     const bool shown = !m_race->lanes().empty();
-    for (QAction* action : {m_png, m_svg, m_pdf, m_copyPicture}) {
+    for (QAction* action : {m_png, m_svg, m_pdf, m_copyImage}) {
         action->setEnabled(shown);
     }
     m_csv->setEnabled(m_race->result() != nullptr);
     m_report->setVisible(!racing && m_race->result() != nullptr);
-    m_copy->setEnabled(hasRace() || !picked().empty());
+    m_copyCommand->setEnabled(hasRace() || !selectedProtocols().empty());
 }
 
 void RacePage::refresh()
@@ -350,33 +352,33 @@ void RacePage::refreshProgress()
     const bool racing = m_race->isActive();
     m_tabs->setTabEnabled(1, !m_race->lanes().empty());
     if (m_race->lanes().empty()) {
-        showRace();  // who would start
+        showRace();  // Show the selected protocols with empty bars.
     }
     m_progress->setVisible(racing);
-    m_left->setVisible(racing);
-    if (m_race->phase() == RaceLab::Phase::loading) {
-        return m_left->setText(tr("Reading the pictures"));
+    m_progressLabel->setVisible(racing);
+    if (m_race->phase() == RaceController::Phase::loading) {
+        return m_progressLabel->setText(tr("Reading the pictures"));
     }
-    const double share = raceShare(m_race->lanes());
+    const double share = raceFractionDone(m_race->lanes());
     m_progress->setValue(int(1000 * share));
-    if (m_race->phase() == RaceLab::Phase::stopping) {
-        m_left->setText(tr("The race is ending"));
+    if (m_race->phase() == RaceController::Phase::stopping) {
+        m_progressLabel->setText(tr("The race is ending"));
     } else if (share < 0.02) {
-        m_left->setText(tr("Under way"));
+        m_progressLabel->setText(tr("Under way"));
     } else {
-        m_left->setText(tr("about %1 left").arg(clockText(m_race->elapsedS() * (1.0 - share) / share)));
+        m_progressLabel->setText(tr("about %1 left").arg(clockText(m_race->elapsedS() * (1.0 - share) / share)));
     }
 }
 
 void RacePage::showRace()
 {
     const gossip::Scenario race = shownScenario();
-    const double goal = race.goalInForce();
+    const double goal = race.effectiveTargetAccuracy();
     const auto axis = RaceAxis(m_axes->checkedId());
-    m_bars->setGoal(goal, race.evaluation.metric);
+    m_bars->setTargetAccuracy(goal, race.evaluation.metric);
     m_curves->setMetric(race.evaluation.metric);
-    m_bars->setBars(
-        gossip::raceProgress(m_race->lanes().empty() ? picked() : m_race->options().protocols, m_race->lanes()));
+    m_bars->setBars(gossip::raceProgress(m_race->lanes().empty() ? selectedProtocols() : m_race->options().protocols,
+                                         m_race->lanes()));
     m_curves->setLines(axis, goal, raceLines(axis, m_race->lanes()));
     m_logarithmic->setChecked(m_curves->isLogarithmic());
 }
@@ -400,9 +402,9 @@ void RacePage::showVerdict()
                                   "a network."));
     } else {
         m_headline->setText(engineText(result->verdict.headline));
-        for (const auto* part :
-             {&result->verdict.reasons, &result->verdict.costs, &result->verdict.others, &result->verdict.notes}) {
-            for (const gossip::Message& sentence : *part) {
+        for (const auto* part : {&result->verdict.reasons, &result->verdict.tradeOffs, &result->verdict.otherWinners,
+                                 &result->verdict.notes}) {
+            for (const gossip::LocalizedText& sentence : *part) {
                 reasons << engineText(sentence);
             }
         }
@@ -412,7 +414,7 @@ void RacePage::showVerdict()
     const bool simulated = shownScenario().clock == gossip::Clock::simulated;
     const QString clock = simulated ? tr("Seconds are virtual time (simulation).")
                                     : tr("Seconds are this PC's real time, one protocol after the other.");
-    m_grey->setText(conditionsText() + QLatin1Char(' ') + clock);
+    m_conditionsNote->setText(conditionsText() + QLatin1Char(' ') + clock);
 }
 
 void RacePage::changeEvent(QEvent* event)
@@ -441,9 +443,9 @@ void RacePage::retranslate()
     m_png->setText(tr("Picture (PNG)…"));
     m_svg->setText(tr("Picture (SVG)…"));
     m_pdf->setText(tr("Picture (PDF)…"));
-    m_copyPicture->setText(tr("Copy as picture"));
+    m_copyImage->setText(tr("Copy as picture"));
     m_csv->setText(tr("Figures (CSV)…"));
-    m_copy->setText(tr("Copy as command"));
+    m_copyCommand->setText(tr("Copy as command"));
     m_tabs->setTabText(0, tr("Who is first"));
     m_tabs->setTabText(1, tr("Curves"));
     const QString axes[] = {tr("Over time"), tr("Over data sent"), tr("Over steps")};
@@ -452,7 +454,7 @@ void RacePage::retranslate()
     }
     m_logarithmic->setText(tr("Logarithmic"));
     m_protocolMenu->retranslate();
-    showHelp();
+    updateHelpTexts();
     refresh();
 }
 

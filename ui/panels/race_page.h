@@ -22,32 +22,33 @@ class QButtonGroup;
 
 namespace gossip::ui {
 
-class Lab;
+class Workspace;
 class RaceBars;
 
-/// 比較: several protocols under the same conditions, who is first and at what price, in one picture and one sentence.
+/// The race tab of the Compare page (比較). Runs several protocols under the same conditions and shows, in a chart and
+/// a summary, which one reaches the target accuracy first and at what cost.
 class RacePage : public QWidget {
     Q_OBJECT
 public:
-    explicit RacePage(Lab* lab, QWidget* parent = nullptr);
+    explicit RacePage(Workspace* lab, QWidget* parent = nullptr);
     ~RacePage() override;
 
-    [[nodiscard]] RaceLab& race() { return *m_race; }
-    [[nodiscard]] std::vector<std::string> picked() const { return m_protocolMenu->picked(); }
-    /// What would race now.
+    [[nodiscard]] RaceController& race() { return *m_race; }
+    [[nodiscard]] std::vector<std::string> selectedProtocols() const { return m_protocolMenu->checkedIds(); }
+    /// Returns the scenario that a race started now would use.
     [[nodiscard]] gossip::Scenario scenario() const;
     [[nodiscard]] gossip::Scenario shownScenario() const;
-    /// The line for a shell that runs the race that is shown; before the first, the one that would start.
+    /// Returns the shell command that repeats the displayed race or, before the first race, runs the one configured.
     [[nodiscard]] QString command() const;
-    bool savePng(const QString& path) const;  ///< the picture that is shown, as a slide
+    bool savePng(const QString& path) const;  ///< Exports the visible chart as a slide.
     bool saveSvg(const QString& path) const;
     bool savePdf(const QString& path) const;
-    bool saveCsv(const QString& path) const;  ///< figures over the seeds
+    bool saveCsv(const QString& path) const;  ///< Exports the metrics aggregated over the seeds.
 
 public Q_SLOTS:
     void start();
-    /// What a run was worth: the same once more, beside machines that learn alone and one that has all the data.
-    void compareWithAlone(const gossip::Scenario& run);
+    /// Races the scenario of a run against the two baselines, local-only and centralized training, with the same seed.
+    void compareWithBaselines(const gossip::Scenario& run);
 
 Q_SIGNALS:
     void failed(const QString& sentence);
@@ -57,7 +58,7 @@ protected:
 
 private:
     QWidget* makeControls();
-    QWidget* makeSentences();
+    QWidget* makeSummaryPanel();
     QWidget* makeCurves();
     void makeExports();
     void connectRace();
@@ -66,40 +67,41 @@ private:
     void refreshProgress();
     void showRace();
     void showVerdict();
-    void pickChanged();
+    void onOptionsChanged();
     void suggestEpochs();
-    [[nodiscard]] bool hasRace() const;  ///< one is shown, under way or over
+    [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
     [[nodiscard]] gossip::RaceOptions options() const;
-    void ask(const QString& filter, bool (RacePage::*save)(const QString&) const);
+    void askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const);
     [[nodiscard]] Slide slide() const;
     void retranslate();
-    void showHelp();
+    void updateHelpTexts();
     void makeReport();
     [[nodiscard]] QString conditionsText() const;
 
-    Lab* m_lab;
-    RaceLab* m_race;
+    Workspace* m_lab;
+    RaceController* m_race;
     QPushButton* m_protocols;
     ProtocolMenu* m_protocolMenu;
     QLabel* m_conditionsLabel;
-    QComboBox* m_conditions;  ///< usual, as the scenario
+    QComboBox* m_conditions;  ///< Standard conditions, or those of the scenario.
     QLabel* m_clockLabel;
-    QComboBox* m_clock;  ///< simulated, live
+    QComboBox* m_clock;  ///< Simulated or live.
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
     QLabel* m_epochsLabel;
     QDoubleSpinBox* m_epochs;
-    bool m_epochsAreOfRace = false;  ///< another scenario was chosen while it goes on
+    /// The scenario changed during a race; m_epochs is updated when the race ends.
+    bool m_epochsUpdatePending = false;
     QPushButton* m_start;
     QPushButton* m_cancel;
     QPushButton* m_export;
     QPushButton* m_report;
-    QAction *m_png, *m_svg, *m_pdf, *m_csv, *m_copy, *m_copyPicture;
+    QAction *m_png, *m_svg, *m_pdf, *m_csv, *m_copyCommand, *m_copyImage;
     QProgressBar* m_progress;
-    QLabel* m_left;
+    QLabel* m_progressLabel;
     QLabel* m_headline;
     QLabel* m_reasons;
-    QLabel* m_grey;
+    QLabel* m_conditionsNote;
     QTabWidget* m_tabs;
     RaceBars* m_bars;
     RaceCurves* m_curves;

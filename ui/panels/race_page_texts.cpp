@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the race page says about its controls and conditions, and what leaves it as a file.
+// The help texts, condition summary and exports of RacePage.
 #include "ui/panels/race_page.h"
 
 #include "ui/bridge/lab.h"
@@ -23,22 +23,26 @@ namespace gossip::ui {
 void RacePage::makeExports()
 {
     auto* menu = new QMenu(this);
-    m_png = menu->addAction(QString(), this, [this] { ask(QStringLiteral("PNG (*.png)"), &RacePage::savePng); });
-    m_svg = menu->addAction(QString(), this, [this] { ask(QStringLiteral("SVG (*.svg)"), &RacePage::saveSvg); });
-    m_pdf = menu->addAction(QString(), this, [this] { ask(QStringLiteral("PDF (*.pdf)"), &RacePage::savePdf); });
-    m_csv = menu->addAction(QString(), this, [this] { ask(QStringLiteral("CSV (*.csv)"), &RacePage::saveCsv); });
+    m_png =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PNG (*.png)"), &RacePage::savePng); });
+    m_svg =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("SVG (*.svg)"), &RacePage::saveSvg); });
+    m_pdf =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PDF (*.pdf)"), &RacePage::savePdf); });
+    m_csv =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("CSV (*.csv)"), &RacePage::saveCsv); });
     menu->addSeparator();
-    m_copyPicture =
-        menu->addAction(QString(), this, [this] { QGuiApplication::clipboard()->setImage(slide().picture()); });
-    m_copy = menu->addAction(QString(), this, [this] {
-        if (hasRace() || !m_lab->isHinderedBy(Lab::Obstacle::invalidEntry)) {
+    m_copyImage =
+        menu->addAction(QString(), this, [this] { QGuiApplication::clipboard()->setImage(slide().toImage()); });
+    m_copyCommand = menu->addAction(QString(), this, [this] {
+        if (hasRace() || !m_lab->checkBlocked(Workspace::Blocker::invalidEntry)) {
             QGuiApplication::clipboard()->setText(command());
         }
     });
     m_export->setMenu(menu);
 }
 
-void RacePage::ask(const QString& filter, bool (RacePage::*save)(const QString&) const)
+void RacePage::askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const)
 {
     const QString ending = filter.section(QLatin1Char('*'), 1).chopped(1);
     const QString path =
@@ -63,7 +67,7 @@ Slide RacePage::slide() const
     }
     const QString seedsText =
         seeds.isEmpty() ? QString() : u' ' + tr("Seeds: %1.").arg(seeds.join(tr(", ", "between conditions")));
-    return {m_headline->text(), m_grey->text() + seedsText,
+    return {m_headline->text(), m_conditionsNote->text() + seedsText,
             [this](QPainter& painter, const QSizeF& size) {
                 m_tabs->currentIndex() == 0 ? m_bars->draw(painter, size) : m_curves->draw(painter, size);
             },
@@ -89,13 +93,14 @@ bool RacePage::saveCsv(const QString& path) const
 {
     const gossip::RaceResult* result = m_race->result();
     return result != nullptr &&
-           writeFile(path, csvStart() + QByteArray::fromStdString(gossip::standingsCsv(result->standings)));
+           saveFileAtomically(path,
+                              csvByteOrderMark() + QByteArray::fromStdString(gossip::standingsCsv(result->standings)));
 }
 
 QString RacePage::conditionsText() const
 {
     const gossip::Scenario race = shownScenario();
-    QStringList parts{titleWithData(race), tr("%n workers", nullptr, race.workers.count)};
+    QStringList parts{titleWithDataNote(race), tr("%n workers", nullptr, race.workers.count)};
     if (!race.workers.speed.empty()) {
         const auto [slowest, fastest] = std::minmax_element(race.workers.speed.begin(), race.workers.speed.end());
         if (*slowest < *fastest) {
@@ -110,7 +115,7 @@ QString RacePage::conditionsText() const
     if (race.network.loss > 0.0) {
         parts << tr("%1 lost").arg(percentText(race.network.loss, 0));
     }
-    if (!race.measured.isEmpty()) {
+    if (!race.traces.isEmpty()) {
         parts << tr("but for what the scenario's tables say");
     }
     if (race.clock == gossip::Clock::simulated) {
@@ -119,7 +124,7 @@ QString RacePage::conditionsText() const
     return parts.join(tr(", ", "between conditions")) + tr(".", "after conditions");
 }
 
-void RacePage::showHelp()
+void RacePage::updateHelpTexts()
 {
     explainControl(
         m_start, m_start->text(),

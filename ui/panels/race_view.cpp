@@ -5,14 +5,14 @@
 
 namespace gossip::ui {
 
-std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::RaceLane>& lanes)
+std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::RaceRun>& lanes)
 {
     std::vector<RaceCurves::Line> lines;
-    for (const gossip::RaceLane& lane : lanes) {
+    for (const gossip::RaceRun& lane : lanes) {
         RaceCurves::Line line;
         line.protocol = lane.protocol;
-        line.named = std::none_of(lines.begin(), lines.end(),
-                                  [&](const RaceCurves::Line& other) { return other.protocol == lane.protocol; });
+        line.isLabeled = std::none_of(lines.begin(), lines.end(),
+                                      [&](const RaceCurves::Line& other) { return other.protocol == lane.protocol; });
         for (const gossip::RacePoint& point : lane.curve) {
             const double x = axis == RaceAxis::time      ? point.timeS
                              : axis == RaceAxis::traffic ? double(point.bytes)

@@ -7,9 +7,10 @@
 
 #include <vector>
 
-/// What the race page shows, from what the engine tells. Pure logic.
+/// Converts the engine's data into what RacePage displays. Contains no widgets.
 namespace gossip::ui {
 
-std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::RaceLane>& lanes);
+/// Returns one accuracy curve per lane. Only the first lane of each protocol is labeled.
+std::vector<RaceCurves::Line> raceLines(RaceAxis axis, const std::vector<gossip::RaceRun>& lanes);
 
 }  // namespace gossip::ui

@@ -29,20 +29,20 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr std::chrono::seconds kPatience{1};
-constexpr int kDialogWidth = 420;
+constexpr std::chrono::seconds kReportProgressDelay{1};
+constexpr int kReportDialogWidth = 420;
 
-/// None where nothing was learnt from pictures.
-gossip::Result<gossip::report::Pictures> picturesOf(const ReportSource& source)
+/// Collects the misclassified images for the report. The result is empty if the run did not train on images.
+gossip::Result<gossip::report::ImageGrid> loadMisclassifiedImages(const ReportSource& source)
 {
     gossip::DatasetPtr dataset = source.dataset;
     if (!dataset) {
-        const auto scenario = gossip::report::scenarioOf(source.folder);
+        const auto scenario = gossip::report::readReportScenario(source.folder);
         if (!scenario) {
             return scenario.error();
         }
         if (scenario->workload != gossip::Workload::training) {
-            return gossip::report::Pictures();
+            return gossip::report::ImageGrid();
         }
         const auto loaded = gossip::datasets::load(scenario->dataset);
         if (!loaded) {
@@ -50,25 +50,25 @@ gossip::Result<gossip::report::Pictures> picturesOf(const ReportSource& source)
         }
         dataset = *loaded;
     }
-    return gossip::report::wrongPictures(source.folder, *dataset);
+    return gossip::report::misclassifiedImages(source.folder, *dataset);
 }
 
-gossip::Result<void> write(const ReportSource& source, const std::string& path, const std::string& language,
-                           bool withPictures)
+gossip::Result<void> buildAndWriteReport(const ReportSource& source, const std::string& path,
+                                         const std::string& language, bool withImages)
 {
     gossip::report::Options options{.prices = source.prices,
                                     .line = source.line,
                                     .isSynthetic = gossip::datasets::isSynthetic,
-                                    .labelOf = gossip::datasets::labelOf,
-                                    .pictures = {}};
-    if (withPictures) {
-        auto pictures = picturesOf(source);
-        if (!pictures) {
-            return pictures.error();
+                                    .datasetLabel = gossip::datasets::labelOf,
+                                    .images = {}};
+    if (withImages) {
+        auto images = loadMisclassifiedImages(source);
+        if (!images) {
+            return images.error();
         }
-        options.pictures = std::move(*pictures);
+        options.images = std::move(*images);
     }
-    const auto document = gossip::report::documentOf(source.folder, options);
+    const auto document = gossip::report::buildReport(source.folder, options);
     return document ? writeReport(*document, path, language) : gossip::Result<void>(document.error());
 }
 
@@ -78,110 +78,112 @@ ReportDialog::ReportDialog(ReportSource source, QWidget* parent)
     : QDialog(parent),
       m_source(std::move(source)),
       m_language(new QComboBox(this)),
-      m_kind(new QComboBox(this)),
-      m_pictures(new QCheckBox(tr("With the pictures that the model gets wrong"), this)),
-      m_said(new QLabel(this)),
+      m_format(new QComboBox(this)),
+      m_includeImages(new QCheckBox(tr("With the pictures that the model gets wrong"), this)),
+      m_status(new QLabel(this)),
       m_progress(new QProgressBar(this)),
-      m_make(new QPushButton(tr("Make the report…"), this)),
-      m_open(new QPushButton(tr("Open"), this))
+      m_generateButton(new QPushButton(tr("Make the report…"), this)),
+      m_openButton(new QPushButton(tr("Open"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Report"));
-    setMinimumWidth(kDialogWidth);
+    setMinimumWidth(kReportDialogWidth);
     m_language->setObjectName(QStringLiteral("reportLanguage"));
-    m_kind->setObjectName(QStringLiteral("reportKind"));
-    m_pictures->setObjectName(QStringLiteral("reportPictures"));
-    m_make->setObjectName(QStringLiteral("reportMake"));
-    m_open->setObjectName(QStringLiteral("reportOpen"));
+    m_format->setObjectName(QStringLiteral("reportKind"));
+    m_includeImages->setObjectName(QStringLiteral("reportPictures"));
+    m_generateButton->setObjectName(QStringLiteral("reportMake"));
+    m_openButton->setObjectName(QStringLiteral("reportOpen"));
     m_language->addItem(QStringLiteral("日本語"), QStringLiteral("ja"));
     m_language->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_language->setCurrentIndex(QLocale().language() == QLocale::Japanese ? 0 : 1);
-    m_kind->addItem(tr("PDF, to print and hand on"), QStringLiteral("pdf"));
-    m_kind->addItem(tr("Web page, to read on screen"), QStringLiteral("html"));
-    auto* leaving = new QLabel(tr("They leave this PC with the file."), this);
-    setRole(leaving, "muted");
-    leaving->hide();
-    connect(m_pictures, &QCheckBox::toggled, leaving, &QLabel::setVisible);
+    m_format->addItem(tr("PDF, to print and hand on"), QStringLiteral("pdf"));
+    m_format->addItem(tr("Web page, to read on screen"), QStringLiteral("html"));
+    auto* privacyNote = new QLabel(tr("They leave this PC with the file."), this);
+    setRole(privacyNote, "muted");
+    privacyNote->hide();
+    connect(m_includeImages, &QCheckBox::toggled, privacyNote, &QLabel::setVisible);
     m_progress->setRange(0, 0);
     m_progress->setTextVisible(false);
-    m_said->setWordWrap(true);
-    m_said->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    setRole(m_make, "primary");
+    m_status->setWordWrap(true);
+    m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    setRole(m_generateButton, "primary");
 
     auto* form = new QFormLayout;
     form->addRow(tr("Language"), m_language);
-    form->addRow(tr("Kind"), m_kind);
-    form->addRow(QString(), m_pictures);
-    form->addRow(QString(), leaving);
+    form->addRow(tr("Kind"), m_format);
+    form->addRow(QString(), m_includeImages);
+    form->addRow(QString(), privacyNote);
     auto* buttons = new QDialogButtonBox(this);
-    buttons->addButton(m_make, QDialogButtonBox::ActionRole);
-    buttons->addButton(m_open, QDialogButtonBox::ActionRole);
+    buttons->addButton(m_generateButton, QDialogButtonBox::ActionRole);
+    buttons->addButton(m_openButton, QDialogButtonBox::ActionRole);
     buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 20, 24, 16);
     column->setSpacing(12);
     column->addLayout(form);
     column->addWidget(m_progress);
-    column->addWidget(m_said);
+    column->addWidget(m_status);
     column->addWidget(buttons);
 
-    m_patience.setSingleShot(true);
-    m_patience.setInterval(kPatience);
-    connect(&m_patience, &QTimer::timeout, this, [this] { m_progress->setVisible(m_job.isBusy()); });
+    m_progressDelay.setSingleShot(true);
+    m_progressDelay.setInterval(kReportProgressDelay);
+    connect(&m_progressDelay, &QTimer::timeout, this, [this] { m_progress->setVisible(m_job.isBusy()); });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(m_make, &QPushButton::clicked, this, &ReportDialog::ask);
-    connect(m_open, &QPushButton::clicked, this, [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_written)); });
+    connect(m_generateButton, &QPushButton::clicked, this, &ReportDialog::askForPathAndGenerate);
+    connect(m_openButton, &QPushButton::clicked, this,
+            [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(m_writtenPath)); });
     connect(&m_job, &BackgroundJob::busyChanged, this, &ReportDialog::refresh);
     refresh();
 }
 
 void ReportDialog::refresh()
 {
-    m_make->setEnabled(!m_job.isBusy());
-    m_open->setVisible(!m_written.isEmpty() && !m_job.isBusy());
+    m_generateButton->setEnabled(!m_job.isBusy());
+    m_openButton->setVisible(!m_writtenPath.isEmpty() && !m_job.isBusy());
     m_progress->setVisible(false);
-    m_said->setVisible(!m_said->text().isEmpty());
+    m_status->setVisible(!m_status->text().isEmpty());
 }
 
-QString ReportDialog::said() const
+QString ReportDialog::statusText() const
 {
-    return m_said->text();
+    return m_status->text();
 }
 
-void ReportDialog::say(const QString& sentence, bool wentWell)
+void ReportDialog::showStatus(const QString& text, bool succeeded)
 {
-    m_said->setText(sentence);
-    setRole(m_said, wentWell ? QStringLiteral("muted") : QStringLiteral("error"));
+    m_status->setText(text);
+    setRole(m_status, succeeded ? QStringLiteral("muted") : QStringLiteral("error"));
     refresh();
 }
 
-void ReportDialog::ask()
+void ReportDialog::askForPathAndGenerate()
 {
-    const QString ending = m_kind->currentData().toString();
+    const QString extension = m_format->currentData().toString();
     const QString name = QFileInfo(QString::fromStdString(m_source.folder)).fileName();
-    const QString filter = ending == QLatin1String("pdf") ? tr("PDF (*.pdf)") : tr("Web page (*.html)");
+    const QString filter = extension == QLatin1String("pdf") ? tr("PDF (*.pdf)") : tr("Web page (*.html)");
     const QString path =
-        askWhereToSave(this, tr("Make the report"), QDir::home().filePath(name + QLatin1Char('.') + ending), filter);
+        askWhereToSave(this, tr("Make the report"), QDir::home().filePath(name + QLatin1Char('.') + extension), filter);
     if (!path.isEmpty()) {
-        make(path);
+        generate(path);
     }
 }
 
-void ReportDialog::make(const QString& path)
+void ReportDialog::generate(const QString& path)
 {
     const std::string language = m_language->currentData().toString().toStdString();
-    const bool withPictures = m_pictures->isChecked();
-    m_written.clear();
-    m_said->clear();
-    m_patience.start();
-    m_job.start([this, source = m_source, path, language, withPictures]() -> BackgroundJob::Outcome {
-        const gossip::Result<void> written = write(source, path.toStdString(), language, withPictures);
+    const bool withImages = m_includeImages->isChecked();
+    m_writtenPath.clear();
+    m_status->clear();
+    m_progressDelay.start();
+    m_job.start([this, source = m_source, path, language, withImages]() -> BackgroundJob::Completion {
+        const gossip::Result<void> written = buildAndWriteReport(source, path.toStdString(), language, withImages);
         return [this, written, path] {
-            m_written = written ? path : QString();
-            say(written ? tr("The report is in %1.").arg(QDir::toNativeSeparators(path)) : engineText(written.error()),
-                bool(written));
+            m_writtenPath = written ? path : QString();
+            showStatus(written ? tr("The report is in %1.").arg(QDir::toNativeSeparators(path))
+                               : engineText(written.error()),
+                       bool(written));
             if (written) {
-                m_open->setFocus();
+                m_openButton->setFocus();
             }
         };
     });

@@ -20,41 +20,43 @@ class QPushButton;
 
 namespace gossip::ui {
 
-/// What a report is to be made of.
+/// The inputs of a report.
 struct ReportSource {
-    std::string folder;          ///< of a run, a race or a sweep
-    gossip::Prices prices;       ///< that a person has set
-    gossip::LineTerms line;      ///< the same, of an inspection
-    gossip::DatasetPtr dataset;  ///< null: read again when pictures are wanted
+    std::string folder;                  ///< The output folder of a run, race or sweep.
+    gossip::Prices prices;               ///< Prices entered by the user.
+    gossip::ProductionAssumptions line;  ///< Inspection line parameters entered by the user.
+    gossip::DatasetPtr dataset;          ///< If null, the dataset is loaded again when the report includes images.
 };
 
-/// Asks in which language and with what, writes the report, and opens it.
+/// A dialog that asks for the report's language, format and content, writes the report in the background, and offers to
+/// open it.
 class ReportDialog : public QDialog {
     Q_OBJECT
 public:
     ReportDialog(ReportSource source, QWidget* parent);
 
-    /// \param path  ends in .pdf or .html
-    void make(const QString& path);
-    [[nodiscard]] QString said() const;  ///< how it went
+    /// Starts writing the report.
+    /// \param path  The output file; must end in .pdf or .html.
+    void generate(const QString& path);
+    [[nodiscard]] QString statusText() const;  ///< The success or error message of the last attempt.
     [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
 
 private:
-    void ask();
+    void askForPathAndGenerate();
     void refresh();
-    void say(const QString& sentence, bool wentWell);
+    void showStatus(const QString& text, bool succeeded);
 
     ReportSource m_source;
-    QString m_written;
+    QString m_writtenPath;
     QComboBox* m_language;
-    QComboBox* m_kind;
-    QCheckBox* m_pictures;
-    QLabel* m_said;
+    QComboBox* m_format;
+    QCheckBox* m_includeImages;
+    QLabel* m_status;
     QProgressBar* m_progress;
-    QPushButton* m_make;
-    QPushButton* m_open;
-    QTimer m_patience;    ///< what is done at once needs no progress
-    BackgroundJob m_job;  // last: its work ends before what it reports to
+    QPushButton* m_generateButton;
+    QPushButton* m_openButton;
+    QTimer m_progressDelay;  ///< Delays the progress bar, so that it does not flash for quick reports.
+    BackgroundJob m_job;     // Declared last, so that its task ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

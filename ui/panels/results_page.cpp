@@ -41,13 +41,13 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kShowEveryMs = 250;
-constexpr std::size_t kMistakes = 3;
-constexpr Px kRowHeight(20);
-constexpr Px kWidest(1800);    // in a larger window what belongs together would stand far apart
-constexpr int kMostRows = 16;  // that a table shows without bars of its own
+constexpr int kMetricsRefreshMs = 250;
+constexpr std::size_t kListedConfusions = 3;
+constexpr Px kResultRowHeight(20);
+constexpr Px kMaxResultsWidth(1800);  // On a wider page, related items would be too far apart.
+constexpr int kMaxRowsWithoutScrolling = 16;
 
-QTableView* table(QWidget* parent, QAbstractItemModel* model)
+QTableView* makeResultTable(QWidget* parent, QAbstractItemModel* model)
 {
     auto* made = new QTableView(parent);
     made->setModel(model);
@@ -59,8 +59,8 @@ QTableView* table(QWidget* parent, QAbstractItemModel* model)
     return made;
 }
 
-/// \param couldExist  somebody could have formed it
-QString meanModelText(bool couldExist)
+/// Returns the caption for the averaged model, which is marked as hypothetical if the workers could not have formed it.
+QString averagedModelCaption(bool couldExist)
 {
     return couldExist ? ResultsPage::tr("Mean model") : ResultsPage::tr("If all were collected");
 }
@@ -75,32 +75,32 @@ ResultsPage::ResultsPage(RunHistory* history, ScenarioDocument* document, QWidge
       m_confusion(new ConfusionModel(this)),
       m_tabs(new QTabWidget(this)),
       m_inspection(new InspectionPanel(m_run, document, m_tabs)),
-      m_sureMistakes(new MistakesPanel(m_run, document, m_tabs))
+      m_confidentMistakes(new MistakesPanel(m_run, document, m_tabs))
 {
     setObjectName(QStringLiteral("page"));
     m_stack = new QStackedWidget(this);
-    m_stack->addWidget(makeEmpty());
-    m_stack->addWidget(makeFull());
+    m_stack->addWidget(makeEmptyPage());
+    m_stack->addWidget(makeContentPage());
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(8, 8, 8, 8);
     auto* failure = new FailurePanel(m_run, this);
-    connect(failure, &FailurePanel::remedyWanted, this, &ResultsPage::remedyWanted);
+    connect(failure, &FailurePanel::remedyRequested, this, &ResultsPage::remedyRequested);
     column->addWidget(failure);
     column->addWidget(m_stack, 1);
     column->addStretch();
     connectRun();
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ResultsPage::dress);
-    dress();
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ResultsPage::updateSizes);
+    updateSizes();
     retranslate();
     if (m_run->hasRun()) {
-        begin();
+        onRunStarted();
     }
 }
 
-QWidget* ResultsPage::makeEmpty()
+QWidget* ResultsPage::makeEmptyPage()
 {
     auto* page = new QWidget(this);
-    m_emptyText = label(QStringLiteral("muted"), page);
+    m_emptyText = makeRoleLabel(QStringLiteral("muted"), page);
     m_emptyText->setAlignment(Qt::AlignCenter);
     m_emptyStart = new QPushButton(page);
     m_emptyStart->setObjectName(QStringLiteral("startFromResults"));
@@ -115,16 +115,16 @@ QWidget* ResultsPage::makeEmpty()
     return page;
 }
 
-QWidget* ResultsPage::makeFull()
+QWidget* ResultsPage::makeContentPage()
 {
     auto* page = new QWidget(this);
-    m_conditions = label(QStringLiteral("muted"), page);
+    m_conditions = makeRoleLabel(QStringLiteral("muted"), page);
     m_conditions->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_island = label(QStringLiteral("warning"), page);
+    m_partitionWarning = makeRoleLabel(QStringLiteral("warning"), page);
     makeTabs();
-    auto* frame = panel(page);
+    auto* frame = makePanel(page);
     m_exports = new ExportPanel(m_run, frame);
-    m_exports->setRule([this] { return m_inspection->rule(); });
+    m_exports->setRuleProvider([this] { return m_inspection->rule(); });
     auto* framed = new QVBoxLayout(frame);
     framed->setContentsMargins(12, 8, 12, 8);
     framed->addWidget(m_exports);
@@ -132,42 +132,42 @@ QWidget* ResultsPage::makeFull()
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
-    column->addWidget(makeFigures());
+    column->addWidget(makeMetricCards());
     m_report = new QPushButton(page);
     m_report->setObjectName(QStringLiteral("makeReport"));
     connect(m_report, &QPushButton::clicked, this, &ResultsPage::makeReport);
     m_compare = new QPushButton(page);
     m_compare->setObjectName(QStringLiteral("compareWithRuns"));
-    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT otherRunsWanted(m_run->folder()); });
+    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT folderComparisonRequested(m_run->folder()); });
     auto* about = new QHBoxLayout;
     about->addWidget(m_conditions, 1);
     about->addWidget(m_compare, 0, Qt::AlignTop);
     about->addWidget(m_report, 0, Qt::AlignTop);
     column->addLayout(about);
-    column->addWidget(m_island);
-    m_plants = new PlantsPanel(m_run, page);
-    connect(m_plants, &PlantsPanel::comparisonWanted, this, &ResultsPage::comparisonWanted);
-    column->addWidget(m_plants);
+    column->addWidget(m_partitionWarning);
+    m_siteScores = new SiteScoresPanel(m_run, page);
+    connect(m_siteScores, &SiteScoresPanel::comparisonRequested, this, &ResultsPage::comparisonRequested);
+    column->addWidget(m_siteScores);
     column->addWidget(m_tabs, 1);
     column->addStretch();
-    m_business = new BusinessPanel(m_run, page);
-    column->addWidget(m_business);
-    connect(m_inspection, &InspectionPanel::lineChanged, m_business, [this] {
-        m_business->setLine(m_inspection->line(), m_inspection->terms());
+    m_costs = new CostPanel(m_run, page);
+    column->addWidget(m_costs);
+    connect(m_inspection, &InspectionPanel::outcomeChanged, m_costs, [this] {
+        m_costs->setInspectionOutcome(m_inspection->lineOutcome(), m_inspection->terms());
         showConfusionNote();
     });
     column->addWidget(frame);
     return page;
 }
 
-QWidget* ResultsPage::makeFigures()
+QWidget* ResultsPage::makeMetricCards()
 {
     auto* box = new QWidget(this);
     auto* row = new QHBoxLayout(box);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);
-    for (FigureCard*& card : m_cards) {
-        card = new FigureCard(box);
+    for (MetricCard*& card : m_cards) {
+        card = new MetricCard(box);
         row->addWidget(card, 1);
     }
     return box;
@@ -184,17 +184,18 @@ void ResultsPage::makeTabs()
     tables->addWidget(makeConfusions(), 12);
     m_tabs->addTab(classes, QString());
     m_tabs->addTab(m_inspection, QString());
-    m_tabs->addTab(m_sureMistakes, QString());
-    auto* trying = new TryPanel(
+    m_tabs->addTab(m_confidentMistakes, QString());
+    auto* predictionPanel = new PredictionPanel(
         m_run, [this] { return m_inspection->rule(); }, m_tabs);
-    m_tabs->addTab(trying, QString());
-    connect(m_sureMistakes, &MistakesPanel::whyWanted, trying, [this, trying](std::size_t picture) {
-        m_tabs->setCurrentWidget(trying);
-        trying->tryOnTestPicture(picture, m_evaluatedWorker);
-    });
-    connect(m_tabs, &QTabWidget::tabBarClicked, this, [this] { m_leadsOn = false; });
-    connect(m_inspection, &InspectionPanel::counted, this, [this] {
-        if (m_inspection->inspection() && std::exchange(m_leadsOn, false)) {
+    m_tabs->addTab(predictionPanel, QString());
+    connect(m_confidentMistakes, &MistakesPanel::explanationRequested, predictionPanel,
+            [this, predictionPanel](std::size_t image) {
+                m_tabs->setCurrentWidget(predictionPanel);
+                predictionPanel->predictTestImage(image, m_evaluatedWorker);
+            });
+    connect(m_tabs, &QTabWidget::tabBarClicked, this, [this] { m_autoOpenInspection = false; });
+    connect(m_inspection, &InspectionPanel::inspectionChanged, this, [this] {
+        if (m_inspection->inspection() && std::exchange(m_autoOpenInspection, false)) {
             m_tabs->setCurrentWidget(m_inspection);
         }
     });
@@ -202,9 +203,9 @@ void ResultsPage::makeTabs()
 
 QFrame* ResultsPage::makeScores()
 {
-    QFrame* frame = panel(this);
-    m_scoresTitle = label(QStringLiteral("title"), frame);
-    m_scoreTable = table(frame, m_scores);
+    QFrame* frame = makePanel(this);
+    m_scoresTitle = makeRoleLabel(QStringLiteral("title"), frame);
+    m_scoreTable = makeResultTable(frame, m_scores);
     m_scoreTable->setObjectName(QStringLiteral("scoreTable"));
     m_scoreTable->verticalHeader()->hide();
     m_scoreTable->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
@@ -212,12 +213,12 @@ QFrame* ResultsPage::makeScores()
     m_scoreTable->horizontalHeader()->setHighlightSections(false);
     m_scoreTable->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     m_scoreTable->horizontalHeader()->setSectionResizeMode(ClassScoreModel::Name, QHeaderView::Stretch);
-    m_mistakesTitle = label(QStringLiteral("title"), frame);
-    m_mistakes = label(QString(), frame);
+    m_mistakesTitle = makeRoleLabel(QStringLiteral("title"), frame);
+    m_mistakes = makeRoleLabel(QString(), frame);
     m_mistakes->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_comparison = label(QString(), frame);
+    m_comparison = makeRoleLabel(QString(), frame);
     m_comparison->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_scoresEmpty = label(QStringLiteral("muted"), frame);
+    m_scoresEmpty = makeRoleLabel(QStringLiteral("muted"), frame);
     m_scoresEmpty->setAlignment(Qt::AlignCenter);
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(12, 8, 12, 8);
@@ -232,17 +233,17 @@ QFrame* ResultsPage::makeScores()
 
 QFrame* ResultsPage::makeConfusions()
 {
-    QFrame* frame = panel(this);
-    m_confusionTitle = label(QStringLiteral("title"), frame);
-    m_confusionNote = label(QStringLiteral("muted"), frame);
-    m_confusionEmpty = label(QStringLiteral("muted"), frame);
+    QFrame* frame = makePanel(this);
+    m_confusionTitle = makeRoleLabel(QStringLiteral("title"), frame);
+    m_confusionNote = makeRoleLabel(QStringLiteral("muted"), frame);
+    m_confusionEmpty = makeRoleLabel(QStringLiteral("muted"), frame);
     m_confusionEmpty->setAlignment(Qt::AlignCenter);
-    m_confusionTable = table(frame, m_confusion);
+    m_confusionTable = makeResultTable(frame, m_confusion);
     m_confusionTable->setObjectName(QStringLiteral("confusionTable"));
     m_confusionTable->setHorizontalHeader(new RotatedHeader(m_confusionTable));
     m_confusionTable->setSelectionMode(QAbstractItemView::NoSelection);
     for (QHeaderView* header : {m_confusionTable->horizontalHeader(), m_confusionTable->verticalHeader()}) {
-        header->setMinimumSectionSize(kRowHeight.whole());
+        header->setMinimumSectionSize(kResultRowHeight.rounded());
         header->setSectionResizeMode(QHeaderView::Stretch);
     }
     auto* column = new QVBoxLayout(frame);
@@ -256,30 +257,30 @@ QFrame* ResultsPage::makeConfusions()
 
 void ResultsPage::connectRun()
 {
-    connect(m_run, &RunSession::started, this, &ResultsPage::begin);
-    connect(m_history, &RunHistory::grew, this, [this] {
+    connect(m_run, &RunSession::started, this, &ResultsPage::onRunStarted);
+    connect(m_history, &RunHistory::updateAdded, this, [this] {
         m_facts = m_history->newestFacts();
-        if (isVisible() && m_shown.hasExpired(kShowEveryMs)) {
-            showFigures();
+        if (isVisible() && m_sinceRefresh.hasExpired(kMetricsRefreshMs)) {
+            showMetrics();
         }
     });
-    connect(m_run, &RunSession::ended, this, &ResultsPage::finish);
+    connect(m_run, &RunSession::ended, this, &ResultsPage::onRunEnded);
     connect(m_run, &RunSession::phaseChanged, m_exports, &ExportPanel::refresh);
-    connect(m_run, &RunSession::phaseChanged, this, &ResultsPage::showFigures);
+    connect(m_run, &RunSession::phaseChanged, this, &ResultsPage::showMetrics);
     connect(m_run, &RunSession::failureChanged, this, &ResultsPage::showFailure);
     connect(m_exports, &ExportPanel::evaluated, this, [this](const gossip::Evaluation& evaluation, int worker) {
-        showEvaluation(evaluation, worker, m_facts.parts.size() <= 1);
+        showEvaluation(evaluation, worker, m_facts.components.size() <= 1);
     });
 }
 
-/// A model that diverged has no figures that mean anything, and a run that never began has none.
+/// Hides the results if the run never started or its model diverged, because there are no meaningful metrics then.
 void ResultsPage::showFailure()
 {
     const std::optional<RunFailure>& failure = m_run->failure();
     m_stack->setVisible(!failure || (m_run->hasRun() && failure->kind != gossip::FailureKind::diverged));
 }
 
-void ResultsPage::begin()
+void ResultsPage::onRunStarted()
 {
     m_facts = m_history->newestFacts();
     m_evaluation = {};
@@ -287,86 +288,88 @@ void ResultsPage::begin()
     m_scores->setScores({});
     m_confusion->setConfusion({}, {});
     m_inspection->clear();
-    m_sureMistakes->setAnswers({}, nullptr);
-    m_plants->setAnswers({});
-    m_leadsOn = true;
+    m_confidentMistakes->setEvaluation({}, nullptr);
+    m_siteScores->setEvaluation({});
+    m_autoOpenInspection = true;
     m_tabs->setVisible(m_run->scenario().workload == gossip::Workload::training);
     m_exports->refresh();
     m_stack->setCurrentIndex(1);
-    showFigures();
+    showMetrics();
     showMistakes();
     if (m_run->summary() != nullptr) {
-        finish();
+        onRunEnded();
     }
 }
 
-void ResultsPage::finish()
+void ResultsPage::onRunEnded()
 {
     if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluation) {
-        showEvaluation(*summary->evaluation, -1, m_facts.meanCouldExist);
+        showEvaluation(*summary->evaluation, -1, m_facts.averagedModelAttainable);
     }
     m_exports->refresh();
-    showFigures();
+    showMetrics();
 }
 
-void ResultsPage::showFigures()
+void ResultsPage::showMetrics()
 {
-    m_shown.start();
+    m_sinceRefresh.start();
     if (!m_run->hasRun()) {
         return;
     }
     const gossip::Scenario& scenario = m_run->scenario();
     if (scenario.workload == gossip::Workload::training) {
-        showTraining(scenario);
+        showTrainingMetrics(scenario);
     } else {
-        showNumbers();
+        showConsensusMetrics();
     }
-    m_cards[3]->display(tr("Data sent"), dataText(m_facts.bytesSent),
+    m_cards[3]->display(tr("Data sent"), byteCountText(m_facts.bytesSent),
                         tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
-    m_island->setText(
+    m_partitionWarning->setText(
         m_run->isActive()
             ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
                  "its accuracy is that of all workers collected in one place.")
             : tr("At the end not all workers could reach each other. Nobody could have formed the mean model: "
                  "its accuracy is that of all workers collected in one place."));
-    const bool isApart = m_run->isActive() ? m_facts.parts.size() > 1 : !m_facts.meanCouldExist;
-    m_island->setVisible(isApart && scenario.workload == gossip::Workload::training);
+    const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
+    m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
     showConditions();
 }
 
-/// With the balanced accuracy where classes are so uneven that it is another.
+/// Returns the note below the accuracy. It includes the balanced accuracy if class imbalance makes that differ.
 QString ResultsPage::accuracyNote() const
 {
-    const QString balanced = percentText(m_facts.meanBalanced);
-    return !m_facts.meanBalanced || balanced == percentText(m_facts.accuracy)
+    const QString balanced = percentText(m_facts.averagedBalancedAccuracy);
+    return !m_facts.averagedBalancedAccuracy || balanced == percentText(m_facts.accuracy)
                ? tr("of the tests\nare right")
                : tr("of the tests;\nbalanced %1").arg(balanced);
 }
 
-void ResultsPage::showTraining(const gossip::Scenario& scenario)
+void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
 {
     const gossip::Summary* summary = m_run->summary();
-    m_cards[0]->displayAccuracy(meanModelText(m_facts.meanCouldExist), m_facts.pictures.outputModel,
-                                percentText(m_facts.accuracy), accuracyNote(), m_facts.meanCouldExist);
-    const auto reached = summary != nullptr ? summary->timeToTargetS : m_facts.goalReachedS;
-    const double goal = summary != nullptr && summary->target > 0.0 ? summary->target : scenario.goalInForce();
+    m_cards[0]->displayAccuracy(averagedModelCaption(m_facts.averagedModelAttainable),
+                                m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), accuracyNote(),
+                                m_facts.averagedModelAttainable);
+    const auto reached = summary != nullptr ? summary->timeToTargetS : m_facts.targetReachedS;
+    const double goal =
+        summary != nullptr && summary->target > 0.0 ? summary->target : scenario.effectiveTargetAccuracy();
     const QString note = summary != nullptr && summary->bytesToTarget && reached
-                             ? tr("after %1 sent").arg(dataText(*summary->bytesToTarget))
+                             ? tr("after %1 sent").arg(byteCountText(*summary->bytesToTarget))
                              : QString();
-    m_cards[1]->display(goal > 0.0 ? tr("Time to %1").arg(goalText(goal, scenario.evaluation.metric))
+    m_cards[1]->display(goal > 0.0 ? tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric))
                                    : tr("No goal is set"),
                         reached                            ? tr("%1 s").arg(QLocale().toString(*reached, 'f', 1))
                         : summary != nullptr && goal > 0.0 ? tr("not reached")
                                                            : QStringLiteral("–"),
                         note);
-    m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.pictures.singleWorkers,
-                                percentText(m_facts.workersMean),
-                                tr("mean\nlowest %1").arg(percentText(m_facts.workersMin)));
+    m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.testImageCounts.localModels,
+                                percentText(m_facts.workerAccuracyMean),
+                                tr("mean\nlowest %1").arg(percentText(m_facts.workerAccuracyMin)));
 }
 
-void ResultsPage::showNumbers()
+void ResultsPage::showConsensusMetrics()
 {
-    m_cards[0]->display(tr("Model spread"), numberText(m_facts.distance), tr("consensus distance"));
+    m_cards[0]->display(tr("Model spread"), numberText(m_facts.consensusDistance), tr("consensus distance"));
     m_cards[1]->display(tr("Relative spread"), numberText(m_facts.relativeDistance), tr("part of the mean's length"));
     m_cards[2]->display(tr("Steps"), QLocale().toString(qulonglong(m_facts.steps)), tr("of all workers"));
 }
@@ -376,9 +379,9 @@ void ResultsPage::showConditions()
     const gossip::Scenario& scenario = m_run->scenario();
     const gossip::Summary* summary = m_run->summary();
     QStringList parts = conditionsOf(scenario);
-    parts << timeText(m_facts.timeS) << outcomeText(summary != nullptr ? summary->outcome : m_facts.state);
-    const bool isSaid = m_run->failure() || summary == nullptr || summary->outcome == gossip::RunState::stopped;
-    if (!isSaid && !summary->reason.text.empty()) {
+    parts << timeText(m_facts.timeS) << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
+    const bool omitReason = m_run->failure() || summary == nullptr || summary->outcome == gossip::RunState::stopped;
+    if (!omitReason && !summary->reason.text.empty()) {
         parts << engineText(summary->reason);
     }
     if (const auto note =
@@ -397,7 +400,7 @@ void ResultsPage::showConditions()
 void ResultsPage::makeReport()
 {
     auto* dialog = new ReportDialog({.folder = QDir::toNativeSeparators(m_run->folder()).toStdString(),
-                                     .prices = m_business->prices(),
+                                     .prices = m_costs->prices(),
                                      .line = m_inspection->terms(),
                                      .dataset = m_run->dataset()},
                                     this);
@@ -408,66 +411,69 @@ void ResultsPage::showEvaluation(const gossip::Evaluation& evaluation, int worke
 {
     m_evaluation = evaluation;
     m_evaluatedWorker = worker;
-    m_evaluatedCould = couldExist;
+    m_evaluatedModelCouldExist = couldExist;
     std::vector<std::string> names;
     if (const auto dataset = m_run->dataset()) {
         names = dataset->classNames;
-    } else if (m_run->summary() != nullptr) {  // of an opened folder: the figures are there, the pictures are not
+    } else if (m_run->summary() != nullptr) {  // An opened run folder has the metrics but not the dataset.
         for (const gossip::ClassScore& score : m_run->summary()->classes) {
             names.push_back(score.name);
         }
     }
     m_scores->setScores(gossip::classScores(evaluation.confusion, names));
     m_confusion->setConfusion(evaluation.confusion, names);
-    m_inspection->setAnswers(evaluation, worker);
-    m_sureMistakes->setAnswers(evaluation, m_run->dataset());
-    dress();
+    m_inspection->setEvaluation(evaluation, worker);
+    m_confidentMistakes->setEvaluation(evaluation, m_run->dataset());
+    updateSizes();
     showMistakes();
-    m_plants->setAnswers(evaluation);
+    m_siteScores->setEvaluation(evaluation);
 }
 
-/// Of a single worker's model with the mean model, on the same pictures; empty where there is nothing to compare.
-QString ResultsPage::comparison() const
+/// Compares the evaluated worker's model with the averaged model on the same test images. Returns an empty string if
+/// there is nothing to compare.
+QString ResultsPage::comparisonText() const
 {
     const gossip::Summary* summary = m_run->summary();
     if (m_evaluatedWorker < 0 || summary == nullptr || !summary->evaluation || m_run->dataset() == nullptr) {
         return {};
     }
-    const gossip::PairedModels models =
-        gossip::pairedModels(*summary->evaluation, m_evaluation, m_run->dataset()->test);
-    return engineText(gossip::sentenceOf(models, meanModelText(m_facts.meanCouldExist).toStdString(),
-                                         workerText(m_run->scenario(), m_evaluatedWorker).toStdString()));
+    const gossip::McNemarResult models =
+        gossip::mcNemarTest(*summary->evaluation, m_evaluation, m_run->dataset()->test);
+    return engineText(gossip::describeMcNemarResult(models,
+                                                    averagedModelCaption(m_facts.averagedModelAttainable).toStdString(),
+                                                    workerText(m_run->scenario(), m_evaluatedWorker).toStdString()));
 }
 
-/// Sizes that follow the text's.
-void ResultsPage::dress()
+/// Updates the sizes that depend on the text size.
+void ResultsPage::updateSizes()
 {
-    m_stack->setMaximumWidth(kWidest.whole());
+    m_stack->setMaximumWidth(kMaxResultsWidth.rounded());
     for (QTableView* shown : {m_scoreTable, m_confusionTable}) {
-        const int rows = std::min(shown->model()->rowCount(), kMostRows);
-        shown->verticalHeader()->setMinimumSectionSize(kRowHeight.whole());
-        shown->verticalHeader()->setDefaultSectionSize(kRowHeight.whole());
-        shown->setMinimumHeight(shown->horizontalHeader()->sizeHint().height() + rows * kRowHeight.whole() + 2);
+        const int rows = std::min(shown->model()->rowCount(), kMaxRowsWithoutScrolling);
+        shown->verticalHeader()->setMinimumSectionSize(kResultRowHeight.rounded());
+        shown->verticalHeader()->setDefaultSectionSize(kResultRowHeight.rounded());
+        shown->setMinimumHeight(shown->horizontalHeader()->sizeHint().height() + rows * kResultRowHeight.rounded() + 2);
     }
 }
 
-QString ResultsPage::evaluatedModel() const
+QString ResultsPage::evaluatedModelName() const
 {
-    return m_evaluatedWorker < 0 ? meanModelText(m_evaluatedCould) : workerText(m_run->scenario(), m_evaluatedWorker);
+    return m_evaluatedWorker < 0 ? averagedModelCaption(m_evaluatedModelCouldExist)
+                                 : workerText(m_run->scenario(), m_evaluatedWorker);
 }
 
 void ResultsPage::showMistakes()
 {
     const bool known = !m_evaluation.confusion.empty();
-    const QString model = evaluatedModel();
-    m_plants->setModelName(model);
-    const int pictures = int(picturesIn(m_evaluation.confusion));
+    const QString model = evaluatedModelName();
+    m_siteScores->setModelName(model);
+    const int images = int(totalImageCount(m_evaluation.confusion));
     const QString about =
-        known ? picturesText(tr("%1, %2 right").arg(model, percentText(m_evaluation.accuracy)), pictures) : QString();
+        known ? withTestCount(tr("%1, %2 right").arg(model, percentText(m_evaluation.accuracy)), images) : QString();
     m_scoresTitle->setText(known ? tr("Class by class (%1)").arg(about) : tr("Class by class"));
     m_confusionTitle->setText(tr("What it is taken for (confusion matrix)"));
     showConfusionNote();
-    const bool ofFolder = m_run->hasRun() && m_run->live() == nullptr;
+    const bool ofFolder = m_run->hasRun() && m_run->engineRun() == nullptr;
     const QString nothing = tr("This run broke off before its last evaluation.");
     m_confusionEmpty->setText(ofFolder ? nothing : tr("Filled at the end of the run, or now by “Evaluate now”."));
     m_scoresEmpty->setText(
@@ -482,16 +488,18 @@ void ResultsPage::showMistakes()
     m_mistakesTitle->setText(tr("Most frequent mistakes"));
     QStringList lines;
     const auto name = [this](int label) { return m_confusion->headerData(label, Qt::Vertical).toString(); };
-    for (const Confusion& mistake : worstConfusions(m_evaluation.confusion, kMistakes)) {
+    for (const Confusion& mistake : worstConfusions(m_evaluation.confusion, kListedConfusions)) {
         lines << tr("%1 taken for %2: %3")
-                     .arg(name(mistake.truth), name(mistake.taken), QLocale().toString(qulonglong(mistake.pictures)));
+                     .arg(name(mistake.trueClass), name(mistake.predictedClass),
+                          QLocale().toString(qulonglong(mistake.images)));
     }
-    m_comparison->setText(comparison());
+    m_comparison->setText(comparisonText());
     m_comparison->setVisible(!m_comparison->text().isEmpty());
     m_mistakes->setText(lines.isEmpty() ? tr("None.") : lines.join(QLatin1Char('\n')));
 }
 
-/// These classes are counted without a threshold: where one is in force beside them, the numbers differ.
+/// The confusion matrix uses no threshold, so the note points out when the inspection tab uses one and its counts
+/// differ.
 void ResultsPage::showConfusionNote()
 {
     QString note = tr("Rows: what it is. Columns: the class that the model finds most probable.");
@@ -526,7 +534,7 @@ void ResultsPage::retranslate()
     m_confusionTable->setAccessibleName(tr("Confusion matrix"));
     m_scores->retranslate();
     m_confusion->retranslate();
-    showFigures();
+    showMetrics();
     showMistakes();
 }
 
@@ -541,7 +549,7 @@ void ResultsPage::changeEvent(QEvent* event)
 void ResultsPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    showFigures();
+    showMetrics();
 }
 
 }  // namespace gossip::ui

@@ -20,86 +20,87 @@ class QTabWidget;
 
 namespace gossip::ui {
 
-class BusinessPanel;
+class CostPanel;
 class ExportPanel;
-class FigureCard;
+class MetricCard;
 class InspectionPanel;
 class MistakesPanel;
-class PlantsPanel;
+class SiteScoresPanel;
 class RunHistory;
 class RunSession;
 class ScenarioDocument;
 
-/// The page "Results": how good the model became, class by class and as an inspection line sees it, what it is wrong
-/// about, and everything that can be taken away. Empty until a run has begun; while one lasts it shows the newest
-/// figures, and what was evaluated on demand.
+/// The Results page: the model's accuracy, per class and from the view of an inspection line, its mistakes, and all
+/// exports. The page is empty until a run has started. During a run it shows the latest metrics and any evaluation made
+/// on demand.
 class ResultsPage : public QWidget {
     Q_OBJECT
 public:
-    /// \param document  takes what is found out about the data: the good class, wrongly labelled pictures
+    /// \param document Receives findings about the data: the good class and the mislabeled images.
     ResultsPage(RunHistory* history, ScenarioDocument* document, QWidget* parent = nullptr);
 
     [[nodiscard]] ExportPanel* exports() const { return m_exports; }
 
 Q_SIGNALS:
-    void startRequested();                               ///< from the empty page
-    void comparisonWanted(const gossip::Scenario& run);  ///< with machines that learn alone
-    void remedyWanted(const gossip::Remedy& remedy);     ///< after a failure
-    void otherRunsWanted(const QString& folder);         ///< beside the run in this one
+    void startRequested();                                  ///< The start button of the empty page was clicked.
+    void comparisonRequested(const gossip::Scenario& run);  ///< Asks to compare the run with local-only training.
+    void remedyRequested(const gossip::Remedy& remedy);     ///< The user chose a remedy after a failure.
+    void folderComparisonRequested(const QString& folder);  ///< Asks to compare the run in \p folder with other runs.
 
 protected:
     void changeEvent(QEvent* event) override;
     void showEvent(QShowEvent* event) override;
 
 private:
-    QWidget* makeEmpty();
-    QWidget* makeFull();
-    QWidget* makeFigures();
+    QWidget* makeEmptyPage();
+    QWidget* makeContentPage();
+    QWidget* makeMetricCards();
     void makeTabs();
     QFrame* makeScores();
     QFrame* makeConfusions();
     void connectRun();
     void showFailure();
-    void begin();
-    void finish();
-    void showFigures();
-    void showTraining(const gossip::Scenario& scenario);
+    void onRunStarted();
+    void onRunEnded();
+    void showMetrics();
+    void showTrainingMetrics(const gossip::Scenario& scenario);
     [[nodiscard]] QString accuracyNote() const;
-    void showNumbers();
+    void showConsensusMetrics();
     void showConditions();
     void makeReport();
-    /// \param couldExist  somebody could have formed the model when it was evaluated
+    /// \param couldExist True if the workers could have formed the averaged model when it was evaluated.
     void showEvaluation(const gossip::Evaluation& evaluation, int worker, bool couldExist);
     void showMistakes();
-    [[nodiscard]] QString evaluatedModel() const;
+    [[nodiscard]] QString evaluatedModelName() const;
     void showConfusionNote();
-    [[nodiscard]] QString comparison() const;
+    [[nodiscard]] QString comparisonText() const;
     void retranslate();
-    void dress();
+    void updateSizes();
 
     RunHistory* m_history;
     RunSession* m_run;
-    RunFacts m_facts;  ///< of the last run, whatever scenario is open since
+    RunOverview m_facts;  ///< Describes the last run, even if another scenario has been opened since.
     gossip::Evaluation m_evaluation;
-    int m_evaluatedWorker = -1;    ///< -1: the mean model
-    bool m_evaluatedCould = true;  ///< exist
-    ClassScoreModel* m_scores;     // children: the views close only when members are gone
+    int m_evaluatedWorker = -1;  ///< -1 for the averaged model.
+    bool m_evaluatedModelCouldExist = true;
+    ClassScoreModel* m_scores;  ///< The models are child objects, because the views are destroyed after the members.
     ConfusionModel* m_confusion;
-    QElapsedTimer m_shown;
+    QElapsedTimer m_sinceRefresh;
     QStackedWidget* m_stack = nullptr;
     QLabel* m_emptyText = nullptr;
     QPushButton* m_emptyStart = nullptr;
-    FigureCard* m_cards[4] = {};
+    MetricCard* m_cards[4] = {};
     QLabel* m_conditions = nullptr;
     QPushButton* m_report = nullptr;
     QPushButton* m_compare = nullptr;
-    BusinessPanel* m_business = nullptr;
-    QLabel* m_island = nullptr;
-    PlantsPanel* m_plants = nullptr;
+    CostPanel* m_costs = nullptr;
+    QLabel* m_partitionWarning = nullptr;
+    SiteScoresPanel* m_siteScores = nullptr;
     QTabWidget* m_tabs;
-    bool m_leadsOn = false;  ///< to the inspection, unless somebody chooses a tab first
+    /// Switch to the inspection tab when it has results, unless the user picks a tab first.
+    bool m_autoOpenInspection = false;
     InspectionPanel* m_inspection;
-    MistakesPanel* m_sureMistakes;
+    MistakesPanel* m_confidentMistakes;
     QLabel* m_scoresTitle = nullptr;
     QLabel* m_scoresEmpty = nullptr;
     QTableView* m_scoreTable = nullptr;

@@ -11,8 +11,8 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kPadding = 6;     // px
-constexpr Px kMostHeight(120);  // px
+constexpr int kHeaderPadding = 6;    // px
+constexpr Px kMaxHeaderHeight(120);  // px
 
 }  // namespace
 
@@ -29,7 +29,7 @@ void RotatedHeader::paintSection(QPainter* painter, const QRect& area, int secti
     painter->setPen(theme().muted);
     painter->translate(area.left(), area.bottom());
     painter->rotate(-90.0);
-    const QRect upright(kPadding, 0, area.height() - 2 * kPadding, area.width());
+    const QRect upright(kHeaderPadding, 0, area.height() - 2 * kHeaderPadding, area.width());
     const QString text = model()->headerData(section, Qt::Horizontal).toString();
     painter->drawText(upright, int(Qt::AlignLeft | Qt::AlignVCenter),
                       painter->fontMetrics().elidedText(text, Qt::ElideRight, upright.width()));
@@ -40,8 +40,8 @@ QSize RotatedHeader::sectionSizeFromContents(int section) const
 {
     const QFontMetrics metrics(uiFont(12));
     const QString text = model()->headerData(section, Qt::Horizontal).toString();
-    return {metrics.height() + kPadding,
-            std::min(kMostHeight.whole(), metrics.horizontalAdvance(text) + 2 * kPadding + 2)};
+    return {metrics.height() + kHeaderPadding,
+            std::min(kMaxHeaderHeight.rounded(), metrics.horizontalAdvance(text) + 2 * kHeaderPadding + 2)};
 }
 
 }  // namespace gossip::ui

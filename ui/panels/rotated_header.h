@@ -5,7 +5,7 @@
 
 namespace gossip::ui {
 
-/// A horizontal header whose texts stand upright, for narrow columns with long names.
+/// A horizontal header with labels rotated by 90°, for narrow columns with long names.
 class RotatedHeader : public QHeaderView {
     Q_OBJECT
 public:

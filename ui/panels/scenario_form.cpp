@@ -21,15 +21,16 @@ namespace gossip::ui {
 
 namespace {
 
-using Type = gossip::FieldInfo::Type;
-using Changed = gossip::Result<gossip::Scenario>;
+using FormFieldType = gossip::FieldInfo::Type;
+using ScenarioResult = gossip::Result<gossip::Scenario>;
 
-constexpr int kMostPlants = 12;
-constexpr double kLongestText = 4000;
+constexpr int kMaxSites = 12;
+constexpr double kMaxFieldTextLength = 4000;
 constexpr auto kEdgesPath = "topology.edges";
 constexpr auto kEpochsPath = "training.schedule.at_epochs";
 constexpr auto kStartPath = "workload_options.start";
-constexpr double kUsualDrop = 0.8;  ///< share of the run after which a stepwise rate drops when nobody said when
+/// The default point of a step schedule's learning rate drop, as a fraction of the run.
+constexpr double kDefaultStepDecayFraction = 0.8;
 
 bool startsWith(const std::string& path, std::string_view prefix)
 {
@@ -59,13 +60,13 @@ FormSection sectionOf(const std::string& path)
     return FormSection::general;
 }
 
-FormField field(gossip::FieldInfo info)
+FormField makeFormField(gossip::FieldInfo info)
 {
     FormField made;
     made.section = sectionOf(info.path);
     if (info.path == "dataset.id") {
-        info.type = Type::choice;
-        for (const auto& set : gossip::datasets::catalogue()) {
+        info.type = FormFieldType::choice;
+        for (const auto& set : gossip::datasets::catalog()) {
             info.choices.push_back(set.id);
         }
     }
@@ -78,46 +79,46 @@ FormField field(gossip::FieldInfo info)
 FormField textField(const char* path, const char* help)
 {
     gossip::FieldInfo info = gossip::describeKey(path);
-    info.type = Type::text;
-    info.maximum = kLongestText;
+    info.type = FormFieldType::text;
+    info.maximum = kMaxFieldTextLength;
     info.help = help;
-    FormField made = field(std::move(info));
-    made.shared = true;
+    FormField made = makeFormField(std::move(info));
+    made.isComposite = true;
     return made;
 }
 
-FormField plantsField()
+FormField sitesField()
 {
     gossip::FieldInfo info;
-    info.path = kPlantsPath;
-    info.type = Type::integer;
-    info.maximum = kMostPlants;
+    info.path = kSitesPath;
+    info.type = FormFieldType::integer;
+    info.maximum = kMaxSites;
     info.label = QT_TRANSLATE_NOOP("engine", "Plants");
     info.help = QT_TRANSLATE_NOOP(
         "engine", "Divides the workers evenly into so many plants and names them A-1, A-2, … 0: no plants.");
-    FormField made = field(std::move(info));
-    made.shared = true;
+    FormField made = makeFormField(std::move(info));
+    made.isComposite = true;
     return made;
 }
 
-/// The numbers that a person gives in place of a pattern.
+/// Returns the field for explicit initial values, which replace the predefined pattern.
 FormField numbersField()
 {
     gossip::FieldInfo info;
     info.path = kNumbersPath;
-    info.type = Type::text;
-    info.maximum = kLongestText;
+    info.type = FormFieldType::text;
+    info.maximum = kMaxFieldTextLength;
     info.label = QT_TRANSLATE_NOOP("engine", "Numbers by hand");
     info.help = QT_TRANSLATE_NOOP("engine", "One for each worker, with commas between; empty: as chosen above.");
-    FormField made = field(std::move(info));
-    made.shared = true;
+    FormField made = makeFormField(std::move(info));
+    made.isComposite = true;
     return made;
 }
 
-void appendSharedFields(std::vector<FormField>& fields)
+void appendCompositeFields(std::vector<FormField>& fields)
 {
     fields.push_back(numbersField());
-    fields.push_back(plantsField());
+    fields.push_back(sitesField());
     fields.push_back(textField(
         kGroupsPath, QT_TRANSLATE_NOOP("engine", "Which workers, counted from 0, share a site: A: 0-3; B: 4-7.")));
     fields.push_back(textField(
@@ -139,18 +140,21 @@ void appendParameters(const std::string& section, const std::vector<gossip::Para
     for (const gossip::ParameterInfo& parameter : parameters) {
         gossip::FieldInfo info;
         info.path = section + parameter.key;
-        info.type = !parameter.choices.empty() ? Type::choice : parameter.integer ? Type::integer : Type::number;
+        info.type = !parameter.choices.empty() ? FormFieldType::choice
+                    : parameter.integer        ? FormFieldType::integer
+                                               : FormFieldType::number;
         info.choices = parameter.choices;
         info.minimum = parameter.minimum;
         info.maximum = parameter.maximum;
         info.unit = parameter.unit;
         info.label = parameter.label;
         info.help = parameter.help;
-        fields.push_back(field(std::move(info)));
+        fields.push_back(makeFormField(std::move(info)));
     }
 }
 
-/// The protocol's, and those of all topologies: fieldCounts() tells which play a part.
+/// Appends the parameters of the scenario's protocol and of all topologies. fieldApplies() determines which are
+/// relevant.
 void appendParameterFields(const gossip::Scenario& scenario, std::vector<FormField>& fields)
 {
     if (const gossip::ProtocolInfo* protocol = gossip::findProtocol(scenario.protocol.id)) {
@@ -164,15 +168,15 @@ void appendParameterFields(const gossip::Scenario& scenario, std::vector<FormFie
 bool isTopologyField(const gossip::Scenario& scenario, const std::string& path)
 {
     if (path == kEdgesPath) {
-        return gossip::findTopology(scenario.topology.id)->ownLinks;
+        return gossip::findTopology(scenario.topology.id)->hasEdgeList;
     }
     const auto& own = gossip::findTopology(scenario.topology.id)->parameters;
     return path == "topology.id" ||
            std::any_of(own.begin(), own.end(), [&path](const auto& each) { return "topology." + each.key == path; });
 }
 
-/// Of a parameter of another topology than the scenario's.
-std::string usualValue(const std::string& path)
+/// Returns the default value of a parameter that belongs to a topology other than the scenario's.
+std::string defaultTopologyValue(const std::string& path)
 {
     for (const gossip::TopologyInfo& topology : gossip::topologies()) {
         for (const gossip::ParameterInfo& parameter : topology.parameters) {
@@ -195,13 +199,13 @@ bool isProtocolParameter(const gossip::Scenario& scenario, const std::string& pa
                        [&key](const auto& parameter) { return parameter.key == key; });
 }
 
-QString textOf(const std::string& json)
+QString stringFromJson(const std::string& json)
 {
-    return valueOfJson(json).toString();
+    return parseJsonValue(json).toString();
 }
 
-/// Whether a protocol's parameter plays a part with what its parameter with choices is set to.
-bool parameterCounts(const gossip::Scenario& scenario, const std::string& key)
+/// Returns true if a protocol parameter applies, given the value of the nearest preceding choice parameter.
+bool parameterApplies(const gossip::Scenario& scenario, const std::string& key)
 {
     const auto& all = gossip::findProtocol(scenario.protocol.id)->parameters;
     const auto info = std::find_if(all.begin(), all.end(), [&key](const auto& each) { return each.key == key; });
@@ -210,11 +214,11 @@ bool parameterCounts(const gossip::Scenario& scenario, const std::string& key)
     if (info == all.end() || info->onlyFor.empty() || choice == all.rend()) {
         return true;
     }
-    const std::string word = textOf(gossip::fieldValue(scenario, "protocol." + choice->key)).toStdString();
+    const std::string word = stringFromJson(gossip::fieldValue(scenario, "protocol." + choice->key)).toStdString();
     return std::find(info->onlyFor.begin(), info->onlyFor.end(), word) != info->onlyFor.end();
 }
 
-std::vector<std::string> plantNames(const gossip::Groups& groups, int workers)
+std::vector<std::string> workerNamesBySite(const gossip::Groups& groups, int workers)
 {
     std::vector<std::string> names;
     names.resize(std::size_t(workers));
@@ -226,9 +230,9 @@ std::vector<std::string> plantNames(const gossip::Groups& groups, int workers)
     return names;
 }
 
-int classCount(const gossip::Scenario& scenario)
+int catalogClassCount(const gossip::Scenario& scenario)
 {
-    for (const auto& info : gossip::datasets::catalogue()) {
+    for (const auto& info : gossip::datasets::catalog()) {
         if (info.id == scenario.dataset.id) {
             return int(info.classNames.size());
         }
@@ -236,43 +240,45 @@ int classCount(const gossip::Scenario& scenario)
     return 10;
 }
 
-/// Divides workers, names and (where the data are spread by plant) classes anew.
-void layOutPlants(gossip::Scenario& scenario, int plants)
+/// Redistributes the workers over the given number of sites and regenerates their names. If the data is partitioned by
+/// site, the classes are redistributed too.
+void assignSites(gossip::Scenario& scenario, int sites)
 {
-    plants = std::min(plants, scenario.workers.count);
-    scenario.workers.groups = plants > 0 ? evenGroups(plants, scenario.workers.count) : gossip::Groups{};
+    sites = std::min(sites, scenario.workers.count);
+    scenario.workers.groups = sites > 0 ? evenGroups(sites, scenario.workers.count) : gossip::Groups{};
     scenario.workers.names =
-        plants > 0 ? plantNames(scenario.workers.groups, scenario.workers.count) : std::vector<std::string>{};
-    scenario.dataset.partition.holders.clear();  // they name workers that may be others now
+        sites > 0 ? workerNamesBySite(scenario.workers.groups, scenario.workers.count) : std::vector<std::string>{};
+    scenario.dataset.partition.holders.clear();  // These refer to worker indices that may have changed meaning.
     const auto kind = scenario.dataset.partition.kind;
-    const bool byPlant = kind == gossip::PartitionKind::groups;
+    const bool bySite = kind == gossip::PartitionKind::groups;
     scenario.dataset.partition.classes =
-        byPlant && plants > 0 ? evenGroups(plants, classCount(scenario)) : gossip::Groups{};
-    if ((byPlant || kind == gossip::PartitionKind::sites) && plants == 0) {
+        bySite && sites > 0 ? evenGroups(sites, catalogClassCount(scenario)) : gossip::Groups{};
+    if ((bySite || kind == gossip::PartitionKind::sites) && sites == 0) {
         scenario.dataset.partition.kind = gossip::PartitionKind::iid;
     }
 }
 
-Changed withCount(gossip::Scenario scenario, const std::string& json)
+ScenarioResult withWorkerCount(gossip::Scenario scenario, const std::string& json)
 {
-    const int plants = int(scenario.workers.groups.size());
+    const int sites = int(scenario.workers.groups.size());
     const gossip::Groups groups = scenario.workers.groups;
     const bool named = !scenario.workers.names.empty();
     const gossip::Groups classes = scenario.dataset.partition.classes;
     const gossip::PartitionKind kind = scenario.dataset.partition.kind;
-    // Without names, groups and speeds nothing else depends on the number while the engine checks it.
-    layOutPlants(scenario, 0);
+    // Remove names, groups and speeds, which depend on the count, so that the engine can validate the count alone.
+    assignSites(scenario, 0);
     scenario.workers.speed.clear();
     if (const auto set = gossip::setFieldValue(scenario, "workers.count", json); !set) {
         return set.error();
     }
     scenario.dataset.partition.kind = kind;
-    layOutPlants(scenario, plants);
-    if (!groups.empty() && scenario.workers.groups.size() == groups.size()) {  // the plants are the same, and called so
+    assignSites(scenario, sites);
+    // The number of sites is unchanged, so keep their names.
+    if (!groups.empty() && scenario.workers.groups.size() == groups.size()) {
         for (std::size_t i = 0; i < groups.size(); ++i) {
             scenario.workers.groups[i].first = groups[i].first;
         }
-        scenario.workers.names = plantNames(scenario.workers.groups, scenario.workers.count);
+        scenario.workers.names = workerNamesBySite(scenario.workers.groups, scenario.workers.count);
     }
     if (scenario.workers.groups.size() == classes.size()) {
         scenario.dataset.partition.classes = classes;
@@ -283,7 +289,7 @@ Changed withCount(gossip::Scenario scenario, const std::string& json)
     return gossip::checkScenario(scenario);
 }
 
-Changed withGroupsText(gossip::Scenario scenario, const std::string& path, const QString& text)
+ScenarioResult withGroupsText(gossip::Scenario scenario, const std::string& path, const QString& text)
 {
     QString why;
     auto groups = groupsFromText(text, &why);
@@ -294,17 +300,17 @@ Changed withGroupsText(gossip::Scenario scenario, const std::string& path, const
     return gossip::checkScenario(scenario);
 }
 
-/// What stands between commas, also Japanese ones.
-QStringList partsOf(QString text)
+/// Splits text at commas, including Japanese and full-width ones.
+QStringList splitAtCommas(QString text)
 {
     text.replace(QChar(0x3001), QLatin1Char(','));  // 、
     text.replace(QChar(0xFF0C), QLatin1Char(','));  // ，
     return text.split(QLatin1Char(','), Qt::SkipEmptyParts);
 }
 
-Changed withNumbers(gossip::Scenario scenario, const QString& text)
+ScenarioResult withStartValues(gossip::Scenario scenario, const QString& text)
 {
-    const QString plain = partsOf(text.normalized(QString::NormalizationForm_KC)).join(QLatin1Char(','));
+    const QString plain = splitAtCommas(text.normalized(QString::NormalizationForm_KC)).join(QLatin1Char(','));
     if (plain.isEmpty()) {
         scenario.startValues.clear();
     } else if (const auto set = gossip::setFieldValue(scenario, kStartPath, "[" + plain.toStdString() + "]"); !set) {
@@ -313,19 +319,19 @@ Changed withNumbers(gossip::Scenario scenario, const QString& text)
     return scenario;
 }
 
-Changed withNames(gossip::Scenario scenario, const QString& text)
+ScenarioResult withWorkerNames(gossip::Scenario scenario, const QString& text)
 {
     scenario.workers.names.clear();
-    for (const QString& name : partsOf(text)) {
+    for (const QString& name : splitAtCommas(text)) {
         scenario.workers.names.push_back(name.trimmed().toStdString());
     }
     return gossip::checkScenario(scenario);
 }
 
-Changed withPartition(gossip::Scenario scenario, const std::string& json)
+ScenarioResult withPartition(gossip::Scenario scenario, const std::string& json)
 {
     scenario.dataset.partition.holders.clear();
-    if (textOf(json) != QLatin1String("groups")) {
+    if (stringFromJson(json) != QLatin1String("groups")) {
         scenario.dataset.partition.classes.clear();
         if (const auto set = gossip::setFieldValue(scenario, "dataset.partition.kind", json); !set) {
             return set.error();
@@ -336,9 +342,9 @@ Changed withPartition(gossip::Scenario scenario, const std::string& json)
     auto& classes = scenario.dataset.partition.classes;
     const auto& groups = scenario.workers.groups;
     if (groups.empty()) {
-        layOutPlants(scenario, 2);
+        assignSites(scenario, 2);
     } else {
-        classes = evenGroups(int(groups.size()), classCount(scenario));
+        classes = evenGroups(int(groups.size()), catalogClassCount(scenario));
     }
     for (std::size_t i = 0; i < classes.size(); ++i) {
         classes[i].first = groups[i].first;
@@ -346,12 +352,12 @@ Changed withPartition(gossip::Scenario scenario, const std::string& json)
     return gossip::checkScenario(scenario);
 }
 
-Changed withSchedule(gossip::Scenario scenario, const std::string& json)
+ScenarioResult withSchedule(gossip::Scenario scenario, const std::string& json)
 {
     auto& epochs = scenario.training.schedule.atEpochs;
-    const bool steps = textOf(json) == QLatin1String("step");
+    const bool steps = stringFromJson(json) == QLatin1String("step");
     if (steps && epochs.empty()) {
-        epochs.push_back(std::max(1.0, kUsualDrop * scenario.stop.epochs));
+        epochs.push_back(std::max(1.0, kDefaultStepDecayFraction * scenario.stop.epochs));
     }
     if (!steps) {
         epochs.clear();
@@ -362,24 +368,24 @@ Changed withSchedule(gossip::Scenario scenario, const std::string& json)
     return scenario;
 }
 
-Changed withTopology(gossip::Scenario scenario, const std::string& id)
+ScenarioResult withTopology(gossip::Scenario scenario, const std::string& id)
 {
     scenario.topology = {};
     scenario.topology.id = id;
     for (int i = 0, n = scenario.workers.count; id == "edges" && i < n && n > 1; ++i) {
-        scenario.topology.edges.emplace_back(i, (i + 1) % n);  // an own list of links begins with a ring, one way
+        scenario.topology.edges.emplace_back(i, (i + 1) % n);  // A custom edge list starts as a directed ring.
     }
     return gossip::checkScenario(scenario);
 }
 
-Changed withProtocol(gossip::Scenario scenario, const std::string& json)
+ScenarioResult withProtocol(gossip::Scenario scenario, const std::string& json)
 {
-    scenario.protocol.id = textOf(json).toStdString();
+    scenario.protocol.id = stringFromJson(json).toStdString();
     scenario.protocol.parameters.clear();
     return gossip::checkScenario(scenario);
 }
 
-QString numbersText(const std::vector<double>& numbers)
+QString joinNumbers(const std::vector<double>& numbers)
 {
     QStringList texts;
     for (double number : numbers) {
@@ -397,7 +403,7 @@ QString edgesText(const gossip::TopologySpec& topology)
     return texts.join(QStringLiteral(", "));
 }
 
-QString namesText(const std::vector<std::string>& names)
+QString joinWorkerNames(const std::vector<std::string>& names)
 {
     QStringList texts;
     for (const std::string& name : names) {
@@ -410,7 +416,7 @@ QString namesText(const std::vector<std::string>& names)
 
 std::string FormField::keyInFile() const
 {
-    return info.path == kPlantsPath ? kGroupsPath : info.path == kNumbersPath ? kStartPath : info.path;
+    return info.path == kSitesPath ? kGroupsPath : info.path == kNumbersPath ? kStartPath : info.path;
 }
 
 std::vector<FormField> formFields(const gossip::Scenario& scenario)
@@ -418,16 +424,16 @@ std::vector<FormField> formFields(const gossip::Scenario& scenario)
     std::vector<FormField> fields;
     for (const gossip::FieldInfo& info : gossip::scenarioFields()) {
         if (info.path != "schema_version") {
-            fields.push_back(field(info));
+            fields.push_back(makeFormField(info));
         }
     }
     appendParameterFields(scenario, fields);
-    appendSharedFields(fields);
+    appendCompositeFields(fields);
     std::stable_sort(fields.begin(), fields.end(), [](const auto& a, const auto& b) { return a.section < b.section; });
     return fields;
 }
 
-bool fieldCounts(const gossip::Scenario& scenario, const std::string& path)
+bool fieldApplies(const gossip::Scenario& scenario, const std::string& path)
 {
     const auto& partition = scenario.dataset.partition.kind;
     const auto& schedule = scenario.training.schedule.kind;
@@ -443,13 +449,13 @@ bool fieldCounts(const gossip::Scenario& scenario, const std::string& path)
         return scenario.workload == gossip::Workload::averaging;
     }
     if (path == "dataset.id") {
-        return scenario.dataset.path.empty();  // else it would name data that nobody learns from
+        return scenario.dataset.path.empty();  // With a path, the id would name a dataset that is not used.
     }
     if (startsWith(path, "dataset.surface.")) {
         return scenario.dataset.path.empty() && scenario.dataset.id == "surface";
     }
     if (startsWith(path, "dataset.import.") || startsWith(path, "dataset.split.")) {
-        return false;  // the import page has them, beside what they do
+        return false;  // These are edited on the import page, where their effect is visible.
     }
     if (path == "dataset.partition.alpha") {
         return partition == PartitionKind::dirichlet;
@@ -479,56 +485,56 @@ bool fieldCounts(const gossip::Scenario& scenario, const std::string& path)
         return isTopologyField(scenario, path);
     }
     if (std::string key; isProtocolParameter(scenario, path, key)) {
-        return parameterCounts(scenario, key);
+        return parameterApplies(scenario, key);
     }
     return true;
 }
 
 std::string formValue(const gossip::Scenario& scenario, const std::string& path)
 {
-    if (path == kPlantsPath) {
+    if (path == kSitesPath) {
         return std::to_string(scenario.workers.groups.size());
     }
     if (path == kGroupsPath) {
-        return jsonOf(groupsToText(scenario.workers.groups));
+        return toJsonString(groupsToText(scenario.workers.groups));
     }
     if (path == kClassesPath) {
-        return jsonOf(groupsToText(scenario.dataset.partition.classes));
+        return toJsonString(groupsToText(scenario.dataset.partition.classes));
     }
     if (path == kNamesPath) {
-        return jsonOf(namesText(scenario.workers.names));
+        return toJsonString(joinWorkerNames(scenario.workers.names));
     }
     if (path == kNumbersPath) {
-        return jsonOf(numbersText(scenario.startValues));
+        return toJsonString(joinNumbers(scenario.startValues));
     }
     if (path == kEpochsPath) {
-        return jsonOf(numbersText(scenario.training.schedule.atEpochs));
+        return toJsonString(joinNumbers(scenario.training.schedule.atEpochs));
     }
     if (path == kEdgesPath) {
-        return jsonOf(edgesText(scenario.topology));
+        return toJsonString(edgesText(scenario.topology));
     }
     if (startsWith(path, "topology.") && !isTopologyField(scenario, path)) {
-        return usualValue(path);
+        return defaultTopologyValue(path);
     }
     return gossip::fieldValue(scenario, path);
 }
 
-QJsonValue valueOfJson(const std::string& json)
+QJsonValue parseJsonValue(const std::string& json)
 {
     return QJsonDocument::fromJson("[" + QByteArray::fromStdString(json) + "]").array().at(0);
 }
 
-std::string jsonOf(const QString& word)
+std::string toJsonString(const QString& word)
 {
     const QByteArray list = QJsonDocument(QJsonArray{word}).toJson(QJsonDocument::Compact);
     return list.mid(1, list.size() - 2).toStdString();
 }
 
-Changed withField(const gossip::Scenario& scenario, const std::string& path, const std::string& json)
+ScenarioResult withField(const gossip::Scenario& scenario, const std::string& path, const std::string& json)
 {
     gossip::Scenario changed = scenario;
     if (path == "workers.count") {
-        return withCount(changed, json);
+        return withWorkerCount(changed, json);
     }
     if (path == "dataset.partition.kind") {
         return withPartition(changed, json);
@@ -540,26 +546,27 @@ Changed withField(const gossip::Scenario& scenario, const std::string& path, con
         return withProtocol(changed, json);
     }
     if (path == "topology.id") {
-        return withTopology(changed, textOf(json).toStdString());
+        return withTopology(changed, stringFromJson(json).toStdString());
     }
     if (path == kGroupsPath || path == kClassesPath) {
-        return withGroupsText(changed, path, textOf(json));
+        return withGroupsText(changed, path, stringFromJson(json));
     }
     if (path == kNamesPath) {
-        return withNames(changed, textOf(json));
+        return withWorkerNames(changed, stringFromJson(json));
     }
     if (path == kNumbersPath) {
-        return withNumbers(changed, textOf(json));
+        return withStartValues(changed, stringFromJson(json));
     }
-    if (path == kPlantsPath) {
-        layOutPlants(changed, QString::fromStdString(json).toInt());
+    if (path == kSitesPath) {
+        assignSites(changed, QString::fromStdString(json).toInt());
         return gossip::checkScenario(changed);
     }
-    if (path == kEdgesPath && textOf(json).isEmpty()) {
+    if (path == kEdgesPath && stringFromJson(json).isEmpty()) {
         return withTopology(changed, "edges");
     }
     if (path == kEpochsPath || path == kEdgesPath) {
-        return gossip::parseScenario(gossip::toJson(scenario), {path + "=[" + textOf(json).toStdString() + "]"});
+        return gossip::parseScenario(gossip::toJson(scenario),
+                                     {path + "=[" + stringFromJson(json).toStdString() + "]"});
     }
     if (const auto set = gossip::setFieldValue(changed, path, json); !set) {
         return set.error();

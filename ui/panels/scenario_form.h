@@ -10,44 +10,48 @@
 #include <string>
 #include <vector>
 
-/// The scenario form without its widgets: which fields there are, when they count, what they hold, how they change.
+/// The model of the scenario form, without widgets: its fields, when each applies, and how to read and write their
+/// values.
 namespace gossip::ui {
 
 enum class FormSection { data, model, workers, protocol, network, stop, evaluation, general, Count };
 
-/// One line of the form.
+/// Describes one row of the form.
 struct FormField {
-    gossip::FieldInfo info;  ///< of the engine, or made from a protocol's parameter; minimum and maximum in JSON's unit
+    /// From the engine, or built from a protocol parameter. Minimum and maximum are in the JSON unit.
+    gossip::FieldInfo info;
     FormSection section = FormSection::general;
-    bool percent = false;  ///< a share: shown and typed as percent
-    bool isPath = false;   ///< a place in the file system, which can be chosen too
-    bool shared = false;   ///< reads and writes more than one key ("form.plants")
+    bool percent = false;      ///< A fraction that is displayed and entered as a percentage.
+    bool isPath = false;       ///< A file system path, which also gets a browse button.
+    bool isComposite = false;  ///< Reads and writes more than one scenario key.
 
-    /// What the scenario's file calls it; of a line that only the form has, the key that it sets first of all.
+    /// Returns the field's key in the scenario file. For a field that exists only in the form, returns the main key
+    /// that it sets.
     [[nodiscard]] std::string keyInFile() const;
 };
 
-/// Keys of the lines that the engine does not describe one by one.
-inline constexpr auto kPlantsPath = "form.plants";                 ///< number of plants
+/// Keys of the form fields that have no individual description in the engine.
+inline constexpr auto kSitesPath = "form.plants";                  ///< The number of sites.
 inline constexpr auto kGroupsPath = "workers.groups";              ///< "A: 0-3; B: 4-7"
 inline constexpr auto kNumbersPath = "form.numbers";               ///< "0, 12.5, 100"
 inline constexpr auto kNamesPath = "workers.names";                ///< "A-1, A-2"
 inline constexpr auto kClassesPath = "dataset.partition.classes";  ///< "A: 0-4; B: 5-9"
 
-/// All lines for this scenario's protocol, section by section in the order of FormSection.
+/// Returns all fields for the scenario's protocol, sorted by FormSection.
 std::vector<FormField> formFields(const gossip::Scenario& scenario);
 
-/// Whether the key plays a part in this scenario (e.g. alpha only with Dirichlet).
-bool fieldCounts(const gossip::Scenario& scenario, const std::string& path);
+/// Returns true if the key has an effect in this scenario. For example, alpha applies only to the Dirichlet partition.
+bool fieldApplies(const gossip::Scenario& scenario, const std::string& path);
 
-/// The field's value as JSON text.
+/// Returns the field's value as JSON text.
 std::string formValue(const gossip::Scenario& scenario, const std::string& path);
-/// What such a text says, and a word as such a text.
-QJsonValue valueOfJson(const std::string& json);
-std::string jsonOf(const QString& word);
+/// Parses JSON text into a value.
+QJsonValue parseJsonValue(const std::string& json);
+/// Encodes a string as JSON text.
+std::string toJsonString(const QString& word);
 
-/// The scenario with one field changed, by the engine's own checks. Plants, groups and names follow the number of
-/// workers.
+/// Returns the scenario with one field changed, validated by the engine. Changing the worker count also updates sites,
+/// groups and worker names.
 gossip::Result<gossip::Scenario> withField(const gossip::Scenario& scenario, const std::string& path,
                                            const std::string& json);
 

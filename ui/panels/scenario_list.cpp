@@ -23,20 +23,20 @@ namespace gossip::ui {
 namespace {
 
 constexpr int kDescriptionRole = Qt::UserRole;
-constexpr int kEntryRole = Qt::UserRole + 1;  // -1: a group's heading
+constexpr int kEntryRole = Qt::UserRole + 1;  // The index into m_entries, or -1 for a group heading.
 constexpr int kListMargin = 10;               // px
 constexpr Px kHeadingHeight(28);
 
-/// The shipped ones, in the order in which a newcomer should try them.
-constexpr std::array kFirstSteps = {"two-plants",   "iid-reference", "isolated",    "three-plants",
-                                    "wrong-labels", "averaging",     "random-walk", "cifar-10"};
-constexpr std::array kDisturbances = {"slow-network", "straggler",  "lossy-network",      "crash-and-rejoin",
-                                      "server-crash", "cut-in-two", "one-rotten-machine", "modern-server"};
-constexpr std::array kRaces = {"healthy-cluster",      "uneven-data", "many-workers",
-                               "slow-lines-fragments", "traffic-cap", "paper-setting"};
+/// The bundled scenarios, in the order in which a new user should try them.
+constexpr std::array kIntroScenarios = {"two-plants",   "iid-reference", "isolated",    "three-plants",
+                                        "wrong-labels", "averaging",     "random-walk", "cifar-10"};
+constexpr std::array kFaultScenarios = {"slow-network", "straggler",  "lossy-network",      "crash-and-rejoin",
+                                        "server-crash", "cut-in-two", "one-rotten-machine", "modern-server"};
+constexpr std::array kRaceScenarios = {"healthy-cluster",      "uneven-data", "many-workers",
+                                       "slow-lines-fragments", "traffic-cap", "paper-setting"};
 
-/// A group's heading, or a card: title in bold, below the chosen one's what the scenario shows.
-class CardDelegate : public QStyledItemDelegate {
+/// Paints a group heading or a scenario card. The selected card has a bold title and shows the description below it.
+class ScenarioCardDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
@@ -52,9 +52,9 @@ public:
         }
         const bool isChosen = option.state.testFlag(QStyle::State_Selected);
         const QRectF card = QRectF(option.rect).adjusted(1.5, 1.5, -1.5, -2.5);
-        const bool stands = option.state.testFlag(QStyle::State_HasFocus);
+        const bool focused = option.state.testFlag(QStyle::State_HasFocus);
         painter->setRenderHint(QPainter::Antialiasing);
-        painter->setPen(QPen(isChosen || stands ? theme().primary : theme().grid, isChosen ? 2.0 : 1.0));
+        painter->setPen(QPen(isChosen || focused ? theme().primary : theme().grid, isChosen ? 2.0 : 1.0));
         painter->setBrush(theme().panel);
         painter->drawRoundedRect(card, 6, 6);
         const QRect inner = card.toRect().adjusted(kListMargin, kPadding, -kListMargin, -kPadding);
@@ -62,7 +62,7 @@ public:
         painter->setFont(uiFont(13, isChosen));
         painter->drawText(inner, Qt::TextWordWrap, title);
         const int below = textHeight(title, painter->font(), inner.width()) + kGap;
-        if (below < inner.height()) {  // it is unfolded, or still is
+        if (below < inner.height()) {  // The card is expanded, or has not collapsed yet.
             painter->setPen(theme().muted);
             painter->setFont(uiFont(12));
             painter->drawText(inner.adjusted(0, below, 0, 0), Qt::TextWordWrap,
@@ -74,7 +74,7 @@ public:
     QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
     {
         if (index.data(kEntryRole).toInt() < 0) {
-            return {0, kHeadingHeight.whole()};
+            return {0, kHeadingHeight.rounded()};
         }
         const auto* list = qobject_cast<const QListWidget*>(option.widget);
         const int width = (list != nullptr ? list->viewport()->width() : 220) - 2 * kListMargin - 3;
@@ -99,7 +99,7 @@ private:
 
 ScenarioList::ScenarioList(QWidget* parent) : QListWidget(parent)
 {
-    setItemDelegate(new CardDelegate(this));
+    setItemDelegate(new ScenarioCardDelegate(this));
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     setFrameShape(QFrame::NoFrame);
@@ -108,18 +108,19 @@ ScenarioList::ScenarioList(QWidget* parent) : QListWidget(parent)
     setStyleSheet(QStringLiteral("QListView { background: transparent; }"));
     const auto addAll = [this](const auto& names, Group group) {
         for (const char* name : names) {
-            add(shippedPath(QStringLiteral("scenarios/%1.json").arg(QLatin1String(name))), group);
+            add(bundledPath(QStringLiteral("scenarios/%1.json").arg(QLatin1String(name))), group);
         }
     };
-    addAll(kFirstSteps, firstSteps);
-    addAll(kDisturbances, oneDisturbance);
-    addAll(kRaces, races);
+    addAll(kIntroScenarios, firstSteps);
+    addAll(kFaultScenarios, oneFault);
+    addAll(kRaceScenarios, races);
     fill();
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] { scheduleDelayedItemsLayout(); });
     for (const auto chooses : {&QListWidget::itemPressed, &QListWidget::itemClicked, &QListWidget::itemActivated}) {
         connect(this, chooses, this, &ScenarioList::choose);
     }
-    // The chosen card unfolds and moves others: not under a hand that presses for long, or twice.
+    // Expanding the selected card moves the others. Delay it, so that they do not move during a long press or double
+    // click.
     auto* unfold = new QTimer(this);
     unfold->setSingleShot(true);
     unfold->setInterval(QApplication::doubleClickInterval());
@@ -139,16 +140,16 @@ void ScenarioList::add(const QString& path, Group group)
     }
 }
 
-void ScenarioList::readOwn()
+void ScenarioList::loadUserFiles()
 {
-    const QStringList files = recentFiles(Recent::scenarios);
-    if (files == m_ownFiles) {
+    const QStringList files = recentFiles(RecentKind::scenarios);
+    if (files == m_userFiles) {
         return;
     }
-    m_ownFiles = files;
-    std::erase_if(m_entries, [](const Entry& entry) { return entry.group == own; });
+    m_userFiles = files;
+    std::erase_if(m_entries, [](const Entry& entry) { return entry.group == userFiles; });
     for (const QString& file : files) {
-        add(file, own);
+        add(file, userFiles);
     }
     fill();
 }
@@ -165,7 +166,7 @@ QString ScenarioList::titleOf(Group group)
     switch (group) {
     case firstSteps:
         return tr("First steps");
-    case oneDisturbance:
+    case oneFault:
         return tr("One disturbance each");
     case races:
         return tr("For comparing protocols");
@@ -176,7 +177,7 @@ QString ScenarioList::titleOf(Group group)
 
 void ScenarioList::fill()
 {
-    const QSignalBlocker quiet(this);
+    const QSignalBlocker blocker(this);
     setAccessibleName(tr("Scenarios that come with the program"));
     clear();
     for (int group = 0; group < kGroups; ++group) {
@@ -195,16 +196,17 @@ void ScenarioList::fill()
             item->setToolTip(description);
         }
     }
-    find(m_words);
-    mark(m_marked);
+    setFilter(m_filter);
+    setCurrentScenario(m_currentName);
 }
 
-void ScenarioList::find(const QString& words)
+void ScenarioList::setFilter(const QString& words)
 {
-    m_words = words;
+    m_filter = words;
     const QStringList wanted = words.split(QRegularExpression(QStringLiteral("\\s+")), Qt::SkipEmptyParts);
     bool any = false;
-    for (int row = count() - 1; row >= 0; --row) {  // a heading comes after its scenarios, and goes with the last
+    // Backward, so that a heading can be hidden if none of its scenarios match.
+    for (int row = count() - 1; row >= 0; --row) {
         QListWidgetItem* const one = item(row);
         if (one->data(kEntryRole).toInt() < 0) {
             one->setHidden(!any);
@@ -220,9 +222,9 @@ void ScenarioList::find(const QString& words)
     }
 }
 
-void ScenarioList::mark(const std::string& name)
+void ScenarioList::setCurrentScenario(const std::string& name)
 {
-    m_marked = name;
+    m_currentName = name;
     for (int row = 0; row < count(); ++row) {
         const int entry = item(row)->data(kEntryRole).toInt();
         if (entry >= 0 && m_entries[std::size_t(entry)].scenario.name == name) {
@@ -244,13 +246,13 @@ void ScenarioList::changeEvent(QEvent* event)
 void ScenarioList::resizeEvent(QResizeEvent* event)
 {
     QListWidget::resizeEvent(event);
-    scheduleDelayedItemsLayout();  // the cards' heights follow their width
+    scheduleDelayedItemsLayout();  // The cards' heights depend on their width.
 }
 
 void ScenarioList::showEvent(QShowEvent* event)
 {
     QListWidget::showEvent(event);
-    readOwn();
+    loadUserFiles();
 }
 
 }  // namespace gossip::ui

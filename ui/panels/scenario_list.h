@@ -10,17 +10,17 @@
 
 namespace gossip::ui {
 
-/// The scenarios that come with the program, by what they are for, and the person's own. The chosen one also says what
-/// it shows. Choosing one emits chosen().
+/// Lists the bundled scenarios, grouped by purpose, and the user's recent ones. The selected entry expands to show its
+/// description. Selecting an entry emits chosen().
 class ScenarioList : public QListWidget {
     Q_OBJECT
 public:
     explicit ScenarioList(QWidget* parent = nullptr);
 
-    /// Marks the scenario of this name; none when it is not in the list.
-    void mark(const std::string& name);
-    /// Leaves those whose title or description contains every word.
-    void find(const QString& words);
+    /// Selects the scenario with this name, or clears the selection if it is not in the list.
+    void setCurrentScenario(const std::string& name);
+    /// Shows only the scenarios whose title or description contains all of \p words.
+    void setFilter(const QString& words);
     [[nodiscard]] QSize minimumSizeHint() const override { return {160, 120}; }
 
 Q_SIGNALS:
@@ -32,7 +32,7 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    enum Group { firstSteps, oneDisturbance, races, own, kGroups };
+    enum Group { firstSteps, oneFault, races, userFiles, kGroups };
     struct Entry {
         QString path;
         gossip::Scenario scenario;
@@ -40,15 +40,15 @@ private:
     };
 
     void add(const QString& path, Group group);
-    void readOwn();
+    void loadUserFiles();
     void fill();
     void choose(const QListWidgetItem* item);
     [[nodiscard]] static QString titleOf(Group group);
 
     std::vector<Entry> m_entries;
-    QStringList m_ownFiles;
-    std::string m_marked;
-    QString m_words;
+    QStringList m_userFiles;
+    std::string m_currentName;
+    QString m_filter;
 };
 
 }  // namespace gossip::ui

@@ -23,40 +23,40 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kRestMs = 700;
+constexpr int kEstimateDebounceMs = 700;
 constexpr int kCharts = 4;
 constexpr Px kSetupWidth(292);
-constexpr std::size_t kMostReasons = 4;  // sentences below the first
+constexpr std::size_t kMaxReasons = 4;  // Sentences shown below the headline.
 
 }  // namespace
 
-SearchPage::SearchPage(Lab* lab, QWidget* parent)
+SweepPage::SweepPage(Workspace* lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
-      m_sweep(new SweepLab(lab->data(), this)),
-      m_setup(new SearchSetup(lab, this)),
+      m_sweep(new SweepController(lab->datasetLoader(), this)),
+      m_setup(new SweepSetup(lab, this)),
       m_cost(new QLabel(this)),
       m_start(new QPushButton(this)),
       m_open(new QPushButton(this)),
       m_headline(new QLabel(this)),
       m_reasons(new QLabel(this)),
-      m_left(new QLabel(this)),
+      m_progressLabel(new QLabel(this)),
       m_progress(new QProgressBar(this)),
       m_pause(new QPushButton(this)),
       m_stop(new QPushButton(this)),
       m_goOn(new QPushButton(this)),
       m_charts(new QButtonGroup(this)),
-      m_figureLabel(new QLabel(this)),
+      m_metricLabel(new QLabel(this)),
       m_acrossLabel(new QLabel(this)),
       m_downLabel(new QLabel(this)),
-      m_figure(new QComboBox(this)),
+      m_metric(new QComboBox(this)),
       m_across(new QComboBox(this)),
       m_down(new QComboBox(this)),
       m_report(new QPushButton(this)),
       m_export(new QPushButton(this)),
       m_choices(new QWidget(this)),
-      m_picture(new SweepPicture(this)),
-      m_pointed(new QLabel(this))
+      m_chartView(new SweepChartView(this)),
+      m_pointDetails(new QLabel(this))
 {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 4, 8, 4);
@@ -64,20 +64,20 @@ SearchPage::SearchPage(Lab* lab, QWidget* parent)
     row->addWidget(makeSetup());
     auto* column = new QVBoxLayout;
     column->setSpacing(6);
-    column->addWidget(makeSentences());
-    column->addWidget(makePictures(), 1);
+    column->addWidget(makeSummaryPanel());
+    column->addWidget(makeChartPanel(), 1);
     row->addLayout(column, 1);
     makeExports();
     connectAll();
     retranslate();
 }
 
-SearchPage::~SearchPage()
+SweepPage::~SweepPage()
 {
-    delete m_sweep;  // it ends before what it reports to
+    delete m_sweep;  // Stop the sweep before the widgets that it updates are destroyed.
 }
 
-QWidget* SearchPage::makeSetup()
+QWidget* SweepPage::makeSetup()
 {
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
@@ -95,18 +95,18 @@ QWidget* SearchPage::makeSetup()
     column->addWidget(m_start);
     column->addStretch();
     column->addWidget(m_open, 0, Qt::AlignLeft);
-    panel->setFixedWidth(kSetupWidth.whole());
+    panel->setFixedWidth(kSetupWidth.rounded());
     connect(&ThemeStore::instance(), &ThemeStore::changed, panel,
-            [panel] { panel->setFixedWidth(kSetupWidth.whole()); });
+            [panel] { panel->setFixedWidth(kSetupWidth.rounded()); });
     return panel;
 }
 
-QWidget* SearchPage::makeSentences()
+QWidget* SweepPage::makeSummaryPanel()
 {
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
     setRole(m_reasons, "muted");
-    setRole(m_left, "muted");
+    setRole(m_progressLabel, "muted");
     m_headline->setObjectName(QStringLiteral("searchHeadline"));
     m_pause->setObjectName(QStringLiteral("searchPause"));
     m_stop->setObjectName(QStringLiteral("searchStop"));
@@ -121,7 +121,7 @@ QWidget* SearchPage::makeSentences()
     m_progress->setFixedWidth(140);
     auto* progress = new QHBoxLayout;
     progress->addWidget(m_progress);
-    progress->addWidget(m_left, 1);
+    progress->addWidget(m_progressLabel, 1);
     for (QPushButton* button : {m_pause, m_stop, m_goOn}) {
         progress->addWidget(button);
     }
@@ -134,20 +134,20 @@ QWidget* SearchPage::makeSentences()
     return panel;
 }
 
-QWidget* SearchPage::makePictures()
+QWidget* SweepPage::makeChartPanel()
 {
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
     setRole(m_export, "menu");
-    setRole(m_pointed, "muted");
-    m_figure->setObjectName(QStringLiteral("searchFigure"));
+    setRole(m_pointDetails, "muted");
+    m_metric->setObjectName(QStringLiteral("searchFigure"));
     m_across->setObjectName(QStringLiteral("searchAcross"));
     m_down->setObjectName(QStringLiteral("searchDown"));
     m_report->setObjectName(QStringLiteral("makeSearchReport"));
     m_export->setObjectName(QStringLiteral("searchExport"));
-    m_pointed->setObjectName(QStringLiteral("searchPointed"));
-    m_pointed->setTextFormat(Qt::PlainText);
-    m_pointed->setWordWrap(true);
+    m_pointDetails->setObjectName(QStringLiteral("searchPointed"));
+    m_pointDetails->setTextFormat(Qt::PlainText);
+    m_pointDetails->setWordWrap(true);
     auto* charts = new QHBoxLayout;
     auto* above = new QVBoxLayout(m_choices);
     above->setContentsMargins(0, 0, 0, 0);
@@ -165,7 +165,7 @@ QWidget* SearchPage::makePictures()
     charts->addWidget(m_export);
     auto* choices = new QHBoxLayout;
     for (const auto& [label, box] :
-         {std::pair(m_figureLabel, m_figure), std::pair(m_acrossLabel, m_across), std::pair(m_downLabel, m_down)}) {
+         {std::pair(m_metricLabel, m_metric), std::pair(m_acrossLabel, m_across), std::pair(m_downLabel, m_down)}) {
         label->setBuddy(box);
         box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         box->setMinimumContentsLength(10);
@@ -178,161 +178,163 @@ QWidget* SearchPage::makePictures()
     above->addLayout(charts);
     above->addLayout(choices);
     column->addWidget(m_choices);
-    column->addWidget(m_picture, 1);
-    column->addWidget(m_pointed);
+    column->addWidget(m_chartView, 1);
+    column->addWidget(m_pointDetails);
     return panel;
 }
 
-void SearchPage::connectAll()
+void SweepPage::connectAll()
 {
-    m_rest.setSingleShot(true);
-    m_rest.setInterval(kRestMs);
-    connect(&m_rest, &QTimer::timeout, this, &SearchPage::askForTime);
-    connect(m_setup, &SearchSetup::changed, this, [this] {
-        m_seconds.reset();
-        m_rest.start();
+    m_estimateDebounce.setSingleShot(true);
+    m_estimateDebounce.setInterval(kEstimateDebounceMs);
+    connect(&m_estimateDebounce, &QTimer::timeout, this, &SweepPage::requestTimeEstimate);
+    connect(m_setup, &SweepSetup::changed, this, [this] {
+        m_estimatedSeconds.reset();
+        m_estimateDebounce.start();
         refreshButtons();
     });
-    connect(m_start, &QPushButton::clicked, this, &SearchPage::start);
-    connect(m_open, &QPushButton::clicked, this, &SearchPage::askForFolder);
-    connect(m_stop, &QPushButton::clicked, m_sweep, &SweepLab::stop);
+    connect(m_start, &QPushButton::clicked, this, &SweepPage::start);
+    connect(m_open, &QPushButton::clicked, this, &SweepPage::askForFolder);
+    connect(m_stop, &QPushButton::clicked, m_sweep, &SweepController::stop);
     connect(m_goOn, &QPushButton::clicked, this, [this] {
-        if (!m_lab->isHinderedBy(Lab::Obstacle::race)) {
-            m_sweep->goOn();
+        if (!m_lab->checkBlocked(Workspace::Blocker::race)) {
+            m_sweep->runRemaining();
         }
     });
     connect(m_pause, &QPushButton::clicked, this,
-            [this] { m_sweep->phase() == SweepLab::Phase::paused ? m_sweep->resume() : m_sweep->pause(); });
-    connect(m_sweep, &SweepLab::phaseChanged, this, [this] {
-        m_lab->setObstacle(Lab::Obstacle::search, m_sweep->isActive());
+            [this] { m_sweep->phase() == SweepController::Phase::paused ? m_sweep->resume() : m_sweep->pause(); });
+    connect(m_sweep, &SweepController::phaseChanged, this, [this] {
+        m_lab->setBlocker(Workspace::Blocker::sweep, m_sweep->isActive());
         refresh();
     });
-    connect(m_sweep, &SweepLab::updated, this, &SearchPage::takeNews);
-    connect(m_sweep, &SweepLab::failed, this, &SearchPage::failed);
-    connect(m_sweep, &SweepLab::estimated, this, [this](double seconds) {
-        m_seconds = seconds;
+    connect(m_sweep, &SweepController::updated, this, &SweepPage::onSweepUpdated);
+    connect(m_sweep, &SweepController::failed, this, &SweepPage::failed);
+    connect(m_sweep, &SweepController::estimated, this, [this](double seconds) {
+        m_estimatedSeconds = seconds;
         showCost();
     });
-    connect(m_lab->run(), &RunSession::phaseChanged, this, &SearchPage::refreshButtons);
-    connect(m_charts, &QButtonGroup::idClicked, this, &SearchPage::choose);
-    for (const QComboBox* box : {m_figure, m_across, m_down}) {
-        connect(box, &QComboBox::currentIndexChanged, this, &SearchPage::choose);
+    connect(m_lab->run(), &RunSession::phaseChanged, this, &SweepPage::refreshButtons);
+    connect(m_charts, &QButtonGroup::idClicked, this, &SweepPage::applyChartChoice);
+    for (const QComboBox* box : {m_metric, m_across, m_down}) {
+        connect(box, &QComboBox::currentIndexChanged, this, &SweepPage::applyChartChoice);
     }
-    connect(m_picture, &SweepPicture::pointed, this, &SearchPage::tell);
-    connect(m_picture, &SweepPicture::picked, this, &SearchPage::openRun);
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &SearchPage::retranslate);
+    connect(m_chartView, &SweepChartView::pointHovered, this, &SweepPage::showPointDetails);
+    connect(m_chartView, &SweepChartView::pointActivated, this, &SweepPage::openRun);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &SweepPage::retranslate);
 }
 
-bool SearchPage::mayStart() const
+bool SweepPage::canStart() const
 {
     return !m_sweep->isActive() && !m_lab->run()->isActive() && m_setup->plan().has_value();
 }
 
-void SearchPage::start()
+void SweepPage::start()
 {
-    if (mayStart() && !m_lab->isHinderedBy(Lab::Obstacle::invalidEntry) && !m_lab->isHinderedBy(Lab::Obstacle::race) &&
-        m_setup->plan()) {
-        m_rest.stop();
+    if (canStart() && !m_lab->checkBlocked(Workspace::Blocker::invalidEntry) &&
+        !m_lab->checkBlocked(Workspace::Blocker::race) && m_setup->plan()) {
+        m_estimateDebounce.stop();
         m_sweep->start(*m_setup->plan());
     }
 }
 
-/// Trying settings for a moment takes all cores: only while somebody looks and nothing else goes on. A knock-out would
-/// need them all.
-void SearchPage::askForTime()
+/// Requests a duration estimate. The trial runs occupy all cores, so this happens only while the page is visible and
+/// nothing else is running. Successive halving is not estimated, as that would mean trying all of its settings.
+void SweepPage::requestTimeEstimate()
 {
-    if (isVisible() && !m_seconds && mayStart() && !m_lab->has(Lab::Obstacle::race) &&
+    if (isVisible() && !m_estimatedSeconds && canStart() && !m_lab->hasBlocker(Workspace::Blocker::race) &&
         m_setup->plan()->kind != gossip::SweepKind::halving) {
         m_sweep->estimate(*m_setup->plan());
     }
 }
 
-void SearchPage::showEvent(QShowEvent* event)
+void SweepPage::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    m_rest.start();
+    m_estimateDebounce.start();
 }
 
-void SearchPage::showCost()
+void SweepPage::showCost()
 {
     const std::optional<gossip::SweepPlan>& plan = m_setup->plan();
     setRole(m_cost, plan ? "muted" : "error");
     if (!plan) {
-        return m_cost->setText(m_setup->refusal());
+        return m_cost->setText(m_setup->errorText());
     }
-    const QString runs = tr("%n runs", nullptr, int(plan->allRuns));
-    m_cost->setText(m_seconds ? tr("%1, together about %2.").arg(runs, clockText(std::max(1.0, *m_seconds)))
-                              : tr("%1.", "a number of runs").arg(runs));
+    const QString runs = tr("%n runs", nullptr, int(plan->totalRuns));
+    m_cost->setText(m_estimatedSeconds
+                        ? tr("%1, together about %2.").arg(runs, clockText(std::max(1.0, *m_estimatedSeconds)))
+                        : tr("%1.", "a number of runs").arg(runs));
 }
 
-void SearchPage::refresh()
+void SweepPage::refresh()
 {
     refreshButtons();
     refreshProgress();
-    refreshSentences();
-    refreshPictures();
+    refreshSummary();
+    refreshCharts();
 }
 
-/// Several times a second: words and pictures only when another run has ended.
-void SearchPage::takeNews()
+/// Called several times per second. Refreshes the summary and the charts only if another run has finished.
+void SweepPage::onSweepUpdated()
 {
     m_sweep->plan() == m_shownPlan && m_sweep->rows().size() == m_shownRows ? refreshProgress() : refresh();
 }
 
-void SearchPage::refreshButtons()
+void SweepPage::refreshButtons()
 {
-    const SweepLab::Phase phase = m_sweep->phase();
-    const bool goesOn = m_sweep->isActive();
+    const SweepController::Phase phase = m_sweep->phase();
+    const bool isActive = m_sweep->isActive();
     const bool hadFocus = m_start->hasFocus() || m_stop->hasFocus() || m_goOn->hasFocus();
-    m_setup->setEnabled(!goesOn);
-    m_start->setEnabled(mayStart());
-    m_open->setEnabled(!goesOn);
-    const bool canPause = phase == SweepLab::Phase::running || phase == SweepLab::Phase::paused;
+    m_setup->setEnabled(!isActive);
+    m_start->setEnabled(canStart());
+    m_open->setEnabled(!isActive);
+    const bool canPause = phase == SweepController::Phase::running || phase == SweepController::Phase::paused;
     m_pause->setVisible(canPause);
-    m_pause->setText(phase == SweepLab::Phase::paused ? tr("Go on") : tr("Pause"));
-    m_stop->setVisible(goesOn);
-    m_stop->setEnabled(phase != SweepLab::Phase::stopping);
-    m_goOn->setVisible(m_sweep->canGoOn());
+    m_pause->setText(phase == SweepController::Phase::paused ? tr("Go on") : tr("Pause"));
+    m_stop->setVisible(isActive);
+    m_stop->setEnabled(phase != SweepController::Phase::stopping);
+    m_goOn->setVisible(m_sweep->canRunRemaining());
     m_goOn->setEnabled(!m_lab->run()->isActive());
-    if (hadFocus) {  // a disabled button would pass the keyboard on
-        (goesOn ? m_stop : m_start)->setFocus();
+    if (hadFocus) {  // Disabling a focused button would move the focus.
+        (isActive ? m_stop : m_start)->setFocus();
     }
     showCost();
 }
 
-void SearchPage::refreshProgress()
+void SweepPage::refreshProgress()
 {
     const gossip::SweepPlan* plan = m_sweep->plan().get();
     const gossip::SweepProgress& now = m_sweep->progress();
     const bool isActive = m_sweep->isActive();
     m_progress->setVisible(isActive);
-    m_left->setVisible(isActive || m_sweep->canGoOn());
+    m_progressLabel->setVisible(isActive || m_sweep->canRunRemaining());
     if (plan == nullptr) {
         return;
     }
     double done = double(now.ended);
-    for (const gossip::SweepProgress::Going& going : now.going) {
-        done += going.share;
+    for (const gossip::SweepProgress::ActiveRun& going : now.active) {
+        done += going.progress;
     }
-    m_progress->setValue(int(1000.0 * done / std::max<double>(1.0, double(now.all))));
-    const QString ended =
-        tr("%1 of %2 runs").arg(isActive ? now.ended : m_sweep->rows().size()).arg(isActive ? now.all : plan->allRuns);
+    m_progress->setValue(int(1000.0 * done / std::max<double>(1.0, double(now.total))));
+    const QString ended = tr("%1 of %2 runs")
+                              .arg(isActive ? now.ended : m_sweep->rows().size())
+                              .arg(isActive ? now.total : plan->totalRuns);
     switch (m_sweep->phase()) {
-    case SweepLab::Phase::preparing:
-        return m_left->setText(tr("Reading the pictures"));
-    case SweepLab::Phase::stopping:
-        return m_left->setText(tr("%1; the search is ending").arg(ended));
-    case SweepLab::Phase::paused:
-        return m_left->setText(tr("%1; paused").arg(ended));
-    case SweepLab::Phase::running:
-        return m_left->setText(now.secondsLeft ? tr("%1, about %2 left").arg(ended, clockText(*now.secondsLeft))
-                                               : ended);
-    case SweepLab::Phase::idle:
-        return m_left->setText(tr("%1 are done; the others can follow at any time.").arg(ended));
+    case SweepController::Phase::preparing:
+        return m_progressLabel->setText(tr("Reading the pictures"));
+    case SweepController::Phase::stopping:
+        return m_progressLabel->setText(tr("%1; the search is ending").arg(ended));
+    case SweepController::Phase::paused:
+        return m_progressLabel->setText(tr("%1; paused").arg(ended));
+    case SweepController::Phase::running:
+        return m_progressLabel->setText(
+            now.secondsLeft ? tr("%1, about %2 left").arg(ended, clockText(*now.secondsLeft)) : ended);
+    case SweepController::Phase::idle:
+        return m_progressLabel->setText(tr("%1 are done; the others can follow at any time.").arg(ended));
     }
 }
 
-void SearchPage::refreshSentences()
+void SweepPage::refreshSummary()
 {
     m_headline->setFont(uiFont(20, true));
     const gossip::SweepPlan* plan = m_sweep->plan().get();
@@ -350,20 +352,20 @@ void SearchPage::refreshSentences()
     QStringList sentences = sweepSentences(*plan, m_sweep->rows());
     const QString first = sentences.takeFirst();
     m_headline->setText(m_sweep->isActive() ? tr("So far: %1").arg(first) : first);
-    sentences = sentences.mid(0, kMostReasons);
+    sentences = sentences.mid(0, kMaxReasons);
     m_reasons->setText((sentences << conditionsText()).join(QLatin1Char(' ')));
 }
 
-QString SearchPage::conditionsText() const
+QString SweepPage::conditionsText() const
 {
-    const gossip::Scenario& scenario = m_sweep->plan()->first;
+    const gossip::Scenario& scenario = m_sweep->plan()->firstScenario;
     const QString clock = scenario.clock == gossip::Clock::simulated ? tr("Seconds are virtual time (simulation).")
                                                                      : tr("Seconds are this PC's real time.");
-    return tr("%1, %n workers.", nullptr, scenario.workers.count).arg(titleWithData(scenario)) + QLatin1Char(' ') +
+    return tr("%1, %n workers.", nullptr, scenario.workers.count).arg(titleWithDataNote(scenario)) + QLatin1Char(' ') +
            clock;
 }
 
-void SearchPage::askForFolder()
+void SweepPage::askForFolder()
 {
     const QString folder = QFileDialog::getExistingDirectory(this, tr("Open the folder of a search"),
                                                              QFileInfo(m_sweep->folder()).absolutePath());
@@ -372,10 +374,10 @@ void SearchPage::askForFolder()
     }
 }
 
-void SearchPage::changeEvent(QEvent* event)
+void SweepPage::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
-        m_shownPlan.reset();  // its words are others now
+        m_shownPlan.reset();  // Forces the chart's labels to be rebuilt in the new language.
         retranslate();
     }
     QWidget::changeEvent(event);

@@ -19,27 +19,28 @@ class QButtonGroup;
 
 namespace gossip::ui {
 
-class Lab;
-class SearchSetup;
+class Workspace;
+class SweepSetup;
 
-/// 最適な設定を探す: many runs that differ in a few keys, which setting is best, how sure that is, and pictures of all.
-class SearchPage : public QWidget {
+/// The sweep tab of the Compare page (最適な設定を探す). Executes many runs that differ in a few scenario keys, reports
+/// the best setting and how certain that result is, and charts all settings.
+class SweepPage : public QWidget {
     Q_OBJECT
 public:
-    explicit SearchPage(Lab* lab, QWidget* parent = nullptr);
-    ~SearchPage() override;
+    explicit SweepPage(Workspace* lab, QWidget* parent = nullptr);
+    ~SweepPage() override;
 
-    [[nodiscard]] SweepLab& sweep() { return *m_sweep; }
-    bool savePng(const QString& path) const;  ///< the picture that is shown, as a slide
+    [[nodiscard]] SweepController& sweep() { return *m_sweep; }
+    bool savePng(const QString& path) const;  ///< Exports the visible chart as a slide.
     bool saveSvg(const QString& path) const;
-    bool saveCsv(const QString& path) const;  ///< a row a run
+    bool saveCsv(const QString& path) const;  ///< Exports one row per run.
 
 public Q_SLOTS:
     void start();
 
 Q_SIGNALS:
     void failed(const QString& sentence);
-    void runWanted(const QString& folder);  ///< to be looked at in Results
+    void openRunRequested(const QString& folder);  ///< The user asked to open this run on the Results page.
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -47,49 +48,49 @@ protected:
 
 private:
     QWidget* makeSetup();
-    QWidget* makeSentences();
-    QWidget* makePictures();
+    QWidget* makeSummaryPanel();
+    QWidget* makeChartPanel();
     void makeExports();
     void connectAll();
     void refresh();
-    void takeNews();
+    void onSweepUpdated();
     void refreshButtons();
     void refreshProgress();
-    void refreshSentences();
-    void refreshPictures();
+    void refreshSummary();
+    void refreshCharts();
     void refreshChoices();
-    void askForTime();
+    void requestTimeEstimate();
     void showCost();
-    void choose();
-    void tell(int point);
+    void applyChartChoice();
+    void showPointDetails(int point);
     void openRun(int point);
     void askForFolder();
     void makeReport();
-    void ask(const QString& filter, bool (SearchPage::*save)(const QString&) const);
-    [[nodiscard]] bool mayStart() const;
+    void askAndExport(const QString& filter, bool (SweepPage::*save)(const QString&) const);
+    [[nodiscard]] bool canStart() const;
     [[nodiscard]] Slide slide() const;
     [[nodiscard]] QString conditionsText() const;
     void retranslate();
-    void explain();
+    void updateHelpTexts();
 
-    Lab* m_lab;
-    SweepLab* m_sweep;
-    SearchSetup* m_setup;
-    QLabel* m_cost;  ///< how many runs, and how long they take
-    QTimer m_rest;   ///< since somebody has changed something
-    std::optional<double> m_seconds;
+    Workspace* m_lab;
+    SweepController* m_sweep;
+    SweepSetup* m_setup;
+    QLabel* m_cost;             ///< Shows the number of runs and their estimated duration.
+    QTimer m_estimateDebounce;  ///< Delays the time estimate until the user stops editing.
+    std::optional<double> m_estimatedSeconds;
     QPushButton *m_start, *m_open;
-    QLabel *m_headline, *m_reasons, *m_left;
+    QLabel *m_headline, *m_reasons, *m_progressLabel;
     QProgressBar* m_progress;
     QPushButton *m_pause, *m_stop, *m_goOn;
     QButtonGroup* m_charts;
-    QLabel *m_figureLabel, *m_acrossLabel, *m_downLabel;
-    QComboBox *m_figure, *m_across, *m_down;
+    QLabel *m_metricLabel, *m_acrossLabel, *m_downLabel;
+    QComboBox *m_metric, *m_across, *m_down;
     QPushButton *m_report, *m_export;
     QAction *m_png = nullptr, *m_svg = nullptr, *m_csv = nullptr;
-    QWidget* m_choices;  ///< what only counts where there are pictures
-    SweepPicture* m_picture;
-    QLabel* m_pointed;
+    QWidget* m_choices;  ///< The chart controls, which are visible only once there are results.
+    SweepChartView* m_chartView;
+    QLabel* m_pointDetails;
     std::shared_ptr<const gossip::SweepPlan> m_shownPlan;
     std::size_t m_shownRows = 0;
 };

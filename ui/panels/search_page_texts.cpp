@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the search page says about its controls, and what leaves it as a file.
+// The texts and exports of SweepPage.
 #include "ui/panels/search_page.h"
 
 #include "ui/look/csv_choice.h"
@@ -13,17 +13,20 @@
 
 namespace gossip::ui {
 
-void SearchPage::makeExports()
+void SweepPage::makeExports()
 {
     auto* menu = new QMenu(this);
-    m_png = menu->addAction(QString(), this, [this] { ask(QStringLiteral("PNG (*.png)"), &SearchPage::savePng); });
-    m_svg = menu->addAction(QString(), this, [this] { ask(QStringLiteral("SVG (*.svg)"), &SearchPage::saveSvg); });
-    m_csv = menu->addAction(QString(), this, [this] { ask(QStringLiteral("CSV (*.csv)"), &SearchPage::saveCsv); });
+    m_png =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PNG (*.png)"), &SweepPage::savePng); });
+    m_svg =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("SVG (*.svg)"), &SweepPage::saveSvg); });
+    m_csv =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("CSV (*.csv)"), &SweepPage::saveCsv); });
     m_export->setMenu(menu);
-    connect(m_report, &QPushButton::clicked, this, &SearchPage::makeReport);
+    connect(m_report, &QPushButton::clicked, this, &SweepPage::makeReport);
 }
 
-void SearchPage::makeReport()
+void SweepPage::makeReport()
 {
     auto* dialog = new ReportDialog({.folder = QDir::toNativeSeparators(m_sweep->folder()).toStdString(),
                                      .prices = {},
@@ -33,7 +36,7 @@ void SearchPage::makeReport()
     dialog->open();
 }
 
-void SearchPage::ask(const QString& filter, bool (SearchPage::*save)(const QString&) const)
+void SweepPage::askAndExport(const QString& filter, bool (SweepPage::*save)(const QString&) const)
 {
     const QString ending = filter.section(QLatin1Char('*'), 1).chopped(1);
     const QString path =
@@ -43,35 +46,37 @@ void SearchPage::ask(const QString& filter, bool (SearchPage::*save)(const QStri
     }
 }
 
-/// Its file leads back to the first run's scenario.
-Slide SearchPage::slide() const
+/// The exported file embeds the first run's scenario.
+Slide SweepPage::slide() const
 {
     return {m_headline->text(), conditionsText(),
-            [this](QPainter& painter, const QSizeF& size) { m_picture->draw(painter, size); }, m_sweep->plan()->first};
+            [this](QPainter& painter, const QSizeF& size) { m_chartView->draw(painter, size); },
+            m_sweep->plan()->firstScenario};
 }
 
-bool SearchPage::savePng(const QString& path) const
+bool SweepPage::savePng(const QString& path) const
 {
     return slide().savePng(path);
 }
 
-bool SearchPage::saveSvg(const QString& path) const
+bool SweepPage::saveSvg(const QString& path) const
 {
     return slide().saveSvg(path);
 }
 
-bool SearchPage::saveCsv(const QString& path) const
+bool SweepPage::saveCsv(const QString& path) const
 {
-    return writeFile(path, csvStart() + QByteArray::fromStdString(gossip::sweepCsv(*m_sweep->plan(), m_sweep->rows())));
+    return saveFileAtomically(path, csvByteOrderMark() +
+                                        QByteArray::fromStdString(gossip::sweepCsv(*m_sweep->plan(), m_sweep->rows())));
 }
 
-void SearchPage::retranslate()
+void SweepPage::retranslate()
 {
     m_start->setText(tr("Start the search"));
     m_open->setText(tr("Open an earlier search…"));
     m_stop->setText(tr("Stop"));
     m_goOn->setText(tr("Do the others"));
-    m_figureLabel->setText(tr("Show"));
+    m_metricLabel->setText(tr("Show"));
     m_acrossLabel->setText(tr("Across"));
     m_downLabel->setText(tr("Down"));
     m_report->setText(tr("Make a report…"));
@@ -83,12 +88,12 @@ void SearchPage::retranslate()
     for (int chart = 0; chart < 4; ++chart) {
         m_charts->button(chart)->setText(charts[chart]);
     }
-    m_picture->setAccessibleName(tr("Picture of the search"));
-    explain();
+    m_chartView->setAccessibleName(tr("Picture of the search"));
+    updateHelpTexts();
     refresh();
 }
 
-void SearchPage::explain()
+void SweepPage::updateHelpTexts()
 {
     explainControl(m_start, m_start->text(),
                    tr("Does all these runs, one after the other. What has ended is kept, whatever happens."));
@@ -101,7 +106,7 @@ void SearchPage::explain()
                    tr("Ends the search. What has ended is kept, and the others can be done at any time."));
     explainControl(m_goOn, m_goOn->text(), tr("Does the runs that are missing. What has ended is taken as it is."));
     explainControl(
-        m_figure, m_figureLabel->text(),
+        m_metric, m_metricLabel->text(),
         tr("What the picture tells of each setting. Colours from the right end of the scale are the better ones."));
     explainControl(m_across, m_acrossLabel->text(),
                    tr("What changes from left to right. Of settings that share a place the best is shown."));
@@ -114,7 +119,7 @@ void SearchPage::explain()
                       "Japanese or English."));
     explainControl(m_export, m_export->text(),
                    tr("Saves the picture, or the figures of all runs. Nothing leaves this PC by itself."));
-    const QString pictures[] = {
+    const QString chartHelp[] = {
         tr("Two things that vary, a cell for each setting. A click opens its run."),
         tr("One thing that varies, a line for each value of another. The band is the spread over "
            "the seeds."),
@@ -123,7 +128,7 @@ void SearchPage::explain()
         tr("Every setting is a line through all its values to what came of it. So it is seen which "
            "values the good ones share.")};
     for (int chart = 0; chart < 4; ++chart) {
-        explainControl(m_charts->button(chart), m_charts->button(chart)->text(), pictures[chart]);
+        explainControl(m_charts->button(chart), m_charts->button(chart)->text(), chartHelp[chart]);
     }
 }
 

@@ -25,35 +25,36 @@ namespace gossip::ui {
 
 namespace {
 
-struct Proposal {
+struct SweepKeyProposal {
     const char* path;
-    const char* values;  ///< as typed
+    const char* values;  ///< As the user would type them.
 };
-/// Keys worth a search. The first two that the scenario's protocol has are proposed.
-constexpr std::array kProposals = {Proposal{"protocol.probability", "1, 10, 100"},
-                                   Proposal{"protocol.tau", "5, 20, 80"},
-                                   Proposal{"network.loss", "0, 20, 40"},
-                                   Proposal{"training.learning_rate", "0.02, 0.05, 0.1"},
-                                   Proposal{"network.latency_ms", "0, 20, 100"},
-                                   Proposal{"network.bandwidth_mbps", "10, 100, 1000"},
-                                   Proposal{"training.momentum", "0, 0.5, 0.9"},
-                                   Proposal{"training.batch", "16, 32, 64"},
-                                   Proposal{"workers.count", "2, 4, 8"}};
-constexpr std::size_t kMostRows = 4;
-constexpr int kMostSeeds = 10;
-constexpr double kFewestEpochs = 0.1;
-constexpr double kMostEpochs = 1000.0;
-constexpr double kPictures = 90'000.0;   // of one run: some seconds on an ordinary PC
-constexpr double kUsualSize = 60'000.0;  // of data that are not read yet
+/// Keys that are worth sweeping. The first two that apply to the scenario's protocol are proposed.
+constexpr std::array kProposals = {SweepKeyProposal{"protocol.probability", "1, 10, 100"},
+                                   SweepKeyProposal{"protocol.tau", "5, 20, 80"},
+                                   SweepKeyProposal{"network.loss", "0, 20, 40"},
+                                   SweepKeyProposal{"training.learning_rate", "0.02, 0.05, 0.1"},
+                                   SweepKeyProposal{"network.latency_ms", "0, 20, 100"},
+                                   SweepKeyProposal{"network.bandwidth_mbps", "10, 100, 1000"},
+                                   SweepKeyProposal{"training.momentum", "0, 0.5, 0.9"},
+                                   SweepKeyProposal{"training.batch", "16, 32, 64"},
+                                   SweepKeyProposal{"workers.count", "2, 4, 8"}};
+constexpr std::size_t kMaxRows = 4;
+constexpr int kMaxSeeds = 10;
+constexpr double kMinEpochs = 0.1;
+constexpr double kMaxEpochs = 1000.0;
+constexpr double kDefaultImagesPerRun = 90'000.0;  // Takes a few seconds on an ordinary PC.
+constexpr double kAssumedDatasetSize = 60'000.0;   // Used while the dataset is not loaded.
 constexpr int kRangeValues = 5;
-constexpr std::array kKinds = {"grid", "random", "halving"};  // a list has keys that change together: for files
-constexpr int kUsualBudget = 20;
-constexpr double kWideRange = 20.0;  // from which on its values are apart by factors
+// The kind "list", whose keys change together, is available in files only.
+constexpr std::array kSweepKindNames = {"grid", "random", "halving"};
+constexpr int kDefaultRunBudget = 20;
+constexpr double kWideRange = 20.0;  // Ranges with a larger ratio of end to start are spaced logarithmically.
 enum Limit { noLimit, traffic, seconds };
 constexpr double kMegabyte = 1e6;
 
-/// Whether one of these protocols has the key; what is no parameter is there for all.
-bool isHeeded(const std::vector<std::string>& protocols, const std::string& path)
+/// Returns true if any of the protocols has the key. Keys that are not protocol parameters apply to all protocols.
+bool appliesToAnyProtocol(const std::vector<std::string>& protocols, const std::string& path)
 {
     return !path.starts_with("protocol.") || std::any_of(protocols.begin(), protocols.end(), [&](const auto& id) {
         const std::vector<gossip::ParameterInfo>& own = gossip::findProtocol(id)->parameters;
@@ -61,14 +62,14 @@ bool isHeeded(const std::vector<std::string>& protocols, const std::string& path
     });
 }
 
-/// Gone at once for who looks, though its own signal may still be under way.
+/// Removes the widget at once but defers its deletion, as one of its signals may still be executing.
 void discard(QWidget* widget)
 {
     widget->setParent(nullptr);
     widget->deleteLater();
 }
 
-std::optional<double> numberIn(const QString& text)
+std::optional<double> parseTypedNumber(const QString& text)
 {
     bool isNumber = false;
     double value = QLocale::c().toDouble(text.trimmed(), &isNumber);
@@ -80,20 +81,21 @@ std::optional<double> numberIn(const QString& text)
 
 std::string jsonNumber(double value)
 {
-    return QString::number(value, 'g', 12).toStdString();  // what percents come to without their last bits
+    // 12 digits hide the rounding error of converting percentages.
+    return QString::number(value, 'g', 12).toStdString();
 }
 
 }  // namespace
 
-std::optional<std::string> sweepValuesJson(const QString& text, const SweepKey& key, int usualCount)
+std::optional<std::string> sweepValuesJson(const QString& text, const SweepKey& key, int defaultCount)
 {
     const double scale = key.percent ? 100.0 : 1.0;
     static const QRegularExpression range(
         QStringLiteral(R"(^\s*([^\s/]+?)\s*(?:\.\.+|…|～|〜|–)\s*([^\s/]+)\s*(?:/\s*(\d+)\s*)?$)"));
     if (const auto found = range.match(text); found.hasMatch()) {
-        const std::optional<double> from = numberIn(found.captured(1));
-        const std::optional<double> to = numberIn(found.captured(2));
-        const int count = found.captured(3).isEmpty() ? usualCount : found.captured(3).toInt();
+        const std::optional<double> from = parseTypedNumber(found.captured(1));
+        const std::optional<double> to = parseTypedNumber(found.captured(2));
+        const int count = found.captured(3).isEmpty() ? defaultCount : found.captured(3).toInt();
         if (!from || !to) {
             return std::nullopt;
         }
@@ -109,16 +111,16 @@ std::optional<std::string> sweepValuesJson(const QString& text, const SweepKey& 
         if (word.isEmpty()) {
             continue;
         }
-        const std::optional<double> number = numberIn(word.endsWith(QLatin1Char('%')) ? word.chopped(1) : word);
+        const std::optional<double> number = parseTypedNumber(word.endsWith(QLatin1Char('%')) ? word.chopped(1) : word);
         const bool isTruth = word == QLatin1String("true") || word == QLatin1String("false");
         json += (json.empty() ? "" : ", ") + (number    ? jsonNumber(*number / scale)
                                               : isTruth ? word.toStdString()
-                                                        : jsonOf(word));
+                                                        : toJsonString(word));
     }
     return json.empty() ? std::nullopt : std::optional("[" + json + "]");
 }
 
-SearchSetup::SearchSetup(Lab* lab, QWidget* parent)
+SweepSetup::SweepSetup(Workspace* lab, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
       m_rowsLayout(new QVBoxLayout),
@@ -126,10 +128,10 @@ SearchSetup::SearchSetup(Lab* lab, QWidget* parent)
       m_add(new QPushButton(this)),
       m_kind(new QComboBox(this)),
       m_budget(new QSpinBox(this)),
-      m_goalLabel(new QLabel(this)),
-      m_goal(new QComboBox(this)),
+      m_objectiveLabel(new QLabel(this)),
+      m_objective(new QComboBox(this)),
       m_limit(new QComboBox(this)),
-      m_most(new QDoubleSpinBox(this)),
+      m_limitValue(new QDoubleSpinBox(this)),
       m_protocolsLabel(new QLabel(this)),
       m_protocols(new QPushButton(this)),
       m_protocolMenu(new ProtocolMenu(this)),
@@ -138,9 +140,9 @@ SearchSetup::SearchSetup(Lab* lab, QWidget* parent)
       m_seedsLabel(new QLabel(this)),
       m_seeds(new QSpinBox(this))
 {
-    m_goal->setObjectName(QStringLiteral("searchGoal"));
+    m_objective->setObjectName(QStringLiteral("searchGoal"));
     m_limit->setObjectName(QStringLiteral("searchLimit"));
-    m_most->setObjectName(QStringLiteral("searchMost"));
+    m_limitValue->setObjectName(QStringLiteral("searchMost"));
     m_protocols->setObjectName(QStringLiteral("searchProtocols"));
     m_epochs->setObjectName(QStringLiteral("searchEpochs"));
     m_seeds->setObjectName(QStringLiteral("searchSeeds"));
@@ -148,58 +150,59 @@ SearchSetup::SearchSetup(Lab* lab, QWidget* parent)
     m_kind->setObjectName(QStringLiteral("searchKind"));
     m_budget->setObjectName(QStringLiteral("searchBudget"));
     m_kind->addItems({QString(), QString(), QString()});
-    m_budget->setRange(1, int(gossip::kMostSweepRuns));
-    m_budget->setValue(kUsualBudget);
-    m_goal->addItems({QString(), QString(), QString()});
+    m_budget->setRange(1, int(gossip::kMaxSweepRuns));
+    m_budget->setValue(kDefaultRunBudget);
+    m_objective->addItems({QString(), QString(), QString()});
     m_limit->addItems({QString(), QString(), QString()});
-    m_most->setRange(0.1, 1e9);
-    m_most->setDecimals(1);
-    m_most->setValue(100.0);
-    m_seeds->setRange(1, kMostSeeds);
-    m_epochs->setRange(kFewestEpochs, kMostEpochs);
+    m_limitValue->setRange(0.1, 1e9);
+    m_limitValue->setDecimals(1);
+    m_limitValue->setValue(100.0);
+    m_seeds->setRange(1, kMaxSeeds);
+    m_epochs->setRange(kMinEpochs, kMaxEpochs);
     m_epochs->setDecimals(1);
-    for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_most, m_seeds, m_epochs, m_budget}) {
-        box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);  // not to what was there before
+    for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_limitValue, m_seeds, m_epochs, m_budget}) {
+        // Clamp instead of reverting to the previous value.
+        box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
     }
     m_protocols->setMenu(m_protocolMenu);
     setRole(m_protocols, "menu");
     setRole(m_add, "quiet");
-    connect(m_protocolMenu, &ProtocolMenu::pickChanged, this, &SearchSetup::read);
+    connect(m_protocolMenu, &ProtocolMenu::selectionChanged, this, &SweepSetup::updatePlan);
     layOut();
     connect(m_add, &QPushButton::clicked, this, [this] {
-        const std::vector<std::string> protocols = m_protocolMenu->picked();
-        const auto isNew = [&](const Proposal& proposal) {
-            return isHeeded(protocols, proposal.path) &&
+        const std::vector<std::string> protocols = m_protocolMenu->checkedIds();
+        const auto isNew = [&](const SweepKeyProposal& proposal) {
+            return appliesToAnyProtocol(protocols, proposal.path) &&
                    std::none_of(m_rows.begin(), m_rows.end(),
                                 [&](const Row& row) { return pathIn(row) == proposal.path; });
         };
-        // There is one: more than kMostRows of them are for all protocols.
+        // A match always exists: more than kMaxRows proposals apply to every protocol.
         const auto next = std::find_if(kProposals.begin(), kProposals.end(), isNew);
         addRow(next->path, QLatin1String(next->values));
         m_rows.back().key->setFocus();
-        read();
+        updatePlan();
     });
-    for (QComboBox* box : {m_kind, m_goal, m_limit}) {
-        connect(box, &QComboBox::currentIndexChanged, this, &SearchSetup::read);
+    for (QComboBox* box : {m_kind, m_objective, m_limit}) {
+        connect(box, &QComboBox::currentIndexChanged, this, &SweepSetup::updatePlan);
     }
-    connect(m_most, &QDoubleSpinBox::valueChanged, this, &SearchSetup::read);
-    connect(m_epochs, &QDoubleSpinBox::valueChanged, this, &SearchSetup::read);
-    connect(m_seeds, &QSpinBox::valueChanged, this, &SearchSetup::read);
-    connect(m_budget, &QSpinBox::valueChanged, this, &SearchSetup::read);
-    connect(m_lab->document(), &ScenarioDocument::changed, this, &SearchSetup::proposeAgain);
-    proposeAgain();
+    connect(m_limitValue, &QDoubleSpinBox::valueChanged, this, &SweepSetup::updatePlan);
+    connect(m_epochs, &QDoubleSpinBox::valueChanged, this, &SweepSetup::updatePlan);
+    connect(m_seeds, &QSpinBox::valueChanged, this, &SweepSetup::updatePlan);
+    connect(m_budget, &QSpinBox::valueChanged, this, &SweepSetup::updatePlan);
+    connect(m_lab->document(), &ScenarioDocument::changed, this, &SweepSetup::onScenarioChanged);
+    onScenarioChanged();
     retranslate();
 }
 
-void SearchSetup::layOut()
+void SweepSetup::layOut()
 {
     auto* rest = new QGridLayout;
     rest->setHorizontalSpacing(8);
     int line = 0;
     for (const auto& [left, right] :
          std::initializer_list<std::pair<QWidget*, QWidget*>>{{m_kind, m_budget},
-                                                              {m_goalLabel, m_goal},
-                                                              {m_limit, m_most},
+                                                              {m_objectiveLabel, m_objective},
+                                                              {m_limit, m_limitValue},
                                                               {m_protocolsLabel, m_protocols},
                                                               {m_epochsLabel, m_epochs},
                                                               {m_seedsLabel, m_seeds}}) {
@@ -207,7 +210,7 @@ void SearchSetup::layOut()
         rest->addWidget(right, line++, 1);
     }
     rest->setColumnStretch(1, 1);
-    m_goalLabel->setBuddy(m_goal);
+    m_objectiveLabel->setBuddy(m_objective);
     m_protocolsLabel->setBuddy(m_protocols);
     m_epochsLabel->setBuddy(m_epochs);
     m_seedsLabel->setBuddy(m_seeds);
@@ -222,23 +225,24 @@ void SearchSetup::layOut()
     column->addLayout(rest);
 }
 
-void SearchSetup::addRow(const std::string& path, const QString& values)
+void SweepSetup::addRow(const std::string& path, const QString& values)
 {
-    auto* all = new QWidget(this);
-    Row row{all, new QComboBox(all), new QLineEdit(values, all), new QLabel(all), new QPushButton(all)};
+    auto* container = new QWidget(this);
+    Row row{container, new QComboBox(container), new QLineEdit(values, container), new QLabel(container),
+            new QPushButton(container)};
     row.key->setObjectName(QStringLiteral("searchKey"));
     row.values->setObjectName(QStringLiteral("searchValues"));
     row.key->setEditable(true);
     row.key->setInsertPolicy(QComboBox::NoInsert);
     row.key->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     row.key->setMinimumContentsLength(12);
-    for (const Proposal& proposal : kProposals) {
+    for (const SweepKeyProposal& proposal : kProposals) {
         row.key->addItem(sweepKey(proposal.path).name, QLatin1String(proposal.path));
     }
     row.key->setCurrentIndex(row.key->findData(QString::fromStdString(path)));
     row.key->lineEdit()->setCursorPosition(0);
     setRole(row.remove, "quiet");
-    auto* grid = new QGridLayout(all);
+    auto* grid = new QGridLayout(container);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(4);
     grid->addWidget(row.key, 0, 0, 1, 2);
@@ -246,69 +250,71 @@ void SearchSetup::addRow(const std::string& path, const QString& values)
     grid->addWidget(row.values, 1, 0);
     grid->addWidget(row.unit, 1, 1, 1, 2);
     grid->setColumnStretch(0, 1);
-    m_rowsLayout->addWidget(all);
-    connect(row.key, &QComboBox::activated, this, [this, all](int index) {
-        const auto changed =
-            std::find_if(m_rows.begin(), m_rows.end(), [all](const Row& each) { return each.all == all; });
+    m_rowsLayout->addWidget(container);
+    connect(row.key, &QComboBox::activated, this, [this, container](int index) {
+        const auto changed = std::find_if(m_rows.begin(), m_rows.end(),
+                                          [container](const Row& each) { return each.container == container; });
         changed->values->setText(QLatin1String(kProposals[std::size_t(index)].values));
-        read();
+        updatePlan();
     });
-    connect(row.key->lineEdit(), &QLineEdit::editingFinished, this, &SearchSetup::read);
-    connect(row.values, &QLineEdit::textEdited, this, &SearchSetup::read);
-    connect(row.remove, &QPushButton::clicked, this, [this, all] { removeRow(all); });
+    connect(row.key->lineEdit(), &QLineEdit::editingFinished, this, &SweepSetup::updatePlan);
+    connect(row.values, &QLineEdit::textEdited, this, &SweepSetup::updatePlan);
+    connect(row.remove, &QPushButton::clicked, this, [this, container] { removeRow(container); });
     m_rows.push_back(row);
-    explain();
+    updateHelpTexts();
 }
 
-void SearchSetup::removeRow(const QWidget* which)
+void SweepSetup::removeRow(const QWidget* which)
 {
-    const auto row = std::find_if(m_rows.begin(), m_rows.end(), [which](const Row& each) { return each.all == which; });
+    const auto row =
+        std::find_if(m_rows.begin(), m_rows.end(), [which](const Row& each) { return each.container == which; });
     m_add->setFocus();
-    discard(row->all);
+    discard(row->container);
     m_rows.erase(row);
-    read();
+    updatePlan();
 }
 
-/// Another scenario: what is worth a search there. Edits of the same leave the choice alone.
-void SearchSetup::proposeAgain()
+/// Proposes keys to sweep when another scenario is opened. Edits to the same scenario keep the current rows.
+void SweepSetup::onScenarioChanged()
 {
     const gossip::Scenario& scenario = m_lab->document()->scenario();
     if (m_rows.empty() || scenario.name != m_proposedFor) {
-        m_isReading = true;
+        m_isUpdatingFields = true;
         m_proposedFor = scenario.name;
         while (!m_rows.empty()) {
-            discard(m_rows.back().all);
+            discard(m_rows.back().container);
             m_rows.pop_back();
         }
-        for (const Proposal& proposal : kProposals) {
-            if (m_rows.size() < 2 && isHeeded({scenario.protocol.id}, proposal.path)) {
+        for (const SweepKeyProposal& proposal : kProposals) {
+            if (m_rows.size() < 2 && appliesToAnyProtocol({scenario.protocol.id}, proposal.path)) {
                 addRow(proposal.path, QLatin1String(proposal.values));
             }
         }
-        m_protocolMenu->pick({scenario.protocol.id});
-        m_epochs->setValue(usualEpochs());
-        m_isReading = false;
+        m_protocolMenu->setCheckedIds({scenario.protocol.id});
+        m_epochs->setValue(defaultEpochs());
+        m_isUpdatingFields = false;
     }
-    read();
+    updatePlan();
 }
 
-/// Few enough that all is over in a minute or two.
-double SearchSetup::usualEpochs() const
+/// Returns an epoch limit low enough for the whole sweep to finish in a minute or two.
+double SweepSetup::defaultEpochs() const
 {
     const gossip::Scenario& scenario = m_lab->document()->scenario();
-    const gossip::DatasetPtr held = m_lab->data().held(scenario.dataset);
-    const double most = kPictures / (held != nullptr ? double(held->train.count()) : kUsualSize);
+    const gossip::DatasetPtr held = m_lab->datasetLoader().cached(scenario.dataset);
+    const double most = kDefaultImagesPerRun / (held != nullptr ? double(held->train.count()) : kAssumedDatasetSize);
     return scenario.stop.epochs > 0.0 ? std::min(scenario.stop.epochs, most) : most;
 }
 
-std::string SearchSetup::pathIn(const Row& row) const
+std::string SweepSetup::pathIn(const Row& row) const
 {
     const int known = row.key->findText(row.key->currentText());
     return (known >= 0 ? row.key->itemData(known).toString() : row.key->currentText().trimmed()).toStdString();
 }
 
-/// In the order of the rows: pictures and table follow it. Empty: refusal() is set.
-std::optional<std::string> SearchSetup::keysJson()
+/// Returns the swept keys as JSON, in row order, which charts and tables follow. On failure, sets the error text and
+/// returns nullopt.
+std::optional<std::string> SweepSetup::keysJson()
 {
     std::string json;
     for (const Row& row : m_rows) {
@@ -316,23 +322,23 @@ std::optional<std::string> SearchSetup::keysJson()
         const std::optional<std::string> values =
             sweepValuesJson(row.values->text(), key, m_kind->currentIndex() == 0 ? kRangeValues : 0);
         if (!values) {
-            m_refusal =
+            m_errorText =
                 tr("%1: write the values to try with commas between, or a range such as 0 .. 40.").arg(key.name);
             return std::nullopt;
         }
-        json += (json.empty() ? "" : ", ") + jsonOf(QString::fromStdString(key.path)) + ": " + *values;
+        json += (json.empty() ? "" : ", ") + toJsonString(QString::fromStdString(key.path)) + ": " + *values;
     }
     return "{" + json + "}";
 }
 
-std::string SearchSetup::specification(const std::string& keys) const
+std::string SweepSetup::specification(const std::string& keys) const
 {
-    gossip::Scenario scenario = gossip::onClock(m_lab->document()->scenario(), gossip::Clock::simulated);
+    gossip::Scenario scenario = gossip::withClock(m_lab->document()->scenario(), gossip::Clock::simulated);
     if (scenario.workload == gossip::Workload::training) {
         scenario.stop.epochs = m_epochs->value();
     }
     QStringList protocols;
-    for (const std::string& id : m_protocolMenu->picked()) {
+    for (const std::string& id : m_protocolMenu->checkedIds()) {
         protocols << QStringLiteral("\"%1\"").arg(QString::fromStdString(id));
     }
     QStringList seeds;
@@ -342,65 +348,65 @@ std::string SearchSetup::specification(const std::string& keys) const
     constexpr std::array kGoals = {"time_to_target", "bytes_to_target", "accuracy"};
     std::string limit;
     if (m_limit->currentIndex() == Limit::traffic) {
-        limit = "\"bytes_sent\": " + jsonNumber(kMegabyte * m_most->value());
+        limit = "\"bytes_sent\": " + jsonNumber(kMegabyte * m_limitValue->value());
     } else if (m_limit->currentIndex() == Limit::seconds) {
-        limit = "\"time_to_target_s\": " + jsonNumber(m_most->value());
+        limit = "\"time_to_target_s\": " + jsonNumber(m_limitValue->value());
     }
     const std::string budget =
         m_kind->currentIndex() == 0 ? std::string() : ", \"budget_runs\": " + std::to_string(m_budget->value());
-    return "{\"schema_version\": 1, \"kind\": \"" + std::string(kKinds[std::size_t(m_kind->currentIndex())]) + "\"" +
-           budget + ", \"scenario\": " + gossip::toJson(scenario) + ", \"protocols\": [" +
+    return "{\"schema_version\": 1, \"kind\": \"" + std::string(kSweepKindNames[std::size_t(m_kind->currentIndex())]) +
+           "\"" + budget + ", \"scenario\": " + gossip::toJson(scenario) + ", \"protocols\": [" +
            protocols.join(QLatin1Char(',')).toStdString() + "], \"seeds\": [" +
            seeds.join(QLatin1Char(',')).toStdString() + "], \"keys\": " + keys + ", \"goal\": {\"best\": \"" +
-           kGoals[std::size_t(m_goal->currentIndex())] + "\", \"at_most\": {" + limit + "}}}";
+           kGoals[std::size_t(m_objective->currentIndex())] + "\", \"at_most\": {" + limit + "}}}";
 }
 
-void SearchSetup::read()
+void SweepSetup::updatePlan()
 {
-    if (m_isReading) {
+    if (m_isUpdatingFields) {
         return;
     }
-    showUnits();
+    refreshControls();
     m_plan.reset();
-    m_refusal.clear();
+    m_errorText.clear();
     if (!isVisible()) {
-        return;  // every setting is checked: edits elsewhere in the window must not wait for that
+        return;  // Planning validates every setting, which must not slow down edits on other pages.
     }
-    if (m_protocolMenu->picked().empty()) {
-        m_refusal = tr("Choose at least one protocol.");
+    if (m_protocolMenu->checkedIds().empty()) {
+        m_errorText = tr("Choose at least one protocol.");
     } else if (const std::optional<std::string> keys = keysJson()) {
         gossip::Result<gossip::SweepPlan> plan = gossip::readSweep(specification(*keys), "/", {});
         if (plan) {
             m_plan = std::move(*plan);
         } else {
-            m_refusal = engineText(plan.error());
+            m_errorText = engineText(plan.error());
         }
     }
     Q_EMIT changed();
 }
 
-void SearchSetup::showUnits()
+void SweepSetup::refreshControls()
 {
-    m_protocols->setText(tr("%n protocols", nullptr, int(m_protocolMenu->picked().size())));
+    m_protocols->setText(tr("%n protocols", nullptr, int(m_protocolMenu->checkedIds().size())));
     for (const Row& row : m_rows) {
         row.unit->setText(sweepKey(pathIn(row)).unit);
         row.remove->setEnabled(m_rows.size() > 1);
     }
-    m_add->setEnabled(m_rows.size() < kMostRows);
+    m_add->setEnabled(m_rows.size() < kMaxRows);
     m_budget->setEnabled(m_kind->currentIndex() != 0);
-    m_most->setEnabled(m_limit->currentIndex() != Limit::noLimit);
-    m_most->setSuffix(m_limit->currentIndex() == Limit::seconds ? tr(" s") : tr(" MB"));
+    m_limitValue->setEnabled(m_limit->currentIndex() != Limit::noLimit);
+    m_limitValue->setSuffix(m_limit->currentIndex() == Limit::seconds ? tr(" s") : tr(" MB"));
 }
 
-void SearchSetup::showEvent(QShowEvent* event)
+void SweepSetup::showEvent(QShowEvent* event)
 {
-    if (!m_plan && m_refusal.isEmpty()) {
-        read();
+    if (!m_plan && m_errorText.isEmpty()) {
+        updatePlan();
     }
     QWidget::showEvent(event);
 }
 
-void SearchSetup::changeEvent(QEvent* event)
+void SweepSetup::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
         retranslate();

@@ -21,17 +21,18 @@
 
 namespace gossip::ui {
 
-class Lab;
+class Workspace;
 
-/// What a search varies, what counts as best, and how far it goes; all on top of the scenario that is being edited.
-class SearchSetup : public QWidget {
+/// The form that defines a sweep on top of the scenario being edited: the keys to vary, the objective and the budget.
+class SweepSetup : public QWidget {
     Q_OBJECT
 public:
-    explicit SearchSetup(Lab* lab, QWidget* parent = nullptr);
+    explicit SweepSetup(Workspace* lab, QWidget* parent = nullptr);
 
-    /// What would be searched now; empty: refusal() says why not. Only known while it is shown.
+    /// Returns the plan for the current entries, or nullopt if they are invalid (see errorText()). The plan is computed
+    /// only while the widget is visible.
     [[nodiscard]] const std::optional<gossip::SweepPlan>& plan() const { return m_plan; }
-    [[nodiscard]] const QString& refusal() const { return m_refusal; }
+    [[nodiscard]] const QString& errorText() const { return m_errorText; }
 
 Q_SIGNALS:
     void changed();
@@ -41,10 +42,10 @@ protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    /// One key with what shall be tried of it.
+    /// The widgets for one swept key and its values.
     struct Row {
-        QWidget* all;
-        QComboBox* key;  ///< the usual ones; any other by its path
+        QWidget* container;
+        QComboBox* key;  ///< Offers common keys; any other can be typed as a path.
         QLineEdit* values;
         QLabel* unit;
         QPushButton* remove;
@@ -53,28 +54,28 @@ private:
     void layOut();
     void addRow(const std::string& path, const QString& values);
     void removeRow(const QWidget* which);
-    void proposeAgain();
-    [[nodiscard]] double usualEpochs() const;
+    void onScenarioChanged();
+    [[nodiscard]] double defaultEpochs() const;
     [[nodiscard]] std::string pathIn(const Row& row) const;
     [[nodiscard]] std::optional<std::string> keysJson();
     [[nodiscard]] std::string specification(const std::string& keys) const;
-    void read();
-    void showUnits();
+    void updatePlan();
+    void refreshControls();
     void retranslate();
-    void explain();
+    void updateHelpTexts();
 
-    Lab* m_lab;
-    std::string m_proposedFor;  ///< name of the scenario
+    Workspace* m_lab;
+    std::string m_proposedFor;  ///< Name of the scenario for which the rows were proposed.
     std::vector<Row> m_rows;
     QVBoxLayout* m_rowsLayout;
     QLabel* m_heading;
     QPushButton* m_add;
-    QComboBox* m_kind;   ///< as kKinds
-    QSpinBox* m_budget;  ///< runs
-    QLabel* m_goalLabel;
-    QComboBox* m_goal;  ///< as SweepMeasure
+    QComboBox* m_kind;   ///< Items are in the order of kSweepKindNames.
+    QSpinBox* m_budget;  ///< Number of runs.
+    QLabel* m_objectiveLabel;
+    QComboBox* m_objective;  ///< Items are in the order of SweepMeasure.
     QComboBox* m_limit;
-    QDoubleSpinBox* m_most;
+    QDoubleSpinBox* m_limitValue;
     QLabel* m_protocolsLabel;
     QPushButton* m_protocols;
     ProtocolMenu* m_protocolMenu;
@@ -83,13 +84,13 @@ private:
     QLabel* m_seedsLabel;
     QSpinBox* m_seeds;
     std::optional<gossip::SweepPlan> m_plan;
-    QString m_refusal;
-    bool m_isReading = false;  ///< the window changes its fields itself
+    QString m_errorText;
+    bool m_isUpdatingFields = false;  ///< Suppresses updatePlan() while the form changes its own fields.
 };
 
-/// What is typed as values of a key, as a specification has it: "1, 10, 100" or a range, "0.01 .. 1" or "0 .. 40 / 9".
-/// Empty: not understood.
-/// \param usualCount  of a range without one; 0: any number in it
-std::optional<std::string> sweepValuesJson(const QString& text, const SweepKey& key, int usualCount);
+/// Converts the values typed for a key to the JSON of a sweep specification. Accepts a list ("1, 10, 100") or a range
+/// ("0.01 .. 1", "0 .. 40 / 9"). Returns nullopt if the text cannot be parsed.
+/// \param defaultCount The number of values of a range that gives none; 0 means any value within the range.
+std::optional<std::string> sweepValuesJson(const QString& text, const SweepKey& key, int defaultCount);
 
 }  // namespace gossip::ui

@@ -1,24 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the search's choices are called, and what they say about themselves.
+// The labels and help texts of SweepSetup.
 #include "ui/panels/search_setup.h"
 
 #include "ui/panels/explain_control.h"
 
 namespace gossip::ui {
 
-void SearchSetup::retranslate()
+void SweepSetup::retranslate()
 {
-    m_isReading = true;
+    m_isUpdatingFields = true;
     m_heading->setText(tr("What to vary"));
     m_add->setText(tr("Vary one more"));
     m_kind->setItemText(0, tr("every setting"));
     m_kind->setItemText(1, tr("a sample"));
     m_kind->setItemText(2, tr("knock-out"));
     m_budget->setSuffix(tr(" runs"));
-    m_goalLabel->setText(tr("Best is"));
-    m_goal->setItemText(0, tr("reached soonest"));
-    m_goal->setItemText(1, tr("least traffic"));
-    m_goal->setItemText(2, tr("most accurate"));
+    m_objectiveLabel->setText(tr("Best is"));
+    m_objective->setItemText(0, tr("reached soonest"));
+    m_objective->setItemText(1, tr("least traffic"));
+    m_objective->setItemText(2, tr("most accurate"));
     m_limit->setItemText(0, tr("no limit"));
     m_limit->setItemText(1, tr("data at most"));
     m_limit->setItemText(2, tr("time at most"));
@@ -39,12 +39,12 @@ void SearchSetup::retranslate()
             row.key->lineEdit()->setCursorPosition(0);
         }
     }
-    explain();
-    m_isReading = false;
-    read();
+    updateHelpTexts();
+    m_isUpdatingFields = false;
+    updatePlan();
 }
 
-void SearchSetup::explain()
+void SweepSetup::updateHelpTexts()
 {
     for (const Row& row : m_rows) {
         row.remove->setText(tr("Remove"));
@@ -68,13 +68,13 @@ void SearchSetup::explain()
     explainControl(m_budget, tr("Runs that may be done"),
                    tr("How much a sample or a knock-out may take. Runs of a knock-out that end early count as the part "
                       "that they were."));
-    explainControl(m_goal, m_goalLabel->text(),
+    explainControl(m_objective, m_objectiveLabel->text(),
                    tr("By what the best setting is chosen: who reaches the goal soonest, who sends least until then, "
                       "or who is most "
                       "accurate at the end. The others are told, too."));
     explainControl(m_limit, tr("Limit"),
                    tr("What the best setting may cost. Settings that exceed it are shown, but not chosen."));
-    explainControl(m_most, tr("Most that it may cost"),
+    explainControl(m_limitValue, tr("Most that it may cost"),
                    tr("What the best setting may cost. Settings that exceed it are shown, but not chosen."));
     explainControl(m_protocols, m_protocolsLabel->text(),
                    tr("Every setting is tried with each of these. What a protocol does not have is left out for it."));

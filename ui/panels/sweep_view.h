@@ -11,26 +11,27 @@
 #include <string>
 #include <vector>
 
-/// What the search page shows, from what the engine tells. Pure logic.
+/// Converts the engine's data into what SweepPage displays. Contains no widgets.
 namespace gossip::ui {
 
-/// A key of a sweep as people know it.
+/// A scenario key with its translated label and unit.
 struct SweepKey {
     std::string path;      ///< "protocol.probability"
-    QString name;          ///< "Exchange probability p"; the path where it has no other
+    QString name;          ///< Such as "Exchange probability p"; the path if the key has no label.
     QString unit;          ///< "ms", "%"
-    bool percent = false;  ///< a share that is shown and typed as percent
+    bool percent = false;  ///< True for a fraction that is displayed and entered as a percentage.
 };
 SweepKey sweepKey(const std::string& path);
 
-/// Settings and figures with what differs among them.
+/// Builds the chart data from the finished runs of a sweep.
 SweepTable sweepTable(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows);
-/// Which of its figures the goal is about.
-int goalFigure(const gossip::SweepPlan& plan);
+/// Returns the index in SweepTable::metrics of the metric that the sweep optimizes.
+int objectiveMetricIndex(const gossip::SweepPlan& plan);
 
-/// "exchange probability p 10 %, message loss 0 %", with the protocol where there are several.
+/// Describes a run's setting, such as "exchange probability p 10 %, message loss 0 %". Includes the protocol if the
+/// sweep has several.
 QString sweepSettingName(const gossip::SweepPlan& plan, const gossip::SweepRun& run);
-/// sweepFindings() in the window's language and words.
+/// Returns sweepFindings(), translated into the window's language.
 QStringList sweepSentences(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows);
 
 }  // namespace gossip::ui

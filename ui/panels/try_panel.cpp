@@ -35,23 +35,25 @@ namespace gossip::ui {
 
 namespace {
 
-using datasets::Trial;
-using datasets::TriedSample;
+using datasets::Predictor;
+using datasets::SamplePrediction;
 
-// What is explained, by place in its list; classes follow.
-constexpr int kTheAnswer = 0;
-constexpr int kNothing = 1;
-constexpr int kFirstClass = 2;
+// Indexes in the combo box that selects what the saliency map explains. The classes come last.
+constexpr int kPredictedClassItem = 0;
+constexpr int kNoSaliencyItem = 1;
+constexpr int kFirstClassItem = 2;
 
-/// What an opened run folder keeps; empty: nothing.
-QString modelFile(const RunSession& run)
+/// Returns the model file of an opened run folder, or an empty string if there is none.
+QString openedFolderModelPath(const RunSession& run)
 {
     const QString file = run.folder() + QLatin1String("/model.onnx");
-    return run.live() == nullptr && !run.folder().isEmpty() && QFileInfo::exists(file) ? file : QString();
+    return run.engineRun() == nullptr && !run.folder().isEmpty() && QFileInfo::exists(file) ? file : QString();
 }
 
-/// The model of this moment, through the same file that is exported. Blocks until the workers' next steps.
-gossip::Result<gossip::ModelFilePtr> modelOf(const std::shared_ptr<gossip::Run>& live, const QString& file, int worker)
+/// Loads the current model. A live run's model goes through the same file format as an export, and the call blocks
+/// until the workers' next steps.
+gossip::Result<gossip::ModelFilePtr> loadCurrentModel(const std::shared_ptr<gossip::Run>& live, const QString& file,
+                                                      int worker)
 {
     if (!live) {
         return gossip::ModelFile::read(file.toStdString());
@@ -62,7 +64,7 @@ gossip::Result<gossip::ModelFilePtr> modelOf(const std::shared_ptr<gossip::Run>&
     return exported ? gossip::ModelFile::read(written) : gossip::Result<gossip::ModelFilePtr>(exported.error());
 }
 
-QStringList pathsIn(const QMimeData& dropped)
+QStringList localPathsIn(const QMimeData& dropped)
 {
     QStringList paths;
     for (const QUrl& url : dropped.urls()) {
@@ -75,58 +77,64 @@ QStringList pathsIn(const QMimeData& dropped)
 
 }  // namespace
 
-TryPanel::TryPanel(RunSession* run, Rule rule, QWidget* parent)
+PredictionPanel::PredictionPanel(RunSession* run, RuleProvider rule, QWidget* parent)
     : QWidget(parent),
       m_run(run),
-      m_rule(std::move(rule)),
-      m_answers(new AnswerModel(this)),
+      m_ruleProvider(std::move(rule)),
+      m_predictions(new PredictionTableModel(this)),
       m_sorted(new QSortFilterProxyModel(this)),
       m_files(new QPushButton(this)),
       m_folder(new QPushButton(this)),
       m_save(new QPushButton(this)),
-      m_said(label(QStringLiteral("muted"), this)),
+      m_status(makeRoleLabel(QStringLiteral("muted"), this)),
       m_progress(new QProgressBar(this)),
       m_stop(new QPushButton(this)),
       m_pages(new QStackedWidget(this)),
-      m_hint(label(QStringLiteral("muted"), this)),
+      m_hint(makeRoleLabel(QStringLiteral("muted"), this)),
       m_table(new QTableView(this)),
-      m_picture(new ExplainedPicture(this)),
-      m_whyLabel(new QLabel(this)),
-      m_why(new QComboBox(this)),
-      m_sentence(label(QString(), this))
+      m_saliencyView(new SaliencyView(this)),
+      m_saliencyClassLabel(new QLabel(this)),
+      m_saliencyClass(new QComboBox(this)),
+      m_predictionLabel(makeRoleLabel(QString(), this))
 {
     setAcceptDrops(true);
-    const std::pair<QWidget*, const char*> names[] = {
-        {m_files, "tryFiles"},   {m_folder, "tryFolder"}, {m_save, "tryCsv"},        {m_stop, "tryStop"},
-        {m_table, "tryAnswers"}, {m_why, "tryWhy"},       {m_picture, "tryPicture"}, {m_sentence, "trySentence"}};
+    const std::pair<QWidget*, const char*> names[] = {{m_files, "tryFiles"},
+                                                      {m_folder, "tryFolder"},
+                                                      {m_save, "tryCsv"},
+                                                      {m_stop, "tryStop"},
+                                                      {m_table, "tryAnswers"},
+                                                      {m_saliencyClass, "tryWhy"},
+                                                      {m_saliencyView, "tryPicture"},
+                                                      {m_predictionLabel, "trySentence"}};
     for (const auto& [widget, name] : names) {
         widget->setObjectName(QLatin1String(name));
     }
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 8, 0, 0);
     row->setSpacing(8);
-    row->addWidget(makeAnswers(), 3);
-    m_chosen = makePicture();
-    row->addWidget(m_chosen, 2);
+    row->addWidget(makeTablePane(), 3);
+    m_detailPane = makeDetailPane();
+    row->addWidget(m_detailPane, 2);
     connectControls();
     retranslate();
     refresh();
 }
 
-TryPanel::~TryPanel()
+PredictionPanel::~PredictionPanel()
 {
-    if (m_givenUp) {
-        *m_givenUp = true;
+    if (m_canceled) {
+        *m_canceled = true;
     }
 }
 
-QFrame* TryPanel::makeAnswers()
+QFrame* PredictionPanel::makeTablePane()
 {
     m_hint->setAlignment(Qt::AlignCenter);
-    m_sorted->setSourceModel(m_answers);
-    m_sorted->setSortRole(AnswerModel::kSortRole);
+    m_sorted->setSourceModel(m_predictions);
+    m_sorted->setSortRole(PredictionTableModel::kSortRole);
     m_table->setModel(m_sorted);
-    m_table->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);  // as found, until somebody sorts
+    // Keep the order of discovery until the user sorts.
+    m_table->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
     m_table->setSortingEnabled(true);
     m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -144,10 +152,10 @@ QFrame* TryPanel::makeAnswers()
     for (QWidget* part : std::initializer_list<QWidget*>{m_files, m_folder, m_save}) {
         buttons->addWidget(part);
     }
-    buttons->addWidget(m_said, 1);
+    buttons->addWidget(m_status, 1);
     buttons->addWidget(m_progress);
     buttons->addWidget(m_stop);
-    QFrame* frame = panel(this);
+    QFrame* frame = makePanel(this);
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(12, 8, 12, 8);
     column->addWidget(m_pages, 1);
@@ -155,276 +163,283 @@ QFrame* TryPanel::makeAnswers()
     return frame;
 }
 
-QFrame* TryPanel::makePicture()
+QFrame* PredictionPanel::makeDetailPane()
 {
-    m_sentence->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_whyLabel->setBuddy(m_why);
-    auto* why = new QHBoxLayout;
-    why->addWidget(m_whyLabel);
-    why->addWidget(m_why, 1);
-    QFrame* frame = panel(this);
+    m_predictionLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_saliencyClassLabel->setBuddy(m_saliencyClass);
+    auto* classRow = new QHBoxLayout;
+    classRow->addWidget(m_saliencyClassLabel);
+    classRow->addWidget(m_saliencyClass, 1);
+    QFrame* frame = makePanel(this);
     auto* column = new QVBoxLayout(frame);
     column->setContentsMargins(12, 8, 12, 8);
-    column->addWidget(m_sentence);
-    column->addWidget(m_picture, 1);
-    column->addLayout(why);
+    column->addWidget(m_predictionLabel);
+    column->addWidget(m_saliencyView, 1);
+    column->addLayout(classRow);
     return frame;
 }
 
-void TryPanel::connectControls()
+void PredictionPanel::connectControls()
 {
     connect(m_files, &QPushButton::clicked, this,
-            [this] { tryOn(QFileDialog::getOpenFileNames(this, tr("Try the model on"), QDir::homePath())); });
+            [this] { predictFiles(QFileDialog::getOpenFileNames(this, tr("Try the model on"), QDir::homePath())); });
     connect(m_folder, &QPushButton::clicked, this, [this] {
         const QString folder = QFileDialog::getExistingDirectory(this, tr("Try the model on"), QDir::homePath());
-        tryOn(folder.isEmpty() ? QStringList() : QStringList{folder});
+        predictFiles(folder.isEmpty() ? QStringList() : QStringList{folder});
     });
     connect(m_save, &QPushButton::clicked, this, [this] {
         saveCsv(askWhereToSave(this, tr("Save the answers"), QDir::home().filePath(QStringLiteral("answers.csv")),
                                tr("CSV table (*.csv)")));
     });
-    connect(m_stop, &QPushButton::clicked, this, [this] { *m_givenUp = true; });
-    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &TryPanel::showChosen);
-    connect(m_why, &QComboBox::currentIndexChanged, this, &TryPanel::explain);
-    connect(&m_job, &BackgroundJob::busyChanged, this, &TryPanel::refresh);
-    connect(m_run, &RunSession::phaseChanged, this, &TryPanel::refresh);
-    connect(m_run, &RunSession::started, this, [this] {  // what is shown is another model's
-        begin(nullptr);
+    connect(m_stop, &QPushButton::clicked, this, [this] { *m_canceled = true; });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PredictionPanel::showSelected);
+    connect(m_saliencyClass, &QComboBox::currentIndexChanged, this, &PredictionPanel::updateSaliency);
+    connect(&m_job, &BackgroundJob::busyChanged, this, &PredictionPanel::refresh);
+    connect(m_run, &RunSession::phaseChanged, this, &PredictionPanel::refresh);
+    connect(m_run, &RunSession::started, this, [this] {  // The displayed predictions belong to another model.
+        reset(nullptr);
         refresh();
     });
 }
 
-bool TryPanel::canTry() const
+bool PredictionPanel::canPredict() const
 {
     return m_run->hasRun() && m_run->scenario().workload == gossip::Workload::training &&
-           (m_run->live() || !modelFile(*m_run).isEmpty());
+           (m_run->engineRun() || !openedFolderModelPath(*m_run).isEmpty());
 }
 
-void TryPanel::tryOn(const QStringList& paths)
+void PredictionPanel::predictFiles(const QStringList& paths)
 {
     if (paths.isEmpty()) {
         return;
     }
-    fulfil([paths](Trial& trial, const datasets::LoadProgress& progress) {
+    startPrediction([paths](Predictor& predictor, const datasets::LoadProgress& progress) {
         for (const QString& path : paths) {
-            trial.add(path.toStdString(), progress);
+            predictor.add(path.toStdString(), progress);
         }
     });
 }
 
-void TryPanel::tryOnTestPicture(std::size_t number, int worker)
+void PredictionPanel::predictTestImage(std::size_t number, int worker)
 {
-    const gossip::DatasetPtr pictures = m_run->dataset();
-    const std::string name = pictures->test.names.empty()
+    const gossip::DatasetPtr images = m_run->dataset();
+    const std::string name = images->test.names.empty()
                                  ? tr("test picture %1").arg(QLocale().toString(qulonglong(number + 1))).toStdString()
-                                 : pictures->test.names[number];
-    fulfil([pictures, number, name](Trial& trial, const auto&) { trial.addTestPicture(pictures, number, name); },
-           worker);
+                                 : images->test.names[number];
+    startPrediction(
+        [images, number, name](Predictor& predictor, const auto&) { predictor.addTestImage(images, number, name); },
+        worker);
 }
 
-void TryPanel::fulfil(const Wish& wish, int worker)
+void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
 {
-    if (!canTry()) {
+    if (!canPredict()) {
         return;
     }
-    if (m_job.isBusy()) {  // the newest wish counts
-        m_next = [this, wish, worker] { fulfil(wish, worker); };
-        *m_givenUp = true;
+    if (m_job.isBusy()) {  // Cancel the running job; the latest request wins.
+        m_queuedRequest = [this, loadInputs, worker] { startPrediction(loadInputs, worker); };
+        *m_canceled = true;
         return;
     }
-    auto givenUp = std::make_shared<std::atomic<bool>>(false);
-    m_givenUp = givenUp;
-    say(tr("The model of this moment is taken …"), true);
+    auto canceled = std::make_shared<std::atomic<bool>>(false);
+    m_canceled = canceled;
+    showStatus(tr("The model of this moment is taken …"), true);
     m_progress->setRange(0, 0);
-    const auto tell = [this](std::function<void()> news) {
-        QMetaObject::invokeMethod(this, std::move(news), Qt::QueuedConnection);
+    const auto postToGui = [this](std::function<void()> callback) {
+        QMetaObject::invokeMethod(this, std::move(callback), Qt::QueuedConnection);
     };
-    m_job.start([this, tell, givenUp, wish, worker, chosen = m_rule(), live = m_run->live(),
-                 file = modelFile(*m_run)]() -> BackgroundJob::Outcome {
-        const auto model = modelOf(live, file, worker);
+    m_job.start([this, postToGui, canceled, loadInputs, worker, chosen = m_ruleProvider(), live = m_run->engineRun(),
+                 file = openedFolderModelPath(*m_run)]() -> BackgroundJob::Completion {
+        const auto model = loadCurrentModel(live, file, worker);
         if (!model) {
-            return [this, why = model.error()] { say(engineText(why), false); };
+            return [this, why = model.error()] { showStatus(engineText(why), false); };
         }
-        auto trial = std::make_shared<Trial>(*model, chosen.goodClass.empty() ? (*model)->inspection() : chosen);
-        wish(*trial, [&](double) { return !*givenUp; });
-        if (trial->fileCount() == 0) {
-            return [this] { say(tr("There is nothing in it that this model could take."), false); };
+        auto predictor =
+            std::make_shared<Predictor>(*model, chosen.goodClass.empty() ? (*model)->inspection() : chosen);
+        loadInputs(*predictor, [&](double) { return !*canceled; });
+        if (predictor->fileCount() == 0) {
+            return [this] { showStatus(tr("There is nothing in it that this model could take."), false); };
         }
-        tell([this, trial] { begin(trial); });
-        trial->run([&](const std::vector<TriedSample>& newest, std::size_t done) {
-            tell([this, trial, newest, done] {
-                if (trial == m_trial) {
-                    take(newest, done);
+        postToGui([this, predictor] { reset(predictor); });
+        predictor->run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
+            postToGui([this, predictor, newest, done] {
+                if (predictor == m_predictor) {
+                    appendPredictions(newest, done);
                 }
             });
-            return !*givenUp;
+            return !*canceled;
         });
         return {};
     });
 }
 
-void TryPanel::begin(const std::shared_ptr<const Trial>& trial)
+void PredictionPanel::reset(const std::shared_ptr<const Predictor>& predictor)
 {
-    m_trial = trial;
-    m_answers->begin(trial);
-    m_table->setColumnHidden(AnswerModel::Verdict, !trial || trial->rule().goodClass.empty());
-    m_picture->clear();
-    m_sentence->clear();
-    m_said->clear();
+    m_predictor = predictor;
+    m_predictions->begin(predictor);
+    m_table->setColumnHidden(PredictionTableModel::Verdict, !predictor || predictor->rule().goodClass.empty());
+    m_saliencyView->clear();
+    m_predictionLabel->clear();
+    m_status->clear();
     fillClasses();
 }
 
-void TryPanel::take(const std::vector<TriedSample>& newest, std::size_t done)
+void PredictionPanel::appendPredictions(const std::vector<SamplePrediction>& newest, std::size_t done)
 {
-    const bool isFirst = m_answers->answers().empty();
-    m_answers->append(newest);
+    const bool isFirst = m_predictions->predictions().empty();
+    m_predictions->append(newest);
     if (isFirst) {
         m_pages->setCurrentWidget(m_table);
-        m_chosen->setVisible(true);
+        m_detailPane->setVisible(true);
         fitColumns();
         m_table->selectRow(0);
     }
     m_done = done;
-    m_progress->setRange(0, int(m_trial->fileCount()));
+    m_progress->setRange(0, int(m_predictor->fileCount()));
     m_progress->setValue(int(done));
-    sayDone();
+    showProgressStatus();
 }
 
-void TryPanel::fitColumns()
+void PredictionPanel::fitColumns()
 {
-    for (const int column : {AnswerModel::Verdict, AnswerModel::Class, AnswerModel::Sure}) {
+    for (const int column :
+         {PredictionTableModel::Verdict, PredictionTableModel::Class, PredictionTableModel::Confidence}) {
         m_table->resizeColumnToContents(column);
     }
 }
 
-void TryPanel::sayDone()
+void PredictionPanel::showProgressStatus()
 {
     const auto number = [](std::size_t value) { return QLocale().toString(qulonglong(value)); };
-    const std::size_t unread = m_answers->unreadCount();
-    const QString all = tr("%1 of %2 files").arg(number(m_done), number(m_trial->fileCount()));
-    say(unread == 0 ? all : tr("%1; %2 could not be read").arg(all, number(unread)), true);
+    const std::size_t unread = m_predictions->unreadableCount();
+    const QString all = tr("%1 of %2 files").arg(number(m_done), number(m_predictor->fileCount()));
+    showStatus(unread == 0 ? all : tr("%1; %2 could not be read").arg(all, number(unread)), true);
 }
 
-void TryPanel::say(const QString& sentence, bool wentWell)
+void PredictionPanel::showStatus(const QString& message, bool success)
 {
-    m_said->setText(sentence);
-    setRole(m_said, wentWell ? QStringLiteral("muted") : QStringLiteral("error"));
+    m_status->setText(message);
+    setRole(m_status, success ? QStringLiteral("muted") : QStringLiteral("error"));
 }
 
-void TryPanel::refresh()
+void PredictionPanel::refresh()
 {
-    if (!m_job.isBusy() && m_next) {
-        return std::exchange(m_next, nullptr)();
+    if (!m_job.isBusy() && m_queuedRequest) {
+        return std::exchange(m_queuedRequest, nullptr)();
     }
-    const bool hasAnswers = !m_answers->answers().empty();
+    const bool hasAnswers = !m_predictions->predictions().empty();
     m_pages->setCurrentWidget(hasAnswers ? static_cast<QWidget*>(m_table) : m_hint);
-    m_chosen->setVisible(hasAnswers);
-    m_files->setEnabled(canTry());
-    m_folder->setEnabled(canTry());
+    m_detailPane->setVisible(hasAnswers);
+    m_files->setEnabled(canPredict());
+    m_folder->setEnabled(canPredict());
     m_progress->setVisible(m_job.isBusy());
     m_stop->setVisible(m_job.isBusy());
     m_save->setEnabled(hasAnswers && !m_job.isBusy());
-    m_why->setEnabled(m_trial && !m_trial->model().isForTables());
+    m_saliencyClass->setEnabled(m_predictor && !m_predictor->model().isTabular());
 }
 
-const TriedSample* TryPanel::chosen() const
+const SamplePrediction* PredictionPanel::selectedPrediction() const
 {
     const int row = m_sorted->mapToSource(m_table->currentIndex()).row();
-    return row >= 0 && row < m_answers->rowCount() ? &m_answers->answers()[std::size_t(row)] : nullptr;
+    return row >= 0 && row < m_predictions->rowCount() ? &m_predictions->predictions()[std::size_t(row)] : nullptr;
 }
 
-void TryPanel::showChosen()
+void PredictionPanel::showSelected()
 {
-    if (const TriedSample* answer = chosen()) {
-        m_sentence->setText(sentenceOn(*answer));
-        explain();
+    if (const SamplePrediction* prediction = selectedPrediction()) {
+        m_predictionLabel->setText(predictionText(*prediction));
+        updateSaliency();
     }
 }
 
-QString TryPanel::sentenceOn(const TriedSample& answer) const
+QString PredictionPanel::predictionText(const SamplePrediction& prediction) const
 {
-    if (!answer.refusal.text.empty()) {
-        return engineText(answer.refusal);
+    if (!prediction.rejection.text.empty()) {
+        return engineText(prediction.rejection);
     }
-    const auto label = std::size_t(answer.answer.label);
+    const auto label = std::size_t(prediction.answer.label);
     const QString sure = tr("%1, %2 sure.")
-                             .arg(engineText(m_trial->model().classNames()[label]),
-                                  percentText(double(answer.answer.probabilities[label])));
-    if (answer.verdict == datasets::Verdict::none) {
+                             .arg(engineText(m_predictor->model().classNames()[label]),
+                                  percentText(double(prediction.answer.probabilities[label])));
+    if (prediction.verdict == datasets::Verdict::none) {
         return sure;
     }
     //: %1 is OK or NG; %2 how sure the model is that the piece is defective
     return sure + QLatin1Char('\n') +
            tr("%1: %2 for a defect, the threshold is %3.")
-               .arg(verdictText(answer.verdict), percentText(answer.defectScore), levelText(m_trial->rule().threshold));
+               .arg(verdictText(prediction.verdict), percentText(prediction.defectScore),
+                    compactPercentText(m_predictor->rule().threshold));
 }
 
-/// Reads the chosen picture again and looks for what speaks for the class that is asked for.
-void TryPanel::explain()
+/// Reloads the selected image and computes the saliency map for the requested class in the background.
+void PredictionPanel::updateSaliency()
 {
-    if (m_explaining.isBusy()) {
-        m_explainAgain = true;
+    if (m_saliencyJob.isBusy()) {
+        m_saliencyStale = true;
         return;
     }
-    const TriedSample* answer = chosen();
-    if (answer == nullptr || !answer->refusal.text.empty() || m_trial->model().isForTables()) {
-        return m_picture->clear();
+    const SamplePrediction* prediction = selectedPrediction();
+    if (prediction == nullptr || !prediction->rejection.text.empty() || m_predictor->model().isTabular()) {
+        return m_saliencyView->clear();
     }
-    const int asked = m_why->currentIndex();
-    const int label = asked >= kFirstClass ? asked - kFirstClass : answer->answer.label;
-    m_explaining.start([this, trial = m_trial, file = answer->file, asked, label]() -> BackgroundJob::Outcome {
-        const auto sample = trial->samplesOf(file);
-        const QImage picture = sample ? pictureOf(*sample, trial->model().shape(), 0) : QImage();
+    const int asked = m_saliencyClass->currentIndex();
+    const int label = asked >= kFirstClassItem ? asked - kFirstClassItem : prediction->answer.label;
+    m_saliencyJob.start([this, predictor = m_predictor, file = prediction->file, asked,
+                         label]() -> BackgroundJob::Completion {
+        const auto sample = predictor->samplesOf(file);
+        const QImage image = sample ? sampleImage(*sample, predictor->model().shape(), 0) : QImage();
         const gossip::OcclusionMap map =
-            sample && asked != kNothing ? trial->model().explain(*sample, 0, label) : gossip::OcclusionMap();
-        return [this, trial, picture, map] {
-            if (std::exchange(m_explainAgain, false)) {
-                return explain();
+            sample && asked != kNoSaliencyItem ? predictor->model().explain(*sample, 0, label) : gossip::OcclusionMap();
+        return [this, predictor, image, map] {
+            if (std::exchange(m_saliencyStale, false)) {
+                return updateSaliency();
             }
-            if (trial == m_trial) {
-                m_picture->setPicture(picture, map);
+            if (predictor == m_predictor) {
+                m_saliencyView->setImage(image, map);
             }
         };
     });
 }
 
-void TryPanel::saveCsv(const QString& path)
+void PredictionPanel::saveCsv(const QString& path)
 {
-    if (path.isEmpty() || !m_trial || m_job.isBusy()) {
+    if (path.isEmpty() || !m_predictor || m_job.isBusy()) {
         return;
     }
-    m_job.start([this, path, trial = m_trial, answers = m_answers->answers()]() -> BackgroundJob::Outcome {
-        const QByteArray text = QByteArray::fromStdString(csvHeader(*trial) + csvLines(*trial, answers));
-        QSaveFile file(path);
-        const bool written = file.open(QIODevice::WriteOnly) && file.write(text) == text.size() && file.commit();
-        return [this, written, shown = QDir::toNativeSeparators(path)] {
-            say(written ? tr("The answers are in %1.").arg(shown)
-                        : tr("%1 cannot be written. Choose a folder that you may write to.").arg(shown),
-                written);
-        };
-    });
+    m_job.start(
+        [this, path, predictor = m_predictor, answers = m_predictions->predictions()]() -> BackgroundJob::Completion {
+            const QByteArray text =
+                QByteArray::fromStdString(predictionCsvHeader(*predictor) + predictionCsvLines(*predictor, answers));
+            QSaveFile file(path);
+            const bool written = file.open(QIODevice::WriteOnly) && file.write(text) == text.size() && file.commit();
+            return [this, written, shown = QDir::toNativeSeparators(path)] {
+                showStatus(written ? tr("The answers are in %1.").arg(shown)
+                                   : tr("%1 cannot be written. Choose a folder that you may write to.").arg(shown),
+                           written);
+            };
+        });
 }
 
-QString TryPanel::said() const
+QString PredictionPanel::statusText() const
 {
-    return m_said->text();
+    return m_status->text();
 }
 
-void TryPanel::fillClasses()
+void PredictionPanel::fillClasses()
 {
-    const int before = m_why->currentIndex();
-    const QSignalBlocker quiet(m_why);
-    m_why->clear();
-    m_why->addItems({tr("the answer"), tr("nothing: the picture alone")});
-    if (m_trial) {
-        for (const std::string& name : m_trial->model().classNames()) {
-            m_why->addItem(engineText(name));
+    const int before = m_saliencyClass->currentIndex();
+    const QSignalBlocker blocker(m_saliencyClass);
+    m_saliencyClass->clear();
+    m_saliencyClass->addItems({tr("the answer"), tr("nothing: the picture alone")});
+    if (m_predictor) {
+        for (const std::string& name : m_predictor->model().classNames()) {
+            m_saliencyClass->addItem(engineText(name));
         }
     }
-    m_why->setCurrentIndex(before >= 0 && before < m_why->count() ? before : kTheAnswer);
+    m_saliencyClass->setCurrentIndex(before >= 0 && before < m_saliencyClass->count() ? before : kPredictedClassItem);
 }
 
-void TryPanel::retranslate()
+void PredictionPanel::retranslate()
 {
     m_hint->setText(tr("Drop pictures, a folder or a table here: the model says what they are.\n"
                        "It sees them as it saw those that it learnt from. They stay on this PC."));
@@ -432,22 +447,22 @@ void TryPanel::retranslate()
     m_folder->setText(tr("Folder…"));
     m_save->setText(tr("Answers (CSV)…"));
     m_stop->setText(tr("Stop"));
-    m_whyLabel->setText(tr("Show what speaks for"));
-    m_why->setAccessibleName(m_whyLabel->text());
+    m_saliencyClassLabel->setText(tr("Show what speaks for"));
+    m_saliencyClass->setAccessibleName(m_saliencyClassLabel->text());
     m_table->setAccessibleName(tr("What the model says"));
-    m_picture->setAccessibleName(tr("The picture as the model sees it"));
+    m_saliencyView->setAccessibleName(tr("The picture as the model sees it"));
     m_progress->setAccessibleName(tr("Progress"));
-    explainControls();
-    m_answers->retranslate();
+    setHelpTexts();
+    m_predictions->retranslate();
     fillClasses();
-    if (const TriedSample* answer = chosen()) {
-        m_sentence->setText(sentenceOn(*answer));
+    if (const SamplePrediction* prediction = selectedPrediction()) {
+        m_predictionLabel->setText(predictionText(*prediction));
         fitColumns();
-        sayDone();
+        showProgressStatus();
     }
 }
 
-void TryPanel::explainControls()
+void PredictionPanel::setHelpTexts()
 {
     m_files->setWhatsThis(tr("Chooses pictures, an archive of pictures, or a table, and tries the model of this moment "
                              "on them. Dropping them here does the same."));
@@ -457,15 +472,15 @@ void TryPanel::explainControls()
                             "of each class."));
     m_stop->setWhatsThis(tr("Ends the trial. The answers so far stay."));
     m_table->setWhatsThis(tr("What the model says of each file. The chosen one is shown beside it."));
-    m_picture->setWhatsThis(
+    m_saliencyView->setWhatsThis(
         tr("The picture as the model sees it. What glows speaks for the class below: covered with the usual colour of "
            "the training pictures, it makes the model less sure. If the background glows, the model looks at the "
            "wrong thing."));
-    m_why->setWhatsThis(
+    m_saliencyClass->setWhatsThis(
         tr("Chooses the class for which the picture shows what speaks. That of the answer is shown first."));
 }
 
-void TryPanel::changeEvent(QEvent* event)
+void PredictionPanel::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
@@ -473,16 +488,16 @@ void TryPanel::changeEvent(QEvent* event)
     }
 }
 
-void TryPanel::dragEnterEvent(QDragEnterEvent* event)
+void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)
 {
-    if (event->mimeData()->hasUrls() && canTry()) {
+    if (event->mimeData()->hasUrls() && canPredict()) {
         event->acceptProposedAction();
     }
 }
 
-void TryPanel::dropEvent(QDropEvent* event)
+void PredictionPanel::dropEvent(QDropEvent* event)
 {
-    tryOn(pathsIn(*event->mimeData()));
+    predictFiles(localPathsIn(*event->mimeData()));
     event->acceptProposedAction();
 }
 

@@ -24,26 +24,30 @@ class QTableView;
 
 namespace gossip::ui {
 
-class ExplainedPicture;
+class SaliencyView;
 class RunSession;
 
-/// Tries the run's model on files that it has never seen: what it says of each, and what in a picture speaks for that.
-/// Whatever is dropped here is tried with the model and the threshold of that moment. Works off the window's thread.
-class TryPanel : public QWidget {
+/// Runs the run's model on new files and shows each prediction with a saliency map for images. Dropped files are
+/// classified with the model and the threshold at the time of the drop.
+///
+/// Threading: prediction runs on a background thread.
+class PredictionPanel : public QWidget {
     Q_OBJECT
 public:
-    using Rule = std::function<gossip::InspectionRule()>;
-    /// \param rule  tells the good class and the threshold that are chosen now; without a class the model's own count
-    TryPanel(RunSession* run, Rule rule, QWidget* parent);
-    ~TryPanel() override;
+    using RuleProvider = std::function<gossip::InspectionRule()>;
+    /// \param rule Supplies the currently chosen good class and threshold. If it returns no class, the rule stored in
+    /// the model is used.
+    PredictionPanel(RunSession* run, RuleProvider rule, QWidget* parent);
+    ~PredictionPanel() override;
 
-    /// Pictures, folders, archives, tables.
-    void tryOn(const QStringList& paths);
-    /// One of the run's test pictures. \param worker  whose model is asked; -1: the output model
-    void tryOnTestPicture(std::size_t number, int worker);
+    /// Classifies image files, folders, archives or tables.
+    void predictFiles(const QStringList& paths);
+    /// Classifies one of the run's test images.
+    /// \param worker The worker whose model is used, or -1 for the output model.
+    void predictTestImage(std::size_t number, int worker);
     void saveCsv(const QString& path);
-    [[nodiscard]] bool isBusy() const { return m_job.isBusy() || m_explaining.isBusy(); }
-    [[nodiscard]] QString said() const;  ///< how far it is, or what went wrong
+    [[nodiscard]] bool isBusy() const { return m_job.isBusy() || m_saliencyJob.isBusy(); }
+    [[nodiscard]] QString statusText() const;  ///< The progress or an error message.
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -51,52 +55,52 @@ protected:
     void dropEvent(QDropEvent* event) override;
 
 private:
-    /// What a model is to be tried on; called on the working thread.
-    using Wish = std::function<void(datasets::Trial& trial, const datasets::LoadProgress& progress)>;
-    void fulfil(const Wish& wish, int worker = -1);
-    QFrame* makeAnswers();
-    QFrame* makePicture();
+    /// Adds the inputs to a predictor. Called on the background thread.
+    using InputLoader = std::function<void(datasets::Predictor& predictor, const datasets::LoadProgress& progress)>;
+    void startPrediction(const InputLoader& loadInputs, int worker = -1);
+    QFrame* makeTablePane();
+    QFrame* makeDetailPane();
     void connectControls();
-    [[nodiscard]] bool canTry() const;  ///< the run has a model: one under way, or kept in its folder
-    void begin(const std::shared_ptr<const datasets::Trial>& trial);
-    void take(const std::vector<datasets::TriedSample>& newest, std::size_t done);
-    void fitColumns();  ///< to their texts
-    void sayDone();     ///< how many files have been answered
-    void say(const QString& sentence, bool wentWell);
+    [[nodiscard]] bool canPredict() const;  ///< True if there is a model, either live or in the run folder.
+    void reset(const std::shared_ptr<const datasets::Predictor>& predictor);
+    void appendPredictions(const std::vector<datasets::SamplePrediction>& newest, std::size_t done);
+    void fitColumns();          ///< Resizes the columns to their contents.
+    void showProgressStatus();  ///< Shows how many files have been classified.
+    void showStatus(const QString& message, bool success);
     void refresh();
-    [[nodiscard]] const datasets::TriedSample* chosen() const;
-    void showChosen();
-    void explain();
-    [[nodiscard]] QString sentenceOn(const datasets::TriedSample& answer) const;
+    [[nodiscard]] const datasets::SamplePrediction* selectedPrediction() const;
+    void showSelected();
+    void updateSaliency();
+    [[nodiscard]] QString predictionText(const datasets::SamplePrediction& prediction) const;
     void fillClasses();
     void retranslate();
-    void explainControls();
+    void setHelpTexts();
 
     RunSession* m_run;
-    Rule m_rule;
-    AnswerModel* m_answers;
-    QSortFilterProxyModel* m_sorted;                 ///< as the table shows them
-    std::shared_ptr<const datasets::Trial> m_trial;  ///< null until a model was tried
-    std::shared_ptr<std::atomic<bool>> m_givenUp;    ///< the work under way
-    std::function<void()> m_next;                    ///< wished for while others were tried; null: nothing
-    std::size_t m_done = 0;                          ///< files of m_trial
-    bool m_explainAgain = false;                     ///< something else was chosen meanwhile
+    RuleProvider m_ruleProvider;
+    PredictionTableModel* m_predictions;
+    QSortFilterProxyModel* m_sorted;                         ///< The rows in the order that the table shows.
+    std::shared_ptr<const datasets::Predictor> m_predictor;  ///< Null until the first prediction.
+    std::shared_ptr<std::atomic<bool>> m_canceled;           ///< Cancels the running job.
+    std::function<void()> m_queuedRequest;                   ///< The request made while a job was running, or null.
+    std::size_t m_done = 0;                                  ///< Number of files that m_predictor has processed.
+    bool m_saliencyStale = false;  ///< The selection changed while a saliency map was being computed.
     QPushButton* m_files;
     QPushButton* m_folder;
     QPushButton* m_save;
-    QLabel* m_said;
+    QLabel* m_status;
     QProgressBar* m_progress;
     QPushButton* m_stop;
     QStackedWidget* m_pages;
-    QFrame* m_chosen = nullptr;  ///< what is known of the chosen answer
+    QFrame* m_detailPane = nullptr;  ///< Shows the selected prediction.
     QLabel* m_hint;
     QTableView* m_table;
-    ExplainedPicture* m_picture;
-    QLabel* m_whyLabel;
-    QComboBox* m_why;
-    QLabel* m_sentence;
-    BackgroundJob m_explaining;
-    BackgroundJob m_job;  // last: its work ends before what it reports to
+    SaliencyView* m_saliencyView;
+    QLabel* m_saliencyClassLabel;
+    QComboBox* m_saliencyClass;
+    QLabel* m_predictionLabel;
+    BackgroundJob m_saliencyJob;
+    BackgroundJob m_job;  ///< Declared last, so that its work ends before the other members are destroyed.
 };
 
 }  // namespace gossip::ui

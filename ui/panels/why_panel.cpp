@@ -9,9 +9,9 @@
 
 namespace gossip::ui {
 
-WhyPanel::WhyPanel(QWidget* parent)
+InsightPanel::InsightPanel(QWidget* parent)
     : QWidget(parent),
-      m_notes(new WhyModel(this)),
+      m_insights(new InsightModel(this)),
       m_title(new QLabel(this)),
       m_body(new QStackedWidget(this)),
       m_empty(new QLabel),
@@ -22,7 +22,7 @@ WhyPanel::WhyPanel(QWidget* parent)
     m_empty->setWordWrap(true);
     m_empty->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     m_list->setObjectName(QStringLiteral("why"));
-    m_list->setModel(m_notes);
+    m_list->setModel(m_insights);
     m_list->setWordWrap(true);
     m_list->setTextElideMode(Qt::ElideNone);
     m_list->setResizeMode(QListView::Adjust);
@@ -43,33 +43,33 @@ WhyPanel::WhyPanel(QWidget* parent)
     retranslate();
 }
 
-void WhyPanel::begin(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+void InsightPanel::begin(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
 {
-    m_notes->begin(scenario, dataset);
-    showNotes();
+    m_insights->begin(scenario, dataset);
+    updateCurrentPage();
 }
 
-void WhyPanel::apply(const gossip::RunUpdate& update)
+void InsightPanel::apply(const gossip::RunUpdate& update)
 {
-    const int before = m_notes->rowCount();
+    const int before = m_insights->rowCount();
     const QScrollBar* bar = m_list->verticalScrollBar();
-    const bool follows = bar->value() == bar->maximum();  // as long as nobody scrolled up
-    m_notes->apply(update);
-    if (m_notes->rowCount() == before) {
+    const bool atBottom = bar->value() == bar->maximum();  // Keep scrolling unless the user has scrolled up.
+    m_insights->apply(update);
+    if (m_insights->rowCount() == before) {
         return;
     }
-    showNotes();
-    if (follows) {
+    updateCurrentPage();
+    if (atBottom) {
         QMetaObject::invokeMethod(m_list, &QListView::scrollToBottom, Qt::QueuedConnection);
     }
 }
 
-void WhyPanel::showNotes()
+void InsightPanel::updateCurrentPage()
 {
-    m_body->setCurrentIndex(m_notes->rowCount() > 0 ? 1 : 0);
+    m_body->setCurrentIndex(m_insights->rowCount() > 0 ? 1 : 0);
 }
 
-void WhyPanel::changeEvent(QEvent* event)
+void InsightPanel::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
@@ -77,13 +77,13 @@ void WhyPanel::changeEvent(QEvent* event)
     }
 }
 
-void WhyPanel::retranslate()
+void InsightPanel::retranslate()
 {
     m_title->setText(tr("Why?"));
     m_empty->setText(
         tr("Disturb the run. Five seconds later it says here what has changed, with the measured numbers."));
     m_list->setAccessibleName(tr("Why? What the numbers show"));
-    m_notes->retranslate();
+    m_insights->retranslate();
 }
 
 }  // namespace gossip::ui

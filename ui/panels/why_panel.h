@@ -10,15 +10,16 @@
 
 namespace gossip::ui {
 
-/// "Why?": what the numbers show of what happened. A click on a note leads to its moment.
-class WhyPanel : public QWidget {
+/// The "Why?" panel, which lists the measured effects of a run's events. Clicking an insight jumps to the time of its
+/// event.
+class InsightPanel : public QWidget {
     Q_OBJECT
 public:
-    explicit WhyPanel(QWidget* parent = nullptr);
+    explicit InsightPanel(QWidget* parent = nullptr);
 
     void begin(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset);
     void apply(const gossip::RunUpdate& update);
-    [[nodiscard]] const WhyModel& notes() const { return *m_notes; }
+    [[nodiscard]] const InsightModel& insights() const { return *m_insights; }
 
 Q_SIGNALS:
     void momentPicked(double timeS);
@@ -28,9 +29,9 @@ protected:
 
 private:
     void retranslate();
-    void showNotes();
+    void updateCurrentPage();
 
-    WhyModel* m_notes;
+    InsightModel* m_insights;
     QLabel* m_title;
     QStackedWidget* m_body;
     QLabel* m_empty;

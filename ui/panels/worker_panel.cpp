@@ -29,7 +29,7 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kSlowFactor = 4.0;  // as on the fault strip
+constexpr double kSlowFactor = 4.0;  // The same factor as in FaultStrip.
 
 bool isDown(gossip::WorkerState state)
 {
@@ -44,16 +44,16 @@ WorkerPanel::WorkerPanel(RunHistory* history, const WorkerTableModel* workers, Q
       m_workers(workers),
       m_name(new QLabel),
       m_state(new QLabel),
-      m_number(label(QString(), nullptr)),
+      m_valueLabel(makeRoleLabel(QString(), nullptr)),
       m_crash(new QPushButton),
       m_slow(new QPushButton),
       m_accuracy(new HistoryStrip([] { return theme().running; }, 0.0, 100.0, nullptr)),
       m_loss(new HistoryStrip([] { return theme().ink; }, 0.0, std::nullopt, nullptr)),
       m_probability(new HistoryStrip([] { return theme().gossip; }, 0.0, std::nullopt, nullptr)),
-      m_dataTitle(label(QStringLiteral("title"), nullptr)),
-      m_dataNote(label(QStringLiteral("muted"), nullptr)),
+      m_dataTitle(makeRoleLabel(QStringLiteral("title"), nullptr)),
+      m_dataNote(makeRoleLabel(QStringLiteral("muted"), nullptr)),
       m_classes(new ClassBars(nullptr)),
-      m_answers(new AnswersView(history, nullptr))
+      m_evaluationView(new WorkerEvaluationView(history, nullptr))
 {
     auto* area = new QScrollArea(this);
     auto* content = new QWidget;
@@ -84,7 +84,7 @@ void WorkerPanel::makeContent(QVBoxLayout* column)
     auto* lines = new QGridLayout;
     lines->setVerticalSpacing(4);
     for (int number = WorkerTableModel::Steps; number < WorkerTableModel::ColumnCount; ++number) {
-        Line& line = m_lines[number];
+        MetricRow& line = m_metricRows[number];
         line = {new QLabel, new QLabel};
         line.title->setProperty("role", QStringLiteral("muted"));
         line.value->setAlignment(Qt::AlignRight);
@@ -97,11 +97,11 @@ void WorkerPanel::makeContent(QVBoxLayout* column)
     buttons->addWidget(m_slow);
     m_crash->setObjectName(QStringLiteral("crashWorker"));
     m_slow->setObjectName(QStringLiteral("slowWorker"));
-    m_crash->setIcon(signIcon(Sign::crash));
-    m_slow->setIcon(signIcon(Sign::slow));
-    m_number->setObjectName(QStringLiteral("heldNumber"));
+    m_crash->setIcon(themedIcon(IconShape::crash));
+    m_slow->setIcon(themedIcon(IconShape::slow));
+    m_valueLabel->setObjectName(QStringLiteral("heldNumber"));
     column->addLayout(head);
-    column->addWidget(m_number);
+    column->addWidget(m_valueLabel);
     column->addLayout(buttons);
     column->addLayout(lines);
     for (QWidget* part : std::initializer_list<QWidget*>{m_accuracy, m_loss, m_probability}) {
@@ -112,7 +112,7 @@ void WorkerPanel::makeContent(QVBoxLayout* column)
         column->addWidget(part);
     }
     column->addSpacing(4);
-    column->addWidget(m_answers);
+    column->addWidget(m_evaluationView);
     column->addStretch();
 }
 
@@ -124,7 +124,7 @@ bool WorkerPanel::hasWorker() const
 void WorkerPanel::setWorker(int worker)
 {
     m_worker = worker;
-    m_answers->setWorker(hasWorker() ? worker : -1);
+    m_evaluationView->setWorker(hasWorker() ? worker : -1);
     showClasses();
     refresh();
 }
@@ -133,7 +133,7 @@ void WorkerPanel::begin()
 {
     m_counts.clear();
     for (QWidget* part :
-         std::initializer_list<QWidget*>{m_accuracy, m_loss, m_dataTitle, m_dataNote, m_classes, m_answers}) {
+         std::initializer_list<QWidget*>{m_accuracy, m_loss, m_dataTitle, m_dataNote, m_classes, m_evaluationView}) {
         part->setVisible(m_history->scenario().workload == gossip::Workload::training);
     }
     countClasses();
@@ -147,7 +147,7 @@ void WorkerPanel::countClasses()
     if (!dataset) {
         return;
     }
-    m_counting.start([this, dataset, scenario = m_history->scenario()]() -> BackgroundJob::Outcome {
+    m_countingJob.start([this, dataset, scenario = m_history->scenario()]() -> BackgroundJob::Completion {
         const auto counts = gossip::classCounts(scenario, *dataset);
         return [this, dataset, counts] {
             if (!counts || dataset != m_history->dataset()) {
@@ -168,31 +168,31 @@ void WorkerPanel::showClasses()
         return;
     }
     const auto& own = m_counts[std::size_t(m_worker)];
-    std::uint32_t most = 1;
+    std::uint32_t maxCount = 1;
     for (const auto& counts : m_counts) {
-        most = std::max(most, *std::max_element(counts.begin(), counts.end()));
+        maxCount = std::max(maxCount, *std::max_element(counts.begin(), counts.end()));
     }
     QStringList names;
     for (const std::string& name : m_history->dataset()->classNames) {
         names << classText(name);
     }
-    const auto pictures = std::accumulate(own.begin(), own.end(), std::uint64_t{0});
+    const auto images = std::accumulate(own.begin(), own.end(), std::uint64_t{0});
     const auto held = int(std::count_if(own.begin(), own.end(), [](std::uint32_t count) { return count > 0; }));
     m_dataNote->setText(
-        tr("%1 pictures, %2 of %3 classes").arg(QLocale().toString(qulonglong(pictures))).arg(held).arg(own.size()));
-    m_classes->setCounts(own, names, most);
+        tr("%1 pictures, %2 of %3 classes").arg(QLocale().toString(qulonglong(images))).arg(held).arg(own.size()));
+    m_classes->setCounts(own, names, maxCount);
 }
 
 void WorkerPanel::refresh()
 {
-    const bool acts = m_history->run()->isUnderWay() && !m_history->momentS() && hasWorker();
-    m_crash->setEnabled(acts);
-    m_slow->setEnabled(acts);
+    const bool canAct = m_history->run()->isInProgress() && !m_history->momentS() && hasWorker();
+    m_crash->setEnabled(canAct);
+    m_slow->setEnabled(canAct);
     refreshHistories();
     if (!hasWorker()) {
         m_name->setText(tr("No worker selected"));
         m_state->clear();
-        for (const Line& line : m_lines) {
+        for (const MetricRow& line : m_metricRows) {
             if (line.value != nullptr) {
                 line.value->setText(QStringLiteral("–"));
             }
@@ -201,21 +201,21 @@ void WorkerPanel::refresh()
     }
     const WorkerTableRow& row = m_workers->row(m_worker);
     m_name->setText(row.name);
-    m_number->setText(numberOf(row));
-    m_number->setVisible(!m_number->text().isEmpty());
+    m_valueLabel->setText(valueText(row));
+    m_valueLabel->setVisible(!m_valueLabel->text().isEmpty());
     m_state->setText(m_workers->index(m_worker, WorkerTableModel::State).data().toString());
-    const bool isWell = row.state == WorkerState::running;
-    setRole(m_state, isDown(row.state) ? QStringLiteral("error") : isWell ? QString() : QStringLiteral("warning"));
+    const bool isRunning = row.state == WorkerState::running;
+    setRole(m_state, isDown(row.state) ? QStringLiteral("error") : isRunning ? QString() : QStringLiteral("warning"));
     for (int column = WorkerTableModel::Steps; column < WorkerTableModel::ColumnCount; ++column) {
-        m_lines[column].value->setText(m_workers->index(m_worker, column).data().toString());
+        m_metricRows[column].value->setText(m_workers->index(m_worker, column).data().toString());
     }
     m_crash->setText(isDown(row.state) ? tr("Bring back") : tr("Take down"));
     m_slow->setText(isSlowed() ? tr("Normal speed") : tr("Slow down"));
-    m_slow->setEnabled(acts && !isDown(row.state));
+    m_slow->setEnabled(canAct && !isDown(row.state));
 }
 
-/// With sum-weights the pair that travels, whose quotient the number is.
-QString WorkerPanel::numberOf(const WorkerTableRow& row) const
+/// Formats the worker's value x. With sum-weights, also shows the transmitted pair (w·x, w), whose quotient is x.
+QString WorkerPanel::valueText(const WorkerTableRow& row) const
 {
     if (!row.value) {
         return {};
@@ -255,14 +255,14 @@ void WorkerPanel::toggleCrash()
     gossip::Fault fault;
     fault.kind = isDown(m_workers->row(m_worker).state) ? FaultKind::rejoin : FaultKind::crash;
     fault.workers = {m_worker};
-    Q_EMIT command(fault);
+    Q_EMIT commandRequested(fault);
 }
 
-/// By a disturbance of the run that goes on.
+/// Returns true if a fault in the current run slows the worker.
 bool WorkerPanel::isSlowed() const
 {
     const RunSession& run = *m_history->run();
-    return run.isUnderWay() && run.latest().now.disturbances && run.latest().now.disturbances->isSlowed(m_worker);
+    return run.isInProgress() && run.latest().status.faults && run.latest().status.faults->isSlowed(m_worker);
 }
 
 void WorkerPanel::toggleSlow()
@@ -274,15 +274,16 @@ void WorkerPanel::toggleSlow()
     fault.kind = FaultKind::slow;
     fault.workers = {m_worker};
     fault.factor = isSlowed() ? 1.0 : kSlowFactor;
-    Q_EMIT command(fault);
+    Q_EMIT commandRequested(fault);
 }
 
 void WorkerPanel::retranslate()
 {
     m_name->setFont(uiFont(16, true));
     for (int column = WorkerTableModel::Steps; column < WorkerTableModel::ColumnCount; ++column) {
-        m_lines[column].title->setText(m_workers->headerData(column, Qt::Horizontal).toString());
-        m_lines[column].title->setToolTip(m_workers->headerData(column, Qt::Horizontal, Qt::ToolTipRole).toString());
+        m_metricRows[column].title->setText(m_workers->headerData(column, Qt::Horizontal).toString());
+        m_metricRows[column].title->setToolTip(
+            m_workers->headerData(column, Qt::Horizontal, Qt::ToolTipRole).toString());
     }
     m_crash->setText(tr("Take down"));
     m_slow->setText(tr("Slow down"));
@@ -291,7 +292,7 @@ void WorkerPanel::retranslate()
         tr("Makes this worker four times slower, or lets it run at its own speed again. Nobody waits for it unless the "
            "protocol says so."));
     retranslateViews();
-    m_answers->retranslate();
+    m_evaluationView->retranslate();
     showClasses();
     refresh();
 }

@@ -14,25 +14,25 @@ class QVBoxLayout;
 
 namespace gossip::ui {
 
-class AnswersView;
+class WorkerEvaluationView;
 class ClassBars;
 class HistoryStrip;
 class RunHistory;
 
-/// The lens: all that is known of the selected worker (figures, their course, its data, its answers), and what can be
-/// done to it: take it down, bring it back, slow it.
+/// Shows everything known about the selected worker (metrics, their history, its training data and its mistakes), with
+/// buttons to crash it, bring it back or slow it down.
 class WorkerPanel : public QWidget {
     Q_OBJECT
 public:
     WorkerPanel(RunHistory* history, const WorkerTableModel* workers, QWidget* parent = nullptr);
 
-    void setWorker(int worker);  ///< -1: none
-    void begin();                ///< another run, or another scenario before the first
+    void setWorker(int worker);  ///< Pass -1 for no worker.
+    void begin();                ///< Resets the panel for a new run, or for a new scenario before the first run.
     void refresh();
-    [[nodiscard]] AnswersView* answers() const { return m_answers; }
+    [[nodiscard]] WorkerEvaluationView* evaluationView() const { return m_evaluationView; }
 
 Q_SIGNALS:
-    void command(const gossip::Fault& fault);
+    void commandRequested(const gossip::Fault& fault);
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -43,7 +43,7 @@ private:
     void retranslate();
     void retranslateViews();
     void refreshHistories();
-    [[nodiscard]] QString numberOf(const WorkerTableRow& row) const;
+    [[nodiscard]] QString valueText(const WorkerTableRow& row) const;
     void countClasses();
     void showClasses();
     void toggleCrash();
@@ -51,7 +51,7 @@ private:
     [[nodiscard]] bool hasWorker() const;
     [[nodiscard]] bool isSlowed() const;
 
-    struct Line {
+    struct MetricRow {
         QLabel* title = nullptr;
         QLabel* value = nullptr;
     };
@@ -61,8 +61,9 @@ private:
     int m_worker = -1;
     QLabel* m_name;
     QLabel* m_state;
-    Line m_lines[WorkerTableModel::ColumnCount];  ///< by column; name and state stand above
-    QLabel* m_number;                             ///< without pictures
+    /// Indexed by table column. Name and state are shown above instead.
+    MetricRow m_metricRows[WorkerTableModel::ColumnCount];
+    QLabel* m_valueLabel;  ///< Shows the worker's value in workloads without training.
     QPushButton* m_crash;
     QPushButton* m_slow;
     HistoryStrip* m_accuracy;
@@ -71,9 +72,10 @@ private:
     QLabel* m_dataTitle;
     QLabel* m_dataNote;
     ClassBars* m_classes;
-    AnswersView* m_answers;
-    std::vector<std::vector<std::uint32_t>> m_counts;  ///< pictures by worker and class; empty: not known yet
-    BackgroundJob m_counting;
+    WorkerEvaluationView* m_evaluationView;
+    /// Image counts by worker and class; empty until they are known.
+    std::vector<std::vector<std::uint32_t>> m_counts;
+    BackgroundJob m_countingJob;
 };
 
 }  // namespace gossip::ui

@@ -11,10 +11,10 @@ namespace gossip::ui {
 
 namespace {
 
-using gossip::report::Tone;
+using gossip::report::ColorRole;
 
-constexpr double kNoLigatures = 0.01;  // px: nobody finds "traffic" where ffi is one letter
-constexpr double kMeasured = 200.0;    // px: so large that whole pixels do not matter
+constexpr double kLigatureBreakingSpacing = 0.01;  // Pixels. Disables ligatures such as "ffi", which break text search.
+constexpr double kMeasuringFontSize = 200.0;       // Pixels. Large enough that rounding to whole pixels is negligible.
 
 const QJsonObject& themes()
 {
@@ -35,7 +35,7 @@ QJsonObject themeOf(bool isDark)
 
 }  // namespace
 
-QColor colourOf(const QString& name, bool isDark)
+QColor reportColor(const QString& name, bool isDark)
 {
     const QJsonObject theme = themeOf(isDark);
     if (name.startsWith(QLatin1String("heat"))) {
@@ -44,7 +44,7 @@ QColor colourOf(const QString& name, bool isDark)
     return QColor(theme.value(name).toString());
 }
 
-QString colourVariables(bool isDark)
+QString cssColorVariables(bool isDark)
 {
     QString css;
     const QJsonObject theme = themeOf(isDark);
@@ -60,41 +60,41 @@ QString colourVariables(bool isDark)
     return css;
 }
 
-QString colourName(Tone tone)
+QString colorName(ColorRole tone)
 {
     switch (tone) {
-    case Tone::ink:
+    case ColorRole::ink:
         return QStringLiteral("ink");
-    case Tone::muted:
+    case ColorRole::muted:
         return QStringLiteral("muted");
-    case Tone::gossip:
+    case ColorRole::gossip:
         return QStringLiteral("gossip");
-    case Tone::allReduce:
+    case ColorRole::allReduce:
         return QStringLiteral("allReduce");
-    case Tone::localSgd:
+    case ColorRole::localSgd:
         return QStringLiteral("localSgd");
-    case Tone::server:
+    case ColorRole::server:
         return QStringLiteral("server");
-    case Tone::isolated:
+    case ColorRole::isolated:
         return QStringLiteral("isolated");
-    case Tone::pooled:
+    case ColorRole::pooled:
         return QStringLiteral("pooled");
-    case Tone::running:
+    case ColorRole::running:
         return QStringLiteral("running");
-    case Tone::slow:
+    case ColorRole::slow:
         return QStringLiteral("slow");
-    case Tone::failed:
+    case ColorRole::failed:
         return QStringLiteral("failed");
-    case Tone::cut:
+    case ColorRole::cut:
         return QStringLiteral("cut");
     }
     return QStringLiteral("ink");
 }
 
-Stroke strokeOf(Tone tone, const std::vector<double>& dashes)
+Stroke strokeOf(ColorRole tone, const std::vector<double>& dashes)
 {
-    constexpr double kDashUnit = 1.25;  // [pt]
-    Stroke stroke{colourName(tone), tone == Tone::pooled || tone == Tone::muted ? 0.9 : 1.6, dashes};
+    constexpr double kDashUnit = 1.25;  // Points.
+    Stroke stroke{colorName(tone), tone == ColorRole::pooled || tone == ColorRole::muted ? 0.9 : 1.6, dashes};
     for (double& length : stroke.dashes) {
         length *= kDashUnit;
     }
@@ -107,13 +107,13 @@ QFont reportFont(double pixels, bool isBold)
     font.setPixelSize(int(pixels + 0.5));
     font.setBold(isBold);
     font.setHintingPreference(QFont::PreferNoHinting);
-    font.setLetterSpacing(QFont::AbsoluteSpacing, kNoLigatures);
+    font.setLetterSpacing(QFont::AbsoluteSpacing, kLigatureBreakingSpacing);
     return font;
 }
 
-double widthOf(const QString& text, double size, bool isBold)
+double reportTextWidth(const QString& text, double size, bool isBold)
 {
-    return QFontMetricsF(reportFont(kMeasured, isBold)).horizontalAdvance(text) * size / kMeasured;
+    return QFontMetricsF(reportFont(kMeasuringFontSize, isBold)).horizontalAdvance(text) * size / kMeasuringFontSize;
 }
 
 }  // namespace gossip::ui

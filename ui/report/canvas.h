@@ -11,46 +11,51 @@
 
 #include <vector>
 
-/// What figures are drawn on: paper or a web page. All lengths are points (1/72 inch); colours are names of
-/// resources/themes/theme.json, so that a page can have a light and a dark form.
+/// The drawing interface for report figures, implemented for PDF and SVG. All lengths are in points (1/72 inch). Colors
+/// are names from theme.json, so that a page can be rendered in a light and a dark theme.
 namespace gossip::ui {
 
+/// The style of a line.
 struct Stroke {
-    QString colour;
+    QString color;
     double width = 0.75;
-    std::vector<double> dashes = {};  ///< line, gap, …; empty: solid
+    std::vector<double> dashes = {};  ///< Alternating dash and gap lengths; empty for a solid line.
     double opacity = 1.0;
 };
 
-struct Lettering {
+/// The style of a single line of text.
+struct TextStyle {
     double size = 8.0;
-    QString colour = QStringLiteral("ink");
+    QString color = QStringLiteral("ink");
     bool isBold = false;
-    Qt::AlignmentFlag side = Qt::AlignLeft;  ///< of the text that stands at its point: left, right, centre
-    bool isUpright = false;                  ///< reads from below
+    /// Horizontal alignment relative to the anchor point: left, right or center.
+    Qt::AlignmentFlag alignment = Qt::AlignLeft;
+    bool isVertical = false;  ///< Rotated by 90 degrees to read from bottom to top.
 };
 
+/// An abstract surface on which figures draw polylines, rectangles and text.
 class Canvas {
 public:
     virtual ~Canvas() = default;
-    virtual void line(const std::vector<QPointF>& points, const Stroke& stroke) = 0;
-    virtual void box(const QRectF& box, const QString& colour, double opacity = 1.0) = 0;
-    /// \param at  on the base line
-    virtual void text(const QPointF& at, const QString& text, const Lettering& lettering) = 0;
+    virtual void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke) = 0;
+    virtual void fillRect(const QRectF& box, const QString& color, double opacity = 1.0) = 0;
+    /// \param at The anchor point, on the baseline.
+    virtual void drawText(const QPointF& at, const QString& text, const TextStyle& style) = 0;
 };
 
-/// The colour of that name, "heat0" to "heat5" of heat maps included.
-QColor colourOf(const QString& name, bool isDark = false);
-/// All of them, as CSS' custom properties.
-QString colourVariables(bool isDark);
+/// Returns the theme color with the given name, including the heat map colors "heat0" to "heat5".
+QColor reportColor(const QString& name, bool isDark = false);
+/// Returns all theme colors as CSS custom properties.
+QString cssColorVariables(bool isDark);
 
-QString colourName(gossip::report::Tone tone);
-/// \param dashes  as gossip/dashes.h: they tell lines apart without colour
-Stroke strokeOf(gossip::report::Tone tone, const std::vector<double>& dashes);
+QString colorName(gossip::report::ColorRole tone);
+/// Returns the stroke of a chart line.
+/// \param dashes A pattern from dashPatternOf(), which distinguishes lines without relying on color.
+Stroke strokeOf(gossip::report::ColorRole tone, const std::vector<double>& dashes);
 
-/// The family with Japanese letters, of this size in pixels.
+/// Returns the report font, which includes Japanese glyphs, at the given pixel size.
 QFont reportFont(double pixels, bool isBold = false);
-/// [points]
-double widthOf(const QString& text, double size, bool isBold = false);
+/// Returns the width of \p text in the report font, in points.
+double reportTextWidth(const QString& text, double size, bool isBold = false);
 
 }  // namespace gossip::ui

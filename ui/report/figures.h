@@ -8,44 +8,47 @@
 
 namespace gossip::ui {
 
-/// How high a figure of this width would like to be, and the least that it can do with [points].
+/// The preferred and the minimum height of a figure at a given width, in points.
 struct FigureHeight {
-    double wanted = 0.0;
-    double least = 0.0;
+    double preferred = 0.0;
+    double minimum = 0.0;
 };
-FigureHeight heightOf(const gossip::report::Figure& figure, double width, const ReportLanguage& language);
+FigureHeight figureHeight(const gossip::report::Figure& figure, double width, const ReportLanguage& language);
 
-/// Draws a figure into \p place, at least as high as heightOf() says.
-void draw(const gossip::report::Figure& figure, const QRectF& place, const ReportLanguage& language, Canvas& canvas);
-
-/// The same of each kind.
-void drawLines(const gossip::report::Lines& figure, const QRectF& place, const ReportLanguage& language,
-               Canvas& canvas);
-void drawBars(const gossip::report::Bars& figure, const QRectF& place, const ReportLanguage& language, Canvas& canvas);
-void drawMatrix(const gossip::report::Matrix& figure, const QRectF& place, const ReportLanguage& language,
+/// Draws a figure into \p rect, which must be at least as high as the minimum that figureHeight() returns.
+void drawFigure(const gossip::report::Figure& figure, const QRectF& rect, const ReportLanguage& language,
                 Canvas& canvas);
-void drawHeatMap(const gossip::report::HeatMap& figure, const QRectF& place, const ReportLanguage& language,
+
+/// The following functions each draw one kind of figure, without its title.
+void drawLines(const gossip::report::LineFigure& figure, const QRectF& rect, const ReportLanguage& language,
+               Canvas& canvas);
+void drawBars(const gossip::report::BarFigure& figure, const QRectF& rect, const ReportLanguage& language,
+              Canvas& canvas);
+void drawMatrix(const gossip::report::MatrixFigure& figure, const QRectF& rect, const ReportLanguage& language,
+                Canvas& canvas);
+void drawHeatMap(const gossip::report::HeatMap& figure, const QRectF& rect, const ReportLanguage& language,
                  Canvas& canvas);
-/// How high its cells are, at most and at least, and the room that names need above them.
-inline constexpr double kHeatCell = 26.0;
-inline constexpr double kLeastHeatCell = 13.0;
-inline constexpr double kHeatNames = 23.0;
-/// The side of a matrix' cells and the room for names left of and above them.
-struct MatrixMeasure {
+/// The maximum and minimum height of a heat map cell, and the space for the column labels, in points.
+inline constexpr double kMaxHeatCellHeight = 26.0;
+inline constexpr double kMinHeatCellHeight = 13.0;
+inline constexpr double kHeatLabelHeight = 23.0;
+/// The side length of a matrix's cells and the space for the labels to their left and above them, in points.
+struct MatrixLayout {
     double cell = 0.0;
     double left = 0.0;
     double above = 0.0;
 };
-inline constexpr double kLargestCell = 22.0;
-inline constexpr double kSmallerCell = 14.0;  ///< where a page is nearly full
-/// \param largest  cells are no larger, however much room there is
-MatrixMeasure measureOf(const gossip::report::Matrix& figure, double width, double largest,
-                        const ReportLanguage& language);
+inline constexpr double kMaxMatrixCellSize = 22.0;
+inline constexpr double kCompactMatrixCellSize = 14.0;  ///< Used when a page is nearly full.
+/// Lays out a matrix figure for the given width.
+/// \param largest The maximum cell size, however much space there is.
+MatrixLayout layoutMatrix(const gossip::report::MatrixFigure& figure, double width, double largest,
+                          const ReportLanguage& language);
 
-inline constexpr double kFigureTitle = 16.0;  ///< room for it, above
-inline constexpr double kFigureText = 7.5;    ///< size
+inline constexpr double kFigureTitleHeight = 16.0;
+inline constexpr double kFigureFontSize = 7.5;
 
-/// \p text so short that it fits; "…" at its end when something is missing.
-QString fitting(const QString& text, double size, double width);
+/// Shortens \p text to fit into \p width, ending it with "…" if anything was removed.
+QString elideToWidth(const QString& text, double size, double width);
 
 }  // namespace gossip::ui

@@ -18,8 +18,8 @@ namespace {
 
 namespace rep = gossip::report;
 
-constexpr double kWidth = 487.0;  // points, as on paper
-constexpr double kBetween = 22.0;
+constexpr double kHtmlFigureWidth = 487.0;  // Points, as in the PDF.
+constexpr double kHtmlFigureGap = 22.0;
 
 constexpr auto kStyle = R"(
 body{margin:0;background:var(--background);color:var(--ink);font:15px/1.65 "Noto Sans CJK JP","Noto Sans JP","Hiragino Sans","Yu Gothic UI",Meiryo,"Noto Sans",sans-serif}
@@ -55,34 +55,37 @@ ul{padding-left:20px}li{margin:8px 0}li::marker{color:var(--primary)}
 @media print{body,main{background:none}main{max-width:none;padding:0}body{font-size:10.5pt}}
 )";
 
-/// Writes one document.
-class Page {
+/// Generates the HTML body of one document.
+class HtmlBodyWriter {
 public:
-    Page(const rep::Document& document, const ReportLanguage& language) : m_document(document), m_language(language) {}
+    HtmlBodyWriter(const rep::Document& document, const ReportLanguage& language)
+        : m_document(document),
+          m_language(language)
+    {}
 
     QString body()
     {
-        addOpening();
+        addSummary();
         for (const rep::Section& section : m_document.sections) {
             m_text += QStringLiteral("<section>") + tag("h2", section.title);
             for (const rep::Block& block : section.blocks) {
                 const auto* paragraph = std::get_if<rep::Paragraph>(&block);
-                keepList(paragraph != nullptr && paragraph->kind == rep::Paragraph::Kind::point);
+                setInList(paragraph != nullptr && paragraph->kind == rep::Paragraph::Kind::listItem);
                 std::visit([this](const auto& each) { add(each); }, block);
             }
-            keepList(false);
+            setInList(false);
             m_text += QStringLiteral("</section>\n");
         }
         return m_text;
     }
 
 private:
-    [[nodiscard]] QString escaped(const gossip::Message& message) const
+    [[nodiscard]] QString escaped(const gossip::LocalizedText& message) const
     {
         return m_language.text(message).toHtmlEscaped();
     }
-    /// Of a table: what follows a line feed stands small below.
-    [[nodiscard]] QString cell(const gossip::Message& message) const
+    /// Returns the HTML of a table cell. Text after a line feed is set in small type below.
+    [[nodiscard]] QString cell(const gossip::LocalizedText& message) const
     {
         const QString text = escaped(message);
         const int small = int(text.indexOf(QLatin1Char('\n')));
@@ -90,7 +93,7 @@ private:
                          : text.left(small) + QStringLiteral("<br><span class=\"small\">") + text.mid(small + 1) +
                                QStringLiteral("</span>");
     }
-    [[nodiscard]] QString tag(const char* name, const gossip::Message& message) const
+    [[nodiscard]] QString tag(const char* name, const gossip::LocalizedText& message) const
     {
         return QStringLiteral("<%1>%2</%1>").arg(QLatin1String(name), escaped(message));
     }
@@ -101,30 +104,30 @@ private:
         }
     }
 
-    /// Points that follow each other are one list.
-    void keepList(bool isPoint)
+    /// Opens or closes a list so that consecutive list items share one.
+    void setInList(bool isListItem)
     {
-        if (isPoint != m_isInList) {
-            m_text += isPoint ? QStringLiteral("<ul>") : QStringLiteral("</ul>\n");
-            m_isInList = isPoint;
+        if (isListItem != m_isInList) {
+            m_text += isListItem ? QStringLiteral("<ul>") : QStringLiteral("</ul>\n");
+            m_isInList = isListItem;
         }
     }
 
-    void addOpening()
+    void addSummary()
     {
         addParagraph("small", m_language.text(m_document.kind));
         m_text += QStringLiteral("<h1>%1</h1>\n").arg(m_language.text(m_document.title).toHtmlEscaped());
         addParagraph("small", m_language.text(m_document.conditions) +
-                                  QString::fromStdString(m_document.day.empty() ? "" : " · " + m_document.day));
+                                  QString::fromStdString(m_document.date.empty() ? "" : " · " + m_document.date));
         addParagraph("framed warning", m_language.text(m_document.warnings));
         addParagraph("question", m_language.text(m_document.question));
         if (!m_document.answer.empty()) {
             addParagraph("answer", m_language.text(m_document.answer.front()));
-            addParagraph("", m_language.text(
-                                 std::vector<gossip::Message>(m_document.answer.begin() + 1, m_document.answer.end())));
+            addParagraph("", m_language.text(std::vector<gossip::LocalizedText>(m_document.answer.begin() + 1,
+                                                                                m_document.answer.end())));
         }
         m_text += QStringLiteral("<div class=\"facts\">");
-        for (const rep::Fact& fact : m_document.facts) {
+        for (const rep::KeyMetric& fact : m_document.keyMetrics) {
             m_text +=
                 QStringLiteral("<div><span class=\"small\">%1</span><b>%2</b><span class=\"small\">%3</span></div>")
                     .arg(escaped(fact.name), escaped(fact.value), escaped(fact.note));
@@ -137,8 +140,8 @@ private:
     {
         const QString text = m_language.text(paragraph.sentences);
         switch (paragraph.kind) {
-        case rep::Paragraph::Kind::point:
-            return addPoint(paragraph);
+        case rep::Paragraph::Kind::listItem:
+            return addListItem(paragraph);
         case rep::Paragraph::Kind::command:
             m_text += QStringLiteral("<pre class=\"framed\">%1</pre>\n").arg(text.toHtmlEscaped());
             return;
@@ -154,12 +157,12 @@ private:
         addParagraph("", text);
     }
 
-    void addPoint(const rep::Paragraph& paragraph)
+    void addListItem(const rep::Paragraph& paragraph)
     {
         m_text += QStringLiteral("<li>");
         for (std::size_t i = 0; i < paragraph.sentences.size(); ++i) {
             const bool isHeading = i == 0 && paragraph.sentences.size() > 1;
-            m_text += (i == 0 ? QString() : m_language.between()) +
+            m_text += (i == 0 ? QString() : m_language.sentenceSeparator()) +
                       (isHeading ? tag("b", paragraph.sentences[i]) : escaped(paragraph.sentences[i]));
         }
         m_text += QStringLiteral("</li>\n");
@@ -182,7 +185,7 @@ private:
             m_text += QStringLiteral("<tr>");
             for (std::size_t i = 0; i < row.cells.size(); ++i) {
                 m_text += QStringLiteral("<td%1>").arg(classOf(i)) +
-                          (i == 0 && row.tone ? sampleOf(strokeOf(*row.tone, row.dashes)) : QString()) +
+                          (i == 0 && row.colorRole ? sampleOf(strokeOf(*row.colorRole, row.dashes)) : QString()) +
                           cell(row.cells[i]) + QStringLiteral("</td>");
             }
             m_text += QStringLiteral("</tr>\n");
@@ -193,19 +196,19 @@ private:
 
     [[nodiscard]] static QString sampleOf(const Stroke& stroke)
     {
-        Svg svg;
-        svg.line({{0.0, 2.5}, {16.0, 2.5}}, stroke);
+        SvgCanvas svg;
+        svg.drawPolyline({{0.0, 2.5}, {16.0, 2.5}}, stroke);
         return svg.element({16.0, 5.0}, QString());
     }
 
-    void add(const rep::Figures& figures)
+    void add(const rep::FigureRow& figures)
     {
-        const double width = figures.figures.size() == 1 ? kWidth : (kWidth - kBetween) / 2.0;
+        const double width = figures.figures.size() == 1 ? kHtmlFigureWidth : (kHtmlFigureWidth - kHtmlFigureGap) / 2.0;
         m_text += QStringLiteral("<figure><div class=\"row\">");
         for (const rep::Figure& figure : figures.figures) {
-            const QSizeF size(width, heightOf(figure, width, m_language).wanted);
-            Svg svg;
-            draw(figure, QRectF({0.0, 0.0}, size), m_language, svg);
+            const QSizeF size(width, figureHeight(figure, width, m_language).preferred);
+            SvgCanvas svg;
+            drawFigure(figure, QRectF({0.0, 0.0}, size), m_language, svg);
             const QString name = std::visit([this](const auto& each) { return m_language.text(each.title); }, figure);
             m_text += svg.element(size, name);
         }
@@ -216,18 +219,18 @@ private:
         m_text += QStringLiteral("</figure>\n");
     }
 
-    void add(const rep::Pictures& pictures)
+    void add(const rep::ImageGrid& images)
     {
-        m_text += tag("h3", pictures.title) + QStringLiteral("<div class=\"pictures\">");
-        for (std::size_t i = 0; i < pictures.pictures.size(); ++i) {
+        m_text += tag("h3", images.title) + QStringLiteral("<div class=\"pictures\">");
+        for (std::size_t i = 0; i < images.images.size(); ++i) {
             QByteArray png;
             QBuffer buffer(&png);
             buffer.open(QIODevice::WriteOnly);
-            imageOf(pictures, i).save(&buffer, "PNG");
+            gridImageAt(images, i).save(&buffer, "PNG");
             m_text +=
                 QStringLiteral("<div><img alt=\"\" src=\"data:image/png;base64,%1\"><b>%2</b><span>%3</span></div>")
-                    .arg(QString::fromLatin1(png.toBase64()), escaped(pictures.pictures[i].truth),
-                         escaped(pictures.pictures[i].taken));
+                    .arg(QString::fromLatin1(png.toBase64()), escaped(images.images[i].trueLabel),
+                         escaped(images.images[i].prediction));
         }
         m_text += QStringLiteral("</div>\n");
     }
@@ -240,7 +243,7 @@ private:
 
 }  // namespace
 
-QByteArray htmlOf(const rep::Document& document, const ReportLanguage& language, const std::string& provenance)
+QByteArray renderHtml(const rep::Document& document, const ReportLanguage& language, const std::string& provenance)
 {
     const QString title = language.text(document.title).toHtmlEscaped();
     const QString head =
@@ -249,10 +252,10 @@ QByteArray htmlOf(const rep::Document& document, const ReportLanguage& language,
             .arg(language.code()) +
         title + QStringLiteral("</title>\n<script type=\"application/json\" id=\"") +
         QLatin1String(gossip::kProvenanceName) + QStringLiteral("\">") + QString::fromStdString(provenance) +
-        QStringLiteral("</script>\n<style>\n:root{color-scheme:light dark;") + colourVariables(false) +
-        QStringLiteral("}\n@media screen and (prefers-color-scheme:dark){:root{") + colourVariables(true) +
+        QStringLiteral("</script>\n<style>\n:root{color-scheme:light dark;") + cssColorVariables(false) +
+        QStringLiteral("}\n@media screen and (prefers-color-scheme:dark){:root{") + cssColorVariables(true) +
         QStringLiteral("}}") + QLatin1String(kStyle) + QStringLiteral("</style>\n</head>\n<body>\n<main>\n");
-    return (head + Page(document, language).body() + QStringLiteral("</main>\n</body>\n</html>\n")).toUtf8();
+    return (head + HtmlBodyWriter(document, language).body() + QStringLiteral("</main>\n</body>\n</html>\n")).toUtf8();
 }
 
 }  // namespace gossip::ui

@@ -11,10 +11,11 @@
 
 namespace gossip::ui {
 
-/// The report as one web page that loads nothing and runs nothing: figures are SVG inside it, light and dark follow the
-/// reader, and it prints. Threading as pdfOf().
-/// \param provenance  gossip/provenance.h, for an element of the head
-QByteArray htmlOf(const gossip::report::Document& document, const ReportLanguage& language,
-                  const std::string& provenance);
+/// Renders the report as a self-contained web page without scripts or external resources. Figures are inline SVG, the
+/// page follows the reader's light or dark theme, and it can be printed.
+/// Threading: as renderPdf().
+/// \param provenance The provenance JSON, which is embedded in an element of the page's head.
+QByteArray renderHtml(const gossip::report::Document& document, const ReportLanguage& language,
+                      const std::string& provenance);
 
 }  // namespace gossip::ui

@@ -10,32 +10,33 @@
 
 namespace gossip::ui {
 
-/// A piece of a page that is never torn apart.
-struct Piece {
-    double height = 0.0;  ///< that it would like [points]
-    double least = 0.0;   ///< that it can do with, where a page is nearly full; 0: all of it
-    double gap = 0.0;     ///< before it, but not at the top of a page
-    bool staysWithNext = false;
-    std::function<void(const QRectF& place, Paper& paper)> draw = {};
-    /// What is repeated above it when it begins a page: a table's head. Null: nothing
-    std::function<void(const QRectF& place, Paper& paper)> head = {};
-    double headHeight = 0.0;
-    QString bookmark = {};  ///< it begins a section of this name
+/// An element of a page that is never split across pages. Lengths are in points.
+struct LayoutItem {
+    double height = 0.0;     ///< Preferred height.
+    double minHeight = 0.0;  ///< Height to which it may shrink on a nearly full page; 0 if it cannot shrink.
+    double gap = 0.0;        ///< Space above it, omitted at the top of a page.
+    bool keepWithNext = false;
+    std::function<void(const QRectF& rect, PainterCanvas& canvas)> draw = {};
+    /// Draws the table header that is repeated above this item when it begins a page. Empty if there is none.
+    std::function<void(const QRectF& rect, PainterCanvas& canvas)> drawHeader = {};
+    double headerHeight = 0.0;
+    QString bookmark = {};  ///< If not empty, the item begins a section with this title.
 };
 
-/// Where a piece stands.
-struct Placed {
-    const Piece* piece = nullptr;
+/// The position of an item on its page.
+struct PlacedItem {
+    const LayoutItem* item = nullptr;
     double top = 0.0;
     double height = 0.0;
-    bool hasHead = false;
+    bool hasHeader = false;
 };
 
-/// Fills pages of one height, from the top: what belongs together stays together, and figures give way a little rather
-/// than leave half a page empty.
-/// \param gaps  share of the gaps that is left
-std::vector<std::vector<Placed>> paginated(const std::vector<Piece>& pieces, double pageHeight, double gaps = 1.0);
-/// The same, with all a little closer where that saves a page, or leaves less of one empty.
-std::vector<std::vector<Placed>> tidied(const std::vector<Piece>& pieces, double pageHeight);
+/// Distributes the items over pages of equal height, from the top. Items marked keepWithNext stay with their successor,
+/// and figures shrink a little rather than leave half a page empty.
+/// \param gapScale Factor applied to all gaps.
+std::vector<std::vector<PlacedItem>> paginate(const std::vector<LayoutItem>& items, double pageHeight,
+                                              double gapScale = 1.0);
+/// Like paginate(), but narrows the gaps a little if that saves a page or leaves less empty space.
+std::vector<std::vector<PlacedItem>> paginateCompactly(const std::vector<LayoutItem>& items, double pageHeight);
 
 }  // namespace gossip::ui

@@ -12,47 +12,48 @@ class QPainter;
 
 namespace gossip::ui {
 
-/// A painter's units in a point: so fine that rounding is not seen.
-inline constexpr int kUnits = 20;
+/// QPainter units per point; fine enough that rounding is invisible.
+inline constexpr int kUnitsPerPoint = 20;
 
-/// A canvas that paints; text stays text.
-class Paper : public Canvas {
+/// A Canvas that draws with a QPainter. Text remains searchable text in the PDF.
+class PainterCanvas : public Canvas {
 public:
-    explicit Paper(QPainter& painter) : m_painter(painter) {}
+    explicit PainterCanvas(QPainter& painter) : m_painter(painter) {}
 
-    void line(const std::vector<QPointF>& points, const Stroke& stroke) override;
-    void box(const QRectF& box, const QString& colour, double opacity = 1.0) override;
-    void text(const QPointF& at, const QString& text, const Lettering& lettering) override;
+    void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke) override;
+    void fillRect(const QRectF& box, const QString& color, double opacity = 1.0) override;
+    void drawText(const QPointF& at, const QString& text, const TextStyle& style) override;
     [[nodiscard]] QPainter& painter() { return m_painter; }
 
 private:
     QPainter& m_painter;
 };
 
-/// A paragraph, broken into lines of one width [points].
-class SetText {
+/// A paragraph broken into lines of a given width. Lengths are in points.
+class TextLayout {
 public:
     struct Style {
         double size = 9.5;
-        QString colour = QStringLiteral("ink");
+        QString color = QStringLiteral("ink");
         bool isBold = false;
-        double leading = 1.55;  ///< of the size, from line to line
-        Qt::Alignment side = Qt::AlignLeft;
-        int boldStart = 0;        ///< so many characters are bold in any case
-        bool isBalanced = false;  ///< a heading: its lines are about as long as each other
-        bool isFixed = false;     ///< a line for a shell
+        double leading = 1.55;  ///< Line spacing as a multiple of the font size.
+        Qt::Alignment alignment = Qt::AlignLeft;
+        int boldPrefixLength = 0;  ///< Number of leading characters that are bold regardless of isBold.
+        bool isBalanced = false;   ///< Makes the lines about equally long, for headings.
+        bool isMonospace = false;  ///< For shell commands.
     };
-    SetText(const QString& text, double width, const Style& style);
+    TextLayout(const QString& text, double width, const Style& style);
 
     [[nodiscard]] double height() const;
-    void draw(const QPointF& topLeft, Paper& paper) const;
+    void draw(const QPointF& topLeft, PainterCanvas& canvas) const;
 
 private:
     void breakLines(double width);
     void avoidWidow(double width);
     void balance(double width);
-    enum class LineEnds { torn, word, pause };
-    [[nodiscard]] LineEnds lineEnds() const;  ///< the worst
+    /// The quality of a line break, from worst to best.
+    enum class BreakQuality { insideWord, betweenWords, afterPunctuation };
+    [[nodiscard]] BreakQuality worstBreak() const;
 
     std::shared_ptr<QTextLayout> m_layout;
     Style m_style;

@@ -10,8 +10,8 @@
 
 namespace gossip::ui {
 
-/// A table as pieces of pages: its head, which a new page repeats, and a piece for each row. \p table must outlive
-/// them.
-std::vector<Piece> tablePieces(const gossip::report::Table& table, double width, const ReportLanguage& language);
+/// Lays out a table as one item for the header, which is repeated on each new page, and one item per row. \p table must
+/// outlive the items.
+std::vector<LayoutItem> layoutTable(const gossip::report::Table& table, double width, const ReportLanguage& language);
 
 }  // namespace gossip::ui

@@ -10,15 +10,15 @@ namespace gossip::ui {
 
 namespace {
 
-/// The number that stands after \p name in \p from; 0: none.
+/// Returns the number that follows \p name in \p from, or 0 if there is none.
 int numberAfter(const QByteArray& from, const char* name)
 {
     const QRegularExpression pattern(QLatin1String(name) + QStringLiteral("\\s+(\\d+)"));
     return pattern.match(QString::fromLatin1(from)).captured(1).toInt();
 }
 
-/// What stands between an object's number and its end.
-QByteArray objectOf(const QByteArray& pdf, int number)
+/// Returns the body of the PDF object with the given number, or an empty array if it is not found.
+QByteArray pdfObjectBody(const QByteArray& pdf, int number)
 {
     const QByteArray head = '\n' + QByteArray::number(number) + " 0 obj\n";
     const qsizetype begin = pdf.indexOf(head);
@@ -26,7 +26,7 @@ QByteArray objectOf(const QByteArray& pdf, int number)
     return begin < 0 || end < 0 ? QByteArray() : pdf.mid(begin + head.size(), end - begin - head.size());
 }
 
-QByteArray textOf(const QString& text)
+QByteArray pdfHexString(const QString& text)
 {
     QByteArray hex = "<FEFF";
     for (const QChar c : text) {
@@ -35,27 +35,27 @@ QByteArray textOf(const QString& text)
     return hex + '>';
 }
 
-QByteArray reference(int number)
+QByteArray pdfReference(int number)
 {
     return QByteArray::number(number) + " 0 R";
 }
 
-/// Objects that are appended, and where each begins.
-class Appendix {
+/// Appends objects to a PDF and records their offsets for the new cross-reference table.
+class PdfIncrementalUpdate {
 public:
-    explicit Appendix(const QByteArray& pdf) : m_pdf(pdf) {}
+    explicit PdfIncrementalUpdate(const QByteArray& pdf) : m_pdf(pdf) {}
 
     void add(int number, const QByteArray& content)
     {
-        m_places.push_back({number, m_pdf.size()});
+        m_offsets.push_back({number, m_pdf.size()});
         m_pdf += QByteArray::number(number) + " 0 obj\n" + content + "\nendobj\n";
     }
-    QByteArray finished(const QByteArray& trailer)
+    QByteArray finish(const QByteArray& trailer)
     {
         const qsizetype begin = m_pdf.size();
-        std::sort(m_places.begin(), m_places.end());
+        std::sort(m_offsets.begin(), m_offsets.end());
         m_pdf += "xref\n";
-        for (const auto& [number, place] : m_places) {
+        for (const auto& [number, place] : m_offsets) {
             m_pdf +=
                 QByteArray::number(number) + " 1\n" + QByteArray::number(place).rightJustified(10, '0') + " 00000 n \n";
         }
@@ -65,20 +65,20 @@ public:
 
 private:
     QByteArray m_pdf;
-    std::vector<std::pair<int, qsizetype>> m_places;
+    std::vector<std::pair<int, qsizetype>> m_offsets;
 };
 
 }  // namespace
 
-QByteArray withOutline(const QByteArray& pdf, const std::vector<Bookmark>& bookmarks, const QString& language)
+QByteArray addPdfOutline(const QByteArray& pdf, const std::vector<Bookmark>& bookmarks, const QString& language)
 {
     const QByteArray end = pdf.mid(std::max<qsizetype>(0, pdf.lastIndexOf("trailer")));
     const int size = numberAfter(end, "/Size");
     const int root = numberAfter(end, "/Root");
     const int info = numberAfter(end, "/Info");
     const int before = numberAfter(end, "startxref");
-    QByteArray catalogue = objectOf(pdf, root);
-    const QByteArray tree = objectOf(pdf, numberAfter(catalogue, "/Pages"));
+    QByteArray catalogue = pdfObjectBody(pdf, root);
+    const QByteArray tree = pdfObjectBody(pdf, numberAfter(catalogue, "/Pages"));
     std::vector<int> pages;
     const QRegularExpression child(QStringLiteral("(\\d+) 0 R"));
     const QString kids = QString::fromLatin1(tree.mid(tree.indexOf('['), tree.indexOf(']') - tree.indexOf('[')));
@@ -92,24 +92,24 @@ QByteArray withOutline(const QByteArray& pdf, const std::vector<Bookmark>& bookm
         return pdf;
     }
 
-    Appendix appendix(pdf);
+    PdfIncrementalUpdate update(pdf);
     const int count = int(bookmarks.size());
-    catalogue.insert(close, "/Outlines " + reference(size) + "\n/PageMode /UseOutlines\n/Lang (" + language.toLatin1() +
-                                ")\n/ViewerPreferences << /DisplayDocTitle true >>\n");
-    appendix.add(root, catalogue.trimmed());
-    appendix.add(size, "<< /Type /Outlines /First " + reference(size + 1) + " /Last " + reference(size + count) +
-                           " /Count " + QByteArray::number(count) + " >>");
+    catalogue.insert(close, "/Outlines " + pdfReference(size) + "\n/PageMode /UseOutlines\n/Lang (" +
+                                language.toLatin1() + ")\n/ViewerPreferences << /DisplayDocTitle true >>\n");
+    update.add(root, catalogue.trimmed());
+    update.add(size, "<< /Type /Outlines /First " + pdfReference(size + 1) + " /Last " + pdfReference(size + count) +
+                         " /Count " + QByteArray::number(count) + " >>");
     for (int i = 0; i < count; ++i) {
         const Bookmark& bookmark = bookmarks[std::size_t(i)];
-        QByteArray item = "<< /Title " + textOf(bookmark.title) + " /Parent " + reference(size);
-        item += i > 0 ? " /Prev " + reference(size + i) : QByteArray();
-        item += i + 1 < count ? " /Next " + reference(size + i + 2) : QByteArray();
-        item += " /Dest [" + reference(pages[std::size_t(bookmark.page)]) + " /XYZ 0 " +
+        QByteArray item = "<< /Title " + pdfHexString(bookmark.title) + " /Parent " + pdfReference(size);
+        item += i > 0 ? " /Prev " + pdfReference(size + i) : QByteArray();
+        item += i + 1 < count ? " /Next " + pdfReference(size + i + 2) : QByteArray();
+        item += " /Dest [" + pdfReference(pages[std::size_t(bookmark.page)]) + " /XYZ 0 " +
                 QByteArray::number(bookmark.top, 'f', 1) + " 0] >>";
-        appendix.add(size + 1 + i, item);
+        update.add(size + 1 + i, item);
     }
-    return appendix.finished("/Size " + QByteArray::number(size + 1 + count) + "\n/Root " + reference(root) +
-                             "\n/Info " + reference(info) + "\n/Prev " + QByteArray::number(before) + "\n");
+    return update.finish("/Size " + QByteArray::number(size + 1 + count) + "\n/Root " + pdfReference(root) +
+                         "\n/Info " + pdfReference(info) + "\n/Prev " + QByteArray::number(before) + "\n");
 }
 
 }  // namespace gossip::ui

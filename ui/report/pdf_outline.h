@@ -8,15 +8,16 @@
 
 namespace gossip::ui {
 
-/// A line of a PDF's table of contents.
+/// An entry of a PDF's outline (table of contents).
 struct Bookmark {
     QString title;
-    int page = 0;      ///< from 0
-    double top = 0.0;  ///< [points] from the page's bottom
+    int page = 0;      ///< Zero-based.
+    double top = 0.0;  ///< Distance from the bottom of the page, in points.
 };
 
-/// Adds what Qt 6.4 cannot write: bookmarks, and the language for who has it read aloud. It is PDF's way of changing a
-/// file: what was there stays, the rest is appended. What does not look as QPdfWriter writes it comes back as it is.
-QByteArray withOutline(const QByteArray& pdf, const std::vector<Bookmark>& bookmarks, const QString& language);
+/// Adds what Qt 6.4 cannot write: bookmarks, and the document language for screen readers. They are appended as an
+/// incremental update, which leaves the existing bytes intact. Returns \p pdf unchanged if it lacks the structure that
+/// QPdfWriter produces.
+QByteArray addPdfOutline(const QByteArray& pdf, const std::vector<Bookmark>& bookmarks, const QString& language);
 
 }  // namespace gossip::ui

@@ -11,10 +11,11 @@
 
 namespace gossip::ui {
 
-/// The report as PDF: A4, vector figures, embedded fonts, bookmarks. Any thread may; there must be an application.
-/// \param provenance  gossip/provenance.h, for the file's metadata
-/// \return empty: it cannot be made
-QByteArray pdfOf(const gossip::report::Document& document, const ReportLanguage& language,
-                 const std::string& provenance);
+/// Renders the report as an A4 PDF with vector figures, embedded fonts and bookmarks.
+/// Threading: may be called from any thread, provided that the application object exists.
+/// \param provenance The provenance JSON, which is stored in the file's metadata.
+/// \return The PDF, or an empty array on failure.
+QByteArray renderPdf(const gossip::report::Document& document, const ReportLanguage& language,
+                     const std::string& provenance);
 
 }  // namespace gossip::ui

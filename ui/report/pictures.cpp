@@ -9,17 +9,17 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr std::size_t kAbreast = 6;
-constexpr double kBetweenPictures = 12.0;
-constexpr double kCaption = 34.0;
+constexpr std::size_t kImagesPerRow = 6;
+constexpr double kBetweenImages = 12.0;
+constexpr double kCaptionHeight = 34.0;
 constexpr double kCaptionSize = 7.0;
 
 }  // namespace
 
-QImage imageOf(const gossip::report::Pictures& pictures, std::size_t number)
+QImage gridImageAt(const gossip::report::ImageGrid& images, std::size_t number)
 {
-    const std::vector<std::uint8_t>& pixels = pictures.pictures[number].pixels;
-    const gossip::ImageShape& shape = pictures.shape;
+    const std::vector<std::uint8_t>& pixels = images.images[number].pixels;
+    const gossip::ImageShape& shape = images.shape;
     const std::size_t plane = std::size_t(shape.width) * std::size_t(shape.height);
     QImage image(shape.width, shape.height, QImage::Format_RGB32);
     for (int row = 0; row < shape.height; ++row) {
@@ -34,29 +34,31 @@ QImage imageOf(const gossip::report::Pictures& pictures, std::size_t number)
     return image;
 }
 
-std::vector<Piece> picturePieces(const gossip::report::Pictures& pictures, double width, const ReportLanguage& language)
+std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images, double width,
+                                        const ReportLanguage& language)
 {
-    const double side = (width - kBetweenPictures * double(kAbreast - 1)) / double(kAbreast);
-    std::vector<Piece> pieces;
-    for (std::size_t first = 0; first < pictures.pictures.size(); first += kAbreast) {
-        const auto draw = [&pictures, &language, first, side](const QRectF& place, Paper& paper) {
-            const std::size_t end = std::min(first + kAbreast, pictures.pictures.size());
+    const double side = (width - kBetweenImages * double(kImagesPerRow - 1)) / double(kImagesPerRow);
+    std::vector<LayoutItem> items;
+    for (std::size_t first = 0; first < images.images.size(); first += kImagesPerRow) {
+        const auto draw = [&images, &language, first, side](const QRectF& rect, PainterCanvas& canvas) {
+            const std::size_t end = std::min(first + kImagesPerRow, images.images.size());
             for (std::size_t i = first; i < end; ++i) {
-                const QImage image = imageOf(pictures, i);
+                const QImage image = gridImageAt(images, i);
                 const double scale = side / double(std::max(image.width(), image.height()));
-                const QPointF corner(place.left() + double(i - first) * (side + kBetweenPictures), place.top());
-                paper.painter().drawImage(QRectF(kUnits * corner, kUnits * scale * QSizeF(image.size())), image);
-                SetText(language.text(pictures.pictures[i].truth), side,
-                        {.size = kCaptionSize, .isBold = true, .leading = 1.3})
-                    .draw(corner + QPointF(0.0, side + 4.0), paper);
-                SetText(language.text(pictures.pictures[i].taken), side,
-                        {.size = kCaptionSize, .colour = QStringLiteral("muted"), .leading = 1.3})
-                    .draw(corner + QPointF(0.0, side + 14.0), paper);
+                const QPointF corner(rect.left() + double(i - first) * (side + kBetweenImages), rect.top());
+                canvas.painter().drawImage(
+                    QRectF(kUnitsPerPoint * corner, kUnitsPerPoint * scale * QSizeF(image.size())), image);
+                TextLayout(language.text(images.images[i].trueLabel), side,
+                           {.size = kCaptionSize, .isBold = true, .leading = 1.3})
+                    .draw(corner + QPointF(0.0, side + 4.0), canvas);
+                TextLayout(language.text(images.images[i].prediction), side,
+                           {.size = kCaptionSize, .color = QStringLiteral("muted"), .leading = 1.3})
+                    .draw(corner + QPointF(0.0, side + 14.0), canvas);
             }
         };
-        pieces.push_back({.height = side + kCaption, .gap = 10.0, .draw = draw});
+        items.push_back({.height = side + kCaptionHeight, .gap = 10.0, .draw = draw});
     }
-    return pieces;
+    return items;
 }
 
 }  // namespace gossip::ui

@@ -13,10 +13,11 @@
 
 namespace gossip::ui {
 
-QImage imageOf(const gossip::report::Pictures& pictures, std::size_t number);
+/// Converts the image with index \p number to a QImage.
+QImage gridImageAt(const gossip::report::ImageGrid& images, std::size_t number);
 
-/// Rows of pictures with what they are and what they were taken for.
-std::vector<Piece> picturePieces(const gossip::report::Pictures& pictures, double width,
-                                 const ReportLanguage& language);
+/// Lays out the images in rows, each captioned with its true and its predicted class.
+std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images, double width,
+                                        const ReportLanguage& language);
 
 }  // namespace gossip::ui

@@ -17,14 +17,15 @@ namespace gossip::ui {
 
 namespace {
 
-/// What Qt needs to set type, for programs that have none yet: it opens nothing.
-std::unique_ptr<QGuiApplication> applicationWithoutDisplay()
+/// Creates the offscreen application that Qt needs for typesetting. Returns nullptr if an application already exists.
+std::unique_ptr<QGuiApplication> ensureOffscreenApplication()
 {
     if (QCoreApplication::instance() != nullptr) {
         return nullptr;
     }
     qputenv("QT_QPA_PLATFORM", "offscreen");
-    QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false"));  // of folders that a desktop would have
+    // Silence warnings about missing desktop directories.
+    QLoggingCategory::setFilterRules(QStringLiteral("default.warning=false"));
     static int count = 1;
     static char name[] = "gossiplab";
     static char* arguments[] = {name, nullptr};
@@ -38,24 +39,24 @@ bool endsWith(const std::string& path, const char* ending)
 
 }  // namespace
 
-bool isReportName(const std::string& path)
+bool hasReportExtension(const std::string& path)
 {
     return endsWith(path, ".pdf") || endsWith(path, ".html") || endsWith(path, ".htm");
 }
 
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language)
 {
-    const std::unique_ptr<QGuiApplication> application = applicationWithoutDisplay();
+    const std::unique_ptr<QGuiApplication> application = ensureOffscreenApplication();
     const QString name = QString::fromStdString(path);
     QSaveFile file(name);
     bool written = file.open(QIODevice::WriteOnly);
     if (written) {
-        const ReportLanguage words(language, document.names);
+        const ReportLanguage reportLanguage(language, document.names);
         const std::string provenance = provenanceJson(document.scenario, QFileInfo(name).absolutePath().toStdString());
-        const QByteArray bytes =
-            endsWith(path, ".pdf") ? pdfOf(document, words, provenance) : htmlOf(document, words, provenance);
+        const QByteArray bytes = endsWith(path, ".pdf") ? renderPdf(document, reportLanguage, provenance)
+                                                        : renderHtml(document, reportLanguage, provenance);
         written = !bytes.isEmpty() && file.write(bytes) == bytes.size();
-        written = written && file.commit();  // else the old one stays
+        written = written && file.commit();  // Without commit(), the old file is kept.
     }
     if (!written) {
         return error(QT_TRANSLATE_NOOP("engine", "%1 cannot be written: %2. Choose a folder that you may write to."),

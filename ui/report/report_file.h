@@ -6,15 +6,16 @@
 
 #include <string>
 
-/// Standard types only, so that the command line can use it.
+/// Writes reports to files. This header uses no Qt types, so that the command-line program can include it.
 namespace gossip::ui {
 
-/// Writes a report, as PDF or as a web page, by the name's ending (.pdf, .html). The old file stays until the new one
-/// is whole. Any thread may; blocks for some tenths of a second. A program without a window needs no display.
-/// \param language  "ja" or "en", whatever the system's is
+/// Writes a report as PDF or HTML, depending on the file extension (.pdf, .html). An existing file is replaced only
+/// once the new one is complete. Needs no display.
+/// Threading: may be called from any thread. Blocks for a few tenths of a second.
+/// \param language "ja" or "en", independent of the system language.
 Result<void> writeReport(const report::Document& document, const std::string& path, const std::string& language);
 
-/// Whether a report can have that name.
-bool isReportName(const std::string& path);
+/// Returns true if \p path has the extension of a supported report format.
+bool hasReportExtension(const std::string& path);
 
 }  // namespace gossip::ui

@@ -7,7 +7,7 @@ namespace gossip::ui {
 
 namespace {
 
-QString number(double value)
+QString svgNumber(double value)
 {
     QString text = QString::number(value, 'f', 2);
     while (text.endsWith(QLatin1Char('0'))) {
@@ -16,56 +16,56 @@ QString number(double value)
     return text.endsWith(QLatin1Char('.')) ? text.chopped(1) : text;
 }
 
-QString opacityOf(double opacity)
+QString svgOpacityAttribute(double opacity)
 {
-    return opacity < 1.0 ? QStringLiteral(" opacity=\"%1\"").arg(number(opacity)) : QString();
+    return opacity < 1.0 ? QStringLiteral(" opacity=\"%1\"").arg(svgNumber(opacity)) : QString();
 }
 
 }  // namespace
 
-void Svg::line(const std::vector<QPointF>& points, const Stroke& stroke)
+void SvgCanvas::drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke)
 {
     QStringList places;
     for (const QPointF& point : points) {
-        places << number(point.x()) + QLatin1Char(',') + number(point.y());
+        places << svgNumber(point.x()) + QLatin1Char(',') + svgNumber(point.y());
     }
     QStringList dashes;
     for (const double dash : stroke.dashes) {
-        dashes << number(dash);
+        dashes << svgNumber(dash);
     }
     m_content +=
         QStringLiteral("<polyline points=\"%1\" style=\"stroke:var(--%2)\" stroke-width=\"%3\"%4%5/>")
-            .arg(places.join(QLatin1Char(' ')), stroke.colour, number(stroke.width),
+            .arg(places.join(QLatin1Char(' ')), stroke.color, svgNumber(stroke.width),
                  dashes.isEmpty() ? QString()
                                   : QStringLiteral(" stroke-dasharray=\"%1\"").arg(dashes.join(QLatin1Char(' '))),
-                 opacityOf(stroke.opacity));
+                 svgOpacityAttribute(stroke.opacity));
 }
 
-void Svg::box(const QRectF& box, const QString& colour, double opacity)
+void SvgCanvas::fillRect(const QRectF& box, const QString& color, double opacity)
 {
     m_content += QStringLiteral("<rect x=\"%1\" y=\"%2\" width=\"%3\" height=\"%4\" style=\"fill:var(--%5)\"%6/>")
-                     .arg(number(box.x()), number(box.y()), number(box.width()), number(box.height()), colour,
-                          opacityOf(opacity));
+                     .arg(svgNumber(box.x()), svgNumber(box.y()), svgNumber(box.width()), svgNumber(box.height()),
+                          color, svgOpacityAttribute(opacity));
 }
 
-void Svg::text(const QPointF& at, const QString& text, const Lettering& lettering)
+void SvgCanvas::drawText(const QPointF& at, const QString& text, const TextStyle& style)
 {
-    const QString anchor = lettering.side == Qt::AlignRight     ? QStringLiteral(" text-anchor=\"end\"")
-                           : lettering.side == Qt::AlignHCenter ? QStringLiteral(" text-anchor=\"middle\"")
-                                                                : QString();
-    const QString turn = lettering.isUpright
-                             ? QStringLiteral(" transform=\"rotate(-90 %1 %2)\"").arg(number(at.x()), number(at.y()))
-                             : QString();
+    const QString anchor = style.alignment == Qt::AlignRight     ? QStringLiteral(" text-anchor=\"end\"")
+                           : style.alignment == Qt::AlignHCenter ? QStringLiteral(" text-anchor=\"middle\"")
+                                                                 : QString();
+    const QString turn =
+        style.isVertical ? QStringLiteral(" transform=\"rotate(-90 %1 %2)\"").arg(svgNumber(at.x()), svgNumber(at.y()))
+                         : QString();
     m_content += QStringLiteral("<text x=\"%1\" y=\"%2\" font-size=\"%3\" style=\"fill:var(--%4)\"%5>")
-                     .arg(number(at.x()), number(at.y()), number(lettering.size), lettering.colour,
-                          anchor + turn + (lettering.isBold ? QStringLiteral(" font-weight=\"700\"") : QString())) +
+                     .arg(svgNumber(at.x()), svgNumber(at.y()), svgNumber(style.size), style.color,
+                          anchor + turn + (style.isBold ? QStringLiteral(" font-weight=\"700\"") : QString())) +
                  text.toHtmlEscaped() + QStringLiteral("</text>");
 }
 
-QString Svg::element(const QSizeF& size, const QString& name) const
+QString SvgCanvas::element(const QSizeF& size, const QString& name) const
 {
     return QStringLiteral("<svg role=\"img\" aria-label=\"%1\" viewBox=\"0 0 %2 %3\" fill=\"none\">")
-               .arg(name.toHtmlEscaped(), number(size.width()), number(size.height())) +
+               .arg(name.toHtmlEscaped(), svgNumber(size.width()), svgNumber(size.height())) +
            m_content + QStringLiteral("</svg>");
 }
 

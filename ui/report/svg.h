@@ -5,14 +5,15 @@
 
 namespace gossip::ui {
 
-/// A canvas that writes SVG, for inside a page that says what colours there are (colourVariables()).
-class Svg : public Canvas {
+/// A Canvas that generates inline SVG. The enclosing page must define the colors with cssColorVariables().
+class SvgCanvas : public Canvas {
 public:
-    void line(const std::vector<QPointF>& points, const Stroke& stroke) override;
-    void box(const QRectF& box, const QString& colour, double opacity = 1.0) override;
-    void text(const QPointF& at, const QString& text, const Lettering& lettering) override;
+    void drawPolyline(const std::vector<QPointF>& points, const Stroke& stroke) override;
+    void fillRect(const QRectF& box, const QString& color, double opacity = 1.0) override;
+    void drawText(const QPointF& at, const QString& text, const TextStyle& style) override;
 
-    /// The whole element. \param name  for who cannot see it
+    /// Returns the complete `<svg>` element.
+    /// \param name The accessible name for screen readers.
     [[nodiscard]] QString element(const QSizeF& size, const QString& name) const;
 
 private:

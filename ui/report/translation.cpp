@@ -14,7 +14,7 @@ constexpr auto kBetweenValues = QT_TRANSLATE_NOOP("engine", ", ");
 
 }  // namespace
 
-QString shortName(const QString& name)
+QString inlineLabel(const QString& name)
 {
     QString text = name.section(QStringLiteral("（"), 0, 0);
     if (text.size() > 1 && text.at(1).isLower()) {
@@ -23,10 +23,11 @@ QString shortName(const QString& name)
     return text;
 }
 
-QString filledText(const gossip::Message& message, const Translate& translate, const gossip::SettingNames& names)
+QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
+                            const gossip::SettingLabelMap& names)
 {
-    // Filled by the engine's own rule, so that an argument that holds "%2" stays what it is.
-    gossip::Message translated{translate(message.text).toStdString(), {}};
+    // Substitute with the engine's own function, which leaves a "%2" inside an argument untouched.
+    gossip::LocalizedText translated{translate(message.text).toStdString(), {}};
     for (const std::string& argument : message.arguments) {
         const auto setting = names.find(argument);
         translated.arguments.push_back(
@@ -39,18 +40,19 @@ QString filledText(const gossip::Message& message, const Translate& translate, c
     return text;
 }
 
-QString settingText(const gossip::SettingWords& setting, const Translate& translate)
+QString settingText(const gossip::SettingLabel& setting, const Translate& translate)
 {
     QStringList parts;
     for (const gossip::NamedValue& each : setting) {
-        const QString value = filledText(each.value, translate);
-        parts << (each.name.text.empty() ? value
-                                         : shortName(filledText(each.name, translate)) + QLatin1Char(' ') + value);
+        const QString value = formatLocalizedText(each.value, translate);
+        parts << (each.name.text.empty()
+                      ? value
+                      : inlineLabel(formatLocalizedText(each.name, translate)) + QLatin1Char(' ') + value);
     }
     return parts.join(translate(kBetweenValues));
 }
 
-ReportLanguage::ReportLanguage(const std::string& code, gossip::SettingNames names)
+ReportLanguage::ReportLanguage(const std::string& code, gossip::SettingLabelMap names)
     : m_code(code == "ja" ? QStringLiteral("ja") : QStringLiteral("en")),
       m_names(std::move(names))
 {
@@ -65,25 +67,25 @@ QString ReportLanguage::translated(const std::string& text) const
     return found.isEmpty() ? QString::fromStdString(text) : found;
 }
 
-QString ReportLanguage::text(const gossip::Message& message) const
+QString ReportLanguage::text(const gossip::LocalizedText& message) const
 {
     static const QRegularExpression unit(
         QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
-    return filledText(
+    return formatLocalizedText(
                message, [this](const std::string& text) { return translated(text); }, m_names)
-        .replace(unit, QString(QChar::Nbsp));  // no line ends between a number and its unit
+        .replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
 }
 
-QString ReportLanguage::text(const std::vector<gossip::Message>& sentences) const
+QString ReportLanguage::text(const std::vector<gossip::LocalizedText>& sentences) const
 {
     QStringList all;
-    for (const gossip::Message& sentence : sentences) {
+    for (const gossip::LocalizedText& sentence : sentences) {
         all << text(sentence);
     }
-    return all.join(between());
+    return all.join(sentenceSeparator());
 }
 
-QString ReportLanguage::text(const gossip::report::ByLanguage& texts) const
+QString ReportLanguage::text(const gossip::report::TextByLanguage& texts) const
 {
     for (const std::string& wanted : {m_code.toStdString(), std::string("en")}) {
         if (const auto found = texts.find(wanted); found != texts.end()) {
@@ -93,7 +95,7 @@ QString ReportLanguage::text(const gossip::report::ByLanguage& texts) const
     return texts.empty() ? QString() : QString::fromStdString(texts.begin()->second);
 }
 
-QString ReportLanguage::between() const
+QString ReportLanguage::sentenceSeparator() const
 {
     return m_code == QLatin1String("ja") ? QString() : QStringLiteral(" ");
 }

@@ -14,37 +14,41 @@
 
 namespace gossip::ui {
 
-using Translate = std::function<QString(const std::string&)>;  ///< of a single text
+using Translate = std::function<QString(const std::string&)>;  ///< Translates a single source text.
 
-/// A sentence of the engine with its gaps filled. Arguments may be texts of the engine themselves, such as a protocol's
-/// label, or call a setting what \p names knows it by.
-QString filledText(const gossip::Message& message, const Translate& translate, const gossip::SettingNames& names = {});
+/// Translates an engine message and substitutes its arguments. Arguments are translated too, as they may be engine
+/// texts such as a protocol's label. An argument that is a key of \p names is replaced by the description of that sweep
+/// setting.
+QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
+                            const gossip::SettingLabelMap& names = {});
 
-/// A key's label inside a sentence: without what stands in brackets.
-QString shortName(const QString& name);
-/// A setting inside a sentence: "exchange probability p 10 %, message loss 0 %".
-QString settingText(const gossip::SettingWords& setting, const Translate& translate);
+/// Adapts a key's label for use inside a sentence: removes the part in full-width parentheses and lowercases the first
+/// letter of an ordinary word.
+QString inlineLabel(const QString& name);
+/// Describes a sweep setting for use inside a sentence: "exchange probability p 10 %, message loss 0 %".
+QString settingText(const gossip::SettingLabel& setting, const Translate& translate);
 
-/// The language of one report, whatever the window's or the system's is. Threading: belongs to one thread.
+/// Translates the texts of one report, independently of the language of the window or the system.
+/// Threading: an instance must be used by one thread only.
 class ReportLanguage {
 public:
-    /// \param code  "ja", "en"; others are English
-    /// \param names  of settings that the report speaks of
-    explicit ReportLanguage(const std::string& code, gossip::SettingNames names = {});
+    /// \param code "ja" or "en"; any other code selects English.
+    /// \param names The sweep settings that the report refers to.
+    explicit ReportLanguage(const std::string& code, gossip::SettingLabelMap names = {});
 
     [[nodiscard]] QString code() const { return m_code; }
-    /// A line feed begins what stands small below the rest, in cells of tables.
-    [[nodiscard]] QString text(const gossip::Message& message) const;
-    /// Sentences one after the other, as this language puts them.
-    [[nodiscard]] QString text(const std::vector<gossip::Message>& sentences) const;
-    [[nodiscard]] QString text(const gossip::report::ByLanguage& texts) const;
-    [[nodiscard]] QString between() const;  ///< two sentences
+    /// Returns the translated text. In table cells, the part after a line feed is set in small type below the rest.
+    [[nodiscard]] QString text(const gossip::LocalizedText& message) const;
+    /// Translates the sentences and joins them with sentenceSeparator().
+    [[nodiscard]] QString text(const std::vector<gossip::LocalizedText>& sentences) const;
+    [[nodiscard]] QString text(const gossip::report::TextByLanguage& texts) const;
+    [[nodiscard]] QString sentenceSeparator() const;
 
 private:
     [[nodiscard]] QString translated(const std::string& text) const;
 
     QString m_code;
-    gossip::SettingNames m_names;
+    gossip::SettingLabelMap m_names;
     QTranslator m_translator;
 };
 

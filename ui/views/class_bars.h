@@ -9,19 +9,21 @@
 
 namespace gossip::ui {
 
-/// How many pictures of each class somebody holds: one bar a class, its number behind it. Of very many classes the
-/// largest are named and the rest counted in one line.
+/// A bar chart of the number of images per class, with the count after each bar. If there are more than kMaxBars
+/// classes, the largest get bars and the rest are summarized in one line.
 class ClassBars : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int kMostBars = 20;
+    static constexpr int kMaxBars = 20;
 
     explicit ClassBars(QWidget* parent);
 
-    /// \param most  what a full bar stands for, so that several workers' bars compare; 0: nothing to show
-    void setCounts(const std::vector<std::uint32_t>& counts, const QStringList& classes, std::uint32_t most);
+    /// Sets the counts per class.
+    /// \param fullScale The count that a full bar represents, so that different workers' charts are comparable. With 0,
+    /// all bars are empty.
+    void setCounts(const std::vector<std::uint32_t>& counts, const QStringList& classes, std::uint32_t fullScale);
     [[nodiscard]] QSize sizeHint() const override;
-    /// What the bars say, as text: "Trouser: 600, …".
+    /// Returns the chart as text, for example "Trouser: 600, …".
     [[nodiscard]] QString text() const;
 
 protected:
@@ -33,9 +35,9 @@ private:
         std::uint32_t count = 0;
     };
     std::vector<Bar> m_bars;
-    int m_left = 0;  ///< classes without a bar
-    std::uint32_t m_leftPictures = 0;
-    std::uint32_t m_most = 0;
+    int m_omittedClasses = 0;  ///< Number of classes without a bar.
+    std::uint32_t m_omittedImages = 0;
+    std::uint32_t m_fullScale = 0;
 };
 
 }  // namespace gossip::ui

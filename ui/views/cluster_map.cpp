@@ -24,20 +24,20 @@ namespace {
 
 using gossip::WorkerState;
 
-constexpr int kFrameMs = 16;    // 60 frames a second
-constexpr int kCrowd = 64;      // nodes beyond which half as many frames are as smooth
-constexpr double kHead = 30.0;  // px: title and note
+constexpr int kFrameMs = 16;                // 60 frames a second
+constexpr int kMaxFullFrameRateNodes = 64;  // With more nodes, half the frame rate looks just as smooth.
+constexpr double kMapHeaderHeight = 30.0;   // In px; holds the title and the note.
 constexpr double kMapMargin = 12.0;
-constexpr Px kSignsButton(24);
-constexpr double kNameHeight = 24.0;  // below the outline, ring included
+constexpr Px kLegendButtonSize(24);
+constexpr double kNameHeight = 24.0;  // In px below the outline, including the selection ring.
 
 }  // namespace
 
 ClusterMap::ClusterMap(QWidget* parent)
     : QGraphicsView(parent),
       m_backdrop(new MapBackdrop),
-      m_messages(new MessageLayer(m_book, m_layout)),
-      m_signs(new QToolButton(this))
+      m_messages(new MessageLayer(m_animator, m_layout)),
+      m_legendButton(new QToolButton(this))
 {
     m_scene.setItemIndexMethod(QGraphicsScene::NoIndex);
     m_scene.addItem(m_backdrop);
@@ -49,10 +49,10 @@ ClusterMap::ClusterMap(QWidget* parent)
     setViewportUpdateMode(QGraphicsView::FullViewportUpdate);
     setFocusPolicy(Qt::StrongFocus);
     setMinimumSize(220, 140);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);  // what it shows now is no wish for as much room
-    m_signs->setObjectName(QStringLiteral("mapSigns"));
-    m_signs->setAutoRaise(true);
-    connect(m_signs, &QToolButton::clicked, this, &ClusterMap::showSigns);
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);  // The current scene size must not become a size hint.
+    m_legendButton->setObjectName(QStringLiteral("mapSigns"));
+    m_legendButton->setAutoRaise(true);
+    connect(m_legendButton, &QToolButton::clicked, this, &ClusterMap::showLegend);
     m_animation.setTimerType(Qt::PreciseTimer);
     connect(&m_animation, &QTimer::timeout, this, &ClusterMap::animate);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] {
@@ -63,7 +63,7 @@ ClusterMap::ClusterMap(QWidget* parent)
 
 ClusterMap::~ClusterMap()
 {
-    // Leaving the scene moves focus, which must not reach a half-destroyed map.
+    // Detaching the scene moves the focus, and those events must not reach a half-destroyed map.
     setScene(nullptr);
 }
 
@@ -72,24 +72,24 @@ void ClusterMap::setScenario(const gossip::Scenario& scenario)
     const int shown = int(m_items.size());
     m_scenario = scenario;
     m_links.setScenario(scenario);
-    const bool samePlaces = m_links.nodes() == shown && m_worker >= 0;
+    const bool sameNodes = m_links.nodeCount() == shown && m_currentWorker >= 0;
     m_gesture = {};
-    m_places.open(scenario);
-    m_book.setServer(m_links.server());
-    if (!samePlaces) {
+    m_placement.load(scenario);
+    m_animator.setServer(m_links.server());
+    if (!sameNodes) {
         makeItems();
     }
     clear();
     layOut();
-    if (!samePlaces && m_worker >= 0) {
-        Q_EMIT workerSelected(m_worker);
+    if (!sameNodes && m_currentWorker >= 0) {
+        Q_EMIT workerSelected(m_currentWorker);
     }
 }
 
-void ClusterMap::setPictures(const gossip::DatasetPtr& dataset)
+void ClusterMap::setSampleImages(const gossip::DatasetPtr& dataset)
 {
-    m_pictures = dataset;
-    updatePlants();
+    m_sampleImages = dataset;
+    updateSiteFrames();
 }
 
 void ClusterMap::setTopology(const gossip::TopologySpec& topology)
@@ -105,15 +105,15 @@ void ClusterMap::makeItems()
         delete item;
     }
     m_items.clear();
-    m_nameRooms.assign(std::size_t(m_links.nodes()), 0.0);
-    for (int i = 0; i < m_links.nodes(); ++i) {
+    m_maxNameWidths.assign(std::size_t(m_links.nodeCount()), 0.0);
+    for (int i = 0; i < m_links.nodeCount(); ++i) {
         m_items.push_back(new WorkerItem(i));
         m_scene.addItem(m_items.back());
     }
-    m_animation.setInterval(m_links.nodes() <= kCrowd + 1 ? kFrameMs : 2 * kFrameMs);
-    // The second machine: in the first scenario it has neighbours and a plant to be cut off from.
-    m_worker = m_selected = std::min(1, m_scenario.workers.count - 1);
-    m_chosen = m_selected < 0 ? std::set<int>() : std::set{m_selected};
+    m_animation.setInterval(m_links.nodeCount() <= kMaxFullFrameRateNodes + 1 ? kFrameMs : 2 * kFrameMs);
+    // Select the second worker: in the default scenario it has neighbors and a site that it can be cut off from.
+    m_currentWorker = m_currentNode = std::min(1, m_scenario.workers.count - 1);
+    m_selection = m_currentNode < 0 ? std::set<int>() : std::set{m_currentNode};
 }
 
 void ClusterMap::clear()
@@ -121,19 +121,19 @@ void ClusterMap::clear()
     const auto count = m_items.size();
     m_status.assign(count, {});
     m_levels.assign(count, std::numeric_limits<double>::quiet_NaN());
-    m_values = {};
+    m_valueScale = {};
     const std::vector<double> numbers = gossip::startValues(m_scenario);
     std::copy(numbers.begin(), numbers.end(), m_levels.begin());
-    std::for_each(numbers.begin(), numbers.end(), [this](double number) { m_values.include(number); });
+    std::for_each(numbers.begin(), numbers.end(), [this](double number) { m_valueScale.include(number); });
     m_cutOff.assign(count, false);
     m_links.clear();
     m_serverQueue = 0;
-    m_book.clear();
+    m_animator.clear();
     m_started = false;
     m_paused = false;
-    updatePlants();
+    updateSiteFrames();
     updateWalls();
-    updateLooks();
+    updateAppearances();
     updateLinks();
     updateAnimation();
     restyle();
@@ -142,39 +142,40 @@ void ClusterMap::clear()
 void ClusterMap::apply(const gossip::RunUpdate& update)
 {
     if (!std::exchange(m_started, true)) {
-        updatePlants();
+        updateSiteFrames();
     }
-    m_paused = update.now.state == gossip::RunState::paused;
-    for (std::size_t i = 0; i < std::min(update.now.workers.size(), m_status.size()); ++i) {
-        m_status[i] = update.now.workers[i];
+    m_paused = update.status.state == gossip::RunState::paused;
+    for (std::size_t i = 0; i < std::min(update.status.workers.size(), m_status.size()); ++i) {
+        m_status[i] = update.status.workers[i];
     }
-    for (const gossip::Record& record : update.news.records) {
-        takeLevels(record);
+    for (const gossip::Record& record : update.delta.records) {
+        recordLevels(record);
         if (m_links.server() >= 0 && record.metrics.testAccuracy) {
-            m_levels.back() = *record.metrics.testAccuracy;  // its model's
+            m_levels.back() = *record.metrics.testAccuracy;  // The accuracy of the server's model.
         }
     }
-    if (update.now.server && m_links.server() >= 0) {
-        m_status.back().state = update.now.server->alive ? WorkerState::running : WorkerState::crashed;
-        m_serverQueue = update.now.server->waiting;
+    if (update.status.server && m_links.server() >= 0) {
+        m_status.back().state = update.status.server->alive ? WorkerState::running : WorkerState::crashed;
+        m_serverQueue = update.status.server->waiting;
     }
-    if (const bool hasMoved = m_links.follow(m_scenario, update.now.timeS); m_links.take(update.now) || hasMoved) {
+    if (const bool hasMoved = m_links.updateTopology(m_scenario, update.status.timeS);
+        m_links.updateFaults(update.status) || hasMoved) {
         updateWalls();
         updateLinks();
     }
-    m_book.setSteps(update.now.workers);
-    takeMessages(update.news.messages);
-    updateLooks();
+    m_animator.setSteps(update.status.workers);
+    addMessages(update.delta.messages);
+    updateAppearances();
     updateAnimation();
 }
 
-void ClusterMap::takeLevels(const gossip::Record& record)
+void ClusterMap::recordLevels(const gossip::Record& record)
 {
     for (const gossip::WorkerRow& row : record.workers) {
-        const std::optional<double>& level = hasNumbers() ? row.value : row.testAccuracy;
+        const std::optional<double>& level = showsValues() ? row.value : row.testAccuracy;
         if (level && row.worker >= 0 && std::size_t(row.worker) < m_levels.size()) {
             m_levels[std::size_t(row.worker)] = *level;
-            m_values.include(*level);
+            m_valueScale.include(*level);
         }
     }
 }
@@ -183,15 +184,15 @@ void ClusterMap::showMoment(const gossip::RunUpdate& moment)
 {
     std::fill(m_levels.begin(), m_levels.end(), std::numeric_limits<double>::quiet_NaN());
     m_links.clear();
-    m_book.clear();
+    m_animator.clear();
     apply(moment);
     updateWalls();
-    updateLooks();
+    updateAppearances();
     updateLinks();
     viewport()->update();
 }
 
-void ClusterMap::takeMessages(const std::vector<gossip::MessageTrace>& traces)
+void ClusterMap::addMessages(const std::vector<gossip::MessageTrace>& traces)
 {
     std::vector<gossip::MessageTrace> shown;
     const auto isNode = [&](int node) { return node >= 0 && std::size_t(node) < m_items.size(); };
@@ -199,8 +200,8 @@ void ClusterMap::takeMessages(const std::vector<gossip::MessageTrace>& traces)
         if (!isNode(trace.from) || !isNode(trace.to) || trace.from == trace.to) {
             continue;
         }
-        if (trace.fate == gossip::MessageFate::delivered) {
-            m_links.count(trace.from, trace.to);
+        if (trace.status == gossip::MessageStatus::delivered) {
+            m_links.countMessage(trace.from, trace.to);
         }
         shown.push_back(trace);
     }
@@ -208,71 +209,71 @@ void ClusterMap::takeMessages(const std::vector<gossip::MessageTrace>& traces)
         return updateLinks();
     }
     if (isVisible()) {
-        m_book.add(shown, m_animationS);
+        m_animator.add(shown, m_animationS);
     }
 }
 
-void ClusterMap::updateLooks()
+void ClusterMap::updateAppearances()
 {
     for (std::size_t i = 0; i < m_items.size(); ++i) {
-        WorkerLook look;
-        look.name = nameOf(int(i));
-        look.state = m_status[i].state;
-        look.started = m_started;
-        look.cut = m_cutOff[i];
-        look.selected = int(i) == m_selected;
-        look.chosen = m_chosen.size() > 1 && m_chosen.contains(int(i));
-        look.focused = hasFocus();
-        look.detailed = m_scenario.workers.count <= MapLayout::kMostDetailed;
-        look.server = int(i) == m_links.server();
-        look.corrupt = m_links.isCorrupt(int(i));
-        look.waiting = look.server ? m_serverQueue : 0;
-        look.named = m_layout.named;
-        look.accuracy = m_levels[i];
-        if (hasNumbers() && !look.server && !std::isnan(m_levels[i])) {
-            look.value = m_levels[i];
-            look.accuracy = m_values.share(m_levels[i]);
+        WorkerAppearance appearance;
+        appearance.name = nameOf(int(i));
+        appearance.state = m_status[i].state;
+        appearance.started = m_started;
+        appearance.cutOff = m_cutOff[i];
+        appearance.current = int(i) == m_currentNode;
+        appearance.multiSelected = m_selection.size() > 1 && m_selection.contains(int(i));
+        appearance.focused = hasFocus();
+        appearance.detailed = m_scenario.workers.count <= MapLayout::kMaxDetailedWorkers;
+        appearance.server = int(i) == m_links.server();
+        appearance.corrupt = m_links.isCorrupt(int(i));
+        appearance.queueLength = appearance.server ? m_serverQueue : 0;
+        appearance.showsName = m_layout.showsNames;
+        appearance.accuracy = m_levels[i];
+        if (showsValues() && !appearance.server && !std::isnan(m_levels[i])) {
+            appearance.value = m_levels[i];
+            appearance.accuracy = m_valueScale.fraction(m_levels[i]);
         }
-        look.radius = std::max(1.0, m_layout.radius);
-        look.nameRoom = m_nameRooms[i];
-        m_items[i]->setLook(look);
+        appearance.radius = std::max(1.0, m_layout.radius);
+        appearance.maxNameWidth = m_maxNameWidths[i];
+        m_items[i]->setAppearance(appearance);
     }
 }
 
-double ClusterMap::head() const
+double ClusterMap::headerHeight() const
 {
-    return m_scale == 1.0 ? kHead : 0.0;  // in front of a room names need it more
+    return m_scale == 1.0 ? kMapHeaderHeight : 0.0;  // In presentation mode the names need the space.
 }
 
-QRectF ClusterMap::nodeRoom() const
+QRectF ClusterMap::nodeArea() const
 {
-    // The wall's label needs its line above the machines.
+    // Leave one line above the workers for the partition label.
     return QRectF(QPointF(), QSizeF(viewport()->size()) / pxScale())
-        .adjusted(kMapMargin, head() + 18, -kMapMargin, -kMapMargin);
+        .adjusted(kMapMargin, headerHeight() + 18, -kMapMargin, -kMapMargin);
 }
 
 void ClusterMap::layOut()
 {
     const QRectF all(QPointF(), QSizeF(viewport()->size()) / pxScale());
-    const QRectF room = nodeRoom();
-    m_signs->setFixedSize(kSignsButton.whole(), kSignsButton.whole());
-    m_signs->move(width() - m_signs->width() - 8, 4);
+    const QRectF area = nodeArea();
+    m_legendButton->setFixedSize(kLegendButtonSize.rounded(), kLegendButtonSize.rounded());
+    m_legendButton->move(width() - m_legendButton->width() - 8, 4);
     setTransform(QTransform::fromScale(pxScale(), pxScale()));
     m_scene.setSceneRect(all);
-    if (m_items.empty() || room.width() < 20 || room.height() < 20) {
+    if (m_items.empty() || area.width() < 20 || area.height() < 20) {
         return;
     }
-    m_backdrop->setRoom(all.adjusted(2, head(), -2, -2));
-    m_messages->setRoom(all);
+    m_backdrop->setBounds(all.adjusted(2, headerHeight(), -2, -2));
+    m_messages->setBounds(all);
     const bool server = m_links.server() >= 0;
-    m_layout = layOutMap({m_scenario.workers.count, server, m_scenario.groupOfWorker(), m_places.arrangement()}, room,
-                         kNameHeight);
-    for (const auto& [node, share] : m_places.moved()) {
-        if (std::size_t(node) >= m_layout.centres.size()) {
+    m_layout = layOutMap({m_scenario.workers.count, server, m_scenario.groupOfWorker(), m_placement.arrangement()},
+                         area, kNameHeight);
+    for (const auto& [node, share] : m_placement.movedNodes()) {
+        if (std::size_t(node) >= m_layout.centers.size()) {
             continue;
         }
-        m_layout.centres[std::size_t(node)] =
-            room.topLeft() + QPointF(share.x() * room.width(), share.y() * room.height());
+        m_layout.centers[std::size_t(node)] =
+            area.topLeft() + QPointF(share.x() * area.width(), share.y() * area.height());
     }
     placeItems();
 }
@@ -281,19 +282,19 @@ void ClusterMap::placeItems()
 {
     const QRectF all(QPointF(), QSizeF(viewport()->size()) / pxScale());
     for (std::size_t i = 0; i < m_items.size(); ++i) {
-        m_items[i]->setPos(m_layout.centres[i]);
-        m_nameRooms[i] = m_layout.nameRoom(int(i), all.adjusted(2, 0, -2, 0));
+        m_items[i]->setPos(m_layout.centers[i]);
+        m_maxNameWidths[i] = m_layout.maxNameWidth(int(i), all.adjusted(2, 0, -2, 0));
     }
-    updatePlants();
+    updateSiteFrames();
     updateWalls();
-    updateLooks();
+    updateAppearances();
     updateLinks();
 }
 
 void ClusterMap::setScale(double scale)
 {
     m_scale = scale;
-    m_signs->setVisible(scale == 1.0);
+    m_legendButton->setVisible(scale == 1.0);
     layOut();
 }
 
@@ -305,9 +306,9 @@ double ClusterMap::pxScale() const
 void ClusterMap::restyle()
 {
     setAccessibleName(tr("Map of the machines"));
-    m_signs->setText(tr("?"));
-    m_signs->setAccessibleName(tr("What the signs mean"));
-    m_signs->setToolTip(tr("What the signs mean (?)"));
+    m_legendButton->setText(tr("?"));
+    m_legendButton->setAccessibleName(tr("What the signs mean"));
+    m_legendButton->setToolTip(tr("What the signs mean (?)"));
     m_messages->setColor(theme().protocolColor(m_scenario.protocol.id));
     setBackgroundBrush(theme().panel);
     for (WorkerItem* item : m_items) {
@@ -320,26 +321,26 @@ void ClusterMap::restyle()
 void ClusterMap::setReduceMotion(bool reduce)
 {
     m_reduceMotion = reduce;
-    m_book.clear();
+    m_animator.clear();
     updateLinks();
     updateAnimation();
     viewport()->update();
 }
 
-void ClusterMap::showSigns()
+void ClusterMap::showLegend()
 {
-    auto* legend = new SignLegend(theme().protocolColor(m_scenario.protocol.id), this);
-    const QPoint corner = m_signs->isVisible() ? m_signs->geometry().bottomRight() : rect().topRight();
-    const QRect room = screen()->availableGeometry();
+    auto* legend = new MapLegend(theme().protocolColor(m_scenario.protocol.id), this);
+    const QPoint corner = m_legendButton->isVisible() ? m_legendButton->geometry().bottomRight() : rect().topRight();
+    const QRect area = screen()->availableGeometry();
     const QPoint below = mapToGlobal(corner) - QPoint(legend->width() - 1, -2);
-    legend->move(std::max(room.left(), std::min(below.x(), room.right() + 1 - legend->width())),
-                 std::max(room.top(), std::min(below.y(), room.bottom() + 1 - legend->height())));
+    legend->move(std::max(area.left(), std::min(below.x(), area.right() + 1 - legend->width())),
+                 std::max(area.top(), std::min(below.y(), area.bottom() + 1 - legend->height())));
     legend->show();
 }
 
 void ClusterMap::updateAnimation()
 {
-    const bool wanted = isVisible() && !m_paused && !m_reduceMotion && !m_book.isEmpty();
+    const bool wanted = isVisible() && !m_paused && !m_reduceMotion && !m_animator.isEmpty();
     if (wanted == m_animation.isActive()) {
         return;
     }
@@ -354,55 +355,55 @@ void ClusterMap::animate()
 {
     m_animationS += double(m_sinceFrame.nsecsElapsed()) * 1e-9;
     m_sinceFrame.start();
-    m_book.advance(m_animationS);
+    m_animator.advance(m_animationS);
     m_messages->setNow(m_animationS);
     m_messages->update();
     updateAnimation();
 }
 
-QString ClusterMap::headNote() const
+QString ClusterMap::headerNote() const
 {
     if (m_gesture.kind == MapGesture::Kind::cutting) {
-        return tr("cuts %n link(s)", nullptr, int(m_links.crossedBy(m_gesture.line(), m_layout.centres).size()));
+        return tr("cuts %n link(s)", nullptr, int(m_links.crossedBy(m_gesture.line(), m_layout.centers).size()));
     }
     if (m_linkMode) {
         return tr("drag from one machine to another: link on or off");
     }
-    if (m_chosen.size() > 1) {
-        return tr("%n machines chosen", nullptr, int(m_chosen.size()));
+    if (m_selection.size() > 1) {
+        return tr("%n machines chosen", nullptr, int(m_selection.size()));
     }
     if (m_reduceMotion) {
         return tr("numbers: messages so far");
     }
-    if (setsNumbers()) {
+    if (canEditValues()) {
         return tr("the wheel changes a number");
     }
     if (!m_started || !m_links.exchanges()) {
         return {};
     }
     const QString slowed = tr("flights slowed");
-    if (m_book.oneOf() <= 1) {
+    if (m_animator.samplingInterval() <= 1) {
         return slowed;
     }
-    const QString sampled = tr("1 of %n shown", nullptr, int(m_book.oneOf()));
+    const QString sampled = tr("1 of %n shown", nullptr, int(m_animator.samplingInterval()));
     return sampled + QStringLiteral(" · ") + slowed;
 }
 
 void ClusterMap::drawForeground(QPainter* painter, const QRectF&)
 {
     drawGesture(*painter);
-    if (head() == 0.0) {
+    if (headerHeight() == 0.0) {
         return;
     }
-    const QRectF line(12, 6, m_signs->x() / pxScale() - 18, 20);
+    const QRectF line(12, 6, m_legendButton->x() / pxScale() - 18, 20);
     const QString title = tr("Exchanges between machines");
-    painter->setFont(plainFont(13, true));
+    painter->setFont(unscaledFont(13, true));
     painter->setPen(theme().ink);
     painter->drawText(line, Qt::AlignLeft | Qt::AlignVCenter, title);
     const double left = QFontMetricsF(painter->font()).horizontalAdvance(title) + 12;
-    painter->setFont(plainFont(12));
+    painter->setFont(unscaledFont(12));
     painter->setPen(theme().muted);
-    const QString note = QFontMetricsF(painter->font()).elidedText(headNote(), Qt::ElideRight, line.width() - left);
+    const QString note = QFontMetricsF(painter->font()).elidedText(headerNote(), Qt::ElideRight, line.width() - left);
     painter->drawText(line.adjusted(left, 0, 0, 0), Qt::AlignRight | Qt::AlignVCenter, note);
 }
 
@@ -410,7 +411,7 @@ void ClusterMap::drawGesture(QPainter& painter) const
 {
     const Theme& t = theme();
     painter.setRenderHint(QPainter::Antialiasing);
-    if (m_gesture.kind == MapGesture::Kind::band) {
+    if (m_gesture.kind == MapGesture::Kind::rubberBand) {
         QColor inside = t.ink;
         inside.setAlpha(24);
         painter.setPen(QPen(t.ink, 1.0, Qt::DashLine));
@@ -440,7 +441,7 @@ void ClusterMap::showEvent(QShowEvent* event)
 void ClusterMap::hideEvent(QHideEvent* event)
 {
     QGraphicsView::hideEvent(event);
-    m_book.clear();  // what nobody saw start must not appear halfway
+    m_animator.clear();  // A message must not appear halfway when the map is shown again.
     updateAnimation();
 }
 
@@ -448,7 +449,7 @@ void ClusterMap::changeEvent(QEvent* event)
 {
     QGraphicsView::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
-        updatePlants();
+        updateSiteFrames();
         updateWalls();
         restyle();
     }

@@ -28,59 +28,70 @@ namespace gossip::ui {
 class MessageLayer;
 class WorkerItem;
 
-/// The machines of a run, what state they are in, and the messages between them.
+/// An interactive map of a run's workers, their states and the messages between them.
 ///
-/// Every moving sign is a real message. Nothing else moves by itself; the animation runs only while something does and
-/// the map is visible. A person selects one or several nodes (click, Ctrl+click, rubber band, keys), moves them, draws
-/// a cut across links (Shift+drag) or, before a run, links (Alt+drag, or in the mode for it).
+/// Every moving marker is a real message, and nothing else moves by itself. The animation timer runs only while a
+/// marker is on the map and the map is visible. The user can select one or several nodes (click, Ctrl+click, rubber
+/// band, keyboard), move them, cut links by drawing a line across them (Shift+drag) and, before a run, edit links
+/// (Alt+drag, or in link mode).
+///
+/// Commands apply to all selected nodes; one of them is the current node. A parameter server is numbered after the
+/// workers.
 class ClusterMap : public QGraphicsView {
     Q_OBJECT
 public:
     explicit ClusterMap(QWidget* parent = nullptr);
     ~ClusterMap() override;
 
-    /// Forgets the past and shows this scenario's machines, none started.
+    /// Discards the previous state and shows the scenario's workers as not started.
     void setScenario(const gossip::Scenario& scenario);
-    /// Pictures that the plants show of their own data until a run begins; null: none.
-    void setPictures(const gossip::DatasetPtr& dataset);
-    void setTopology(const gossip::TopologySpec& topology);  ///< edited; all else stays
+    /// Sets the dataset whose sample images the sites show until a run starts. Pass null to show none.
+    void setSampleImages(const gossip::DatasetPtr& dataset);
+    void setTopology(const gossip::TopologySpec& topology);  ///< Shows an edited topology and keeps all other state.
     void apply(const gossip::RunUpdate& update);
-    /// Shows a moment of the past, or now again: \p moment has all that led to it. Messages on their way are gone.
+    /// Shows a past moment of the run, or the present again. \p moment must contain everything that led up to it. The
+    /// markers of messages in flight are removed.
     void showMoment(const gossip::RunUpdate& moment);
-    void clear();  ///< back to "not started"
+    void clear();  ///< Resets all workers to "not started".
 
-    [[nodiscard]] int selectedWorker() const { return m_worker; }  ///< -1 only before the first scenario
+    /// Returns -1 only before the first scenario is set.
+    [[nodiscard]] int selectedWorker() const { return m_currentWorker; }
     void selectWorker(int worker);
-    [[nodiscard]] const std::set<int>& chosen() const { return m_chosen; }  ///< the nodes that commands go to
-    void choose(std::set<int> nodes);  ///< the last of them is selected; nothing: the selected one stays
-    [[nodiscard]] MapArrangement arrangement() const { return m_places.arrangement(); }
-    void arrange(MapArrangement arrangement);  ///< places everybody anew, moved ones too
+    /// The nodes that commands apply to.
+    [[nodiscard]] const std::set<int>& selectedNodes() const { return m_selection; }
+    /// Replaces the selection. The current node is kept if it is in \p nodes; otherwise the highest node becomes
+    /// current. An empty set selects only the current node.
+    void setSelectedNodes(std::set<int> nodes);
+    [[nodiscard]] MapArrangement arrangement() const { return m_placement.arrangement(); }
+    void setArrangement(MapArrangement arrangement);  ///< Repositions all nodes, including those moved by hand.
     [[nodiscard]] bool reducesMotion() const { return m_reduceMotion; }
-    void setReduceMotion(bool reduce);     ///< counters on the links instead of travelling signs
-    void setLinksEditable(bool editable);  ///< there is no run: the topology may be changed
-    [[nodiscard]] std::unique_ptr<QMenu>
-    makeMenu();  ///< what can be done to the chosen nodes, the line and the arrangement
+    void setReduceMotion(bool reduce);     ///< Shows counters on the links instead of moving markers.
+    void setLinksEditable(bool editable);  ///< Allows editing the topology, which is possible only between runs.
+    /// Creates the context menu, with the actions for the selected nodes, the links and the arrangement.
+    [[nodiscard]] std::unique_ptr<QMenu> makeMenu();
 
-    void setScale(double scale);  ///< size of everything; 1 in the window, more when shown to a room
+    void setScale(double scale);  ///< Sets the zoom factor: 1 in the normal window, larger in presentation mode.
 
-    [[nodiscard]] const MapLayout& mapLayout() const { return m_layout; }  ///< in px of scale 1
+    [[nodiscard]] const MapLayout& mapLayout() const { return m_layout; }  ///< In px at scale 1.
     [[nodiscard]] const MapLinks& links() const { return m_links; }
-    [[nodiscard]] const FlightBook& flightBook() const { return m_book; }
+    [[nodiscard]] const MessageAnimator& messageAnimator() const { return m_animator; }
     [[nodiscard]] const WorkerItem& workerItem(int node) const { return *m_items[std::size_t(node)]; }
     [[nodiscard]] const MapBackdrop& backdrop() const { return *m_backdrop; }
     [[nodiscard]] bool isAnimating() const { return m_animation.isActive(); }
-    /// On how many pictures the workers' accuracies are measured; 0: not known.
-    void setTestedPictures(int pictures) { m_testedPictures = pictures; }
-    [[nodiscard]] QString headNote() const;  ///< what the line above the machines says of messages or the gesture
+    /// Sets the number of test images behind the workers' accuracies, or 0 if it is unknown.
+    void setTestImageCount(int images) { m_testImageCount = images; }
+    [[nodiscard]] QString headerNote() const;  ///< Returns the header's note about the messages or the current gesture.
 
 Q_SIGNALS:
     void workerSelected(int worker);
     void commandRequested(const gossip::Fault& command);
-    void commandsRequested(const std::vector<gossip::Fault>& commands);     ///< several that are one act
-    void restoreRequested(const std::vector<std::uint64_t>& disturbances);  ///< ends these, of lines
+    /// Several commands that form one user action.
+    void commandsRequested(const std::vector<gossip::Fault>& commands);
+    /// Asks to end the link faults and partitions with these IDs.
+    void restoreRequested(const std::vector<std::uint64_t>& faultIds);
     void topologyEdited(const gossip::TopologySpec& topology);
-    void numberTurned(int worker, int steps);  ///< by the wheel, before a run of `averaging`
-    void hinted(const QString& sentence);
+    void valueStepped(int worker, int steps);  ///< The mouse wheel changed an initial value before an `averaging` run.
+    void hintRequested(const QString& hint);
 
 protected:
     void drawForeground(QPainter* painter, const QRectF& rect) override;
@@ -99,81 +110,82 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    [[nodiscard]] double pxScale() const;  ///< px of the screen in one of the scene
-    enum class Act { crash, bringBack, slow, fullSpeed, isolate, corrupt, noise, cutOff, cutLine, heal };
+    [[nodiscard]] double pxScale() const;  ///< Screen pixels per scene unit.
+    enum class Action { crash, rejoin, slow, fullSpeed, isolate, corrupt, noise, cutOff, partition, heal };
 
     void makeItems();
     void layOut();
     void placeItems();
-    void updateLooks();
+    void updateAppearances();
     void updateLinks();
     void updateWalls();
-    void updatePlants();
-    [[nodiscard]] QList<QImage> picturesOf(const std::string& plant) const;
+    void updateSiteFrames();
+    [[nodiscard]] QList<QImage> sampleImagesOf(const std::string& site) const;
     void restyle();
-    void takeLevels(const gossip::Record& record);
-    [[nodiscard]] bool hasNumbers() const { return m_scenario.workload != gossip::Workload::training; }
-    [[nodiscard]] bool setsNumbers() const;
-    void takeMessages(const std::vector<gossip::MessageTrace>& traces);
+    void recordLevels(const gossip::Record& record);
+    [[nodiscard]] bool showsValues() const { return m_scenario.workload != gossip::Workload::training; }
+    [[nodiscard]] bool canEditValues() const;
+    void addMessages(const std::vector<gossip::MessageTrace>& traces);
     void drawGesture(QPainter& painter) const;
     void animate();
     void updateAnimation();
-    void showSigns();
-    void perform(Act act);
-    [[nodiscard]] bool can(Act act) const;
-    [[nodiscard]] std::vector<int> targets(Act act) const;
+    void showLegend();
+    void perform(Action mapAction);
+    [[nodiscard]] bool canPerform(Action mapAction) const;
+    [[nodiscard]] std::vector<int> targets(Action mapAction) const;
     [[nodiscard]] bool isCutOff(int node, const std::set<int>& together) const;
-    void addActs(QMenu& menu, std::initializer_list<std::pair<Act, QString>> acts);
+    void addMenuActions(QMenu& menu, std::initializer_list<std::pair<Action, QString>> entries);
     void addArrangements(QMenu& menu);
-    void request(gossip::FaultKind kind, const std::vector<int>& nodes, double factor = 1.0,
-                 gossip::CorruptMode mode = gossip::CorruptMode::nan);
-    void select(int node);
+    void requestFault(gossip::FaultKind kind, const std::vector<int>& nodes, double factor = 1.0,
+                      gossip::CorruptMode mode = gossip::CorruptMode::nan);
+    void setCurrentNode(int node);
     void selectTowards(const QPointF& direction, bool extend);
-    void moveChosen(const QPointF& by);
+    void moveSelection(const QPointF& by);
     void setLinkMode(bool on);
-    void linkChosen();
-    void editLinks(const std::vector<NodePair>& toggled);
+    void toggleSelectionLinks();
+    void toggleLinks(const std::vector<NodePair>& toggled);
     void continueGesture(const QPointF& to);
     void finishGesture();
     void cutAlong(const QLineF& line);
-    [[nodiscard]] int workerAt(const QPointF& scenePosition) const;
-    [[nodiscard]] double head() const;      // px above the wall's label
-    [[nodiscard]] QRectF nodeRoom() const;  // where centres may be
+    [[nodiscard]] int nodeAt(const QPointF& scenePosition) const;
+    [[nodiscard]] double headerHeight() const;  ///< Height above the partition label, in px.
+    [[nodiscard]] QRectF nodeArea() const;      ///< The scene rectangle available for nodes.
     [[nodiscard]] QString nameOf(int node) const;
     [[nodiscard]] QString toolTipOf(int node) const;
     [[nodiscard]] bool isDown(int node) const;
 
     gossip::Scenario m_scenario;
-    gossip::DatasetPtr m_pictures;
+    gossip::DatasetPtr m_sampleImages;
     MapLinks m_links;
     std::vector<gossip::WorkerStatus> m_status;
     int m_serverQueue = 0;
-    std::vector<double> m_levels;  ///< of each node: accuracy, 0–1; without training the number that it holds
-    ValueScale m_values;           ///< of those numbers
-    int m_testedPictures = 0;
-    MapPlaces m_places;
+    /// Per node: the accuracy (0–1) or, for workloads without training, the node's value.
+    std::vector<double> m_levels;
+    ValueScale m_valueScale;  ///< Color scale of the nodes' values.
+    int m_testImageCount = 0;
+    MapPlacement m_placement;
     MapLayout m_layout;
-    FlightBook m_book;
+    MessageAnimator m_animator;
     QGraphicsScene m_scene;
     MapBackdrop* m_backdrop;
     MessageLayer* m_messages;
-    std::vector<WorkerItem*> m_items;  // owned by the scene
-    std::vector<double> m_nameRooms;   // px
-    QToolButton* m_signs;
-    std::vector<bool> m_cutOff;  // where no wall shows it
+    std::vector<WorkerItem*> m_items;     ///< Owned by the scene.
+    std::vector<double> m_maxNameWidths;  ///< Per node, in px.
+    QToolButton* m_legendButton;
+    std::vector<bool> m_cutOff;  ///< Per node: true if it is partitioned off and no wall can show that.
     QTimer m_animation;
     QElapsedTimer m_sinceFrame;
     double m_animationS = 0.0;
     MapGesture m_gesture;
-    std::set<int> m_chosen;
-    int m_selected = -1;  // of the chosen: the one with the strong ring
-    int m_worker = -1;    // the last of the workers that was selected
+    std::set<int> m_selection;
+    int m_currentNode = -1;    ///< The selected node that has the thick ring.
+    int m_currentWorker = -1;  ///< The worker that was current most recently; never the server.
     bool m_started = false;
     bool m_paused = false;
     bool m_reduceMotion = false;
     bool m_linksEditable = false;
     bool m_linkMode = false;
-    double m_scale = 1.0;  ///< beside the window's text
+    double m_scale = 1.0;  ///< Zoom factor, applied on top of the window's text scale.
 };
 
 }  // namespace gossip::ui

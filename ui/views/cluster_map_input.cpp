@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What a person does with mouse and keys: choosing machines, moving them, drawing cuts and links.
-// Keys: arrows select, with Shift several, with Ctrl they move; K crashes, L slows four times, X cuts the line, R
-// brings back, I isolates, D breaks what they send, H restores the line, E is the mode for links, N links or unlinks
-// the chosen, ? says what the signs mean.
+// Mouse and keyboard handling of ClusterMap: selecting and moving nodes, and drawing cuts and links.
+//
+// The arrow keys select a node; with Shift they extend the selection, and with Ctrl they move it. K crashes the
+// selected nodes, L slows them down four times, R brings them back, I isolates them and D corrupts their messages. X
+// partitions the network and H reconnects it. E toggles link mode, N links or unlinks the selected nodes, and ? shows
+// the legend.
 #include "ui/views/cluster_map.h"
 
 #include "ui/models/words.h"
@@ -23,9 +25,9 @@ namespace {
 
 using Kind = MapGesture::Kind;
 
-constexpr double kKeyMove = 8.0;  // px
+constexpr double kKeyMoveStep = 8.0;  // px
 
-std::optional<QPointF> directionOf(int key)
+std::optional<QPointF> arrowKeyDirection(int key)
 {
     switch (key) {
     case Qt::Key_Left:
@@ -45,48 +47,48 @@ std::optional<QPointF> directionOf(int key)
 
 void ClusterMap::selectWorker(int worker)
 {
-    if (worker < 0 || worker >= m_scenario.workers.count || worker == m_selected) {
+    if (worker < 0 || worker >= m_scenario.workers.count || worker == m_currentNode) {
         return;
     }
-    m_chosen = {worker};
-    select(worker);
+    m_selection = {worker};
+    setCurrentNode(worker);
 }
 
-void ClusterMap::choose(std::set<int> nodes)
+void ClusterMap::setSelectedNodes(std::set<int> nodes)
 {
-    std::erase_if(nodes, [this](int node) { return node < 0 || node >= m_links.nodes(); });
-    if (nodes.empty() && m_selected >= 0) {
-        nodes.insert(m_selected);
+    std::erase_if(nodes, [this](int node) { return node < 0 || node >= m_links.nodeCount(); });
+    if (nodes.empty() && m_currentNode >= 0) {
+        nodes.insert(m_currentNode);
     }
-    m_chosen = std::move(nodes);
-    if (!m_chosen.empty()) {
-        select(m_chosen.contains(m_selected) ? m_selected : *m_chosen.rbegin());
+    m_selection = std::move(nodes);
+    if (!m_selection.empty()) {
+        setCurrentNode(m_selection.contains(m_currentNode) ? m_currentNode : *m_selection.rbegin());
     }
 }
 
-void ClusterMap::select(int node)
+void ClusterMap::setCurrentNode(int node)
 {
-    m_selected = node;
-    updateLooks();
+    m_currentNode = node;
+    updateAppearances();
     updateLinks();
-    viewport()->update();  // the head line counts them
+    viewport()->update();  // The header shows the number of selected nodes.
     setAccessibleDescription(toolTipOf(node));
-    if (node == m_worker || node == m_links.server()) {
+    if (node == m_currentWorker || node == m_links.server()) {
         return;
     }
-    m_worker = node;
+    m_currentWorker = node;
     Q_EMIT workerSelected(node);
 }
 
 void ClusterMap::keyPressEvent(QKeyEvent* event)
 {
-    if (m_selected < 0 || event->modifiers().testFlag(Qt::AltModifier)) {
+    if (m_currentNode < 0 || event->modifiers().testFlag(Qt::AltModifier)) {
         return QGraphicsView::keyPressEvent(event);
     }
     const bool control = event->modifiers().testFlag(Qt::ControlModifier);
-    if (const auto direction = directionOf(event->key())) {
+    if (const auto direction = arrowKeyDirection(event->key())) {
         if (control) {
-            moveChosen(kKeyMove * *direction);
+            moveSelection(kKeyMoveStep * *direction);
         } else {
             selectTowards(*direction, event->modifiers().testFlag(Qt::ShiftModifier));
         }
@@ -97,36 +99,36 @@ void ClusterMap::keyPressEvent(QKeyEvent* event)
         for (int worker = 0; worker < m_scenario.workers.count; ++worker) {
             all.insert(worker);
         }
-        return choose(std::move(all));
+        return setSelectedNodes(std::move(all));
     }
     if (control) {
         return QGraphicsView::keyPressEvent(event);
     }
     switch (event->key()) {
     case Qt::Key_K:
-        return perform(Act::crash);
+        return perform(Action::crash);
     case Qt::Key_L:
-        return perform(Act::slow);
+        return perform(Action::slow);
     case Qt::Key_X:
-        return perform(m_chosen.size() > 1 ? Act::cutOff : Act::cutLine);
+        return perform(m_selection.size() > 1 ? Action::cutOff : Action::partition);
     case Qt::Key_R:
-        return perform(Act::bringBack);
+        return perform(Action::rejoin);
     case Qt::Key_I:
-        return perform(Act::isolate);
+        return perform(Action::isolate);
     case Qt::Key_D:
-        return perform(Act::corrupt);
+        return perform(Action::corrupt);
     case Qt::Key_H:
-        return perform(Act::heal);
+        return perform(Action::heal);
     case Qt::Key_E:
         return setLinkMode(!m_linkMode);
     case Qt::Key_N:
-        return linkChosen();
+        return toggleSelectionLinks();
     case Qt::Key_Question:
-        return showSigns();
+        return showLegend();
     case Qt::Key_Escape:
         m_gesture = {};
         setLinkMode(false);
-        return choose({m_selected});
+        return setSelectedNodes({m_currentNode});
     default:
         QGraphicsView::keyPressEvent(event);
     }
@@ -135,62 +137,62 @@ void ClusterMap::keyPressEvent(QKeyEvent* event)
 void ClusterMap::selectTowards(const QPointF& direction, bool extend)
 {
     int best = -1;
-    double least = 0.0;
-    const QPointF from = m_layout.centres[std::size_t(m_selected)];
-    for (int i = 0; i < int(m_layout.centres.size()); ++i) {
-        const QPointF way = m_layout.centres[std::size_t(i)] - from;
+    double lowestCost = 0.0;
+    const QPointF from = m_layout.centers[std::size_t(m_currentNode)];
+    for (int i = 0; i < int(m_layout.centers.size()); ++i) {
+        const QPointF way = m_layout.centers[std::size_t(i)] - from;
         const double ahead = QPointF::dotProduct(way, direction);
-        if (i == m_selected || ahead < 1.0) {
+        if (i == m_currentNode || ahead < 1.0) {
             continue;
         }
         const double aside = std::abs(way.x() * direction.y() - way.y() * direction.x());
-        const double cost = ahead + 2.0 * aside;  // straight ahead before nearer but aside
-        if (best >= 0 && cost >= least) {
+        const double cost = ahead + 2.0 * aside;  // Prefer a node straight ahead to a nearer one off to the side.
+        if (best >= 0 && cost >= lowestCost) {
             continue;
         }
         best = i;
-        least = cost;
+        lowestCost = cost;
     }
     if (best < 0) {
         return;
     }
     if (!extend) {
-        m_chosen.clear();
+        m_selection.clear();
     }
-    m_chosen.insert(best);
-    select(best);
+    m_selection.insert(best);
+    setCurrentNode(best);
 }
 
-void ClusterMap::moveChosen(const QPointF& by)
+void ClusterMap::moveSelection(const QPointF& by)
 {
-    const QRectF room = nodeRoom();
+    const QRectF area = nodeArea();
     const double reach = m_layout.radius;
-    const QRectF inside = room.adjusted(reach, reach, -reach, -reach - m_layout.nameHeight);
+    const QRectF inside = area.adjusted(reach, reach, -reach, -reach - m_layout.nameHeight);
     if (inside.width() <= 0.0 || inside.height() <= 0.0) {
         return;
     }
-    for (const int node : m_chosen) {
-        QPointF& centre = m_layout.centres[std::size_t(node)];
-        centre = QPointF(std::clamp(centre.x() + by.x(), inside.left(), inside.right()),
-                         std::clamp(centre.y() + by.y(), inside.top(), inside.bottom()));
-        m_places.move(node,
-                      QPointF((centre.x() - room.left()) / room.width(), (centre.y() - room.top()) / room.height()));
+    for (const int node : m_selection) {
+        QPointF& center = m_layout.centers[std::size_t(node)];
+        center = QPointF(std::clamp(center.x() + by.x(), inside.left(), inside.right()),
+                         std::clamp(center.y() + by.y(), inside.top(), inside.bottom()));
+        m_placement.moveNode(
+            node, QPointF((center.x() - area.left()) / area.width(), (center.y() - area.top()) / area.height()));
     }
-    m_places.save();
+    m_placement.save();
     placeItems();
 }
 
-void ClusterMap::arrange(MapArrangement arrangement)
+void ClusterMap::setArrangement(MapArrangement arrangement)
 {
-    m_places.arrange(arrangement);
-    m_book.clear();
+    m_placement.setArrangement(arrangement);
+    m_animator.clear();
     layOut();
 }
 
-int ClusterMap::workerAt(const QPointF& at) const
+int ClusterMap::nodeAt(const QPointF& at) const
 {
-    for (std::size_t i = 0; i < m_layout.centres.size(); ++i) {
-        if (QLineF(at, m_layout.centres[i]).length() <= m_layout.radius + MapLayout::kRing / 2.0) {
+    for (std::size_t i = 0; i < m_layout.centers.size(); ++i) {
+        if (QLineF(at, m_layout.centers[i]).length() <= m_layout.radius + MapLayout::kRingMargin / 2.0) {
             return int(i);
         }
     }
@@ -200,7 +202,7 @@ int ClusterMap::workerAt(const QPointF& at) const
 void ClusterMap::mousePressEvent(QMouseEvent* event)
 {
     const QPointF at = mapToScene(event->pos());
-    const int node = workerAt(at);
+    const int node = nodeAt(at);
     if (event->button() != Qt::LeftButton || m_items.empty()) {
         return QGraphicsView::mousePressEvent(event);
     }
@@ -212,22 +214,22 @@ void ClusterMap::mousePressEvent(QMouseEvent* event)
     if (node >= 0 && (m_linkMode || event->modifiers().testFlag(Qt::AltModifier))) {
         m_gesture.kind = Kind::linking;
     } else if (node >= 0 && control) {
-        std::set<int> chosen = m_chosen;
-        if (!chosen.insert(node).second && chosen.size() > 1) {
-            chosen.erase(node);
+        std::set<int> selection = m_selection;
+        if (!selection.insert(node).second && selection.size() > 1) {
+            selection.erase(node);
         } else {
-            m_selected = node;
+            m_currentNode = node;
         }
-        choose(std::move(chosen));
-    } else if (node >= 0 && m_chosen.contains(node)) {
-        select(node);  // the others stay: they may be moved together
+        setSelectedNodes(std::move(selection));
+    } else if (node >= 0 && m_selection.contains(node)) {
+        setCurrentNode(node);  // Keep the selection, so that it can be dragged as a whole.
     } else if (node >= 0) {
-        m_chosen = {node};
-        select(node);
+        m_selection = {node};
+        setCurrentNode(node);
     } else if (event->modifiers().testFlag(Qt::ShiftModifier)) {
         m_gesture.kind = Kind::cutting;
     } else if (control) {
-        m_gesture.before = m_chosen;
+        m_gesture.initialSelection = m_selection;
     }
     event->accept();
 }
@@ -242,9 +244,9 @@ void ClusterMap::mouseMoveEvent(QMouseEvent* event)
         if ((at - m_gesture.from).manhattanLength() < QApplication::startDragDistance()) {
             return;
         }
-        m_gesture.kind = m_gesture.node >= 0 ? Kind::moving : Kind::band;
-        for (const int node : m_chosen) {
-            m_gesture.places[node] = m_layout.centres[std::size_t(node)];
+        m_gesture.kind = m_gesture.node >= 0 ? Kind::moving : Kind::rubberBand;
+        for (const int node : m_selection) {
+            m_gesture.startPositions[node] = m_layout.centers[std::size_t(node)];
         }
     }
     continueGesture(at);
@@ -253,20 +255,20 @@ void ClusterMap::mouseMoveEvent(QMouseEvent* event)
 void ClusterMap::continueGesture(const QPointF& to)
 {
     if (m_gesture.kind == Kind::moving) {
-        for (const auto& [node, place] : m_gesture.places) {
-            m_layout.centres[std::size_t(node)] = place + to - m_gesture.from;
+        for (const auto& [node, place] : m_gesture.startPositions) {
+            m_layout.centers[std::size_t(node)] = place + to - m_gesture.from;
         }
         placeItems();
-    } else if (m_gesture.kind == Kind::band) {
-        std::set<int> inside = m_gesture.before;
+    } else if (m_gesture.kind == Kind::rubberBand) {
+        std::set<int> inside = m_gesture.initialSelection;
         m_gesture.to = to;
-        for (int node = 0; node < m_links.nodes(); ++node) {
-            if (m_gesture.area().contains(m_layout.centres[std::size_t(node)])) {
+        for (int node = 0; node < m_links.nodeCount(); ++node) {
+            if (m_gesture.area().contains(m_layout.centers[std::size_t(node)])) {
                 inside.insert(node);
             }
         }
-        if (!inside.empty() && inside != m_chosen) {
-            choose(std::move(inside));
+        if (!inside.empty() && inside != m_selection) {
+            setSelectedNodes(std::move(inside));
         }
     }
     m_gesture.to = to;
@@ -281,39 +283,39 @@ void ClusterMap::mouseReleaseEvent(QMouseEvent* event)
     m_gesture.to = mapToScene(event->pos());
     const bool onNode = m_gesture.kind == Kind::pressed && m_gesture.node >= 0;
     if (onNode && !event->modifiers().testFlag(Qt::ControlModifier)) {
-        choose({m_gesture.node});
+        setSelectedNodes({m_gesture.node});
     }
     finishGesture();
     viewport()->update();
 }
 
-/// Whether a person may say what the machines start with.
-bool ClusterMap::setsNumbers() const
+/// Returns true if the user can currently edit the workers' initial values.
+bool ClusterMap::canEditValues() const
 {
     return m_scenario.workload == gossip::Workload::averaging && !m_started && m_linksEditable;
 }
 
 void ClusterMap::wheelEvent(QWheelEvent* event)
 {
-    const int node = workerAt(mapToScene(event->position().toPoint()));
-    if (!setsNumbers() || node < 0 || node == m_links.server() || event->angleDelta().y() == 0) {
+    const int node = nodeAt(mapToScene(event->position().toPoint()));
+    if (!canEditValues() || node < 0 || node == m_links.server() || event->angleDelta().y() == 0) {
         return QGraphicsView::wheelEvent(event);
     }
-    Q_EMIT numberTurned(node, event->angleDelta().y() > 0 ? 1 : -1);
+    Q_EMIT valueStepped(node, event->angleDelta().y() > 0 ? 1 : -1);
 }
 
 void ClusterMap::finishGesture()
 {
     const MapGesture done = std::exchange(m_gesture, {});
     if (done.kind == Kind::moving) {
-        moveChosen({});  // into the room, and kept
+        moveSelection({});  // Clamps the nodes to the available area and saves their positions.
     } else if (done.kind == Kind::cutting) {
         cutAlong(done.line());
     } else if (done.kind == Kind::linking) {
-        const int other = workerAt(done.to);
+        const int other = nodeAt(done.to);
         const bool workers = other >= 0 && done.node != m_links.server() && other != m_links.server();
         if (workers && other != done.node) {
-            editLinks({NodePair(std::min(done.node, other), std::max(done.node, other))});
+            toggleLinks({NodePair(std::min(done.node, other), std::max(done.node, other))});
         }
     }
 }
@@ -329,11 +331,11 @@ QString ClusterMap::toolTipOf(int node) const
     const double level = m_levels[std::size_t(node)];
     const QString name = nameOf(node);
     const QString number =
-        hasNumbers() && !std::isnan(level) ? u'\n' + tr("its number: %1").arg(numberText(level, 4)) : QString();
+        showsValues() && !std::isnan(level) ? u'\n' + tr("its number: %1").arg(numberText(level, 4)) : QString();
     if (!m_started) {
         return tr("%1: not started").arg(name) + number;
     }
-    QString text = tr("%1: %2").arg(name, stateText(status.state));
+    QString text = tr("%1: %2").arg(name, workerStateText(status.state));
     if (node == m_links.server()) {
         text += u'\n' + tr("%n message(s) waiting", nullptr, m_serverQueue);
     } else {
@@ -342,9 +344,9 @@ QString ClusterMap::toolTipOf(int node) const
     if (m_links.isCorrupt(node)) {
         text += u'\n' + tr("sends broken data");
     }
-    if (!std::isnan(level) && !hasNumbers()) {
-        text += u'\n' + picturesText(tr("own model: accuracy %1 %").arg(QLocale().toString(100.0 * level, 'f', 1)),
-                                     m_testedPictures);
+    if (!std::isnan(level) && !showsValues()) {
+        text += u'\n' + withTestCount(tr("own model: accuracy %1 %").arg(QLocale().toString(100.0 * level, 'f', 1)),
+                                      m_testImageCount);
     }
     return text + number;
 }
@@ -353,7 +355,7 @@ bool ClusterMap::viewportEvent(QEvent* event)
 {
     if (event->type() == QEvent::ToolTip) {
         const auto* help = static_cast<QHelpEvent*>(event);
-        const int node = workerAt(mapToScene(help->pos()));
+        const int node = nodeAt(mapToScene(help->pos()));
         if (node >= 0) {
             QToolTip::showText(help->globalPos(), toolTipOf(node), this);
         } else {
@@ -367,13 +369,13 @@ bool ClusterMap::viewportEvent(QEvent* event)
 void ClusterMap::focusInEvent(QFocusEvent* event)
 {
     QGraphicsView::focusInEvent(event);
-    updateLooks();
+    updateAppearances();
 }
 
 void ClusterMap::focusOutEvent(QFocusEvent* event)
 {
     QGraphicsView::focusOutEvent(event);
-    updateLooks();
+    updateAppearances();
 }
 
 }  // namespace gossip::ui

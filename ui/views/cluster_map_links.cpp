@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Links and cuts of the map, and how a person edits them.
+// The links, site frames and partition walls of ClusterMap, and the editing of links.
 #include "ui/views/cluster_map.h"
 
 #include "ui/bridge/messages.h"
@@ -19,8 +19,8 @@
 namespace gossip::ui {
 namespace {
 
-constexpr qsizetype kPictures = 3;
-constexpr std::size_t kMostSingleCuts = 64;  // links that are cut one by one: each costs a look-up for every message
+constexpr qsizetype kSampleImagesPerSite = 3;
+constexpr std::size_t kMaxSingleLinkCuts = 64;  // Each link that is cut individually costs a lookup for every message.
 
 }  // namespace
 
@@ -28,30 +28,30 @@ void ClusterMap::updateLinks()
 {
     using LinkState = MapBackdrop::LinkState;
     std::vector<MapBackdrop::Link> links;
-    if (m_layout.centres.size() != m_items.size()) {
-        return;  // not laid out yet
+    if (m_layout.centers.size() != m_items.size()) {
+        return;  // Not laid out yet.
     }
-    const bool all = m_scenario.workers.count <= MapLayout::kMostDetailed;
+    const bool all = m_scenario.workers.count <= MapLayout::kMaxDetailedWorkers;
     const std::vector<int>& part = m_links.sides();
-    for (int i = 0; i < m_links.nodes(); ++i) {
-        for (int j = i + 1; j < m_links.nodes(); ++j) {
-            const bool own = i == m_selected || j == m_selected;
-            const bool shown = own || all || m_links.anyDisturbed();
+    for (int i = 0; i < m_links.nodeCount(); ++i) {
+        for (int j = i + 1; j < m_links.nodeCount(); ++j) {
+            const bool touchesCurrent = i == m_currentNode || j == m_currentNode;
+            const bool shown = touchesCurrent || all || m_links.hasLinkFaults();
             if (!shown || part[std::size_t(i)] != part[std::size_t(j)]) {
-                continue;  // a link across the cut is no link now
+                continue;  // Links across a partition are not drawn.
             }
             if (!m_links.linked(i, j)) {
                 continue;
             }
             MapBackdrop::Link link;
             link.state = m_links.state(i, j);
-            if (!own && !all && link.state == LinkState::calm) {
+            if (!touchesCurrent && !all && link.state == LinkState::normal) {
                 continue;
             }
-            link.line = QLineF(m_layout.centres[std::size_t(i)], m_layout.centres[std::size_t(j)]);
-            link.strong = own && all;
-            if (m_reduceMotion && own && m_links.counted(i, j) > 0) {
-                link.count = QLocale().toString(qulonglong(m_links.counted(i, j)));
+            link.line = QLineF(m_layout.centers[std::size_t(i)], m_layout.centers[std::size_t(j)]);
+            link.highlighted = touchesCurrent && all;
+            if (m_reduceMotion && touchesCurrent && m_links.messageCount(i, j) > 0) {
+                link.count = QLocale().toString(qulonglong(m_links.messageCount(i, j)));
             }
             links.push_back(link);
         }
@@ -59,57 +59,58 @@ void ClusterMap::updateLinks()
     m_backdrop->setLinks(std::move(links));
 }
 
-/// Some that come from a plant, or one of each of the first classes that it holds; nothing once a run has begun, and
-/// where plants share classes.
-QList<QImage> ClusterMap::picturesOf(const std::string& plant) const
+/// Returns a few training images for a site: images that originate from it, or one image of each of its first classes.
+/// Returns none once a run has started, or if the sites share their classes.
+QList<QImage> ClusterMap::sampleImagesOf(const std::string& site) const
 {
-    QList<QImage> pictures;
-    if (!m_started && m_pictures != nullptr && m_scenario.dataset.partition.kind == gossip::PartitionKind::sites) {
-        const std::vector<std::string>& plants = m_pictures->groupNames;
-        const auto& origins = m_pictures->train.groups;
-        const auto number = std::find(plants.begin(), plants.end(), plant) - plants.begin();
-        for (std::size_t i = 0; i < origins.size() && pictures.size() < kPictures; ++i) {
+    QList<QImage> images;
+    if (!m_started && m_sampleImages != nullptr && m_scenario.dataset.partition.kind == gossip::PartitionKind::sites) {
+        const std::vector<std::string>& sites = m_sampleImages->groupNames;
+        const auto& origins = m_sampleImages->train.groups;
+        const auto number = std::find(sites.begin(), sites.end(), site) - sites.begin();
+        for (std::size_t i = 0; i < origins.size() && images.size() < kSampleImagesPerSite; ++i) {
             if (origins[i] == number) {
-                pictures << pictureOf(m_pictures->train, m_pictures->shape, i);
+                images << sampleImage(m_sampleImages->train, m_sampleImages->shape, i);
             }
         }
-        return pictures;
+        return images;
     }
-    const gossip::Groups& plants = m_scenario.workers.groups;
-    const auto own = std::find_if(plants.begin(), plants.end(), [&](const auto& each) { return each.first == plant; });
-    const bool byClass = !m_scenario.dataset.partition.classes.empty() && own != plants.end();
-    if (m_started || m_pictures == nullptr || gossip::isTable(*m_pictures) || !byClass) {
-        return pictures;
+    const gossip::Groups& sites = m_scenario.workers.groups;
+    const auto own = std::find_if(sites.begin(), sites.end(), [&](const auto& each) { return each.first == site; });
+    const bool byClass = !m_scenario.dataset.partition.classes.empty() && own != sites.end();
+    if (m_started || m_sampleImages == nullptr || gossip::isTable(*m_sampleImages) || !byClass) {
+        return images;
     }
-    const std::vector<std::uint16_t>& labels = m_pictures->train.labels;
-    const std::set<int> held = gossip::classesOfGroups(m_scenario)[std::size_t(own - plants.begin())];
+    const std::vector<std::uint16_t>& labels = m_sampleImages->train.labels;
+    const std::set<int> held = gossip::classesOfGroups(m_scenario)[std::size_t(own - sites.begin())];
     for (const int wanted : held) {
         const auto found = std::find(labels.begin(), labels.end(), wanted);
-        if (found != labels.end() && pictures.size() < kPictures) {
-            pictures << pictureOf(m_pictures->train, m_pictures->shape, std::size_t(found - labels.begin()));
+        if (found != labels.end() && images.size() < kSampleImagesPerSite) {
+            images << sampleImage(m_sampleImages->train, m_sampleImages->shape, std::size_t(found - labels.begin()));
         }
     }
-    return pictures;
+    return images;
 }
 
-/// A frame says who is together; where machines of several plants stand mixed, none would be true.
-void ClusterMap::updatePlants()
+/// Draws a frame around each site. If workers of different sites are intermixed, frames would mislead, so none is
+/// drawn.
+void ClusterMap::updateSiteFrames()
 {
-    std::vector<MapBackdrop::Plant> plants;
-    if (m_layout.centres.size() != m_items.size()) {
-        return;  // not laid out yet
+    std::vector<MapBackdrop::SiteFrame> sites;
+    if (m_layout.centers.size() != m_items.size()) {
+        return;  // Not laid out yet.
     }
     for (const auto& [name, workers] : m_scenario.workers.groups) {
         const QRectF frame = m_layout.frameAround(workers);
-        for (int node = 0; node < m_links.nodes(); ++node) {
+        for (int node = 0; node < m_links.nodeCount(); ++node) {
             const bool inside = frame.intersects(m_layout.footprint(node));
             if (inside && std::find(workers.begin(), workers.end(), node) == workers.end()) {
-                return m_backdrop->setPlants({});
+                return m_backdrop->setSiteFrames({});
             }
         }
-        plants.push_back({frame, plantText(name), picturesOf(name)});
+        sites.push_back({frame, siteText(name), sampleImagesOf(name)});
     }
-    m_backdrop->setPlants(std::move(plants));
+    m_backdrop->setSiteFrames(std::move(sites));
 }
 
 void ClusterMap::updateWalls()
@@ -121,18 +122,18 @@ void ClusterMap::updateWalls()
     for (const int one : part) {
         ++sizes[one];
     }
-    if (m_links.isCut() && sizes.size() > 1 && m_layout.centres.size() == m_items.size()) {
+    if (m_links.isPartitioned() && sizes.size() > 1 && m_layout.centers.size() == m_items.size()) {
         const auto smaller = [](const auto& a, const auto& b) { return a.second < b.second; };
         const int largest = std::max_element(sizes.begin(), sizes.end(), smaller)->first;
         bool mixed = false;
         for (const auto& [one, size] : sizes) {
             if (sizes.size() == 2 && one == largest) {
-                continue;  // one wall for two parts
+                continue;  // One wall is enough for two parts.
             }
             std::vector<QPointF> inside;
             std::vector<QPointF> outside;
             for (std::size_t i = 0; i < part.size(); ++i) {
-                (part[i] == one ? inside : outside).push_back(m_layout.centres[i]);
+                (part[i] == one ? inside : outside).push_back(m_layout.centers[i]);
             }
             const auto wall = wallBetween(inside, outside, m_backdrop->boundingRect(), m_layout.radius + 2.0);
             if (wall) {
@@ -140,28 +141,29 @@ void ClusterMap::updateWalls()
             }
             mixed |= !wall;
         }
-        // No straight wall shows who is cut off: all but the largest part get a dashed ring.
+        // If no straight wall separates the parts, all nodes outside the largest part get a dashed outline.
         for (std::size_t i = 0; mixed && i < part.size(); ++i) {
             m_cutOff[i] = part[i] != largest;
         }
     }
     m_messages->setWalls(walls);
-    m_backdrop->setWalls(std::move(walls), tr("Line cut %1").arg(timeText(m_links.cutSinceS())));
+    m_backdrop->setWalls(std::move(walls), tr("Line cut %1").arg(timeText(m_links.partitionStartS())));
 }
 
 void ClusterMap::cutAlong(const QLineF& line)
 {
-    std::vector<NodePair> crossed = m_links.crossedBy(line, m_layout.centres);
+    std::vector<NodePair> crossed = m_links.crossedBy(line, m_layout.centers);
     if (crossed.empty()) {
-        return Q_EMIT hinted(tr("The line crosses no link.\nDraw it across links with Shift held down."));
+        return Q_EMIT hintRequested(tr("The line crosses no link.\nDraw it across links with Shift held down."));
     }
-    std::erase_if(crossed, [this](const NodePair& link) { return !m_links.reach(link.first, link.second); });
+    std::erase_if(crossed, [this](const NodePair& link) { return !m_links.canCommunicate(link.first, link.second); });
     if (crossed.empty()) {
-        return Q_EMIT hinted(tr("These links are cut already.\nThe key H restores them."));
+        return Q_EMIT hintRequested(tr("These links are cut already.\nThe key H restores them."));
     }
-    const std::vector<gossip::Fault> cuts = cutLinksCommands(m_scenario, m_links.sides(), m_links.all(), crossed);
-    if (cuts.size() > 2 * kMostSingleCuts) {
-        return Q_EMIT hinted(
+    const std::vector<gossip::Fault> cuts =
+        cutLinksCommands(m_scenario, m_links.sides(), m_links.undirectedLinks(), crossed);
+    if (cuts.size() > 2 * kMaxSingleLinkCuts) {
+        return Q_EMIT hintRequested(
             tr("These are too many links to cut one by one.\nDraw the line right across to part the machines."));
     }
     if (cuts.size() == 1) {
@@ -182,43 +184,44 @@ void ClusterMap::setLinksEditable(bool editable)
 void ClusterMap::setLinkMode(bool on)
 {
     if (on && !m_links.hasTopology()) {
-        return Q_EMIT hinted(
+        return Q_EMIT hintRequested(
             tr("This way of learning has no links of its own.\nChoose one whose machines exchange directly."));
     }
     if (on && !m_linksEditable) {
-        return Q_EMIT hinted(tr("Links can be changed before a run.\nEnd this one first; a cut acts at once."));
+        return Q_EMIT hintRequested(tr("Links can be changed before a run.\nEnd this one first; a cut acts at once."));
     }
     m_linkMode = on;
     viewport()->setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
     viewport()->update();
 }
 
-void ClusterMap::linkChosen()
+void ClusterMap::toggleSelectionLinks()
 {
     std::vector<NodePair> pairs;
-    for (const int a : m_chosen) {
-        for (const int b : m_chosen) {
+    for (const int a : m_selection) {
+        for (const int b : m_selection) {
             if (a < b) {
                 pairs.emplace_back(a, b);
             }
         }
     }
     if (pairs.empty()) {
-        return Q_EMIT hinted(tr("Choose two machines or more first.\nCtrl+click, Shift+arrows or a frame does it."));
+        return Q_EMIT hintRequested(
+            tr("Choose two machines or more first.\nCtrl+click, Shift+arrows or a frame does it."));
     }
-    editLinks(pairs);
+    toggleLinks(pairs);
 }
 
-void ClusterMap::editLinks(const std::vector<NodePair>& toggled)
+void ClusterMap::toggleLinks(const std::vector<NodePair>& toggled)
 {
     if (!m_linksEditable || !m_links.hasTopology()) {
-        return setLinkMode(true);  // says why not
+        return setLinkMode(true);  // Emits the hint that explains why links cannot be edited.
     }
     gossip::Scenario edited = m_scenario;
-    edited.topology = editedLinks(m_links.directed(), toggled);
+    edited.topology = topologyWithToggledLinks(m_links.directedLinks(), toggled);
     const auto checked = gossip::Topology::make(edited.topology, edited.workers.count, edited.seed);
     if (!checked) {
-        return Q_EMIT hinted(engineText(checked.error()));
+        return Q_EMIT hintRequested(engineText(checked.error()));
     }
     Q_EMIT topologyEdited(edited.topology);
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What can be done to the machines of the map: the acts behind its keys, and the menu that lists them.
+// The actions of ClusterMap that its keys trigger, and the context menu that lists them.
 #include "ui/views/cluster_map.h"
 
 #include "ui/look/menu_heading.h"
@@ -26,95 +26,97 @@ bool ClusterMap::isDown(int node) const
     return state == WorkerState::crashed || state == WorkerState::diverged;
 }
 
-/// Of the chosen nodes those that an act would change.
-std::vector<int> ClusterMap::targets(Act act) const
+/// Returns the selected nodes that the action would change.
+std::vector<int> ClusterMap::targets(Action mapAction) const
 {
     const auto wanted = [&](int node) {
         const bool server = node == m_links.server();
         const bool slow = m_links.isSlowed(node);
-        switch (act) {
-        case Act::crash:
+        switch (mapAction) {
+        case Action::crash:
             return !isDown(node);
-        case Act::bringBack:
+        case Action::rejoin:
             return isDown(node) || m_links.isCorrupt(node);
-        case Act::slow:
+        case Action::slow:
             return !server && !isDown(node) && !slow;
-        case Act::fullSpeed:
+        case Action::fullSpeed:
             return slow;
-        case Act::corrupt:
-        case Act::noise:
+        case Action::corrupt:
+        case Action::noise:
             return !isDown(node) && !m_links.isCorrupt(node);
         default:
             return true;
         }
     };
     std::vector<int> nodes;
-    std::copy_if(m_chosen.begin(), m_chosen.end(), std::back_inserter(nodes), wanted);
+    std::copy_if(m_selection.begin(), m_selection.end(), std::back_inserter(nodes), wanted);
     return nodes;
 }
 
-/// Whether no message can pass between it and anybody but \p together.
+/// Returns true if \p node cannot exchange messages with any node outside \p together.
 bool ClusterMap::isCutOff(int node, const std::set<int>& together) const
 {
-    for (int other = 0; other < m_links.nodes(); ++other) {
-        if (other != node && !together.contains(other) && m_links.reach(node, other)) {
+    for (int other = 0; other < m_links.nodeCount(); ++other) {
+        if (other != node && !together.contains(other) && m_links.canCommunicate(node, other)) {
             return false;
         }
     }
     return true;
 }
 
-/// Whether it would change anything.
-bool ClusterMap::can(Act act) const
+/// Returns true if the action would change anything.
+bool ClusterMap::canPerform(Action mapAction) const
 {
-    switch (act) {
-    case Act::cutLine:
-        return !m_links.isCut();
-    case Act::heal:
-        return !m_links.disturbances().empty();
-    case Act::cutOff:
-    case Act::isolate:
-        return std::any_of(m_chosen.begin(), m_chosen.end(),
-                           [&](int node) { return !isCutOff(node, act == Act::cutOff ? m_chosen : std::set<int>()); });
+    switch (mapAction) {
+    case Action::partition:
+        return !m_links.isPartitioned();
+    case Action::heal:
+        return !m_links.linkFaultIds().empty();
+    case Action::cutOff:
+    case Action::isolate:
+        return std::any_of(m_selection.begin(), m_selection.end(), [&](int node) {
+            return !isCutOff(node, mapAction == Action::cutOff ? m_selection : std::set<int>());
+        });
     default:
-        return !targets(act).empty();
+        return !targets(mapAction).empty();
     }
 }
 
-void ClusterMap::perform(Act act)
+void ClusterMap::perform(Action mapAction)
 {
-    if (act == Act::bringBack && !can(act)) {  // its key restores whatever there is
-        act = can(Act::fullSpeed) ? Act::fullSpeed : Act::heal;
+    // With no node to bring back, the R key ends slowdowns or link faults instead.
+    if (mapAction == Action::rejoin && !canPerform(mapAction)) {
+        mapAction = canPerform(Action::fullSpeed) ? Action::fullSpeed : Action::heal;
     }
-    if (!can(act)) {
+    if (!canPerform(mapAction)) {
         return;
     }
-    const std::vector<int> nodes = targets(act);
-    switch (act) {
-    case Act::crash:
-        return request(FaultKind::crash, nodes);
-    case Act::bringBack:
-        return request(FaultKind::rejoin, nodes);
-    case Act::slow:
-        return request(FaultKind::slow, nodes, kSlowFactor);
-    case Act::fullSpeed:
-        return request(FaultKind::slow, nodes, 1.0);
-    case Act::corrupt:
-        return request(FaultKind::corrupt, nodes);
-    case Act::noise:
-        return request(FaultKind::corrupt, nodes, 1.0, gossip::CorruptMode::noise);
-    case Act::isolate:
+    const std::vector<int> nodes = targets(mapAction);
+    switch (mapAction) {
+    case Action::crash:
+        return requestFault(FaultKind::crash, nodes);
+    case Action::rejoin:
+        return requestFault(FaultKind::rejoin, nodes);
+    case Action::slow:
+        return requestFault(FaultKind::slow, nodes, kSlowFactor);
+    case Action::fullSpeed:
+        return requestFault(FaultKind::slow, nodes, 1.0);
+    case Action::corrupt:
+        return requestFault(FaultKind::corrupt, nodes);
+    case Action::noise:
+        return requestFault(FaultKind::corrupt, nodes, 1.0, gossip::CorruptMode::noise);
+    case Action::isolate:
         return Q_EMIT commandRequested(isolateCommand(m_scenario, m_links.sides(), nodes));
-    case Act::cutOff:
+    case Action::cutOff:
         return Q_EMIT commandRequested(cutOffCommand(m_scenario, m_links.sides(), nodes));
-    case Act::cutLine:
-        return Q_EMIT commandRequested(cutCommand(m_scenario));
-    case Act::heal:
-        return Q_EMIT restoreRequested(m_links.disturbances());
+    case Action::partition:
+        return Q_EMIT commandRequested(defaultPartitionCommand(m_scenario));
+    case Action::heal:
+        return Q_EMIT restoreRequested(m_links.linkFaultIds());
     }
 }
 
-void ClusterMap::request(FaultKind kind, const std::vector<int>& nodes, double factor, gossip::CorruptMode mode)
+void ClusterMap::requestFault(FaultKind kind, const std::vector<int>& nodes, double factor, gossip::CorruptMode mode)
 {
     gossip::Fault fault;
     fault.kind = kind;
@@ -126,60 +128,61 @@ void ClusterMap::request(FaultKind kind, const std::vector<int>& nodes, double f
     Q_EMIT commandRequested(fault);
 }
 
-void ClusterMap::addActs(QMenu& menu, std::initializer_list<std::pair<Act, QString>> acts)
+void ClusterMap::addMenuActions(QMenu& menu, std::initializer_list<std::pair<Action, QString>> entries)
 {
-    for (const auto& [act, text] : acts) {
-        menu.addAction(text, this, [this, what = act] { perform(what); })->setEnabled(can(act));
+    for (const auto& [mapAction, text] : entries) {
+        menu.addAction(text, this, [this, what = mapAction] { perform(what); })->setEnabled(canPerform(mapAction));
     }
 }
 
 std::unique_ptr<QMenu> ClusterMap::makeMenu()
 {
     auto menu = std::make_unique<QMenu>(this);
-    const int count = int(m_chosen.size());
-    addHeading(*menu, count == 1 ? nameOf(*m_chosen.begin()) : tr("%n machines chosen", nullptr, count));
-    addActs(*menu, {{Act::crash, tr("Crash\tK")},
-                    {Act::bringBack, tr("Bring back\tR")},
-                    {Act::slow, tr("Slow down 4 times\tL")},
-                    {Act::fullSpeed, tr("Back to full speed")},
-                    {Act::corrupt, tr("Send broken data\tD")},
-                    {Act::noise, tr("Send noise instead of the model")},
-                    {Act::isolate, count == 1 ? tr("Cut off from the others\tI") : tr("Cut off each alone\tI")}});
+    const int count = int(m_selection.size());
+    addMenuHeading(*menu, count == 1 ? nameOf(*m_selection.begin()) : tr("%n machines chosen", nullptr, count));
+    addMenuActions(*menu,
+                   {{Action::crash, tr("Crash\tK")},
+                    {Action::rejoin, tr("Bring back\tR")},
+                    {Action::slow, tr("Slow down 4 times\tL")},
+                    {Action::fullSpeed, tr("Back to full speed")},
+                    {Action::corrupt, tr("Send broken data\tD")},
+                    {Action::noise, tr("Send noise instead of the model")},
+                    {Action::isolate, count == 1 ? tr("Cut off from the others\tI") : tr("Cut off each alone\tI")}});
     if (count > 1) {
-        addActs(*menu, {{Act::cutOff, tr("Cut off together\tX")}});
+        addMenuActions(*menu, {{Action::cutOff, tr("Cut off together\tX")}});
     }
     menu->addSeparator();
-    addActs(*menu, {{Act::cutLine, count > 1 ? tr("Cut the line") : tr("Cut the line\tX")},
-                    {Act::heal, tr("Restore the line\tH")}});
+    addMenuActions(*menu, {{Action::partition, count > 1 ? tr("Cut the line") : tr("Cut the line\tX")},
+                           {Action::heal, tr("Restore the line\tH")}});
     menu->addSeparator();
     QAction* mode = menu->addAction(tr("Change links by dragging\tE"), this, [this] { setLinkMode(!m_linkMode); });
     mode->setCheckable(true);
     mode->setChecked(m_linkMode);
     mode->setEnabled(m_linksEditable && m_links.hasTopology());
-    menu->addAction(tr("Link or unlink the chosen\tN"), this, &ClusterMap::linkChosen)
+    menu->addAction(tr("Link or unlink the chosen\tN"), this, &ClusterMap::toggleSelectionLinks)
         ->setEnabled(mode->isEnabled() && count > 1);
-    menu->addAction(tr("What the signs mean\t?"), this, &ClusterMap::showSigns);
+    menu->addAction(tr("What the signs mean\t?"), this, &ClusterMap::showLegend);
     addArrangements(*menu->addMenu(tr("Arrangement")));
     return menu;
 }
 
 void ClusterMap::addArrangements(QMenu& menu)
 {
-    const std::initializer_list<std::pair<MapArrangement, QString>> all{{MapArrangement::best, tr("As fits best")},
+    const std::initializer_list<std::pair<MapArrangement, QString>> all{{MapArrangement::automatic, tr("As fits best")},
                                                                         {MapArrangement::groups, tr("By groups")},
                                                                         {MapArrangement::ring, tr("Ring")},
                                                                         {MapArrangement::circle, tr("Circles")},
                                                                         {MapArrangement::grid, tr("Grid")}};
     auto* choice = new QActionGroup(&menu);
     for (const auto& [arrangement, text] : all) {
-        QAction* action = menu.addAction(text, this, [this, what = arrangement] { arrange(what); });
+        QAction* action = menu.addAction(text, this, [this, what = arrangement] { setArrangement(what); });
         action->setActionGroup(choice);
         action->setCheckable(true);
-        action->setChecked(arrangement == m_places.arrangement());
+        action->setChecked(arrangement == m_placement.arrangement());
     }
     menu.addSeparator();
-    menu.addAction(tr("Arrange again"), this, [this] { arrange(m_places.arrangement()); })
-        ->setEnabled(!m_places.moved().empty());
+    menu.addAction(tr("Arrange again"), this, [this] { setArrangement(m_placement.arrangement()); })
+        ->setEnabled(!m_placement.movedNodes().empty());
 }
 
 void ClusterMap::contextMenuEvent(QContextMenuEvent* event)
@@ -188,15 +191,15 @@ void ClusterMap::contextMenuEvent(QContextMenuEvent* event)
         return;
     }
     const bool byKey = event->reason() == QContextMenuEvent::Keyboard;
-    const int node = byKey ? -1 : workerAt(mapToScene(event->pos()));
-    if (node >= 0 && !m_chosen.contains(node)) {
-        choose({node});
+    const int node = byKey ? -1 : nodeAt(mapToScene(event->pos()));
+    if (node >= 0 && !m_selection.contains(node)) {
+        setSelectedNodes({node});
     }
-    const QPoint at =
-        byKey ? viewport()->mapToGlobal(mapFromScene(m_layout.centres[std::size_t(m_selected)])) : event->globalPos();
+    const QPoint at = byKey ? viewport()->mapToGlobal(mapFromScene(m_layout.centers[std::size_t(m_currentNode)]))
+                            : event->globalPos();
     QMenu* menu = makeMenu().release();
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->popup(at);  // training and window go on meanwhile
+    menu->popup(at);  // Non-blocking: training and the window keep running.
 }
 
 }  // namespace gossip::ui

@@ -11,66 +11,69 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kSide(280);
-constexpr QRgb kGlow = qRgb(255, 140, 0);  // seen on any grey, by people who see red and green alike, too
-constexpr double kMostOpaque = 0.6;        // what glows must still be seen
+constexpr Px kSaliencyViewSize(280);
+constexpr QRgb kOverlayColor = qRgb(255, 140, 0);  // Visible on any gray, also with red-green color blindness.
+constexpr double kMaxOverlayOpacity = 0.6;         // The image must remain visible underneath.
 
-/// Strongest where the drop is largest; what speaks against the class stays clear.
-QImage glowOf(const gossip::OcclusionMap& map, const QSize& size)
+/// Builds the overlay. It is most opaque where occlusion lowers the class's score most; regions that speak against the
+/// class stay transparent.
+QImage makeSaliencyOverlay(const gossip::OcclusionMap& map, const QSize& size)
 {
-    const float most = map.pixels.empty() ? 0.0F : *std::max_element(map.pixels.begin(), map.pixels.end());
-    if (most <= 0.0F) {
+    const float maxDrop = map.pixels.empty() ? 0.0F : *std::max_element(map.pixels.begin(), map.pixels.end());
+    if (maxDrop <= 0.0F) {
         return {};
     }
-    QImage glow(size, QImage::Format_ARGB32);
+    QImage result(size, QImage::Format_ARGB32);
     for (int y = 0; y < size.height(); ++y) {
         for (int x = 0; x < size.width(); ++x) {
             const float drop = map.pixels[std::size_t(y) * std::size_t(size.width()) + std::size_t(x)];
-            const double share = std::max(0.0, double(drop / most));
-            glow.setPixel(x, y, qRgba(qRed(kGlow), qGreen(kGlow), qBlue(kGlow), int(255 * kMostOpaque * share)));
+            const double share = std::max(0.0, double(drop / maxDrop));
+            result.setPixel(x, y,
+                            qRgba(qRed(kOverlayColor), qGreen(kOverlayColor), qBlue(kOverlayColor),
+                                  int(255 * kMaxOverlayOpacity * share)));
         }
     }
-    return glow;
+    return result;
 }
 
 }  // namespace
 
-ExplainedPicture::ExplainedPicture(QWidget* parent) : QWidget(parent)
+SaliencyView::SaliencyView(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
-void ExplainedPicture::setPicture(const QImage& picture, const gossip::OcclusionMap& map)
+void SaliencyView::setImage(const QImage& image, const gossip::OcclusionMap& map)
 {
-    m_picture = picture;
-    m_glow = glowOf(map, picture.size());
+    m_image = image;
+    m_overlay = makeSaliencyOverlay(map, image.size());
     update();
 }
 
-void ExplainedPicture::clear()
+void SaliencyView::clear()
 {
-    m_picture = {};
-    m_glow = {};
+    m_image = {};
+    m_overlay = {};
     update();
 }
 
-QSize ExplainedPicture::sizeHint() const
+QSize SaliencyView::sizeHint() const
 {
-    return {kSide.whole(), kSide.whole()};
+    return {kSaliencyViewSize.rounded(), kSaliencyViewSize.rounded()};
 }
 
-void ExplainedPicture::paintEvent(QPaintEvent*)
+void SaliencyView::paintEvent(QPaintEvent*)
 {
-    if (m_picture.isNull()) {
+    if (m_image.isNull()) {
         return;
     }
     QPainter painter(this);
-    QRectF area(QPointF(), QSizeF(m_picture.size()).scaled(size(), Qt::KeepAspectRatio));
+    QRectF area(QPointF(), QSizeF(m_image.size()).scaled(size(), Qt::KeepAspectRatio));
     area.moveCenter(QRectF(rect()).center());
-    painter.drawImage(area, m_picture);  // pixels stay pixels: this is all that the model sees
+    painter.drawImage(area, m_image);  // No smoothing: these pixels are all that the model sees.
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
-    painter.drawImage(area, m_glow);
+    painter.drawImage(area, m_overlay);
 }
 
 }  // namespace gossip::ui

@@ -8,24 +8,26 @@
 
 namespace gossip::ui {
 
-/// A picture as a model sees it, as large as there is room, with what speaks for a class glowing over it.
-class ExplainedPicture : public QWidget {
+/// Shows an image as the model sees it, scaled to fit, with an occlusion saliency map that highlights the regions
+/// supporting a class.
+class SaliencyView : public QWidget {
     Q_OBJECT
 public:
-    explicit ExplainedPicture(QWidget* parent);
+    explicit SaliencyView(QWidget* parent);
 
-    /// \param map  without pixels: the picture alone
-    void setPicture(const QImage& picture, const gossip::OcclusionMap& map);
+    /// Sets the image and its saliency map. If \p map has no pixels, only the image is shown.
+    void setImage(const QImage& image, const gossip::OcclusionMap& map);
     void clear();
-    [[nodiscard]] const QImage& glow() const { return m_glow; }  ///< of the picture's size; null: none
+    /// Has the size of the image; null if there is no overlay.
+    [[nodiscard]] const QImage& overlay() const { return m_overlay; }
     [[nodiscard]] QSize sizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent* event) override;
 
 private:
-    QImage m_picture;
-    QImage m_glow;
+    QImage m_image;
+    QImage m_overlay;
 };
 
 }  // namespace gossip::ui

@@ -9,24 +9,24 @@
 namespace gossip::ui {
 namespace {
 
-constexpr double kWindowS = 1.0;  // over which the rate of messages is measured
-constexpr std::size_t kMostSkipped = 65536;
+constexpr double kRateWindowS = 1.0;  // Length of the window over which the message rate is measured.
+constexpr std::size_t kMaxSkipped = 65536;
 
 }  // namespace
 
-void FlightBook::add(const std::vector<gossip::MessageTrace>& traces, double nowS)
+void MessageAnimator::add(const std::vector<gossip::MessageTrace>& traces, double nowS)
 {
-    thinOut(traces);
+    adjustSamplingForBurst(traces);
     for (const gossip::MessageTrace& trace : traces) {
-        const auto known = std::find_if(m_flights.begin(), m_flights.end(),
-                                        [&](const Flight& flight) { return flight.trace.id == trace.id; });
-        if (known != m_flights.end()) {
+        const auto known = std::find_if(m_messages.begin(), m_messages.end(),
+                                        [&](const AnimatedMessage& message) { return message.trace.id == trace.id; });
+        if (known != m_messages.end()) {
             known->trace = trace;
-            known->sign = signOf(*known);
+            known->marker = markerOf(*known);
             continue;
         }
         if (m_skipped.contains(trace.id)) {
-            if (trace.fate != gossip::MessageFate::inFlight) {
+            if (trace.status != gossip::MessageStatus::inFlight) {
                 m_skipped.erase(trace.id);
             }
             continue;
@@ -36,11 +36,11 @@ void FlightBook::add(const std::vector<gossip::MessageTrace>& traces, double now
     adjustSampling(nowS);
 }
 
-void FlightBook::thinOut(const std::vector<gossip::MessageTrace>& traces)
+void MessageAnimator::adjustSamplingForBurst(const std::vector<gossip::MessageTrace>& traces)
 {
     std::unordered_set<std::uint64_t> known;
-    for (const Flight& flight : m_flights) {
-        known.insert(flight.trace.id);
+    for (const AnimatedMessage& message : m_messages) {
+        known.insert(message.trace.id);
     }
     std::unordered_set<std::uint64_t> fresh;
     for (const gossip::MessageTrace& trace : traces) {
@@ -48,152 +48,152 @@ void FlightBook::thinOut(const std::vector<gossip::MessageTrace>& traces)
             fresh.insert(trace.id);
         }
     }
-    if (fresh.size() / m_oneOf + m_flights.size() <= kMost) {
+    if (fresh.size() / m_samplingInterval + m_messages.size() <= kMaxAnimated) {
         return;
     }
-    // A burst: do not wait for the measured rate, or the first ones would be shown and the rest not.
-    const double wanted = double(fresh.size() + m_flights.size()) / double(kMost);
-    m_oneOf = std::max(m_oneOf, std::uint64_t(std::llround(niceStep(wanted))));
+    // In a burst, do not wait for the measured rate: the first messages would be shown and the rest dropped.
+    const double wanted = double(fresh.size() + m_messages.size()) / double(kMaxAnimated);
+    m_samplingInterval = std::max(m_samplingInterval, std::uint64_t(std::llround(niceStep(wanted))));
 }
 
-void FlightBook::launch(const gossip::MessageTrace& trace, double nowS)
+void MessageAnimator::launch(const gossip::MessageTrace& trace, double nowS)
 {
-    const double durationS = std::max(kLeastS, trace.arrivesS - trace.sentS);
-    const bool answer = answersSomebody(trace);
-    m_windowFlightS += durationS;
-    if (m_counter++ % m_oneOf != 0 || m_flights.size() >= kMost) {
-        if (m_skipped.size() >= kMostSkipped) {
+    const double durationS = std::max(kMinDurationS, trace.arrivesS - trace.sentS);
+    const bool answer = classifyAsReply(trace);
+    m_windowDurationSumS += durationS;
+    if (m_counter++ % m_samplingInterval != 0 || m_messages.size() >= kMaxAnimated) {
+        if (m_skipped.size() >= kMaxSkipped) {
             m_skipped.clear();
         }
-        if (trace.fate == gossip::MessageFate::inFlight) {
+        if (trace.status == gossip::MessageStatus::inFlight) {
             m_skipped.insert(trace.id);
         }
         return;
     }
-    Flight flight;
-    flight.trace = trace;
-    flight.startS = nowS;
-    flight.durationS = durationS;
-    flight.answer = answer;
-    flight.sentAtStep = stepsOf(trace.from);
-    flight.sign = signOf(flight);
-    m_flights.push_back(flight);
+    AnimatedMessage message;
+    message.trace = trace;
+    message.startS = nowS;
+    message.durationS = durationS;
+    message.isReply = answer;
+    message.sentAtStep = stepsOf(trace.from);
+    message.marker = markerOf(message);
+    m_messages.push_back(message);
 }
 
-void FlightBook::adjustSampling(double nowS)
+void MessageAnimator::adjustSampling(double nowS)
 {
-    if (nowS - m_windowStartS < kWindowS) {
+    if (nowS - m_windowStartS < kRateWindowS) {
         return;
     }
     const double lengthS = nowS - m_windowStartS;
-    const double inFlight = m_windowFlightS / lengthS;  // Little's law: rate × mean duration
-    // One step denser only when that leaves room, so that the note does not flicker.
-    const double wanted = inFlight / kMost;
-    if (wanted > double(m_oneOf)) {
-        m_oneOf = std::uint64_t(std::llround(niceStep(wanted)));
-    } else if (m_oneOf > 1 && wanted * 1.25 <= niceStepBelow(double(m_oneOf) * 0.9)) {
-        m_oneOf = std::uint64_t(std::max(1.0, std::round(niceStepBelow(double(m_oneOf) * 0.9))));
+    const double inFlight = m_windowDurationSumS / lengthS;  // Little's law: rate × mean duration
+    // Sample one step more densely only if that leaves a margin, so that the header note does not flicker.
+    const double wanted = inFlight / kMaxAnimated;
+    if (wanted > double(m_samplingInterval)) {
+        m_samplingInterval = std::uint64_t(std::llround(niceStep(wanted)));
+    } else if (m_samplingInterval > 1 && wanted * 1.25 <= niceStepBelow(double(m_samplingInterval) * 0.9)) {
+        m_samplingInterval = std::uint64_t(std::max(1.0, std::round(niceStepBelow(double(m_samplingInterval) * 0.9))));
     }
     m_windowStartS = nowS;
-    m_windowFlightS = 0.0;
+    m_windowDurationSumS = 0.0;
 }
 
-void FlightBook::advance(double nowS)
+void MessageAnimator::advance(double nowS)
 {
-    for (Flight& flight : m_flights) {
-        follow(flight, nowS);
+    for (AnimatedMessage& message : m_messages) {
+        advanceMessage(message, nowS);
     }
-    std::erase_if(m_flights, [&](const Flight& flight) {
-        switch (flight.phase) {
-        case Flight::Phase::flying:
+    std::erase_if(m_messages, [&](const AnimatedMessage& message) {
+        switch (message.phase) {
+        case AnimatedMessage::Phase::flying:
             return false;
-        case Flight::Phase::waiting:
-            return nowS - flight.phaseS > kForgottenS;
-        case Flight::Phase::arrived:
-            return nowS - flight.phaseS > kArrivalS;
+        case AnimatedMessage::Phase::waiting:
+            return nowS - message.phaseStartS > kFateTimeoutS;
+        case AnimatedMessage::Phase::arrived:
+            return nowS - message.phaseStartS > kArrivalS;
         default:
-            return nowS - flight.phaseS > kFadeS;
+            return nowS - message.phaseStartS > kFadeS;
         }
     });
 }
 
-void FlightBook::follow(Flight& flight, double nowS) const
+void MessageAnimator::advanceMessage(AnimatedMessage& message, double nowS) const
 {
-    if (flight.phase != Flight::Phase::flying && flight.phase != Flight::Phase::waiting) {
+    if (message.phase != AnimatedMessage::Phase::flying && message.phase != AnimatedMessage::Phase::waiting) {
         return;
     }
-    const auto enter = [&](Flight::Phase phase) {
-        if (flight.phase == phase) {
+    const auto enter = [&](AnimatedMessage::Phase phase) {
+        if (message.phase == phase) {
             return;
         }
-        flight.phase = phase;
-        flight.phaseS = nowS;
+        message.phase = phase;
+        message.phaseStartS = nowS;
     };
-    flight.where = std::clamp((nowS - flight.startS) / flight.durationS, 0.0, 1.0);
-    if (flight.trace.fate == gossip::MessageFate::lost && flight.where >= kLostAt) {
-        return enter(Flight::Phase::lost);
+    message.progress = std::clamp((nowS - message.startS) / message.durationS, 0.0, 1.0);
+    if (message.trace.status == gossip::MessageStatus::lost && message.progress >= kLostAtProgress) {
+        return enter(AnimatedMessage::Phase::lost);
     }
-    if (flight.where < 1.0) {
+    if (message.progress < 1.0) {
         return;
     }
-    if (flight.trace.fate == gossip::MessageFate::delivered) {
-        enter(Flight::Phase::arrived);
-    } else if (flight.trace.fate == gossip::MessageFate::rejected) {
-        enter(Flight::Phase::rejected);
+    if (message.trace.status == gossip::MessageStatus::delivered) {
+        enter(AnimatedMessage::Phase::arrived);
+    } else if (message.trace.status == gossip::MessageStatus::rejected) {
+        enter(AnimatedMessage::Phase::rejected);
     } else {
-        enter(Flight::Phase::waiting);
+        enter(AnimatedMessage::Phase::waiting);
     }
 }
 
-void FlightBook::setSteps(const std::vector<gossip::WorkerStatus>& workers)
+void MessageAnimator::setSteps(const std::vector<gossip::WorkerStatus>& workers)
 {
     m_steps.clear();
     for (const gossip::WorkerStatus& worker : workers) {
         m_steps.push_back(worker.steps);
     }
-    for (Flight& flight : m_flights) {
-        flight.sign = signOf(flight);
+    for (AnimatedMessage& message : m_messages) {
+        message.marker = markerOf(message);
     }
 }
 
-std::uint64_t FlightBook::stepsOf(int node) const
+std::uint64_t MessageAnimator::stepsOf(int node) const
 {
     return std::size_t(node) < m_steps.size() ? m_steps[std::size_t(node)] : 0;
 }
 
-/// Remembers who asked, whether that message is shown or not.
-bool FlightBook::answersSomebody(const gossip::MessageTrace& trace)
+/// Returns true if the message is a reply. Also records every request, whether it is shown or not.
+bool MessageAnimator::classifyAsReply(const gossip::MessageTrace& trace)
 {
     if (trace.request) {
-        m_asked.insert({trace.from, trace.to});
+        m_pendingRequests.insert({trace.from, trace.to});
         return false;
     }
-    return m_asked.erase({trace.to, trace.from}) > 0 || trace.from == m_server;
+    return m_pendingRequests.erase({trace.to, trace.from}) > 0 || trace.from == m_server;
 }
 
-MessageSign FlightBook::signOf(const Flight& flight) const
+MessageMarker MessageAnimator::markerOf(const AnimatedMessage& message) const
 {
-    const gossip::MessageTrace& trace = flight.trace;
+    const gossip::MessageTrace& trace = message.trace;
     if (trace.request || trace.to == m_server) {
-        return MessageSign::request;
+        return MessageMarker::request;
     }
-    if (flight.answer) {
-        return MessageSign::answer;
+    if (message.isReply) {
+        return MessageMarker::reply;
     }
-    // Still on its way it ages with every step of its sender; what it was on arrival the engine tells.
-    const bool onTheWay = trace.fate == gossip::MessageFate::inFlight;
+    // A model in flight ages with every step of its sender. After arrival, the engine reports its age.
+    const bool onTheWay = trace.status == gossip::MessageStatus::inFlight;
     const std::uint64_t age =
-        onTheWay ? stepsOf(trace.from) - std::min(flight.sentAtStep, stepsOf(trace.from)) : trace.ageSteps;
+        onTheWay ? stepsOf(trace.from) - std::min(message.sentAtStep, stepsOf(trace.from)) : trace.ageSteps;
     if (age >= kStaleSteps) {
-        return MessageSign::stale;
+        return MessageMarker::stale;
     }
-    return trace.resent || trace.arrivesS - trace.sentS >= kLateS ? MessageSign::late : MessageSign::model;
+    return trace.resent || trace.arrivesS - trace.sentS >= kLateS ? MessageMarker::late : MessageMarker::model;
 }
 
-void FlightBook::clear()
+void MessageAnimator::clear()
 {
     const int server = m_server;
-    *this = FlightBook();
+    *this = MessageAnimator();
     m_server = server;
 }
 

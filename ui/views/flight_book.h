@@ -11,74 +11,80 @@
 
 namespace gossip::ui {
 
-/// What a message is drawn as. late: a long delay, or a further try. stale: the model was many of its sender's steps
-/// old.
-enum class MessageSign { model, late, stale, request, answer };
+/// The marker that represents a message on the map. `late` means a long delay or a retransmission; `stale` means that
+/// the model is many sender steps old.
+enum class MessageMarker { model, late, stale, request, reply };
 
-/// A message on its way across the map.
-struct Flight {
+/// The animation state of one message that is shown on the map.
+struct AnimatedMessage {
     enum class Phase { flying, waiting, lost, rejected, arrived };
 
-    gossip::MessageTrace trace;  ///< as last told by the engine
-    double startS = 0.0;         ///< on the animation's clock
+    gossip::MessageTrace trace;  ///< The latest trace reported by the engine.
+    double startS = 0.0;         ///< Start time on the animation clock.
     double durationS = 0.0;
     Phase phase = Phase::flying;
-    double phaseS = 0.0;  ///< when the phase began
-    double where = 0.0;   ///< share of the way
-    bool answer = false;  ///< the server's, or to somebody who had asked
-    MessageSign sign = MessageSign::model;
-    std::uint64_t sentAtStep = 0;  ///< of the sender, as far as was known
+    double phaseStartS = 0.0;  ///< Time at which the current phase began.
+    double progress = 0.0;     ///< Fraction of the path covered, 0–1.
+    bool isReply = false;      ///< True if the message comes from the server or answers a request.
+    MessageMarker marker = MessageMarker::model;
+    std::uint64_t sentAtStep = 0;  ///< The sender's last known step count when the message was sent.
 };
 
-/// Which real messages are shown, and how far each has come. Time is the animation's own: it stands still in a pause.
+/// Decides which messages the map shows and tracks how far each has traveled. Times are on the animation clock, which
+/// stops while the run is paused.
 ///
-/// At most kMost fly at once. When more are sent, every n-th is shown; n follows the rate in 1-2-5 steps and is told.
-class FlightBook {
+/// At most kMaxAnimated messages are shown at once. When more are sent, only every n-th is shown; n follows the message
+/// rate in 1-2-5 steps and is available as samplingInterval().
+class MessageAnimator {
 public:
-    static constexpr std::size_t kMost = 40;
-    static constexpr double kLeastS = 0.35;  ///< shorter flights could not be seen
-    static constexpr double kLateS = 1.0;    ///< a real delay from here on is drawn as late
-    static constexpr double kLostAt = 0.6;   ///< share of the way where a lost message ends
+    static constexpr std::size_t kMaxAnimated = 40;
+    static constexpr double kMinDurationS = 0.35;   ///< A shorter animation would not be noticed.
+    static constexpr double kLateS = 1.0;           ///< Messages with at least this real delay are drawn as late.
+    static constexpr double kLostAtProgress = 0.6;  ///< Fraction of the path at which a lost message stops.
     static constexpr double kFadeS = 0.4;
     static constexpr double kArrivalS = 0.15;
-    static constexpr double kForgottenS = 10.0;       ///< fate never told
-    static constexpr std::uint64_t kStaleSteps = 10;  ///< a model of at least this age is stale
+    /// A waiting message is dropped if its fate stays unknown this long.
+    static constexpr double kFateTimeoutS = 10.0;
+    static constexpr std::uint64_t kStaleSteps = 10;  ///< A model that is at least this many steps old is stale.
 
-    /// Node number of the server: what goes there asks, what comes from there answers. -1: none.
+    /// Sets the server's node number, or -1 if there is no server. Messages to it are drawn as requests, messages from
+    /// it as replies.
     void setServer(int node) { m_server = node; }
     [[nodiscard]] int server() const { return m_server; }
-    /// How many steps everybody has done: models on their way age by them.
+    /// Updates the workers' step counts, which determine the age of the models in flight.
     void setSteps(const std::vector<gossip::WorkerStatus>& workers);
 
-    /// Takes what the engine told; both the sending and the fate may be in one batch.
+    /// Adds or updates messages from the engine's traces. One batch may contain both the sending and the fate of a
+    /// message.
     void add(const std::vector<gossip::MessageTrace>& traces, double nowS);
-    /// Moves everything to \p nowS.
+    /// Advances all animations to \p nowS and removes those that have finished.
     void advance(double nowS);
-    void clear();  ///< forgets the messages
+    void clear();  ///< Removes all messages but keeps the server's number.
 
-    [[nodiscard]] const std::vector<Flight>& flights() const { return m_flights; }
-    [[nodiscard]] bool isEmpty() const { return m_flights.empty(); }
-    /// Messages for each one that is shown.
-    [[nodiscard]] std::uint64_t oneOf() const { return m_oneOf; }
+    [[nodiscard]] const std::vector<AnimatedMessage>& messages() const { return m_messages; }
+    [[nodiscard]] bool isEmpty() const { return m_messages.empty(); }
+    /// Returns n, where one in n messages is shown.
+    [[nodiscard]] std::uint64_t samplingInterval() const { return m_samplingInterval; }
 
 private:
-    void thinOut(const std::vector<gossip::MessageTrace>& traces);
+    void adjustSamplingForBurst(const std::vector<gossip::MessageTrace>& traces);
     void launch(const gossip::MessageTrace& trace, double nowS);
-    void follow(Flight& flight, double nowS) const;
+    void advanceMessage(AnimatedMessage& message, double nowS) const;
     void adjustSampling(double nowS);
     [[nodiscard]] std::uint64_t stepsOf(int node) const;
-    [[nodiscard]] bool answersSomebody(const gossip::MessageTrace& trace);
-    [[nodiscard]] MessageSign signOf(const Flight& flight) const;
+    [[nodiscard]] bool classifyAsReply(const gossip::MessageTrace& trace);
+    [[nodiscard]] MessageMarker markerOf(const AnimatedMessage& message) const;
 
-    std::vector<Flight> m_flights;
-    std::unordered_set<std::uint64_t> m_skipped;  // ids not shown whose fate is still to come
-    std::uint64_t m_counter = 0;                  // of new messages
-    std::uint64_t m_oneOf = 1;
+    std::vector<AnimatedMessage> m_messages;
+    /// IDs of messages that are not shown and whose fate is still unknown.
+    std::unordered_set<std::uint64_t> m_skipped;
+    std::uint64_t m_counter = 0;  ///< Counts new messages, for sampling.
+    std::uint64_t m_samplingInterval = 1;
     double m_windowStartS = 0.0;
-    double m_windowFlightS = 0.0;  // sum of durations in the window
+    double m_windowDurationSumS = 0.0;  ///< Sum of the animation durations in the current window.
     int m_server = -1;
     std::vector<std::uint64_t> m_steps;
-    std::set<std::pair<int, int>> m_asked;  // who asked whom and has no answer yet
+    std::set<std::pair<int, int>> m_pendingRequests;  ///< Unanswered requests, as (sender, receiver).
 };
 
 }  // namespace gossip::ui

@@ -8,7 +8,7 @@
 
 namespace gossip::ui {
 
-/// How many pupils guessed what on one question, as columns; the one that holds the truth is marked.
+/// A histogram of the students' guesses for one question. The bin that contains the measured value is highlighted.
 class GuessHistogram : public QWidget {
     Q_OBJECT
 public:

@@ -18,16 +18,16 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kLine(16);           // px: a line of text
-constexpr Px kMostNames(72);      // px: room for the rows' names
-constexpr Px kMostSide(26);       // px of a cell
-constexpr double kGapFrom = 6.0;  // px of a cell from which cells are apart
-constexpr Px kScaleBox(16);       // px, where there is room
+constexpr Px kHeatLineHeight(16);  // One line of text.
+constexpr Px kMaxRowLabelWidth(72);
+constexpr Px kMaxHeatCellSide(26);
+constexpr double kMinCellSideForGap = 6.0;  // Cells of at least this many pixels are separated by a gap.
+constexpr Px kMaxScaleSwatchWidth(16);
 
-/// Every n-th name is shown, so that there is a line of text for each.
-int every(double side)
+/// Returns n such that labeling every n-th row leaves a line of text for each label.
+int rowLabelStride(double side)
 {
-    return std::max(1, int(std::ceil(kLine * 0.8 / side)));
+    return std::max(1, int(std::ceil(kHeatLineHeight * 0.8 / side)));
 }
 
 }  // namespace
@@ -41,7 +41,7 @@ HeatMap::HeatMap(QWidget* parent)
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
     setFocusPolicy(Qt::TabFocus);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
 void HeatMap::setValues(HeatValues values)
@@ -50,7 +50,7 @@ void HeatMap::setValues(HeatValues values)
         values.rows.size() == m_values.rows.size() && values.columns.size() == m_values.columns.size();
     m_values = std::move(values);
     m_values.cells.resize(std::size_t(rows()) * std::size_t(columns()), NAN);
-    choose(m_row, m_column);
+    setCurrentCell(m_row, m_column);
     if (!sameShape) {
         updateGeometry();
     }
@@ -65,7 +65,7 @@ void HeatMap::setTexts(const QString& axes, CellText cellText, std::function<QSt
     m_axes = axes;
     m_cellText = std::move(cellText);
     m_valueText = std::move(valueText);
-    choose(m_row, m_column);
+    setCurrentCell(m_row, m_column);
     update();
 }
 
@@ -81,45 +81,45 @@ QString HeatMap::cellText(int row, int column) const
     return inside ? m_cellText(row, column) : QString();
 }
 
-double HeatMap::most() const
+double HeatMap::scaleMaximum() const
 {
-    double largest = m_values.most;
+    double largest = m_values.maxValue;
     for (const double cell : m_values.cells) {
-        largest = m_values.most > 0.0 || !std::isfinite(cell) ? largest : std::max(largest, cell);
+        largest = m_values.maxValue > 0.0 || !std::isfinite(cell) ? largest : std::max(largest, cell);
     }
     return largest;
 }
 
-double HeatMap::nameRoom() const
+double HeatMap::rowLabelWidth() const
 {
     const QFontMetricsF metrics(uiFont(11));
     double widest = 0.0;
     for (const QString& name : m_values.rows) {
         widest = std::max(widest, metrics.horizontalAdvance(name));
     }
-    return std::min<double>(kMostNames, widest) + 6;
+    return std::min<double>(kMaxRowLabelWidth, widest) + 6;
 }
 
 double HeatMap::cellSide(double width) const
 {
-    return std::min<double>(kMostSide, (width - nameRoom() - 2) / std::max(1, columns()));
+    return std::min<double>(kMaxHeatCellSide, (width - rowLabelWidth() - 2) / std::max(1, columns()));
 }
 
-/// Room for the columns' names, and for what the axes are.
-double HeatMap::head() const
+/// Returns the height of the column labels and the axes caption.
+double HeatMap::headerHeight() const
 {
-    return (m_axes.isEmpty() ? 1 : 2) * kLine + 2;
+    return (m_axes.isEmpty() ? 1 : 2) * kHeatLineHeight + 2;
 }
 
-QRectF HeatMap::area() const
+QRectF HeatMap::matrixRect() const
 {
     const double side = cellSide(width());
-    return {nameRoom(), head(), side * columns(), side * rows()};
+    return {rowLabelWidth(), headerHeight(), side * columns(), side * rows()};
 }
 
 int HeatMap::heightForWidth(int width) const
 {
-    return int(std::ceil(head() + cellSide(width) * rows() + 2 * kLine + 8));
+    return int(std::ceil(headerHeight() + cellSide(width) * rows() + 2 * kHeatLineHeight + 8));
 }
 
 QSize HeatMap::sizeHint() const
@@ -134,15 +134,15 @@ QSize HeatMap::minimumSizeHint() const
 
 void HeatMap::paintCells(QPainter& painter) const
 {
-    const QRectF all = area();
+    const QRectF all = matrixRect();
     const double side = cellSide(width());
-    const double gap = side >= kGapFrom ? 1.0 : 0.0;
-    const double largest = most();
+    const double gap = side >= kMinCellSideForGap ? 1.0 : 0.0;
+    const double largest = scaleMaximum();
     for (int row = 0; row < rows(); ++row) {
         for (int column = 0; column < columns(); ++column) {
             const double value = m_values.cells[std::size_t(row) * std::size_t(columns()) + std::size_t(column)];
             const QRectF cell(all.left() + column * side, all.top() + row * side, side - gap, side - gap);
-            // To whole pixels where cells touch, lest lines of the ground show between them.
+            // Cells that touch are aligned to whole pixels, so that no background shows between them.
             painter.fillRect(gap > 0.0 ? cell : QRectF(cell.toAlignedRect()),
                              std::isnan(value) ? theme().background : heatColor(largest > 0.0 ? value / largest : 0.0));
         }
@@ -160,54 +160,57 @@ void HeatMap::paintCells(QPainter& painter) const
 
 void HeatMap::paintNames(QPainter& painter) const
 {
-    const QRectF all = area();
+    const QRectF all = matrixRect();
     const double side = cellSide(width());
-    const int step = every(side);
+    const int step = rowLabelStride(side);
     painter.setFont(uiFont(11));
     const QFontMetricsF metrics(painter.font());
     painter.setPen(theme().muted);
-    painter.drawText(QRectF(0, 0, width(), kLine), int(Qt::AlignLeft | Qt::AlignVCenter),
+    painter.drawText(QRectF(0, 0, width(), kHeatLineHeight), int(Qt::AlignLeft | Qt::AlignVCenter),
                      metrics.elidedText(m_axes, Qt::ElideRight, width()));
     for (int row = 0; row < rows(); row += step) {
-        painter.drawText(QRectF(0, all.top() + row * side + side / 2 - kLine / 2, all.left() - 6, kLine),
-                         int(Qt::AlignRight | Qt::AlignVCenter),
-                         metrics.elidedText(m_values.rows[row], Qt::ElideRight, all.left() - 6));
+        painter.drawText(
+            QRectF(0, all.top() + row * side + side / 2 - kHeatLineHeight / 2, all.left() - 6, kHeatLineHeight),
+            int(Qt::AlignRight | Qt::AlignVCenter),
+            metrics.elidedText(m_values.rows[row], Qt::ElideRight, all.left() - 6));
     }
     double freeFrom = 0.0;
     for (int column = 0; column < columns(); ++column) {
         const double wanted = metrics.horizontalAdvance(m_values.columns[column]);
-        const double centre = all.left() + (column + 0.5) * side;
-        if (centre - wanted / 2 < freeFrom || centre + wanted / 2 > width()) {
+        const double center = all.left() + (column + 0.5) * side;
+        if (center - wanted / 2 < freeFrom || center + wanted / 2 > width()) {
             continue;
         }
-        painter.drawText(QRectF(centre - wanted / 2 - 1, head() - kLine - 2, wanted + 2, kLine), int(Qt::AlignCenter),
-                         m_values.columns[column]);
-        freeFrom = centre + wanted / 2 + 4;
+        painter.drawText(
+            QRectF(center - wanted / 2 - 1, headerHeight() - kHeatLineHeight - 2, wanted + 2, kHeatLineHeight),
+            int(Qt::AlignCenter), m_values.columns[column]);
+        freeFrom = center + wanted / 2 + 4;
     }
 }
 
 void HeatMap::paintScale(QPainter& painter) const
 {
-    const double top = area().bottom() + 5;
+    const double top = matrixRect().bottom() + 5;
     painter.setPen(theme().muted);
     const QString low = m_valueText(0.0);
-    const QString high = m_valueText(most());
+    const QString high = m_valueText(scaleMaximum());
     const double lowWidth = painter.fontMetrics().horizontalAdvance(low) + 6.0;
     const double highWidth = painter.fontMetrics().horizontalAdvance(high) + 8.0;
     const double box =
-        std::clamp<double>((width() - lowWidth - highWidth) / double(theme().heat.size()), 4.0, kScaleBox);
-    double x =
-        std::max(0.0, std::min(area().left(), width() - lowWidth - highWidth - box * double(theme().heat.size())));
-    painter.drawText(QRectF(x, top, lowWidth, kLine), int(Qt::AlignLeft | Qt::AlignVCenter), low);
+        std::clamp<double>((width() - lowWidth - highWidth) / double(theme().heat.size()), 4.0, kMaxScaleSwatchWidth);
+    double x = std::max(
+        0.0, std::min(matrixRect().left(), width() - lowWidth - highWidth - box * double(theme().heat.size())));
+    painter.drawText(QRectF(x, top, lowWidth, kHeatLineHeight), int(Qt::AlignLeft | Qt::AlignVCenter), low);
     x += lowWidth;
     for (const QColor& color : theme().heat) {
         painter.fillRect(QRectF(x, top + 3, box, 10), color);
         x += box;
     }
-    painter.drawText(QRectF(x + 6, top, width() - x - 6, kLine), int(Qt::AlignLeft | Qt::AlignVCenter), high);
+    painter.drawText(QRectF(x + 6, top, width() - x - 6, kHeatLineHeight), int(Qt::AlignLeft | Qt::AlignVCenter), high);
     if (hasFocus()) {
         painter.setPen(theme().ink);
-        painter.drawText(QRectF(0, top + kLine, width(), kLine), int(Qt::AlignLeft | Qt::AlignVCenter),
+        painter.drawText(QRectF(0, top + kHeatLineHeight, width(), kHeatLineHeight),
+                         int(Qt::AlignLeft | Qt::AlignVCenter),
                          QFontMetricsF(painter.font()).elidedText(cellText(m_row, m_column), Qt::ElideRight, width()));
     }
 }
@@ -223,7 +226,7 @@ void HeatMap::paintEvent(QPaintEvent*)
     paintScale(painter);
 }
 
-void HeatMap::choose(int row, int column)
+void HeatMap::setCurrentCell(int row, int column)
 {
     m_row = std::clamp(row, 0, std::max(0, rows() - 1));
     m_column = std::clamp(column, 0, std::max(0, columns() - 1));
@@ -235,13 +238,13 @@ void HeatMap::keyPressEvent(QKeyEvent* event)
 {
     switch (event->key()) {
     case Qt::Key_Left:
-        return choose(m_row, m_column - 1);
+        return setCurrentCell(m_row, m_column - 1);
     case Qt::Key_Right:
-        return choose(m_row, m_column + 1);
+        return setCurrentCell(m_row, m_column + 1);
     case Qt::Key_Up:
-        return choose(m_row - 1, m_column);
+        return setCurrentCell(m_row - 1, m_column);
     case Qt::Key_Down:
-        return choose(m_row + 1, m_column);
+        return setCurrentCell(m_row + 1, m_column);
     default:
         QWidget::keyPressEvent(event);
     }
@@ -265,7 +268,7 @@ bool HeatMap::event(QEvent* event)
         return QWidget::event(event);
     }
     const auto* help = static_cast<QHelpEvent*>(event);
-    const QRectF all = area();
+    const QRectF all = matrixRect();
     const double side = cellSide(width());
     const bool inside = all.contains(help->pos());
     const auto at = [side](double px) { return int(px / side); };

@@ -9,29 +9,29 @@
 
 namespace gossip::ui {
 
-/// Numbers in rows and columns, to be shown as colours.
+/// The matrix that a HeatMap displays, with its row and column labels.
 struct HeatValues {
     QStringList rows;
     QStringList columns;
-    std::vector<double> cells;  ///< row by row; NaN: nothing there
-    double most = 0.0;          ///< what the strongest colour stands for; 0: the largest cell
+    std::vector<double> cells;  ///< Row-major; NaN marks an empty cell.
+    double maxValue = 0.0;      ///< The value of the strongest color; 0 means the largest cell value.
 };
 
-/// A matrix in the six colours of heat maps, square cells, with the scale below. A cell is named under the pointer, and
-/// below the matrix while the keyboard is in it (arrow keys). Rows and columns are named as far as there is room, every
-/// n-th beyond.
+/// Displays a matrix as square colored cells with a color scale below. A cell's description appears in a tooltip and,
+/// during keyboard navigation with the arrow keys, below the matrix. If space is short, only some rows and columns are
+/// labeled.
 class HeatMap : public QWidget {
     Q_OBJECT
 public:
-    /// What a cell says: "A-1 to B-2: 0.42".
+    /// Returns the description of a cell, such as "A-1 to B-2: 0.42".
     using CellText = std::function<QString(int row, int column)>;
 
     explicit HeatMap(QWidget* parent);
 
     void setValues(HeatValues values);
-    /// \param axes  what stands in rows and columns, one short line above the matrix; empty: none
+    /// \param axes  A short caption above the matrix that explains rows and columns; may be empty.
     void setTexts(const QString& axes, CellText cellText, std::function<QString(double)> valueText);
-    /// A row and column to point out; -1: none.
+    /// Outlines the row \p index; -1 removes the outline.
     void setMarked(int index);
     [[nodiscard]] const HeatValues& values() const { return m_values; }
     [[nodiscard]] QString cellText(int row, int column) const;
@@ -50,15 +50,15 @@ protected:
 private:
     [[nodiscard]] int rows() const { return int(m_values.rows.size()); }
     [[nodiscard]] int columns() const { return int(m_values.columns.size()); }
-    [[nodiscard]] double most() const;
-    [[nodiscard]] double nameRoom() const;
+    [[nodiscard]] double scaleMaximum() const;
+    [[nodiscard]] double rowLabelWidth() const;
     [[nodiscard]] double cellSide(double width) const;
-    [[nodiscard]] double head() const;
-    [[nodiscard]] QRectF area() const;
+    [[nodiscard]] double headerHeight() const;
+    [[nodiscard]] QRectF matrixRect() const;
     void paintCells(QPainter& painter) const;
     void paintNames(QPainter& painter) const;
     void paintScale(QPainter& painter) const;
-    void choose(int row, int column);
+    void setCurrentCell(int row, int column);
 
     HeatValues m_values;
     QString m_axes;

@@ -16,11 +16,11 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kStripHead(24);  // px: name and value
-constexpr Px kFoot(16);       // px: times
-constexpr Px kPlot(40);
-constexpr Px kAxis(44);  // px: values left of the plot
-constexpr double kShortestS = 10.0;
+constexpr Px kStripHeaderHeight(24);  // Holds the name and the value.
+constexpr Px kStripFooterHeight(16);  // Holds the time labels.
+constexpr Px kStripPlotHeight(40);
+constexpr Px kStripAxisWidth(44);  // Holds the value labels, left of the plot.
+constexpr double kMinStripDurationS = 10.0;
 
 }  // namespace
 
@@ -32,12 +32,12 @@ HistoryStrip::HistoryStrip(std::function<QColor()> color, double lowest, std::op
       m_highest(highest)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
 QSize HistoryStrip::sizeHint() const
 {
-    return {220, int(kStripHead + kPlot + kFoot) + 4};
+    return {220, int(kStripHeaderHeight + kStripPlotHeight + kStripFooterHeight) + 4};
 }
 
 void HistoryStrip::setTexts(const QString& title, const QString& whatsThis, std::function<QString(double)> valueText)
@@ -47,22 +47,22 @@ void HistoryStrip::setTexts(const QString& title, const QString& whatsThis, std:
     setAccessibleName(title);
     setWhatsThis(whatsThis);
     setToolTip(whatsThis);
-    describe();
+    updateAccessibleDescription();
     update();
 }
 
 void HistoryStrip::setPoints(std::vector<QPointF> points, double toS)
 {
     m_points = std::move(points);
-    m_toS = std::max(kShortestS, toS);
-    describe();
+    m_toS = std::max(kMinStripDurationS, toS);
+    updateAccessibleDescription();
     update();
 }
 
 void HistoryStrip::setMarker(std::optional<double> timeS)
 {
     m_markerS = timeS;
-    describe();
+    updateAccessibleDescription();
     update();
 }
 
@@ -82,26 +82,26 @@ QString HistoryStrip::shownValue() const
     return point ? m_valueText(point->y()) : QStringLiteral("–");
 }
 
-void HistoryStrip::describe()
+void HistoryStrip::updateAccessibleDescription()
 {
     setAccessibleDescription(shownValue());
 }
 
-double HistoryStrip::top() const
+double HistoryStrip::axisMaximum() const
 {
     if (m_highest) {
         return *m_highest;
     }
-    double most = 0.0;
+    double maximum = 0.0;
     for (const QPointF& point : m_points) {
-        most = std::isfinite(point.y()) ? std::max(most, point.y()) : most;
+        maximum = std::isfinite(point.y()) ? std::max(maximum, point.y()) : maximum;
     }
-    return most > 0.0 ? niceStep(most) : 1.0;
+    return maximum > 0.0 ? niceStep(maximum) : 1.0;
 }
 
-QPointF HistoryStrip::place(const QPointF& point, const QRectF& plot) const
+QPointF HistoryStrip::mapToPlot(const QPointF& point, const QRectF& plot) const
 {
-    const double share = std::clamp((point.y() - m_lowest) / (top() - m_lowest), 0.0, 1.0);
+    const double share = std::clamp((point.y() - m_lowest) / (axisMaximum() - m_lowest), 0.0, 1.0);
     return {plot.left() + point.x() / m_toS * plot.width(), plot.bottom() - share * plot.height()};
 }
 
@@ -114,11 +114,12 @@ void HistoryStrip::paintAxes(QPainter& painter, const QRectF& plot) const
     }
     painter.setPen(theme().muted);
     const auto value = [&](double y, double shown) {
-        painter.drawText(QRectF(0, y - 8, kAxis - 6, 16), int(Qt::AlignRight | Qt::AlignVCenter), numberText(shown));
+        painter.drawText(QRectF(0, y - 8, kStripAxisWidth - 6, 16), int(Qt::AlignRight | Qt::AlignVCenter),
+                         numberText(shown));
     };
-    value(plot.top() + 3, top());
+    value(plot.top() + 3, axisMaximum());
     value(plot.bottom() - 3, m_lowest);
-    const QRectF foot(plot.left(), plot.bottom() + 1, plot.width(), kFoot);
+    const QRectF foot(plot.left(), plot.bottom() + 1, plot.width(), kStripFooterHeight);
     painter.drawText(foot, int(Qt::AlignLeft | Qt::AlignVCenter), timeText(0.0));
     painter.drawText(foot, int(Qt::AlignRight | Qt::AlignVCenter), timeText(m_toS));
 }
@@ -132,7 +133,7 @@ void HistoryStrip::paintLine(QPainter& painter, const QRectF& plot) const
             open = false;
             continue;
         }
-        const QPointF at = place(point, plot);
+        const QPointF at = mapToPlot(point, plot);
         open ? path.lineTo(at) : path.moveTo(at);
         open = true;
     }
@@ -147,7 +148,7 @@ void HistoryStrip::paintLine(QPainter& painter, const QRectF& plot) const
     if (const auto shown = shownPoint()) {
         painter.setPen(QPen(m_color(), 1.6));
         painter.setBrush(theme().panel);
-        painter.drawEllipse(place(*shown, plot), 3.0, 3.0);
+        painter.drawEllipse(mapToPlot(*shown, plot), 3.0, 3.0);
     }
 }
 
@@ -155,17 +156,17 @@ void HistoryStrip::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF head(0, 0, width(), kStripHead - 4.0);  // clear of the highest value
+    const QRectF head(0, 0, width(), kStripHeaderHeight - 4.0);  // Stay clear of the top axis label.
     painter.setFont(uiFont(12, true));
     painter.setPen(theme().ink);
     const QString value = shownValue();
     painter.drawText(head, int(Qt::AlignRight | Qt::AlignVCenter), value);
-    const double room = head.width() - painter.fontMetrics().horizontalAdvance(value) - 12;
+    const double titleWidth = head.width() - painter.fontMetrics().horizontalAdvance(value) - 12;
     painter.setFont(uiFont(12));
     painter.setPen(theme().muted);
     painter.drawText(head, int(Qt::AlignLeft | Qt::AlignVCenter),
-                     QFontMetricsF(painter.font()).elidedText(m_title, Qt::ElideRight, room));
-    const QRectF plot(kAxis, kStripHead, width() - kAxis - 6, kPlot);
+                     QFontMetricsF(painter.font()).elidedText(m_title, Qt::ElideRight, titleWidth));
+    const QRectF plot(kStripAxisWidth, kStripHeaderHeight, width() - kStripAxisWidth - 6, kStripPlotHeight);
     paintAxes(painter, plot);
     paintLine(painter, plot);
 }

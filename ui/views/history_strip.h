@@ -11,19 +11,21 @@
 
 namespace gossip::ui {
 
-/// One quantity of one worker over the run, small: its name, its value, a line on two labelled axes.
-/// Points are (seconds of the run's clock, value), ascending in time; NaN is a gap.
+/// A small line chart of one metric of one worker over the run, with its name, its current value and two labeled axes.
+/// Points are (run time in seconds, value) in ascending time; NaN marks a gap.
 class HistoryStrip : public QWidget {
     Q_OBJECT
 public:
-    /// \param lowest, highest  fixed range; without \p highest it grows in 1-2-5 steps
+    /// \param lowest The bottom of the value axis.
+    /// \param highest The top of the value axis. If nullopt, it grows with the data in 1-2-5 steps.
     HistoryStrip(std::function<QColor()> color, double lowest, std::optional<double> highest, QWidget* parent);
 
     void setTexts(const QString& title, const QString& whatsThis, std::function<QString(double)> valueText);
     void setPoints(std::vector<QPointF> points, double toS);
-    /// A moment to mark; its value is then the one that is written out. Empty: the newest.
+    /// Marks a time and displays the value at that time. With nullopt, the latest value is displayed.
     void setMarker(std::optional<double> timeS);
-    /// What is written out at the right: the value at the marker or the newest; a dash without any.
+    /// Returns the text displayed at the right: the value at the marker or the latest value, or a dash if there is
+    /// none.
     [[nodiscard]] QString shownValue() const;
     [[nodiscard]] QSize sizeHint() const override;
 
@@ -32,11 +34,11 @@ protected:
 
 private:
     [[nodiscard]] std::optional<QPointF> shownPoint() const;
-    [[nodiscard]] double top() const;
+    [[nodiscard]] double axisMaximum() const;
     void paintAxes(QPainter& painter, const QRectF& plot) const;
     void paintLine(QPainter& painter, const QRectF& plot) const;
-    [[nodiscard]] QPointF place(const QPointF& point, const QRectF& plot) const;
-    void describe();
+    [[nodiscard]] QPointF mapToPlot(const QPointF& point, const QRectF& plot) const;
+    void updateAccessibleDescription();
 
     std::function<QColor()> m_color;
     std::function<QString(double)> m_valueText;

@@ -15,16 +15,16 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kLayerRow(18);  // px
-constexpr Px kLayerName(64);
-constexpr Px kValue(56);
+constexpr Px kLayerRowHeight(18);  // px
+constexpr Px kLayerNameWidth(64);
+constexpr Px kLayerValueWidth(56);
 
 }  // namespace
 
 LayerBars::LayerBars(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
 void LayerBars::setLayers(const std::vector<gossip::LayerDistance>& layers)
@@ -53,30 +53,31 @@ QString LayerBars::text() const
 
 QSize LayerBars::sizeHint() const
 {
-    return {220, int(kLayerRow * double(m_layers.size()))};
+    return {220, int(kLayerRowHeight * double(m_layers.size()))};
 }
 
 void LayerBars::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setFont(uiFont(12));
-    double most = 0.0;
+    double maximum = 0.0;
     for (const auto& layer : m_layers) {
-        most = std::max(most, layer.distance);
+        maximum = std::max(maximum, layer.distance);
     }
-    const double room = width() - kLayerName - kValue - 6;
+    const double barWidth = width() - kLayerNameWidth - kLayerValueWidth - 6;
     for (std::size_t i = 0; i < m_layers.size(); ++i) {
-        const double y = kLayerRow * double(i);
+        const double y = kLayerRowHeight * double(i);
         painter.setPen(theme().muted);
-        painter.drawText(QRectF(0, y, kLayerName - 6, kLayerRow), int(Qt::AlignRight | Qt::AlignVCenter), nameOf(i));
-        painter.fillRect(QRectF(kLayerName, y + 3, room, kLayerRow - 6), theme().background);
-        painter.fillRect(
-            QRectF(kLayerName, y + 3, most > 0.0 ? room * m_layers[i].distance / most : 0.0, kLayerRow - 6),
-            theme().gauge);
-        painter.fillRect(QRectF(kLayerName, y + 3, 1, kLayerRow - 6), theme().border);
+        painter.drawText(QRectF(0, y, kLayerNameWidth - 6, kLayerRowHeight), int(Qt::AlignRight | Qt::AlignVCenter),
+                         nameOf(i));
+        painter.fillRect(QRectF(kLayerNameWidth, y + 3, barWidth, kLayerRowHeight - 6), theme().background);
+        painter.fillRect(QRectF(kLayerNameWidth, y + 3, maximum > 0.0 ? barWidth * m_layers[i].distance / maximum : 0.0,
+                                kLayerRowHeight - 6),
+                         theme().gauge);
+        painter.fillRect(QRectF(kLayerNameWidth, y + 3, 1, kLayerRowHeight - 6), theme().border);
         painter.setPen(theme().ink);
-        painter.drawText(QRectF(width() - kValue, y, kValue, kLayerRow), int(Qt::AlignRight | Qt::AlignVCenter),
-                         numberText(m_layers[i].distance));
+        painter.drawText(QRectF(width() - kLayerValueWidth, y, kLayerValueWidth, kLayerRowHeight),
+                         int(Qt::AlignRight | Qt::AlignVCenter), numberText(m_layers[i].distance));
     }
 }
 
@@ -86,7 +87,7 @@ bool LayerBars::event(QEvent* event)
         return QWidget::event(event);
     }
     const auto* help = static_cast<QHelpEvent*>(event);
-    const auto row = std::size_t(std::max(0.0, help->pos().y() / kLayerRow));
+    const auto row = std::size_t(std::max(0.0, help->pos().y() / kLayerRowHeight));
     QToolTip::showText(help->globalPos(),
                        row < m_layers.size() ? tr("%1: %2, %3 parameters")
                                                    .arg(nameOf(row), numberText(m_layers[row].distance),

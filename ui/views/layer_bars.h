@@ -9,14 +9,15 @@
 
 namespace gossip::ui {
 
-/// How far the workers are apart in each layer: one bar a layer, first layer on top, its number behind it.
+/// A bar chart of the workers' consensus distance per layer, with the first layer at the top and the value after each
+/// bar.
 class LayerBars : public QWidget {
     Q_OBJECT
 public:
     explicit LayerBars(QWidget* parent);
 
     void setLayers(const std::vector<gossip::LayerDistance>& layers);
-    [[nodiscard]] QString text() const;  ///< "Layer 1: 0.4, …"
+    [[nodiscard]] QString text() const;  ///< Returns the chart as text, for example "Layer 1: 0.4, …".
     [[nodiscard]] QSize sizeHint() const override;
 
 protected:

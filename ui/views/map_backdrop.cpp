@@ -15,9 +15,9 @@ namespace gossip::ui {
 namespace {
 
 constexpr double kLabelHeight = 20.0;
-constexpr double kPicture = 24.0;  // px a side
+constexpr double kSampleImageSize = 24.0;  // Side length in px.
 
-QPen penOf(const MapBackdrop::Link& link)
+QPen linkPen(const MapBackdrop::Link& link)
 {
     switch (link.state) {
     case MapBackdrop::LinkState::cut:
@@ -25,19 +25,19 @@ QPen penOf(const MapBackdrop::Link& link)
     case MapBackdrop::LinkState::slow:
         return QPen(theme().slow, 2.0, Qt::DashDotLine, Qt::FlatCap);
     default:
-        return QPen(link.strong ? theme().border : theme().grid, 1.0);
+        return QPen(link.highlighted ? theme().border : theme().grid, 1.0);
     }
 }
 
-/// The part of a long line inside a rectangle (Liang–Barsky).
-QLineF clipped(const QLineF& line, const QRectF& room)
+/// Clips a line to a rectangle (Liang–Barsky).
+QLineF clipLine(const QLineF& line, const QRectF& bounds)
 {
     double begin = 0.0;
     double end = 1.0;
-    const std::array<std::pair<double, double>, 4> sides{{{-line.dx(), line.x1() - room.left()},
-                                                          {line.dx(), room.right() - line.x1()},
-                                                          {-line.dy(), line.y1() - room.top()},
-                                                          {line.dy(), room.bottom() - line.y1()}}};
+    const std::array<std::pair<double, double>, 4> sides{{{-line.dx(), line.x1() - bounds.left()},
+                                                          {line.dx(), bounds.right() - line.x1()},
+                                                          {-line.dy(), line.y1() - bounds.top()},
+                                                          {line.dy(), bounds.bottom() - line.y1()}}};
     for (const auto& [speed, distance] : sides) {
         if (speed < 0.0) {
             begin = std::max(begin, distance / speed);
@@ -57,10 +57,10 @@ MapBackdrop::MapBackdrop()
     setCacheMode(QGraphicsItem::DeviceCoordinateCache);
 }
 
-void MapBackdrop::setRoom(const QRectF& room)
+void MapBackdrop::setBounds(const QRectF& bounds)
 {
     prepareGeometryChange();
-    m_room = room;
+    m_bounds = bounds;
 }
 
 void MapBackdrop::setLinks(std::vector<Link> links)
@@ -79,51 +79,52 @@ void MapBackdrop::setWalls(std::vector<QLineF> walls, const QString& label)
     update();
 }
 
-void MapBackdrop::setPlants(std::vector<Plant> plants)
+void MapBackdrop::setSiteFrames(std::vector<SiteFrame> sites)
 {
-    if (plants == m_plants) {
+    if (sites == m_siteFrames) {
         return;
     }
-    m_plants = std::move(plants);
+    m_siteFrames = std::move(sites);
     update();
 }
 
 void MapBackdrop::paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*)
 {
     painter->setRenderHint(QPainter::Antialiasing);
-    paintPlants(*painter);
+    paintSiteFrames(*painter);
     paintLinks(*painter);
     paintWalls(*painter);
 }
 
-void MapBackdrop::paintPlants(QPainter& painter) const
+void MapBackdrop::paintSiteFrames(QPainter& painter) const
 {
-    painter.setFont(plainFont(12, true));
+    painter.setFont(unscaledFont(12, true));
     const QFontMetricsF metrics(painter.font());
-    for (const Plant& plant : m_plants) {
+    for (const SiteFrame& site : m_siteFrames) {
         painter.setPen(QPen(theme().border, 1.0));
         painter.setBrush(theme().background);
-        painter.drawRoundedRect(plant.frame, 8.0, 8.0);
-        QRectF line(plant.frame.left() + 8.0, plant.frame.top() + 2.0, plant.frame.width() - 12.0,
-                    MapLayout::kPlantName);
-        for (auto picture = plant.pictures.rbegin(); picture != plant.pictures.rend(); ++picture) {
-            const QRectF place(line.right() - kPicture, line.center().y() - kPicture / 2.0, kPicture, kPicture);
-            painter.drawImage(place, *picture);
+        painter.drawRoundedRect(site.frame, 8.0, 8.0);
+        QRectF line(site.frame.left() + 8.0, site.frame.top() + 2.0, site.frame.width() - 12.0,
+                    MapLayout::kSiteNameHeight);
+        for (auto image = site.images.rbegin(); image != site.images.rend(); ++image) {
+            const QRectF place(line.right() - kSampleImageSize, line.center().y() - kSampleImageSize / 2.0,
+                               kSampleImageSize, kSampleImageSize);
+            painter.drawImage(place, *image);
             line.setRight(place.left() - 3.0);
         }
         painter.setPen(theme().muted);
         painter.drawText(line, Qt::AlignLeft | Qt::AlignVCenter,
-                         metrics.elidedText(plant.name, Qt::ElideRight, line.width()));
+                         metrics.elidedText(site.name, Qt::ElideRight, line.width()));
     }
     painter.setBrush(Qt::NoBrush);
 }
 
 void MapBackdrop::paintLinks(QPainter& painter) const
 {
-    painter.setFont(plainFont(11));
+    painter.setFont(unscaledFont(11));
     const QFontMetricsF metrics(painter.font());
     for (const Link& link : m_links) {
-        painter.setPen(penOf(link));
+        painter.setPen(linkPen(link));
         painter.drawLine(link.line);
         if (link.state != LinkState::cut) {
             continue;
@@ -149,23 +150,23 @@ void MapBackdrop::paintLinks(QPainter& painter) const
 
 void MapBackdrop::paintWalls(QPainter& painter) const
 {
-    const QRectF room = m_room.adjusted(0, kLabelHeight, 0, 0);
+    const QRectF bounds = m_bounds.adjusted(0, kLabelHeight, 0, 0);
     for (const QLineF& wall : m_walls) {
         painter.setPen(QPen(theme().cut, 3.0, Qt::DashLine, Qt::FlatCap));
-        painter.drawLine(clipped(wall, room));
+        painter.drawLine(clipLine(wall, bounds));
     }
     if (m_walls.empty()) {
         return;
     }
-    const QLineF first = clipped(m_walls.front(), room);
+    const QLineF first = clipLine(m_walls.front(), bounds);
     const QPointF top = first.y1() <= first.y2() ? first.p1() : first.p2();
-    painter.setFont(plainFont(13, true));
+    painter.setFont(unscaledFont(13, true));
     const double width = QFontMetricsF(painter.font()).horizontalAdvance(m_wallLabel) + 4.0;
     const double left =
-        std::clamp(top.x() - width / 2.0, m_room.left(), std::max(m_room.left(), m_room.right() - width));
+        std::clamp(top.x() - width / 2.0, m_bounds.left(), std::max(m_bounds.left(), m_bounds.right() - width));
     painter.setPen(theme().cut);
-    // In the strip above the machines even when the wall lies flat between them.
-    painter.drawText(QRectF(left, m_room.top(), width, kLabelHeight), Qt::AlignCenter, m_wallLabel);
+    // The label goes into the strip above the workers even if the wall is horizontal.
+    painter.drawText(QRectF(left, m_bounds.top(), width, kLabelHeight), Qt::AlignCenter, m_wallLabel);
 }
 
 }  // namespace gossip::ui

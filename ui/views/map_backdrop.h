@@ -11,45 +11,46 @@
 
 namespace gossip::ui {
 
-/// What lies behind the machines: plants as named frames, links as hairlines, cuts as walls.
+/// The background layer of the map. It draws sites as named frames, links as thin lines and partitions as dashed lines
+/// ("walls").
 class MapBackdrop : public QGraphicsItem {
 public:
-    enum class LinkState { calm, slow, cut };
+    enum class LinkState { normal, slow, cut };
     struct Link {
         QLineF line;
-        bool strong = false;  ///< of the selected machine
-        LinkState state = LinkState::calm;
-        QString count;  ///< messages so far, shown instead of motion; empty: none
+        bool highlighted = false;  ///< True for the links of the current node.
+        LinkState state = LinkState::normal;
+        QString count;  ///< The message count shown in reduced-motion mode, or empty.
     };
 
-    /// Machines that share a site.
-    struct Plant {
+    /// The frame around the workers of one site.
+    struct SiteFrame {
         QRectF frame;
         QString name;
-        QList<QImage> pictures;  ///< of what its machines learn from, while nobody runs
-        bool operator==(const Plant& other) const = default;
+        QList<QImage> images;  ///< Samples of the site's training data, shown before a run.
+        bool operator==(const SiteFrame& other) const = default;
     };
 
     MapBackdrop();
 
-    void setRoom(const QRectF& room);
+    void setBounds(const QRectF& bounds);
     void setLinks(std::vector<Link> links);
     void setWalls(std::vector<QLineF> walls, const QString& label);
-    void setPlants(std::vector<Plant> plants);
+    void setSiteFrames(std::vector<SiteFrame> sites);
     [[nodiscard]] const std::vector<Link>& links() const { return m_links; }
     [[nodiscard]] const std::vector<QLineF>& walls() const { return m_walls; }
-    [[nodiscard]] const std::vector<Plant>& plants() const { return m_plants; }
+    [[nodiscard]] const std::vector<SiteFrame>& siteFrames() const { return m_siteFrames; }
 
-    [[nodiscard]] QRectF boundingRect() const override { return m_room; }
+    [[nodiscard]] QRectF boundingRect() const override { return m_bounds; }
     void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget* widget) override;
 
 private:
-    void paintPlants(QPainter& painter) const;
+    void paintSiteFrames(QPainter& painter) const;
     void paintLinks(QPainter& painter) const;
     void paintWalls(QPainter& painter) const;
 
-    QRectF m_room;
-    std::vector<Plant> m_plants;
+    QRectF m_bounds;
+    std::vector<SiteFrame> m_siteFrames;
     std::vector<Link> m_links;
     std::vector<QLineF> m_walls;
     QString m_wallLabel;

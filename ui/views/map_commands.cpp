@@ -14,24 +14,24 @@ namespace {
 using gossip::Fault;
 using gossip::FaultKind;
 
-bool hasServer(const gossip::Scenario& scenario)
+bool scenarioHasServer(const gossip::Scenario& scenario)
 {
     const gossip::ProtocolInfo* info = gossip::findProtocol(scenario.protocol.id);
     return info != nullptr && info->hasServer;
 }
 
-/// As faults name it.
-int faultNode(const gossip::Scenario& scenario, int node)
+/// Converts a map node number to the number used in faults, where the server is kServerNode.
+int toFaultNode(const gossip::Scenario& scenario, int node)
 {
     return node == scenario.workers.count ? gossip::kServerNode : node;
 }
 
-bool contains(const std::vector<int>& nodes, int node)
+bool containsNode(const std::vector<int>& nodes, int node)
 {
     return std::find(nodes.begin(), nodes.end(), node) != nodes.end();
 }
 
-Fault loseAll()
+Fault totalLossFault()
 {
     Fault fault;
     fault.kind = FaultKind::link;
@@ -39,21 +39,22 @@ Fault loseAll()
     return fault;
 }
 
-Fault loseAllOf(const gossip::Scenario& scenario, const std::vector<int>& nodes)
+Fault totalLossFaultFor(const gossip::Scenario& scenario, const std::vector<int>& nodes)
 {
-    Fault fault = loseAll();
+    Fault fault = totalLossFault();
     for (const int node : nodes) {
-        fault.workers.push_back(faultNode(scenario, node));
+        fault.workers.push_back(toFaultNode(scenario, node));
     }
     return fault;
 }
 
-/// These parts and the others as sides of a cut, each divided as the cut in force divides it.
-Fault partition(const gossip::Scenario& scenario, const std::vector<int>& sides, std::vector<std::vector<int>> parts)
+/// Returns a partition whose sides are \p parts and the remaining workers, each split further by the active partition.
+Fault makePartitionFault(const gossip::Scenario& scenario, const std::vector<int>& sides,
+                         std::vector<std::vector<int>> parts)
 {
     std::vector<int> others;
     for (int worker = 0; worker < scenario.workers.count; ++worker) {
-        const auto listed = [worker](const std::vector<int>& part) { return contains(part, worker); };
+        const auto listed = [worker](const std::vector<int>& part) { return containsNode(part, worker); };
         if (std::none_of(parts.begin(), parts.end(), listed)) {
             others.push_back(worker);
         }
@@ -73,20 +74,20 @@ Fault partition(const gossip::Scenario& scenario, const std::vector<int>& sides,
     return fault;
 }
 
-/// The server goes where worker 0 goes: whether a partition can say that exactly \p nodes are together.
-bool sayable(const gossip::Scenario& scenario, const std::vector<int>& nodes)
+/// Returns true if a partition can have exactly \p nodes as one side, given that the server always stays with worker 0.
+bool isExpressibleAsPartition(const gossip::Scenario& scenario, const std::vector<int>& nodes)
 {
-    return !hasServer(scenario) || contains(nodes, 0) == contains(nodes, scenario.workers.count);
+    return !scenarioHasServer(scenario) || containsNode(nodes, 0) == containsNode(nodes, scenario.workers.count);
 }
 
-std::vector<int> workersOf(const gossip::Scenario& scenario, std::vector<int> nodes)
+std::vector<int> withoutServer(const gossip::Scenario& scenario, std::vector<int> nodes)
 {
     std::erase(nodes, scenario.workers.count);
     return nodes;
 }
 
-/// Connected parts of the graph, each ascending.
-std::vector<std::vector<int>> partsOf(int nodes, const std::vector<NodePair>& links)
+/// Returns the connected components of the graph, each in ascending node order.
+std::vector<std::vector<int>> connectedComponents(int nodes, const std::vector<NodePair>& links)
 {
     std::vector<int> root(static_cast<std::size_t>(nodes));
     std::iota(root.begin(), root.end(), 0);
@@ -114,7 +115,7 @@ std::vector<std::vector<int>> partsOf(int nodes, const std::vector<NodePair>& li
 
 }  // namespace
 
-Fault cutCommand(const gossip::Scenario& scenario)
+Fault defaultPartitionCommand(const gossip::Scenario& scenario)
 {
     Fault cut;
     cut.kind = FaultKind::partition;
@@ -134,60 +135,64 @@ Fault cutCommand(const gossip::Scenario& scenario)
 
 Fault cutOffCommand(const gossip::Scenario& scenario, const std::vector<int>& sides, const std::vector<int>& nodes)
 {
-    return sayable(scenario, nodes) ? partition(scenario, sides, {workersOf(scenario, nodes)})
-                                    : loseAllOf(scenario, nodes);
+    return isExpressibleAsPartition(scenario, nodes)
+               ? makePartitionFault(scenario, sides, {withoutServer(scenario, nodes)})
+               : totalLossFaultFor(scenario, nodes);
 }
 
 Fault isolateCommand(const gossip::Scenario& scenario, const std::vector<int>& sides, const std::vector<int>& nodes)
 {
-    const bool touchesServer = hasServer(scenario) && (contains(nodes, 0) || contains(nodes, scenario.workers.count));
+    const bool touchesServer =
+        scenarioHasServer(scenario) && (containsNode(nodes, 0) || containsNode(nodes, scenario.workers.count));
     if (touchesServer) {
-        return loseAllOf(scenario, nodes);
+        return totalLossFaultFor(scenario, nodes);
     }
     std::vector<std::vector<int>> alone;
     for (const int worker : nodes) {
         alone.push_back({worker});
     }
-    return partition(scenario, sides, std::move(alone));
+    return makePartitionFault(scenario, sides, std::move(alone));
 }
 
 std::vector<Fault> cutLinksCommands(const gossip::Scenario& scenario, const std::vector<int>& sides,
                                     const std::vector<NodePair>& links, const std::vector<NodePair>& cut)
 {
-    const int nodes = scenario.workers.count + (hasServer(scenario) ? 1 : 0);
+    const int nodes = scenario.workers.count + (scenarioHasServer(scenario) ? 1 : 0);
     const std::set<NodePair> gone(cut.begin(), cut.end());
     std::vector<NodePair> left;
     std::copy_if(links.begin(), links.end(), std::back_inserter(left),
                  [&](const NodePair& link) { return !gone.contains(link); });
-    std::vector<std::vector<int>> parts = partsOf(nodes, left);
-    const bool apart = parts.size() > partsOf(nodes, links).size();
-    const bool all =
-        apart && std::all_of(parts.begin(), parts.end(), [&](const auto& part) { return sayable(scenario, part); });
-    // A cut that also goes through links inside an island is more than a partition says.
+    std::vector<std::vector<int>> parts = connectedComponents(nodes, left);
+    const bool apart = parts.size() > connectedComponents(nodes, links).size();
+    const bool all = apart && std::all_of(parts.begin(), parts.end(),
+                                          [&](const auto& part) { return isExpressibleAsPartition(scenario, part); });
+    // A partition cannot express a cut that also severs links inside an island.
     const auto inside = [&](const NodePair& link) {
-        return std::any_of(parts.begin(), parts.end(),
-                           [&](const auto& part) { return contains(part, link.first) && contains(part, link.second); });
+        return std::any_of(parts.begin(), parts.end(), [&](const auto& part) {
+            return containsNode(part, link.first) && containsNode(part, link.second);
+        });
     };
     if (all && std::none_of(cut.begin(), cut.end(), inside)) {
         for (auto& part : parts) {
-            part = workersOf(scenario, part);
+            part = withoutServer(scenario, part);
         }
         std::erase_if(parts, [](const auto& part) { return part.empty(); });
-        return {partition(scenario, sides, std::move(parts))};
+        return {makePartitionFault(scenario, sides, std::move(parts))};
     }
     std::vector<Fault> faults;
     for (const auto& [a, b] : cut) {
         for (const auto& [from, to] : {NodePair(a, b), NodePair(b, a)}) {
-            Fault fault = loseAll();
-            fault.from = faultNode(scenario, from);
-            fault.to = faultNode(scenario, to);
+            Fault fault = totalLossFault();
+            fault.from = toFaultNode(scenario, from);
+            fault.to = toFaultNode(scenario, to);
             faults.push_back(fault);
         }
     }
     return faults;
 }
 
-gossip::TopologySpec editedLinks(const std::vector<std::pair<int, int>>& directed, const std::vector<NodePair>& toggled)
+gossip::TopologySpec topologyWithToggledLinks(const std::vector<std::pair<int, int>>& directed,
+                                              const std::vector<NodePair>& toggled)
 {
     std::set<std::pair<int, int>> links(directed.begin(), directed.end());
     const bool off = std::all_of(toggled.begin(), toggled.end(), [&](const NodePair& pair) {

@@ -6,34 +6,39 @@
 #include <utility>
 #include <vector>
 
-/// What gestures on the map mean as disturbances and edits. Nodes are numbered as in message traces: a server behind
-/// the workers.
+/// \file
+/// Translates gestures on the map into faults and topology edits. Nodes are numbered as in message traces: a server
+/// comes after the workers.
 namespace gossip::ui {
 
-/// Two nodes with a link between them, either way; the lower number first.
+/// An undirected link between two nodes, with the lower node number first.
 using NodePair = std::pair<int, int>;
 
-/// The cut between groups; without groups, of the first half from the second.
-gossip::Fault cutCommand(const gossip::Scenario& scenario);
+/// Returns the partition between the sites or, without at least two sites, between the two halves of the workers.
+gossip::Fault defaultPartitionCommand(const gossip::Scenario& scenario);
 
-// A cut that is in force already stays: \p sides has the side of every node (Disturbances::sides()).
+// The following functions preserve an active partition: `sides` holds each node's side (see ActiveFaults::sides()).
 
-/// Keeps these together and apart from all others. With a server on the wrong side of what a partition can say (it
-/// stays with worker 0), all their links lose everything instead.
+/// Returns a fault that keeps \p nodes connected to each other and separates them from all others. A partition always
+/// keeps the server with worker 0; if that contradicts the request, the fault makes all links of \p nodes lose every
+/// message instead.
 gossip::Fault cutOffCommand(const gossip::Scenario& scenario, const std::vector<int>& sides,
                             const std::vector<int>& nodes);
 
-/// Each of these alone.
+/// Returns a fault that isolates each of \p nodes from all other nodes.
 gossip::Fault isolateCommand(const gossip::Scenario& scenario, const std::vector<int>& sides,
                              const std::vector<int>& nodes);
 
-/// Cuts links: one partition when everybody falls apart into islands by it, else every link by itself.
-/// \param links  all that there are; \p cut is some of them
+/// Returns the faults that cut the given links: one partition if the cut exactly splits the graph into islands,
+/// otherwise one fault per link and direction.
+/// \param links All links of the graph.
+/// \param cut The subset of \p links to cut.
 std::vector<gossip::Fault> cutLinksCommands(const gossip::Scenario& scenario, const std::vector<int>& sides,
                                             const std::vector<NodePair>& links, const std::vector<NodePair>& cut);
 
-/// Own links as the given ones, each both ways, with \p toggled switched: all on unless all are on already.
-gossip::TopologySpec editedLinks(const std::vector<std::pair<int, int>>& directed,
-                                 const std::vector<NodePair>& toggled);
+/// Returns an explicit edge-list topology made from \p directed with the \p toggled pairs switched in both directions.
+/// If all of these pairs are already linked, they are removed; otherwise all are added.
+gossip::TopologySpec topologyWithToggledLinks(const std::vector<std::pair<int, int>>& directed,
+                                              const std::vector<NodePair>& toggled);
 
 }  // namespace gossip::ui

@@ -10,16 +10,16 @@
 
 namespace gossip::ui {
 
-/// What a held mouse button is doing on the map; scene coordinates.
+/// The state of a mouse drag on the map. All points are in scene coordinates.
 struct MapGesture {
-    enum class Kind { none, pressed, moving, band, cutting, linking };
+    enum class Kind { none, pressed, moving, rubberBand, cutting, linking };
 
     Kind kind = Kind::none;
-    int node = -1;  ///< pressed on; -1: between the machines
+    int node = -1;  ///< The node that was pressed, or -1 for the background.
     QPointF from;
     QPointF to;
-    std::map<int, QPointF> places;  ///< moving: where those that move were
-    std::set<int> before;           ///< band: chosen already, which it adds to
+    std::map<int, QPointF> startPositions;  ///< When moving: the original positions of the dragged nodes.
+    std::set<int> initialSelection;         ///< For a rubber band: the selection that it extends.
 
     [[nodiscard]] QLineF line() const { return {from, to}; }
     [[nodiscard]] QRectF area() const { return QRectF(from, to).normalized(); }

@@ -10,46 +10,50 @@
 
 namespace gossip::ui {
 
-/// How the machines stand. best: groups where there are some, else a ring up to 16 machines, else a grid.
-enum class MapArrangement { best, groups, ring, circle, grid };
+/// How the nodes are arranged. `automatic` means by site if there are several sites, otherwise a ring for up to 16
+/// workers, otherwise a grid.
+enum class MapArrangement { automatic, groups, ring, circle, grid };
 
-/// Where the machines stand. Depends on nothing but the scenario, the choice and the room, so nothing moves by itself.
+/// The positions and the size of the nodes. The layout depends only on the scenario, the arrangement and the available
+/// area, so nodes never move by themselves.
 struct MapLayout {
-    static constexpr int kMostDetailed = 16;    ///< up to so many workers: accuracy inside, all links
-    static constexpr double kRing = 8.0;        ///< px outside a node for the selection ring
-    static constexpr double kPlantName = 28.0;  ///< px above a plant's machines for its name
+    static constexpr int kMaxDetailedWorkers = 16;   ///< Up to this many workers, accuracies and all links are drawn.
+    static constexpr double kRingMargin = 8.0;       ///< Space around a node for the selection ring, in px.
+    static constexpr double kSiteNameHeight = 28.0;  ///< Space above a site's workers for its name, in px.
 
-    std::vector<QPointF> centres;  ///< of the workers, then of the server
+    std::vector<QPointF> centers;  ///< The workers' centers, followed by the server's.
     double radius = 0.0;
-    bool named = false;  ///< there is room for a name below each node
+    bool showsNames = false;  ///< True if there is space for a name below each node.
     double nameHeight = 0.0;
 
-    /// Node and its name: what no other node may reach into.
+    /// Returns the rectangle of a node and its name, which no other node may overlap.
     [[nodiscard]] QRectF footprint(int node) const;
-    /// What surrounds these nodes with their rings and names, and has a line above them for a name of its own.
+    /// Returns a frame that encloses the nodes with their rings and names, plus one line at the top for a title.
     [[nodiscard]] QRectF frameAround(const std::vector<int>& nodes) const;
-    /// How wide a name in the middle below its node may be, so that it touches neither another node, nor the room of
-    /// that one's name, nor an edge of \p room.
-    [[nodiscard]] double nameRoom(int node, const QRectF& room) const;
+    /// Returns the maximum width of a name centered below \p node, such that it touches neither another node, nor that
+    /// node's name, nor an edge of \p bounds.
+    [[nodiscard]] double maxNameWidth(int node, const QRectF& bounds) const;
 };
 
-/// What is to be placed.
+/// The input of layOutMap(): which nodes there are and how to arrange them.
 struct MapContent {
     int workers = 0;
-    bool server = false;             ///< one more node, behind the workers' numbers
-    std::vector<int> groupOfWorker;  ///< -1 for none; empty: no groups
-    MapArrangement arrangement = MapArrangement::best;
+    bool server = false;             ///< Adds a server node, numbered after the workers.
+    std::vector<int> groupOfWorker;  ///< Each worker's site, or -1 for none. Empty if there are no sites.
+    MapArrangement arrangement = MapArrangement::automatic;
 };
 
-/// Places the nodes: groups together and apart from others (side by side, or above each other in a tall room); on one
-/// line along the edge (ring); in circles around the middle (circle); in rows (grid). A server stands in the middle of
-/// rings and circles, and above everybody otherwise. The radius is the largest that fits. \param nameHeight  px that a
-/// name needs below its node
-MapLayout layOutMap(const MapContent& content, const QRectF& room, double nameHeight);
+/// Positions the nodes within \p bounds, with the largest radius that fits.
+///
+/// `groups` keeps each site together (side by side, or stacked in a tall area), `ring` follows the edge of the area,
+/// `circle` uses concentric circles and `grid` uses rows. A server is placed at the center of a ring or of circles, and
+/// above the workers otherwise.
+/// \param nameHeight The height that a name needs below its node, in px.
+MapLayout layOutMap(const MapContent& content, const QRectF& bounds, double nameHeight);
 
-/// The straight line through the room that keeps two sets of points apart with the widest margin;
-/// nothing when they are mixed or nearer than \p clearance to it.
+/// Returns the straight line across \p bounds that separates two point sets with the widest margin. Returns nullopt if
+/// no line separates them with at least \p clearance on either side.
 std::optional<QLineF> wallBetween(const std::vector<QPointF>& one, const std::vector<QPointF>& other,
-                                  const QRectF& room, double clearance);
+                                  const QRectF& bounds, double clearance);
 
 }  // namespace gossip::ui

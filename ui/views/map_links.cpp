@@ -8,7 +8,7 @@
 namespace gossip::ui {
 namespace {
 
-auto values(const gossip::NetworkSpec& spec)
+auto networkParameters(const gossip::NetworkSpec& spec)
 {
     return std::tie(spec.latencyMs, spec.jitterMs, spec.bandwidthMbps, spec.loss);
 }
@@ -21,52 +21,53 @@ void MapLinks::setScenario(const gossip::Scenario& scenario)
     m_workers = scenario.workers.count;
     m_hasServer = info != nullptr && info->hasServer;
     m_exchanges = info == nullptr || info->exchanges;
-    m_changes.reset();
-    follow(scenario, 0.0);
-    m_none = std::make_shared<const gossip::Disturbances>(scenario, m_hasServer);
+    m_appliedChanges.reset();
+    updateTopology(scenario, 0.0);
+    m_noFaults = std::make_shared<const gossip::ActiveFaults>(scenario, m_hasServer);
     clear();
 }
 
-bool MapLinks::follow(const gossip::Scenario& scenario, double timeS)
+bool MapLinks::updateTopology(const gossip::Scenario& scenario, double timeS)
 {
-    const std::size_t changes = scenario.topologyChangesBy(timeS);
-    if (m_changes == changes) {
+    const std::size_t changes = scenario.topologyChangeCountAt(timeS);
+    if (m_appliedChanges == changes) {
         return false;
     }
     const gossip::TopologySpec& spec =
         changes == 0 ? scenario.topology : scenario.topologyChanges[changes - 1].topology;
     const auto topology = gossip::Topology::make(spec, scenario.workers.count, scenario.seed);
     m_topology = topology ? std::optional(*topology) : std::nullopt;
-    m_changes = changes;
+    m_appliedChanges = changes;
     return true;
 }
 
 void MapLinks::clear()
 {
-    m_disturbances = m_none;
+    m_activeFaults = m_noFaults;
     m_counts.clear();
 }
 
-bool MapLinks::take(const gossip::RunStatus& now)
+bool MapLinks::updateFaults(const gossip::RunStatus& now)
 {
-    const bool changed = now.disturbances != m_disturbances;
-    m_disturbances = now.disturbances;
+    const bool changed = now.faults != m_activeFaults;
+    m_activeFaults = now.faults;
     return changed;
 }
 
-double MapLinks::cutSinceS() const
+double MapLinks::partitionStartS() const
 {
     double sinceS = 0.0;
-    for (const gossip::Disturbance& one : m_disturbances->inForce()) {
-        sinceS = one.fault.kind == FaultKind::partition ? one.fault.atS : sinceS;  // the latest is the one that divides
+    for (const gossip::FaultInstance& one : m_activeFaults->active()) {
+        // The latest partition is the effective one.
+        sinceS = one.fault.kind == FaultKind::partition ? one.fault.atS : sinceS;
     }
     return sinceS;
 }
 
-std::vector<std::uint64_t> MapLinks::disturbances() const
+std::vector<std::uint64_t> MapLinks::linkFaultIds() const
 {
     std::vector<std::uint64_t> ids;
-    for (const gossip::Disturbance& one : m_disturbances->inForce()) {
+    for (const gossip::FaultInstance& one : m_activeFaults->active()) {
         if (one.fault.kind == FaultKind::link || one.fault.kind == FaultKind::partition) {
             ids.push_back(one.id);
         }
@@ -76,17 +77,18 @@ std::vector<std::uint64_t> MapLinks::disturbances() const
 
 MapBackdrop::LinkState MapLinks::state(int a, int b) const
 {
-    if (!anyDisturbed()) {
-        return MapBackdrop::LinkState::calm;
+    if (!hasLinkFaults()) {
+        return MapBackdrop::LinkState::normal;
     }
-    const gossip::NetworkSpec there = m_disturbances->link(a, b);
-    const gossip::NetworkSpec back = m_disturbances->link(b, a);
+    const gossip::NetworkSpec there = m_activeFaults->link(a, b);
+    const gossip::NetworkSpec back = m_activeFaults->link(b, a);
     if (there.loss >= 1.0 || back.loss >= 1.0) {
         return MapBackdrop::LinkState::cut;
     }
-    const gossip::NetworkSpec& usual = m_disturbances->network();
-    return values(there) == values(usual) && values(back) == values(usual) ? MapBackdrop::LinkState::calm
-                                                                           : MapBackdrop::LinkState::slow;
+    const gossip::NetworkSpec& usual = m_activeFaults->network();
+    return networkParameters(there) == networkParameters(usual) && networkParameters(back) == networkParameters(usual)
+               ? MapBackdrop::LinkState::normal
+               : MapBackdrop::LinkState::slow;
 }
 
 bool MapLinks::linked(int a, int b) const
@@ -100,11 +102,11 @@ bool MapLinks::linked(int a, int b) const
     return m_topology && (m_topology->linked(a, b) || m_topology->linked(b, a));
 }
 
-std::vector<NodePair> MapLinks::all() const
+std::vector<NodePair> MapLinks::undirectedLinks() const
 {
     std::vector<NodePair> links;
-    for (int a = 0; a < nodes(); ++a) {
-        for (int b = a + 1; b < nodes(); ++b) {
+    for (int a = 0; a < nodeCount(); ++a) {
+        for (int b = a + 1; b < nodeCount(); ++b) {
             if (linked(a, b)) {
                 links.emplace_back(a, b);
             }
@@ -113,7 +115,7 @@ std::vector<NodePair> MapLinks::all() const
     return links;
 }
 
-std::vector<std::pair<int, int>> MapLinks::directed() const
+std::vector<std::pair<int, int>> MapLinks::directedLinks() const
 {
     std::vector<std::pair<int, int>> links;
     for (int from = 0; m_topology && from < m_workers; ++from) {
@@ -124,11 +126,11 @@ std::vector<std::pair<int, int>> MapLinks::directed() const
     return links;
 }
 
-std::vector<NodePair> MapLinks::crossedBy(const QLineF& line, const std::vector<QPointF>& centres) const
+std::vector<NodePair> MapLinks::crossedBy(const QLineF& line, const std::vector<QPointF>& centers) const
 {
     std::vector<NodePair> crossed;
-    for (const NodePair& link : all()) {
-        const QLineF way(centres[std::size_t(link.first)], centres[std::size_t(link.second)]);
+    for (const NodePair& link : undirectedLinks()) {
+        const QLineF way(centers[std::size_t(link.first)], centers[std::size_t(link.second)]);
         if (line.intersects(way, nullptr) == QLineF::BoundedIntersection) {
             crossed.push_back(link);
         }
@@ -136,7 +138,7 @@ std::vector<NodePair> MapLinks::crossedBy(const QLineF& line, const std::vector<
     return crossed;
 }
 
-std::uint64_t MapLinks::counted(int a, int b) const
+std::uint64_t MapLinks::messageCount(int a, int b) const
 {
     const auto found = m_counts.find(std::minmax(a, b));
     return found == m_counts.end() ? 0 : found->second;

@@ -18,53 +18,56 @@
 
 namespace gossip::ui {
 
-/// Who is linked to whom on the map, and what is wrong with that at the moment shown.
+/// The links between the nodes of the map, and the faults that affect them at the displayed time.
 class MapLinks {
 public:
-    /// Forgets the past.
+    /// Loads the scenario's initial topology and discards faults and message counts.
     void setScenario(const gossip::Scenario& scenario);
-    /// The links that \p scenario has at that time. \return whether they are others
-    bool follow(const gossip::Scenario& scenario, double timeS);
+    /// Switches to the topology that \p scenario has at \p timeS.
+    /// \return True if the topology was replaced.
+    bool updateTopology(const gossip::Scenario& scenario, double timeS);
     void clear();
-    /// \return true when something else is disturbed than before
-    bool take(const gossip::RunStatus& now);
+    /// Adopts the active faults of \p now.
+    /// \return True if they have changed.
+    bool updateFaults(const gossip::RunStatus& now);
 
-    [[nodiscard]] int nodes() const { return m_workers + (m_hasServer ? 1 : 0); }
-    [[nodiscard]] int server() const { return m_hasServer ? m_workers : -1; }  ///< node number; -1: none
+    [[nodiscard]] int nodeCount() const { return m_workers + (m_hasServer ? 1 : 0); }
+    [[nodiscard]] int server() const { return m_hasServer ? m_workers : -1; }  ///< The server's node number, or -1.
     [[nodiscard]] bool exchanges() const { return m_exchanges; }
     [[nodiscard]] bool hasTopology() const { return m_topology.has_value() && !m_hasServer && m_exchanges; }
-    [[nodiscard]] bool linked(int a, int b) const;  ///< one way or both
-    [[nodiscard]] std::vector<NodePair> all() const;
-    [[nodiscard]] std::vector<std::pair<int, int>> directed() const;  ///< of the topology
-    [[nodiscard]] std::vector<NodePair> crossedBy(const QLineF& line, const std::vector<QPointF>& centres) const;
+    [[nodiscard]] bool linked(int a, int b) const;  ///< True if there is a link in either direction.
+    [[nodiscard]] std::vector<NodePair> undirectedLinks() const;
+    [[nodiscard]] std::vector<std::pair<int, int>> directedLinks() const;  ///< The edges of the topology.
+    [[nodiscard]] std::vector<NodePair> crossedBy(const QLineF& line, const std::vector<QPointF>& centers) const;
 
-    [[nodiscard]] bool isCut() const { return m_disturbances->isCut(); }
-    [[nodiscard]] double cutSinceS() const;
-    [[nodiscard]] const std::vector<int>& sides() const { return m_disturbances->sides(); }  ///< of the cut, by node
-    [[nodiscard]] MapBackdrop::LinkState state(int a, int b) const;  ///< of one that no cut divides
-    [[nodiscard]] bool anyDisturbed() const { return m_disturbances->disturbsSingleLinks(); }
-    /// By number: what disturbs single links, and cuts.
-    [[nodiscard]] std::vector<std::uint64_t> disturbances() const;
-    [[nodiscard]] bool isSlowed(int node) const { return m_disturbances->isSlowed(node); }
-    /// Whether any message could pass between two nodes, either way.
-    [[nodiscard]] bool reach(int a, int b) const
+    [[nodiscard]] bool isPartitioned() const { return m_activeFaults->isPartitioned(); }
+    [[nodiscard]] double partitionStartS() const;
+    /// Each node's side of the partition.
+    [[nodiscard]] const std::vector<int>& sides() const { return m_activeFaults->sides(); }
+    [[nodiscard]] MapBackdrop::LinkState state(int a, int b) const;  ///< Valid for links that do not cross a partition.
+    [[nodiscard]] bool hasLinkFaults() const { return m_activeFaults->hasLinkFaults(); }
+    /// Returns the IDs of the active link faults and partitions.
+    [[nodiscard]] std::vector<std::uint64_t> linkFaultIds() const;
+    [[nodiscard]] bool isSlowed(int node) const { return m_activeFaults->isSlowed(node); }
+    /// Returns true if a message can pass between the two nodes in at least one direction.
+    [[nodiscard]] bool canCommunicate(int a, int b) const
     {
-        return m_disturbances->passes(a, b) || m_disturbances->passes(b, a);
+        return m_activeFaults->canDeliver(a, b) || m_activeFaults->canDeliver(b, a);
     }
-    [[nodiscard]] bool isCorrupt(int node) const { return m_disturbances->corruption(node).has_value(); }
+    [[nodiscard]] bool isCorrupt(int node) const { return m_activeFaults->corruption(node).has_value(); }
 
-    void count(int a, int b) { ++m_counts[std::minmax(a, b)]; }
-    [[nodiscard]] std::uint64_t counted(int a, int b) const;
+    void countMessage(int a, int b) { ++m_counts[std::minmax(a, b)]; }
+    [[nodiscard]] std::uint64_t messageCount(int a, int b) const;
 
 private:
     int m_workers = 0;
     bool m_hasServer = false;
     bool m_exchanges = true;
     std::optional<gossip::Topology> m_topology;
-    std::optional<std::size_t> m_changes;                ///< of the scenario's topology that have led to it
-    std::shared_ptr<const gossip::Disturbances> m_none;  ///< as the scenario is without its timeline
-    std::shared_ptr<const gossip::Disturbances> m_disturbances;
-    std::map<NodePair, std::uint64_t> m_counts;  ///< messages
+    std::optional<std::size_t> m_appliedChanges;  ///< Number of scheduled topology changes that m_topology reflects.
+    std::shared_ptr<const gossip::ActiveFaults> m_noFaults;  ///< The scenario's state without any timeline faults.
+    std::shared_ptr<const gossip::ActiveFaults> m_activeFaults;
+    std::map<NodePair, std::uint64_t> m_counts;  ///< Messages counted per link.
 };
 
 }  // namespace gossip::ui

@@ -12,70 +12,71 @@
 namespace gossip::ui {
 namespace {
 
-constexpr auto kOrder = "map/order";  // keys, newest first
+constexpr auto kPlacementOrderKey = "map/order";  // Lists the stored scenario keys, newest first.
 
-QString settingsKey(const QString& key)
+QString placementSettingsKey(const QString& key)
 {
     return QStringLiteral("map/places/") + key;
 }
 
-bool isShare(double value)
+bool isUnitFraction(double value)
 {
     return std::isfinite(value) && value >= 0.0 && value <= 1.0;
 }
 
 }  // namespace
 
-void MapPlaces::open(const gossip::Scenario& scenario)
+void MapPlacement::load(const gossip::Scenario& scenario)
 {
     const QByteArray what =
         QByteArray::fromStdString(scenario.name) + '\n' + QByteArray::number(scenario.workers.count);
     m_key = QString::fromLatin1(QCryptographicHash::hash(what, QCryptographicHash::Sha1).toHex());
-    m_arrangement = MapArrangement::best;
+    m_arrangement = MapArrangement::automatic;
     m_moved.clear();
-    // Arrangement, then node, x, y of each moved one
-    const QVariantList kept = QSettings().value(settingsKey(m_key)).toList();
-    if (kept.isEmpty()) {
+    // The list holds the arrangement, followed by (node, x, y) for each moved node.
+    const QVariantList stored = QSettings().value(placementSettingsKey(m_key)).toList();
+    if (stored.isEmpty()) {
         return;
     }
     m_arrangement =
-        MapArrangement(std::clamp(kept.front().toInt(), int(MapArrangement::best), int(MapArrangement::grid)));
-    for (qsizetype i = 1; i + 2 < kept.size(); i += 3) {
-        const int node = kept[i].toInt();
-        const QPointF share(kept[i + 1].toDouble(), kept[i + 2].toDouble());
-        if (node >= 0 && node <= scenario.workers.count && isShare(share.x()) && isShare(share.y())) {
-            m_moved[node] = share;
+        MapArrangement(std::clamp(stored.front().toInt(), int(MapArrangement::automatic), int(MapArrangement::grid)));
+    for (qsizetype i = 1; i + 2 < stored.size(); i += 3) {
+        const int node = stored[i].toInt();
+        const QPointF fraction(stored[i + 1].toDouble(), stored[i + 2].toDouble());
+        if (node >= 0 && node <= scenario.workers.count && isUnitFraction(fraction.x()) &&
+            isUnitFraction(fraction.y())) {
+            m_moved[node] = fraction;
         }
     }
 }
 
-void MapPlaces::arrange(MapArrangement arrangement)
+void MapPlacement::setArrangement(MapArrangement arrangement)
 {
     m_arrangement = arrangement;
     m_moved.clear();
     save();
 }
 
-void MapPlaces::move(int node, const QPointF& share)
+void MapPlacement::moveNode(int node, const QPointF& fraction)
 {
-    m_moved[node] = QPointF(std::clamp(share.x(), 0.0, 1.0), std::clamp(share.y(), 0.0, 1.0));
+    m_moved[node] = QPointF(std::clamp(fraction.x(), 0.0, 1.0), std::clamp(fraction.y(), 0.0, 1.0));
 }
 
-void MapPlaces::save() const
+void MapPlacement::save() const
 {
     QSettings settings;
-    QVariantList kept{int(m_arrangement)};
-    for (const auto& [node, share] : m_moved) {
-        kept << node << share.x() << share.y();
+    QVariantList stored{int(m_arrangement)};
+    for (const auto& [node, fraction] : m_moved) {
+        stored << node << fraction.x() << fraction.y();
     }
-    settings.setValue(settingsKey(m_key), kept);
-    QStringList order = settings.value(QLatin1String(kOrder)).toStringList();
+    settings.setValue(placementSettingsKey(m_key), stored);
+    QStringList order = settings.value(QLatin1String(kPlacementOrderKey)).toStringList();
     order.removeAll(m_key);
     order.prepend(m_key);
-    while (order.size() > kMostKept) {
-        settings.remove(settingsKey(order.takeLast()));
+    while (order.size() > kMaxStoredScenarios) {
+        settings.remove(placementSettingsKey(order.takeLast()));
     }
-    settings.setValue(QLatin1String(kOrder), order);
+    settings.setValue(QLatin1String(kPlacementOrderKey), order);
 }
 
 }  // namespace gossip::ui

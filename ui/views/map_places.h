@@ -12,26 +12,26 @@
 
 namespace gossip::ui {
 
-/// How a person has arranged a scenario's machines and which they have moved; kept in the application's settings, by
-/// the scenario's name and size, for the scenarios that were arranged last.
-class MapPlaces {
+/// The arrangement that the user chose for a scenario and the positions of the nodes moved by hand. They are stored in
+/// the application settings under the scenario's name and worker count, for the most recently arranged scenarios.
+class MapPlacement {
 public:
-    static constexpr int kMostKept = 64;
+    static constexpr int kMaxStoredScenarios = 64;
 
-    /// Takes over what is known of this scenario; nothing known: arrangement best, nobody moved.
-    void open(const gossip::Scenario& scenario);
+    /// Loads the stored placement of \p scenario. The default is the automatic arrangement with no moved nodes.
+    void load(const gossip::Scenario& scenario);
 
     [[nodiscard]] MapArrangement arrangement() const { return m_arrangement; }
-    /// Everybody is placed anew.
-    void arrange(MapArrangement arrangement);
-    /// Node → where it stands, as shares of the room.
-    [[nodiscard]] const std::map<int, QPointF>& moved() const { return m_moved; }
-    void move(int node, const QPointF& share);
+    /// Sets the arrangement, discards all manual positions and saves.
+    void setArrangement(MapArrangement arrangement);
+    /// Returns the position of each manually moved node, as fractions of the node area's width and height.
+    [[nodiscard]] const std::map<int, QPointF>& movedNodes() const { return m_moved; }
+    void moveNode(int node, const QPointF& fraction);
     void save() const;
 
 private:
     QString m_key;
-    MapArrangement m_arrangement = MapArrangement::best;
+    MapArrangement m_arrangement = MapArrangement::automatic;
     std::map<int, QPointF> m_moved;
 };
 

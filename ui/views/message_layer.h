@@ -12,38 +12,39 @@
 
 namespace gossip::ui {
 
-/// The signs of messages, for the map and whoever explains it. \p size: half the sign [px].
-void paintMessageSign(QPainter& painter, MessageSign sign, const QPointF& at, double size, const QColor& color);
-void paintLostSign(QPainter& painter, const QPointF& at);
-void paintRejectedSign(QPainter& painter, const QPointF& at);
+/// Paints a message marker centered on \p at. The map and its legends share these functions.
+/// \param size Half the marker's width, in px.
+void paintMessageMarker(QPainter& painter, MessageMarker marker, const QPointF& at, double size, const QColor& color);
+void paintLostMarker(QPainter& painter, const QPointF& at);
+void paintRejectedMarker(QPainter& painter, const QPointF& at);
 
-/// The messages in flight, as one item over the whole map.
+/// A single graphics item that covers the map and paints all messages in flight.
 class MessageLayer : public QGraphicsItem {
 public:
-    /// \param book, layout  must outlive the item
-    MessageLayer(const FlightBook& book, const MapLayout& layout);
+    /// \p animator and \p layout must outlive the item.
+    MessageLayer(const MessageAnimator& animator, const MapLayout& layout);
 
-    void setRoom(const QRectF& room);
+    void setBounds(const QRectF& bounds);
     void setColor(const QColor& color) { m_color = color; }
     void setWalls(const std::vector<QLineF>& walls);
-    /// Moment that fading signs are drawn for; the animation's clock.
+    /// Sets the time on the animation clock for which fading markers are drawn.
     void setNow(double nowS) { m_nowS = nowS; }
-    /// Centre of a flight's sign.
-    [[nodiscard]] QPointF position(const Flight& flight) const;
+    /// Returns the center of a message's marker.
+    [[nodiscard]] QPointF position(const AnimatedMessage& message) const;
 
-    [[nodiscard]] QRectF boundingRect() const override { return m_room; }
+    [[nodiscard]] QRectF boundingRect() const override { return m_bounds; }
     void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget* widget) override;
 
 private:
-    [[nodiscard]] double shareOfWay(const Flight& flight, const QLineF& way) const;
-    void paintFlight(QPainter& painter, const Flight& flight) const;
-    void paintLost(QPainter& painter, const Flight& flight) const;
-    void paintRejected(QPainter& painter, const Flight& flight) const;
-    void paintArrival(QPainter& painter, const Flight& flight) const;
+    [[nodiscard]] double pathFraction(const AnimatedMessage& message, const QLineF& path) const;
+    void paintInFlight(QPainter& painter, const AnimatedMessage& message) const;
+    void paintLost(QPainter& painter, const AnimatedMessage& message) const;
+    void paintRejected(QPainter& painter, const AnimatedMessage& message) const;
+    void paintArrival(QPainter& painter, const AnimatedMessage& message) const;
 
-    const FlightBook& m_book;
+    const MessageAnimator& m_animator;
     const MapLayout& m_layout;
-    QRectF m_room;
+    QRectF m_bounds;
     std::vector<QLineF> m_walls;
     QColor m_color;
     double m_nowS = 0.0;

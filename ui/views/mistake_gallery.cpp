@@ -16,24 +16,24 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kPicture(48);  // px a side
-constexpr Px kWidth(66);    // of a picture and its captions
-constexpr Px kCaption(15);  // px a line
+constexpr Px kThumbnailSize(48);         // Side length.
+constexpr Px kGalleryCellWidth(66);      // An image and its captions.
+constexpr Px kGalleryCaptionHeight(15);  // One line of text.
 
-double cellHeight()
+double galleryCellHeight()
 {
-    return kPicture + 2 * kCaption + 8;
+    return kThumbnailSize + 2 * kGalleryCaptionHeight + 8;
 }
 
 }  // namespace
 
-QImage pictureOf(const gossip::LabelledImages& part, const gossip::ImageShape& shape, std::size_t number)
+QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape& shape, std::size_t number)
 {
-    if (part.pixels.empty()) {
+    if (split.pixels.empty()) {
         return {};
     }
     const std::size_t area = std::size_t(shape.height) * std::size_t(shape.width);
-    const std::uint8_t* pixels = part.pixels.data() + number * shape.size();
+    const std::uint8_t* pixels = split.pixels.data() + number * shape.size();
     QImage image(shape.width, shape.height, QImage::Format_RGB32);
     for (int y = 0; y < shape.height; ++y) {
         for (int x = 0; x < shape.width; ++x) {
@@ -51,22 +51,22 @@ MistakeGallery::MistakeGallery(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setFocusPolicy(Qt::TabFocus);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
 void MistakeGallery::setMistakes(const std::vector<gossip::Mistake>& mistakes, const gossip::DatasetPtr& dataset,
                                  const QStringList& classes)
 {
-    m_shown.clear();
+    m_items.clear();
     for (const gossip::Mistake& mistake : mistakes) {
-        if (!dataset || mistake.picture >= dataset->test.count() || m_shown.size() == kPictures) {
+        if (!dataset || mistake.image >= dataset->test.count() || m_items.size() == kMaxImages) {
             break;
         }
-        m_shown.push_back({pictureOf(dataset->test, dataset->shape, mistake.picture),
-                           rowText(dataset->test, mistake.picture), cellsText(*dataset, dataset->test, mistake.picture),
-                           classes.value(mistake.truth), classes.value(mistake.taken)});
+        m_items.push_back({sampleImage(dataset->test, dataset->shape, mistake.image),
+                           rowText(dataset->test, mistake.image), cellsText(*dataset, dataset->test, mistake.image),
+                           classes.value(mistake.truth), classes.value(mistake.predicted)});
     }
-    choose(0);
+    setCurrentIndex(0);
     updateGeometry();
     update();
 }
@@ -76,23 +76,23 @@ QString MistakeGallery::text(int index) const
     if (index < 0 || index >= count()) {
         return {};
     }
-    const Shown& shown = m_shown[std::size_t(index)];
-    //: %1 is what a picture shows, %2 what the model says that it is
-    const QString mistake = tr("%1, taken for %2").arg(shown.truth, shown.taken);
-    const QString text = shown.row.isEmpty() ? mistake : QStringLiteral("%1: %2").arg(shown.row, mistake);
-    return shown.cells.isEmpty() ? text : text + QLatin1Char('\n') + shown.cells;
+    const Item& item = m_items[std::size_t(index)];
+    //: %1 is what an image shows, %2 what the model says that it is
+    const QString mistake = tr("%1, taken for %2").arg(item.trueClass, item.predictedClass);
+    const QString text = item.row.isEmpty() ? mistake : QStringLiteral("%1: %2").arg(item.row, mistake);
+    return item.cells.isEmpty() ? text : text + QLatin1Char('\n') + item.cells;
 }
 
 QSize MistakeGallery::sizeHint() const
 {
     const int rows = (count() + kColumns - 1) / kColumns;
-    return {int(kColumns * kWidth), int(rows * cellHeight())};
+    return {int(kColumns * kGalleryCellWidth), int(rows * galleryCellHeight())};
 }
 
-QRectF MistakeGallery::cell(int index) const
+QRectF MistakeGallery::cellRect(int index) const
 {
     const double width = double(this->width()) / kColumns;
-    return {width * (index % kColumns), cellHeight() * (index / kColumns), width, cellHeight()};
+    return {width * (index % kColumns), galleryCellHeight() * (index / kColumns), width, galleryCellHeight()};
 }
 
 void MistakeGallery::paintEvent(QPaintEvent*)
@@ -101,33 +101,33 @@ void MistakeGallery::paintEvent(QPaintEvent*)
     painter.setFont(uiFont(11));
     const QFontMetricsF metrics(painter.font());
     for (int i = 0; i < count(); ++i) {
-        const Shown& shown = m_shown[std::size_t(i)];
-        const QRectF area = cell(i).adjusted(2, 2, -2, -2);
-        if (hasFocus() && i == m_chosen) {
+        const Item& item = m_items[std::size_t(i)];
+        const QRectF area = cellRect(i).adjusted(2, 2, -2, -2);
+        if (hasFocus() && i == m_currentIndex) {
             painter.setPen(QPen(theme().primary, 1.6));
             painter.drawRect(area);
         }
-        const QRectF picture(area.center().x() - kPicture / 2, area.top() + 2, kPicture, kPicture);
-        if (shown.picture.isNull()) {
+        const QRectF image(area.center().x() - kThumbnailSize / 2, area.top() + 2, kThumbnailSize, kThumbnailSize);
+        if (item.image.isNull()) {
             painter.setPen(theme().ink);
-            painter.drawText(picture, int(Qt::AlignCenter) | int(Qt::TextWordWrap), shown.row);
+            painter.drawText(image, int(Qt::AlignCenter) | int(Qt::TextWordWrap), item.row);
         } else {
-            painter.drawImage(picture, shown.picture);
+            painter.drawImage(image, item.image);
         }
-        QRectF line(area.left() + 1, area.top() + kPicture + 2, area.width() - 2, kCaption);
+        QRectF line(area.left() + 1, area.top() + kThumbnailSize + 2, area.width() - 2, kGalleryCaptionHeight);
         painter.setPen(theme().muted);
-        painter.drawText(line, int(Qt::AlignCenter), metrics.elidedText(shown.truth, Qt::ElideRight, line.width()));
-        line.translate(0, kCaption);
+        painter.drawText(line, int(Qt::AlignCenter), metrics.elidedText(item.trueClass, Qt::ElideRight, line.width()));
+        line.translate(0, kGalleryCaptionHeight);
         painter.setPen(theme().failedText);
         painter.drawText(line, int(Qt::AlignCenter),
-                         metrics.elidedText(QStringLiteral("→ ") + shown.taken, Qt::ElideRight, line.width()));
+                         metrics.elidedText(QStringLiteral("→ ") + item.predictedClass, Qt::ElideRight, line.width()));
     }
 }
 
-void MistakeGallery::choose(int index)
+void MistakeGallery::setCurrentIndex(int index)
 {
-    m_chosen = std::clamp(index, 0, std::max(0, count() - 1));
-    setAccessibleDescription(text(m_chosen));
+    m_currentIndex = std::clamp(index, 0, std::max(0, count() - 1));
+    setAccessibleDescription(text(m_currentIndex));
     update();
 }
 
@@ -135,13 +135,13 @@ void MistakeGallery::keyPressEvent(QKeyEvent* event)
 {
     switch (event->key()) {
     case Qt::Key_Left:
-        return choose(m_chosen - 1);
+        return setCurrentIndex(m_currentIndex - 1);
     case Qt::Key_Right:
-        return choose(m_chosen + 1);
+        return setCurrentIndex(m_currentIndex + 1);
     case Qt::Key_Up:
-        return choose(m_chosen - kColumns);
+        return setCurrentIndex(m_currentIndex - kColumns);
     case Qt::Key_Down:
-        return choose(m_chosen + kColumns);
+        return setCurrentIndex(m_currentIndex + kColumns);
     default:
         QWidget::keyPressEvent(event);
     }
@@ -161,7 +161,7 @@ bool MistakeGallery::event(QEvent* event)
     const auto* help = static_cast<QHelpEvent*>(event);
     QString found;
     for (int i = 0; i < count(); ++i) {
-        if (cell(i).contains(help->pos())) {
+        if (cellRect(i).contains(help->pos())) {
             found = text(i);
         }
     }

@@ -12,25 +12,26 @@
 
 namespace gossip::ui {
 
-/// One picture of a data set as it is seen: grey or RGB. Null for a table's row.
-QImage pictureOf(const gossip::LabelledImages& part, const gossip::ImageShape& shape, std::size_t number);
+/// Returns one image of a dataset split, grayscale or RGB. Returns a null image for tabular data.
+QImage sampleImage(const gossip::LabeledSamples& split, const gossip::ImageShape& shape, std::size_t number);
 
-/// Pictures that a model takes for something else, each with what it shows and what the model says; of a table the
-/// rows' numbers in their place. Arrow keys go from one to the next; the chosen one's text is the widget's accessible
+/// A grid of misclassified test images, each captioned with its true and predicted class. For tabular data, row numbers
+/// replace the images. The arrow keys move the selection, and the selected item's text is the widget's accessible
 /// description.
 class MistakeGallery : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int kPictures = 12;
+    static constexpr int kMaxImages = 12;
     static constexpr int kColumns = 4;
 
     explicit MistakeGallery(QWidget* parent);
 
-    /// \param classes  names in the window's language
+    /// Shows up to kMaxImages of \p mistakes.
+    /// \param classes  The translated class names.
     void setMistakes(const std::vector<gossip::Mistake>& mistakes, const gossip::DatasetPtr& dataset,
                      const QStringList& classes);
-    [[nodiscard]] int count() const { return int(m_shown.size()); }
-    /// "Sneaker, taken for Sandal".
+    [[nodiscard]] int count() const { return int(m_items.size()); }
+    /// Returns the description of an item, such as "Sneaker, taken for Sandal".
     [[nodiscard]] QString text(int index) const;
     [[nodiscard]] QSize sizeHint() const override;
 
@@ -41,18 +42,18 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    struct Shown {
-        QImage picture;
-        QString row;    ///< "Row 17", of a table; else empty
-        QString cells;  ///< what stands in it
-        QString truth;
-        QString taken;
+    struct Item {
+        QImage image;
+        QString row;    ///< For tabular data a label such as "Row 17"; otherwise empty.
+        QString cells;  ///< The cell values of that row.
+        QString trueClass;
+        QString predictedClass;
     };
-    [[nodiscard]] QRectF cell(int index) const;
-    void choose(int index);
+    [[nodiscard]] QRectF cellRect(int index) const;
+    void setCurrentIndex(int index);
 
-    std::vector<Shown> m_shown;
-    int m_chosen = 0;
+    std::vector<Item> m_items;
+    int m_currentIndex = 0;
 };
 
 }  // namespace gossip::ui

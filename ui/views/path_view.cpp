@@ -20,57 +20,57 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr double kPathMargin = 14.0;  // px around the points
-constexpr Px kPathFoot(34);           // px: scale bar, beside it two lines of text
-constexpr int kMostNamed = 16;
+constexpr double kPathMargin = 14.0;  // Around the points, in px.
+constexpr Px kPathFooterHeight(34);   // Holds the scale bar and two lines of text beside it.
+constexpr int kMaxLabeledPaths = 16;
 
 }  // namespace
 
-PathView::PathView(QWidget* parent) : QWidget(parent)
+TrajectoryView::TrajectoryView(QWidget* parent) : QWidget(parent)
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::MinimumExpanding);
-    followTheme(this);
+    updateOnThemeChange(this);
 }
 
-QSize PathView::sizeHint() const
+QSize TrajectoryView::sizeHint() const
 {
     return {260, 240};
 }
 
-void PathView::setScenario(const gossip::Scenario& scenario)
+void TrajectoryView::setScenario(const gossip::Scenario& scenario)
 {
     m_scenario = scenario;
     m_groups = scenario.groupOfWorker();
     m_plane.reset();
-    describe();
+    updateAccessibleDescription();
     update();
 }
 
-void PathView::setPaths(const std::shared_ptr<const gossip::PathPlane>& plane, const std::vector<int>& workers,
-                        std::optional<double> untilS)
+void TrajectoryView::setPaths(const std::shared_ptr<const gossip::TrajectoryProjection>& plane,
+                              const std::vector<int>& workers, std::optional<double> untilS)
 {
     m_plane = plane;
     m_workers = workers;
     m_untilS = untilS;
-    describe();
+    updateAccessibleDescription();
     update();
 }
 
-void PathView::setSelected(int worker)
+void TrajectoryView::setSelected(int worker)
 {
     m_selected = worker;
     update();
 }
 
-void PathView::describe()
+void TrajectoryView::updateAccessibleDescription()
 {
-    const bool known = m_plane && !m_plane->places.empty();
-    setAccessibleDescription(
-        known ? tr("The plane shows %1 of how the models move and differ.").arg(percentText(m_plane->shownShare, 0))
-              : QString());
+    const bool known = m_plane && !m_plane->points.empty();
+    setAccessibleDescription(known ? tr("The plane shows %1 of how the models move and differ.")
+                                         .arg(percentText(m_plane->explainedVariance, 0))
+                                   : QString());
 }
 
-std::size_t PathView::shownInstants() const
+std::size_t TrajectoryView::shownInstants() const
 {
     if (!m_plane) {
         return 0;
@@ -80,13 +80,13 @@ std::size_t PathView::shownInstants() const
                     : times.size();
 }
 
-QRectF PathView::extent() const
+QRectF TrajectoryView::extent() const
 {
     double left = INFINITY;
     double right = -INFINITY;
     double top = -INFINITY;
     double bottom = INFINITY;
-    for (const auto& place : m_plane->places) {
+    for (const auto& place : m_plane->points) {
         if (std::isnan(place.x)) {
             continue;
         }
@@ -98,14 +98,15 @@ QRectF PathView::extent() const
     return {left, bottom, std::max(1e-12, right - left), std::max(1e-12, top - bottom)};
 }
 
-QColor PathView::colorOf(int worker) const
+QColor TrajectoryView::colorOf(int worker) const
 {
     const std::array colors{theme().gossip, theme().allReduce, theme().server, theme().localSgd};
     const bool grouped = std::size_t(worker) < m_groups.size() && m_groups[std::size_t(worker)] >= 0;
     return grouped ? colors[std::size_t(m_groups[std::size_t(worker)]) % colors.size()] : theme().muted;
 }
 
-std::optional<QPointF> PathView::paintPath(QPainter& painter, std::size_t number, const QTransform& toScreen) const
+std::optional<QPointF> TrajectoryView::paintPath(QPainter& painter, std::size_t number,
+                                                 const QTransform& toScreen) const
 {
     const int worker = m_workers[number];
     const bool selected = worker == m_selected;
@@ -113,7 +114,7 @@ std::optional<QPointF> PathView::paintPath(QPainter& painter, std::size_t number
     QPointF last;
     bool living = false;
     for (std::size_t instant = 0; instant < shownInstants(); ++instant) {
-        const auto& place = m_plane->places[instant * m_workers.size() + number];
+        const auto& place = m_plane->points[instant * m_workers.size() + number];
         if (std::isnan(place.x)) {
             living = false;
             continue;
@@ -124,7 +125,7 @@ std::optional<QPointF> PathView::paintPath(QPainter& painter, std::size_t number
         last = at;
     }
     QColor color = selected ? theme().ink : colorOf(worker);
-    color.setAlphaF(selected ? 1.0F : m_workers.size() > kMostNamed ? 0.4F : 0.7F);
+    color.setAlphaF(selected ? 1.0F : m_workers.size() > kMaxLabeledPaths ? 0.4F : 0.7F);
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(color, selected ? 2.2 : 1.2));
     painter.drawPath(path);
@@ -137,22 +138,23 @@ std::optional<QPointF> PathView::paintPath(QPainter& painter, std::size_t number
     return last;
 }
 
-/// Beside its point, unless another name stands there.
-void PathView::paintName(QPainter& painter, int worker, const QPointF& at, std::vector<QRectF>& taken) const
+/// Paints a worker's name beside its point, unless it would overlap another name.
+void TrajectoryView::paintName(QPainter& painter, int worker, const QPointF& at, std::vector<QRectF>& occupied) const
 {
     const QString name = QString::fromStdString(m_scenario.workerName(worker));
     const double wide = painter.fontMetrics().horizontalAdvance(name);
     const bool fits = at.x() + 8 + wide < width();
     const QRectF place(fits ? at.x() + 7 : at.x() - 7 - wide, at.y() - 15, wide, 14);
-    if (std::any_of(taken.begin(), taken.end(), [&place](const QRectF& other) { return other.intersects(place); })) {
+    if (std::any_of(occupied.begin(), occupied.end(),
+                    [&place](const QRectF& other) { return other.intersects(place); })) {
         return;
     }
-    taken.push_back(place);
+    occupied.push_back(place);
     painter.setPen(worker == m_selected ? theme().ink : theme().muted);
     painter.drawText(place, int(Qt::AlignCenter), name);
 }
 
-void PathView::paintAxes(QPainter& painter, const QRectF& plot, double pxPerUnit) const
+void TrajectoryView::paintAxes(QPainter& painter, const QRectF& plot, double pxPerUnit) const
 {
     painter.setPen(QPen(theme().grid, 1));
     painter.setBrush(Qt::NoBrush);
@@ -165,21 +167,21 @@ void PathView::paintAxes(QPainter& painter, const QRectF& plot, double pxPerUnit
     painter.drawText(
         QRectF(QPointF(plot.left() + unit * pxPerUnit + 6, plot.bottom() + 2), rect().bottomRight()),
         int(Qt::AlignLeft | Qt::AlignTop | Qt::TextWordWrap),
-        tr("distance %1; shows %2 of all movement").arg(numberText(unit), percentText(m_plane->shownShare, 0)));
+        tr("distance %1; shows %2 of all movement").arg(numberText(unit), percentText(m_plane->explainedVariance, 0)));
 }
 
-void PathView::paintEvent(QPaintEvent*)
+void TrajectoryView::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(uiFont(11));
-    if (!m_plane || m_plane->places.empty() || m_workers.empty()) {
+    if (!m_plane || m_plane->points.empty() || m_workers.empty()) {
         painter.setPen(theme().muted);
         painter.drawText(rect().adjusted(8, 0, -8, 0), int(Qt::AlignCenter) | int(Qt::TextWordWrap),
                          tr("The paths appear once the models have moved."));
         return;
     }
-    const QRectF plot(0, 0, width(), height() - kPathFoot);
+    const QRectF plot(0, 0, width(), height() - kPathFooterHeight);
     const QRectF from = extent();
     const double scale =
         std::min((plot.width() - 2 * kPathMargin) / from.width(), (plot.height() - 2 * kPathMargin) / from.height());
@@ -190,7 +192,7 @@ void PathView::paintEvent(QPaintEvent*)
     paintAxes(painter, plot, scale);
     std::vector<std::size_t> order(m_workers.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    // The selected one in front, and first when it comes to names.
+    // The selected worker is drawn last, on top, and labeled first.
     std::stable_partition(order.begin(), order.end(),
                           [this](std::size_t number) { return m_workers[number] != m_selected; });
     std::vector<std::pair<int, QPointF>> ends;
@@ -199,19 +201,19 @@ void PathView::paintEvent(QPaintEvent*)
             ends.emplace_back(m_workers[number], *end);
         }
     }
-    std::vector<QRectF> taken;
+    std::vector<QRectF> occupied;
     for (auto end = ends.rbegin(); end != ends.rend(); ++end) {
-        if (m_workers.size() <= kMostNamed || end->first == m_selected) {
-            paintName(painter, end->first, end->second, taken);
+        if (m_workers.size() <= kMaxLabeledPaths || end->first == m_selected) {
+            paintName(painter, end->first, end->second, occupied);
         }
     }
 }
 
-void PathView::changeEvent(QEvent* event)
+void TrajectoryView::changeEvent(QEvent* event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
-        describe();
+        updateAccessibleDescription();
         update();
     }
 }

@@ -17,28 +17,29 @@ namespace {
 using gossip::WorkerState;
 
 constexpr double kLegendMargin = 14.0;  // px
-constexpr double kLegendRow = 38.0;
-constexpr double kTitle = 28.0;
-constexpr double kLegendText = 2.0 * kSignReach + 16.0;  // left edge of the texts
+constexpr double kLegendRowHeight = 38.0;
+constexpr double kLegendTitleHeight = 28.0;
+constexpr double kLegendTextLeft = 2.0 * kLegendSymbolRadius + 16.0;
 constexpr double kNodeRadius = 12.0;
 constexpr double kMessageRadius = 5.0;
-constexpr double kAccuracy = 0.6;
+constexpr double kExampleAccuracy = 0.6;
 
+/// Provides the translation context for the free functions in this file.
 struct Signs {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::Signs)
 };
 
-SignMeaning machine(const QString& text, const std::function<void(WorkerLook&)>& change)
+MapLegendEntry makeWorkerEntry(const QString& text, const std::function<void(WorkerAppearance&)>& change)
 {
-    WorkerLook look;
-    look.started = true;
-    look.named = look.detailed = false;
-    look.accuracy = kAccuracy;
-    look.radius = kNodeRadius;
-    change(look);
-    return {[look](QPainter& painter) {
+    WorkerAppearance appearance;
+    appearance.started = true;
+    appearance.showsName = appearance.detailed = false;
+    appearance.accuracy = kExampleAccuracy;
+    appearance.radius = kNodeRadius;
+    change(appearance);
+    return {[appearance](QPainter& painter) {
                 WorkerItem item(0);
-                item.setLook(look);
+                item.setAppearance(appearance);
                 item.paint(&painter, nullptr, nullptr);
             },
             text};
@@ -46,56 +47,64 @@ SignMeaning machine(const QString& text, const std::function<void(WorkerLook&)>&
 
 }  // namespace
 
-std::vector<SignMeaning> machineSigns()
+std::vector<MapLegendEntry> workerLegendEntries()
 {
-    std::vector<SignMeaning> signs;
-    const auto state = [&signs](WorkerState is) {
-        signs.push_back(machine(stateText(is), [is](WorkerLook& look) { look.state = is; }));
+    std::vector<MapLegendEntry> entries;
+    const auto state = [&entries](WorkerState is) {
+        entries.push_back(
+            makeWorkerEntry(workerStateText(is), [is](WorkerAppearance& appearance) { appearance.state = is; }));
     };
-    signs.push_back(machine(Signs::tr("running; filled up to its own accuracy"), [](WorkerLook&) {}));
-    signs.push_back(machine(Signs::tr("without pictures: its number, larger ones in a stronger colour"),
-                            [](WorkerLook& look) { look.value = 60.0; }));
+    entries.push_back(makeWorkerEntry(Signs::tr("running; filled up to its own accuracy"), [](WorkerAppearance&) {}));
+    entries.push_back(makeWorkerEntry(Signs::tr("without pictures: its number, larger ones in a stronger colour"),
+                                      [](WorkerAppearance& appearance) { appearance.value = 60.0; }));
     state(WorkerState::slow);
     state(WorkerState::waiting);
-    signs.push_back(machine(Signs::tr("line cut"), [](WorkerLook& look) { look.cut = true; }));
+    entries.push_back(
+        makeWorkerEntry(Signs::tr("line cut"), [](WorkerAppearance& appearance) { appearance.cutOff = true; }));
     state(WorkerState::crashed);
     state(WorkerState::diverged);
     state(WorkerState::rejoining);
-    signs.push_back(machine(Signs::tr("not started"), [](WorkerLook& look) { look.started = false; }));
-    signs.push_back(machine(Signs::tr("sends broken data"), [](WorkerLook& look) { look.corrupt = true; }));
-    signs.push_back(machine(Signs::tr("selected"), [](WorkerLook& look) { look.selected = true; }));
-    signs.push_back(machine(Signs::tr("server and the messages that wait there"), [](WorkerLook& look) {
-        look.server = true;
-        look.waiting = 3;
-    }));
-    return signs;
+    entries.push_back(
+        makeWorkerEntry(Signs::tr("not started"), [](WorkerAppearance& appearance) { appearance.started = false; }));
+    entries.push_back(makeWorkerEntry(Signs::tr("sends broken data"),
+                                      [](WorkerAppearance& appearance) { appearance.corrupt = true; }));
+    entries.push_back(
+        makeWorkerEntry(Signs::tr("selected"), [](WorkerAppearance& appearance) { appearance.current = true; }));
+    entries.push_back(
+        makeWorkerEntry(Signs::tr("server and the messages that wait there"), [](WorkerAppearance& appearance) {
+            appearance.server = true;
+            appearance.queueLength = 3;
+        }));
+    return entries;
 }
 
-std::vector<SignMeaning> messageSigns(const QColor& color)
+std::vector<MapLegendEntry> messageLegendEntries(const QColor& color)
 {
-    const auto sign = [&color](MessageSign is, const QString& text) {
-        return SignMeaning{
-            [is, color](QPainter& painter) { paintMessageSign(painter, is, QPointF(), kMessageRadius, color); }, text};
+    const auto entry = [&color](MessageMarker is, const QString& text) {
+        return MapLegendEntry{
+            [is, color](QPainter& painter) { paintMessageMarker(painter, is, QPointF(), kMessageRadius, color); },
+            text};
     };
-    return {sign(MessageSign::model, Signs::tr("a model on its way")),
-            sign(MessageSign::late, Signs::tr("late, or sent again")),
-            sign(MessageSign::stale, Signs::tr("stale: the sender has long learned on")),
-            sign(MessageSign::request, Signs::tr("request")),
-            sign(MessageSign::answer, Signs::tr("answer")),
-            {[](QPainter& painter) { paintLostSign(painter, QPointF()); }, Signs::tr("lost")},
-            {[](QPainter& painter) { paintRejectedSign(painter, QPointF()); }, Signs::tr("rejected by the receiver")}};
+    return {
+        entry(MessageMarker::model, Signs::tr("a model on its way")),
+        entry(MessageMarker::late, Signs::tr("late, or sent again")),
+        entry(MessageMarker::stale, Signs::tr("stale: the sender has long learned on")),
+        entry(MessageMarker::request, Signs::tr("request")),
+        entry(MessageMarker::reply, Signs::tr("answer")),
+        {[](QPainter& painter) { paintLostMarker(painter, QPointF()); }, Signs::tr("lost")},
+        {[](QPainter& painter) { paintRejectedMarker(painter, QPointF()); }, Signs::tr("rejected by the receiver")}};
 }
 
-SignLegend::SignLegend(const QColor& messages, QWidget* parent)
+MapLegend::MapLegend(const QColor& messageColor, QWidget* parent)
     : QFrame(parent, Qt::Popup),
-      m_columns{{tr("Machines"), machineSigns()}, {tr("Messages"), messageSigns(messages)}}
+      m_columns{{tr("Machines"), workerLegendEntries()}, {tr("Messages"), messageLegendEntries(messageColor)}}
 {
     setObjectName(QStringLiteral("signLegend"));
     setAttribute(Qt::WA_DeleteOnClose);
     QStringList all;
     for (const Column& column : m_columns) {
-        for (const SignMeaning& sign : column.signs) {
-            all << sign.text;
+        for (const MapLegendEntry& entry : column.entries) {
+            all << entry.text;
         }
     }
     setAccessibleName(tr("What the signs mean"));
@@ -103,29 +112,30 @@ SignLegend::SignLegend(const QColor& messages, QWidget* parent)
     resize(sizeHint());
 }
 
-double SignLegend::widthOf(const Column& column) const
+double MapLegend::widthOf(const Column& column) const
 {
-    const QFontMetricsF metrics(plainFont(13));
-    double widest = QFontMetricsF(plainFont(13, true)).horizontalAdvance(column.title);
-    for (const SignMeaning& sign : column.signs) {
-        widest = std::max(widest, kLegendText + metrics.horizontalAdvance(sign.text));
+    const QFontMetricsF metrics(unscaledFont(13));
+    double widest = QFontMetricsF(unscaledFont(13, true)).horizontalAdvance(column.title);
+    for (const MapLegendEntry& entry : column.entries) {
+        widest = std::max(widest, kLegendTextLeft + metrics.horizontalAdvance(entry.text));
     }
     return widest;
 }
 
-QSize SignLegend::sizeHint() const
+QSize MapLegend::sizeHint() const
 {
     double width = kLegendMargin;
     std::size_t rows = 0;
     for (const Column& column : m_columns) {
         width += widthOf(column) + kLegendMargin;
-        rows = std::max(rows, column.signs.size());
+        rows = std::max(rows, column.entries.size());
     }
-    return (QSizeF(width + kLegendMargin, 2.0 * kLegendMargin + kTitle + double(rows) * kLegendRow) * textScale())
+    return (QSizeF(width + kLegendMargin, 2.0 * kLegendMargin + kLegendTitleHeight + double(rows) * kLegendRowHeight) *
+            textScale())
         .toSize();
 }
 
-void SignLegend::paintEvent(QPaintEvent*)
+void MapLegend::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
@@ -136,27 +146,28 @@ void SignLegend::paintEvent(QPaintEvent*)
     double left = kLegendMargin;
     for (const Column& column : m_columns) {
         const double width = widthOf(column);
-        painter.setFont(plainFont(13, true));
+        painter.setFont(unscaledFont(13, true));
         painter.setPen(theme().ink);
-        painter.drawText(QRectF(left, kLegendMargin, width, kTitle), Qt::AlignLeft | Qt::AlignTop, column.title);
-        double middle = kLegendMargin + kTitle + kLegendRow / 2.0;
-        for (const SignMeaning& sign : column.signs) {
+        painter.drawText(QRectF(left, kLegendMargin, width, kLegendTitleHeight), Qt::AlignLeft | Qt::AlignTop,
+                         column.title);
+        double middle = kLegendMargin + kLegendTitleHeight + kLegendRowHeight / 2.0;
+        for (const MapLegendEntry& entry : column.entries) {
             painter.save();
-            painter.translate(left + kSignReach, middle);
-            sign.paint(painter);
+            painter.translate(left + kLegendSymbolRadius, middle);
+            entry.paint(painter);
             painter.restore();
-            painter.setFont(plainFont(13));
+            painter.setFont(unscaledFont(13));
             painter.setPen(theme().ink);
-            painter.drawText(
-                QRectF(left + kLegendText, middle - kLegendRow / 2.0, width - kLegendText + 1.0, kLegendRow),
-                Qt::AlignLeft | Qt::AlignVCenter, sign.text);
-            middle += kLegendRow;
+            painter.drawText(QRectF(left + kLegendTextLeft, middle - kLegendRowHeight / 2.0,
+                                    width - kLegendTextLeft + 1.0, kLegendRowHeight),
+                             Qt::AlignLeft | Qt::AlignVCenter, entry.text);
+            middle += kLegendRowHeight;
         }
         left += width + 2.0 * kLegendMargin;
     }
 }
 
-void SignLegend::mousePressEvent(QMouseEvent*)
+void MapLegend::mousePressEvent(QMouseEvent*)
 {
     close();
 }

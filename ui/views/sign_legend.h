@@ -10,24 +10,24 @@
 
 namespace gossip::ui {
 
-/// A sign of the map and what it says. \p paint draws it around the origin, within kSignReach px.
-struct SignMeaning {
+/// A map symbol and its explanation. `paint` draws the symbol around the origin, within kLegendSymbolRadius px.
+struct MapLegendEntry {
     std::function<void(QPainter&)> paint;
     QString text;
 };
 
-inline constexpr double kSignReach = 17.0;
+inline constexpr double kLegendSymbolRadius = 17.0;
 
-/// What machines look like in each state.
-std::vector<SignMeaning> machineSigns();
-/// What messages look like, in \p color, the protocol's.
-std::vector<SignMeaning> messageSigns(const QColor& color);
+/// Returns the legend entries for the worker states.
+std::vector<MapLegendEntry> workerLegendEntries();
+/// Returns the legend entries for the message markers, drawn in the protocol's \p color.
+std::vector<MapLegendEntry> messageLegendEntries(const QColor& color);
 
-/// Pops up over the map and says what its signs mean; any click or Escape closes it.
-class SignLegend : public QFrame {
+/// A popup that explains the map's symbols. Any click or the Escape key closes it.
+class MapLegend : public QFrame {
     Q_OBJECT
 public:
-    SignLegend(const QColor& messages, QWidget* parent);
+    MapLegend(const QColor& messageColor, QWidget* parent);
     [[nodiscard]] QSize sizeHint() const override;
 
 protected:
@@ -37,7 +37,7 @@ protected:
 private:
     struct Column {
         QString title;
-        std::vector<SignMeaning> signs;
+        std::vector<MapLegendEntry> entries;
     };
     [[nodiscard]] double widthOf(const Column& column) const;
 

@@ -12,23 +12,24 @@
 
 namespace gossip::ui {
 
-/// The numbers that the workers of `averaging` start with, a bar each, and their mean.
+/// An editable bar chart of the workers' initial values for the `averaging` workload, with a line at their mean.
 ///
-/// A person drags a bar, or moves the marked one by small steps: with the wheel, or up and down; left and right mark
-/// another.
-class StartBars : public QWidget {
+/// The user drags a bar, or changes the selected bar in small steps with the mouse wheel or the Up and Down keys. Left
+/// and Right select another bar.
+class InitialValueBars : public QWidget {
     Q_OBJECT
 public:
-    explicit StartBars(QWidget* parent = nullptr);
+    explicit InitialValueBars(QWidget* parent = nullptr);
 
     void setScenario(const gossip::Scenario& scenario);
-    void setScale(double text);  ///< size of texts; 1 in the window, more when shown to a room
-    /// Where a worker's bar stands and ends [px].
-    [[nodiscard]] QPointF topOf(int worker) const;
+    void setScale(double text);  ///< Sets the text scale: 1 in the normal window, larger in presentation mode.
+    /// Returns the center of the end of a worker's bar, in widget coordinates.
+    [[nodiscard]] QPointF barTop(int worker) const;
 
 Q_SIGNALS:
-    void dragged(int worker, double value);  ///< once, at the end
-    void turned(int worker, int steps);
+    void valueDragged(int worker, double value);  ///< Emitted once, when the drag ends.
+    /// Emitted for the wheel and the Up and Down keys; \p steps is +1 or -1.
+    void valueStepped(int worker, int steps);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -42,12 +43,13 @@ protected:
 
 private:
     void layOut();
-    void mark(int worker);
+    void selectBar(int worker);
     void dragTo(double y);
     void paintBar(QPainter& painter, int worker) const;
-    [[nodiscard]] int workers() const { return int(m_values.size()); }
+    [[nodiscard]] int workerCount() const { return int(m_values.size()); }
     [[nodiscard]] int workerAt(double x) const;
-    [[nodiscard]] double place() const { return m_frame.plot.width() / std::max(1, workers()); }  ///< px for each bar
+    /// Width per bar, in px.
+    [[nodiscard]] double slotWidth() const { return m_frame.plot.width() / std::max(1, workerCount()); }
     [[nodiscard]] double mean() const;
     [[nodiscard]] QString meanText() const;
 
@@ -56,9 +58,9 @@ private:
     ValueScale m_colors;
     SteppedRange m_range;
     ChartFrame m_frame;
-    int m_marked = 0;
-    double m_scale = 1.0;  ///< of texts, beside the window's
-    bool m_drags = false;
+    int m_selected = 0;
+    double m_scale = 1.0;  ///< Text scale, applied on top of the window's.
+    bool m_dragging = false;
 };
 
 }  // namespace gossip::ui

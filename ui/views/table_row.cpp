@@ -13,13 +13,14 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kDigits = 6;  // that single precision keeps
+constexpr int kCellSignificantDigits = 6;  // The precision of a float.
 
-/// \param values  of this column: a number, or 1 for the row's category
-QString cellText(const datasets::LearntColumn& column, const float* values)
+/// Formats one cell.
+/// \param values  The column's features: a single number, or a one-hot encoding of the category.
+QString cellText(const datasets::FeatureColumn& column, const float* values)
 {
     if (column.categories.empty()) {
-        return QLocale().toString(double(*values), 'g', kDigits);
+        return QLocale().toString(double(*values), 'g', kCellSignificantDigits);
     }
     const auto place = std::size_t(std::find(values, values + column.width(), 1.0F) - values);
     return place < column.categories.size() ? QString::fromStdString(column.categories[place]) : QStringLiteral("–");
@@ -27,25 +28,25 @@ QString cellText(const datasets::LearntColumn& column, const float* values)
 
 }  // namespace
 
-QString rowText(const gossip::LabelledImages& part, std::size_t number)
+QString rowText(const gossip::LabeledSamples& split, std::size_t number)
 {
     const QString name =
-        part.pixels.empty() && number < part.names.size() ? QString::fromStdString(part.names[number]) : QString();
+        split.pixels.empty() && number < split.names.size() ? QString::fromStdString(split.names[number]) : QString();
     return name.startsWith(QLatin1String("row "))
                //: A row of a table, by its number in the spreadsheet
                ? QCoreApplication::translate("gossip::ui::TableRow", "Row %1").arg(name.mid(4))
                : name;
 }
 
-QString cellsText(const gossip::Dataset& data, const gossip::LabelledImages& part, std::size_t number)
+QString cellsText(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number)
 {
-    const auto how = datasets::parseTablePreprocessing(data.preprocessing);
-    if (!how || part.values.size() < (number + 1) * how->width()) {
+    const auto preprocessing = datasets::parseTablePreprocessing(data.preprocessing);
+    if (!preprocessing || split.values.size() < (number + 1) * preprocessing->width()) {
         return {};
     }
-    const float* values = part.values.data() + number * how->width();
+    const float* values = split.values.data() + number * preprocessing->width();
     QStringList cells;
-    for (const datasets::LearntColumn& column : how->columns) {
+    for (const datasets::FeatureColumn& column : preprocessing->columns) {
         cells << QString::fromStdString(column.name) + QLatin1Char(' ') + cellText(column, values);
         values += column.width();
     }

@@ -7,13 +7,14 @@
 
 #include <cstddef>
 
-/// Rows of a table, where pictures would be seen. Both are empty for pictures.
+/// Text for samples of a tabular dataset, shown in place of an image. Both functions return an empty string for image
+/// data.
 namespace gossip::ui {
 
-/// "Row 17", as a spreadsheet numbers it.
-QString rowText(const gossip::LabelledImages& part, std::size_t number);
+/// Returns a label such as "Row 17", numbered as in a spreadsheet.
+QString rowText(const gossip::LabeledSamples& split, std::size_t number);
 
-/// What the model sees of it: "Type L, Torque 40.1".
-QString cellsText(const gossip::Dataset& data, const gossip::LabelledImages& part, std::size_t number);
+/// Returns the row's features as the model receives them, such as "Type L, Torque 40.1".
+QString cellsText(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number);
 
 }  // namespace gossip::ui

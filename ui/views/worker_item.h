@@ -11,39 +11,40 @@
 
 namespace gossip::ui {
 
-/// What is to be seen of a machine.
-struct WorkerLook {
+/// Everything that determines how a node is drawn on the map.
+struct WorkerAppearance {
     QString name;
     gossip::WorkerState state = gossip::WorkerState::running;
-    bool started = false;  ///< false: no run yet, drawn as not there
-    bool cut = false;      ///< cut off, where no wall shows it
-    bool selected = false;
-    bool focused = false;  ///< the map has the keyboard
-    bool detailed = true;  ///< accuracy as a number inside
-    bool named = true;
-    bool chosen = false;    ///< one of several that commands go to
-    bool corrupt = false;   ///< sends broken data
-    bool server = false;    ///< square, with its queue
-    int waiting = 0;        ///< messages in the server's queue
-    double accuracy = NAN;  ///< 0–1, how far it is filled; NaN: not measured
-    double value = NAN;     ///< without pictures the number that it holds; `accuracy` is its place on the heat scale
-    double radius = 20.0;   ///< px
-    double nameRoom = 1e4;  ///< px: how wide the name may be
+    bool started = false;  ///< False before a run; the node is then drawn as a dotted outline.
+    bool cutOff = false;   ///< The node is partitioned off and no wall shows that.
+    bool current = false;  ///< The node is the map's current node and gets the thick ring.
+    bool focused = false;  ///< The map has the keyboard focus.
+    bool detailed = true;  ///< The accuracy is written inside the node.
+    bool showsName = true;
+    bool multiSelected = false;  ///< The node is one of several selected nodes.
+    bool corrupt = false;        ///< The node sends corrupt data.
+    bool server = false;         ///< The node is a server, drawn as a square with its queue.
+    int queueLength = 0;         ///< Number of messages in the server's queue.
+    double accuracy = NAN;       ///< Fill level, 0–1. NaN if not measured.
+    /// The node's value in workloads without training; `accuracy` is then its position on the heat scale.
+    double value = NAN;
+    double radius = 20.0;       ///< px
+    double maxNameWidth = 1e4;  ///< px
 
-    bool operator==(const WorkerLook& other) const;
+    bool operator==(const WorkerAppearance& other) const;
 };
 
-/// A machine on the map: a gauge of its own accuracy, or its number on a colour that says how large it is, with outline
-/// and badge for its state.
+/// A node on the map. It is a gauge filled up to the local model's accuracy or, without training, the node's value on a
+/// heat color. The outline and a badge show its state.
 class WorkerItem : public QGraphicsItem {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::WorkerItem)
 public:
     explicit WorkerItem(int worker);
 
     [[nodiscard]] int worker() const { return m_worker; }
-    [[nodiscard]] const WorkerLook& look() const { return m_look; }
-    /// Repaints only when something changed.
-    void setLook(const WorkerLook& look);
+    [[nodiscard]] const WorkerAppearance& appearance() const { return m_appearance; }
+    /// Sets the appearance and repaints only if it has changed.
+    void setAppearance(const WorkerAppearance& newAppearance);
 
     [[nodiscard]] QRectF boundingRect() const override;
     [[nodiscard]] QPainterPath shape() const override;
@@ -57,12 +58,12 @@ private:
     [[nodiscard]] double nameWidth() const;
     void paintQueue(QPainter& painter) const;
     void paintGauge(QPainter& painter) const;
-    void paintValue(QPainter& painter, const QColor& ground) const;
+    void paintValue(QPainter& painter, const QColor& background) const;
     void paintBadge(QPainter& painter) const;
     void paintName(QPainter& painter) const;
 
     int m_worker;
-    WorkerLook m_look;
+    WorkerAppearance m_appearance;
 };
 
 }  // namespace gossip::ui

@@ -5,9 +5,9 @@
 
 namespace gossip::ui {
 
-QString plainText(QString text)
+QString withoutAccessKey(QString text)
 {
-    // Japanese texts carry their access key as "(&X)" at the end.
+    // Japanese texts append the access key as "(&X)".
     if (const qsizetype bracket = text.indexOf(QLatin1String("(&")); bracket > 0) {
         text.remove(bracket, 4);
     }
@@ -21,60 +21,60 @@ Actions::Actions(QMenuBar* bar, QWidget* window) : QObject(window), m_window(win
     retranslate();
 }
 
-QAction* Actions::make(const char* name, const QKeySequence& keys, bool checkable)
+QAction* Actions::makeAction(const char* name, const QKeySequence& keys, bool checkable)
 {
     auto* action = new QAction(m_window);
     action->setObjectName(QLatin1String(name));
     action->setShortcut(keys);
     action->setCheckable(checkable);
-    m_window->addAction(action);  // keys work while the menu bar is hidden, too
+    m_window->addAction(action);  // Keeps the shortcut working while the menu bar is hidden.
     return action;
 }
 
 void Actions::makeAll()
 {
-    newScenario = make("newScenario", QKeySequence::New);
-    open = make("open", QKeySequence::Open);
-    openFolder = make("openFolder", QKeySequence(QStringLiteral("Ctrl+Shift+O")));
-    save = make("save", QKeySequence::Save);
-    saveAs = make("saveAs", QKeySequence(QStringLiteral("Ctrl+Shift+S")));
-    saveReplay = make("saveReplay");
-    exportModel = make("exportModel", QKeySequence(QStringLiteral("Ctrl+E")));
-    copyCommand = make("copyCommand", QKeySequence(QStringLiteral("Ctrl+Shift+C")));
-    quit = make("quit", QKeySequence(QStringLiteral("Ctrl+Q")));
-    undo = make("undo", QKeySequence::Undo);
-    redo = make("redo", QKeySequence(QStringLiteral("Ctrl+Shift+Z")));
-    start = make("start", QKeySequence(Qt::Key_F5));
-    pause = make("pause", QKeySequence(Qt::Key_Space));
-    step = make("step", QKeySequence(Qt::Key_F10));
-    stop = make("stop", QKeySequence(QStringLiteral("Shift+F5")));
-    crash = make("crash");
-    slow = make("slow");
-    cut = make("cut");
-    restore = make("restore", QKeySequence(QStringLiteral("Ctrl+R")));
-    severalPcs = make("severalPcs");
-    earlier = make("earlier", QKeySequence(QStringLiteral("Alt+Left")));
-    later = make("later", QKeySequence(QStringLiteral("Alt+Right")));
-    toLive = make("toLive", QKeySequence(Qt::Key_End));
-    simple = make("simple", {}, true);
-    detailed = make("detailed", {}, true);
-    presenter = make("presenter", QKeySequence(Qt::Key_F11), true);
-    for (int i = 0; i < kPages; ++i) {
-        pages[std::size_t(i)] = make("toPage", QKeySequence(QStringLiteral("Ctrl+%1").arg(i + 1)));
+    newScenario = makeAction("newScenario", QKeySequence::New);
+    open = makeAction("open", QKeySequence::Open);
+    openFolder = makeAction("openFolder", QKeySequence(QStringLiteral("Ctrl+Shift+O")));
+    save = makeAction("save", QKeySequence::Save);
+    saveAs = makeAction("saveAs", QKeySequence(QStringLiteral("Ctrl+Shift+S")));
+    saveReplay = makeAction("saveReplay");
+    exportModel = makeAction("exportModel", QKeySequence(QStringLiteral("Ctrl+E")));
+    copyCommand = makeAction("copyCommand", QKeySequence(QStringLiteral("Ctrl+Shift+C")));
+    quit = makeAction("quit", QKeySequence(QStringLiteral("Ctrl+Q")));
+    undo = makeAction("undo", QKeySequence::Undo);
+    redo = makeAction("redo", QKeySequence(QStringLiteral("Ctrl+Shift+Z")));
+    start = makeAction("start", QKeySequence(Qt::Key_F5));
+    pause = makeAction("pause", QKeySequence(Qt::Key_Space));
+    step = makeAction("step", QKeySequence(Qt::Key_F10));
+    stop = makeAction("stop", QKeySequence(QStringLiteral("Shift+F5")));
+    crash = makeAction("crash");
+    slow = makeAction("slow");
+    cut = makeAction("cut");
+    restore = makeAction("restore", QKeySequence(QStringLiteral("Ctrl+R")));
+    cluster = makeAction("severalPcs");
+    earlier = makeAction("earlier", QKeySequence(QStringLiteral("Alt+Left")));
+    later = makeAction("later", QKeySequence(QStringLiteral("Alt+Right")));
+    toLive = makeAction("toLive", QKeySequence(Qt::Key_End));
+    simple = makeAction("simple", {}, true);
+    detailed = makeAction("detailed", {}, true);
+    presenter = makeAction("presenter", QKeySequence(Qt::Key_F11), true);
+    for (int i = 0; i < kPageCount; ++i) {
+        pages[std::size_t(i)] = makeAction("toPage", QKeySequence(QStringLiteral("Ctrl+%1").arg(i + 1)));
     }
     for (QAction*& theme : themes) {
-        theme = make("theme", {}, true);
+        theme = makeAction("theme", {}, true);
     }
     for (QAction*& language : languages) {
-        language = make("language", {}, true);
+        language = makeAction("language", {}, true);
     }
-    about = make("about");
-    manual = make("manual", QKeySequence(Qt::Key_F1));
-    manual->setShortcutContext(Qt::ApplicationShortcut);  // also where instruments stand in a window of their own
-    tour = make("tour");
-    shortcuts = make("shortcuts");
-    whatsThis = make("whatsThis", QKeySequence::WhatsThis);
-    diagnostics = make("diagnostics");
+    about = makeAction("about");
+    manual = makeAction("manual", QKeySequence(Qt::Key_F1));
+    manual->setShortcutContext(Qt::ApplicationShortcut);  // Also works while the diagnostics are in a separate window.
+    tour = makeAction("tour");
+    shortcuts = makeAction("shortcuts");
+    whatsThis = makeAction("whatsThis", QKeySequence::WhatsThis);
+    diagnostics = makeAction("diagnostics");
     quit->setMenuRole(QAction::QuitRole);
     about->setMenuRole(QAction::AboutRole);
 }
@@ -124,7 +124,7 @@ void Actions::fillMenus(QMenuBar* bar)
     m_run->addSeparator();
     m_run->addActions({earlier, later, toLive});
     m_run->addSeparator();
-    m_run->addAction(severalPcs);
+    m_run->addAction(cluster);
 
     m_help = bar->addMenu(QString());
     m_help->addActions({manual, tour, shortcuts, whatsThis, diagnostics, about});
@@ -157,7 +157,7 @@ void Actions::retranslate()
     slow->setText(tr("S&low the selected worker down or not"));
     cut->setText(tr("C&ut or join the line"));
     restore->setText(tr("&Restore all"));
-    severalPcs->setText(tr("Se&veral PCs…"));
+    cluster->setText(tr("Se&veral PCs…"));
     earlier->setText(tr("Look one second &back"));
     later->setText(tr("Look one second &ahead"));
     toLive->setText(tr("Back to l&ive"));
@@ -178,7 +178,7 @@ void Actions::setUndoTexts(const QString& undone, const QString& redone)
 
 void Actions::retranslateView()
 {
-    for (int i = 0; i < kPages; ++i) {
+    for (int i = 0; i < kPageCount; ++i) {
         pages[std::size_t(i)]->setText(PageRail::title(Page(i)));
     }
     simple->setText(tr("&Simple"));

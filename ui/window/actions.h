@@ -12,30 +12,31 @@
 
 namespace gossip::ui {
 
-/// What an action or menu is called, without its access key.
-QString plainText(QString text);
+/// Returns the text of an action or menu without its access key.
+QString withoutAccessKey(QString text);
 
-/// The window's actions with their keys, and the menus that list them. What they do is connected by the window.
+/// The main window's actions with their shortcuts, and the menus that contain them. MainWindow connects their behavior.
 class Actions : public QObject {
     Q_OBJECT
 public:
     Actions(QMenuBar* bar, QWidget* window);
     void retranslate();
-    void setUndoTexts(const QString& undone, const QString& redone);  ///< what would be; empty: nothing
+    /// Names the steps that undo and redo would affect; empty if there is none.
+    void setUndoTexts(const QString& undone, const QString& redone);
 
     QAction *newScenario, *open, *openFolder, *save, *saveAs, *saveReplay, *exportModel, *copyCommand, *quit;
     QAction *undo, *redo;
-    QAction *start, *pause, *step, *stop, *crash, *slow, *cut, *restore, *severalPcs;
-    QAction *earlier, *later, *toLive;  ///< looking back over the run
+    QAction *start, *pause, *step, *stop, *crash, *slow, *cut, *restore, *cluster;
+    QAction *earlier, *later, *toLive;  ///< Navigation through the run's history.
     QAction *simple, *detailed, *presenter;
-    std::array<QAction*, kPages> pages;
-    std::array<QAction*, 3> themes;     ///< system, light, dark
-    std::array<QAction*, 3> languages;  ///< system, ja, en
+    std::array<QAction*, kPageCount> pages;
+    std::array<QAction*, 3> themes;     ///< System, light, dark.
+    std::array<QAction*, 3> languages;  ///< System, Japanese, English.
     QAction *manual, *tour, *about, *shortcuts, *whatsThis, *diagnostics;
-    QMenu *examples, *recent;  ///< filled by the window
+    QMenu *examples, *recent;  ///< Populated by the main window.
 
 private:
-    QAction* make(const char* name, const QKeySequence& keys = {}, bool checkable = false);
+    QAction* makeAction(const char* name, const QKeySequence& keys = {}, bool checkable = false);
     void makeAll();
     void fillMenus(QMenuBar* bar);
     void retranslateView();

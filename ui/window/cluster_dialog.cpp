@@ -24,10 +24,10 @@ namespace {
 
 constexpr auto kMemberKey = "cluster/member";
 constexpr auto kPeersKey = "cluster/peers";
-constexpr int kLookMs = 300;
+constexpr int kStatusPollMs = 300;
 
-/// Keeps texts apart in columns that are as wide as they.
-class SpacedCells : public QStyledItemDelegate {
+/// Adds padding to cells, so that texts do not touch in columns sized to their contents.
+class PaddedCellDelegate : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
@@ -38,7 +38,7 @@ public:
 
 }  // namespace
 
-ClusterDialog* ClusterDialog::showFor(Lab* lab, QWidget* window)
+ClusterDialog* ClusterDialog::showFor(Workspace* lab, QWidget* window)
 {
     auto* dialog = window->findChild<ClusterDialog*>();
     dialog = dialog ? dialog : new ClusterDialog(lab, window);
@@ -49,7 +49,7 @@ ClusterDialog* ClusterDialog::showFor(Lab* lab, QWidget* window)
     return dialog;
 }
 
-ClusterDialog::ClusterDialog(Lab* lab, QWidget* window) : QDialog(window), m_lab(lab)
+ClusterDialog::ClusterDialog(Workspace* lab, QWidget* window) : QDialog(window), m_lab(lab)
 {
     makeButtons();
     layOut();
@@ -60,13 +60,13 @@ ClusterDialog::ClusterDialog(Lab* lab, QWidget* window) : QDialog(window), m_lab
     join(settings.value(QLatin1String(kMemberKey)).toString());
     connect(m_address, &QLineEdit::editingFinished, this, [this] {
         if (m_address->isModified()) {
-            join(m_file);
+            join(m_memberFile);
         }
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ClusterDialog::refresh);
     auto* timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, &ClusterDialog::refresh);
-    timer->start(kLookMs);
+    timer->start(kStatusPollMs);
 }
 
 QPushButton* ClusterDialog::makeButton(const char* name, const std::function<void()>& act)
@@ -81,21 +81,21 @@ QPushButton* ClusterDialog::makeButton(const char* name, const std::function<voi
 void ClusterDialog::makeButtons()
 {
     const auto members = [] { return tr("Member files (*.member)"); };
-    m_found = makeButton("foundCluster", [this] {
-        found(askWhereToSave(this, tr("Name the cluster"), QDir::home().filePath(QStringLiteral("plant.net")),
-                             tr("Clusters (*.net)")));
+    m_create = makeButton("foundCluster", [this] {
+        createCluster(askWhereToSave(this, tr("Name the cluster"), QDir::home().filePath(QStringLiteral("plant.net")),
+                                     tr("Clusters (*.net)")));
     });
     m_join = makeButton("joinCluster", [this, members] {
-        join(QFileDialog::getOpenFileName(this, tr("Open a member file"), m_file, members()));
+        join(QFileDialog::getOpenFileName(this, tr("Open a member file"), m_memberFile, members()));
     });
     m_invite = makeButton("invitePc", [this, members] {
-        const QString proposal =
-            QDir::cleanPath(QStringLiteral("%1/../../PC-%2.member").arg(m_file, QString::number(m_pcs.rowCount() + 1)));
+        const QString proposal = QDir::cleanPath(
+            QStringLiteral("%1/../../PC-%2.member").arg(m_memberFile, QString::number(m_nodes.rowCount() + 1)));
         invite(askWhereToSave(this, tr("Name the file as the PC is to be called"), proposal, members()));
     });
     m_revoke = makeButton("revokePc", [this] { revoke(); });
-    m_start = makeButton("startOnPcs", [this] { share(true); });
-    m_watch = makeButton("watchPcs", [this] { share(false); });
+    m_start = makeButton("startOnPcs", [this] { attachToRun(true); });
+    m_watch = makeButton("watchPcs", [this] { attachToRun(false); });
     m_leave = makeButton("leavePcs", [this] { m_lab->run()->leave(); });
     m_close = makeButton("closeCluster", [this] { hide(); });
 }
@@ -113,17 +113,17 @@ void ClusterDialog::layOut()
     m_next->setObjectName(QStringLiteral("nextStep"));
     m_problems->setObjectName(QStringLiteral("clusterProblems"));
     m_addressLabel->setBuddy(m_address);
-    m_table->setModel(&m_pcs);
-    m_table->setItemDelegate(new SpacedCells(m_table));
+    m_table->setModel(&m_nodes);
+    m_table->setItemDelegate(new PaddedCellDelegate(m_table));
     m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setTabKeyNavigation(false);
     m_table->setShowGrid(false);
     m_table->setWordWrap(false);
     m_table->verticalHeader()->hide();
-    for (int each = 0; each < PcTableModel::kColumns; ++each) {
+    for (int each = 0; each < NodeTableModel::kColumnCount; ++each) {
         m_table->horizontalHeader()->setSectionResizeMode(
-            each, each < PcTableModel::kWorkers ? QHeaderView::ResizeToContents : QHeaderView::Stretch);
+            each, each < NodeTableModel::kWorkers ? QHeaderView::ResizeToContents : QHeaderView::Stretch);
     }
     auto* column = new QVBoxLayout(this);
     const auto addRow = [column](std::initializer_list<QWidget*> widgets) {
@@ -133,7 +133,7 @@ void ClusterDialog::layOut()
         }
         column->addLayout(row);
     };
-    addRow({m_title, nullptr, m_found, m_join});
+    addRow({m_title, nullptr, m_create, m_join});
     column->addWidget(m_about);
     column->addWidget(m_table, 1);
     addRow({m_invite, m_revoke, m_addressLabel, m_address});
@@ -159,7 +159,7 @@ void ClusterDialog::retranslate()
     setWindowTitle(tr("Several PCs"));
     m_about->setText(tr("Each PC learns from the data that it has. Only models and figures travel, encrypted, and only "
                         "between PCs that were invited."));
-    name(m_found, tr("Make a cluster…"),
+    name(m_create, tr("Make a cluster…"),
          tr("Makes a folder with the key of a new cluster. Whoever has that folder can invite PCs and shut them out."));
     name(m_join, tr("Open a member file…"),
          tr("Joins a cluster that somebody has made. This window watches and controls; it does not learn itself."));
@@ -186,23 +186,23 @@ void ClusterDialog::retranslate()
 
 std::string ClusterDialog::ownerFolder() const
 {
-    const std::string folder = QFileInfo(m_file).absolutePath().toStdString();
-    return m_station && QFileInfo(QString::fromStdString(gossip::ownerFile(folder))) == QFileInfo(m_file)
+    const std::string folder = QFileInfo(m_memberFile).absolutePath().toStdString();
+    return m_agent && QFileInfo(QString::fromStdString(gossip::ownerMemberFile(folder))) == QFileInfo(m_memberFile)
                ? folder
                : std::string();
 }
 
-const gossip::PcStatus* ClusterDialog::chosenPc() const
+const gossip::PcStatus* ClusterDialog::selectedNode() const
 {
     const QModelIndexList rows = m_table->selectionModel()->selectedRows();
-    return rows.isEmpty() ? nullptr : &m_pcs.at(rows.front().row());
+    return rows.isEmpty() ? nullptr : &m_nodes.at(rows.front().row());
 }
 
-QString ClusterDialog::nextStep(const gossip::ClusterStatus& status) const
+QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
 {
     const auto absent =
-        std::ranges::find(status.pcs, gossip::PcState::absent, [](const auto& pc) { return pc.figures.state; });
-    if (!m_station) {
+        std::ranges::find(status.pcs, gossip::PcState::absent, [](const auto& pc) { return pc.metrics.state; });
+    if (!m_agent) {
         return tr("Make a cluster, or open the member file that you were given.");
     }
     if (status.isRunning) {
@@ -216,8 +216,9 @@ QString ClusterDialog::nextStep(const gossip::ClusterStatus& status) const
     if (status.pcs.empty()) {
         return tr("Invite each PC that is to learn; this one too, if it is.");
     }
-    return status.present().empty() ? tr("No PC answers now.")
-                                    : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab->document()->scenario()));
+    return status.connectedNodes().empty()
+               ? tr("No PC answers now.")
+               : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab->document()->scenario()));
 }
 
 void ClusterDialog::refresh()
@@ -225,54 +226,54 @@ void ClusterDialog::refresh()
     if (!isVisible()) {
         return;
     }
-    const gossip::ClusterStatus status = m_station ? m_station->status() : gossip::ClusterStatus();
-    m_pcs.show(status.pcs);
+    const gossip::ClusterStatus status = m_agent ? m_agent->status() : gossip::ClusterStatus();
+    m_nodes.setNodes(status.pcs);
     m_title->setText(
-        m_station
-            ? tr("Cluster %1, as %2").arg(QString::fromStdString(status.name), QString::fromStdString(status.self))
-            : tr("No cluster yet"));
-    m_next->setText(nextStep(status));
+        m_agent ? tr("Cluster %1, as %2").arg(QString::fromStdString(status.name), QString::fromStdString(status.self))
+                : tr("No cluster yet"));
+    m_next->setText(nextStepText(status));
     QStringList problems{m_error};
-    for (const gossip::Message& problem : status.problems) {
+    for (const gossip::LocalizedText& problem : status.problems) {
         problems << engineText(problem);
     }
     for (const gossip::PcStatus& pc : status.pcs) {
-        problems << engineText(pc.figures.problem);
+        problems << engineText(pc.metrics.problem);
     }
     problems.removeAll(QString());
     m_problems->setText(problems.join(QLatin1Char('\n')));
     m_problems->setVisible(!problems.isEmpty());
 
     const RunSession& run = *m_lab->run();
-    const bool mayWatch = !run.isActive() && status.roles.observer && !status.present().empty();
-    for (QWidget* widget : std::initializer_list<QWidget*>{m_found, m_join, m_address}) {
-        widget->setEnabled(!run.isShared());
+    const bool mayWatch = !run.isActive() && status.roles.observer && !status.connectedNodes().empty();
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_create, m_join, m_address}) {
+        widget->setEnabled(!run.isDistributed());
     }
     m_invite->setEnabled(!ownerFolder().empty());
-    m_revoke->setEnabled(m_invite->isEnabled() && chosenPc() && chosenPc()->figures.state != gossip::PcState::revoked);
+    m_revoke->setEnabled(m_invite->isEnabled() && selectedNode() &&
+                         selectedNode()->metrics.state != gossip::PcState::revoked);
     m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning);
     m_watch->setEnabled(mayWatch && status.run);
-    m_leave->setEnabled(run.isShared());
-    const QPushButton* next = !m_station           ? m_found
+    m_leave->setEnabled(run.isDistributed());
+    const QPushButton* next = !m_agent             ? m_create
                               : status.pcs.empty() ? m_invite
                               : status.isRunning   ? m_watch
                                                    : m_start;
-    for (QPushButton* button : {m_found, m_invite, m_watch, m_start}) {
+    for (QPushButton* button : {m_create, m_invite, m_watch, m_start}) {
         setRole(button, button == next && button->isEnabled() ? "primary" : "");
     }
 }
 
-bool ClusterDialog::succeeded(const gossip::Result<void>& result)
+bool ClusterDialog::checkResult(const gossip::Result<void>& result)
 {
     m_error = result ? QString() : engineText(result.error());
     refresh();
     return bool(result);
 }
 
-void ClusterDialog::found(const QString& folder)
+void ClusterDialog::createCluster(const QString& folder)
 {
-    if (!folder.isEmpty() && succeeded(gossip::foundCluster(folder.toStdString()))) {
-        join(QString::fromStdString(gossip::ownerFile(folder.toStdString())));
+    if (!folder.isEmpty() && checkResult(gossip::createCluster(folder.toStdString()))) {
+        join(QString::fromStdString(gossip::ownerMemberFile(folder.toStdString())));
     }
 }
 
@@ -281,58 +282,59 @@ void ClusterDialog::join(const QString& memberFile)
     if (memberFile.isEmpty()) {
         return;
     }
-    gossip::StationOptions options{memberFile.toStdString()};
-    const QString addresses = m_address->text().normalized(QString::NormalizationForm_KC);  // also typed in full width
+    gossip::NodeAgentOptions options{memberFile.toStdString()};
+    // Also accept full-width characters.
+    const QString addresses = m_address->text().normalized(QString::NormalizationForm_KC);
     for (const QString& address : addresses.split(QRegularExpression(QStringLiteral("[, ]")), Qt::SkipEmptyParts)) {
         options.peers.push_back(address.toStdString());
     }
     m_address->setModified(false);
-    auto opened = gossip::Station::open(options);
+    auto opened = gossip::NodeAgent::open(options);
     if (opened) {
-        m_station = std::move(*opened);
-        m_file = memberFile;
-        QSettings().setValue(QLatin1String(kMemberKey), m_file);
+        m_agent = std::move(*opened);
+        m_memberFile = memberFile;
+        QSettings().setValue(QLatin1String(kMemberKey), m_memberFile);
         QSettings().setValue(QLatin1String(kPeersKey), addresses);
     }
-    succeeded(opened ? gossip::Result<void>() : opened.error());
+    checkResult(opened ? gossip::Result<void>() : opened.error());
 }
 
 void ClusterDialog::invite(const QString& memberFile)
 {
     if (!memberFile.isEmpty()) {
-        succeeded(gossip::inviteMember(ownerFolder(), {QFileInfo(memberFile).completeBaseName().toStdString()},
-                                       memberFile.toStdString()));
+        checkResult(gossip::inviteMember(ownerFolder(), {QFileInfo(memberFile).completeBaseName().toStdString()},
+                                         memberFile.toStdString()));
     }
 }
 
 void ClusterDialog::revoke()
 {
-    const std::string name = chosenPc()->name;
+    const std::string name = selectedNode()->name;
     const QString question =
         tr("Shut %1 out? To come back it needs a new invitation.").arg(QString::fromStdString(name));
     if (QMessageBox::question(this, windowTitle(), question, QMessageBox::Yes | QMessageBox::No, QMessageBox::No) ==
         QMessageBox::Yes) {
-        succeeded(gossip::revokeMember(ownerFolder(), name));
+        checkResult(gossip::revokeMember(ownerFolder(), name));
     }
 }
 
-void ClusterDialog::share(bool begins)
+void ClusterDialog::attachToRun(bool startsNewRun)
 {
-    const std::optional<gossip::SharedRun> there = begins ? std::nullopt : m_station->status().run;
+    const std::optional<gossip::SharedRun> existingRun = startsNewRun ? std::nullopt : m_agent->status().run;
     const gossip::Scenario& edited = m_lab->document()->scenario();
-    if (there && there->isOnOwnData && edited.dataset.path.empty()) {
+    if (existingRun && existingRun->usesUserDataset && edited.dataset.path.empty()) {
         m_error = tr("That run is on each PC's own data. First drop on the window the pictures that its model is to be "
                      "tested on here.");
         return refresh();
     }
     m_error.clear();
-    hide();  // what happens, or why nothing does, is seen in the window
-    if (m_lab->mayBegin()) {
-        gossip::Scenario scenario = there ? there->scenario : edited;
-        if (there && there->isOnOwnData) {
+    hide();  // The main window shows the run, or why it cannot start.
+    if (m_lab->checkCanStart()) {
+        gossip::Scenario scenario = existingRun ? existingRun->scenario : edited;
+        if (existingRun && existingRun->usesUserDataset) {
             scenario.dataset.path = edited.dataset.path;
         }
-        m_lab->run()->share(m_station, scenario, begins);
+        m_lab->run()->attachDistributed(m_agent, scenario, startsNewRun);
     }
 }
 

@@ -14,43 +14,44 @@
 
 namespace gossip::ui {
 
-/// Run ▸ Several PCs: makes a cluster, invites, shows who is there, and hands a run on them to the window. Nothing is
-/// sent or listened to before it is opened for the first time.
+/// The dialog behind Run ▸ Several PCs. Creates a cluster, invites nodes, shows their status, and starts or attaches to
+/// a distributed run in the main window. The program sends nothing and does not listen on the network until this dialog
+/// is first opened.
 class ClusterDialog : public QDialog {
     Q_OBJECT
 public:
-    /// The one of \p window, in front.
-    static ClusterDialog* showFor(Lab* lab, QWidget* window);
+    /// Shows and raises the dialog of \p window, creating it on first use.
+    static ClusterDialog* showFor(Workspace* lab, QWidget* window);
 
-    // What the buttons do once a file is chosen.
-    void found(const QString& folder);
+    // The actions of the buttons, once a file has been chosen.
+    void createCluster(const QString& folder);
     void join(const QString& memberFile);
-    void invite(const QString& memberFile);  ///< the PC is called as its file
+    void invite(const QString& memberFile);  ///< The node is named after the file.
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    ClusterDialog(Lab* lab, QWidget* window);
+    ClusterDialog(Workspace* lab, QWidget* window);
     QPushButton* makeButton(const char* name, const std::function<void()>& act);
     void makeButtons();
     void layOut();
     void retranslate();
     void refresh();
-    [[nodiscard]] QString nextStep(const gossip::ClusterStatus& status) const;
-    /// Empty: this member is not the owner.
+    [[nodiscard]] QString nextStepText(const gossip::ClusterStatus& status) const;
+    /// Returns the cluster's folder, or an empty string if this member is not the owner.
     [[nodiscard]] std::string ownerFolder() const;
-    [[nodiscard]] const gossip::PcStatus* chosenPc() const;
-    /// Says why not. \return whether it is done
-    bool succeeded(const gossip::Result<void>& result);
+    [[nodiscard]] const gossip::PcStatus* selectedNode() const;
+    /// Displays the error of \p result, if any, and returns true on success.
+    bool checkResult(const gossip::Result<void>& result);
     void revoke();
-    void share(bool begins);
+    void attachToRun(bool startsNewRun);
 
-    Lab* m_lab;
-    std::shared_ptr<gossip::Station> m_station;
-    QString m_file;
+    Workspace* m_lab;
+    std::shared_ptr<gossip::NodeAgent> m_agent;
+    QString m_memberFile;
     QString m_error;
-    PcTableModel m_pcs;
+    NodeTableModel m_nodes;
     QLabel* m_title = new QLabel;
     QLabel* m_about = new QLabel;
     QLabel* m_addressLabel = new QLabel;
@@ -58,7 +59,7 @@ private:
     QTableView* m_table = new QTableView;
     QLabel* m_next = new QLabel;
     QLabel* m_problems = new QLabel;
-    QPushButton *m_found{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
+    QPushButton *m_create{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
 };
 
 }  // namespace gossip::ui

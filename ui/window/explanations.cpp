@@ -10,8 +10,8 @@ namespace gossip::ui {
 
 namespace {
 
-/// What the buttons of the run do, and the actions of the same names.
-const QHash<QString, const char*> kRun = {
+/// Help texts of the run controls and of the actions with the same object names.
+const QHash<QString, const char*> kRunHelpTexts = {
     {QStringLiteral("start"), QT_TRANSLATE_NOOP("explain", "Starts the run, or goes on after a pause. The pictures are "
                                                            "read first, then all workers begin with the same model.")},
     {QStringLiteral("pause"),
@@ -94,7 +94,7 @@ const QHash<QString, const char*> kRun = {
      QT_TRANSLATE_NOOP("explain", "Which share of the messages never arrives. Gossip learns on with those that do.")},
 };
 
-const QHash<QString, const char*> kViews = {
+const QHash<QString, const char*> kViewHelpTexts = {
     {QStringLiteral("page1"),
      QT_TRANSLATE_NOOP(
          "explain",
@@ -239,8 +239,8 @@ const QHash<QString, const char*> kViews = {
          "Chooses where own data are: a folder or an archive. They are only read, and never leave this PC.")},
 };
 
-/// Own data before anything is learnt from them.
-const QHash<QString, const char*> kImport = {
+/// Help texts of the page that imports a user dataset.
+const QHash<QString, const char*> kImportHelpTexts = {
     {QStringLiteral("ownData"),
      QT_TRANSLATE_NOOP("explain", "Leads to own pictures or tables: what is in them, and how they would be learnt. "
                                   "Dropping a folder on the window does the same.")},
@@ -336,7 +336,7 @@ const QHash<QString, const char*> kImport = {
                                   "yet.")},
 };
 
-const QHash<QString, const char*> kActions = {
+const QHash<QString, const char*> kActionHelpTexts = {
     {QStringLiteral("newScenario"),
      QT_TRANSLATE_NOOP("explain",
                        "Begins a new scenario with usual values. Changes that were not saved are asked for first.")},
@@ -412,9 +412,9 @@ const QHash<QString, const char*> kActions = {
 
 }  // namespace
 
-QString explanation(const QString& objectName)
+QString whatsThisText(const QString& objectName)
 {
-    for (const auto* table : {&kRun, &kViews, &kImport, &kActions}) {
+    for (const auto* table : {&kRunHelpTexts, &kViewHelpTexts, &kImportHelpTexts, &kActionHelpTexts}) {
         if (const char* text = table->value(objectName)) {
             return QCoreApplication::translate("explain", text);
         }
@@ -422,15 +422,15 @@ QString explanation(const QString& objectName)
     return {};
 }
 
-void explainAll(QWidget* root)
+void applyWhatsThisTexts(QWidget* root)
 {
     for (QWidget* widget : root->findChildren<QWidget*>()) {
-        if (const QString text = explanation(widget->objectName()); !text.isEmpty()) {
+        if (const QString text = whatsThisText(widget->objectName()); !text.isEmpty()) {
             widget->setWhatsThis(text);
         }
     }
     for (QAction* action : root->findChildren<QAction*>()) {
-        if (const QString text = explanation(action->objectName()); !text.isEmpty()) {
+        if (const QString text = whatsThisText(action->objectName()); !text.isEmpty()) {
             action->setWhatsThis(text);
         }
     }

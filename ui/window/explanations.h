@@ -7,11 +7,11 @@ class QWidget;
 
 namespace gossip::ui {
 
-/// Two sentences on the control or action of this object name, for "What's This?" (Shift+F1); empty: the control says
-/// so itself.
-QString explanation(const QString& objectName);
+/// Returns the translated "What's This?" text (Shift+F1) of the control or action with this object name. Returns an
+/// empty string for controls that set their own text.
+QString whatsThisText(const QString& objectName);
 
-/// Gives every control and action below \p root its explanation in the language in force.
-void explainAll(QWidget* root);
+/// Sets the "What's This?" text of every control and action under \p root, in the current language.
+void applyWhatsThisTexts(QWidget* root);
 
 }  // namespace gossip::ui

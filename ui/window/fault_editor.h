@@ -15,8 +15,8 @@ class QPushButton;
 
 namespace gossip::ui {
 
-/// One entry of the timeline: what happens, when, for how long, how strongly, to whom. Shows what counts for its kind;
-/// can only be accepted when the scenario would take it.
+/// A dialog that edits one fault on the timeline: its kind, start, duration, strength and affected nodes. Only the
+/// fields relevant to the kind are shown, and Apply is enabled only if the scenario would accept the fault.
 class FaultEditor : public QDialog {
     Q_OBJECT
 public:
@@ -24,41 +24,44 @@ public:
     [[nodiscard]] gossip::Fault fault() const;
 
 private:
-    struct Optional {  ///< a value of the network that the fault may change or leave
-        QCheckBox* changes = nullptr;
+    /// A network parameter that the fault either overrides or leaves unchanged.
+    struct OptionalField {
+        QCheckBox* checkBox = nullptr;
         QDoubleSpinBox* value = nullptr;
     };
 
-    struct Range {
+    /// The valid range of a spin box.
+    struct FieldRange {
         QDoubleSpinBox* field = nullptr;
-        double least = 0.0;
-        double most = 0.0;
+        double minimum = 0.0;
+        double maximum = 0.0;
     };
 
     void makeButtons();
-    void makeWhat();
-    void makeStrength();
-    void makeNetwork();
-    void makeNodes();
+    void makeKindAndTimeFields();
+    void makeStrengthFields();
+    void makeNetworkFields();
+    void makeNodeList();
     void fillFields();
     void fillNodes();
     void addRow(const char* name, const QString& label, QWidget* field, const QString& help);
-    /// \param path  the scenario's own value, which has the same range
-    Optional addOptional(const char* name, const QString& label, const char* path, const QString& unit,
-                         const QString& help);
-    QDoubleSpinBox* spin(const char* name, double least, double most, int decimals, const QString& unit);
-    [[nodiscard]] double mostOf(const char* path) const;
-    [[nodiscard]] QString beyondRange() const;
-    void showRows();
-    void check();
+    /// Adds a row with a check box and a spin box.
+    /// \param path The scenario key whose maximum also applies to this field.
+    OptionalField addOptionalRow(const char* name, const QString& label, const char* path, const QString& unit,
+                                 const QString& help);
+    QDoubleSpinBox* makeSpinBox(const char* name, double minimum, double maximum, int decimals, const QString& unit);
+    [[nodiscard]] double maximumOf(const char* path) const;
+    [[nodiscard]] QString rangeError() const;
+    void updateVisibleRows();
+    void validate();
     [[nodiscard]] gossip::FaultKind kind() const;
     [[nodiscard]] std::vector<int> checkedNodes() const;
     void readNetwork(gossip::Fault& fault) const;
     void readNodes(gossip::Fault& fault) const;
 
     gossip::Scenario m_scenario;
-    gossip::Fault m_before;
-    std::vector<int> m_nodesBefore;  ///< that were ticked at first
+    gossip::Fault m_original;
+    std::vector<int> m_originalNodes;  ///< The nodes that were checked when the dialog opened.
     QFormLayout* m_form;
     QComboBox* m_kind = nullptr;
     QDoubleSpinBox* m_at = nullptr;
@@ -67,12 +70,13 @@ private:
     QDoubleSpinBox* m_factor = nullptr;
     QDoubleSpinBox* m_probability = nullptr;
     QComboBox* m_mode = nullptr;
-    std::vector<Range> m_ranges;  ///< the fields take more, so that nothing typed is changed in silence
-    Optional m_latency, m_jitter, m_bandwidth, m_loss;
+    /// The spin boxes accept a wider range, so that input is never silently clamped.
+    std::vector<FieldRange> m_ranges;
+    OptionalField m_latency, m_jitter, m_bandwidth, m_loss;
     QListWidget* m_nodes = nullptr;
-    QLabel* m_why;
+    QLabel* m_errorLabel;
     QPushButton* m_apply = nullptr;
-    bool m_ready = false;  ///< all fields are made and filled
+    bool m_ready = false;  ///< True once all fields have been created and filled.
 };
 
 }  // namespace gossip::ui

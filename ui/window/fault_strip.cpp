@@ -24,22 +24,22 @@ namespace {
 constexpr double kSlowFactor = 4.0;
 constexpr Px kStripHeight(112);
 constexpr Px kFoldedHeight(66);
-constexpr Px kRoomForSigns(1080);
+constexpr Px kMinWidthForIcons(1080);
 
 const std::vector<double> kProbabilities = {0.0, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.3, 0.5, 0.7, 1.0};
 const std::vector<double> kLatenciesMs = {0, 10, 20, 50, 100, 200, 300, 500, 1000, 2000};
 const std::vector<double> kLosses = {0.0, 0.01, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1.0};
 
-QPushButton* button(Sign sign, const char* name, QWidget* parent)
+QPushButton* makeFaultButton(IconShape sign, const char* name, QWidget* parent)
 {
-    auto* made = new QPushButton(signIcon(sign), QString(), parent);
+    auto* made = new QPushButton(themedIcon(sign), QString(), parent);
     made->setObjectName(QLatin1String(name));
     made->setFocusPolicy(Qt::TabFocus);
     return made;
 }
 
-/// A width that both of a button's texts fit into, so that pressing moves nothing.
-void setTexts(QPushButton* target, const QString& shown, const QString& other)
+/// Sets the caption and reserves enough width for the alternative one, so that toggling does not shift the layout.
+void setToggleCaption(QPushButton* target, const QString& shown, const QString& other)
 {
     target->setMinimumWidth(0);
     target->setText(other);
@@ -53,19 +53,19 @@ void setTexts(QPushButton* target, const QString& shown, const QString& other)
 FaultStrip::FaultStrip(QWidget* parent)
     : QFrame(parent),
       m_title(new QLabel(this)),
-      m_crash(button(Sign::crash, "crash", this)),
-      m_slow(button(Sign::slow, "slow", this)),
-      m_cut(button(Sign::cut, "cut", this)),
-      m_restore(button(Sign::restore, "restore", this)),
+      m_crash(makeFaultButton(IconShape::crash, "crash", this)),
+      m_slow(makeFaultButton(IconShape::slow, "slow", this)),
+      m_cut(makeFaultButton(IconShape::cut, "cut", this)),
+      m_restore(makeFaultButton(IconShape::restore, "restore", this)),
       m_probability(new ValueSlider(kProbabilities, this)),
       m_latency(new ValueSlider(kLatenciesMs, this)),
       m_loss(new ValueSlider(kLosses, this)),
       m_timeline(new Timeline(this)),
       m_scrub(new ScrubBar(this)),
       m_rows(new QStackedWidget(this)),
-      m_past(new QLabel(this)),
-      m_pastNote(new QLabel(this)),
-      m_toLive(new QPushButton(signIcon(Sign::play, true), QString(), this))
+      m_playbackLabel(new QLabel(this)),
+      m_playbackNote(new QLabel(this)),
+      m_toLive(new QPushButton(themedIcon(IconShape::play, true), QString(), this))
 {
     setRole(this, "panel");
     setRole(m_title, "title");
@@ -79,7 +79,8 @@ FaultStrip::FaultStrip(QWidget* parent)
     layOut();
     connectControls();
     retranslate();
-    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FaultStrip::retranslate);  // texts may have grown
+    // The text size may have changed.
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &FaultStrip::retranslate);
 }
 
 void FaultStrip::layOut()
@@ -104,17 +105,17 @@ void FaultStrip::layOut()
     column->setContentsMargins(12, 4, 12, 2);
     column->setSpacing(0);
     m_rows->addWidget(controls);
-    m_rows->addWidget(makePast());
+    m_rows->addWidget(makePlaybackRow());
     column->addWidget(m_rows);
     column->addWidget(m_timeline, 1);
     column->addWidget(m_scrub);
 }
 
-QWidget* FaultStrip::makePast()
+QWidget* FaultStrip::makePlaybackRow()
 {
-    setRole(m_past, "title");
-    setRole(m_pastNote, "muted");
-    m_past->setObjectName(QStringLiteral("past"));
+    setRole(m_playbackLabel, "title");
+    setRole(m_playbackNote, "muted");
+    m_playbackLabel->setObjectName(QStringLiteral("past"));
     m_toLive->setObjectName(QStringLiteral("toLive"));
     m_toLive->setFocusPolicy(Qt::TabFocus);
     setRole(m_toLive, "primary");
@@ -122,21 +123,21 @@ QWidget* FaultStrip::makePast()
     auto* row = new QHBoxLayout(page);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(12);
-    row->addWidget(m_past);
-    row->addWidget(m_pastNote, 1);
+    row->addWidget(m_playbackLabel);
+    row->addWidget(m_playbackNote, 1);
     row->addWidget(m_toLive);
     return page;
 }
 
 void FaultStrip::connectControls()
 {
-    connect(m_crash, &QPushButton::clicked, this, &FaultStrip::crashOrRejoin);
-    connect(m_slow, &QPushButton::clicked, this, &FaultStrip::slowOrNormal);
-    connect(m_cut, &QPushButton::clicked, this, &FaultStrip::cutOrJoin);
+    connect(m_crash, &QPushButton::clicked, this, &FaultStrip::toggleCrash);
+    connect(m_slow, &QPushButton::clicked, this, &FaultStrip::toggleSlowdown);
+    connect(m_cut, &QPushButton::clicked, this, &FaultStrip::togglePartition);
     connect(m_restore, &QPushButton::clicked, this, &FaultStrip::restoreRequested);
     connect(m_toLive, &QPushButton::clicked, this, &FaultStrip::livePicked);
-    m_timeline->sharesScaleWith(m_scrub);
-    connect(m_timeline, &Timeline::scaled, this, [this] { m_scrub->setRange(m_newestS, m_timeline->endS()); });
+    m_timeline->shareScaleWith(m_scrub);
+    connect(m_timeline, &Timeline::scaleChanged, this, [this] { m_scrub->setRange(m_newestS, m_timeline->endS()); });
     connect(m_scrub, &ScrubBar::livePicked, this, &FaultStrip::livePicked);
     connect(m_scrub, &ScrubBar::momentPicked, this, &FaultStrip::momentPicked);
     connect(m_probability, &ValueSlider::valuePicked, this, [this](double value) {
@@ -159,8 +160,8 @@ void FaultStrip::connectControls()
 void FaultStrip::setScenario(const gossip::Scenario& scenario)
 {
     m_scenario = scenario;
-    m_now = {};
-    const auto probability = gossip::startProbability(scenario.protocol);
+    m_status = {};
+    const auto probability = gossip::initialExchangeProbability(scenario.protocol);
     m_probability->setEnabled(probability.has_value());
     m_probability->showValue(probability.value_or(0.0));
     m_latency->showValue(scenario.network.latencyMs);
@@ -171,14 +172,14 @@ void FaultStrip::setScenario(const gossip::Scenario& scenario)
 
 void FaultStrip::apply(const gossip::RunUpdate& update)
 {
-    m_now = update.now;
-    m_runState = update.now.state;
+    m_status = update.status;
+    m_runState = update.status.state;
     m_timeline->apply(update);
     if (m_probability->isEnabled()) {
-        m_probability->showValue(update.now.probability);
+        m_probability->showValue(update.status.probability);
     }
-    m_latency->showValue(update.now.network.latencyMs);
-    m_loss->showValue(update.now.network.loss);
+    m_latency->showValue(update.status.network.latencyMs);
+    m_loss->showValue(update.status.network.loss);
     refreshButtons();
 }
 
@@ -187,33 +188,33 @@ void FaultStrip::setMoment(std::optional<double> timeS)
     m_momentS = timeS;
     m_scrub->setMoment(timeS);
     m_rows->setCurrentIndex(timeS ? 1 : 0);
-    refreshPast();
+    refreshPlaybackRow();
 }
 
-void FaultStrip::setRestorable(bool anything)
+void FaultStrip::setRestorable(bool restorable)
 {
-    m_restore->setEnabled(anything);
+    m_restore->setEnabled(restorable);
 }
 
-void FaultStrip::setRecorded(double newestS)
+void FaultStrip::setRecordedUntil(double newestS)
 {
     m_newestS = newestS;
-    m_timeline->setRecorded(newestS);
+    m_timeline->setRecordedUntil(newestS);
     m_scrub->setRange(newestS, m_timeline->endS());
-    refreshPast();
+    refreshPlaybackRow();
 }
 
-void FaultStrip::refreshPast()
+void FaultStrip::refreshPlaybackRow()
 {
     if (!m_momentS) {
         return;
     }
     const auto seconds = [](double timeS) { return QLocale().toString(timeS, 'f', 1); };
     const bool over = m_runState != gossip::RunState::running && m_runState != gossip::RunState::paused;
-    m_past->setText(tr("Showing %1 s of %2 s").arg(seconds(*m_momentS), seconds(m_newestS)));
-    m_pastNote->setText(over                                     ? tr("The run is over; this is how it was then.")
-                        : m_runState == gossip::RunState::paused ? tr("The run is paused; this is how it was then.")
-                                                                 : tr("The run goes on meanwhile."));
+    m_playbackLabel->setText(tr("Showing %1 s of %2 s").arg(seconds(*m_momentS), seconds(m_newestS)));
+    m_playbackNote->setText(over                                     ? tr("The run is over; this is how it was then.")
+                            : m_runState == gossip::RunState::paused ? tr("The run is paused; this is how it was then.")
+                                                                     : tr("The run goes on meanwhile."));
     m_toLive->setText(over ? tr("To the end (End)") : tr("Back to live (End)"));
 }
 
@@ -224,19 +225,21 @@ void FaultStrip::setSelectedWorker(int worker)
     refreshButtons();
 }
 
-/// In a narrow window words come before signs.
+/// In a narrow window, the title and the icons are hidden to leave space for the captions.
 void FaultStrip::resizeEvent(QResizeEvent* event)
 {
     QFrame::resizeEvent(event);
-    const bool narrow = width() < kRoomForSigns;
+    const bool narrow = width() < kMinWidthForIcons;
     if (narrow == m_title->isHidden()) {
         return;
     }
     m_title->setHidden(narrow);
-    const std::pair<QPushButton*, Sign> signs[] = {
-        {m_crash, Sign::crash}, {m_slow, Sign::slow}, {m_cut, Sign::cut}, {m_restore, Sign::restore}};
+    const std::pair<QPushButton*, IconShape> signs[] = {{m_crash, IconShape::crash},
+                                                        {m_slow, IconShape::slow},
+                                                        {m_cut, IconShape::cut},
+                                                        {m_restore, IconShape::restore}};
     for (const auto& [button, sign] : signs) {
-        button->setIcon(narrow ? QIcon() : signIcon(sign));
+        button->setIcon(narrow ? QIcon() : themedIcon(sign));
     }
     retranslate();
 }
@@ -244,25 +247,26 @@ void FaultStrip::resizeEvent(QResizeEvent* event)
 void FaultStrip::setFolded(bool folded)
 {
     m_timeline->setVisible(!folded);
-    setFixedHeight(folded ? kFoldedHeight.whole() : kStripHeight.whole());
+    setFixedHeight(folded ? kFoldedHeight.rounded() : kStripHeight.rounded());
 }
 
 bool FaultStrip::isSelectedDown() const
 {
-    if (std::size_t(m_selected) >= m_now.workers.size()) {
+    if (std::size_t(m_selected) >= m_status.workers.size()) {
         return false;
     }
-    const gossip::WorkerState state = m_now.workers[std::size_t(m_selected)].state;
+    const gossip::WorkerState state = m_status.workers[std::size_t(m_selected)].state;
     return state == gossip::WorkerState::crashed || state == gossip::WorkerState::diverged;
 }
 
-/// By a disturbance: who waits may be slowed too, and who is slow by the scenario is not.
+/// Returns true if a fault slows the selected worker. A waiting worker can be slowed too; a worker that the scenario
+/// defines as slow does not count.
 bool FaultStrip::isSelectedSlowed() const
 {
-    return m_now.disturbances && m_now.disturbances->isSlowed(m_selected);
+    return m_status.faults && m_status.faults->isSlowed(m_selected);
 }
 
-void FaultStrip::crashOrRejoin()
+void FaultStrip::toggleCrash()
 {
     const bool down = isSelectedDown();
     gossip::Fault command;
@@ -272,10 +276,10 @@ void FaultStrip::crashOrRejoin()
     refreshButtons();
 }
 
-void FaultStrip::slowOrNormal()
+void FaultStrip::toggleSlowdown()
 {
-    if (isSelectedDown()) {  // asked for by the menu or a key
-        Q_EMIT hinted(
+    if (isSelectedDown()) {  // The button is disabled, but the menu or a shortcut can still get here.
+        Q_EMIT hintRequested(
             tr("%1 is down.\nBring it back first, or select another one.").arg(workerText(m_scenario, m_selected)));
         return;
     }
@@ -287,45 +291,45 @@ void FaultStrip::slowOrNormal()
     refreshButtons();
 }
 
-void FaultStrip::cutOrJoin()
+void FaultStrip::togglePartition()
 {
     gossip::Fault heal;
     heal.kind = gossip::FaultKind::heal;
-    Q_EMIT commandRequested(m_isCut ? heal : cutCommand(m_scenario));
+    Q_EMIT commandRequested(m_isPartitioned ? heal : defaultPartitionCommand(m_scenario));
     refreshButtons();
 }
 
 void FaultStrip::refreshButtons()
 {
-    const QString who = workerText(m_scenario, m_selected);
+    const QString workerName = workerText(m_scenario, m_selected);
     const bool down = isSelectedDown();
     const bool slow = isSelectedSlowed();
-    const bool cut = m_now.disturbances && m_now.disturbances->isCut();
+    const bool cut = m_status.faults && m_status.faults->isPartitioned();
     m_crash->setChecked(down);
     m_slow->setChecked(slow);
     m_cut->setChecked(cut);
-    m_isCut = cut;
-    const QString look =
-        who + QLatin1Char(down ? 'd' : '-') + QLatin1Char(slow ? 's' : '-') + QLatin1Char(cut ? 'c' : '-');
-    if (m_shownLook == look) {
-        return;  // called 30 times a second
+    m_isPartitioned = cut;
+    const QString stateKey =
+        workerName + QLatin1Char(down ? 'd' : '-') + QLatin1Char(slow ? 's' : '-') + QLatin1Char(cut ? 'c' : '-');
+    if (m_buttonStateKey == stateKey) {
+        return;  // This function is called 30 times a second.
     }
-    m_shownLook = look;
+    m_buttonStateKey = stateKey;
     const QString crashText = tr("Crash one");
-    const QString rejoinText = tr("Bring back %1").arg(who);
-    const bool narrow = m_title->isHidden();  // then there is no room to keep
+    const QString rejoinText = tr("Bring back %1").arg(workerName);
+    const bool narrow = m_title->isHidden();  // No space is reserved for the alternative caption then.
     const auto show = [narrow](QPushButton* target, bool pressed, const QString& first, const QString& second) {
         const QString& shown = pressed ? second : first;
-        setTexts(target, shown, narrow ? shown : pressed ? first : second);
+        setToggleCaption(target, shown, narrow ? shown : pressed ? first : second);
     };
     show(m_crash, down, crashText, rejoinText);
-    m_crash->setToolTip(down ? tr("%1 takes a model from a peer and goes on.").arg(who)
-                             : tr("Stops %1, the selected worker. Key K on the map.").arg(who));
+    m_crash->setToolTip(down ? tr("%1 takes a model from a peer and goes on.").arg(workerName)
+                             : tr("Stops %1, the selected worker. Key K on the map.").arg(workerName));
     m_slow->setEnabled(!down);
     const QString slowText = tr("Slow one down");
-    const QString normalText = tr("%1 to full speed").arg(who);
+    const QString normalText = tr("%1 to full speed").arg(workerName);
     show(m_slow, slow, slowText, normalText);
-    m_slow->setToolTip(tr("Makes %1, the selected worker, four times slower. Key L on the map.").arg(who));
+    m_slow->setToolTip(tr("Makes %1, the selected worker, four times slower. Key L on the map.").arg(workerName));
     show(m_cut, cut, tr("Cut the line"), tr("Join the line"));
     m_cut->setToolTip(tr("Cuts between the groups; without groups, the first half from the second. Key X on the map."));
 }
@@ -352,9 +356,9 @@ void FaultStrip::retranslate()
                      [](double value) { return percentText(value, 0); });
     m_toLive->setAccessibleName(tr("Back to live (End)"));
     m_toLive->setWhatsThis(tr("Shows again what is happening now, or how the run ended. The key End does the same."));
-    m_shownLook.clear();
+    m_buttonStateKey.clear();
     refreshButtons();
-    refreshPast();
+    refreshPlaybackRow();
 }
 
 }  // namespace gossip::ui

@@ -15,24 +15,26 @@
 
 namespace gossip::ui {
 
-/// 障害を試す: four buttons, three sliders, the timeline. Says what is wanted; who owns the run carries it out.
+/// The "Try faults" (障害を試す) strip: four buttons, three sliders and the timeline. It only emits requests; the owner
+/// of the run executes them.
 class FaultStrip : public QFrame {
     Q_OBJECT
 public:
     explicit FaultStrip(QWidget* parent = nullptr);
-    /// A new scenario: its values on the sliders, its faults on the timeline.
+    /// Shows the scenario's values on the sliders and its faults on the timeline.
     void setScenario(const gossip::Scenario& scenario);
     void apply(const gossip::RunUpdate& update);
     void setSelectedWorker(int worker);
     [[nodiscard]] Timeline* timeline() const { return m_timeline; }
-    void setFolded(bool folded);  ///< without its timeline
-    /// The moment of the past that the page shows, in place of the controls (nothing can be done to it); empty: now.
+    void setFolded(bool folded);  ///< A folded strip hides its timeline.
+    /// Replaces the controls with a note that the page shows the past time \p timeS, where no fault can be injected.
+    /// nullopt returns to the live controls.
     void setMoment(std::optional<double> timeS);
-    void setRestorable(bool anything);  ///< whether there is anything to restore
-    /// How far there is something to look back at.
-    void setRecorded(double newestS);
+    void setRestorable(bool restorable);  ///< Enables or disables the "Restore all" button.
+    /// Sets the latest recorded time, up to which the user can scrub.
+    void setRecordedUntil(double newestS);
 
-    /// What a press would do now, in words.
+    /// These three functions return the button captions, which describe what a click would do now.
     [[nodiscard]] QString crashText() const { return m_crash->text(); }
     [[nodiscard]] QString cutText() const { return m_cut->text(); }
     [[nodiscard]] QString restoreText() const { return m_restore->text(); }
@@ -42,12 +44,12 @@ Q_SIGNALS:
     void restoreRequested();
     void momentPicked(double timeS);
     void livePicked();
-    void hinted(const QString& sentence);
+    void hintRequested(const QString& hint);
 
 public Q_SLOTS:
-    void crashOrRejoin();
-    void slowOrNormal();
-    void cutOrJoin();
+    void toggleCrash();
+    void toggleSlowdown();
+    void togglePartition();
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -55,8 +57,8 @@ protected:
 
 private:
     void layOut();
-    QWidget* makePast();
-    void refreshPast();
+    QWidget* makePlaybackRow();
+    void refreshPlaybackRow();
     void connectControls();
     void retranslate();
     void refreshButtons();
@@ -64,13 +66,13 @@ private:
     [[nodiscard]] bool isSelectedSlowed() const;
 
     gossip::Scenario m_scenario;
-    gossip::RunStatus m_now;  ///< only what has a newest state; no rows, no traces
-    /// Of the run that was recorded, whatever is planned meanwhile
+    gossip::RunStatus m_status;  ///< The latest status, without metric rows or message traces.
+    /// The state of the recorded run. Unlike m_status, it is kept when the next scenario is set.
     gossip::RunState m_runState = gossip::RunState::running;
-    double m_newestS = 0.0;  ///< so far there is something to look back at
+    double m_newestS = 0.0;  ///< The latest recorded time.
     int m_selected = 0;
-    bool m_isCut = false;
-    QString m_shownLook;  ///< what the buttons' texts were made for
+    bool m_isPartitioned = false;
+    QString m_buttonStateKey;  ///< Encodes the state for which the button captions were last set.
     QLabel* m_title;
     QPushButton* m_crash;
     QPushButton* m_slow;
@@ -81,9 +83,9 @@ private:
     ValueSlider* m_loss;
     Timeline* m_timeline;
     ScrubBar* m_scrub;
-    QStackedWidget* m_rows;  ///< controls, or what tells that the past is shown
-    QLabel* m_past;
-    QLabel* m_pastNote;
+    QStackedWidget* m_rows;  ///< Shows either the controls or the playback row.
+    QLabel* m_playbackLabel;
+    QLabel* m_playbackNote;
     QPushButton* m_toLive;
     std::optional<double> m_momentS;
 };

@@ -21,14 +21,14 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kTextWidth(420);  // px
+constexpr Px kTextWidth(420);
 
-struct HelpWords {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::HelpWords)
+struct HelpDialogsTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::HelpDialogsTr)
 };
 
-/// A dialog with a column for content and a button that closes it; deletes itself. To be opened when it is filled: its
-/// place follows from its size.
+/// Creates a self-deleting dialog with a Close button and returns the layout for its content. Open it only after
+/// filling it, as its position depends on its size.
 QVBoxLayout* makeDialog(QWidget* parent, const QString& title)
 {
     auto* dialog = new QDialog(parent);
@@ -41,13 +41,13 @@ QVBoxLayout* makeDialog(QWidget* parent, const QString& title)
     content->setSpacing(10);
     column->addLayout(content, 1);
     auto* buttons = new QDialogButtonBox(dialog);
-    QPushButton* close = buttons->addButton(HelpWords::tr("Close"), QDialogButtonBox::AcceptRole);
+    QPushButton* close = buttons->addButton(HelpDialogsTr::tr("Close"), QDialogButtonBox::AcceptRole);
     QObject::connect(close, &QPushButton::clicked, dialog, &QDialog::accept);
     column->addWidget(buttons);
     return content;
 }
 
-void open(const QVBoxLayout* content)
+void openHelpDialog(const QVBoxLayout* content)
 {
     static_cast<QDialog*>(content->parentWidget())->open();
 }
@@ -56,33 +56,34 @@ void open(const QVBoxLayout* content)
 
 void showAbout(QWidget* parent)
 {
-    QVBoxLayout* content = makeDialog(parent, HelpWords::tr("About Gossip Lab"));
+    QVBoxLayout* content = makeDialog(parent, HelpDialogsTr::tr("About Gossip Lab"));
     auto* icon = new QLabel;
     icon->setPixmap(QIcon(QStringLiteral(":/icons/gossiplab.svg")).pixmap(64, 64));
     auto* name = new QLabel(QStringLiteral("Gossip Lab"));
     name->setFont(uiFont(22, true));
-    auto* text = new QLabel(HelpWords::tr(
+    auto* text = new QLabel(HelpDialogsTr::tr(
         "See how many machines train one network by telling each other now and then what they "
         "know, without a center and without waiting.\n\nNothing leaves this PC: no pictures, no "
         "models, no usage data. Only in a cluster that you make yourself do models travel, between its PCs."));
     text->setWordWrap(true);
-    text->setFixedWidth(kTextWidth.whole());
-    text->setFixedHeight(text->heightForWidth(kTextWidth.whole()));  // layouts ask only windows that may grow
+    text->setFixedWidth(kTextWidth.rounded());
+    // Layouts use heightForWidth() only in windows that can grow.
+    text->setFixedHeight(text->heightForWidth(kTextWidth.rounded()));
     auto* versions =
         new QLabel(QString::fromStdString(gossip::versions()) + QStringLiteral(", Qt ") + QLatin1String(qVersion()) +
-                   QLatin1Char('\n') + HelpWords::tr("Free software, GNU General Public License 3 or later."));
+                   QLatin1Char('\n') + HelpDialogsTr::tr("Free software, GNU General Public License 3 or later."));
     setRole(versions, "muted");
     versions->setTextInteractionFlags(Qt::TextSelectableByMouse);
     for (QLabel* label : {icon, name, text, versions}) {
         content->addWidget(label);
     }
-    open(content);
+    openHelpDialog(content);
 }
 
 void showShortcuts(QWidget* parent, const Actions& actions)
 {
-    QVBoxLayout* content = makeDialog(parent, HelpWords::tr("Keys"));
-    // Side by side: in one column they would be higher than many a screen.
+    QVBoxLayout* content = makeDialog(parent, HelpDialogsTr::tr("Keys"));
+    // Use two columns, as a single one would be taller than many screens.
     auto* columns = new QHBoxLayout;
     columns->setSpacing(36);
     content->addLayout(columns);
@@ -103,19 +104,20 @@ void showShortcuts(QWidget* parent, const Actions& actions)
          {actions.start, actions.pause, actions.step, actions.stop, actions.restore, actions.earlier, actions.later,
           actions.toLive, actions.undo, actions.redo, actions.open, actions.save, actions.exportModel, actions.detailed,
           actions.presenter, actions.manual, actions.quit}) {
-        line(action->shortcut().toString(QKeySequence::NativeText), plainText(action->text()));
+        line(action->shortcut().toString(QKeySequence::NativeText), withoutAccessKey(action->text()));
     }
-    line(QStringLiteral("Ctrl+1 … Ctrl+5"), HelpWords::tr("The five pages"));
+    line(QStringLiteral("Ctrl+1 … Ctrl+5"), HelpDialogsTr::tr("The five pages"));
     beginColumn();
-    line(HelpWords::tr("On the map: arrows"), HelpWords::tr("Select a worker"));
-    line(HelpWords::tr("On the map: Shift or Ctrl with arrows"), HelpWords::tr("Select several, move them"));
-    line(HelpWords::tr("On the map: K, L, X, R"), HelpWords::tr("Crash, slow down, cut the line, bring back"));
-    line(HelpWords::tr("On the map: I, D, H"), HelpWords::tr("Cut off alone, send broken data, restore the line"));
-    line(HelpWords::tr("On the map: Shift+drag"), HelpWords::tr("Cut the links that the line crosses"));
-    line(HelpWords::tr("On the map: Alt+drag, E, N"), HelpWords::tr("Before a run: change links"));
-    line(HelpWords::tr("On the timeline: arrows, with Ctrl"), HelpWords::tr("Select an entry, move it"));
-    line(HelpWords::tr("On the timeline: Enter, Delete, Insert"), HelpWords::tr("Edit, delete, add an entry"));
-    open(content);
+    line(HelpDialogsTr::tr("On the map: arrows"), HelpDialogsTr::tr("Select a worker"));
+    line(HelpDialogsTr::tr("On the map: Shift or Ctrl with arrows"), HelpDialogsTr::tr("Select several, move them"));
+    line(HelpDialogsTr::tr("On the map: K, L, X, R"), HelpDialogsTr::tr("Crash, slow down, cut the line, bring back"));
+    line(HelpDialogsTr::tr("On the map: I, D, H"),
+         HelpDialogsTr::tr("Cut off alone, send broken data, restore the line"));
+    line(HelpDialogsTr::tr("On the map: Shift+drag"), HelpDialogsTr::tr("Cut the links that the line crosses"));
+    line(HelpDialogsTr::tr("On the map: Alt+drag, E, N"), HelpDialogsTr::tr("Before a run: change links"));
+    line(HelpDialogsTr::tr("On the timeline: arrows, with Ctrl"), HelpDialogsTr::tr("Select an entry, move it"));
+    line(HelpDialogsTr::tr("On the timeline: Enter, Delete, Insert"), HelpDialogsTr::tr("Edit, delete, add an entry"));
+    openHelpDialog(content);
 }
 
 }  // namespace gossip::ui

@@ -7,10 +7,10 @@ namespace gossip::ui {
 
 class Actions;
 
-/// What the program is, its versions and licence. Does not block.
+/// Opens the About dialog with the versions and the license. Does not block.
 void showAbout(QWidget* parent);
 
-/// All keys, from the actions themselves. Does not block.
+/// Opens a dialog that lists the keyboard shortcuts, which it reads from the actions. Does not block.
 void showShortcuts(QWidget* parent, const Actions& actions);
 
 }  // namespace gossip::ui

@@ -9,10 +9,11 @@
 namespace gossip::ui {
 
 namespace {
-constexpr auto kSettingsKey = "look/language";
+constexpr auto kLanguageSettingsKey = "look/language";
 }
 
-Language::Language() : m_choice(QSettings().value(QLatin1String(kSettingsKey), QStringLiteral("system")).toString())
+Language::Language()
+    : m_choice(QSettings().value(QLatin1String(kLanguageSettingsKey), QStringLiteral("system")).toString())
 {
     apply();
 }
@@ -23,7 +24,7 @@ void Language::setChoice(const QString& choice)
         return;
     }
     m_choice = choice;
-    QSettings().setValue(QLatin1String(kSettingsKey), choice);
+    QSettings().setValue(QLatin1String(kLanguageSettingsKey), choice);
     apply();
 }
 
@@ -36,16 +37,18 @@ void Language::apply()
 {
     const bool japanese = m_choice == QLatin1String("ja") ||
                           (m_choice != QLatin1String("en") && QLocale::system().language() == QLocale::Japanese);
-    // First the locale: widgets that hear of the new language format their numbers by it.
+    // Set the locale first, because widgets reformat their numbers when they receive the language change.
     QLocale::setDefault(japanese ? QLocale(QLocale::Japanese, QLocale::Japan)
                                  : QLocale(QLocale::English, QLocale::UnitedStates));
-    QCoreApplication::removeTranslator(&m_own);
-    QCoreApplication::removeTranslator(&m_qt);
-    if (m_own.load(japanese ? QStringLiteral(":/i18n/gossiplab_ja.qm") : QStringLiteral(":/i18n/gossiplab_en.qm"))) {
-        QCoreApplication::installTranslator(&m_own);
+    QCoreApplication::removeTranslator(&m_appTranslator);
+    QCoreApplication::removeTranslator(&m_qtTranslator);
+    if (m_appTranslator.load(japanese ? QStringLiteral(":/i18n/gossiplab_ja.qm")
+                                      : QStringLiteral(":/i18n/gossiplab_en.qm"))) {
+        QCoreApplication::installTranslator(&m_appTranslator);
     }
-    if (japanese && m_qt.load(QStringLiteral("qtbase_ja"), QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
-        QCoreApplication::installTranslator(&m_qt);
+    if (japanese &&
+        m_qtTranslator.load(QStringLiteral("qtbase_ja"), QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
+        QCoreApplication::installTranslator(&m_qtTranslator);
     }
 }
 

@@ -6,23 +6,25 @@
 
 namespace gossip::ui {
 
-/// The window's language: installs the translations and remembers the choice. One per application.
+/// Manages the GUI language: installs the translations and stores the user's choice. There is one instance per
+/// application.
 class Language {
 public:
     Language();
 
-    /// "system", "en" or "ja"; takes effect at once (QEvent::LanguageChange reaches every widget).
+    /// Selects "system", "en" or "ja". The change takes effect immediately: every widget receives
+    /// QEvent::LanguageChange.
     void setChoice(const QString& choice);
     [[nodiscard]] QString choice() const { return m_choice; }
-    /// "en" or "ja": what is shown now.
+    /// Returns the language being displayed, "en" or "ja".
     [[nodiscard]] static QString current();
 
 private:
     void apply();
 
     QString m_choice;
-    QTranslator m_own;
-    QTranslator m_qt;
+    QTranslator m_appTranslator;
+    QTranslator m_qtTranslator;
 };
 
 }  // namespace gossip::ui

@@ -23,34 +23,36 @@ class RunPage;
 class ScenarioFiles;
 class Spotlight;
 
-/// A lesson on the run page, step by step: what to guess, the run, guess and truth together, and why. Stands above the
-/// page's figures, with a mark on the accuracy chart or answers to choose from, and a ring around what the step is
-/// about; leaving takes all of it away again.
+/// Guides the student through a lesson on the Run page: each step asks for a guess, runs the experiment, compares the
+/// guess with the result and explains it.
+/// The bar sits above the page's metrics. It adds a GuessMark to the accuracy chart or offers answers to choose from,
+/// and highlights the control that the step is about. leave() removes all of this.
 class LessonBar : public QFrame {
     Q_OBJECT
 public:
-    LessonBar(Lab* lab, ScenarioFiles* files, RunBar* runBar, RunPage* page);
+    LessonBar(Workspace* lab, ScenarioFiles* files, RunBar* runBar, RunPage* page);
 
     [[nodiscard]] QString heading() const { return m_heading->text(); }
     [[nodiscard]] QString text() const { return m_text->text(); }
 
-    /// From now on there is no way out of the lesson, nothing runs before its guess, and after its last step it begins
-    /// anew for the next pupil.
+    /// Enters locked (classroom) mode: the lesson cannot be left, a run needs a guess first, and after the last step
+    /// the lesson restarts for the next student.
     void lock();
 
 public Q_SLOTS:
-    /// Opens the experiment of its first step; what was open before comes back with undo.
-    /// \param lesson  its place in \p lessons
+    /// Opens the experiment of a lesson's first step. Undo restores the scenario that was open before.
+    /// \param lesson Index into \p lessons.
     void begin(const std::vector<gossip::Lesson>& lessons, int lesson);
-    void startAgain();  ///< the step as it was, and a new guess; a run that goes on ends first
-    void leave();       ///< the window as usual; the experiment stays open
+    void restartStep();  ///< Resets the step and asks for a new guess. An active run is stopped first.
+    void leave();        ///< Restores the normal window. The experiment stays open.
 
 Q_SIGNALS:
-    void pageWanted(gossip::ui::Page page);  ///< the run's, or after the last lesson that of all lessons
-    void begun();                            ///< a lesson, at its first step
-    /// The experiment of a step that has an answer starts. \param guess  as gossip::Guess::value
+    void pageRequested(gossip::ui::Page page);  ///< Requests the Run page or, after the last lesson, the Learn page.
+    void lessonStarted();
+    /// Emitted when the experiment of a step that has an answer starts.
+    /// \param guess Encoded as in gossip::Guess::value.
     void guessed(const std::string& step, std::optional<int> guess);
-    void measured(const std::string& step, double share);  ///< it went to its end left alone
+    void measured(const std::string& step, double share);  ///< The step's run finished without interference.
 
 protected:
     void changeEvent(QEvent* event) override;
@@ -58,25 +60,27 @@ protected:
 private:
     [[nodiscard]] const gossip::Lesson& lesson() const { return m_lessons[std::size_t(*m_lesson)]; }
     [[nodiscard]] const gossip::LessonStep& step() const { return lesson().steps[std::size_t(m_step)]; }
-    [[nodiscard]] bool isOpen() const { return step().why.empty(); }  ///< a question to be tried as often as one likes
-    [[nodiscard]] std::optional<int> guess() const;  ///< [%] on the chart, or an answer; empty: none was chosen
-    [[nodiscard]] QString task() const;
-    [[nodiscard]] QString chance() const;
-    [[nodiscard]] QString verdict() const;
-    [[nodiscard]] QString difference() const;
-    [[nodiscard]] QString reason() const;
+    /// An open question can be tried any number of times.
+    [[nodiscard]] bool isOpenQuestion() const { return step().explanation.empty(); }
+    /// Percent on the chart, or an answer's index; nullopt if no answer is selected.
+    [[nodiscard]] std::optional<int> guess() const;
+    [[nodiscard]] QString instructionText() const;
+    [[nodiscard]] QString varianceNote() const;
+    [[nodiscard]] QString verdictText() const;
+    [[nodiscard]] QString differenceText() const;
+    [[nodiscard]] QString explanationText() const;
     void layOut();
-    void connectLab();
-    void enter(int index);  ///< the step whose experiment is open
-    void goTo(int index);
-    void light();
+    void connectWorkspace();
+    void enterStep(int index);  ///< Sets up a step whose scenario is already open.
+    void goToStep(int index);
+    void highlightControl();
     void next();
-    void tell();
+    void showResult();
     void refresh();
-    void refreshAnswers(bool active, bool told);
-    void refreshButtons(bool active, bool told);
+    void refreshAnswers(bool active, bool resultShown);
+    void refreshButtons(bool active, bool resultShown);
 
-    Lab* m_lab;
+    Workspace* m_lab;
     ScenarioFiles* m_files;
     RunBar* m_runBar;
     RunPage* m_page;
@@ -84,20 +88,20 @@ private:
     std::optional<int> m_lesson;
     int m_step = 0;
     bool m_isLocked = false;
-    bool m_hasMoved = false;      ///< the mark, in this step
-    std::optional<int> m_wanted;  ///< step to go to as soon as the run has ended
+    bool m_hasMarkMoved = false;       ///< Reset for each step.
+    std::optional<int> m_pendingStep;  ///< The step to enter as soon as the run has ended.
     double m_paceBefore = 0.0;
-    bool m_told = false;     ///< the run is over, guess and truth stand together
-    bool m_touched = false;  ///< somebody had a hand in the run: it may have come out otherwise than the reason says
-    std::optional<gossip::MetricsRow> m_first;  ///< of the run
-    gossip::LessonFigures m_figures;            ///< of the run
-    gossip::LessonFigures m_observed;           ///< what was observed in each step of the lesson
-    std::optional<double> m_truth;              ///< 0–1; empty: nothing was measured
-    std::optional<int> m_guess;                 ///< when the run started
+    bool m_isResultShown = false;   ///< The run is over, and guess and result are shown together.
+    bool m_userIntervened = false;  ///< The user interfered with the run, so the explanation may not apply.
+    std::optional<gossip::MetricsRow> m_firstMetrics;
+    gossip::LessonMetrics m_metrics;   ///< Metrics of the finished run.
+    gossip::LessonMetrics m_observed;  ///< The value observed in each step of the lesson so far.
+    std::optional<double> m_measured;  ///< From 0 to 1; nullopt if nothing was measured.
+    std::optional<int> m_guess;        ///< The guess at the time the run started.
     GuessMark* m_mark;
-    Spotlight* m_light;
+    Spotlight* m_spotlight;
     QLabel* m_heading;
-    QWidget* m_body;  ///< text and answers
+    QWidget* m_body;  ///< Contains the text and the answers.
     QLabel* m_text;
     QButtonGroup m_choice;
     QWidget* m_answers;

@@ -20,7 +20,7 @@ namespace gossip::ui {
 
 namespace {
 
-bool leadsOut(const QObject* widget)
+bool isRestrictedWidget(const QObject* widget)
 {
     constexpr std::array kNames = {"page3", "page4",          "page5",           "toResults",    "toRace",
                                    "goOn",  "otherScenarios", "saveFromPrepare", "dataset.path", "browse"};
@@ -37,60 +37,62 @@ LessonLock::LessonLock(gossip::Lesson lesson, QString folder, MainWindow* window
       m_window(window)
 {
     std::vector<gossip::LessonStep>& steps = m_lesson.steps;
-    steps.erase(std::remove_if(steps.begin() + 1, steps.end(), [](const auto& step) { return step.keeps; }),
+    steps.erase(std::remove_if(steps.begin() + 1, steps.end(), [](const auto& step) { return step.keepsExperiment; }),
                 steps.end());
-    takeAwayWaysOut();
+    hideRestrictedControls();
     auto* bar = window->findChild<LessonBar*>();
-    connect(bar, &LessonBar::begun, this,
+    connect(bar, &LessonBar::lessonStarted, this,
             [this] { m_guesses = {QUuid::createUuid().toString(QUuid::Id128).left(8).toStdString()}; });
     connect(bar, &LessonBar::guessed, this, [this](const std::string& step, std::optional<int> guess) {
-        m_guesses.steps.insert({step, {guess}});  // who has seen it once guesses no more
-        handIn();
+        // insert() keeps the first guess; later ones are made knowing the result.
+        m_guesses.steps.insert({step, {guess}});
+        submitGuesses();
     });
     connect(bar, &LessonBar::measured, this, [this](const std::string& step, double share) {
         m_guesses.steps[step].measured = share;
-        handIn();
+        submitGuesses();
     });
     bar->lock();
     bar->begin({m_lesson}, 0);
 }
 
-void LessonLock::takeAwayWaysOut()
+void LessonLock::hideRestrictedControls()
 {
     const Actions& a = m_window->actions();
     for (QAction* action :
          {a.newScenario, a.open, a.openFolder, a.examples->menuAction(), a.recent->menuAction(), a.save, a.saveAs,
           a.saveReplay, a.exportModel, a.copyCommand, a.pages[std::size_t(Page::compare)],
-          a.pages[std::size_t(Page::results)], a.pages[std::size_t(Page::learn)], a.presenter, a.tour, a.severalPcs}) {
-        action->setVisible(false);  // its keys are dead, too
+          a.pages[std::size_t(Page::results)], a.pages[std::size_t(Page::learn)], a.presenter, a.tour, a.cluster}) {
+        action->setVisible(false);  // This also disables its shortcut.
     }
     for (QWidget* widget : m_window->findChildren<QWidget*>()) {
-        if (leadsOut(widget)) {
+        if (isRestrictedWidget(widget)) {
             widget->hide();
         }
     }
     m_window->setAcceptDrops(false);
-    QCoreApplication::instance()->installEventFilter(this);  // their owners show some of them again, and make more
+    // Catches restricted widgets that are shown again or created later.
+    QCoreApplication::instance()->installEventFilter(this);
 }
 
 bool LessonLock::eventFilter(QObject* watched, QEvent* event)
 {
-    if (event->type() == QEvent::ShowToParent && leadsOut(watched)) {
+    if (event->type() == QEvent::ShowToParent && isRestrictedWidget(watched)) {
         static_cast<QWidget*>(watched)->hide();
     }
-    // The menu of a chart saves files.
+    // Block the charts' context menu, which can save files.
     return event->type() == QEvent::ContextMenu &&
            (qobject_cast<TimeChart*>(watched) != nullptr || qobject_cast<TimeChart*>(watched->parent()) != nullptr);
 }
 
-void LessonLock::handIn()
+void LessonLock::submitGuesses()
 {
-    if (const auto written = gossip::handIn(m_lesson, m_guesses, m_folder.toStdString()); !written) {
+    if (const auto written = gossip::submitGuesses(m_lesson, m_guesses, m_folder.toStdString()); !written) {
         const QString sentence =
             tr("Your guesses are not handed in yet. Tell your teacher; it is tried again with every run. %1")
                 .arg(engineText(written.error()));
-        QMetaObject::invokeMethod(  // a run that starts clears the line
-            this, [this, sentence] { m_window->messages().say(sentence); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(  // Queued, because starting a run clears the message bar.
+            this, [this, sentence] { m_window->messageBar().showError(sentence); }, Qt::QueuedConnection);
     }
 }
 

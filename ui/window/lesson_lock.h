@@ -10,26 +10,27 @@ namespace gossip::ui {
 
 class MainWindow;
 
-/// Makes a window a pupil's for good: one lesson, no way to files, other experiments or the answers, and the first
-/// guess on each question handed in at once. Steps that want the person's own files are left out.
+/// Permanently restricts a main window to one lesson for a student. Files, other experiments and the answers are
+/// inaccessible, and the first guess for each question is submitted immediately. Steps that continue with the user's
+/// own experiment or files are omitted.
 class LessonLock : public QObject {
     Q_OBJECT
 public:
-    /// \param folder  where guesses are handed in
-    /// \param window  becomes the parent
+    /// \param folder  The folder to which guesses are submitted.
+    /// \param window  The window to lock; becomes the parent.
     LessonLock(gossip::Lesson lesson, QString folder, MainWindow* window);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    void takeAwayWaysOut();
-    void handIn();
+    void hideRestrictedControls();
+    void submitGuesses();
 
     gossip::Lesson m_lesson;
     QString m_folder;
     MainWindow* m_window;
-    gossip::PupilGuesses m_guesses;
+    gossip::StudentGuesses m_guesses;
 };
 
 }  // namespace gossip::ui

@@ -60,21 +60,22 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr QSize kFirstSize(1280, 800);
-constexpr QSize kSmallestSize(1180, 680);
-/// Size of ordinary text in windows from so large on; what holds text grows with it.
-struct TextStep {
+constexpr QSize kInitialWindowSize(1280, 800);
+constexpr QSize kMinWindowSize(1180, 680);
+/// The body text size for windows of at least the given size. Lengths that hold text scale with it.
+struct TextSizeStep {
     QSize from;
     int px;
 };
-constexpr std::array kTextSteps = {TextStep{{3200, 1700}, 20}, TextStep{{2400, 1300}, 17}, TextStep{{1680, 940}, 15},
-                                   TextStep{{1080, 560}, 13}, TextStep{{0, 0}, 11}};
-constexpr int kLongestShown = 140;  // characters of a command in the message line
-constexpr int kTitleBar = 32;       // px that a window manager may need above
+constexpr std::array kTextSizeSteps = {TextSizeStep{{3200, 1700}, 20}, TextSizeStep{{2400, 1300}, 17},
+                                       TextSizeStep{{1680, 940}, 15}, TextSizeStep{{1080, 560}, 13},
+                                       TextSizeStep{{0, 0}, 11}};
+constexpr int kMaxShownCommandLength = 140;  // Characters of a copied command shown in the message bar.
+constexpr int kTitleBarHeight = 32;          // Pixels reserved for the window manager's title bar.
 constexpr auto kGeometryKey = "window/geometry";
-constexpr auto kDetailedKeys = "Ctrl+D";
-constexpr auto kDetailedKey = "window/detailed";
-/// A page that scrolls where the window is too small for it.
+constexpr auto kDetailedShortcut = "Ctrl+D";
+constexpr auto kDetailedSettingsKey = "window/detailed";
+/// Wraps a page in a scroll area, for windows that are too small for it.
 QScrollArea* scrollable(QWidget* page, QWidget* parent = nullptr)
 {
     auto* area = new QScrollArea(parent);
@@ -92,142 +93,150 @@ const QStringList kLanguages = {QStringLiteral("system"), QStringLiteral("ja"), 
 MainWindow::MainWindow(Language& language, QWidget* parent)
     : QMainWindow(parent),
       m_language(language),
-      m_lab(new Lab(this)),
-      m_history(new RunHistory(m_lab->run(), this)),
-      m_import(new ImportSession(&gossip::datasets::inspect, this)),
+      m_workspace(new Workspace(this)),
+      m_history(new RunHistory(m_workspace->run(), this)),
+      m_import(new ImportSession(&gossip::datasets::inspectDataset, this)),
       m_prepare(new QStackedWidget),
-      m_recovery(new Recovery(m_lab, this)),
-      m_runBar(new RunBar(m_lab)),
-      m_messages(new MessageBar),
+      m_recovery(new Recovery(m_workspace, this)),
+      m_runBar(new RunBar(m_workspace)),
+      m_messageBar(new MessageBar),
       m_rail(new PageRail),
       m_pages(new QStackedWidget),
-      m_everything(new QStackedWidget),
+      m_rootStack(new QStackedWidget),
       m_actions(new Actions(menuBar(), this))
 {
     layOut();
-    acceptFiles();
+    enableFileDrops();
     connectFiles();
     connectRun();
     connectView();
-    restoreState();
+    restoreSettings();
     setPage(Page::run);
     refreshActions();
     refreshTitle();
-    explainAll(this);
+    applyWhatsThisTexts(this);
 }
 
 MainWindow::~MainWindow()
 {
-    present(false);  // what the presenter has borrowed belongs to the pages
-    // The pages go first: some of them hold on to the lab, which the base class would destroy before them.
-    centralWidget()->hide();  // or each page that goes would bring the next to the front
+    setPresenterMode(false);  // Returns the widgets that the presenter view borrowed from the pages.
+    // Delete the pages first: some refer to the workspace, which the base class would destroy before them.
+    centralWidget()->hide();  // Otherwise deleting each page would show the next one.
     delete centralWidget();
 }
 
 void MainWindow::openAtStart(const QString& path)
 {
     m_files->openAtStart(path);
-    if (!m_messages->isVisibleTo(this)) {  // what cannot be opened is said first
-        offerWhatWasLeft();
+    if (!m_messageBar->isVisibleTo(this)) {  // An error about the path takes precedence.
+        offerRecovery();
     }
 }
 
-void MainWindow::offerWhatWasLeft()
+void MainWindow::offerRecovery()
 {
-    const std::optional<LeftBehind> left = m_recovery->find();
-    if (!left) {
+    const std::optional<RecoveryData> recovered = m_recovery->find();
+    if (!recovered) {
         return;
     }
-    const auto next = [this, left = *left] {
-        m_recovery->forget(left);
-        offerWhatWasLeft();
+    const auto next = [this, recovered = *recovered] {
+        m_recovery->discard(recovered);
+        offerRecovery();
     };
-    if (!left->runFolder.isEmpty()) {
-        return offerBrokenRun(left->runFolder, next);
+    if (!recovered->runFolder.isEmpty()) {
+        return offerInterruptedRun(recovered->runFolder, next);
     }
-    m_messages->offer(tr("The window was closed before \"%1\" was saved. The changes are still there.")
-                          .arg(scenarioTitle(*left->edited)),
-                      {{tr("Bring them back"),
-                        [this, left = *left] {
-                            m_files->restore(left);
-                            m_recovery->save();
-                            m_recovery->forget(left);
-                        }},
-                       {tr("Drop them"), next}});
+    m_messageBar->showPrompt(tr("The window was closed before \"%1\" was saved. The changes are still there.")
+                                 .arg(scenarioTitle(*recovered->edited)),
+                             {{tr("Bring them back"),
+                               [this, recovered = *recovered] {
+                                   m_files->restore(recovered);
+                                   m_recovery->save();
+                                   m_recovery->discard(recovered);
+                               }},
+                              {tr("Drop them"), next}});
 }
 
-void MainWindow::offerBrokenRun(const QString& folder, const std::function<void()>& decided)
+void MainWindow::offerInterruptedRun(const QString& folder, const std::function<void()>& decided)
 {
     const auto choice = [this, folder, decided](const std::function<void()>& act) {
         return [this, folder, decided, act] {
             decided();
-            m_messages->hide();
-            m_files->makeRoomFor(folder, [this, folder, act] {
-                if (QString why; m_lab->document()->open(folder, &why)) {
+            m_messageBar->hide();
+            m_files->prepareToOpen(folder, [this, folder, act] {
+                if (QString error; m_workspace->document()->open(folder, &error)) {
                     act();
                 } else {
-                    m_messages->say(why);
+                    m_messageBar->showError(error);
                 }
             });
         };
     };
     const QString where = QDir::toNativeSeparators(folder);
-    const MessageBar::Choice look = {tr("Look at it"), choice([this, folder] { m_lab->run()->open(folder); })};
+    const MessageBar::Choice viewChoice = {tr("Look at it"),
+                                           choice([this, folder] { m_workspace->run()->open(folder); })};
     const MessageBar::Choice leave = {tr("Leave it"), decided};
-    QString why;  // opening says it
-    if (const auto scenario = readScenario(folder, &why); scenario && scenario->clock == gossip::Clock::distributed) {
+    QString error;  // Ignored here; opening the folder reports it.
+    if (const auto scenario = readScenario(folder, &error); scenario && scenario->clock == gossip::Clock::distributed) {
         const auto showPcs = [this, decided] {
             decided();
-            m_messages->hide();
-            ClusterDialog::showFor(m_lab, this);
+            m_messageBar->hide();
+            ClusterDialog::showFor(m_workspace, this);
         };
-        m_messages->offer(tr("The recording in %1 broke off. The other PCs may be going on with the run.").arg(where),
-                          {{tr("Show the PCs"), showPcs}, look, leave});
+        m_messageBar->showPrompt(
+            tr("The recording in %1 broke off. The other PCs may be going on with the run.").arg(where),
+            {{tr("Show the PCs"), showPcs}, viewChoice, leave});
     } else if (runFolderState(folder) == gossip::RunFolderState::interrupted) {
-        m_messages->offer(tr("The run in %1 broke off. It can go on from its last saved state.").arg(where),
-                          {{tr("Go on with it"), choice([this, folder] { m_lab->goOn(folder); })}, look, leave});
+        m_messageBar->showPrompt(
+            tr("The run in %1 broke off. It can go on from its last saved state.").arg(where),
+            {{tr("Go on with it"), choice([this, folder] { m_workspace->resumeFromCheckpoint(folder); })},
+             viewChoice,
+             leave});
     } else {
-        m_messages->offer(tr("The run in %1 broke off before its state was saved. It can only start again.").arg(where),
-                          {{tr("Start again"), choice([this] { m_lab->start(); })}, look, leave});
+        m_messageBar->showPrompt(
+            tr("The run in %1 broke off before its state was saved. It can only start again.").arg(where),
+            {{tr("Start again"), choice([this] { m_workspace->start(); })}, viewChoice, leave});
     }
 }
 
 void MainWindow::copyCommand()
 {
-    const bool ran = m_lab->run()->live() != nullptr && m_lab->run()->phase() != RunSession::Phase::idle;
-    if (!ran && m_lab->isHinderedBy(Lab::Obstacle::invalidEntry)) {
+    const bool ran =
+        m_workspace->run()->engineRun() != nullptr && m_workspace->run()->phase() != RunSession::Phase::idle;
+    if (!ran && m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
         return;
     }
-    const gossip::Scenario scenario = !ran                                ? m_lab->document()->scenario()
-                                      : m_runPage->edits()->isDisturbed() ? m_lab->run()->live()->recordedScenario()
-                                                                          : m_lab->run()->scenario();
-    const QString line =
-        commandLine(scenario, m_lab->document()->path(), QString::fromStdString(gossip::startingCommand(scenario)));
+    const gossip::Scenario scenario = !ran ? m_workspace->document()->scenario()
+                                      : m_runPage->editor()->hasManualEdits()
+                                          ? m_workspace->run()->engineRun()->recordedScenario()
+                                          : m_workspace->run()->scenario();
+    const QString line = commandLine(scenario, m_workspace->document()->path(),
+                                     QString::fromStdString(gossip::startSubcommand(scenario)));
     QGuiApplication::clipboard()->setText(line);
-    m_messages->offer(
-        line.size() <= kLongestShown
+    m_messageBar->showPrompt(
+        line.size() <= kMaxShownCommandLength
             ? tr("Copied: %1").arg(line)
             : tr("Copied: a command of %1 characters that repeats exactly this. Paste it into a terminal.")
                   .arg(QLocale().toString(line.size())),
         {});
 }
 
-/// The buttons that take a model away, wherever on their page they are.
-void MainWindow::offerModel()
+/// Shows the Results page and scrolls to the model export buttons.
+void MainWindow::showModelExport()
 {
     setPage(Page::results);
     auto* area = static_cast<QScrollArea*>(m_pages->currentWidget());
     auto* exports = area->findChild<ExportPanel*>();
-    exports->offerModel();
-    QMetaObject::invokeMethod(  // once the page has its places
+    exports->focusExportButton();
+    QMetaObject::invokeMethod(  // Queued until the page has been laid out.
         area, [area, exports] { area->ensureWidgetVisible(exports); }, Qt::QueuedConnection);
 }
 
-void MainWindow::acceptFiles()
+void MainWindow::enableFileDrops()
 {
     setAcceptDrops(true);
     for (QGraphicsView* view : findChildren<QGraphicsView*>()) {
-        view->viewport()->setAcceptDrops(false);  // they would take everything and do nothing with it
+        view->viewport()->setAcceptDrops(false);  // These views would swallow drops without handling them.
     }
 }
 
@@ -238,120 +247,122 @@ Page MainWindow::page() const
 
 void MainWindow::makePages()
 {
-    auto* prepare = new PreparePage(m_lab);
-    connect(m_lab, &Lab::refused, this, [this, prepare](Lab::Obstacle why) {
-        if (why == Lab::Obstacle::race) {
-            m_hindrance = tr("A race is going on. End it first; then a run has all cores.");
-        } else if (why == Lab::Obstacle::search) {
-            m_hindrance = tr("A search is going on. End it first; it can go on later from where it was.");
-        } else if (why == Lab::Obstacle::guess) {
+    auto* prepare = new PreparePage(m_workspace);
+    connect(m_workspace, &Workspace::refused, this, [this, prepare](Workspace::Blocker error) {
+        if (error == Workspace::Blocker::race) {
+            m_blockerMessage = tr("A race is going on. End it first; then a run has all cores.");
+        } else if (error == Workspace::Blocker::sweep) {
+            m_blockerMessage = tr("A search is going on. End it first; it can go on later from where it was.");
+        } else if (error == Workspace::Blocker::guess) {
             setPage(Page::run);
-            m_hindrance = tr("Make your guess first.");
-        } else if (why == Lab::Obstacle::data) {
+            m_blockerMessage = tr("Make your guess first.");
+        } else if (error == Workspace::Blocker::data) {
             showImport(true);
             setPage(Page::prepare);
-            m_hindrance = m_importPage->hindrance();
+            m_blockerMessage = m_importPage->blockingReason();
         } else {
             showImport(false);
             setPage(Page::prepare);
-            prepare->revealRefusal();
-            m_hindrance = tr("%1 Until that is mended nothing starts and nothing is saved.").arg(prepare->refusal());
+            prepare->revealFirstError();
+            m_blockerMessage =
+                tr("%1 Until that is mended nothing starts and nothing is saved.").arg(prepare->firstError());
         }
-        m_messages->say(m_hindrance);
+        m_messageBar->showError(m_blockerMessage);
     });
-    connect(m_lab, &Lab::cleared, this, [this] { m_messages->takeBack(m_hindrance); });
-    auto* results = new ResultsPage(m_history, m_lab->document());
-    m_runPage = new RunPage(m_lab, m_history);
-    m_race = new RacePage(m_lab);
-    auto* search = new SearchPage(m_lab);
+    connect(m_workspace, &Workspace::blockerCleared, this, [this] { m_messageBar->dismissError(m_blockerMessage); });
+    auto* results = new ResultsPage(m_history, m_workspace->document());
+    m_runPage = new RunPage(m_workspace, m_history);
+    m_race = new RacePage(m_workspace);
+    auto* sweepPage = new SweepPage(m_workspace);
     m_finished = new FinishedRunsPage;
-    m_compare = new ComparePages(scrollable(m_race), scrollable(search), scrollable(m_finished));
-    m_work = new OngoingWork(m_lab, &m_race->race(), &search->sweep(), this);
-    m_files = new ScenarioFiles(m_lab, m_work, this);
+    m_compare = new ComparePages(scrollable(m_race), scrollable(sweepPage), scrollable(m_finished));
+    m_work = new OngoingWork(m_workspace, &m_race->race(), &sweepPage->sweep(), this);
+    m_files = new ScenarioFiles(m_workspace, m_work, this);
     m_pages->addWidget(m_prepare);
     m_prepare->addWidget(scrollable(prepare, m_prepare));
-    m_pages->addWidget(m_runPage);  // folds and shrinks by itself
+    m_pages->addWidget(m_runPage);  // Adapts to small sizes without scrolling.
     m_pages->addWidget(m_compare);
     m_pages->addWidget(scrollable(results, m_pages));
     m_pages->addWidget(scrollable(makeLearn(), m_pages));
     m_status = new StatusLine(m_history, &m_race->race(), m_runPage->map()->viewport());
-    connect(&m_race->race(), &RaceLab::phaseChanged, this, [this] {
-        const RaceLab& race = m_race->race();
-        m_runBar->setRaced(race.isActive() ? std::optional(race.scenario()) : std::nullopt);
+    connect(&m_race->race(), &RaceController::phaseChanged, this, [this] {
+        const RaceController& race = m_race->race();
+        m_runBar->setRaceScenario(race.isActive() ? std::optional(race.scenario()) : std::nullopt);
         refreshTitle();
     });
-    connect(results, &ResultsPage::startRequested, m_lab, &Lab::start);
-    connect(results, &ResultsPage::remedyWanted, this, &MainWindow::tryRemedy);
-    connect(search, &SearchPage::failed, m_messages, &MessageBar::say);
-    connect(m_finished, &FinishedRunsPage::failed, m_messages, &MessageBar::say);
+    connect(results, &ResultsPage::startRequested, m_workspace, &Workspace::start);
+    connect(results, &ResultsPage::remedyRequested, this, &MainWindow::tryRemedy);
+    connect(sweepPage, &SweepPage::failed, m_messageBar, &MessageBar::showError);
+    connect(m_finished, &FinishedRunsPage::failed, m_messageBar, &MessageBar::showError);
     const auto showRun = [this](const QString& folder) {
         m_files->openPath(folder, [this] { setPage(Page::results); });
     };
-    connect(search, &SearchPage::runWanted, m_files, showRun);
-    connect(m_finished, &FinishedRunsPage::runWanted, m_files, showRun);
-    connect(m_files, &ScenarioFiles::searchOpened, this, [this, search](const QString& folder) {
-        compare(Comparison::search);
-        search->sweep().open(folder);
+    connect(sweepPage, &SweepPage::openRunRequested, m_files, showRun);
+    connect(m_finished, &FinishedRunsPage::openRunRequested, m_files, showRun);
+    connect(m_files, &ScenarioFiles::sweepOpened, this, [this, sweepPage](const QString& folder) {
+        showComparison(Comparison::sweep);
+        sweepPage->sweep().open(folder);
     });
     connect(m_files, &ScenarioFiles::raceOpened, this, [this](const QString& folder) {
-        m_finished->add({folder});
-        compare(Comparison::finishedRuns);
+        m_finished->addFolders({folder});
+        showComparison(Comparison::finishedRuns);
     });
-    connect(results, &ResultsPage::otherRunsWanted, this, [this](const QString& folder) {
-        if (m_finished->addWith(folder)) {
-            compare(Comparison::finishedRuns);
+    connect(results, &ResultsPage::folderComparisonRequested, this, [this](const QString& folder) {
+        if (m_finished->compareWith(folder)) {
+            showComparison(Comparison::finishedRuns);
         }
     });
-    connect(results, &ResultsPage::comparisonWanted, this, [this](const gossip::Scenario& run) {
-        compare(Comparison::race);
-        m_race->compareWithAlone(run);
+    connect(results, &ResultsPage::comparisonRequested, this, [this](const gossip::Scenario& run) {
+        showComparison(Comparison::race);
+        m_race->compareWithBaselines(run);
     });
     connect(prepare, &PreparePage::saveRequested, m_files, &ScenarioFiles::save);
     m_prepare->addWidget(scrollable(makeImport(), m_prepare));
     connect(prepare, &PreparePage::dataRequested, this, &MainWindow::showData);
 }
 
-/// From the outside in: a widget that gets a new parent reads the style sheet anew, with all that it holds.
+/// Builds the widget tree from the outside in, because reparenting a widget reapplies the style sheet to it and all its
+/// children.
 void MainWindow::layOut()
 {
-    setCentralWidget(m_everything);
-    auto* usual = new QWidget;
-    m_everything->addWidget(usual);
-    auto* beside = new QVBoxLayout;  // the rail
+    setCentralWidget(m_rootStack);
+    auto* normalView = new QWidget;
+    m_rootStack->addWidget(normalView);
+    auto* beside = new QVBoxLayout;  // The column next to the page rail.
     beside->setSpacing(0);
     beside->addWidget(m_runBar);
-    beside->addWidget(m_messages);
-    m_tour = new TourBar(m_lab, usual);
+    beside->addWidget(m_messageBar);
+    m_tour = new TourBar(m_workspace, normalView);
     beside->addWidget(m_tour);
     beside->addWidget(m_pages, 1);
     auto* row = new QHBoxLayout;
     row->setSpacing(0);
     row->addWidget(m_rail);
     row->addLayout(beside, 1);
-    auto* column = new QVBoxLayout(usual);
+    auto* column = new QVBoxLayout(normalView);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
     column->addLayout(row, 1);
     makePages();
     connectTour();
     column->addWidget(m_status);
-    m_runBar->yieldToOthersOf(usual);
-    m_presenter = new PresenterPage(m_lab, m_runPage);
-    m_everything->addWidget(m_presenter);
+    m_runBar->yieldToPrimaryButtonsOf(normalView);
+    m_presenter = new PresenterPage(m_workspace, m_runPage);
+    m_rootStack->addWidget(m_presenter);
 }
 
-void MainWindow::present(bool on)
+void MainWindow::setPresenterMode(bool on)
 {
-    if (on == (m_everything->currentWidget() == m_presenter)) {
+    if (on == (m_rootStack->currentWidget() == m_presenter)) {
         return;
     }
     if (on) {
         setPage(Page::run);
-        m_everything->setCurrentWidget(m_presenter);
+        m_rootStack->setCurrentWidget(m_presenter);
         m_presenter->enter();
     } else {
         m_presenter->leave();
-        m_everything->setCurrentIndex(0);
+        m_rootStack->setCurrentIndex(0);
     }
     menuBar()->setVisible(!on);
     setWindowState(windowState().setFlag(Qt::WindowFullScreen, on));
@@ -368,25 +379,25 @@ void MainWindow::connectFiles()
     connect(a.save, &QAction::triggered, m_files, &ScenarioFiles::save);
     connect(a.saveAs, &QAction::triggered, m_files, &ScenarioFiles::saveAs);
     connect(a.saveReplay, &QAction::triggered, m_files, &ScenarioFiles::saveReplay);
-    connect(a.exportModel, &QAction::triggered, this, &MainWindow::offerModel);
+    connect(a.exportModel, &QAction::triggered, this, &MainWindow::showModelExport);
     connect(a.copyCommand, &QAction::triggered, this, &MainWindow::copyCommand);
-    connect(m_files, &ScenarioFiles::brokenRunOpened, this,
-            [this](const QString& folder) { offerBrokenRun(folder, [] {}); });
+    connect(m_files, &ScenarioFiles::interruptedRunOpened, this,
+            [this](const QString& folder) { offerInterruptedRun(folder, [] {}); });
     connect(a.quit, &QAction::triggered, this, &QWidget::close);
     connect(a.examples, &QMenu::aboutToShow, m_files, [this] { m_files->fillExamples(m_actions->examples); });
     connect(a.recent, &QMenu::aboutToShow, m_files, [this] { m_files->fillRecent(m_actions->recent); });
-    connect(m_files, &ScenarioFiles::failed, m_messages, &MessageBar::say);
-    connect(m_files, &ScenarioFiles::opened, m_messages, &QWidget::hide);
-    connect(m_race, &RacePage::failed, m_messages, &MessageBar::say);
-    connect(m_lab->run(), &RunSession::failureChanged, this, &MainWindow::leadToFailure);
-    connect(m_lab->run(), &RunSession::failed, this, [this](const QString& sentence) {
-        if (!leadToFailure()) {
-            m_messages->say(sentence);
+    connect(m_files, &ScenarioFiles::failed, m_messageBar, &MessageBar::showError);
+    connect(m_files, &ScenarioFiles::opened, m_messageBar, &QWidget::hide);
+    connect(m_race, &RacePage::failed, m_messageBar, &MessageBar::showError);
+    connect(m_workspace->run(), &RunSession::failureChanged, this, &MainWindow::showFailure);
+    connect(m_workspace->run(), &RunSession::failed, this, [this](const QString& sentence) {
+        if (!showFailure()) {
+            m_messageBar->showError(sentence);
         }
     });
-    connect(m_lab->run(), &RunSession::started, m_messages, &QWidget::hide);
-    connect(m_lab->document(), &ScenarioDocument::changed, this, &MainWindow::refreshTitle);
-    connect(m_lab->document(), &ScenarioDocument::saved, this, &MainWindow::refreshTitle);
+    connect(m_workspace->run(), &RunSession::started, m_messageBar, &QWidget::hide);
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, &MainWindow::refreshTitle);
+    connect(m_workspace->document(), &ScenarioDocument::saved, this, &MainWindow::refreshTitle);
 }
 
 void MainWindow::connectRun()
@@ -394,29 +405,29 @@ void MainWindow::connectRun()
     const Actions& a = *m_actions;
     connect(a.start, &QAction::triggered, m_runBar, &RunBar::startOrResume);
     connect(a.pause, &QAction::triggered, m_runBar, &RunBar::pauseOrResume);
-    connect(a.step, &QAction::triggered, m_lab, &Lab::step);
-    connect(a.stop, &QAction::triggered, m_lab->run(), &RunSession::stop);
-    connect(a.severalPcs, &QAction::triggered, this, [this] { ClusterDialog::showFor(m_lab, this); });
-    connect(a.crash, &QAction::triggered, m_runPage->strip(), &FaultStrip::crashOrRejoin);
-    connect(a.slow, &QAction::triggered, m_runPage->strip(), &FaultStrip::slowOrNormal);
-    connect(a.cut, &QAction::triggered, m_runPage->strip(), &FaultStrip::cutOrJoin);
-    connect(a.restore, &QAction::triggered, m_runPage->edits(), &RunEdits::restoreAll);
+    connect(a.step, &QAction::triggered, m_workspace, &Workspace::step);
+    connect(a.stop, &QAction::triggered, m_workspace->run(), &RunSession::stop);
+    connect(a.cluster, &QAction::triggered, this, [this] { ClusterDialog::showFor(m_workspace, this); });
+    connect(a.crash, &QAction::triggered, m_runPage->strip(), &FaultStrip::toggleCrash);
+    connect(a.slow, &QAction::triggered, m_runPage->strip(), &FaultStrip::toggleSlowdown);
+    connect(a.cut, &QAction::triggered, m_runPage->strip(), &FaultStrip::togglePartition);
+    connect(a.restore, &QAction::triggered, m_runPage->editor(), &RunEditor::restoreAll);
     connect(a.earlier, &QAction::triggered, m_history, [this] { m_history->lookBackBy(1.0); });
     connect(a.later, &QAction::triggered, m_history, [this] { m_history->lookBackBy(-1.0); });
     connect(a.toLive, &QAction::triggered, m_history, &RunHistory::backToLive);
-    connect(m_history, &RunHistory::began, this, &MainWindow::refreshActions);
+    connect(m_history, &RunHistory::wasReset, this, &MainWindow::refreshActions);
     connect(m_history, &RunHistory::momentChanged, this, &MainWindow::refreshActions);
-    connect(a.undo, &QAction::triggered, m_runPage->edits(), &RunEdits::undo);
-    connect(a.redo, &QAction::triggered, m_runPage->edits(), &RunEdits::redo);
-    connect(m_runPage->edits(), &RunEdits::changed, this, &MainWindow::refreshActions);
-    connect(m_runPage->edits(), &RunEdits::restorable, a.restore, &QAction::setEnabled);
+    connect(a.undo, &QAction::triggered, m_runPage->editor(), &RunEditor::undo);
+    connect(a.redo, &QAction::triggered, m_runPage->editor(), &RunEditor::redo);
+    connect(m_runPage->editor(), &RunEditor::changed, this, &MainWindow::refreshActions);
+    connect(m_runPage->editor(), &RunEditor::canRestoreChanged, a.restore, &QAction::setEnabled);
     connect(m_runBar, &RunBar::resultsRequested, this, [this] { setPage(Page::results); });
-    connect(m_runBar, &RunBar::goOnRequested, this, [this] {
-        const QString folder = m_lab->run()->folder();
-        m_files->makeRoomFor(folder, [this, folder] { m_lab->goOn(folder); });
+    connect(m_runBar, &RunBar::resumeFromCheckpointRequested, this, [this] {
+        const QString folder = m_workspace->run()->folder();
+        m_files->prepareToOpen(folder, [this, folder] { m_workspace->resumeFromCheckpoint(folder); });
     });
-    connect(m_runBar, &RunBar::raceRequested, this, [this] { compare(Comparison::race); });
-    connect(m_lab->run(), &RunSession::phaseChanged, this, [this](RunSession::Phase phase) {
+    connect(m_runBar, &RunBar::raceRequested, this, [this] { showComparison(Comparison::race); });
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, [this](RunSession::Phase phase) {
         refreshActions();
         refreshTitle();
         if (phase == RunSession::Phase::loading && page() != Page::run) {
@@ -434,14 +445,14 @@ void MainWindow::connectView()
 {
     const Actions& a = *m_actions;
     connect(m_rail, &PageRail::pagePicked, this, &MainWindow::setPage);
-    for (int i = 0; i < kPages; ++i) {
+    for (int i = 0; i < kPageCount; ++i) {
         connect(a.pages[std::size_t(i)], &QAction::triggered, this, [this, i] { setPage(Page(i)); });
     }
     connect(a.simple, &QAction::triggered, this, [this] { setDetailed(false); });
     connect(a.detailed, &QAction::triggered, this, [this] { setDetailed(true); });
     connect(m_runPage, &RunPage::detailedChanged, this, &MainWindow::setDetailed);
-    connect(a.presenter, &QAction::toggled, this, &MainWindow::present);
-    connect(m_presenter, &PresenterPage::leaveRequested, this, [this] { present(false); });
+    connect(a.presenter, &QAction::toggled, this, &MainWindow::setPresenterMode);
+    connect(m_presenter, &PresenterPage::leaveRequested, this, [this] { setPresenterMode(false); });
     for (int i = 0; i < 3; ++i) {
         connect(a.themes[std::size_t(i)], &QAction::triggered, this,
                 [i] { ThemeStore::instance().setChoice(ThemeChoice(i)); });
@@ -450,7 +461,7 @@ void MainWindow::connectView()
     }
     connect(a.manual, &QAction::triggered, this, [this] {
         const QWidget* control = QApplication::focusWidget();
-        // The rail has the keyboard at first, before anybody has turned to anything.
+        // The rail has the initial focus, so focus there does not indicate what the user wants help with.
         ManualWindow::open(this, m_rail->isAncestorOf(control) ? nullptr : control);
     });
     connect(a.shortcuts, &QAction::triggered, this, [this] { showShortcuts(this, *m_actions); });
@@ -461,15 +472,15 @@ void MainWindow::connectView()
     a.languages[std::size_t(std::max<qsizetype>(0, kLanguages.indexOf(m_language.choice())))]->setChecked(true);
 }
 
-QSize MainWindow::roomOnScreen() const
+QSize MainWindow::availableScreenSize() const
 {
-    return screen()->availableGeometry().size() - QSize(0, kTitleBar);
+    return screen()->availableGeometry().size() - QSize(0, kTitleBarHeight);
 }
 
-/// On small or much enlarged screens the smallest size is what there is; pages scroll then.
+/// Limits the minimum size to the screen, which matters on small or highly scaled screens. Pages then scroll.
 void MainWindow::fitToScreen()
 {
-    setMinimumSize(kSmallestSize.boundedTo(roomOnScreen()));
+    setMinimumSize(kMinWindowSize.boundedTo(availableScreenSize()));
 }
 
 void MainWindow::showEvent(QShowEvent* event)
@@ -478,22 +489,22 @@ void MainWindow::showEvent(QShowEvent* event)
     connect(windowHandle(), &QWindow::screenChanged, this, &MainWindow::fitToScreen, Qt::UniqueConnection);
 }
 
-void MainWindow::restoreState()
+void MainWindow::restoreSettings()
 {
     const QSettings settings;
-    const QSize room = roomOnScreen();
+    const QSize room = availableScreenSize();
     fitToScreen();
-    resize(kFirstSize.boundedTo(room));
-    if (room.width() <= kFirstSize.width() || room.height() <= kFirstSize.height()) {
+    resize(kInitialWindowSize.boundedTo(room));
+    if (room.width() <= kInitialWindowSize.width() || room.height() <= kInitialWindowSize.height()) {
         setWindowState(Qt::WindowMaximized);
     }
     restoreGeometry(settings.value(QLatin1String(kGeometryKey)).toByteArray());
-    showDetailed(settings.value(QLatin1String(kDetailedKey), false).toBool());
+    showDetailed(settings.value(QLatin1String(kDetailedSettingsKey), false).toBool());
 }
 
 void MainWindow::setDetailed(bool detailed)
 {
-    QSettings().setValue(QLatin1String(kDetailedKey), detailed);
+    QSettings().setValue(QLatin1String(kDetailedSettingsKey), detailed);
     showDetailed(detailed);
 }
 
@@ -502,8 +513,8 @@ void MainWindow::showDetailed(bool detailed)
     QAction* const shown = detailed ? m_actions->detailed : m_actions->simple;
     QAction* const other = detailed ? m_actions->simple : m_actions->detailed;
     shown->setChecked(true);
-    shown->setShortcut({});  // the key leads to and fro
-    other->setShortcut(QKeySequence(QLatin1String(kDetailedKeys)));
+    shown->setShortcut({});  // The shortcut always belongs to the other mode, so that it toggles.
+    other->setShortcut(QKeySequence(QLatin1String(kDetailedShortcut)));
     m_runPage->setDetailed(detailed);
 }
 
@@ -512,12 +523,12 @@ void MainWindow::setPage(Page page)
     m_pages->setCurrentIndex(int(page));
     m_rail->setPage(page);
     const bool imports = m_prepare->currentIndex() == 1;
-    m_runPage->edits()->setInFront(page != Page::prepare ? nullptr
-                                   : imports             ? m_import->history()
-                                                         : m_lab->document()->history());
+    m_runPage->editor()->setForegroundStack(page != Page::prepare ? nullptr
+                                            : imports             ? m_import->history()
+                                                                  : m_workspace->document()->history());
 }
 
-void MainWindow::compare(Comparison what)
+void MainWindow::showComparison(Comparison what)
 {
     setPage(Page::compare);
     m_compare->setCurrentIndex(int(what));
@@ -526,41 +537,41 @@ void MainWindow::compare(Comparison what)
 void MainWindow::closeEvent(QCloseEvent* event)
 {
     QSettings().setValue(QLatin1String(kGeometryKey), saveGeometry());
-    if (!m_closing && (!m_work->mayEnd(tr("End it and close")) || (m_lock == nullptr && !m_files->maySave()))) {
+    if (!m_closing && (!m_work->confirmEnd(tr("End it and close")) || (m_lock == nullptr && !m_files->maybeSave()))) {
         return event->ignore();
     }
-    // The last evaluation and the files come first; a second wish to close does not wait for them.
+    // Wait for the final evaluation and the files. A second close request does not wait.
     if (!m_closing && m_work->isActive()) {
         m_closing = true;
-        m_work->end();
+        m_work->stopAll();
         return event->ignore();
     }
     event->accept();
 }
 
-void MainWindow::leaveUnasked()
+void MainWindow::quitWithoutPrompt()
 {
-    m_recovery->leaveBehind();
+    m_recovery->keepOnExit();
     m_closing = true;
     const auto leave = [this] {
         close();
-        QCoreApplication::exit();  // also where a question stands open
+        QCoreApplication::exit();  // Also ends the event loop of an open dialog.
     };
     if (!m_work->isActive()) {
         return leave();
     }
     connect(m_work, &OngoingWork::ended, this, leave);
-    m_work->end();
+    m_work->stopAll();
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event)
 {
-    const auto step = std::find_if(kTextSteps.begin(), kTextSteps.end(), [event](const TextStep& one) {
+    const auto step = std::find_if(kTextSizeSteps.begin(), kTextSizeSteps.end(), [event](const TextSizeStep& one) {
         return one.from.boundedTo(event->size()) == one.from;
     });
     ThemeStore::instance().setTextSize(step->px);
-    // There is room for the details in a large window, unless somebody decided otherwise.
-    if (const QSettings settings; !settings.contains(QLatin1String(kDetailedKey))) {
+    // Large windows default to the detailed view, unless the user has made a choice.
+    if (const QSettings settings; !settings.contains(QLatin1String(kDetailedSettingsKey))) {
         showDetailed(textScale() > 1.0);
     }
     QMainWindow::resizeEvent(event);
@@ -570,7 +581,7 @@ void MainWindow::changeEvent(QEvent* event)
 {
     if (event->type() == QEvent::LanguageChange) {
         m_actions->retranslate();
-        explainAll(this);
+        applyWhatsThisTexts(this);
         refreshActions();
         refreshTitle();
     }
@@ -580,23 +591,23 @@ void MainWindow::changeEvent(QEvent* event)
 void MainWindow::refreshActions()
 {
     const Actions& a = *m_actions;
-    const RunSession::Phase phase = m_lab->run()->phase();
-    const bool flows = m_lab->run()->isUnderWay();
-    a.saveReplay->setEnabled(m_lab->run()->hasRun() && phase != RunSession::Phase::loading);
-    a.exportModel->setEnabled(m_lab->run()->hasRun());
-    a.start->setEnabled(!m_lab->run()->isActive() || phase == RunSession::Phase::paused);
-    a.pause->setEnabled(flows);
-    a.step->setEnabled(flows || !m_lab->run()->isActive());
-    a.stop->setEnabled(flows || phase == RunSession::Phase::loading);
+    const RunSession::Phase phase = m_workspace->run()->phase();
+    const bool inProgress = m_workspace->run()->isInProgress();
+    a.saveReplay->setEnabled(m_workspace->run()->hasRun() && phase != RunSession::Phase::loading);
+    a.exportModel->setEnabled(m_workspace->run()->hasRun());
+    a.start->setEnabled(!m_workspace->run()->isActive() || phase == RunSession::Phase::paused);
+    a.pause->setEnabled(inProgress);
+    a.step->setEnabled(inProgress || !m_workspace->run()->isActive());
+    a.stop->setEnabled(inProgress || phase == RunSession::Phase::loading);
     for (QAction* action : {a.crash, a.slow, a.cut}) {
-        action->setEnabled(flows);
+        action->setEnabled(inProgress);
     }
-    a.restore->setEnabled(m_runPage->edits()->canRestore());
-    a.earlier->setEnabled((flows || !m_history->isEmpty()) && m_history->momentS().value_or(1.0) > 0.0);
+    a.restore->setEnabled(m_runPage->editor()->canRestore());
+    a.earlier->setEnabled((inProgress || !m_history->isEmpty()) && m_history->momentS().value_or(1.0) > 0.0);
     for (QAction* action : {a.later, a.toLive}) {
         action->setEnabled(m_history->momentS().has_value());
     }
-    const RunEdits& edits = *m_runPage->edits();
+    const RunEditor& edits = *m_runPage->editor();
     a.undo->setEnabled(edits.canUndo());
     a.redo->setEnabled(edits.canRedo());
     m_actions->setUndoTexts(edits.undoText(), edits.redoText());
@@ -604,9 +615,9 @@ void MainWindow::refreshActions()
 
 void MainWindow::refreshTitle()
 {
-    const gossip::Scenario& scenario = m_race->race().isActive() ? m_race->race().scenario() : m_lab->scenario();
+    const gossip::Scenario& scenario = m_race->race().isActive() ? m_race->race().scenario() : m_workspace->scenario();
     setWindowTitle(scenarioTitle(scenario) + QStringLiteral("[*]"));
-    setWindowModified(m_lab->document()->isModified());
+    setWindowModified(m_workspace->document()->isModified());
 }
 
 }  // namespace gossip::ui

@@ -36,33 +36,35 @@ class ScenarioFiles;
 class StatusLine;
 class TourBar;
 
-/// The window: menu, run bar, page rail, pages, status line; and the state that outlives it (QSettings).
+/// The main window: menus, run bar, page rail, pages and status line. It stores its state in QSettings.
 class MainWindow : public QMainWindow {
     Q_OBJECT
 public:
-    /// \param language  must outlive the window
+    /// \param language  Must outlive the window.
     explicit MainWindow(Language& language, QWidget* parent = nullptr);
     ~MainWindow() override;
 
-    /// A scenario file, run folder or own data; empty: the first example.
+    /// Opens a scenario file, run folder or user dataset at startup. An empty path opens the first example.
     void openAtStart(const QString& path);
-    /// Begins the tour over the first example, if this person was never offered it.
-    void greet();
+    /// Starts the guided tour of the first example, unless the user has been offered it before.
+    void startTourOnFirstLaunch();
     void beginLesson(const gossip::Lesson& lesson);
-    /// For good, see LessonLock. \param handIn  folder for the guesses
-    void lockTo(const gossip::Lesson& lesson, const QString& handIn);
+    /// Permanently locks the window to a lesson; see LessonLock.
+    /// \param submissionFolder  The folder to which guesses are submitted.
+    void lockTo(const gossip::Lesson& lesson, const QString& submissionFolder);
 
-    [[nodiscard]] Lab& lab() { return *m_lab; }
+    [[nodiscard]] Workspace& workspace() { return *m_workspace; }
     [[nodiscard]] Actions& actions() { return *m_actions; }
     [[nodiscard]] RunPage& runPage() { return *m_runPage; }
-    [[nodiscard]] MessageBar& messages() { return *m_messages; }
+    [[nodiscard]] MessageBar& messageBar() { return *m_messageBar; }
     [[nodiscard]] Page page() const;
 
 public Q_SLOTS:
     void setPage(gossip::ui::Page page);
-    void present(bool on);  ///< the presenter mode, on the whole screen
-    /// The session ends: the run is ended and written, unsaved edits wait for the next start, and the program ends.
-    void leaveUnasked();
+    void setPresenterMode(bool on);  ///< Enters or leaves the full-screen presenter mode.
+    /// Quits without prompting because the desktop session is ending. The run is stopped and written, and unsaved edits
+    /// are kept for the next start.
+    void quitWithoutPrompt();
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -78,55 +80,55 @@ private:
     QWidget* makeLearn();
     void connectTour();
     void showData();
-    enum class Comparison { race, search, finishedRuns };  ///< as ComparePages has them
-    void compare(Comparison what);
-    void showImport(bool inFront);  ///< on the page Prepare: the import of own data, or the scenario's form
+    enum class Comparison { race, sweep, finishedRuns };  ///< In the order of the tabs of ComparePages.
+    void showComparison(Comparison what);
+    void showImport(bool inFront);  ///< Switches the Prepare page between the dataset import and the scenario form.
     void layOut();
     void connectFiles();
     void connectRun();
     void connectView();
-    [[nodiscard]] QSize roomOnScreen() const;
+    [[nodiscard]] QSize availableScreenSize() const;
     void fitToScreen();
-    void restoreState();
-    void acceptFiles();
-    void offerWhatWasLeft();
-    void offerBrokenRun(const QString& folder, const std::function<void()>& decided);
+    void restoreSettings();
+    void enableFileDrops();
+    void offerRecovery();
+    void offerInterruptedRun(const QString& folder, const std::function<void()>& decided);
     void copyCommand();
-    bool leadToFailure();
+    bool showFailure();
     void tryRemedy(const gossip::Remedy& remedy);
     void copyDiagnostics();
-    void offerModel();
-    void setDetailed(bool detailed);  ///< a person's choice: kept
+    void showModelExport();
+    void setDetailed(bool detailed);  ///< Applies the user's choice and stores it in the settings.
     void showDetailed(bool detailed);
     void refreshActions();
     void refreshTitle();
 
     Language& m_language;
-    Lab* m_lab;
+    Workspace* m_workspace;
     RunHistory* m_history;
     OngoingWork* m_work = nullptr;
     ScenarioFiles* m_files = nullptr;
     ImportSession* m_import;
     ImportPage* m_importPage = nullptr;
-    QStackedWidget* m_prepare;  ///< the scenario's form, the import of own data
+    QStackedWidget* m_prepare;  ///< Holds the scenario form and the dataset import page.
     Recovery* m_recovery;
     RunBar* m_runBar;
-    MessageBar* m_messages;
+    MessageBar* m_messageBar;
     PageRail* m_rail;
     QStackedWidget* m_pages;
-    QStackedWidget* m_everything;  ///< the usual window, the presenter
+    QStackedWidget* m_rootStack;  ///< Holds the normal view and the presenter view.
     RunPage* m_runPage = nullptr;
     RacePage* m_race = nullptr;
     ComparePages* m_compare = nullptr;
     FinishedRunsPage* m_finished = nullptr;
     LearnPage* m_learn = nullptr;
     TourBar* m_tour = nullptr;
-    LessonLock* m_lock = nullptr;  ///< null: the window is as usual
+    LessonLock* m_lock = nullptr;  ///< Null unless the window is locked to a lesson.
     StatusLine* m_status = nullptr;
     PresenterPage* m_presenter = nullptr;
     Actions* m_actions;
-    QString m_hindrance;     ///< the last sentence on why nothing begins
-    bool m_closing = false;  ///< all is decided; what goes on is being written
+    QString m_blockerMessage;  ///< The last message that explained why a run cannot start.
+    bool m_closing = false;    ///< Closing is confirmed, and the active work is writing its files.
 };
 
 }  // namespace gossip::ui

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the window does when a run has failed, and what it gives those who help.
+// The part of MainWindow that handles failed runs and copies diagnostics for support.
 #include "ui/window/main_window.h"
 
 #include "ui/bridge/messages.h"
@@ -19,10 +19,11 @@
 
 namespace gossip::ui {
 
-/// Who watches a run is led to what can be tried. \return whether the page Results, which says it, is in front
-bool MainWindow::leadToFailure()
+/// After a failure with known remedies, switches from the Run page to the Results page, which lists them.
+/// \return True if the Results page is now showing the failure.
+bool MainWindow::showFailure()
 {
-    if (!m_lab->run()->failure() || m_lock != nullptr) {
+    if (!m_workspace->run()->failure() || m_lock != nullptr) {
         return false;
     }
     if (page() == Page::run) {
@@ -34,30 +35,30 @@ bool MainWindow::leadToFailure()
 
 void MainWindow::tryRemedy(const gossip::Remedy& remedy)
 {
-    const QString folder = m_lab->run()->failure()->folder;
-    switch (remedy.act) {
-    case gossip::Remedy::Act::change: {
-        ScenarioDocument& document = *m_lab->document();
+    const QString folder = m_workspace->run()->failure()->folder;
+    switch (remedy.action) {
+    case gossip::Remedy::Action::change: {
+        ScenarioDocument& document = *m_workspace->document();
         const auto changed = gossip::parseScenario(gossip::toJson(document.scenario()), remedy.settings);
-        if (!changed) {  // somebody has edited it since
-            return m_messages->say(engineText(changed.error()));
+        if (!changed) {  // The scenario was edited after the failure.
+            return m_messageBar->showError(engineText(changed.error()));
         }
         document.edit(*changed, {engineText(remedy.title), {}});
-        m_lab->start();
+        m_workspace->start();
         break;
     }
-    case gossip::Remedy::Act::goOn:
-        m_files->makeRoomFor(folder, [this, folder] { m_lab->goOn(folder); });
+    case gossip::Remedy::Action::resume:
+        m_files->prepareToOpen(folder, [this, folder] { m_workspace->resumeFromCheckpoint(folder); });
         break;
-    case gossip::Remedy::Act::chooseFolder: {
+    case gossip::Remedy::Action::chooseFolder: {
         const QString other = QFileDialog::getExistingDirectory(this, tr("Where runs are written"), runsFolder());
         if (!other.isEmpty()) {
             setRunsFolder(other);
-            m_lab->start();
+            m_workspace->start();
         }
         break;
     }
-    case gossip::Remedy::Act::findData:
+    case gossip::Remedy::Action::findData:
         showData();
         setPage(Page::prepare);
     }
@@ -65,18 +66,18 @@ void MainWindow::tryRemedy(const gossip::Remedy& remedy)
 
 void MainWindow::copyDiagnostics()
 {
-    const RunSession& run = *m_lab->run();
-    const QString shown = m_messages->isVisible() ? m_messages->sentence() : QString();
+    const RunSession& run = *m_workspace->run();
+    const QString shown = m_messageBar->isVisible() ? m_messageBar->message() : QString();
     const QString window = QStringLiteral("Qt %1, %2, %3 × %4")
                                .arg(QLatin1String(qVersion()), QLocale().name())
                                .arg(width())
                                .arg(height());
-    QGuiApplication::clipboard()->setText(QString::fromStdString(gossip::diagnosticsText(
+    QGuiApplication::clipboard()->setText(QString::fromStdString(gossip::supportReportText(
         {.folder = run.hasRun() ? QDir::toNativeSeparators(run.folder()).toStdString() : std::string(),
-         .scenario = m_lab->scenario(),
+         .scenario = m_workspace->scenario(),
          .window = window.toStdString(),
-         .sentence = shown.toStdString()})));
-    m_messages->offer(
+         .message = shown.toStdString()})));
+    m_messageBar->showPrompt(
         tr("Copied: versions, this PC, the settings and the newest messages. No pictures, and no folders. "
            "Paste it where you ask for help."),
         {});

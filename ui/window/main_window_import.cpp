@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The ways of own data, and of anything that is dropped, into the window.
+// The part of MainWindow that imports user datasets and handles dropped files.
 #include "ui/window/main_window.h"
 
 #include "ui/bridge/import_session.h"
@@ -19,12 +19,12 @@ namespace gossip::ui {
 
 QWidget* MainWindow::makeImport()
 {
-    m_importPage = new ImportPage(m_lab, m_import);
-    connect(m_importPage, &ImportPage::learnWanted, this,
-            [this] { m_work->makeRoomForRun(tr("End it and learn"), [this] { m_lab->start(); }); });
-    connect(m_importPage, &ImportPage::formWanted, this, [this] { showImport(false); });
+    m_importPage = new ImportPage(m_workspace, m_import);
+    connect(m_importPage, &ImportPage::trainingRequested, this,
+            [this] { m_work->afterEndingRun(tr("End it and learn"), [this] { m_workspace->start(); }); });
+    connect(m_importPage, &ImportPage::scenarioFormRequested, this, [this] { showImport(false); });
     connect(m_files, &ScenarioFiles::dataOpened, this, [this](const QString& path, const QStringList& folders) {
-        m_messages->hide();
+        m_messageBar->hide();
         m_importPage->open(path, folders);
         showImport(true);
         setPage(Page::prepare);
@@ -32,10 +32,11 @@ QWidget* MainWindow::makeImport()
     return m_importPage;
 }
 
-/// The data of the scenario being edited; where it has none of its own, those that were looked at last, or what to do.
+/// Shows the import page with the edited scenario's user dataset. If it has none, the page keeps the last inspected
+/// data or its instructions.
 void MainWindow::showData()
 {
-    if (const gossip::Scenario& scenario = m_lab->document()->scenario(); !scenario.dataset.path.empty()) {
+    if (const gossip::Scenario& scenario = m_workspace->document()->scenario(); !scenario.dataset.path.empty()) {
         m_importPage->open(scenario);
     }
     showImport(true);
@@ -62,11 +63,11 @@ void MainWindow::dropEvent(QDropEvent* event)
     for (const QUrl& url : event->mimeData()->urls()) {
         paths << url.toLocalFile();
     }
-    if ((paths.size() > 1 || m_finished->isVisible()) && FinishedRunsPage::holdRuns(paths)) {
-        m_finished->add(paths);
-        return compare(Comparison::finishedRuns);
+    if ((paths.size() > 1 || m_finished->isVisible()) && FinishedRunsPage::containsRunFolder(paths)) {
+        m_finished->addFolders(paths);
+        return showComparison(Comparison::finishedRuns);
     }
-    if (m_learn->take(paths)) {
+    if (m_learn->handleDrop(paths)) {
         return setPage(Page::learn);
     }
     m_files->openDropped(paths);

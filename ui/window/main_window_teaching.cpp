@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lessons, the locked window and the tour.
+// The part of MainWindow that handles lessons, the lesson lock and the guided tour.
 #include "ui/window/main_window.h"
 
 #include "ui/panels/learn_page.h"
@@ -16,16 +16,16 @@ namespace gossip::ui {
 QWidget* MainWindow::makeLearn()
 {
     m_learn = new LearnPage;
-    auto* lesson = new LessonBar(m_lab, m_files, m_runBar, m_runPage);
+    auto* lesson = new LessonBar(m_workspace, m_files, m_runBar, m_runPage);
     connect(m_learn, &LearnPage::lessonPicked, lesson, &LessonBar::begin);
-    connect(lesson, &LessonBar::pageWanted, this, &MainWindow::setPage);
+    connect(lesson, &LessonBar::pageRequested, this, &MainWindow::setPage);
     return m_learn;
 }
 
 void MainWindow::connectTour()
 {
-    connect(m_tour, &TourBar::pageWanted, this, &MainWindow::setPage);
-    connect(m_files, &ScenarioFiles::dataOpened, m_tour, &TourBar::leave);
+    connect(m_tour, &TourBar::pageRequested, this, &MainWindow::setPage);
+    connect(m_files, &ScenarioFiles::dataOpened, m_tour, &TourBar::dismiss);
     connect(m_actions->tour, &QAction::triggered, this, [this] {
         m_files->openFirstExample([this] {
             findChild<LessonBar*>()->leave();
@@ -34,7 +34,7 @@ void MainWindow::connectTour()
     });
 }
 
-void MainWindow::greet()
+void MainWindow::startTourOnFirstLaunch()
 {
     const QString key = QStringLiteral("window/greeted");
     if (QSettings settings; !settings.contains(key)) {

@@ -17,7 +17,8 @@ namespace gossip::ui {
 
 namespace {
 
-const QString kViews = QStringLiteral("window.html");  ///< its headings have the object names of what they are about
+/// Its heading IDs are the object names of the widgets described.
+const QString kWindowChapter = QStringLiteral("window.html");
 
 QString readResource(const QString& name)
 {
@@ -28,8 +29,8 @@ QString readResource(const QString& name)
     return QString::fromUtf8(file.readAll());
 }
 
-/// The text that a person reads, in one line.
-QString textOf(QString html)
+/// Converts HTML to plain text by removing tags and decoding entities.
+QString htmlToPlainText(QString html)
 {
     static const QRegularExpression blocks(QStringLiteral("</?(p|li|td|th|pre|h\\d)\\b[^>]*>"));
     static const QRegularExpression tags(QStringLiteral("<[^>]*>"));
@@ -39,14 +40,14 @@ QString textOf(QString html)
         .replace(QLatin1String("&amp;"), QLatin1String("&"));
 }
 
-/// A chapter as a file of its own, with the way to the others.
+/// Returns a chapter as a standalone web page with links to the other chapters.
 QString webPage(const Manual& manual, const QString& file)
 {
     QString title;
-    QString ways;
+    QString navigation;
     for (const Manual::Section& section : manual.sections()) {
         if (section.level == 1) {
-            ways += QStringLiteral("<a href=\"%1\">%2</a>\n").arg(section.link, section.title.toHtmlEscaped());
+            navigation += QStringLiteral("<a href=\"%1\">%2</a>\n").arg(section.link, section.title.toHtmlEscaped());
             title = section.link == file ? section.title : title;
         }
     }
@@ -54,7 +55,7 @@ QString webPage(const Manual& manual, const QString& file)
                "<!DOCTYPE html>\n<html lang=\"%1\">\n<head>\n<meta charset=\"utf-8\">\n"
                "<meta name=\"viewport\" content=\"width=device-width\">\n<title>%2 · Gossip Lab</title>\n"
                "<style>\n%3</style>\n</head>\n<body>\n<nav>\n%4</nav>\n<main>\n%5</main>\n</body>\n</html>\n")
-        .arg(Language::current(), title.toHtmlEscaped(), readResource(QStringLiteral("web.css")), ways,
+        .arg(Language::current(), title.toHtmlEscaped(), readResource(QStringLiteral("web.css")), navigation,
              manual.html(file));
 }
 
@@ -82,22 +83,22 @@ const QStringList& Manual::files()
 
 Manual::Manual(const QWidget* window)
 {
-    static const QRegularExpression gap(QStringLiteral("<!--(\\w+) ?([^>]*)-->"));
+    static const QRegularExpression placeholder(QStringLiteral("<!--(\\w+) ?([^>]*)-->"));
     for (const QString& file : files()) {
         const QString written = readResource(Language::current() + QLatin1Char('/') + file);
         QString html;
         qsizetype end = 0;
-        for (auto found = gap.globalMatch(written); found.hasNext();) {
+        for (auto found = placeholder.globalMatch(written); found.hasNext();) {
             const QRegularExpressionMatch table = found.next();
             html += written.mid(end, table.capturedStart() - end) +
                     manualTable(table.captured(1), table.captured(2), window);
             end = table.capturedEnd();
         }
-        add(file, html + written.mid(end));
+        addChapter(file, html + written.mid(end));
     }
 }
 
-void Manual::add(const QString& file, const QString& html)
+void Manual::addChapter(const QString& file, const QString& html)
 {
     static const QRegularExpression heading(QStringLiteral("<h([1-4])(?: id=\"([^\"]*)\")?>(.*?)</h\\1>"));
     m_html.insert(file, html);
@@ -105,25 +106,26 @@ void Manual::add(const QString& file, const QString& html)
         const QRegularExpressionMatch title = found.next();
         const qsizetype end = found.hasNext() ? found.peekNext().capturedStart() : html.size();
         const QString id = title.captured(2);
-        m_sections.append({id.isEmpty() ? file : file + QLatin1Char('#') + id, textOf(title.captured(3)).simplified(),
-                           title.captured(1).toInt(),
-                           comparable(textOf(html.mid(title.capturedStart(), end - title.capturedStart())))});
+        m_sections.append(
+            {id.isEmpty() ? file : file + QLatin1Char('#') + id, htmlToPlainText(title.captured(3)).simplified(),
+             title.captured(1).toInt(),
+             normalizeForSearch(htmlToPlainText(html.mid(title.capturedStart(), end - title.capturedStart())))});
     }
 }
 
-QString Manual::placeOf(const QWidget* control) const
+QString Manual::linkFor(const QWidget* control) const
 {
-    const auto place = [this](const auto& isIt) {
+    const auto findLink = [this](const auto& isIt) {
         const auto found = std::find_if(m_sections.begin(), m_sections.end(), isIt);
         return found == m_sections.end() ? QString() : found->link;
     };
     for (; control != nullptr; control = control->parentWidget()) {
-        const QString own = kViews + QLatin1Char('#') + control->objectName();
-        QString found = place([&own](const Section& section) { return section.link == own; });
+        const QString own = kWindowChapter + QLatin1Char('#') + control->objectName();
+        QString found = findLink([&own](const Section& section) { return section.link == own; });
         for (const QString& text : {control->accessibleDescription(), control->whatsThis()}) {
-            const QString words = comparable(text);
+            const QString words = normalizeForSearch(text);
             if (found.isEmpty() && !words.isEmpty()) {
-                found = place([&words](const Section& section) { return section.words.contains(words); });
+                found = findLink([&words](const Section& section) { return section.searchText.contains(words); });
             }
         }
         if (!found.isEmpty()) {
@@ -133,7 +135,7 @@ QString Manual::placeOf(const QWidget* control) const
     return {};
 }
 
-QString Manual::comparable(const QString& text)
+QString Manual::normalizeForSearch(const QString& text)
 {
     return text.normalized(QString::NormalizationForm_KC).toCaseFolded().simplified();
 }
@@ -144,7 +146,7 @@ bool writeManual(Language& language, const QString& folder)
     bool written = true;
     for (const QString& code : {QStringLiteral("en"), QStringLiteral("ja")}) {
         language.setChoice(code);
-        const MainWindow window(language);  // one that has never spoken another
+        const MainWindow window(language);  // A new window has no texts left over from another language.
         written = writePages(Manual(&window), QDir(folder).filePath(code)) && written;
     }
     language.setChoice(before);

@@ -12,41 +12,43 @@ namespace gossip::ui {
 
 class Language;
 
-/// The manual in the language in force. Its chapters are HTML in resources/manual; what the program knows itself
-/// (settings, protocols' parameters, controls) is put in where a comment such as <!--settings training--> stands.
+/// The user manual in the current language. Its chapters are HTML resources. Reference tables (settings, protocol
+/// parameters, controls) are generated and inserted at placeholder comments such as <!--settings training-->.
 class Manual {
 public:
-    /// A chapter, or a heading in one with the text up to the next.
+    /// A chapter, or a heading within one together with the text up to the next heading.
     struct Section {
-        QString link;  ///< "terms.html#loss"; of a chapter "terms.html"
+        QString link;  ///< "terms.html#loss", or "terms.html" for a chapter.
         QString title;
-        int level = 1;  ///< 1: a chapter
-        QString words;  ///< title and text, as comparable() has them
+        int level = 1;       ///< Heading level; 1 is a chapter.
+        QString searchText;  ///< Title and text, normalized by normalizeForSearch().
     };
 
     Manual() = default;
-    /// \param window  whose controls are told of
+    /// \param window The window whose controls the manual describes.
     explicit Manual(const QWidget* window);
 
-    /// Files of the chapters, in the order of reading.
+    /// Returns the file names of the chapters, in reading order.
     static const QStringList& files();
     [[nodiscard]] QString html(const QString& file) const { return m_html.value(file); }
     [[nodiscard]] const QList<Section>& sections() const { return m_sections; }
-    /// Where it tells of a control, or else of what that is a part of; empty: nowhere.
-    [[nodiscard]] QString placeOf(const QWidget* control) const;
+    /// Returns the link to the section that describes \p control or its nearest described ancestor, or an empty string
+    /// if there is none.
+    [[nodiscard]] QString linkFor(const QWidget* control) const;
 
-    /// As search compares texts: whatever their width and capitals are.
-    static QString comparable(const QString& text);
+    /// Normalizes character width, case and whitespace for searching.
+    static QString normalizeForSearch(const QString& text);
 
 private:
-    void add(const QString& file, const QString& html);
+    void addChapter(const QString& file, const QString& html);
 
-    QHash<QString, QString> m_html;  ///< by file
+    QHash<QString, QString> m_html;  ///< Keyed by file name.
     QList<Section> m_sections;
 };
 
-/// Writes the manual in every language as web pages, FOLDER/en/index.html and so on. The program speaks each of them
-/// meanwhile. \return whether all could be written
+/// Writes the manual in every language as web pages (FOLDER/en/index.html and so on). Temporarily switches the
+/// application to each language.
+/// \return True if all files were written.
 bool writeManual(Language& language, const QString& folder);
 
 }  // namespace gossip::ui

@@ -27,16 +27,16 @@ struct ControlWords {
     Q_DECLARE_TR_FUNCTIONS(gossip::ui::ControlWords)
 };
 
-/// The controls of one part of the window.
-struct Part {
+/// One section of the controls reference, covering one area of the window.
+struct ControlsSection {
     QString title;
-    std::vector<const QMetaObject*> types = {};  ///< of what they lie in
+    std::vector<const QMetaObject*> types = {};  ///< The container widget types whose controls belong to this section.
     QString html = {};
-    QSet<QString> told = {};
+    QSet<QString> listedTexts = {};
 };
 
-/// The first one holds what lies in none of the others.
-std::vector<Part> partsOfWindow()
+/// Returns the empty sections. The first collects the controls that belong to no other.
+std::vector<ControlsSection> makeControlsSections()
 {
     return {{ControlWords::tr("On every page")},
             {PageRail::title(Page::prepare), {&PreparePage::staticMetaObject}},
@@ -45,38 +45,39 @@ std::vector<Part> partsOfWindow()
             {PageRail::title(Page::compare), {&ComparePages::staticMetaObject}},
             {PageRail::title(Page::results), {&ResultsPage::staticMetaObject}},
             {PageRail::title(Page::learn), {&LearnPage::staticMetaObject, &LessonBar::staticMetaObject}},
-            {plainText(Actions::tr("&Presenter mode")), {&PresenterPage::staticMetaObject}}};
+            {withoutAccessKey(Actions::tr("&Presenter mode")), {&PresenterPage::staticMetaObject}}};
 }
 
-Part& partOf(const QWidget* widget, std::vector<Part>& parts)
+ControlsSection& controlsSectionOf(const QWidget* widget, std::vector<ControlsSection>& sections)
 {
     for (; widget != nullptr; widget = widget->parentWidget()) {
-        for (Part& part : parts) {
-            for (const QMetaObject* type : part.types) {
+        for (ControlsSection& section : sections) {
+            for (const QMetaObject* type : section.types) {
                 if (type->cast(widget) != nullptr) {
-                    return part;
+                    return section;
                 }
             }
         }
     }
-    return parts.front();
+    return sections.front();
 }
 
-QString nameOf(const QWidget* widget)
+QString controlName(const QWidget* widget)
 {
     const auto* button = qobject_cast<const QAbstractButton*>(widget);
     QString name = widget->accessibleName();
     if (name.isEmpty() && button != nullptr) {
         name = button->text();
     }
-    for (const QWidget* child : widget->findChildren<QWidget*>()) {  // a slider with its title is called as the slider
+    // A composite control, such as a titled slider, takes its child's name.
+    for (const QWidget* child : widget->findChildren<QWidget*>()) {
         name = name.isEmpty() ? child->accessibleName() : name;
     }
     return name.simplified();
 }
 
-/// The form's fields are explained with the settings.
-bool isField(const QWidget* widget)
+/// Returns true for a field of the scenario form. Those are documented with the settings instead.
+bool isFormField(const QWidget* widget)
 {
     for (const QWidget* above = widget; above != nullptr; above = above->parentWidget()) {
         if (const auto* field = qobject_cast<const FieldEditor*>(above)) {
@@ -86,27 +87,28 @@ bool isField(const QWidget* widget)
     return false;
 }
 
-void add(Part& part, const QString& name, const QString& text, const QString& id)
+void addControlEntry(ControlsSection& section, const QString& name, const QString& text, const QString& id)
 {
-    if (!text.isEmpty() && !name.isEmpty() && !part.told.contains(text)) {
-        part.told.insert(text);
-        part.html +=
+    if (!text.isEmpty() && !name.isEmpty() && !section.listedTexts.contains(text)) {
+        section.listedTexts.insert(text);
+        section.html +=
             QStringLiteral("<h3 id=\"%1\">%2</h3>\n<p>%3</p>\n").arg(id, name.toHtmlEscaped(), text.toHtmlEscaped());
     }
 }
 
-/// \param path  what leads to the menu
-void addMenu(Part& part, const QMenu* menu, const QString& path)
+/// \param path  The titles of the parent menus.
+void addMenuEntries(ControlsSection& section, const QMenu* menu, const QString& path)
 {
-    const QString here = path + plainText(menu->title()) + QStringLiteral(" ▸ ");
+    const QString here = path + withoutAccessKey(menu->title()) + QStringLiteral(" ▸ ");
     for (const QAction* action : menu->actions()) {
         if (action->menu() != nullptr) {
-            addMenu(part, action->menu(), here);
+            addMenuEntries(section, action->menu(), here);
             continue;
         }
         const QString keys = action->shortcut().toString(QKeySequence::NativeText);
-        add(part, here + plainText(action->text()) + (keys.isEmpty() ? keys : QStringLiteral("  ") + keys),
-            action->whatsThis(), QStringLiteral("menu-") + action->objectName());
+        addControlEntry(section,
+                        here + withoutAccessKey(action->text()) + (keys.isEmpty() ? keys : QStringLiteral("  ") + keys),
+                        action->whatsThis(), QStringLiteral("menu-") + action->objectName());
     }
 }
 
@@ -114,21 +116,23 @@ void addMenu(Part& part, const QMenu* menu, const QString& path)
 
 QString controlsHtml(const QWidget* window)
 {
-    std::vector<Part> parts = partsOfWindow();
+    std::vector<ControlsSection> sections = makeControlsSections();
     int number = 0;
     for (const QWidget* widget : window->findChildren<QWidget*>()) {
-        if (widget->window() == window && !widget->whatsThis().isEmpty() && !isField(widget)) {
-            add(partOf(widget, parts), nameOf(widget), widget->whatsThis(), QStringLiteral("control-%1").arg(++number));
+        if (widget->window() == window && !widget->whatsThis().isEmpty() && !isFormField(widget)) {
+            addControlEntry(controlsSectionOf(widget, sections), controlName(widget), widget->whatsThis(),
+                            QStringLiteral("control-%1").arg(++number));
         }
     }
-    parts.push_back({ControlWords::tr("Menus and keys")});
+    sections.push_back({ControlWords::tr("Menus and keys")});
     for (const QAction* action : window->findChild<QMenuBar*>()->actions()) {
-        addMenu(parts.back(), action->menu(), {});
+        addMenuEntries(sections.back(), action->menu(), {});
     }
     QString html;
-    for (std::size_t i = 0; i < parts.size(); ++i) {
-        html +=
-            QStringLiteral("<h2 id=\"part-%1\">%2</h2>\n%3").arg(i).arg(parts[i].title.toHtmlEscaped(), parts[i].html);
+    for (std::size_t i = 0; i < sections.size(); ++i) {
+        html += QStringLiteral("<h2 id=\"part-%1\">%2</h2>\n%3")
+                    .arg(i)
+                    .arg(sections[i].title.toHtmlEscaped(), sections[i].html);
     }
     return html;
 }

@@ -7,7 +7,8 @@ class QWidget;
 
 namespace gossip::ui {
 
-/// Every control and menu entry of a window with what it says of itself ("What's this?"), page by page, as HTML.
+/// Returns an HTML reference of every control and menu entry of \p window with its "What's This?" text, grouped by
+/// page.
 QString controlsHtml(const QWidget* window);
 
 }  // namespace gossip::ui

@@ -24,8 +24,8 @@ namespace {
 
 using Type = gossip::FieldInfo::Type;
 
-struct ManualWords {
-    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ManualWords)
+struct ManualTablesTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ManualTablesTr)
 };
 
 template <class Infos>
@@ -35,12 +35,12 @@ QString helpIn(const Infos& infos, const std::string& id)
     return found == infos.end() ? QString() : engineText(found->help);
 }
 
-/// What a choice does, where more is known of it than its name.
-QString helpOf(const std::string& path, const std::string& choice)
+/// Returns the help text of a topology, model or dataset choice, or an empty string for other keys.
+QString choiceHelpText(const std::string& path, const std::string& choice)
 {
     return path == "topology.id"  ? helpIn(gossip::topologies(), choice)
            : path == "model.id"   ? helpIn(gossip::models(), choice)
-           : path == "dataset.id" ? helpIn(gossip::datasets::catalogue(), choice)
+           : path == "dataset.id" ? helpIn(gossip::datasets::catalog(), choice)
                                   : QString();
 }
 
@@ -53,7 +53,7 @@ QString choicesHtml(const gossip::FieldInfo& info)
         if (name == word) {
             name.clear();
         }
-        const QString help = helpOf(info.path, choice).toHtmlEscaped();
+        const QString help = choiceHelpText(info.path, choice).toHtmlEscaped();
         html +=
             QStringLiteral("<li><code>%1</code> %2%3</li>")
                 .arg(word,
@@ -64,7 +64,7 @@ QString choicesHtml(const gossip::FieldInfo& info)
     return html.isEmpty() ? html : QStringLiteral("<ul>%1</ul>").arg(html);
 }
 
-/// Its name in the file, what is allowed, and what it is when nobody says.
+/// Returns a line with the field's key in the scenario file, its allowed range and its default value.
 QString factsHtml(const FormField& field, const gossip::Scenario& scenario)
 {
     const gossip::FieldInfo& info = field.info;
@@ -73,12 +73,12 @@ QString factsHtml(const FormField& field, const gossip::Scenario& scenario)
         facts << FieldEditor::rangeText(field).toHtmlEscaped();
     }
     if (const std::string value = formValue(scenario, info.path); !value.empty() && value != "\"\"") {
-        facts << ManualWords::tr("usually %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
+        facts << ManualTablesTr::tr("usually %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
     }
     return QStringLiteral("<p class=\"facts\">%1</p>").arg(facts.join(QStringLiteral(" · ")));
 }
 
-/// \param heading  "h3"
+/// \param heading The heading's tag name, such as "h3".
 QString entryHtml(const FormField& field, const gossip::Scenario& scenario, const QString& heading, const QString& id)
 {
     return QStringLiteral("<%1 id=\"%2\">%3</%1>\n<p>%4</p>\n%5%6\n")
@@ -86,16 +86,16 @@ QString entryHtml(const FormField& field, const gossip::Scenario& scenario, cons
              choicesHtml(field.info), factsHtml(field, scenario));
 }
 
-QString settingsHtml(const QStringList& beginnings)
+QString settingsHtml(const QStringList& prefixes)
 {
-    const gossip::Scenario usual = *gossip::parseScenario("{\"schema_version\": 1}");
+    const gossip::Scenario defaults = *gossip::parseScenario("{\"schema_version\": 1}");
     QString html;
-    for (const FormField& field : formFields(usual)) {
+    for (const FormField& field : formFields(defaults)) {
         const QString path = QString::fromStdString(field.info.path);
-        if (std::any_of(beginnings.begin(), beginnings.end(), [&path](const QString& beginning) {
-                return path == beginning || path.startsWith(beginning + QLatin1Char('.'));
+        if (std::any_of(prefixes.begin(), prefixes.end(), [&path](const QString& prefix) {
+                return path == prefix || path.startsWith(prefix + QLatin1Char('.'));
             })) {
-            html += entryHtml(field, usual, QStringLiteral("h3"), path);
+            html += entryHtml(field, defaults, QStringLiteral("h3"), path);
         }
     }
     return html;
@@ -112,7 +112,7 @@ QString protocolHtml(const QString& id)
     source.replace(paper, QStringLiteral("<a href=\"https://arxiv.org/abs/\\1\">arXiv \\1</a>"));
     return QStringLiteral("<h3 id=\"%1\">%2</h3>\n<p>%3</p>\n<p class=\"facts\"><code>%1</code>%4</p>\n")
         .arg(id, engineText(info->label).toHtmlEscaped(), engineText(info->help).toHtmlEscaped(),
-             source.isEmpty() ? source : QStringLiteral(" · ") + ManualWords::tr("Source: %1").arg(source));
+             source.isEmpty() ? source : QStringLiteral(" · ") + ManualTablesTr::tr("Source: %1").arg(source));
 }
 
 QString parametersHtml(const QString& id)
@@ -132,11 +132,11 @@ QString parametersHtml(const QString& id)
 
 }  // namespace
 
-QString manualTable(const QString& kind, const QString& what, const QWidget* window)
+QString manualTable(const QString& kind, const QString& argument, const QWidget* window)
 {
-    return kind == QLatin1String("settings")     ? settingsHtml(what.split(QLatin1Char(' ')))
-           : kind == QLatin1String("protocol")   ? protocolHtml(what)
-           : kind == QLatin1String("parameters") ? parametersHtml(what)
+    return kind == QLatin1String("settings")     ? settingsHtml(argument.split(QLatin1Char(' ')))
+           : kind == QLatin1String("protocol")   ? protocolHtml(argument)
+           : kind == QLatin1String("parameters") ? parametersHtml(argument)
            : kind == QLatin1String("controls")   ? controlsHtml(window)
                                                  : QString();
 }

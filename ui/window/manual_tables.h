@@ -7,8 +7,10 @@ class QWidget;
 
 namespace gossip::ui {
 
-/// What the program itself knows for the manual, as HTML in the language in force: "settings" (\p what: beginnings of
-/// their keys), "protocol" and "parameters" (its id), "controls" (of \p window). Empty: there is no such table.
-QString manualTable(const QString& kind, const QString& what, const QWidget* window);
+/// Generates a reference table for the manual, as HTML in the current language. Returns an empty string for an unknown
+/// \p kind.
+/// \param kind "settings", "protocol", "parameters" or "controls" (those of \p window).
+/// \param argument For "settings", space-separated key prefixes; for "protocol" and "parameters", the protocol's ID.
+QString manualTable(const QString& kind, const QString& argument, const QWidget* window);
 
 }  // namespace gossip::ui

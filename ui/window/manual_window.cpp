@@ -21,17 +21,17 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr QSize kFirstSize(1000, 720);
+constexpr QSize kInitialManualSize(1000, 720);
 constexpr Px kContentsWidth(270);
-constexpr int kTextSize = 15;    // px
-constexpr int kMostMarks = 300;  // words in a chapter
+constexpr int kTextSize = 15;              // Pixels.
+constexpr int kMaxSearchHighlights = 300;  // Per chapter.
 constexpr int kLinkRole = Qt::UserRole;
-constexpr int kWordsRole = Qt::UserRole + 1;
+constexpr int kSearchTextRole = Qt::UserRole + 1;
 
-/// Reads chapters from the manual instead of files.
-class Chapters : public QTextBrowser {
+/// A text browser that loads chapters from a Manual instead of from files.
+class ManualBrowser : public QTextBrowser {
 public:
-    Chapters(const Manual& manual, QWidget* parent) : QTextBrowser(parent), m_manual(manual) {}
+    ManualBrowser(const Manual& manual, QWidget* parent) : QTextBrowser(parent), m_manual(manual) {}
 
 protected:
     QVariant loadResource(int, const QUrl& name) override { return m_manual.html(name.fileName()); }
@@ -40,13 +40,13 @@ private:
     const Manual& m_manual;
 };
 
-bool hasAll(const QString& text, const QStringList& words)
+bool containsAllTerms(const QString& text, const QStringList& words)
 {
     return std::all_of(words.begin(), words.end(), [&text](const QString& word) { return text.contains(word); });
 }
 
-/// Sizes are relative, so that they grow with the text.
-QString styleOf(const Theme& theme)
+/// Returns the manual's style sheet. Font sizes are relative, so that they follow the zoom.
+QString manualStyleSheet(const Theme& theme)
 {
     return QStringLiteral("h1 { font-size: x-large; margin-bottom: 10px; }"
                           "h2 { font-size: large; margin-top: 26px; margin-bottom: 6px; color: %1; }"
@@ -71,9 +71,9 @@ void ManualWindow::open(QWidget* window, const QWidget* control)
     if (manual == nullptr) {
         manual = new ManualWindow(window);
     } else {
-        manual->read();  // the window may have other controls by now
+        manual->reloadManual();  // The window may have gained controls since.
     }
-    const QString place = manual->m_manual.placeOf(control);
+    const QString place = manual->m_manual.linkFor(control);
     manual->m_page->setSource(QUrl(place.isEmpty() ? Manual::files().front() : place));
     manual->QWidget::show();
     manual->raise();
@@ -84,28 +84,29 @@ ManualWindow::ManualWindow(QWidget* window)
     : QWidget(window, Qt::Window),
       m_find(new QLineEdit(this)),
       m_contents(new QTreeWidget(this)),
-      m_page(new Chapters(m_manual, this))
+      m_page(new ManualBrowser(m_manual, this))
 {
-    setObjectName(QStringLiteral("page"));  // the style sheet's word for what has a background
+    setObjectName(QStringLiteral("page"));  // The style sheet paints a background for widgets with this name.
     setAttribute(Qt::WA_StyledBackground);
     layOut();
-    dress();
+    applyTheme();
     retranslate();
-    read();
-    connect(m_find, &QLineEdit::textChanged, this, &ManualWindow::find);
+    reloadManual();
+    connect(m_find, &QLineEdit::textChanged, this, &ManualWindow::filterContents);
     connect(m_find, &QLineEdit::returnPressed, this, [this] { m_contents->setCurrentItem(bestHit()); });
-    connect(m_contents, &QTreeWidget::currentItemChanged, this, &ManualWindow::show);
-    connect(m_page, &QTextBrowser::historyChanged, this, &ManualWindow::follow);  // source() is the new one only then
+    connect(m_contents, &QTreeWidget::currentItemChanged, this, &ManualWindow::showSection);
+    // source() is up to date only once this signal is emitted.
+    connect(m_page, &QTextBrowser::historyChanged, this, &ManualWindow::syncContentsSelection);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] {
-        dress();
+        applyTheme();
         m_page->reload();
-        markWords();
+        highlightSearchTerms();
     });
 }
 
 void ManualWindow::layOut()
 {
-    resize(kFirstSize);
+    resize(kInitialManualSize);
     m_find->setObjectName(QStringLiteral("manualFind"));
     m_find->setClearButtonEnabled(true);
     m_contents->setObjectName(QStringLiteral("manualContents"));
@@ -141,18 +142,18 @@ void ManualWindow::layOut()
     columns->addLayout(right, 1);
 }
 
-void ManualWindow::dress()
+void ManualWindow::applyTheme()
 {
-    m_contents->setFixedWidth(kContentsWidth.whole());
-    m_find->setFixedWidth(kContentsWidth.whole());
+    m_contents->setFixedWidth(kContentsWidth.rounded());
+    m_find->setFixedWidth(kContentsWidth.rounded());
     QFont font = uiFont(kTextSize);
-    font.setPointSizeF(font.pixelSize() * 72.0 / logicalDpiY());  // zooming counts in points
+    font.setPointSizeF(font.pixelSize() * 72.0 / logicalDpiY());  // Zooming requires a point size.
     m_page->setFont(font);
     m_page->document()->setDocumentMargin(16.0);
-    m_page->document()->setDefaultStyleSheet(styleOf(theme()));
+    m_page->document()->setDefaultStyleSheet(manualStyleSheet(theme()));
 }
 
-void ManualWindow::read()
+void ManualWindow::reloadManual()
 {
     m_manual = Manual(parentWidget());
     m_page->reload();
@@ -161,16 +162,16 @@ void ManualWindow::read()
 
 void ManualWindow::fillContents()
 {
-    const QSignalBlocker quiet(m_contents);
+    const QSignalBlocker blocker(m_contents);
     m_contents->clear();
-    std::array<QTreeWidgetItem*, 5> above{};  // the newest of each level
+    std::array<QTreeWidgetItem*, 5> above{};  // The most recent item of each level.
     for (const Manual::Section& section : m_manual.sections()) {
         const auto level = std::size_t(section.level);
         const auto from = std::find_if(above.rend() - std::ptrdiff_t(level), above.rend(),
                                        [](const QTreeWidgetItem* item) { return item != nullptr; });
         auto* item = new QTreeWidgetItem({section.title});
         item->setData(0, kLinkRole, section.link);
-        item->setData(0, kWordsRole, section.words);
+        item->setData(0, kSearchTextRole, section.searchText);
         item->setToolTip(0, section.title);
         if (from == above.rend()) {
             m_contents->addTopLevelItem(item);
@@ -180,19 +181,19 @@ void ManualWindow::fillContents()
         above[level] = item;
         std::fill(above.begin() + std::ptrdiff_t(level) + 1, above.end(), nullptr);
     }
-    find();
+    filterContents();
 }
 
-QStringList ManualWindow::words() const
+QStringList ManualWindow::searchTerms() const
 {
-    return Manual::comparable(m_find->text()).split(QLatin1Char(' '), Qt::SkipEmptyParts);
+    return Manual::normalizeForSearch(m_find->text()).split(QLatin1Char(' '), Qt::SkipEmptyParts);
 }
 
-void ManualWindow::find()
+void ManualWindow::filterContents()
 {
-    const QStringList wanted = words();
+    const QStringList wanted = searchTerms();
     for (QTreeWidgetItemIterator item(m_contents); *item != nullptr; ++item) {
-        const bool has = hasAll((*item)->data(0, kWordsRole).toString(), wanted);
+        const bool has = containsAllTerms((*item)->data(0, kSearchTextRole).toString(), wanted);
         QFont font = m_contents->font();
         font.setBold(has && !wanted.isEmpty());
         (*item)->setFont(0, font);
@@ -203,11 +204,11 @@ void ManualWindow::find()
             above->setExpanded(!wanted.isEmpty());
         }
     }
-    follow();
+    syncContentsSelection();
 }
 
-/// The shortest heading that has the words itself or in its address, as keys stand there, or else the first one below
-/// which they stand; null: there is none.
+/// Returns the shortest heading whose title or link (which may hold a scenario key) contains all search terms, or else
+/// the first section whose text does. Returns nullptr if there is none.
 QTreeWidgetItem* ManualWindow::bestHit() const
 {
     QTreeWidgetItem* best = nullptr;
@@ -215,20 +216,20 @@ QTreeWidgetItem* ManualWindow::bestHit() const
     for (QTreeWidgetItemIterator item(m_contents, QTreeWidgetItemIterator::NotHidden); *item != nullptr; ++item) {
         const QString title = (*item)->text(0);
         const QString link = (*item)->data(0, kLinkRole).toString();
-        if (hasAll(Manual::comparable(title + QLatin1Char(' ') + link), words()) &&
+        if (containsAllTerms(Manual::normalizeForSearch(title + QLatin1Char(' ') + link), searchTerms()) &&
             (!isTitle || title.size() < best->text(0).size())) {
             best = *item;
             isTitle = true;
-        } else if (best == nullptr && hasAll((*item)->data(0, kWordsRole).toString(), words())) {
+        } else if (best == nullptr && containsAllTerms((*item)->data(0, kSearchTextRole).toString(), searchTerms())) {
             best = *item;
         }
     }
     return best;
 }
 
-void ManualWindow::follow()
+void ManualWindow::syncContentsSelection()
 {
-    const QSignalBlocker quiet(m_contents);
+    const QSignalBlocker blocker(m_contents);
     const QString link = m_page->source().toString();
     for (QTreeWidgetItemIterator item(m_contents); *item != nullptr; ++item) {
         if ((*item)->data(0, kLinkRole).toString() == link) {
@@ -236,16 +237,16 @@ void ManualWindow::follow()
             m_contents->scrollToItem(*item);
         }
     }
-    markWords();
+    highlightSearchTerms();
 }
 
-void ManualWindow::markWords()
+void ManualWindow::highlightSearchTerms()
 {
     QList<QTextEdit::ExtraSelection> marks;
     QTextCharFormat marked;
     marked.setBackground(theme().heat[1]);
-    for (const QString& word : words()) {
-        for (QTextCursor at = m_page->document()->find(word); !at.isNull() && marks.size() < kMostMarks;
+    for (const QString& word : searchTerms()) {
+        for (QTextCursor at = m_page->document()->find(word); !at.isNull() && marks.size() < kMaxSearchHighlights;
              at = m_page->document()->find(word, at)) {
             marks.append({at, marked});
         }
@@ -253,7 +254,7 @@ void ManualWindow::markWords()
     m_page->setExtraSelections(marks);
 }
 
-void ManualWindow::show(QTreeWidgetItem* section)
+void ManualWindow::showSection(QTreeWidgetItem* section)
 {
     if (section != nullptr) {
         m_page->setSource(QUrl(section->data(0, kLinkRole).toString()));
@@ -271,7 +272,7 @@ void ManualWindow::retranslate()
     for (std::size_t i = 0; i < m_buttons.size(); ++i) {
         m_buttons[i]->setText(texts[i]);
     }
-    explainAll(this);
+    applyWhatsThisTexts(this);
 }
 
 void ManualWindow::changeEvent(QEvent* event)
@@ -279,7 +280,8 @@ void ManualWindow::changeEvent(QEvent* event)
     QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
-        QMetaObject::invokeMethod(this, &ManualWindow::read, Qt::QueuedConnection);  // once the window speaks it, too
+        // Queued, so that the main window is retranslated first.
+        QMetaObject::invokeMethod(this, &ManualWindow::reloadManual, Qt::QueuedConnection);
     }
 }
 

@@ -15,11 +15,12 @@ class QTreeWidgetItem;
 
 namespace gossip::ui {
 
-/// The manual beside the window that it tells of: contents and search at the left, a chapter at the right.
+/// The window that displays the manual, with the table of contents and the search on the left and a chapter on the
+/// right.
 class ManualWindow : public QWidget {
     Q_OBJECT
 public:
-    /// Opens it, or brings it to the front, at what it says of \p control; null: at its beginning.
+    /// Opens or raises the manual of \p window at the section on \p control, or at the beginning if \p control is null.
     static void open(QWidget* window, const QWidget* control);
 
     [[nodiscard]] QTextBrowser* page() const { return m_page; }
@@ -30,15 +31,15 @@ protected:
 private:
     explicit ManualWindow(QWidget* window);
     void layOut();
-    void read();  ///< the manual as the window is now
+    void reloadManual();  ///< Regenerates the manual from the main window's current controls.
     void fillContents();
     void retranslate();
-    void dress();      ///< colours and size of text
-    void find();       ///< leaves in the contents what has the words that are looked for
-    void follow();     ///< marks in the contents what is read
-    void markWords();  ///< in the chapter
-    void show(QTreeWidgetItem* section);
-    [[nodiscard]] QStringList words() const;
+    void applyTheme();             ///< Sets the colors and the text size.
+    void filterContents();         ///< Shows only the sections that contain all search terms.
+    void syncContentsSelection();  ///< Selects the displayed section in the table of contents.
+    void highlightSearchTerms();
+    void showSection(QTreeWidgetItem* section);
+    [[nodiscard]] QStringList searchTerms() const;
     [[nodiscard]] QTreeWidgetItem* bestHit() const;
 
     enum Button { back, forward, smaller, larger, kButtons };

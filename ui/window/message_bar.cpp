@@ -18,7 +18,7 @@ MessageBar::MessageBar(QWidget* parent) : QFrame(parent), m_text(new QLabel(this
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     setRole(m_close, "quiet");
     m_close->setObjectName(QStringLiteral("closeMessage"));
-    m_close->setIcon(signIcon(Sign::close));
+    m_close->setIcon(themedIcon(IconShape::close));
     m_close->setText(tr("Close"));
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 4, 6, 4);
@@ -28,25 +28,25 @@ MessageBar::MessageBar(QWidget* parent) : QFrame(parent), m_text(new QLabel(this
     hide();
 }
 
-void MessageBar::say(const QString& sentence)
+void MessageBar::showError(const QString& text)
 {
-    show(sentence, "error");
+    showWithRole(text, "error");
 }
 
-void MessageBar::takeBack(const QString& sentence)
+void MessageBar::dismissError(const QString& text)
 {
-    if (m_isError && m_text->text() == sentence) {
+    if (m_isError && m_text->text() == text) {
         hide();
     }
 }
 
-void MessageBar::offer(const QString& sentence, const std::vector<Choice>& choices)
+void MessageBar::showPrompt(const QString& text, const std::vector<Choice>& choices)
 {
-    show(sentence, {});
+    showWithRole(text, {});
     auto* row = static_cast<QHBoxLayout*>(layout());
     for (const Choice& choice : choices) {
         auto* button = new QPushButton(choice.text, this);
-        connect(button, &QPushButton::clicked, this, [this, act = choice.act] {
+        connect(button, &QPushButton::clicked, this, [this, act = choice.callback] {
             hide();
             act();
         });
@@ -55,20 +55,20 @@ void MessageBar::offer(const QString& sentence, const std::vector<Choice>& choic
     }
 }
 
-void MessageBar::show(const QString& sentence, QAnyStringView role)
+void MessageBar::showWithRole(const QString& text, QAnyStringView role)
 {
     for (QPushButton* choice : m_choices) {
-        choice->deleteLater();  // one of them may be what was pressed
+        choice->deleteLater();  // Deferred, because this call may come from the button's own click handler.
     }
     m_choices.clear();
-    m_text->setText(sentence);
+    m_text->setText(text);
     m_isError = role == QAnyStringView("error");
     setRole(m_text, role);
     setRole(this, m_isError ? "message" : "offer");
     QFrame::show();
 }
 
-QString MessageBar::sentence() const
+QString MessageBar::message() const
 {
     return m_text->text();
 }
@@ -78,7 +78,7 @@ void MessageBar::changeEvent(QEvent* event)
     if (event->type() == QEvent::LanguageChange) {
         m_close->setText(tr("Close"));
         if (m_choices.empty() && !m_isError) {
-            hide();  // a note in another language; what is still to be decided or mended stays
+            hide();  // A plain notice is now in the wrong language. Errors and open prompts stay visible.
         }
     }
     QFrame::changeEvent(event);

@@ -10,27 +10,27 @@
 
 namespace gossip::ui {
 
-/// One line for what went wrong and what to do, or for something offered; stays until closed or replaced, never in the
-/// way of a run.
+/// A non-modal bar that shows an error and its remedy, or a prompt with buttons. The message stays until it is closed
+/// or replaced, and never interrupts a run.
 class MessageBar : public QFrame {
     Q_OBJECT
 public:
     explicit MessageBar(QWidget* parent = nullptr);
-    void say(const QString& sentence);
-    void takeBack(const QString& sentence);  ///< closes the line if it still says that
-    /// Something that can be had now. Each choice has a button, which also closes the line.
+    void showError(const QString& text);
+    void dismissError(const QString& text);  ///< Hides the bar if it is still showing this error.
+    /// A button of a prompt. Clicking it closes the bar and calls the callback.
     struct Choice {
         QString text;
-        std::function<void()> act;
+        std::function<void()> callback;
     };
-    void offer(const QString& sentence, const std::vector<Choice>& choices);
-    [[nodiscard]] QString sentence() const;
+    void showPrompt(const QString& text, const std::vector<Choice>& choices);
+    [[nodiscard]] QString message() const;
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void show(const QString& sentence, QAnyStringView role);
+    void showWithRole(const QString& text, QAnyStringView role);
 
     QLabel* m_text;
     QPushButton* m_close;

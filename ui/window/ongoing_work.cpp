@@ -9,75 +9,76 @@
 
 namespace gossip::ui {
 
-OngoingWork::OngoingWork(Lab* lab, RaceLab* race, SweepLab* search, QWidget* window)
+OngoingWork::OngoingWork(Workspace* workspace, RaceController* race, SweepController* sweep, QWidget* window)
     : QObject(window),
-      m_lab(lab),
+      m_workspace(workspace),
       m_race(race),
-      m_search(search),
+      m_sweep(sweep),
       m_window(window)
 {
-    // Not at once: others still have to hear of the end.
-    connect(m_lab->run(), &RunSession::phaseChanged, this, &OngoingWork::look, Qt::QueuedConnection);
-    connect(m_race, &RaceLab::phaseChanged, this, &OngoingWork::look, Qt::QueuedConnection);
-    connect(m_search, &SweepLab::phaseChanged, this, &OngoingWork::look, Qt::QueuedConnection);
+    // Queued, so that other receivers are notified of the end first.
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
+    connect(m_race, &RaceController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
+    connect(m_sweep, &SweepController::phaseChanged, this, &OngoingWork::onPhaseChanged, Qt::QueuedConnection);
 }
 
-void OngoingWork::look()
+void OngoingWork::onPhaseChanged()
 {
-    if (m_next && !m_lab->run()->isActive()) {
-        std::exchange(m_next, nullptr)();
+    if (m_afterRunEnds && !m_workspace->run()->isActive()) {
+        std::exchange(m_afterRunEnds, nullptr)();
     }
     if (!isActive()) {
         Q_EMIT ended();
     }
 }
 
-bool OngoingWork::mayEnd(const QString& wish) const
+bool OngoingWork::confirmEnd(const QString& acceptText) const
 {
-    if (m_lab->run()->isUnderWay()) {
-        return ask(m_lab->run()->isShared() ? tr("End the recording here? The other PCs go on with the run.")
-                                            : tr("A run is going on. End it?"),
-                   m_lab->run()->folder(), wish, tr("Keep running"));
+    if (m_workspace->run()->isInProgress()) {
+        return ask(m_workspace->run()->isDistributed() ? tr("End the recording here? The other PCs go on with the run.")
+                                                       : tr("A run is going on. End it?"),
+                   m_workspace->run()->folder(), acceptText, tr("Keep running"));
     }
-    if (m_race->phase() == RaceLab::Phase::racing) {
-        return ask(tr("A race is going on. End it?"), QString::fromStdString(m_race->options().folder), wish,
+    if (m_race->phase() == RaceController::Phase::racing) {
+        return ask(tr("A race is going on. End it?"), QString::fromStdString(m_race->options().folder), acceptText,
                    tr("Keep racing"));
     }
-    if (m_search->phase() == SweepLab::Phase::running || m_search->phase() == SweepLab::Phase::paused) {
-        return ask(tr("A search is going on. End it?"), m_search->folder(), wish, tr("Keep searching"));
+    if (m_sweep->phase() == SweepController::Phase::running || m_sweep->phase() == SweepController::Phase::paused) {
+        return ask(tr("A search is going on. End it?"), m_sweep->folder(), acceptText, tr("Keep searching"));
     }
     return true;
 }
 
-bool OngoingWork::ask(const QString& sentence, const QString& folder, const QString& wish, const QString& keep) const
+bool OngoingWork::ask(const QString& question, const QString& folder, const QString& acceptText,
+                      const QString& rejectText) const
 {
-    QMessageBox box(QMessageBox::Question, tr("Gossip Lab"), sentence, QMessageBox::NoButton, m_window);
+    QMessageBox box(QMessageBox::Question, tr("Gossip Lab"), question, QMessageBox::NoButton, m_window);
     box.setInformativeText(
         tr("What it has done so far stays in its folder:\n%1").arg(QDir::toNativeSeparators(folder)));
-    const QPushButton* yes = box.addButton(wish, QMessageBox::DestructiveRole);
-    QPushButton* no = box.addButton(keep, QMessageBox::RejectRole);
+    const QPushButton* yes = box.addButton(acceptText, QMessageBox::DestructiveRole);
+    QPushButton* no = box.addButton(rejectText, QMessageBox::RejectRole);
     box.setDefaultButton(no);
-    box.exec();  // the run goes on meanwhile
+    box.exec();  // The run continues while the dialog is open.
     return box.clickedButton() == yes;
 }
 
-void OngoingWork::end()
+void OngoingWork::stopAll()
 {
-    m_lab->run()->leave();
+    m_workspace->run()->leave();
     m_race->stop();
-    m_search->stop();
+    m_sweep->stop();
 }
 
-void OngoingWork::makeRoomForRun(const QString& wish, const std::function<void()>& then)
+void OngoingWork::afterEndingRun(const QString& acceptText, const std::function<void()>& then)
 {
-    if (m_lab->run()->isUnderWay() && !mayEnd(wish)) {
+    if (m_workspace->run()->isInProgress() && !confirmEnd(acceptText)) {
         return;
     }
-    if (!m_lab->run()->isActive()) {  // perhaps it ended while the person thought
+    if (!m_workspace->run()->isActive()) {  // The run may have ended while the dialog was open.
         return then();
     }
-    m_next = then;
-    m_lab->run()->leave();
+    m_afterRunEnds = then;
+    m_workspace->run()->leave();
 }
 
 }  // namespace gossip::ui

@@ -13,37 +13,39 @@
 
 namespace gossip::ui {
 
-/// What goes on in the window and would end with it, or make room for something else: a run, a race, a search. Asks
-/// before any of it ends, and lets it end in good order.
+/// Tracks the run, race and sweep that must end before the window closes or other work starts. It asks the user for
+/// confirmation and then stops them in an orderly way.
 class OngoingWork : public QObject {
     Q_OBJECT
 public:
-    /// \param window  over which questions stand
-    OngoingWork(Lab* lab, RaceLab* race, SweepLab* search, QWidget* window);
+    /// \param window  The parent of the confirmation dialogs.
+    OngoingWork(Workspace* workspace, RaceController* race, SweepController* sweep, QWidget* window);
 
     [[nodiscard]] bool isActive() const
     {
-        return m_lab->run()->isActive() || m_race->isActive() || m_search->isActive();
+        return m_workspace->run()->isActive() || m_race->isActive() || m_sweep->isActive();
     }
-    /// Whether all may end. Asks only when something would be lost. \param wish  on the button that says yes
-    [[nodiscard]] bool mayEnd(const QString& wish) const;
-    void end();  ///< ended() follows, if anything is active, once everything is written
-    /// Does \p then once no run goes on: at once, or when the person lets it end. A race does not mind.
-    void makeRoomForRun(const QString& wish, const std::function<void()>& then);
+    /// Returns true if all work may be ended. The user is asked only if something would be lost.
+    /// \param acceptText  The label of the confirming button.
+    [[nodiscard]] bool confirmEnd(const QString& acceptText) const;
+    void stopAll();  ///< If anything is active, ended() is emitted once its files are written.
+    /// Calls \p then as soon as no run is active: immediately, or after the user has agreed to end the run. A race is
+    /// not affected.
+    void afterEndingRun(const QString& acceptText, const std::function<void()>& then);
 
 Q_SIGNALS:
     void ended();
 
 private:
-    [[nodiscard]] bool ask(const QString& sentence, const QString& folder, const QString& wish,
-                           const QString& keep) const;
-    void look();
+    [[nodiscard]] bool ask(const QString& question, const QString& folder, const QString& acceptText,
+                           const QString& rejectText) const;
+    void onPhaseChanged();
 
-    Lab* m_lab;
-    RaceLab* m_race;
-    SweepLab* m_search;
+    Workspace* m_workspace;
+    RaceController* m_race;
+    SweepController* m_sweep;
     QWidget* m_window;
-    std::function<void()> m_next;  ///< what a run that ends makes room for
+    std::function<void()> m_afterRunEnds;  ///< Called once the run has ended.
 };
 
 }  // namespace gossip::ui

@@ -11,10 +11,11 @@
 namespace gossip::ui {
 
 namespace {
-constexpr std::array<Sign, kPages> kSigns = {Sign::prepare, Sign::nodes, Sign::bars, Sign::results, Sign::learn};
+constexpr std::array<IconShape, kPageCount> kPageIcons = {IconShape::prepare, IconShape::nodes, IconShape::bars,
+                                                          IconShape::results, IconShape::learn};
 constexpr Px kRailWidth(72);
-constexpr Px kButtonHeight(56);
-constexpr Px kIcon(20);
+constexpr Px kRailButtonHeight(56);
+constexpr Px kRailIconSize(20);
 }  // namespace
 
 PageRail::PageRail(QWidget* parent) : QWidget(parent)
@@ -22,11 +23,11 @@ PageRail::PageRail(QWidget* parent) : QWidget(parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(4, 4, 4, 4);
     column->setSpacing(4);
-    for (int i = 0; i < kPages; ++i) {
+    for (int i = 0; i < kPageCount; ++i) {
         auto* button = new QToolButton(this);
         setRole(button, "rail");
         button->setObjectName(QStringLiteral("page%1").arg(i + 1));
-        button->setIcon(signIcon(kSigns[std::size_t(i)]));
+        button->setIcon(themedIcon(kPageIcons[std::size_t(i)]));
         button->setToolButtonStyle(Qt::ToolButtonTextUnderIcon);
         button->setCheckable(true);
         button->setFocusPolicy(Qt::TabFocus);
@@ -72,10 +73,10 @@ void PageRail::changeEvent(QEvent* event)
 
 void PageRail::retranslate()
 {
-    setFixedWidth(kRailWidth.whole());
-    for (int i = 0; i < kPages; ++i) {
-        m_buttons[std::size_t(i)]->setFixedSize(kRailWidth.whole() - 8, kButtonHeight.whole());
-        m_buttons[std::size_t(i)]->setIconSize({kIcon.whole(), kIcon.whole()});
+    setFixedWidth(kRailWidth.rounded());
+    for (int i = 0; i < kPageCount; ++i) {
+        m_buttons[std::size_t(i)]->setFixedSize(kRailWidth.rounded() - 8, kRailButtonHeight.rounded());
+        m_buttons[std::size_t(i)]->setIconSize({kRailIconSize.rounded(), kRailIconSize.rounded()});
         m_buttons[std::size_t(i)]->setFont(uiFont(12));
         m_buttons[std::size_t(i)]->setText(title(Page(i)));
         m_buttons[std::size_t(i)]->setToolTip(QStringLiteral("%1 (Ctrl+%2)").arg(title(Page(i))).arg(i + 1));

@@ -10,9 +10,9 @@
 namespace gossip::ui {
 
 enum class Page { prepare, run, compare, results, learn };
-inline constexpr int kPages = 5;
+inline constexpr int kPageCount = 5;
 
-/// The rail on the left: one button per page, Ctrl+1 to Ctrl+5.
+/// The navigation rail on the left, with one button per page (Ctrl+1 to Ctrl+5).
 class PageRail : public QWidget {
     Q_OBJECT
 public:
@@ -30,7 +30,7 @@ private:
     void retranslate();
 
     QButtonGroup m_group;
-    std::array<QToolButton*, kPages> m_buttons;
+    std::array<QToolButton*, kPageCount> m_buttons;
 };
 
 }  // namespace gossip::ui

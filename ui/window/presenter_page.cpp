@@ -27,48 +27,51 @@ namespace gossip::ui {
 
 namespace {
 
-// px on a screen of 1920 × 1080: 36 px of a 50-inch screen are 21 mm.
-constexpr int kText = 36;
-constexpr int kSentence = 48;
-constexpr int kDigits = 96;
-constexpr int kSmallest = 14;  // that a long text may shrink to
-constexpr int kMapShare = 4;   // of the room below the figures; the curve's names need more
-constexpr int kChartShare = 5;
-constexpr double kLine = 5.0 / 3.0;  // of a chart's main line: 5 px
-constexpr int kSmallestOnMap = 11;   // px at scale 1 of the map's smallest text
-constexpr int kSmallestOnChart = 12;
-constexpr int kButtonsMs = 4000;
-constexpr int kButtonPadding = 11;  // px above and below a button's text
-constexpr int kButtonMargin = 30;   // px beside it
-constexpr QSize kFull(1920, 1080);
-constexpr double kSmallestShare = 0.6;
+// Font sizes in px on a 1920 × 1080 screen. On a 50-inch screen, 36 px are 21 mm.
+constexpr int kPresenterTextPx = 36;
+constexpr int kStatusTextPx = 48;
+constexpr int kMetricValuePx = 96;
+constexpr int kMinFittedTextPx = 14;  // Smallest size that a long text may shrink to.
+constexpr int kMapStretch = 4;        // Layout stretch factors. The chart gets more because of its series labels.
+constexpr int kChartStretch = 5;
+constexpr double kChartLineScale = 5.0 / 3.0;  // Scales a chart's main line from 3 px to 5 px.
+constexpr int kMinMapTextPx = 11;              // Size of the map's smallest text at scale 1.
+constexpr int kMinChartTextPx = 12;
+constexpr int kButtonsVisibleMs = 4000;
+constexpr int kButtonPadding = 11;  // Space above and below a button's text, in px.
+constexpr int kButtonMargin = 30;   // Space on either side of a button's text, in px.
+constexpr QSize kReferenceScreenSize(1920, 1080);
+constexpr double kMinScreenScale = 0.6;
 
-/// How much larger a view has to be for its smallest text to be kText.
-double scaleFor(int smallest)
+/// Returns the factor that enlarges a view until its smallest text has the size kPresenterTextPx.
+double legibleViewScale(int smallestTextPx)
 {
-    return kText / (smallest * textScale());
+    return kPresenterTextPx / (smallestTextPx * textScale());
 }
 
-/// A screen of fewer or more px is as wide on the wall: the same share of it.
-double shareOfFull(QSize size)
+/// Returns \p size relative to the reference screen, so that text covers the same fraction of the screen at any
+/// resolution.
+double screenScale(QSize size)
 {
-    return std::max(kSmallestShare,
-                    std::min(double(size.width()) / kFull.width(), double(size.height()) / kFull.height()));
+    return std::max(kMinScreenScale, std::min(double(size.width()) / kReferenceScreenSize.width(),
+                                              double(size.height()) / kReferenceScreenSize.height()));
 }
 
-QString oneLine(QString text)
+QString joinIntoOneLine(QString text)
 {
     return text.replace(QLatin1String(":\n"), QLatin1String(": ")).replace(QLatin1Char('\n'), QStringLiteral(" · "));
 }
 
-/// Both lines where they fit, else the first when it says something by itself.
-QString sentenceFor(const QString& lines, int width, const QFont& font)
+/// Joins both lines of a status text. If the result is too wide and the first line is a complete sentence, returns only
+/// the first line.
+QString fitStatusText(const QString& lines, int width, const QFont& font)
 {
     const QString first = lines.section(QLatin1Char('\n'), 0, 0);
     const bool endsHere =
         first.endsWith(QLatin1Char('.')) || first.endsWith(QLatin1Char('?')) || first.endsWith(QStringLiteral("。"));
-    const bool signs = !first.isEmpty() && first.back().unicode() > 0x2E7F;  // no blanks between Japanese sentences
-    const QString both = QString(lines).replace(QLatin1Char('\n'), signs ? QString() : QStringLiteral(" "));
+    // Japanese sentences are not separated by spaces.
+    const bool isCjk = !first.isEmpty() && first.back().unicode() > 0x2E7F;
+    const QString both = QString(lines).replace(QLatin1Char('\n'), isCjk ? QString() : QStringLiteral(" "));
     return !endsHere || QFontMetrics(font).horizontalAdvance(both) <= width ? both : first;
 }
 
@@ -78,24 +81,24 @@ FitLabel::FitLabel(int pixelSize, bool bold, QWidget* parent) : QLabel(parent), 
 {
     setTextFormat(Qt::PlainText);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    fit();
+    fitFont();
 }
 
 QSize FitLabel::sizeHint() const
 {
-    return {1, QFontMetrics(wantedFont()).height()};
+    return {1, QFontMetrics(preferredFont()).height()};
 }
 
-QFont FitLabel::wantedFont() const
+QFont FitLabel::preferredFont() const
 {
-    return plainFont(int(std::lround(m_scale * m_pixelSize)), m_bold);
+    return unscaledFont(int(std::lround(m_scale * m_pixelSize)), m_bold);
 }
 
 void FitLabel::setScale(double scale)
 {
     m_scale = scale;
     updateGeometry();
-    fit();
+    fitFont();
 }
 
 QSize FitLabel::minimumSizeHint() const
@@ -103,54 +106,54 @@ QSize FitLabel::minimumSizeHint() const
     return sizeHint();
 }
 
-void FitLabel::display(const QString& text)
+void FitLabel::setFittedText(const QString& text)
 {
     if (text == this->text()) {
         return;
     }
     setText(text);
-    fit();
+    fitFont();
 }
 
 void FitLabel::resizeEvent(QResizeEvent* event)
 {
     QLabel::resizeEvent(event);
-    fit();
+    fitFont();
 }
 
-void FitLabel::fit()
+void FitLabel::fitFont()
 {
-    int size = wantedFont().pixelSize();
-    while (size > kSmallest && QFontMetrics(plainFont(size, m_bold)).horizontalAdvance(text()) > width()) {
+    int size = preferredFont().pixelSize();
+    while (size > kMinFittedTextPx && QFontMetrics(unscaledFont(size, m_bold)).horizontalAdvance(text()) > width()) {
         --size;
     }
-    if (const QFont font = plainFont(size, m_bold); font != this->font()) {
+    if (const QFont font = unscaledFont(size, m_bold); font != this->font()) {
         setFont(font);
     }
 }
 
-PresenterPage::PresenterPage(Lab* lab, RunPage* page, QWidget* parent)
+PresenterPage::PresenterPage(Workspace* lab, RunPage* page, QWidget* parent)
     : QWidget(parent),
       m_lab(lab),
       m_page(page),
-      m_sentence(new FitLabel(kSentence, true, this)),
+      m_statusLabel(new FitLabel(kStatusTextPx, true, this)),
       m_body(new QHBoxLayout),
       m_buttons(new QWidget(this))
 {
     setObjectName(QStringLiteral("page"));
     setAttribute(Qt::WA_StyledBackground);
-    m_sentence->setObjectName(QStringLiteral("presenterSentence"));
-    auto* figures = new QHBoxLayout;
-    figures->setSpacing(16);
-    for (Figure& figure : m_figures) {
-        figures->addWidget(makeFigure(figure), 1);
+    m_statusLabel->setObjectName(QStringLiteral("presenterSentence"));
+    auto* metricsRow = new QHBoxLayout;
+    metricsRow->setSpacing(16);
+    for (MetricLabels& labels : m_metrics) {
+        metricsRow->addWidget(makeMetricPanel(labels), 1);
     }
     m_body->setSpacing(16);
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(24, 12, 24, 16);
     column->setSpacing(12);
-    column->addWidget(m_sentence);
-    column->addLayout(figures);
+    column->addWidget(m_statusLabel);
+    column->addLayout(metricsRow);
     column->addLayout(m_body, 1);
     makeButtons();
     column->addWidget(m_buttons, 0, Qt::AlignHCenter);
@@ -162,23 +165,24 @@ PresenterPage::PresenterPage(Lab* lab, RunPage* page, QWidget* parent)
     connect(m_lab->run(), &RunSession::phaseChanged, this, &PresenterPage::refresh);
     connect(m_lab->document(), &ScenarioDocument::changed, this, &PresenterPage::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, [this] {
-        if (m_shown) {
-            scaleViews();  // all texts may have grown with the window
+        if (m_active) {
+            scaleViews();  // The global text scale may have changed with the window size.
         }
         refresh();
     });
 }
 
-QWidget* PresenterPage::makeFigure(Figure& figure)
+QWidget* PresenterPage::makeMetricPanel(MetricLabels& labels)
 {
     auto* panel = new QFrame(this);
     setRole(panel, "panel");
-    figure = {new FitLabel(kText, false, panel), new FitLabel(kDigits, true, panel), new FitLabel(kText, false, panel)};
-    setRole(figure.title, "muted");
+    labels = {new FitLabel(kPresenterTextPx, false, panel), new FitLabel(kMetricValuePx, true, panel),
+              new FitLabel(kPresenterTextPx, false, panel)};
+    setRole(labels.title, "muted");
     auto* column = new QVBoxLayout(panel);
     column->setContentsMargins(20, 6, 20, 8);
     column->setSpacing(0);
-    for (FitLabel* label : {figure.title, figure.digits, figure.note}) {
+    for (FitLabel* label : {labels.title, labels.value, labels.note}) {
         column->addWidget(label);
     }
     return panel;
@@ -190,33 +194,34 @@ void PresenterPage::makeButtons()
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(16);
     const char* names[] = {"presenterCrash", "presenterCut", "presenterRestore"};
-    for (std::size_t i = 0; i < m_faults.size(); ++i) {
-        m_faults[i] = new QPushButton(m_buttons);
-        m_faults[i]->setObjectName(QLatin1String(names[i]));
-        m_faults[i]->setStyleSheet(QStringLiteral("padding: 0;"));
-        row->addWidget(m_faults[i]);
+    for (std::size_t i = 0; i < m_faultButtons.size(); ++i) {
+        m_faultButtons[i] = new QPushButton(m_buttons);
+        m_faultButtons[i]->setObjectName(QLatin1String(names[i]));
+        m_faultButtons[i]->setStyleSheet(QStringLiteral("padding: 0;"));
+        row->addWidget(m_faultButtons[i]);
     }
-    connect(m_faults[0], &QPushButton::clicked, m_page->strip(), &FaultStrip::crashOrRejoin);
-    connect(m_faults[1], &QPushButton::clicked, m_page->strip(), &FaultStrip::cutOrJoin);
-    connect(m_faults[2], &QPushButton::clicked, m_page->edits(), &RunEdits::restoreAll);
-    for (QPushButton* button : m_faults) {
+    connect(m_faultButtons[0], &QPushButton::clicked, m_page->strip(), &FaultStrip::toggleCrash);
+    connect(m_faultButtons[1], &QPushButton::clicked, m_page->strip(), &FaultStrip::togglePartition);
+    connect(m_faultButtons[2], &QPushButton::clicked, m_page->editor(), &RunEditor::restoreAll);
+    for (QPushButton* button : m_faultButtons) {
         connect(button, &QPushButton::clicked, this, &PresenterPage::refresh);
     }
     refreshButtons();
-    QSizePolicy keepsItsPlace = m_buttons->sizePolicy();  // they cover nothing, and nothing moves when they come
-    keepsItsPlace.setRetainSizeWhenHidden(true);
-    m_buttons->setSizePolicy(keepsItsPlace);
+    // Reserve the space, so that the buttons cover nothing and nothing moves when they appear.
+    QSizePolicy policy = m_buttons->sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    m_buttons->setSizePolicy(policy);
     m_buttons->hide();
-    m_hideButtons.setSingleShot(true);
-    m_hideButtons.setInterval(kButtonsMs);
-    connect(&m_hideButtons, &QTimer::timeout, m_buttons, &QWidget::hide);
+    m_hideButtonsTimer.setSingleShot(true);
+    m_hideButtonsTimer.setInterval(kButtonsVisibleMs);
+    connect(&m_hideButtonsTimer, &QTimer::timeout, m_buttons, &QWidget::hide);
 }
 
 void PresenterPage::enter()
 {
-    m_shown = true;
-    m_body->addWidget(m_page->map(), kMapShare);
-    m_body->addWidget(m_page->mainView(), kChartShare);
+    m_active = true;
+    m_body->addWidget(m_page->map(), kMapStretch);
+    m_body->addWidget(m_page->mainView(), kChartStretch);
     scaleViews();
     m_page->map()->show();
     m_page->mainView()->show();
@@ -225,13 +230,13 @@ void PresenterPage::enter()
     refresh();
 }
 
-/// All texts keep their proportions: on a smaller screen each is the same share of it.
+/// Scales all labels with the page size, keeping their proportions.
 void PresenterPage::scaleTexts()
 {
-    const double share = shareOfFull(size());
-    m_sentence->setScale(share);
-    for (const Figure& figure : m_figures) {
-        for (FitLabel* label : {figure.title, figure.digits, figure.note}) {
+    const double share = screenScale(size());
+    m_statusLabel->setScale(share);
+    for (const MetricLabels& labels : m_metrics) {
+        for (FitLabel* label : {labels.title, labels.value, labels.note}) {
             label->setScale(share);
         }
     }
@@ -239,19 +244,19 @@ void PresenterPage::scaleTexts()
 
 void PresenterPage::scaleViews()
 {
-    const double share = shareOfFull(size());
-    m_page->map()->setScale(share * scaleFor(kSmallestOnMap));
-    m_page->setMainScale(share * scaleFor(kSmallestOnChart), share * kLine / textScale());
+    const double share = screenScale(size());
+    m_page->map()->setScale(share * legibleViewScale(kMinMapTextPx));
+    m_page->setMainScale(share * legibleViewScale(kMinChartTextPx), share * kChartLineScale / textScale());
 }
 
 void PresenterPage::leave()
 {
-    m_shown = false;
+    m_active = false;
     qApp->removeEventFilter(this);
     m_buttons->hide();
     m_page->map()->setScale(1.0);
     m_page->setMainScale(1.0, 1.0);
-    m_page->takeBackViews();
+    m_page->reclaimViews();
 }
 
 bool PresenterPage::eventFilter(QObject* watched, QEvent* event)
@@ -259,7 +264,7 @@ bool PresenterPage::eventFilter(QObject* watched, QEvent* event)
     const auto* widget = qobject_cast<QWidget*>(watched);
     if (event->type() == QEvent::MouseMove && widget != nullptr && isAncestorOf(widget) && isVisible()) {
         m_buttons->setVisible(true);
-        m_hideButtons.start();
+        m_hideButtonsTimer.start();
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -269,7 +274,7 @@ void PresenterPage::changeEvent(QEvent* event)
     if (event->type() == QEvent::LanguageChange) {
         QMetaObject::invokeMethod(
             this,
-            [this] {  // after the run page's texts
+            [this] {  // Queued, so that the run page has retranslated its texts first.
                 refreshButtons();
                 refresh();
             },
@@ -283,31 +288,32 @@ void PresenterPage::resizeEvent(QResizeEvent* event)
     QWidget::resizeEvent(event);
     scaleTexts();
     refreshButtons();
-    if (m_shown) {
+    if (m_active) {
         scaleViews();
     }
 }
 
 void PresenterPage::refresh()
 {
-    if (!m_shown) {
+    if (!m_active) {
         return;
     }
     const RunHistory& history = *m_page->history();
-    const bool ran = m_lab->run()->live() != nullptr && !history.isEmpty();
-    const QString scene = ran ? Narrator::scene(history.scenario(), history.newestFacts()) : QString();
-    m_sentence->display(scene.isEmpty() ? sentenceFor(m_page->sentence(), m_sentence->width(), m_sentence->wantedFont())
-                                        : scene);
-    const Figures::Card cards[] = {Figures::accuracy, Figures::running, Figures::traffic};
-    for (std::size_t i = 0; i < m_figures.size(); ++i) {
-        const FigureCard& card = m_page->figures().card(cards[i]);
-        m_figures[i].title->display(card.title());
-        m_figures[i].digits->display(card.digits());
-        m_figures[i].note->display(card.ratio().isEmpty() ? oneLine(card.note()) : card.ratio());
+    const bool ran = m_lab->run()->engineRun() != nullptr && !history.isEmpty();
+    const QString scene = ran ? Narrator::sceneCaption(history.scenario(), history.newestFacts()) : QString();
+    m_statusLabel->setFittedText(
+        scene.isEmpty() ? fitStatusText(m_page->statusText(), m_statusLabel->width(), m_statusLabel->preferredFont())
+                        : scene);
+    const MetricCards::Card cards[] = {MetricCards::accuracy, MetricCards::running, MetricCards::traffic};
+    for (std::size_t i = 0; i < m_metrics.size(); ++i) {
+        const MetricCard& card = m_page->metricCards().card(cards[i]);
+        m_metrics[i].title->setFittedText(card.title());
+        m_metrics[i].value->setFittedText(card.valueText());
+        m_metrics[i].note->setFittedText(card.ratio().isEmpty() ? joinIntoOneLine(card.note()) : card.ratio());
         const QString color =
             QStringLiteral("color: %1").arg((card.isHealthy() ? theme().ink : theme().resting).name());
-        if (m_figures[i].digits->styleSheet() != color) {
-            m_figures[i].digits->setStyleSheet(color);
+        if (m_metrics[i].value->styleSheet() != color) {
+            m_metrics[i].value->setStyleSheet(color);
         }
     }
     refreshButtons();
@@ -317,19 +323,19 @@ void PresenterPage::refreshButtons()
 {
     const FaultStrip& strip = *m_page->strip();
     const QString texts[] = {strip.crashText(), strip.cutText(), strip.restoreText()};
-    const bool flows = m_lab->run()->isUnderWay();
-    const QFont font = plainFont(int(std::lround(kText * shareOfFull(size()))), false);
+    const bool underWay = m_lab->run()->isInProgress();
+    const QFont font = unscaledFont(int(std::lround(kPresenterTextPx * screenScale(size()))), false);
     const QFontMetrics metrics(font);
-    for (std::size_t i = 0; i < m_faults.size(); ++i) {
-        m_faults[i]->setText(texts[i]);
-        m_faults[i]->setFont(font);
-        // The room that is kept is the room that they take; a hidden button does not know its own size yet.
-        m_faults[i]->setFixedSize(metrics.horizontalAdvance(texts[i]) + 2 * kButtonMargin,
-                                  metrics.height() + 2 * kButtonPadding);
-        m_faults[i]->setEnabled(flows);
+    for (std::size_t i = 0; i < m_faultButtons.size(); ++i) {
+        m_faultButtons[i]->setText(texts[i]);
+        m_faultButtons[i]->setFont(font);
+        // Set the size explicitly so that the reserved space is exact: a hidden button has not been laid out yet.
+        m_faultButtons[i]->setFixedSize(metrics.horizontalAdvance(texts[i]) + 2 * kButtonMargin,
+                                        metrics.height() + 2 * kButtonPadding);
+        m_faultButtons[i]->setEnabled(underWay);
     }
-    m_faults[2]->setEnabled(m_page->edits()->canRestore());
-    m_buttons->setFixedHeight(m_faults.front()->height());
+    m_faultButtons[2]->setEnabled(m_page->editor()->canRestore());
+    m_buttons->setFixedHeight(m_faultButtons.front()->height());
 }
 
 }  // namespace gossip::ui

@@ -12,41 +12,44 @@ class QHBoxLayout;
 
 namespace gossip::ui {
 
-class Lab;
+class Workspace;
 class RunPage;
 
-/// One line of text as large as wanted; smaller only where it would not fit.
+/// A single-line label with a preferred font size. The font shrinks only when the text would not fit the width.
 class FitLabel : public QLabel {
     Q_OBJECT
 public:
     FitLabel(int pixelSize, bool bold, QWidget* parent);
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
-    void display(const QString& text);
-    void setScale(double scale);  ///< of the size that is wanted
-    [[nodiscard]] QFont wantedFont() const;
+    /// Sets the text and refits the font. Does nothing if the text is unchanged.
+    void setFittedText(const QString& text);
+    void setScale(double scale);  ///< Multiplies the preferred font size by \p scale.
+    [[nodiscard]] QFont preferredFont() const;
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void fit();
+    void fitFont();
 
     int m_pixelSize;
     bool m_bold;
     double m_scale = 1.0;
 };
 
-/// 発表モード: what can be read from three metres. One sentence, three figures, map and accuracy; three fault buttons
-/// while the mouse moves. Borrows map and chart from the run page while it is shown.
+/// Presentation mode (発表モード): a page that can be read from three meters away. It shows one status sentence, three
+/// metrics, the map and the accuracy chart; three fault buttons appear while the mouse moves. The map and the chart are
+/// borrowed from the RunPage between enter() and leave().
 class PresenterPage : public QWidget {
     Q_OBJECT
 public:
-    PresenterPage(Lab* lab, RunPage* page, QWidget* parent = nullptr);
+    PresenterPage(Workspace* lab, RunPage* page, QWidget* parent = nullptr);
 
+    /// Moves the map and the main chart from the run page into this page and enlarges them.
     void enter();
-    void leave();  ///< gives back what was borrowed
-    [[nodiscard]] QString sentence() const { return m_sentence->text(); }
+    void leave();  ///< Returns the borrowed widgets to the run page.
+    [[nodiscard]] QString statusText() const { return m_statusLabel->text(); }
 
 Q_SIGNALS:
     void leaveRequested();
@@ -57,28 +60,28 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    struct Figure {
+    struct MetricLabels {
         FitLabel* title;
-        FitLabel* digits;
+        FitLabel* value;
         FitLabel* note;
     };
 
-    QWidget* makeFigure(Figure& figure);
+    QWidget* makeMetricPanel(MetricLabels& labels);
     void makeButtons();
     void scaleTexts();
     void scaleViews();
     void refresh();
     void refreshButtons();
 
-    Lab* m_lab;
+    Workspace* m_lab;
     RunPage* m_page;
-    FitLabel* m_sentence;
-    std::array<Figure, 3> m_figures{};
+    FitLabel* m_statusLabel;
+    std::array<MetricLabels, 3> m_metrics{};
     QHBoxLayout* m_body;
     QWidget* m_buttons;
-    std::array<QPushButton*, 3> m_faults{};  ///< crash, cut, restore
-    QTimer m_hideButtons;
-    bool m_shown = false;
+    std::array<QPushButton*, 3> m_faultButtons{};  ///< Crash, disconnect and restore, in this order.
+    QTimer m_hideButtonsTimer;
+    bool m_active = false;
 };
 
 }  // namespace gossip::ui

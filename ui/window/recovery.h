@@ -13,41 +13,43 @@
 
 namespace gossip::ui {
 
-/// What a window that ended without being closed has left.
-struct LeftBehind {
-    std::optional<gossip::Scenario> edited;  ///< with changes that were not saved
-    QString scenarioPath;                    ///< what `edited` was opened from; may be empty
-    QString runFolder;                       ///< of a run that broke off; else empty
-    QString file;                            ///< that says so
+/// The state left by a window that ended without being closed normally.
+struct RecoveryData {
+    std::optional<gossip::Scenario> edited;  ///< The scenario, if it had unsaved changes.
+    QString scenarioPath;                    ///< The file that `edited` was opened from; may be empty.
+    QString runFolder;                       ///< The folder of an interrupted run, or empty.
+    QString file;                            ///< The recovery file that this data was read from.
 };
 
-/// How things stand with a run's folder; broke off: it can go on, or only start again.
+/// Returns the state of a run folder; an empty path yields `none`.
 gossip::RunFolderState runFolderState(const QString& folder);
-bool brokeOff(gossip::RunFolderState state);
+/// Returns true if the run was interrupted, whether or not it has a checkpoint to resume from.
+bool wasInterrupted(gossip::RunFolderState state);
 
-/// Keeps a small file about what would be lost if the window were to vanish now, and finds those of windows that did.
-/// The file goes when the window is closed in good order. Several windows have a file each.
+/// Crash recovery. Maintains a small file with the state that would be lost if the window terminated now, and finds
+/// such files from windows that did. Each window has its own file, which is removed on a normal close.
 class Recovery : public QObject {
     Q_OBJECT
 public:
-    explicit Recovery(Lab* lab, QObject* parent = nullptr);
+    explicit Recovery(Workspace* workspace, QObject* parent = nullptr);
     ~Recovery() override;
 
-    /// The newest of windows that are no longer there; what is of no use any more is cleared away.
-    [[nodiscard]] std::optional<LeftBehind> find() const;
-    /// Somebody has decided about it.
-    void forget(const LeftBehind& left);
-    /// Writes what is to be kept now; happens by itself a second after a change.
+    /// Returns the most recent recovery data of a window that no longer exists. Files with nothing to recover are
+    /// deleted.
+    [[nodiscard]] std::optional<RecoveryData> find() const;
+    /// Deletes the recovery file after the user has decided what to do with it.
+    void discard(const RecoveryData& recovered);
+    /// Writes the recovery file now. This also happens automatically one second after a change.
     void save();
-    /// Nobody can be asked any more: what is to be kept stays when the window goes.
-    void leaveBehind();
+    /// Writes the recovery file and keeps it after the window is destroyed. Used when the user cannot be asked.
+    void keepOnExit();
 
 private:
-    Lab* m_lab;
+    Workspace* m_workspace;
     QString m_file;
-    std::unique_ptr<QLockFile> m_lock;  ///< held as long as this window lives
-    QTimer m_soon;
-    bool m_stays = false;
+    std::unique_ptr<QLockFile> m_lock;  ///< Held for the lifetime of this window.
+    QTimer m_saveTimer;
+    bool m_keepFile = false;
 };
 
 }  // namespace gossip::ui

@@ -14,23 +14,24 @@
 
 namespace gossip::ui {
 
-/// The bar below the menu: start, pause, single step, stop; what runs; its clock; progress while data are read.
+/// The toolbar below the menu: start, pause, step and stop buttons, the scenario's title, the run's clock, and the data
+/// loading progress.
 class RunBar : public QWidget {
     Q_OBJECT
 public:
-    explicit RunBar(Lab* lab, QWidget* parent = nullptr);
+    explicit RunBar(Workspace* workspace, QWidget* parent = nullptr);
 
-    /// Starts, or goes on when paused: what F5 does.
+    /// Starts a run, or resumes a paused one. This is the action of F5.
     void startOrResume();
     void pauseOrResume();
-    /// While another primary button of \p window is shown, starting a run is an ordinary one: a page has one first
-    /// thing to do.
-    void yieldToOthersOf(const QWidget* window);
-    /// The scenario of a race under way, which the title then names.
-    void setRaced(const std::optional<gossip::Scenario>& scenario);
+    /// Makes the start button lose its primary style while another primary button of \p window is visible, so that a
+    /// page has only one primary action.
+    void yieldToPrimaryButtonsOf(const QWidget* window);
+    /// Sets the scenario of a race in progress, which the title then shows; nullopt if there is no race.
+    void setRaceScenario(const std::optional<gossip::Scenario>& scenario);
 
 Q_SIGNALS:
-    void goOnRequested();  ///< with the run that was ended
+    void resumeFromCheckpointRequested();  ///< The user wants to continue the stopped run.
     void resultsRequested();
     void raceRequested();
 
@@ -40,31 +41,31 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void dress();
+    void applyTheme();
     void refresh();
-    void refreshRank();
+    void refreshStartButtonRole();
     void refreshTitle();
     void showClock();
-    [[nodiscard]] QString leftText() const;
+    [[nodiscard]] QString remainingTimeText() const;
 
-    Lab* m_lab;
+    Workspace* m_workspace;
     QPushButton* m_start;
     QPushButton* m_pause;
     QPushButton* m_step;
     QPushButton* m_stop;
-    QPushButton* m_goOn;
+    QPushButton* m_resumeFromCheckpoint;
     QPushButton* m_results;
     QPushButton* m_race;
     QLabel* m_title;
-    std::optional<gossip::Scenario> m_raced;
-    ValueSlider* m_pace;  ///< on the simulated clock only
+    std::optional<gossip::Scenario> m_raceScenario;
+    ValueSlider* m_pace;  ///< Shown only for the simulated clock.
     QStackedWidget* m_right;
     QLabel* m_clock;
     QLabel* m_clockNote;
     QLabel* m_loading;
     QProgressBar* m_progress;
     QPushButton* m_cancel;
-    QList<const QPushButton*> m_others;  ///< that lead where they are shown
+    QList<const QPushButton*> m_otherPrimaryButtons;  ///< These take precedence over the start button while visible.
 };
 
 }  // namespace gossip::ui

@@ -19,43 +19,45 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr std::size_t kMostAtOnce = 500;  // moves of a slider in one step; the engine takes back the newest 1,000
+// Slider moves per undo step. The engine can undo only the latest 1,000 commands.
+constexpr std::size_t kMaxMergedCommands = 500;
 
-/// Acts of one kind in a row that are one step, as QUndoCommand::id().
-enum Row { none = -1, probability, latency, loss, restoring };
+/// Values of QUndoCommand::id(): consecutive actions with the same ID merge into one undo step.
+enum MergeId { none = -1, probability, latency, loss, restoring };
 
-/// Several moves of one slider.
-int rowOf(const gossip::Fault& fault)
+/// Returns the merge ID of the slider that produces \p fault, or `none` if it is not a slider command.
+int mergeIdOf(const gossip::Fault& fault)
 {
     if (fault.kind == gossip::FaultKind::probability && fault.workers.empty()) {
-        return Row::probability;
+        return MergeId::probability;
     }
     const bool slider =
         fault.kind == gossip::FaultKind::network && fault.loss.has_value() != fault.latencyMs.has_value();
-    return !slider ? Row::none : fault.loss ? Row::loss : Row::latency;
+    return !slider ? MergeId::none : fault.loss ? MergeId::loss : MergeId::latency;
 }
 
-/// Something that a run was told. It has happened when the step is made; undo takes it back, redo takes that back.
-class LiveStep : public QUndoCommand {
+/// An undo step for commands that were already posted to the run. Undo asks the engine to revert them, and redo reverts
+/// that reversal.
+class RunUndoCommand : public QUndoCommand {
 public:
-    LiveStep(RunSession* run, std::vector<std::uint64_t> commands, int row, const QString& what)
-        : QUndoCommand(what),
+    RunUndoCommand(RunSession* run, std::vector<std::uint64_t> commands, int mergeId, const QString& description)
+        : QUndoCommand(description),
           m_run(run),
           m_commands(std::move(commands)),
-          m_row(row)
+          m_mergeId(mergeId)
     {}
-    void undo() override { takeBack(); }
+    void undo() override { revert(); }
     void redo() override
     {
-        if (std::exchange(m_again, true)) {
-            takeBack();
+        if (std::exchange(m_pushed, true)) {
+            revert();
         }
     }
-    [[nodiscard]] int id() const override { return m_row; }
+    [[nodiscard]] int id() const override { return m_mergeId; }
     bool mergeWith(const QUndoCommand* newer) override
     {
-        const auto& more = static_cast<const LiveStep*>(newer)->m_commands;
-        if (m_commands.size() + more.size() > kMostAtOnce) {
+        const auto& more = static_cast<const RunUndoCommand*>(newer)->m_commands;
+        if (m_commands.size() + more.size() > kMaxMergedCommands) {
             return false;
         }
         m_commands.insert(m_commands.end(), more.begin(), more.end());
@@ -64,27 +66,27 @@ public:
     }
 
 private:
-    void takeBack()
+    void revert()
     {
         std::reverse(m_commands.begin(), m_commands.end());
         for (std::uint64_t& command : m_commands) {
-            command = m_run->takeBack(command);
+            command = m_run->undo(command);
         }
     }
     RunSession* m_run;
-    std::vector<std::uint64_t> m_commands;  ///< the engine's numbers, in the order of acting
-    int m_row;
-    bool m_again = false;
+    std::vector<std::uint64_t> m_commands;  ///< The engine's command IDs, in the order of execution.
+    int m_mergeId;
+    bool m_pushed = false;  ///< Skips the redo() call that QUndoStack::push() makes.
 };
 
-/// What a run's timeline had to come before and after an edit. Once the time of what differs has come, it stays as it
-/// is.
-class TimelineStep : public QUndoCommand {
+/// An undo step for an edit of the run's pending timeline entries. It becomes obsolete once the time of a changed entry
+/// has passed.
+class TimelineUndoCommand : public QUndoCommand {
 public:
     using Faults = std::vector<gossip::Fault>;
     using Apply = std::function<bool(const Faults& from, const Faults& to)>;
-    TimelineStep(Apply apply, Faults before, Faults after, const QString& what)
-        : QUndoCommand(what),
+    TimelineUndoCommand(Apply apply, Faults before, Faults after, const QString& description)
+        : QUndoCommand(description),
           m_apply(std::move(apply)),
           m_before(std::move(before)),
           m_after(std::move(after))
@@ -92,7 +94,7 @@ public:
     void undo() override { setObsolete(!m_apply(m_after, m_before)); }
     void redo() override
     {
-        if (std::exchange(m_again, true)) {
+        if (std::exchange(m_pushed, true)) {
             setObsolete(!m_apply(m_before, m_after));
         }
     }
@@ -101,10 +103,10 @@ private:
     Apply m_apply;
     Faults m_before;
     Faults m_after;
-    bool m_again = false;
+    bool m_pushed = false;  ///< Skips the redo() call that QUndoStack::push() makes.
 };
 
-/// When the first entry acts that is in one of two timelines only.
+/// Returns the time of the earliest entry that is in only one of the two timelines, or infinity if there is none.
 double firstChangeS(const std::vector<gossip::Fault>& a, const std::vector<gossip::Fault>& b)
 {
     double firstS = std::numeric_limits<double>::infinity();
@@ -118,222 +120,224 @@ double firstChangeS(const std::vector<gossip::Fault>& a, const std::vector<gossi
     return firstS;
 }
 
-/// What a slider sets in the scenario.
-const char* fieldOf(int slider)
+/// Returns the scenario key that a slider edits.
+const char* scenarioKeyOfSlider(int slider)
 {
-    return slider == Row::probability ? "protocol.probability"
-           : slider == Row::latency   ? "network.latency_ms"
-                                      : "network.loss";
+    return slider == MergeId::probability ? "protocol.probability"
+           : slider == MergeId::latency   ? "network.latency_ms"
+                                          : "network.loss";
 }
 
 }  // namespace
 
-RunEdits::RunEdits(Lab* lab, QObject* parent) : QObject(parent), m_lab(lab), m_live(new QUndoStack(this))
+RunEditor::RunEditor(Workspace* lab, QObject* parent) : QObject(parent), m_lab(lab), m_runStack(new QUndoStack(this))
 {
     RunSession* run = m_lab->run();
-    connect(m_live, &QUndoStack::indexChanged, this, &RunEdits::changed);
-    connect(m_live, &QUndoStack::indexChanged, this, &RunEdits::acted);
-    connect(m_lab->document()->history(), &QUndoStack::indexChanged, this, &RunEdits::changed, Qt::UniqueConnection);
-    connect(run, &RunSession::phaseChanged, this, &RunEdits::changed);
-    connect(run, &RunSession::started, m_live, &QUndoStack::clear);
-    // What was just said may disturb; the next update knows.
-    connect(m_live, &QUndoStack::indexChanged, this, [this, run] { setCanRestore(run->isUnderWay()); });
-    const auto look = [this, run] {
-        const gossip::RunStatus& now = run->latest().now;
-        const bool disturbed = now.disturbances && !now.disturbances->inForce().empty();
-        setCanRestore(run->isUnderWay() &&
+    connect(m_runStack, &QUndoStack::indexChanged, this, &RunEditor::changed);
+    connect(m_runStack, &QUndoStack::indexChanged, this, &RunEditor::runEdited);
+    connect(m_lab->document()->history(), &QUndoStack::indexChanged, this, &RunEditor::changed, Qt::UniqueConnection);
+    connect(run, &RunSession::phaseChanged, this, &RunEditor::changed);
+    connect(run, &RunSession::started, m_runStack, &QUndoStack::clear);
+    // Assume that the command just posted activates a fault; the next update corrects this.
+    connect(m_runStack, &QUndoStack::indexChanged, this, [this, run] { setCanRestore(run->isInProgress()); });
+    const auto updateCanRestore = [this, run] {
+        const gossip::RunStatus& now = run->latest().status;
+        const bool disturbed = now.faults && !now.faults->active().empty();
+        setCanRestore(run->isInProgress() &&
                       (disturbed || std::any_of(now.workers.begin(), now.workers.end(), [](const auto& worker) {
                            return worker.state == gossip::WorkerState::diverged;
                        })));
     };
-    connect(run, &RunSession::updated, this, look);
-    connect(run, &RunSession::phaseChanged, this, look);
+    connect(run, &RunSession::updated, this, updateCanRestore);
+    connect(run, &RunSession::phaseChanged, this, updateCanRestore);
 }
 
-void RunEdits::setCanRestore(bool can)
+void RunEditor::setCanRestore(bool can)
 {
     if (std::exchange(m_canRestore, can) != can) {
-        Q_EMIT restorable(can);
+        Q_EMIT canRestoreChanged(can);
     }
 }
 
-void RunEdits::setInFront(QUndoStack* history)
+void RunEditor::setForegroundStack(QUndoStack* history)
 {
-    m_inFront = history;
+    m_foregroundStack = history;
     if (history != nullptr) {
-        connect(history, &QUndoStack::indexChanged, this, &RunEdits::changed, Qt::UniqueConnection);
+        connect(history, &QUndoStack::indexChanged, this, &RunEditor::changed, Qt::UniqueConnection);
     }
     Q_EMIT changed();
 }
 
-QUndoStack* RunEdits::stack() const
+QUndoStack* RunEditor::activeStack() const
 {
     const RunSession& run = *m_lab->run();
-    return m_inFront != nullptr ? m_inFront
-           : !run.isActive()    ? m_lab->document()->history()
-           : run.isUnderWay()   ? m_live
-                                : nullptr;
+    return m_foregroundStack != nullptr ? m_foregroundStack
+           : !run.isActive()            ? m_lab->document()->history()
+           : run.isInProgress()         ? m_runStack
+                                        : nullptr;
 }
 
-bool RunEdits::canUndo() const
+bool RunEditor::canUndo() const
 {
-    return stack() && stack()->canUndo();
+    return activeStack() && activeStack()->canUndo();
 }
-bool RunEdits::canRedo() const
+bool RunEditor::canRedo() const
 {
-    return stack() && stack()->canRedo();
+    return activeStack() && activeStack()->canRedo();
 }
-QString RunEdits::undoText() const
+QString RunEditor::undoText() const
 {
-    return canUndo() ? stack()->undoText() : QString();
+    return canUndo() ? activeStack()->undoText() : QString();
 }
-QString RunEdits::redoText() const
+QString RunEditor::redoText() const
 {
-    return canRedo() ? stack()->redoText() : QString();
+    return canRedo() ? activeStack()->redoText() : QString();
 }
 
-void RunEdits::undo()
+void RunEditor::undo()
 {
     if (canUndo()) {
-        stack()->undo();
+        activeStack()->undo();
     }
 }
 
-void RunEdits::redo()
+void RunEditor::redo()
 {
     if (canRedo()) {
-        stack()->redo();
+        activeStack()->redo();
     }
 }
 
-void RunEdits::command(const gossip::Fault& fault)
+void RunEditor::applyCommand(const gossip::Fault& fault)
 {
-    if (m_lab->run()->isUnderWay()) {
-        return commands({fault});
+    if (m_lab->run()->isInProgress()) {
+        return applyCommands({fault});
     }
-    const int slider = rowOf(fault);
-    if (slider == Row::none) {
-        Q_EMIT hinted(tr("Nothing runs now.\nStart a run first; then this acts at once."));
+    const int slider = mergeIdOf(fault);
+    if (slider == MergeId::none) {
+        Q_EMIT hintRequested(tr("Nothing runs now.\nStart a run first; then this acts at once."));
         return;
     }
-    const QString what = faultText(fault, m_lab->document()->scenario());
-    edit({what, fieldOf(slider), ScenarioChange::planned}, [&fault](gossip::Scenario& scenario) {
-        if (fault.kind == gossip::FaultKind::probability) {
-            scenario.protocol.parameters["probability"] = fault.probability;
-        }
-        scenario.network.latencyMs = fault.latencyMs.value_or(scenario.network.latencyMs);
-        scenario.network.loss = fault.loss.value_or(scenario.network.loss);
-    });
+    const QString description = faultText(fault, m_lab->document()->scenario());
+    editScenario({description, scenarioKeyOfSlider(slider), ScenarioChange::faultsOrTopology},
+                 [&fault](gossip::Scenario& scenario) {
+                     if (fault.kind == gossip::FaultKind::probability) {
+                         scenario.protocol.parameters["probability"] = fault.probability;
+                     }
+                     scenario.network.latencyMs = fault.latencyMs.value_or(scenario.network.latencyMs);
+                     scenario.network.loss = fault.loss.value_or(scenario.network.loss);
+                 });
 }
 
-void RunEdits::commands(const std::vector<gossip::Fault>& faults)
+void RunEditor::applyCommands(const std::vector<gossip::Fault>& faults)
 {
     RunSession* run = m_lab->run();
-    if (!run->isUnderWay()) {
-        return command(faults.front());  // says that nothing runs
+    if (!run->isInProgress()) {
+        return applyCommand(faults.front());  // Emits the hint that no run is in progress.
     }
-    std::vector<std::uint64_t> numbers;
+    std::vector<std::uint64_t> commandIds;
     for (const gossip::Fault& fault : faults) {
-        numbers.push_back(run->post(fault));
+        commandIds.push_back(run->post(fault));
     }
     const QString first = faultText(faults.front(), run->scenario());
     const int more = int(faults.size()) - 1;
-    m_live->push(new LiveStep(run, std::move(numbers), more == 0 ? rowOf(faults.front()) : int(Row::none),
-                              more == 0 ? first : tr("%1 and %n more", nullptr, more).arg(first)));
+    m_runStack->push(new RunUndoCommand(run, std::move(commandIds),
+                                        more == 0 ? mergeIdOf(faults.front()) : int(MergeId::none),
+                                        more == 0 ? first : tr("%1 and %n more", nullptr, more).arg(first)));
 }
 
-void RunEdits::restoreLines(const std::vector<std::uint64_t>& disturbances)
+void RunEditor::restoreLinks(const std::vector<std::uint64_t>& faultIds)
 {
     RunSession* run = m_lab->run();
-    if (run->isUnderWay()) {
-        m_live->push(new LiveStep(run, {run->end(disturbances)}, Row::none, tr("Restore the line")));
+    if (run->isInProgress()) {
+        m_runStack->push(new RunUndoCommand(run, {run->endFaults(faultIds)}, MergeId::none, tr("Restore the line")));
     }
 }
 
-void RunEdits::restoreAll()
+void RunEditor::restoreAll()
 {
     RunSession* run = m_lab->run();
-    if (run->isUnderWay()) {
-        m_live->push(new LiveStep(run, {run->restoreAll()}, Row::restoring, tr("Restore all")));
+    if (run->isInProgress()) {
+        m_runStack->push(new RunUndoCommand(run, {run->restoreAll()}, MergeId::restoring, tr("Restore all")));
     }
 }
 
-std::vector<gossip::Fault> RunEdits::stillToCome() const
+std::vector<gossip::Fault> RunEditor::pendingFaults() const
 {
     std::vector<gossip::Fault> faults = m_lab->run()->scenario().faults;
-    std::erase_if(faults,
-                  [nowS = m_lab->run()->latest().now.timeS](const gossip::Fault& fault) { return fault.atS <= nowS; });
+    std::erase_if(
+        faults, [nowS = m_lab->run()->latest().status.timeS](const gossip::Fault& fault) { return fault.atS <= nowS; });
     return faults;
 }
 
-bool RunEdits::replan(const std::vector<gossip::Fault>& faults)
+bool RunEditor::replan(const std::vector<gossip::Fault>& faults)
 {
-    QString why;
-    const bool taken = m_lab->run()->setTimeline(faults, &why);
-    if (!taken) {
-        Q_EMIT hinted(why);
+    QString error;
+    const bool accepted = m_lab->run()->setTimeline(faults, &error);
+    if (!accepted) {
+        Q_EMIT hintRequested(error);
     }
-    return taken;
+    return accepted;
 }
 
-bool RunEdits::setPlan(const std::vector<gossip::Fault>& faults, const QString& what)
+bool RunEditor::setPlannedFaults(const std::vector<gossip::Fault>& faults, const QString& description)
 {
-    if (m_lab->run()->isUnderWay()) {
-        const std::vector<gossip::Fault> before = stillToCome();
+    if (m_lab->run()->isInProgress()) {
+        const std::vector<gossip::Fault> before = pendingFaults();
         if (faults == before) {
             return true;
         }
         if (!replan(faults)) {
             return false;
         }
-        const auto again = [this](const TimelineStep::Faults& from, const TimelineStep::Faults& to) {
-            const bool inTime = firstChangeS(from, to) > m_lab->run()->latest().now.timeS;
+        const auto reapply = [this](const TimelineUndoCommand::Faults& from, const TimelineUndoCommand::Faults& to) {
+            const bool inTime = firstChangeS(from, to) > m_lab->run()->latest().status.timeS;
             if (!inTime) {
-                Q_EMIT hinted(tr("The time of this entry has come.\nWhat has happened stays."));
+                Q_EMIT hintRequested(tr("The time of this entry has come.\nWhat has happened stays."));
             }
             return inTime && replan(to);
         };
-        m_live->push(new TimelineStep(again, before, faults, what));
+        m_runStack->push(new TimelineUndoCommand(reapply, before, faults, description));
         return true;
     }
-    return edit({what, {}, ScenarioChange::planned},
-                [&faults](gossip::Scenario& scenario) { scenario.faults = faults; });
+    return editScenario({description, {}, ScenarioChange::faultsOrTopology},
+                        [&faults](gossip::Scenario& scenario) { scenario.faults = faults; });
 }
 
-void RunEdits::setTopology(const gossip::TopologySpec& topology)
+void RunEditor::setTopology(const gossip::TopologySpec& topology)
 {
-    edit({tr("Links changed"), {}, ScenarioChange::planned},
-         [&topology](gossip::Scenario& scenario) { scenario.topology = topology; });
+    editScenario({tr("Links changed"), {}, ScenarioChange::faultsOrTopology},
+                 [&topology](gossip::Scenario& scenario) { scenario.topology = topology; });
 }
 
-void RunEdits::setStart(int worker, double value)
+void RunEditor::setInitialValue(int worker, double value)
 {
-    editStart(worker, [value](double) { return value; }, {});
+    editInitialValue(worker, [value](double) { return value; }, {});
 }
 
-void RunEdits::turnStart(int worker, int steps)
+void RunEditor::stepInitialValue(int worker, int steps)
 {
     ValueScale scale;
     for (const double value : gossip::startValues(m_lab->document()->scenario())) {
         scale.include(value);
     }
     const double step = scale.step();
-    editStart(
+    editInitialValue(
         worker, [=](double value) { return step * std::round(value / step + steps); },
         "start of " + std::to_string(worker));
 }
 
-void RunEdits::editStart(int worker, const std::function<double(double)>& change, const std::string& field)
+void RunEditor::editInitialValue(int worker, const std::function<double(double)>& change, const std::string& field)
 {
     const gossip::Scenario& scenario = m_lab->document()->scenario();
     std::vector<double> values = gossip::startValues(scenario);
     double& value = values[std::size_t(worker)];
     value = change(value);
-    edit({tr("%1 starts with %2").arg(workerText(scenario, worker), numberText(value, 4)), field},
-         [&values](gossip::Scenario& changed) { changed.startValues = values; });
+    editScenario({tr("%1 starts with %2").arg(workerText(scenario, worker), numberText(value, 4)), field},
+                 [&values](gossip::Scenario& changed) { changed.startValues = values; });
 }
 
-bool RunEdits::edit(const ScenarioEdit& edit, const std::function<void(gossip::Scenario&)>& change)
+bool RunEditor::editScenario(const ScenarioEdit& edit, const std::function<void(gossip::Scenario&)>& change)
 {
     if (m_lab->run()->isActive()) {
         return false;
@@ -342,7 +346,7 @@ bool RunEdits::edit(const ScenarioEdit& edit, const std::function<void(gossip::S
     change(after);
     const auto checked = gossip::checkScenario(after);
     if (!checked) {
-        Q_EMIT hinted(engineText(checked.error()));
+        Q_EMIT hintRequested(engineText(checked.error()));
         return false;
     }
     m_lab->document()->edit(*checked, edit);

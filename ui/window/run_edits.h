@@ -12,61 +12,65 @@
 
 namespace gossip::ui {
 
-/// What a person does to a run and, at rest, to the plan of the next one: every act with its undo.
+/// Applies the user's actions, with undo, to the current run or, between runs, to the scenario of the next one.
 ///
-/// While a run goes on, acts are posted to it, and undo lets the engine take them back; what its timeline still has to
-/// come is edited, and undo takes that back as long as its time has not come. At rest the timeline, the links and the
-/// sliders edit the scenario, whose document keeps its own history.
-class RunEdits : public QObject {
+/// During a run, commands are posted to the engine, and undo asks the engine to revert them. Timeline entries that are
+/// still pending can be edited, and such an edit can be undone until its time has passed. Between runs, the timeline,
+/// the links and the sliders edit the scenario, whose document has its own undo stack.
+class RunEditor : public QObject {
     Q_OBJECT
 public:
-    explicit RunEdits(Lab* lab, QObject* parent = nullptr);
+    explicit RunEditor(Workspace* lab, QObject* parent = nullptr);
 
-    /// Undo and redo are about what is in front, also while a run goes on: a form with a history of its own; null:
-    /// none.
-    void setInFront(QUndoStack* history);
+    /// Directs undo and redo to the stack of a form in the foreground, even during a run. Pass null to end the
+    /// override.
+    void setForegroundStack(QUndoStack* history);
     [[nodiscard]] bool canUndo() const;
     [[nodiscard]] bool canRedo() const;
-    [[nodiscard]] QString undoText() const;  ///< what would be undone
+    [[nodiscard]] QString undoText() const;  ///< Describes the action that undo() would revert.
     [[nodiscard]] QString redoText() const;
-    [[nodiscard]] bool isDisturbed() const { return m_live->count() > 0; }  ///< the newest run, by hand
-    /// Something disturbs the run, as far as is known.
+    /// True if the user has intervened in the latest run.
+    [[nodiscard]] bool hasManualEdits() const { return m_runStack->count() > 0; }
+    /// Returns true if, as far as is known, the run has an active fault or a diverged worker.
     [[nodiscard]] bool canRestore() const { return m_canRestore; }
 
 public Q_SLOTS:
-    /// Acts on the run. At rest the network and the exchange probability change the scenario; all else says what to do.
-    void command(const gossip::Fault& fault);
-    void commands(const std::vector<gossip::Fault>& faults);  ///< several as one act
-    /// Ends disturbances of lines, by number.
-    void restoreLines(const std::vector<std::uint64_t>& disturbances);
-    /// Ends all that disturbs the run.
+    /// Posts a command to the run. Between runs, a change of latency, loss rate or exchange probability edits the
+    /// scenario instead, and any other command only emits a hint.
+    void applyCommand(const gossip::Fault& fault);
+    void applyCommands(const std::vector<gossip::Fault>& faults);  ///< Posts several commands as one undo step.
+    /// Ends the link faults and partitions with the given IDs.
+    void restoreLinks(const std::vector<std::uint64_t>& faultIds);
+    /// Ends all active faults of the run.
     void restoreAll();
-    /// At rest the scenario's whole timeline, in a run what it still has to come. \return false: refused, and said why
-    bool setPlan(const std::vector<gossip::Fault>& faults, const QString& what);
+    /// Replaces the planned faults: the scenario's whole timeline between runs, or the pending entries during a run.
+    /// \param description The text of the undo step.
+    /// \return False if the change was rejected. A validation error is reported through hintRequested().
+    bool setPlannedFaults(const std::vector<gossip::Fault>& faults, const QString& description);
     void setTopology(const gossip::TopologySpec& topology);
-    /// At rest: the number that a worker starts with, without pictures.
-    void setStart(int worker, double value);
-    void turnStart(int worker, int steps);  ///< the same by small steps, which are one edit in a row
+    /// Sets a worker's initial value for the `averaging` workload. Has no effect during a run.
+    void setInitialValue(int worker, double value);
+    void stepInitialValue(int worker, int steps);  ///< Changes it in small steps; consecutive steps form one edit.
     void undo();
     void redo();
 
 Q_SIGNALS:
-    void changed();                  ///< what can be undone or redone
-    void acted();                    ///< on the run: done, undone or redone
-    void restorable(bool anything);  ///< canRestore() is another
-    void hinted(const QString& sentence);
+    void changed();    ///< The available undo or redo action has changed.
+    void runEdited();  ///< An action on the run was done, undone or redone.
+    void canRestoreChanged(bool available);
+    void hintRequested(const QString& hint);
 
 private:
-    [[nodiscard]] QUndoStack* stack() const;
+    [[nodiscard]] QUndoStack* activeStack() const;
     void setCanRestore(bool can);
     bool replan(const std::vector<gossip::Fault>& faults);
-    [[nodiscard]] std::vector<gossip::Fault> stillToCome() const;
-    void editStart(int worker, const std::function<double(double)>& change, const std::string& field);
-    bool edit(const ScenarioEdit& edit, const std::function<void(gossip::Scenario&)>& change);
+    [[nodiscard]] std::vector<gossip::Fault> pendingFaults() const;
+    void editInitialValue(int worker, const std::function<double(double)>& change, const std::string& field);
+    bool editScenario(const ScenarioEdit& edit, const std::function<void(gossip::Scenario&)>& change);
 
-    Lab* m_lab;
-    QUndoStack* m_live;  ///< of the newest run
-    QUndoStack* m_inFront = nullptr;
+    Workspace* m_lab;
+    QUndoStack* m_runStack;  ///< The undo stack of the latest run.
+    QUndoStack* m_foregroundStack = nullptr;
     bool m_canRestore = false;
 };
 

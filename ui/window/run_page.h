@@ -24,39 +24,40 @@ class ClusterMap;
 class DetailDrawer;
 class DivergenceChart;
 class FaultStrip;
-class Figures;
-class RunEdits;
-class StartBars;
+class MetricCards;
+class RunEditor;
+class InitialValueBars;
 class TimeAxis;
 class ValueChart;
 
-/// 実験: figures, map with the sentence of now, charts, drawer, fault strip. RunEdits carries out what the strip and
-/// the map ask for.
+/// The Run page (実験): metric cards, the map with the status text, the charts, the details drawer and the fault strip.
+/// Requests from the fault strip and the map are forwarded to RunEditor.
 class RunPage : public QWidget {
     Q_OBJECT
 public:
-    RunPage(Lab* lab, RunHistory* history, QWidget* parent = nullptr);
+    RunPage(Workspace* lab, RunHistory* history, QWidget* parent = nullptr);
     ~RunPage() override;
 
     [[nodiscard]] ClusterMap* map() const { return m_map; }
     [[nodiscard]] FaultStrip* strip() const { return m_strip; }
     [[nodiscard]] AccuracyChart* accuracyChart() const { return m_accuracy; }
     [[nodiscard]] TimeAxis* timeAxis() const { return m_axis; }
-    /// The accuracy or, without pictures, the workers' numbers.
-    [[nodiscard]] QStackedWidget* mainView() const { return m_main; }
-    void setMainScale(double text, double lines);  ///< as TimeChart::setScale()
-    [[nodiscard]] const Figures& figures() const { return *m_figures; }
+    /// Returns the main chart area: the accuracy chart for training, or the workers' values for other workloads.
+    [[nodiscard]] QStackedWidget* mainView() const { return m_mainView; }
+    void setMainScale(double text, double lines);  ///< Scales the main view; see TimeChart::setScale().
+    [[nodiscard]] const MetricCards& metricCards() const { return *m_metricCards; }
     [[nodiscard]] RunHistory* history() const { return m_history; }
-    /// Gives \p bar the room above the figures while it is shown.
-    void showAbove(QWidget* bar);
-    /// Puts map and main view back to their places after somebody else showed them.
-    void takeBackViews();
-    [[nodiscard]] QString sentence() const { return m_now->text(); }
-    [[nodiscard]] RunEdits* edits() const { return m_edits; }
+    /// Inserts \p bar above the metric cards. It takes up space only while it is visible.
+    void setTopBar(QWidget* bar);
+    /// Puts the map and the main view back into this page after another page has borrowed them.
+    void reclaimViews();
+    [[nodiscard]] QString statusText() const { return m_statusLabel->text(); }
+    [[nodiscard]] RunEditor* editor() const { return m_editor; }
+    /// Opens or closes the details drawer without emitting detailedChanged().
     void setDetailed(bool detailed);
 
 Q_SIGNALS:
-    void detailedChanged(bool detailed);  ///< the drawer was opened or closed by its handle
+    void detailedChanged(bool detailed);  ///< Emitted when the user opens or closes the drawer with its handle.
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -70,47 +71,49 @@ private:
     void makeMainView();
     void showMainView();
     void placeCharts();
-    void connectLab();
-    void begin();
-    void fetchPictures();
+    void connectWorkspace();
+    void resetViews();
+    void loadSampleImages();
     void apply(const gossip::RunUpdate& update);
-    void present(const gossip::RunUpdate& moment);
-    void showNext();
+    void showMoment(const gossip::RunUpdate& moment);
+    void showNextScenario();
     void showRecordedFaults();
-    [[nodiscard]] bool hasNextMachines() const;
-    void refreshLinks();
-    void showHint(const QString& sentence);
-    void refreshSentence();
-    void dress();
-    void arrange();
+    [[nodiscard]] bool mapMatchesNextScenario() const;
+    void updateLinksEditable();
+    void showHint(const QString& hint);
+    void refreshStatusText();
+    void applyTheme();
+    void updateLayout();
 
-    Lab* m_lab;
+    Workspace* m_lab;
     RunHistory* m_history;
-    std::optional<std::vector<gossip::Fault>> m_ranWith;  ///< planned when the run shown ended; empty: it has not yet
-    std::string m_pictured;                               ///< data set whose pictures the map has
-    RunEdits* m_edits;
-    Figures* m_figures;
+    /// The faults planned when the displayed run ended; nullopt until it has ended.
+    std::optional<std::vector<gossip::Fault>> m_faultsAtRunEnd;
+    std::string m_sampleImageSource;  ///< ID or path of the dataset whose sample images the map shows.
+    RunEditor* m_editor;
+    MetricCards* m_metricCards;
     ClusterMap* m_map;
     QFrame* m_mapPanel = nullptr;
     QFrame* m_accuracyPanel = nullptr;
     QFrame* m_divergencePanel = nullptr;
-    QWidget* m_above = nullptr;  ///< somebody else's, above the figures
+    QWidget* m_topBar = nullptr;  ///< The widget passed to setTopBar(), or null.
     QGridLayout* m_chartGrid = nullptr;
     QFrame* m_lossPanel = nullptr;
     QFrame* m_trafficPanel = nullptr;
-    bool m_fourCharts = false;  ///< loss and traffic beside accuracy and divergence
-    QLabel* m_now;
+    bool m_fourCharts = false;  ///< True if the loss and traffic charts are shown beside accuracy and divergence.
+    QLabel* m_statusLabel;
     TimeAxis* m_axis;
-    QStackedWidget* m_main;
+    QStackedWidget* m_mainView;
     AccuracyChart* m_accuracy;
     ValueChart* m_values;
-    StartBars* m_start;
-    QPushButton* m_newNumbers;  ///< below the numbers of a run that has ended
+    InitialValueBars* m_initialValues;
+    QPushButton* m_newValuesButton;  ///< Shown below the value chart after an averaging run has ended.
     DivergenceChart* m_divergence;
     DetailDrawer* m_drawer;
     FaultStrip* m_strip;
-    QTimer m_hint;          ///< while it runs, the sentence is a hint
-    std::jthread m_reader;  ///< of pictures; last: joined before what it reports to is gone
+    QTimer m_hintTimer;  ///< While this timer is active, the status label shows a hint.
+    /// Loads the sample images. Declared last, so that it is joined before the other members are destroyed.
+    std::jthread m_imageLoader;
 };
 
 }  // namespace gossip::ui

@@ -27,33 +27,34 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr auto kFolderKey = "scenario folder";
+constexpr auto kScenarioFolderSettingsKey = "scenario folder";
 
-/// Endings of files that say what scenario they come from.
-QStringList exportedEndings()
+/// Returns the extensions of exported files that can embed their scenario.
+QStringList exportedExtensions()
 {
     return QStringLiteral("png svg pdf html xlsx onnx safetensors tfevents json").split(QLatin1Char(' '));
 }
 
-QString lastFolder()
+QString lastScenarioFolder()
 {
-    return QSettings().value(QLatin1String(kFolderKey), QDir::homePath()).toString();
+    return QSettings().value(QLatin1String(kScenarioFolderSettingsKey), QDir::homePath()).toString();
 }
 
-QString shippedScenario(const QString& name)
+QString bundledScenarioPath(const QString& name)
 {
-    return shippedPath(QStringLiteral("scenarios/%1.json").arg(name));
+    return bundledPath(QStringLiteral("scenarios/%1.json").arg(name));
 }
 
-QString firstExample()
+QString firstExamplePath()
 {
-    return shippedScenario(QStringLiteral("two-plants"));
+    return bundledScenarioPath(QStringLiteral("two-plants"));
 }
 
-/// A name such as two-plants stands for the shipped scenario, as on the command line.
-QString shippedOr(const QString& path)
+/// Resolves a name such as two-plants to the bundled scenario, as the command line does. Existing paths are returned
+/// unchanged.
+QString resolveScenarioPath(const QString& path)
 {
-    const QString shipped = shippedScenario(path);
+    const QString shipped = bundledScenarioPath(path);
     return !QFileInfo::exists(path) && QFileInfo::exists(shipped) ? shipped : path;
 }
 
@@ -62,44 +63,44 @@ bool isRunFolder(const QString& folder)
     return QFile::exists(folder + QLatin1String("/scenario.json"));
 }
 
-bool isSearchFolder(const QString& folder)
+bool isSweepOutputFolder(const QString& folder)
 {
     return QFile::exists(folder + QLatin1String("/sweep.json"));
 }
 
-/// What can only be own data. Whether something can be learnt from them is found out when they are looked through.
-bool isData(const QString& path)
+/// Returns true if \p path can only be a user dataset. Whether it is usable is determined later by inspecting it.
+bool isUserDatasetPath(const QString& path)
 {
-    static const QStringList endings = {QStringLiteral("zip"), QStringLiteral("tar"), QStringLiteral("gz"),
-                                        QStringLiteral("tgz"), QStringLiteral("csv"), QStringLiteral("tsv")};
+    static const QStringList extensions = {QStringLiteral("zip"), QStringLiteral("tar"), QStringLiteral("gz"),
+                                           QStringLiteral("tgz"), QStringLiteral("csv"), QStringLiteral("tsv")};
     const QFileInfo info(path);
-    return info.isDir() ? !isRunFolder(path) : info.isFile() && endings.contains(info.suffix().toLower());
+    return info.isDir() ? !isRunFolder(path) : info.isFile() && extensions.contains(info.suffix().toLower());
 }
 
 }  // namespace
 
-ScenarioFiles::ScenarioFiles(Lab* lab, OngoingWork* work, QWidget* window)
+ScenarioFiles::ScenarioFiles(Workspace* workspace, OngoingWork* work, QWidget* window)
     : QObject(window),
-      m_lab(lab),
+      m_workspace(workspace),
       m_work(work),
       m_window(window)
 {
-    connect(m_lab->run(), &RunSession::started, this, &ScenarioFiles::rememberRun);
+    connect(m_workspace->run(), &RunSession::started, this, &ScenarioFiles::addRunToRecent);
 }
 
 void ScenarioFiles::openAtStart(const QString& given)
 {
-    const bool data = isData(given);
-    const QString path = data ? QString() : shippedOr(given);
-    QString why;
-    if (path.isEmpty() || !m_lab->document()->open(path, &why)) {
-        const QString first = why;
-        if (!m_lab->document()->open(firstExample(), &why)) {
-            Q_EMIT failed(why);
-        } else if (openOrigin(given)) {
+    const bool data = isUserDatasetPath(given);
+    const QString path = data ? QString() : resolveScenarioPath(given);
+    QString error;
+    if (path.isEmpty() || !m_workspace->document()->open(path, &error)) {
+        const QString first = error;
+        if (!m_workspace->document()->open(firstExamplePath(), &error)) {
+            Q_EMIT failed(error);
+        } else if (openEmbeddedScenario(given)) {
             return;
-        } else if (isSearchFolder(given)) {
-            Q_EMIT searchOpened(given);
+        } else if (isSweepOutputFolder(given)) {
+            Q_EMIT sweepOpened(given);
         } else if (!first.isEmpty()) {
             Q_EMIT failed(tr("%1 (The first example is open instead.)").arg(first));
         } else if (data) {
@@ -107,31 +108,31 @@ void ScenarioFiles::openAtStart(const QString& given)
         }
         return;
     }
-    remember(path);
+    addToRecent(path);
     showRun(path);
 }
 
 void ScenarioFiles::showRun(const QString& path)
 {
     if (QFileInfo(path).isDir() && QFile::exists(path + QLatin1String("/metrics.csv"))) {
-        m_lab->run()->open(path);
+        m_workspace->run()->open(path);
     } else if (gossip::isRaceFolder(path.toStdString())) {
         Q_EMIT raceOpened(path);
     }
 }
 
-void ScenarioFiles::makeRoomFor(const QString& path, const std::function<void()>& then)
+void ScenarioFiles::prepareToOpen(const QString& path, const std::function<void()>& then)
 {
-    if (QString why; !readScenario(path, &why)) {
-        Q_EMIT failed(why);
-    } else if (maySave()) {
-        m_work->makeRoomForRun(tr("End it and open"), then);
+    if (QString error; !readScenario(path, &error)) {
+        Q_EMIT failed(error);
+    } else if (maybeSave()) {
+        m_work->afterEndingRun(tr("End it and open"), then);
     }
 }
 
 void ScenarioFiles::openPath(const QString& path, const std::function<void()>& then)
 {
-    makeRoomFor(path, [this, path, then] {
+    prepareToOpen(path, [this, path, then] {
         if (open(path) && then) {
             then();
         }
@@ -140,14 +141,14 @@ void ScenarioFiles::openPath(const QString& path, const std::function<void()>& t
 
 void ScenarioFiles::openFirstExample(const std::function<void()>& then)
 {
-    openPath(firstExample(), then);
+    openPath(firstExamplePath(), then);
 }
 
-void ScenarioFiles::openScenario(const gossip::Scenario& scenario, const QString& what,
+void ScenarioFiles::openScenario(const gossip::Scenario& scenario, const QString& description,
                                  const std::function<void()>& then)
 {
-    m_work->makeRoomForRun(tr("End it and open"), [this, scenario, what, then] {
-        m_lab->document()->replaceBy(scenario, what);
+    m_work->afterEndingRun(tr("End it and open"), [this, scenario, description, then] {
+        m_workspace->document()->replaceWith(scenario, description);
         Q_EMIT opened();
         then();
     });
@@ -155,26 +156,26 @@ void ScenarioFiles::openScenario(const gossip::Scenario& scenario, const QString
 
 bool ScenarioFiles::open(const QString& path)
 {
-    QString why;
-    if (!m_lab->document()->open(path, &why)) {
-        Q_EMIT failed(why);
+    QString error;
+    if (!m_workspace->document()->open(path, &error)) {
+        Q_EMIT failed(error);
         return false;
     }
-    remember(path);
+    addToRecent(path);
     Q_EMIT opened();
-    if (brokeOff(runFolderState(path))) {
-        Q_EMIT brokenRunOpened(path);  // it may go on; what it was so far shows when it does
+    if (wasInterrupted(runFolderState(path))) {
+        Q_EMIT interruptedRunOpened(path);  // The run can be resumed; its history appears when it is.
     } else {
         showRun(path);
     }
     return true;
 }
 
-bool ScenarioFiles::openOrigin(const QString& path)
+bool ScenarioFiles::openEmbeddedScenario(const QString& path)
 {
-    constexpr qint64 kLargest = 512 << 20;  // [bytes] reading more would keep the window waiting
+    constexpr qint64 kMaxFileBytes = 512 << 20;  // Reading more would block the GUI.
     const QFileInfo info(path);
-    if (!info.isFile() || info.size() > kLargest || !exportedEndings().contains(info.suffix().toLower())) {
+    if (!info.isFile() || info.size() > kMaxFileBytes || !exportedExtensions().contains(info.suffix().toLower())) {
         return false;
     }
     const auto found = gossip::provenanceOf(path.toStdString());
@@ -206,23 +207,23 @@ void ScenarioFiles::openDropped(const QStringList& paths)
                          tr("Several things at once are understood when they are folders of pictures that lie "
                             "side by side, one for each class."));
     }
-    if (!isRunFolder(info.absolutePath()) && openOrigin(path)) {
+    if (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path)) {
         return;
     }
     const bool otherJson = info.fileName() == QLatin1String("summary.json");
     if (info.isDir() ? isRunFolder(path) : info.suffix() == QLatin1String("json") && !otherJson) {
         return openPath(path);
     }
-    // Whatever a run has written leads to its folder: metrics.csv, model.onnx, checkpoint/state.
+    // Any file that a run has written (metrics.csv, model.onnx, checkpoint/state) opens its run folder.
     for (const QString& folder : {info.absolutePath(), QFileInfo(info.absolutePath()).absolutePath()}) {
         if (isRunFolder(folder)) {
             return openPath(folder);
         }
     }
-    if (isSearchFolder(path)) {
-        return Q_EMIT searchOpened(path);
+    if (isSweepOutputFolder(path)) {
+        return Q_EMIT sweepOpened(path);
     }
-    if (isData(path)) {
+    if (isUserDatasetPath(path)) {
         return Q_EMIT dataOpened(path, {});
     }
     Q_EMIT failed(tr("%1 cannot be opened here. Drop a scenario (JSON), a run folder or one of its files, or a folder, "
@@ -230,27 +231,27 @@ void ScenarioFiles::openDropped(const QStringList& paths)
                       .arg(QDir::toNativeSeparators(path)));
 }
 
-void ScenarioFiles::restore(const LeftBehind& left)
+void ScenarioFiles::restore(const RecoveryData& recovered)
 {
-    QString why;
-    if (!left.scenarioPath.isEmpty() && !m_lab->document()->open(left.scenarioPath, &why)) {
-        Q_EMIT failed(why);  // the file is gone; what was edited is not
+    QString error;
+    if (!recovered.scenarioPath.isEmpty() && !m_workspace->document()->open(recovered.scenarioPath, &error)) {
+        Q_EMIT failed(error);  // The file is gone, but the edits can still be restored.
     }
-    m_lab->document()->setScenario(*left.edited);
+    m_workspace->document()->setScenario(*recovered.edited);
 }
 
 void ScenarioFiles::newScenario(const std::function<void()>& then)
 {
-    openPath(shippedScenario(QStringLiteral("iid-reference")), [this, then] {
-        m_lab->document()->makeNew();
+    openPath(bundledScenarioPath(QStringLiteral("iid-reference")), [this, then] {
+        m_workspace->document()->makeNew();
         then();
     });
 }
 
 void ScenarioFiles::askAndOpen()
 {
-    const QString exported = QLatin1String("*.") + exportedEndings().join(QLatin1String(" *."));
-    const QString path = QFileDialog::getOpenFileName(m_window, tr("Open scenario"), lastFolder(),
+    const QString exported = QLatin1String("*.") + exportedExtensions().join(QLatin1String(" *."));
+    const QString path = QFileDialog::getOpenFileName(m_window, tr("Open scenario"), lastScenarioFolder(),
                                                       tr("Scenarios (*.json)") + QLatin1String(";;") +
                                                           tr("Scenario of an exported file (%1)").arg(exported));
     if (!path.isEmpty()) {
@@ -260,74 +261,75 @@ void ScenarioFiles::askAndOpen()
 
 void ScenarioFiles::askAndOpenFolder()
 {
-    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open a run folder"), lastFolder());
+    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open a run folder"), lastScenarioFolder());
     if (!path.isEmpty()) {
         openDropped({path});
     }
 }
 
-QString ScenarioFiles::askForTarget(const QString& title)
+QString ScenarioFiles::askForSavePath(const QString& title)
 {
-    const QString name = QString::fromStdString(m_lab->document()->scenario().name) + QLatin1String(".json");
-    return askWhereToSave(m_window, title, QDir(lastFolder()).filePath(name), tr("Scenarios (*.json)"));
+    const QString name = QString::fromStdString(m_workspace->document()->scenario().name) + QLatin1String(".json");
+    return askWhereToSave(m_window, title, QDir(lastScenarioFolder()).filePath(name), tr("Scenarios (*.json)"));
 }
 
 bool ScenarioFiles::save()
 {
-    if (m_lab->isHinderedBy(Lab::Obstacle::invalidEntry)) {
+    if (m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
         return false;
     }
-    if (m_lab->document()->path().isEmpty()) {
+    if (m_workspace->document()->path().isEmpty()) {
         return saveAs();
     }
-    QString why;
-    if (m_lab->document()->save(m_lab->document()->path(), &why)) {
+    QString error;
+    if (m_workspace->document()->save(m_workspace->document()->path(), &error)) {
         return true;
     }
-    Q_EMIT failed(why);
+    Q_EMIT failed(error);
     return false;
 }
 
 bool ScenarioFiles::saveAs()
 {
-    if (m_lab->isHinderedBy(Lab::Obstacle::invalidEntry)) {
+    if (m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
         return false;
     }
-    const QString path = askForTarget(tr("Save scenario"));
+    const QString path = askForSavePath(tr("Save scenario"));
     if (path.isEmpty()) {
         return false;
     }
-    QString why;
-    if (!m_lab->document()->save(path, &why)) {
-        Q_EMIT failed(why);
+    QString error;
+    if (!m_workspace->document()->save(path, &error)) {
+        Q_EMIT failed(error);
         return false;
     }
-    remember(path);
+    addToRecent(path);
     return true;
 }
 
 void ScenarioFiles::saveReplay()
 {
-    const QString path = askForTarget(tr("Save with what was disturbed"));
+    const QString path = askForSavePath(tr("Save with what was disturbed"));
     if (path.isEmpty()) {
         return;
     }
-    QString why;
-    if (m_lab->run()->saveReplay(path, &why)) {
-        remember(path);
+    QString error;
+    if (m_workspace->run()->saveReplay(path, &error)) {
+        addToRecent(path);
     } else {
-        Q_EMIT failed(why);
+        Q_EMIT failed(error);
     }
 }
 
-bool ScenarioFiles::maySave()
+bool ScenarioFiles::maybeSave()
 {
-    if (!m_lab->document()->isModified()) {
+    if (!m_workspace->document()->isModified()) {
         return true;
     }
-    QMessageBox box(QMessageBox::Question, tr("Gossip Lab"),
-                    tr("The scenario \"%1\" was changed. Save it?").arg(scenarioTitle(m_lab->document()->scenario())),
-                    QMessageBox::NoButton, m_window);
+    QMessageBox box(
+        QMessageBox::Question, tr("Gossip Lab"),
+        tr("The scenario \"%1\" was changed. Save it?").arg(scenarioTitle(m_workspace->document()->scenario())),
+        QMessageBox::NoButton, m_window);
     QPushButton* keep = box.addButton(tr("Save"), QMessageBox::AcceptRole);
     QPushButton* drop = box.addButton(tr("Do not save"), QMessageBox::DestructiveRole);
     box.addButton(tr("Go back"), QMessageBox::RejectRole);
@@ -338,34 +340,34 @@ bool ScenarioFiles::maySave()
     return box.clickedButton() == drop;
 }
 
-void ScenarioFiles::remember(const QString& path)
+void ScenarioFiles::addToRecent(const QString& path)
 {
-    if (isShipped(path)) {
+    if (isBundled(path)) {
         return;
     }
-    rememberFile(isRunFolder(path) ? Recent::runs : Recent::scenarios, path);
-    QSettings().setValue(QLatin1String(kFolderKey), QFileInfo(path).absolutePath());
+    addRecentFile(isRunFolder(path) ? RecentKind::runs : RecentKind::scenarios, path);
+    QSettings().setValue(QLatin1String(kScenarioFolderSettingsKey), QFileInfo(path).absolutePath());
 }
 
-/// One that was started here: it can be found again, and what it has learnt from.
-void ScenarioFiles::rememberRun()
+/// Adds a run that was started here, and its user dataset, to the recent files.
+void ScenarioFiles::addRunToRecent()
 {
-    const RunSession& run = *m_lab->run();
-    if (run.live() == nullptr) {
+    const RunSession& run = *m_workspace->run();
+    if (run.engineRun() == nullptr) {
         return;
     }
-    rememberFile(Recent::runs, run.folder());
+    addRecentFile(RecentKind::runs, run.folder());
     if (!run.scenario().dataset.path.empty()) {
-        rememberFile(Recent::data, QString::fromStdString(run.scenario().dataset.path));
+        addRecentFile(RecentKind::data, QString::fromStdString(run.scenario().dataset.path));
     }
 }
 
 void ScenarioFiles::fillExamples(QMenu* menu)
 {
     menu->clear();
-    const QDir folder(shippedPath(QStringLiteral("scenarios")));
+    const QDir folder(bundledPath(QStringLiteral("scenarios")));
     QStringList files = folder.entryList({QStringLiteral("*.json")}, QDir::Files, QDir::Name);
-    const QString first = QFileInfo(firstExample()).fileName();
+    const QString first = QFileInfo(firstExamplePath()).fileName();
     if (files.removeOne(first)) {
         files.prepend(first);
     }
@@ -386,17 +388,18 @@ void ScenarioFiles::fillExamples(QMenu* menu)
 void ScenarioFiles::fillRecent(QMenu* menu)
 {
     menu->clear();
-    const std::pair<Recent, QString> kinds[] = {
-        {Recent::data, tr("Own data")}, {Recent::scenarios, tr("Scenarios")}, {Recent::runs, tr("Runs")}};
+    const std::pair<RecentKind, QString> kinds[] = {
+        {RecentKind::data, tr("Own data")}, {RecentKind::scenarios, tr("Scenarios")}, {RecentKind::runs, tr("Runs")}};
     for (const auto& [kind, title] : kinds) {
         const QStringList files = recentFiles(kind);
         if (!files.isEmpty()) {
-            addHeading(*menu, title);
+            addMenuHeading(*menu, title);
         }
         for (const QString& file : files) {
             connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, kind] {
-                if (kind == Recent::data) {
-                    Q_EMIT dataOpened(file, {});  // what has gone is said on the page, which can find it
+                if (kind == RecentKind::data) {
+                    // If the data is missing, the import page reports it and helps locate it.
+                    Q_EMIT dataOpened(file, {});
                 } else {
                     openPath(file);
                 }

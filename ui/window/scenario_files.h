@@ -15,59 +15,63 @@ class QMenu;
 
 namespace gossip::ui {
 
-/// Opening and saving scenarios: dialogs, the lists of examples and recent files, the question about unsaved edits.
+/// Opens and saves scenarios: file dialogs, the menus of examples and recent files, and the prompt about unsaved
+/// changes.
 class ScenarioFiles : public QObject {
     Q_OBJECT
 public:
-    ScenarioFiles(Lab* lab, OngoingWork* work, QWidget* window);
+    ScenarioFiles(Workspace* workspace, OngoingWork* work, QWidget* window);
 
-    /// A file, a run's folder, own data or the name of a shipped scenario; empty: the first example.
+    /// Opens a scenario file, run folder, user dataset or bundled scenario name at startup. An empty string opens the
+    /// first example.
     void openAtStart(const QString& given);
-    /// Opens it once there is room for it.
-    /// \param then  done after it was opened; not when it cannot be, or the person wants to stay
+    /// Opens \p path after the checks of prepareToOpen().
+    /// \param then  Called after opening; not called if opening fails or the user cancels.
     void openPath(const QString& path, const std::function<void()>& then = {});
     void openFirstExample(const std::function<void()>& then);
-    /// The same for a scenario that no file holds; what is open comes back with undo.
-    /// \param what  in words, for the list of what can be undone
-    void openScenario(const gossip::Scenario& scenario, const QString& what, const std::function<void()>& then);
-    /// Ends a run that goes on, if the person lets it, for the scenario or run at \p path. Before that it is settled
-    /// that it can be read, and what becomes of unsaved edits.
-    /// \param then  done when nothing runs any more; not when the person wants to stay
-    void makeRoomFor(const QString& path, const std::function<void()>& then);
-    /// What was dropped on the window: a scenario, a run folder or anything out of one, a picture, model or report that
-    /// says what scenario it comes from, own data, or some folders of pictures that lie side by side.
+    /// Like openPath(), for a scenario without a file. Undo restores the previous scenario.
+    /// \param description  The text of the undo step.
+    void openScenario(const gossip::Scenario& scenario, const QString& description, const std::function<void()>& then);
+    /// Prepares to open the scenario or run at \p path: checks that it is readable, asks about unsaved changes, and
+    /// ends the active run if the user agrees.
+    /// \param then  Called once no run is active; not called if the user cancels.
+    void prepareToOpen(const QString& path, const std::function<void()>& then);
+    /// Opens whatever was dropped on the window: a scenario, a run folder or one of its files, an exported image, model
+    /// or report with an embedded scenario, a user dataset, or several sibling image folders.
     void openDropped(const QStringList& paths);
-    void restore(const LeftBehind& left);  ///< edits of a window that is gone
+    void restore(const RecoveryData& recovered);  ///< Restores the unsaved edits of a terminated window.
     void newScenario(const std::function<void()>& then);
     void askAndOpen();
     void askAndOpenFolder();
-    bool save();  ///< false: not saved
+    bool save();  ///< Returns false if the scenario was not saved.
     bool saveAs();
-    void saveReplay();  ///< the run's scenario with what was disturbed on its timeline
-    /// Saves, discards or keeps edits as the person says. \return false: stay as it is
-    bool maySave();
+    void saveReplay();  ///< Saves the run's scenario with the faults that occurred on its timeline.
+    /// Asks whether to save unsaved changes, if there are any.
+    /// \return False if the user canceled or saving failed.
+    bool maybeSave();
     void fillExamples(QMenu* menu);
     void fillRecent(QMenu* menu);
 
 Q_SIGNALS:
     void opened();
-    /// \param folders  only these in it; empty: all
+    /// \param folders  The subfolders of \p path to use; empty means all.
     void dataOpened(const QString& path, const QStringList& folders);
-    void failed(const QString& sentence);
-    void brokenRunOpened(const QString& folder);
-    void raceOpened(const QString& folder);    ///< its scenario is open already
-    void searchOpened(const QString& folder);  ///< the scenario stays
+    void failed(const QString& message);
+    void interruptedRunOpened(const QString& folder);
+    void raceOpened(const QString& folder);   ///< The race's scenario has already been opened.
+    void sweepOpened(const QString& folder);  ///< The edited scenario is unchanged.
 
 private:
     bool open(const QString& path);
-    /// The scenario inside an exported file. \return false: it is none, or has none
-    bool openOrigin(const QString& path);
-    void showRun(const QString& path);  ///< if it is the folder of a run or a race
-    void remember(const QString& path);
-    void rememberRun();
-    QString askForTarget(const QString& title);
+    /// Opens the scenario embedded in an exported file.
+    /// \return False if the file is not an export or contains no scenario.
+    bool openEmbeddedScenario(const QString& path);
+    void showRun(const QString& path);  ///< Displays the results if the path is a run or race folder.
+    void addToRecent(const QString& path);
+    void addRunToRecent();
+    QString askForSavePath(const QString& title);
 
-    Lab* m_lab;
+    Workspace* m_workspace;
     OngoingWork* m_work;
     QWidget* m_window;
 };

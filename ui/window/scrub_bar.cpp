@@ -16,48 +16,48 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kScrubBarHeight = 18;  // px
-constexpr int kHandle = 18;          // px, with its border
-constexpr double kPerS = 1000.0;     // the slider counts milliseconds
-constexpr double kSteps = 50.0;      // of short runs: so many key strokes from end to end
+constexpr int kScrubBarHeight = 18;               // px
+constexpr int kScrubHandleWidth = 18;             // In px, including its border.
+constexpr double kSliderUnitsPerSecond = 1000.0;  // The slider counts milliseconds.
+constexpr double kMinKeySteps = 50.0;             // Key presses from end to end in a short run.
 
-/// A slider that goes to where it is pressed instead of by a page.
-class Track : public QSlider {
+/// A slider that jumps to the clicked position instead of moving by a page.
+class JumpSlider : public QSlider {
 public:
-    explicit Track(QWidget* parent) : QSlider(Qt::Horizontal, parent) {}
+    explicit JumpSlider(QWidget* parent) : QSlider(Qt::Horizontal, parent) {}
 
 protected:
     void mousePressEvent(QMouseEvent* event) override
     {
         setSliderDown(true);
-        goTo(event->position().x());
+        jumpTo(event->position().x());
     }
     void mouseMoveEvent(QMouseEvent* event) override
     {
         if (isSliderDown()) {
-            goTo(event->position().x());
+            jumpTo(event->position().x());
         }
     }
     void mouseReleaseEvent(QMouseEvent*) override { setSliderDown(false); }
 
 private:
-    void goTo(double x)
+    void jumpTo(double x)
     {
-        const double share = (x - kHandle / 2.0) / std::max(1, width() - kHandle);
+        const double share = (x - kScrubHandleWidth / 2.0) / std::max(1, width() - kScrubHandleWidth);
         setValue(int(std::lround(share * maximum())));
     }
 };
 
 }  // namespace
 
-ScrubBar::ScrubBar(QWidget* parent) : QWidget(parent), m_slider(new Track(this))
+ScrubBar::ScrubBar(QWidget* parent) : QWidget(parent), m_slider(new JumpSlider(this))
 {
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_slider->setObjectName(QStringLiteral("scrub"));
     m_slider->setFocusPolicy(Qt::TabFocus);
     m_slider->setEnabled(false);
     setFocusProxy(m_slider);
-    connect(m_slider, &QSlider::valueChanged, this, &ScrubBar::pick);
+    connect(m_slider, &QSlider::valueChanged, this, &ScrubBar::onSliderChanged);
     retranslate();
 }
 
@@ -70,39 +70,40 @@ void ScrubBar::setRange(double newestS, double endS)
 {
     m_newestS = newestS;
     m_endS = endS;
-    const QSignalBlocker quiet(m_slider);
+    const QSignalBlocker blocker(m_slider);
     m_slider->setEnabled(newestS > 0.0);
-    m_slider->setRange(0, int(std::min(newestS * kPerS, 2e9)));
-    const int step = std::max(1, int(std::min(kPerS, newestS * kPerS / kSteps)));
+    m_slider->setRange(0, int(std::min(newestS * kSliderUnitsPerSecond, 2e9)));
+    const int step = std::max(1, int(std::min(kSliderUnitsPerSecond, newestS * kSliderUnitsPerSecond / kMinKeySteps)));
     m_slider->setSingleStep(step);
     m_slider->setPageStep(10 * step);
-    place();
+    layOutSlider();
     setMoment(m_momentS);
 }
 
 void ScrubBar::setMoment(std::optional<double> timeS)
 {
     m_momentS = timeS;
-    const QSignalBlocker quiet(m_slider);
-    m_slider->setValue(timeS ? int(std::min(*timeS * kPerS, 2e9)) : m_slider->maximum());
+    const QSignalBlocker blocker(m_slider);
+    m_slider->setValue(timeS ? int(std::min(*timeS * kSliderUnitsPerSecond, 2e9)) : m_slider->maximum());
     m_slider->setAccessibleDescription(timeS ? timeText(*timeS) : tr("live"));
 }
 
-void ScrubBar::pick(int value)
+void ScrubBar::onSliderChanged(int value)
 {
     if (value >= m_slider->maximum()) {
         Q_EMIT livePicked();
     } else {
-        Q_EMIT momentPicked(value / kPerS);
+        Q_EMIT momentPicked(value / kSliderUnitsPerSecond);
     }
 }
 
-void ScrubBar::place()
+void ScrubBar::layOutSlider()
 {
-    // The handle's middle stands below the timeline's "now".
-    const double room = width() - 2 * Timeline::kMargin;
+    // Align the center of the handle with the timeline's current time.
+    const double trackWidth = width() - 2 * Timeline::kMargin;
     const double share = m_newestS / m_endS;
-    m_slider->setGeometry(int(Timeline::kMargin) - kHandle / 2, 0, int(std::lround(share * room)) + kHandle, height());
+    m_slider->setGeometry(int(Timeline::kMargin) - kScrubHandleWidth / 2, 0,
+                          int(std::lround(share * trackWidth)) + kScrubHandleWidth, height());
 }
 
 void ScrubBar::retranslate()
@@ -117,7 +118,7 @@ void ScrubBar::retranslate()
 void ScrubBar::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    place();
+    layOutSlider();
 }
 
 void ScrubBar::changeEvent(QEvent* event)

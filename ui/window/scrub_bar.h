@@ -9,18 +9,19 @@ class QSlider;
 
 namespace gossip::ui {
 
-/// The bar under the timeline with which a person looks back over the run. It reaches from the start to the newest
-/// recorded moment, on the timeline's scale; its right end is "now". Arrow keys move by a second, page keys by ten,
-/// Home to the start, End back to live.
+/// The slider below the timeline that scrubs back through the run. It spans from the start to the latest recorded time
+/// on the timeline's scale, and its right end means "live". The arrow keys move by one second and the page keys by ten;
+/// Home jumps to the start and EndFaults returns to live.
 class ScrubBar : public QWidget {
     Q_OBJECT
 public:
     explicit ScrubBar(QWidget* parent = nullptr);
 
-    /// \param newestS  the newest recorded moment; 0: nothing to look back at
-    /// \param endS  end of the timeline above, which has the newest moment on it
+    /// Sets the time range.
+    /// \param newestS The latest recorded time, or 0 if nothing has been recorded.
+    /// \param endS The end of the timeline above, which includes \p newestS.
     void setRange(double newestS, double endS);
-    /// The moment that is shown; empty: now.
+    /// Sets the displayed time; nullopt means live.
     void setMoment(std::optional<double> timeS);
     [[nodiscard]] QSlider* slider() const { return m_slider; }
     [[nodiscard]] QSize sizeHint() const override;
@@ -34,8 +35,8 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void place();
-    void pick(int value);
+    void layOutSlider();
+    void onSliderChanged(int value);
     void retranslate();
 
     QSlider* m_slider;

@@ -14,37 +14,39 @@ namespace gossip::ui {
 #ifndef _WIN32
 namespace {
 
-int wishes[2] = {-1, -1};  // a pipe: a signal's handler may do little else than write
+int g_terminationPipe[2] = {-1, -1};  // A self-pipe, because a signal handler can safely do little more than write().
 
-void onSignal(int)
+void onTerminationSignal(int)
 {
-    const char wish = 1;
-    (void)!::write(wishes[1], &wish, 1);
+    const char token = 1;
+    (void)!::write(g_terminationPipe[1], &token, 1);
 }
 
 }  // namespace
 #endif
 
-SessionEnd::SessionEnd(QObject* parent) : QObject(parent)
+TerminationNotifier::TerminationNotifier(QObject* parent) : QObject(parent)
 {
 #ifndef _WIN32
-    if (::pipe(wishes) != 0) {
-        return;  // then a signal ends the program as it ends others
+    if (::pipe(g_terminationPipe) != 0) {
+        return;  // Signals then keep their default behavior.
     }
-    for (const int end : wishes) {
+    for (const int end : g_terminationPipe) {
         ::fcntl(end, F_SETFD, FD_CLOEXEC);
     }
-    connect(new QSocketNotifier(wishes[0], QSocketNotifier::Read, this), &QSocketNotifier::activated, this, [this] {
-        char wish = 0;
-        (void)!::read(wishes[0], &wish, 1);
-        Q_EMIT wanted();
-    });
+    connect(new QSocketNotifier(g_terminationPipe[0], QSocketNotifier::Read, this), &QSocketNotifier::activated, this,
+            [this] {
+                char token = 0;
+                (void)!::read(g_terminationPipe[0], &token, 1);
+                Q_EMIT terminationRequested();
+            });
     struct sigaction action = {};
-    action.sa_handler = onSignal;
+    action.sa_handler = onTerminationSignal;
     action.sa_flags = SA_RESTART | int(SA_RESETHAND);
     for (const int signal : {SIGTERM, SIGINT, SIGHUP}) {
         struct sigaction before = {};
-        if (::sigaction(signal, nullptr, &before) == 0 && before.sa_handler != SIG_IGN) {  // not under nohup
+        // Leave ignored signals ignored, as under nohup.
+        if (::sigaction(signal, nullptr, &before) == 0 && before.sa_handler != SIG_IGN) {
             ::sigaction(signal, &action, nullptr);
         }
     }

@@ -5,15 +5,16 @@
 
 namespace gossip::ui {
 
-/// Tells that the program is to end and nobody can be asked: SIGTERM, as when the person logs out, SIGHUP, or Ctrl+C in
-/// the terminal. A second such signal ends it at once. One for the program, on the window's thread.
-class SessionEnd : public QObject {
+/// Emits terminationRequested() when the program must quit without prompting: on SIGTERM (for example at logout),
+/// SIGHUP or Ctrl+C in the terminal. A repeated signal terminates the program immediately. There is one instance per
+/// program, on the GUI thread.
+class TerminationNotifier : public QObject {
     Q_OBJECT
 public:
-    explicit SessionEnd(QObject* parent = nullptr);
+    explicit TerminationNotifier(QObject* parent = nullptr);
 
 Q_SIGNALS:
-    void wanted();
+    void terminationRequested();
 };
 
 }  // namespace gossip::ui

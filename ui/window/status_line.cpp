@@ -17,14 +17,14 @@
 namespace gossip::ui {
 
 namespace {
-constexpr int kRefreshMs = 500;
-constexpr double kPaceHeld = 0.95;  // below this share the asked pace counts as not held
-constexpr Px kHeight(24);
-constexpr double kFolderShare = 0.28;  // of this line, at most
-constexpr Px kFolderWidth(420);        // longer paths are shortened in the middle
+constexpr int kStatusRefreshMs = 500;
+constexpr double kPaceWarningThreshold = 0.95;  // A warning appears below this fraction of the requested pace.
+constexpr Px kStatusLineHeight(24);
+constexpr double kMaxFolderWidthFraction = 0.28;  // Relative to the width of the status line.
+constexpr Px kMaxFolderLabelWidth(420);           // Longer paths are elided in the middle.
 }  // namespace
 
-StatusLine::StatusLine(RunHistory* history, const RaceLab* race, QWidget* painted, QWidget* parent)
+StatusLine::StatusLine(RunHistory* history, const RaceController* race, QWidget* painted, QWidget* parent)
     : QWidget(parent),
       m_history(history),
       m_race(race),
@@ -50,18 +50,18 @@ StatusLine::StatusLine(RunHistory* history, const RaceLab* race, QWidget* painte
     m_folder->setTextInteractionFlags(Qt::TextSelectableByMouse);
     painted->installEventFilter(this);
     connect(m_history->run(), &RunSession::phaseChanged, this, &StatusLine::refresh);
-    connect(m_race, &RaceLab::phaseChanged, this, &StatusLine::refresh);
+    connect(m_race, &RaceController::phaseChanged, this, &StatusLine::refresh);
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StatusLine::refresh);
     connect(&m_timer, &QTimer::timeout, this, &StatusLine::refresh);
-    m_timer.start(kRefreshMs);
-    m_since.start();
+    m_timer.start(kStatusRefreshMs);
+    m_frameRateTimer.start();
     refresh();
 }
 
 bool StatusLine::eventFilter(QObject* watched, QEvent* event)
 {
     if (event->type() == QEvent::Paint) {
-        ++m_paints;
+        ++m_paintCount;
     }
     return QWidget::eventFilter(watched, event);
 }
@@ -96,7 +96,8 @@ QString StatusLine::folderText() const
         shown.replace(0, QDir::homePath().size(), QStringLiteral("~"));
     }
     shown = QFontMetrics(uiFont(12))
-                .elidedText(shown, Qt::ElideMiddle, int(std::min<double>(kFolderWidth, kFolderShare * width())));
+                .elidedText(shown, Qt::ElideMiddle,
+                            int(std::min<double>(kMaxFolderLabelWidth, kMaxFolderWidthFraction * width())));
     return m_race->isActive() || m_history->run()->isActive() ? tr("Recording: %1").arg(shown)
            : m_history->isEmpty()                             ? tr("The run before this is in %1").arg(shown)
                                                               : tr("Recorded in %1").arg(shown);
@@ -104,31 +105,32 @@ QString StatusLine::folderText() const
 
 void StatusLine::refresh()
 {
-    setFixedHeight(kHeight.whole());
+    setFixedHeight(kStatusLineHeight.rounded());
     for (QLabel* label : {m_privacy, m_speed, m_frames, m_folder, m_notes}) {
         label->setFont(uiFont(12));
     }
     m_privacy->setText(tr("Pictures never leave this PC"));
     const bool running = m_history->run()->phase() == RunSession::Phase::running;
-    const qint64 elapsed = m_since.elapsed();
-    if (elapsed >= kRefreshMs) {
+    const qint64 elapsed = m_frameRateTimer.elapsed();
+    if (elapsed >= kStatusRefreshMs) {
         m_frames->setText(running && m_painted->isVisible()
-                              ? tr("%1 frames/s drawn").arg(qRound(1000.0 * m_paints / double(elapsed)))
+                              ? tr("%1 frames/s drawn").arg(qRound(1000.0 * m_paintCount / double(elapsed)))
                               : QString());
-        m_paints = 0;
-        m_since.restart();
+        m_paintCount = 0;
+        m_frameRateTimer.restart();
     }
     m_speed->setText(running ? speedText() : QString());
     m_folder->setText(folderText());
     m_folder->setToolTip(folder());
     QStringList notes;
-    const auto& [now, news] = m_history->run()->latest();
-    if (running && m_history->run()->scenario().workers.stepMs > 0.0 && now.timeS > 2.0 && now.paceShare < kPaceHeld) {
-        notes << tr("This PC reaches %1 % of the speed that was set").arg(qRound(100.0 * now.paceShare));
+    const auto& [status, delta] = m_history->run()->latest();
+    if (running && m_history->run()->scenario().workers.stepMs > 0.0 && status.timeS > 2.0 &&
+        status.paceRatio < kPaceWarningThreshold) {
+        notes << tr("This PC reaches %1 % of the speed that was set").arg(qRound(100.0 * status.paceRatio));
     }
-    if (news.lossesSkipped + news.messagesSkipped > 0) {
+    if (delta.lossesSkipped + delta.messagesSkipped > 0) {
         notes << tr("%1 samples not drawn")
-                     .arg(QLocale().toString(qulonglong(news.lossesSkipped + news.messagesSkipped)));
+                     .arg(QLocale().toString(qulonglong(delta.lossesSkipped + delta.messagesSkipped)));
     }
     m_notes->setText(notes.join(QStringLiteral("   ")));
     for (QLabel* label : {m_speed, m_frames, m_notes}) {

@@ -8,15 +8,16 @@
 
 namespace gossip::ui {
 
-class RaceLab;
+class RaceController;
 class RunHistory;
 
-/// The line at the foot: privacy, speed, frames drawn, samples skipped, recording folder.
+/// The status line at the bottom of the window: privacy note, throughput, frame rate, skipped samples and output
+/// folder.
 class StatusLine : public QWidget {
     Q_OBJECT
 public:
-    /// \param painted  the widget whose paints are counted as frames
-    StatusLine(RunHistory* history, const RaceLab* race, QWidget* painted, QWidget* parent = nullptr);
+    /// \param painted  The widget whose paint events are counted as frames.
+    StatusLine(RunHistory* history, const RaceController* race, QWidget* painted, QWidget* parent = nullptr);
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
@@ -25,11 +26,11 @@ protected:
 private:
     void refresh();
     [[nodiscard]] QString speedText() const;
-    [[nodiscard]] QString folder() const;  ///< of the race under way, else of the run
+    [[nodiscard]] QString folder() const;  ///< The folder of the active race, or otherwise of the run.
     [[nodiscard]] QString folderText() const;
 
     RunHistory* m_history;
-    const RaceLab* m_race;
+    const RaceController* m_race;
     QWidget* m_painted;
     QLabel* m_privacy;
     QLabel* m_speed;
@@ -37,8 +38,8 @@ private:
     QLabel* m_notes;
     QLabel* m_folder;
     QTimer m_timer;
-    QElapsedTimer m_since;
-    int m_paints = 0;
+    QElapsedTimer m_frameRateTimer;
+    int m_paintCount = 0;
 };
 
 }  // namespace gossip::ui

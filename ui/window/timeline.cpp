@@ -21,60 +21,60 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr Px kTimelineFoot(20);  // below the axis
-constexpr Px kTickText(16);
-constexpr Px kMarkSize(16);       // px
-constexpr double kSignGap = 3.0;  // px between two signs
-constexpr double kLateS = 1.0;    // within which a planned entry and its event are the same
+constexpr Px kTimelineFooterHeight(20);  // Space below the axis.
+constexpr Px kTickLabelHeight(16);
+constexpr Px kMarkSize(16);                    // px
+constexpr double kMarkGap = 3.0;               // Between two icons, in px.
+constexpr double kEventMatchToleranceS = 1.0;  // An event this close to a planned entry is taken to be that entry.
 
-Sign signOf(const gossip::Fault& fault)
+IconShape faultIcon(const gossip::Fault& fault)
 {
     switch (fault.kind) {
     case gossip::FaultKind::crash:
     case gossip::FaultKind::corrupt:
-        return Sign::crash;
+        return IconShape::crash;
     case gossip::FaultKind::slow:
-        return fault.factor > 1.0 ? Sign::slow : Sign::restore;
+        return fault.factor > 1.0 ? IconShape::slow : IconShape::restore;
     case gossip::FaultKind::partition:
-        return Sign::cut;
+        return IconShape::cut;
     case gossip::FaultKind::rejoin:
     case gossip::FaultKind::heal:
-        return Sign::restore;
+        return IconShape::restore;
     default:
-        return Sign::prepare;
+        return IconShape::prepare;
     }
 }
 
-QColor colorOf(const gossip::Fault& fault)
+QColor faultMarkColor(const gossip::Fault& fault)
 {
     const Theme& t = theme();
-    switch (signOf(fault)) {
-    case Sign::crash:
+    switch (faultIcon(fault)) {
+    case IconShape::crash:
         return t.failed;
-    case Sign::slow:
+    case IconShape::slow:
         return t.slow;
-    case Sign::cut:
+    case IconShape::cut:
         return t.cut;
-    case Sign::restore:
+    case IconShape::restore:
         return t.running;
     default:
         return t.muted;
     }
 }
 
-constexpr double kUnknownEndS = 60.0;
-constexpr double kGrowth = 1.5;      // of a scale whose end nobody knows
-constexpr double kMuchLonger = 1.1;  // than the scale: a run that it does not fit any more
-constexpr double kMuchShorter = 0.6;
+constexpr double kDefaultTimelineEndS = 60.0;
+constexpr double kScaleGrowthFactor = 1.5;  // Applied when the run outlasts its expected length.
+constexpr double kRescaleAboveRatio = 1.1;  // Rescale if the ratio of needed to current length leaves this range.
+constexpr double kRescaleBelowRatio = 0.6;
 
-/// The next round length of the axis.
-double roundedUp(double seconds)
+/// Rounds an axis length up to whole seconds or, from 10 s on, to a multiple of 10 s.
+double roundUpAxisLength(double seconds)
 {
     const double step = seconds < 10.0 ? 1.0 : 10.0;
     return step * std::ceil(seconds / step);
 }
 
-bool sameFault(const gossip::Fault& a, const gossip::Fault& b)
+bool hasSameKindAndTargets(const gossip::Fault& a, const gossip::Fault& b)
 {
     return a.kind == b.kind && a.workers == b.workers && a.groups == b.groups && a.from == b.from && a.to == b.to;
 }
@@ -123,16 +123,16 @@ void Timeline::setScenario(const gossip::Scenario& scenario)
     m_scenario = scenario;
     m_marks.clear();
     m_current = -1;
-    letGo();
+    cancelDrag();
     m_nowS = 0.0;
-    m_length.begin(scenario);
+    m_length.reset(scenario);
     for (const gossip::Fault& fault : scenario.faults) {
-        if (chosen && sameFault(*chosen, fault) && chosen->atS == fault.atS) {
+        if (chosen && hasSameKindAndTargets(*chosen, fault) && chosen->atS == fault.atS) {
             m_current = int(m_marks.size());
         }
         m_marks.push_back({fault, false});
     }
-    fit();
+    updateScale();
     update();
 }
 
@@ -141,7 +141,7 @@ void Timeline::showRecorded(const std::vector<gossip::Fault>& faults, double unt
     m_nowS = untilS;
     m_marks.clear();
     m_current = -1;
-    letGo();
+    cancelDrag();
     for (const gossip::Fault& fault : faults) {
         m_marks.push_back({fault, fault.atS <= m_nowS});
     }
@@ -152,7 +152,7 @@ void Timeline::showPlan(const std::vector<gossip::Fault>& faults)
 {
     const std::optional<gossip::Fault> chosen =
         m_current >= 0 ? std::optional(m_marks[std::size_t(m_current)].fault) : std::nullopt;
-    letGo();
+    cancelDrag();
     std::erase_if(m_marks, [](const Mark& mark) { return !mark.past; });
     for (const gossip::Fault& fault : faults) {
         if (fault.atS > m_nowS) {
@@ -167,108 +167,110 @@ void Timeline::showPlan(const std::vector<gossip::Fault>& faults)
 void Timeline::setEditable(Editable editable)
 {
     m_editable = editable;
-    letGo();
+    cancelDrag();
     unsetCursor();
-    fit();
+    updateScale();
 }
 
-void Timeline::letGo()
+void Timeline::cancelDrag()
 {
-    m_grip = Grip::none;
-    m_pressed.reset();
+    m_dragTarget = DragTarget::none;
+    m_faultBeforeDrag.reset();
 }
 
-void Timeline::setRecorded(double newestS)
+void Timeline::setRecordedUntil(double newestS)
 {
     m_recordedS = newestS;
-    fit();
+    updateScale();
 }
 
-/// Who points at a time plans for that time, and who has the menu of one open, too.
-bool Timeline::isPointedAt() const
+/// Returns true while the user hovers, drags or has the menu open. The time under the pointer must not change then.
+bool Timeline::isScaleFrozen() const
 {
-    return underMouse() || (m_companion && m_companion->underMouse()) || m_pressed || m_grip != Grip::none ||
-           (m_menu && m_menu->isVisible());
+    return underMouse() || (m_companion && m_companion->underMouse()) || m_faultBeforeDrag ||
+           m_dragTarget != DragTarget::none || (m_menu && m_menu->isVisible());
 }
 
-/// The scale is as long as the run will be, with all that stands on it. While a run goes on it changes seldom: when it
-/// is far off; and while somebody points at it only when something would fall off its end.
-void Timeline::fit()
+/// Fits the axis to the expected run length and to all entries. During a run it is rescaled only if it is far off, and
+/// while it is frozen only if something would fall beyond its end.
+void Timeline::updateScale()
 {
-    double leastS = std::max(m_nowS, m_recordedS);
+    double minEndS = std::max(m_nowS, m_recordedS);
     for (const Mark& mark : m_marks) {
-        leastS = std::max(leastS, mark.fault.atS);
+        minEndS = std::max(minEndS, mark.fault.atS);
     }
-    const bool runs = m_editable != Editable::all;
-    const bool fallsOff = leastS > m_endS;
-    double lengthS = m_length.seconds() > 0.0 ? m_length.seconds() : kUnknownEndS;
-    if (runs && fallsOff && lengthS <= leastS) {
-        lengthS = kGrowth * leastS;  // it lasts longer than anybody thought
+    const bool running = m_editable != Editable::all;
+    const bool fallsOff = minEndS > m_endS;
+    double lengthS = m_length.seconds() > 0.0 ? m_length.seconds() : kDefaultTimelineEndS;
+    if (running && fallsOff && lengthS <= minEndS) {
+        lengthS = kScaleGrowthFactor * minEndS;  // The run lasts longer than expected.
     }
-    const double wantedS = std::max(leastS, lengthS);
-    const bool isFarOff = wantedS > kMuchLonger * m_endS || wantedS < kMuchShorter * m_endS;
-    if (!fallsOff && (isPointedAt() || (runs && !isFarOff))) {
+    const double wantedS = std::max(minEndS, lengthS);
+    const bool isFarOff = wantedS > kRescaleAboveRatio * m_endS || wantedS < kRescaleBelowRatio * m_endS;
+    if (!fallsOff && (isScaleFrozen() || (running && !isFarOff))) {
         return;
     }
-    const double endS = roundedUp(wantedS);
+    const double endS = roundUpAxisLength(wantedS);
     if (std::exchange(m_endS, endS) != endS) {
-        Q_EMIT scaled();
+        Q_EMIT scaleChanged();
     }
 }
 
 void Timeline::leaveEvent(QEvent* event)
 {
     QWidget::leaveEvent(event);
-    fit();
+    updateScale();
     update();
 }
 
 void Timeline::apply(const gossip::RunUpdate& update)
 {
-    for (const gossip::Event& event : update.news.events) {
-        if (!event.fault || event.course == gossip::Event::Course::ends) {
+    for (const gossip::Event& event : update.delta.events) {
+        if (!event.fault || event.phase == gossip::Event::Phase::ends) {
             continue;
         }
         gossip::Fault fault = *event.fault;
         fault.atS = event.timeS;
-        happened(fault);
+        recordOccurred(fault);
     }
-    if (update.now.disturbances && update.now.disturbances != m_disturbances) {
-        m_disturbances = update.now.disturbances;
-        m_bands = faultBands(*m_disturbances);
+    if (update.status.faults && update.status.faults != m_activeFaults) {
+        m_activeFaults = update.status.faults;
+        m_bands = faultBands(*m_activeFaults);
     }
-    m_nowS = update.now.timeS;
-    if (m_editable == Editable::toCome) {
-        forgetWhatNeverCame();
+    m_nowS = update.status.timeS;
+    if (m_editable == Editable::pending) {
+        dropMissedMarks();
     }
-    m_length.take(update.now);
-    fit();
+    m_length.update(update.status);
+    updateScale();
     this->update();
 }
 
-void Timeline::happened(const gossip::Fault& fault)
+void Timeline::recordOccurred(const gossip::Fault& fault)
 {
     for (std::size_t i = 0; i < m_marks.size(); ++i) {
-        const bool dragged = m_pressed && int(i) == m_current;
-        const gossip::Fault& planned = dragged ? *m_pressed : m_marks[i].fault;
-        if (m_marks[i].past || !sameFault(planned, fault) || std::abs(planned.atS - fault.atS) >= kLateS) {
+        const bool dragged = m_faultBeforeDrag && int(i) == m_current;
+        const gossip::Fault& planned = dragged ? *m_faultBeforeDrag : m_marks[i].fault;
+        if (m_marks[i].past || !hasSameKindAndTargets(planned, fault) ||
+            std::abs(planned.atS - fault.atS) >= kEventMatchToleranceS) {
             continue;
         }
         m_marks[i] = {fault, true};
         if (dragged) {
-            letGo();  // too late
+            cancelDrag();  // The entry can no longer be moved.
         }
         return;
     }
     m_marks.push_back({fault, true});
 }
 
-/// The engine leaves out what nobody is there for, and what was planned for a time just over.
-void Timeline::forgetWhatNeverCame()
+/// Removes overdue planned entries. The engine skips faults that have no target left or whose time had just passed when
+/// they were planned.
+void Timeline::dropMissedMarks()
 {
     for (int i = int(m_marks.size()) - 1; i >= 0; --i) {
         const Mark& mark = m_marks[std::size_t(i)];
-        if (mark.past || mark.fault.atS > m_nowS - kLateS || (m_pressed && i == m_current)) {
+        if (mark.past || mark.fault.atS > m_nowS - kEventMatchToleranceS || (m_faultBeforeDrag && i == m_current)) {
             continue;
         }
         m_marks.erase(m_marks.begin() + i);
@@ -289,21 +291,22 @@ double Timeline::timeAt(double x) const
 
 double Timeline::axisY() const
 {
-    return std::floor(height() - kTimelineFoot) + 0.5;
+    return std::floor(height() - kTimelineFooterHeight) + 0.5;
 }
 
-std::vector<double> Timeline::signPlaces() const
+std::vector<double> Timeline::iconPositions() const
 {
     std::vector<double> places;
     for (const Mark& mark : m_marks) {
         places.push_back(xOf(mark.fault.atS));
     }
-    const std::vector<double> apart = placeLabels(places, kMarkSize + kSignGap, kMargin, width() - kMargin);
-    std::copy(apart.begin(), apart.end(), places.begin());  // more than there is room for stand above their times
+    const std::vector<double> separated = placeLabels(places, kMarkSize + kMarkGap, kMargin, width() - kMargin);
+    // If the icons do not all fit, they stay above their times.
+    std::copy(separated.begin(), separated.end(), places.begin());
     return places;
 }
 
-std::optional<double> Timeline::untilS(const Mark& mark) const
+std::optional<double> Timeline::effectEndS(const Mark& mark) const
 {
     const gossip::Fault& fault = mark.fault;
     if (fault.forS || !mark.past) {
@@ -311,10 +314,10 @@ std::optional<double> Timeline::untilS(const Mark& mark) const
     }
     std::optional<double> endS;
     for (const FaultBand& band : m_bands) {
-        const bool isOfIt = band.kind == fault.kind &&
-                            (band.worker == kServerNode || fault.workers.empty() ||
-                             std::find(fault.workers.begin(), fault.workers.end(), band.worker) != fault.workers.end());
-        if (isOfIt && band.beginS < fault.atS + kLateS && fault.atS < band.endS) {
+        const bool belongsToFault = band.kind == fault.kind && (band.worker == kServerNode || fault.workers.empty() ||
+                                                                std::find(fault.workers.begin(), fault.workers.end(),
+                                                                          band.worker) != fault.workers.end());
+        if (belongsToFault && band.beginS < fault.atS + kEventMatchToleranceS && fault.atS < band.endS) {
             endS = std::max(endS.value_or(0.0), std::min(band.endS, m_nowS));
         }
     }
@@ -323,7 +326,7 @@ std::optional<double> Timeline::untilS(const Mark& mark) const
 
 void Timeline::paintEvent(QPaintEvent*)
 {
-    const std::vector<double> places = signPlaces();
+    const std::vector<double> places = iconPositions();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     paintAxis(painter);
@@ -354,9 +357,10 @@ void Timeline::paintAxis(QPainter& painter) const
         painter.drawLine(QPointF(xOf(s), y - 3), QPointF(xOf(s), y + 3));
         painter.setPen(t.muted);
         const QString text = tickText(s, m_endS);
-        const double room = QFontMetricsF(painter.font()).horizontalAdvance(text) + 2.0;
-        const double left = std::clamp(xOf(s) - room / 2.0, 0.0, std::max(0.0, width() - room));  // whole at both ends
-        painter.drawText(QRectF(left, y + 4, room, kTickText), Qt::AlignHCenter | Qt::AlignTop, text);
+        const double labelWidth = QFontMetricsF(painter.font()).horizontalAdvance(text) + 2.0;
+        // Keep the labels at both ends fully visible.
+        const double left = std::clamp(xOf(s) - labelWidth / 2.0, 0.0, std::max(0.0, width() - labelWidth));
+        painter.drawText(QRectF(left, y + 4, labelWidth, kTickLabelHeight), Qt::AlignHCenter | Qt::AlignTop, text);
     }
     if (m_marks.empty() && m_nowS == 0.0 && m_editable == Editable::all) {
         painter.setFont(uiFont(12));
@@ -375,8 +379,8 @@ void Timeline::paintMark(QPainter& painter, const Mark& mark, double signX, bool
     const Theme& t = theme();
     const double x = xOf(mark.fault.atS);
     const double y = axisY();
-    const QColor color = colorOf(mark.fault);
-    if (const std::optional<double> endS = untilS(mark)) {
+    const QColor color = faultMarkColor(mark.fault);
+    if (const std::optional<double> endS = effectEndS(mark)) {
         const double end = xOf(*endS);
         QColor band = color;
         band.setAlpha(mark.past ? 90 : 40);
@@ -395,14 +399,14 @@ void Timeline::paintMark(QPainter& painter, const Mark& mark, double signX, bool
         painter.setBrush(Qt::NoBrush);
         painter.drawEllipse(sign.adjusted(-3, -3, 3, 3));
     }
-    drawSign(painter, signOf(mark.fault), sign.adjusted(4, 4, -4, -4), mark.past ? t.panel : color);
+    drawIcon(painter, faultIcon(mark.fault), sign.adjusted(4, 4, -4, -4), mark.past ? t.panel : color);
 }
 
 QString Timeline::textOf(const Mark& mark) const
 {
     const QString when = timeText(mark.fault.atS);
-    const QString what = faultText(mark.fault, m_scenario);
-    QString text = mark.past ? tr("%1  %2").arg(when, what) : tr("%1  %2 (planned)").arg(when, what);
+    const QString description = faultText(mark.fault, m_scenario);
+    QString text = mark.past ? tr("%1  %2").arg(when, description) : tr("%1  %2 (planned)").arg(when, description);
     if (mark.fault.forS) {
         text += u'\n' + tr("for %1 s").arg(numberText(*mark.fault.forS));
     }

@@ -18,19 +18,21 @@ class QMenu;
 
 namespace gossip::ui {
 
-/// The run's course from left to right: what is planned (hollow), what happened (filled), and now.
+/// The fault timeline of a run. It shows planned faults (hollow), past faults (filled) and the current time.
 ///
-/// At rest every entry can be moved, lengthened, edited and deleted, and new ones can be added; what happened in the
-/// last run becomes the plan of the next one with the first edit. While a run goes on that holds for what is still to
-/// come; what has happened stays. Keys: left and right choose an entry, with Ctrl they move it by a second, Enter
-/// edits, Delete deletes, the menu key adds.
+/// Between runs, every entry can be moved, lengthened, edited and deleted, and new entries can be added. The first edit
+/// turns the faults of the last run into the plan of the next one. During a run, only pending entries can be edited.
+///
+/// Keyboard: Left and Right select an entry, and with Ctrl they move it by one second. Enter edits it, Delete removes
+/// it, and the menu key adds an entry.
 class Timeline : public QWidget {
     Q_OBJECT
 public:
-    static constexpr double kMargin = 16.0;  // px at both ends
+    static constexpr double kMargin = 16.0;  ///< Margin at both ends, in px.
 
-    enum class Editable { none, toCome, all };
+    enum class Editable { none, pending, all };
 
+    /// One entry on the timeline. `past` is true once the fault has occurred.
     struct Mark {
         gossip::Fault fault;
         bool past = false;
@@ -39,35 +41,36 @@ public:
     explicit Timeline(QWidget* parent = nullptr);
     void setScenario(const gossip::Scenario& scenario);
     void apply(const gossip::RunUpdate& update);
-    /// A run has ended: what acted in it, and what of the plan was still to come.
+    /// Shows the faults of a finished run: those up to \p untilS as past, and later ones as planned.
     void showRecorded(const std::vector<gossip::Fault>& faults, double untilS);
-    /// A running run's plan has changed: \p faults, as far as they are still to come.
+    /// Replaces the pending entries during a run with those of \p faults that lie in the future.
     void showPlan(const std::vector<gossip::Fault>& faults);
-    /// How far there is something to look back at: that is always on the scale.
-    void setRecorded(double newestS);
-    /// \p other is drawn on the same scale, which stands while somebody points there, too.
-    void sharesScaleWith(const QWidget* other) { m_companion = other; }
+    /// Sets the latest recorded time, which the axis always includes.
+    void setRecordedUntil(double newestS);
+    /// Registers a widget that uses the same time scale. The scale is also frozen while the mouse is over that widget.
+    void shareScaleWith(const QWidget* other) { m_companion = other; }
     void setEditable(Editable editable);
-    void setSelectedWorker(int worker) { m_worker = worker; }  ///< whom new entries are about
+    void setSelectedWorker(int worker) { m_worker = worker; }  ///< Sets the worker that new entries target.
     [[nodiscard]] double endS() const { return m_endS; }
     [[nodiscard]] QSize sizeHint() const override;
 
     [[nodiscard]] const std::vector<Mark>& marks() const { return m_marks; }
-    [[nodiscard]] int currentMark() const { return m_current; }  ///< -1: none
+    [[nodiscard]] int currentMark() const { return m_current; }  ///< Returns -1 if no entry is selected.
     [[nodiscard]] double xOf(double timeS) const;
-    /// Middle of each entry's sign [px]: above its time, or beside it where others stand too.
-    [[nodiscard]] std::vector<double> signPlaces() const;
-    /// When what an entry began is over [s], of what has happened now at the latest; empty: it began nothing that
-    /// lasts.
-    [[nodiscard]] std::optional<double> untilS(const Mark& mark) const;
-    /// For an entry, or for a time without one.
+    /// Returns the x coordinate of each entry's icon: above its time, or shifted sideways where icons would overlap.
+    [[nodiscard]] std::vector<double> iconPositions() const;
+    /// Returns the time in seconds at which an entry's effect ends. A past fault that has no duration and is still
+    /// active ends at the current time. Returns nullopt if the entry has no known end or no lasting effect.
+    [[nodiscard]] std::optional<double> effectEndS(const Mark& mark) const;
+    /// Creates the context menu for planning a fault at \p timeS, plus Edit and Delete if an entry is selected.
     [[nodiscard]] std::unique_ptr<QMenu> makeMenu(double timeS);
 
 Q_SIGNALS:
-    /// What is to come, in order; at rest the whole timeline.
-    void planEdited(const std::vector<gossip::Fault>& faults, const QString& what);
-    void hinted(const QString& sentence);
-    void scaled();  ///< endS() is another one
+    /// The user edited the plan. \p faults is sorted by time and holds the pending entries during a run, or all entries
+    /// between runs. \p description is the text of the undo step.
+    void planEdited(const std::vector<gossip::Fault>& faults, const QString& description);
+    void hintRequested(const QString& hint);
+    void scaleChanged();  ///< endS() has changed.
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -82,49 +85,49 @@ protected:
     bool event(QEvent* event) override;
 
 private:
-    enum class Grip { none, empty, mark, end };
+    enum class DragTarget { none, empty, mark, end };
 
-    [[nodiscard]] bool isPointedAt() const;
-    void fit();
+    [[nodiscard]] bool isScaleFrozen() const;
+    void updateScale();
     [[nodiscard]] double timeAt(double x) const;
     [[nodiscard]] double axisY() const;
     [[nodiscard]] int markAt(const QPointF& position) const;
-    [[nodiscard]] int endAt(const QPointF& position) const;
+    [[nodiscard]] int markEndAt(const QPointF& position) const;
     [[nodiscard]] QString textOf(const Mark& mark) const;
     void paintAxis(QPainter& painter) const;
     void paintMark(QPainter& painter, const Mark& mark, double signX, bool current) const;
     void setCurrent(int index);
     void retranslate();
-    void add(const gossip::Fault& fault);
-    void change(int index, const gossip::Fault& fault, const QString& what);
-    void remove(int index);
+    void addMark(const gossip::Fault& fault);
+    void changeMark(int index, const gossip::Fault& fault, const QString& description);
+    void removeMark(int index);
     void editMark(int index);
     void showMenu(double timeS, const QPoint& globalPosition);
-    void tell(const QString& what);
+    void emitPlanEdited(const QString& description);
     [[nodiscard]] bool canEdit(int index) const;
     [[nodiscard]] bool canPlan(double timeS) const;
-    [[nodiscard]] bool refuses(int index);
-    [[nodiscard]] bool refusesTime(double timeS);
-    void happened(const gossip::Fault& fault);
-    void forgetWhatNeverCame();
-    void letGo();
+    [[nodiscard]] bool rejectIfLocked(int index);
+    [[nodiscard]] bool rejectIfUnplannable(double timeS);
+    void recordOccurred(const gossip::Fault& fault);
+    void dropMissedMarks();
+    void cancelDrag();
 
     gossip::Scenario m_scenario;
     std::vector<Mark> m_marks;
     double m_nowS = 0.0;
     double m_recordedS = 0.0;
-    RunLength m_length;
-    double m_endS = 60.0;  ///< stands still while somebody points at it
+    RunDurationEstimator m_length;
+    double m_endS = 60.0;  ///< The end of the axis; frozen while the user points at the timeline.
     const QWidget* m_companion = nullptr;
-    QPointer<QMenu> m_menu;  ///< that is open
+    QPointer<QMenu> m_menu;  ///< The open context menu, if any.
     Editable m_editable = Editable::all;
     int m_worker = 0;
     int m_current = -1;
-    Grip m_grip = Grip::none;
+    DragTarget m_dragTarget = DragTarget::none;
     double m_pressedX = 0.0;
-    std::optional<gossip::Fault> m_pressed;                      ///< as it was before it was dragged
-    std::shared_ptr<const gossip::Disturbances> m_disturbances;  ///< of the newest run
-    std::vector<FaultBand> m_bands;                              ///< what follows from them
+    std::optional<gossip::Fault> m_faultBeforeDrag;
+    std::shared_ptr<const gossip::ActiveFaults> m_activeFaults;  ///< The fault state of the latest run.
+    std::vector<FaultBand> m_bands;                              ///< The intervals derived from m_activeFaults.
 };
 
 }  // namespace gossip::ui

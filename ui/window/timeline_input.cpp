@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Editing the plan on the timeline, by mouse, keys and menu.
+// Editing the plan on the Timeline with the mouse, the keyboard and the context menu.
 #include "ui/window/timeline.h"
 
 #include "ui/look/menu_heading.h"
@@ -25,14 +25,14 @@ namespace {
 using gossip::Fault;
 using gossip::FaultKind;
 
-constexpr double kReach = 9.0;  // px around a sign or the end of a band
+constexpr double kMarkHitRadius = 9.0;  // Around an icon or the end of a band, in px.
 constexpr double kKeyStepS = 1.0;
-constexpr double kSoonestS = 0.5;  // after now, in a run
-constexpr double kAheadS = 5.0;
-constexpr double kFirstDurationS = 10.0;
-constexpr double kShortestS = 0.1;
+constexpr double kMinLeadTimeS = 0.5;  // During a run, an entry cannot be dragged closer to the current time.
+constexpr double kInsertLeadTimeS = 5.0;
+constexpr double kDefaultFaultDurationS = 10.0;
+constexpr double kMinFaultDurationS = 0.1;
 
-Fault entry(FaultKind kind, double atS, std::vector<int> workers = {})
+Fault makePlannedFault(FaultKind kind, double atS, std::vector<int> workers = {})
 {
     Fault fault;
     fault.kind = kind;
@@ -40,7 +40,7 @@ Fault entry(FaultKind kind, double atS, std::vector<int> workers = {})
     fault.workers = std::move(workers);
     const bool lasts = kind != FaultKind::rejoin && kind != FaultKind::heal && kind != FaultKind::probability;
     if (lasts) {
-        fault.forS = kFirstDurationS;
+        fault.forS = kDefaultFaultDurationS;
     }
     return fault;
 }
@@ -52,24 +52,24 @@ int Timeline::markAt(const QPointF& position) const
     if (position.y() > axisY() - 4.0) {
         return -1;
     }
-    const std::vector<double> places = signPlaces();
+    const std::vector<double> places = iconPositions();
     for (int i = int(m_marks.size()) - 1; i >= 0; --i) {
-        if (std::abs(places[std::size_t(i)] - position.x()) <= kReach) {
+        if (std::abs(places[std::size_t(i)] - position.x()) <= kMarkHitRadius) {
             return i;
         }
     }
     return -1;
 }
 
-/// The entry whose band ends here.
-int Timeline::endAt(const QPointF& position) const
+/// Returns the index of the entry whose band ends at \p position, or -1.
+int Timeline::markEndAt(const QPointF& position) const
 {
-    if (std::abs(position.y() - axisY()) > kReach) {
+    if (std::abs(position.y() - axisY()) > kMarkHitRadius) {
         return -1;
     }
     for (int i = int(m_marks.size()) - 1; i >= 0; --i) {
         const Fault& fault = m_marks[std::size_t(i)].fault;
-        if (fault.forS && std::abs(xOf(fault.atS + *fault.forS) - position.x()) <= kReach / 2.0) {
+        if (fault.forS && std::abs(xOf(fault.atS + *fault.forS) - position.x()) <= kMarkHitRadius / 2.0) {
             return i;
         }
     }
@@ -85,20 +85,20 @@ void Timeline::setCurrent(int index)
 
 bool Timeline::canEdit(int index) const
 {
-    return m_editable == Editable::all || (m_editable == Editable::toCome && !m_marks[std::size_t(index)].past);
+    return m_editable == Editable::all || (m_editable == Editable::pending && !m_marks[std::size_t(index)].past);
 }
 
 bool Timeline::canPlan(double timeS) const
 {
-    return m_editable == Editable::all || (m_editable == Editable::toCome && timeS > m_nowS);
+    return m_editable == Editable::all || (m_editable == Editable::pending && timeS > m_nowS);
 }
 
-/// Says so when an entry cannot be edited now.
-bool Timeline::refuses(int index)
+/// Returns true, and emits a hint with the reason, if the entry cannot be edited now.
+bool Timeline::rejectIfLocked(int index)
 {
     const bool refused = !canEdit(index);
     if (refused) {
-        Q_EMIT hinted(
+        Q_EMIT hintRequested(
             m_editable == Editable::none
                 ? tr("The plan cannot be edited just now.")
                 : tr("What has happened stays; undo plays the opposite.\nWhat is still to come can be edited."));
@@ -106,18 +106,18 @@ bool Timeline::refuses(int index)
     return refused;
 }
 
-bool Timeline::refusesTime(double timeS)
+bool Timeline::rejectIfUnplannable(double timeS)
 {
     const bool refused = !canPlan(timeS);
     if (refused) {
-        Q_EMIT hinted(m_editable == Editable::none
-                          ? tr("The plan cannot be edited just now.")
-                          : tr("This time is over.\nFaults can be planned for times to come."));
+        Q_EMIT hintRequested(m_editable == Editable::none
+                                 ? tr("The plan cannot be edited just now.")
+                                 : tr("This time is over.\nFaults can be planned for times to come."));
     }
     return refused;
 }
 
-void Timeline::tell(const QString& what)
+void Timeline::emitPlanEdited(const QString& description)
 {
     std::vector<Fault> plan;
     for (const Mark& mark : m_marks) {
@@ -126,52 +126,53 @@ void Timeline::tell(const QString& what)
         }
     }
     std::stable_sort(plan.begin(), plan.end(), [](const Fault& a, const Fault& b) { return a.atS < b.atS; });
-    Q_EMIT planEdited(plan, what);  // the scenario comes back with it, or not
+    // The receiver sends back the new plan, or the old one if it rejects the edit.
+    Q_EMIT planEdited(plan, description);
 }
 
-void Timeline::add(const Fault& fault)
+void Timeline::addMark(const Fault& fault)
 {
-    if (refusesTime(fault.atS)) {
+    if (rejectIfUnplannable(fault.atS)) {
         return;
     }
     m_marks.push_back({fault, false});
     setCurrent(int(m_marks.size()) - 1);
-    tell(tr("Plan: %1").arg(faultText(fault, m_scenario)));
+    emitPlanEdited(tr("Plan: %1").arg(faultText(fault, m_scenario)));
 }
 
-void Timeline::change(int index, const Fault& fault, const QString& what)
+void Timeline::changeMark(int index, const Fault& fault, const QString& description)
 {
     m_marks[std::size_t(index)] = {fault, false};
     setCurrent(index);
-    tell(what.arg(faultText(fault, m_scenario)));
+    emitPlanEdited(description.arg(faultText(fault, m_scenario)));
 }
 
-void Timeline::remove(int index)
+void Timeline::removeMark(int index)
 {
-    if (index < 0 || refuses(index)) {
+    if (index < 0 || rejectIfLocked(index)) {
         return;
     }
-    const QString what = faultText(m_marks[std::size_t(index)].fault, m_scenario);
+    const QString description = faultText(m_marks[std::size_t(index)].fault, m_scenario);
     m_marks.erase(m_marks.begin() + index);
     setCurrent(m_marks.empty() ? -1 : std::min(index, int(m_marks.size()) - 1));
-    tell(tr("Delete: %1").arg(what));
+    emitPlanEdited(tr("Delete: %1").arg(description));
 }
 
 void Timeline::editMark(int index)
 {
-    if (index < 0 || refuses(index)) {
+    if (index < 0 || rejectIfLocked(index)) {
         return;
     }
     auto* editor = new FaultEditor(m_scenario, m_marks[std::size_t(index)].fault, window());
     editor->setAttribute(Qt::WA_DeleteOnClose);
     connect(editor, &QDialog::accepted, this, [this, editor, before = m_marks[std::size_t(index)].fault] {
-        const auto still =
+        const auto found =
             std::find_if(m_marks.begin(), m_marks.end(), [&](const Mark& mark) { return mark.fault == before; });
-        const int there = still == m_marks.end() ? -1 : int(still - m_marks.begin());
-        if (there < 0) {
-            Q_EMIT hinted(tr("The time of this entry has come.\nWhat has happened stays."));
-        } else if (!refuses(there) && !refusesTime(editor->fault().atS)) {
-            change(there, editor->fault(), tr("Edit: %1"));
+        const int foundIndex = found == m_marks.end() ? -1 : int(found - m_marks.begin());
+        if (foundIndex < 0) {
+            Q_EMIT hintRequested(tr("The time of this entry has come.\nWhat has happened stays."));
+        } else if (!rejectIfLocked(foundIndex) && !rejectIfUnplannable(editor->fault().atS)) {
+            changeMark(foundIndex, editor->fault(), tr("Edit: %1"));
         }
     });
     editor->open();
@@ -182,64 +183,64 @@ void Timeline::mousePressEvent(QMouseEvent* event)
     if (event->button() != Qt::LeftButton) {
         return QWidget::mousePressEvent(event);
     }
-    const int end = endAt(event->position());
+    const int end = markEndAt(event->position());
     const int mark = end >= 0 ? end : markAt(event->position());
-    m_grip = end >= 0 ? Grip::end : mark >= 0 ? Grip::mark : Grip::empty;
+    m_dragTarget = end >= 0 ? DragTarget::end : mark >= 0 ? DragTarget::mark : DragTarget::empty;
     m_pressedX = event->position().x();
     setCurrent(mark);
-    m_pressed = mark >= 0 ? std::optional(m_marks[std::size_t(mark)].fault) : std::nullopt;
+    m_faultBeforeDrag = mark >= 0 ? std::optional(m_marks[std::size_t(mark)].fault) : std::nullopt;
 }
 
 void Timeline::mouseMoveEvent(QMouseEvent* event)
 {
-    const bool dragged = m_grip == Grip::mark || m_grip == Grip::end;
+    const bool dragged = m_dragTarget == DragTarget::mark || m_dragTarget == DragTarget::end;
     if (!dragged) {
-        const int end = endAt(event->position());
+        const int end = markEndAt(event->position());
         const int mark = markAt(event->position());
         const bool overEnd = end >= 0 && canEdit(end);
         const bool overMark = mark >= 0 && canEdit(mark);
         return setCursor(overEnd ? Qt::SizeHorCursor : overMark ? Qt::PointingHandCursor : Qt::ArrowCursor);
     }
     const double by = event->position().x() - m_pressedX;
-    if (!m_pressed || !canEdit(m_current) ||
+    if (!m_faultBeforeDrag || !canEdit(m_current) ||
         (std::abs(by) < QApplication::startDragDistance() &&
-         m_marks[std::size_t(m_current)].fault.atS == m_pressed->atS)) {
+         m_marks[std::size_t(m_current)].fault.atS == m_faultBeforeDrag->atS)) {
         return;
     }
     Fault& fault = m_marks[std::size_t(m_current)].fault;
-    if (m_grip == Grip::mark) {
-        fault.atS =
-            std::max(timeAt(xOf(m_pressed->atS) + by), m_editable == Editable::toCome ? m_nowS + kSoonestS : 0.0);
+    if (m_dragTarget == DragTarget::mark) {
+        fault.atS = std::max(timeAt(xOf(m_faultBeforeDrag->atS) + by),
+                             m_editable == Editable::pending ? m_nowS + kMinLeadTimeS : 0.0);
     } else {
-        fault.forS = std::max(kShortestS, timeAt(event->position().x()) - fault.atS);
+        fault.forS = std::max(kMinFaultDurationS, timeAt(event->position().x()) - fault.atS);
     }
     setCurrent(m_current);
 }
 
 void Timeline::mouseReleaseEvent(QMouseEvent* event)
 {
-    const Grip grip = std::exchange(m_grip, Grip::none);
-    if (grip == Grip::empty && m_editable != Editable::none &&
+    const DragTarget grip = std::exchange(m_dragTarget, DragTarget::none);
+    if (grip == DragTarget::empty && m_editable != Editable::none &&
         std::abs(event->position().x() - m_pressedX) < QApplication::startDragDistance()) {
         return showMenu(timeAt(event->position().x()), event->globalPosition().toPoint());
     }
-    const std::optional<Fault> before = std::exchange(m_pressed, std::nullopt);
+    const std::optional<Fault> before = std::exchange(m_faultBeforeDrag, std::nullopt);
     if (!before || m_current < 0) {
         return;
     }
     const Fault now = m_marks[std::size_t(m_current)].fault;
     if (!canEdit(m_current) && std::abs(event->position().x() - m_pressedX) >= QApplication::startDragDistance()) {
-        (void)refuses(m_current);
+        (void)rejectIfLocked(m_current);
     } else if (now.atS != before->atS) {
-        change(m_current, now, tr("Move: %1"));
+        changeMark(m_current, now, tr("Move: %1"));
     } else if (now.forS != before->forS) {
-        change(m_current, now, tr("Duration: %1"));
+        changeMark(m_current, now, tr("Duration: %1"));
     }
 }
 
 void Timeline::mouseDoubleClickEvent(QMouseEvent* event)
 {
-    letGo();
+    cancelDrag();
     editMark(markAt(event->position()));
 }
 
@@ -258,7 +259,7 @@ void Timeline::contextMenuEvent(QContextMenuEvent* event)
 
 void Timeline::showMenu(double timeS, const QPoint& globalPosition)
 {
-    if (m_current >= 0 ? refuses(m_current) : refusesTime(timeS)) {
+    if (m_current >= 0 ? rejectIfLocked(m_current) : rejectIfUnplannable(timeS)) {
         return;
     }
     QMenu* menu = makeMenu(timeS).release();
@@ -271,36 +272,36 @@ std::unique_ptr<QMenu> Timeline::makeMenu(double timeS)
 {
     auto menu = std::make_unique<QMenu>(this);
     if (m_current >= 0) {
-        addHeading(*menu, textOf(m_marks[std::size_t(m_current)]).section(u'\n', 0, 0));
+        addMenuHeading(*menu, textOf(m_marks[std::size_t(m_current)]).section(u'\n', 0, 0));
         menu->addAction(tr("Edit…\tEnter"), this, [this] { editMark(m_current); });
-        menu->addAction(tr("Delete\tDel"), this, [this] { remove(m_current); });
+        menu->addAction(tr("Delete\tDel"), this, [this] { removeMark(m_current); });
         menu->addSeparator();
     }
-    addHeading(*menu, tr("Plan for %1").arg(timeText(timeS)));
-    const QString who = workerText(m_scenario, m_worker);
-    Fault cut = cutCommand(m_scenario);
+    addMenuHeading(*menu, tr("Plan for %1").arg(timeText(timeS)));
+    const QString workerName = workerText(m_scenario, m_worker);
+    Fault cut = defaultPartitionCommand(m_scenario);
     cut.atS = timeS;
-    cut.forS = kFirstDurationS;
-    Fault slow = entry(FaultKind::slow, timeS, {m_worker});
+    cut.forS = kDefaultFaultDurationS;
+    Fault slow = makePlannedFault(FaultKind::slow, timeS, {m_worker});
     slow.factor = 4.0;
-    Fault link = entry(FaultKind::link, timeS, {m_worker});
+    Fault link = makePlannedFault(FaultKind::link, timeS, {m_worker});
     link.loss = 1.0;
-    Fault network = entry(FaultKind::network, timeS);
+    Fault network = makePlannedFault(FaultKind::network, timeS);
     network.latencyMs = 200.0;
-    Fault probability = entry(FaultKind::probability, timeS);
-    const auto set = gossip::startProbability(m_scenario.protocol);
-    const bool gossips = set.has_value();
-    probability.probability = set.value_or(0.0);
+    Fault probability = makePlannedFault(FaultKind::probability, timeS);
+    const auto initialProbability = gossip::initialExchangeProbability(m_scenario.protocol);
+    const bool gossips = initialProbability.has_value();
+    probability.probability = initialProbability.value_or(0.0);
     const auto offer = [&](const QString& text, const Fault& fault) {
-        menu->addAction(text, this, [this, fault] { add(fault); });
+        menu->addAction(text, this, [this, fault] { addMark(fault); });
     };
-    offer(tr("Crash %1").arg(who), entry(FaultKind::crash, timeS, {m_worker}));
-    offer(tr("Bring %1 back").arg(who), entry(FaultKind::rejoin, timeS, {m_worker}));
-    offer(tr("Slow %1 down").arg(who), slow);
-    offer(tr("%1 sends broken data").arg(who), entry(FaultKind::corrupt, timeS, {m_worker}));
-    offer(tr("Cut the line of %1").arg(who), link);
+    offer(tr("Crash %1").arg(workerName), makePlannedFault(FaultKind::crash, timeS, {m_worker}));
+    offer(tr("Bring %1 back").arg(workerName), makePlannedFault(FaultKind::rejoin, timeS, {m_worker}));
+    offer(tr("Slow %1 down").arg(workerName), slow);
+    offer(tr("%1 sends broken data").arg(workerName), makePlannedFault(FaultKind::corrupt, timeS, {m_worker}));
+    offer(tr("Cut the line of %1").arg(workerName), link);
     offer(tr("Cut the line between the groups"), cut);
-    offer(tr("Restore the line"), entry(FaultKind::heal, timeS));
+    offer(tr("Restore the line"), makePlannedFault(FaultKind::heal, timeS));
     offer(tr("Change the network"), network);
     if (gossips) {
         offer(tr("Change the exchange frequency"), probability);
@@ -315,23 +316,23 @@ void Timeline::keyPressEvent(QKeyEvent* event)
     if (by != 0 && control && m_current >= 0) {
         Fault fault = m_marks[std::size_t(m_current)].fault;
         fault.atS = std::clamp(fault.atS + by * kKeyStepS, 0.0, m_endS);
-        if (refuses(m_current) || refusesTime(fault.atS)) {
+        if (rejectIfLocked(m_current) || rejectIfUnplannable(fault.atS)) {
             return;
         }
-        return change(m_current, fault, tr("Move: %1"));
+        return changeMark(m_current, fault, tr("Move: %1"));
     }
     if (by != 0 && !m_marks.empty()) {
         return setCurrent(std::clamp(m_current + by, 0, int(m_marks.size()) - 1));
     }
     switch (event->key()) {
     case Qt::Key_Delete:
-        return remove(m_current);
+        return removeMark(m_current);
     case Qt::Key_Return:
     case Qt::Key_Enter:
         return editMark(m_current);
     case Qt::Key_Insert: {
         setCurrent(-1);
-        const double timeS = m_editable == Editable::toCome ? m_nowS + kAheadS : m_nowS;
+        const double timeS = m_editable == Editable::pending ? m_nowS + kInsertLeadTimeS : m_nowS;
         return showMenu(timeS, mapToGlobal(QPoint(int(xOf(timeS)), int(axisY()))));
     }
     case Qt::Key_Escape:

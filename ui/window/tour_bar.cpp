@@ -16,13 +16,13 @@ namespace gossip::ui {
 
 namespace {
 
-struct TourStop {
+struct TourStepInfo {
     const char* control;
     const char* heading;
     const char* text;
 };
 
-constexpr std::array<TourStop, 4> kStops = {{
+constexpr std::array<TourStepInfo, 4> kTourSteps = {{
     {"start", QT_TRANSLATE_NOOP("gossip::ui::TourBar", "A first look, 1/3: start the run"),
      QT_TRANSLATE_NOOP("gossip::ui::TourBar", "Two plants each have pictures of only half of ten kinds of clothing. "
                                               "Can their machines learn all ten? Press the blue button, or F5.")},
@@ -40,10 +40,10 @@ constexpr std::array<TourStop, 4> kStops = {{
 
 }  // namespace
 
-TourBar::TourBar(Lab* lab, QWidget* stage)
-    : QFrame(stage),
-      m_lab(lab),
-      m_light(new Spotlight(stage)),
+TourBar::TourBar(Workspace* workspace, QWidget* container)
+    : QFrame(container),
+      m_workspace(workspace),
+      m_spotlight(new Spotlight(container)),
       m_heading(new QLabel(this)),
       m_text(new QLabel(this)),
       m_next(new QPushButton(this)),
@@ -51,7 +51,7 @@ TourBar::TourBar(Lab* lab, QWidget* stage)
 {
     setRole(this, "offer");
     setRole(m_leave, "quiet");
-    m_light->setObjectName(QStringLiteral("tourLight"));
+    m_spotlight->setObjectName(QStringLiteral("tourLight"));
     m_next->setObjectName(QStringLiteral("tourNext"));
     m_leave->setObjectName(QStringLiteral("tourClose"));
     m_text->setWordWrap(true);
@@ -63,15 +63,15 @@ TourBar::TourBar(Lab* lab, QWidget* stage)
     grid->addWidget(m_text, 1, 0);
     grid->addWidget(m_next, 0, 1, 2, 1);
     grid->addWidget(m_leave, 0, 2, 2, 1);
-    connect(m_leave, &QPushButton::clicked, this, &TourBar::leave);
+    connect(m_leave, &QPushButton::clicked, this, &TourBar::dismiss);
     connect(m_next, &QPushButton::clicked, this, [this] {
-        Q_EMIT pageWanted(m_stop == Stop::done ? Page::learn : Page::run);
-        m_stop == Stop::done ? leave() : goTo(Stop::cut);
+        Q_EMIT pageRequested(m_step == Step::done ? Page::learn : Page::run);
+        m_step == Step::done ? dismiss() : goTo(Step::cut);
     });
-    connect(lab->run(), &RunSession::phaseChanged, this, &TourBar::followRun);
-    connect(lab->run(), &RunSession::updated, this, &TourBar::followRun);
-    connect(lab->document(), &ScenarioDocument::changed, this,
-            &TourBar::leave);  // its words are of the example as it is
+    connect(workspace->run(), &RunSession::phaseChanged, this, &TourBar::syncWithRun);
+    connect(workspace->run(), &RunSession::updated, this, &TourBar::syncWithRun);
+    connect(workspace->document(), &ScenarioDocument::changed, this,
+            &TourBar::dismiss);  // The tour's texts describe the unmodified example.
     connect(&ThemeStore::instance(), &ThemeStore::changed, this, &TourBar::refresh);
     refresh();
     hide();
@@ -80,37 +80,37 @@ TourBar::TourBar(Lab* lab, QWidget* stage)
 void TourBar::begin()
 {
     show();
-    Q_EMIT pageWanted(Page::run);
-    goTo(Stop::start);
+    Q_EMIT pageRequested(Page::run);
+    goTo(Step::start);
 }
 
-void TourBar::leave()
+void TourBar::dismiss()
 {
-    m_light->turnOff();
+    m_spotlight->turnOff();
     hide();
 }
 
-void TourBar::followRun()
+void TourBar::syncWithRun()
 {
     if (isHidden()) {
         return;
     }
-    const RunSession& run = *m_lab->run();
-    const auto& disturbed = run.latest().now.disturbances;
-    const bool isCut = run.isUnderWay() && disturbed && disturbed->isCut();
-    if (m_stop == Stop::done && !isCut) {
-        return leave();
+    const RunSession& run = *m_workspace->run();
+    const auto& faults = run.latest().status.faults;
+    const bool isCut = run.isInProgress() && faults && faults->isPartitioned();
+    if (m_step == Step::done && !isCut) {
+        return dismiss();
     }
-    const Stop reached = isCut ? Stop::done : !run.isUnderWay() ? Stop::start : std::max(m_stop, Stop::watch);
-    if (reached != m_stop) {
+    const Step reached = isCut ? Step::done : !run.isInProgress() ? Step::start : std::max(m_step, Step::watch);
+    if (reached != m_step) {
         goTo(reached);
     }
 }
 
-void TourBar::goTo(Stop stop)
+void TourBar::goTo(Step step)
 {
-    m_stop = stop;
-    m_light->turnOn(parentWidget()->findChild<QWidget*>(QLatin1String(kStops[std::size_t(stop)].control)), {});
+    m_step = step;
+    m_spotlight->turnOn(parentWidget()->findChild<QWidget*>(QLatin1String(kTourSteps[std::size_t(step)].control)), {});
     refresh();
 }
 
@@ -124,11 +124,11 @@ void TourBar::changeEvent(QEvent* event)
 
 void TourBar::refresh()
 {
-    const bool isDone = m_stop == Stop::done;
+    const bool isDone = m_step == Step::done;
     m_heading->setFont(uiFont(14, true));
-    m_heading->setText(tr(kStops[std::size_t(m_stop)].heading));
-    m_text->setText(tr(kStops[std::size_t(m_stop)].text));
-    m_next->setVisible(isDone || m_stop == Stop::watch);
+    m_heading->setText(tr(kTourSteps[std::size_t(m_step)].heading));
+    m_text->setText(tr(kTourSteps[std::size_t(m_step)].text));
+    m_next->setVisible(isDone || m_step == Step::watch);
     m_next->setText(isDone ? tr("To the lessons") : tr("Next"));
     m_leave->setText(isDone ? tr("Close") : tr("Skip the tour"));
     explainControl(m_next, m_next->text(),

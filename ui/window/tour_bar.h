@@ -12,35 +12,35 @@ namespace gossip::ui {
 
 class Spotlight;
 
-/// A first look at the real window, in three stops: start the run, read it, cut the line. It only points and waits;
-/// the person does each thing.
+/// A guided tour of the real window in three steps: start the run, read the chart, partition the network. The tour only
+/// highlights controls and waits; the user performs each action.
 class TourBar : public QFrame {
     Q_OBJECT
 public:
-    enum class Stop { start, watch, cut, done };
+    enum class Step { start, watch, cut, done };
 
-    /// \param stage  holds the run bar and the run page; becomes the parent
-    TourBar(Lab* lab, QWidget* stage);
-    [[nodiscard]] Stop stop() const { return m_stop; }
+    /// \param container  The widget that contains the run bar and the run page; becomes the parent.
+    TourBar(Workspace* workspace, QWidget* container);
+    [[nodiscard]] Step currentStep() const { return m_step; }
 
-    /// The first example is open. Opening another scenario ends the tour.
+    /// Starts the tour. The first example must be open. Any change of the scenario ends the tour.
     void begin();
-    void leave();
+    void dismiss();
 
 Q_SIGNALS:
-    void pageWanted(gossip::ui::Page page);
+    void pageRequested(gossip::ui::Page page);
 
 protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    void followRun();
-    void goTo(Stop stop);
+    void syncWithRun();
+    void goTo(Step step);
     void refresh();
 
-    Lab* m_lab;
-    Stop m_stop = Stop::start;
-    Spotlight* m_light;
+    Workspace* m_workspace;
+    Step m_step = Step::start;
+    Spotlight* m_spotlight;
     QLabel* m_heading;
     QLabel* m_text;
     QPushButton* m_next;

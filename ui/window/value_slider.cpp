@@ -13,7 +13,7 @@
 namespace gossip::ui {
 
 namespace {
-constexpr int kTellAfterMs = 100;
+constexpr int kSliderThrottleMs = 100;
 }
 
 ValueSlider::ValueSlider(std::vector<double> values, QWidget* parent)
@@ -32,17 +32,17 @@ ValueSlider::ValueSlider(std::vector<double> values, QWidget* parent)
     column->addWidget(m_label);
     column->addWidget(m_slider);
     m_delay.setSingleShot(true);
-    m_delay.setInterval(kTellAfterMs);
+    m_delay.setInterval(kSliderThrottleMs);
     connect(m_slider, &QSlider::valueChanged, this, [this](int index) {
-        m_shown = m_values[std::size_t(index)];
+        m_value = m_values[std::size_t(index)];
         refresh();
         if (!m_delay.isActive()) {
             m_delay.start();
         }
     });
     connect(&m_delay, &QTimer::timeout, this, [this] {
-        if (std::exchange(m_told, m_shown) != m_shown) {  // it may have come back to where it was
-            Q_EMIT valuePicked(m_shown);
+        if (std::exchange(m_lastReported, m_value) != m_value) {  // The slider may have returned to its previous value.
+            Q_EMIT valuePicked(m_value);
         }
     });
 }
@@ -58,22 +58,22 @@ void ValueSlider::setTexts(const QString& name, const QString& help, std::functi
 
 void ValueSlider::showValue(double value)
 {
-    if (m_slider->isSliderDown() || m_delay.isActive() || value == m_shown) {
+    if (m_slider->isSliderDown() || m_delay.isActive() || value == m_value) {
         return;
     }
     const auto nearest = std::min_element(m_values.begin(), m_values.end(), [value](double a, double b) {
         return std::abs(a - value) < std::abs(b - value);
     });
-    const QSignalBlocker quiet(m_slider);
+    const QSignalBlocker blocker(m_slider);
     m_slider->setValue(int(nearest - m_values.begin()));
-    m_shown = m_told = value;
+    m_value = m_lastReported = value;
     refresh();
 }
 
 void ValueSlider::refresh()
 {
     if (m_format) {
-        m_label->setText(m_name + QLatin1Char(' ') + m_format(m_shown));
+        m_label->setText(m_name + QLatin1Char(' ') + m_format(m_value));
     }
 }
 

@@ -12,15 +12,17 @@
 
 namespace gossip::ui {
 
-/// A slider over a list of useful values, its name and value above it. Tells a new value at most ten times a second.
+/// A slider over a fixed list of values, with its name and current value shown above it. It emits valuePicked() at most
+/// ten times a second.
 class ValueSlider : public QWidget {
     Q_OBJECT
 public:
-    /// \param values  increasing
+    /// \param values  The selectable values, in ascending order.
     ValueSlider(std::vector<double> values, QWidget* parent = nullptr);
-    /// \param format  turns a value into the text above the slider
+    /// \param format  Formats a value for the label above the slider.
     void setTexts(const QString& name, const QString& help, std::function<QString(double)> format);
-    /// Shows the value in force; ignored while a hand is on the slider or a value waits to be told.
+    /// Displays \p value without emitting a signal. Ignored while the user is dragging or a picked value has not been
+    /// emitted yet.
     void showValue(double value);
 
 Q_SIGNALS:
@@ -32,8 +34,8 @@ private:
     std::vector<double> m_values;
     std::function<QString(double)> m_format;
     QString m_name;
-    double m_shown = 0.0;
-    double m_told = 0.0;  ///< the newest that others know of
+    double m_value = 0.0;
+    double m_lastReported = 0.0;  ///< The last value that was emitted or set with showValue().
     QLabel* m_label;
     QSlider* m_slider;
     QTimer m_delay;

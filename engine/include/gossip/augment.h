@@ -11,20 +11,21 @@
 
 namespace gossip {
 
-/// Pictures of one shape, planar, 0–255.
-struct Previews {
+/// A set of preview images of one shape, stored planar with values 0–255.
+struct AugmentPreviews {
     ImageShape shape;
     std::vector<std::uint8_t> pixels;  ///< N × C × H × W
 
     [[nodiscard]] std::size_t count() const { return shape.size() == 0 ? 0 : pixels.size() / shape.size(); }
 };
 
-/// What training with \p augment makes of one picture: as many looks at it as are asked for, drawn and computed by what
-/// training uses. Thread-safe; microseconds a picture. Fails with a sentence when the settings do not fit the pictures.
-/// \param picture  one sample, C × H × W, planar
-/// \param shape    of the sample
-/// \param seed     another one gives other looks
-Result<Previews> augmentedPreviews(const AugmentSpec& augment, std::span<const std::uint8_t> picture,
-                                   const ImageShape& shape, int count, std::uint64_t seed = 1);
+/// Returns \p count randomly augmented versions of one image, produced by the same code that training uses. Fails if
+/// the settings do not fit the image.
+/// Threading: thread-safe. Takes microseconds per image.
+/// \param image  one sample, C × H × W, planar
+/// \param shape  shape of the sample
+/// \param seed  selects the random augmentations
+Result<AugmentPreviews> augmentedPreviews(const AugmentSpec& augment, std::span<const std::uint8_t> image,
+                                          const ImageShape& shape, int count, std::uint64_t seed = 1);
 
 }  // namespace gossip

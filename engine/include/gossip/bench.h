@@ -10,99 +10,103 @@
 #include <string>
 #include <vector>
 
-/// How fast this machine trains and exchanges, and how fast it could: what `gossiplab-cli bench` prints.
-/// Times are the best of many rounds; what is compared was measured in turns, so that noise hits both.
+/// Benchmarks of training and exchange speed on this computer, with their attainable limits, as printed by
+/// `gossiplab-cli bench`. Each time is the best of many rounds. Measurements that are compared are interleaved, so that
+/// noise affects both.
 namespace gossip::bench {
 
-/// One layer of a training step [s]. The limit of a pass is its fastest bare primitive known here: oneDNN's in the
-/// network's layouts, oneDNN's in layouts of its own choice, or our own kernel, whichever is fastest with its data in
-/// the cache.
+/// Timing of one layer in a training step, in seconds. The limit of a pass is the time of the fastest known standalone
+/// primitive with its data in the cache: oneDNN with the network's layouts, oneDNN with its preferred layouts, or a
+/// custom kernel.
 struct LayerTime {
     std::string name;       ///< "0 convolution 5×5, 64"
-    double forwardS = 0.0;  ///< inside the step, reorders included; 0 where it is fused into another layer
+    double forwardS = 0.0;  ///< Time within the step, including reorders; 0 if fused into another layer.
     double backwardS = 0.0;
     double forwardLimitS = 0.0;
     double backwardLimitS = 0.0;
-    std::string forwardBy;  ///< who sets the limit: "own", "oneDNN", "oneDNN, free layouts", "" where nothing counts
+    std::string forwardBy;  ///< Source of the limit: "own", "oneDNN", "oneDNN, free layouts", or "" if not counted.
     std::string backwardBy;
 };
 
-/// What a core does that multiplies and adds f32 in registers, and nothing else.
+/// Peak f32 multiply-add throughput of one core, with all operands in registers.
 struct MultiplyAddRate {
     std::string vectors;     ///< "AVX2", "AVX-512"
-    double perSecond = 0.0;  ///< each is two floating-point operations
+    double perSecond = 0.0;  ///< Multiply-adds per second; each counts as two floating-point operations.
 };
 
-/// A whole training step of one worker on one thread: gathering the batch, both passes, momentum update.
+/// Timing of a complete training step of one worker on one thread: batch gathering, both passes and the momentum
+/// update.
 struct StepTime {
     std::string model;
     std::string precision;
     int batch = 0;
     double stepS = 0.0;
-    double gatherS = 0.0;  ///< parts of stepS
+    double gatherS = 0.0;  ///< Included in stepS, as is updateS.
     double updateS = 0.0;
     double limitS = 0.0;  ///< sum of the layers' limits
-    /// What the step's multiplications and additions would take in registers, with the widest vectors in use: no
-    /// program that does them all can be faster. Ours leaves out most with zero. 0: not known, as for bf16.
+    /// Time that the step's multiply-adds would take at peak throughput with the widest enabled vectors. No program
+    /// that performs all of them can be faster, but the engine skips most multiplications by zero. 0 if unknown, as for
+    /// bf16.
     double physicalLimitS = 0.0;
     std::vector<LayerTime> layers;
 };
 
-/// Scoring test pictures on one thread: gathering, forward pass, counting; and the forward pass' own limit. From the
-/// best of many calls of the largest inference batch.
+/// Time to evaluate the test images on one thread (gathering, forward pass and counting), and the limit of the forward
+/// pass alone. Extrapolated from the best of many calls with the largest inference batch.
 struct EvaluationTime {
     std::string model;
     std::string precision;
-    std::size_t pictures = 0;
+    std::size_t images = 0;
     double seconds = 0.0;
     double limitS = 0.0;
 };
 
-/// Passes over flat arrays [bytes/s], reads and writes counted; one thread.
-struct ExchangeTime {
-    std::size_t bytes = 0;  ///< of one array
-    double push = 0.0;      ///< a message array from the pool, filled with the parameters
+/// Single-threaded throughput of operations on flat arrays, in bytes per second, counting both reads and writes.
+struct ExchangeThroughput {
+    std::size_t bytes = 0;  ///< Size of one array.
+    double push = 0.0;      ///< Acquiring a message array from the pool and filling it with the parameters.
     double copy = 0.0;      ///< memcpy, for comparison
     double mix = 0.0;       ///< y + s (x − y)
     double plain = 0.0;     ///< a·x + b·y, vectorised, for comparison
-    double check = 0.0;     ///< the receiver's look for values that are not finite
+    double check = 0.0;     ///< The receiver's check for non-finite values.
 };
 
-/// The simulated clock on one thread without training: steps of vectors and arrivals of messages [events/s].
-struct SimulatorTime {
+/// Single-threaded throughput of the simulator without training. Events are vector steps and message deliveries.
+struct SimulatorThroughput {
     int workers = 0;
-    int numbers = 0;  ///< in a worker's vector
-    double rate = 0.0;
-    double limit = 0.0;  ///< of a queue operation for each event, a copy and a mix for each message, by themselves
+    int numbers = 0;     ///< Length of each worker's vector.
+    double rate = 0.0;   ///< Events per second.
+    double limit = 0.0;  ///< Events per second for only a queue operation per event and a copy and a mix per message.
 };
 
-/// Live runs of easgd-cnn on all threads, with and without exchange [pictures/s].
+/// Throughput of live easgd-cnn runs on all threads, with and without exchange, in images per second.
 struct GossipCost {
     int workers = 0;
     double probability = 0.0;
     double isolated = 0.0;
     double gossip = 0.0;
-    double exchangeShare = 0.0;  ///< computed: time of a push, a check and a mix × probability ÷ step time
+    double exchangeShare = 0.0;  ///< Computed as (push + check + mix time) × probability ÷ step time.
 };
 
-/// A live run with so many workers, recording but not evaluating.
+/// Throughput of a live run with a given number of workers, with recording but without evaluation.
 struct ScalingRow {
     int workers = 0;
     int threads = 0;
-    double picturesPerSecond = 0.0;
+    double imagesPerSecond = 0.0;
     double cores = 0.0;      ///< processor cores that the process used on average
-    double stepsEach = 0.0;  ///< mean steps of a worker
-    double fewest = 0.0;     ///< steps of the worker that did fewest ÷ of the one that did most
+    double stepsEach = 0.0;  ///< Mean number of steps per worker.
+    double fairness = 0.0;   ///< Steps of the slowest worker ÷ steps of the fastest.
 };
 
-struct Scaling {
+/// How the throughput of one model scales with the number of workers.
+struct ScalingReport {
     std::string model;
     std::vector<ScalingRow> rows;
-    double bareGain = 1.0;  ///< throughput of a copy of the bare passes on every thread ÷ of one copy
+    double baselineSpeedup = 1.0;  ///< Throughput of the standalone passes on all threads ÷ that on one thread.
 };
 
-/// Bytes; measured ones are what the process' resident memory grew by.
-struct Memory {
+/// Memory use in bytes. The measured values are the growth of the process's resident memory.
+struct MemoryReport {
     std::string model;
     std::size_t parameters = 0;  ///< learnable values
     std::size_t worker = 0;
@@ -110,42 +114,47 @@ struct Memory {
     std::size_t slot = 0;            ///< activations and scratchpads of one thread
     std::size_t slotComputed = 0;
     int workers = 0;
-    std::size_t peak = 0;  ///< of the whole process, while so many workers ran and exchanged
+    std::size_t peak = 0;  ///< Peak of the whole process while `workers` workers ran and exchanged.
 };
 
-/// How much else went on in the machine.
-struct Quiet {
-    double spread = 0.0;         ///< of a fixed short loop: median ÷ best − 1
+/// How much other activity on the computer may have affected the measurements.
+struct BackgroundLoad {
+    double spread = 0.0;         ///< Timing jitter of a short fixed loop: median ÷ best − 1.
     double othersCores = 0.0;    ///< processor cores that other processes used, on average
-    double stolenShare = 0.0;    ///< of the machine's time that the hypervisor gave to others
-    std::uint64_t switches = 0;  ///< times a thread of ours had to make way
+    double stolenShare = 0.0;    ///< Fraction of the processor time that the hypervisor gave to other virtual machines.
+    std::uint64_t switches = 0;  ///< Number of involuntary context switches of this process.
     double seconds = 0.0;
 };
 
-struct Report {
-    bool isComplete = false;  ///< false: stopped before the end; what was not reached is empty
+/// The results of all benchmarks.
+struct BenchReport {
+    bool isComplete = false;  ///< False if the benchmark was canceled; results that were not reached are empty.
     int threads = 0;
     std::string machine;
     std::string versions;
-    bool hasBf16 = false;  ///< oneDNN computes in it on this processor; else no step in bf16 is measured
-    std::vector<MultiplyAddRate> multiplyAdds;  ///< the widest vectors in use last; empty: not known here
+    bool hasBf16 = false;  ///< True if oneDNN supports bf16 on this processor; otherwise no bf16 step is measured.
+    std::vector<MultiplyAddRate> multiplyAdds;  ///< Ordered by vector width; empty if unknown for this processor.
     std::vector<StepTime> steps;
     std::vector<EvaluationTime> evaluations;
-    std::vector<ExchangeTime> exchanges;
-    std::optional<SimulatorTime> simulator;
+    std::vector<ExchangeThroughput> exchanges;
+    std::optional<SimulatorThroughput> simulator;
     std::optional<GossipCost> gossip;
-    std::vector<Scaling> scaling;
-    std::optional<Memory> memory;
-    Quiet quiet;
+    std::vector<ScalingReport> scaling;
+    std::optional<MemoryReport> memory;
+    BackgroundLoad quiet;
 };
 
-/// Told what is measured now and how much is done (0–1). \return false to stop
-using Progress = std::function<bool(const std::string& what, double share)>;
+/// Called with the name of the current measurement and the completed fraction (0–1).
+/// \return false to cancel
+using BenchProgress = std::function<bool(const std::string& what, double share)>;
 
-struct Options {
-    int threads = 0;         ///< of the live runs; 0: one per core
-    bool stepsOnly = false;  ///< nothing but the training steps: a quarter of a minute instead of two or three
+/// Options for runBenchmarks().
+struct BenchOptions {
+    int threads = 0;  ///< Threads for the live runs, or 0 for one per core.
+    /// Measure only the training steps, which takes about 15 seconds instead of two or three minutes.
+    bool stepsOnly = false;
 };
-Result<Report> measure(const Options& options, const Progress& progress);
+/// Runs the benchmarks and blocks until they are finished or \p progress cancels them.
+Result<BenchReport> runBenchmarks(const BenchOptions& options, const BenchProgress& progress);
 
 }  // namespace gossip::bench

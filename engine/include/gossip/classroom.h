@@ -9,57 +9,62 @@
 #include <string>
 #include <vector>
 
-/// A lesson in a class: what each pupil guessed, as a file without a name in it, and all of these counted.
+/// Classroom use of lessons: each student submits their guesses as an anonymous file, and the files are then tallied.
 namespace gossip {
 
-inline constexpr const char* kGuessesEnding = ".guesses";
+inline constexpr const char* kGuessesExtension = ".guesses";
 
-/// What a pupil expected of a step before it ran for the first time.
+/// A student's prediction for a lesson step, made before its first run.
 struct Guess {
-    std::optional<int> value;  ///< [%] on the chart, or the number of an answer; empty: it was run without one
-    std::optional<double> measured = {};  ///< 0–1, of the pupil's run; empty: none went to its end left alone
+    /// A percentage on the chart or the index of an answer. Unset if the step was run without a guess.
+    std::optional<int> value;
+    /// The result of the student's run, from 0 to 1. Unset if no run finished without intervention.
+    std::optional<double> measured = {};
 };
 
-struct PupilGuesses {
-    std::string pupil;                        ///< random, so that copies of a file are known as such
-    std::map<std::string, Guess> steps = {};  ///< by id; only those that have an answer
+/// All guesses of one student for one lesson.
+struct StudentGuesses {
+    std::string studentId;                    ///< Random, so that copies of a file can be detected.
+    std::map<std::string, Guess> steps = {};  ///< Keyed by step id. Holds only steps that have an answer.
 };
 
-/// Writes LESSON-PUPIL.guesses into a folder, which is made if need be; a kill leaves the old or the new file.
-/// \return its path
-Result<std::string> handIn(const Lesson& lesson, const PupilGuesses& guesses, const std::string& folder);
+/// Atomically writes the file LESSON-STUDENT.guesses into \p folder, which is created if necessary.
+/// \return The path of the file.
+Result<std::string> submitGuesses(const Lesson& lesson, const StudentGuesses& guesses, const std::string& folder);
 
-/// Those of \p paths that are named like such files, and all such in those that are folders; at most a thousand.
-std::vector<std::string> findGuesses(const std::vector<std::string>& paths);
+/// Returns the .guesses files among \p paths and directly inside the directories among them, at most 1,000.
+std::vector<std::string> findGuessFiles(const std::vector<std::string>& paths);
 
-/// The id of the lesson that such a file is of.
-Result<std::string> lessonOfGuesses(const std::string& file);
+/// Returns the id of the lesson that a .guesses file belongs to.
+Result<std::string> lessonIdOfGuessFile(const std::string& file);
 
-/// The guesses of a class on one step.
+/// The distribution of a class's guesses for one step.
 struct StepTally {
-    std::size_t step = 0;     ///< its place in the lesson
-    double truth = 0.0;       ///< 0–1, measured on this PC
-    std::vector<int> counts;  ///< of each answer, or of 0–9 %, 10–19 %, … 90–100 %
-    std::size_t right = 0;    ///< in which of these the truth lies
+    std::size_t step = 0;        ///< Index of the step in the lesson.
+    double truth = 0.0;          ///< The value measured on this PC, from 0 to 1.
+    std::vector<int> counts;     ///< Guesses per answer, or per bin of 0–9 %, 10–19 %, … 90–100 %.
+    std::size_t correctBin = 0;  ///< The index in `counts` that contains the true value.
 };
 
+/// The tallied guesses of a whole class.
 struct ClassTally {
-    struct LeftOut {
-        std::string file;  ///< without its folder
-        Message why;
+    struct RejectedFile {
+        std::string file;  ///< File name without the directory.
+        LocalizedText reason;
     };
-    int pupils = 0;     ///< who are counted
-    int confirmed = 0;  ///< of them: ran every step to its end, and it came out as here
+    int students = 0;   ///< Number of students whose files were accepted.
+    int confirmed = 0;  ///< Number of those who finished every step with the same results as on this PC.
     std::vector<StepTally> steps;
-    std::vector<LeftOut> leftOut;
+    std::vector<RejectedFile> rejectedFiles;
 };
 
-/// Counts the files that are whole, of this very lesson, no copies, and whose figures are what the lesson's seed gives
-/// here. That finds accidents and edits by hand; it is no proof against somebody who reads this program.
-/// \param answers  of \p lesson
+/// Tallies the files that are intact, belong to this version of the lesson, are not copies, and whose results match
+/// what the lesson's seed yields on this PC. These checks catch accidents and manual edits, but not deliberate forgery
+/// based on the source code.
+/// \param answers  The result of computeLessonAnswers() for \p lesson.
 ClassTally tallyGuesses(const Lesson& lesson, const LessonAnswers& answers, const std::vector<std::string>& files);
 
-/// What one of StepTally::counts counts: an answer, or "10–19".
+/// Returns the label of one bin of StepTally::counts: the text of an answer, or a range such as "10–19".
 LessonText binName(const LessonStep& step, std::size_t bin);
 
 }  // namespace gossip

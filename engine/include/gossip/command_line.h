@@ -6,23 +6,27 @@
 #include <optional>
 #include <string>
 
-/// Lines for a POSIX shell that do what was done once more. Each is checked by reading it back.
+/// Builds POSIX shell commands that reproduce a run. A command that uses --set is verified by parsing the scenario it
+/// describes and comparing the result with the original.
 namespace gossip {
 
-/// \p text as one word of a shell.
+/// Quotes \p text, if necessary, so that a shell treats it as a single word.
 std::string shellQuoted(const std::string& text);
 
-/// The gossiplab-cli line that runs exactly this scenario by the shipped one of its name, with what was changed as
-/// --set. Nothing when there is none, or when more differs than can be said so.
-/// \param command  run, or race
-std::optional<std::string> shippedCommand(const Scenario& scenario, const std::string& command);
+/// Returns the gossiplab-cli command that reproduces \p scenario from the bundled scenario of the same name, with the
+/// differences passed as --set options.
+/// \param command  The subcommand, such as "run" or "race".
+/// \return nullopt if there is no such bundled scenario, or if the differences cannot be expressed with --set.
+std::optional<std::string> bundledScenarioCommand(const Scenario& scenario, const std::string& command);
 
-/// The same by any means: the file or shipped name with what was changed, or else the whole scenario through standard
-/// input.
-/// \param path  file that the scenario was opened from or saved to; may be empty
+/// Returns a gossiplab-cli command that reproduces \p scenario. It names the file or the bundled scenario plus --set
+/// options if possible, and otherwise pipes the whole scenario through standard input.
+/// \param path  The file that the scenario was opened from or saved to. May be empty.
+/// \param command  The subcommand, such as "run" or "race".
 std::string commandLine(const Scenario& scenario, const std::string& path, const std::string& command);
 
-/// The command that runs it once: "run", unless it is for several PCs.
-std::string startingCommand(const Scenario& scenario);
+/// Returns the subcommand that starts a single run of \p scenario: "run", or a "control" command for a distributed
+/// scenario.
+std::string startSubcommand(const Scenario& scenario);
 
 }  // namespace gossip

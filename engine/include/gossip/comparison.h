@@ -11,44 +11,51 @@
 #include <string>
 #include <vector>
 
-/// Runs that are over, of any folders, beside each other.
+/// Side-by-side comparison of recorded runs from arbitrary run folders.
 namespace gossip {
 
-inline constexpr std::size_t kMostComparedRuns = 12;  ///< more lines and columns nobody tells apart
+inline constexpr std::size_t kMaxComparedRuns = 12;  ///< More curves and columns than this cannot be told apart.
 
-/// A run as far as its folder has it.
+/// The data of one run that a comparison needs, as far as its run folder contains it.
 struct ComparedRun {
-    std::string folder;             ///< without links, so that each has one name
-    Scenario scenario;              ///< resolved
-    std::vector<Record> records;    ///< at least one; without the rows of single workers
-    std::optional<RunState> ended;  ///< empty: it broke off; running: it still goes on
-    std::string testData;           ///< tells test pictures apart; empty: not known
-    std::vector<Message> damages;   ///< files that end early
+    std::string folder;           ///< Canonical path (symbolic links resolved), which identifies the run.
+    Scenario scenario;            ///< The resolved scenario.
+    std::vector<Record> records;  ///< At least one record; the per-worker rows are dropped.
+    /// The outcome: nullopt if the run was interrupted, `running` if it is still being written.
+    std::optional<RunState> outcome;
+    std::string testSetId;                    ///< Fingerprint of the test set; empty if unknown.
+    std::vector<LocalizedText> fileWarnings;  ///< Warnings about truncated files.
 };
 
+/// The result of findRuns().
 struct FoundRuns {
     std::vector<ComparedRun> runs;
-    std::vector<Error> refused;  ///< why folders cannot be read
-    std::size_t leftOut = 0;     ///< more than kMostComparedRuns
+    std::vector<Error> errors;     ///< One error for each folder that could not be read.
+    std::size_t skippedCount = 0;  ///< Number of runs skipped because kMaxComparedRuns was reached.
 };
 
-/// The folders of runs at \p folder: itself, or those in a race's or a sweep's folder.
+/// Returns \p folder itself if it is a run folder, or else the run folders of the race or sweep stored in it, sorted by
+/// path.
 std::vector<std::string> runFoldersIn(const std::string& folder);
 
-/// Reads all runs at these folders, each once. Blocks for as long as that takes.
-/// \param known  ComparedRun::folder of those that are there already
+/// Reads every run found in \p folders, skipping duplicates. Blocks until all are read.
+/// \param known The ComparedRun::folder values of runs that are already loaded. They are skipped but count towards
+/// kMaxComparedRuns.
 FoundRuns findRuns(const std::vector<std::string>& folders, const std::vector<std::string>& known = {});
 
-/// Keys in which scenarios differ, in the order of the document: "protocol.probability". Left out is what has no effect
-/// on a run, such as its title, and what is as usual for each protocol.
+/// Returns the keys whose values differ between the scenarios, such as "protocol.probability", in document order. Omits
+/// keys that do not affect a run (such as the title) and keys that every scenario leaves at its protocol's default.
 std::vector<std::string> differingKeys(const std::vector<Scenario>& scenarios);
 
+/// The result of compareRuns(): the common basis of the comparison, a results table and its caveats.
 struct Comparison {
-    Metric metric = Metric::accuracy;  ///< of accuracies: the balanced one when all runs go by it
-    double goal = 0.0;                 ///< the lowest of all runs: each is timed by it; 0: nobody has one
-    report::Table table;               ///< a row a run, with the measures of a race
-    std::vector<Message> cautions;     ///< what must not be compared, and why
+    Metric metric = Metric::accuracy;  ///< Accuracy metric; balanced accuracy only if all training runs use it.
+    /// The lowest target accuracy of all runs, by which every run is timed; 0 if no run has one.
+    double targetAccuracy = 0.0;
+    report::Table table;                 ///< One row per run, with the same metrics as a race.
+    std::vector<LocalizedText> caveats;  ///< Explains which metrics are not comparable between these runs, and why.
 };
+/// Compares the runs using a common accuracy metric and target accuracy.
 Comparison compareRuns(const std::vector<ComparedRun>& runs);
 
 }  // namespace gossip

@@ -6,8 +6,10 @@
 
 namespace gossip {
 
-/// Line, gap, line, … of a protocol's curves in window and reports [widths of the line]; empty: solid. A family has one
-/// colour, as there are no more that every eye tells apart; no two of its protocols have the same dashes.
-std::vector<double> dashesOf(const std::string& protocol);
+/// Returns the dash pattern (dash, gap, dash, …, in line widths) of a protocol's curves in the window and in reports.
+/// An empty pattern is a solid line.
+/// The protocols of a family share one color, because only a few colors are distinguishable for all readers, so each
+/// protocol of a family has a different pattern.
+std::vector<double> dashPatternOf(const std::string& protocol);
 
 }  // namespace gossip

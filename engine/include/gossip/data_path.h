@@ -5,18 +5,19 @@
 
 #include <string>
 
-/// Where a scenario's own data are, said so that others understand it.
+/// Converts the path of a user dataset between its absolute form and a portable form for files that are shared.
 namespace gossip {
 
-/// Makes a relative `dataset.path` one of \p folder, where the scenario's file is, and one that begins with ~ one of
-/// the person's home folder: the scenario is then the same for every reader.
+/// Makes `dataset.path` absolute, so that the scenario no longer depends on where it is read. A relative path is
+/// resolved against \p folder (the directory of the scenario file), and a leading ~ against the user's home directory.
 void makePathAbsolute(DatasetSpec& spec, const std::string& folder);
 
-/// An absolute `dataset.path` for a file in \p folder, which may be given away: relative to it or beginning with ~, and
-/// so does not tell whose the data are. Data elsewhere keep their path.
+/// Converts an absolute `dataset.path` for use in a file in \p folder that may be shared. The result is relative to
+/// \p folder or starts with ~, so it does not reveal the user's name. A path outside both directories is returned
+/// unchanged.
 std::string portablePath(const std::string& path, const std::string& folder);
 
-/// toJson() for such a file, with its `dataset.path` as portablePath() says.
+/// Like toJson(), but converts `dataset.path` with portablePath().
 std::string toPortableJson(Scenario scenario, const std::string& folder);
 
 }  // namespace gossip

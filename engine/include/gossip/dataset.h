@@ -9,7 +9,7 @@
 
 namespace gossip {
 
-/// Size of one picture: channels × height × width.
+/// The shape of one image: channels × height × width.
 struct ImageShape {
     int channels = 1;
     int height = 28;
@@ -19,28 +19,30 @@ struct ImageShape {
     bool operator==(const ImageShape&) const = default;
 };
 
-/// Samples and their classes: one part (training, validation or test) of a data set. Either `pixels` or `values` is
+/// The samples and labels of one split (training, validation or test) of a dataset. Either `pixels` or `values` is
 /// filled.
-struct LabelledImages {
-    std::vector<std::uint8_t> pixels;        ///< of pictures: N × C × H × W, planar, 0–255
-    std::vector<std::uint16_t> labels;       ///< N, each < the number of classes
-    std::vector<float> values = {};          ///< of a table's rows: N × columns; a column stands where a channel does
-    std::vector<std::uint16_t> groups = {};  ///< N, numbers in Dataset::groupNames; empty without groups
-    std::vector<std::string> names = {};     ///< N, own data: file or row, relative to the source; else empty
+struct LabeledSamples {
+    std::vector<std::uint8_t> pixels;        ///< Image data: N × C × H × W, planar, 0–255.
+    std::vector<std::uint16_t> labels;       ///< N class indices, each less than the number of classes.
+    std::vector<float> values = {};          ///< Tabular data: N × columns. Columns take the place of channels.
+    std::vector<std::uint16_t> groups = {};  ///< N indices into Dataset::groupNames, or empty if there are no groups.
+    /// User datasets only: the file or row of each sample, relative to the source.
+    std::vector<std::string> names = {};
 
     [[nodiscard]] std::size_t count() const { return labels.size(); }
 };
 
-/// A whole data set in memory. Immutable once shared; safe to read from every thread.
+/// A complete dataset in memory. It is immutable once shared and can then be read from any thread.
 struct Dataset {
     std::string id;  ///< as in the scenario, e.g. "fashion-mnist"
     ImageShape shape;
-    std::vector<std::string> classNames;  ///< English; size = number of classes
-    LabelledImages train;
-    LabelledImages test;
-    LabelledImages validation = {};            ///< for choosing thresholds; empty unless the split asks for it
-    std::vector<std::string> groupNames = {};  ///< own data: the plants that samples come from
-    /// Own data: how a file becomes a sample, as JSON (datasets/preprocessing.h); kept in run folder and model
+    std::vector<std::string> classNames;  ///< One English name per class.
+    LabeledSamples train;
+    LabeledSamples test;
+    LabeledSamples validation = {};  ///< Used to choose thresholds. Empty unless the split settings request it.
+    std::vector<std::string> groupNames = {};  ///< User datasets only: the sites that the samples come from.
+    /// User datasets only: JSON that describes how a file is converted to a sample. It is stored in the run folder and
+    /// in exported models.
     std::string preprocessing = {};
 };
 

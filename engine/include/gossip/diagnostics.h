@@ -6,19 +6,19 @@
 #include <optional>
 #include <string>
 
-/// What whoever helps asks for first.
+/// Builds the report that users paste into a support request.
 namespace gossip {
 
-/// What is to be told of. All of it may be missing.
-struct DiagnosticsSubject {
-    std::string folder = {};  ///< of a run: the newest of its log
+/// The context to include in a support report. Every field is optional.
+struct SupportReportContext {
+    std::string folder = {};  ///< A run directory. The end of its log is included.
     std::optional<Scenario> scenario = {};
-    std::string window = {};    ///< versions, language and size
-    std::string sentence = {};  ///< that the window shows now
+    std::string window = {};   ///< The GUI's versions, language and window size.
+    std::string message = {};  ///< The message that the GUI currently shows.
 };
 
-/// Versions, machine, settings and newest messages, as text to paste: no pictures, and of everything on the disk the
-/// last part of its name only.
-std::string diagnosticsText(const DiagnosticsSubject& about);
+/// Returns the versions, hardware, settings and latest log entries as plain text. For privacy it contains no images,
+/// and paths are reduced to their last component.
+std::string supportReportText(const SupportReportContext& context);
 
 }  // namespace gossip

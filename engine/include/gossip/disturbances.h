@@ -12,110 +12,121 @@
 #include <unordered_map>
 #include <vector>
 
-/// What disturbs a run: the one place that says what is in force. The cluster acts by it, a run's updates carry it, and
-/// whoever replays the events of a run folder gets the same value back.
+/// The single source of truth for which faults are active in a run. The cluster acts on it, run updates carry it, and
+/// replaying the events of a run folder reproduces it.
 namespace gossip {
 
-/// Something that lasts, from when it acted until it ends.
-struct Disturbance {
-    std::uint64_t id = 0;  ///< in the order of acting, from 1
-    Fault fault;           ///< kind, whom, and the values in force because of it; `atS` is when it acted
-    double endedS = std::numeric_limits<double>::infinity();  ///< infinite: in force
+/// One occurrence of a fault, from its start to its end.
+struct FaultInstance {
+    std::uint64_t id = 0;  ///< Assigned in order of creation, starting at 1.
+    Fault fault;           ///< The kind, targets and settings; `atS` is the actual start time.
+    double endedS = std::numeric_limits<double>::infinity();  ///< Infinite while the fault is active.
 
-    /// The one whose end was taken back, or of which this is a part that ended earlier; 0: none.
+    /// ID of the instance that this one reactivates, or from which it was split off to end earlier; 0 if there is none.
     std::uint64_t continues = 0;
 
-    [[nodiscard]] bool inForce() const { return endedS == std::numeric_limits<double>::infinity(); }
-    /// When it ended or will end by itself; infinite: lasts until somebody ends it.
+    [[nodiscard]] bool isActive() const { return endedS == std::numeric_limits<double>::infinity(); }
+    /// Returns the time at which the fault ended or will expire, or infinity if it lasts until it is ended explicitly.
     [[nodiscard]] double untilS() const;
 
-    bool operator==(const Disturbance&) const = default;
+    bool operator==(const FaultInstance&) const = default;
 };
 
-/// All disturbances of a run and what follows from them.
+/// The active and past faults of a run, and their combined effect on nodes and links.
 ///
-/// One rule for every kind: of those in force that touch the same worker or link the latest wins, and when it ends,
-/// what was before it is back. Link and network settings lie over each other key by key. `rejoin` ends crashes and
-/// corruption of its workers, `heal` every cut, `slow` with factor 1 slowness. A lasting one ends earlier lasting ones
-/// that it hides wholly, so that sliders do not pile up, and one that says what is so anyway disturbs nothing.
+/// One rule applies to every kind: among the active faults that affect the same worker or link, the latest wins, and
+/// when it ends the previous state returns. Link and network settings are overlaid key by key. `rejoin` ends the
+/// crashes and corruption of its workers, `heal` ends all partitions, and `slow` with factor 1 ends slowdowns. A fault
+/// without a duration ends earlier such faults that it completely overrides, so that moving a slider does not pile them
+/// up, and it is not recorded if it changes nothing.
 ///
-/// Workers are numbered as in Fault (kServerNode is the server); queries by node also take the server's number behind
-/// the workers. A plain value without threads of its own; queries by node or link take constant time.
+/// Workers are numbered as in Fault (kServerNode is the server); queries by node also accept the server's node number,
+/// which follows the workers'. This is a plain value type without synchronization. Queries by node or link take
+/// constant time.
 ///
-/// Somebody who watches a run takes the newest from RunStatus::disturbances. Somebody who looks back starts with one of
-/// the scenario and hands it the events in their order:
+/// To observe a run in progress, use the instance in RunStatus. To reconstruct the past, construct one from the
+/// scenario and replay the events in order:
 ///
-///     Disturbances then(files.scenario, findProtocol(files.scenario.protocol.id)->hasServer);
-///     for (const Event& event : files.events) { then.take(event); }
-class Disturbances {
+///     ActiveFaults faults(files.scenario, findProtocol(files.scenario.protocol.id)->hasServer);
+///     for (const Event& event : files.events) { faults.replay(event); }
+class ActiveFaults {
 public:
-    Disturbances() = default;
-    /// \param hasServer  the protocol has one (ProtocolInfo)
-    Disturbances(const Scenario& scenario, bool hasServer);
-    /// \param probability  exchange probability of every worker
-    Disturbances(const NetworkSpec& network, int workers, bool hasServer, double probability = 0.0);
+    ActiveFaults() = default;
+    /// \param hasServer  Whether the protocol has a server (see ProtocolInfo).
+    ActiveFaults(const Scenario& scenario, bool hasServer);
+    /// \param probability  Initial exchange probability of every worker.
+    ActiveFaults(const NetworkSpec& network, int workers, bool hasServer, double probability = 0.0);
 
-    /// What an act began and ended, by id.
+    /// The IDs of the faults that an operation started and ended.
     struct Change {
-        std::vector<std::uint64_t> begun;  ///< those with `forS` are to be ended at untilS()
+        std::vector<std::uint64_t> begun;  ///< The caller must end those that have a duration (`forS`) at untilS().
         std::vector<std::uint64_t> ended;
-        [[nodiscard]] bool isNothing() const { return begun.empty() && ended.empty(); }
+        [[nodiscard]] bool isEmpty() const { return begun.empty() && ended.empty(); }
     };
-    /// \param fault  of nodes that there are: see fitted()
-    Change act(const Fault& fault, double nowS);
-    /// Ends those of \p ids that are still in force.
+    /// Applies a fault at time \p nowS.
+    /// \param fault  Must name only existing nodes; see restrictedToExistingNodes().
+    Change apply(const Fault& fault, double nowS);
+    /// Ends those of \p ids that are still active.
     Change end(const std::vector<std::uint64_t>& ids, double nowS);
-    /// Ends everything: what remains is the scenario as it was written, without its timeline.
+    /// Ends all faults, which leaves the scenario's base settings without its timeline.
     Change endAll(double nowS);
-    /// Takes the end of disturbances back: they are in force again, for the time that they would still have had.
-    Change again(const std::vector<std::uint64_t>& ids, double nowS);
-    /// Takes an act back: ends what it began, and what it ended is in force again. The result can be taken back too.
+    /// Reactivates ended faults for the remainder of their original duration.
+    Change reactivate(const std::vector<std::uint64_t>& ids, double nowS);
+    /// Undoes a change: ends the faults that it started and reactivates those that it ended. The result can itself be
+    /// undone.
     Change undo(const Change& change, double nowS);
-    /// Does what an event of a run tells; events that tell of no disturbance change nothing. In the order of the
-    /// events, from the first on, this gives what the run itself had.
-    Change take(const Event& event);
+    /// Applies a recorded event; events unrelated to faults are ignored. Replaying all events of a run in order
+    /// reproduces its faults.
+    Change replay(const Event& event);
 
-    /// Without the nodes that do not exist; empty when none of those that it names does.
-    [[nodiscard]] std::optional<Fault> fitted(const Fault& fault) const;
+    /// Returns \p fault without the nodes that do not exist, or nullopt if none of its targets exists.
+    [[nodiscard]] std::optional<Fault> restrictedToExistingNodes(const Fault& fault) const;
 
-    /// Later ones win; of those that are over the newest kMostEnded are kept.
-    [[nodiscard]] const std::vector<Disturbance>& all() const { return m_all; }
-    [[nodiscard]] std::vector<Disturbance> inForce() const;
-    [[nodiscard]] const Disturbance* find(std::uint64_t id) const;
+    /// Returns all instances in ascending precedence. Of the ended ones, only the most recent kMaxEnded are kept.
+    [[nodiscard]] const std::vector<FaultInstance>& all() const { return m_all; }
+    [[nodiscard]] std::vector<FaultInstance> active() const;
+    [[nodiscard]] const FaultInstance* find(std::uint64_t id) const;
 
-    // --- what follows ---
+    // --- Combined effect ---
 
-    [[nodiscard]] bool isDown(int node) const { return at(node).isDown; }            ///< by a crash
-    [[nodiscard]] double slowFactor(int node) const { return at(node).slowFactor; }  ///< 1: as fast as it is
+    [[nodiscard]] bool isDown(int node) const { return at(node).isDown; }            ///< True if the node is crashed.
+    [[nodiscard]] double slowFactor(int node) const { return at(node).slowFactor; }  ///< 1 means no slowdown.
     [[nodiscard]] bool isSlowed(int node) const { return slowFactor(node) > 1.0; }
     [[nodiscard]] std::optional<CorruptMode> corruption(int node) const { return at(node).corruption; }
-    /// Exchange probability; 0 for protocols without.
+    /// Returns the worker's exchange probability, or 0 if the protocol has none.
     [[nodiscard]] double probability(int worker) const { return at(worker).probability; }
-    [[nodiscard]] double highestProbability() const;  ///< of all workers
-    /// For all links; faults of single ones left out.
-    [[nodiscard]] const NetworkSpec& network() const { return m_everywhere; }
+    [[nodiscard]] double highestProbability() const;  ///< The maximum over all workers.
+    /// Returns the settings common to all links, ignoring faults on individual links.
+    [[nodiscard]] const NetworkSpec& network() const { return m_globalSpec; }
+    /// Returns the current settings of the link from \p from to \p to.
     [[nodiscard]] NetworkSpec link(int from, int to) const
     {
-        return m_links.empty() ? m_everywhere : link(from, to, m_network);
+        return m_links.empty() ? m_globalSpec : link(from, to, m_network);
     }
-    /// The same of a link that is like \p calm while nothing disturbs it.
-    [[nodiscard]] NetworkSpec link(int from, int to, const NetworkSpec& calm) const;
-    /// Side of the cut of every node, the server behind the workers; all 0: no cut.
+    /// Overload for a link whose fault-free settings are \p baseline.
+    [[nodiscard]] NetworkSpec link(int from, int to, const NetworkSpec& baseline) const;
+    /// Returns each node's side of the network partition, with the server last. All are 0 if there is no partition.
     [[nodiscard]] const std::vector<int>& sides() const { return m_sides; }
-    [[nodiscard]] bool isCut() const;
-    [[nodiscard]] bool isCutBetween(int a, int b) const { return m_sides[std::size_t(a)] != m_sides[std::size_t(b)]; }
-    /// Whether a message could arrive: no cut between them, and a loss below 1.
-    [[nodiscard]] bool passes(int from, int to) const { return !isCutBetween(from, to) && link(from, to).loss < 1.0; }
-    /// Whether links may differ from each other, also in their two directions.
-    [[nodiscard]] bool disturbsSingleLinks() const { return !m_links.empty(); }
+    [[nodiscard]] bool isPartitioned() const;
+    [[nodiscard]] bool isPartitionedBetween(int a, int b) const
+    {
+        return m_sides[std::size_t(a)] != m_sides[std::size_t(b)];
+    }
+    /// Returns true if a message could arrive: the nodes are not partitioned and the loss rate is below 1.
+    [[nodiscard]] bool canDeliver(int from, int to) const
+    {
+        return !isPartitionedBetween(from, to) && link(from, to).loss < 1.0;
+    }
+    /// Returns true if faults affect individual links, so that links, and the two directions of a link, may differ.
+    [[nodiscard]] bool hasLinkFaults() const { return !m_links.empty(); }
 
-    static constexpr std::size_t kMostEnded = 2000;
+    static constexpr std::size_t kMaxEnded = 2000;
 
-    /// For checkpoints: goes on from what all() said.
-    void restore(std::vector<Disturbance> all);
+    /// Restores the instances from a checkpoint of all().
+    void restore(std::vector<FaultInstance> all);
 
 private:
-    /// What is in force for one node, kept ready.
+    /// The cached effect of the active faults on one node.
     struct Node {
         double slowFactor = 1.0;
         double probability = 0.0;
@@ -123,15 +134,16 @@ private:
         bool isDown = false;
     };
     [[nodiscard]] const Node& at(int node) const { return m_nodes[std::size_t(nodeOf(node))]; }
-    [[nodiscard]] int named(int node) const { return node == m_workers ? kServerNode : node; }
-    /// One setting of links and which disturbance in force it is of, counted from 1; 0: the scenario's own.
+    [[nodiscard]] int scenarioId(int node) const { return node == m_workers ? kServerNode : node; }
+    /// One link setting. `since` is the 1-based position of the active fault that set it, or 0 if the scenario's value
+    /// applies.
     struct LinkSetting {
         std::size_t since = 0;
         double value = 0.0;
     };
-    using LinkSettings = std::array<LinkSetting, 4>;  ///< latency, jitter, bandwidth, loss
-    static constexpr int kEverybody = -1;
-    /// Of a link, or of all links of a node: to and from kEverybody.
+    using LinkSettings = std::array<LinkSetting, 4>;  ///< Latency, jitter, bandwidth, loss.
+    static constexpr int kAnyNode = -1;
+    /// Returns the map key of one link or, if \p to is kAnyNode, of all links to and from a node.
     static std::uint64_t keyOf(int from, int to)
     {
         return std::uint64_t(std::uint32_t(from)) << 32 | std::uint32_t(to);
@@ -139,31 +151,32 @@ private:
     [[nodiscard]] int nodeOf(int name) const { return name == kServerNode ? m_workers : name; }
     void set(LinkSettings& settings, const Fault& fault) const;
     [[nodiscard]] static NetworkSpec networkWith(NetworkSpec spec, const LinkSettings& settings);
-    [[nodiscard]] bool saysWhatIsSo(const Fault& fault) const;
-    [[nodiscard]] bool stemsFrom(const Disturbance& disturbance, const std::vector<std::uint64_t>& ids) const;
-    [[nodiscard]] std::vector<std::uint64_t> timedLike(const Fault& fault) const;
+    [[nodiscard]] bool isRedundant(const Fault& fault) const;
+    [[nodiscard]] bool stemsFrom(const FaultInstance& instance, const std::vector<std::uint64_t>& ids) const;
+    [[nodiscard]] std::vector<std::uint64_t> findTimedMatch(const Fault& fault) const;
     void begin(const Fault& fault, double nowS, Change& change);
     void endFor(FaultKind kind, const std::vector<int>& workers, double nowS, Change& change);
     template <class Which>
     void endIf(const Which& which, double nowS, Change& change);
-    void forgetOldest();
+    void pruneEnded();
     void refresh();
-    void lay(const Fault& fault);
-    void divide(const Fault& cut);
+    void overlay(const Fault& fault);
+    void applyPartition(const Fault& partition);
 
     NetworkSpec m_network;
     double m_probability = 0.0;
     int m_workers = 0;
     bool m_hasServer = false;
-    std::vector<Disturbance> m_all;
+    std::vector<FaultInstance> m_all;
     std::uint64_t m_lastId = 0;
 
-    // Follows from what stands above; refresh() works it out.
-    std::vector<std::size_t> m_inForce;  ///< places in m_all, ascending
-    std::vector<Node> m_nodes;           ///< the server behind the workers
-    LinkSettings m_ofAllLinks{};
-    NetworkSpec m_everywhere;                                 ///< the same, with what no fault changes
-    std::unordered_map<std::uint64_t, LinkSettings> m_links;  ///< by keyOf(), what single links and nodes differ in
+    // The fields below are derived from those above by refresh().
+    std::vector<std::size_t> m_activeIndices;  ///< Indices into m_all, ascending.
+    std::vector<Node> m_nodes;                 ///< The server is last.
+    LinkSettings m_globalOverrides{};
+    NetworkSpec m_globalSpec;  ///< m_network with m_globalOverrides applied.
+    /// Overrides for individual links and nodes, keyed by keyOf().
+    std::unordered_map<std::uint64_t, LinkSettings> m_links;
     std::vector<int> m_sides;
 };
 

@@ -10,18 +10,18 @@
 #include <string>
 #include <vector>
 
-/// Text forms of what a run leaves, for the window and the command line.
+/// Formats the summary of a run and the name of its directory, for the GUI and the command line.
 namespace gossip {
 
-/// summary.json's text.
-/// \param inspection  of sets with a class that is known to be good
+/// Returns the text of summary.json.
+/// \param inspection  The inspection results, if the dataset has a known good class.
 std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames,
                         const std::optional<Inspection>& inspection = {});
 
-/// What summary.json calls a run's end: "finished", "stopped", "stalled" or "failed".
+/// Returns the name of a run's outcome in summary.json: "finished", "stopped", "stalled" or "failed".
 std::string outcomeName(RunState outcome);
 
-/// Folder name for a run that was given none: runs/<name>-<UTC>.
+/// Returns the default run directory, runs/<name>-<UTC time>, with a numeric suffix if that already exists.
 std::string defaultRunFolder(const Scenario& scenario);
 
 }  // namespace gossip

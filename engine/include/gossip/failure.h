@@ -8,29 +8,30 @@
 #include <string>
 #include <vector>
 
-/// What helps when a run could not begin, or failed.
+/// Explanations and suggested remedies for a run that could not start or that failed.
 namespace gossip {
 
-/// What happened to a run that failed, with its numbers. It follows from its figures, so that a folder tells it in
-/// every language.
-Message failureSentence(const Scenario& scenario, const Summary& summary);
+/// Describes why a run failed, with the relevant numbers. The text is derived from the summary's metrics, so a saved
+/// run can be explained in any language.
+LocalizedText describeFailure(const Scenario& scenario, const Summary& summary);
 
-/// Something to try.
+/// An action that the user can try after a failure.
 struct Remedy {
-    enum class Act {
-        change,        ///< start again with other settings
-        goOn,          ///< go on from the newest checkpoint
-        chooseFolder,  ///< start again, writing into another folder
-        findData       ///< look at the data, or say where they are now
+    enum class Action {
+        change,        ///< Restart with different settings.
+        resume,        ///< Resume from the latest checkpoint.
+        chooseFolder,  ///< Restart, writing to another folder.
+        findData       ///< Inspect the data or specify its new location.
     };
-    Act act = Act::change;
-    Message title;                           ///< what is done, for a button
-    Message reason;                          ///< what it changes, with its numbers
-    std::vector<std::string> settings = {};  ///< of `change`: "a.b=value", as parseScenario() takes them
+    Action action = Action::change;
+    LocalizedText title;   ///< Button label that names the action.
+    LocalizedText reason;  ///< Explains what the action changes, with numbers.
+    /// For `change`: overrides of the form "a.b=value", as accepted by parseScenario().
+    std::vector<std::string> settings = {};
 };
 
-/// The most promising first, two at most; empty: nothing is known to help.
-/// \param folder  of the run; empty: it had none
+/// Returns at most two remedies, the most promising first. The result is empty if none is known.
+/// \param folder  The run's folder, or empty if it had none.
 std::vector<Remedy> remediesFor(FailureKind kind, const Scenario& scenario, const std::string& folder);
 
 }  // namespace gossip

@@ -11,66 +11,71 @@
 #include <string_view>
 #include <vector>
 
-/// What follows from a scenario and from what was measured, worked out once for files, window and command line.
-/// Accuracies are 0–1.
+/// Quantities derived from a scenario and its measurements, shared by the output files, the GUI and the command line.
+/// Accuracies range from 0 to 1.
 namespace gossip {
 
-/// Whether any worker ever sends: not with protocols that have no exchange, nor at exchange probability 0.
-bool exchanges(const ProtocolSpec& protocol);
+/// Returns true if workers ever send messages. It is false for protocols without communication and for an exchange
+/// probability of 0.
+bool communicates(const ProtocolSpec& protocol);
 
-/// The classes that each of `workers.groups` holds where classes are divided by groups.
+/// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
 std::vector<std::set<int>> classesOfGroups(const Scenario& scenario);
 
-/// Highest accuracy that a group which never hears of the others can reach: the share of test pictures whose class it
-/// holds, for the group that holds most. Nothing unless the data are split by groups or sites, nor where a site has
-/// every class.
-/// \param dataset  may be null: then all classes count the same, and of sites nothing is known
-std::optional<double> onePlantLimit(const Scenario& scenario, const DatasetPtr& dataset);
+/// Returns the highest accuracy that a group can reach without communication: the fraction of test images whose class
+/// the group holds, maximized over the groups. Returns nullopt unless the data are partitioned by groups or sites, and
+/// also if, with sites, one site has every class.
+/// \param dataset  May be null. All classes then count equally, and a partition by sites yields nullopt.
+std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
 
-/// Highest accuracy that this scenario can come to, however long it runs; nothing where no limit is known.
+/// Returns the highest accuracy that \p scenario can reach however long it runs, or nullopt if no limit is known.
 std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
 
-/// The first number that each worker holds at the beginning; empty where pictures are learnt from.
+/// Returns the first element of each worker's initial vector, or an empty vector for the training workload.
 std::vector<double> startValues(const Scenario& scenario);
 
-/// What to call each island: the group that its workers belong to, even while some of the group are down, else its
-/// workers' names joined by "+".
+/// Returns a display name for each island (a set of workers that can reach each other). An island that consists of all
+/// live workers of one group gets the group's name. Any other island gets its workers' names joined by "+".
 std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
 std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const Scenario& scenario);
 
-/// Whether every island is all of one group that live: then people speak of groups that are apart.
-bool areGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
+/// Returns true if every island consists of exactly the live workers of one group, so that the islands can be presented
+/// as groups.
+bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
 
-/// On how many test pictures accuracies are measured.
-struct TestedPictures {
+/// The numbers of test images on which accuracies are measured.
+struct EvaluationSampleCounts {
     int outputModel = 0;
-    int singleWorkers = 0;
+    int localModels = 0;
 };
-/// \param testPictures  that the data set holds, after test_limit
-TestedPictures testedPictures(const EvaluationSpec& evaluation, int testPictures);
+/// Returns the sample counts that result from \p evaluation.
+/// \param testImages  The number of test images in the dataset, after applying test_limit.
+EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, int testImages);
 
-/// What a person should know of how precision was settled: what was chosen and why, or that another choice is faster.
-std::optional<Message> precisionNote(const PrecisionFinding& found);
+/// Returns a note for the user that explains the automatic choice of precision or warns that another precision is
+/// faster. Returns nullopt if there is nothing to report.
+std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
 
-/// What protocol.merge has done in a run; empty: nothing.
-std::optional<Message> mergeNote(const Summary& summary);
+/// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
+std::optional<LocalizedText> mergeNote(const Summary& summary);
 
-/// A simple key as this scenario takes it: where another key narrows its range, the narrower one.
-/// Null for paths that are none.
-std::optional<FieldInfo> fieldOf(const Scenario& scenario, std::string_view path);
+/// Returns the description of a scalar key, with its range narrowed by the other keys of \p scenario where that
+/// applies. Returns nullopt if \p path is not a scalar key.
+std::optional<FieldInfo> effectiveFieldInfo(const Scenario& scenario, std::string_view path);
 
-/// Tells when a goal was reached: at the first evaluation that reaches it and whose successor does, too.
-class GoalWatch {
+/// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
+/// does.
+class TargetAccuracyMonitor {
 public:
-    /// Without a goal, which is never reached.
-    GoalWatch() = default;
-    /// For the scenario's goal, in its `evaluation.metric`; workloads without accuracy have none.
-    explicit GoalWatch(const Scenario& scenario);
+    /// Creates a monitor without a target, for which reached() is always nullopt.
+    TargetAccuracyMonitor() = default;
+    /// Uses the scenario's target accuracy and `evaluation.metric`. Workloads without an accuracy have no target.
+    explicit TargetAccuracyMonitor(const Scenario& scenario);
 
-    /// Records come in order of time; those without an evaluation do not count.
+    /// Adds a record. Records must be added in chronological order; those without an evaluation are ignored.
     void add(const Record& record);
-    [[nodiscard]] double goal() const { return m_goal; }
-    /// The row that reached it, once confirmed.
+    [[nodiscard]] double target() const { return m_target; }
+    /// Returns the row that reached the target, once the next evaluation has confirmed it.
     [[nodiscard]] std::optional<MetricsRow> reached() const;
 
 protected:
@@ -78,12 +83,12 @@ protected:
         double accuracy = 0.0;
         MetricsRow row;
     };
-    double m_goal = 0.0;  ///< attainable accuracy
+    double m_target = 0.0;  ///< Compared with attainableAccuracy().
     Metric m_metric = Metric::accuracy;
-    /// Rows that were confirmed, each at a higher accuracy than all before: known for every goal, since a run that goes
-    /// on may have another.
+    /// The confirmed rows, each with a higher accuracy than all before it. They answer reached() for any target, which
+    /// matters because a resumed run may have a different one.
     std::vector<Reached> m_confirmed;
-    std::optional<Reached> m_newest;
+    std::optional<Reached> m_latest;
 };
 
 }  // namespace gossip

@@ -13,168 +13,183 @@
 #include <string_view>
 #include <vector>
 
-/// A model as an inspection line sees it. One class is good and all others are defects, however many there are: a piece
-/// whose score reaches the threshold is sorted out and looked at again. Misses are defects that pass, false alarms good
-/// pieces that are sorted out. Rates and scores are 0–1.
+/// Evaluates a model for visual inspection on a production line. One class is good and all others are defects. A piece
+/// whose defect score reaches the threshold is rejected and inspected again. A miss is a defect that passes, and a
+/// false alarm is a good piece that is rejected. Rates and scores range from 0 to 1.
 namespace gossip {
 
-/// What goes with a model that inspects.
+/// The decision rule that accompanies an inspection model.
 struct InspectionRule {
     std::string goodClass;
-    double threshold = 0.5;  ///< sorted out is what has at least this defectScore()
+    double threshold = 0.5;  ///< A piece is rejected if its defectScore() is at least this value.
 };
 
-/// Whether a class of this name is what is no defect: good, OK, normal, 良品, no-anomaly, …
-bool isGoodName(std::string_view name);
+/// Returns true if \p name is a common name for the defect-free class, such as good, OK, normal, 良品 or no-anomaly.
+bool isGoodClassName(std::string_view name);
 
-/// The number of the class that is no defect: that called \p named or, when \p named is empty, the only one with a
-/// good name.
+/// Returns the index of the defect-free class: the class called \p named or, if \p named is empty, the class that
+/// satisfies isGoodClassName(). Returns nullopt unless exactly one class matches.
 std::optional<int> findGoodClass(const std::vector<std::string>& classNames, const std::string& named);
 
-/// How sure a model is that a piece is no good one: the sum of the other classes' probabilities. 1 when they are no
-/// numbers, so that a person looks.
-/// \param probabilities  one per class
+/// Returns the model's confidence that a piece is defective: the sum of the probabilities of all other classes than the
+/// good one. Returns 1 if the sum is not finite, so that the piece is inspected manually.
+/// \param probabilities  One value per class.
 double defectScore(std::span<const float> probabilities, int goodClass);
 
-/// So many of so many.
-struct Share {
+/// A number of occurrences out of a total.
+struct Proportion {
     std::uint64_t count = 0;
-    std::uint64_t of = 1;
+    std::uint64_t total = 1;
 
-    [[nodiscard]] double rate() const { return double(count) / double(of); }
-    bool operator==(const Share&) const = default;
+    [[nodiscard]] double rate() const { return double(count) / double(total); }
+    bool operator==(const Proportion&) const = default;
 };
 
-struct Limits {
+/// The bounds of a confidence interval for a rate.
+struct ConfidenceInterval {
     double low = 0.0;
     double high = 1.0;
 };
 
-/// Wilson's score interval of a rate: holds the true one 95 times in 100.
-Limits wilsonLimits(const Share& share);
-/// The highest rate at which \p of pieces without a single hit are not rarer than 5 in 100 (exact, one-sided).
-double limitOfNone(std::uint64_t of);
-/// Where a rate lies with 95 % certainty: wilsonLimits() or, where nothing was counted, from 0 to limitOfNone().
-Limits limitsOf(const Share& share);
-/// How many pieces without a single hit show that the rate is below \p rate.
-std::uint64_t neededWithoutHit(double rate);
+/// Returns the 95 % Wilson score interval for a proportion.
+ConfidenceInterval wilsonInterval(const Proportion& proportion);
+/// Returns the exact one-sided 95 % upper confidence bound for a rate when no occurrence was observed in the given
+/// number of trials.
+double zeroCountUpperBound(std::uint64_t total);
+/// Returns a 95 % confidence interval for a rate: wilsonInterval(), or [0, zeroCountUpperBound()] if the count is zero.
+ConfidenceInterval confidenceIntervalOf(const Proportion& proportion);
+/// Returns how many trials without any occurrence are needed to show with 95 % confidence that the true rate is below
+/// \p rate.
+std::uint64_t zeroCountSampleSize(double rate);
 
-/// Pieces by what they are.
-struct Pieces {
+/// The numbers of pieces by their true class.
+struct PieceCounts {
     std::uint64_t defects = 0;
     std::uint64_t good = 0;
-    bool operator==(const Pieces&) const = default;
+    bool operator==(const PieceCounts&) const = default;
 };
 
-/// Pieces that were taken for what they are not.
-struct WrongPieces {
+/// The numbers of misclassified pieces.
+struct InspectionErrors {
     std::uint64_t misses = 0;
     std::uint64_t falseAlarms = 0;
-    bool operator==(const WrongPieces&) const = default;
+    bool operator==(const InspectionErrors&) const = default;
 };
 
-/// What a threshold leads to.
+/// The errors that result from one threshold.
 struct ThresholdPoint {
     double threshold = 0.5;
-    WrongPieces chosenBy;  ///< among the pieces that the threshold is chosen by
-    WrongPieces test;      ///< among the test pictures; the same where there are no others
+    InspectionErrors selection;  ///< On the pieces used to select the threshold.
+    InspectionErrors test;       ///< On the test set. Equal to `selection` if there is no validation set.
     bool operator==(const ThresholdPoint&) const = default;
 };
 
-/// What a model's mistakes mean where pieces are sorted. At least one defect and one good piece were tested.
+/// The trade-off between misses and false alarms of one model. The test set contains at least one defect and one good
+/// piece.
 struct Inspection {
     std::string goodClass;
-    Pieces test;
-    std::optional<Pieces> validation;  ///< empty: too few to choose a threshold by, or no such part
-    /// Rising thresholds: every one that is the cheapest at some price, 0.5, and others in between; at most some 150.
+    PieceCounts test;
+    /// Unset if there is no validation set or it is too small to select a threshold.
+    std::optional<PieceCounts> validation;
+    /// The operating points in order of increasing threshold: all that are optimal for some ratio of prices, the one at
+    /// 0.5, and others in between. There are at most about 150.
     std::vector<ThresholdPoint> curve;
-    std::size_t place = 0;  ///< in `curve`: the threshold chosen on the validation part, or 0.5
+    /// Index in `curve` of the threshold selected on the validation set, or else of 0.5.
+    std::size_t selectedIndex = 0;
 
-    [[nodiscard]] const ThresholdPoint& point() const { return curve[place]; }
-    /// The pieces that thresholds are chosen by.
-    [[nodiscard]] const Pieces& chosenBy() const { return validation ? *validation : test; }
-    [[nodiscard]] Share misses(const ThresholdPoint& at) const { return {at.test.misses, test.defects}; }
-    [[nodiscard]] Share falseAlarms(const ThresholdPoint& at) const { return {at.test.falseAlarms, test.good}; }
+    [[nodiscard]] const ThresholdPoint& point() const { return curve[selectedIndex]; }
+    /// Returns the pieces used to select the threshold: the validation set if there is one, otherwise the test set.
+    [[nodiscard]] const PieceCounts& selectionPieces() const { return validation ? *validation : test; }
+    [[nodiscard]] Proportion misses(const ThresholdPoint& at) const { return {at.test.misses, test.defects}; }
+    [[nodiscard]] Proportion falseAlarms(const ThresholdPoint& at) const { return {at.test.falseAlarms, test.good}; }
     [[nodiscard]] InspectionRule rule() const { return {goodClass, point().threshold}; }
 };
 
-/// Below so many defects or good pieces no threshold is chosen by them, and a sentence says what their rates are worth.
-inline constexpr std::uint64_t kFewPieces = 30;
-/// Whether there are as many as that.
-[[nodiscard]] inline bool isEnough(const Pieces& pieces)
+/// The minimum number of defects and of good pieces for selecting a threshold. Rates measured on fewer pieces are
+/// reported with a caveat.
+inline constexpr std::uint64_t kMinPiecesPerClass = 30;
+/// Returns true if there are at least kMinPiecesPerClass defects and as many good pieces.
+[[nodiscard]] inline bool hasEnoughPieces(const PieceCounts& pieces)
 {
-    return pieces.defects >= kFewPieces && pieces.good >= kFewPieces;
+    return pieces.defects >= kMinPiecesPerClass && pieces.good >= kMinPiecesPerClass;
 }
 
-/// \param test, validation  with probabilities; `validation` may be empty
-/// \return nothing when no defect or no good piece was tested
-std::optional<Inspection> inspect(const Dataset& data, int goodClass, const Evaluation& test,
-                                  const Evaluation& validation = {});
+/// Computes the threshold curve of a model and selects a threshold.
+/// \param test, validation  Evaluations that include probabilities. \p validation may be empty.
+/// \return nullopt if the test set has no defect or no good piece.
+std::optional<Inspection> computeInspection(const Dataset& data, int goodClass, const Evaluation& test,
+                                            const Evaluation& validation = {});
 
-/// What is known of a line, for what a person sets.
-struct LineTerms {
-    double defectsPerThousand = 0.0;  ///< 0: not known; then as many as among the test pictures
-    double missPrice = 0.0;           ///< of one defect that passes
-    double falseAlarmPrice = 0.0;     ///< of one good piece that is looked at again
+/// The user's assumptions about a production line.
+struct ProductionAssumptions {
+    double defectsPerThousand = 0.0;  ///< If 0, the defect rate of the evaluated pieces is used.
+    double missPrice = 0.0;           ///< Cost of one defect that passes.
+    double falseAlarmPrice = 0.0;     ///< Cost of inspecting one good piece again.
 
     [[nodiscard]] bool hasPrices() const { return missPrice > 0.0 || falseAlarmPrice > 0.0; }
 };
 
-/// What a line would see among 1,000 pieces.
-struct LineView {
+/// The expected outcome per 1,000 pieces on a production line.
+struct ProductionForecast {
     double defects = 0.0;
     double missed = 0.0;
     double falseAlarms = 0.0;
-    double cost = 0.0;  ///< of both, in the prices' currency
+    double cost = 0.0;  ///< Cost of the misses and false alarms, in the currency of the prices.
 
-    /// All that is sorted out.
-    [[nodiscard]] double toLookAt() const { return defects - missed + falseAlarms; }
-    /// Share of that which is defective; nothing is sorted out: 0.
-    [[nodiscard]] double trueAlarms() const { return toLookAt() > 0.0 ? (defects - missed) / toLookAt() : 0.0; }
+    /// Returns the number of rejected pieces.
+    [[nodiscard]] double rejected() const { return defects - missed + falseAlarms; }
+    /// Returns the fraction of rejected pieces that are defective, or 0 if none is rejected.
+    [[nodiscard]] double precision() const { return rejected() > 0.0 ? (defects - missed) / rejected() : 0.0; }
 };
-LineView onTheLine(const Pieces& tried, const WrongPieces& wrong, const LineTerms& terms);
+/// Extrapolates the errors measured on the \p evaluated pieces to 1,000 pieces on a production line.
+ProductionForecast forecastProduction(const PieceCounts& evaluated, const InspectionErrors& errors,
+                                      const ProductionAssumptions& assumptions);
 
-/// The place in `curve` that is cheapest by the pieces that thresholds are chosen by; without prices the one where both
-/// rates together are lowest. Of equals, that with fewer misses.
-std::size_t cheapestPlace(const Inspection& inspection, const LineTerms& terms);
-/// The highest threshold at which none of them is missed.
-std::size_t placeWithoutMiss(const Inspection& inspection);
+/// Returns the index in `curve` with the lowest cost on the pieces used for selection. Without prices, it minimizes the
+/// sum of the miss rate and the false alarm rate. Ties go to the point with fewer misses.
+std::size_t lowestCostIndex(const Inspection& inspection, const ProductionAssumptions& assumptions);
+/// Returns the index in `curve` of the highest threshold that misses none of the defects used for selection.
+std::size_t zeroMissIndex(const Inspection& inspection);
 
-/// What can be concluded from so many pieces at this threshold, and what cannot; sentence by sentence.
-std::vector<Message> conclusions(const Inspection& inspection, const ThresholdPoint& at);
+/// Returns sentences for the user on what can and cannot be concluded at the threshold \p at, given the sample sizes.
+std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at);
 
-/// Of a run folder's summary.json; nothing where the run had no good class, or has not ended.
+/// Reads the inspection results from summary.json in a run directory. Returns nullopt if the run has no good class or
+/// has not ended.
 std::optional<Inspection> readInspection(const std::string& folder);
 
-/// Two models on the same pictures: only those count that one gets right and the other wrong (McNemar's test, exact).
-struct PairedModels {
-    std::uint64_t onlyFirst = 0;  ///< right
+/// The result of the exact McNemar test, which compares two models on the same images. Only images that exactly one
+/// model classifies correctly count.
+struct McNemarResult {
+    std::uint64_t onlyFirst = 0;  ///< Number of images that only the first model classifies correctly.
     std::uint64_t onlySecond = 0;
-    double chance = 1.0;  ///< that two equally good models differ at least so much
+    double pValue = 1.0;  ///< Probability that two equally good models differ at least this much.
 
-    [[nodiscard]] bool differ() const { return chance < 0.05; }
+    [[nodiscard]] bool isSignificant() const { return pValue < 0.05; }
 };
-PairedModels pairedModels(std::uint64_t onlyFirst, std::uint64_t onlySecond);
-/// Both with probabilities; the pictures that both have looked at count.
-PairedModels pairedModels(const Evaluation& first, const Evaluation& second, const LabelledImages& pictures);
-/// Which of the two is better, or that nobody can tell.
-Message sentenceOf(const PairedModels& models, const std::string& first, const std::string& second);
+McNemarResult mcNemarTest(std::uint64_t onlyFirst, std::uint64_t onlySecond);
+/// Runs the test on the images that both evaluations cover. Both must include probabilities.
+McNemarResult mcNemarTest(const Evaluation& first, const Evaluation& second, const LabeledSamples& images);
+/// Returns a sentence that says which of the models named \p first and \p second is better, or that the difference is
+/// not significant.
+LocalizedText describeMcNemarResult(const McNemarResult& models, const std::string& first, const std::string& second);
 
-/// How a model does on the test pictures that come from one plant.
-struct PlantScore {
-    std::string plant;
-    Share right;
+/// The accuracy of a model on the test images from one site.
+struct SiteScore {
+    std::string site;
+    Proportion correct;
 };
-/// Of every plant that has some; nothing where the data do not say where they come from.
-/// \param evaluation  with probabilities
-std::vector<PlantScore> plantScores(const Evaluation& evaluation, const Dataset& dataset);
+/// Returns the score of every site that has evaluated test images, or an empty vector if the dataset does not record
+/// sites.
+/// \param evaluation  Must include probabilities.
+std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset);
 
-/// A wrong answer and how sure the model is of it.
-struct SureMistake {
+/// A misclassification with the probability that the model gave to the predicted class.
+struct ConfidentMistake {
     Mistake mistake;
     float probability = 0.0F;
 };
-/// All wrong answers of an evaluation with probabilities, the surest first.
-std::vector<SureMistake> sureMistakes(const Evaluation& evaluation, const LabelledImages& pictures);
+/// Returns all misclassifications in order of decreasing confidence. \p evaluation must include probabilities.
+std::vector<ConfidentMistake> mistakesByConfidence(const Evaluation& evaluation, const LabeledSamples& images);
 
 }  // namespace gossip

@@ -14,79 +14,90 @@
 #include <string>
 #include <vector>
 
-/// Lessons: folders with experiments whose outcome is guessed first. resources/lessons/README.md says how to write one.
+/// A lesson is a directory of experiments whose outcomes the student guesses before running them. The README of the
+/// bundled lessons explains how to write one.
 namespace gossip {
 
-using LessonText = std::map<std::string, std::string>;  ///< by language ("en", "ja")
+using LessonText = std::map<std::string, std::string>;  ///< Keyed by language ("en", "ja").
 
-using LessonFigures = std::map<std::string, double>;  ///< shares (0–1) by the names that lessons use
+/// Fractions from 0 to 1, keyed by the metric names that lessons use.
+using LessonMetrics = std::map<std::string, double>;
 
 /// One experiment of a lesson, with its question.
 struct LessonStep {
     std::string id;
-    Scenario scenario;     ///< titled as the lesson, and its description is what is shown
-    std::string control;   ///< object name of what the window points at; empty: nothing
-    std::string observed;  ///< figure (see lessonFigures()) that is guessed; empty: none
-    /// Between the answers to choose from, rising shares; empty: an accuracy is guessed on its chart
+    Scenario scenario;     ///< Has the lesson's title, and the step's introductory text as its description.
+    std::string control;   ///< Object name of the widget that the GUI highlights. May be empty.
+    std::string observed;  ///< The metric to guess (see lessonMetrics()). Empty if nothing is guessed.
+    /// The increasing boundaries between the multiple-choice answers, as fractions. If empty, an accuracy is guessed on
+    /// its chart instead.
     std::vector<double> limits;
-    std::vector<LessonText> answers;  ///< one more than limits
+    std::vector<LessonText> answers;  ///< Has one element more than `limits`.
     LessonText question;
-    LessonText why;        ///< with gaps for withFigures(); empty: an open question, to be tried as often as one likes
-    bool keeps = false;    ///< goes on with whatever experiment the person has made
-    bool isDrawn = false;  ///< the guess on the chart is the line's whole course, not only its end
-    double chance = 0.0;   ///< by so much (0–1) what is observed differs between seeds; 0: not worth a word
+    /// Has placeholders for fillPlaceholders(). Empty for an open question, which can be tried repeatedly.
+    LessonText explanation;
+    bool keepsExperiment = false;  ///< True if the step continues with the experiment as the user left it.
+    bool isDrawn = false;          ///< True if the user draws the whole curve on the chart, not only its end point.
+    double chance = 0.0;           ///< How much the observed metric varies between seeds (0 to 1); 0 if negligible.
 
-    [[nodiscard]] bool isOfOwnModels() const;  ///< what is observed: of the workers' own models, not of the mean model
-    /// It is the same experiment for everybody, and its outcome is guessed.
-    [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !why.empty() && !keeps; }
+    /// True if the metric refers to the local models instead of the averaged model.
+    [[nodiscard]] bool observesLocalModels() const;
+    /// Returns true if the experiment is the same for every student and its outcome is guessed.
+    [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty() && !keepsExperiment; }
 };
 
-/// Where to read on.
-struct Reading {
+/// A link to further reading.
+struct FurtherReading {
     std::string title;
-    std::string address;  ///< https://…
+    std::string address;  ///< Starts with https://.
 };
 
+/// A lesson as loaded from its directory.
 struct Lesson {
-    std::string id;  ///< its folder's name
+    std::string id;  ///< The name of its directory.
     LessonText title;
     LessonText summary;
     std::vector<LessonStep> steps;
-    std::vector<Reading> reading;
-    std::string folder;  ///< absolute
+    std::vector<FurtherReading> reading;
+    std::string folder;  ///< An absolute path.
 };
 
-/// Reads and checks a lesson's folder, of which nothing is taken for granted. An error says in which file, where, and
-/// what is allowed.
+/// Reads and validates a lesson directory, which is untrusted input. An error states the file, the position and what is
+/// allowed.
 Result<Lesson> readLesson(const std::string& folder);
 
-/// What a run came to; what was not measured is missing.
-/// \param first  row of its metrics
-LessonFigures lessonFigures(const Scenario& scenario, const MetricsRow& first, const Summary& summary);
+/// Computes the lesson metrics of a finished run. Metrics that were not measured are omitted.
+/// \param first  The first row of the run's metrics.
+LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary);
 
-/// Which answer is right where so much was measured.
-std::size_t rightAnswer(const LessonStep& step, double measured);
+/// Returns the index of the answer that is correct for the value \p measured.
+std::size_t correctAnswerIndex(const LessonStep& step, double measured);
 
-/// A text with its gaps filled: {traffic_share} is a figure of the step's run, {small} what was observed in the step of
-/// that name.
-std::string withFigures(const std::string& text, const std::function<std::string(const std::string& gap)>& figure);
+/// Replaces each {name} in \p text with the result of \p lookup. A name is either a metric of the step's run, such as
+/// {traffic_share}, or the id of an earlier step, which stands for the value observed there.
+std::string fillPlaceholders(const std::string& text,
+                             const std::function<std::string(const std::string& placeholder)>& lookup);
 
-/// The same with what was measured, in per cent.
-/// \param own       figures of the step's run
-/// \param observed  in the steps before it, by their ids
-std::string withFigures(const std::string& text, const LessonFigures& own, const LessonFigures& observed);
+/// Replaces the placeholders with measured values, formatted as percentages.
+/// \param own  The metrics of the step's run.
+/// \param observed  The values observed in earlier steps, keyed by step id.
+std::string fillPlaceholders(const std::string& text, const LessonMetrics& own, const LessonMetrics& observed);
 
-/// By the id of each step that has an answer: the figures of its own seed, then those of the seeds that follow it.
-using LessonAnswers = std::map<std::string, std::vector<LessonFigures>>;
+/// Maps the id of each step that has an answer to its metrics: first for the step's own seed, then for the following
+/// seeds.
+using LessonAnswers = std::map<std::string, std::vector<LessonMetrics>>;
 
+/// Options for computeLessonAnswers().
 struct AnswerOptions {
-    std::function<Result<DatasetPtr>(const Scenario&)> load;  ///< asked only where pictures are learnt
+    /// Loads the dataset. Called only for training workloads.
+    std::function<Result<DatasetPtr>(const Scenario&)> load;
     int seeds = 3;
-    std::function<void(double share)> progress = {};  ///< after every run, on the calling thread
-    std::stop_token stop = {};                        ///< gives up, with an error
+    std::function<void(double share)> progress = {};  ///< Called after every run, on the calling thread.
+    std::stop_token stop = {};                        ///< Cancels the computation, which then returns an error.
 };
 
-/// Runs the steps left alone, as fast as it goes, and blocks until then. What a step observes is among its figures.
-Result<LessonAnswers> answersOf(const Lesson& lesson, const AnswerOptions& options);
+/// Runs every step that has an answer, without intervention and as fast as possible, and blocks until all are done.
+/// Each result includes the metric that its step observes.
+Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options);
 
 }  // namespace gossip

@@ -6,40 +6,44 @@
 #include <string>
 #include <vector>
 
-/// Who belongs to a cluster of PCs. Its owner keeps a folder (NAME.net) with the key that signs the list of members;
-/// each member holds a file (NAME.member) with its own key and the newest list that it has heard of.
+/// Membership of a cluster of PCs. The owner keeps a folder (NAME.net) with the key that signs the member list. Each
+/// member holds a file (NAME.member) with its own key and the newest list that it has received.
 namespace gossip {
 
-/// The one port that a node listens on (TCP), and that beacons are sent to (UDP).
+/// The default port on which a node listens (TCP), and the port to which beacons are sent (UDP).
 inline constexpr int kClusterPort = 47800;
-inline constexpr int kMostMembers = 64;
+inline constexpr int kMaxMembers = 64;
 
+/// The permissions of a member.
 struct Roles {
-    bool worker = true;      ///< may hold workers
-    bool observer = true;    ///< may see a run and its models
-    bool controller = true;  ///< may start, disturb and stop runs
+    bool worker = true;      ///< May host workers.
+    bool observer = true;    ///< May observe a run and receive its models.
+    bool controller = true;  ///< May start and stop runs and inject faults.
 };
-/// \param names  of worker, observer, controller
-Result<Roles> rolesOf(const std::vector<std::string>& names);
+/// Parses role names. Fails on any name other than "worker", "observer" and "controller".
+Result<Roles> parseRoles(const std::vector<std::string>& names);
 
+/// Describes a member to be added by inviteMember().
 struct Invitation {
     std::string name;
     Roles roles = {};
-    std::string address = {};  ///< HOST[:PORT] of its node, for where beacons do not reach; empty: not known
-    int days = 0;              ///< for which it is a member; 0: until it is revoked
+    std::string address = {};  ///< HOST[:PORT] of its node, for networks that beacons do not reach. Empty if unknown.
+    int days = 0;              ///< Duration of the membership, or 0 for until it is revoked.
 };
 
-/// Makes the owner's folder, with the owner as the only member. Fails where there is something of that name.
-Result<void> foundCluster(const std::string& folder);
-/// The member file in it, with which the owner observes and controls.
-std::string ownerFile(const std::string& folder);
-/// What a member's file is called, unless a person says otherwise.
-std::string memberFileOf(const std::string& name);
-/// Fails where a new cluster could not invite all of them, with their files in the current folder. Writes nothing.
-Result<void> checkFirstMembers(const std::vector<std::string>& names);
-/// Adds a member and writes its file, which only this user can read. Never writes over a file.
+/// Creates the owner's folder, with the owner as the only member. Fails if \p folder already exists.
+Result<void> createCluster(const std::string& folder);
+/// Returns the path of the member file in \p folder with which the owner observes and controls runs.
+std::string ownerMemberFile(const std::string& folder);
+/// Returns the default file name for the member \p name.
+std::string defaultMemberFileName(const std::string& name);
+/// Checks that a new cluster could invite all of \p names, with their member files in the current folder. Writes
+/// nothing.
+Result<void> checkInitialMembers(const std::vector<std::string>& names);
+/// Adds a member and writes its member file, readable only by the current user. Never overwrites a file.
 Result<void> inviteMember(const std::string& folder, const Invitation& invitation, const std::string& file);
-/// Shuts a member out. Others hear of it as soon as a Station with ownerFile() reaches one of them.
+/// Revokes a membership. The nodes learn of it as soon as a NodeAgent that uses ownerMemberFile() connects to one of
+/// them.
 Result<void> revokeMember(const std::string& folder, const std::string& name);
 
 }  // namespace gossip

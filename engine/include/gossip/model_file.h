@@ -11,54 +11,59 @@
 #include <string>
 #include <vector>
 
-/// Trained models on their own: what Run::exportModel() wrote, ready to say what new samples are.
+/// Loads the trained models written by Run::exportModel() and classifies new samples with them.
 namespace gossip {
 
-/// What a model says of one sample.
-struct Answer {
-    int label = 0;                     ///< the likeliest class
-    std::vector<float> probabilities;  ///< one a class
+/// A model's prediction for one sample.
+struct Prediction {
+    int label = 0;                     ///< The most probable class.
+    std::vector<float> probabilities;  ///< One value per class.
 };
 
-/// What speaks for one class in a picture: how far the class's score falls when a square of it is covered with the
-/// training pictures' mean colour. The score is the logarithm of the class's probability, less the mean of all
-/// classes'.
+/// An occlusion sensitivity map: how much the score of one class drops when a square patch of the image is covered with
+/// the mean color of the training images. The score is the log-probability of the class minus the mean log-probability
+/// of all classes.
 struct OcclusionMap {
     struct Patch {
-        int top = 0;  ///< [pixels] in the whole picture
+        int top = 0;  ///< In pixels, relative to the uncropped image.
         int left = 0;
-        float drop = 0.0F;  ///< above 0: what is there speaks for the class; below: against it
+        float drop = 0.0F;  ///< Positive if the patch is evidence for the class, negative if it is evidence against it.
     };
-    int label = 0;  ///< the class that is explained
-    int side = 1;   ///< [pixels] of every patch
+    int label = 0;  ///< The class that is explained.
+    int side = 1;   ///< Side length of every patch, in pixels.
     std::vector<Patch> patches;
-    std::vector<float>
-        pixels;  ///< H × W of the whole picture: mean drop of the patches that cover it; 0: not looked at
+    /// H × W values for the uncropped image: the weighted mean drop of the patches that cover each pixel, or 0 if none
+    /// does.
+    std::vector<float> pixels;
 };
 
-/// Immutable. Threading: any thread may ask at any time; each needs some memory of its own while it does.
+/// An immutable trained model, loaded from an ONNX file and ready for inference.
+/// Threading: any number of threads may use it concurrently. Each concurrent call needs its own scratch memory.
 class ModelFile {
 public:
-    /// Reads an ONNX file that this program wrote; refuses, with a sentence, all others, and such as were changed or
-    /// cut off.
+    /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
+    /// or truncated.
     static Result<std::shared_ptr<const ModelFile>> read(const std::string& path);
-    /// Writes a rule into such a file, in place of the one that it has. Atomic.
+    /// Atomically replaces the inspection rule stored in a model file.
     static Result<void> setInspection(const std::string& path, const InspectionRule& rule);
-    /// Writes the model of such a file anew, in the format that the ending of \p to says (Run::exportModel).
+    /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
     static Result<void> convert(const std::string& from, const std::string& to);
     ~ModelFile();
 
     [[nodiscard]] const std::vector<std::string>& classNames() const;
-    [[nodiscard]] const ImageShape& shape() const;  ///< of the samples that it takes; a table's rows: columns × 1 × 1
-    [[nodiscard]] bool isForTables() const;         ///< it takes rows, no pictures
-    /// Dataset::preprocessing of what it was trained on; empty: that was no own data
+    [[nodiscard]] const ImageShape& shape() const;  ///< The shape of an input sample; columns × 1 × 1 for a table.
+    [[nodiscard]] bool isTabular() const;           ///< True if the model takes table rows instead of images.
+    /// Returns the Dataset::preprocessing of the training data. It is empty unless the model was trained on a user
+    /// dataset.
     [[nodiscard]] const std::string& preprocessing() const;
-    [[nodiscard]] const InspectionRule& inspection() const;  ///< without a good class: there is none
+    [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
 
-    /// \param samples  of shape(); labels are not needed
-    [[nodiscard]] Answer answer(const LabelledImages& samples, std::size_t number) const;
-    /// Why a picture is taken for \p label, or is not. Takes some 150 answers' time.
-    [[nodiscard]] OcclusionMap explain(const LabelledImages& samples, std::size_t number, int label) const;
+    /// Classifies the sample at \p index.
+    /// \param samples  Must have the shape shape(). Labels are not needed.
+    [[nodiscard]] Prediction predict(const LabeledSamples& samples, std::size_t index) const;
+    /// Computes the occlusion map of the image at \p index for the class \p label. This takes about as long as 150
+    /// predictions.
+    [[nodiscard]] OcclusionMap explain(const LabeledSamples& samples, std::size_t index, int label) const;
 
 private:
     struct Impl;

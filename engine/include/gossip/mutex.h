@@ -5,35 +5,34 @@
 #include <condition_variable>
 #include <mutex>
 
-// What clang's -Wthread-safety checks; nothing for other compilers.
+// Annotations for clang's -Wthread-safety analysis. They expand to nothing on other compilers.
 // https://clang.llvm.org/docs/ThreadSafetyAnalysis.html
 #if defined(__clang__)
 #define GOSSIP_THREAD_ANNOTATION(x) __attribute__((x))
 #else
 #define GOSSIP_THREAD_ANNOTATION(x)
-#endif
-#define GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(guarded_by(mutex))             // a member: only under this lock
-#define PT_GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(pt_guarded_by(mutex))       // a pointer: what it points to
-#define REQUIRES(...) GOSSIP_THREAD_ANNOTATION(requires_capability(__VA_ARGS__))  // a function: called under it
+#endif #define GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(guarded_by(mutex))      // Access needs the lock.
+#define PT_GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(pt_guarded_by(mutex))       // Guards the pointee.
+#define REQUIRES(...) GOSSIP_THREAD_ANNOTATION(requires_capability(__VA_ARGS__))  // Caller holds the lock.
 #define ACQUIRE(...) GOSSIP_THREAD_ANNOTATION(acquire_capability(__VA_ARGS__))
 #define RELEASE(...) GOSSIP_THREAD_ANNOTATION(release_capability(__VA_ARGS__))
 
 namespace gossip {
 
-/// A std::mutex whose use clang checks. Lock it by Lock.
+/// A std::mutex annotated for clang's thread safety analysis. Use Lock to lock it.
 class GOSSIP_THREAD_ANNOTATION(capability("mutex")) Mutex {
 public:
     void lock() ACQUIRE() { m_mutex.lock(); }
     void unlock() RELEASE() { m_mutex.unlock(); }
-    /// Tells clang that a caller out of its sight holds it.
-    void isHeld() const GOSSIP_THREAD_ANNOTATION(assert_capability(this)) {}
+    /// Declares to the analysis that the mutex is held by a caller that clang cannot see. Does nothing at run time.
+    void assertHeld() const GOSSIP_THREAD_ANNOTATION(assert_capability(this)) {}
 
 private:
-    friend class Condition;
+    friend class ConditionVariable;
     std::mutex m_mutex;
 };
 
-/// Holds a mutex until the end of its block.
+/// Locks a mutex until the end of the scope.
 class GOSSIP_THREAD_ANNOTATION(scoped_lockable) Lock {
 public:
     explicit Lock(Mutex& mutex) ACQUIRE(mutex) : m_mutex(mutex) { m_mutex.lock(); }
@@ -45,21 +44,21 @@ private:
     Mutex& m_mutex;
 };
 
-/// Lets go of a held mutex until the end of its block.
-class GOSSIP_THREAD_ANNOTATION(scoped_lockable) Unlock {
+/// Releases a held mutex until the end of the scope.
+class GOSSIP_THREAD_ANNOTATION(scoped_lockable) ScopedUnlock {
 public:
-    explicit Unlock(Mutex& held) RELEASE(held) : m_mutex(held) { m_mutex.unlock(); }
-    ~Unlock() RELEASE() { m_mutex.lock(); }  // clang's word for the end of either scope
-    Unlock(const Unlock&) = delete;
-    Unlock& operator=(const Unlock&) = delete;
+    explicit ScopedUnlock(Mutex& held) RELEASE(held) : m_mutex(held) { m_mutex.unlock(); }
+    ~ScopedUnlock() RELEASE() { m_mutex.lock(); }  // Clang uses RELEASE for the end of either kind of scope.
+    ScopedUnlock(const ScopedUnlock&) = delete;
+    ScopedUnlock& operator=(const ScopedUnlock&) = delete;
 
 private:
     Mutex& m_mutex;
 };
 
-/// A std::condition_variable for Mutex. Waits may end without cause: look again at what is waited for, in a loop, where
-/// clang sees that the lock is held.
-class Condition {
+/// A std::condition_variable for Mutex. Wakeups can be spurious, so recheck the condition in an explicit loop, where
+/// clang can see that the lock is held.
+class ConditionVariable {
 public:
     void wait(Mutex& held) REQUIRES(held)
     {
@@ -67,10 +66,10 @@ public:
         m_condition.wait(lock);
         lock.release();
     }
-    void waitFor(Mutex& held, std::chrono::duration<double> longest) REQUIRES(held)
+    void waitFor(Mutex& held, std::chrono::duration<double> timeout) REQUIRES(held)
     {
         std::unique_lock lock(held.m_mutex, std::adopt_lock);
-        m_condition.wait_for(lock, longest);
+        m_condition.wait_for(lock, timeout);
         lock.release();
     }
     void notifyAll() { m_condition.notify_all(); }

@@ -9,24 +9,26 @@
 
 namespace gossip {
 
-/// What really failed in a run on several PCs, from when it was noticed: a PC that does not answer is a crash of its
-/// nodes, PCs that do not hear each other are a cut. Nobody commanded these, and nobody can take them back. A plain
-/// value.
-class Outages {
+/// Tracks the real failures of a distributed run from the time they were detected. An unresponsive PC is represented as
+/// a crash of its nodes, and PCs that cannot reach each other as a network partition. Unlike injected faults, outages
+/// are not commanded and cannot be undone. This is a copyable value type.
+class OutageTracker {
 public:
-    Outages() = default;
-    explicit Outages(const Scenario& scenario) : m_hosts(scenario.nodes.hosts) {}
+    OutageTracker() = default;
+    explicit OutageTracker(const Scenario& scenario) : m_hosts(scenario.nodes.hosts) {}
 
-    /// In the order of a run's events. \return what this one began or ended, until the next call; else null
-    const Disturbance* take(const Event& event);
-    /// Behind those that were commanded.
-    [[nodiscard]] std::vector<Disturbance> with(const Disturbances& commanded) const;
-    [[nodiscard]] bool isCut() const { return m_lasting.contains({}); }
+    /// Processes the next event of the run.
+    /// \return The outage that the event started or ended, valid until the next call, or nullptr.
+    const FaultInstance* update(const Event& event);
+    /// Returns the \p injected faults followed by all outages.
+    [[nodiscard]] std::vector<FaultInstance> combinedWith(const ActiveFaults& injected) const;
+    [[nodiscard]] bool isPartitioned() const { return m_ongoing.contains({}); }
 
 private:
     Groups m_hosts;
-    std::vector<Disturbance> m_all;
-    std::map<std::string, std::size_t> m_lasting;  ///< places in m_all, by PC; a cut has no name
+    std::vector<FaultInstance> m_all;
+    /// Maps a PC's name to its index in m_all. A partition has the empty name.
+    std::map<std::string, std::size_t> m_ongoing;
 };
 
 }  // namespace gossip

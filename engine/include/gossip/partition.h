@@ -13,24 +13,25 @@
 
 namespace gossip {
 
-/// Training pictures by worker and class.
+/// The number of training samples, indexed by [worker][class].
 using ClassCounts = std::vector<std::vector<std::uint32_t>>;
 
-/// Training pictures of each class that each worker gets, by the division that a run would use (before
-/// label noise). Depends on the scenario's seed, the labels and the samples' plants only; thread-safe; takes
-/// milliseconds for 60,000 labels. Fails with a sentence when the data cannot be divided like this (e.g. a worker would
-/// get no picture).
+/// Counts the training samples of each class that each worker would get in a run, before label noise. The result
+/// depends only on the scenario's seed, the labels and the sites of the samples. Fails if the data cannot be
+/// partitioned this way, e.g. if a worker would get no sample.
+/// Threading: thread-safe. Takes milliseconds for 60,000 labels.
 Result<ClassCounts> classCounts(const Scenario& scenario, const Dataset& dataset);
 
-/// The same before the data are at hand, from labels alone: partition kind `sites` is refused, as it goes by plants.
-/// \param labels   class of every training picture, after `train_limit`
+/// Like the overload above, but uses only the labels, for when the data is not loaded yet. The partition kind `sites`
+/// is rejected because it needs site information.
+/// \param labels   class of every training image, after `train_limit`
 /// \param classes  number of classes; every label is below it
 Result<ClassCounts> classCounts(const Scenario& scenario, std::span<const std::uint16_t> labels, int classes);
 
-/// Which classes nobody holds, so that their training pictures are not used; nothing where every picture has its
-/// worker. Can only be so with partition kinds `groups` and `labels`.
-/// \param counts  classCounts() of \p labels
-std::optional<Message> unusedClasses(const ClassCounts& counts, std::span<const std::uint16_t> labels,
-                                     std::span<const std::string> classNames);
+/// Returns a warning that names the classes that no worker holds, whose training samples are therefore unused. Returns
+/// nullopt if every sample is assigned. Only the partition kinds `groups` and `labels` can leave classes unused.
+/// \param counts  the result of classCounts() for \p labels
+std::optional<LocalizedText> unusedClassesWarning(const ClassCounts& counts, std::span<const std::uint16_t> labels,
+                                                  std::span<const std::string> classNames);
 
 }  // namespace gossip

@@ -5,22 +5,23 @@
 
 #include <string>
 
-/// What a program of the lab needs of the process that it is.
+/// Process-level setup and queries shared by all Gossip Workspace programs.
 namespace gossip {
 
-/// The first statement of every main(). From here on descriptors 0 to 2 always stand for something (where the caller
-/// closed them, for a place that is empty and forgets), so that no file of a run can take their numbers; and writing to
-/// a pipe that nobody reads, or beyond a limit of file size, fails as other writing does instead of ending the process.
+/// Must be called first in every main().
+/// Opens /dev/null for any of the file descriptors 0 to 2 that is closed, so that no file of a run can receive one of
+/// those numbers. Also ignores SIGPIPE and SIGXFSZ, so that writing to a closed pipe or beyond the file size limit
+/// returns an error instead of terminating the process.
 void prepareProcess();
 
-/// Fails when the system does not let this process have so many more threads at once.
-Result<void> needThreads(int count);
+/// Fails if the system does not allow this process to run \p count additional threads at once.
+Result<void> checkThreadsAvailable(int count);
 
-/// The sentence for a thread that the system refused (std::system_error); names the limit.
-Error threadRefused();
+/// Returns the error to report when thread creation fails with std::system_error. The message names the limit.
+Error threadLimitError();
 
-/// The folder of what is installed beside the program: `scenarios` and `lessons` are in it. Relative to the program
-/// itself, and in a build folder the same as after installing.
-std::string sharedFolder();
+/// Returns the folder of the installed resources, which contains `scenarios` and `lessons`. It is located relative to
+/// the executable, in the same way in a build tree and in an installation.
+std::string resourceFolder();
 
 }  // namespace gossip

@@ -8,37 +8,40 @@
 #include <string>
 #include <string_view>
 
-/// Where a picture, a table, a model or a report comes from. Each carries one JSON document in its format's own place
-/// for metadata, by the name kProvenanceName: the scenario, the program's version, and a checksum of both.
+/// Records which scenario an exported image, table, model or report came from. Each file embeds one JSON document named
+/// kProvenanceName in its format's metadata. The document holds the scenario, the program version and a checksum of
+/// both.
 namespace gossip {
 
 inline constexpr const char* kProvenanceName = "gossiplab";
 
-/// The document for a file in \p folder (empty: the current one), which decides how the place of own data is told
-/// (toPortableJson()). ASCII, one line, and without < > &, so that it can stand anywhere as it is: in PNG text, in
-/// SVG's <metadata id="gossiplab">, in HTML's <script type="application/json" id="gossiplab">, in XMP.
+/// Returns the provenance document for a file in \p folder (the current directory if empty). The folder determines how
+/// the path of a user dataset is written (see toPortableJson()). The result is one line of ASCII without < > &, so it
+/// can be embedded unescaped in PNG text, in SVG's <metadata id="gossiplab">, in HTML's <script type="application/json"
+/// id="gossiplab"> and in XMP.
 std::string provenanceJson(const Scenario& resolved, const std::string& folder);
 
-/// The same as an XMP packet, PDF's place for it: what QPdfWriter::setDocumentXmpMetadata() takes.
+/// Wraps a provenance document in an XMP packet for PDF files, as QPdfWriter::setDocumentXmpMetadata() expects it.
 std::string provenanceXmp(std::string_view document);
 
-/// What such a document says.
+/// The contents of a provenance document.
 struct Provenance {
-    enum class State { unchanged, changed, ofNewerVersion };
-    Scenario scenario;    ///< resolved
-    std::string version;  ///< of the program that wrote it; folders do not tell
+    enum class State { unchanged, changed, fromNewerVersion };
+    Scenario scenario;    ///< The resolved scenario.
+    std::string version;  ///< The version of the program that wrote the file. Empty if read from a run directory.
     State state = State::unchanged;
 };
 
-/// Reads it back, whoever may have written it.
-/// \param folder  of the file that it stood in
+/// Parses an untrusted provenance document.
+/// \param folder  The directory of the file that contained it.
 Result<Provenance> readProvenance(std::string_view document, const std::string& folder);
 
-/// The scenario inside any file that this program wrote, whatever its format; of a folder, or a CSV file in one, the
-/// folder's own. Fails, with a sentence, when there is none. Reads files of any size with bounded memory.
+/// Extracts the provenance from any file that this program wrote, whatever its format. For a run directory, or a CSV
+/// file in one, it uses the directory's scenario. Fails if there is none. Memory use is bounded regardless of the file
+/// size.
 Result<Provenance> provenanceOf(const std::string& path);
 
-/// What a person should know before they trust it; empty: it is as it was written.
-std::optional<Message> provenanceWarning(const Provenance& provenance);
+/// Returns a warning if the document was modified or was written by a newer version, and otherwise nullopt.
+std::optional<LocalizedText> provenanceWarning(const Provenance& provenance);
 
 }  // namespace gossip

@@ -12,41 +12,45 @@
 #include <string>
 #include <vector>
 
-/// Several protocols under one scenario, each with every seed: equal data, initial parameters, fault times and clock.
+/// A race compares several protocols under one scenario. Every protocol runs with every seed, on the same data, initial
+/// parameters, fault times and clock.
 namespace gossip {
 
-inline constexpr std::size_t kMostSeeds = 100;  ///< of one race
+inline constexpr std::size_t kMaxSeeds = 100;  ///< Maximum number of seeds in one race.
 
+/// Settings for Race::start().
 struct RaceOptions {
-    std::vector<std::string> protocols;  ///< ids, each once
-    std::vector<std::uint64_t> seeds;    ///< each once; empty: the scenario's
-    std::string folder;                  ///< race folder to create and fill; empty: nothing is written
-    int threads = 0;                     ///< training threads; 0: one per core
-    /// Simulated clock: the runs of one seed go on together in virtual time, in turns, so that the first to reach the
-    /// goal can be seen to; all of them are in memory then. Otherwise, and always on the live clock, one run after the
-    /// other.
+    std::vector<std::string> protocols;  ///< Protocol ids, without duplicates.
+    std::vector<std::uint64_t> seeds;    ///< Without duplicates. If empty, the scenario's seed is used.
+    std::string folder;                  ///< Race folder to create. If empty, nothing is written.
+    int threads = 0;                     ///< Number of training threads, or 0 for one per core.
+    /// On the simulated clock, interleaves the runs of one seed in virtual time, so that a viewer can see which reaches
+    /// the target accuracy first. All of these runs are then in memory at once. If false, and always on the live clock,
+    /// the runs execute one after another.
     bool sideBySide = false;
 };
 
+/// Executes the runs of a race on a background thread and writes the race folder.
 /// Threading: all members may be called from any one controlling thread; only wait() blocks. The destructor stops the
 /// race.
 class Race {
 public:
-    /// Checks everything and starts. Fails on unknown or repeated protocols and seeds, workloads without accuracy, no
-    /// goal, scenarios that do not fit the data, and folders that are not empty. The goal is `stop.target_accuracy`
-    /// (then each run ends there) or `evaluation.goal`.
+    /// Validates the input and starts the race. The target accuracy is `stop.target_accuracy`, at which each run then
+    /// ends, or else `evaluation.goal`.
+    /// Fails on unknown or duplicate protocols, duplicate seeds, a workload without accuracy, a missing target
+    /// accuracy, a scenario that does not fit the data, or a folder that is not empty.
     static Result<std::unique_ptr<Race>> start(const Scenario& scenario, DatasetPtr dataset,
                                                const RaceOptions& options);
     ~Race();
     Race(const Race&) = delete;
     Race& operator=(const Race&) = delete;
 
-    /// Ends the runs under way; what was done so far is written. Does not block.
+    /// Stops the active runs; the results so far are written. Does not block.
     void requestStop();
-    /// Every run as it is now; same order always.
-    [[nodiscard]] std::vector<RaceLane> lanes() const;
+    /// Returns the current state of every run, always in the same order.
+    [[nodiscard]] std::vector<RaceRun> runs() const;
     [[nodiscard]] bool hasEnded() const;
-    /// Blocks until all is done and written.
+    /// Blocks until the race has ended and all files are written.
     const RaceResult& wait();
 
 private:
@@ -55,7 +59,8 @@ private:
     std::unique_ptr<Impl> m_impl;
 };
 
-/// What one protocol runs in a race: the scenario with that protocol, its `protocol_overrides` and that seed, checked.
+/// Returns the validated scenario for one run of a race: \p scenario with the given protocol, that protocol's
+/// `protocol_overrides`, and the given seed.
 Result<Scenario> raceScenario(const Scenario& scenario, const std::string& protocol, std::uint64_t seed);
 
 }  // namespace gossip

@@ -6,17 +6,18 @@
 #include <string>
 #include <vector>
 
-/// Under which conditions protocols race when nobody has chosen any.
+/// The default protocols and conditions for a race.
 namespace gossip {
 
-/// Ids of the protocols that a race begins with: one of each kind.
-std::vector<std::string> usualRacers();
+/// Returns the ids of the protocols that a new race starts with, one of each kind.
+std::vector<std::string> defaultRaceProtocols();
 
-/// The scenario on another clock, with the step time that the clock needs.
-Scenario onClock(Scenario scenario, Clock clock);
+/// Returns the scenario with another clock. For the simulated clock, a missing step time is set to a default.
+Scenario withClock(Scenario scenario, Clock clock);
 
-/// The scenario in virtual time without its faults, the last machine four times slower than the others, lines of
-/// 100 Mbit/s and 20 ms, and no more epochs than it takes the usual racers to show what they can.
-Scenario usualRaceConditions(const Scenario& scenario);
+/// Returns the scenario under the default race conditions: simulated clock, no faults, the last worker four times
+/// slower than the others, links of 100 Mbit/s and 20 ms, and no more epochs than the default protocols need to show
+/// their differences.
+Scenario withDefaultRaceConditions(const Scenario& scenario);
 
 }  // namespace gossip

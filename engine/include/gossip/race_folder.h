@@ -9,25 +9,27 @@
 #include <string>
 #include <vector>
 
-/// Reading a race folder back: what a race that is over, or was interrupted, has left.
+/// Reads the folder of a finished or interrupted race.
 namespace gossip {
 
+/// The contents of a race folder.
 struct RaceFolder {
-    Scenario scenario;                   ///< common to all
-    std::vector<std::string> protocols;  ///< in the order in which they raced
-    RaceResult result;     ///< standings and sentences, worked out anew from the runs that came to their end
-    std::string versions;  ///< empty: it broke off
+    Scenario scenario;                   ///< The scenario that all runs share.
+    std::vector<std::string> protocols;  ///< In the order in which they ran.
+    RaceResult result;                   ///< Standings and verdict are recomputed from the completed runs.
+    std::string versions;                ///< Empty if the race was interrupted.
     std::string machine;
-    std::vector<Message> damages;  ///< files that hold what no race writes: from there on nothing is taken
+    /// One per damaged file. Such a file is read only up to its first invalid line.
+    std::vector<LocalizedText> warnings;
 };
 
-/// Whether a race has written it; a run's folder is none.
+/// Returns true if \p folder was written by a race, as opposed to a single run.
 bool isRaceFolder(const std::string& folder);
 
-/// Fails when scenario.json cannot be read as such. Whatever the files hold, memory stays bounded.
+/// Fails if scenario.json is missing or invalid. Memory use is bounded whatever the files contain.
 Result<RaceFolder> readRaceFolder(const std::string& folder);
 
-/// The folder of one run of a race.
+/// Returns the folder of one run inside the race folder \p folder.
 std::string raceRunFolder(const std::string& folder, const std::string& protocol, std::uint64_t seed);
 
 }  // namespace gossip

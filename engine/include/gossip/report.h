@@ -17,48 +17,52 @@
 #include <variant>
 #include <vector>
 
-/// What a person takes out of the room: a run, a race or a sweep as sections, sentences, tables and figures. All of it
-/// are values in no language yet; ui/report sets them in type. Times are seconds of the run's clock, shares are 0–1.
+/// The content model of a report on a run, race or sweep: sections, sentences, tables and figures. All texts are
+/// untranslated values; the UI's report writers translate and typeset them. Times are seconds on the run's clock, and
+/// fractions range from 0 to 1.
 namespace gossip::report {
 
-/// Texts that a scenario has in several languages ("en", "ja").
-using ByLanguage = std::map<std::string, std::string>;
+/// A scenario text in several languages, keyed by language code ("en", "ja").
+using TextByLanguage = std::map<std::string, std::string>;
 
-/// What a thing is drawn in, the same as in the window.
-enum class Tone { ink, muted, gossip, allReduce, localSgd, server, isolated, pooled, running, slow, failed, cut };
+/// The semantic color of a chart element. Reports use the same colors as the window.
+enum class ColorRole { ink, muted, gossip, allReduce, localSgd, server, isolated, pooled, running, slow, failed, cut };
 
+/// A paragraph of text.
 struct Paragraph {
     enum class Kind {
         plain,
-        point,    ///< of a list; its first sentence is the heading
-        note,     ///< small, below what it explains
-        warning,  ///< the report is not of a whole run
-        ruled,    ///< in front of a line to write on
-        command   ///< a line for a shell
+        listItem,  ///< A list item; its first sentence is the heading.
+        note,      ///< Small print below the block that it explains.
+        warning,   ///< Warns that the report covers an incomplete run.
+        ruled,     ///< Followed by a ruled line to write on.
+        command    ///< A shell command.
     };
     Kind kind = Kind::plain;
-    std::vector<Message> sentences;
+    std::vector<LocalizedText> sentences;
 };
 
+/// A table with an optional title and footnote.
 struct Table {
     struct Column {
-        Message title;
+        LocalizedText title;
         bool isNumber = false;
     };
     struct Row {
-        std::vector<Message> cells;       ///< one a column
-        std::optional<Tone> tone = {};    ///< of the row's line or bar in the figures
-        std::vector<double> dashes = {};  ///< of that line
+        std::vector<LocalizedText> cells;         ///< One cell per column.
+        std::optional<ColorRole> colorRole = {};  ///< Color of the row's line or bar in the figures.
+        std::vector<double> dashes = {};          ///< Dash pattern of the row's line.
     };
-    Message title;
+    LocalizedText title;
     std::vector<Column> columns;
     std::vector<Row> rows;
-    Message note = {};
+    LocalizedText note = {};
 };
 
+/// An axis of a chart.
 struct Axis {
-    Message title;         ///< with its unit
-    bool isShare = false;  ///< from 0 to 100 %
+    LocalizedText title;     ///< Includes the unit.
+    bool isPercent = false;  ///< True if the axis runs from 0 to 100 %.
 };
 
 struct Point {
@@ -66,144 +70,156 @@ struct Point {
     double y = 0.0;
 };
 
+/// One series of a line chart.
 struct Line {
-    Message name;  ///< stands at its end
-    Tone tone = Tone::ink;
+    LocalizedText name;  ///< Label drawn at the end of the line.
+    ColorRole colorRole = ColorRole::ink;
     std::vector<Point> points;
-    bool isThin = false;              ///< further seeds of the line before it, or what is there for comparison
-    std::vector<double> dashes = {};  ///< as gossip/dashes.h
+    bool isThin = false;              ///< True for further seeds of the preceding line and for reference lines.
+    std::vector<double> dashes = {};  ///< Dash pattern as returned by dashPatternOf().
 };
 
-/// A disturbance, shaded.
-struct Stretch {
-    Message name;
-    Tone tone = Tone::failed;
+/// The time span of a fault, drawn as a shaded band.
+struct FaultSpan {
+    LocalizedText name;
+    ColorRole colorRole = ColorRole::failed;
     double from = 0.0;
     double to = 0.0;
 };
 
-struct Level {
-    Message name;
+/// A labeled horizontal line at a fixed y value.
+struct TargetLine {
+    LocalizedText name;
     double at = 0.0;
 };
 
-struct Lines {
-    Message title;
+/// A line chart.
+struct LineFigure {
+    LocalizedText title;
     Axis x;
     Axis y;
     std::vector<Line> lines;
-    std::vector<Stretch> stretches = {};
-    std::optional<Level> level = {};  ///< a goal
+    std::vector<FaultSpan> faultSpans = {};
+    std::optional<TargetLine> targetLine = {};  ///< Marks the target accuracy.
 };
 
+/// One bar of a bar chart.
 struct Bar {
-    Message name;
-    Tone tone = Tone::ink;
-    std::optional<double> value;                    ///< empty: there is none, and `label` says why
-    double waited = 0.0;                            ///< part of the value, hatched
-    std::pair<double, double> spread = {0.0, 0.0};  ///< least and largest over the seeds; both 0: one seed only
-    Message label;                                  ///< stands at its end
+    LocalizedText name;
+    ColorRole colorRole = ColorRole::ink;
+    std::optional<double> value;  ///< Nullopt if there is no value; `label` then gives the reason.
+    double waited = 0.0;          ///< The part of the value spent waiting, drawn hatched.
+    /// Minimum and maximum over the seeds; both are 0 for a single seed.
+    std::pair<double, double> seedRange = {0.0, 0.0};
+    LocalizedText label;  ///< Drawn at the end of the bar.
 };
 
-struct Bars {
-    Message title;
+/// A horizontal bar chart.
+struct BarFigure {
+    LocalizedText title;
     Axis x;
     std::vector<Bar> bars;
-    Message hatching = {};  ///< what the hatched parts are; empty: there are none
+    LocalizedText hatchingLabel = {};  ///< Legend of the hatched parts; empty if there are none.
 };
 
-struct Matrix {
-    Message title;
-    Message rows;                ///< what they are
-    Message columns;             ///< what they are
-    std::vector<Message> names;  ///< of both
+/// A square matrix of counts, such as a confusion matrix or the messages between nodes.
+struct MatrixFigure {
+    LocalizedText title;
+    LocalizedText rowTitle;            ///< Title of the row axis.
+    LocalizedText columnTitle;         ///< Title of the column axis.
+    std::vector<LocalizedText> names;  ///< Labels of both the rows and the columns.
     std::vector<std::vector<std::uint64_t>> counts;
-    bool marksDiagonal = false;  ///< what is right stands there
+    bool marksDiagonal = false;  ///< True if the diagonal holds the correct predictions and is highlighted.
 };
 
-/// Two things that vary, each value of one with each of the other.
+/// A heat map of a result over all combinations of two parameters.
 struct HeatMap {
     struct Cell {
-        Message text = {};                 ///< empty: nothing is known of it
-        std::optional<double> merit = {};  ///< 0–1, the better the stronger its colour; empty: it has no value
+        LocalizedText text = {};  ///< Empty if nothing is known about this combination.
+        /// From 0 (worst) to 1 (best, strongest color); nullopt if the cell has no value.
+        std::optional<double> score = {};
         bool isBest = false;
     };
-    Message title;
-    Message rows;     ///< what they are
-    Message columns;  ///< what they are
-    std::vector<Message> rowNames;
-    std::vector<Message> columnNames;
-    std::vector<std::vector<Cell>> cells;  ///< row by row
+    LocalizedText title;
+    LocalizedText rowTitle;     ///< Title of the row axis.
+    LocalizedText columnTitle;  ///< Title of the column axis.
+    std::vector<LocalizedText> rowNames;
+    std::vector<LocalizedText> columnNames;
+    std::vector<std::vector<Cell>> cells;  ///< Indexed by row, then column.
 };
 
-using Figure = std::variant<Lines, Bars, Matrix, HeatMap>;
+using Figure = std::variant<LineFigure, BarFigure, MatrixFigure, HeatMap>;
 
-/// Side by side, equally wide.
-struct Figures {
+/// Figures laid out side by side with equal widths.
+struct FigureRow {
     std::vector<Figure> figures;
-    Message note = {};
+    LocalizedText note = {};
 };
 
-/// Pictures of the person's own: they leave the machine with the report.
-struct Pictures {
-    struct Picture {
-        std::vector<std::uint8_t> pixels;  ///< C × H × W, planar
-        Message truth;
-        Message taken;
+/// A grid of images from the user's dataset. They are embedded in the report and so leave this computer with it.
+struct ImageGrid {
+    struct Image {
+        std::vector<std::uint8_t> pixels;  ///< Planar, C × H × W.
+        LocalizedText trueLabel;
+        LocalizedText prediction;
     };
-    Message title;
+    LocalizedText title;
     ImageShape shape;
-    std::vector<Picture> pictures;
+    std::vector<Image> images;
 };
 
-using Block = std::variant<Paragraph, Table, Figures, Pictures>;
+using Block = std::variant<Paragraph, Table, FigureRow, ImageGrid>;
 
+/// A titled sequence of blocks.
 struct Section {
-    Message title;
+    LocalizedText title;
     std::vector<Block> blocks;
 };
 
-/// One of the measures that decide, large.
-struct Fact {
-    Message name;
-    Message value;
-    Message note;
+/// One of the key metrics, which are printed in large type at the top of a report.
+struct KeyMetric {
+    LocalizedText name;
+    LocalizedText value;
+    LocalizedText note;
 };
 
+/// A complete report, independent of language and output format.
 struct Document {
-    ByLanguage title;
-    Message kind;        ///< what it is a report of
-    Message conditions;  ///< in one line
-    Message question;
-    ByLanguage background;          ///< the scenario's own description
-    std::vector<Message> warnings;  ///< first of all: the run is not whole, and the like
-    std::vector<Message> answer;    ///< worked out from the figures, the weightiest first
-    std::vector<Fact> facts;        ///< time, traffic, quality
+    TextByLanguage title;
+    LocalizedText kind;        ///< The type of report, such as "Report of a run".
+    LocalizedText conditions;  ///< One-line summary of the experimental conditions.
+    LocalizedText question;
+    TextByLanguage background;            ///< The scenario's description.
+    std::vector<LocalizedText> warnings;  ///< Shown first, for example that the run is incomplete.
+    std::vector<LocalizedText> answer;    ///< Conclusions derived from the metrics, the most important first.
+    std::vector<KeyMetric> keyMetrics;    ///< Time, traffic and accuracy.
     std::vector<Section> sections;
-    std::string day;          ///< "2026-12-22", when it was measured
-    Scenario scenario;        ///< resolved; goes into the file (gossip/provenance.h)
-    SettingNames names = {};  ///< what the arguments stand for that call a setting
+    std::string date;            ///< Date of the measurement, such as "2026-12-22".
+    Scenario scenario;           ///< The resolved scenario, embedded in the report file as provenance.
+    SettingLabelMap names = {};  ///< Explains the text arguments that name a sweep setting.
 };
 
-/// What the folder does not say.
+/// Inputs to a report that the folder does not contain.
 struct Options {
-    Prices prices;   ///< 0: nobody has said any, and none is invented
-    LineTerms line;  ///< of an inspection
-    /// datasets::isSynthetic(), which the engine does not know
+    Prices prices;               ///< Prices of 0 mean that the user gave none; no default is assumed.
+    ProductionAssumptions line;  ///< Parameters of the production line, for inspection reports.
+    /// Set to datasets::isSynthetic(). It is injected because the engine does not depend on the datasets module.
     bool (*isSynthetic)(const DatasetSpec& data) = nullptr;
-    /// datasets::labelOf(), the same
-    std::string (*labelOf)(const DatasetSpec& data) = nullptr;
-    Pictures pictures;  ///< wrongPictures(), when somebody wants them in the report; empty: none
+    /// Set to datasets::datasetLabel(), for the same reason.
+    std::string (*datasetLabel)(const DatasetSpec& data) = nullptr;
+    ImageGrid images;  ///< The result of misclassifiedImages() if the report should show them; otherwise empty.
 };
 
-/// Of a run's, a race's or a sweep's folder, also of one that broke off. Blocks for as long as reading it takes.
-Result<Document> documentOf(const std::string& folder, const Options& options = {});
+/// Builds the report for a run, race or sweep folder, which may be incomplete. Blocks while reading the folder.
+Result<Document> buildReport(const std::string& folder, const Options& options = {});
 
-/// The scenario of such a folder, whose test pictures wrongPictures() needs; of a sweep that of its best setting.
-Result<Scenario> scenarioOf(const std::string& folder);
+/// Reads the scenario of a run, race or sweep folder, from which the test images for misclassifiedImages() can be
+/// loaded. For a sweep, returns the scenario of its best setting.
+Result<Scenario> readReportScenario(const std::string& folder);
 
-/// The test pictures that the folder's model is surest of and wrong about. Asks the model about \p data's test part,
-/// which may take some seconds. Fails when the folder has no model, or one for other data.
-Result<Pictures> wrongPictures(const std::string& folder, const Dataset& data);
+/// Returns the test images that the folder's model misclassifies with the highest confidence. Runs inference on the
+/// test split of \p data, which can take several seconds. Fails if the folder has no model or the model was trained on
+/// other data.
+Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& data);
 
 }  // namespace gossip::report

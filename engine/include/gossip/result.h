@@ -6,40 +6,41 @@
 #include <variant>
 #include <vector>
 
-/// Marks an English text for translation by the window; `lupdate` collects it, the engine only passes it on.
+/// Marks an English string for translation. `lupdate` collects it and the GUI translates it; the engine passes it on
+/// unchanged.
 #define GOSSIP_TEXT(text) text
 
 namespace gossip {
 
-/// A sentence for people: an English template with %1…%9 and what fills the gaps.
-/// The command line prints str(); the window translates `text` first.
-struct Message {
+/// A user-facing message, stored as an English template with the placeholders %1…%9 and their arguments.
+/// The command line prints str(); the GUI translates `text` first.
+struct LocalizedText {
     std::string text;
     std::vector<std::string> arguments;
 
-    /// The English sentence with its gaps filled.
+    /// Returns the English text with the arguments substituted.
     [[nodiscard]] std::string str() const;
 };
 
-/// What kept a run from beginning or from its end, as far as something is known to help (gossip/failure.h).
+/// The category of a failure that prevented a run from starting or finishing, used to suggest a remedy.
 enum class FailureKind { other, diverged, memory, diskFull, folder, data };
 
-/// Why something expected to fail at times (bad input, unreadable file) did fail.
+/// Describes an expected failure, such as invalid input or an unreadable file.
 struct Error {
-    Message message;  ///< what happened, where, and what is allowed or to be done
+    LocalizedText message;  ///< What happened and where, and what is allowed or how to fix it.
     FailureKind kind = FailureKind::other;
 
     [[nodiscard]] std::string str() const { return message.str(); }
 };
 
-/// A failure from a template marked with GOSSIP_TEXT and its arguments.
+/// Creates an Error from a template marked with GOSSIP_TEXT and its arguments.
 [[nodiscard]] inline Error error(std::string text, std::vector<std::string> arguments = {},
                                  FailureKind kind = FailureKind::other)
 {
-    return Error{Message{std::move(text), std::move(arguments)}, kind};
+    return Error{LocalizedText{std::move(text), std::move(arguments)}, kind};
 }
 
-/// Either a value or the reason why there is none. Used for expected failures; broken promises abort.
+/// Holds either a value or an Error. Used for expected failures; contract violations abort instead.
 template <class T>
 class [[nodiscard]] Result {
 public:
@@ -57,6 +58,7 @@ private:
     std::variant<T, Error> m_state;
 };
 
+/// The Result of an operation that returns no value. A default-constructed object means success.
 template <>
 class [[nodiscard]] Result<void> {
 public:

@@ -18,79 +18,85 @@
 namespace gossip {
 
 namespace distributed {
-class Part;
+class DistributedSession;
 }
 
+/// Options for executing a run that are not part of its scenario.
 struct RunOptions {
-    std::string folder;  ///< run folder to create and fill; empty: nothing is written
-    int threads = 0;     ///< training threads; 0: one per core
-    /// When nobody can step: wait for somebody who brings workers back, instead of ending
+    std::string folder;  ///< Run folder to create and fill. If empty, nothing is written.
+    int threads = 0;     ///< Number of training threads, or 0 for one per core.
+    /// If no worker can step, wait for a command that restores workers instead of ending the run.
     bool waitWhenStalled = false;
-    /// Go on from the folder's checkpoint; stop limits and the place of the data may differ from the run's
+    /// Resume from the checkpoint in the folder. The stop limits and the location of the data may differ from the
+    /// original run.
     bool resume = false;
-    bool keepsState = true;  ///< writes checkpoints into the folder
-    /// Simulated clock: time stands there until goUntil() moves it
+    bool writesCheckpoints = true;  ///< Whether checkpoints are written to the folder.
+    /// Simulated clock only: time stops at this value until runUntil() moves it.
     double horizonS = std::numeric_limits<double>::infinity();
-    double pace = 0.0;  ///< as setPace(), from the first step on
+    double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
     LogLevel logLevel = LogLevel::info;
-    /// Distributed clock: what this process is of the run; a Station sets it (gossip/station.h)
-    std::shared_ptr<distributed::Part> part = {};
+    /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
+    std::shared_ptr<distributed::DistributedSession> session = {};
 };
 
-/// How a run stands at one instant. Cheap to copy: workers and islands, no history.
+/// The status of a run at one instant. It is cheap to copy because it contains no history.
 struct RunStatus {
     RunState state = RunState::running;
     double timeS = 0.0;
     std::uint64_t steps = 0;
     double epochs = 0.0;
-    double paceShare = 1.0;  ///< achieved ÷ asked pace (live: of paced workers' steps), over the last seconds
-    std::vector<WorkerStatus> workers;      ///< one per worker
-    std::optional<ServerStatus> server;     ///< of protocols that have one
-    std::vector<std::vector<int>> islands;  ///< living workers that can reach each other; one entry: all can
-    /// What is and was disturbed, and what is in force because of it: all() for bands and lists, isDown(), link(),
-    /// sides() and so on for what is drawn. The same pointer as long as nothing has changed; never null in a run's own
-    /// updates.
-    std::shared_ptr<const Disturbances> disturbances;
-    NetworkSpec network;       ///< `disturbances->network()`
-    double probability = 0.0;  ///< `disturbances->highestProbability()`
-    /// [s] How long everybody has been waiting for others while no message arrived; 0: somebody can step. Grows on a
-    /// standstill that may still end (a cut with an end, a retry on its way), too.
+    /// Achieved ÷ requested pace over the last few seconds (live clock: for the steps of paced workers).
+    double paceRatio = 1.0;
+    std::vector<WorkerStatus> workers;   ///< one per worker
+    std::optional<ServerStatus> server;  ///< Set only for protocols that have a server.
+    /// Groups of live workers that can reach each other; a single entry if all can.
+    std::vector<std::vector<int>> islands;
+    /// Current and past faults and their effects. Use all() for chart bands and lists, and isDown(), link(), sides()
+    /// and similar for drawing. The pointer stays the same until something changes and is never null in updates from a
+    /// run.
+    std::shared_ptr<const ActiveFaults> faults;
+    NetworkSpec network;       ///< The current network settings, including the effects of active faults.
+    double probability = 0.0;  ///< The highest exchange probability that currently applies.
+    /// Time in seconds for which all workers have been waiting without any message arriving, or 0 if some worker can
+    /// step. It also grows during a stall that may still end, such as a temporary network partition or a pending
+    /// retransmission.
     double standstillS = 0.0;
     std::uint64_t messagesSent = 0;
     std::uint64_t bytesSent = 0;
 };
 
-/// What happened between two looks at a run.
-struct RunNews {
-    std::vector<Record> records;         ///< never lost
-    std::vector<Event> events;           ///< never lost
-    std::vector<LossSample> losses;      ///< newest refused when nobody drains, and counted
-    std::vector<MessageTrace> messages;  ///< as losses
-    std::uint64_t lossesSkipped = 0;     ///< since the start
-    std::uint64_t messagesSkipped = 0;   ///< since the start
+/// What a run has produced between two calls of Run::drain().
+struct RunDelta {
+    std::vector<Record> records;  ///< Never dropped.
+    std::vector<Event> events;    ///< Never dropped.
+    /// If the queue is not drained in time, the newest samples are dropped and counted.
+    std::vector<LossSample> losses;
+    std::vector<MessageTrace> messages;  ///< Dropped and counted in the same way as `losses`.
+    std::uint64_t lossesSkipped = 0;     ///< Number of loss samples dropped since the start of the run.
+    std::uint64_t messagesSkipped = 0;   ///< Number of message traces dropped since the start of the run.
 };
 
-/// How a run stands, and what happened since the last call of Run::drain().
+/// The current status of a run and what it has produced since the last call of Run::drain().
 struct RunUpdate {
-    RunStatus now;
-    RunNews news;
+    RunStatus status;
+    RunDelta delta;
 };
 
-/// Which model to take out of a run.
+/// Selects one of the models of a run for export or evaluation.
 struct ModelChoice {
-    static constexpr int kOutput = -1;  ///< the protocol's output model (for gossip: the mean of the living workers)
-    static constexpr int kBest = -2;    ///< the same as it was at the best evaluation so far
-    int worker = kOutput;               ///< or one of these
+    static constexpr int kOutput = -1;  ///< The protocol's output model (for gossip, the average of the live workers).
+    static constexpr int kBest = -2;    ///< The output model at the best evaluation so far.
+    int worker = kOutput;               ///< A worker index, kOutput or kBest.
 };
 
-/// How to evaluate a model by hand.
+/// Options for an on-demand evaluation with Run::evaluate().
 struct EvaluateOptions {
-    int samples = 0;   ///< test pictures, with the classes in the whole set's proportions; 0: all
-    int mistakes = 0;  ///< of the first pictures that are wrong, tell so many
-    /// Told the share that is done after every few hundred pictures, on the calling thread; false gives up.
+    int samples = 0;   ///< Number of test images, stratified by class, or 0 for all.
+    int mistakes = 0;  ///< Number of misclassified images to report, starting with the first.
+    /// Called on the calling thread every few hundred images with the completed fraction. Return false to cancel.
     std::function<bool(double share)> progress = {};
-    bool onValidation = false;   ///< on the validation part instead of the test part
-    bool probabilities = false;  ///< fills Evaluation::probabilities and `looked`
+    bool onValidation = false;   ///< Use the validation split instead of the test split.
+    bool probabilities = false;  ///< Also fill Evaluation::probabilities and the sample index of each of its rows.
 };
 
 /// One execution of a scenario: worker replicas, network, recorder.
@@ -100,10 +106,11 @@ struct EvaluateOptions {
 /// threads; it may block for up to one minibatch per thread.
 class Run {
 public:
-    /// Checks the scenario against the data and starts the workers.
-    /// Fails when they do not fit together or the folder cannot be written (or is not empty). With `resume` the
-    /// folder's run goes on; fails when it has no readable checkpoint, had another scenario or is finished. \param
-    /// dataset  may be null for workloads without data
+    /// Validates the scenario against the data and starts the workers. Fails if they do not fit together, or if the
+    /// folder cannot be written or is not empty.
+    /// With RunOptions::resume, continues the run in the folder. That fails if the run has no readable checkpoint, used
+    /// a different scenario or has finished.
+    /// \param dataset  may be null for workloads without data
     static Result<std::unique_ptr<Run>> start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options);
 
     ~Run();
@@ -112,42 +119,46 @@ public:
 
     void pause();
     void resume();
-    /// One step of every living worker, then paused again.
+    /// Lets every live worker take one step, then pauses again.
     void singleStep();
     /// Ends the run after the steps in flight; evaluates and writes everything. Does not block.
     void requestStop();
-    /// The same of this process alone: on other PCs the run goes on.
+    /// Like requestStop(), but only for this process. A distributed run continues on the other nodes.
     void leave();
-    /// Simulated clock: so many virtual seconds in a second of real time at most; 0, as it starts: as fast as possible.
+    /// Simulated clock only: limits the speed to this many virtual seconds per real second. 0, the default, means as
+    /// fast as possible.
     void setPace(double timesRealTime);
-    /// Blocks until the run's time is \p untilS and everything due by then is done, or the run has ended. A simulated
-    /// clock stands from there on until the next call; the live clock goes on. Not while paused. \return false when the
-    /// run has ended
-    bool goUntil(double untilS);
-    /// Applies a disturbance now; `atS` is ignored. Recorded in events.csv. \return the command's number, for
-    /// takeBack()
+    /// Blocks until the run's time reaches \p untilS and all events due by then are processed, or until the run ends.
+    /// The simulated clock then stops until the next call; the live clock keeps running. Must not be called while
+    /// paused.
+    /// \return false if the run has ended
+    bool runUntil(double untilS);
+    /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
+    /// \return the command number, for undo()
     std::uint64_t post(const Fault& command);
-    /// Takes one of the newest 1,000 commands back, exactly: what it began ends, what it ended is in force again for
-    /// the time that it would still have had; a command that changed nothing leaves nothing to take back. Several are
-    /// taken back in reverse order. In events.csv, too. \return this command's own number: taking that back does the
-    /// earlier one again
-    std::uint64_t takeBack(std::uint64_t number);
-    /// Ends disturbances before their time, by Disturbance::id; those that are over already stay so. What was before
-    /// them is back. \return as post()
-    std::uint64_t end(const std::vector<std::uint64_t>& disturbances);
-    /// Ends all that disturbs and brings everybody back, the diverged too: what remains is the scenario without its
-    /// timeline so far; what is still to come of that stays planned. \return as post()
+    /// Exactly reverts one of the last 1,000 commands. Faults that the command started end, and faults that it ended
+    /// become active again for the time that they would still have had. Undoing a command that changed nothing has no
+    /// effect. Undo several commands in reverse order. The undo is also recorded in events.csv.
+    /// \return the number of this command; undoing it redoes the original command
+    std::uint64_t undo(std::uint64_t number);
+    /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
+    /// already ended are ignored.
+    /// \return the command number, for undo()
+    std::uint64_t endFaults(const std::vector<std::uint64_t>& faults);
+    /// Ends all active faults and restarts all workers that are down, including diverged ones. This restores the
+    /// scenario as if no timeline entry had fired yet; future entries remain scheduled.
+    /// \return the command number, for undo()
     std::uint64_t restoreAll();
-    /// Puts \p faults in place of what is still to come of the timeline; those whose time is over are left out. Logged
-    /// as "replanned". Fails, and changes nothing, when the scenario would not take them.
+    /// Replaces the future part of the timeline with \p faults, skipping those whose time has passed. Logged as
+    /// "replanned". Fails without changing anything if the faults are not valid for the scenario.
     Result<void> setTimeline(const std::vector<Fault>& faults);
 
-    /// Whether records are to have instruments although the scenario does not record them; they cost some milliseconds
-    /// each.
-    void watch(bool on);
+    /// Adds diagnostics to the records even if the scenario does not request them. This costs a few milliseconds per
+    /// record.
+    void setDiagnosticsEnabled(bool on);
 
-    /// Moves out what was produced since the last call; of a resumed run, first the records and events of before. The
-    /// vectors of \p update are replaced.
+    /// Moves everything produced since the last call into \p update, replacing its vectors. A resumed run first
+    /// delivers its earlier records and events.
     void drain(RunUpdate& update);
 
     /// Blocks until the run has ended and all files are written.
@@ -156,22 +167,24 @@ public:
     [[nodiscard]] bool hasEnded() const;
     /// The scenario with every default filled in.
     [[nodiscard]] const Scenario& scenario() const;
-    /// How its precision was settled; empty: f32 was asked for.
-    [[nodiscard]] const std::optional<PrecisionFinding>& precision() const;
-    /// The scenario with the disturbances that acted so far, and what is still to come, on its timeline, for replaying.
-    /// Once something was taken back or restored, disturbances that are over have their real duration as `for_s`.
+    /// Returns how the training precision was determined, or nullopt if f32 was requested.
+    [[nodiscard]] const std::optional<PrecisionChoice>& precision() const;
+    /// Returns a scenario for replaying this run: its timeline holds the faults applied so far and those still
+    /// scheduled. After an undo() or restoreAll(), faults that have ended have their actual duration in `for_s`.
     [[nodiscard]] Scenario recordedScenario() const;
 
-    /// Writes a model as ONNX (input: 0–255 floats, N×C×H×W) or, by the file's ending, as safetensors; while running
-    /// too, of the newest step boundary. Blocks until the workers reached one. Atomic: a half-written file never
-    /// appears under \p path.
+    /// Writes a model as ONNX (input: N×C×H×W floats in 0–255) or, depending on the file extension, as safetensors.
+    /// During a run, blocks until the workers reach a step boundary and exports that state. The write is atomic: a
+    /// partial file never appears at \p path.
     Result<void> exportModel(const std::string& path, ModelChoice choice);
-    /// The same from the newest state that a run has saved in its folder, while it goes on or after its end.
-    /// \param scenario  the run's own. \return the time of that state
+    /// Like exportModel(), but uses the latest checkpoint in a run folder. The run may be in progress or finished.
+    /// \param scenario  the scenario of that run
+    /// \return the time of the checkpoint
     static Result<double> exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,
                                            const std::string& path, ModelChoice choice);
-    /// Evaluates a model on test pictures; same moment as exportModel would take. Blocks; safe from any thread, also
-    /// after the end. Fails for workloads without pictures, and when `progress` gave up.
+    /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
+    /// workloads without images and if `progress` cancels.
+    /// Threading: blocks; may be called from any thread, also after the run has ended.
     Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options = {});
 
 private:

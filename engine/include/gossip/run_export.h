@@ -7,28 +7,31 @@
 #include <string>
 #include <vector>
 
-/// What can be taken out of a run's folder, for other programs. Each file carries where it comes from
-/// (gossip/provenance.h).
+/// Exports the contents of a run directory in formats for other programs. Each file embeds its provenance (see
+/// provenanceJson()).
 namespace gossip {
 
+/// A file format that exportFolder() can write.
 struct ExportFormat {
-    std::string ending;  ///< of the file's name: ".xlsx"
-    std::string text;    ///< for whom it is; English, for the command line's help
+    std::string extension;    ///< Including the dot, for example ".xlsx".
+    std::string description;  ///< In English, for the command line's help.
 };
 
-/// All of them, the most asked for first.
+/// Returns all export formats, the most commonly used first.
 const std::vector<ExportFormat>& exportFormats();
 
-/// Writes the file that the ending of \p path asks for from the folder of a run (of a race or sweep: .xlsx only), also
-/// of one that broke off. Atomic. Blocks, for up to seconds with long runs.
-/// \param model  of model files: the output model or the best so far. Others: Run::exportSavedModel()
-/// \return what a person should know of the file, such as rows that did not fit
-Result<std::vector<Message>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model = {});
+/// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
+/// The directory of a race or sweep can only be exported as .xlsx. May block for seconds if the run is long.
+/// \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the others.
+/// \return ExportNotes for the user, for example about rows that did not fit.
+Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
+                                                ModelChoice model = {});
 
-/// Whether that is a file for a trained model.
+/// Returns true if the extension of \p path is that of a model format.
 bool isModelFormat(const std::string& path);
 
-/// The file of a run's folder that holds a model; empty: it is only in the saved state, or nowhere.
+/// Returns the path of the file in a run directory that holds \p model. Returns an empty string if the model exists
+/// only in the checkpoint or not at all.
 std::string modelFileIn(const std::string& folder, ModelChoice model);
 
 }  // namespace gossip

@@ -9,41 +9,42 @@
 #include <string>
 #include <vector>
 
-/// Reading a run folder back: what a run that is over, or was interrupted, has left.
+/// Reads back the directory of a finished or interrupted run.
 namespace gossip {
 
-/// Content of a run folder, as far as it was written.
+/// The contents of a run directory, as far as they were written.
 struct RunFiles {
-    Scenario scenario;                    ///< resolved
-    std::vector<Record> records;          ///< ascending in time; waitedS is not in the files
-    std::size_t recordsLeftOut = 0;       ///< of very long runs only some are kept, evenly spread, evaluations first
-    std::vector<Event> events;            ///< with their faults; the first 20,000
-    std::vector<ExchangeRow> exchanges;   ///< at most 100,000
-    std::optional<Summary> summary;       ///< empty: the run did not come to its end
-    std::vector<std::string> classNames;  ///< from the summary
-    std::string versions;                 ///< of the program that ran it, from the summary
-    std::string machine;                  ///< on which it ran, from the summary
-    std::vector<Message> damages;  ///< files that end early or hold what no run writes: from there on nothing is taken
+    Scenario scenario;               ///< The resolved scenario.
+    std::vector<Record> records;     ///< In chronological order. WorkerRow::waitedS is not stored in the CSV files.
+    std::size_t droppedRecords = 0;  ///< Very long runs are downsampled evenly, preferring records with an evaluation.
+    std::vector<Event> events;       ///< The first 20,000 events, with their faults parsed.
+    std::vector<ExchangeRow> exchanges;   ///< At most 100,000 rows.
+    std::optional<Summary> summary;       ///< Unset if the run did not end.
+    std::vector<std::string> classNames;  ///< From the summary.
+    std::string versions;                 ///< Versions of the program that did the run, from the summary.
+    std::string machine;                  ///< The computer that did the run, from the summary.
+    /// One message per malformed file. Such a file is read only up to the error.
+    std::vector<LocalizedText> readWarnings;
 };
 
-/// Reads scenario.json, the CSV files and summary.json. Whatever the files hold, memory stays bounded (about 100 MB).
-/// Blocks for up to seconds for runs of thousands of workers. Fails when scenario.json or metrics.csv cannot be read as
-/// such.
+/// Reads scenario.json, the CSV files and summary.json. Memory use is limited to about 100 MB whatever the files
+/// contain. May block for seconds if the run has thousands of workers. Fails if scenario.json or metrics.csv is missing
+/// or invalid.
 Result<RunFiles> readRunFolder(const std::string& folder);
 
-/// The scenario of a run's, race's or sweep's folder, its data where they are on this machine.
+/// Reads the scenario of a run, race or sweep directory and makes its dataset path absolute for this computer.
 Result<Scenario> readFolderScenario(const std::string& folder);
 
-/// How things stand with a run folder.
+/// The state of a run directory.
 enum class RunFolderState {
-    none,          ///< no run has written it
-    beingWritten,  ///< by a run under way, in this program or another
-    finished,  ///< has a summary; goes on (Run::start with `resume`) only when a stop limit is raised or it was stopped
-    interrupted,  ///< broke off; goes on from its newest checkpoint
-    unsaved       ///< broke off before its first checkpoint: can be looked at, or started again elsewhere
+    none,          ///< No run has written to the directory.
+    beingWritten,  ///< A run is in progress, in this process or another.
+    finished,      ///< Has a summary. It can be resumed only if the run was stopped or a stop limit is raised.
+    interrupted,   ///< Ended abnormally. It can be resumed from its latest checkpoint.
+    unsaved  ///< Ended abnormally before the first checkpoint. It can be viewed, or restarted in another directory.
 };
 
-/// Quick: looks at which files there are, not into them.
+/// Returns the state of a run directory. This is fast, because it checks only the lock and which files exist.
 RunFolderState runFolderState(const std::string& folder);
 
 }  // namespace gossip

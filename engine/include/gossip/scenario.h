@@ -12,14 +12,15 @@
 #include <utility>
 #include <vector>
 
-/// Everything that defines a run, as one value. The JSON form is the contract that window and command line share.
+/// The Scenario type, which holds everything that defines a run. Its JSON form is the interface shared by the GUI and
+/// the command line.
 namespace gossip {
 
 enum class Workload { training, averaging, randomWalk };
 enum class StartPattern { random, spike, camps, ramp };
 enum class PartitionKind { iid, dirichlet, shards, labels, quantity, groups, sites };
 enum class ImportKind { automatic, folders, list, table };
-enum class ImportColour { automatic, grey, rgb };
+enum class ImportColor { automatic, gray, rgb };
 enum class ImportFit { pad, stretch, cut };
 enum class ImportRange { automatic, full };
 enum class MissingValues { fill, drop };
@@ -37,333 +38,376 @@ enum class Clock { live, simulated, distributed };
 enum class Evaluator { observer, local };
 enum class LayerKind { linear, convolution, relu, maxPool, averagePool, flatten, dropout };
 
-/// The number that stands for the server of centralised protocols in `Fault`. Message traces number it behind the
-/// workers.
+/// The node index that denotes the server of a centralized protocol in a Fault. In message traces, the server's index
+/// is the number of workers instead.
 inline constexpr int kServerNode = -1;
 
-/// Named lists of workers, in the order they were written.
+/// Named lists of worker indices, in the order in which they were written.
 using Groups = std::vector<std::pair<std::string, std::vector<int>>>;
 
+/// How the training set is divided among the workers (`dataset.partition`).
 struct PartitionSpec {
     PartitionKind kind = PartitionKind::iid;
-    double alpha = 0.5;       ///< dirichlet: smaller is more skewed
-    int shardsPerWorker = 2;  ///< shards
-    int labelsPerWorker = 2;  ///< labels
-    double exponent = 1.0;    ///< quantity: part k has a share ∝ (k+1)^-exponent
-    Groups classes;           ///< groups: group name → the classes that it holds
-    /// With any kind: class → the workers that share it in place of those that the kind would give it to
+    double alpha = 0.5;       ///< For `dirichlet`: the concentration; smaller values are more skewed.
+    int shardsPerWorker = 2;  ///< For `shards`.
+    int labelsPerWorker = 2;  ///< For `labels`.
+    double exponent = 1.0;    ///< For `quantity`: the share of worker k is proportional to (k+1)^-exponent.
+    Groups classes;           ///< For `groups`: maps a group name to the classes that the group holds.
+    /// Manual assignments, valid with any kind: maps a class to the workers that share it, replacing the assignment
+    /// made by `kind`.
     std::map<int, std::vector<int>> holders;
 };
 
-/// Names of classes, each with the names that the source gives what belongs to it.
+/// Class names, each with the names of the source classes that are merged into it.
 using MergedClasses = std::vector<std::pair<std::string, std::vector<std::string>>>;
 
-/// How the text of a table or list is read; "auto": as it is recognised.
+/// How to parse a CSV table or image list. The value "auto" means that the setting is detected.
 struct TextFormat {
-    std::string encoding = "auto";   ///< a name that iconv knows, such as UTF-8 or CP932
-    std::string separator = "auto";  ///< between cells: "," ";" "|" or "tab"
-    std::string decimal = "auto";    ///< "." or ","
-    std::string header = "auto";     ///< whether the first row names the columns: "yes" or "no"
+    std::string encoding = "auto";   ///< An encoding name known to iconv, such as UTF-8 or CP932.
+    std::string separator = "auto";  ///< The cell separator: ",", ";", "|" or "tab".
+    std::string decimal = "auto";    ///< The decimal separator: "." or ",".
+    std::string header = "auto";     ///< Whether the first row holds the column names: "yes" or "no".
 };
 
-/// How own pictures or tables become samples. Column names, class names and files are UTF-8.
+/// How the images or tables of a user dataset are converted to samples. Column, class and file names are UTF-8.
 struct ImportSpec {
     ImportKind kind = ImportKind::automatic;
-    int height = 0;  ///< [pixels] of every sample; 0 with width 0: proposed from what is there
+    int height = 0;  ///< Sample height in pixels. If height and width are 0, the size is derived from the data.
     int width = 0;
-    ImportColour colour = ImportColour::automatic;
-    ImportFit fit = ImportFit::pad;              ///< what happens to pictures of another shape
-    ImportRange range = ImportRange::automatic;  ///< automatic: 10- and 12-bit data in 16-bit files are scaled alike
-    std::string fileColumn;                      ///< lists and tables: empty: recognised
+    ImportColor color = ImportColor::automatic;
+    ImportFit fit = ImportFit::pad;  ///< How images with a different aspect ratio are fitted.
+    /// With `automatic`, 10- and 12-bit data in 16-bit files are scaled by the range that the whole dataset uses.
+    ImportRange range = ImportRange::automatic;
+    std::string fileColumn;  ///< For lists and tables. An empty column name is detected automatically.
     std::string labelColumn;
     std::string groupColumn;
     std::string splitColumn;
-    std::vector<std::string> leaveOut;  ///< columns of a table that are not learnt from
+    std::vector<std::string> leaveOut;  ///< Table columns that are not used as features.
     MissingValues missing = MissingValues::fill;
     TextFormat text;
-    MergedClasses classes;             ///< merges and, by absence, leaves out; empty: all as they are
-    std::vector<std::string> exclude;  ///< files that are left out, relative to the source
-    std::string goodClass;             ///< what is no defect; empty: recognised by its name, or none
+    /// Merges source classes and drops those not listed. If empty, all classes are kept unchanged.
+    MergedClasses classes;
+    std::vector<std::string> exclude;  ///< Files to skip, relative to the source.
+    std::string goodClass;  ///< The defect-free class. If empty, it is detected by its name, and there may be none.
 };
 
-/// Which own samples are for training, which for choosing a threshold, which for testing. Depends on names and `seed`
-/// only, never on the run's seed.
+/// How a user dataset is split into training, validation (for choosing a threshold) and test samples. The split depends
+/// only on the sample names and on `seed`, never on the run's seed.
 struct SplitSpec {
-    SplitKind kind = SplitKind::given;  ///< given: by the source's folders or column; where it says nothing, random
+    /// `given` follows the source's folders or split column, and is random where they specify nothing.
+    SplitKind kind = SplitKind::given;
     double testShare = 0.2;
     double validationShare = 0.0;
     std::uint64_t seed = 1;
-    GroupSource groupFrom = GroupSource::folder;  ///< group: what must stay on one side together
-    std::string pattern;                          ///< regular expression on file names; its one group names the group
+    /// For `group`: identifies the samples that must stay in the same split.
+    GroupSource groupFrom = GroupSource::folder;
+    std::string pattern;  ///< A regular expression for file names whose single capture group yields the group name.
 };
 
-/// The generated set "surface".
+/// Parameters of the synthetic dataset "surface".
 struct SurfaceSpec {
-    int count = 3000;  ///< pictures, training and test together
-    int plants = 3;
-    double noise = 0.05;     ///< deviation of the sensor's noise, of full brightness
-    double imbalance = 1.0;  ///< pictures without a defect for each with one
+    int count = 3000;  ///< Number of images, training and test combined.
+    int sites = 3;
+    double noise = 0.05;     ///< Standard deviation of the sensor noise, as a fraction of full brightness.
+    double imbalance = 1.0;  ///< Number of defect-free images per defective image.
 };
 
+/// The dataset of a run and how it is prepared (`dataset`).
 struct DatasetSpec {
     std::string id = "fashion-mnist";
-    std::string path;    ///< folder or archive of a data set; empty: the catalogue's
-    int trainLimit = 0;  ///< use only so many training pictures; 0: all
+    std::string path;    ///< Directory or archive of a dataset. If empty, `id` selects one from the catalog.
+    int trainLimit = 0;  ///< Maximum number of training images to use; 0 uses all.
     int testLimit = 0;
     PartitionSpec partition;
-    double labelNoise = 0.0;                   ///< share of training labels replaced by a random other class
-    std::map<int, double> labelNoiseByWorker;  ///< for single workers, in place of `labelNoise`
+    double labelNoise = 0.0;  ///< Fraction of training labels that are replaced by a random other class.
+    std::map<int, double> labelNoiseByWorker;  ///< Replaces `labelNoise` for individual workers.
     ImportSpec import;
     SplitSpec split;
     SurfaceSpec surface;
-    /// Of own data: the model's classes in their order, also those of which there is no sample here; empty: as found.
+    /// For a user dataset: the model's classes in order, including any that have no samples here. If empty, the classes
+    /// found in the data are used.
     std::vector<std::string> classes;
-    std::vector<std::array<double, 2>> scaling;  ///< mean and deviation of each channel or input; empty: measured
+    /// Mean and standard deviation of each channel or feature. If empty, they are computed from the data.
+    std::vector<std::array<double, 2>> scaling;
 };
 
-/// One layer of a network, as data. Which fields count depends on `kind`.
+/// Describes one layer of a neural network. Which fields apply depends on `kind`.
 struct LayerSpec {
     LayerKind kind = LayerKind::linear;
-    int units = 0;      ///< linear: outputs
-    int filters = 0;    ///< convolution: output channels
-    int kernel = 0;     ///< convolution, pooling: side of the square window [pixels]
-    int stride = 1;     ///< convolution; pooling: 0 or absent means = kernel
-    int padding = 0;    ///< convolution, pooling [pixels on each side]
-    double rate = 0.5;  ///< dropout: share of values dropped
+    int units = 0;      ///< Linear: number of outputs.
+    int filters = 0;    ///< Convolution: number of output channels.
+    int kernel = 0;     ///< Convolution and pooling: side of the square window, in pixels.
+    int stride = 1;     ///< Convolution and pooling. For pooling, 0 or a missing key means the kernel size.
+    int padding = 0;    ///< Convolution and pooling: pixels added on each side.
+    double rate = 0.5;  ///< Dropout: fraction of values that are dropped.
     bool operator==(const LayerSpec&) const = default;
 };
 
+/// The neural network to train: either a built-in model or an explicit list of layers.
 struct ModelSpec {
-    std::string id = "lenet5";      ///< a named model; empty when `layers` is given
-    std::vector<LayerSpec> layers;  ///< the last linear layer must give the number of classes
+    std::string id = "lenet5";      ///< A built-in model. Empty if `layers` is given.
+    std::vector<LayerSpec> layers;  ///< The last linear layer must have one output per class.
 };
 
+/// The learning rate schedule (`training.schedule`).
 struct ScheduleSpec {
     Schedule kind = Schedule::constant;
-    std::vector<double> atEpochs;  ///< step: epochs at which the rate is multiplied by `factor`
+    std::vector<double> atEpochs;  ///< For `step`: the epochs at which the learning rate is multiplied by `factor`.
     double factor = 0.1;
-    double warmupEpochs = 0.0;  ///< linear rise over these epochs, before any kind
-    double epochs = 0.0;        ///< cosine: where the rate reaches 0; 0 = stop.epochs
+    double warmupEpochs = 0.0;  ///< Length of the linear warm-up, which applies to every kind.
+    double epochs = 0.0;  ///< For `cosine`: the epoch at which the learning rate reaches 0. If 0, stop.epochs is used.
 };
 
-/// What training does to each picture anew, every time it is drawn (seed, worker and step decide, nothing else).
+/// Data augmentation, applied anew each time a training image is drawn. It depends only on the seed, the worker and the
+/// step.
 struct AugmentSpec {
-    int crop = 0;       ///< side of the square window at a random place; testing takes the centre's; 0: whole pictures
-    bool flip = false;  ///< mirrors every other picture left to right, at random
+    int crop = 0;       ///< Side of the square crop: random for training, centered for testing. 0 disables cropping.
+    bool flip = false;  ///< Flips images horizontally with probability 1/2.
     bool flipVertical = false;
-    bool quarterTurns = false;  ///< turns by 0, 90, 180 or 270 degrees; square pictures only
-    int shift = 0;              ///< [pixels] in each direction at most; what comes in is the edge's colour
-    double brightness = 0.0;    ///< adds up to ± this share of full brightness
-    double contrast = 0.0;      ///< stretches around the middle by 1 ± this at most
+    bool quarterTurns = false;  ///< Rotates by 0, 90, 180 or 270 degrees. Requires square images.
+    int shift = 0;  ///< Maximum translation in pixels in each direction. Uncovered pixels take the color of the edge.
+    double brightness = 0.0;  ///< Maximum brightness offset (±), as a fraction of full brightness.
+    double contrast = 0.0;    ///< Scales the contrast around the mid-level by a factor within 1 ± this value.
 };
 
-/// Number format of convolutions and products; parameters, momentum and losses are always f32.
-/// `automatic` measures a few steps of each and is replaced by the faster one in the resolved scenario.
+/// The number format of convolutions and matrix products. Parameters, momentum and losses are always f32.
+/// `automatic` times a few steps in each format and is replaced by the faster one in the resolved scenario.
 enum class Precision { f32, bf16, automatic };
 
+/// The optimizer and the other hyperparameters of training (`training`).
 struct TrainingSpec {
     int batch = 32;
     double learningRate = 0.1;
     Optimizer optimizer = Optimizer::sgd;
-    double momentum = 0.0;  ///< of SGD, as `nesterov`
+    double momentum = 0.0;  ///< For SGD only, like `nesterov`.
     bool nesterov = false;
     double weightDecay = 0.0;
     Precision precision = Precision::f32;
     AugmentSpec augment;
     ScheduleSpec schedule;
-    ClassWeights classWeights = ClassWeights::none;  ///< factors on the loss, by class; their mean over samples is 1
+    /// Per-class loss weights, normalized so that their mean over the samples is 1.
+    ClassWeights classWeights = ClassWeights::none;
     std::map<std::string, double> classWeightsByName;
 };
 
+/// The number, speed, names and grouping of the workers (`workers`).
 struct WorkersSpec {
     int count = 8;
-    std::vector<double> speed;  ///< relative speed of each worker; empty: all 1
-    /// Live clock: least interval between a worker's step starts; simulated: a step's mean duration
+    std::vector<double> speed;  ///< Relative speed of each worker. If empty, all speeds are 1.
+    /// On the live clock, the minimum interval between the starts of a worker's steps. On the simulated clock, the mean
+    /// duration of a step.
     double stepMs = 0.0;
-    bool measureStep = false;        ///< simulated clock: stepMs is measured when the run starts
-    double stepJitter = 0.0;         ///< simulated clock: σ of the steps' log-normal durations
-    std::vector<std::string> names;  ///< empty: "0", "1", …
-    Groups groups;                   ///< group name → worker numbers; empty: no groups
+    bool measureStep = false;        ///< Simulated clock: measure stepMs when the run starts.
+    double stepJitter = 0.0;         ///< Simulated clock: σ of the log-normal step durations.
+    std::vector<std::string> names;  ///< If empty, the workers are named "0", "1", …
+    Groups groups;                   ///< Maps a group name to worker indices. May be empty.
 };
 
+/// The communication protocol and its parameters (`protocol`).
 struct ProtocolSpec {
     std::string id = "gosgd";
-    std::optional<double> timeoutS;            ///< how long waits last; 0: for ever; empty: as usual for the protocol
-    std::map<std::string, double> parameters;  ///< e.g. {"probability", 0.02}; resolved: all of the protocol's
+    /// Timeout for waiting on other nodes; 0 waits forever. If unset, the protocol's default applies.
+    std::optional<double> timeoutS;
+    /// For example {"probability", 0.02}. A resolved scenario has all of the protocol's parameters.
+    std::map<std::string, double> parameters;
 };
 
-/// What a race sets differently for some protocols: protocol → key → value. Keys are `learning_rate`, `momentum`,
-/// `nesterov` (0 or 1) and `weight_decay` of the training, `timeout_s`, and the protocol's own parameters.
+/// Settings that a race changes for individual protocols, as protocol → key → value. The keys are the training keys
+/// `learning_rate`, `momentum`, `nesterov` (0 or 1) and `weight_decay`, as well as `timeout_s` and the protocol's own
+/// parameters.
 using ProtocolOverrides = std::map<std::string, std::map<std::string, double>>;
 
+/// The communication graph and its parameters (`topology`).
 struct TopologySpec {
     std::string id = "complete";
-    std::map<std::string, double> parameters;  ///< e.g. {"degree", 4}; resolved: all of the topology's
-    std::vector<std::pair<int, int>> edges;    ///< edges: {from, to}; from may send to to
+    /// For example {"degree", 4}. A resolved scenario has all of the topology's parameters.
+    std::map<std::string, double> parameters;
+    std::vector<std::pair<int, int>> edges;  ///< For the topology "edges": directed edges as {sender, receiver}.
 };
 
-/// From some time on workers have other neighbours.
+/// A switch to another topology at a given time of the run.
 struct TopologyChange {
     double atS = 0.0;
     TopologySpec topology;
 };
 
-/// What was measured in a real plant: CSV tables line by line, the heading first; empty: none.
-struct MeasuredSpec {
-    std::vector<std::string> matrix;  ///< network.matrix
-    std::vector<std::string> lines;   ///< network.trace
-    std::vector<std::string> speeds;  ///< workers.trace
+/// Network and speed measurements from a real site, as the lines of CSV tables including the header line. An empty
+/// vector means that the table is not given.
+struct TraceSpec {
+    std::vector<std::string> matrix;        ///< network.matrix
+    std::vector<std::string> networkTrace;  ///< network.trace
+    std::vector<std::string> workerTrace;   ///< workers.trace
 
-    [[nodiscard]] bool isEmpty() const { return matrix.empty() && lines.empty() && speeds.empty(); }
+    [[nodiscard]] bool isEmpty() const { return matrix.empty() && networkTrace.empty() && workerTrace.empty(); }
 };
 
+/// The modeled network between the nodes (`network`).
 struct NetworkSpec {
     double latencyMs = 0.0;
-    double jitterMs = 0.0;  ///< j of the extra delay |N(0, j²)|, whose mean is 0.80 j and standard deviation 0.60 j
-    double bandwidthMbps = 0.0;  ///< 10^6 bit/s of each node's uplink and downlink; 0: unlimited
-    double loss = 0.0;           ///< probability that a message is lost
+    /// The scale j of the extra delay |N(0, j²)|, which has mean 0.80 j and standard deviation 0.60 j.
+    double jitterMs = 0.0;
+    double bandwidthMbps = 0.0;  ///< Of each node's uplink and downlink, in 10^6 bit/s; 0 is unlimited.
+    double loss = 0.0;           ///< Probability that a message is lost.
     Delivery delivery = Delivery::protocolDefault;
-    Compression compression = Compression::none;  ///< of all parameters on the wire; sum-weights stay as they are
-    double serverMs = 0.0;                        ///< how long a server takes for each message
+    /// Applies to all parameters in transit. Sum-weights are not compressed.
+    Compression compression = Compression::none;
+    double serverMs = 0.0;  ///< Time that a server needs to handle one message.
 };
 
-/// One disturbance: an entry of the timeline, or a command given while running (then `atS` is when it acted).
+/// An injected fault: an entry of the scenario's fault schedule, or a command given during the run. For a command,
+/// `atS` is the time at which it took effect.
 struct Fault {
     double atS = 0.0;
     FaultKind kind = FaultKind::crash;
-    std::optional<double> forS;  ///< ends by itself after so long
-    std::vector<int> workers;    ///< crash, rejoin, slow, corrupt, probability (empty: all), link (all links of these)
-    int from = -2;               ///< link: one direction from → to
+    std::optional<double> forS;  ///< Duration after which the fault ends automatically.
+    /// The affected workers, for crash, rejoin, slow, corrupt, probability (empty means all) and link (all their
+    /// links).
+    std::vector<int> workers;
+    int from = -2;  ///< For `link`: the single direction from → to. -2 means not set.
     int to = -2;
-    std::vector<std::vector<int>> groups;  ///< partition: who stays together; workers of no list form one more
-    double factor = 1.0;                   ///< slow: > 1 is slower; 1 restores
-    std::optional<double> latencyMs;       ///< link, network: only what is given changes
+    /// For `partition`: the sets of workers that stay connected. Unlisted workers form one more set.
+    std::vector<std::vector<int>> groups;
+    double factor = 1.0;              ///< For `slow`: the slowdown factor; 1 restores normal speed.
+    std::optional<double> latencyMs;  ///< For `link` and `network`: only the values that are set are changed.
     std::optional<double> jitterMs;
     std::optional<double> bandwidthMbps;
     std::optional<double> loss;
-    double probability = 0.0;  ///< probability: the new exchange probability
+    double probability = 0.0;  ///< For `probability`: the new exchange probability.
     CorruptMode mode = CorruptMode::nan;
 
     bool operator==(const Fault&) const = default;
 };
 
-/// A sentence that a person reads at some time of the run, while it is shown to a room.
+/// A caption that is displayed at a given time while a run is presented to an audience.
 struct Scene {
     double atS = 0.0;
-    double forS = 6.0;                            ///< how long it stands, at most until the next one
-    std::map<std::string, std::string> sentence;  ///< by language ("en", "ja")
+    double forS = 6.0;                            ///< Display duration. The next scene ends it earlier.
+    std::map<std::string, std::string> sentence;  ///< The text, keyed by language ("en", "ja").
 };
 
-struct StopSpec {  ///< the first one reached; 0 = not set
+/// Stop conditions. The run ends when the first one is met; a value of 0 disables a condition.
+struct StopSpec {
     double epochs = 0.0;
-    double seconds = 0.0;         ///< of the run's clock, pauses excluded
-    std::uint64_t steps = 0;      ///< all workers together
-    double targetAccuracy = 0.0;  ///< 0–1, confirmed by the next evaluation
+    double seconds = 0.0;         ///< On the run's clock, excluding pauses.
+    std::uint64_t steps = 0;      ///< Summed over all workers.
+    double targetAccuracy = 0.0;  ///< From 0 to 1. It must be confirmed by the next evaluation.
 };
 
+/// How often and on how many test images the models are evaluated (`evaluation`).
 struct EvaluationSpec {
     double everyS = 2.0;
-    int samples = 0;                   ///< test pictures for the output model; 0: all
-    int workerSamples = 1000;          ///< test pictures for each single worker
-    double goal = 0.8;                 ///< accuracy 0–1 that is drawn and timed, without stopping
-    Metric metric = Metric::accuracy;  ///< what goals and races go by
+    int samples = 0;           ///< Number of test images for the output model; 0 uses all.
+    int workerSamples = 1000;  ///< Number of test images for each worker's local model.
+    double goal = 0.8;         ///< Target accuracy (0 to 1) that is plotted and timed but does not stop the run.
+    Metric metric = Metric::accuracy;  ///< The metric used for target accuracies and races.
 };
 
-/// A run on several PCs (gossip/station.h).
+/// Settings of a distributed run on several PCs (`nodes`).
 struct NodesSpec {
-    Groups hosts;  ///< PC → its workers, and kServerNode; empty: dealt out among those that are there at the start
-    int minPeers = 0;  ///< so many PCs have to be there at the start; 0: all of `hosts`
+    /// Maps a PC to its workers and possibly kServerNode. If empty, they are distributed over the PCs present at the
+    /// start.
+    Groups hosts;
+    int minPeers = 0;  ///< Number of PCs required at the start; 0 requires all of `hosts`.
     double heartbeatMs = 500.0;
-    double silentS = 2.0;                        ///< nothing is sent to a PC that was not heard for so long
-    double deadAfterS = 30.0;                    ///< from then on it is not expected back, though it may come
-    int inboxModels = 2;                         ///< large models that a PC lets come at once
-    Evaluator evaluation = Evaluator::observer;  ///< local: no observer is given a model
+    double silentS = 2.0;      ///< Nothing is sent to a PC that has been silent for this long.
+    double deadAfterS = 30.0;  ///< After this long a silent PC is considered dead, although it may still rejoin.
+    int inboxModels = 2;       ///< Number of large models that a PC accepts concurrently.
+    Evaluator evaluation = Evaluator::observer;  ///< With `local`, no model is sent to an observer.
 
     bool operator==(const NodesSpec&) const = default;
 };
 
+/// The complete definition of a run. The fields mirror the keys of the JSON document.
 struct Scenario {
     std::string name = "untitled";
     std::uint64_t seed = 1;
     Workload workload = Workload::training;
-    int dimension = 60;                         ///< averaging, random-walk: numbers per worker
-    StartPattern start = StartPattern::random;  ///< averaging: what the workers hold at first (gossip/findings.h)
-    std::vector<double> startValues;            ///< the same by hand, one for each worker; empty: by pattern
+    int dimension = 60;  ///< For averaging and random-walk: length of each worker's vector.
+    /// For averaging: the pattern of the workers' initial values (see startValues()).
+    StartPattern start = StartPattern::random;
+    std::vector<double> startValues;  ///< Explicit initial values, one per worker. If empty, `start` applies.
     DatasetSpec dataset;
     ModelSpec model;
     TrainingSpec training;
     WorkersSpec workers;
     ProtocolSpec protocol;
-    ProtocolOverrides protocolOverrides;  ///< only races heed them
+    ProtocolOverrides protocolOverrides;  ///< Used only by races.
     TopologySpec topology;
-    std::vector<TopologyChange> topologyChanges;  ///< in rising order
+    std::vector<TopologyChange> topologyChanges;  ///< In chronological order.
     NetworkSpec network;
-    MeasuredSpec measured;
-    std::vector<Fault> faults;  ///< the timeline
-    std::vector<Scene> scenes;  ///< what is said when, in rising order; without effect on the run
+    TraceSpec traces;
+    std::vector<Fault> faults;  ///< The fault schedule.
+    std::vector<Scene> scenes;  ///< Captions in chronological order. They do not affect the run.
     Clock clock = Clock::live;
-    NodesSpec nodes;  ///< only the distributed clock heeds it
+    NodesSpec nodes;  ///< Used only with the distributed clock.
     StopSpec stop;
     double recordingEveryS = 0.5;
-    bool recordInstruments = false;  ///< instruments.csv, layers.csv, pairs.csv and paths.csv, too
-    bool recordTimeline = false;     ///< timeline.csv, too: who computed, waited and sent when
+    /// Also write the diagnostics: instruments.csv, layers.csv, pairs.csv and paths.csv.
+    bool recordInstruments = false;
+    /// Also write timeline.csv, which records when each worker computed, waited and sent.
+    bool recordTimeline = false;
     EvaluationSpec evaluation;
-    double checkpointEveryS = 30.0;                  ///< of real time; 0: only when the run ends
-    std::map<std::string, std::string> title;        ///< shown name by language ("en", "ja"); `name` when absent
-    std::map<std::string, std::string> description;  ///< what it shows, by language
+    double checkpointEveryS = 30.0;            ///< In real time; 0 writes a checkpoint only when the run ends.
+    std::map<std::string, std::string> title;  ///< Display name, keyed by language ("en", "ja"). Defaults to `name`.
+    std::map<std::string, std::string> description;  ///< What the scenario demonstrates, keyed by language.
 
-    /// Group index of every worker, or empty when there are no groups.
+    /// Returns the group index of every worker (-1 for a worker in no group), or an empty vector if there are no
+    /// groups.
     [[nodiscard]] std::vector<int> groupOfWorker() const;
-    /// How many of `topologyChanges` have happened by then.
-    [[nodiscard]] std::size_t topologyChangesBy(double timeS) const;
-    /// The worker's name, or its number.
+    /// Returns how many of `topologyChanges` have taken effect at \p timeS.
+    [[nodiscard]] std::size_t topologyChangeCountAt(double timeS) const;
+    /// Returns the worker's name, its index if it has no name, or "server" for kServerNode.
     [[nodiscard]] std::string workerName(int worker) const;
-    /// The test accuracy whose time is taken, 0–1: stop.target_accuracy, or else evaluation.goal; 0: none.
-    [[nodiscard]] double goalInForce() const
+    /// Returns the test accuracy (0 to 1) for which the time to target is measured: stop.target_accuracy if it is set,
+    /// otherwise evaluation.goal. 0 means that there is no target.
+    [[nodiscard]] double effectiveTargetAccuracy() const
     {
         return stop.targetAccuracy > 0.0 ? stop.targetAccuracy : evaluation.goal;
     }
 };
 
-/// Reads and checks a scenario. Every default is filled in (a "resolved" scenario).
-/// Unknown keys, wrong types and out-of-range values are refused: key path, value, and what is allowed.
-/// \param json  UTF-8 text of at most 1 MiB
+/// Parses and validates a scenario and fills in all defaults. The result is called a resolved scenario.
+/// Unknown keys, wrong types and out-of-range values yield an error that states the key path, the value and what is
+/// allowed.
+/// \param json  UTF-8 text of at most 1 MiB.
 Result<Scenario> parseScenario(std::string_view json);
 
-/// As parseScenario, with "a.b=value" overrides laid over the document first (`--set`); value is JSON, or else a
-/// string.
-/// \param folder  where the CSV files of MeasuredSpec that the document names are read, those of overrides being in the
-/// current one; empty: no file is read
+/// Like the other overload, but first applies overrides of the form "a.b=value" (`--set`) to the document. A value that
+/// is not JSON is taken as a string.
+/// \param folder  The directory of the CSV trace files that the document names. Files named in overrides are relative
+/// to the current directory. If \p folder is empty, no file is read.
 Result<Scenario> parseScenario(std::string_view json, const std::vector<std::string>& overrides,
                                const std::string& folder = {});
 
-/// Checks a scenario that was put together in memory, as parseScenario does.
+/// Validates a scenario that was built in memory with the same rules as parseScenario(), and returns it resolved.
 Result<Scenario> checkScenario(const Scenario& scenario);
 
-/// The resolved scenario as JSON, indented; parseScenario reads the same value back.
+/// Serializes a resolved scenario as indented JSON. parseScenario() reads it back unchanged.
 std::string toJson(const Scenario& scenario);
 
-/// As the key `clock` says it.
+/// Returns the name of \p clock as it is written in the key `clock`.
 std::string clockName(Clock clock);
 
-/// What a form or a help page needs to know of one scenario key.
+/// The description of one scenario key, for forms and help pages.
 struct FieldInfo {
     enum class Type { integer, number, boolean, choice, text };
-    std::string path;  ///< "training.batch"
+    std::string path;  ///< For example "training.batch".
     Type type = Type::number;
     double minimum = 0.0;
     double maximum = 0.0;
-    std::string unit;                  ///< "ms", "Mbit/s", ""
-    std::vector<std::string> choices;  ///< JSON values
-    std::string label;                 ///< GOSSIP_TEXT
-    std::string help;                  ///< GOSSIP_TEXT, one or two sentences
+    std::string unit;                  ///< For example "ms" or "Mbit/s". May be empty.
+    std::vector<std::string> choices;  ///< The allowed values of a choice key, as they are spelled in JSON.
+    std::string label;                 ///< Translatable (GOSSIP_TEXT).
+    std::string help;                  ///< One or two translatable sentences (GOSSIP_TEXT).
 };
 
-/// All simple keys of a scenario, in the order of the document; protocol parameters are in ProtocolInfo.
+/// Returns all scalar keys of a scenario in document order. Protocol parameters are described in ProtocolInfo instead.
 const std::vector<FieldInfo>& scenarioFields();
 
-/// The value of a simple key as JSON text ("0.1", "\"iid\"", "true"), and setting it by JSON text with the same checks.
+/// Returns the value of a scalar key as JSON text, such as `0.1`, `"iid"` or `true`.
 std::string fieldValue(const Scenario& scenario, std::string_view path);
+/// Sets a key from JSON text, adjusts the keys that depend on it and validates the result. On error, \p scenario is
+/// unchanged.
 Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::string_view jsonValue);
 
 }  // namespace gossip

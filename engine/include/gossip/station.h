@@ -12,122 +12,139 @@
 #include <string>
 #include <vector>
 
-/// Runs on several PCs (engine/README.md, "Several PCs").
+/// Public interface for training runs that are distributed over several PCs.
 namespace gossip {
 
+/// The state of a PC in a cluster. The states before `absent` mean that the PC is connected.
 enum class PcState : std::uint8_t { idle, preparing, running, ended, refused, absent, silent, dead, revoked };
-/// As files say it, and for people.
+/// Returns the identifier of \p state that is used in files.
 std::string nameOf(PcState state);
-Message wordsFor(PcState state);
+/// Returns the translatable description of \p state for users.
+LocalizedText pcStateLabel(PcState state);
 
-/// What a node says of itself.
-struct PcFigures {
+/// The state and counters that a node reports about itself.
+struct PcMetrics {
     PcState state = PcState::absent;
-    Message problem;  ///< why it is refused
+    LocalizedText problem;  ///< Why the PC cannot take part.
     std::uint64_t residentBytes = 0;
-    std::uint64_t exchangeBytes = 0;   ///< handed to its lines in this run: the protocol's messages and their receipts
-    std::uint64_t measuringBytes = 0;  ///< the same of reports, and of models for observers
-    std::map<std::string, std::uint64_t> refused;  ///< connections and messages since it began, by why
+    std::uint64_t exchangeBytes = 0;  ///< Bytes sent in this run for the protocol's messages and their acknowledgments.
+    std::uint64_t measuringBytes = 0;  ///< Bytes sent in this run for status reports and snapshots.
+    /// Connections and messages rejected since the process started, by reason.
+    std::map<std::string, std::uint64_t> refused;
 };
-/// "not-a-member 3, replayed 1"; empty: none.
-std::string refusalsOf(const PcFigures& figures);
+/// Formats the rejection counts, for example "not-a-member 3, replayed 1". Returns an empty string if there are none.
+std::string formatRejections(const PcMetrics& metrics);
 
-/// A member that may hold workers.
+/// The status of a member that may host workers.
 struct PcStatus {
     std::string name;
-    std::string host;  ///< where it was heard last
-    PcFigures figures;
+    std::string host;  ///< The address from which the PC was last heard.
+    PcMetrics metrics;
     std::optional<double> heardAgoS;
-    std::vector<int> workers;  ///< in the newest run; kServerNode too
-    // Only while that is observed from here:
-    std::optional<std::uint64_t> modelledBytes;  ///< what the model of the network counts for the same messages
-    std::optional<double> clockOffsetMs;         ///< of its run's clock, ahead of this one
-    std::optional<double> clockErrorMs;          ///< of that at most: half the shortest of 16 round trips
+    std::vector<int> workers;  ///< Its workers in the newest run; may include kServerNode.
+    // The following fields are set only while this process observes that run.
+    std::optional<std::uint64_t> modelledBytes;  ///< The bytes that the network model counts for the same messages.
+    std::optional<double> clockOffsetMs;         ///< How far the PC's run clock is ahead of the local one.
+    std::optional<double> clockErrorMs;  ///< Error bound of the offset: half the shortest of the last 16 round trips.
 };
 
-/// A run as all its PCs know it.
+/// The description of a run that all participating PCs share.
 struct SharedRun {
     std::uint64_t id = 0;
-    Scenario scenario;         ///< without dataset.path
-    bool isOnOwnData = false;  ///< each PC has its own; else each takes its share of a shipped set
+    Scenario scenario;  ///< Its `dataset.path` is empty.
+    /// True if each PC trains on its own data, false if each takes its share of a built-in dataset.
+    bool usesUserDataset = false;
 };
 
+/// The state of a cluster as seen by one process.
 struct ClusterStatus {
     std::string name;
     std::string self;
     Roles roles;
-    int port = 0;  ///< of a node
+    int port = 0;  ///< The listening port if this process is a node, otherwise 0.
     std::vector<PcStatus> pcs;
-    std::vector<Message> problems;  ///< of this process
-    std::optional<SharedRun> run;   ///< the newest
-    bool isRunning = false;         ///< on a PC that is there
+    std::vector<LocalizedText> problems;  ///< Problems that affect this process.
+    std::optional<SharedRun> run;         ///< The newest known run.
+    bool isRunning = false;               ///< True if that run is active on a connected PC.
 
-    [[nodiscard]] std::vector<std::string> present() const;  ///< names of the nodes that are there
+    [[nodiscard]] std::vector<std::string> connectedNodes() const;  ///< Returns the names of the connected nodes.
 };
-/// As cluster.json in a run folder has them.
+/// Returns the contents of cluster.json in a run folder.
 std::string toJson(const std::vector<PcStatus>& pcs);
 
-/// Fails for the run folder of a node, whose figures are those of one PC and would be taken for the whole run's.
-Result<void> needWholeRun(const Scenario& scenario, const std::string& folder);
-/// What has to be said of a recording whose first row is at \p firstS; empty: it began with the run.
-std::optional<Message> lateNote(const Scenario& scenario, double firstS);
+/// Fails if \p folder is the run folder of a single node. Its metrics cover only one PC and could be mistaken for those
+/// of the whole run.
+Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& folder);
+/// Returns a warning if the recording of a distributed run, whose first row is at \p firstS seconds, began after the
+/// run did. Otherwise returns nullopt.
+std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS);
 
-struct StationOptions {
+/// Settings for NodeAgent::open().
+struct NodeAgentOptions {
     std::string memberFile;
-    std::vector<std::string> peers = {};  ///< HOST[:PORT] of nodes; one is enough, it tells of the others
+    /// HOST[:PORT] of nodes. One is enough, because it passes on the other addresses.
+    std::vector<std::string> peers = {};
     bool beacon = true;
-    std::string interface = {};    ///< empty: all
-    std::optional<int> port = {};  ///< makes it a node, which is to serve(); 0: any that is free
+    std::string interface = {};    ///< Network interface, or empty for all.
+    std::optional<int> port = {};  ///< If set, the process is a node and must call serve(). 0 picks a free port.
 };
 
-/// Asked again and again by calls that wait; false gives up.
-using GoesOn = std::function<bool()>;
+/// Polled by blocking calls. Returning false cancels the call.
+using ContinuePredicate = std::function<bool()>;
 
+/// Settings for NodeAgent::serve().
 struct NodeOptions {
-    std::string dataPath;  ///< of this PC's own data
-    std::string folder;    ///< each run gets a run folder in it
+    std::string dataPath;  ///< Path of this PC's user dataset.
+    std::string folder;    ///< Parent folder of the run folders.
     int threads = 0;
-    bool resume = false;  ///< goes on with the run that it was in last
+    bool resume = false;  ///< Whether to resume the node's last unfinished run.
     std::function<Result<DatasetPtr>(const Scenario&)> load;
-    std::function<void(const Message&)> tell;  ///< what happens, for whoever sits at this PC
-    GoesOn goesOn;
+    std::function<void(const LocalizedText&)> notify;  ///< Receives status messages for the user of this PC.
+    ContinuePredicate shouldContinue;
 };
 
-/// Fills in what is not set from the node.json beside the member file, if there is one: data (relative to it), port,
-/// interface, threads, peers. Fails with the file and the key that is wrong.
-Result<void> completeFromNodeFile(StationOptions& station, NodeOptions& node);
+/// Fills in unset options from the node.json next to the member file, if there is one. Its keys are data (relative to
+/// that file), port, interface, threads and peers. An error names the file and the invalid key.
+Result<void> applyNodeConfigFile(NodeAgentOptions& agent, NodeOptions& node);
 
-/// One process of a member: a node, or somebody who observes and controls. It keeps in touch with the others on a
-/// thread of its own. Threading: safe from every thread. Ownership: a run that it observes ends here with it.
-class Station {
+/// One process of a cluster member: either a node, or a client that observes and controls runs. It communicates with
+/// the other processes on a background thread.
+/// Threading: thread-safe.
+/// Ownership: destroying the agent ends the local Run of any run that it observes.
+class NodeAgent {
 public:
     /// Fails when the member file, an address or the port cannot be used.
-    static Result<std::unique_ptr<Station>> open(const StationOptions& options);
-    ~Station();
+    static Result<std::unique_ptr<NodeAgent>> open(const NodeAgentOptions& options);
+    ~NodeAgent();
 
     [[nodiscard]] ClusterStatus status() const;
-    /// Waits until all nodes are there, or a few seconds. Fails when none is.
-    Result<void> lookAround(const GoesOn& goesOn);
+    /// Waits until all nodes are connected, for a few seconds at most. Fails if no node is connected.
+    Result<void> waitForNodes(const ContinuePredicate& shouldContinue);
 
-    /// Has the nodes read their data, agree on classes, shapes and scaling, and begin. Fails with what differs.
-    /// \param scenario  of any clock. With a dataset.path each node learns from its own data; the path is not sent.
-    Result<void> start(const Scenario& scenario, const GoesOn& goesOn);
-    /// These three wait until the nodes that are there have heard.
-    Result<void> stop(const GoesOn& goesOn);
-    Result<void> resume(const GoesOn& goesOn);                             ///< after a pause
-    Result<void> disturb(const std::string& fault, const GoesOn& goesOn);  ///< JSON, as in a timeline
+    /// Starts a run: the nodes load their data, agree on classes, shapes and scaling, and begin training. If their data
+    /// are incompatible, the error describes the difference.
+    /// \param scenario  May use any clock. If it has a `dataset.path`, each node trains on its own data; the path is
+    /// not sent.
+    Result<void> start(const Scenario& scenario, const ContinuePredicate& shouldContinue);
+    /// Stops the run. Like resume() and injectFault(), it blocks until the connected nodes have received the command.
+    Result<void> stop(const ContinuePredicate& shouldContinue);
+    Result<void> resume(const ContinuePredicate& shouldContinue);  ///< Continues a paused run.
+    /// \p fault is JSON, like an entry of a scenario's `faults`.
+    Result<void> injectFault(const std::string& fault, const ContinuePredicate& shouldContinue);
 
-    /// The newest run, as a Run without workers of its own: it records, evaluates on \p dataset and writes as any.
-    /// What a controller does to it is done on all PCs. One at a time.
-    /// \param dataPath  where own data were read, for the run folder
+    /// Observes the newest run through a Run without local workers, which records, evaluates on \p dataset and writes
+    /// files like any other. If this member is a controller, commands given to that Run apply to all PCs. Only one run
+    /// can be observed at a time.
+    /// \param dataPath  The path from which the user dataset was read; it is recorded in the run folder.
     Result<std::unique_ptr<Run>> observe(DatasetPtr dataset, const std::string& dataPath, RunOptions options);
-    /// Of a node: takes part in one run after the other until `goesOn` says no.
+    /// Runs the main loop of a node: takes part in one run after another until NodeOptions::shouldContinue returns
+    /// false.
     Result<void> serve(const NodeOptions& options);
 
     class Impl;
 
 private:
-    explicit Station(std::unique_ptr<Impl> impl);
+    explicit NodeAgent(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;
 };
 

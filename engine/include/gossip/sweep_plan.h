@@ -12,74 +12,82 @@
 #include <string_view>
 #include <vector>
 
-/// What a sweep will run: a list of scenarios with what differs in them, made from one specification (JSON, see
-/// engine/README.md). Pure logic; nothing is run or written here.
+/// The plan of a sweep: the list of scenario variants that results from one JSON specification. Nothing is run or
+/// written here.
 namespace gossip {
 
-inline constexpr std::size_t kMostSweepRuns = 10'000;
+inline constexpr std::size_t kMaxSweepRuns = 10'000;
 
+/// How a sweep chooses its settings.
 enum class SweepKind {
-    grid,    ///< every value of each key with every value of the others
-    list,    ///< as listed: keys that belong together change together
-    random,  ///< points that fill the keys' ranges evenly
-    halving  ///< many settings for a short time, the best third of them for longer, and so on
+    grid,    ///< Every combination of the keys' values.
+    list,    ///< Explicitly listed settings, so that related keys can change together.
+    random,  ///< Quasi-random points that cover the keys' ranges evenly.
+    halving  ///< Successive halving: many settings run briefly, the best third run longer, and so on.
 };
 
-/// What "best" means.
+/// The measure by which settings are ranked.
 enum class SweepMeasure { timeToTarget, bytesToTarget, accuracy };
 
+/// The objective of a sweep and its constraints.
 struct SweepGoal {
     SweepMeasure best = SweepMeasure::timeToTarget;
-    std::map<std::string, double> atMost = {};  ///< what the best may cost: columns of sweep.csv
+    std::map<std::string, double> atMost = {};  ///< Upper limits for the best setting, by column name in sweep.csv.
 };
 
-/// One run of a sweep, as it is told from the others; sweepScenario() has all that defines it.
+/// Identifies one run of a sweep. sweepScenario() returns its full scenario.
 struct SweepRun {
-    std::string name;                 ///< "07-gosgd-2": place, protocol and seed; its folder below runs/
-    std::string protocol;             ///< id
-    std::uint64_t seed = 0;           ///< of this run
-    std::vector<std::string> values;  ///< JSON texts, one for each of SweepPlan::keys; empty: as the scenario has it
-    int round = 0;                    ///< halving: 0 is the first and shortest
+    std::string name;  ///< Number, protocol and seed, such as "07-gosgd-2". Also the name of its folder under runs/.
+    std::string protocol;  ///< Protocol id.
+    std::uint64_t seed = 0;
+    /// One JSON text per SweepPlan::keys entry. An empty text keeps the scenario's value.
+    std::vector<std::string> values;
+    int round = 0;  ///< Round of successive halving; 0 is the first and shortest.
 };
 
+/// All runs of a sweep and what they have in common.
 struct SweepPlan {
     SweepKind kind = SweepKind::grid;
-    std::string scenario;                ///< the document that all begin with (JSON)
-    std::vector<std::string> protocols;  ///< ids; empty: the scenario's own
+    std::string scenario;                ///< The base scenario as JSON.
+    std::vector<std::string> protocols;  ///< Protocol ids. If empty, the scenario's protocol is used.
     std::vector<std::uint64_t> seeds;
-    std::vector<std::string> keys;  ///< what differs, in the order of sweep.csv's columns
-    std::vector<SweepRun> runs;     ///< in the order of sweep.csv's rows; of halving those of the rounds known so far
-    std::size_t allRuns = 0;        ///< halving: with the rounds to come; else as many as `runs`
+    std::vector<std::string> keys;  ///< The swept keys, in the order of the columns of sweep.csv.
+    std::vector<SweepRun> runs;  ///< In the order of the rows of sweep.csv. With halving, only the rounds known so far.
+    std::size_t totalRuns = 0;   ///< Number of runs, including future rounds of halving.
     SweepGoal goal;
-    bool keepsFolders = true;   ///< false: of every run that has ended only its scenario.json and summary.json stay
-    Scenario first;             ///< of the first run: name, clock, goal and metric
-    std::size_t repeated = 0;   ///< runs that equal another one, since their protocol does not heed what differs
-    std::string specification;  ///< JSON with every default filled in and the scenario inside; paths are absolute
+    bool keepsFolders = true;  ///< If false, only scenario.json and summary.json are kept of each ended run.
+    Scenario firstScenario;    ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
+    /// Number of runs that equal another run because their protocol ignores the keys that differ.
+    std::size_t duplicateRuns = 0;
+    std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
 };
 
-/// A scenario's text, and the folder that paths inside it are relative to.
+/// The text of a scenario and the folder that its paths are relative to.
 struct ScenarioText {
     std::string json;
     std::string folder;
 };
-/// Finds the scenario that a specification calls by its name or file.
-using NamedScenario = std::function<Result<ScenarioText>(const std::string& name)>;
+/// Looks up a scenario that a specification refers to by name or file.
+using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
 
-/// Reads and checks a specification, and every setting in it. What is wrong is refused with the key's path, the value
-/// and what is allowed.
-/// \param json    UTF-8 text of at most 1 MiB
-/// \param folder  that paths in it are relative to
-/// \param named   empty: the scenario must stand in the specification, as it does in sweep.json
-Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const NamedScenario& named);
+/// Parses and validates a specification and every setting in it. An error names the key's path, its value and what is
+/// allowed.
+/// \param json  UTF-8 text of at most 1 MiB.
+/// \param folder  The folder that paths in the specification are relative to.
+/// \param resolver  If empty, the scenario must be embedded in the specification, as it is in sweep.json.
+Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver);
 
-/// sweep.json's text for that folder: readSweep() gives the same plan from it, without any other file.
+/// Returns the contents of sweep.json for \p folder. readSweep() reconstructs the same plan from it without any other
+/// file.
 std::string sweepJson(const SweepPlan& plan, const std::string& folder);
 
-/// All that defines one run: the scenario with its protocol (as in a race, with `protocol_overrides`), its keys and its
-/// seed. A key for all protocols takes the place of what the scenario overrides for single ones.
+/// Returns the full scenario of one run: the base scenario with the run's protocol (including `protocol_overrides`, as
+/// in a race), key values and seed. A swept key for all protocols replaces the scenario's per-protocol overrides of
+/// that key.
 Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run);
 
-/// What is set in a run, as far as its protocol heeds it: "protocol.probability 0.02, tau 50". Empty: nothing.
+/// Formats the run's values of the keys that affect its protocol, such as "protocol.probability 0.02, tau 50". Returns
+/// an empty string if there are none.
 std::string sweepSettingText(const SweepPlan& plan, const SweepRun& run);
 
 }  // namespace gossip

@@ -11,12 +11,12 @@
 #include <string>
 #include <vector>
 
-/// What the runs of a sweep came to, and what follows from that.
+/// The results of a sweep's runs and the conclusions drawn from them.
 namespace gossip {
 
-/// One run that has ended: a row of sweep.csv. A figure is empty when the run does not have it.
+/// The metrics of one ended run: a row of sweep.csv. A metric is nullopt if the run does not have it.
 struct SweepRow {
-    std::size_t run = 0;  ///< in SweepPlan::runs
+    std::size_t run = 0;  ///< Index into SweepPlan::runs.
     RunState outcome = RunState::finished;
     std::optional<double> timeToTargetS;
     std::optional<double> bytesToTarget;
@@ -25,45 +25,49 @@ struct SweepRow {
     std::optional<double> balancedAccuracy;
     std::optional<double> bytesSent;
     std::optional<double> consensusDistance;
-    std::optional<double> waitedShare;  ///< of the run's time, mean over the workers
-    std::optional<double> wallS;        ///< of real time; the only figure that another machine or day changes
+    std::optional<double> waitedShare;  ///< Fraction of the run's time spent waiting, averaged over the workers.
+    std::optional<double> wallS;  ///< Real time. This is the only metric that depends on the computer and its load.
 };
 
-/// The row of the run that left this summary.json; all but SweepRow::run, which it cannot know. Empty: the text is no
-/// summary, or that of a run that was stopped by hand or could not write.
-std::optional<SweepRow> sweepRow(const std::string& summaryJson);
+/// Parses a run's summary.json into a row; SweepRow::run is left at 0. Returns nullopt if the text is not a summary, or
+/// if the run was stopped by the user or by a write error.
+std::optional<SweepRow> parseSweepRow(const std::string& summaryJson);
 
-/// sweep.csv's text. \param rows  in the order of the plan
+/// Returns the contents of sweep.csv.
+/// \param rows  In the order of the plan.
 std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows);
 
-/// One setting (protocol and values) over its seeds. A figure is empty when no seed has it.
+/// The results of one setting (protocol and values), aggregated over its seeds. A metric is nullopt if no seed has it.
 struct SweepSetting {
-    std::size_t run = 0;  ///< its first run, in SweepPlan::runs
-    int runs = 0;         ///< that have ended
-    int reached = 0;      ///< of them: the target
-    std::optional<Spread> timeToTargetS;
-    std::optional<Spread> bytesToTarget;
-    std::optional<Spread> accuracy;  ///< at the end, by the scenario's `evaluation.metric`
-    std::optional<Spread> bytesSent;
-    std::optional<Spread> consensusDistance;
-    std::optional<Spread> waitedShare;
+    std::size_t run = 0;  ///< Index of its first run in SweepPlan::runs.
+    int runs = 0;         ///< Number of its runs that have ended.
+    int reached = 0;      ///< Number of those that reached the target accuracy.
+    std::optional<SeedStats> timeToTargetS;
+    std::optional<SeedStats> bytesToTarget;
+    std::optional<SeedStats> accuracy;  ///< Final accuracy in the scenario's `evaluation.metric`.
+    std::optional<SeedStats> bytesSent;
+    std::optional<SeedStats> consensusDistance;
+    std::optional<SeedStats> waitedShare;
 };
 
-/// In the order of the plan. Of halving those of the newest round: the others ran for a shorter time.
+/// Aggregates the rows by setting, in the order of the plan. With halving, only the newest round is included, because
+/// earlier rounds ran for a shorter time.
 std::vector<SweepSetting> sweepSettings(const SweepPlan& plan, const std::vector<SweepRow>& rows);
 
-/// What was found, for people: of each measure the best setting with its spread over the seeds; of the goal's measure
-/// also how sure that is and whether the best lies at the edge of what was tried.
-std::vector<Message> sweepFindings(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+/// Returns the conclusions as sentences for users: the best setting in each measure with its variation over the seeds.
+/// For the goal's measure, they also say how reliable the ranking is and whether the best value lies at the edge of the
+/// tested range.
+std::vector<LocalizedText> sweepFindings(const SweepPlan& plan, const std::vector<SweepRow>& rows);
 
-/// The setting that is best by the goal; a place in \p settings. Empty: none keeps to the limits, or nothing has ended.
+/// Returns the index in \p settings of the best setting by the plan's goal, or nullopt if no setting has a result
+/// within the goal's limits.
 std::optional<std::size_t> bestSetting(const SweepPlan& plan, const std::vector<SweepSetting>& settings);
 
-/// Settings that no other beats in time and traffic until the target and in accuracy at once, soonest first: places in
-/// \p settings. Who missed the target with a seed is none of them.
-std::vector<std::size_t> sweepFront(const std::vector<SweepSetting>& settings);
+/// Returns the Pareto front over time to target, traffic to target and final accuracy, as indices into \p settings,
+/// fastest first. Settings that missed the target with any seed are excluded.
+std::vector<std::size_t> sweepParetoFront(const std::vector<SweepSetting>& settings);
 
-/// Rows and findings as one JSON document.
+/// Returns the rows and findings as one JSON document.
 std::string sweepResultJson(const SweepPlan& plan, const std::vector<SweepRow>& rows);
 
 }  // namespace gossip

@@ -8,31 +8,36 @@
 #include <string>
 #include <vector>
 
-/// What people call the settings of a sweep, and in what these differ.
+/// User-facing labels for the settings of a sweep, and the keys in which the settings differ.
 namespace gossip {
 
-/// What a setting gives one key: "Exchange probability p", "10 %". A value without a name speaks for itself.
+/// The label of a key and its formatted value, such as "Exchange probability p" and "10 %". The name is empty if the
+/// value is self-explanatory.
 struct NamedValue {
-    Message name;
-    Message value;
+    LocalizedText name;
+    LocalizedText value;
 };
-using SettingWords = std::vector<NamedValue>;
+using SettingLabel = std::vector<NamedValue>;
 
-/// What is set in a run, as far as its protocol heeds it; with the protocol where there are several, or nothing else.
-SettingWords sweepSettingWords(const SweepPlan& plan, const SweepRun& run);
+/// Returns the run's values of the keys that affect its protocol. The protocol itself comes first if the sweep has
+/// several or if there is nothing else to show.
+SettingLabel sweepSettingLabel(const SweepPlan& plan, const SweepRun& run);
 
-/// The same by what sweepFindings() calls each setting: arguments of its sentences.
-using SettingNames = std::map<std::string, SettingWords>;
-SettingNames sweepNames(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+/// Maps the setting names that occur as arguments in sweepFindings() to their user-facing labels.
+using SettingLabelMap = std::map<std::string, SettingLabel>;
+SettingLabelMap sweepSettingLabels(const SweepPlan& plan, const std::vector<SweepRow>& rows);
 
-/// Something in which the settings differ.
-struct SweepDifference {
-    std::string key;                   ///< "protocol.id": the protocol
-    std::vector<std::string> values;   ///< JSON texts: numbers ascending, words as the plan has them
-    std::vector<double> numbers = {};  ///< the same; empty: they are words
-    std::vector<int> places = {};      ///< of each of sweepSettings(), in `values`; -1: it has none
+/// A key that has at least two different values among the settings of a sweep.
+struct SweepDimension {
+    std::string key;  ///< "protocol.id" stands for the protocol.
+    /// JSON texts. Numbers are in ascending order, other values in the order of the plan.
+    std::vector<std::string> values;
+    std::vector<double> numbers = {};  ///< The same values as numbers, or empty if they are not all numeric.
+    /// For each entry of sweepSettings(), the index of its value in `values`, or -1 if it has none.
+    std::vector<int> valueIndices = {};
 };
-/// In the order of the plan's keys, the protocol last. Of halving as sweepSettings() has it.
-std::vector<SweepDifference> sweepDifferences(const SweepPlan& plan, const std::vector<SweepRow>& rows);
+/// Returns the dimensions in the order of the plan's keys, with the protocol last. With halving, only the round that
+/// sweepSettings() uses is considered.
+std::vector<SweepDimension> sweepDimensions(const SweepPlan& plan, const std::vector<SweepRow>& rows);
 
 }  // namespace gossip

@@ -5,17 +5,16 @@
 #include <gossip/result.h>
 #include <gossip/scenario.h>
 
-/// Data sets whose samples are rows of a table: numbers without neighbours, where pictures have pixels.
+/// Helpers for tabular datasets, whose samples are rows of values without spatial structure.
 namespace gossip {
 
-/// Whether samples are a table's rows. Their shape is columns × 1 × 1.
+/// Returns true if the samples are table rows. Their shape is then columns × 1 × 1.
 [[nodiscard]] inline bool isTable(const Dataset& dataset)
 {
     return !dataset.train.values.empty();
 }
 
-/// Fails where a scenario asks for what only pictures have: windows that slide over them (convolutions, pooling) and
-/// augmentation.
-Result<void> fitsTable(const Scenario& scenario);
+/// Fails if the scenario uses features that need images: convolution, pooling or augmentation.
+Result<void> checkTableCompatibility(const Scenario& scenario);
 
 }  // namespace gossip

@@ -7,13 +7,13 @@
 
 namespace gossip {
 
-/// Names for a sentence, with commas between them; of many the first twenty.
-std::string namedList(std::span<const std::string> names);
+/// Formats names as a quoted, comma-separated list for messages. Only the first twenty are shown.
+std::string formatNameList(std::span<const std::string> names);
 
-/// A text as one field of a CSV file: in quotation marks where it has to be (RFC 4180).
+/// Returns \p text as a CSV field, quoted if necessary (RFC 4180).
 std::string csvField(std::string_view text);
 
-/// Small Latin letters for large ones; all else stays.
-std::string lowered(std::string_view text);
+/// Converts ASCII letters to lower case and leaves all other bytes unchanged.
+std::string toLowerAscii(std::string_view text);
 
 }  // namespace gossip

@@ -9,36 +9,36 @@
 
 namespace gossip {
 
-/// How much a run has done of what its limits allow, 0–1: by the limit that it is nearest to. Without limits 0.
+/// Returns a run's progress toward its nearest stop limit, from 0 to 1, or 0 if it has no limits.
 double shareDone(const StopSpec& stop, const RunStatus& now);
 
-/// How long a run will still take in real time, from how fast it has come nearer to its limits since somebody watches
-/// it; pauses do not count. Pure logic.
+/// Estimates the remaining real time of a run from its rate of progress toward the stop limits since observation began.
+/// Pauses are excluded. The class does no I/O and reads no clock.
 class TimeLeft {
 public:
     using Clock = std::chrono::steady_clock;
 
     explicit TimeLeft(const StopSpec& stop = {}) : m_stop(stop) {}
 
-    /// What the run says of itself \p at that time. The first call is where the watching begins: what a resumed run did
-    /// before says nothing about now.
-    void take(const RunStatus& now, Clock::time_point at);
-    /// Until the nearest limit; empty: there is none, or it is too early to tell.
+    /// Records the run's status at time \p at. The first call sets the baseline, so the earlier progress of a resumed
+    /// run does not distort the estimate.
+    void update(const RunStatus& now, Clock::time_point at);
+    /// Returns the time until the nearest limit, or nullopt if there is no limit or it is too early to estimate.
     [[nodiscard]] std::optional<double> seconds() const;
 
 private:
-    /// On the way to each limit.
-    struct Done {
+    /// Progress toward each limit.
+    struct LimitProgress {
         double epochs = 0.0;
         double timeS = 0.0;
         double steps = 0.0;
     };
 
     StopSpec m_stop;
-    std::optional<Done> m_first;
-    Done m_now;
+    std::optional<LimitProgress> m_first;
+    LimitProgress m_now;
     Clock::time_point m_at;
-    double m_passedS = 0.0;  ///< while it ran
+    double m_passedS = 0.0;  ///< Real time spent in the running state.
 };
 
 }  // namespace gossip

@@ -12,17 +12,18 @@
 #include <string>
 #include <vector>
 
-/// Who may send to whom, and how fast that makes workers agree.
+/// The communication graph of the workers and the rate at which it leads to consensus.
 namespace gossip {
 
-/// The neighbours of one worker: a list, or "everyone else" without a list. Valid as long as its topology.
-class Neighbours {
+/// A view of one worker's neighbors: either an explicit list or, implicitly, all other workers. It is valid as long as
+/// its Topology exists.
+class Neighbors {
 public:
-    Neighbours() = default;
-    explicit Neighbours(std::span<const int> list) : m_list(list.data()), m_size(list.size()) {}
-    static Neighbours everyoneBut(int worker, int workers)
+    Neighbors() = default;
+    explicit Neighbors(std::span<const int> list) : m_list(list.data()), m_size(list.size()) {}
+    static Neighbors allExcept(int worker, int workers)
     {
-        Neighbours all;
+        Neighbors all;
         all.m_size = std::size_t(workers - 1);
         all.m_skipped = worker;
         return all;
@@ -42,7 +43,7 @@ public:
         using difference_type = std::ptrdiff_t;
         using pointer = const int*;
         using reference = int;
-        Iterator(const Neighbours& all, std::size_t k) : m_all(&all), m_k(k) {}
+        Iterator(const Neighbors& all, std::size_t k) : m_all(&all), m_k(k) {}
         int operator*() const { return (*m_all)[m_k]; }
         Iterator& operator++()
         {
@@ -58,11 +59,11 @@ public:
         bool operator==(const Iterator& other) const { return m_k == other.m_k; }
 
     private:
-        const Neighbours* m_all;
+        const Neighbors* m_all;
         std::size_t m_k;
     };
-    /// One of a list alone.
-    [[nodiscard]] Neighbours only(std::size_t k) const { return Neighbours(std::span(m_list + k, 1)); }
+    /// Returns a view of only the k-th neighbor. Requires an explicit list.
+    [[nodiscard]] Neighbors only(std::size_t k) const { return Neighbors(std::span(m_list + k, 1)); }
     [[nodiscard]] Iterator begin() const { return {*this, 0}; }
     [[nodiscard]] Iterator end() const { return {*this, m_size}; }
 
@@ -72,56 +73,63 @@ private:
     int m_skipped = 0;
 };
 
-/// An immutable graph of workers 0 … n−1. Its links are directed: from → to means that `from` may send to `to`.
-/// The complete graph stores nothing; every other one its lists. Threading: const, safe from every thread.
+/// An immutable directed graph of the workers 0 … n−1. A link from → to means that `from` may send to `to`. The
+/// complete graph stores nothing; all others store adjacency lists.
+/// Threading: immutable, so it can be used from any thread.
 class Topology {
 public:
-    /// One column of a mixing matrix's row.
+    /// One entry in a row of the mixing matrix.
     struct Weight {
         int worker;
         double weight;
     };
 
-    /// The topology of a resolved scenario; of one worker alone, whatever the id says, no links. Random ones are drawn
-    /// by \p seed, again until they are connected. Fails with a sentence when the number of workers does not suit, an
-    /// own list of links is wrong, somebody cannot be reached, or no connected graph was found.
+    /// Builds the topology of a resolved scenario. A single worker has no links, regardless of the topology ID. Random
+    /// graphs are drawn from \p seed and redrawn until they are connected.
+    /// Fails if the worker count does not suit the topology, an explicit edge list is invalid, a worker is unreachable,
+    /// or no connected graph was found.
     static Result<Topology> make(const TopologySpec& spec, int workers, std::uint64_t seed);
 
     [[nodiscard]] int workers() const { return m_workers; }
     [[nodiscard]] const std::string& id() const { return m_id; }
     [[nodiscard]] bool isComplete() const { return m_complete; }
-    /// Whoever may send to a worker may receive from it.
+    /// Returns true if every link also exists in the opposite direction.
     [[nodiscard]] bool isSymmetric() const { return m_symmetric; }
-    /// Neighbours of a worker depend on its own round modulo this; 1 for all but one-peer-exponential.
+    /// Returns the number of rounds after which a worker's neighbors repeat. It is 1 for all topologies except
+    /// one-peer-exponential.
     [[nodiscard]] int period() const { return m_period; }
-    /// Every worker's links lead equally far (a circulant graph): eigenvalues have a closed form.
+    /// Returns true if all workers have the same hop distances (a circulant graph), so that the eigenvalues have a
+    /// closed form.
     [[nodiscard]] bool isCirculant() const { return m_circulant; }
-    [[nodiscard]] std::uint64_t linkCount() const;  ///< directed links, of all rounds
+    [[nodiscard]] std::uint64_t linkCount() const;  ///< Number of directed links over all rounds.
 
-    /// Whom a worker may ever send to, and who may ever send to it. Ascending; exponential ones by hop: 1, 2, 4, …
-    [[nodiscard]] Neighbours out(int worker) const;
-    [[nodiscard]] Neighbours in(int worker) const;
-    /// The same in one of the worker's rounds, counted from 0.
-    [[nodiscard]] Neighbours out(int worker, std::uint64_t round) const;
-    [[nodiscard]] Neighbours in(int worker, std::uint64_t round) const;
+    /// Return the out-neighbors and in-neighbors of a worker over all rounds. They are in ascending order, except that
+    /// exponential graphs order them by hop: 1, 2, 4, …
+    [[nodiscard]] Neighbors out(int worker) const;
+    [[nodiscard]] Neighbors in(int worker) const;
+    /// Return the out-neighbors and in-neighbors in one of the worker's rounds, counted from 0.
+    [[nodiscard]] Neighbors out(int worker, std::uint64_t round) const;
+    [[nodiscard]] Neighbors in(int worker, std::uint64_t round) const;
     [[nodiscard]] bool linked(int from, int to) const;
 
-    /// Row of the mixing matrix W: how much of each worker's parameters \p worker takes in one of its rounds, itself
-    /// first. Symmetric graphs: Metropolis weights 1/(1 + max(degᵢ, degⱼ)), symmetric and doubly stochastic (Xiao,
-    /// Boyd, Lall 2005). Directed ones: column-stochastic, 1/(1 + out-degree of the sender), as push-sum needs it.
+    /// Returns a row of the mixing matrix W: the weight that \p worker gives to each worker's parameters in one round,
+    /// starting with its own.
+    /// Symmetric graphs use Metropolis weights 1/(1 + max(degᵢ, degⱼ)), which are symmetric and doubly stochastic
+    /// (Xiao, Boyd, Lall 2005). Directed graphs use the column-stochastic weights 1/(1 + out-degree of the sender) that
+    /// push-sum requires.
     [[nodiscard]] std::vector<Weight> mixingRow(int worker, std::uint64_t round = 0) const;
 
 private:
-    /// Lists of all workers, one after the other.
-    struct Lists {
-        Lists() = default;
-        explicit Lists(const std::vector<std::vector<int>>& links);
-        std::vector<std::size_t> begin;  ///< workers + 1
+    /// The adjacency lists of all workers, concatenated (compressed sparse row format).
+    struct PackedLists {
+        PackedLists() = default;
+        explicit PackedLists(const std::vector<std::vector<int>>& links);
+        std::vector<std::size_t> begin;  ///< Start offset of each worker's list, followed by the total size.
         std::vector<int> workers;
     };
 
     Topology(std::string id, int workers) : m_id(std::move(id)), m_workers(workers) {}
-    [[nodiscard]] Neighbours neighbours(const Lists& lists, int worker) const;
+    [[nodiscard]] Neighbors neighbors(const PackedLists& lists, int worker) const;
 
     std::string m_id;
     int m_workers;
@@ -129,36 +137,39 @@ private:
     bool m_symmetric = true;
     bool m_circulant = false;
     int m_period = 1;
-    Lists m_out;
-    Lists m_in;  ///< empty when symmetric
+    PackedLists m_out;
+    PackedLists m_in;  ///< empty when symmetric
 };
 
-/// How fast repeated mixing makes the workers agree.
+/// The spectral gap of the mixing matrix W, which determines how fast repeated mixing reaches consensus.
 struct SpectralGap {
-    double gap = 1.0;  ///< 1 − max_{k≥2} |λₖ| of W; one-peer: 1 − the same of one period's product, per round
-    bool converged = true;  ///< false: the bounded iteration ended first; then `gap` is an estimate
+    /// 1 − max_{k≥2} |λₖ| of W. For one-peer graphs, the per-round value from the product over one period.
+    double gap = 1.0;
+    bool converged = true;  ///< False if the iteration limit was reached, in which case `gap` is an estimate.
 };
 
-/// Closed form for circulant graphs, dense up to 1,024 workers, else iterative. Takes up to seconds for 1,000 workers.
+/// Computes the spectral gap: in closed form for circulant graphs, with a dense eigensolver for up to 1,024 workers,
+/// and iteratively otherwise. Can take seconds for 1,000 workers.
 SpectralGap spectralGap(const Topology& topology);
 
-/// How many messages a step of \p from sends to \p to in the mean, when each step is followed by one with probability
-/// \p p to a neighbour drawn evenly.
+/// Returns the expected number of messages from \p from to \p to per step, if each step is followed with probability
+/// \p p by a message to a uniformly chosen neighbor.
 double expectedSends(const Topology& topology, int from, int to, double p);
 
-/// By what factor one round (a step of every worker) of undisturbed pushes shrinks the consensus distance when nothing
-/// else happens and each step is followed by one with probability \p p to a neighbour drawn evenly: 1 − 0.39 p (1 −
-/// λ₂(P)), where 0.39 is a receiver's mean share of what it mixes in at small p and P the walk to a random neighbour;
-/// of regular graphs 1 − λ₂(P) = gap · (d + 1)/d with d links each. A rule of thumb: −ln(measured) is 0.6 to 2.1 times
-/// −ln(predicted) on complete graphs and rings of 4 to 32 workers at p from 0.05 to 1. Empty for directed or irregular
-/// graphs and own links.
-std::optional<double> contractionOfPushes(const Topology& topology, const SpectralGap& gap, double p);
+/// Estimates the factor by which one round (one step of every worker) of push gossip shrinks the consensus distance,
+/// assuming no faults, no training, and a push to a uniformly chosen neighbor with probability \p p after each step.
+/// The estimate is 1 − 0.39 p (1 − λ₂(P)), where 0.39 is the receiver's mean mixing weight for small p and P is the
+/// random walk on the graph. For a d-regular graph, 1 − λ₂(P) = gap · (d + 1)/d.
+/// This is a rule of thumb: −ln(measured) is 0.6 to 2.1 times −ln(predicted) on complete graphs and rings of 4 to 32
+/// workers for p from 0.05 to 1.
+/// \return nullopt for directed or irregular graphs and for explicit edge lists
+std::optional<double> pushGossipContraction(const Topology& topology, const SpectralGap& missingPath, double p);
 
-/// The same factor of a resolved scenario in which workers only exchange, undisturbed, by whatever protocol it is known
-/// of. Takes milliseconds: empty for more than 128 workers, too.
+/// Predicts the same contraction factor for a resolved scenario in which the workers only exchange, without faults.
+/// Takes milliseconds. Returns nullopt if no prediction is known for the protocol or there are more than 128 workers.
 std::optional<double> predictedContraction(const Scenario& scenario);
 
-/// After how many rounds half of a distance is left that each multiplies by \p factor, which is below 1.
-double roundsToHalf(double factor);
+/// Returns the number of rounds needed to halve a distance that each round multiplies by \p factor < 1.
+double halfLifeRounds(double factor);
 
 }  // namespace gossip

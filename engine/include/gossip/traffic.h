@@ -9,32 +9,31 @@
 #include <optional>
 #include <string>
 
-/// What a run sent, beside what others would have sent for the same steps. Worked out, not measured, and marked as such
-/// wherever it is shown.
+/// Estimates of network traffic, for comparing what a run sent with what other protocols would send for the same steps.
+/// The values are computed, not measured, and are marked as such wherever they are shown.
 namespace gossip {
 
-/// Bytes of one whole model; nothing while that is not known.
-/// \param dataset  may be null: then the size is taken from what a message carried
-/// \param bytesSent, messagesSent  of the run so far
+/// Returns the size of one complete model in bytes, or nullopt if it is not known yet.
+/// \param dataset  May be null. The size is then estimated from the mean message size.
+/// \param bytesSent, messagesSent  The totals of the run so far.
 std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
                                  std::uint64_t messagesSent);
 
-/// Bytes that ring all-reduce would have sent for as many steps of all workers together: 2(M−1) chunk messages of 1/M
-/// of the model from every worker each time all have made one step, with 64 bytes of header each. 0 for a single
-/// worker.
+/// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
+/// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
 double allReduceBytes(int workers, double modelBytes, std::uint64_t steps);
 
-/// What one step of one worker sends in the mean.
+/// The mean traffic of one step of one worker.
 struct ExpectedTraffic {
     double messages = 0.0;
-    double bytes = 0.0;  ///< headers, too
+    double bytes = 0.0;  ///< Including headers.
 };
-/// While nothing is disturbed, at the exchange probability with which the run begins. Parameters that the scenario does
-/// not have count as usual.
-/// \param modelParameters  numbers in one model
+/// Returns the expected traffic without faults, at the initial exchange probability. Protocol parameters that the
+/// scenario omits take their defaults.
+/// \param modelParameters  The number of parameters of one model.
 ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters);
 
-/// A ratio as people say it: "1/18", "1/3.2", "2.4", "13"; "1" for what is nearly equal.
-std::string ratioText(double ratio);
+/// Formats a ratio for display, such as "1/18", "1/3.2", "2.4" or "13". A ratio close to one yields "1".
+std::string formatRatio(double ratio);
 
 }  // namespace gossip

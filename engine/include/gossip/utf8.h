@@ -9,16 +9,18 @@
 
 namespace gossip {
 
-/// The characters of a text, or nothing when it is not valid UTF-8 (overlong forms and surrogates included).
+/// Decodes \p text into code points. Returns nullopt if it is not valid UTF-8; overlong forms and surrogates are
+/// invalid.
 std::optional<std::vector<char32_t>> decodeUtf8(std::string_view text);
 
-/// How many bytes from the text's beginning are valid UTF-8; the text's size when all are.
-std::size_t validUtf8(std::string_view text);
+/// Returns the length in bytes of the longest prefix of \p text that is valid UTF-8.
+std::size_t validUtf8Length(std::string_view text);
 
-/// C0 and C1 controls, delete, and Unicode's line and paragraph separators.
+/// Returns true for C0 and C1 controls, DEL, and the Unicode line and paragraph separators.
 bool isControl(char32_t character);
 
-/// The text's first characters as they may stand in a sentence: "…" when there are more, U+FFFD for control characters.
-std::string shortened(std::string_view text, std::size_t characters);
+/// Prepares \p text for use in a message: keeps the first \p characters code points, appends "…" if there are more, and
+/// replaces control characters with U+FFFD. Returns "?" for invalid UTF-8.
+std::string truncateForDisplay(std::string_view text, std::size_t characters);
 
 }  // namespace gossip

@@ -7,10 +7,12 @@
 
 namespace gossip::platform {
 
-enum class Readers { anybody, owner };
+/// Selects which users may read a newly created file.
+enum class FileReaders { everyone, owner };
 
-/// Writes a whole file so that a kill at any moment leaves the old or the new content: temporary file beside it, fsync,
-/// rename.
-Result<void> writeFileAtomically(const std::string& path, const std::string& bytes, Readers readers = Readers::anybody);
+/// Writes a file atomically, so that killing the process at any moment leaves either the old or the new contents.
+/// Writes a temporary file in the same folder, calls fsync and renames it.
+Result<void> writeFileAtomically(const std::string& path, const std::string& bytes,
+                                 FileReaders readers = FileReaders::everyone);
 
 }  // namespace gossip::platform

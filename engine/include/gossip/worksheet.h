@@ -6,13 +6,14 @@
 
 #include <string>
 
-/// A lesson on paper, from its own files. `language` is "en" or "ja", the one that the document will be set in.
+/// Printable sheets generated from a lesson. `language` is the language in which the document will be typeset, "en" or
+/// "ja".
 namespace gossip::report {
 
-/// For a pupil: the questions, with room for the guess, what was measured, and why.
+/// Returns the student's worksheet: the questions, with space for a prediction, the measured value and an explanation.
 Document worksheetOf(const Lesson& lesson, const std::string& language);
 
-/// For the teacher: the same questions, what comes out with each seed, and the reasons.
+/// Returns the teacher's answer sheet: the same questions, the result for each seed and the explanations.
 Document answerSheetOf(const Lesson& lesson, const LessonAnswers& answers, const std::string& language);
 
 }  // namespace gossip::report
