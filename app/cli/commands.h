@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/bench.h>
-#include <gossip/business.h>
-#include <gossip/inspection.h>
-#include <gossip/records.h>
+#include "tests/bench/engine/bench.h"
+#include <gossip/metrics/cost_estimate.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/metrics/records.h>
 
 #include <cstdint>
 #include <optional>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-#include "cli/commands_cluster.h"
-#include "cli/commands_export.h"
-#include "cli/commands_predict.h"
+#include "cli/commands/cluster.h"
+#include "cli/commands/export.h"
+#include "cli/commands/predict.h"
 #include "cli/number_options.h"
 #include "cli/scenario_file.h"
 #include "cli/sweep_help.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/process.h>
-#include <gossip/utf8.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/core/process.h>
+#include <gossip/core/utf8.h>
 
 #include <CLI/CLI.hpp>
 

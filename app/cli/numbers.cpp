@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/numbers.h"
 
-#include "cli/text.h"
+#include "cli/terminal_format.h"
 
-#include <gossip/race.h>
+#include <gossip/experiment/race.h>
 
 #include <charconv>
 #include <cmath>

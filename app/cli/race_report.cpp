@@ -2,7 +2,7 @@
 #include "cli/race_report.h"
 
 #include "cli/report.h"
-#include "cli/text.h"
+#include "cli/terminal_format.h"
 
 #include <algorithm>
 

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/report.h"
 
-#include "cli/text.h"
+#include "cli/terminal_format.h"
 
-#include "datasets/catalogue.h"
+#include "datasets/catalog/catalog.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/export.h>
-#include <gossip/findings.h>
-#include <gossip/inspection.h>
-#include <gossip/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/run_store/summary_writer.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/metrics/traffic.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/dataset.h>
-#include <gossip/race_result.h>
-#include <gossip/records.h>
-#include <gossip/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/experiment/race_result.h>
+#include <gossip/metrics/records.h>
+#include <gossip/spec/scenario.h>
 
 #include <functional>
 #include <optional>

@@ -4,12 +4,12 @@
 #include "cli/commands.h"
 #include "cli/signals.h"
 #include "cli/status_line.h"
-#include "cli/text.h"
-#include "datasets/catalogue.h"
-#include "datasets/own/frozen_test.h"
+#include "cli/terminal_format.h"
+#include "datasets/catalog/catalog.h"
+#include "datasets/import/frozen_test_set.h"
 
-#include <gossip/data_path.h>
-#include <gossip/process.h>
+#include <gossip/scenario/data_path.h>
+#include <gossip/core/process.h>
 
 #include <algorithm>
 #include <cerrno>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/dataset.h>
-#include <gossip/result.h>
-#include <gossip/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
 
 #include <string>
 #include <vector>

@@ -2,7 +2,7 @@
 #include "cli/sweep_report.h"
 
 #include "cli/report.h"
-#include "cli/text.h"
+#include "cli/terminal_format.h"
 
 #include <nlohmann/json.hpp>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/sweep.h>
+#include <gossip/experiment/sweep.h>
 
 #include <cstddef>
 #include <string>

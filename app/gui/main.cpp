@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/lessons.h"
-#include "ui/bridge/messages.h"
-#include "ui/bridge/shipped.h"
-#include "ui/look/theme.h"
-#include "ui/models/lessons.h"
-#include "ui/window/language.h"
-#include "ui/window/main_window.h"
-#include "ui/window/manual.h"
-#include "ui/window/session_end.h"
+#include "datasets/catalog/lesson_catalog.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/bundled_files.h"
+#include "ui/common/theme/theme.h"
+#include "ui/learn/lesson_library.h"
+#include "ui/common/language.h"
+#include "ui/shell/main_window.h"
+#include "ui/help/manual.h"
+#include "ui/shell/termination_notifier.h"
 
-#include <gossip/process.h>
+#include <gossip/core/process.h>
 
 #include <QApplication>
 #include <QCommandLineParser>

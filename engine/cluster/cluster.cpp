@@ -2,7 +2,7 @@
 #include "cluster/cluster.h"
 
 #include "core/vector_ops.h"
-#include "exporters/event_texts.h"
+#include "network/event_format.h"
 #include "network/fault_state.h"
 
 #include <cmath>

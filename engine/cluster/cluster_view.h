@@ -3,7 +3,7 @@
 
 #include "cluster/nodes.h"
 
-#include <gossip/run.h>
+#include <gossip/run/run.h>
 
 #include <cstdint>
 #include <memory>

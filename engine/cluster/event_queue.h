@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/fetch.h"
+#include "core/prefetch.h"
 
 #include <algorithm>
 #include <array>

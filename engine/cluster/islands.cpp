@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/islands.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <functional>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/agenda.h"
+#include "cluster/event_calendar.h"
 #include "cluster/run_clock.h"
 #include "cluster/scheduler.h"
 
-#include <gossip/mutex.h>
+#include <gossip/core/mutex.h>
 
 #include <tbb/global_control.h>
 #include <tbb/task_arena.h>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/nodes.h"
 
-#include "cluster/directory.h"
+#include "cluster/node_directory.h"
 #include "core/vector_ops.h"
-#include "core/whole.h"
+#include "core/rounding.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <utility>

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/host.h"
+#include "cluster/cluster_host.h"
 #include "cluster/replica.h"
-#include "cluster/step_count.h"
+#include "cluster/step_counter.h"
 #include "cluster/transport.h"
-#include "core/fetch.h"
+#include "core/prefetch.h"
 #include "network/network.h"
 
-#include <gossip/disturbances.h>
-#include <gossip/mutex.h>
-#include <gossip/topology.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/core/mutex.h>
+#include <gossip/topology/topology.h>
 
 #include <atomic>
 #include <cstdint>

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "cluster/work.h"
-#include "core/aligned.h"
-#include "core/philox.h"
-#include "protocols/protocol.h"
-#include "protocols/robust_merge.h"
+#include <gossip/core/aligned.h>
+#include <gossip/core/philox.h>
+#include <gossip/protocols/protocol.h>
+#include "protocols/common/robust_aggregator.h"
 
-#include <gossip/mutex.h>
-#include <gossip/scenario.h>
+#include <gossip/core/mutex.h>
+#include <gossip/spec/scenario.h>
 
 #include <atomic>
 #include <cstdint>

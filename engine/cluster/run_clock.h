@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/mutex.h>
+#include <gossip/core/mutex.h>
 
 #include <algorithm>
 #include <chrono>

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/cluster.h"
-#include "core/state.h"
+#include <gossip/core/state_stream.h>
 
 #include <functional>
 #include <memory>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/simulated_scheduler.h"
 
-#include "core/fetch.h"
+#include "core/prefetch.h"
 
 #include <algorithm>
 #include <cmath>

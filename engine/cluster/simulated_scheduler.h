@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/agenda.h"
+#include "cluster/event_calendar.h"
 #include "cluster/scheduler.h"
 #include "cluster/step_pool.h"
 
-#include <gossip/mutex.h>
+#include <gossip/core/mutex.h>
 
 #include <atomic>
 #include <chrono>

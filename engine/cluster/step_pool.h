@@ -3,7 +3,7 @@
 
 #include "cluster/scheduler.h"
 
-#include <gossip/mutex.h>
+#include <gossip/core/mutex.h>
 
 #include <tbb/global_control.h>
 #include <tbb/task_arena.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/machine.h"
+#include "core/system_info.h"
 #include "nn/net.h"
 
 #include <tbb/task_arena.h>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "protocols/protocol.h"
+#include <gossip/protocols/protocol.h>
 
 #include <vector>
 

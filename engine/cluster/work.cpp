@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/work.h"
 
-#include "core/aligned.h"
-#include "core/normal.h"
+#include <gossip/core/aligned.h>
+#include "core/gaussian_noise.h"
 #include "data/augment.h"
-#include "data/start_numbers.h"
+#include "data/initial_vector.h"
 #include "nn/adamw.h"
 #include "nn/sgd.h"
 

@@ -4,8 +4,8 @@
 #include "data/batches.h"
 #include "nn/net.h"
 
-#include <gossip/dataset.h>
-#include <gossip/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/spec/scenario.h>
 
 #include <cstdint>
 #include <memory>

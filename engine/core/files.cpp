@@ -2,7 +2,7 @@
 #include "core/files.h"
 
 #include "core/checksum.h"
-#include "core/handles.h"
+#include "core/file_handle.h"
 
 #include <algorithm>
 #include <filesystem>

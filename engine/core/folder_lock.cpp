@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/folder_lock.h"
 
-#include "core/handles.h"
+#include "core/file_handle.h"
 
 #include <array>
 #include <cerrno>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/philox.h"
+#include <gossip/core/philox.h>
 
-#include "core/state.h"
+#include <gossip/core/state_stream.h>
 
 #include <cmath>
 #include <numbers>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/process.h>
+#include <gossip/core/process.h>
 
-#include <gossip/mutex.h>
+#include <gossip/core/mutex.h>
 
 #include <cerrno>
 #include <csignal>

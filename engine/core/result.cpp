@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/result.h>
+#include <gossip/core/result.h>
 
 namespace gossip {
 

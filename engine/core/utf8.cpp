@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/utf8.h>
+#include <gossip/core/utf8.h>
 
 #include <algorithm>
 

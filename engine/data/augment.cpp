@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "data/augment.h"
 
-#include <gossip/augment.h>
-#include <gossip/catalogue.h>
+#include <gossip/data/augment.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <cassert>

@@ -3,8 +3,8 @@
 
 #include "data/batches.h"
 
-#include <gossip/dataset.h>
-#include <gossip/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/spec/scenario.h>
 
 #include <array>
 #include <cstddef>

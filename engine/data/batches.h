@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/philox.h"
-#include "core/state.h"
+#include <gossip/core/philox.h>
+#include <gossip/core/state_stream.h>
 
-#include <gossip/dataset.h>
-#include <gossip/result.h>
-#include <gossip/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
 
 #include <cstdint>
 #include <span>

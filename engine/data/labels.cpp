@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "data/labels.h"
 
-#include <gossip/text.h>
+#include <gossip/core/string_utils.h>
 
 #include <algorithm>
 #include <cmath>

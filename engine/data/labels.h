@@ -3,9 +3,9 @@
 
 #include "data/batches.h"
 
-#include <gossip/dataset.h>
-#include <gossip/result.h>
-#include <gossip/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
 
 #include <cstdint>
 #include <span>

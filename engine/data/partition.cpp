@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/partition.h>
+#include <gossip/data/partition.h>
 
 #include "data/batches.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/text.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/core/string_utils.h>
 
 #include <algorithm>
 #include <cmath>

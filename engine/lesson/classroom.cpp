@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/classroom.h>
+#include <gossip/lesson/classroom.h>
 
 #include "core/checksum.h"
 #include "core/files.h"

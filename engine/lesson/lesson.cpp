@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/lesson.h>
+#include <gossip/lesson/lesson.h>
 
 #include "core/files.h"
-#include "lesson/lesson_names.h"
-#include "lesson/lesson_text.h"
+#include "lesson/lesson_metric_names.h"
+#include "lesson/lesson_markdown.h"
 #include "scenario/simple_values.h"
 
-#include <gossip/data_path.h>
+#include <gossip/scenario/data_path.h>
 
 #include <algorithm>
 #include <filesystem>

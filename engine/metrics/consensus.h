@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/aligned.h"
+#include <gossip/core/aligned.h>
 
 #include <span>
 #include <vector>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/state.h"
+#include <gossip/core/state_stream.h>
 
-#include <gossip/records.h>
+#include <gossip/metrics/records.h>
 
 #include <cmath>
 #include <optional>

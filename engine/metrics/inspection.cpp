@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/inspection.h>
+#include <gossip/metrics/inspection.h>
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "metrics/predicted_contraction.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 namespace gossip::metrics {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/scenario.h>
-#include <gossip/topology.h>
+#include <gossip/spec/scenario.h>
+#include <gossip/topology/topology.h>
 
 #include <optional>
 

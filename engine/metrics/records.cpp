@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/records.h>
+#include <gossip/metrics/records.h>
 
 namespace gossip {
 

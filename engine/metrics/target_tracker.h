@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/state.h"
+#include <gossip/core/state_stream.h>
 
-#include <gossip/findings.h>
+#include <gossip/metrics/derived_metrics.h>
 
 namespace gossip::metrics {
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/traffic.h>
+#include <gossip/metrics/traffic.h>
 
 #include "network/network.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <array>
 #include <charconv>

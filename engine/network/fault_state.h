@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/state.h"
+#include <gossip/core/state_stream.h>
 
-#include <gossip/disturbances.h>
-#include <gossip/scenario.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/spec/scenario.h>
 
 #include <vector>
 

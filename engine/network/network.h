@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/philox.h"
-#include "core/state.h"
-#include "network/measured.h"
+#include <gossip/core/philox.h>
+#include <gossip/core/state_stream.h>
+#include "network/network_trace.h"
 
-#include <gossip/disturbances.h>
-#include <gossip/mutex.h>
-#include <gossip/records.h>
-#include <gossip/scenario.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/core/mutex.h>
+#include <gossip/metrics/records.h>
+#include <gossip/spec/scenario.h>
 
 #include <cstddef>
 #include <cstdint>

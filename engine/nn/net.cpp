@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/net.h"
 
-#include "core/aligned.h"
+#include <gossip/core/aligned.h>
 #include "core/checksum.h"
-#include "core/philox.h"
-#include "nn/convolution.h"
-#include "nn/cross_entropy.h"
-#include "nn/dropout.h"
-#include "nn/linear.h"
+#include <gossip/core/philox.h>
+#include "nn/layers/convolution.h"
+#include "nn/layers/cross_entropy.h"
+#include "nn/layers/dropout.h"
+#include "nn/layers/linear.h"
 #include "nn/net_impl.h"
-#include "nn/own_convolution.h"
-#include "nn/pooling.h"
-#include "nn/relu.h"
+#include "nn/layers/fused_convolution.h"
+#include "nn/layers/pooling.h"
+#include "nn/layers/relu.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/sgd.h"
 
-#include "nn/vectors.h"
+#include "nn/kernels/simd.h"
 
 #include <algorithm>
 #include <cmath>

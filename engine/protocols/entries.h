@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "protocols/protocol.h"
+#include <gossip/protocols/protocol.h>
 
-#include <gossip/catalogue.h>
-#include <gossip/scenario.h>
-#include <gossip/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/spec/scenario.h>
+#include <gossip/metrics/traffic.h>
 
 #include <functional>
 #include <map>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "protocols/protocol.h"
+#include <gossip/protocols/protocol.h>
 
 #include "core/vector_ops.h"
 

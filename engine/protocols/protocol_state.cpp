@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "protocols/protocol.h"
+#include <gossip/protocols/protocol.h>
 
-#include "protocols/saving.h"
+#include "protocols/common/checkpoint_helpers.h"
 
 namespace gossip {
 

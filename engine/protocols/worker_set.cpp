@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "protocols/worker_set.h"
+#include <gossip/protocols/worker_set.h>
 
 #include <algorithm>
 #include <iterator>

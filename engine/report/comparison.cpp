@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/comparison.h>
+#include <gossip/report/comparison.h>
 
-#include "race/figures.h"
-#include "race/lane.h"
+#include "experiment/race_metrics.h"
+#include "experiment/race_curve.h"
 #include "report/sections.h"
-#include "report/words.h"
+#include "report/report_format.h"
 #include "scenario/keys.h"
-#include "scenario/tree.h"
+#include "scenario/scenario_document.h"
 
-#include <gossip/findings.h>
-#include <gossip/run_files.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/run_store/run_files.h>
 
 #include <algorithm>
 #include <array>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/findings.h"
 
-#include "race/figures.h"
-#include "report/words.h"
+#include "experiment/race_metrics.h"
+#include "report/report_format.h"
 
-#include <gossip/traffic.h>
+#include <gossip/metrics/traffic.h>
 
 #include <algorithm>
 #include <cmath>

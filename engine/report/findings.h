@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "report/effects.h"
+#include "report/fault_impact.h"
 
-#include <gossip/inspection.h>
-#include <gossip/race_result.h>
-#include <gossip/scenario.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/experiment/race_result.h>
+#include <gossip/spec/scenario.h>
 
 #include <cstdint>
 #include <optional>

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/report.h>
+#include <gossip/report/report.h>
 
-#include "race/figures.h"
+#include "experiment/race_metrics.h"
 #include "report/findings.h"
 #include "report/sections.h"
-#include "report/sweep_view.h"
-#include "report/words.h"
+#include "report/sweep_report.h"
+#include "report/report_format.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/command_line.h>
-#include <gossip/findings.h>
-#include <gossip/model_file.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/command_line.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/model_io/model_file.h>
 
 #include <algorithm>
 #include <chrono>

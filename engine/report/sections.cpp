@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/findings.h>
-#include <gossip/station.h>
-#include <gossip/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/traffic.h>
 
 #include <algorithm>
 #include <utility>

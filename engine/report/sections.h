@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "report/effects.h"
-#include "report/words.h"
+#include "report/fault_impact.h"
+#include "report/report_format.h"
 
-#include <gossip/race_folder.h>
-#include <gossip/report.h>
-#include <gossip/run_files.h>
+#include <gossip/experiment/race_folder.h>
+#include <gossip/report/report.h>
+#include <gossip/run_store/run_files.h>
 
 #include <cstdint>
 #include <optional>

@@ -2,9 +2,9 @@
 #include "report/sections.h"
 
 #include "report/findings.h"
-#include "report/words.h"
+#include "report/report_format.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <numeric>

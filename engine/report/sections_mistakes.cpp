@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "race/figures.h"
+#include "experiment/race_metrics.h"
 #include "report/findings.h"
-#include "report/words.h"
+#include "report/report_format.h"
 
 #include <algorithm>
 #include <utility>

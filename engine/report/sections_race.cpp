@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "race/figures.h"
+#include "experiment/race_metrics.h"
 #include "report/findings.h"
-#include "report/words.h"
+#include "report/report_format.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/dashes.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/report/dash_pattern.h>
 
 #include <algorithm>
 #include <functional>

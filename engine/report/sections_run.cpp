@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include "race/figures.h"
+#include "experiment/race_metrics.h"
 #include "report/findings.h"
-#include "report/words.h"
+#include "report/report_format.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/dashes.h>
-#include <gossip/findings.h>
-#include <gossip/station.h>
-#include <gossip/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/report/dash_pattern.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/traffic.h>
 
 #include <utility>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/worksheet.h>
+#include <gossip/report/worksheet.h>
 
-#include "report/words.h"
+#include "report/report_format.h"
 
 #include <functional>
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/state.h"
+#include <gossip/core/state_stream.h>
 #include "data/fingerprint.h"
-#include "exporters/run_folder.h"
-#include "run/setup.h"
+#include "run_store/run_folder.h"
+#include "run/run_setup.h"
 
 #include <chrono>
 #include <functional>

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "cluster/work.h"
-#include "core/aligned.h"
-#include "metrics/scoring.h"
+#include <gossip/core/aligned.h>
+#include "metrics/score_accumulator.h"
 #include "nn/net.h"
 
-#include <gossip/mutex.h>
-#include <gossip/records.h>
-#include <gossip/run.h>
+#include <gossip/core/mutex.h>
+#include <gossip/metrics/records.h>
+#include <gossip/run/run.h>
 
 #include <atomic>
 #include <map>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/failure.h>
+#include <gossip/run/failure.h>
 
-#include "scenario/document.h"
+#include "scenario/json_document.h"
 
 #include <algorithm>
 #include <cmath>

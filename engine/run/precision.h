@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/records.h>
-#include <gossip/scenario.h>
+#include <gossip/metrics/records.h>
+#include <gossip/spec/scenario.h>
 
 #include <functional>
 #include <optional>

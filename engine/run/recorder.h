@@ -2,13 +2,13 @@
 #pragma once
 
 #include "cluster/scheduler.h"
-#include "distributed/part.h"
-#include "exporters/run_folder.h"
+#include "distributed/session/distributed_session.h"
+#include "run_store/run_folder.h"
 #include "metrics/consensus_rate.h"
 #include "metrics/target_tracker.h"
 #include "run/evaluation_job.h"
-#include "run/feed.h"
-#include "run/instrument_taker.h"
+#include "run/update_queue.h"
+#include "run/diagnostics_sampler.h"
 
 #include <algorithm>
 #include <deque>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/run.h>
+#include <gossip/run/run.h>
 
 #include "cluster/event_queue.h"
-#include "exporters/safetensors.h"
+#include "model_io/safetensors.h"
 #include "run/evaluation_job.h"
 #include "run/run_impl.h"
 
-#include <gossip/process.h>
+#include <gossip/core/process.h>
 
 #include <new>
 #include <system_error>

@@ -3,9 +3,9 @@
 
 #include "cluster/live_scheduler.h"
 #include "network/fault_state.h"
-#include "transport/form.h"
+#include "distributed/transport/serialization.h"
 
-#include <gossip/run_files.h>
+#include <gossip/run_store/run_files.h>
 
 #include <algorithm>
 #include <utility>

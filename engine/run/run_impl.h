@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/inspection.h>
-#include <gossip/mutex.h>
-#include <gossip/run.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/core/mutex.h>
+#include <gossip/run/run.h>
 
 #include "cluster/scheduler.h"
-#include "cluster/weight_sums.h"
-#include "distributed/part.h"
-#include "exporters/onnx.h"
-#include "exporters/run_folder.h"
+#include "cluster/lost_weight_ledger.h"
+#include "distributed/session/distributed_session.h"
+#include "model_io/onnx_writer.h"
+#include "run_store/run_folder.h"
 #include "run/checkpoint.h"
-#include "run/feed.h"
+#include "run/update_queue.h"
 #include "run/recorder.h"
-#include "run/setup.h"
+#include "run/run_setup.h"
 
 #include <atomic>
 #include <memory>

@@ -4,11 +4,11 @@
 
 #include "metrics/consensus.h"
 
-#include <gossip/failure.h>
-#include <gossip/findings.h>
-#include <gossip/provenance.h>
-#include <gossip/table_data.h>
-#include <gossip/traffic.h>
+#include <gossip/run/failure.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/model_io/provenance.h>
+#include <gossip/nn/table_data.h>
+#include <gossip/metrics/traffic.h>
 
 #include <algorithm>
 #include <filesystem>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/command_line.h>
+#include <gossip/scenario/command_line.h>
 
 #include "core/files.h"
-#include "scenario/document.h"
+#include "scenario/json_document.h"
 
-#include <gossip/data_path.h>
-#include <gossip/process.h>
+#include <gossip/scenario/data_path.h>
+#include <gossip/core/process.h>
 
 #include <array>
 #include <charconv>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/compound_values.h"
 
-#include "core/names.h"
-#include "core/philox.h"
+#include "spec/enum_names.h"
+#include <gossip/core/philox.h>
 
-#include <gossip/utf8.h>
+#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <cmath>

@@ -3,8 +3,8 @@
 
 #include "scenario/simple_values.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/scenario.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/spec/scenario.h>
 
 #include <map>
 #include <string>

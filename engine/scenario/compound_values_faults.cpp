@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/compound_values.h"
 
-#include "core/names.h"
+#include "spec/enum_names.h"
 
 #include <algorithm>
 #include <set>

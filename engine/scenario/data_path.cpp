@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/data_path.h>
+#include <gossip/scenario/data_path.h>
 
 #include <cstdlib>
 #include <filesystem>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/names.h"
+#include "spec/enum_names.h"
 #include "scenario/simple_values.h"
 
-#include <gossip/scenario.h>
+#include <gossip/spec/scenario.h>
 
 #include <functional>
 #include <string>

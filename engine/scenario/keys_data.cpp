@@ -3,7 +3,7 @@
 
 #include "scenario/compound_values.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 namespace gossip::scenario {
 

@@ -3,7 +3,7 @@
 
 #include "scenario/compound_values.h"
 
-#include <gossip/members.h>
+#include <gossip/distributed/members.h>
 
 #include <algorithm>
 

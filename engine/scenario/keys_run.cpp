@@ -2,9 +2,9 @@
 #include "scenario/keys.h"
 
 #include "scenario/compound_values.h"
-#include "scenario/overrides.h"
+#include "scenario/protocol_overrides.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 

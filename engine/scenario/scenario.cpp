@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/scenario.h>
+#include <gossip/spec/scenario.h>
 
-#include "scenario/checks.h"
+#include "scenario/scenario_validation.h"
 #include "scenario/keys.h"
-#include "scenario/tree.h"
+#include "scenario/scenario_document.h"
 
 #include <algorithm>
 #include <set>

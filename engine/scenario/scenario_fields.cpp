@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/scenario.h>
+#include <gossip/spec/scenario.h>
 
-#include "scenario/checks.h"
+#include "scenario/scenario_validation.h"
 #include "scenario/compound_values.h"
 #include "scenario/keys.h"
-#include "scenario/overrides.h"
-#include "scenario/tree.h"
+#include "scenario/protocol_overrides.h"
+#include "scenario/scenario_document.h"
 
-#include <gossip/catalogue.h>
-#include <gossip/findings.h>
-#include <gossip/utf8.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <map>

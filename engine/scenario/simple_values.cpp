@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/simple_values.h"
 
-#include <gossip/utf8.h>
+#include <gossip/core/utf8.h>
 
 #include <algorithm>
 #include <cmath>

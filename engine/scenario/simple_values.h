@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "scenario/document.h"
+#include "scenario/json_document.h"
 
 #include <cstddef>
 #include <cstdint>

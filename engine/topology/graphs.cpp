@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "topology/graphs.h"
 
-#include "core/philox.h"
+#include <gossip/core/philox.h>
 
 #include <algorithm>
 #include <cmath>

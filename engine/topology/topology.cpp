@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/topology.h>
+#include <gossip/topology/topology.h>
 
 #include "topology/graphs.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/topology.h>
+#include <gossip/topology/topology.h>
 
-#include "core/philox.h"
+#include <gossip/core/philox.h>
 
 #include <Eigen/Dense>
 #include <Eigen/SparseCore>

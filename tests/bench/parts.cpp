@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of a training step and of an exchange, each by itself.
-#include "core/aligned.h"
-#include "core/philox.h"
+#include <gossip/core/aligned.h>
+#include <gossip/core/philox.h>
 #include "core/vector_ops.h"
 #include "data/batches.h"
-#include "metrics/scoring.h"
+#include "metrics/score_accumulator.h"
 #include "nn/net.h"
-#include "nn/profile.h"
+#include "nn/profiler.h"
 #include "nn/sgd.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <benchmark/benchmark.h>
 

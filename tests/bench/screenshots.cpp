@@ -7,20 +7,20 @@
 // PICTURE: only these, with wildcards: "run-en-light-1280", "race*-1920", "*-ja-*". Views are in the order of main().
 // screenshots.sh makes the images small and puts them where README.md shows them.
 
-#include "own_data.h"
-#include "stage.h"
-#include "ui/bridge/shipped.h"
-#include "ui/models/words.h"
-#include "ui/panels/field_editor.h"
-#include "ui/panels/import_page.h"
-#include "ui/panels/race_page.h"
-#include "ui/panels/try_panel.h"
-#include "ui/views/cluster_map.h"
-#include "ui/window/actions.h"
-#include "ui/window/lesson_bar.h"
-#include "ui/window/main_window.h"
-#include "ui/window/presenter_page.h"
-#include "ui/window/run_page.h"
+#include "tests/bench/user_dataset.h"
+#include "tests/bench/stage.h"
+#include "ui/common/bundled_files.h"
+#include "ui/common/format.h"
+#include "ui/forms/field_editor.h"
+#include "ui/import/import_page.h"
+#include "ui/compare/race_page.h"
+#include "ui/results/prediction_panel.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/shell/actions.h"
+#include "ui/learn/lesson_bar.h"
+#include "ui/shell/main_window.h"
+#include "ui/run/presenter_page.h"
+#include "ui/run/run_page.h"
 
 #include <QAbstractButton>
 #include <QDir>

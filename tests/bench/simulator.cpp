@@ -2,10 +2,10 @@
 // Events a second of the simulated clock on one thread, without training: steps of vectors and their messages'
 // arrivals. Arguments: workers, numbers per worker. Step times vary by a tenth, one exchange in two steps, 1 ms of
 // latency. And steps a second of simulated training. Arguments: workers, threads.
-#include "bench/subject.h"
-#include "bench/vector_cluster.h"
+#include "tests/bench/engine/bench_case.h"
+#include "tests/bench/engine/vector_cluster.h"
 
-#include <gossip/run.h>
+#include <gossip/run/run.h>
 
 #include <benchmark/benchmark.h>
 

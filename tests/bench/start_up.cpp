@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How long a person waits for the window, for a run's first drawn point, and for the data. Needs a display.
-#include "datasets/catalogue.h"
-#include "stage.h"
-#include "ui/charts/time_chart.h"
-#include "ui/window/main_window.h"
+#include "datasets/catalog/catalog.h"
+#include "tests/bench/stage.h"
+#include "ui/plot/time_chart.h"
+#include "ui/shell/main_window.h"
 
 #include <QElapsedTimer>
 #include <QFile>

@@ -5,9 +5,9 @@
 //
 //   window_latency [WORKERS] [SECONDS]      under a real display (or Xvfb); prints one table
 
-#include "stage.h"
-#include "ui/views/cluster_map.h"
-#include "ui/window/main_window.h"
+#include "tests/bench/stage.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/shell/main_window.h"
 
 #include <QAbstractButton>
 #include <QElapsedTimer>

@@ -2,9 +2,9 @@
 // Models from one end of the loopback to the other: ZeroMQ with CURVE alone, the Wire on it, and the whole way of a
 // push, from the Transport to the receiver's inbox and the receipt. With one at a time the time is the latency, answer
 // included.
-#include "distributed/courier.h"
-#include "support/cluster_rig.h"
-#include "transport/mesh.h"
+#include "distributed/session/reliable_channel.h"
+#include "tests/support/cluster_rig.h"
+#include "distributed/transport/mesh.h"
 
 #include <benchmark/benchmark.h>
 #include <zmq.h>

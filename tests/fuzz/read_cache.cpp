@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/own/cache.h"
-#include "support/fuzz_target.h"
+#include "datasets/images/image_cache.h"
+#include "tests/fuzz/fuzz_target.h"
 
 #include <zlib.h>
 

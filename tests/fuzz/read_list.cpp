@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/own/picture_source.h"
-#include "support/fuzz_target.h"
-#include "support/memory_tree.h"
+#include "datasets/images/image_source.h"
+#include "tests/fuzz/fuzz_target.h"
+#include "tests/datasets/support/memory_tree.h"
 
 using namespace gossip;
 

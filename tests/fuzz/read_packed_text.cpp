@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "engine/exporters/packed_text.h"
-#include "support/fuzz_target.h"
+#include "model_io/embedded_text.h"
+#include "tests/fuzz/fuzz_target.h"
 
 #include <QBuffer>
 #include <QImage>

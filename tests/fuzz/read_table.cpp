@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/own/own_data.h"
-#include "datasets/own/table_values.h"
-#include "support/fuzz_target.h"
+#include "datasets/import/user_dataset.h"
+#include "datasets/tables/table_values.h"
+#include "tests/fuzz/fuzz_target.h"
 
 #include <algorithm>
 #include <cmath>

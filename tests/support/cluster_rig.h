@@ -2,9 +2,9 @@
 #pragma once
 
 #include "core/vector_ops.h"
-#include "support/serial_scheduler.h"
+#include "tests/support/serial_scheduler.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <cmath>
 #include <memory>

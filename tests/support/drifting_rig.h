@@ -2,8 +2,8 @@
 #pragma once
 
 #include "cluster/simulated_scheduler.h"
-#include "support/cluster_rig.h"
-#include "support/run_files.h"
+#include "tests/support/cluster_rig.h"
+#include "tests/support/run_files.h"
 
 namespace gossip::test {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/disturbances.h>
-#include <gossip/scenario.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/spec/scenario.h>
 
 #include <memory>
 #include <utility>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "support/faults.h"
-#include "support/random_fault.h"
-#include "support/run_files.h"
+#include "tests/support/faults.h"
+#include "tests/support/random_fault.h"
+#include "tests/support/run_files.h"
 
-#include <gossip/catalogue.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QString>
 

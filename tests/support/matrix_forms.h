@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "support/protocol_rig.h"
+#include "tests/support/protocol_rig.h"
 
 #include <utility>
 #include <vector>

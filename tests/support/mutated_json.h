@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "support/random_scenario.h"
+#include "tests/support/random_scenario.h"
 
 #include <string>
 #include <vector>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/station.h>
+#include <gossip/distributed/node_agent.h>
 
 #include <algorithm>
 #include <thread>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "support/cluster_rig.h"
-#include "support/faults.h"
-#include "support/random_fault.h"
+#include "tests/support/cluster_rig.h"
+#include "tests/support/faults.h"
+#include "tests/support/random_fault.h"
 
 #include <QString>
 

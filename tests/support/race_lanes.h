@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/race_progress.h>
+#include <gossip/experiment/race_progress.h>
 
 #include <cstdint>
 #include <optional>

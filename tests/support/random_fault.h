@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/philox.h"
+#include <gossip/core/philox.h>
 
-#include <gossip/scenario.h>
+#include <gossip/spec/scenario.h>
 
 #include <array>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "support/run_files.h"
-#include "support/sweeps.h"
+#include "tests/support/run_files.h"
+#include "tests/support/sweeps.h"
 
-#include <gossip/race.h>
-#include <gossip/sweep.h>
+#include <gossip/experiment/race.h>
+#include <gossip/experiment/sweep.h>
 
 #include <string>
 #include <vector>

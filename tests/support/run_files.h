@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/catalogue.h"
+#include "datasets/catalog/catalog.h"
 
-#include <gossip/run.h>
+#include <gossip/run/run.h>
 
 #include <QByteArray>
 #include <QFile>

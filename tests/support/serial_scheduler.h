@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/agenda.h"
-#include "core/philox.h"
+#include "cluster/event_calendar.h"
+#include <gossip/core/philox.h>
 
 #include <algorithm>
 #include <numeric>

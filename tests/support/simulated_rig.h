@@ -2,7 +2,7 @@
 #pragma once
 
 #include "cluster/simulated_scheduler.h"
-#include "support/cluster_rig.h"
+#include "tests/support/cluster_rig.h"
 
 namespace gossip::test {
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "support/cluster_rig.h"
-#include "support/run_files.h"
+#include "tests/support/cluster_rig.h"
+#include "tests/support/run_files.h"
 
-#include <gossip/scenario.h>
+#include <gossip/spec/scenario.h>
 
 #include <QTest>
 

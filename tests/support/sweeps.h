@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/sweep_plan.h>
-#include <gossip/sweep_result.h>
+#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/sweep_result.h>
 
 #include <QByteArray>
 #include <QByteArrayList>

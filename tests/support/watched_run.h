@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "support/run_files.h"
+#include "tests/support/run_files.h"
 
-#include <gossip/run.h>
+#include <gossip/run/run.h>
 
 #include <algorithm>
 #include <chrono>

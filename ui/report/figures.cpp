@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/figures.h"
 
-#include "ui/charts/axis_steps.h"
+#include "ui/plot_layout/axis_steps.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,9 +2,9 @@
 #pragma once
 
 #include "ui/report/canvas.h"
-#include "ui/report/translation.h"
+#include "ui/report/report_language.h"
 
-#include <gossip/report.h>
+#include <gossip/report/report.h>
 
 namespace gossip::ui {
 

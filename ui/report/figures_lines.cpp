@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/report/figures.h"
 
-#include "ui/charts/axis_steps.h"
-#include "ui/charts/label_layout.h"
+#include "ui/plot_layout/axis_steps.h"
+#include "ui/plot_layout/label_layout.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,10 +2,10 @@
 #include "ui/report/html_report.h"
 
 #include "ui/report/figures.h"
-#include "ui/report/pictures.h"
-#include "ui/report/svg.h"
+#include "ui/report/image_grid_layout.h"
+#include "ui/report/svg_canvas.h"
 
-#include <gossip/provenance.h>
+#include <gossip/model_io/provenance.h>
 
 #include <QBuffer>
 

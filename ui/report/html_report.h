@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/report/translation.h"
+#include "ui/report/report_language.h"
 
-#include <gossip/report.h>
+#include <gossip/report/report.h>
 
 #include <QByteArray>
 

@@ -2,12 +2,12 @@
 #include "ui/report/pdf_report.h"
 
 #include "ui/report/figures.h"
-#include "ui/report/pages.h"
-#include "ui/report/paper_table.h"
+#include "ui/report/pagination.h"
+#include "ui/report/table_layout.h"
 #include "ui/report/pdf_outline.h"
-#include "ui/report/pictures.h"
+#include "ui/report/image_grid_layout.h"
 
-#include <gossip/provenance.h>
+#include <gossip/model_io/provenance.h>
 
 #include <QBuffer>
 #include <QPageLayout>

@@ -4,7 +4,7 @@
 #include "ui/report/html_report.h"
 #include "ui/report/pdf_report.h"
 
-#include <gossip/provenance.h>
+#include <gossip/model_io/provenance.h>
 
 #include <QFileInfo>
 #include <QGuiApplication>

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+#include "cli/terminal_format.h"
+
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/run_store/run_files.h>
+#include <gossip/distributed/node_agent.h>
+
+#include <nlohmann/json.hpp>
+
+#include <cmath>
+#include <optional>
+
+namespace gossip::cli {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Json orNull(const std::optional<double>& value)
+{
+    return value ? Json(*value) : Json();
+}
+
+/// Returns the threshold with the lowest cost of errors, or nullopt if no prices are given or there are too few samples
+/// to choose one.
+std::optional<ThresholdPoint> cheapestPoint(const Inspection& inspection, const ProductionAssumptions& terms)
+{
+    return terms.hasPrices() && hasEnoughPieces(inspection.selectionPieces())
+               ? std::optional(inspection.curve[lowestCostIndex(inspection, terms)])
+               : std::nullopt;
+}
+
+Json productionLineJson(const Inspection& inspection, const ThresholdPoint& point, const ProductionAssumptions& terms)
+{
+    const ProductionForecast line = forecastProduction(inspection.test, point.test, terms);
+    return {{"threshold", point.threshold},  {"defects", line.defects},         {"missed", line.missed},
+            {"to_look_at", line.rejected()}, {"true_alarms", line.precision()}, {"cost", line.cost}};
+}
+
+/// Returns the inspection results per 1,000 pieces, or null if no class is marked as good.
+Json inspectionJson(const std::optional<Inspection>& inspection, const ProductionAssumptions& terms)
+{
+    if (!inspection) {
+        return {};
+    }
+    const std::optional<ThresholdPoint> cheapest = cheapestPoint(*inspection, terms);
+    Json json = productionLineJson(*inspection, inspection->point(), terms);
+    json["cheapest"] = cheapest ? productionLineJson(*inspection, *cheapest, terms) : Json();
+    return json;
+}
+
+std::string costJson(const RunFiles& run, const CostEstimate& estimate, const CostArguments& arguments)
+{
+    const Prices& prices = arguments.prices;
+    return Json{{"name", run.scenario.name},
+                {"clock", clockName(run.scenario.clock)},
+                {"currency", prices.currency},
+                {"price_machine_hour", prices.machineHour},
+                {"price_gigabyte", prices.gigabyte},
+                {"seconds", estimate.seconds},
+                {"seconds_to_target", orNull(estimate.secondsToTarget)},
+                {"machine_hours", estimate.machineHours},
+                {"gigabytes", estimate.gigabytes},
+                {"gigabytes_to_target", orNull(estimate.gigabytesToTarget)},
+                {"machine_cost", estimate.machineCost},
+                {"traffic_cost", estimate.trafficCost},
+                {"cost", estimate.cost()},
+                {"cost_to_target", orNull(estimate.costToTarget)},
+                {"outage_seconds", estimate.outageSeconds},
+                {"idle_machine_hours", estimate.idleMachineHours},
+                {"idle_cost", estimate.idleCost},
+                {"of_1000", inspectionJson(readInspection(arguments.folder), arguments.line)}}
+               .dump(2) +
+           "\n";
+}
+
+/// Formats the inspection results for a production line. Returns an empty string if no class is marked as good.
+std::string inspectionText(const std::optional<Inspection>& inspection, const CostArguments& arguments)
+{
+    if (!inspection) {
+        return {};
+    }
+    const ProductionAssumptions& terms = arguments.line;
+    const std::string& currency = arguments.prices.currency;
+    const auto money = [&](double amount) {
+        return formatDecimal(amount, currencyDecimals(currency)) + " " + currency;
+    };
+    const ProductionForecast line = forecastProduction(inspection->test, inspection->point().test, terms);
+    std::string text = padded("Of 1,000 pieces", 16) + formatDecimal(line.defects, 1) +
+                       " defective: " + formatDecimal(line.missed, 1) + " missed, " +
+                       formatDecimal(line.rejected(), 1) + " to look at again (" + formatPercent(line.precision()) +
+                       " of them defective)\n";
+    if (terms.hasPrices()) {
+        text += padded("Mistakes", 16) + money(line.cost) + " at threshold " +
+                formatDecimal(inspection->point().threshold, 2);
+        if (const auto cheapest = cheapestPoint(*inspection, terms)) {
+            text += "; cheapest: " + money(forecastProduction(inspection->test, cheapest->test, terms).cost) + " at " +
+                    formatDecimal(cheapest->threshold, 2);
+        }
+        text += "\n";
+    }
+    return text;
+}
+
+std::string costText(const RunFiles& run, const CostEstimate& exact, const CostArguments& arguments)
+{
+    const Prices& prices = arguments.prices;
+    const CostEstimate estimate = roundedForDisplay(exact, prices.currency);
+    const auto money = [&prices](double amount) {
+        return formatDecimal(amount, currencyDecimals(prices.currency)) + " " + prices.currency;
+    };
+    const auto priced = [&money](double price, double amount) { return price > 0.0 ? ": " + money(amount) : ""; };
+    const auto machineTime = [](double hours) { return formatDuration(3600.0 * hours); };
+    const auto gigabytes = [](double value) { return formatBytes(std::uint64_t(std::llround(value * 1e9))); };
+    const std::string clock = run.scenario.clock == Clock::simulated ? "virtual time" : "real time";
+    std::string lines;
+    const auto line = [&lines](const std::string& name, const std::string& value) {
+        lines += padded(name, 16) + value + "\n";
+    };
+    line("Run", run.scenario.name + ", " + formatDuration(estimate.seconds) + " of " + clock);
+    if (TargetAccuracyMonitor(run.scenario).target() > 0.0) {
+        line("Goal", estimate.secondsToTarget ? "reached after " + formatDuration(*estimate.secondsToTarget) + ", " +
+                                                    gigabytes(estimate.gigabytesToTarget.value_or(0.0))
+                                              : "not reached");
+    }
+    line("Machine time", machineTime(estimate.machineHours) + priced(prices.machineHour, estimate.machineCost));
+    line("Data sent", gigabytes(estimate.gigabytes) + priced(prices.gigabyte, estimate.trafficCost));
+    if (prices.machineHour > 0.0 || prices.gigabyte > 0.0) {
+        line("Cost", money(estimate.cost()) +
+                         (estimate.costToTarget ? "; until the goal " + money(*estimate.costToTarget) : ""));
+    } else {
+        line("Cost", "not known without prices: --machine-hour, --gigabyte");
+    }
+    line("Outages", estimate.outageSeconds > 0.0
+                        ? formatDuration(estimate.outageSeconds) + "; machines stood still for " +
+                              machineTime(estimate.idleMachineHours) + priced(prices.machineHour, estimate.idleCost)
+                        : "none");
+    return lines + inspectionText(readInspection(arguments.folder), arguments);
+}
+
+}  // namespace
+
+int costCommand(const CostArguments& arguments)
+{
+    const Result<RunFiles> run = readRunFolder(arguments.folder);
+    if (!run) {
+        return printDiagnostic(run.error().str(), kExitBadInput);
+    }
+    if (const Result<void> whole = requireWholeRunFolder(run->scenario, arguments.folder); !whole) {
+        return printDiagnostic(whole.error().str(), kExitBadInput);
+    }
+    if (const auto late =
+            lateRecordingNote(run->scenario, run->records.empty() ? 0.0 : run->records.front().metrics.timeS)) {
+        printDiagnostic(late->str(), kExitDone);
+    }
+    CostEstimator meter(run->scenario);
+    for (const Event& event : run->events) {
+        meter.add(event);
+    }
+    for (const Record& record : run->records) {
+        meter.add(record);
+    }
+    const CostEstimate estimate = meter.result(arguments.prices, run->summary ? &*run->summary : nullptr);
+    return printOutput(arguments.json ? costJson(*run, estimate, arguments) : costText(*run, estimate, arguments));
+}
+
+}  // namespace gossip::cli

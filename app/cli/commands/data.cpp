@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+#include "cli/signals.h"
+#include "cli/status_line.h"
+#include "cli/terminal_format.h"
+#include "datasets/import/import.h"
+
+#include <gossip/scenario/data_path.h>
+#include <gossip/core/atomic_file.h>
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+
+namespace gossip::cli {
+namespace {
+
+using datasets::ClassReport;
+using datasets::DataWarning;
+using datasets::ImportReport;
+using datasets::SourceKind;
+
+constexpr int kWrapWidth = 100;  ///< Line width for wrapped sentences, in characters.
+
+Result<Scenario> scenarioForImport(const DataArguments& arguments)
+{
+    Result<Scenario> scenario = parseScenario(R"({"schema_version": 1})", arguments.settings);
+    if (scenario) {
+        scenario->dataset.path = arguments.path;
+        makePathAbsolute(scenario->dataset, ".");
+    }
+    return scenario;
+}
+
+/// A split that the user has set explicitly takes precedence over the proposed one.
+datasets::ValidationPolicy splitModeFor(const DataArguments& arguments)
+{
+    const bool isExplicit = std::any_of(arguments.settings.begin(), arguments.settings.end(),
+                                        [](const std::string& each) { return each.starts_with("dataset.split"); });
+    return isExplicit ? datasets::ValidationPolicy::fromScenario : datasets::ValidationPolicy::proposed;
+}
+
+/// Shows the progress of a dataset inspection and, once it can be estimated, the remaining time.
+class ImportProgressPrinter {
+public:
+    explicit ImportProgressPrinter(bool quiet) : m_status(isStderrTerminal()), m_quiet(quiet) {}
+
+    bool operator()(double share)
+    {
+        constexpr double kMinShareForEstimate = 0.05;
+        const std::chrono::duration<double> took = std::chrono::steady_clock::now() - m_began;
+        std::string line = "Looking through the data";
+        if (share > 0.0) {
+            line += ": " + formatPercent(share);
+        }
+        if (share > kMinShareForEstimate && share < 1.0) {
+            line += ", about " + formatDuration(took.count() / share * (1.0 - share)) + " left";
+        }
+        if (!m_quiet) {
+            m_status.show(line);
+        }
+        return !stopRequested();
+    }
+    void clear() { m_status.clear(); }
+
+private:
+    StatusLine m_status;
+    bool m_quiet;
+    std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
+};
+
+/// Wraps \p sentence at kWrapWidth, with \p prefix before the first line and a hanging indent.
+std::string wrapWithPrefix(const std::string& prefix, const std::string& sentence)
+{
+    std::string text;
+    std::string line = prefix;
+    std::size_t begin = 0;
+    while (begin < sentence.size()) {
+        const std::size_t end = std::min(sentence.find(' ', begin), sentence.size());
+        const std::string word = sentence.substr(begin, end - begin);
+        if (line.size() > prefix.size() && line.size() + 1 + word.size() > std::size_t(kWrapWidth)) {
+            text += line + "\n";
+            line = std::string(prefix.size(), ' ');
+        }
+        line += (line.size() > prefix.size() ? " " : "") + word;
+        begin = end + 1;
+    }
+    return text + line + "\n";
+}
+
+std::string dataWarningsText(const ImportReport& report)
+{
+    std::string text;
+    for (const DataWarning& warning : report.concerns) {
+        text += wrapWithPrefix(warning.serious ? "  ! " : "  - ", warning.text.str());
+    }
+    return text.empty() ? "" : text + "\n";
+}
+
+std::string classesText(const ImportReport& report)
+{
+    int width = 10;
+    for (const ClassReport& each : report.classes) {
+        width = std::max(width, int(std::min<std::size_t>(each.name.size() + 8, 50)));
+    }
+    const bool validates = std::any_of(report.classes.begin(), report.classes.end(),
+                                       [](const ClassReport& each) { return each.validation > 0; });
+    const auto line = [&](const std::string& name, const std::string& training, const std::string& validation,
+                          const std::string& test) {
+        return padded(name, width) + padded(training, 10, true) + (validates ? padded(validation, 12, true) : "") +
+               padded(test, 10, true) + "\n";
+    };
+    std::string text = line("Class", "training", "validation", "test");
+    for (const ClassReport& each : report.classes) {
+        text += line(each.name + (each.name == report.goodClass ? " (good)" : ""), formatCount(each.training),
+                     formatCount(each.validation), formatCount(each.test));
+    }
+    return text + "\n";
+}
+
+std::string sitesText(const ImportReport& report)
+{
+    std::vector<std::size_t> counts(report.groupNames.size(), 0);
+    for (const datasets::SampleReport& sample : report.samples) {
+        if (sample.group >= 0 && sample.label >= 0) {
+            ++counts[std::size_t(sample.group)];
+        }
+    }
+    std::string names;
+    for (std::size_t g = 0; g < counts.size(); ++g) {
+        names += (g == 0 ? "" : ", ") + report.groupNames[g] + " " + formatCount(counts[g]);
+    }
+    return names.empty() ? "" : wrapWithPrefix("Plants    ", names);
+}
+
+std::string sizesText(const ImportReport& report)
+{
+    constexpr std::size_t kShown = 4;
+    std::string sizes;
+    for (std::size_t i = 0; i < std::min(report.sizes.size(), kShown); ++i) {
+        const datasets::SizeReport& size = report.sizes[i];
+        sizes += (i == 0 ? "" : ", ") + std::to_string(size.width) + " × " + std::to_string(size.height) +
+                 (report.sizes.size() > 1 ? " (" + formatCount(size.count) + ")" : "");
+    }
+    return sizes.empty()
+               ? ""
+               : wrapWithPrefix("Sizes     ", sizes + (report.sizes.size() > kShown ? ", …" : "") + " pixels");
+}
+
+std::string columnsText(const ImportReport& report)
+{
+    std::string text;
+    for (const datasets::ColumnReport& column : report.columns) {
+        using Role = datasets::ColumnReport::Role;
+        const std::string role = column.role == Role::label   ? "class"
+                                 : column.role == Role::file  ? "file"
+                                 : column.role == Role::group ? "plant, part or lot"
+                                 : column.role == Role::split ? "training or test"
+                                                              : "";
+        if (!role.empty()) {
+            text += (text.empty() ? "" : ", ") + column.name + " (" + role + ")";
+        }
+    }
+    return text.empty() ? "" : wrapWithPrefix("Columns   ", text);
+}
+
+std::string proposalText(const ImportReport& report, const Dataset& data, const DataArguments& arguments)
+{
+    const Scenario& proposal = report.proposal;
+    const std::string shape = report.kind == SourceKind::table
+                                  ? std::to_string(data.shape.channels) + " numbers a row"
+                                  : std::to_string(data.shape.width) + " × " + std::to_string(data.shape.height) +
+                                        " pixels in " + (data.shape.channels == 1 ? "grey" : "colour");
+    std::string text = wrapWithPrefix(
+        "Learnt as ", shape + ", by the model " + proposal.model.id + " on " + std::to_string(proposal.workers.count) +
+                          " workers" + (proposal.workers.groups.empty() ? "" : ", each with its own plant's data"));
+    if (arguments.scenario.empty()) {
+        text += "\nTo learn from them: the same command with --scenario FILE, then gossiplab-cli run FILE\n";
+    } else {
+        text += "\nTo learn from them: gossiplab-cli run " + arguments.scenario + "\n";
+    }
+    return text;
+}
+
+std::string importReportText(const datasets::ImportResult& import, const DataArguments& arguments)
+{
+    const ImportReport& report = import.report;
+    const std::size_t used = import.data->train.count() + import.data->validation.count() + import.data->test.count();
+    const std::string noun = report.kind == SourceKind::table ? " rows" : " pictures";
+    std::string text =
+        import.data->id + ": " + formatCount(used) + noun + " in " + formatCount(report.classNames.size()) + " classes";
+    if (report.samples.size() > used) {
+        text += "; left out: " + formatCount(report.samples.size() - used);
+    }
+    text += "\n\n" + dataWarningsText(report) + classesText(report) + sitesText(report) + sizesText(report) +
+            columnsText(report) +
+            (report.text ? wrapWithPrefix("Text      ", datasets::describeTextFormat(*report.text).str()) : "");
+    return text + proposalText(report, *import.data, arguments);
+}
+
+Result<void> writeImportFiles(const ImportReport& report, const DataArguments& arguments)
+{
+    if (!arguments.csv.empty()) {
+        if (Result<void> written = platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(report)); !written) {
+            return written;
+        }
+    }
+    if (arguments.scenario.empty()) {
+        return {};
+    }
+    const std::string folder = std::filesystem::absolute(arguments.scenario).parent_path().string();
+    return platform::writeFileAtomically(arguments.scenario, toPortableJson(report.proposal, folder));
+}
+
+}  // namespace
+
+int dataCommand(const DataArguments& arguments)
+{
+    const Result<Scenario> scenario = scenarioForImport(arguments);
+    if (!scenario) {
+        return printDiagnostic(scenario.error().str(), kExitBadInput);
+    }
+    installSignalHandlers();
+    ImportProgressPrinter progress(arguments.quiet);
+    const Result<datasets::ImportResult> import = datasets::inspectDataset(
+        *scenario, [&progress](double share) { return progress(share); }, splitModeFor(arguments));
+    progress.clear();
+    if (!import) {
+        return printDiagnostic(import.error().str(), stopRequested() ? kExitFailed : kExitBadInput);
+    }
+    if (const Result<void> written = writeImportFiles(import->report, arguments); !written) {
+        return printDiagnostic(written.error().str(), kExitFailed);
+    }
+    return printOutput(arguments.json ? toJson(import->report) : importReportText(*import, arguments));
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands/export.h"
+
+#include "cli/commands.h"
+#include "cli/numbers.h"
+#include "cli/scenario_file.h"
+#include "cli/terminal_format.h"
+
+#include <gossip/model_io/provenance.h>
+#include <gossip/export/run_export.h>
+#include <gossip/run_store/run_files.h>
+
+#include <CLI/CLI.hpp>
+
+#include <algorithm>
+
+namespace gossip::cli {
+
+namespace {
+
+constexpr OptionRange kWorkerIndexRange{0, 1e6};
+
+/// Parses "mean", "best" or a worker's index.
+Result<ModelChoice> readModelChoice(const std::string& text)
+{
+    if (text == "mean") {
+        return ModelChoice{};
+    }
+    if (text == "best") {
+        return ModelChoice{ModelChoice::kBest};
+    }
+    const Result<double> worker = readNumber(text, kWorkerIndexRange);
+    return worker ? Result<ModelChoice>(ModelChoice{int(*worker)})
+                  : error("\"%1\" is no model; allowed: mean, best, or the number of a worker", {text});
+}
+
+/// Exports a model from the run's newest checkpoint. This needs the dataset that the run was trained on.
+int exportFromCheckpoint(const ExportArguments& arguments)
+{
+    const Result<Scenario> scenario = readFolderScenario(arguments.folder);
+    if (!scenario) {
+        return printDiagnostic(scenario.error().str(), kExitBadInput);
+    }
+    Result<DatasetPtr> data = loadData(*scenario, arguments.quiet);
+    if (!data) {
+        return printDiagnostic(data.error().str(), kExitBadInput);
+    }
+    const Result<double> savedS =
+        Run::exportSavedModel(arguments.folder, *scenario, std::move(*data), arguments.file, arguments.model);
+    if (!savedS) {
+        return printDiagnostic(savedS.error().str(), kExitBadInput);
+    }
+    return arguments.quiet
+               ? kExitDone
+               : printDiagnostic("The model is as the run saved it after " + formatDuration(*savedS), kExitDone);
+}
+
+}  // namespace
+
+void addExportCommand(CLI::App& app, ExportArguments& arguments)
+{
+    CLI::App* command = app.add_subcommand("export", "Turn a run's folder into a file for another program");
+    command->add_option("FOLDER", arguments.folder, "Folder of a run (for .xlsx also of a race or sweep)")->required();
+    command->add_option("FILE", arguments.file, "What to write; its ending says which format (see below)")->required();
+    const auto setModel = [&arguments](const std::string& text) {
+        const Result<ModelChoice> model = readModelChoice(text);
+        if (!model) {
+            throw CLI::ValidationError("--model", model.error().str());
+        }
+        arguments.model = *model;
+    };
+    command
+        ->add_option_function<std::string>("--model", setModel,
+                                           "Of .onnx and .safetensors: mean (default), best (of the best evaluation), "
+                                           "or a worker's number, counted from 0")
+        ->type_name("WHICH");
+    command->add_flag("--quiet", arguments.quiet, "No progress on standard error");
+    std::string formats = "Formats:\n";
+    for (const ExportFormat& format : exportFormats()) {
+        formats += "  " + padded(format.extension, 14) + format.description + "\n";
+    }
+    command->footer(formats + "Each file says what scenario it comes from: gossiplab-cli show FILE.\n\n"
+                              "Examples:\n"
+                              "  gossiplab-cli export results/p002 p002.xlsx\n"
+                              "  gossiplab-cli export results/p002 worker3.onnx --model 3\n"
+                              "  gossiplab-cli run two-plants --set recording.timeline=true --out results/traced\n"
+                              "  gossiplab-cli export results/traced who-waited.json");
+}
+
+int exportCommand(const ExportArguments& arguments)
+{
+    if (isModelFormat(arguments.file) && modelFileIn(arguments.folder, arguments.model).empty()) {
+        return exportFromCheckpoint(arguments);
+    }
+    const Result<std::vector<LocalizedText>> written = exportFolder(arguments.folder, arguments.file, arguments.model);
+    if (!written) {
+        return printDiagnostic(written.error().str(), kExitBadInput);
+    }
+    for (const LocalizedText& note : *written) {
+        printDiagnostic(note.str(), kExitDone);
+    }
+    return kExitDone;
+}
+
+void addShowCommand(CLI::App& app, std::string& file)
+{
+    CLI::App* command = app.add_subcommand("show", "Print the scenario that a file or folder of Gossip Lab comes from");
+    command
+        ->add_option("FILE", file,
+                     "A picture, table, model, trace or report that Gossip Lab wrote, or the folder of a run")
+        ->required();
+    command->footer("Exit codes: 0 done, 1 the scenario in the file was changed by somebody, 2 the file has none.\n\n"
+                    "Example:\n  gossiplab-cli show accuracy.png > again.json && gossiplab-cli run again.json");
+}
+
+int showCommand(const std::string& file)
+{
+    const Result<Provenance> found = provenanceOf(file);
+    if (!found) {
+        return printDiagnostic(found.error().str(), kExitBadInput);
+    }
+    const int printed = printOutput(toJson(found->scenario));
+    const std::optional<LocalizedText> warning = provenanceWarning(*found);
+    if (printed != kExitDone || !warning) {
+        return printed;
+    }
+    const bool isChanged = found->state == Provenance::State::changed;
+    return printDiagnostic(file + ": " + warning->str(), isChanged ? kExitFailed : kExitDone);
+}
+
+}  // namespace gossip::cli

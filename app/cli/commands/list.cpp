@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+#include "cli/terminal_format.h"
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/topology/topology.h>
+
+#include <nlohmann/json.hpp>
+
+namespace gossip::cli {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+Json shapeJson(const ImageShape& shape)
+{
+    return {{"channels", shape.channels}, {"height", shape.height}, {"width", shape.width}};
+}
+
+Json parametersJson(const std::vector<ParameterInfo>& described)
+{
+    Json parameters = Json::array();
+    for (const ParameterInfo& parameter : described) {
+        parameters.push_back({{"key", parameter.key},
+                              {"minimum", parameter.minimum},
+                              {"maximum", parameter.maximum},
+                              {"default", parameter.defaultValue},
+                              {"unit", parameter.unit},
+                              {"label", parameter.label},
+                              {"help", parameter.help}});
+        if (!parameter.choices.empty()) {
+            parameters.back()["choices"] = parameter.choices;
+            parameters.back()["default"] = parameter.choices[std::size_t(parameter.defaultValue)];
+        }
+    }
+    return parameters;
+}
+
+Json protocolsJson()
+{
+    Json list = Json::array();
+    for (const ProtocolInfo& protocol : protocols()) {
+        list.push_back({{"id", protocol.id},
+                        {"label", protocol.label},
+                        {"help", protocol.help},
+                        {"source", protocol.source},
+                        {"exchanges", protocol.exchanges},
+                        {"parameters", parametersJson(protocol.parameters)}});
+    }
+    return list;
+}
+
+Json modelsJson()
+{
+    Json list = Json::array();
+    for (const ModelInfo& model : models()) {
+        list.push_back({{"id", model.id}, {"help", model.help}});
+    }
+    return list;
+}
+
+/// Returns the link count and spectral gap of a topology with default parameters, or the reason why it cannot be built.
+Json topologyPropertiesJson(const TopologyInfo& info, int workers)
+{
+    TopologySpec spec;
+    spec.id = info.id;
+    for (const ParameterInfo& parameter : info.parameters) {
+        spec.parameters[parameter.key] = parameter.defaultValue;
+    }
+    const Result<Topology> topology = Topology::make(spec, workers, Scenario().seed);
+    if (!topology) {
+        return {
+            {"workers", workers}, {"links", nullptr}, {"spectral_gap", nullptr}, {"reason", topology.error().str()}};
+    }
+    const SpectralGap gap = spectralGap(*topology);
+    return {{"workers", workers},
+            {"links", topology->linkCount()},
+            {"spectral_gap", gap.gap},
+            {"spectral_gap_converged", gap.converged},
+            {"rounds_to_half", halfLifeRounds(1.0 - gap.gap)}};
+}
+
+Json topologiesJson(std::optional<int> workers)
+{
+    Json list = Json::array();
+    for (const TopologyInfo& topology : topologies()) {
+        list.push_back(
+            {{"id", topology.id}, {"help", topology.help}, {"parameters", parametersJson(topology.parameters)}});
+        if (workers && !topology.hasEdgeList) {
+            list.back().update(topologyPropertiesJson(topology, *workers));
+        }
+    }
+    return list;
+}
+
+Json datasetsJson()
+{
+    Json list = Json::array();
+    for (const datasets::DatasetInfo& dataset : datasets::catalog()) {
+        list.push_back({{"id", dataset.id},
+                        {"label", dataset.label},
+                        {"help", dataset.help},
+                        {"classes", dataset.classNames},
+                        {"train_pictures", dataset.trainCount},
+                        {"test_pictures", dataset.testCount},
+                        {"shape", shapeJson(dataset.shape)},
+                        {"available", dataset.available},
+                        {"where_to_get", dataset.installHint.str()}});
+    }
+    return list;
+}
+
+Json catalogJson(const std::string& kind, std::optional<int> workers)
+{
+    if (kind == "protocols") {
+        return protocolsJson();
+    }
+    if (kind == "models") {
+        return modelsJson();
+    }
+    return kind == "topologies" ? topologiesJson(workers) : datasetsJson();
+}
+
+/// Formats the allowed values of a parameter.
+std::string allowedValuesText(const Json& parameter)
+{
+    if (!parameter.contains("choices")) {
+        return parameter["minimum"].dump() + " to " + parameter["maximum"].dump();
+    }
+    std::string words;
+    for (const Json& word : parameter["choices"]) {
+        words += (words.empty() ? "" : ", ") + word.get<std::string>();
+    }
+    return words;
+}
+
+/// Formats a catalog for the terminal: each entry's id, its help text and the details specific to its kind.
+std::string listText(const Json& list)
+{
+    std::string text;
+    for (const Json& entry : list) {
+        text += padded(entry["id"].get<std::string>(), 22) + entry["help"].get<std::string>() + "\n";
+        for (const Json& parameter : entry.value("parameters", Json::array())) {
+            text += padded("", 22) + parameter["key"].get<std::string>() + ": " + allowedValuesText(parameter) +
+                    ", default " + parameter["default"].dump() + ". " + parameter["help"].get<std::string>() + "\n";
+        }
+        if (entry.contains("spectral_gap")) {
+            text +=
+                padded("", 22) +
+                (entry.contains("reason") ? entry["reason"].get<std::string>()
+                                          : "Spectral gap with " + entry["workers"].dump() +
+                                                " workers: " + formatDecimal(entry["spectral_gap"].get<double>(), 4) +
+                                                ", " + entry["links"].dump() + " links; differences halve in " +
+                                                formatDecimal(entry["rounds_to_half"].get<double>(), 1) + " rounds") +
+                "\n";
+        }
+        if (!entry.value("available", true)) {
+            text += padded("", 22) + "Not on this machine. " + entry["where_to_get"].get<std::string>() + "\n";
+        }
+    }
+    return text;
+}
+
+}  // namespace
+
+int listCommand(const ListArguments& arguments)
+{
+    if (arguments.workers && arguments.kind != "topologies") {
+        return printDiagnostic("--workers belongs to: list topologies", kExitBadInput);
+    }
+    const Json list = catalogJson(arguments.kind, arguments.workers);
+    return printOutput(arguments.json ? list.dump(2) + "\n" : listText(list));
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands/predict.h"
+
+#include "cli/commands.h"
+#include "cli/signals.h"
+#include "cli/status_line.h"
+#include "cli/terminal_format.h"
+#include "datasets/inference/predictor.h"
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <chrono>
+#include <memory>
+#include <utility>
+
+namespace gossip::cli {
+namespace {
+
+using datasets::Predictor;
+using datasets::SamplePrediction;
+using datasets::Verdict;
+using Json = nlohmann::ordered_json;
+
+/// Formats predictions in one output format as they arrive.
+class PredictionFormatter {
+public:
+    explicit PredictionFormatter(const Predictor& sharedPredictor) : m_predictor(sharedPredictor) {}
+    virtual ~PredictionFormatter() = default;
+    [[nodiscard]] virtual std::string header() const { return {}; }
+    [[nodiscard]] virtual std::string formatRows(const std::vector<SamplePrediction>& answers) = 0;
+    [[nodiscard]] virtual std::string footer() const { return {}; }
+
+protected:
+    [[nodiscard]] const Predictor& predictor() const { return m_predictor; }
+    [[nodiscard]] const std::string& classNameOf(const Prediction& answer) const
+    {
+        return m_predictor.model().classNames()[std::size_t(answer.label)];
+    }
+
+private:
+    const Predictor& m_predictor;
+};
+
+std::string sampleLocation(const Predictor& predictor, const SamplePrediction& sample)
+{
+    const std::string& file = predictor.fileName(sample.file);
+    return sample.row == 0 ? file : file + ", row " + std::to_string(sample.row);
+}
+
+/// Formats lines such as "NG  scratch    97.3 %  parts/0012.png". Unreadable files are reported on stderr only.
+class TextPredictionFormatter : public PredictionFormatter {
+public:
+    using PredictionFormatter::PredictionFormatter;
+    [[nodiscard]] std::string formatRows(const std::vector<SamplePrediction>& answers) override
+    {
+        std::string text;
+        for (const SamplePrediction& sample : answers) {
+            if (sample.rejection.text.empty()) {
+                text += line(sample);
+            }
+        }
+        return text;
+    }
+
+private:
+    [[nodiscard]] std::string line(const SamplePrediction& sample) const
+    {
+        constexpr int kClassNameWidth = 16;
+        const std::string verdict = sample.verdict == Verdict::none   ? ""
+                                    : sample.verdict == Verdict::good ? "OK  "
+                                                                      : "NG  ";
+        const float confidence = sample.answer.probabilities[std::size_t(sample.answer.label)];
+        return verdict + padded(classNameOf(sample.answer), kClassNameWidth) + "  " +
+               padded(formatPercent(double(confidence)), 7, true) + "  " + sampleLocation(predictor(), sample) + "\n";
+    }
+};
+
+class CsvPredictionFormatter : public PredictionFormatter {
+public:
+    using PredictionFormatter::PredictionFormatter;
+    [[nodiscard]] std::string header() const override { return predictionCsvHeader(predictor()); }
+    [[nodiscard]] std::string formatRows(const std::vector<SamplePrediction>& answers) override
+    {
+        return predictionCsvLines(predictor(), answers);
+    }
+};
+
+/// Produces one JSON document with one line per prediction.
+class JsonPredictionFormatter : public PredictionFormatter {
+public:
+    using PredictionFormatter::PredictionFormatter;
+    [[nodiscard]] std::string header() const override
+    {
+        Json head{{"class_names", predictor().model().classNames()}};
+        if (!predictor().rule().goodClass.empty()) {
+            head["good_class"] = predictor().rule().goodClass;
+            head["threshold"] = predictor().rule().threshold;
+        }
+        std::string text = textOf(head);
+        text.pop_back();
+        return text + ", \"answers\": [";
+    }
+    [[nodiscard]] std::string formatRows(const std::vector<SamplePrediction>& answers) override
+    {
+        std::string text;
+        for (const SamplePrediction& sample : answers) {
+            text += std::exchange(m_separator, ",\n") + textOf(objectOf(sample));
+        }
+        return text;
+    }
+    [[nodiscard]] std::string footer() const override { return "\n]}\n"; }
+
+private:
+    static std::string textOf(const Json& json) { return json.dump(-1, ' ', false, Json::error_handler_t::replace); }
+
+    [[nodiscard]] Json objectOf(const SamplePrediction& sample) const
+    {
+        Json object{{"file", predictor().fileName(sample.file)}};
+        if (sample.row != 0) {
+            object["row"] = sample.row;
+        }
+        if (!sample.rejection.text.empty()) {
+            object["error"] = sample.rejection.str();
+            return object;
+        }
+        object["class"] = classNameOf(sample.answer);
+        object["probability"] = sample.answer.probabilities[std::size_t(sample.answer.label)];
+        if (sample.verdict != Verdict::none) {
+            object["verdict"] = sample.verdict == Verdict::good ? "OK" : "NG";
+            object["defect_score"] = sample.defectScore;
+        }
+        object["probabilities"] = sample.answer.probabilities;
+        return object;
+    }
+
+    const char* m_separator = "\n";
+};
+
+std::unique_ptr<PredictionFormatter> makePredictionFormatter(PredictionFormat form, const Predictor& predictor)
+{
+    switch (form) {
+    case PredictionFormat::csv:
+        return std::make_unique<CsvPredictionFormatter>(predictor);
+    case PredictionFormat::json:
+        return std::make_unique<JsonPredictionFormatter>(predictor);
+    case PredictionFormat::text:
+        break;
+    }
+    return std::make_unique<TextPredictionFormatter>(predictor);
+}
+
+/// Shows the progress of a prediction and the unreadable files on stderr.
+class PredictionProgressPrinter {
+public:
+    PredictionProgressPrinter(const Predictor& predictor, bool quiet)
+        : m_predictor(predictor),
+          m_status(isStderrTerminal()),
+          m_quiet(quiet)
+    {}
+
+    void update(const std::vector<SamplePrediction>& newest, std::size_t done)
+    {
+        for (const SamplePrediction& sample : newest) {
+            if (!sample.rejection.text.empty()) {
+                ++m_unreadableCount;
+                m_status.clear();
+                printDiagnostic(sampleLocation(m_predictor, sample) + ": " + sample.rejection.str(), kExitFailed);
+            }
+        }
+        if (const std::size_t files = m_predictor.fileCount(); !m_quiet && done < files) {
+            const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - m_began;
+            m_status.show(formatCount(done) + " of " + formatCount(files) + " files, " +
+                          formatDuration(passed.count() * double(files - done) / double(done)) + " left");
+        }
+    }
+    void clear() { m_status.clear(); }
+    [[nodiscard]] std::size_t unreadableCount() const { return m_unreadableCount; }
+
+private:
+    const Predictor& m_predictor;
+    StatusLine m_status;
+    bool m_quiet;
+    std::size_t m_unreadableCount = 0;
+    std::chrono::steady_clock::time_point m_began = std::chrono::steady_clock::now();
+};
+
+}  // namespace
+
+int predictCommand(const PredictArguments& arguments)
+{
+    const Result<ModelFilePtr> model = ModelFile::read(arguments.model);
+    if (!model) {
+        return printDiagnostic(model.error().str(), kExitBadInput);
+    }
+    InspectionRule rule = (*model)->inspection();
+    rule.threshold = arguments.threshold.value_or(rule.threshold);
+    Predictor predictor(*model, rule);
+    if (arguments.threshold && predictor.rule().goodClass.empty()) {
+        return printDiagnostic(
+            "--threshold needs a model with a class that is good, and none of this one's is known to be",
+            kExitBadInput);
+    }
+    installSignalHandlers();
+    for (const std::string& path : arguments.files) {
+        predictor.add(path, [](double) { return !stopRequested(); });
+    }
+    if (predictor.fileCount() == 0) {
+        return printDiagnostic("There is nothing in " + arguments.files.front() + " that this model could take",
+                               kExitBadInput);
+    }
+    const std::unique_ptr<PredictionFormatter> formatter = makePredictionFormatter(arguments.format, predictor);
+    PredictionProgressPrinter progress(predictor, arguments.quiet);
+    int printed = printOutput(formatter->header());
+    predictor.run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
+        progress.clear();
+        printed = std::max(printed, printOutput(formatter->formatRows(newest)));
+        progress.update(newest, done);
+        return printed == kExitDone && !stopRequested();
+    });
+    progress.clear();
+    printed = std::max(printed, printOutput(formatter->footer()));
+    if (progress.unreadableCount() > 0) {
+        return printDiagnostic(formatCount(progress.unreadableCount()) + " of " + formatCount(predictor.fileCount()) +
+                                   " files could not be read",
+                               kExitFailed);
+    }
+    return stopRequested() ? kExitFailed : printed;
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/commands.h"
+
+#include "cli/document_file.h"
+#include "cli/scenario_file.h"
+#include "datasets/catalog/catalog.h"
+
+#include <utility>
+
+namespace gossip::cli {
+
+namespace {
+
+Result<report::ImageGrid> imagesOf(const std::string& folder)
+{
+    const Result<Scenario> scenario = report::readReportScenario(folder);
+    if (!scenario) {
+        return scenario.error();
+    }
+    const Result<DatasetPtr> data = loadData(*scenario, /*quiet=*/false);
+    if (!data) {
+        return data.error();
+    }
+    return *data ? report::misclassifiedImages(folder, **data) : Result<report::ImageGrid>(report::ImageGrid());
+}
+
+}  // namespace
+
+int reportCommand(const ReportArguments& arguments)
+{
+    return writeDocument(arguments.file, arguments.language, [&](const std::string&) -> Result<report::Document> {
+        Result<report::ImageGrid> images = arguments.images ? imagesOf(arguments.folder) : report::ImageGrid();
+        if (!images) {
+            return images.error();
+        }
+        return report::buildReport(arguments.folder, {.prices = arguments.prices,
+                                                      .line = arguments.line,
+                                                      .isSynthetic = datasets::isSynthetic,
+                                                      .datasetLabel = datasets::labelOf,
+                                                      .images = std::move(*images)});
+    });
+}
+
+}  // namespace gossip::cli

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/run_progress_printer.h"
+
+#include "cli/terminal_format.h"
+
+#include <cmath>
+#include <cstdio>
+
+namespace gossip::cli {
+
+namespace {
+
+constexpr double kStallWarningS = 3.0;  // Shorter standstills are ordinary waits.
+
+}  // namespace
+
+RunProgressPrinter::RunProgressPrinter(const Scenario& scenario, bool terminal)
+    : m_scenario(scenario),
+      m_status(terminal),
+      m_timeLeft(scenario.stop)
+{}
+
+void RunProgressPrinter::restoreHistory(const RunUpdate& past)
+{
+    updateLatestEvaluation(past.delta.records);
+}
+
+void RunProgressPrinter::update(const RunUpdate& update)
+{
+    m_timeLeft.update(update.status, TimeLeft::Clock::now());
+    updateLatestEvaluation(update.delta.records);
+    for (const Event& event : update.delta.events) {
+        if (event.fault || event.kind == "diverged" || event.kind.starts_with("pc-")) {
+            printEvent(event);
+        }
+    }
+    m_status.show(statusText(update));
+}
+
+void RunProgressPrinter::stopping()
+{
+    m_status.show("Stopping; a second Ctrl-C ends at once without writing", true);
+    if (m_status.onTerminal()) {
+        std::fputc('\n', stderr);
+    }
+}
+
+void RunProgressPrinter::finish()
+{
+    m_status.clear();
+}
+
+void RunProgressPrinter::updateLatestEvaluation(const std::vector<Record>& records)
+{
+    for (const Record& record : records) {
+        const bool training = m_scenario.workload == Workload::training;
+        if (training ? record.metrics.testAccuracy.has_value() : record.metrics.consensusDistance.has_value()) {
+            m_latestEvaluation = record;
+        }
+    }
+}
+
+void RunProgressPrinter::printEvent(const Event& event)
+{
+    const std::string detail = event.detail.empty() ? "" : " (" + event.detail + ")";
+    m_status.printLine(formatDecimal(event.timeS, 1) + " s: " + event.kind + " " + event.subject + detail);
+}
+
+std::string RunProgressPrinter::statusText(const RunUpdate& update) const
+{
+    std::string text =
+        formatDecimal(update.status.timeS, 1) + (m_scenario.clock == Clock::simulated ? " s of virtual time" : " s");
+    if (m_scenario.workload == Workload::training) {
+        const double goal = m_scenario.stop.epochs;
+        text += ", epoch " + formatDecimal(update.status.epochs, 2);
+        if (goal > 0.0) {
+            text += " of " + formatDecimal(goal, goal == std::floor(goal) ? 0 : 2);
+        }
+    } else {
+        text += ", " + formatCount(update.status.steps) + " steps";
+    }
+    text += qualityText();
+    if (update.status.standstillS >= kStallWarningS) {
+        return text + ", for " + formatDecimal(update.status.standstillS, 0) +
+               " s nobody has stepped and nothing has arrived";
+    }
+    if (const std::optional<double> left = m_timeLeft.seconds()) {
+        text += ", " + formatDuration(*left) + " left";
+    }
+    return text;
+}
+
+std::string RunProgressPrinter::qualityText() const
+{
+    if (!m_latestEvaluation) {
+        return {};
+    }
+    if (m_scenario.workload != Workload::training) {
+        return ", distance " + formatDecimal(*m_latestEvaluation->metrics.consensusDistance, 4);
+    }
+    const bool isBalanced = m_scenario.evaluation.metric == Metric::balancedAccuracy;
+    if (m_latestEvaluation->averagedModelAttainable || m_latestEvaluation->groups.empty()) {
+        return (isBalanced ? ", balanced accuracy " : ", accuracy ") +
+               formatPercent(attainableAccuracy(*m_latestEvaluation, m_scenario.evaluation.metric).value_or(0.0));
+    }
+    // During a network partition the averaged model cannot be formed, so show the accuracy of each island.
+    std::string text = isBalanced ? ", balanced accuracy, cut apart:" : ", cut apart:";
+    for (const GroupRow& group : m_latestEvaluation->groups) {
+        text += " " + group.group + " " +
+                formatPercent(isBalanced ? group.balancedAccuracy.value_or(0.0) : group.testAccuracy);
+    }
+    return text;
+}
+
+}  // namespace gossip::cli

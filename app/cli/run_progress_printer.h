@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cli/status_line.h"
+
+#include <gossip/metrics/records.h>
+#include <gossip/run/run.h>
+#include <gossip/spec/scenario.h>
+#include <gossip/run/time_left.h>
+
+#include <optional>
+#include <string>
+
+namespace gossip::cli {
+
+/// Shows the progress of a run on stderr. Each fault is printed on a line of its own. Not thread-safe.
+class RunProgressPrinter {
+public:
+    RunProgressPrinter(const Scenario& scenario, bool terminal);
+
+    /// Takes over the history of a resumed run without printing it.
+    void restoreHistory(const RunUpdate& past);
+    /// Prints a message on a line of its own.
+    void printNote(const LocalizedText& sentence) { m_status.printLine(sentence.str()); }
+    void update(const RunUpdate& update);
+    void stopping();
+    void finish();
+
+private:
+    void updateLatestEvaluation(const std::vector<Record>& records);
+    void printEvent(const Event& event);
+    [[nodiscard]] std::string statusText(const RunUpdate& update) const;
+    [[nodiscard]] std::string qualityText() const;
+
+    const Scenario& m_scenario;
+    StatusLine m_status;
+    /// The newest record with an accuracy or, for workloads without data, with a consensus distance.
+    std::optional<Record> m_latestEvaluation;
+    TimeLeft m_timeLeft;
+};
+
+}  // namespace gossip::cli

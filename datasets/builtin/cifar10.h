@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Reads the binary version of CIFAR-10 (A. Krizhevsky, "Learning Multiple Layers of TraitFeatures from Tiny Images",
+/// 2009).
+/// data_batch_1.bin … data_batch_5.bin and test_batch.bin hold records of one label byte and 3072 pixel bytes (red,
+/// green and blue planes of 32 × 32); batches.meta.txt holds the class names. Input is untrusted, and every error
+/// message names the file.
+namespace gossip::datasets {
+
+inline constexpr ImageShape kCifarShape{3, 32, 32};
+inline constexpr const char* kCifarFolder = "cifar-10-batches-bin";
+inline constexpr const char* kCifarArchive = "cifar-10-binary.tar.gz";
+
+/// English names of the ten classes, GOSSIP_TEXT.
+std::vector<std::string> cifarClassNames();
+
+/// Returns true if the folder contains at least one of the batch files.
+bool containsCifar(const std::filesystem::path& folder);
+
+/// Returns an explanatory error if \p place holds an unsupported variant (the Python version of CIFAR-10, or
+/// CIFAR-100), otherwise nullopt.
+/// \param holds  Returns whether \p place contains a file or folder of the given name.
+std::optional<Error> unsupportedCifarError(const std::string& place,
+                                           const std::function<bool(const std::string& name)>& holds);
+
+/// Reads CIFAR-10 from a folder or, with the second function, from its archive. No more of each split is read than the
+/// limits in \p spec require.
+Result<Dataset> readCifarFolder(const std::filesystem::path& folder, const DatasetSpec& spec,
+                                const LoadProgress& progress);
+Result<Dataset> readCifarArchive(const std::string& path, const DatasetSpec& spec, const LoadProgress& progress);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+/// The four files of an MNIST-like data set, gzipped or not, under the names that MNIST (train-images-idx3-ubyte, …),
+/// EMNIST (emnist-letters-train-images-idx3-ubyte, …) and QMNIST (qmnist-train-images-idx3-ubyte, …) give them.
+namespace gossip::datasets {
+
+/// Returns true if the folder contains all four files of a dataset.
+bool containsIdx(const std::filesystem::path& folder);
+
+/// Returns the folders that contain IDX files: \p folder itself, its subfolder `raw`, or `<name>/raw` as created by
+/// PyTorch. There are several results if there are several datasets.
+std::vector<std::filesystem::path> findIdxFolders(const std::filesystem::path& folder);
+
+/// Reads a dataset, with no more images than the limits in \p spec require. If a file is missing, the error names it.
+/// \param place  The folder or, if it contains several datasets, any file of the desired one.
+/// \param classNames  If empty, the classes are derived from the training labels and named by number.
+Result<Dataset> readIdxFolder(const std::filesystem::path& place, const DatasetSpec& spec,
+                              std::vector<std::string> classNames, const LoadProgress& progress);
+
+/// Returns true if \p name is the name of an IDX image or label file.
+bool isIdxName(const std::string& name);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,250 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/builtin/idx_reader.h"
+
+#include "datasets/io/byte_source.h"
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <span>
+#include <string>
+
+namespace gossip::datasets {
+namespace {
+
+/// Accepted magic numbers, the standard one first. They encode the value type (08 for bytes, 0C for 32-bit numbers) and
+/// the number of dimensions.
+constexpr std::array<std::uint32_t, 4> kMagicLabels{0x00000801, 0x00000802, 0x00000C01, 0x00000C02};
+constexpr std::array<std::uint32_t, 2> kMagicImages{0x00000803, 0x00000804};
+constexpr std::uint32_t kMaxIdxSide = 1024;  ///< In pixels.
+constexpr std::uint32_t kMaxIdxLabel = 0xFFFF;
+/// Limit on what is read into memory from one file.
+constexpr std::uint64_t kMaxIdxContentBytes = std::uint64_t{1} << 30U;
+/// Bytes read between calls of the progress callback.
+constexpr std::size_t kIdxProgressStepBytes = std::size_t{1} << 20U;
+
+/// An open IDX file whose header has been read and validated.
+struct IdxFile {
+    std::unique_ptr<ByteSource> source;
+    std::vector<std::uint32_t> sizes;  ///< Number of entries, followed for images by height and width.
+    std::size_t valueBytes = 1;
+    std::uint64_t itemBytes = 1;
+};
+
+Error truncatedIdxError(const std::string& path)
+{
+    return error(GOSSIP_TEXT("%1 ends too early: it holds less than its header says; copy or download it again"),
+                 {path});
+}
+
+std::string formatMagicNumber(std::uint32_t value)
+{
+    constexpr const char* kHexDigits = "0123456789abcdef";
+    std::string text = "0x";
+    for (int shift = 28; shift >= 0; shift -= 4) {
+        text += kHexDigits[(value >> unsigned(shift)) & 0xFU];
+    }
+    return text;
+}
+
+Result<std::uint32_t> readBigEndian32(ByteSource& source, const std::string& path)
+{
+    std::array<std::uint8_t, 4> bytes{};
+    const Result<std::size_t> got = source.read(bytes);
+    if (!got) {
+        return got.error();
+    }
+    if (*got < bytes.size()) {
+        return truncatedIdxError(path);
+    }
+    return std::uint32_t(bytes[0]) << 24U | std::uint32_t(bytes[1]) << 16U | std::uint32_t(bytes[2]) << 8U | bytes[3];
+}
+
+Result<void> checkSizes(const IdxFile& idx, const std::string& path)
+{
+    for (std::size_t i = 1; i < idx.sizes.size(); ++i) {
+        if (idx.sizes[i] == 0 || idx.sizes[i] > kMaxIdxSide) {
+            return error(
+                GOSSIP_TEXT("%1: pictures of %2 × %3 pixels are not possible; each side may have 1 to %4"),
+                {path, std::to_string(idx.sizes.back()), std::to_string(idx.sizes[1]), std::to_string(kMaxIdxSide)});
+        }
+    }
+    if (idx.sizes[0] == 0) {
+        return error(GOSSIP_TEXT("%1 is empty: its header says 0 entries"), {path});
+    }
+    if (idx.sizes[0] * idx.itemBytes > idx.source->maxContentSize()) {
+        return truncatedIdxError(path);
+    }
+    return {};
+}
+
+/// Removes the channel dimension, which comes either last or before height and width.
+Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& path)
+{
+    const auto channels = sizes.begin() + (sizes[1] == 1 ? 1 : 3);
+    if (*channels != 1) {
+        return error(
+            GOSSIP_TEXT("%1 holds pictures with %2 values a pixel; IDX files are read as grey pictures, with 1"),
+            {path, std::to_string(*channels)});
+    }
+    sizes.erase(channels);
+    return {};
+}
+
+/// Opens a file and validates its header against the accepted \p magicNumbers.
+Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> magicNumbers)
+{
+    auto source = ByteSource::open(path);
+    if (!source) {
+        return source.error();
+    }
+    IdxFile idx{std::move(*source), {}};
+    const Result<std::uint32_t> found = readBigEndian32(*idx.source, path);
+    if (!found) {
+        return found.error();
+    }
+    if (std::find(magicNumbers.begin(), magicNumbers.end(), *found) == magicNumbers.end()) {
+        return error(magicNumbers.front() == kMagicImages.front()
+                         ? GOSSIP_TEXT("%1 is not an IDX file of pictures: it starts with %2 instead of %3")
+                         : GOSSIP_TEXT("%1 is not an IDX file of labels: it starts with %2 instead of %3"),
+                     {path, formatMagicNumber(*found), formatMagicNumber(magicNumbers.front())});
+    }
+    for (std::uint32_t i = 0; i < (*found & 0xFFU); ++i) {
+        const Result<std::uint32_t> size = readBigEndian32(*idx.source, path);
+        if (!size) {
+            return size.error();
+        }
+        idx.sizes.push_back(*size);
+    }
+    if (idx.sizes.size() == 4) {
+        if (Result<void> gray = dropChannels(idx.sizes, path); !gray) {
+            return gray.error();
+        }
+    }
+    idx.valueBytes = *found >> 8U == 0x0C ? 4 : 1;
+    idx.itemBytes = idx.valueBytes;
+    for (std::size_t i = 1; i < idx.sizes.size(); ++i) {
+        // Larger sizes are rejected below; this prevents overflow.
+        idx.itemBytes *= std::min(idx.sizes[i], kMaxIdxSide);
+    }
+    const Result<void> possible = checkSizes(idx, path);
+    if (!possible) {
+        return possible.error();
+    }
+    return idx;
+}
+
+Result<std::vector<std::uint8_t>> readItems(IdxFile& idx, std::size_t count, const std::string& path,
+                                            const LoadProgress& progress)
+{
+    const std::uint64_t size = count * idx.itemBytes;
+    if (size > kMaxIdxContentBytes) {
+        return error(
+            GOSSIP_TEXT("%1 holds %2 MB, more than the %3 MB that are read into memory; set a limit of pictures"),
+            {path, std::to_string(size >> 20U), std::to_string(kMaxIdxContentBytes >> 20U)});
+    }
+    std::vector<std::uint8_t> bytes(size);
+    for (std::size_t done = 0; done < size;) {
+        if (progress && !progress(double(done) / double(size))) {
+            return loadCancelled();
+        }
+        const std::size_t step = std::min(kIdxProgressStepBytes, std::size_t(size) - done);
+        const Result<std::size_t> got = idx.source->read(std::span(bytes).subspan(done, step));
+        if (!got) {
+            return got.error();
+        }
+        if (*got < step) {
+            return truncatedIdxError(path);
+        }
+        done += step;
+    }
+    return bytes;
+}
+
+/// Fails if there are trailing bytes. Reaching the end also verifies the gzip checksum.
+Result<void> expectEnd(ByteSource& source, const std::string& path)
+{
+    std::array<std::uint8_t, 1> extra{};
+    const Result<std::size_t> got = source.read(extra);
+    if (!got) {
+        return got.error();
+    }
+    if (*got > 0) {
+        return error(GOSSIP_TEXT("%1 holds more than its header says; it is damaged or another file's"), {path});
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<IdxImages> readIdxImages(const std::string& path, int limit, const LoadProgress& progress)
+{
+    Result<IdxFile> idx = openIdx(path, kMagicImages);
+    if (!idx) {
+        return idx.error();
+    }
+    IdxImages images;
+    images.shape = {1, int(idx->sizes[1]), int(idx->sizes[2])};
+    images.total = idx->sizes[0];
+    const std::size_t count = limit > 0 ? std::min(images.total, std::size_t(limit)) : images.total;
+    Result<std::vector<std::uint8_t>> pixels = readItems(*idx, count, path, progress);
+    if (!pixels) {
+        return pixels.error();
+    }
+    if (count == images.total) {
+        if (const Result<void> end = expectEnd(*idx->source, path); !end) {
+            return end.error();
+        }
+    }
+    images.pixels = std::move(*pixels);
+    return images;
+}
+
+Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path)
+{
+    Result<IdxFile> idx = openIdx(path, kMagicLabels);
+    if (!idx) {
+        return idx.error();
+    }
+    const Result<std::vector<std::uint8_t>> bytes = readItems(*idx, idx->sizes[0], path, {});
+    if (!bytes) {
+        return bytes.error();
+    }
+    if (const Result<void> end = expectEnd(*idx->source, path); !end) {
+        return end.error();
+    }
+    std::vector<std::uint16_t> labels;
+    labels.reserve(idx->sizes[0]);
+    for (std::size_t at = 0; at < bytes->size(); at += idx->itemBytes) {
+        std::uint32_t label = 0;
+        for (std::size_t i = 0; i < idx->valueBytes; ++i) {
+            label = label << 8U | (*bytes)[at + i];
+        }
+        if (label > kMaxIdxLabel) {
+            return error(GOSSIP_TEXT("%1: label %2 of picture %3 is not possible; allowed: 0 to %4"),
+                         {path, std::to_string(std::int32_t(label)), std::to_string(at / idx->itemBytes),
+                          std::to_string(kMaxIdxLabel)});
+        }
+        labels.push_back(std::uint16_t(label));
+    }
+    return labels;
+}
+
+Result<void> checkLabels(const std::vector<std::uint16_t>& labels, int classes, const std::string& path)
+{
+    const auto wrong =
+        std::find_if(labels.begin(), labels.end(), [&](std::uint16_t label) { return label >= classes; });
+    if (wrong != labels.end()) {
+        return error(GOSSIP_TEXT("%1: label %2 of picture %3 is out of range; the %4 classes have labels 0 to %5"),
+                     {path, std::to_string(*wrong), std::to_string(wrong - labels.begin()), std::to_string(classes),
+                      std::to_string(classes - 1)});
+    }
+    return {};
+}
+
+Error loadCancelled()
+{
+    return error(GOSSIP_TEXT("Loading the data set was cancelled"));
+}
+
+}  // namespace gossip::datasets

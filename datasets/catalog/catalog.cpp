@@ -1,0 +1,420 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+
+#include "datasets/builtin/cifar10.h"
+#include "datasets/builtin/digits.h"
+#include "datasets/builtin/idx_folder.h"
+#include "datasets/builtin/idx_reader.h"
+#include "datasets/import/user_dataset.h"
+#include "datasets/io/standard_folders.h"
+#include "datasets/builtin/stripes.h"
+#include "datasets/builtin/surface.h"
+
+#include <gossip/scenario/data_path.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+#include <iterator>
+#include <memory>
+#include <new>
+#include <system_error>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// Returns the folders searched for datasets: GOSSIPLAB_DATA, then the user's and the system's data folders, which
+/// include the location of Debian's packages.
+std::vector<fs::path> datasetSearchPaths()
+{
+    std::vector<fs::path> found;
+    if (const char* own = std::getenv("GOSSIPLAB_DATA"); own != nullptr && *own != '\0') {
+        found.emplace_back(own);
+    }
+    for (const fs::path& folder : dataFolders()) {
+        found.push_back(folder / "gossiplab" / "datasets");
+        found.push_back(folder / "datasets");
+    }
+    return found;
+}
+
+/// Returns the folder, one of datasetSearchPaths(), in which messages ask the user to put datasets.
+std::string userDatasetFolder()
+{
+    return (dataFolders().front() / "gossiplab" / "datasets").string();
+}
+
+bool isDirectory(const fs::path& path)
+{
+    std::error_code unreadable;
+    return fs::is_directory(path, unreadable);
+}
+
+/// Returns an empty path if Fashion-MNIST is not installed.
+fs::path findFashionMnist()
+{
+    for (const fs::path& place : datasetSearchPaths()) {
+        if (containsIdx(place / "fashion-mnist")) {
+            return place / "fashion-mnist";
+        }
+    }
+    return {};
+}
+
+/// Returns an empty path if MNIST is not installed.
+fs::path findMnist()
+{
+    for (const fs::path& place : datasetSearchPaths()) {
+        for (const char* name : {"mnist", "MNIST"}) {
+            const std::vector<fs::path> found = findIdxFolders(place / name);
+            if (found.size() == 1 && containsIdx(found.front())) {
+                return found.front();
+            }
+        }
+    }
+    return {};
+}
+
+/// Looks for the CIFAR-10 files or archive in \p folder, and for the files in its standard subfolder. Returns an empty
+/// path if there are none.
+fs::path findCifarIn(const fs::path& folder)
+{
+    if (containsCifar(folder)) {
+        return folder;
+    }
+    if (containsCifar(folder / kCifarFolder)) {
+        return folder / kCifarFolder;
+    }
+    std::error_code unreadable;
+    return fs::is_regular_file(folder / kCifarArchive, unreadable) ? folder / kCifarArchive : fs::path();
+}
+
+fs::path findCifar()
+{
+    for (const fs::path& place : datasetSearchPaths()) {
+        for (const fs::path& folder : {place, place / "cifar-10"}) {
+            if (const fs::path found = findCifarIn(folder); !found.empty()) {
+                return found;
+            }
+        }
+    }
+    return {};
+}
+
+Result<Dataset> readCifar(const fs::path& place, const DatasetSpec& spec, const LoadProgress& progress)
+{
+    return isDirectory(place) ? readCifarFolder(place, spec, progress)
+                              : readCifarArchive(place.string(), spec, progress);
+}
+
+void truncateToLimit(LabeledSamples& images, const ImageShape& shape, int limit)
+{
+    if (limit > 0 && std::size_t(limit) < images.count()) {
+        images.labels.resize(std::size_t(limit));
+        images.pixels.resize(std::size_t(limit) * shape.size());
+        images.groups.resize(std::min(images.groups.size(), std::size_t(limit)));
+    }
+}
+
+DatasetInfo describeFashionMnist(const DatasetSpec&)
+{
+    DatasetInfo info;
+    info.label = GOSSIP_TEXT("Fashion-MNIST (clothing, 10 classes)");
+    info.help = GOSSIP_TEXT("70,000 grey pictures of clothes, 28 × 28 pixels, by Zalando Research. The usual first "
+                            "test of a picture classifier.");
+    info.classNames = {GOSSIP_TEXT("T-shirt/top"), GOSSIP_TEXT("Trouser"), GOSSIP_TEXT("Pullover"),
+                       GOSSIP_TEXT("Dress"),       GOSSIP_TEXT("Coat"),    GOSSIP_TEXT("Sandal"),
+                       GOSSIP_TEXT("Shirt"),       GOSSIP_TEXT("Sneaker"), GOSSIP_TEXT("Bag"),
+                       GOSSIP_TEXT("Ankle boot")};
+    info.trainCount = 60000;
+    info.testCount = 10000;
+    info.shape = {1, 28, 28};
+    info.available = !findFashionMnist().empty();
+    info.installHint.text = GOSSIP_TEXT(
+        "Install the package dataset-fashion-mnist (Debian, Ubuntu), or put the four IDX files into the folder "
+        "fashion-mnist of a folder that the environment variable GOSSIPLAB_DATA names.");
+    return info;
+}
+
+DatasetInfo describeCifar10(const DatasetSpec&)
+{
+    DatasetInfo info;
+    info.label = GOSSIP_TEXT("CIFAR-10 (animals and vehicles, 10 classes)");
+    info.help = GOSSIP_TEXT(
+        "60,000 colour photographs of animals and vehicles, 32 × 32 pixels, by A. Krizhevsky. Harder than clothes; "
+        "made for the model easgd-cnn.");
+    info.classNames = cifarClassNames();
+    info.trainCount = 50000;
+    info.testCount = 10000;
+    info.shape = kCifarShape;
+    info.available = !findCifar().empty();
+    info.installHint = {
+        GOSSIP_TEXT("Put cifar-10-binary.tar.gz (the binary version from its makers' page) or the unpacked folder "
+                    "cifar-10-batches-bin into %1."),
+        {userDatasetFolder()}};
+    return info;
+}
+
+DatasetInfo describeStripes(const DatasetSpec&)
+{
+    DatasetInfo info;
+    info.label = GOSSIP_TEXT("Stripes (generated, 4 classes)");
+    info.help = GOSSIP_TEXT("2,500 small noisy pictures of stripes in four directions, made by the program itself. "
+                            "Needs no files and trains in seconds.");
+    info.classNames = stripesClassNames();
+    info.trainCount = kStripesTrainCount;
+    info.testCount = kStripesTestCount;
+    info.shape = kStripesShape;
+    info.available = true;
+    return info;
+}
+
+DatasetInfo describeMnist(const DatasetSpec&)
+{
+    DatasetInfo info;
+    info.label = GOSSIP_TEXT("MNIST (handwritten digits, 10 classes)");
+    info.help = GOSSIP_TEXT("70,000 grey pictures of handwritten digits, 28 × 28 pixels, by Y. LeCun, C. Cortes and "
+                            "C. Burges. Easier than clothes.");
+    info.classNames = digitsClassNames();
+    info.trainCount = 60000;
+    info.testCount = 10000;
+    info.shape = {1, 28, 28};
+    info.available = !findMnist().empty();
+    info.installHint = {GOSSIP_TEXT("Put the four IDX files of MNIST into the folder mnist of %1."),
+                        {userDatasetFolder()}};
+    return info;
+}
+
+DatasetInfo describeDigits(const DatasetSpec&)
+{
+    DatasetInfo info;
+    info.label = GOSSIP_TEXT("Digits (handwritten, 10 classes)");
+    info.help = GOSSIP_TEXT("1,797 small handwritten digits, 8 × 8 pixels, by E. Alpaydin and C. Kaynak (UCI). A part "
+                            "of the program; trains in seconds.");
+    info.classNames = digitsClassNames();
+    info.trainCount = kDigitsTrainCount;
+    info.testCount = kDigitsTestCount;
+    info.shape = kDigitsShape;
+    info.available = true;
+    return info;
+}
+
+DatasetInfo describeSurface(const DatasetSpec& spec)
+{
+    DatasetInfo info;
+    info.label = GOSSIP_TEXT("Surface inspection (synthetic, 5 classes)");
+    info.help = GOSSIP_TEXT("Synthetic pictures of brushed metal, 64 × 64 pixels, as the cameras of three plants would "
+                            "see it: good, or with a scratch, a dent, a stain or pits. Needs no files.");
+    info.classNames = surfaceClassNames();
+    info.trainCount = surfaceTrainCount(spec.surface);
+    info.testCount = spec.surface.count - info.trainCount;
+    info.shape = kSurfaceShape;
+    info.available = true;
+    return info;
+}
+
+Result<Dataset> loadFashionMnist(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    const fs::path folder = findFashionMnist();
+    if (folder.empty()) {
+        return error(GOSSIP_TEXT("The files of Fashion-MNIST were not found. Install the package dataset-fashion-mnist "
+                                 "(Debian, Ubuntu), or put "
+                                 "the four IDX files into the folder fashion-mnist of a folder that the environment "
+                                 "variable GOSSIPLAB_DATA names."));
+    }
+    return readIdxFolder(folder, spec, describeFashionMnist(DatasetSpec()).classNames, progress);
+}
+
+Result<Dataset> loadCifar10(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    const fs::path place = findCifar();
+    if (place.empty()) {
+        return error(GOSSIP_TEXT("CIFAR-10 was not found. Put cifar-10-binary.tar.gz or the folder "
+                                 "cifar-10-batches-bin into %1, or say in "
+                                 "dataset.path where it is."),
+                     {userDatasetFolder()});
+    }
+    return readCifar(place, spec, progress);
+}
+
+Result<Dataset> loadMnist(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    const fs::path folder = findMnist();
+    if (folder.empty()) {
+        return error(GOSSIP_TEXT("MNIST was not found. Put its four IDX files into the folder mnist of %1, or say in "
+                                 "dataset.path where they are."),
+                     {userDatasetFolder()});
+    }
+    return readIdxFolder(folder, spec, digitsClassNames(), progress);
+}
+
+struct BuiltInDataset {
+    const char* id;
+    DatasetInfo (*describe)(const DatasetSpec& spec);
+    Result<Dataset> (*load)(const DatasetSpec& spec, const LoadProgress& progress);
+    bool isSynthetic = false;
+};
+
+/// The built-in datasets, in the order in which they are offered to the user.
+constexpr std::array kBuiltInDatasets{
+    BuiltInDataset{"fashion-mnist", describeFashionMnist, loadFashionMnist},
+    BuiltInDataset{"cifar-10", describeCifar10, loadCifar10},
+    BuiltInDataset{"mnist", describeMnist, loadMnist},
+    BuiltInDataset{"digits", describeDigits,
+                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeDigits(); }},
+    BuiltInDataset{
+        "surface", describeSurface,
+        [](const DatasetSpec& spec, const LoadProgress&) -> Result<Dataset> { return makeSurface(spec.surface); },
+        true},
+    BuiltInDataset{"stripes", describeStripes,
+                   [](const DatasetSpec&, const LoadProgress&) -> Result<Dataset> { return makeStripes(); }, true}};
+
+/// Returns nullptr if no built-in dataset has this id.
+const BuiltInDataset* findBuiltInDataset(const std::string& id)
+{
+    const auto found = std::find_if(kBuiltInDatasets.begin(), kBuiltInDatasets.end(),
+                                    [&](const BuiltInDataset& each) { return each.id == id; });
+    return found == kBuiltInDatasets.end() ? nullptr : &*found;
+}
+
+Result<Dataset> loadById(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    if (const BuiltInDataset* found = findBuiltInDataset(spec.id)) {
+        return found->load(spec, progress);
+    }
+    std::vector<std::string> ids;
+    std::transform(kBuiltInDatasets.begin(), kBuiltInDatasets.end(), std::back_inserter(ids),
+                   [](const BuiltInDataset& each) { return each.id; });
+    return error(GOSSIP_TEXT("dataset.id: there is no data set \"%1\"; allowed: %2"), {spec.id, formatNameList(ids)});
+}
+
+Result<LoadedData> withoutReport(Result<Dataset> data)
+{
+    return data ? Result<LoadedData>(LoadedData{std::move(*data), {}, {}}) : data.error();
+}
+
+Result<LoadedData> loadFile(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    const std::string name = fs::path(spec.path).filename().string();
+    if (isIdxName(name)) {
+        return withoutReport(readIdxFolder(spec.path, spec, {}, progress));
+    }
+    return isUserDatasetFile(spec.path) ? readUserDataset(spec, progress)
+                                        : withoutReport(readCifarArchive(spec.path, spec, progress));
+}
+
+Result<LoadedData> loadByPath(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    const fs::path path(spec.path);
+    std::error_code unreadable;
+    if (!fs::exists(path, unreadable)) {
+        return error(GOSSIP_TEXT("dataset.path: there is no folder or file %1"), {spec.path});
+    }
+    if (!isDirectory(path)) {
+        return loadFile(spec, progress);
+    }
+    if (const fs::path found = findCifarIn(path); !found.empty()) {
+        return withoutReport(readCifar(found, spec, progress));
+    }
+    const std::vector<fs::path> idx = findIdxFolders(path);
+    if (idx.size() > 1) {
+        return error(GOSSIP_TEXT("dataset.path: %1 holds several data sets; name the folder of one, such as %2"),
+                     {spec.path, idx.front().string()});
+    }
+    if (!idx.empty()) {
+        return withoutReport(readIdxFolder(idx.front(), spec, {}, progress));
+    }
+    if (const auto other = unsupportedCifarError(spec.path, [&path](const std::string& name) {
+            std::error_code unknown;
+            return fs::exists(path / name, unknown);
+        })) {
+        return *other;
+    }
+    return readUserDataset(spec, progress);
+}
+
+/// Derives a dataset's name from its path: the folder name, or the file name without extensions.
+std::string datasetName(DatasetSpec spec)
+{
+    makePathAbsolute(spec, ".");
+    const std::string name = fs::path(spec.path).filename().string();
+    return isDirectory(spec.path) ? name : name.substr(0, name.find('.'));
+}
+
+}  // namespace
+
+std::vector<DatasetInfo> catalog()
+{
+    std::vector<DatasetInfo> all;
+    for (const BuiltInDataset& each : kBuiltInDatasets) {
+        all.push_back(each.describe(DatasetSpec()));
+        all.back().id = each.id;
+    }
+    return all;
+}
+
+std::string labelOf(const DatasetSpec& spec)
+{
+    const BuiltInDataset* set = findBuiltInDataset(spec.id);
+    return set != nullptr ? set->describe(spec).label : spec.id;
+}
+
+bool isSynthetic(const DatasetSpec& spec)
+{
+    const BuiltInDataset* set = findBuiltInDataset(spec.id);
+    return spec.path.empty() && set != nullptr && set->isSynthetic;
+}
+
+int trainingCount(const DatasetSpec& spec)
+{
+    const BuiltInDataset* set = findBuiltInDataset(spec.id);
+    if (!spec.path.empty() || set == nullptr) {
+        return 0;
+    }
+    const int count = set->describe(spec).trainCount;
+    return spec.trainLimit > 0 ? std::min(spec.trainLimit, count) : count;
+}
+
+Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    try {
+        Result<LoadedData> loaded =
+            spec.path.empty() ? withoutReport(loadById(spec, progress)) : loadByPath(spec, progress);
+        if (!loaded) {
+            return loaded;
+        }
+        Dataset& dataset = loaded->data;
+        dataset.id = spec.path.empty() ? spec.id : datasetName(spec);
+        if (loaded->report.samples.empty()) {  // Loaders that produce a report apply the limits themselves.
+            truncateToLimit(dataset.train, dataset.shape, spec.trainLimit);
+            truncateToLimit(dataset.test, dataset.shape, spec.testLimit);
+        }
+        if (progress && !progress(1.0)) {
+            return loadCancelled();
+        }
+        return loaded;
+    } catch (const std::bad_alloc&) {
+        return error(GOSSIP_TEXT("Not enough memory for the data set; set dataset.train_limit"));
+    } catch (const fs::filesystem_error& failure) {  // A folder disappeared while it was being listed.
+        return error(GOSSIP_TEXT("Cannot read %1: %2"), {failure.path1().string(), failure.code().message()});
+    }
+}
+
+Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    Result<LoadedData> loaded = loadWithReport(spec, progress);
+    if (!loaded) {
+        Error why = loaded.error();
+        why.kind = spec.path.empty() ? why.kind : FailureKind::data;
+        return why;
+    }
+    return std::make_shared<const Dataset>(std::move(loaded->data));
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace gossip::datasets {
+
+/// Description of a built-in dataset, available without loading it.
+struct DatasetInfo {
+    std::string id;                       ///< Value of the scenario key `dataset.id`.
+    std::string label;                    ///< Display name (GOSSIP_TEXT), e.g. "Fashion-MNIST (clothing, 10 classes)".
+    std::string help;                     ///< Short description (GOSSIP_TEXT).
+    std::vector<std::string> classNames;  ///< English class names (GOSSIP_TEXT).
+    int trainCount = 0;
+    int testCount = 0;
+    ImageShape shape;
+    bool available = false;     ///< True if the dataset's files were found on this computer.
+    LocalizedText installHint;  ///< What to install if the dataset is not available.
+};
+
+/// Returns all built-in datasets, whether or not their files are installed.
+std::vector<DatasetInfo> catalog();
+
+/// Returns the display name (GOSSIP_TEXT) of a scenario's dataset, or its id if it is not in the catalog.
+std::string labelOf(const DatasetSpec& spec);
+
+/// Returns true if the program generates the samples. Results on such data are marked as synthetic wherever they are
+/// shown.
+bool isSynthetic(const DatasetSpec& spec);
+
+/// Returns the number of training images after applying the limit, or 0 for a user dataset, whose size is unknown until
+/// it is read.
+int trainingCount(const DatasetSpec& spec);
+
+/// Progress callback, called with a fraction from 0 to 1 while loading. It returns false to cancel.
+using LoadProgress = std::function<bool(double share)>;
+
+/// Loads a scenario's dataset and applies `train_limit` and `test_limit`. All input is bounded and validated; an error
+/// is one sentence that names the file.
+/// Threading: blocks, so do not call it on the GUI thread.
+Result<DatasetPtr> load(const DatasetSpec& spec, const LoadProgress& progress = {});
+
+}  // namespace gossip::datasets

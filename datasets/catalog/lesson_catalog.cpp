@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/lesson_catalog.h"
+
+#include "datasets/io/standard_folders.h"
+
+#include <gossip/core/process.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <system_error>
+
+namespace gossip::datasets {
+
+namespace fs = std::filesystem;
+
+fs::path userLessonsFolder()
+{
+    return dataFolders().front() / "gossiplab" / "lessons";
+}
+
+std::vector<fs::path> lessonFoldersIn(const fs::path& parent)
+{
+    constexpr std::size_t kMaxFolders = 200;
+    std::vector<fs::path> folders;
+    std::error_code failed;
+    for (fs::directory_iterator each(parent, failed); !failed && each != fs::directory_iterator();
+         each.increment(failed)) {
+        if (std::error_code gone; each->is_directory(gone) && !each->path().filename().string().starts_with('.')) {
+            folders.push_back(each->path());
+        }
+    }
+    std::sort(folders.begin(), folders.end());
+    folders.resize(std::min(folders.size(), kMaxFolders));
+    return folders;
+}
+
+std::vector<fs::path> lessonFolders()
+{
+    std::vector<fs::path> folders = lessonFoldersIn(fs::path(resourceFolder()) / "lessons");
+    const std::vector<fs::path> own = lessonFoldersIn(userLessonsFolder());
+    folders.insert(folders.end(), own.begin(), own.end());
+    return folders;
+}
+
+Result<Lesson> findLesson(const std::string& folderOrId)
+{
+    if (std::error_code missing; fs::is_directory(folderOrId, missing)) {
+        return readLesson(folderOrId);
+    }
+    std::vector<std::string> ids;
+    for (const fs::path& folder : lessonFolders()) {
+        if (ids.emplace_back(folder.filename().string()) == folderOrId) {
+            return readLesson(folder.string());
+        }
+    }
+    return error(GOSSIP_TEXT("There is no lesson \"%1\"; allowed: a lesson's folder, or %2"),
+                 {folderOrId, formatNameList(ids)});
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_cache.h"
+
+#include "datasets/io/fast_hash.h"
+#include "datasets/images/image_sample.h"
+#include "datasets/io/json_numbers.h"
+#include "datasets/io/standard_folders.h"
+
+#include <nlohmann/json.hpp>
+#include <zlib.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+#include <random>
+#include <span>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace gossip::datasets {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr const char* kCacheExtension = ".pictures";
+constexpr const char* kPartialCacheExtension = ".part";
+
+/// Header of a cache file. It is followed by `textBytes` of JSON, one CachedImageRecord per image, the pixels, and a
+/// CRC-32 of all preceding bytes.
+struct CacheHeader {
+    std::array<char, 8> format{'G', 'L', 'P', 'I', 'C', 'T', '0', '2'};
+    std::uint64_t key = 0;
+    std::uint64_t files = 0;
+    std::uint64_t textBytes = 0;
+    std::int32_t channels = 0;
+    std::int32_t height = 0;
+    std::int32_t width = 0;
+    std::int32_t unused = 0;  ///< Explicit padding, so that no indeterminate bytes are written.
+};
+
+/// ImageMetadata without the rejection reason, which is rare and stored in the JSON part.
+struct CachedImageRecord {
+    std::uint64_t contentHash = 0;
+    std::uint64_t perceptualHash = 0;
+    std::int32_t height = 0;
+    std::int32_t width = 0;
+    float brightness = 0.0F;
+    float sharpness = 0.0F;
+    std::uint64_t gray = 0;
+};
+
+fs::path cacheFilePath(const std::string& source)
+{
+    std::error_code unknown;
+    const std::string place = fs::absolute(source, unknown).lexically_normal().string();
+    FastHash hash;
+    hash.add(std::as_bytes(std::span(place)));
+    const fs::path folder = cacheFolder();
+    return folder.empty() ? fs::path() : folder / (std::to_string(hash.value()) + kCacheExtension);
+}
+
+/// Reads or writes a file while maintaining a running CRC-32.
+class ChecksummedFile {
+public:
+    explicit ChecksummedFile(std::fstream& file) : m_file(file) {}
+
+    template <class T>
+    void read(std::span<T> piece)
+    {
+        m_file.read(reinterpret_cast<char*>(piece.data()), std::streamsize(piece.size_bytes()));
+        m_sum = sumWith(std::as_bytes(piece));
+    }
+    template <class T>
+    void write(std::span<const T> piece)
+    {
+        m_file.write(reinterpret_cast<const char*>(piece.data()), std::streamsize(piece.size_bytes()));
+        m_sum = sumWith(std::as_bytes(piece));
+    }
+    [[nodiscard]] std::uint32_t sum() const { return m_sum; }
+
+private:
+    [[nodiscard]] std::uint32_t sumWith(std::span<const std::byte> piece) const
+    {
+        return std::uint32_t(crc32_z(m_sum, reinterpret_cast<const Bytef*>(piece.data()), piece.size()));
+    }
+
+    std::fstream& m_file;
+    std::uint32_t m_sum = 0;
+};
+
+std::string serializeCacheJson(const DecodedImages& images)
+{
+    nlohmann::json refusals = nlohmann::json::array();
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        if (const LocalizedText& refusal = images.metadata[i].rejection; !refusal.text.empty()) {
+            refusals.push_back({i, refusal.text, refusal.arguments});
+        }
+    }
+    return nlohmann::json{{"preprocessing", images.preprocessing}, {"refusals", refusals}}.dump();
+}
+
+/// Parses the output of serializeCacheJson(). Throws if the text is malformed.
+void parseCacheJson(const std::string& text, DecodedImages& images)
+{
+    const nlohmann::json json = nlohmann::json::parse(text);
+    json.at("preprocessing").get_to(images.preprocessing);
+    for (const nlohmann::json& refusal : json.at("refusals")) {
+        ImageMetadata& facts = images.metadata.at(jsonUnsigned(refusal.at(0)));
+        facts.rejection = {refusal.at(1).get<std::string>(), refusal.at(2).get<std::vector<std::string>>()};
+    }
+}
+
+/// Returns the image shape, or nullopt if the header is invalid or does not match the file size. This is checked before
+/// memory is allocated.
+std::optional<ImageShape> validatedCacheShape(const CacheHeader& head, std::uint64_t fileBytes)
+{
+    const ImageShape shape{head.channels, head.height, head.width};
+    const auto isSide = [](int pixels) { return pixels > 0 && pixels <= kMaxSampleSide; };
+    if ((shape.channels != 1 && shape.channels != 3) || !isSide(shape.height) || !isSide(shape.width) ||
+        head.textBytes > fileBytes) {
+        return std::nullopt;
+    }
+    const std::uint64_t each = sizeof(CachedImageRecord) + shape.size();
+    const std::uint64_t others = sizeof(CacheHeader) + head.textBytes + sizeof(std::uint32_t);
+    return fileBytes > others && (fileBytes - others) % each == 0 && (fileBytes - others) / each == head.files
+               ? std::optional(shape)
+               : std::nullopt;
+}
+
+std::optional<DecodedImages> readCacheFile(std::fstream& file, std::uint64_t fileBytes, std::uint64_t key,
+                                           std::size_t files)
+{
+    ChecksummedFile pieces(file);
+    CacheHeader head;
+    pieces.read(std::span(&head, 1));
+    const std::optional<ImageShape> shape = validatedCacheShape(head, fileBytes);
+    if (!file || head.format != CacheHeader().format || head.key != key || head.files != files || !shape) {
+        return std::nullopt;
+    }
+    std::string text(head.textBytes, '\0');
+    std::vector<CachedImageRecord> records(files);
+    DecodedImages images;
+    images.shape = *shape;
+    images.metadata.resize(files);
+    images.pixels.resize(files * shape->size());
+    pieces.read(std::span(text));
+    pieces.read(std::span(records));
+    pieces.read(std::span(images.pixels));
+    const std::uint32_t sum = pieces.sum();
+    std::uint32_t written = 0;
+    pieces.read(std::span(&written, 1));
+    if (!file || sum != written) {
+        return std::nullopt;
+    }
+    std::transform(records.begin(), records.end(), images.metadata.begin(), [](const CachedImageRecord& record) {
+        return ImageMetadata{{},
+                             record.height,
+                             record.width,
+                             record.gray != 0,
+                             record.contentHash,
+                             record.perceptualHash,
+                             record.brightness,
+                             record.sharpness};
+    });
+    parseCacheJson(text, images);
+    return images;
+}
+
+void writeCacheFile(std::fstream& file, std::uint64_t key, const DecodedImages& images)
+{
+    const std::string text = serializeCacheJson(images);
+    CacheHeader head;
+    head.key = key;
+    head.files = images.metadata.size();
+    head.textBytes = text.size();
+    head.channels = images.shape.channels;
+    head.height = images.shape.height;
+    head.width = images.shape.width;
+    std::vector<CachedImageRecord> records(images.metadata.size());
+    std::transform(images.metadata.begin(), images.metadata.end(), records.begin(), [](const ImageMetadata& facts) {
+        return CachedImageRecord{facts.contentHash, facts.perceptualHash, facts.height,        facts.width,
+                                 facts.brightness,  facts.sharpness,      facts.gray ? 1U : 0U};
+    });
+    ChecksummedFile pieces(file);
+    pieces.write(std::span<const CacheHeader>(&head, 1));
+    pieces.write(std::span<const char>(text));
+    pieces.write(std::span<const CachedImageRecord>(records));
+    pieces.write(std::span<const std::uint8_t>(images.pixels));
+    const std::uint32_t sum = pieces.sum();
+    pieces.write(std::span<const std::uint32_t>(&sum, 1));
+}
+
+struct CacheFileInfo {
+    fs::file_time_type opened;
+    std::uint64_t bytes = 0;
+    fs::path path;
+};
+
+/// Removes the least recently used files until the rest fits into \p maxBytes, as well as partial files left by killed
+/// processes.
+void evictCacheFiles(const fs::path& folder, std::uint64_t maxBytes)
+{
+    constexpr auto kStalePartialFileAge = std::chrono::hours(1);
+    std::vector<CacheFileInfo> kept;
+    std::uint64_t bytes = 0;
+    std::error_code gone;  // Another process may be evicting files too.
+    for (fs::directory_iterator entry(folder, gone), end; !gone && entry != end; entry.increment(gone)) {
+        const fs::path& path = entry->path();
+        std::error_code unreadable;
+        const CacheFileInfo file{fs::last_write_time(path, unreadable), fs::file_size(path, unreadable), path};
+        if (unreadable) {
+            continue;
+        }
+        if (path.extension() == kPartialCacheExtension &&
+            fs::file_time_type::clock::now() - file.opened > kStalePartialFileAge) {
+            fs::remove(path, unreadable);
+        } else if (path.extension() == kCacheExtension) {
+            bytes += file.bytes;
+            kept.push_back(file);
+        }
+    }
+    std::sort(kept.begin(), kept.end(),
+              [](const CacheFileInfo& a, const CacheFileInfo& b) { return a.opened < b.opened; });
+    for (auto oldest = kept.begin(); bytes > maxBytes && oldest != kept.end(); ++oldest) {
+        fs::remove(oldest->path, gone);
+        bytes -= oldest->bytes;
+    }
+}
+
+Error cacheWriteError(const std::string& why)
+{
+    return error(GOSSIP_TEXT("The decoded pictures could not be kept (%1): the next opening will take as long as this "
+                             "one"),
+                 {why});
+}
+
+}  // namespace
+
+std::optional<DecodedImages> readImageCache(const std::string& source, std::uint64_t key, std::size_t files)
+{
+    const fs::path path = cacheFilePath(source);
+    std::error_code missing;
+    const std::uint64_t bytes = fs::file_size(path, missing);
+    std::fstream file(path, std::ios::in | std::ios::binary);
+    if (missing || !file) {
+        return std::nullopt;
+    }
+    try {
+        std::optional<DecodedImages> images = readCacheFile(file, bytes, key, files);
+        if (images) {
+            fs::last_write_time(path, fs::file_time_type::clock::now(), missing);
+        }
+        return images;
+    } catch (const nlohmann::json::exception&) {
+        return std::nullopt;
+    } catch (const std::out_of_range&) {
+        return std::nullopt;
+    }
+}
+
+Result<void> writeImageCache(const std::string& source, std::uint64_t key, const DecodedImages& images,
+                             std::uint64_t maxBytes)
+{
+    const fs::path path = cacheFilePath(source);
+    if (path.empty()) {
+        return cacheWriteError("HOME");
+    }
+    if (images.pixels.size() > maxBytes) {
+        return cacheWriteError(std::make_error_code(std::errc::file_too_large).message());
+    }
+    std::error_code failure;
+    fs::create_directories(path.parent_path(), failure);
+    // The name is random because two processes may write at once. No fsync is needed: the checksum detects a power
+    // failure.
+    const fs::path unfinished = path.string() + "." + std::to_string(std::random_device()()) + kPartialCacheExtension;
+    errno = 0;
+    std::fstream file(unfinished, std::ios::out | std::ios::binary);
+    if (file) {
+        writeCacheFile(file, key, images);
+        file.close();
+    }
+    if (!file) {
+        failure = {errno != 0 ? errno : EIO, std::generic_category()};
+    } else {
+        fs::rename(unfinished, path, failure);
+    }
+    if (failure) {
+        std::error_code ignored;
+        fs::remove(unfinished, ignored);
+        return cacheWriteError(failure.message());
+    }
+    evictCacheFiles(path.parent_path(), maxBytes);
+    return {};
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_decoder.h"
+
+#include "datasets/images/image_decoder_backends.h"
+
+/// Replaces image_decoder_qt.cpp in builds without Qt.
+namespace gossip::datasets {
+
+Result<std::string> imageDecoderVersion()
+{
+    return error(GOSSIP_TEXT("This program was built without Qt, which reads pictures: install qt6-base-dev and build "
+                             "it again"));
+}
+
+Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat /*kind*/, std::span<const std::uint8_t> /*file*/)
+{
+    return imageDecoderVersion().error();
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,260 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_decoder.h"
+
+#include "datasets/images/image_decoder_backends.h"
+
+#include <QBuffer>
+#include <QByteArray>
+#include <QImage>
+#include <QImageReader>
+#include <QLoggingCategory>
+#include <QPixelFormat>
+#include <QThread>
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+using Bytes = std::span<const std::uint8_t>;
+
+/// Large JPEG images are downscaled towards this many pixels while decoding, which takes a third of the time. The
+/// factor does not depend on the sample size, so duplicates keep equal hashes.
+constexpr std::uint64_t kJpegDownscalePixels = std::uint64_t{4} << 20U;
+
+/// Returns Qt's name for a format. Other formats that Qt supports are never requested.
+const char* qtFormatName(ImageFileFormat kind)
+{
+    switch (kind) {
+    case ImageFileFormat::jpeg:
+        return "jpeg";
+    case ImageFileFormat::png:
+        return "png";
+    case ImageFileFormat::bmp:
+        return "bmp";
+    case ImageFileFormat::netpbm:
+        return "ppm";
+    case ImageFileFormat::tiff:
+        return "tiff";
+    case ImageFileFormat::webp:
+        return "webp";
+    default:
+        return "";
+    }
+}
+
+/// Qt treats the first thread that uses it as the main thread and ties its plugins to it. Static initialization ensures
+/// that this is the program's main thread and not a decoding thread.
+[[maybe_unused]] const QThread* const kQtMainThread = QThread::currentThread();
+
+/// Returns the formats that the installed Qt plugins can read. The first call configures Qt's image reader.
+const QList<QByteArray>& supportedQtFormats()
+{
+    static const QList<QByteArray> kinds = [] {
+        // Sizes are checked here before decoding. Qt's own limit is four times ours, because it counts 4 bytes for a
+        // 1-byte gray pixel.
+        QImageReader::setAllocationLimit(int(4 * (ImageDecoder::kMaxMemory >> 20U)));
+        // Silence the plugins: a damaged file is reported once with its name, which they do not know.
+        QLoggingCategory::setFilterRules(QStringLiteral("qt.gui.imageio*=false\nqt.imageformats*=false"));
+        return QImageReader::supportedImageFormats();
+    }();
+    return kinds;
+}
+
+/// Returns the size to decode a JPEG image at: its size divided by 1, 2, 4 or 8.
+QSize decodedSizeOf(QSize size)
+{
+    const std::uint64_t pixels = std::uint64_t(size.width()) * std::uint64_t(size.height());
+    int by = 1;
+    while (by < 8 && pixels / std::uint64_t(by * by) > kJpegDownscalePixels) {
+        by *= 2;
+    }
+    return {std::max(1, size.width() / by), std::max(1, size.height() / by)};
+}
+
+template <class Color>
+void compositeIntoPlanes(const Color* pixels, std::size_t width, std::uint32_t white, std::span<std::uint16_t> planes)
+{
+    for (std::size_t x = 0; x < width; ++x) {
+        const Color color = pixels[x];
+        const auto onWhite = [&](std::uint32_t value) {
+            return std::uint16_t((value * color.alpha() + white * (white - color.alpha()) + white / 2) / white);
+        };
+        planes[x] = onWhite(color.red());
+        planes[width + x] = onWhite(color.green());
+        planes[2 * width + x] = onWhite(color.blue());
+    }
+}
+
+/// Gives QRgb the same accessors as QRgba64.
+struct RgbPixel {
+    QRgb value;
+    [[nodiscard]] std::uint32_t red() const { return std::uint32_t(qRed(value)); }
+    [[nodiscard]] std::uint32_t green() const { return std::uint32_t(qGreen(value)); }
+    [[nodiscard]] std::uint32_t blue() const { return std::uint32_t(qBlue(value)); }
+    [[nodiscard]] std::uint32_t alpha() const { return std::uint32_t(qAlpha(value)); }
+};
+
+bool is16BitFormat(QImage::Format format)
+{
+    return format == QImage::Format_Grayscale16 || QImage::toPixelFormat(format).bitsPerPixel() >= 64;
+}
+
+class QtImageDecoder final : public ImageDecoder {
+public:
+    QtImageDecoder(ImageFileFormat kind, Bytes file)
+        : m_kind(kind),
+          m_file(QByteArray::fromRawData(reinterpret_cast<const char*>(file.data()), qsizetype(file.size())))
+    {
+        if (kind == ImageFileFormat::jpeg) {
+            m_layout = jpegLayout(file);
+        }
+        // Qt 6.8 rejects a WebP file that is shorter than its header structure, which happens for single-color images.
+        if (constexpr qsizetype kMinBytes = 64; kind == ImageFileFormat::webp && m_file.size() < kMinBytes) {
+            m_file = m_file.leftJustified(kMinBytes, '\0');
+        }
+    }
+
+    /// Reads the header.
+    Result<void> open();
+    [[nodiscard]] ImageSize size() const override { return m_size; }
+    [[nodiscard]] std::uint64_t requiredMemory() const override { return m_memory; }
+    Result<void> decode() override;
+    [[nodiscard]] ImageSize decodedSize() const override { return {m_image.height(), m_image.width()}; }
+    [[nodiscard]] bool is16Bit() const override { return is16BitFormat(m_image.format()); }
+    void readRow(int row, std::span<std::uint16_t> planes) const override;
+
+private:
+    [[nodiscard]] QImage read(const QByteArray& file) const;
+    [[nodiscard]] QImage readWithPadding(char filling) const;
+
+    ImageFileFormat m_kind;
+    QByteArray m_file;
+    JpegLayout m_layout;
+    QSize m_scaled;  ///< Size to decode at; empty for the original size.
+    ImageSize m_size;
+    std::uint64_t m_memory = 0;
+    QImage m_image;
+};
+
+Result<void> QtImageDecoder::open()
+{
+    QBuffer buffer(&m_file);
+    buffer.open(QIODevice::ReadOnly);
+    QImageReader reader(&buffer, qtFormatName(m_kind));
+    const QSize size = reader.size();
+    if (size.isEmpty()) {
+        return damagedImageError();
+    }
+    const bool isTurned = reader.transformation().testFlag(QImageIOHandler::TransformationRotate90);
+    m_size = isTurned ? ImageSize{size.width(), size.height()} : ImageSize{size.height(), size.width()};
+
+    const std::uint64_t pixels = std::uint64_t(size.width()) * std::uint64_t(size.height());
+    const QImage::Format format = reader.imageFormat();
+    const auto bits =
+        std::uint64_t(format == QImage::Format_Invalid ? 32 : QImage::toPixelFormat(format).bitsPerPixel());
+    m_memory = pixels * bits / 8;
+    if (m_kind == ImageFileFormat::jpeg) {
+        if (const QSize decoded = decodedSizeOf(size); decoded != size) {
+            m_scaled = decoded;
+            m_memory = m_memory * std::uint64_t(decoded.width()) * std::uint64_t(decoded.height()) / pixels;
+        }
+        m_memory += m_layout.isMultiScan ? 2 * pixels * std::uint64_t(m_layout.channels) : 0;
+    }
+    // Applying the orientation needs an extra copy, and so does the truncation check in decode().
+    const bool isTransformed = reader.transformation() != QImageIOHandler::TransformationNone;
+    const bool isCut = m_kind == ImageFileFormat::jpeg && !m_layout.hasEndMarker;
+    m_memory *= 1U + (isTransformed ? 1U : 0U) + (isCut ? 1U : 0U);
+    return checkDecodeMemory(m_size, m_memory);
+}
+
+QImage QtImageDecoder::read(const QByteArray& file) const
+{
+    QBuffer buffer;
+    buffer.setData(file);
+    buffer.open(QIODevice::ReadOnly);
+    QImageReader reader(&buffer, qtFormatName(m_kind));
+    reader.setAutoTransform(true);
+    if (!m_scaled.isEmpty()) {
+        reader.setScaledSize(m_scaled);
+    }
+    return reader.read();
+}
+
+/// Decodes the file with filler bytes and an end marker appended.
+QImage QtImageDecoder::readWithPadding(char filling) const
+{
+    constexpr qsizetype kEnough = 4096;
+    return read(m_file + QByteArray(kEnough, filling) + QByteArrayLiteral("\xFF\xD9"));
+}
+
+Result<void> QtImageDecoder::decode()
+{
+    if (m_kind == ImageFileFormat::jpeg && !m_layout.hasEndMarker) {
+        // Qt silently fills missing pixels with gray. Some cameras omit only the end marker, so decode with two
+        // different fillers: if the results are equal, no pixels are missing.
+        m_image = readWithPadding('\x55');
+        if (m_image != readWithPadding('\x2A')) {
+            return truncatedImageError();
+        }
+    } else {
+        m_image = read(m_file);
+    }
+    return m_image.isNull() ? Result<void>(damagedImageError()) : Result<void>();
+}
+
+void QtImageDecoder::readRow(int row, std::span<std::uint16_t> planes) const
+{
+    const auto width = std::size_t(m_image.width());
+    const uchar* pixels = m_image.constScanLine(row);
+    const auto allFrom = [&](const auto* gray) {
+        for (std::size_t plane = 0; plane < 3; ++plane) {
+            std::copy_n(gray, width, planes.begin() + std::ptrdiff_t(plane * width));
+        }
+    };
+    switch (m_image.format()) {
+    case QImage::Format_Grayscale8:
+        allFrom(pixels);
+        return;
+    case QImage::Format_Grayscale16:
+        allFrom(reinterpret_cast<const quint16*>(pixels));
+        return;
+    default:
+        break;
+    }
+    // Convert one row at a time, because a converted copy of the whole image could be four times its size.
+    QImage line(pixels, m_image.width(), 1, m_image.bytesPerLine(), m_image.format());
+    line.setColorTable(m_image.colorTable());
+    if (is16Bit()) {
+        line.convertTo(QImage::Format_RGBA64);
+        compositeIntoPlanes(reinterpret_cast<const QRgba64*>(line.constScanLine(0)), width, 0xFFFF, planes);
+    } else {
+        line.convertTo(QImage::Format_ARGB32);
+        compositeIntoPlanes(reinterpret_cast<const RgbPixel*>(line.constScanLine(0)), width, 0xFF, planes);
+    }
+}
+
+}  // namespace
+
+Result<std::string> imageDecoderVersion()
+{
+    return "Qt " + std::string(qVersion()) + ": " + supportedQtFormats().join(' ').toStdString();
+}
+
+Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat kind, Bytes file)
+{
+    if (!supportedQtFormats().contains(qtFormatName(kind))) {
+        return error(GOSSIP_TEXT("It is a %1 picture, and Qt's plug-in for those is missing: install "
+                                 "qt6-image-formats-plugins"),
+                     {qtFormatName(kind)});
+    }
+    auto image = std::make_unique<QtImageDecoder>(kind, file);
+    if (const Result<void> opened = image->open(); !opened) {
+        return opened.error();
+    }
+    return std::unique_ptr<ImageDecoder>(std::move(image));
+}
+
+}  // namespace gossip::datasets

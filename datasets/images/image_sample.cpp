@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_sample.h"
+
+#include "datasets/images/decode_pool.h"
+#include "datasets/io/fast_hash.h"
+#include "datasets/images/image_format.h"
+#include "datasets/images/image_scaler.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstddef>
+#include <memory>
+#include <new>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+using Planes = std::span<const std::uint16_t>;
+
+/// Computes luma (ITU-R BT.601) in integer arithmetic, so that gray values are preserved exactly.
+std::uint32_t lumaOf(std::uint32_t red, std::uint32_t green, std::uint32_t blue)
+{
+    return (299 * red + 587 * green + 114 * blue + 500) / 1000;
+}
+
+/// Accumulates the mean brightness and the variance of the Laplacian row by row.
+class SharpnessAccumulator {
+public:
+    explicit SharpnessAccumulator(int width) : m_rows(3, std::vector<float>(std::size_t(width))) {}
+
+    std::span<float> nextRow()
+    {
+        std::rotate(m_rows.begin(), m_rows.begin() + 1, m_rows.end());
+        return m_rows.back();
+    }
+    /// Processes the row returned by nextRow() after the caller has filled it.
+    void add()
+    {
+        const std::vector<float>& last = m_rows.back();
+        for (const float value : last) {
+            m_brightness += double(value);
+        }
+        if (++m_count < 3) {
+            return;
+        }
+        for (std::size_t x = 1; x + 1 < last.size(); ++x) {
+            const std::vector<float>& row = m_rows[1];
+            const double edge = double(m_rows[0][x] + last[x] + row[x - 1] + row[x + 1] - 4.0F * row[x]);
+            m_sum += edge;
+            m_squares += edge * edge;
+        }
+    }
+    [[nodiscard]] double brightness() const { return m_brightness / (double(m_count) * double(m_rows[0].size())); }
+    [[nodiscard]] double variance() const
+    {
+        const double points = double(m_count - 2) * (double(m_rows[0].size()) - 2.0);
+        return m_count < 3 || points <= 0.0 ? 0.0 : std::max(0.0, m_squares / points - std::pow(m_sum / points, 2));
+    }
+
+private:
+    std::vector<std::vector<float>> m_rows;
+    int m_count = 0;
+    double m_brightness = 0.0;
+    double m_sum = 0.0;
+    double m_squares = 0.0;
+};
+
+/// Computes the difference hash (dHash): one bit for each of 8 × 8 cells, set if the cell is darker than its right
+/// neighbor.
+std::uint64_t perceptualHashOf(std::span<const double> grid9x8)
+{
+    std::uint64_t bits = 0;
+    for (std::size_t row = 0; row < 8; ++row) {
+        for (std::size_t x = 0; x < 8; ++x) {
+            const double* here = grid9x8.data() + 9 * row + x;
+            bits = bits << 1U | std::uint64_t(here[0] < here[1] ? 1 : 0);
+        }
+    }
+    return bits;
+}
+
+/// Position and size of the image within the sample.
+struct ImagePlacement {
+    int top = 0;
+    int left = 0;
+    ImageSize size;
+};
+
+/// Places the image in the sample and pads it with the mean color of its border, which avoids an artificial edge.
+std::vector<std::uint16_t> padImage(const std::vector<std::uint16_t>& inner, const ImagePlacement& frame,
+                                    ImageSize whole)
+{
+    const auto height = std::size_t(frame.size.height);
+    const auto width = std::size_t(frame.size.width);
+    const std::size_t planes = inner.size() / (height * width);
+    const std::size_t sample = std::size_t(whole.height) * std::size_t(whole.width);
+    std::vector<std::uint16_t> outer(planes * sample);
+    for (std::size_t plane = 0; plane < planes; ++plane) {
+        const std::uint16_t* from = inner.data() + plane * height * width;
+        std::uint64_t sum = 0;
+        std::uint64_t count = 0;
+        for (std::size_t y = 0; y < height; ++y) {
+            for (std::size_t x = 0; x < width; ++x) {
+                if (y == 0 || x == 0 || y + 1 == height || x + 1 == width) {
+                    sum += from[y * width + x];
+                    ++count;
+                }
+            }
+        }
+        std::uint16_t* to = outer.data() + plane * sample;
+        std::fill_n(to, sample, std::uint16_t((sum + count / 2) / count));
+        for (std::size_t y = 0; y < height; ++y) {
+            std::copy_n(from + y * width, width,
+                        to + (std::size_t(frame.top) + y) * std::size_t(whole.width) + std::size_t(frame.left));
+        }
+    }
+    return outer;
+}
+
+std::vector<std::uint16_t> roundPixelValues(std::span<const double> values)
+{
+    std::vector<std::uint16_t> whole(values.size());
+    std::transform(values.begin(), values.end(), whole.begin(),
+                   [](double value) { return std::uint16_t(std::lround(value)); });
+    return whole;
+}
+
+ImagePlacement placementFor(ImageSize image, ImageSize sample, ImportFit fit)
+{
+    if (fit != ImportFit::pad) {
+        return {0, 0, sample};
+    }
+    const double scale =
+        std::min(double(sample.height) / double(image.height), double(sample.width) / double(image.width));
+    const auto side = [scale](int length, int most) {
+        return std::clamp(int(std::lround(scale * double(length))), 1, most);
+    };
+    const ImageSize size{side(image.height, sample.height), side(image.width, sample.width)};
+    return {(sample.height - size.height) / 2, (sample.width - size.width) / 2, size};
+}
+
+/// Returns the source rows and columns to use: all of them or, for ImportFit::cut, a center crop with the sample's
+/// aspect ratio.
+std::pair<PixelRange, PixelRange> sourceRanges(ImageSize image, ImageSize sample, ImportFit fit)
+{
+    const double height = double(image.height);
+    const double width = double(image.width);
+    if (fit != ImportFit::cut) {
+        return {{0.0, height}, {0.0, width}};
+    }
+    const double scale = std::min(height / double(sample.height), width / double(sample.width));
+    const auto middle = [scale](double length, int wanted) {
+        const double part = std::min(length, scale * double(wanted));
+        const double from = std::floor((length - part) / 2.0);  // An integer offset avoids blurring.
+        return PixelRange{from, from + part};
+    };
+    return {middle(height, sample.height), middle(width, sample.width)};
+}
+
+}  // namespace
+
+ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit)
+{
+    const ImageSize decoded = image.decodedSize();
+    const auto width = std::size_t(decoded.width);
+    const ImagePlacement frame = placementFor(decoded, size, fit);
+    const auto [rows, columns] = sourceRanges(decoded, size, fit);
+    ImageScaler scaled({rows, decoded.height, frame.size.height}, {columns, decoded.width, frame.size.width}, 3);
+    ImageScaler tiny({{0.0, double(decoded.height)}, decoded.height, 8},
+                     {{0.0, double(decoded.width)}, decoded.width, 9}, 1);
+    SharpnessAccumulator sharpness(decoded.width);
+    FastHash content;
+    content.add(std::uint64_t(decoded.height) << 32U | std::uint64_t(decoded.width));
+    content.add(image.is16Bit() ? 1 : 0);
+
+    ProcessedImage result;
+    result.metadata.gray = true;
+    std::vector<std::uint16_t> planes(3 * width);
+    std::vector<std::uint16_t> brightness(width);
+    const float full = image.is16Bit() ? 65535.0F : 255.0F;
+    for (int y = 0; y < decoded.height; ++y) {
+        image.readRow(y, planes);
+        const auto plane = [&](std::size_t which) { return Planes(planes).subspan(which * width, width); };
+        const bool isGray = std::equal(planes.begin(), planes.end() - std::ptrdiff_t(width),
+                                       planes.begin() + std::ptrdiff_t(width));  // Compares each plane with the next.
+        result.metadata.gray = result.metadata.gray && isGray;
+        if (image.is16Bit()) {
+            const auto [least, most] = std::minmax_element(planes.begin(), planes.end());
+            result.minValue = std::min(result.minValue, *least);
+            result.maxValue = std::max(result.maxValue, *most);
+        }
+        // A gray image hashes the same with 1 or 3 channels.
+        content.add(std::as_bytes(isGray ? plane(0) : Planes(planes)));
+        const std::span<float> shares = sharpness.nextRow();
+        for (std::size_t x = 0; x < width; ++x) {
+            brightness[x] = std::uint16_t(lumaOf(plane(0)[x], plane(1)[x], plane(2)[x]));
+            shares[x] = float(brightness[x]) / full;
+        }
+        sharpness.add();
+        tiny.addRow(y, brightness);
+        scaled.addRow(y, planes);
+    }
+    result.metadata.height = image.size().height;
+    result.metadata.width = image.size().width;
+    result.metadata.contentHash = content.value();
+    result.metadata.perceptualHash = perceptualHashOf(tiny.values());
+    result.metadata.brightness = float(sharpness.brightness());
+    result.metadata.sharpness = float(sharpness.variance());
+    result.scaled.is16Bit = image.is16Bit();
+    result.scaled.channels = result.metadata.gray ? 1 : 3;
+    const std::span<const double> values = scaled.values();
+    result.scaled.values =
+        padImage(roundPixelValues(result.metadata.gray ? values.first(values.size() / 3) : values), frame, size);
+    return result;
+}
+
+Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit)
+{
+    static MemoryBudget budget(ImageDecoder::kMaxMemory);
+    MemoryReservation share(budget);
+    try {
+        // The size of a gzipped image is unknown until it is decompressed, so reserve the whole budget.
+        const bool isPacked = detectImageFormat(file) == ImageFileFormat::gzip;
+        if (isPacked) {
+            share.acquire(ImageDecoder::kMaxMemory);
+        }
+        const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(file);
+        if (!image) {
+            return image.error();
+        }
+        if (!isPacked) {
+            share.acquire((*image)->requiredMemory());
+        }
+        const Result<void> decoded = (*image)->decode();
+        return decoded ? Result<ProcessedImage>(processImage(**image, size, fit)) : decoded.error();
+    } catch (const std::bad_alloc&) {
+        return error(GOSSIP_TEXT("There is not enough memory for this picture"));
+    }
+}
+
+void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocessing, std::span<std::uint8_t> sample)
+{
+    const std::size_t plane = scaled.values.size() / std::size_t(scaled.channels);
+    const auto inBytes = [&](std::uint32_t value) {
+        if (!scaled.is16Bit) {
+            return std::uint8_t(value);
+        }
+        const auto range = std::uint32_t(preprocessing.white - preprocessing.black);
+        const std::uint32_t above =
+            std::clamp(value, std::uint32_t(preprocessing.black), std::uint32_t(preprocessing.white)) -
+            preprocessing.black;
+        return std::uint8_t((255 * above + range / 2) / range);
+    };
+    const auto value = [&](std::size_t channel, std::size_t at) {
+        return std::uint32_t(scaled.values[(scaled.channels == 1 ? 0 : channel * plane) + at]);
+    };
+    for (std::size_t at = 0; at < plane; ++at) {
+        if (preprocessing.shape.channels == 1) {
+            sample[at] =
+                inBytes(scaled.channels == 1 ? value(0, at) : lumaOf(value(0, at), value(1, at), value(2, at)));
+            continue;
+        }
+        for (std::size_t channel = 0; channel < 3; ++channel) {
+            sample[channel * plane + at] = inBytes(value(channel, at));
+        }
+    }
+}
+
+}  // namespace gossip::datasets

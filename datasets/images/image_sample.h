@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/images/image_decoder.h"
+#include "datasets/images/image_store.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Converts a decoded image to a sample. Import, preview and prediction all use this code.
+namespace gossip::datasets {
+
+inline constexpr int kMaxSampleSide = 1024;  ///< In pixels.
+
+/// Settings that turn an image into a sample. Dataset::preprocessing stores them as JSON.
+struct ImagePreprocessing {
+    ImageShape shape;
+    ImportFit fit = ImportFit::pad;
+    int black = 0;       ///< The 16-bit value that is mapped to 0.
+    int white = 0xFFFF;  ///< The 16-bit value that is mapped to 255.
+};
+
+std::string toJson(const ImagePreprocessing& preprocessing);
+/// Parses and validates untrusted JSON written by toJson().
+Result<ImagePreprocessing> parseImagePreprocessing(std::string_view json);
+
+/// An image scaled to the sample size that still has the bit depth of its file.
+struct ScaledImage {
+    bool is16Bit = false;               ///< True if values range up to 65535 instead of 255.
+    int channels = 1;                   ///< 1 if all pixels of the file are gray, otherwise 3.
+    std::vector<std::uint16_t> values;  ///< channels × height × width, planar
+};
+
+/// The result of one pass over an image's pixels.
+struct ProcessedImage {
+    ImageMetadata metadata;
+    ScaledImage scaled;
+    std::uint16_t minValue = 0xFFFF;  ///< Minimum over all channels; set for 16-bit images only, like maxValue.
+    std::uint16_t maxValue = 0;
+};
+
+/// Scales an image and computes its metadata in one pass.
+/// \param image  An image that has already been decoded.
+/// \param size  The sample size.
+ProcessedImage processImage(const ImageDecoder& image, ImageSize size, ImportFit fit);
+
+/// Decodes and processes a file. All threads share a budget of ImageDecoder::kMaxMemory, so this may block until enough
+/// memory is free.
+Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSize size, ImportFit fit);
+
+/// Writes the 8-bit sample, C × H × W. A color image is converted to luma if \p preprocessing has one channel.
+void writeSample(const ScaledImage& scaled, const ImagePreprocessing& preprocessing, std::span<std::uint8_t> sample);
+
+}  // namespace gossip::datasets

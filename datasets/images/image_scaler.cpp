@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_scaler.h"
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip::datasets {
+
+std::vector<ImageScaler::Taps> ImageScaler::computeTaps(const AxisScaling& scaling)
+{
+    const double step = (scaling.sourceRange.to - scaling.sourceRange.from) / double(scaling.targetSize);
+    std::vector<Taps> sources(std::size_t(scaling.targetSize));
+    for (std::size_t i = 0; i < sources.size(); ++i) {
+        const double from = scaling.sourceRange.from + double(i) * step;
+        Taps& source = sources[i];
+        if (step < 1.0) {  // Upscaling: interpolate between two pixel centers.
+            const double middle = std::clamp(from + 0.5 * step - 0.5, 0.0, double(scaling.sourceSize - 1));
+            source.first = std::min(int(middle), std::max(0, scaling.sourceSize - 2));
+            const double second = middle - double(source.first);
+            source.weights = scaling.sourceSize == 1 ? std::vector{1.0} : std::vector{1.0 - second, second};
+            continue;
+        }
+        const double to = std::min(from + step, double(scaling.sourceSize));
+        source.first = std::min(int(from), scaling.sourceSize - 1);
+        for (int pixel = source.first; pixel == source.first || double(pixel) < to; ++pixel) {
+            source.weights.push_back((std::min(to, double(pixel + 1)) - std::max(from, double(pixel))) / (to - from));
+        }
+    }
+    return sources;
+}
+
+ImageScaler::ImageScaler(const AxisScaling& rows, const AxisScaling& columns, int planes)
+    : m_rows(computeTaps(rows)),
+      m_columns(computeTaps(columns)),
+      m_planes(std::size_t(planes)),
+      m_width(std::size_t(columns.sourceSize)),
+      m_line(m_planes * m_columns.size()),
+      m_values(m_line.size() * m_rows.size())
+{}
+
+void ImageScaler::addRow(int row, std::span<const std::uint16_t> planes)
+{
+    const auto behind = [](const Taps& source) { return source.first + int(source.weights.size()); };
+    while (m_firstRow < m_rows.size() && behind(m_rows[m_firstRow]) <= row) {
+        ++m_firstRow;
+    }
+    if (m_firstRow == m_rows.size() || m_rows[m_firstRow].first > row) {
+        return;
+    }
+    const std::size_t width = m_columns.size();
+    for (std::size_t plane = 0; plane < m_planes; ++plane) {
+        for (std::size_t x = 0; x < width; ++x) {
+            const Taps& source = m_columns[x];
+            const std::uint16_t* pixels = planes.data() + plane * m_width + source.first;
+            double sum = 0.0;
+            for (std::size_t k = 0; k < source.weights.size(); ++k) {
+                sum += source.weights[k] * double(pixels[k]);
+            }
+            m_line[plane * width + x] = sum;
+        }
+    }
+    for (std::size_t y = m_firstRow; y < m_rows.size() && m_rows[y].first <= row; ++y) {
+        const double weight = m_rows[y].weights[std::size_t(row - m_rows[y].first)];
+        for (std::size_t plane = 0; plane < m_planes; ++plane) {
+            double* values = m_values.data() + (plane * m_rows.size() + y) * width;
+            for (std::size_t x = 0; x < width; ++x) {
+                values[x] += weight * m_line[plane * width + x];
+            }
+        }
+    }
+}
+
+}  // namespace gossip::datasets

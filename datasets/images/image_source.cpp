@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_source.h"
+
+#include "datasets/io/file_names.h"
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+namespace gossip::datasets {
+namespace {
+
+/// A list carries more information than folders, so it is tried first.
+constexpr std::array<const SourceLayout*, 2> kSourceLayouts{&kImageListLayout, &kClassFoldersLayout};
+
+class TreeImageFiles : public ImageFiles {
+public:
+    TreeImageFiles(std::shared_ptr<const FileTree> tree, std::vector<std::size_t> numbers, std::vector<ImageFile> files)
+        : m_tree(std::move(tree)),
+          m_treeIndices(std::move(numbers)),
+          m_files(std::move(files))
+    {}
+
+    [[nodiscard]] const std::vector<ImageFile>& files() const override { return m_files; }
+
+    Result<void> visit(std::span<const std::size_t> wanted, const Visitor& visitor) const override
+    {
+        std::vector<std::size_t> inTree;
+        inTree.reserve(wanted.size());
+        std::transform(wanted.begin(), wanted.end(), std::back_inserter(inTree),
+                       [this](std::size_t number) { return m_treeIndices[number]; });
+        return m_tree->visit(inTree, [&](std::size_t place, Result<std::vector<std::uint8_t>> content) {
+            const auto number =
+                std::lower_bound(m_treeIndices.begin(), m_treeIndices.end(), place) - m_treeIndices.begin();
+            return visitor(std::size_t(number), std::move(content));
+        });
+    }
+
+private:
+    std::shared_ptr<const FileTree> m_tree;
+    std::vector<std::size_t> m_treeIndices;  ///< For each file, its index in the tree.
+    std::vector<ImageFile> m_files;
+};
+
+Result<SourceTree> openSourceTree(const std::string& path, const LoadProgress& progress)
+{
+    const std::filesystem::path file(path);
+    std::error_code unreadable;
+    const bool list = looksLikeTable(file.filename().string()) && !std::filesystem::is_directory(file, unreadable);
+    Result<std::unique_ptr<FileTree>> tree = openFileTree(list ? file.parent_path().string() : path, progress);
+    if (!tree) {
+        return tree.error();
+    }
+    std::vector<std::string> name{list ? file.filename().string() : ""};
+    normalizeNames(name, path);
+    return SourceTree{std::move(*tree), name.front()};
+}
+
+}  // namespace
+
+void ImageFilesBuilder::add(std::size_t number, ImageFile file)
+{
+    m_numbers.push_back(number);
+    m_files.push_back(std::move(file));
+}
+
+std::unique_ptr<ImageFiles> ImageFilesBuilder::finish(std::shared_ptr<const FileTree> tree)
+{
+    return std::make_unique<TreeImageFiles>(std::move(tree), std::move(m_numbers), std::move(m_files));
+}
+
+Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    const Result<SourceTree> source = openSourceTree(spec.path, progress);
+    if (!source) {
+        return source.error();
+    }
+    for (const SourceLayout* layout : kSourceLayouts) {
+        if (spec.import.kind != ImportKind::automatic && spec.import.kind != layout->kind) {
+            continue;
+        }
+        Result<std::optional<ImageSource>> found = layout->open(*source, spec);
+        if (!found) {
+            return found.error();
+        }
+        if (*found && !(*found)->files->files().empty()) {
+            const FileListing& listing = source->tree->listing();
+            (*found)->skippedCount += listing.skippedCount;
+            for (const LocalizedText& closed : listing.folderErrors) {
+                (*found)->warnings.push_back({DataWarning::Kind::unreadable, true, closed});
+            }
+            return std::move(**found);
+        }
+    }
+    return error(
+        GOSSIP_TEXT("dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder "
+                    "of its own, or add a list (CSV) with a column of file names and one of classes"),
+        {spec.path});
+}
+
+}  // namespace gossip::datasets

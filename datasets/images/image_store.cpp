@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_store.h"
+
+#include "datasets/builtin/idx_reader.h"
+#include "datasets/images/image_cache.h"
+#include "datasets/images/decode_pool.h"
+#include "datasets/io/fast_hash.h"
+#include "datasets/images/image_sample.h"
+
+#include <gossip/core/mutex.h>
+
+#include <algorithm>
+#include <chrono>
+#include <cmath>
+#include <map>
+#include <numeric>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+using ImageContent = Result<std::vector<std::uint8_t>>;
+
+/// Calls the progress callback at most twenty times per second, because there may be a million files.
+class ProgressThrottle {
+public:
+    ProgressThrottle(const LoadProgress& progress, std::size_t files) : m_progress(progress), m_files(files) {}
+
+    /// Counts one more file as read.
+    /// \return False if the user has canceled.
+    bool advance()
+    {
+        constexpr auto kPause = std::chrono::milliseconds(50);
+        const auto now = std::chrono::steady_clock::now();
+        ++m_read;
+        if (m_progress && now >= m_next) {
+            m_next = now + kPause;
+            m_shouldContinue = m_progress(double(m_read) / double(m_files));
+        }
+        return m_shouldContinue;
+    }
+    [[nodiscard]] bool isCancelled() const { return !m_shouldContinue; }
+
+private:
+    const LoadProgress& m_progress;
+    std::size_t m_files;
+    std::size_t m_read = 0;
+    std::chrono::steady_clock::time_point m_next;
+    bool m_shouldContinue = true;
+};
+
+int medianSide(std::vector<int> values)
+{
+    const auto middle = values.begin() + std::ptrdiff_t(values.size() / 2);
+    std::nth_element(values.begin(), middle, values.end());
+    return *middle;
+}
+
+/// Proposes a sample size: the median image size, scaled down to at most 64 pixels per side. Very large datasets get 32
+/// pixels, which trains in a quarter of the time.
+ImageSize proposedSize(const std::vector<ImageSize>& sizes, std::size_t files)
+{
+    constexpr std::size_t kVeryMany = 20000;
+    constexpr int kMinSide = 16;  // Smaller images are useless for convolutions.
+    const int most = files > kVeryMany ? 32 : 64;
+    if (sizes.empty()) {
+        return {most, most};
+    }
+    std::vector<int> heights;
+    std::vector<int> widths;
+    for (const ImageSize& size : sizes) {
+        heights.push_back(size.height);
+        widths.push_back(size.width);
+    }
+    const ImageSize usual{medianSide(std::move(heights)), medianSide(std::move(widths))};
+    const double scale = std::min(1.0, double(most) / double(std::max(usual.height, usual.width)));
+    const auto side = [&](int pixels) { return std::clamp(int(std::lround(scale * double(pixels))), kMinSide, most); };
+    return {side(usual.height), side(usual.width)};
+}
+
+/// Returns the configured sample size, or proposes one from the headers of up to 100 evenly spaced files.
+Result<ImageSize> chooseSampleSize(const ImageFiles& files, const ImportSpec& options)
+{
+    if (options.height > 0) {
+        return ImageSize{options.height, options.width};
+    }
+    constexpr std::size_t kEnough = 100;
+    const std::size_t count = files.files().size();
+    std::vector<std::size_t> some(std::min(kEnough, count));
+    for (std::size_t i = 0; i < some.size(); ++i) {
+        some[i] = i * count / some.size();
+    }
+    std::vector<ImageSize> sizes;
+    const Result<void> visited = files.visit(some, [&](std::size_t /*number*/, const ImageContent& content) {
+        if (const auto image = content ? ImageDecoder::open(*content) : content.error(); image) {
+            sizes.push_back((*image)->size());
+        }
+        return true;
+    });
+    return visited ? Result<ImageSize>(proposedSize(sizes, count)) : visited.error();
+}
+
+/// Collects the processed images in whatever order they finish. Thread-safe.
+class SampleCollector {
+public:
+    SampleCollector(std::size_t files, ImageSize size, const ImportSpec& options);
+
+    void add(std::size_t number, ProcessedImage processed);
+    void reject(std::size_t number, const Error& why);
+    /// Returns the result. Call it once, after every file has been added or rejected.
+    DecodedImages finish();
+
+private:
+    void switchToColorIfCommon(std::size_t files) REQUIRES(m_mutex);
+    void write(std::size_t number, const ScaledImage& small) REQUIRES(m_mutex);
+
+    const ImportColor m_color;
+    const ImportRange m_range;
+    Mutex m_mutex;
+    ImagePreprocessing m_preprocessing GUARDED_BY(m_mutex);
+    DecodedImages m_images GUARDED_BY(m_mutex);
+    std::size_t m_colorFileCount GUARDED_BY(m_mutex) = 0;
+    /// Images that wait until the value range and color mode are known: all 16-bit images and the first color images.
+    std::map<std::size_t, ScaledImage> m_waiting GUARDED_BY(m_mutex);
+    std::uint16_t m_minValue GUARDED_BY(m_mutex) = 0xFFFF;  ///< Over the 16-bit images.
+    std::uint16_t m_maxValue GUARDED_BY(m_mutex) = 0;
+};
+
+SampleCollector::SampleCollector(std::size_t files, ImageSize size, const ImportSpec& options)
+    : m_color(options.color),
+      m_range(options.range)
+{
+    m_preprocessing.fit = options.fit;
+    m_preprocessing.shape = {options.color == ImportColor::rgb ? 3 : 1, size.height, size.width};
+    m_images.metadata.resize(files);
+    m_images.pixels.resize(files * m_preprocessing.shape.size());
+}
+
+void SampleCollector::add(std::size_t number, ProcessedImage processed)
+{
+    const Lock lock(m_mutex);
+    m_images.metadata[number] = std::move(processed.metadata);
+    m_colorFileCount += processed.scaled.channels > 1 ? 1 : 0;
+    switchToColorIfCommon(m_images.metadata.size());
+    if (processed.scaled.is16Bit) {
+        m_minValue = std::min(m_minValue, processed.minValue);
+        m_maxValue = std::max(m_maxValue, processed.maxValue);
+    }
+    const bool mayBeColored =
+        m_color == ImportColor::automatic && processed.scaled.channels > m_preprocessing.shape.channels;
+    if (processed.scaled.is16Bit || mayBeColored) {
+        m_waiting.emplace(number, std::move(processed.scaled));
+    } else {
+        write(number, processed.scaled);
+    }
+}
+
+void SampleCollector::reject(std::size_t number, const Error& why)
+{
+    const Lock lock(m_mutex);
+    m_images.metadata[number].rejection = why.message;
+}
+
+/// Switches to three channels once at least one in twenty files is in color. A few color images do not justify tripling
+/// the size of all samples.
+void SampleCollector::switchToColorIfCommon(std::size_t files)
+{
+    constexpr std::size_t kOneIn = 20;
+    if (m_color != ImportColor::automatic || m_preprocessing.shape.channels > 1 || m_colorFileCount == 0 ||
+        m_colorFileCount * kOneIn < files) {
+        return;
+    }
+    // Expand the gray samples in place, last to first, because each one moves to a higher offset.
+    const std::size_t plane = m_preprocessing.shape.size();
+    m_preprocessing.shape.channels = 3;
+    std::vector<std::uint8_t>& pixels = m_images.pixels;
+    pixels.resize(3 * pixels.size());
+    for (std::size_t number = m_images.metadata.size(); number-- > 0;) {
+        const auto from = pixels.begin() + std::ptrdiff_t(number * plane);
+        const std::vector<std::uint8_t> gray(from, from + std::ptrdiff_t(plane));
+        for (std::size_t channel = 0; channel < 3; ++channel) {
+            std::copy(gray.begin(), gray.end(), pixels.begin() + std::ptrdiff_t((3 * number + channel) * plane));
+        }
+    }
+}
+
+void SampleCollector::write(std::size_t number, const ScaledImage& small)
+{
+    const std::size_t size = m_preprocessing.shape.size();
+    writeSample(small, m_preprocessing, std::span(m_images.pixels).subspan(number * size, size));
+}
+
+DecodedImages SampleCollector::finish()
+{
+    const Lock lock(m_mutex);
+    const std::vector<ImageMetadata>& facts = m_images.metadata;
+    switchToColorIfCommon(std::size_t(std::count_if(
+        facts.begin(), facts.end(), [](const ImageMetadata& each) { return each.rejection.text.empty(); })));
+    if (m_range == ImportRange::automatic && m_minValue < m_maxValue) {
+        m_preprocessing.black = m_minValue;
+        m_preprocessing.white = m_maxValue;
+    }
+    for (const auto& [number, small] : m_waiting) {
+        write(number, small);
+    }
+    m_images.shape = m_preprocessing.shape;
+    m_images.preprocessing = toJson(m_preprocessing);
+    return std::move(m_images);
+}
+
+/// \param allRead  Set to false if a file could not be read; that may be temporary, so the result must not be cached.
+Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec& options, const LoadProgress& progress,
+                                      bool& allRead)
+{
+    const Result<ImageSize> size = chooseSampleSize(files, options);
+    if (!size) {
+        return size.error();
+    }
+    const std::size_t count = files.files().size();
+    std::vector<std::size_t> all(count);
+    std::iota(all.begin(), all.end(), std::size_t{0});
+    SampleCollector samples(count, *size, options);
+    ProgressThrottle throttle(progress, count);
+    DecodePool pool([&](std::size_t number, const std::vector<std::uint8_t>& content) {
+        if (Result<ProcessedImage> processed = processImage(content, *size, options.fit); processed) {
+            samples.add(number, std::move(*processed));
+        } else {
+            samples.reject(number, processed.error());
+        }
+    });
+    const Result<void> visited = files.visit(all, [&](std::size_t number, ImageContent content) {
+        if (content) {
+            pool.add(number, std::move(*content));
+        } else {
+            samples.reject(number, content.error());
+            allRead = false;
+        }
+        return throttle.advance();
+    });
+    if (!visited) {
+        return visited.error();
+    }
+    if (throttle.isCancelled()) {
+        return loadCancelled();
+    }
+    pool.finish();
+    return samples.finish();
+}
+
+/// Hashes everything that the decoded images depend on.
+std::uint64_t imageCacheKey(const ImageFiles& files, const ImportSpec& options, const std::string& reader)
+{
+    FastHash hash;
+    const auto addText = [&hash](const std::string& text) { hash.add(std::as_bytes(std::span(text))); };
+    addText(reader);
+    for (const int choice : {options.height, options.width, int(options.color), int(options.fit), int(options.range)}) {
+        hash.add(std::uint64_t(choice));
+    }
+    for (const ImageFile& file : files.files()) {
+        addText(file.name);
+        hash.add(file.bytes);
+        hash.add(std::uint64_t(file.modifiedNs));
+    }
+    return hash.value();
+}
+
+}  // namespace
+
+Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& source, const ImportSpec& options,
+                                   const LoadProgress& progress)
+{
+    const Result<std::string> reader = imageDecoderVersion();
+    if (!reader) {
+        return reader.error();
+    }
+    const std::uint64_t key = imageCacheKey(files, options, *reader);
+    if (std::optional<DecodedImages> kept = readImageCache(source, key, files.files().size())) {
+        return std::move(*kept);
+    }
+    bool allRead = true;
+    Result<DecodedImages> images = decodeAllImages(files, options, progress, allRead);
+    if (images && allRead) {
+        if (const Result<void> written = writeImageCache(source, key, *images); !written) {
+            images->cacheWarning = written.error().message;
+        }
+    }
+    return images;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/io/image_files.h"
+
+namespace gossip::datasets {
+
+/// Properties of one image file, computed while decoding it.
+struct ImageMetadata {
+    LocalizedText rejection = {};  ///< Why the file cannot be used; empty if it can.
+    int height = 0;                ///< In pixels, after orientation and before scaling.
+    int width = 0;
+    bool gray = false;  ///< True if all pixels are gray.
+    /// Hash of the upright decoded pixels and their size. It has 64 bits because with 32, every third dataset of 60,000
+    /// images would contain a false duplicate.
+    std::uint64_t contentHash = 0;
+    std::uint64_t perceptualHash = 0;  ///< Near duplicates differ in only a few bits.
+    float brightness = 0.0F;           ///< Mean brightness, 0–1.
+    float sharpness = 0.0F;            ///< Variance of the Laplacian of the brightness (0–1).
+};
+
+/// All images of a source, decoded to one size.
+struct DecodedImages {
+    ImageShape shape;
+    std::vector<ImageMetadata> metadata;  ///< One entry per file.
+    std::vector<std::uint8_t> pixels;     ///< files × C × H × W, planar; zeros for rejected files.
+    std::string preprocessing;            ///< See Dataset::preprocessing.
+    LocalizedText cacheWarning = {};      ///< Why the result could not be cached; empty if there is nothing to report.
+};
+
+/// Decodes all images in parallel with bounded memory, or loads them from the cache if the same files were imported
+/// with the same settings before. Size, color mode and value range that \p options leaves on automatic are derived from
+/// the files.
+Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& source, const ImportSpec& options,
+                                   const LoadProgress& progress);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/data_warnings.h"
+
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <cmath>
+#include <set>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+namespace gossip::datasets {
+namespace {
+
+/// With fewer test samples, the metrics of a class are unreliable.
+constexpr std::size_t kMinReliableTestSamples = 30;
+constexpr int kNearDuplicateBits = 2;            ///< Maximum Hamming distance between 64-bit perceptual hashes.
+constexpr std::size_t kMaxReportedPairs = 1000;  ///< Per warning.
+
+void appendWarning(ImportReport& report, DataWarning::Kind kind, bool serious, LocalizedText text,
+                   std::vector<std::size_t> samples = {})
+{
+    report.concerns.push_back({kind, serious, std::move(text), std::move(samples)});
+}
+
+void addDuplicateWarnings(ImportReport& report)
+{
+    std::size_t copies = 0;
+    std::size_t conflicts = 0;
+    std::vector<std::size_t> equal;
+    std::vector<std::size_t> different;
+    // Keyed by the first duplicate, which may itself be excluded.
+    std::unordered_map<std::size_t, std::size_t> firstUsed;
+    for (std::size_t i = 0; i < report.samples.size(); ++i) {
+        const SampleReport& sample = report.samples[i];
+        if (sample.label < 0) {
+            continue;
+        }
+        const std::size_t first = sample.copyOf < 0 ? i : std::size_t(sample.copyOf);
+        const std::size_t other = firstUsed.emplace(first, i).first->second;
+        if (other == i) {
+            continue;
+        }
+        const bool same = sample.label == report.samples[other].label;
+        ++(same ? copies : conflicts);
+        std::vector<std::size_t>& pairs = same ? equal : different;
+        if (pairs.size() < 2 * kMaxReportedPairs) {
+            pairs.insert(pairs.end(), {other, i});
+        }
+    }
+    if (conflicts > 0) {
+        appendWarning(report, DataWarning::Kind::conflict, true,
+                      {GOSSIP_TEXT("The same content in two classes: %1 times. One of the classes must be wrong"),
+                       {std::to_string(conflicts)}},
+                      std::move(different));
+    }
+    if (copies > 0) {
+        appendWarning(
+            report, DataWarning::Kind::copies, false,
+            {GOSSIP_TEXT("Copies of others: %1. They stay on one side of the split"), {std::to_string(copies)}},
+            std::move(equal));
+    }
+}
+
+/// Warns about near duplicates across the split, unless many images look alike (same camera and product), in which case
+/// the hash is not informative.
+void addNearDuplicateWarning(ImportReport& report)
+{
+    std::vector<std::size_t> samples;
+    std::set<std::size_t> alike;
+    for (const auto& [a, b] : findNearDuplicates(report, kNearDuplicateBits, kMaxReportedPairs)) {
+        alike.insert({a, b});
+        const bool across = (report.samples[a].part == Split::test) != (report.samples[b].part == Split::test);
+        if (across && report.samples[a].copyOf != std::int64_t(b) && report.samples[b].copyOf != std::int64_t(a)) {
+            samples.insert(samples.end(), {a, b});
+        }
+    }
+    if (!samples.empty() && alike.size() * 5 < report.samples.size()) {
+        const std::string pairs = std::to_string(samples.size() / 2);
+        appendWarning(
+            report, DataWarning::Kind::nearCopies, false,
+            {GOSSIP_TEXT(
+                 "Pairs that look nearly the same, one for training and one for testing: %1. If they show the same "
+                 "part, the test will look better than the line: split by groups"),
+             {pairs}},
+            std::move(samples));
+    }
+}
+
+void addClassWarnings(ImportReport& report)
+{
+    std::vector<std::string> empty;
+    std::vector<std::string> untrained;
+    std::vector<std::string> untested;
+    std::vector<std::string> few;
+    for (std::size_t c = 0; c < report.classes.size(); ++c) {
+        const ClassReport& counts = report.classes[c];
+        if (c >= report.classNames.size()) {
+            empty.push_back(counts.name);
+        } else if (counts.training == 0) {
+            untrained.push_back(counts.name);
+        } else if (counts.test == 0) {
+            untested.push_back(counts.name);
+        } else if (counts.test < kMinReliableTestSamples) {
+            few.push_back(counts.name);
+        }
+    }
+    if (!untrained.empty()) {
+        appendWarning(
+            report, DataWarning::Kind::smallClass, true,
+            {GOSSIP_TEXT("Classes with nothing to learn from: %1. Everything of them will be taken for something else"),
+             {formatNameList(untrained)}});
+    }
+    if (!untested.empty()) {
+        appendWarning(
+            report, DataWarning::Kind::smallClass, true,
+            {GOSSIP_TEXT("Classes with nothing to test with: %1. How well they are recognised will not be known"),
+             {formatNameList(untested)}});
+    }
+    if (!few.empty()) {
+        appendWarning(report, DataWarning::Kind::smallClass, false,
+                      {GOSSIP_TEXT("Few examples to test with: %1. Below 30, the results of a class say little"),
+                       {formatNameList(few)}});
+    }
+    if (!empty.empty()) {
+        appendWarning(report, DataWarning::Kind::emptyClass, false,
+                      {GOSSIP_TEXT("Classes without a picture: %1"), {formatNameList(empty)}});
+    }
+}
+
+}  // namespace
+
+void addDataWarnings(ImportReport& report, std::span<const ImageTraits> traits)
+{
+    addDuplicateWarnings(report);
+    addClassWarnings(report);
+    if (!traits.empty()) {
+        addNearDuplicateWarning(report);
+        if (const std::optional<ShortcutFinding> shortcut = findShortcut(report, traits)) {
+            const auto percent = [](double share) { return std::to_string(std::lround(100.0 * share)); };
+            appendWarning(report, DataWarning::Kind::shortcut, true,
+                          {shortcut->text, {percent(shortcut->balancedAccuracy), percent(shortcut->chance)}});
+        }
+    }
+    std::stable_sort(report.concerns.begin(), report.concerns.end(),
+                     [](const DataWarning& a, const DataWarning& b) { return a.serious && !b.serious; });
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,506 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/dataset_builder.h"
+
+#include "datasets/io/unicode_normalization.h"
+#include "datasets/tables/csv_table.h"
+#include "datasets/import/frozen_test_set.h"
+#include "datasets/import/lots.h"
+#include "datasets/import/split.h"
+
+#include <gossip/metrics/inspection.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+#include <unordered_map>
+#include <unordered_set>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxClasses = 1000;
+constexpr std::size_t kMaxGroups = 100;  ///< More groups than this are lots or days rather than sites.
+
+bool isUsed(const SampleReport& sample)
+{
+    return sample.reason.text.empty();
+}
+
+void excludeSample(SampleReport& sample, const char* why, std::vector<std::string> arguments = {})
+{
+    sample.part = Split::excluded;
+    sample.label = -1;
+    sample.reason = {why, std::move(arguments)};
+}
+
+/// Implements buildDataset() with one member function per step, declared in the order of execution.
+class DatasetBuilder {
+public:
+    DatasetBuilder(SourceSamples input, const DatasetSpec& spec)
+        : m_input(std::move(input)),
+          m_spec(spec),
+          m_excluded(excludedNames(spec.import))
+    {
+        m_report.samples = std::move(m_input.samples);
+        for (SampleReport& sample : samples()) {
+            sample.label = -1;
+            sample.group = -1;
+            sample.part = Split::excluded;
+        }
+    }
+
+    void findGroups();
+    void findDuplicates();
+    Result<void> assignSplits();
+    Result<void> assignLabels();
+    void applyManualExclusions();
+    void excludeSingletonClasses();
+    Result<void> renumberToScenarioClasses();
+    void applyLimit(Split part, int limit);
+    void warnAboutSharedLots();
+    Result<BuiltDataset> finish();
+
+private:
+    std::vector<SampleReport>& samples() { return m_report.samples; }
+    void reportAssumption(const char* text, std::vector<std::string> arguments = {}, bool serious = false)
+    {
+        m_report.concerns.push_back({DataWarning::Kind::assumed, serious, {text, std::move(arguments)}});
+    }
+    void countClasses();
+    LabeledSamples collectSplit(Split part);
+
+    SourceSamples m_input;
+    const DatasetSpec& m_spec;
+    std::unordered_set<std::string> m_excluded;
+    std::unordered_set<std::string> m_frozenTestNames;  ///< Samples on which earlier runs were evaluated.
+    ImportReport m_report;
+};
+
+void DatasetBuilder::findGroups()
+{
+    std::set<std::string> names;
+    for (std::size_t i = 0; i < samples().size(); ++i) {
+        if (isUsed(samples()[i])) {
+            names.insert(m_input.origins[i].group);
+        }
+    }
+    const bool some = names.erase("") > 0;
+    if (names.size() > kMaxGroups) {
+        reportAssumption(
+            GOSSIP_TEXT("The column of plants has %1 different values; these are no plants, and are not used"),
+            {std::to_string(names.size())});
+        return;
+    }
+    if (names.empty()) {
+        return;
+    }
+    m_report.groupNames.assign(names.begin(), names.end());
+    if (some) {
+        m_report.groupNames.emplace_back("–");  // Samples without a site form an unnamed site.
+    }
+    for (std::size_t i = 0; i < samples().size(); ++i) {
+        if (!isUsed(samples()[i])) {
+            continue;
+        }
+        const std::string& group = m_input.origins[i].group;
+        const auto end = m_report.groupNames.begin() + std::ptrdiff_t(names.size());
+        const auto found = group.empty() ? end : std::lower_bound(m_report.groupNames.begin(), end, group);
+        samples()[i].group = int(found - m_report.groupNames.begin());
+    }
+}
+
+void DatasetBuilder::findDuplicates()
+{
+    std::unordered_map<std::uint64_t, std::size_t> first;
+    for (std::size_t i = 0; i < samples().size(); ++i) {
+        if (isUsed(samples()[i])) {
+            const auto [place, isNew] = first.emplace(m_input.origins[i].contentHash, i);
+            samples()[i].copyOf = isNew ? -1 : std::int64_t(place->second);
+        }
+    }
+}
+
+/// Splits by the classes as found, before merging and exclusion, so that the test set does not depend on those
+/// settings.
+Result<void> DatasetBuilder::assignSplits()
+{
+    if (const Result<void> found = findLots(m_spec.split, samples(), m_input.origins); !found) {
+        return found.error();
+    }
+    std::unordered_set<std::string_view> names;
+    for (const SampleReport& sample : samples()) {
+        names.insert(sample.name);
+    }
+    m_frozenTestNames = loadFrozenTestSet(m_spec, names);
+    const bool byGroups = m_spec.split.kind == SplitKind::group;
+    std::vector<std::size_t> which;
+    std::vector<SplitCandidate> all;
+    bool grouped = false;
+    for (std::size_t i = 0; i < samples().size(); ++i) {
+        const SampleReport& sample = samples()[i];
+        if (isUsed(sample)) {
+            const SampleOrigin& origin = m_input.origins[i];
+            which.push_back(i);
+            all.push_back({sample.name, sample.foundClass, byGroups ? std::string_view(origin.lot) : "",
+                           origin.contentHash, origin.givenSplit, m_frozenTestNames.contains(sample.name)});
+            grouped = grouped || all.back().lot != all.front().lot;
+        }
+    }
+    if (byGroups && !grouped) {
+        return error(
+            GOSSIP_TEXT("dataset.split: nothing tells which pictures belong together. Put each part or lot into a "
+                        "folder of its own below its class, name a column of the list, or set group_from to "
+                        "pattern and give a pattern that fits the files' names"));
+    }
+    const SplitResult split = splitSamples(all, m_spec.split);
+    // Maps a content hash to the first sample that is not excluded.
+    std::unordered_map<std::uint64_t, std::size_t> kept;
+    for (std::size_t k = 0; k < which.size(); ++k) {
+        samples()[which[k]].part = split.assignments[k];
+        if (split.assignments[k] != Split::excluded) {
+            kept.emplace(all[k].contentHash, which[k]);
+        }
+    }
+    std::vector<std::size_t> leaks;
+    for (std::size_t k = 0; k < which.size(); ++k) {
+        SampleReport& sample = samples()[which[k]];
+        if (sample.part == Split::excluded) {
+            excludeSample(sample, GOSSIP_TEXT("a copy of it is on the other side of the split"));
+            if (!m_excluded.contains(sample.name)) {
+                leaks.insert(leaks.end(), {kept.at(all[k].contentHash), which[k]});
+            }
+        }
+    }
+    if (!leaks.empty()) {
+        const std::string count = std::to_string(leaks.size() / 2);
+        m_report.concerns.push_back(
+            {DataWarning::Kind::leak,
+             true,
+             {GOSSIP_TEXT(
+                  "The same content for training and for testing: %1 times. What was learnt by heart would count as "
+                  "recognised, so these are left out of training"),
+              {count}},
+             std::move(leaks)});
+    }
+    if (split.validationUsedAsTest) {
+        reportAssumption(GOSSIP_TEXT("There is no test part; the validation part takes its place"));
+    }
+    if (split.givenIgnored) {
+        reportAssumption(GOSSIP_TEXT("The training part has only one class, from which nothing can be learnt to tell "
+                                     "apart: training and test part were mixed anew"),
+                         {}, true);
+    }
+    if (!m_frozenTestNames.empty()) {
+        reportAssumption(GOSSIP_TEXT("The test part keeps what earlier runs were judged by"));
+    }
+    return {};
+}
+
+Result<void> DatasetBuilder::assignLabels()
+{
+    m_report.foundClasses = m_input.foundClasses;
+    const std::set<std::string> found(m_input.foundClasses.begin(), m_input.foundClasses.end());
+    std::set<std::string> filled;
+    for (const SampleReport& sample : samples()) {
+        filled.insert(sample.foundClass);
+    }
+    std::map<std::string, int> labels;
+    for (const auto& [name, members] : m_spec.import.classes) {
+        for (const std::string& member : members) {
+            if (!found.contains(normalizeNfc(member)) && m_spec.classes.empty()) {
+                return error(
+                    GOSSIP_TEXT("dataset.import.classes: there is no class \"%1\" in these data; there are: %2"),
+                    {member, formatNameList(m_input.foundClasses)});
+            }
+            labels[normalizeNfc(member)] = int(m_report.classNames.size());
+        }
+        m_report.classNames.push_back(name);
+    }
+    if (m_spec.import.classes.empty()) {
+        for (const std::string& name : m_input.foundClasses) {
+            if (filled.contains(name)) {
+                labels[name] = int(m_report.classNames.size());
+                m_report.classNames.push_back(name);
+            }
+        }
+    }
+    if (m_report.classNames.size() > kMaxClasses) {
+        return error(
+            GOSSIP_TEXT("%1 has %2 classes, and at most %3 can be told apart. Are the folders parts or days? Then put "
+                        "them into folders of classes"),
+            {m_spec.path, std::to_string(m_report.classNames.size()), std::to_string(kMaxClasses)});
+    }
+    for (SampleReport& sample : samples()) {
+        const auto label = labels.find(sample.foundClass);
+        if (isUsed(sample) && label == labels.end()) {
+            excludeSample(sample, GOSSIP_TEXT("its class is left out"));
+        } else if (isUsed(sample)) {
+            sample.label = label->second;
+        }
+    }
+    return {};
+}
+
+/// Overrides any other reason for exclusion, because this is the one that the user can undo.
+void DatasetBuilder::applyManualExclusions()
+{
+    for (SampleReport& sample : samples()) {
+        if (m_excluded.contains(sample.name)) {
+            excludeSample(sample, GOSSIP_TEXT("left out by hand"));
+        }
+    }
+}
+
+/// Drops, with a warning, each class that has a single sample, which cannot serve for both training and testing. The
+/// remaining classes are renumbered.
+void DatasetBuilder::excludeSingletonClasses()
+{
+    std::vector<std::size_t> counts(m_report.classNames.size(), 0);
+    for (const SampleReport& sample : samples()) {
+        counts[std::size_t(std::max(sample.label, 0))] += sample.label >= 0 ? 1 : 0;
+    }
+    std::vector<int> numbers(counts.size(), -1);
+    std::vector<std::string> kept;
+    for (std::size_t c = 0; c < counts.size(); ++c) {
+        if (counts[c] > 1) {
+            numbers[c] = int(kept.size());
+            kept.push_back(m_report.classNames[c]);
+        } else if (counts[c] == 1) {
+            m_report.concerns.push_back(
+                {DataWarning::Kind::smallClass,
+                 true,
+                 {GOSSIP_TEXT("The class %1 has only one example and is left out: one to learn from and one to test "
+                              "with are the least"),
+                  {m_report.classNames[c]}}});
+        }
+    }
+    for (SampleReport& sample : samples()) {
+        if (sample.label >= 0 && numbers[std::size_t(sample.label)] < 0) {
+            excludeSample(sample, GOSSIP_TEXT("it is the only one of its class"));
+        } else if (sample.label >= 0) {
+            sample.label = numbers[std::size_t(sample.label)];
+        }
+    }
+    m_report.classNames = std::move(kept);
+}
+
+/// Numbers the classes as in `dataset.classes`, so that sites that see different defects can train one model.
+Result<void> DatasetBuilder::renumberToScenarioClasses()
+{
+    const std::vector<std::string>& listed = m_spec.classes;
+    std::vector<int> numbers;
+    for (const std::string& name : m_report.classNames) {
+        const auto found =
+            std::ranges::find(listed, normalizeNfc(name), [](const std::string& each) { return normalizeNfc(each); });
+        if (found == listed.end()) {
+            return error(GOSSIP_TEXT("dataset.classes: these data also have the class \"%1\"; listed are: %2"),
+                         {name, formatNameList(listed)});
+        }
+        numbers.push_back(int(found - listed.begin()));
+    }
+    for (SampleReport& sample : samples()) {
+        sample.label = sample.label < 0 ? -1 : numbers[std::size_t(sample.label)];
+    }
+    m_report.classNames = listed;
+    return {};
+}
+
+/// Reduces a split to \p limit samples by stratified sampling. The ranking does not depend on the limit, and samples of
+/// a frozen test set are kept first.
+void DatasetBuilder::applyLimit(Split part, int limit)
+{
+    struct Candidate {
+        bool isNew = false;     ///< True if the sample is not in a frozen test set.
+        double quantile = 0.0;  ///< Relative position within its class, 0–1.
+        std::uint64_t rank = 0;
+        std::size_t sample = 0;
+    };
+    std::map<int, std::vector<Candidate>> classes;
+    std::vector<Candidate> all;
+    for (std::size_t i = 0; i < samples().size(); ++i) {
+        const SampleReport& sample = samples()[i];
+        if (sample.part == part && sample.label >= 0) {
+            classes[sample.label].push_back(
+                {!m_frozenTestNames.contains(sample.name), 0.0, samplingRank(sample.name, m_spec.split.seed), i});
+        }
+    }
+    for (auto& [label, members] : classes) {
+        std::sort(members.begin(), members.end(), [](const Candidate& a, const Candidate& b) {
+            return std::tie(a.isNew, a.rank) < std::tie(b.isNew, b.rank);
+        });
+        for (std::size_t k = 0; k < members.size(); ++k) {
+            members[k].quantile = (double(k) + 0.5) / double(members.size());
+        }
+        all.insert(all.end(), members.begin(), members.end());
+    }
+    if (limit <= 0 || all.size() <= std::size_t(limit)) {
+        return;
+    }
+    std::sort(all.begin(), all.end(), [](const Candidate& a, const Candidate& b) {
+        return std::tie(a.isNew, a.quantile, a.rank) < std::tie(b.isNew, b.quantile, b.rank);
+    });
+    for (std::size_t k = std::size_t(limit); k < all.size(); ++k) {
+        excludeSample(samples()[all[k].sample], GOSSIP_TEXT("more than the scenario's limit"));
+    }
+}
+
+void DatasetBuilder::warnAboutSharedLots()
+{
+    if (std::optional<DataWarning> shared = findSharedLots(m_spec.split, samples(), m_input.origins)) {
+        m_report.concerns.push_back(std::move(*shared));
+    }
+}
+
+void DatasetBuilder::countClasses()
+{
+    for (const std::string& name : m_report.classNames) {
+        m_report.classes.push_back({name, 0, 0, 0});
+    }
+    for (SampleReport& sample : samples()) {
+        if (sample.label < 0) {
+            continue;
+        }
+        ClassReport& counts = m_report.classes[std::size_t(sample.label)];
+        ++(sample.part == Split::training     ? counts.training
+           : sample.part == Split::validation ? counts.validation
+                                              : counts.test);
+    }
+    std::set<std::string> filled;
+    for (const SampleReport& sample : samples()) {
+        filled.insert(sample.foundClass);
+    }
+    for (const std::string& name : m_report.foundClasses) {
+        if (!filled.contains(name)) {
+            m_report.classes.push_back({name, 0, 0, 0});
+        }
+    }
+}
+
+/// Returns the \p chosen samples, each of \p size values, from \p store. If \p last is true, the store is compacted and
+/// moved out, so that large datasets need no second copy.
+std::vector<std::uint8_t> extractPixels(std::vector<std::uint8_t>& store, std::size_t size,
+                                        const std::vector<std::size_t>& chosen, bool last)
+{
+    std::vector<std::uint8_t> other(last || store.empty() ? 0 : chosen.size() * size);
+    std::vector<std::uint8_t>& to = last ? store : other;
+    if (!store.empty()) {
+        // Indices ascend, so nothing is overwritten before it is read.
+        for (std::size_t k = 0; k < chosen.size(); ++k) {
+            std::copy_n(store.begin() + std::ptrdiff_t(chosen[k] * size), size, to.begin() + std::ptrdiff_t(k * size));
+        }
+        to.resize(chosen.size() * size);
+    }
+    return std::move(to);
+}
+
+LabeledSamples DatasetBuilder::collectSplit(Split part)
+{
+    LabeledSamples images;
+    std::vector<std::size_t> chosen;
+    for (std::size_t i = 0; i < samples().size(); ++i) {
+        SampleReport& sample = samples()[i];
+        if (sample.part != part || sample.label < 0) {
+            continue;
+        }
+        sample.indexInSplit = chosen.size();
+        chosen.push_back(i);
+        images.labels.push_back(std::uint16_t(sample.label));
+        images.names.push_back(sample.name);
+        if (!m_report.groupNames.empty()) {
+            images.groups.push_back(std::uint16_t(sample.group));
+        }
+    }
+    const bool last = part == Split::training;
+    images.pixels = extractPixels(m_input.pixels, m_input.shape.size(), chosen, last);
+    return images;
+}
+
+Result<BuiltDataset> DatasetBuilder::finish()
+{
+    countClasses();
+    const auto counted = [&](std::size_t ClassReport::*part) {
+        std::size_t sum = 0;
+        for (const ClassReport& each : m_report.classes) {
+            sum += each.*part;
+        }
+        return sum;
+    };
+    if (m_report.classNames.size() < 2) {
+        return error(GOSSIP_TEXT("%1 has examples of one class only (%2). A network learns to tell classes apart: add "
+                                 "some of another"),
+                     {m_spec.path, m_report.classNames.empty() ? "–" : m_report.classNames.front()});
+    }
+    if (counted(&ClassReport::training) == 0 || counted(&ClassReport::test) == 0) {
+        return error(GOSSIP_TEXT("%1: nothing is left to learn from, or nothing to test with; leave out less, or set "
+                                 "dataset.split.kind to random"),
+                     {m_spec.path});
+    }
+    const std::vector<std::string>& names = m_report.classNames;
+    const std::string& wanted = m_spec.import.goodClass;
+    if (!wanted.empty() && std::find(names.begin(), names.end(), wanted) == names.end()) {
+        return error(GOSSIP_TEXT("dataset.import.good_class: there is no class \"%1\" in these data; there are: %2"),
+                     {wanted, formatNameList(names)});
+    }
+    const std::optional<int> good = findGoodClass(names, wanted);
+    m_report.goodClass = good ? names[std::size_t(*good)] : "";
+    Dataset data;
+    data.shape = m_input.shape;
+    data.classNames = m_report.classNames;
+    data.groupNames = m_report.groupNames;
+    data.preprocessing = m_input.preprocessing;
+    data.test = collectSplit(Split::test);
+    data.validation = collectSplit(Split::validation);
+    data.train = collectSplit(Split::training);  // Must come last, because it consumes the pixel store.
+    return BuiltDataset{std::move(m_report), std::move(data)};
+}
+
+}  // namespace
+
+void sortClasses(std::vector<std::string>& names, char decimal)
+{
+    std::sort(names.begin(), names.end(), [decimal](const std::string& a, const std::string& b) {
+        const std::optional<double> first = parseCellNumber(a, decimal);
+        const std::optional<double> second = parseCellNumber(b, decimal);
+        if (first.has_value() != second.has_value()) {
+            return first.has_value();
+        }
+        return first && *first != *second ? *first < *second : a < b;
+    });
+}
+
+std::unordered_set<std::string> excludedNames(const ImportSpec& options)
+{
+    std::unordered_set<std::string> names;
+    for (const std::string& name : options.exclude) {
+        names.insert(normalizeNfc(name));
+    }
+    return names;
+}
+
+Result<BuiltDataset> buildDataset(SourceSamples input, const DatasetSpec& spec)
+{
+    DatasetBuilder builder(std::move(input), spec);
+    builder.findGroups();
+    builder.findDuplicates();
+    if (const Result<void> split = builder.assignSplits(); !split) {
+        return split.error();
+    }
+    if (const Result<void> named = builder.assignLabels(); !named) {
+        return named.error();
+    }
+    builder.applyManualExclusions();
+    builder.excludeSingletonClasses();
+    if (const Result<void> listed = spec.classes.empty() ? Result<void>() : builder.renumberToScenarioClasses();
+        !listed) {
+        return listed.error();
+    }
+    builder.applyLimit(Split::training, spec.trainLimit);
+    builder.applyLimit(Split::test, spec.testLimit);
+    builder.warnAboutSharedLots();
+    return builder.finish();
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/import/import.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <unordered_set>
+#include <vector>
+
+/// Turns the samples of a source (images or table rows) into a dataset and a report of where each sample went.
+namespace gossip::datasets {
+
+/// Source information about a sample that complements its SampleReport.
+struct SampleOrigin {
+    std::string group;  ///< The sample's site; empty if it has none.
+    std::string lot;    ///< The workpiece or lot, which a split by groups keeps together; empty if unknown.
+    std::optional<Split> givenSplit;  ///< The split that the source specifies, if any.
+    std::uint64_t contentHash = 0;    ///< Equal for duplicates.
+};
+
+/// The samples of a user dataset before splitting; the input of buildDataset().
+struct SourceSamples {
+    /// The caller sets name, foundClass, perceptualHash and, for unusable samples, reason. buildDataset() fills in the
+    /// rest.
+    std::vector<SampleReport> samples;
+    std::vector<SampleOrigin> origins;      ///< One entry per sample.
+    std::vector<std::string> foundClasses;  ///< In display order; some classes may have no samples.
+    ImageShape shape;
+    std::vector<std::uint8_t> pixels;  ///< samples × shape for images; empty for a table, whose values are added later.
+    std::string preprocessing;         ///< See Dataset::preprocessing.
+};
+
+/// Sorts numbers first, in numeric order, followed by text in alphabetical order.
+void sortClasses(std::vector<std::string>& names, char decimal = '.');
+
+/// Returns the manually excluded samples, normalized like SampleReport::name. No warnings should be raised about them.
+std::unordered_set<std::string> excludedNames(const ImportSpec& options);
+
+/// The result of buildDataset().
+struct BuiltDataset {
+    ImportReport report;
+    Dataset data;
+};
+
+/// Splits the samples, merges classes, and drops samples that the scenario excludes or that are unusable.
+/// Fills in the report's class and group lists, its samples and the related warnings; `kind`, `source`, `sizes` and
+/// `columns` are left to the caller. Fails if fewer than two classes remain or the training or test split is empty.
+Result<BuiltDataset> buildDataset(SourceSamples input, const DatasetSpec& spec);
+
+}  // namespace gossip::datasets

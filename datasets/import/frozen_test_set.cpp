@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/frozen_test_set.h"
+
+#include "datasets/io/standard_folders.h"
+
+#include <gossip/core/atomic_file.h>
+
+#include <nlohmann/json.hpp>
+#include <zlib.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+namespace gossip::datasets {
+namespace {
+
+namespace fs = std::filesystem;
+
+using SortedJson = nlohmann::json;
+
+/// Returns the key of a test set: the source path and the split settings.
+SortedJson testSetKey(const DatasetSpec& spec)
+{
+    std::error_code unknown;
+    const fs::path place = fs::weakly_canonical(fs::absolute(spec.path, unknown), unknown);
+    const SplitSpec& split = spec.split;
+    return {
+        {"source", place.string()},
+        {"split",
+         {int(split.kind), split.testShare, split.validationShare, split.seed, int(split.groupFrom), split.pattern}}};
+}
+
+std::string canonicalJsonText(const SortedJson& json)
+{
+    return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);  // Paths may not be valid UTF-8.
+}
+
+std::string jsonChecksum(const SortedJson& json)
+{
+    const std::string text = canonicalJsonText(json);
+    const uLong sum = crc32_z(0, reinterpret_cast<const Bytef*>(text.data()), text.size());
+    std::array<char, 16> digits{};
+    std::snprintf(digits.data(), digits.size(), "%08lx", sum);
+    return digits.data();
+}
+
+fs::path frozenTestFolder()
+{
+    return dataFolders().front() / "gossiplab" / "tested";
+}
+
+/// One recorded test set.
+struct FrozenTestSet {
+    SortedJson subject;
+    std::vector<std::string> names;
+};
+
+/// Reads all test sets whose file name starts with \p prefix.
+std::vector<FrozenTestSet> readFrozenTestSets(const std::string& prefix)
+{
+    std::vector<FrozenTestSet> sets;
+    std::error_code none;
+    for (fs::directory_iterator entry(frozenTestFolder(), none), end; !none && entry != end; entry.increment(none)) {
+        const fs::path& path = entry->path();
+        if (path.extension() != ".json" || !path.filename().string().starts_with(prefix)) {
+            continue;
+        }
+        std::ifstream file(path, std::ios::binary);
+        const std::string text{std::istreambuf_iterator<char>(file), std::istreambuf_iterator<char>()};
+        const SortedJson json = SortedJson::parse(text, nullptr, /*allow_exceptions=*/false);
+        if (!json.is_object() || !json.contains("subject") || !json["subject"].is_object()) {
+            continue;
+        }
+        FrozenTestSet kept{json["subject"], {}};
+        for (const SortedJson& name : json.value("names", SortedJson::array())) {
+            if (name.is_string()) {
+                kept.names.push_back(name.get<std::string>());
+            }
+        }
+        sets.push_back(std::move(kept));
+    }
+    return sets;
+}
+
+/// Returns true if the recorded source was moved here: it has the same file name, no longer exists at its old path, and
+/// most of its test samples are present. Sample names such as "ok/1.png" are too common to suffice alone.
+bool isMoved(const FrozenTestSet& kept, const SortedJson& subject, const std::unordered_set<std::string_view>& present)
+{
+    const SortedJson source = kept.subject.value("source", SortedJson());
+    if (canonicalJsonText(kept.subject.value("split", SortedJson())) != canonicalJsonText(subject["split"]) ||
+        !source.is_string()) {
+        return false;
+    }
+    const fs::path before(source.get<std::string>());
+    std::error_code unreadable;
+    if (before.filename() != fs::path(subject["source"].get<std::string>()).filename() ||
+        fs::exists(before, unreadable)) {
+        return false;
+    }
+    const auto here = std::count_if(kept.names.begin(), kept.names.end(),
+                                    [&present](const std::string& name) { return present.contains(name); });
+    return std::size_t(here) * 2 > kept.names.size();
+}
+
+}  // namespace
+
+std::unordered_set<std::string> loadFrozenTestSet(const DatasetSpec& spec,
+                                                  const std::unordered_set<std::string_view>& present)
+{
+    const SortedJson subject = testSetKey(spec);
+    std::unordered_set<std::string> names;
+    for (const FrozenTestSet& kept : readFrozenTestSets(jsonChecksum(subject))) {
+        if (canonicalJsonText(kept.subject) == canonicalJsonText(subject)) {
+            names.insert(kept.names.begin(), kept.names.end());
+        }
+    }
+    if (names.empty() && !present.empty()) {
+        for (const FrozenTestSet& kept : readFrozenTestSets("")) {
+            if (isMoved(kept, subject, present)) {
+                names.insert(kept.names.begin(), kept.names.end());
+            }
+        }
+    }
+    return names;
+}
+
+Result<void> freezeTestSet(const DatasetSpec& spec, const Dataset& data)
+{
+    const std::vector<std::string>& tested = data.test.names;
+    if (spec.path.empty()) {
+        return {};
+    }
+    const std::unordered_set<std::string> known = loadFrozenTestSet(spec);
+    if (std::all_of(tested.begin(), tested.end(), [&known](const std::string& name) { return known.contains(name); })) {
+        return {};
+    }
+    // Each set has its own file, so concurrent processes cannot overwrite each other's sets.
+    const SortedJson subject = testSetKey(spec);
+    const fs::path file = frozenTestFolder() / (jsonChecksum(subject) + '-' + jsonChecksum(tested) + ".json");
+    std::error_code refused;  // The write below reports any failure.
+    fs::create_directories(file.parent_path(), refused);
+    const Result<void> written =
+        platform::writeFileAtomically(file.string(), canonicalJsonText({{"subject", subject}, {"names", tested}}));
+    return fs::exists(file, refused) ? Result<void>() : written;  // Another process may have written the same file.
+}
+
+}  // namespace gossip::datasets

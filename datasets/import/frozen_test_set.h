@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <string>
+#include <string_view>
+#include <unordered_set>
+
+/// Records the samples of a user dataset on which runs have been evaluated.
+/// If a user tunes a model on test results, adds images and splits again, the test set would change unnoticed. A later
+/// import of the same source with the same split settings therefore keeps the recorded samples in the test set. Each
+/// test set is one small file in the user's data folder.
+namespace gossip::datasets {
+
+/// Returns the names of the frozen test samples. The set is empty if none were recorded or the file is damaged.
+/// \param present  Names of all current samples. Together with its file name, they identify a source that was moved.
+std::unordered_set<std::string> loadFrozenTestSet(const DatasetSpec& spec,
+                                                  const std::unordered_set<std::string_view>& present = {});
+
+/// Records the test set. Call it when starting a run whose test results will be examined. Does nothing for datasets
+/// without sample names.
+/// Fails if the file cannot be written; the run remains valid, but the next import may split differently.
+Result<void> freezeTestSet(const DatasetSpec& spec, const Dataset& data);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
+
+#include "datasets/import/data_warnings.h"
+#include "datasets/import/user_dataset.h"
+#include "datasets/import/proposal.h"
+
+#include <memory>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+/// Fills in the report for a standard dataset, which has a predefined split.
+void describeStandardDataset(const Dataset& data, ImportReport& report)
+{
+    report.kind = SourceKind::known;
+    report.foundClasses = data.classNames;
+    report.classNames = data.classNames;
+    report.groupNames = data.groupNames;
+    for (const std::string& name : data.classNames) {
+        report.classes.push_back({name, 0, 0, 0});
+    }
+    for (const std::uint16_t label : data.train.labels) {
+        ++report.classes[label].training;
+    }
+    for (const std::uint16_t label : data.test.labels) {
+        ++report.classes[label].test;
+    }
+    report.sizes = {{data.shape.height, data.shape.width, data.train.count() + data.test.count()}};
+}
+
+}  // namespace
+
+Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
+{
+    Result<LoadedData> loaded = loadWithReport(scenario.dataset, progress);
+    if (!loaded) {
+        return loaded.error();
+    }
+    if (const double share = proposedValidationShare(loaded->report);
+        policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
+        *loaded = {};  // Free the first copy; two may not fit into memory.
+        Scenario next = scenario;
+        next.dataset.split.validationShare = share;
+        return inspectDataset(next, progress);  // The decoded images now come from the cache.
+    }
+    ImportReport& report = loaded->report;
+    if (report.samples.empty()) {
+        describeStandardDataset(loaded->data, report);
+    } else {
+        addDataWarnings(report, loaded->traits);
+    }
+    report.source = scenario.dataset.path;
+    const Result<Scenario> proposal = checkScenario(proposeScenario(scenario, report, loaded->data));
+    if (!proposal) {
+        return proposal.error();
+    }
+    report.proposal = *proposal;
+    return ImportResult{std::move(report), std::make_shared<const Dataset>(std::move(loaded->data))};
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
+
+#include "datasets/tables/csv_cell.h"
+
+#include <nlohmann/json.hpp>
+
+namespace gossip::datasets {
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+std::string nameOf(Split part)
+{
+    switch (part) {
+    case Split::training:
+        return "training";
+    case Split::validation:
+        return "validation";
+    case Split::test:
+        return "test";
+    case Split::excluded:
+        break;
+    }
+    return "left out";
+}
+
+std::string nameOf(SourceKind kind)
+{
+    switch (kind) {
+    case SourceKind::folders:
+        return "folders";
+    case SourceKind::list:
+        return "list";
+    case SourceKind::table:
+        return "table";
+    case SourceKind::known:
+        break;
+    }
+    return "known";
+}
+
+std::string nameOf(ColumnReport::Role role)
+{
+    using Role = ColumnReport::Role;
+    switch (role) {
+    case Role::number:
+        return "number";
+    case Role::category:
+        return "category";
+    case Role::label:
+        return "label";
+    case Role::file:
+        return "file";
+    case Role::group:
+        return "group";
+    case Role::split:
+        return "split";
+    case Role::excluded:
+        break;
+    }
+    return "left out";
+}
+
+std::string nameOf(DataWarning::Kind kind)
+{
+    using Kind = DataWarning::Kind;
+    switch (kind) {
+    case Kind::unreadable:
+        return "unreadable";
+    case Kind::copies:
+        return "copies";
+    case Kind::nearCopies:
+        return "near_copies";
+    case Kind::conflict:
+        return "conflict";
+    case Kind::leak:
+        return "leak";
+    case Kind::smallClass:
+        return "small_class";
+    case Kind::emptyClass:
+        return "empty_class";
+    case Kind::shortcut:
+        return "shortcut";
+    case Kind::tellingColumn:
+        return "telling_column";
+    case Kind::rowNumber:
+        return "row_number";
+    case Kind::assumed:
+        break;
+    }
+    return "assumed";
+}
+
+std::string nameAt(const std::vector<std::string>& names, int number)
+{
+    return number < 0 ? "" : names[std::size_t(number)];
+}
+
+Json samplesJson(const ImportReport& report)
+{
+    Json samples = Json::array();
+    for (const SampleReport& sample : report.samples) {
+        Json json{{"name", sample.name},
+                  {"found_class", sample.foundClass},
+                  {"class", nameAt(report.classNames, sample.label)},
+                  {"group", nameAt(report.groupNames, sample.group)},
+                  {"part", nameOf(sample.part)}};
+        if (!sample.reason.text.empty()) {
+            json["reason"] = sample.reason.str();
+        }
+        if (sample.copyOf >= 0) {
+            json["copy_of"] = report.samples[std::size_t(sample.copyOf)].name;
+        }
+        samples.push_back(std::move(json));
+    }
+    return samples;
+}
+
+}  // namespace
+
+LocalizedText describeTextFormat(const TextFormat& text)
+{
+    const std::string separator = text.separator == "tab" ? GOSSIP_TEXT("tab") : text.separator;
+    return {
+        text.header == "yes"
+            ? GOSSIP_TEXT("Read as %1, cells separated by \"%2\", decimal sign \"%3\"; the first row names the columns")
+            : GOSSIP_TEXT("Read as %1, cells separated by \"%2\", decimal sign \"%3\"; the first row is data already"),
+        {text.encoding, separator, text.decimal}};
+}
+
+std::string splitAssignmentCsv(const ImportReport& report)
+{
+    std::string csv(kCsvByteOrderMark);
+    csv += "name,class,group,part,reason\n";
+    for (const SampleReport& sample : report.samples) {
+        const std::string& name = sample.label < 0 ? sample.foundClass : report.classNames[std::size_t(sample.label)];
+        csv += csvCell(sample.name) + ',' + csvCell(name) + ',' + csvCell(nameAt(report.groupNames, sample.group)) +
+               ',' + nameOf(sample.part) + ',' + csvCell(sample.reason.str()) + '\n';
+    }
+    return csv;
+}
+
+std::string toJson(const ImportReport& report)
+{
+    Json json{{"kind", nameOf(report.kind)},    {"source", report.source},
+              {"good_class", report.goodClass}, {"found_classes", report.foundClasses},
+              {"groups", report.groupNames},    {"passed_over", report.passedOver},
+              {"classes", Json::array()},       {"sizes", Json::array()},
+              {"columns", Json::array()},       {"concerns", Json::array()}};
+    for (const ClassReport& each : report.classes) {
+        json["classes"].push_back(
+            {{"name", each.name}, {"training", each.training}, {"validation", each.validation}, {"test", each.test}});
+    }
+    for (const SizeReport& each : report.sizes) {
+        json["sizes"].push_back({{"height", each.height}, {"width", each.width}, {"count", each.count}});
+    }
+    for (const ColumnReport& each : report.columns) {
+        json["columns"].push_back({{"name", each.name},
+                                   {"role", nameOf(each.role)},
+                                   {"missing", each.missing},
+                                   {"distinct", each.distinct},
+                                   {"examples", each.examples}});
+    }
+    if (report.text) {
+        json["text"] = {{"encoding", report.text->encoding},
+                        {"separator", report.text->separator},
+                        {"decimal", report.text->decimal},
+                        {"header", report.text->header}};
+    }
+    for (const DataWarning& each : report.concerns) {
+        Json names = Json::array();
+        for (const std::size_t sample : each.samples) {
+            names.push_back(report.samples[sample].name);
+        }
+        json["concerns"].push_back(
+            {{"kind", nameOf(each.kind)}, {"serious", each.serious}, {"text", each.text.str()}, {"samples", names}});
+    }
+    json["proposal"] = Json::parse(gossip::toJson(report.proposal));
+    json["samples"] = samplesJson(report);
+    return json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,246 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/shortcut_detection.h"
+
+#include "datasets/import/split.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <numeric>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxShortcutSamples = 1000;  ///< More samples would not change the result.
+constexpr std::size_t kMaxTraitClasses = 50;
+constexpr int kFolds = 5;
+constexpr int kShortcutTrainingSteps = 150;
+constexpr double kShortcutLearningRate = 0.5;
+
+/// Number of features per image; the size trait uses two.
+constexpr std::size_t kTraitFeatureCount = 5;
+using TraitFeatures = std::array<double, kTraitFeatureCount>;
+
+struct Trait {
+    const char* text;  ///< See ShortcutFinding::text.
+    std::size_t first;
+    std::size_t count;
+};
+constexpr std::array<Trait, 5> kTraits{{
+    {GOSSIP_TEXT(
+         "Brightness alone tells the classes apart: %1 % right, where guessing gives %2 %. The network may learn "
+         "the lamp instead of the defect"),
+     0, 1},
+    {GOSSIP_TEXT(
+         "Sharpness alone tells the classes apart: %1 % right, where guessing gives %2 %. The network may learn "
+         "the focus instead of the defect"),
+     1, 1},
+    {GOSSIP_TEXT("The size of the pictures alone tells the classes apart: %1 % right, where guessing gives %2 %. The "
+                 "network may learn the camera instead of the defect"),
+     2, 2},
+    {GOSSIP_TEXT(
+         "The day of the files alone tells the classes apart: %1 % right, where guessing gives %2 %. The network "
+         "may learn what else was different on these days instead of the defect"),
+     4, 1},
+    {GOSSIP_TEXT(
+         "Brightness, sharpness, size and day together tell the classes apart: %1 % right, where guessing gives "
+         "%2 %. The network may learn lamp and camera instead of the defect"),
+     0, kTraitFeatureCount},
+}};
+
+struct TraitExample {
+    TraitFeatures features{};
+    std::size_t label = 0;
+    int fold = 0;
+};
+
+TraitFeatures featuresOf(const ImageTraits& traits)
+{
+    constexpr std::int64_t kDay = std::int64_t{86400} * 1'000'000'000;
+    // Use days rather than minutes, because copying folders one after another gives each class different minutes.
+    const std::int64_t day = traits.modifiedNs / kDay;
+    return {traits.brightness, std::log(1e-6 + double(traits.sharpness)), std::log(1.0 + traits.height),
+            std::log(1.0 + traits.width), double(day)};
+}
+
+/// Draws a deterministic subset of the used samples and assigns each class's samples to the folds in turn.
+std::vector<TraitExample> drawTraitExamples(const ImportReport& report, std::span<const ImageTraits> traits)
+{
+    std::vector<std::pair<std::uint64_t, std::size_t>> drawn;
+    for (std::size_t i = 0; i < report.samples.size(); ++i) {
+        if (report.samples[i].label >= 0) {
+            drawn.emplace_back(samplingRank(report.samples[i].name, 0), i);
+        }
+    }
+    std::sort(drawn.begin(), drawn.end());
+    drawn.resize(std::min(drawn.size(), kMaxShortcutSamples));
+    std::vector<int> next(report.classNames.size(), 0);
+    std::vector<TraitExample> examples;
+    for (const auto& [rank, i] : drawn) {
+        const auto label = std::size_t(report.samples[i].label);
+        examples.push_back({featuresOf(traits[i]), label, next[label]++ % kFolds});
+    }
+    return examples;
+}
+
+/// Scales each feature to mean 0 and standard deviation 1. Constant features become 0.
+void standardizeFeatures(std::vector<TraitExample>& examples)
+{
+    const auto count = double(examples.size());
+    for (std::size_t f = 0; f < kTraitFeatureCount; ++f) {
+        double sum = 0.0;
+        double squares = 0.0;
+        for (const TraitExample& example : examples) {
+            sum += example.features[f];
+        }
+        for (const TraitExample& example : examples) {
+            squares += (example.features[f] - sum / count) * (example.features[f] - sum / count);
+        }
+        const double deviation = std::sqrt(squares / count);
+        for (TraitExample& example : examples) {
+            example.features[f] = deviation > 1e-9 ? (example.features[f] - sum / count) / deviation : 0.0;
+        }
+    }
+}
+
+/// Softmax regression on a subset of the features, trained by full-batch gradient descent with balanced class weights.
+class TraitClassifier {
+public:
+    TraitClassifier(std::size_t classes, const Trait& used) : m_used(used), m_weights(classes * (used.count + 1), 0.0)
+    {}
+
+    void train(const std::vector<TraitExample>& examples, int heldOutFold)
+    {
+        const std::size_t classes = m_weights.size() / (m_used.count + 1);
+        std::vector<double> weight(classes, 0.0);
+        for (const TraitExample& example : examples) {
+            weight[example.label] += example.fold != heldOutFold ? double(classes) : 0.0;
+        }
+        for (int step = 0; step < kShortcutTrainingSteps; ++step) {
+            std::vector<double> gradient(m_weights.size(), 0.0);
+            for (const TraitExample& example : examples) {
+                if (example.fold == heldOutFold) {
+                    continue;
+                }
+                std::vector<double> p = scores(example);
+                const double highest = *std::max_element(p.begin(), p.end());
+                std::transform(p.begin(), p.end(), p.begin(), [highest](double s) { return std::exp(s - highest); });
+                const double sum = std::accumulate(p.begin(), p.end(), 0.0);
+                for (std::size_t c = 0; c < classes; ++c) {
+                    const double error = (p[c] / sum - (c == example.label ? 1.0 : 0.0)) / weight[example.label];
+                    accumulateGradient(gradient, c, example, error);
+                }
+            }
+            for (std::size_t i = 0; i < m_weights.size(); ++i) {
+                m_weights[i] -= kShortcutLearningRate * gradient[i];
+            }
+        }
+    }
+
+    [[nodiscard]] std::size_t predict(const TraitExample& example) const
+    {
+        const std::vector<double> all = scores(example);
+        return std::size_t(std::max_element(all.begin(), all.end()) - all.begin());
+    }
+
+private:
+    [[nodiscard]] std::vector<double> scores(const TraitExample& example) const
+    {
+        std::vector<double> all;
+        for (std::size_t i = 0; i < m_weights.size(); i += m_used.count + 1) {
+            double score = m_weights[i];
+            for (std::size_t f = 0; f < m_used.count; ++f) {
+                score += m_weights[i + 1 + f] * example.features[m_used.first + f];
+            }
+            all.push_back(score);
+        }
+        return all;
+    }
+
+    void accumulateGradient(std::vector<double>& gradient, std::size_t c, const TraitExample& example,
+                            double error) const
+    {
+        const std::size_t i = c * (m_used.count + 1);
+        gradient[i] += error;
+        for (std::size_t f = 0; f < m_used.count; ++f) {
+            gradient[i + 1 + f] += error * example.features[m_used.first + f];
+        }
+    }
+
+    Trait m_used;
+    std::vector<double> m_weights;  ///< For each class, a bias followed by one weight per feature.
+};
+
+/// Returns the cross-validated balanced accuracy.
+double crossValidate(const std::vector<TraitExample>& examples, std::size_t classes, const Trait& used)
+{
+    std::vector<double> right(classes, 0.0);
+    std::vector<double> all(classes, 0.0);
+    for (int fold = 0; fold < kFolds; ++fold) {
+        TraitClassifier model(classes, used);
+        model.train(examples, fold);
+        for (const TraitExample& example : examples) {
+            if (example.fold == fold) {
+                right[example.label] += model.predict(example) == example.label ? 1.0 : 0.0;
+                all[example.label] += 1.0;
+            }
+        }
+    }
+    double sum = 0.0;
+    for (std::size_t c = 0; c < classes; ++c) {
+        sum += right[c] / all[c];
+    }
+    return sum / double(classes);
+}
+
+/// Removes classes with too few examples for cross-validation and renumbers the others. Returns the number of classes
+/// kept.
+std::size_t dropRareClasses(std::vector<TraitExample>& examples, std::size_t classes)
+{
+    std::vector<int> counts(classes, 0);
+    for (const TraitExample& example : examples) {
+        ++counts[example.label];
+    }
+    std::erase_if(examples, [&](const TraitExample& example) { return counts[example.label] < 2 * kFolds; });
+    std::vector<std::size_t> numbers(classes, 0);
+    std::size_t kept = 0;
+    for (std::size_t c = 0; c < classes; ++c) {
+        numbers[c] = kept;
+        kept += counts[c] >= 2 * kFolds ? 1 : 0;
+    }
+    for (TraitExample& example : examples) {
+        example.label = numbers[example.label];
+    }
+    return kept;
+}
+
+}  // namespace
+
+std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits)
+{
+    std::vector<TraitExample> examples = drawTraitExamples(report, traits);
+    const std::size_t classes = dropRareClasses(examples, report.classNames.size());
+    if (classes < 2 || classes > kMaxTraitClasses) {
+        return std::nullopt;
+    }
+    standardizeFeatures(examples);
+    const double chance = 1.0 / double(classes);
+    // Allow three standard deviations for chance, assuming classes of equal size.
+    const double chanceMargin = 3.0 * std::sqrt(chance * (1.0 - chance) / double(examples.size()));
+    const double good = chance + std::max(chanceMargin, (1.0 - chance) / 2.0);
+    const double together = crossValidate(examples, classes, kTraits.back());
+    if (together < good) {
+        return std::nullopt;
+    }
+    ShortcutFinding found{kTraits.back().text, together, chance};
+    double most = good;
+    for (std::size_t t = 0; t + 1 < kTraits.size(); ++t) {
+        if (const double alone = crossValidate(examples, classes, kTraits[t]); alone >= most) {
+            most = alone;
+            found = {kTraits[t].text, alone, chance};
+        }
+    }
+    return found;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/import/import.h"
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+namespace gossip::datasets {
+
+/// Properties of an image that are independent of what it shows.
+struct ImageTraits {
+    float brightness = 0.0F;  ///< Mean brightness, 0–1.
+    float sharpness = 0.0F;   ///< Variance of the Laplacian.
+    int height = 0;           ///< In pixels, before scaling.
+    int width = 0;
+    std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
+};
+
+/// Evidence that the classes can be predicted from ImageTraits alone.
+struct ShortcutFinding {
+    const char* text = nullptr;     ///< GOSSIP_TEXT with placeholders for the two accuracies.
+    double balancedAccuracy = 0.0;  ///< Mean recall over the classes.
+    double chance = 0.0;            ///< Accuracy of random guessing.
+};
+
+/// Cross-validates a small model that sees only brightness, sharpness, size and date. If it does well, a network may
+/// learn the lighting instead of the defect (shortcut learning).
+/// \param traits  One entry per sample of \p report; excluded samples are ignored.
+/// \return nullopt if the accuracy is within the range of chance or closes less than half of the gap between chance and
+/// 100 %.
+std::optional<ShortcutFinding> findShortcut(const ImportReport& report, std::span<const ImageTraits> traits);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,275 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/user_dataset.h"
+
+#include "datasets/builtin/idx_reader.h"
+#include "datasets/import/dataset_builder.h"
+#include "datasets/io/file_names.h"
+#include "datasets/images/image_source.h"
+#include "datasets/images/image_store.h"
+#include "datasets/tables/table_reader.h"
+#include "datasets/tables/table_values.h"
+#include "datasets/io/tar_reader.h"
+
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <unordered_set>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+std::vector<SizeReport> countImageSizes(const std::vector<ImageMetadata>& metadata)
+{
+    std::map<std::pair<int, int>, std::size_t> counts;
+    for (const ImageMetadata& each : metadata) {
+        counts[{each.height, each.width}] += each.rejection.text.empty() ? 1 : 0;
+    }
+    std::vector<SizeReport> sizes;
+    for (const auto& [size, count] : counts) {
+        if (count > 0) {
+            sizes.push_back({size.first, size.second, count});
+        }
+    }
+    std::stable_sort(sizes.begin(), sizes.end(),
+                     [](const SizeReport& a, const SizeReport& b) { return a.count > b.count; });
+    return sizes;
+}
+
+/// Returns the decoded files as samples, followed by the files that have no class.
+SourceSamples collectImageSamples(ImageSource& source, DecodedImages& decoded, std::vector<ImageTraits>& traits)
+{
+    SourceSamples input;
+    std::set<std::string> classes(source.emptyClasses.begin(), source.emptyClasses.end());
+    const std::vector<ImageFile>& files = source.files->files();
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        const ImageFile& file = files[i];
+        const ImageMetadata& metadata = decoded.metadata[i];
+        classes.insert(file.foundClass);
+        SampleReport sample;
+        sample.name = file.name;
+        sample.foundClass = file.foundClass;
+        sample.reason = metadata.rejection;
+        sample.perceptualHash = metadata.perceptualHash;
+        input.samples.push_back(std::move(sample));
+        input.origins.push_back({file.group, std::move(source.lots[i]), file.split, metadata.contentHash});
+        traits.push_back({metadata.brightness, metadata.sharpness, metadata.height, metadata.width, file.modifiedNs});
+    }
+    for (auto& [name, reason] : source.unlabeled) {
+        SampleReport sample;
+        sample.name = std::move(name);
+        sample.reason = std::move(reason);
+        input.samples.push_back(std::move(sample));
+        input.origins.emplace_back();
+        traits.emplace_back();
+    }
+    input.foundClasses.assign(classes.begin(), classes.end());
+    sortClasses(input.foundClasses);
+    input.shape = decoded.shape;
+    input.pixels = std::move(decoded.pixels);
+    input.preprocessing = std::move(decoded.preprocessing);
+    return input;
+}
+
+/// Warns about unreadable images, ignoring manually excluded ones. Fails if none of the others could be read.
+Result<void> warnAboutUnreadableImages(const std::vector<ImageFile>& files, const DecodedImages& decoded,
+                                       const DatasetSpec& spec, std::vector<DataWarning>& warnings)
+{
+    const std::unordered_set<std::string> excluded = excludedNames(spec.import);
+    std::size_t all = 0;
+    std::vector<std::size_t> which;
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        if (excluded.contains(files[i].name)) {
+            continue;
+        }
+        ++all;
+        if (!decoded.metadata[i].rejection.text.empty()) {
+            which.push_back(i);
+        }
+    }
+    if (!which.empty() && which.size() == all) {
+        return error(GOSSIP_TEXT("None of the %1 pictures in %2 could be read; the first one: %3"),
+                     {std::to_string(all), spec.path, decoded.metadata[which.front()].rejection.str()});
+    }
+    if (!which.empty()) {
+        const std::vector<std::string> counts{std::to_string(which.size()), std::to_string(all),
+                                              std::to_string(all - which.size())};
+        warnings.push_back({DataWarning::Kind::unreadable,
+                            which.size() * 10 > all,
+                            {GOSSIP_TEXT("Pictures that could not be read: %1 of %2. The other %3 are used"), counts},
+                            std::move(which)});
+    }
+    return {};
+}
+
+/// Warns if color images were automatically converted to grayscale.
+void warnAboutDiscardedColor(const DecodedImages& decoded, const ImportSpec& options,
+                             std::vector<DataWarning>& warnings)
+{
+    std::vector<std::size_t> which;
+    for (std::size_t i = 0; i < decoded.metadata.size(); ++i) {
+        if (decoded.metadata[i].rejection.text.empty() && !decoded.metadata[i].gray) {
+            which.push_back(i);
+        }
+    }
+    if (options.color == ImportColor::automatic && decoded.shape.channels == 1 && !which.empty()) {
+        const std::vector<std::string> counts{std::to_string(which.size()), std::to_string(decoded.metadata.size())};
+        warnings.push_back({DataWarning::Kind::assumed,
+                            false,
+                            {GOSSIP_TEXT("Pictures with colours: only %1 of %2. All are learnt in grey"), counts},
+                            std::move(which)});
+    }
+}
+
+Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec, const LoadProgress& progress)
+{
+    Result<DecodedImages> decoded = decodeImages(*source.files, spec.path, spec.import, progress);
+    if (!decoded) {
+        return decoded.error();
+    }
+    std::vector<DataWarning> warnings = std::move(source.warnings);
+    if (const Result<void> checked = warnAboutUnreadableImages(source.files->files(), *decoded, spec, warnings);
+        !checked) {
+        return checked.error();
+    }
+    warnAboutDiscardedColor(*decoded, spec.import, warnings);
+    if (!decoded->cacheWarning.text.empty()) {
+        warnings.push_back({DataWarning::Kind::assumed, false, decoded->cacheWarning});
+    }
+    LoadedData loaded;
+    std::vector<SizeReport> sizes = countImageSizes(decoded->metadata);
+    SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
+    *decoded = {};
+    Result<BuiltDataset> built = buildDataset(std::move(input), spec);
+    if (!built) {
+        return built.error();
+    }
+    loaded.data = std::move(built->data);
+    loaded.report = std::move(built->report);
+    loaded.report.kind = source.kind;
+    loaded.report.sizes = std::move(sizes);
+    loaded.report.columns = std::move(source.columns);
+    loaded.report.text = std::move(source.text);
+    loaded.report.passedOver = source.skippedCount;
+    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(warnings.begin()),
+                                  std::make_move_iterator(warnings.end()));
+    return loaded;
+}
+
+Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& spec)
+{
+    Result<TableSamples> found = analyzeTable(table, spec.path, spec);
+    if (!found) {
+        return found.error();
+    }
+    SourceSamples input;
+    input.samples = std::move(found->samples);
+    input.origins.resize(input.samples.size());
+    for (std::size_t row = 0; row < found->sample.size(); ++row) {
+        const std::size_t sample = found->sample[row];
+        const int group = input.samples[sample].group;
+        input.origins[sample] = {group < 0 ? "" : found->groupNames[std::size_t(group)], std::move(found->lots[row]),
+                                 splitFromName(found->splitNames[row]), found->contentHashes[row]};
+    }
+    input.foundClasses = std::move(found->foundClasses);
+    Result<BuiltDataset> built = buildDataset(std::move(input), spec);
+    if (!built) {
+        return built.error();
+    }
+    encodeTableFeatures(built->data, table, found->columns, built->report.samples);
+    LoadedData loaded{std::move(built->data), std::move(built->report), {}};
+    loaded.report.kind = SourceKind::table;
+    loaded.report.columns = std::move(found->columns);
+    loaded.report.text = formatOf(table);
+    loaded.report.concerns.insert(loaded.report.concerns.begin(), std::make_move_iterator(found->warnings.begin()),
+                                  std::make_move_iterator(found->warnings.end()));
+    return loaded;
+}
+
+/// Reads the only table in a folder or archive that contains no images or is declared to be a table.
+/// \param otherwise  The error to return if the source is not such a table.
+Result<CsvTable> readContainedTable(const DatasetSpec& spec, const Error& otherwise, const LoadProgress& progress)
+{
+    const ImportKind kind = spec.import.kind;
+    if (kind != ImportKind::automatic && kind != ImportKind::table) {
+        return otherwise;
+    }
+    const Result<std::unique_ptr<FileTree>> tree = openFileTree(spec.path, progress);
+    if (!tree) {
+        return otherwise;
+    }
+    std::vector<std::string> tables;
+    std::size_t last = 0;
+    const std::vector<TreeFile>& files = (*tree)->listing().files;
+    for (std::size_t i = 0; i < files.size(); ++i) {
+        if (looksLikeTable(files[i].name)) {
+            tables.push_back(files[i].name);
+            last = i;
+        }
+    }
+    if (tables.empty() || (kind != ImportKind::table && tables.size() < files.size())) {
+        return otherwise;
+    }
+    if (tables.size() > 1) {
+        return error(
+            GOSSIP_TEXT("%1 holds several tables: %2. Choose one of them; an archive has to be unpacked first"),
+            {spec.path, formatNameList(tables)});
+    }
+    const Result<std::vector<std::uint8_t>> bytes = readTreeFile(**tree, last);
+    return bytes ? readCsv(*bytes, tables.front(), spec.import.text) : bytes.error();
+}
+
+}  // namespace
+
+Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress)
+{
+    std::error_code unreadable;
+    const std::string name = std::filesystem::path(spec.path).filename().string();
+    const bool folder = std::filesystem::is_directory(spec.path, unreadable);
+    if (looksLikeImage(name) && !folder) {
+        return error(GOSSIP_TEXT("%1 is a single picture; choose the folder above the folders of the classes"),
+                     {spec.path});
+    }
+    const bool isText = !folder && looksLikeTable(name);
+    if (isText) {
+        const Result<bool> isList = isImageList(spec.path, spec.import);
+        if (!isList) {
+            return isList.error();
+        }
+        if (!*isList) {
+            const Result<CsvTable> table = readTable(spec.path, spec.import.text, progress);
+            return table ? loadTableDataset(*table, spec) : table.error();
+        }
+    }
+    Result<ImageSource> images = openImageSource(spec, progress);
+    if (images) {
+        return loadImageDataset(std::move(*images), spec, progress);
+    }
+    const Result<CsvTable> table = isText ? images.error() : readContainedTable(spec, images.error(), progress);
+    return table ? loadTableDataset(*table, spec) : table.error();
+}
+
+bool isUserDatasetFile(const std::string& path)
+{
+    const std::string file = std::filesystem::path(path).filename().string();
+    if (looksLikeTable(file) || looksLikeImage(file) || toLowerAscii(file).ends_with(".zip")) {
+        return true;
+    }
+    constexpr int kMaxProbedEntries = 1000;
+    const auto tar = TarReader::open(path);
+    for (int i = 0; tar && i < kMaxProbedEntries; ++i) {
+        const Result<std::optional<std::string>> name = (*tar)->nextFile();
+        if (!name || !*name || (*name)->ends_with(".bin")) {
+            return false;  // The archive is damaged, has ended, or is CIFAR-10.
+        }
+        if (!isJunkFileName(**name) && (looksLikeImage(**name) || looksLikeTable(**name))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/import/import.h"
+#include "datasets/import/shortcut_detection.h"
+
+#include <gossip/data/dataset.h>
+
+#include <vector>
+
+/// The loading code shared by load() and inspectDataset().
+namespace gossip::datasets {
+
+/// A loaded dataset with the information that the import report is built from.
+struct LoadedData {
+    Dataset data;
+    ImportReport report;              ///< For user datasets only; lacks the parts that inspectDataset() adds.
+    std::vector<ImageTraits> traits;  ///< For user images only; one entry per sample of the report.
+};
+
+/// Reads the images or the table at `dataset.path`.
+Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& progress);
+
+/// Returns true if a file should be read as a user dataset rather than a standard one: a zip archive, a list, a table,
+/// a tar archive of images, or a single image (which is then rejected).
+bool isUserDatasetFile(const std::string& path);
+
+/// Like load(), but returns the dataset by value together with its report.
+Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& progress);
+
+}  // namespace gossip::datasets

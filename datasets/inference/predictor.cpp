@@ -1,0 +1,333 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/inference/predictor.h"
+
+#include "datasets/tables/csv_cell.h"
+#include "datasets/images/decode_pool.h"
+#include "datasets/io/file_names.h"
+#include "datasets/io/file_tree.h"
+#include "datasets/tables/table_values.h"
+#include "datasets/inference/preprocessing.h"
+
+#include <gossip/core/mutex.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+#include <map>
+#include <span>
+#include <system_error>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace fs = std::filesystem;
+
+using Bytes = std::vector<std::uint8_t>;
+
+namespace {
+
+/// Reads a file that was added individually.
+Result<Bytes> readSingleFile(const std::string& path)
+{
+    std::error_code unknown;
+    if (fs::is_other(path, unknown)) {  // Opening a pipe could block forever.
+        return error(GOSSIP_TEXT("it is not a file"));
+    }
+    return readSourceFile(path);
+}
+
+/// Extracts one test image or table row.
+LabeledSamples testSample(const Dataset& data, std::size_t number)
+{
+    const std::size_t size = data.shape.size();
+    const auto part = [&](const auto& all, auto& one) {
+        if (!all.empty()) {
+            one.assign(all.begin() + std::ptrdiff_t(number * size), all.begin() + std::ptrdiff_t((number + 1) * size));
+        }
+    };
+    LabeledSamples sample;
+    part(data.test.pixels, sample.pixels);
+    part(data.test.values, sample.values);
+    sample.labels = {data.test.labels[number]};
+    return sample;
+}
+
+/// Whether a path is a folder or an archive with files to try.
+bool isContainer(const std::string& path)
+{
+    std::error_code unreadable;
+    if (fs::is_directory(path, unreadable)) {
+        return true;
+    }
+    const std::string name = fs::path(path).filename().string();
+    if (looksLikeImage(name) || looksLikeTable(name) || !fs::is_regular_file(path, unreadable)) {
+        return false;
+    }
+    std::array<char, 512> head{};
+    std::ifstream(path, std::ios::binary).read(head.data(), head.size());
+    const std::span bytes(reinterpret_cast<const std::uint8_t*>(head.data()), head.size());
+    return kZipFormat.recognize(path, bytes) || kTarFormat.recognize(path, bytes);
+}
+
+/// Returns true if the samples have the model's input size. A model file's preprocessing may contradict its shape.
+bool matchesModelInput(const LabeledSamples& samples, const ModelFile& model)
+{
+    const std::size_t values = samples.count() * model.shape().size();
+    return (model.isTabular() ? samples.values.size() : samples.pixels.size()) == values;
+}
+
+/// Buffers predictions from several threads and releases them in file order.
+class PredictionReorderBuffer {
+public:
+    void add(std::size_t file, std::vector<SamplePrediction> predictions)
+    {
+        const Lock lock(m_mutex);
+        m_pending.emplace(file, std::move(predictions));
+    }
+    /// Removes and returns the predictions of the next consecutive files that are finished.
+    std::vector<SamplePrediction> takeReady()
+    {
+        const Lock lock(m_mutex);
+        std::vector<SamplePrediction> next;
+        while (!m_pending.empty() && m_pending.begin()->first == m_taken) {
+            std::vector<SamplePrediction>& first = m_pending.begin()->second;
+            std::move(first.begin(), first.end(), std::back_inserter(next));
+            m_pending.erase(m_pending.begin());
+            ++m_taken;
+        }
+        return next;
+    }
+    /// Number of files; for the consuming thread only.
+    [[nodiscard]] std::size_t takenCount() const { return m_taken; }
+
+private:
+    Mutex m_mutex;
+    std::map<std::size_t, std::vector<SamplePrediction>> m_pending GUARDED_BY(m_mutex);
+    std::size_t m_taken = 0;
+};
+
+/// Returns the shortest text that parses back to the same value.
+std::string formatShortestFloat(float value)
+{
+    std::array<char, 32> digits{};
+    return {digits.data(), std::to_chars(digits.data(), digits.data() + digits.size(), value).ptr};
+}
+
+}  // namespace
+
+/// A folder, an archive, a single file or a test image.
+struct Predictor::Source {
+    std::string path;
+    DatasetPtr data;                        ///< The dataset of a test image; otherwise null.
+    std::unique_ptr<FileTree> tree;         ///< Null for a single file or a source that could not be opened.
+    LocalizedText openError;                ///< Why the source could not be opened.
+    std::vector<std::size_t> wanted = {0};  ///< Ascending indices into `tree`.
+
+    [[nodiscard]] Result<void> visit(std::span<const std::size_t> numbers, const ImageFiles::Visitor& visitor) const
+    {
+        if (tree) {
+            return tree->visit(numbers, visitor);
+        }
+        visitor(0, openError.text.empty() ? readSingleFile(path) : Result<Bytes>(Error{openError}));
+        return {};
+    }
+};
+
+Predictor::Predictor(ModelFilePtr model, const InspectionRule& rule) : m_model(std::move(model)), m_rule(rule)
+{
+    const std::vector<std::string>& names = m_model->classNames();
+    m_goodClass = findGoodClass(names, rule.goodClass).value_or(-1);
+    m_rule.goodClass = m_goodClass < 0 ? std::string() : names[std::size_t(m_goodClass)];
+}
+
+Predictor::~Predictor() = default;
+
+void Predictor::add(const std::string& path, const LoadProgress& progress)
+{
+    auto source = std::make_unique<Source>();
+    source->path = path;
+    if (isContainer(path)) {
+        if (auto opened = openFileTree(path, progress)) {
+            source->tree = std::move(*opened);
+        } else {
+            source->openError = opened.error().message;
+        }
+    }
+    if (source->tree) {
+        const std::vector<TreeFile>& files = source->tree->listing().files;
+        source->wanted.clear();
+        for (std::size_t number = 0; number < files.size(); ++number) {
+            const std::string& name = files[number].name;
+            if (m_model->isTabular() ? looksLikeTable(name) : looksLikeImage(name)) {
+                source->wanted.push_back(number);
+                m_files.push_back({m_sources.size(), number, (fs::path(path) / name).string()});
+            }
+        }
+    } else {
+        m_files.push_back({m_sources.size(), 0, path});
+    }
+    m_sources.push_back(std::move(source));
+}
+
+void Predictor::addTestImage(DatasetPtr data, std::size_t number, const std::string& name)
+{
+    auto source = std::make_unique<Source>();
+    source->data = std::move(data);
+    source->wanted = {number};
+    m_files.push_back({m_sources.size(), number, name});
+    m_sources.push_back(std::move(source));
+}
+
+const std::string& Predictor::fileName(std::size_t file) const
+{
+    return m_files[file].name;
+}
+
+Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std::string& name) const
+{
+    const std::string& known = m_model->preprocessing();
+    Samples samples;
+    if (m_model->isTabular()) {
+        Result<PreparedRows> rows = applyTablePreprocessing(known, content, name);
+        if (!rows) {
+            return rows.error();
+        }
+        samples = {std::move(rows->samples), std::move(rows->rowNumbers)};
+    } else {
+        Result<Bytes> pixels =
+            applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content);
+        if (!pixels) {
+            return pixels.error();
+        }
+        samples.images.pixels = std::move(*pixels);
+        samples.images.labels = {0};
+        samples.rows = {0};
+    }
+    if (!matchesModelInput(samples.images, *m_model) || samples.rows.size() != samples.images.count()) {
+        return error(GOSSIP_TEXT("the model does not say truly how its samples were prepared"));
+    }
+    return samples;
+}
+
+std::vector<SamplePrediction> Predictor::predict(std::size_t file, const Result<Samples>& samples) const
+{
+    if (!samples) {
+        return {{.file = file, .rejection = samples.error().message}};
+    }
+    std::vector<SamplePrediction> predictions(samples->images.count());
+    for (std::size_t number = 0; number < predictions.size(); ++number) {
+        SamplePrediction& prediction = predictions[number];
+        prediction.file = file;
+        prediction.row = samples->rows[number];
+        prediction.answer = m_model->predict(samples->images, number);
+        if (m_goodClass >= 0) {
+            prediction.defectScore = defectScore(prediction.answer.probabilities, m_goodClass);
+            prediction.verdict = prediction.defectScore >= m_rule.threshold ? Verdict::defect : Verdict::good;
+        }
+    }
+    return predictions;
+}
+
+void Predictor::run(const Visitor& visitor) const
+{
+    PredictionReorderBuffer finished;
+    const auto reject = [&](std::size_t file, const Error& why) {
+        finished.add(file, {{.file = file, .rejection = why.message}});
+    };
+    const auto deliverReady = [&] {
+        const std::vector<SamplePrediction> newest = finished.takeReady();
+        return newest.empty() || visitor(newest, finished.takenCount());
+    };
+    DecodePool pool([&](std::size_t file, const Bytes& content) {
+        finished.add(file, predict(file, preprocess(content, fileName(file))));
+    });
+    std::size_t first = 0;  // Index of the current source's first file.
+    for (const std::unique_ptr<Source>& source : m_sources) {
+        const std::vector<std::size_t>& wanted = source->wanted;
+        if (source->data) {
+            finished.add(first, predict(first, Samples{testSample(*source->data, wanted.front()), {0}}));
+            ++first;
+            continue;
+        }
+        std::vector<bool> isRead(wanted.size());
+        bool shouldContinue = true;
+        const Result<void> visited = source->visit(wanted, [&](std::size_t number, Result<Bytes> content) {
+            const auto place = std::size_t(std::lower_bound(wanted.begin(), wanted.end(), number) - wanted.begin());
+            isRead[place] = true;
+            if (content) {
+                pool.add(first + place, std::move(*content));
+            } else {
+                reject(first + place, content.error());
+            }
+            shouldContinue = deliverReady();
+            return shouldContinue;
+        });
+        if (!shouldContinue) {
+            return;
+        }
+        for (std::size_t place = 0; place < wanted.size() && !visited; ++place) {
+            if (!isRead[place]) {
+                reject(first + place, visited.error());
+            }
+        }
+        first += wanted.size();
+    }
+    pool.finish();
+    deliverReady();
+}
+
+Result<LabeledSamples> Predictor::samplesOf(std::size_t file) const
+{
+    const File& wanted = m_files[file];
+    const Source& source = *m_sources[wanted.source];
+    if (source.data) {
+        return testSample(*source.data, wanted.number);
+    }
+    Result<Bytes> content = error(GOSSIP_TEXT("it is not there any more"));
+    const Result<void> visited = source.visit(std::array{wanted.number}, [&](std::size_t, Result<Bytes> bytes) {
+        content = std::move(bytes);
+        return false;
+    });
+    if (!visited || !content) {
+        return visited ? content.error() : visited.error();
+    }
+    Result<Samples> samples = preprocess(*content, wanted.name);
+    return samples ? Result<LabeledSamples>(std::move(samples->images)) : samples.error();
+}
+
+std::string predictionCsvHeader(const Predictor& predictor)
+{
+    std::string line(kCsvByteOrderMark);
+    line += "file,row,class,probability,verdict,error";
+    for (const std::string& name : predictor.model().classNames()) {
+        line += ',' + csvCell("p(" + name + ")");
+    }
+    return line + '\n';
+}
+
+std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions)
+{
+    const std::vector<std::string>& names = predictor.model().classNames();
+    std::string text;
+    for (const SamplePrediction& prediction : predictions) {
+        const auto label = std::size_t(prediction.answer.label);
+        text += csvCell(predictor.fileName(prediction.file)) + ',' +
+                (prediction.row == 0 ? "" : std::to_string(prediction.row)) + ',';
+        if (!prediction.rejection.text.empty()) {
+            text += ",,," + csvCell(prediction.rejection.str()) + std::string(names.size(), ',') + '\n';
+            continue;
+        }
+        text += csvCell(names[label]) + ',' + formatShortestFloat(prediction.answer.probabilities[label]) + ',';
+        text += prediction.verdict == Verdict::none ? "," : prediction.verdict == Verdict::good ? "OK," : "NG,";
+        for (const float probability : prediction.answer.probabilities) {
+            text += ',' + formatShortestFloat(probability);
+        }
+        text += '\n';
+    }
+    return text;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/model_io/model_file.h>
+#include <gossip/core/result.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+/// Applies a trained model to new files, which are preprocessed exactly like its training data.
+namespace gossip::datasets {
+
+enum class Verdict { none, good, defect };
+
+/// The model's output for one image or table row.
+struct SamplePrediction {
+    std::size_t file = 0;          ///< Index of the file in the Predictor.
+    std::size_t row = 0;           ///< Spreadsheet row number for a table; 0 for an image.
+    LocalizedText rejection = {};  ///< Why there is no prediction; empty if there is one.
+    Prediction answer = {};
+    Verdict verdict = Verdict::none;  ///< `none` if no good class is known.
+    double defectScore = 0.0;         ///< The model's confidence in a defect, 0–1; valid only with a verdict.
+};
+
+/// Runs a model on a list of files and applies an inspection rule to its predictions.
+/// Threading: add all files from one thread first; after that, any thread may use the object.
+class Predictor {
+public:
+    /// \param rule  If it names no good class, findGoodClass() detects one from the class names.
+    Predictor(ModelFilePtr model, const InspectionRule& rule);
+    ~Predictor();
+
+    /// Adds a file, or all files of the model's input type in a folder or archive, skipping junk files. A path that is
+    /// missing or cannot be opened is added too, and run() reports it as rejected.
+    /// \param progress  Polled for cancellation.
+    void add(const std::string& path, const LoadProgress& progress = {});
+
+    /// Adds test image (or row) \p number of the model's dataset under the display name \p name.
+    void addTestImage(DatasetPtr data, std::size_t number, const std::string& name);
+
+    [[nodiscard]] const ModelFile& model() const { return *m_model; }
+    /// Returns the rule with the good class resolved. If its name is empty, no verdicts are given.
+    [[nodiscard]] const InspectionRule& rule() const { return m_rule; }
+    [[nodiscard]] std::size_t fileCount() const { return m_files.size(); }
+    [[nodiscard]] const std::string& fileName(std::size_t file) const;  ///< Includes the path.
+
+    /// Receives the new predictions and the number of finished files. It returns false to stop.
+    using Visitor = std::function<bool(const std::vector<SamplePrediction>& newest, std::size_t done)>;
+    /// Predicts all files on all cores and reports the results in the order in which the files were added. Memory use
+    /// is bounded.
+    void run(const Visitor& visitor) const;
+    /// Returns the model's input for a file: one image, or all rows of a table.
+    [[nodiscard]] Result<LabeledSamples> samplesOf(std::size_t file) const;
+
+private:
+    struct Source;
+    struct File {
+        std::size_t source = 0;
+        std::size_t number = 0;  ///< Index within the source.
+        std::string name;
+    };
+    using Bytes = std::vector<std::uint8_t>;
+    /// The preprocessed content of one file.
+    struct Samples {
+        LabeledSamples images;
+        std::vector<std::size_t> rows;  ///< SamplePrediction::row of each sample.
+    };
+    [[nodiscard]] Result<Samples> preprocess(const Bytes& content, const std::string& name) const;
+    [[nodiscard]] std::vector<SamplePrediction> predict(std::size_t file, const Result<Samples>& samples) const;
+
+    ModelFilePtr m_model;
+    InspectionRule m_rule;
+    int m_goodClass = -1;
+    std::vector<std::unique_ptr<Source>> m_sources;
+    std::vector<File> m_files;
+};
+
+/// Format predictions as CSV, one line each: file, table row, class, probability, verdict (OK or NG), rejection reason,
+/// and the probability of every class. The header starts with kCsvByteOrderMark.
+std::string predictionCsvHeader(const Predictor& predictor);
+std::string predictionCsvLines(const Predictor& predictor, const std::vector<SamplePrediction>& predictions);
+
+}  // namespace gossip::datasets

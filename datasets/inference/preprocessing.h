@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Converts an image file to a sample. The settings are one JSON value (Dataset::preprocessing), stored in the run
+/// folder and the model file:
+///
+///     {"kind": "pictures", "height": 48, "width": 48, "colour": "grey", "fit": "pad", "range": [0, 4095]}
+///
+/// The EXIF orientation is applied and transparent pixels are composited over white. Images are scaled down by area
+/// averaging and up by linear interpolation. `pad` fills with the mean color of the image border, and `range` gives the
+/// 16-bit values that map to 0 and 255. The import uses the same code.
+namespace gossip::datasets {
+
+/// Converts an image file to exactly the sample that the import would have produced.
+/// Threading: safe on any thread; needs no Qt application object.
+/// \param preprocessing  See Dataset::preprocessing; untrusted.
+/// \param file  Untrusted content of a JPEG, PNG, BMP, PGM/PPM, TIFF or WebP file.
+/// \return C × H × W values from 0 to 255, planar, or an error whose message does not include the file name.
+Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing,
+                                                     std::span<const std::uint8_t> file);
+
+/// Returns settings that scale and pad to \p shape, for models whose training data did not come from image files
+/// (Fashion-MNIST, CIFAR-10, generated datasets).
+std::string defaultPreprocessing(const ImageShape& shape);
+
+}  // namespace gossip::datasets

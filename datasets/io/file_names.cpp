@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/io/file_names.h"
+
+#include "datasets/io/unicode_normalization.h"
+#include "datasets/io/text_encoding.h"
+
+#include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <array>
+#include <limits>
+
+namespace gossip::datasets {
+namespace {
+
+template <std::size_t N>
+bool isOneOf(std::string_view word, const std::array<std::string_view, N>& words)
+{
+    return std::find(words.begin(), words.end(), word) != words.end();
+}
+
+bool isAscii(char c)
+{
+    return static_cast<signed char>(c) >= 0;
+}
+
+std::string replaceNonAscii(std::string name)
+{
+    std::replace_if(
+        name.begin(), name.end(), [](char c) { return !isAscii(c); }, '?');
+    return name;
+}
+
+/// Returns the extension in lower case without the dot, or an empty string if there is none.
+std::string lowercaseExtension(std::string_view name)
+{
+    const std::size_t dot = name.rfind('.');
+    return dot == std::string_view::npos || dot == 0 ? "" : toLowerAscii(name.substr(dot + 1));
+}
+
+/// Converts a name to lower case and removes word separators.
+std::string normalizeKeyword(std::string_view name)
+{
+    std::string word = toLowerAscii(name);
+    std::erase_if(word, [](char c) { return c == ' ' || c == '-' || c == '_' || c == '.'; });
+    return word;
+}
+
+}  // namespace
+
+void normalizeNames(std::vector<std::string>& names, const std::string& source)
+{
+    std::string unknown;  // The names that are not valid UTF-8, one per line.
+    std::vector<std::size_t> which;
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        if (validUtf8Length(names[i]) < names[i].size()) {
+            std::replace(names[i].begin(), names[i].end(), '\n', '?');
+            unknown += names[i] + '\n';
+            which.push_back(i);
+        }
+    }
+    if (!which.empty()) {
+        const std::span bytes(reinterpret_cast<const std::uint8_t*>(unknown.data()), unknown.size());
+        const Result<DecodedText> decoded = decodeText(bytes, "auto", source);
+        std::string_view rest = decoded ? std::string_view(decoded->text) : std::string_view();
+        const bool whole = std::size_t(std::count(rest.begin(), rest.end(), '\n')) == which.size();
+        for (const std::size_t i : which) {
+            const std::size_t end = rest.find('\n');
+            names[i] = whole ? std::string(rest.substr(0, end)) : replaceNonAscii(names[i]);
+            rest.remove_prefix(whole ? end + 1 : 0);
+        }
+    }
+    for (std::string& name : names) {
+        name = truncateForDisplay(normalizeNfc(name), std::numeric_limits<std::size_t>::max());
+    }
+}
+
+bool isJunkFileName(std::string_view name)
+{
+    static constexpr auto kNames = std::to_array<std::string_view>(
+        {"thumbs.db", "ehthumbs.db", "desktop.ini", "__macosx", "$recycle.bin", "system volume information"});
+    return name.empty() || name.front() == '.' || isOneOf(toLowerAscii(name), kNames);
+}
+
+bool looksLikeImage(std::string_view name)
+{
+    // Includes unsupported phone and camera formats, because skipping those files silently would mislead the user.
+    static constexpr auto kEndings = std::to_array<std::string_view>(
+        {"jpg", "jpeg", "jpe",  "jfif", "pjp", "pjpeg", "png", "bmp", "dib", "pgm", "ppm", "pbm", "pnm", "tif", "tiff",
+         "gif", "webp", "heic", "heif", "hif", "avif",  "jp2", "j2k", "jxl", "dng", "cr2", "cr3", "nef", "arw", "tga"});
+    // Some programs write images without an extension: "0012" counts as an image, "README" does not.
+    const bool number = std::all_of(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
+    return number || isOneOf(lowercaseExtension(name), kEndings);
+}
+
+bool looksLikeTable(std::string_view name)
+{
+    static constexpr auto kEndings = std::to_array<std::string_view>({"csv", "tsv", "tab"});
+    const std::string ending = lowercaseExtension(name);
+    return isOneOf(ending == "gz" ? lowercaseExtension(name.substr(0, name.size() - 3)) : ending, kEndings);
+}
+
+std::optional<Split> splitFromName(std::string_view name)
+{
+    static constexpr auto kTraining =
+        std::to_array<std::string_view>({"train", "training", "trainset", "trainingset", "学習", "訓練"});
+    static constexpr auto kTest =
+        std::to_array<std::string_view>({"test", "testing", "testset", "評価", "テスト", "試験"});
+    static constexpr auto kValidation =
+        std::to_array<std::string_view>({"val", "valid", "validation", "validationset", "dev", "検証"});
+    std::string word = normalizeKeyword(name);
+    for (const std::string_view tail : {"用データ", "データ", "用"}) {
+        if (word.size() > tail.size() && word.ends_with(tail)) {
+            word.resize(word.size() - tail.size());
+        }
+    }
+    if (isOneOf(word, kTraining)) {
+        return Split::training;
+    }
+    if (isOneOf(word, kTest)) {
+        return Split::test;
+    }
+    return isOneOf(word, kValidation) ? std::optional(Split::validation) : std::nullopt;
+}
+
+bool looksLikeNumber(std::string_view name)
+{
+    const auto digits = std::count_if(name.begin(), name.end(), [](char c) { return c >= '0' && c <= '9'; });
+    const bool plain = std::all_of(name.begin(), name.end(), [](char c) {
+        return isAscii(c) && !(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z');
+    });
+    return plain && digits >= 4;
+}
+
+std::vector<std::string_view> pathComponents(std::string_view path)
+{
+    std::vector<std::string_view> parts;
+    while (!path.empty()) {
+        const std::size_t end = std::min(path.find('/'), path.size());
+        parts.push_back(path.substr(0, end));
+        path.remove_prefix(std::min(end + 1, path.size()));
+    }
+    return parts;
+}
+
+std::string joinPathComponents(const std::vector<std::string_view>& parts)
+{
+    std::string path;
+    for (const std::string_view part : parts) {
+        path += path.empty() ? "" : "/";
+        path += part;
+    }
+    return path;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/import/import.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Heuristics that interpret the file, folder and column names of a user dataset.
+namespace gossip::datasets {
+
+/// Converts names of unknown encoding to the form in which they are displayed and compared: UTF-8, NFC, without control
+/// characters. The names come from one system, so the encoding is detected from all of them together.
+void normalizeNames(std::vector<std::string>& names, const std::string& source);
+
+/// Returns true for hidden files and operating system clutter such as Thumbs.db and __MACOSX.
+/// \param name  A single file or folder name without its parent folders.
+bool isJunkFileName(std::string_view name);
+
+/// Returns true if the name has an image extension, including those of unsupported formats, or consists of digits only.
+bool looksLikeImage(std::string_view name);
+
+/// Returns true if the name has a table extension (.csv, .tsv, .tab), optionally followed by .gz.
+bool looksLikeTable(std::string_view name);
+
+/// Returns the split that a folder name or cell denotes ("train", "Test", 学習, 検証, …), or nullopt if it denotes
+/// none.
+std::optional<Split> splitFromName(std::string_view name);
+
+/// Returns true if a folder name looks like a date or lot number rather than a class: it has only digits and
+/// punctuation, with at least four digits.
+bool looksLikeNumber(std::string_view name);
+
+/// Splits a path at each slash. The last component is the file name.
+std::vector<std::string_view> pathComponents(std::string_view path);
+
+/// Joins path components with slashes; the inverse of pathComponents().
+std::string joinPathComponents(const std::vector<std::string_view>& parts);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/io/image_files.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+/// Lists the files of a user dataset, a folder or an archive, before any content is read.
+namespace gossip::datasets {
+
+/// A file that may be an image or a list of images.
+struct TreeFile {
+    std::string name;  ///< Relative path: UTF-8, NFC, with forward slashes.
+    std::uint64_t bytes = 0;
+    std::int64_t modifiedNs = 0;  ///< Modification time in nanoseconds since 1970.
+    std::size_t entry = 0;        ///< Index in the folder's or archive's own order.
+};
+
+/// The files and folders of a source, without their content.
+struct FileListing {
+    std::vector<TreeFile> files;              ///< Sorted by name.
+    std::vector<std::string> folders;         ///< All folders below the source, sorted and unique.
+    std::size_t skippedCount = 0;             ///< Number of files of other types and of junk files.
+    std::vector<LocalizedText> folderErrors;  ///< One message for each folder that could not be read.
+};
+
+/// Uniform read access to the files of a folder or an archive.
+class FileTree {
+public:
+    virtual ~FileTree() = default;
+    [[nodiscard]] const FileListing& listing() const { return m_listing; }
+    /// Reads files like ImageFiles::visit(). \p wanted holds indices into listing().files.
+    virtual Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const = 0;
+
+protected:
+    explicit FileTree(FileListing listing) : m_listing(std::move(listing)) {}
+    FileListing m_listing;
+};
+
+/// Limits for user datasets. Input that exceeds them is rejected with an error message.
+inline constexpr std::size_t kMaxEntries = 1'000'000;                              ///< Number of files and folders.
+inline constexpr std::uint64_t kMaxSourceFileBytes = std::uint64_t{1} << 30U;      ///< Size of one image or list.
+inline constexpr std::uint64_t kMaxArchiveContentBytes = std::uint64_t{1} << 40U;  ///< Uncompressed size of an archive.
+
+/// Lists a folder or a zip, tar or tar.gz archive. Input is untrusted: names are decoded before they are inspected,
+/// paths that lead out of the source are skipped, and a folder's symbolic links are followed unless they form a cycle.
+/// \param progress  Polled for cancellation only; the fraction is unknown.
+Result<std::unique_ptr<FileTree>> openFileTree(const std::string& path, const LoadProgress& progress);
+
+/// Reads the content of one file.
+/// \param number  Index into the tree's listing.
+Result<std::vector<std::uint8_t>> readTreeFile(const FileTree& tree, std::size_t number);
+
+/// A container format: one function recognizes it from the path and the first bytes (empty for a folder), the other
+/// opens it.
+struct ContainerFormat {
+    bool (*recognize)(const std::string& path, std::span<const std::uint8_t> head);
+    Result<std::unique_ptr<FileTree>> (*open)(const std::string& path, const LoadProgress& progress);
+};
+extern const ContainerFormat kFolderFormat;
+extern const ContainerFormat kZipFormat;
+extern const ContainerFormat kTarFormat;
+
+/// Builds a FileListing from a container's entries, which are added in the container's own order.
+class ListingBuilder {
+public:
+    /// Adds a file. Fails if there are more than kMaxEntries entries.
+    /// \param place  Raw path in the container, in any encoding.
+    /// \param entry  See TreeFile::entry.
+    Result<void> addFile(const std::string& place, std::uint64_t bytes, std::int64_t modifiedNs, std::size_t entry);
+    Result<void> addFolder(const std::string& place);
+    void countSkipped() { ++m_skippedCount; }
+    void addFolderError(LocalizedText why) { m_folderErrors.push_back(std::move(why)); }
+    /// Normalizes and sorts the names and returns the listing.
+    /// \param source  Name of the source in error messages.
+    /// \param allowBackslashes  Whether backslashes in names are path separators.
+    FileListing finish(const std::string& source, bool allowBackslashes = false);
+
+private:
+    struct RawEntry {
+        std::string path;
+        bool folder = false;
+        TreeFile file;
+    };
+    Result<void> add(RawEntry found);
+
+    std::vector<RawEntry> m_entries;
+    std::size_t m_skippedCount = 0;
+    std::vector<LocalizedText> m_folderErrors;
+};
+
+/// Reads a whole file. The error message does not include the file name.
+Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path);
+
+/// Returns the error for a file larger than kMaxSourceFileBytes. The message does not include the file name.
+Error fileTooLargeError();
+
+}  // namespace gossip::datasets

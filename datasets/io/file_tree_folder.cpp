@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/io/file_tree.h"
+
+#include "datasets/builtin/idx_reader.h"
+#include "datasets/io/file_names.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <filesystem>
+#include <fstream>
+#include <system_error>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kMaxFolderDepth = 64;
+constexpr std::size_t kFolderCancelCheckInterval = 1000;  ///< Number of files between checks for cancellation.
+
+std::int64_t nanosecondsSinceEpoch(fs::file_time_type time)
+{
+    return std::chrono::duration_cast<std::chrono::nanoseconds>(
+               std::chrono::file_clock::to_sys(time).time_since_epoch())
+        .count();
+}
+
+/// Lists a folder recursively. Names are kept as the raw bytes that the system returns.
+class FolderWalker {
+public:
+    FolderWalker(fs::path root, const LoadProgress& progress) : m_root(std::move(root)), m_progress(progress) {}
+
+    Result<void> run() { return enter(fs::path()); }
+
+    ListingBuilder builder;
+    std::vector<std::string> filePaths;  ///< Relative to the root.
+
+private:
+    Result<void> enter(const fs::path& folder)
+    {
+        std::error_code failure;
+        const fs::path real = fs::canonical(m_root / folder, failure);
+        // A link to an ancestor folder would cause endless recursion.
+        const bool loop = std::find(m_ancestors.begin(), m_ancestors.end(), real) != m_ancestors.end();
+        if (loop || m_ancestors.size() >= kMaxFolderDepth) {
+            return {};
+        }
+        fs::directory_iterator entries(m_root / folder, failure);
+        if (failure) {
+            if (folder.empty()) {
+                return error(GOSSIP_TEXT("Cannot read %1: %2"), {m_root.string(), failure.message()});
+            }
+            builder.addFolderError(
+                {GOSSIP_TEXT("The folder %1 cannot be read: %2"), {folder.string(), failure.message()}});
+            return {};
+        }
+        m_ancestors.push_back(real);
+        for (; !failure && entries != fs::directory_iterator(); entries.increment(failure)) {
+            if (const Result<void> taken = addEntry(*entries, folder / entries->path().filename()); !taken) {
+                return taken;
+            }
+        }
+        m_ancestors.pop_back();
+        return {};
+    }
+
+    Result<void> addEntry(const fs::directory_entry& entry, const fs::path& place)
+    {
+        if (++m_seen % kFolderCancelCheckInterval == 0 && m_progress && !m_progress(0.0)) {
+            return loadCancelled();
+        }
+        std::error_code vanished;
+        if (entry.is_directory(vanished)) {
+            if (isJunkFileName(place.filename().string())) {
+                return {};
+            }
+            const Result<void> added = builder.addFolder(place.string());
+            return added ? enter(place) : added;
+        }
+        if (!entry.is_regular_file(vanished)) {
+            builder.countSkipped();
+            return {};
+        }
+        const std::uint64_t bytes = entry.file_size(vanished);
+        const fs::file_time_type changed = entry.last_write_time(vanished);
+        if (vanished) {
+            return {};
+        }
+        filePaths.push_back(place.string());
+        return builder.addFile(filePaths.back(), bytes, nanosecondsSinceEpoch(changed), filePaths.size() - 1);
+    }
+
+    fs::path m_root;
+    const LoadProgress& m_progress;
+    std::vector<fs::path> m_ancestors;  ///< Canonical paths of the folders being walked.
+    std::size_t m_seen = 0;
+};
+
+class FolderTree : public FileTree {
+public:
+    FolderTree(std::string root, std::vector<std::string> places, FileListing listing)
+        : FileTree(std::move(listing)),
+          m_root(std::move(root)),
+          m_filePaths(std::move(places))
+    {}
+
+    Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
+    {
+        for (const std::size_t number : wanted) {
+            const TreeFile& file = m_listing.files[number];
+            const fs::path path = m_root / m_filePaths[file.entry];
+            Result<std::vector<std::uint8_t>> content = readSourceFile(path.string());
+            // A file that changed since it was listed may be half written, and would be cached as the listed version.
+            if (content && (content->size() != file.bytes || modificationTimeNs(path) != file.modifiedNs)) {
+                content = error(GOSSIP_TEXT("it was changed while the folder was read; open the folder again"));
+            }
+            if (!visitor(number, std::move(content))) {
+                break;
+            }
+        }
+        return {};
+    }
+
+private:
+    static std::int64_t modificationTimeNs(const fs::path& path)
+    {
+        std::error_code vanished;
+        return nanosecondsSinceEpoch(fs::last_write_time(path, vanished));
+    }
+
+    fs::path m_root;
+    std::vector<std::string> m_filePaths;  ///< Indexed by TreeFile::entry.
+};
+
+bool isFolder(const std::string& path, std::span<const std::uint8_t>)
+{
+    std::error_code unreadable;
+    return fs::is_directory(path, unreadable);
+}
+
+Result<std::unique_ptr<FileTree>> openFolder(const std::string& path, const LoadProgress& progress)
+{
+    FolderWalker walk(path, progress);
+    if (const Result<void> walked = walk.run(); !walked) {
+        return walked.error();
+    }
+    return std::unique_ptr<FileTree>(
+        std::make_unique<FolderTree>(path, std::move(walk.filePaths), walk.builder.finish(path)));
+}
+
+}  // namespace
+
+Result<std::vector<std::uint8_t>> readSourceFile(const std::string& path)
+{
+    const auto refused = [](const std::string& why) { return error(GOSSIP_TEXT("it cannot be read: %1"), {why}); };
+    std::error_code failure;
+    const std::uint64_t size = fs::file_size(path, failure);  // Fails for special files, which could block when read.
+    if (failure) {
+        return refused(failure.message());
+    }
+    if (size > kMaxSourceFileBytes) {
+        return fileTooLargeError();
+    }
+    std::ifstream file(path, std::ios::binary);
+    if (!file) {
+        return refused(std::generic_category().message(errno));
+    }
+    std::vector<std::uint8_t> bytes(std::size_t{size});
+    file.read(reinterpret_cast<char*>(bytes.data()), std::streamsize(bytes.size()));
+    if (file.bad()) {
+        return refused(std::generic_category().message(errno));
+    }
+    bytes.resize(std::size_t(file.gcount()));  // The file may have shrunk in the meantime.
+    return bytes;
+}
+
+const ContainerFormat kFolderFormat{isFolder, openFolder};
+
+}  // namespace gossip::datasets

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/io/file_tree.h"
+
+#include "datasets/builtin/idx_reader.h"
+#include "datasets/io/tar_reader.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <map>
+#include <system_error>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kTarCancelCheckInterval = 256;  ///< Number of files between checks for cancellation.
+
+constexpr std::int64_t kTarSecondNs = 1'000'000'000;
+
+constexpr TarLimits kUserTarLimits{std::int64_t(kMaxEntries), std::int64_t(kMaxArchiveContentBytes)};
+
+/// A tar archive has no index, so it is scanned once to list its files and again to read them.
+class TarTree : public FileTree {
+public:
+    TarTree(std::string path, FileListing listing) : FileTree(std::move(listing)), m_path(std::move(path)) {}
+
+    Result<void> visit(std::span<const std::size_t> wanted, const ImageFiles::Visitor& visitor) const override
+    {
+        std::map<std::size_t, std::size_t> numbers;  // Maps the position in the archive to the index in the listing.
+        for (const std::size_t number : wanted) {
+            numbers.emplace(m_listing.files[number].entry, number);
+        }
+        const auto archive = TarReader::open(m_path, kUserTarLimits);
+        if (!archive) {
+            return archive.error();
+        }
+        std::size_t entry = 0;
+        for (const auto& [place, number] : numbers) {
+            for (; entry <= place; ++entry) {
+                const Result<std::optional<TarEntry>> next = (*archive)->nextEntry();
+                if (!next || !*next) {
+                    return next ? error(GOSSIP_TEXT("%1 was changed while it was read"), {m_path}) : next.error();
+                }
+            }
+            if (!visitor(number, content(**archive, m_listing.files[number].bytes))) {
+                break;
+            }
+        }
+        return {};
+    }
+
+private:
+    static Result<std::vector<std::uint8_t>> content(TarReader& archive, std::uint64_t size)
+    {
+        if (size > kMaxSourceFileBytes) {
+            return fileTooLargeError();
+        }
+        std::vector<std::uint8_t> bytes;
+        // Grow the buffer as data arrives, because the size in the header is untrusted.
+        constexpr std::size_t kStep = std::size_t{1} << 22U;
+        while (bytes.size() < size) {
+            const std::size_t before = bytes.size();
+            bytes.resize(std::min<std::size_t>(std::size_t(size), before + kStep));
+            const Result<std::size_t> got = archive.read(std::span(bytes).subspan(before));
+            if (!got) {
+                return got.error();
+            }
+            if (*got < bytes.size() - before) {
+                bytes.resize(before + *got);
+                break;
+            }
+        }
+        return bytes;
+    }
+
+    std::string m_path;
+};
+
+bool isTar(const std::string& path, std::span<const std::uint8_t> head)
+{
+    constexpr std::size_t kMagic = 257;
+    const bool gzip = head.size() > 2 && head[0] == 0x1F && head[1] == 0x8B;
+    const bool ustar = head.size() >= kMagic + 5 && std::memcmp(head.data() + kMagic, "ustar", 5) == 0;
+    return gzip || ustar || path.ends_with(".tar");
+}
+
+Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadProgress& progress)
+{
+    const auto archive = TarReader::open(path, kUserTarLimits);
+    if (!archive) {
+        return archive.error();
+    }
+    std::error_code unknown;
+    const auto written = std::filesystem::last_write_time(path, unknown).time_since_epoch();
+    const std::int64_t version = std::chrono::duration_cast<std::chrono::nanoseconds>(written).count() % kTarSecondNs;
+    ListingBuilder builder;
+    for (std::size_t entry = 0;; ++entry) {
+        if (entry % kTarCancelCheckInterval == 0 && progress && !progress(0.0)) {
+            return loadCancelled();
+        }
+        const Result<std::optional<TarEntry>> next = (*archive)->nextEntry();
+        if (!next) {
+            return next.error();
+        }
+        if (!*next) {
+            break;
+        }
+        const TarEntry& found = **next;
+        // Mix in the archive's own timestamp, because the content may have changed while the entry's metadata did not.
+        const std::int64_t changed = found.modifiedNs / kTarSecondNs * kTarSecondNs + std::abs(version);
+        const Result<void> added =
+            found.folder ? builder.addFolder(found.path) : builder.addFile(found.path, found.size, changed, entry);
+        if (!added) {
+            return added.error();
+        }
+    }
+    return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish(path)));
+}
+
+}  // namespace
+
+const ContainerFormat kTarFormat{isTar, openTar};
+
+}  // namespace gossip::datasets

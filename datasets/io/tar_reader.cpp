@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/io/tar_reader.h"
+
+#include "datasets/io/byte_source.h"
+
+#include <archive.h>
+#include <archive_entry.h>
+
+#include <algorithm>
+#include <array>
+#include <limits>
+#include <utility>
+
+namespace gossip::datasets {
+namespace {
+
+constexpr std::size_t kMaxTarPaddingBytes = std::size_t{1} << 24U;  ///< Padding allowed after the end of the archive.
+
+}  // namespace
+
+struct TarReader::Impl {
+    std::string path;
+    TarLimits limits;
+    std::unique_ptr<ByteSource> source;
+    std::array<std::uint8_t, 65536> block{};
+    std::optional<Error> failure;  ///< Error of the ByteSource, which is reported instead of the generic one.
+    archive* tar = archive_read_new();
+    std::int64_t entries = 0;
+    std::int64_t content = 0;
+
+    Impl() = default;
+    Impl(const Impl&) = delete;
+    Impl& operator=(const Impl&) = delete;
+    ~Impl() { archive_read_free(tar); }
+
+    static la_ssize_t readCallback(archive*, void* self, const void** bytes)
+    {
+        auto& impl = *static_cast<Impl*>(self);
+        const Result<std::size_t> got = impl.source->read(impl.block);
+        if (!got) {
+            impl.failure = got.error();
+            return ARCHIVE_FATAL;
+        }
+        *bytes = impl.block.data();
+        return la_ssize_t(*got);
+    }
+
+    Error damaged() const
+    {
+        return failure
+                   ? *failure
+                   : error(GOSSIP_TEXT("%1 is no tar archive, or it is damaged or cut off; copy or download it again"),
+                           {path});
+    }
+
+    Error tooLarge() const
+    {
+        return error(GOSSIP_TEXT("%1 holds far more than a data set of this kind; it is damaged or another file"),
+                     {path});
+    }
+
+    /// Reads what follows the archive's last block, so that the source reaches its end.
+    Result<void> drain()
+    {
+        for (std::size_t tail = 0; tail <= kMaxTarPaddingBytes; tail += block.size()) {
+            const Result<std::size_t> got = source->read(block);
+            if (!got) {
+                return got.error();
+            }
+            if (*got < block.size()) {
+                return {};
+            }
+        }
+        return tooLarge();
+    }
+};
+
+TarReader::TarReader(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+
+TarReader::~TarReader() = default;
+
+Result<std::unique_ptr<TarReader>> TarReader::open(const std::string& path, const TarLimits& limits)
+{
+    auto source = ByteSource::open(path);
+    if (!source) {
+        return source.error();
+    }
+    auto impl = std::make_unique<Impl>();
+    impl->path = path;
+    impl->limits = limits;
+    impl->source = std::move(*source);
+    // Enable only tar (ByteSource handles gzip): every other libarchive decoder would add attack surface.
+    archive_read_support_format_tar(impl->tar);
+    if (archive_read_open(impl->tar, impl.get(), nullptr, &Impl::readCallback, nullptr) != ARCHIVE_OK) {
+        return impl->damaged();
+    }
+    return std::unique_ptr<TarReader>(new TarReader(std::move(impl)));
+}
+
+Result<std::optional<TarEntry>> TarReader::nextEntry()
+{
+    for (;;) {
+        archive_entry* entry = nullptr;
+        const int status = archive_read_next_header(m_impl->tar, &entry);
+        if (status == ARCHIVE_EOF) {
+            const Result<void> ended = m_impl->drain();
+            return ended ? Result<std::optional<TarEntry>>(std::nullopt) : ended.error();
+        }
+        if (status != ARCHIVE_OK && status != ARCHIVE_WARN) {
+            return m_impl->damaged();
+        }
+        const std::int64_t size = archive_entry_size(entry);
+        // The size is untrusted, so compare it before adding it to avoid overflow.
+        if (++m_impl->entries > m_impl->limits.entries || size < 0 || size > m_impl->limits.content - m_impl->content) {
+            return m_impl->tooLarge();
+        }
+        m_impl->content += size;
+        const char* name = archive_entry_pathname(entry);
+        const auto type = archive_entry_filetype(entry);
+        const bool file = type == AE_IFREG && archive_entry_hardlink(entry) == nullptr;
+        if ((file || type == AE_IFDIR) && name != nullptr) {
+            constexpr std::int64_t kLatest = std::numeric_limits<std::int64_t>::max() / 1'000'000'000 - 1;
+            const auto seconds = std::clamp<std::int64_t>(archive_entry_mtime(entry), 0, kLatest);
+            return std::optional(
+                TarEntry{name, !file, std::uint64_t(size), seconds * 1'000'000'000 + archive_entry_mtime_nsec(entry)});
+        }
+    }
+}
+
+Result<std::optional<std::string>> TarReader::nextFile()
+{
+    for (;;) {
+        const Result<std::optional<TarEntry>> entry = nextEntry();
+        if (!entry) {
+            return entry.error();
+        }
+        if (!*entry) {
+            return std::optional<std::string>();
+        }
+        if (!(*entry)->folder) {
+            const std::string& whole = (*entry)->path;
+            return std::optional(whole.substr(whole.rfind('/') + 1));
+        }
+    }
+}
+
+Result<std::size_t> TarReader::read(std::span<std::uint8_t> bytes)
+{
+    std::size_t done = 0;
+    while (done < bytes.size()) {
+        const la_ssize_t got = archive_read_data(m_impl->tar, bytes.data() + done, bytes.size() - done);
+        if (got < 0) {
+            return m_impl->damaged();
+        }
+        if (got == 0) {
+            break;
+        }
+        done += std::size_t(got);
+    }
+    return done;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/csv_record_reader.h"
+
+#include "datasets/tables/csv_table.h"
+
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <array>
+
+namespace gossip::datasets {
+
+namespace {
+
+constexpr std::array<std::string_view, 6> kBlanks{" ", "\t", "\r", "\n", "\xC2\xA0", "\xE3\x80\x80"};
+
+bool isLineEnd(char c)
+{
+    return c == '\n' || c == '\r';
+}
+
+/// Returns true if the byte can start a control character in UTF-8. A few other characters also match.
+bool mayBeControl(char c)
+{
+    return (c >= 0 && c < ' ') || c == '\x7F' || c == '\xC2' || c == '\xE2';
+}
+
+}  // namespace
+
+std::string_view trimmed(std::string_view text)
+{
+    const auto isPlain = [](char c) { return c > ' '; };
+    if (!text.empty() && isPlain(text.front()) && isPlain(text.back())) {
+        return text;  // Fast path for most cells; no byte of a multi-byte space is printable ASCII.
+    }
+    const auto cut = [&text](std::string_view blank) {
+        if (text.starts_with(blank)) {
+            text.remove_prefix(blank.size());
+            return true;
+        }
+        if (text.ends_with(blank)) {
+            text.remove_suffix(blank.size());
+            return true;
+        }
+        return false;
+    };
+    while (std::any_of(kBlanks.begin(), kBlanks.end(), cut)) {}
+    return text;
+}
+
+std::string_view CsvRecord::operator[](std::size_t cell) const
+{
+    if (cell >= m_ends.size()) {
+        return {};
+    }
+    const std::size_t start = cell == 0 ? 0 : m_ends[cell - 1];
+    return std::string_view(m_text).substr(start, m_ends[cell] - start);
+}
+
+void CsvRecord::clear()
+{
+    m_text.clear();
+    m_ends.clear();
+    m_filled = 0;
+}
+
+void CsvRecord::add(std::string_view cell)
+{
+    cell = trimmed(cell);
+    if (std::none_of(cell.begin(), cell.end(), mayBeControl)) {
+        m_text += cell;
+    } else {
+        std::string line(cell);
+        std::replace_if(line.begin(), line.end(), isLineEnd, ' ');
+        m_text += truncateForDisplay(line, line.size());
+    }
+    m_filled = m_text.size() > (m_ends.empty() ? 0 : m_ends.back()) ? m_ends.size() + 1 : m_filled;
+    m_ends.push_back(m_text.size());
+}
+
+CsvRecordReader::CsvRecordReader(std::string_view text, std::size_t start, char separator, const std::string& source)
+    : m_text(text),
+      m_separator(separator),
+      m_source(source),
+      m_position(start)
+{}
+
+std::string CsvRecordReader::lineNumberAt(std::size_t place) const
+{
+    const std::string_view before = m_text.substr(0, place);
+    return std::to_string(1 + std::count(before.begin(), before.end(), '\n'));
+}
+
+bool CsvRecordReader::isAtRecordEnd() const
+{
+    return m_position == m_text.size() || isLineEnd(m_text[m_position]);
+}
+
+/// Reads up to the next separator or line end.
+std::string_view CsvRecordReader::readPlainCell()
+{
+    const std::size_t start = m_position;
+    while (!isAtRecordEnd() && m_text[m_position] != m_separator) {
+        ++m_position;
+    }
+    return m_text.substr(start, m_position - start);
+}
+
+/// Reads a cell whose opening quote is at the current position. Text after the closing quote is appended to the cell.
+Result<std::string_view> CsvRecordReader::readQuotedCell()
+{
+    const std::size_t start = m_position++;
+    m_unquoted.clear();
+    for (;;) {
+        const std::size_t quote = m_text.find('"', m_position);
+        if (quote == std::string_view::npos || quote - start > 2 * kMaxCsvCellBytes) {
+            return error(GOSSIP_TEXT("%1, line %2: a quote opens a cell, and none closes it"),
+                         {m_source, lineNumberAt(start)});
+        }
+        m_unquoted += m_text.substr(m_position, quote - m_position);
+        m_position = quote + 1;
+        if (m_position == m_text.size() || m_text[m_position] != '"') {
+            break;
+        }
+        m_unquoted += m_text[m_position++];
+    }
+    m_unquoted += readPlainCell();
+    return std::string_view(m_unquoted);
+}
+
+Result<bool> CsvRecordReader::next(CsvRecord& record)
+{
+    record.clear();
+    if (m_position == m_text.size()) {
+        return false;
+    }
+    ++m_recordNumber;
+    for (;;) {
+        const std::size_t start = m_position;
+        while (m_position < m_text.size() && m_text[m_position] == ' ') {
+            ++m_position;
+        }
+        const bool isQuoted = m_position < m_text.size() && m_text[m_position] == '"';
+        const Result<std::string_view> cell = isQuoted ? readQuotedCell() : readPlainCell();
+        if (!cell) {
+            return cell.error();
+        }
+        if (cell->size() > kMaxCsvCellBytes || record.size() == kMaxCsvColumns) {
+            return error(
+                GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),
+                {m_source, lineNumberAt(start), std::to_string(kMaxCsvColumns), std::to_string(kMaxCsvCellBytes)});
+        }
+        record.add(*cell);
+        if (isAtRecordEnd()) {
+            break;
+        }
+        ++m_position;
+    }
+    // A line end may be \n, \r\n or, from old programs, \r.
+    if (m_text.substr(m_position).starts_with("\r\n")) {
+        ++m_position;
+    }
+    m_position += m_position < m_text.size() ? 1 : 0;
+    return true;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Reads tables as spreadsheets and measuring equipment save them: CSV (RFC 4180 and Excel's dialects) and TSV.
+namespace gossip::datasets {
+
+/// All cells of a table as text. Every row has one cell per column; missing cells are empty.
+class CsvTable {
+public:
+    std::string encoding;              ///< Original encoding (DecodedText::encoding).
+    bool encodingAssumed = false;      ///< True if other encodings would also fit.
+    char separator = ',';              ///< Comma, semicolon, vertical bar or tab.
+    char decimal = '.';                ///< Decimal separator: point or comma.
+    bool hasHeader = true;             ///< True if the first row names the columns.
+    std::size_t rowsAbove = 0;         ///< Rows skipped above the table, such as a title or equipment settings.
+    std::vector<std::string> columns;  ///< Unique column names; an unnamed column is called e.g. "column 3".
+
+    [[nodiscard]] std::size_t rowCount() const { return m_rowNumbers.size(); }
+    /// Returns a cell without surrounding whitespace. The view is valid for the lifetime of the table.
+    [[nodiscard]] std::string_view cell(std::size_t row, std::size_t column) const;
+    /// Returns the row number that a spreadsheet shows: one-based, counting the header and empty rows.
+    [[nodiscard]] std::size_t rowNumber(std::size_t row) const { return m_rowNumbers[row]; }
+    /// Returns the number of cells that the row has in the file. If it exceeds the number of columns, the row's
+    /// separators or quotes are wrong and its cells cannot be assigned.
+    [[nodiscard]] std::size_t cellsInFile(std::size_t row) const { return m_cellsInFile[row]; }
+    /// Returns the index of the column with this name, or nullopt if there is none.
+    [[nodiscard]] std::optional<std::size_t> columnNamed(std::string_view name) const;
+
+private:
+    friend class CsvBuilder;
+    std::string m_text;                        ///< All cells, concatenated.
+    std::vector<std::uint32_t> m_ends;         ///< End offset of each cell in m_text.
+    std::vector<std::uint32_t> m_rowNumbers;   ///< One entry per row.
+    std::vector<std::uint32_t> m_cellsInFile;  ///< One entry per row.
+};
+
+/// Limits on the size of a table. Larger tables are rejected.
+inline constexpr std::size_t kMaxCsvBytes = std::size_t{1} << 30U;
+inline constexpr std::size_t kMaxCsvRows = 1'048'576;  ///< The row limit of spreadsheets.
+inline constexpr std::size_t kMaxCsvColumns = 4096;
+inline constexpr std::size_t kMaxCsvCells = 100'000'000;
+inline constexpr std::size_t kMaxCsvCellBytes = 65536;
+
+/// Reads a table, which may be gzipped. Quotes, line ends and all settings that \p options leaves on "auto" are
+/// detected.
+/// Fails on an unclosed quote (with the line number), if a limit is exceeded, or if the data is not text.
+/// \param source  Name of the table in error messages, e.g. the file name.
+Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string& source,
+                         const TextFormat& options = {});
+
+/// Returns the format in which the table was read, with every "auto" resolved.
+TextFormat formatOf(const CsvTable& table);
+
+/// Parses a whole cell as a number. Thousands separators, a percent sign (ignored) and full-width digits are accepted.
+/// Returns nullopt for other text and for non-finite values.
+std::optional<double> parseCellNumber(std::string_view cell, char decimal);
+
+}  // namespace gossip::datasets

@@ -1,0 +1,185 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/table_preprocessing.h"
+
+#include "datasets/io/json_numbers.h"
+
+#include <gossip/core/utf8.h>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <numeric>
+
+namespace gossip::datasets {
+
+namespace {
+
+using Json = nlohmann::ordered_json;
+
+constexpr std::size_t kMaxShownNameLength = 60;
+constexpr std::size_t kMaxPreprocessingJsonBytes = std::size_t{1} << 26U;
+
+Json featureColumnToJson(const FeatureColumn& column)
+{
+    Json document{{"name", column.name}, {"place", column.place}};
+    if (!column.categories.empty()) {
+        document["categories"] = column.categories;
+        document["others"] = column.hasOthers;
+    }
+    document["usual"] = column.usual;
+    return document;
+}
+
+/// Throws if a field is missing or has the wrong type.
+FeatureColumn featureColumnFromJson(const Json& document)
+{
+    FeatureColumn column;
+    document.at("name").get_to(column.name);
+    column.place = jsonUnsigned(document.at("place"));
+    document.at("usual").get_to(column.usual);
+    if (document.contains("categories")) {
+        document["categories"].get_to(column.categories);
+        document.at("others").get_to(column.hasOthers);
+    }
+    return column;
+}
+
+TextFormat textFormatFromJson(const Json& document)
+{
+    TextFormat text;
+    if (document.contains("text")) {
+        const Json& fields = document["text"];
+        fields.at("encoding").get_to(text.encoding);
+        fields.at("separator").get_to(text.separator);
+        fields.at("decimal").get_to(text.decimal);
+        fields.at("header").get_to(text.header);
+    }
+    return text;
+}
+
+bool isValidFeatureColumn(const FeatureColumn& column)
+{
+    const bool isNumber = column.categories.empty();
+    return column.place < kMaxCsvColumns && column.categories.size() <= kMaxCategories &&
+           std::is_sorted(column.categories.begin(), column.categories.end()) &&
+           std::abs(column.usual) <= double(std::numeric_limits<float>::max()) &&
+           (isNumber || (column.usual >= 0.0 && column.usual < double(column.width())));
+}
+
+}  // namespace
+
+std::optional<double> FeatureColumn::read(std::string_view cell, char decimal) const
+{
+    if (cell.empty()) {
+        return std::nullopt;
+    }
+    if (categories.empty()) {
+        const std::optional<double> number = parseCellNumber(cell, decimal);
+        return number && std::abs(*number) <= double(std::numeric_limits<float>::max()) ? number : std::nullopt;
+    }
+    const auto found = std::lower_bound(categories.begin(), categories.end(), cell);
+    return double(found != categories.end() && *found == cell ? std::size_t(found - categories.begin())
+                                                              : categories.size());
+}
+
+std::size_t TablePreprocessing::width() const
+{
+    return std::accumulate(columns.begin(), columns.end(), std::size_t{0},
+                           [](std::size_t sum, const FeatureColumn& column) { return sum + column.width(); });
+}
+
+Result<std::vector<std::size_t>> TablePreprocessing::columnIndicesIn(const CsvTable& table) const
+{
+    std::vector<std::size_t> places;
+    for (const FeatureColumn& column : columns) {
+        const std::optional<std::size_t> place =
+            table.hasHeader && text.header != "no" ? table.columnNamed(column.name) : std::optional(column.place);
+        if (!place || *place >= table.columns.size()) {
+            return error(GOSSIP_TEXT("The column \"%1\" is missing; the model was trained with it"),
+                         {truncateForDisplay(column.name, kMaxShownNameLength)});
+        }
+        places.push_back(*place);
+    }
+    return places;
+}
+
+std::size_t TablePreprocessing::countUnknownCells(const CsvTable& table) const
+{
+    const Result<std::vector<std::size_t>> places = columnIndicesIn(table);
+    if (!places) {
+        return std::numeric_limits<std::size_t>::max();
+    }
+    std::size_t unknown = 0;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        for (std::size_t i = 0; i < columns.size(); ++i) {
+            const std::string_view cell = table.cell(row, (*places)[i]);
+            const std::optional<double> value = columns[i].read(cell, table.decimal);
+            const bool isKnown =
+                value && (columns[i].categories.empty() || *value < double(columns[i].categories.size()));
+            unknown += cell.empty() || isKnown ? 0 : 1;
+        }
+    }
+    return unknown;
+}
+
+std::vector<float> TablePreprocessing::encodeRows(const CsvTable& table, std::span<const std::size_t> places,
+                                                  std::span<const std::size_t> rows) const
+{
+    std::vector<float> values(rows.size() * width(), 0.0F);
+    float* sample = values.data();
+    for (const std::size_t row : rows) {
+        for (std::size_t i = 0; i < columns.size(); ++i) {
+            const FeatureColumn& column = columns[i];
+            const double value = column.read(table.cell(row, places[i]), table.decimal).value_or(column.usual);
+            if (column.categories.empty()) {
+                *sample = float(value);
+            } else if (value < double(column.width())) {  // An unseen category is encoded as all zeros.
+                sample[std::size_t(value)] = 1.0F;
+            }
+            sample += column.width();
+        }
+    }
+    return values;
+}
+
+std::string toJson(const TablePreprocessing& preprocessing)
+{
+    Json columns = Json::array();
+    for (const FeatureColumn& column : preprocessing.columns) {
+        columns.push_back(featureColumnToJson(column));
+    }
+    const Json text{{"encoding", preprocessing.text.encoding},
+                    {"separator", preprocessing.text.separator},
+                    {"decimal", preprocessing.text.decimal},
+                    {"header", preprocessing.text.header}};
+    return Json{{"kind", "table"}, {"text", text}, {"columns", std::move(columns)}}.dump();
+}
+
+Result<TablePreprocessing> parseTablePreprocessing(std::string_view json)
+{
+    TablePreprocessing preprocessing;
+    try {
+        if (json.size() <= kMaxPreprocessingJsonBytes) {
+            const Json document = Json::parse(json);
+            if (document.at("kind") == "table") {
+                preprocessing.text = textFormatFromJson(document);
+                for (const Json& column : document.at("columns")) {
+                    preprocessing.columns.push_back(featureColumnFromJson(column));
+                }
+            }
+        }
+    } catch (const Json::exception&) {
+        preprocessing.columns.clear();
+    }
+    if (preprocessing.columns.empty() || preprocessing.columns.size() > kMaxCsvColumns ||
+        !std::all_of(preprocessing.columns.begin(), preprocessing.columns.end(), isValidFeatureColumn)) {
+        return error(
+            GOSSIP_TEXT("What the model says of its columns cannot be used; it was not trained with a table, or "
+                        "was changed since"));
+    }
+    return preprocessing;
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/tables/csv_table.h"
+
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstddef>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace gossip::datasets {
+
+inline constexpr std::size_t kMaxCategories = 32;  ///< Per column; less frequent values share one "other" category.
+
+/// An input column and its encoding: one value for a number, or a one-hot vector for a category.
+struct FeatureColumn {
+    std::string name;
+    std::size_t place = 0;                ///< Column index in the imported table.
+    std::vector<std::string> categories;  ///< Sorted alphabetically; empty for a numeric column.
+    bool hasOthers = false;               ///< True if there is an extra slot for all other categories.
+    double usual = 0.0;                   ///< Fill value for empty cells: a number or a category index.
+
+    [[nodiscard]] std::size_t width() const { return categories.empty() ? 1 : categories.size() + (hasOthers ? 1 : 0); }
+    /// Returns the cell's number or category index; an unknown category gives categories.size(). Returns nullopt for an
+    /// empty cell and for non-numeric text in a numeric column.
+    [[nodiscard]] std::optional<double> read(std::string_view cell, char decimal) const;
+};
+
+/// Describes how table rows are converted to samples. It is stored as JSON in the run folder and the model file:
+///
+///     {"kind": "table", "text": {"encoding": "UTF-8", "separator": ",", "decimal": ".", "header": "yes"},
+///      "columns": [{"name": "Torque", "place": 6, "usual": 40.1},
+///                  {"name": "Type", "place": 2, "categories": ["H", "L", "M"], "others": false, "usual": 1}]}
+struct TablePreprocessing {
+    TextFormat text;  ///< Format of the training table; "auto" in models written by older versions.
+    std::vector<FeatureColumn> columns;
+
+    [[nodiscard]] std::size_t width() const;  ///< Number of values per sample.
+    /// Returns the indices of the feature columns in another table. Fails if one is missing.
+    [[nodiscard]] Result<std::vector<std::size_t>> columnIndicesIn(const CsvTable& table) const;
+    /// Counts the non-empty feature cells that the model cannot interpret: invalid numbers and unseen categories. A
+    /// high count suggests that the table was read in the wrong format. Returns the maximum value if a column is
+    /// missing.
+    [[nodiscard]] std::size_t countUnknownCells(const CsvTable& table) const;
+    /// Encodes the given rows as rows × width() values. \p places is the result of columnIndicesIn().
+    [[nodiscard]] std::vector<float> encodeRows(const CsvTable& table, std::span<const std::size_t> places,
+                                                std::span<const std::size_t> rows) const;
+};
+
+std::string toJson(const TablePreprocessing& preprocessing);
+/// Parses and validates untrusted JSON written by toJson().
+Result<TablePreprocessing> parseTablePreprocessing(std::string_view json);
+
+}  // namespace gossip::datasets

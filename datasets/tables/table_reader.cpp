@@ -1,0 +1,350 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/table_reader.h"
+
+#include "datasets/io/byte_source.h"
+#include "datasets/builtin/idx_reader.h"
+#include "datasets/import/dataset_builder.h"
+#include "datasets/io/fast_hash.h"
+#include "datasets/tables/target_leakage.h"
+#include "datasets/tables/table_columns.h"
+#include "datasets/tables/table_roles.h"
+
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <bit>
+#include <cstddef>
+#include <limits>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <unordered_set>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace {
+
+std::string rowName(const CsvTable& table, std::size_t row)
+{
+    return "row " + std::to_string(table.rowNumber(row));
+}
+
+std::vector<std::string> sortedDistinctValues(const CsvTable& table, std::size_t column)
+{
+    std::set<std::string, std::less<>> found;
+    for (std::size_t row = 0; row < table.rowCount(); ++row) {
+        if (const std::string_view cell = table.cell(row, column); !cell.empty() && !found.contains(cell)) {
+            found.emplace(cell);
+        }
+    }
+    std::vector<std::string> names(found.begin(), found.end());
+    sortClasses(names, table.decimal);
+    return names;
+}
+
+/// Maps the distinct values of a column to indices.
+class ValueIndex {
+public:
+    ValueIndex() = default;
+    explicit ValueIndex(std::vector<std::string> texts) : names(std::move(texts))
+    {
+        for (std::size_t i = 0; i < names.size(); ++i) {
+            m_indices.emplace(names[i], int(i));
+        }
+    }
+    [[nodiscard]] int indexOf(std::string_view text) const
+    {
+        const auto number = m_indices.find(text);
+        return number == m_indices.end() ? -1 : number->second;
+    }
+    std::vector<std::string> names;
+
+private:
+    std::map<std::string, int, std::less<>> m_indices;
+};
+
+/// Implements analyzeTable() once the column roles are known.
+class TableSampleBuilder {
+public:
+    TableSampleBuilder(const CsvTable& table, const std::string& source, const ImportSpec& options, ColumnRoles roles);
+    Result<TableSamples> build();
+
+private:
+    Result<void> findClasses();
+    [[nodiscard]] LocalizedText rejectionOf(std::size_t row) const;
+    void validateRows();
+    void describeRows();
+    [[nodiscard]] bool canRepeatByChance() const;
+    [[nodiscard]] std::uint64_t hashRow(std::size_t row) const;
+    void describeColumns();
+    void warnAboutAssumptions();
+    void warnAboutMalformedData();
+    void warnAboutTargetLeakage();
+    void addWarning(DataWarning::Kind kind, bool serious, LocalizedText text)
+    {
+        m_result.warnings.push_back({kind, serious, std::move(text)});
+    }
+    [[nodiscard]] std::string_view cell(std::size_t row, std::optional<std::size_t> column) const
+    {
+        return column ? m_table.cell(row, *column) : std::string_view();
+    }
+
+    const CsvTable& m_table;
+    const std::string& m_source;
+    const ImportSpec& m_options;
+    ColumnRoles m_roles;
+    std::vector<FeatureColumn> m_columns;  ///< Fitted to all rows, which is sufficient for validation.
+    ValueIndex m_classes;
+    ValueIndex m_groups;
+    std::vector<std::size_t> m_used;  ///< The table rows that become samples.
+    TableSamples m_result;
+};
+
+TableSampleBuilder::TableSampleBuilder(const CsvTable& table, const std::string& source, const ImportSpec& options,
+                                       ColumnRoles roles)
+    : m_table(table),
+      m_source(source),
+      m_options(options),
+      m_roles(std::move(roles))
+{
+    for (const std::size_t column : m_roles.featureColumns()) {
+        m_columns.push_back(fitFeatureColumn(table, column, m_roles.stats[column].isNumber, allRows(table)));
+    }
+}
+
+Result<void> TableSampleBuilder::findClasses()
+{
+    constexpr std::size_t kMaxNumericClasses = 20;  // More distinct numbers suggest a continuous quantity.
+    const ColumnStats& facts = m_roles.stats[m_roles.label];
+    const bool isAmount = facts.isNumber && facts.distinct > kMaxNumericClasses && facts.distinct * 2 > facts.filled;
+    if (facts.distinct > kMaxTableClasses || facts.isIdentifier() || isAmount) {
+        return error(
+            GOSSIP_TEXT("%1: the column \"%2\" has %3 different values in %4 rows. What is learnt are classes, no "
+                        "amounts: add a column that says to which of a few classes a row belongs"),
+            {m_source, m_table.columns[m_roles.label], std::to_string(facts.distinct), std::to_string(facts.filled)});
+    }
+    m_classes = ValueIndex(sortedDistinctValues(m_table, m_roles.label));
+    return {};
+}
+
+/// Returns the reason for excluding a row, or an empty text if the row is usable.
+LocalizedText TableSampleBuilder::rejectionOf(std::size_t row) const
+{
+    if (m_table.cellsInFile(row) > m_table.columns.size()) {
+        return {GOSSIP_TEXT("it has %1 cells, the table %2 columns"),
+                {std::to_string(m_table.cellsInFile(row)), std::to_string(m_table.columns.size())}};
+    }
+    if (m_table.cell(row, m_roles.label).empty()) {
+        return {GOSSIP_TEXT("it has no class"), {}};
+    }
+    if (m_roles.group && m_table.cell(row, *m_roles.group).empty()) {
+        return {GOSSIP_TEXT("it has no plant"), {}};
+    }
+    if (m_options.missing == MissingValues::drop) {
+        for (const FeatureColumn& column : m_columns) {
+            if (!column.read(m_table.cell(row, column.place), m_table.decimal)) {
+                return {GOSSIP_TEXT("\"%1\" is missing"), {column.name}};
+            }
+        }
+    }
+    return {};
+}
+
+void TableSampleBuilder::validateRows()
+{
+    for (std::size_t row = 0; row < m_table.rowCount(); ++row) {
+        SampleReport report;
+        report.name = rowName(m_table, row);
+        report.foundClass = m_table.cell(row, m_roles.label);
+        report.reason = rejectionOf(row);
+        report.group = m_groups.indexOf(cell(row, m_roles.group));
+        if (report.reason.text.empty()) {
+            m_used.push_back(row);
+        }
+        m_result.samples.push_back(std::move(report));
+    }
+}
+
+/// Returns true if so few value combinations exist that equal rows are expected and do not indicate duplicates.
+bool TableSampleBuilder::canRepeatByChance() const
+{
+    constexpr double kMuchMore = 100.0;
+    double possible = 1.0;
+    for (const std::size_t column : m_roles.featureColumns()) {
+        possible *= double(m_roles.stats[column].distinct);
+    }
+    return possible < kMuchMore * double(m_used.size());
+}
+
+std::uint64_t TableSampleBuilder::hashRow(std::size_t row) const
+{
+    FastHash hash;
+    for (const FeatureColumn& column : m_columns) {
+        const std::string_view cell = m_table.cell(row, column.place);
+        if (column.categories.empty()) {
+            const double missing = std::numeric_limits<double>::quiet_NaN();
+            hash.add(std::bit_cast<std::uint64_t>(column.read(cell, m_table.decimal).value_or(missing)));
+        } else {
+            hash.add(std::as_bytes(std::span(cell)));
+        }
+    }
+    return hash.value();
+}
+
+void TableSampleBuilder::describeRows()
+{
+    const bool repeats = canRepeatByChance();
+    for (const std::size_t row : m_used) {
+        m_result.sample.push_back(row);
+        m_result.splitNames.emplace_back(cell(row, m_roles.split));
+        m_result.lots.emplace_back(cell(row, m_roles.lot));
+        m_result.contentHashes.push_back(repeats ? row : hashRow(row));
+    }
+}
+
+void TableSampleBuilder::describeColumns()
+{
+    constexpr std::size_t kFirstRows = 10;
+    for (std::size_t column = 0; column < m_table.columns.size(); ++column) {
+        const ColumnStats& facts = m_roles.stats[column];
+        ColumnReport report{m_table.columns[column], m_roles.roles[column], facts.missing, facts.distinct, {}};
+        for (std::size_t row = 0; row < std::min(kFirstRows, m_table.rowCount()); ++row) {
+            report.examples.emplace_back(m_table.cell(row, column));
+        }
+        m_result.columns.push_back(std::move(report));
+    }
+}
+
+void TableSampleBuilder::warnAboutAssumptions()
+{
+    if (m_table.encodingAssumed) {
+        addWarning(
+            DataWarning::Kind::assumed, false,
+            {GOSSIP_TEXT("If letters look wrong, the file has another encoding; dataset.import.encoding can name it"),
+             {}});
+    }
+    if (m_table.rowsAbove > 0) {
+        addWarning(DataWarning::Kind::assumed, false,
+                   {GOSSIP_TEXT("The table begins in row %1; what stands above it is passed over"),
+                    {std::to_string(m_table.rowsAbove + 1)}});
+    }
+}
+
+void TableSampleBuilder::warnAboutMalformedData()
+{
+    for (const std::size_t column : m_roles.featureColumns()) {
+        const ColumnStats& facts = m_roles.stats[column];
+        if (facts.malformed > 0) {
+            addWarning(
+                DataWarning::Kind::assumed, false,
+                {GOSSIP_TEXT(
+                     "Cells of the column \"%1\" that are no numbers count as empty: %2, the first is \"%3\" in %4"),
+                 {m_table.columns[column], std::to_string(facts.malformed),
+                  truncateForDisplay(m_table.cell(facts.firstMalformedRow, column), 40),
+                  rowName(m_table, facts.firstMalformedRow)}});
+        }
+    }
+    const std::unordered_set<std::string> excluded = excludedNames(m_options);
+    std::vector<std::size_t> overlongRows;
+    for (std::size_t row = 0; row < m_table.rowCount(); ++row) {
+        if (m_table.cellsInFile(row) > m_table.columns.size() && !excluded.contains(rowName(m_table, row))) {
+            overlongRows.push_back(row);
+        }
+    }
+    if (!overlongRows.empty()) {
+        m_result.warnings.push_back(
+            {DataWarning::Kind::unreadable,
+             true,
+             {GOSSIP_TEXT("Rows with more cells than the table has columns are left out: %1. Text that "
+                          "holds a separator needs quotes"),
+              {std::to_string(overlongRows.size())}},
+             overlongRows});
+    }
+}
+
+void TableSampleBuilder::warnAboutTargetLeakage()
+{
+    std::vector<std::uint16_t> labels;
+    for (const std::size_t row : m_used) {
+        labels.push_back(std::uint16_t(m_classes.indexOf(m_table.cell(row, m_roles.label))));
+    }
+    const LabeledRows samples{m_table, m_used, labels, m_classes.names, m_columns.size()};
+    for (const FeatureColumn& column : m_columns) {
+        if (std::optional<DataWarning> warning = findTargetLeakage(samples, column)) {
+            m_result.warnings.push_back(std::move(*warning));
+        }
+    }
+}
+
+Result<TableSamples> TableSampleBuilder::build()
+{
+    if (Result<void> found = findClasses(); !found) {
+        return found.error();
+    }
+    if (m_roles.group) {
+        m_groups = ValueIndex(sortedDistinctValues(m_table, *m_roles.group));
+    }
+    validateRows();
+    if (m_used.empty()) {
+        return error(
+            GOSSIP_TEXT("%1: no row can be used. Each lacks its class, its plant or, as dataset.import.missing is "
+                        "\"drop\", a value"),
+            {m_source});
+    }
+    describeRows();
+    describeColumns();
+    warnAboutAssumptions();
+    m_result.warnings.insert(m_result.warnings.end(), m_roles.warnings.begin(), m_roles.warnings.end());
+    warnAboutMalformedData();
+    warnAboutTargetLeakage();
+    m_result.foundClasses = std::move(m_classes.names);
+    m_result.groupNames = std::move(m_groups.names);
+    return std::move(m_result);
+}
+
+/// Reads a whole file and decompresses it if necessary.
+Result<std::vector<std::uint8_t>> readTableBytes(const std::string& path, const LoadProgress& progress)
+{
+    constexpr std::size_t kPiece = std::size_t{1} << 20U;
+    const auto file = ByteSource::open(path);
+    if (!file) {
+        return file.error();
+    }
+    std::vector<std::uint8_t> bytes;
+    for (std::size_t got = kPiece; got == kPiece && bytes.size() <= kMaxCsvBytes;) {
+        const std::size_t before = bytes.size();
+        bytes.resize(before + kPiece);
+        const Result<std::size_t> read = (*file)->read(std::span(bytes).subspan(before));
+        if (!read) {
+            return read.error();
+        }
+        got = *read;
+        bytes.resize(before + got);
+        const double share = double(bytes.size()) / double(std::max<std::uint64_t>(1, (*file)->maxContentSize()));
+        if (progress && !progress(std::min(1.0, share) / 2.0)) {
+            return loadCancelled();
+        }
+    }
+    return bytes;
+}
+
+}  // namespace
+
+Result<TableSamples> analyzeTable(const CsvTable& table, const std::string& source, const DatasetSpec& spec)
+{
+    if (table.rowCount() == 0) {
+        return error(GOSSIP_TEXT("%1 has no rows below the names of its columns"), {source});
+    }
+    Result<ColumnRoles> roles = chooseColumnRoles(table, source, spec);
+    return roles ? TableSampleBuilder(table, source, spec.import, std::move(*roles)).build() : roles.error();
+}
+
+Result<CsvTable> readTable(const std::string& path, const TextFormat& options, const LoadProgress& progress)
+{
+    const Result<std::vector<std::uint8_t>> bytes = readTableBytes(path, progress);
+    return bytes ? readCsv(*bytes, path, options) : bytes.error();
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,267 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/tables/table_roles.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+namespace gossip::datasets {
+
+namespace {
+
+using Role = ColumnReport::Role;
+using OptionalColumnIndex = std::optional<std::size_t>;
+
+/// Limit on the distinct values of a class column that is numeric or not recognized by its name.
+constexpr std::size_t kMaxGuessedClasses = 20;
+
+std::string quotedNameList(const std::vector<std::string>& names)
+{
+    constexpr std::size_t kShown = 20;
+    std::string list;
+    for (std::size_t i = 0; i < std::min(names.size(), kShown); ++i) {
+        list += (i == 0 ? "\"" : ", \"") + names[i] + '"';
+    }
+    return names.size() > kShown ? list + ", …" : list;
+}
+
+/// Implements chooseColumnRoles().
+class RoleChooser {
+public:
+    RoleChooser(const CsvTable& table, const std::string& source, const DatasetSpec& spec)
+        : m_table(table),
+          m_source(source),
+          m_spec(spec),
+          m_assigned(table.columns.size())
+    {
+        for (std::size_t column = 0; column < table.columns.size(); ++column) {
+            m_chosen.stats.push_back(computeColumnStats(table, column));
+            m_chosen.roles.push_back(m_chosen.stats.back().isNumber ? Role::number : Role::category);
+        }
+    }
+
+    Result<ColumnRoles> choose()
+    {
+        Result<void> done = applyConfiguredRoles();
+        if (done) {
+            detectGroupAndSplitColumns();
+            done = assignLotColumn();
+        }
+        if (done) {
+            done = m_hasLabel ? Result<void>() : detectLabelColumn();
+        }
+        if (!done) {
+            return done.error();
+        }
+        excludeUninformativeColumns();
+        if (m_chosen.featureColumns().empty()) {
+            return error(GOSSIP_TEXT("%1: no column is left to learn from; left out or of no use are %2"),
+                         {m_source, quotedNameList(m_table.columns)});
+        }
+        return std::move(m_chosen);
+    }
+
+private:
+    Result<OptionalColumnIndex> findConfiguredColumn(const std::string& name, const char* key) const;
+    Result<void> applyConfiguredRoles();
+    Result<void> assignLotColumn();
+    void detectGroupAndSplitColumns();
+    Result<void> detectLabelColumn();
+    void excludeUninformativeColumns();
+
+    void assignRole(std::size_t column, Role role)
+    {
+        m_chosen.roles[column] = role;
+        m_assigned[column] = true;
+    }
+    void assignLabel(std::size_t column)
+    {
+        m_chosen.label = column;
+        m_hasLabel = true;
+        assignRole(column, Role::label);
+    }
+    void addWarning(DataWarning::Kind kind, LocalizedText text)
+    {
+        m_chosen.warnings.push_back({kind, false, std::move(text)});
+    }
+
+    const CsvTable& m_table;
+    const std::string& m_source;
+    const DatasetSpec& m_spec;
+    std::vector<bool> m_assigned;  ///< True for the columns whose role is final.
+    bool m_hasLabel = false;
+    ColumnRoles m_chosen;
+};
+
+/// Returns nullopt for an empty name and fails for an unknown one.
+Result<OptionalColumnIndex> RoleChooser::findConfiguredColumn(const std::string& name, const char* key) const
+{
+    const OptionalColumnIndex column = m_table.columnNamed(name);
+    if (!column && !name.empty()) {
+        return error(GOSSIP_TEXT("%1: there is no column \"%2\" in %3; there are %4"),
+                     {key, name, m_source, quotedNameList(m_table.columns)});
+    }
+    return column;
+}
+
+Result<void> RoleChooser::applyConfiguredRoles()
+{
+    const ImportSpec& options = m_spec.import;
+    for (const std::string& name : options.leaveOut) {
+        const Result<OptionalColumnIndex> column = findConfiguredColumn(name, "dataset.import.leave_out");
+        if (!column) {
+            return column.error();
+        }
+        assignRole(**column, Role::excluded);
+    }
+    for (const auto& [name, key, place, role] :
+         {std::tuple(&options.groupColumn, "dataset.import.group_column", &m_chosen.group, Role::group),
+          std::tuple(&options.splitColumn, "dataset.import.split_column", &m_chosen.split, Role::split)}) {
+        const Result<OptionalColumnIndex> column = findConfiguredColumn(*name, key);
+        if (!column) {
+            return column.error();
+        }
+        if (*column) {
+            *place = *column;
+            assignRole(**column, role);
+        }
+    }
+    const Result<OptionalColumnIndex> label = findConfiguredColumn(options.labelColumn, "dataset.import.label_column");
+    if (!label) {
+        return label.error();
+    }
+    if (*label) {
+        assignLabel(**label);
+    }
+    return {};
+}
+
+/// Detects the site and split columns by their names.
+void RoleChooser::detectGroupAndSplitColumns()
+{
+    constexpr std::size_t kMaxGroupValues = 64;
+    constexpr std::size_t kParts = 3;
+    for (std::size_t column = 0; column < m_assigned.size(); ++column) {
+        const ColumnStats& columnStats = m_chosen.stats[column];
+        const auto isCalled = [&](ColumnKeyword word) { return keywordScore(m_table.columns[column], word) == 2; };
+        if (m_assigned[column] || columnStats.distinct < 2) {
+            continue;
+        }
+        if (!m_chosen.group && columnStats.distinct <= kMaxGroupValues && columnStats.missing == 0 &&
+            isCalled(ColumnKeyword::group)) {
+            m_chosen.group = column;
+            assignRole(column, Role::group);
+            addWarning(DataWarning::Kind::assumed,
+                       {GOSSIP_TEXT("The column \"%1\" is taken for the plant that a row comes from"),
+                        {m_table.columns[column]}});
+        } else if (!m_chosen.split && columnStats.distinct <= kParts && !columnStats.isNumber &&
+                   isCalled(ColumnKeyword::split)) {
+            m_chosen.split = column;
+            assignRole(column, Role::split);
+        }
+    }
+}
+
+/// For a split by group, uses the column that the scenario names, or else the site column.
+Result<void> RoleChooser::assignLotColumn()
+{
+    if (m_spec.split.kind != SplitKind::group) {
+        return {};
+    }
+    const Result<OptionalColumnIndex> column = findConfiguredColumn(m_spec.split.pattern, "dataset.split.pattern");
+    if (!column) {
+        return column.error();
+    }
+    m_chosen.lot = *column ? *column : m_chosen.group;
+    if (!m_chosen.lot) {
+        return error(
+            GOSSIP_TEXT("dataset.split.pattern: name the column whose rows must stay on one side together, such as "
+                        "that of the lot; there are %1"),
+            {quotedNameList(m_table.columns)});
+    }
+    if (*column) {
+        assignRole(**column, Role::group);
+    }
+    return {};
+}
+
+/// Picks the last column with a label-like name, or else the last column with few distinct values.
+Result<void> RoleChooser::detectLabelColumn()
+{
+    OptionalColumnIndex best;
+    int bestFit = -1;
+    for (std::size_t column = 0; column < m_assigned.size(); ++column) {
+        const ColumnStats& columnStats = m_chosen.stats[column];
+        const int fits = keywordScore(m_table.columns[column], ColumnKeyword::label);
+        const std::size_t most = fits > 0 && !columnStats.isNumber ? kMaxTableClasses : kMaxGuessedClasses;
+        const bool isPossible = !m_assigned[column] && columnStats.distinct >= 2 && columnStats.distinct <= most &&
+                                !columnStats.isIdentifier();
+        if (isPossible && fits >= bestFit) {
+            best = column;
+            bestFit = fits;
+        }
+    }
+    if (!best) {
+        return error(
+            GOSSIP_TEXT("%1: no column looks like a class. Name it in dataset.import.label_column; there are %2"),
+            {m_source, quotedNameList(m_table.columns)});
+    }
+    assignLabel(*best);
+    addWarning(DataWarning::Kind::assumed,
+               {GOSSIP_TEXT("The column \"%1\" is taken for the class; dataset.import.label_column can name another"),
+                {m_table.columns[*best]}});
+    return {};
+}
+
+/// Excludes identifiers, which do not generalize to other rows, and constant columns.
+void RoleChooser::excludeUninformativeColumns()
+{
+    std::vector<std::string> constant;
+    for (std::size_t column = 0; column < m_assigned.size(); ++column) {
+        if (m_assigned[column]) {
+            continue;
+        }
+        const std::string& name = m_table.columns[column];
+        const ColumnStats& columnStats = m_chosen.stats[column];
+        const bool isSerial = columnStats.isNumber && columnStats.distinct == columnStats.filled &&
+                              columnStats.filled > kMaxGuessedClasses &&
+                              keywordScore(name, ColumnKeyword::identifier) > 0;
+        if (columnStats.distinct < 2) {
+            constant.push_back(name);
+        } else if (columnStats.isCounter) {
+            addWarning(DataWarning::Kind::rowNumber,
+                       {GOSSIP_TEXT("The column \"%1\" only counts the rows; it is left out"), {name}});
+        } else if (columnStats.isIdentifier() || isSerial) {
+            addWarning(
+                DataWarning::Kind::rowNumber,
+                {GOSSIP_TEXT("Nearly every row has its own value in the column \"%1\"; it is left out"), {name}});
+        } else {
+            continue;
+        }
+        assignRole(column, Role::excluded);
+    }
+    if (!constant.empty()) {
+        addWarning(DataWarning::Kind::assumed,
+                   {GOSSIP_TEXT("Left out, as every row says the same there: %1"), {quotedNameList(constant)}});
+    }
+}
+
+}  // namespace
+
+std::vector<std::size_t> ColumnRoles::featureColumns() const
+{
+    std::vector<std::size_t> columns;
+    for (std::size_t column = 0; column < roles.size(); ++column) {
+        if (roles[column] == Role::number || roles[column] == Role::category) {
+            columns.push_back(column);
+        }
+    }
+    return columns;
+}
+
+Result<ColumnRoles> chooseColumnRoles(const CsvTable& table, const std::string& source, const DatasetSpec& spec)
+{
+    return RoleChooser(table, source, spec).choose();
+}
+
+}  // namespace gossip::datasets

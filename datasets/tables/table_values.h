@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/import/import.h"
+#include "datasets/tables/csv_table.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Converts table cells to network inputs, for both training and prediction.
+namespace gossip::datasets {
+
+/// Fills in the feature values and `preprocessing` of a dataset that has already been split. Fill values and categories
+/// are fitted to the training split only.
+/// \param columns  See TableSamples::columns.
+/// \param samples  One report per table row, with its split.
+void encodeTableFeatures(Dataset& data, const CsvTable& table, const std::vector<ColumnReport>& columns,
+                         const std::vector<SampleReport>& samples);
+
+/// Table rows encoded for prediction.
+struct PreparedRows {
+    LabeledSamples samples;               ///< All labels are 0.
+    std::vector<std::size_t> rowNumbers;  ///< The spreadsheet row number of each sample.
+};
+
+/// Encodes the rows of another table exactly like the training data, one sample per row and in order.
+/// The text is read in the training table's format unless automatic detection interprets more cells, since another
+/// program may have saved it. Columns are matched by name, or by position if there is no header. Empty cells get the
+/// fill values.
+/// \param preprocessing  See Dataset::preprocessing; untrusted.
+/// \param source  Name of the table in error messages.
+Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> bytes,
+                                             const std::string& source);
+
+}  // namespace gossip::datasets

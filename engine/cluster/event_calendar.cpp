@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/event_calendar.h"
+
+#include "network/fault_state.h"
+
+#include <algorithm>
+#include <memory>
+#include <optional>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::uint64_t kAfterAll = std::uint64_t{1} << 63U;  // Order flag that sorts an event last within its instant.
+constexpr unsigned kTokenBits = 40;  // Low bits of a timer event's detail; the high bits hold the incarnation.
+constexpr double kLastTickS = 9e9;   // Largest time that fits into Ticks [s].
+
+}  // namespace
+
+void EventCalendar::add(Ticks time, EventType kind, std::uint32_t subject, std::uint64_t detail)
+{
+    if (time <= m_now) {
+        m_queue.pushDue({m_now, m_order++, std::uint32_t(kind), subject, detail});
+    } else {
+        m_queue.push(time, m_order++, std::uint32_t(kind), subject, detail);
+    }
+}
+
+void EventCalendar::addLast(EventType kind, std::uint32_t subject)
+{
+    m_queue.pushLast({m_now, kAfterAll | m_order++, std::uint32_t(kind), subject, 0});
+}
+
+void EventCalendar::add(Ticks time, const TimerTicket& ticket)
+{
+    add(time, EventType::timer, std::uint32_t(ticket.node), ticket.incarnation << kTokenBits | ticket.token);
+}
+
+TimerTicket timerOf(const SimEvent& entry)
+{
+    return {int(entry.subject), entry.detail >> kTokenBits, entry.detail & ((std::uint64_t{1} << kTokenBits) - 1)};
+}
+
+void EventCalendar::addTimeLimit(double atS)
+{
+    m_queue.push({toTicks(atS), std::numeric_limits<std::uint64_t>::max(), std::uint32_t(EventType::timeLimit), 0, 0});
+}
+
+void EventCalendar::scheduleExpiries(const std::vector<std::uint64_t>& begun, Ticks now)
+{
+    if (begun.empty()) {
+        return;
+    }
+    const std::shared_ptr<const ActiveFaults> active = m_cluster.activeFaults();
+    for (const std::uint64_t id : begun) {
+        if (const std::optional<double>& forS = active->find(id)->fault.forS) {
+            m_queue.push({now + toTicks(*forS), kFirstExpiryOrder + id, std::uint32_t(EventType::expiry), 0, id});
+        }
+    }
+}
+
+void EventCalendar::setTimeline(const std::vector<Fault>& faults, Ticks now)
+{
+    m_queue.remove(
+        [now](const SimEvent& entry) { return EventType(entry.kind) == EventType::timeline && entry.time > now; });
+    std::erase_if(m_timeline, [now](const auto& entry) { return entry.first > now; });
+    for (const Fault& fault : faults) {
+        if (toTicks(fault.atS) > now) {
+            addTimelineEntry(toTicks(fault.atS), fault);
+        }
+    }
+}
+
+void EventCalendar::addTimelineEntry(Ticks time, const Fault& fault)
+{
+    m_queue.push({time, std::uint64_t(m_timeline.size()), std::uint32_t(EventType::timeline), 0, 0});
+    m_timeline.emplace(time, fault);
+}
+
+std::vector<std::uint64_t> EventCalendar::popExpiries(const SimEvent& entry)
+{
+    std::vector<std::uint64_t> ends{entry.detail};
+    while (nextTime() == entry.time && EventType(m_queue.top().kind) == EventType::expiry) {
+        ends.push_back(pop().detail);
+    }
+    return ends;
+}
+
+std::vector<int> EventCalendar::takeStepsDue()
+{
+    std::vector<int> workers;
+    m_queue.remove([&](const SimEvent& entry) {
+        const bool isStep = EventType(entry.kind) == EventType::stepDue;
+        if (isStep) {
+            workers.push_back(int(entry.subject));
+        }
+        return isStep;
+    });
+    return workers;
+}
+
+void EventCalendar::prefetch(const Flight& flight, PrefetchDistance nearness) const
+{
+    const ModelMessage& message = flight.message;
+    switch (nearness) {
+    case PrefetchDistance::far:
+        gossip::prefetch(&flight, sizeof(flight));
+        break;
+    case PrefetchDistance::middle:
+        gossip::prefetch(message.parameters.get(), sizeof(FlatArray));
+        m_cluster.network().prefetch(message.from);  // Delivery updates the sender's counters.
+        break;
+    case PrefetchDistance::close:
+        gossip::prefetch(message.values().data(), 1);
+        break;
+    }
+}
+
+std::uint32_t EventCalendar::storeFlight(Flight&& flight)
+{
+    if (m_freeFlights.empty()) {
+        m_freeFlights.push_back(std::uint32_t(m_flights.size()));
+        m_flights.emplace_back();
+    }
+    const std::uint32_t place = m_freeFlights.back();
+    m_freeFlights.pop_back();
+    m_flights[place] = std::move(flight);
+    return place;
+}
+
+ModelMessage EventCalendar::release(const SimEvent& entry)
+{
+    m_freeFlights.push_back(entry.subject);
+    return std::move(m_flights[entry.subject].message);
+}
+
+bool EventCalendar::hasPendingFaultEvents() const
+{
+    const std::shared_ptr<const ActiveFaults> now = m_cluster.activeFaults();
+    bool will = false;
+    m_queue.visit([&](const SimEvent& entry) {
+        // The expiry of a fault that was ended early has no effect.
+        const FaultInstance* ends = EventType(entry.kind) == EventType::expiry ? now->find(entry.detail) : nullptr;
+        will = will || EventType(entry.kind) == EventType::timeline || (ends != nullptr && ends->isActive());
+    });
+    return will;
+}
+
+bool EventCalendar::mayDeliverMessage() const
+{
+    bool may = false;
+    m_queue.visit([&](const SimEvent& entry) {
+        const EventType kind = EventType(entry.kind);
+        may = may || kind == EventType::firstBit || kind == EventType::arrival ||
+              (kind == EventType::timer && m_cluster.isAlive(int(entry.subject))) ||
+              (kind == EventType::rejoinTimeout && !m_cluster.isAlive(int(entry.subject))) ||
+              (kind == EventType::resend && m_cluster.router().couldArrive(m_flights[entry.subject].message));
+    });
+    return may;
+}
+
+void EventCalendar::save(StateWriter& out) const
+{
+    std::vector<SimEvent> entries;
+    m_queue.visit([&](const SimEvent& entry) {
+        const EventType kind = EventType(entry.kind);
+        if (kind != EventType::timeLimit && kind != EventType::timeline && kind != EventType::stepDue) {
+            entries.push_back(entry);
+        }
+    });
+    std::sort(entries.begin(), entries.end(), [](const SimEvent& a, const SimEvent& b) {
+        return std::pair(a.time, a.order) < std::pair(b.time, b.order);
+    });
+    out.section("agenda");
+    out.integer(m_order);
+    out.integer(std::uint64_t(entries.size()));
+    for (const SimEvent& entry : entries) {
+        out.integer(entry.time);
+        out.integer(entry.order);
+        out.integer(entry.kind);
+        out.integer(carriesMessage(entry) ? 0 : entry.subject);  // For a message, the subject is only a slot index.
+        out.integer(entry.detail);
+        if (carriesMessage(entry)) {
+            const Flight& flight = m_flights[entry.subject];
+            flight.message.save(out);
+            out.number(flight.departure.firstBitS);
+            out.number(flight.departure.durationS);
+            out.number(flight.departure.leftS);
+        }
+    }
+    out.section("timeline");
+    out.integer(std::uint64_t(m_timeline.size()));
+    for (const auto& [time, fault] : m_timeline) {
+        out.integer(time);
+        saveFault(out, fault);
+    }
+}
+
+void EventCalendar::load(StateReader& in, ArrayPool& arrays)
+{
+    in.section("agenda");
+    m_order = in.integer<std::uint64_t>(0, std::uint64_t{1} << 62U);
+    for (std::size_t left = in.count(sizeof(SimEvent)); left > 0 && !in.failed(); --left) {
+        loadEntry(in, arrays);
+    }
+    in.section("timeline");
+    const int nodes = m_cluster.workers() + (m_cluster.server() ? 1 : 0);
+    for (std::size_t left = in.count(sizeof(Ticks)); left > 0 && !in.failed(); --left) {
+        const Ticks time = in.integer<Ticks>(0);
+        addTimelineEntry(time, loadFault(in, nodes, m_cluster.server().has_value()));
+    }
+}
+
+void EventCalendar::loadEntry(StateReader& in, ArrayPool& arrays)
+{
+    const auto workers = std::uint32_t(m_cluster.workers());
+    const std::uint32_t nodes = workers + (m_cluster.server() ? 1 : 0);
+    SimEvent entry;
+    entry.time = in.integer<Ticks>(0);
+    entry.order = in.integer<std::uint64_t>();
+    entry.kind = in.integer<std::uint32_t>(0, std::uint32_t(EventType::timer));
+    entry.subject = in.integer<std::uint32_t>();
+    entry.detail = in.integer<std::uint64_t>();
+    const EventType kind = EventType(entry.kind);
+    if (carriesMessage(entry)) {
+        Flight flight;
+        flight.message.load(in, arrays, int(nodes));
+        flight.departure.firstBitS = in.number(0.0, kLastTickS);
+        flight.departure.durationS = in.number(0.0, kLastTickS);
+        flight.departure.leftS = in.number(0.0, kLastTickS);
+        entry.subject = storeFlight(std::move(flight));
+    } else {
+        const bool ofStep = kind == EventType::stepStart || kind == EventType::stepEnd;
+        const std::uint32_t subjects = kind == EventType::expiry ? 1 : ofStep ? workers : nodes;
+        if (entry.subject >= subjects || kind == EventType::timeline || kind == EventType::stepDue) {
+            in.fail();
+            return;
+        }
+    }
+    m_queue.push(entry);
+}
+
+}  // namespace gossip

@@ -1,0 +1,300 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cluster/node_lifecycle.h"
+
+#include "network/event_format.h"
+
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <memory>
+#include <numeric>
+#include <utility>
+#include <variant>
+
+namespace gossip {
+
+namespace {
+
+constexpr double kRejoinTimeoutS = 1.0;  // Used if the protocol has no timeout.
+// Generous, because a new process has no useful state of its own.
+constexpr double kMinDistributedRejoinTimeoutS = 10.0;
+constexpr std::size_t kMaxUndoHistory = 1000;  // Number of commands that can still be undone.
+
+}  // namespace
+
+ActiveFaults::Change NodeLifecycle::apply(const PostedCommand& command, double nowS, Outbox& outbox)
+{
+    ActiveFaults::Change change;
+    if (const Fault* fault = std::get_if<Fault>(&command.action)) {
+        change = injectFault(*fault, nowS, outbox);
+    } else if (const UndoCommand* earlier = std::get_if<UndoCommand>(&command.action)) {
+        change = undo(earlier->number, nowS, outbox);
+    } else if (const EndFaults* some = std::get_if<EndFaults>(&command.action)) {
+        change = expire(some->faultIds, nowS, outbox);
+    } else {
+        change = restoreAll(nowS, outbox);
+    }
+    if (command.number > 0) {
+        const Lock lock(m_nodes.faultChangeMutex);
+        m_undoHistory.emplace_back(command.number, change);
+        if (m_undoHistory.size() > kMaxUndoHistory) {
+            m_undoHistory.pop_front();
+        }
+    }
+    return change;
+}
+
+/// Changes the active faults with \p mutate, which also logs the change, and then updates all nodes.
+/// \param revived  Nodes that rejoin even if they have diverged.
+template <class Act>
+ActiveFaults::Change NodeLifecycle::changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS,
+                                                 Outbox& outbox)
+{
+    const Lock changing(m_nodes.faultChangeMutex);
+    auto next = std::make_shared<ActiveFaults>(*m_nodes.activeFaults());
+    ActiveFaults::Change change = mutate(*next);
+    if (!change.isEmpty()) {
+        m_nodes.setActiveFaults(std::move(next));
+    }
+    syncNodesWithFaults(revived, nowS, outbox);
+    return change;
+}
+
+ActiveFaults::Change NodeLifecycle::injectFault(const Fault& fault, double nowS, Outbox& outbox)
+{
+    const auto mutate = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.apply(fault, nowS);
+        m_nodes.listener.onEvent(
+            exporters::makeFaultBeginEvent(fault, nowS, change.begun.empty() ? 0 : change.begun.front()));
+        return change;
+    };
+    return changeFaults(mutate, fault.kind == FaultKind::rejoin ? fault.workers : std::vector<int>(), nowS, outbox);
+}
+
+ActiveFaults::Change NodeLifecycle::expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox)
+{
+    const auto end = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.end(ids, nowS);
+        logChange(all, change);
+        return change;
+    };
+    return changeFaults(end, {}, nowS, outbox);
+}
+
+ActiveFaults::Change NodeLifecycle::undo(std::uint64_t number, double nowS, Outbox& outbox)
+{
+    ActiveFaults::Change earlier;
+    {
+        const Lock lock(m_nodes.faultChangeMutex);
+        for (auto& [each, change] : m_undoHistory) {
+            if (each == number) {
+                earlier = std::exchange(change, {});  // A command can be undone only once.
+            }
+        }
+    }
+    const auto revert = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.undo(earlier, nowS);
+        logChange(all, change);
+        return change;
+    };
+    return changeFaults(revert, {}, nowS, outbox);
+}
+
+ActiveFaults::Change NodeLifecycle::restoreAll(double nowS, Outbox& outbox)
+{
+    const auto endAll = [&](ActiveFaults& all) {
+        ActiveFaults::Change change = all.endAll(nowS);
+        logChange(all, change);
+        return change;
+    };
+    ActiveFaults::Change change = changeFaults(endAll, {}, nowS, outbox);
+    Fault rejoin;
+    rejoin.kind = FaultKind::rejoin;
+    for (const auto& worker : m_nodes.replicas) {
+        if (worker->state == ReplicaState::diverged) {
+            rejoin.workers.push_back(m_nodes.scenarioId(worker->id));
+        }
+    }
+    if (!rejoin.workers.empty()) {
+        (void)injectFault(rejoin, nowS, outbox);
+    }
+    return change;
+}
+
+void NodeLifecycle::setAway(bool isAway, double nowS, Outbox& outbox)
+{
+    const Lock changing(m_nodes.faultChangeMutex);
+    m_isAway = isAway;
+    // Synchronous protocols must agree on a round.
+    m_skipStateRequests = !findProtocol(m_nodes.scenario.protocol.id)->barrier &&
+                          std::ranges::none_of(m_nodes.replicas, [](const auto& each) { return each->isAlive(); });
+    syncNodesWithFaults({}, nowS, outbox);
+    m_skipStateRequests = false;
+}
+
+void NodeLifecycle::logChange(const ActiveFaults& now, const ActiveFaults::Change& change)
+{
+    for (const std::uint64_t id : change.ended) {
+        m_nodes.listener.onEvent(exporters::makeFaultEndEvent(*now.find(id)));
+    }
+    for (const std::uint64_t id : change.begun) {
+        m_nodes.listener.onEvent(exporters::makeFaultResumeEvent(*now.find(id)));
+    }
+}
+
+/// Crashes the live nodes that are now down and rejoins those that no longer are.
+void NodeLifecycle::syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox)
+{
+    const std::shared_ptr<const ActiveFaults> now = m_nodes.activeFaults();
+    const bool hasProbability = initialExchangeProbability(m_nodes.scenario.protocol).has_value();
+    for (const auto& worker : m_nodes.replicas) {
+        if (!m_nodes.placement.isLocal(worker->id)) {
+            continue;
+        }
+        const bool isDown = m_isAway || now->isDown(worker->id);
+        {
+            const Lock lock(worker->mutex);
+            worker->corruption = now->corruption(worker->id);
+            if (hasProbability) {
+                worker->protocol->setProbability(now->probability(worker->id));
+            }
+            if (isDown && worker->state != ReplicaState::crashed) {
+                takeDown(*worker, ReplicaState::crashed, nowS);
+            }
+        }
+        const bool isRevived =
+            std::find(revived.begin(), revived.end(), m_nodes.scenarioId(worker->id)) != revived.end();
+        if (!isDown &&
+            (worker->state == ReplicaState::crashed || (worker->state == ReplicaState::diverged && isRevived))) {
+            rejoin(*worker, nowS, outbox);
+        }
+    }
+}
+
+void NodeLifecycle::takeDown(Replica& worker, ReplicaState newState, double nowS)
+{
+    if (worker.state == ReplicaState::running) {
+        Outbox none;  // A crashed node sends nothing.
+        ReplicaContext view(m_nodes, worker, nowS, none);
+        worker.protocol->onCrash(view);
+        if (worker.suspended) {
+            view.endWait();
+        }
+    }
+    if (worker.pendingRestore) {
+        m_nodes.ledger.add(WeightLoss::dead, worker.pendingRestore->weight, worker.pendingRestore->values());
+        worker.pendingRestore.reset();
+    }
+    worker.state = newState;
+    ++worker.incarnation;
+}
+
+void NodeLifecycle::diverge(Replica& worker, double nowS)
+{
+    takeDown(worker, ReplicaState::diverged, nowS);
+    m_nodes.listener.onEvent(exporters::makeWorkerEvent(nowS, "diverged", m_nodes.scenarioId(worker.id)));
+}
+
+void NodeLifecycle::rejoin(Replica& worker, double nowS, Outbox& outbox)
+{
+    {
+        const Lock lock(worker.mutex);
+        worker.state = ReplicaState::rejoining;
+        worker.askedPeers.clear();
+    }
+    askNextPeer(worker, nowS, outbox);
+}
+
+void NodeLifecycle::retryRejoin(const RejoinTicket& ticket, double nowS, Outbox& outbox)
+{
+    Replica& rejoiner = m_nodes.at(ticket.node);
+    {
+        const Lock lock(rejoiner.mutex);
+        if (rejoiner.state != ReplicaState::rejoining || rejoiner.incarnation != ticket.incarnation ||
+            rejoiner.pendingRestore) {
+            return;
+        }
+    }
+    askNextPeer(rejoiner, nowS, outbox);
+}
+
+void NodeLifecycle::askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox)
+{
+    std::optional<int> peer;
+    const double protocolTimeoutS = effectiveTimeout(m_nodes.scenario.protocol);
+    const double timeoutS =
+        std::max(protocolTimeoutS > 0.0 ? protocolTimeoutS : kRejoinTimeoutS,
+                 m_nodes.scenario.clock == Clock::distributed ? kMinDistributedRejoinTimeoutS : 0.0);
+    ReplicaContext view(m_nodes, rejoiner, nowS, outbox);
+    {
+        const Lock lock(rejoiner.mutex);
+        if (rejoiner.state != ReplicaState::rejoining || rejoiner.pendingRestore) {
+            return;  // A model has arrived meanwhile.
+        }
+        peer = m_nodes.exchanges && !m_skipStateRequests ? nextPeerToAsk(rejoiner) : std::nullopt;
+        if (peer) {
+            rejoiner.askedPeers.push_back(*peer);
+            view.send({.to = *peer, .content = MessageContent::stateRequest, .deliveryTimeoutS = timeoutS});
+        } else {  // With no peer to ask, the node continues from its own last state.
+            rejoiner.state = ReplicaState::running;
+            rejoiner.protocol->onRestart(view);
+            finishRejoin(rejoiner, view, std::nullopt);
+        }
+    }
+    view.flush();
+    if (peer) {
+        m_nodes.host.scheduleRejoinTimeout({rejoiner.id, rejoiner.incarnation}, nowS + timeoutS);
+    }
+}
+
+std::vector<int> NodeLifecycle::peersToAsk(int rejoiner) const
+{
+    const std::optional<int> server = m_nodes.server();
+    if (server && rejoiner != *server) {
+        return {*server};
+    }
+    const Neighbors peers = server ? Neighbors::allExcept(rejoiner, m_nodes.workers())
+                                   : m_nodes.topologyAt(m_nodes.lastProgressS).in(rejoiner);  // Its in-neighbors.
+    return {peers.begin(), peers.end()};
+}
+
+std::optional<int> NodeLifecycle::nextPeerToAsk(Replica& rejoiner)
+{
+    // A failed connection is detected immediately, so only peers that could reply are asked.
+    const auto isIneligible = [&](int peer) {
+        rejoiner.mutex.assertHeld();
+        return std::ranges::count(rejoiner.askedPeers, peer) > 0 || !m_nodes.at(peer).isAlive() ||
+               !m_nodes.network.connected(rejoiner.id, peer);
+    };
+    std::vector<int> candidates = peersToAsk(rejoiner.id);
+    std::erase_if(candidates, isIneligible);
+    // Its neighbors and its own state may have been lost with its process.
+    if (candidates.empty() && m_nodes.placement.transport) {
+        candidates.resize(std::size_t(m_nodes.workers()));
+        std::iota(candidates.begin(), candidates.end(), 0);
+        std::erase_if(candidates, isIneligible);
+    }
+    if (candidates.empty()) {
+        return std::nullopt;
+    }
+    return candidates[rejoiner.rejoinRandom.below(std::uint32_t(candidates.size()))];
+}
+
+void NodeLifecycle::restoreState(Replica& worker, const ModelMessage& message, ReplicaContext& view)
+{
+    worker.state = ReplicaState::running;
+    worker.protocol->restoreState(view, message);
+    finishRejoin(worker, view, m_nodes.scenarioId(message.from));
+}
+
+void NodeLifecycle::finishRejoin(Replica& worker, ReplicaContext& view, std::optional<int> helper)
+{
+    if (worker.work) {
+        worker.work->reset();
+    }
+    view.makeRunnable();
+    m_nodes.listener.onEvent(
+        exporters::makeWorkerEvent(view.nowS(), "rejoined", m_nodes.scenarioId(worker.id), helper));
+}
+
+}  // namespace gossip

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/command.h"
+#include "cluster/replica_context.h"
+
+#include <atomic>
+#include <cstdint>
+#include <deque>
+#include <optional>
+#include <vector>
+
+namespace gossip {
+
+/// Applies changes to the active faults and makes nodes crash, diverge and rejoin accordingly.
+/// Threading: thread-safe. The caller must not hold a replica's lock, except where a function requires it.
+class NodeLifecycle {
+public:
+    explicit NodeLifecycle(Nodes& nodes) : m_nodes(nodes) {}
+
+    /// Applies and logs a command.
+    /// \return The faults that started and ended. The caller must later call expire() for those that started with a
+    /// duration (`forS`).
+    ActiveFaults::Change apply(const PostedCommand& command, double nowS, Outbox& outbox);
+    /// Immediately ends those of the faults \p ids that are still active, and returns which ended.
+    ActiveFaults::Change expire(const std::vector<std::uint64_t>& ids, double nowS, Outbox& outbox);
+    /// Handles a timed-out state request: if the node is still rejoining, asks the next peer.
+    void retryRejoin(const RejoinTicket& rejoiner, double nowS, Outbox& outbox);
+
+    /// While a late-joining process is away, its nodes count as crashed. Afterward they rejoin as after a crash or, if
+    /// no node is alive, each continues from its own state.
+    void setAway(bool isAway, double nowS, Outbox& outbox);
+
+    /// Marks a replica whose parameters are no longer finite as diverged.
+    void diverge(Replica& replica, double nowS) REQUIRES(replica.mutex);
+    /// Completes a rejoin with the model that a peer has sent.
+    void restoreState(Replica& replica, const ModelMessage& message, ReplicaContext& view) REQUIRES(replica.mutex);
+
+private:
+    template <class Act>
+    ActiveFaults::Change changeFaults(const Act& mutate, const std::vector<int>& revived, double nowS, Outbox& outbox);
+    ActiveFaults::Change injectFault(const Fault& fault, double nowS, Outbox& outbox);
+    ActiveFaults::Change undo(std::uint64_t number, double nowS, Outbox& outbox);
+    ActiveFaults::Change restoreAll(double nowS, Outbox& outbox);
+    void logChange(const ActiveFaults& now, const ActiveFaults::Change& change);
+    void syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
+    void takeDown(Replica& replica, ReplicaState newState, double nowS) REQUIRES(replica.mutex);
+    void rejoin(Replica& replica, double nowS, Outbox& outbox);
+    void askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox);
+    [[nodiscard]] std::optional<int> nextPeerToAsk(Replica& rejoiner) REQUIRES(rejoiner.mutex);
+    [[nodiscard]] std::vector<int> peersToAsk(int rejoiner) const;
+    void finishRejoin(Replica& replica, ReplicaContext& view, std::optional<int> helper) REQUIRES(replica.mutex);
+
+    Nodes& m_nodes;
+    std::atomic<bool> m_isAway{false};
+    std::atomic<bool> m_skipStateRequests{false};
+    /// The most recent commands, by number.
+    std::deque<std::pair<std::uint64_t, ActiveFaults::Change>> m_undoHistory GUARDED_BY(m_nodes.faultChangeMutex);
+};
+
+}  // namespace gossip

@@ -1,0 +1,283 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/distributed/node_agent.h>
+
+#include "distributed/session/agreement.h"
+#include "scenario/compound_values.h"
+#include "distributed/node/node_agent_impl.h"
+
+#include <gossip/core/process.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <limits>
+
+namespace gossip {
+
+using namespace distributed;
+
+namespace {
+
+constexpr double kDefaultWaitS = 5.0;
+
+/// Polls until \p isDone returns true. Returns false on timeout, and fails if \p shouldContinue cancels the wait.
+Result<bool> waitUntil(const std::function<bool()>& isDone, const ContinuePredicate& shouldContinue,
+                       double timeoutS = kDefaultWaitS)
+{
+    const double untilS = transport::steadyS() + timeoutS;
+    while (!isDone()) {
+        if (!shouldContinue()) {
+            return error(GOSSIP_TEXT("Waiting for the other PCs was given up."));
+        }
+        if (transport::steadyS() > untilS) {
+            return false;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    }
+    return true;
+}
+
+Result<void> waitForAgreement(const NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+{
+    const Result<bool> agreed = waitUntil([&] { return agent.isSynchronized(); }, shouldContinue);
+    return !agreed ? agreed.error()
+           : *agreed
+               ? Result<void>()
+               : error(GOSSIP_TEXT(
+                     "Not all PCs have confirmed in time. They pass it on among themselves; look at how they stand."));
+}
+
+Error missingRoleError(const std::string& name, const std::string& role)
+{
+    return error(GOSSIP_TEXT("%1 was invited without the role %2. Use another member file."), {name, role});
+}
+
+Error noRunError()
+{
+    return error(GOSSIP_TEXT("No run is going on on these PCs."));
+}
+
+Error noNodesError(const ClusterStatus& status)
+{
+    return status.problems.empty() ? error(GOSSIP_TEXT("No node of %1 answers. Is gossiplab-cli node running, and port "
+                                                       "%2 open? Beyond one LAN, give the address of a node."),
+                                           {status.name, std::to_string(kClusterPort)})
+                                   : Error{status.problems.front()};
+}
+
+std::vector<std::string> invitedNodeNames(const ClusterStatus& status)
+{
+    std::vector<std::string> names;
+    for (const PcStatus& pc : status.pcs) {
+        if (pc.metrics.state != PcState::revoked) {
+            names.push_back(pc.name);
+        }
+    }
+    return names;
+}
+
+/// Returns the hosts of \p nodes that are connected. Fails if there are too few to start.
+Result<std::vector<std::string>> selectInitialNodes(const NodesSpec& nodes, const ClusterStatus& status)
+{
+    const std::vector<std::string> present = status.connectedNodes();
+    std::vector<std::string> there;
+    std::vector<std::string> missing;
+    for (const auto& [name, workers] : nodes.hosts) {
+        (std::ranges::count(present, name) > 0 ? there : missing).push_back(name);
+    }
+    if (present.empty()) {
+        return noNodesError(status);
+    }
+    if (!missing.empty() && (nodes.minPeers == 0 || int(there.size()) < nodes.minPeers)) {
+        return error(
+            GOSSIP_TEXT(
+                "Not there: %1. Start their nodes, change nodes.hosts, or let them come later by nodes.min_peers."),
+            {formatNameList(missing)});
+    }
+    return there;
+}
+
+Result<NodeAgent::Impl::ProposalReplies> collectReplies(const NodeAgent::Impl::CommandLogPtr& proposal,
+                                                        NodeAgent::Impl& agent, const ContinuePredicate& shouldContinue)
+{
+    Result<std::vector<std::string>> initialNodes = std::vector<std::string>();
+    NodeAgent::Impl::ProposalReplies answers;
+    const auto isAnswered = [&] {
+        initialNodes = selectInitialNodes(proposal->run.scenario.nodes, agent.status());
+        answers = agent.proposalReplies();
+        return !initialNodes ||
+               std::ranges::all_of(*initialNodes, [&](const auto& name) { return answers.contains(name); });
+    };
+    agent.propose(proposal);
+    const Result<bool> waited = waitUntil(isAnswered, shouldContinue, std::numeric_limits<double>::infinity());
+    agent.propose(nullptr);
+    return !waited         ? waited.error()
+           : !initialNodes ? initialNodes.error()
+                           : Result<NodeAgent::Impl::ProposalReplies>(answers);
+}
+
+Result<RunManifest> completeManifest(RunManifest manifest, const NodeAgent::Impl::ProposalReplies& answers)
+{
+    std::vector<DatasetProfile> all;
+    for (const auto& [name, answer] : answers) {
+        if (const auto* problem = std::get_if<LocalizedText>(&answer.second.profileOrProblem)) {
+            return Error{*problem};
+        }
+        all.push_back(std::get<DatasetProfile>(answer.second.profileOrProblem));
+        if (Result<void> fits =
+                checkCompatible(name, all.back(), answers.begin()->first, all.front(), manifest.usesUserDataset);
+            !fits) {
+            return fits.error();
+        }
+        manifest.initialNodes[name] = answer.first;
+    }
+    all.resize(manifest.usesUserDataset ? all.size() : 1);  // A built-in dataset is the same on all PCs.
+    manifest.data = mergeProfiles(all);
+    return manifest;
+}
+
+Result<void> issueAndWait(NodeAgent::Impl& agent, LoggedCommand what, const ContinuePredicate& shouldContinue)
+{
+    const ClusterStatus status = agent.status();
+    if (!status.roles.controller || !status.isRunning) {
+        return status.roles.controller ? noRunError() : missingRoleError(status.self, "controller");
+    }
+    const Result<std::uint64_t> given = agent.commandLog()->issue(agent.runTimeS(), std::move(what));
+    return given ? waitForAgreement(agent, shouldContinue) : given.error();
+}
+
+}  // namespace
+
+Result<DatasetProfile> profileDatasetForRun(const CommandLog& commandLog, const std::string& name, int host,
+                                            DatasetPtr dataset)
+{
+    const RunManifest& manifest = commandLog.manifest;
+    const Result<RunSetup> setup = prepareRun(commandLog.run.scenario, std::move(dataset), 1, {},
+                                              NodeShare{commandLog.shareOf(host).workers, manifest.usesUserDataset});
+    if (!setup) {
+        return error(GOSSIP_TEXT("%1: %2"), {name, setup.error().str()});
+    }
+    DatasetProfile profile = setup->data ? profileDataset(*setup->data->dataset) : DatasetProfile();
+    profile.layout =
+        host == Placement::kObserver ? manifest.data.layout : ModelCodec(setup->effective, setup->net).layout();
+    const Result<void> fits = manifest.initialNodes.empty()
+                                  ? Result<void>()
+                                  : checkCompatible(name, profile, manifest.initialNodes.begin()->first, manifest.data,
+                                                    manifest.usesUserDataset);
+    return fits ? Result<DatasetProfile>(profile) : fits.error();
+}
+
+NodeAgent::NodeAgent(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
+NodeAgent::~NodeAgent() = default;
+
+Result<std::unique_ptr<NodeAgent>> NodeAgent::open(const NodeAgentOptions& options)
+{
+    constexpr int kThreads = 6;  // ZeroMQ aborts the process if it cannot create a thread.
+    if (Result<void> enough = checkThreadsAvailable(kThreads); !enough) {
+        return enough.error();
+    }
+    auto mesh =
+        transport::Mesh::open({options.memberFile, options.port, options.peers, options.beacon, options.interface});
+    if (!mesh) {
+        return mesh.error();
+    }
+    if (options.port && !(*mesh)->self().roles.worker) {
+        return missingRoleError((*mesh)->self().name, "worker");
+    }
+    return std::unique_ptr<NodeAgent>(new NodeAgent(std::make_unique<Impl>(std::move(*mesh))));
+}
+
+ClusterStatus NodeAgent::status() const
+{
+    return m_impl->status();
+}
+
+Result<void> NodeAgent::waitForNodes(const ContinuePredicate& shouldContinue)
+{
+    constexpr double kWaitForRemainingS = 1.5;
+    const auto allAreThere = [this] {
+        const ClusterStatus now = status();
+        return now.connectedNodes() == invitedNodeNames(now);
+    };
+    const Result<bool> found = waitUntil([this] { return !status().connectedNodes().empty(); }, shouldContinue);
+    if (!found || !*found) {
+        return found ? noNodesError(status()) : found.error();
+    }
+    (void)waitUntil([this] { return m_impl->isSynchronized(); }, shouldContinue);
+    const Result<bool> waited = waitUntil(allAreThere, shouldContinue, kWaitForRemainingS);
+    return waited ? Result<void>() : waited.error();
+}
+
+Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate& shouldContinue)
+{
+    const ClusterStatus now = status();
+    if (!now.roles.controller || now.connectedNodes().empty()) {
+        return now.roles.controller ? noNodesError(now) : missingRoleError(now.self, "controller");
+    }
+    const Result<Scenario> sent =
+        makeDistributedScenario(scenario, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
+    if (!sent) {
+        return sent.error();
+    }
+    const std::uint64_t id = transport::randomId();
+    const RunManifest proposed{m_impl->nextSerial(), toJson(*sent),
+                               scenario.workload == Workload::training && !scenario.dataset.path.empty()};
+    const auto proposal = CommandLog::create(id, proposed);
+    const auto answers = proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
+    const auto manifest = answers ? completeManifest(proposed, *answers) : answers.error();
+    if (!manifest) {
+        return manifest.error();
+    }
+    m_impl->setNewestRun(*CommandLog::create(id, m_impl->withSignature(id, *manifest)), true);
+    return waitForAgreement(*m_impl, [] { return true; });  // The run has started, so this wait cannot be canceled.
+}
+
+Result<void> NodeAgent::stop(const ContinuePredicate& shouldContinue)
+{
+    Result<void> heard = issueAndWait(*m_impl, FlowCommand::stop, shouldContinue);
+    if (heard) {
+        (void)waitUntil([this] { return !status().isRunning; }, shouldContinue);
+    }
+    return heard;
+}
+
+Result<void> NodeAgent::resume(const ContinuePredicate& shouldContinue)
+{
+    return issueAndWait(*m_impl, FlowCommand::resume, shouldContinue);
+}
+
+Result<void> NodeAgent::injectFault(const std::string& fault, const ContinuePredicate& shouldContinue)
+{
+    const Impl::CommandLogPtr commandLog = m_impl->commandLog();
+    Result<scenario::Json> json = commandLog ? scenario::parseStrictJson(fault) : noRunError();
+    if (json && json->is_object()) {
+        (*json)["at_s"] = 0;
+    }
+    const auto read =
+        json ? scenario::readFaults(scenario::Json::array({*json}), "faults", commandLog->run.scenario.workers)
+             : json.error();
+    return read ? issueAndWait(*m_impl, read->front(), shouldContinue) : read.error();
+}
+
+Result<std::unique_ptr<Run>> NodeAgent::observe(DatasetPtr dataset, const std::string& dataPath, RunOptions options)
+{
+    const ClusterStatus now = status();
+    const Impl::CommandLogPtr commandLog = m_impl->commandLog();
+    if (!now.roles.observer || !commandLog) {
+        return now.roles.observer ? noRunError() : missingRoleError(now.self, "observer");
+    }
+    if (const Result<DatasetProfile> fits = profileDatasetForRun(*commandLog, now.self, Placement::kObserver, dataset);
+        !fits) {
+        return fits.error();
+    }
+    Scenario scenario = commandLog->run.scenario;
+    scenario.dataset.path = dataPath;
+    options.waitWhenStalled = true;
+    options.writesCheckpoints = false;
+    options.session = m_impl->createSession(commandLog, Placement::kObserver, now.roles.controller);
+    Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(dataset), options);
+    // Wait for the first reports; without them all workers would be shown as crashed.
+    (void)waitUntil([&] { return !run || options.session->phase() != SessionPhase::waiting; }, [] { return true; });
+    return run;
+}
+
+}  // namespace gossip

@@ -1,0 +1,446 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "distributed/node/node_agent_impl.h"
+
+#include "core/system_info.h"
+
+#include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+
+namespace gossip {
+
+using namespace distributed;
+using transport::steadyS;
+
+namespace {
+
+/// Text from other processes is shown to users, so its length is limited and terminal control characters are
+/// neutralized.
+void sanitizeRemote(std::string& payload)
+{
+    constexpr std::size_t kMaxTextLength = 1000;
+    payload = truncateForDisplay(payload.substr(0, validUtf8Length(payload)), kMaxTextLength);
+}
+
+void sanitizeRemote(LocalizedText& message)
+{
+    sanitizeRemote(message.text);
+    std::ranges::for_each(message.arguments, [](std::string& each) { sanitizeRemote(each); });
+}
+
+void sanitizeRemote(PcMetrics& metrics)
+{
+    constexpr std::size_t kMaxKinds = 16;
+    sanitizeRemote(metrics.problem);
+    for (const auto& [why, count] : std::exchange(metrics.refused, {})) {
+        if (std::string reason = why; metrics.refused.size() < kMaxKinds) {
+            sanitizeRemote(reason);
+            metrics.refused[reason] = count;
+        }
+    }
+}
+
+bool isSignedByController(std::uint64_t run, RunManifest manifest, const transport::MemberList& list)
+{
+    const std::string signature = std::exchange(manifest.signature, {});
+    const std::string content = encodeEnvelope({run, manifest});
+    return std::ranges::any_of(list.members, [&](const transport::Member& each) {
+        return each.roles.controller && !each.isRevokedOrExpired() &&
+               transport::verifySignature(content, signature, each.verifier);
+    });
+}
+
+}  // namespace
+
+NodeAgent::Impl::Impl(std::shared_ptr<transport::Mesh> mesh)
+    : m_mesh(std::move(mesh)),
+      m_self(m_mesh->self()),
+      m_cluster(m_mesh->memberList().cluster),
+      m_signer(m_mesh->signer()),
+      m_members(m_mesh->memberList().members)
+{
+    m_thread = std::jthread([this](const std::stop_token& stop) {
+        while (!stop.stop_requested()) {
+            poll();
+        }
+    });
+}
+
+NodeAgent::Impl::~Impl()
+{
+    m_thread = {};
+    if (m_session) {
+        m_session->abandon();
+    }
+    m_mesh->close();  // A finished Run may keep the mesh alive for a long time.
+}
+
+void NodeAgent::Impl::poll()
+{
+    constexpr double kPollTimeoutS = 0.02;
+    const std::vector<transport::Mesh::ReceivedMessage> arrivals = m_mesh->receive(kPollTimeoutS);
+    const Lock lock(m_mutex);
+    const std::size_t known = std::exchange(m_peers, m_mesh->connectedPeers()).size();
+    for (const auto& [from, message] : arrivals) {
+        if (const RejectReason why = m_peers.contains(from.process) ? handleMessage(from, message) : nullptr) {
+            ++m_mesh->refused[why];
+        }
+    }
+    if (const LogEntries fresh = m_commandLog ? m_commandLog->entries(m_entriesSent) : LogEntries(); !fresh.empty()) {
+        m_entriesSent += fresh.size();
+        // The controller informs the nodes, and the nodes inform the observers.
+        for (const auto& [process, contact] : m_peers) {
+            if (m_mesh->port() != 0 ? !contact.isNode : m_self.roles.controller) {
+                send(process, m_commandLog, fresh);
+            }
+        }
+    }
+    if (m_proposer != 0 && !m_replies.empty()) {
+        send(std::exchange(m_proposer, 0), m_proposal, m_replies.begin()->second.second);
+    }
+    if (m_session) {
+        m_session->tick(m_peers);
+        m_mesh->maxBodyBytes = std::max(m_mesh->maxBodyBytes, m_session->maxBodyBytes());
+    }
+    if (steadyS() - m_lastHeartbeatS >= transport::Mesh::kHeartbeatS || m_peers.size() > known) {
+        sendHeartbeats();
+    }
+}
+
+void NodeAgent::Impl::send(ProcessId to, const CommandLogPtr& about, Payload payload)
+{
+    MessageSender{*m_mesh, about ? about->run.id : 0}.send(to, std::move(payload));
+}
+
+void NodeAgent::Impl::requestHeartbeat()
+{
+    m_lastHeartbeatS = 0.0;
+    m_mesh->wake();
+}
+
+void NodeAgent::Impl::sendHeartbeats()
+{
+    m_lastHeartbeatS = steadyS();
+    m_mesh->silentS = spec().silentS;
+    m_members = m_mesh->memberList().members;
+    m_incompatibleVersions = m_mesh->incompatibleVersions;
+    m_rejectingAddresses = m_mesh->rejectingAddresses();
+    m_ownHeartbeat.metrics.residentBytes = platform::processUsage().residentBytes;
+    m_ownHeartbeat.metrics.refused = m_mesh->refused;
+    std::erase_if(m_ownHeartbeat.metrics.refused, [](const auto& each) { return each.second == 0; });
+    m_ownHeartbeat.logDigest = m_commandLog ? m_commandLog->digest() : 0;
+    if (m_session) {
+        m_session->fillHeartbeat(m_ownHeartbeat);
+        (void)pcs();  // The session stores the result for the run folder.
+    }
+    for (const auto& [process, contact] : m_peers) {
+        if (m_proposal && m_mesh->port() == 0 && m_proposal->findHost(contact.name)) {
+            send(process, m_proposal, m_proposal->manifest);
+        }
+        if (steadyS() < m_announcesUntilS && m_nodes.contains(contact.name)) {
+            bringUpToDate(m_nodes.at(contact.name));
+        }
+        send(process, m_commandLog, m_ownHeartbeat);
+    }
+}
+
+RejectReason NodeAgent::Impl::handleMessage(const transport::PeerInfo& from, const transport::WireMessage& wireMessage)
+{
+    const std::optional<Envelope> envelope = decodeEnvelope(wireMessage.header);
+    if (!envelope) {
+        return kMalformed;
+    }
+    const auto* heartbeat = std::get_if<Heartbeat>(&envelope->payload);
+    if (const auto knownNode = m_nodes.find(from.name); from.isNode && knownNode != m_nodes.end() &&
+                                                        isConnected(knownNode->second) &&
+                                                        knownNode->second.peer.process != from.process) {
+        if (heartbeat) {
+            send(from.process, {}, DuplicateNode());
+        }
+        return "worker-taken";
+    }
+    const bool mayCommand = from.isNode || from.roles.controller;  // Nodes forward the commands of controllers.
+    if (heartbeat) {
+        handleHeartbeat({from, envelope->run, *heartbeat, steadyS()});
+    } else if (const auto* manifest = std::get_if<RunManifest>(&envelope->payload)) {
+        return mayCommand ? handlePayload(from, envelope->run, *manifest) : kNotAllowed;
+    } else if (const auto* entries = std::get_if<LogEntries>(&envelope->payload)) {
+        return !mayCommand ? kNotAllowed : isNewest(envelope->run) ? handlePayload(*entries) : nullptr;
+    } else if (const auto* reply = std::get_if<distributed::ProposalReply>(&envelope->payload)) {
+        if (from.isNode && m_mesh->port() == 0 && m_proposal && m_proposal->run.id == envelope->run) {
+            m_replies[from.name] = {from.process, *reply};
+            if (auto* problem = std::get_if<LocalizedText>(&m_replies[from.name].second.profileOrProblem)) {
+                sanitizeRemote(*problem);
+            }
+        }
+    } else if (std::holds_alternative<DuplicateNode>(envelope->payload)) {
+        m_duplicateWarningUntilS = steadyS() + spec().silentS;
+    } else if (m_session && isNewest(envelope->run)) {
+        return m_session->handleMessage(from, envelope->payload, wireMessage.body);
+    } else if (!isNewest(envelope->run) && std::holds_alternative<ChannelMessage>(envelope->payload)) {
+        return "other-scenario";
+    }
+    return nullptr;
+}
+
+void NodeAgent::Impl::handleHeartbeat(const ReceivedHeartbeat& other)
+{
+    if (other.peer.isNode && m_mesh->port() != 0 && other.peer.name == m_self.name) {
+        m_duplicateWarningUntilS = steadyS() + spec().silentS;
+        return;
+    }
+    if (other.peer.isNode) {
+        sanitizeRemote((m_nodes[other.peer.name] = other).heartbeat.metrics);
+    }
+    bringUpToDate(other);
+}
+
+void NodeAgent::Impl::bringUpToDate(const ReceivedHeartbeat& other)
+{
+    if (!m_commandLog || (m_mesh->port() == 0 && !m_self.roles.controller)) {
+        return;
+    }
+    // A restarted node must not begin a run that is over, but a node that is still in an older run must leave it.
+    const bool isOfUse = !other.peer.isNode || m_ownHeartbeat.metrics.state == PcState::running ||
+                         other.heartbeat.metrics.state == PcState::running || steadyS() < m_announcesUntilS;
+    const bool lacksIt = isOfUse && std::pair(other.heartbeat.serial, other.run) <
+                                        std::pair(m_ownHeartbeat.serial, m_commandLog->run.id);
+    if (lacksIt) {
+        send(other.peer.process, m_commandLog, m_commandLog->manifest);
+    }
+    if (lacksIt || (isNewest(other.run) && other.heartbeat.logDigest != m_commandLog->digest())) {
+        send(other.peer.process, m_commandLog, m_commandLog->entries());
+    }
+}
+
+RejectReason NodeAgent::Impl::handlePayload(const transport::PeerInfo& from, std::uint64_t run,
+                                            const RunManifest& manifest)
+{
+    const bool isProposal = manifest.initialNodes.empty();
+    if (isProposal ? !from.roles.controller || m_mesh->port() == 0
+                   : !isSignedByController(run, manifest, m_mesh->memberList())) {
+        return kNotAllowed;
+    }
+    if (isProposal && m_proposal && m_proposal->run.id == run) {
+        m_proposer = from.process;
+        return nullptr;
+    }
+    const Result<CommandLogPtr> runLog = CommandLog::create(run, manifest);
+    if (!runLog) {
+        return "other-scenario";
+    }
+    if (!isProposal) {
+        replaceRunIfNewer(*runLog);
+    } else if (m_proposer == 0) {  // Otherwise the proposal will be repeated.
+        m_proposal = *runLog;
+        m_proposer = from.process;
+        m_replies.clear();
+    }
+    return nullptr;
+}
+
+RejectReason NodeAgent::Impl::handlePayload(const LogEntries& entries)
+{
+    CommandLog& runLog = *m_commandLog;
+    return std::ranges::all_of(entries, [&](const LogEntry& entry) { return bool(runLog.add(entry)); }) ? nullptr
+                                                                                                        : kMalformed;
+}
+
+void NodeAgent::Impl::replaceRunIfNewer(const CommandLogPtr& runLog)
+{
+    if (m_commandLog &&
+        std::pair(runLog->manifest.serial, runLog->run.id) <= std::pair(m_ownHeartbeat.serial, m_commandLog->run.id)) {
+        return;
+    }
+    if (m_session) {
+        std::exchange(m_session, nullptr)->abandon();
+    }
+    m_commandLog = runLog;
+    m_entriesSent = 0;
+    m_ownHeartbeat = {{}, runLog->manifest.serial};
+    m_ownHeartbeat.metrics.state = PcState::preparing;
+    requestHeartbeat();
+}
+
+// --- Called from other threads ---
+
+std::vector<PcStatus> NodeAgent::Impl::pcs() const
+{
+    std::map<std::string, PcStatus> byName;  // A PC that was invited again is listed only once.
+    for (const transport::Member& member : m_members) {
+        if (!member.roles.worker) {
+            continue;
+        }
+        PcStatus& pc = byName[member.name] = {};
+        pc.name = member.name;
+        if (const auto found = m_nodes.find(member.name); found != m_nodes.end()) {
+            pc.host = found->second.peer.host;
+            pc.metrics = found->second.heartbeat.metrics;
+            pc.heardAgoS = steadyS() - found->second.atS;
+            if (!isConnected(found->second)) {
+                pc.metrics.state = *pc.heardAgoS > spec().deadAfterS ? PcState::dead : PcState::silent;
+            }
+        } else if (m_mesh->port() != 0 && member.key == m_self.key) {
+            pc.metrics = m_ownHeartbeat.metrics;
+        } else if (m_commandLog && m_commandLog->manifest.initialNodes.contains(member.name)) {
+            pc.metrics.state = PcState::silent;  // Other processes have seen it.
+        }
+        pc.metrics.state = member.isRevokedOrExpired() ? PcState::revoked : pc.metrics.state;
+        if (const std::optional<int> host = m_commandLog ? m_commandLog->findHost(pc.name) : std::nullopt) {
+            pc.workers = m_commandLog->run.scenario.nodes.hosts[std::size_t(*host)].second;
+        }
+    }
+    std::vector<PcStatus> all;
+    std::ranges::transform(byName, std::back_inserter(all), [](const auto& each) { return each.second; });
+    if (m_session) {
+        m_session->completePcStatus(all);
+    }
+    return all;
+}
+
+ClusterStatus NodeAgent::Impl::status() const
+{
+    const Lock lock(m_mutex);
+    ClusterStatus status{m_cluster, m_self.name, m_self.roles, m_mesh->port(), pcs(), {}, {}};
+    if (m_commandLog) {
+        status.run = m_commandLog->run;
+    }
+    status.isRunning = m_commandLog && std::ranges::any_of(status.pcs, [](const PcStatus& pc) {
+                           return pc.metrics.state == PcState::running || pc.metrics.state == PcState::preparing;
+                       });
+    if (status.isRunning && m_commandLog->isPaused()) {
+        status.problems.push_back(
+            {GOSSIP_TEXT("The run is paused. Let it go on in the window, or by gossiplab-cli control resume."), {}});
+    }
+    if (m_mesh->port() == 0 && !status.isRunning && m_session && m_session->phase() == SessionPhase::running) {
+        status.problems.push_back(
+            {GOSSIP_TEXT(
+                 "No PC that answers is in the run any more. Start their nodes with --resume, or end the recording."),
+             {}});
+    }
+    if (!m_rejectingAddresses.ofMembers.empty()) {
+        status.problems.push_back(
+            {GOSSIP_TEXT(
+                 "%1 is not let in at %2: it was revoked, or its time is over. Ask the owner for a new invitation."),
+             {m_self.name, formatNameList(m_rejectingAddresses.ofMembers)}});
+    }
+    if (!m_rejectingAddresses.ofOthers.empty()) {
+        status.problems.push_back({GOSSIP_TEXT("What answers at %1 is no member of %2: it was shut out, or is of "
+                                               "another cluster. Check the address and the member file."),
+                                   {formatNameList(m_rejectingAddresses.ofOthers), m_cluster}});
+    }
+    if (steadyS() < m_duplicateWarningUntilS) {
+        status.problems.push_back({GOSSIP_TEXT("Two nodes use the member file of %1, and only the first counts. Each "
+                                               "PC needs an invitation of its own."),
+                                   {m_self.name}});
+    }
+    for (const auto& [name, version] : m_incompatibleVersions) {
+        status.problems.push_back(
+            {GOSSIP_TEXT("%1 sends messages of version %2, %3 of version %4. Install the same Gossip Lab on all PCs."),
+             {name, version, m_self.name, transport::wireVersion()}});
+    }
+    return status;
+}
+
+NodeAgent::Impl::CommandLogPtr NodeAgent::Impl::commandLog() const
+{
+    const Lock lock(m_mutex);
+    return m_commandLog;
+}
+
+void NodeAgent::Impl::setNewestRun(const CommandLogPtr& runLog, bool announces)
+{
+    const Lock lock(m_mutex);
+    replaceRunIfNewer(runLog);
+    m_announcesUntilS = announces ? steadyS() + spec().silentS : 0.0;
+}
+
+bool NodeAgent::Impl::isSynchronized() const
+{
+    const Lock lock(m_mutex);
+    bool allAgree = true;
+    for (const auto& [name, node] : m_nodes) {
+        // It will not be updated any more.
+        const bool isBehind = node.heartbeat.serial < m_ownHeartbeat.serial && steadyS() >= m_announcesUntilS;
+        const bool agrees =
+            m_commandLog ? isNewest(node.run) && node.heartbeat.logDigest == m_commandLog->digest() : node.run == 0;
+        allAgree = allAgree && (!isConnected(node) || isBehind || agrees);
+    }
+    return allAgree;
+}
+
+double NodeAgent::Impl::runTimeS() const
+{
+    const Lock lock(m_mutex);
+    double timeS = 0.0;
+    for (const auto& [name, node] : m_nodes) {
+        if (isConnected(node) && isNewest(node.run)) {
+            timeS = std::max(timeS, node.heartbeat.timeS + steadyS() - node.atS);
+        }
+    }
+    return timeS;
+}
+
+/// The serial is based on calendar time, so that it also exceeds those of runs known only to disconnected PCs.
+std::uint64_t NodeAgent::Impl::nextSerial() const
+{
+    const Lock lock(m_mutex);
+    return std::max(m_ownHeartbeat.serial + 1, std::uint64_t(1e3 * transport::unixTimeS()));
+}
+
+std::shared_ptr<DistributedSession> NodeAgent::Impl::createSession(const CommandLogPtr& runLog, int host,
+                                                                   bool isController)
+{
+    auto session = std::make_shared<DistributedSession>(
+        m_mesh, runLog, DistributedSession::Role{m_mesh->process(), host, isController});
+    const Lock lock(m_mutex);
+    if (const std::shared_ptr<DistributedSession> spare =
+            runLog == m_commandLog ? std::exchange(m_session, session) : session) {
+        spare->abandon();
+    }
+    requestHeartbeat();
+    return session;
+}
+
+RunManifest NodeAgent::Impl::withSignature(std::uint64_t run, RunManifest manifest) const
+{
+    manifest.signature = m_signer.sign(encodeEnvelope({run, manifest}));
+    return manifest;
+}
+
+void NodeAgent::Impl::propose(CommandLogPtr proposal)
+{
+    const Lock lock(m_mutex);
+    m_proposal = std::move(proposal);
+    m_replies.clear();
+    requestHeartbeat();
+}
+
+NodeAgent::Impl::ProposalReplies NodeAgent::Impl::proposalReplies() const
+{
+    const Lock lock(m_mutex);
+    return m_replies;
+}
+
+NodeAgent::Impl::CommandLogPtr NodeAgent::Impl::pendingProposal() const
+{
+    const Lock lock(m_mutex);
+    return m_replies.empty() ? m_proposal : nullptr;
+}
+
+void NodeAgent::Impl::replyToProposal(distributed::ProposalReply reply)
+{
+    const Lock lock(m_mutex);
+    m_replies[m_self.name] = {m_mesh->process(), std::move(reply)};
+}
+
+void NodeAgent::Impl::setState(PcState state, LocalizedText problem)
+{
+    const Lock lock(m_mutex);
+    m_ownHeartbeat.metrics.state = state;
+    m_ownHeartbeat.metrics.problem = std::move(problem);
+    requestHeartbeat();
+}
+
+}  // namespace gossip

@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/distributed/node_agent.h>
+
+#include "distributed/session/distributed_session.h"
+#include "distributed/transport/mesh.h"
+
+#include <thread>
+
+namespace gossip {
+
+/// Runs the thread that receives a member's messages, and holds what they convey: the connected processes, the newest
+/// run and the proposal for the next run. Whatever another process lacks is sent again with every heartbeat, so any
+/// single message may be lost.
+///
+/// Threading: thread-safe. Its lock must be taken before that of a DistributedSession.
+class NodeAgent::Impl {
+public:
+    using CommandLogPtr = std::shared_ptr<distributed::CommandLog>;
+    using ProposalReplies = std::map<std::string, std::pair<transport::ProcessId, distributed::ProposalReply>>;
+
+    explicit Impl(std::shared_ptr<transport::Mesh> mesh);
+    ~Impl();
+
+    [[nodiscard]] ClusterStatus status() const;
+    /// Returns the log of the newest run, or null if no run is known.
+    [[nodiscard]] CommandLogPtr commandLog() const;
+    /// Makes the given run the newest, unless a newer one is known.
+    /// \param announces  Whether to send the run to the nodes. Otherwise only the nodes that take part pass it on.
+    void setNewestRun(const CommandLogPtr& runLog, bool announces = false);
+    /// Returns true if all connected nodes have the same run and log entries as this process.
+    [[nodiscard]] bool isSynchronized() const;
+    [[nodiscard]] double runTimeS() const;
+    [[nodiscard]] std::uint64_t nextSerial() const;
+    /// Creates the session for a run. It receives that run's messages until another session replaces it.
+    std::shared_ptr<distributed::DistributedSession> createSession(const CommandLogPtr& runLog, int host,
+                                                                   bool isController);
+
+    [[nodiscard]] distributed::RunManifest withSignature(std::uint64_t run, distributed::RunManifest manifest) const;
+    /// For controllers: starts sending \p proposal to its hosts. Null withdraws the proposal.
+    void propose(CommandLogPtr proposal);
+    [[nodiscard]] ProposalReplies proposalReplies() const;
+
+    /// For nodes: returns the proposal that still needs a reply, or null.
+    [[nodiscard]] CommandLogPtr pendingProposal() const;
+    void replyToProposal(distributed::ProposalReply reply);
+    void setState(PcState state, LocalizedText problem = {});
+
+private:
+    struct ReceivedHeartbeat {
+        transport::PeerInfo peer;
+        std::uint64_t run = 0;
+        distributed::Heartbeat heartbeat;
+        double atS = 0.0;
+    };
+
+    void poll();
+    distributed::RejectReason handleMessage(const transport::PeerInfo& from, const transport::WireMessage& wireMessage)
+        REQUIRES(m_mutex);
+    void handleHeartbeat(const ReceivedHeartbeat& other) REQUIRES(m_mutex);
+    distributed::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
+                                            const distributed::RunManifest& manifest) REQUIRES(m_mutex);
+    distributed::RejectReason handlePayload(const distributed::LogEntries& entries) REQUIRES(m_mutex);
+    void replaceRunIfNewer(const CommandLogPtr& runLog) REQUIRES(m_mutex);
+    void sendHeartbeats() REQUIRES(m_mutex);
+    void bringUpToDate(const ReceivedHeartbeat& other) REQUIRES(m_mutex);
+    void send(transport::ProcessId to, const CommandLogPtr& about, distributed::Payload payload);
+    void requestHeartbeat() REQUIRES(m_mutex);
+    [[nodiscard]] bool isConnected(const ReceivedHeartbeat& node) const REQUIRES(m_mutex)
+    {
+        return m_peers.contains(node.peer.process);
+    }
+    [[nodiscard]] bool isNewest(std::uint64_t run) const REQUIRES(m_mutex)
+    {
+        return m_commandLog && m_commandLog->run.id == run;
+    }
+    [[nodiscard]] NodesSpec spec() const REQUIRES(m_mutex)
+    {
+        return m_commandLog ? m_commandLog->run.scenario.nodes : NodesSpec();
+    }
+    [[nodiscard]] std::vector<PcStatus> pcs() const REQUIRES(m_mutex);
+
+    /// Used only by m_thread, except for its immutable and thread-safe members.
+    const std::shared_ptr<transport::Mesh> m_mesh;
+    const transport::Member m_self;
+    const std::string m_cluster;
+    const transport::Signer m_signer;
+
+    mutable Mutex m_mutex;
+    std::vector<transport::Member> m_members GUARDED_BY(m_mutex);
+    std::map<std::string, std::string> m_incompatibleVersions GUARDED_BY(m_mutex);
+    transport::Mesh::RejectingAddresses m_rejectingAddresses GUARDED_BY(m_mutex);
+    std::map<transport::ProcessId, transport::PeerInfo> m_peers GUARDED_BY(m_mutex);
+    /// By member name: the one process that is accepted as that member's node.
+    std::map<std::string, ReceivedHeartbeat> m_nodes GUARDED_BY(m_mutex);
+    distributed::Heartbeat m_ownHeartbeat GUARDED_BY(m_mutex);
+    double m_lastHeartbeatS GUARDED_BY(m_mutex) = 0.0;
+    double m_duplicateWarningUntilS GUARDED_BY(m_mutex) = 0.0;
+    double m_announcesUntilS GUARDED_BY(m_mutex) = 0.0;
+    CommandLogPtr m_commandLog GUARDED_BY(m_mutex);
+    std::size_t m_entriesSent GUARDED_BY(m_mutex) = 0;
+    std::shared_ptr<distributed::DistributedSession> m_session GUARDED_BY(m_mutex);
+    CommandLogPtr m_proposal GUARDED_BY(m_mutex);
+    transport::ProcessId m_proposer GUARDED_BY(m_mutex) = 0;  ///< The process that is waiting for a reply, or 0.
+    /// Replies to m_proposal: on a node its own, on a controller all received so far.
+    ProposalReplies m_replies GUARDED_BY(m_mutex);
+    std::jthread m_thread;
+};
+
+/// Computes the profile of this PC's dataset as the run would use it. If the run has already started, fails unless the
+/// dataset is compatible with it.
+/// \param host  Index in `nodes.hosts`, or Placement::kObserver.
+Result<distributed::DatasetProfile> profileDatasetForRun(const distributed::CommandLog& runLog, const std::string& name,
+                                                         int host, DatasetPtr dataset);
+
+}  // namespace gossip

@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/distributed/node_agent.h>
+
+#include "core/files.h"
+#include "core/folder_lock.h"
+#include "core/file_handle.h"
+#include "distributed/node/node_agent_impl.h"
+#include "distributed/transport/serialization.h"
+
+#include <gossip/run_store/summary_writer.h>
+
+#include <filesystem>
+#include <set>
+
+namespace gossip {
+
+using namespace distributed;
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// An unfinished run as saved on disk: the name of its folder, its encoded manifest and its encoded log entries.
+using SavedRun = std::tuple<std::string, std::string, std::string>;
+
+/// The main loop of a node: replies to proposals and takes part in the newest run.
+class NodeService {
+public:
+    NodeService(NodeAgent::Impl& agent, const NodeOptions& options)
+        : m_agent(agent),
+          m_options(options),
+          m_name(agent.status().self)
+    {}
+
+    /// Loads the unfinished run that this node was last in and makes it the newest run.
+    Result<void> restoreUnfinishedRun();
+    void poll();
+    void leave();
+
+private:
+    using CommandLogPtr = NodeAgent::Impl::CommandLogPtr;
+
+    [[nodiscard]] Scenario localScenario(const CommandLog& commandLog) const;
+    Result<DatasetProfile> prepare(const CommandLog& commandLog);
+    Result<void> joinRun(int host);
+    void pollRun();
+    void saveUnfinishedRun();
+    void notifyChanges();
+    Error reportLocally(const Error& why) const;
+    [[nodiscard]] std::string unfinishedRunFile() const { return m_options.folder + "/unfinished"; }
+
+    NodeAgent::Impl& m_agent;
+    const NodeOptions& m_options;
+    const std::string m_name;
+    std::uint64_t m_datasetRunId = 0;
+    DatasetPtr m_dataset;
+    CommandLogPtr m_restoredLog;
+    CommandLogPtr m_commandLog;
+    std::string m_runFolder;
+    std::optional<std::uint64_t> m_savedDigest;
+    std::shared_ptr<DistributedSession> m_session;
+    std::unique_ptr<Run> m_run;  ///< Kept after the run has ended, so that observers can fetch the result.
+    bool m_isRunning = false;
+    RunUpdate m_update;
+    double m_lastNotifiedS = 0.0;
+    std::set<std::string> m_notified;
+};
+
+Result<void> NodeService::restoreUnfinishedRun()
+{
+    const std::optional<std::string> bytes =
+        platform::readFile(unfinishedRunFile(), 2 * transport::Socket::kMaxFrameBytes);
+    if (!bytes) {
+        m_options.notify({GOSSIP_TEXT("There is no unfinished run in %1."), {m_options.folder}});
+        return {};
+    }
+    const auto [folder, first, second] = transport::fromBytes<SavedRun>(*bytes).value_or(SavedRun());
+    const Envelope manifest = decodeEnvelope(first).value_or(Envelope());
+    const Envelope orders = decodeEnvelope(second).value_or(Envelope());
+    if (!std::holds_alternative<RunManifest>(manifest.payload) || !std::holds_alternative<LogEntries>(orders.payload)) {
+        return error(GOSSIP_TEXT("%1 is damaged or of another version. Start without --resume."),
+                     {unfinishedRunFile()});
+    }
+    const Result<CommandLogPtr> commandLog = CommandLog::create(manifest.run, std::get<RunManifest>(manifest.payload));
+    if (!commandLog) {
+        return commandLog.error();
+    }
+    m_restoredLog = *commandLog;
+    m_runFolder = folder;
+    for (const LogEntry& entry : std::get<LogEntries>(orders.payload)) {
+        (void)m_restoredLog->add(entry);
+    }
+    m_agent.setNewestRun(m_restoredLog);
+    return {};
+}
+
+void NodeService::saveUnfinishedRun()
+{
+    if (const std::uint64_t orders = m_commandLog->digest(); std::exchange(m_savedDigest, orders) != orders) {
+        const std::uint64_t id = m_commandLog->run.id;
+        const SavedRun kept{m_runFolder, encodeEnvelope({id, m_commandLog->manifest}),
+                            encodeEnvelope({id, m_commandLog->entries()})};
+        if (const Result<void> written = platform::writeFileAtomically(unfinishedRunFile(), transport::toBytes(kept));
+            !written) {
+            m_options.notify(written.error().message);
+        }
+    }
+}
+
+/// Shows an error on this PC only, because it may name a file. Returns a generic error that can be sent to other PCs.
+Error NodeService::reportLocally(const Error& why) const
+{
+    m_options.notify(why.message);
+    return error(GOSSIP_TEXT("%1 cannot read its data or write its files. Its node says why, on that PC."), {m_name});
+}
+
+Scenario NodeService::localScenario(const CommandLog& commandLog) const
+{
+    Scenario scenario = commandLog.run.scenario;
+    scenario.dataset.path = commandLog.run.usesUserDataset ? m_options.dataPath : "";
+    return scenario;
+}
+
+Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
+{
+    if (m_isRunning) {
+        return error(GOSSIP_TEXT("%1 is still in another run. Stop that first."), {m_name});
+    }
+    if (commandLog.run.usesUserDataset && m_options.dataPath.empty()) {
+        return error(
+            GOSSIP_TEXT("In this run each PC learns from its own data, and %1 has none. Start its node with --data."),
+            {m_name});
+    }
+    if (m_datasetRunId != commandLog.run.id) {
+        const Result<DatasetPtr> loaded = m_options.load(localScenario(commandLog));
+        if (!loaded) {
+            return reportLocally(loaded.error());
+        }
+        m_dataset = *loaded;
+        m_datasetRunId = commandLog.run.id;
+    }
+    return profileDatasetForRun(commandLog, m_name, commandLog.findHost(m_name).value_or(Placement::kObserver),
+                                m_dataset);
+}
+
+Result<void> NodeService::joinRun(int host)
+{
+    if (const Result<DatasetProfile> fits = prepare(*m_commandLog); !fits) {
+        return fits.error();
+    }
+    const Scenario scenario = localScenario(*m_commandLog);
+    const fs::path folder(m_options.folder);
+    std::error_code ignored;
+    const bool resumes = m_restoredLog && m_restoredLog->run.id == m_commandLog->run.id &&
+                         fs::exists(folder / m_runFolder / "checkpoint" / "state", ignored);
+    if (!resumes) {
+        m_runFolder = fs::path(defaultRunFolder(scenario)).filename().string();
+        while (fs::exists(folder / m_runFolder, ignored)) {
+            m_runFolder += "+";
+        }
+    }
+    const std::string path = (folder / m_runFolder).string();
+    m_session = m_agent.createSession(m_commandLog, host, false);
+    auto run = Run::start(scenario, m_dataset,
+                          {.folder = path,
+                           .threads = m_options.threads,
+                           .waitWhenStalled = true,
+                           .resume = resumes,
+                           .session = m_session});
+    if (!run) {
+        return reportLocally(run.error());
+    }
+    m_run = std::move(*run);
+    m_isRunning = true;
+    m_savedDigest.reset();
+    m_options.notify({GOSSIP_TEXT("Taking part in %1 with %2 of %3 workers; writing to %4"),
+                      {scenario.name, std::to_string(m_session->share().workers.size()),
+                       std::to_string(scenario.workers.count), path}});
+    return {};
+}
+
+void NodeService::pollRun()
+{
+    const bool hasEnded = m_run->hasEnded();
+    m_run->drain(m_update);
+    m_session->forwardToObservers(m_update.delta);
+    saveUnfinishedRun();
+    if (!hasEnded) {
+        return;
+    }
+    m_isRunning = false;
+    const Summary& summary = m_run->wait();
+    if (summary.stoppedBy == "error") {
+        return m_agent.setState(PcState::refused, reportLocally({summary.reason}).message);
+    }
+    m_options.notify(summary.reason);
+    if (std::error_code ignored; m_session->phase() == SessionPhase::ended) {
+        fs::remove(unfinishedRunFile(), ignored);
+        m_agent.setState(PcState::ended);
+    }
+}
+
+void NodeService::leave()
+{
+    if (m_isRunning) {
+        m_run->leave();
+        m_run->wait();
+        pollRun();
+    }
+    m_run.reset();
+}
+
+void NodeService::poll()
+{
+    if (const CommandLogPtr newest = m_agent.commandLog(); newest != m_commandLog) {
+        leave();
+        m_commandLog = newest;
+        const std::optional<int> host = newest->findHost(m_name);
+        const Result<void> begun =
+            host ? joinRun(*host)
+                 : error(GOSSIP_TEXT("%1 has no worker in this run, and waits for the next."), {m_name});
+        m_agent.setState(begun  ? PcState::running
+                         : host ? PcState::refused
+                                : PcState::idle,
+                         begun ? LocalizedText() : begun.error().message);
+    }
+    if (m_isRunning) {
+        pollRun();
+    }
+    const bool isEnding = m_isRunning && m_update.status.state == RunState::stopping;
+    if (const CommandLogPtr proposal = m_agent.pendingProposal(); proposal && !isEnding) {
+        const Result<DatasetProfile> facts = prepare(*proposal);
+        m_agent.replyToProposal(facts ? distributed::ProposalReply{*facts}
+                                      : distributed::ProposalReply{facts.error().message});
+    }
+    notifyChanges();
+}
+
+/// Reports each condition once, for as long as it persists.
+void NodeService::notifyChanges()
+{
+    if (transport::steadyS() - m_lastNotifiedS < transport::Mesh::kHeartbeatS) {
+        return;
+    }
+    m_lastNotifiedS = transport::steadyS();
+    const ClusterStatus status = m_agent.status();
+    std::vector<LocalizedText> facts = status.problems;
+    for (const PcStatus& pc : status.pcs) {
+        if (pc.name == m_name) {
+            facts.push_back(pc.metrics.problem);
+            for (const auto& [why, count] : pc.metrics.refused) {
+                facts.push_back({GOSSIP_TEXT("Connections or messages were refused: %1"), {why}});
+            }
+        } else if (pc.heardAgoS) {
+            facts.push_back({GOSSIP_TEXT("%1: %2"), {pc.name, pcStateLabel(pc.metrics.state).text}});
+        }
+    }
+    const std::set<std::string> before = std::exchange(m_notified, {});
+    for (const LocalizedText& fact : facts) {
+        if (m_notified.insert(fact.str()); !fact.text.empty() && !before.contains(fact.str())) {
+            m_options.notify(fact);
+        }
+    }
+}
+
+}  // namespace
+
+Result<void> NodeAgent::serve(const NodeOptions& options)
+{
+    std::error_code failure;
+    fs::create_directories(options.folder, failure);
+    const auto lock =
+        failure ? platform::fileError(options.folder, failure) : platform::FolderLock::acquire(options.folder);
+    if (!lock) {
+        return lock.error();
+    }
+    NodeService node(*m_impl, options);
+    if (Result<void> recalled = options.resume ? node.restoreUnfinishedRun() : Result<void>(); !recalled) {
+        return recalled;
+    }
+    while (options.shouldContinue()) {
+        node.poll();
+        std::this_thread::sleep_for(std::chrono::milliseconds(40));
+    }
+    node.leave();
+    return {};
+}
+
+}  // namespace gossip

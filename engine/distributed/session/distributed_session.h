@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/lost_weight_ledger.h"
+#include "distributed/session/command_log.h"
+#include "distributed/session/reliable_channel.h"
+#include "distributed/session/snapshot_collector.h"
+
+#include <deque>
+#include <functional>
+
+namespace gossip {
+class LiveScheduler;
+}
+
+namespace gossip::distributed {
+
+/// What is known about all workers of a distributed run when their full models are not available locally.
+struct Snapshot {
+    std::map<int, FlatArray> sketches;
+    std::map<int, double> accuracies;  ///< By worker: the latest accuracy measured on the worker's own PC.
+    std::optional<WeightAccount> weights = {};
+    std::optional<double> valueMean = {};  ///< See MetricsRow::valueMean.
+};
+
+/// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
+/// none, to its NodeAgent, which delivers messages. It updates the cluster's directory from status reports,
+/// synchronizes the run's clock with the other processes, and applies the entries of the CommandLog to the run.
+///
+/// Threading: thread-safe; only handleMessage() and tick() send. Its lock must be taken before the scheduler's.
+class DistributedSession {
+public:
+    /// The identity and permissions of this process in the run.
+    struct Role {
+        ProcessId process = 0;
+        int host = Placement::kObserver;
+        bool isController = false;
+    };
+    DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog, const Role& role);
+
+    [[nodiscard]] NodeShare share() const { return m_commandLog->shareOf(m_role.host); }
+    [[nodiscard]] const Role& role() const { return m_role; }
+
+    // --- Called by the Run ---
+
+    [[nodiscard]] Placement placement() { return {m_hostOf, m_role.host, &m_channel}; }
+    /// The parts of the Run that the session operates on between attach() and detach().
+    struct Attachment {
+        LiveScheduler& scheduler;
+        ClusterListener& listener;
+        const LostWeightLedger& ledger;
+        ModelCodec codec;
+        std::function<void(const LogEntry&)> applyEntry;
+    };
+    /// Connects the session to its run.
+    /// \param appliedIds  Ids of the log entries that the run's checkpoint already contains. They are not applied
+    /// again.
+    void attach(Attachment run, std::set<std::uint64_t> appliedIds);
+    /// Returns the ids of the log entries whose effects are part of the run's state.
+    [[nodiscard]] std::set<std::uint64_t> appliedEntryIds() const;
+    /// Disconnects the session from its run, after which it does nothing. Must be called before the scheduler is
+    /// destroyed.
+    void detach();
+    /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
+    void join();
+    /// Issues a command to all PCs, including this one.
+    /// \return The id of the log entry, or 0 if the command was not accepted.
+    std::uint64_t issueCommand(LoggedCommand command);
+    /// Returns true if a connected observer evaluates all models, so that this node does not have to.
+    [[nodiscard]] bool isEvaluatedElsewhere() const;
+    /// Requests models or sketches from the other processes, unless a request is pending. Returns nullopt while the
+    /// replies are still being awaited.
+    std::optional<Snapshot> pollSnapshot();
+    /// Called after the last step. Blocks until the messages in flight are acknowledged. The next snapshot then
+    /// contains the final weight account, unless the run continues without this process.
+    void drain();
+    /// Returns the number of messages that other PCs have rejected. Only an observer knows it.
+    [[nodiscard]] std::uint64_t rejectedElsewhere() const;
+    [[nodiscard]] std::vector<PcStatus> pcs() const;
+
+    // --- Called by the NodeAgent ---
+
+    /// Handles a message for this run. Returns the reason for rejecting it, or null.
+    RejectReason handleMessage(const transport::PeerInfo& from, const Payload& payload, const MessageBody& body);
+    /// Does the periodic work: detects silent hosts, applies new log entries, and sends queued messages and reports.
+    void tick(const std::map<ProcessId, transport::PeerInfo>& peers);
+    /// Buffers what a node's Run has produced, for the next report to observers.
+    void forwardToObservers(const RunDelta& delta);
+    /// Stops the local Run because no more messages will be delivered.
+    void abandon();
+    /// Fills in the run time and the byte counters of \p heartbeat.
+    void fillHeartbeat(Heartbeat& heartbeat) const;
+    /// Adds the clock offsets and modeled byte counts to \p pcs and stores a copy for pcs().
+    void completePcStatus(std::vector<PcStatus>& pcs);
+    [[nodiscard]] std::size_t maxBodyBytes() const;
+    [[nodiscard]] SessionPhase phase() const;
+
+private:
+    /// The state of another process in the run.
+    struct RemoteProcess {
+        ProcessId process = 0;            ///< 0 until the first report arrives.
+        PcState state = PcState::absent;  ///< PcState::running while the process is reachable.
+        double lastReportS = 0.0;
+        StatusReport report;
+        std::optional<ObserverDetails> lastDetails;
+        ProcessId lastDetailsProcess = 0;
+        /// Clock error and offset in seconds, from the newest reports.
+        std::deque<std::pair<double, double>> clockSamples;
+
+        [[nodiscard]] bool isUp() const { return state == PcState::running; }
+    };
+
+    [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
+    [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
+    [[nodiscard]] const std::string& nameOf(int host) const { return spec().hosts[std::size_t(host)].first; }
+    [[nodiscard]] bool holds(int host, int node) const;
+    [[nodiscard]] bool isInitialNode() const;
+    [[nodiscard]] Cluster& cluster() const REQUIRES(m_mutex);
+    void withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act) REQUIRES(m_mutex);
+    void applyNewEntries() REQUIRES(m_mutex);
+    void setHostState(int host, PcState state) REQUIRES(m_mutex);
+    void setPhase(SessionPhase phase) REQUIRES(m_mutex);
+    [[nodiscard]] bool isLeaving() const REQUIRES(m_mutex);
+    [[nodiscard]] bool mayJoin(double waitedS) const REQUIRES(m_mutex);
+    [[nodiscard]] bool allHaveReached(SessionPhase phase) const REQUIRES(m_mutex);
+    [[nodiscard]] WeightBalance computeBalance() REQUIRES(m_mutex);
+    [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances() const REQUIRES(m_mutex);
+    void recordCut(std::uint64_t hostIndex) REQUIRES(m_mutex);
+    void detectPartition() REQUIRES(m_mutex);
+    void beginSnapshot() REQUIRES(m_mutex);
+
+    // Sending and receiving status reports.
+    void sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue) REQUIRES(m_mutex);
+    [[nodiscard]] StatusReport makeReport() const REQUIRES(m_mutex);
+    [[nodiscard]] ObserverDetails takeDetails() REQUIRES(m_mutex);
+    [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
+    [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
+    void handleReport(int host, ProcessId from, const StatusReport& report) REQUIRES(m_mutex);
+    bool catchUpWith(const StatusReport& report) REQUIRES(m_mutex);
+    void synchronizeClock(RemoteProcess& host) REQUIRES(m_mutex);
+    void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) REQUIRES(m_mutex);
+    void forwardToListener(const ObserverDetails& details) REQUIRES(m_mutex);
+
+    const std::shared_ptr<transport::Wire> m_wire;
+    const std::shared_ptr<CommandLog> m_commandLog;
+    const Role m_role;
+    const std::vector<int> m_hostOf;
+    ReliableChannel m_channel;  ///< Guarded by m_mutex, except for its Transport interface.
+
+    mutable Mutex m_mutex;
+    ConditionVariable m_ticked;
+    MessageSender m_sender GUARDED_BY(m_mutex);
+    std::optional<Attachment> m_run GUARDED_BY(m_mutex);
+    std::optional<SnapshotCollector> m_snapshots GUARDED_BY(m_mutex);
+    std::vector<RemoteProcess> m_hosts GUARDED_BY(m_mutex);
+    std::map<ProcessId, RemoteProcess> m_observers GUARDED_BY(m_mutex);
+    SessionPhase m_phase GUARDED_BY(m_mutex) = SessionPhase::waiting;
+    bool m_isAbandoned GUARDED_BY(m_mutex) = false;
+    bool m_isStopped GUARDED_BY(m_mutex) = false;  ///< Stopped by a log entry.
+    std::size_t m_appliedCount GUARDED_BY(m_mutex) = 0;
+    std::set<std::uint64_t> m_appliedIds GUARDED_BY(m_mutex);
+    double m_resumedS GUARDED_BY(m_mutex) = 0.0;
+    double m_initialWeight GUARDED_BY(m_mutex) = 0.0;
+    std::optional<WeightBalance> m_balance GUARDED_BY(m_mutex);
+    ObserverDetails m_pendingDetails GUARDED_BY(m_mutex);
+    std::vector<bool> m_reportedLiving GUARDED_BY(m_mutex);  ///< By node. Clearing it forces a report to all processes.
+    double m_lastHeartbeatS GUARDED_BY(m_mutex) = 0.0;
+    double m_snapshotStartS GUARDED_BY(m_mutex) = 0.0;
+    std::uint64_t m_requestedCut GUARDED_BY(m_mutex) = 0;
+    double m_lastFullyConnectedS GUARDED_BY(m_mutex) = 0.0;  ///< When the reachable PCs last all heard from each other.
+    bool m_isPartitioned GUARDED_BY(m_mutex) = false;
+    double m_lastDetailsS GUARDED_BY(m_mutex) = 0.0;
+    std::vector<PcStatus> m_pcs GUARDED_BY(m_mutex);
+};
+
+}  // namespace gossip::distributed

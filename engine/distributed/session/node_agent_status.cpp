@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/distributed/node_agent.h>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <filesystem>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::array<std::pair<const char*, const char*>, 9> kPcStates{{{"idle", GOSSIP_TEXT("ready")},
+                                                                        {"preparing", GOSSIP_TEXT("reading data")},
+                                                                        {"running", GOSSIP_TEXT("taking part")},
+                                                                        {"ended", GOSSIP_TEXT("done, and ready")},
+                                                                        {"refused", GOSSIP_TEXT("cannot take part")},
+                                                                        {"absent", GOSSIP_TEXT("not seen yet")},
+                                                                        {"silent", GOSSIP_TEXT("not answering")},
+                                                                        {"dead", GOSSIP_TEXT("long gone")},
+                                                                        {"revoked", GOSSIP_TEXT("shut out")}}};
+
+}  // namespace
+
+std::string nameOf(PcState state)
+{
+    return kPcStates[std::size_t(state)].first;
+}
+
+LocalizedText pcStateLabel(PcState state)
+{
+    return {kPcStates[std::size_t(state)].second, {}};
+}
+
+std::string formatRejections(const PcMetrics& metrics)
+{
+    std::string text;
+    for (const auto& [why, count] : metrics.refused) {
+        text += (text.empty() ? "" : ", ") + why + " " + std::to_string(count);
+    }
+    return text;
+}
+
+std::vector<std::string> ClusterStatus::connectedNodes() const
+{
+    std::vector<std::string> names;
+    for (const PcStatus& pc : pcs) {
+        if (pc.metrics.state < PcState::absent) {
+            names.push_back(pc.name);
+        }
+    }
+    return names;
+}
+
+Result<void> requireWholeRunFolder(const Scenario& scenario, const std::string& folder)
+{
+    std::error_code ignored;
+    if (scenario.clock == Clock::distributed && std::filesystem::exists(folder + "/checkpoint", ignored)) {
+        return error(
+            GOSSIP_TEXT(
+                "%1 holds only one PC's part of a run. Take the folder of the window or of gossiplab-cli observe."),
+            {folder});
+    }
+    return {};
+}
+
+std::optional<LocalizedText> lateRecordingNote(const Scenario& scenario, double firstS)
+{
+    if (scenario.clock != Clock::distributed || firstS <= scenario.evaluation.everyS) {
+        return std::nullopt;
+    }
+    return LocalizedText{
+        GOSSIP_TEXT("Recording began %1 s into the run: the goal may have been reached earlier, and what "
+                    "PCs that failed before had sent is not counted."),
+        {std::to_string(std::llround(std::ceil(firstS)))}};
+}
+
+std::string toJson(const std::vector<PcStatus>& pcs)
+{
+    using Json = nlohmann::ordered_json;
+    const auto orNull = [](const auto& value) { return value ? Json(*value) : Json(); };
+    Json all = Json::object();
+    for (const PcStatus& pc : pcs) {
+        Json workers = pc.workers;
+        std::replace(workers.begin(), workers.end(), Json(kServerNode), Json("server"));
+        all[pc.name] = {{"state", nameOf(pc.metrics.state)},
+                        {"problem", pc.metrics.problem.str()},
+                        {"host", pc.host},
+                        {"workers", workers},
+                        {"heard_ago_s", orNull(pc.heardAgoS)},
+                        {"clock_offset_ms", orNull(pc.clockOffsetMs)},
+                        {"clock_error_ms", orNull(pc.clockErrorMs)},
+                        {"resident_bytes", pc.metrics.residentBytes},
+                        {"exchange_bytes", pc.metrics.exchangeBytes},
+                        {"modelled_bytes", orNull(pc.modelledBytes)},
+                        {"measuring_bytes", pc.metrics.measuringBytes},
+                        {"refused", pc.metrics.refused}};
+    }
+    return all.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/command.h"
+#include "cluster/node_directory.h"
+#include "data/batches.h"
+#include "distributed/transport/wire.h"
+
+#include <gossip/distributed/node_agent.h>
+
+#include <cmath>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <variant>
+#include <vector>
+
+/// All messages that PCs exchange. None of them has a field for a training sample, a file name or a path.
+namespace gossip::distributed {
+
+using transport::ProcessId;
+
+/// Upper bound in seconds for any time in a message.
+inline constexpr double kMaxMessageTimeS = 1e9;
+/// Upper bound for the step count of one worker in a message.
+inline constexpr std::uint64_t kMaxReportedSteps = 1'000'000'000'000;
+
+// --- Messages between node agents ---
+
+/// Periodic status of a member's process. Its envelope names the newest run that the process knows.
+struct Heartbeat {
+    PcMetrics metrics{PcState::idle, {}, 0, 0, 0, {}};
+    std::uint64_t serial = 0;     ///< RunManifest::serial of that run.
+    std::uint64_t logDigest = 0;  ///< CommandLog::digest() of that run.
+    double timeS = 0.0;
+};
+
+/// The properties of a dataset that must match between PCs, and the statistics that are pooled over all PCs.
+struct DatasetProfile {
+    std::vector<std::string> classes;
+    ImageShape shape;
+    std::vector<std::uint32_t> columns;  ///< For tables: a checksum of each column's name and categories.
+    std::uint32_t layout = 0;            ///< Checksum of the in-memory parameter layout, or 0 if it does not matter.
+    std::uint64_t samples = 0;           ///< Number of training samples.
+    data::Standardization scaling;       ///< For one PC's table these are the measured values, so a deviation may be 0.
+    std::vector<std::uint32_t> binaryColumns = {};  ///< Indices of the columns that contain only 0 and 1.
+};
+
+/// Defines a distributed run. A manifest without initial nodes is a proposal, which nodes answer with a ProposalReply.
+struct RunManifest {
+    std::uint64_t serial = 0;  ///< Increases from run to run.
+    std::string scenario;      ///< The scenario as JSON.
+    bool usesUserDataset = false;
+    DatasetProfile data = {};
+    /// The processes, by PC name, whose workers start with a sum-weight. The workers of all others rejoin.
+    std::map<std::string, ProcessId> initialNodes = {};
+    /// A controller's signature of the serialized message with this field empty. Nodes only forward it.
+    std::string signature = {};
+};
+/// A node's answer to a proposed run: the profile of its dataset, or the reason why it cannot take part.
+struct ProposalReply {
+    std::variant<DatasetProfile, LocalizedText> profileOrProblem;
+};
+/// Informs the receiver that another process with the same member file is already running as a node.
+struct DuplicateNode {};
+
+/// Commands that control the progress of a run. `stop` and `reached` (the target accuracy) end it.
+enum class FlowCommand : std::uint8_t { pause, resume, step, stop, reached };
+/// A list of faults replaces the fault timeline.
+using LoggedCommand = std::variant<Command, FlowCommand, std::vector<Fault>>;
+/// One entry of a CommandLog: a command and the run time at which it takes effect.
+struct LogEntry {
+    std::uint64_t id = 0;
+    double atS = 0.0;
+    LoggedCommand command;
+    /// Id of the newest entry that the issuer knew. This entry is never applied before that one.
+    std::uint64_t predecessor = 0;
+};
+using LogEntries = std::vector<LogEntry>;
+
+// --- Messages between reliable channels. Pushes are numbered from 1 for each pair of processes. ---
+
+/// Carries one ModelMessage. The parameter values are in the body of the wire message.
+struct Push {
+    std::uint64_t number = 0;
+    std::uint64_t oldestUnacknowledged = 0;  ///< The receiver may forget all pushes before this one.
+    std::string message;                     ///< Output of ModelCodec::encodeHeader().
+    std::uint64_t cut = 0;                   ///< The newest cut that the sender had taken; see SnapshotRequest.
+};
+/// Makes the receiver reject any push with a sequence number up to this one that has not arrived yet.
+struct Fence {
+    std::uint64_t number = 0;
+};
+/// Acknowledgment: of the pushes up to `seen`, those in `accepted` were accepted, and no other ever will be.
+struct Ack {
+    std::uint64_t seen = 0;
+    std::vector<std::uint64_t> accepted;
+};
+/// Asks for permission to send a push that is larger than the flow-control window.
+struct Offer {
+    std::uint64_t number = 0;
+};
+/// Permits the push announced by an Offer.
+struct Grant {
+    std::uint64_t number = 0;
+};
+using ChannelMessage = std::variant<Push, Fence, Ack, Offer, Grant>;
+
+// --- Messages between distributed sessions ---
+
+/// An amount of sum-weight together with the weighted parameter value that it carries.
+struct WeightMass {
+    double weight = 0.0;
+    double value = 0.0;  ///< Σ w·x of the first parameter, over the finite values.
+
+    void add(double w, std::span<const float> x)
+    {
+        weight += w;
+        value += !x.empty() && std::isfinite(x.front()) ? w * double(x.front()) : 0.0;
+    }
+};
+
+/// The sum-weight of one process at one instant. Invariant: held + gone = initial + received − sent.
+struct WeightBalance {
+    double initial = 0.0;
+    WeightMass held;
+    double gone = 0.0;
+    std::map<ProcessId, WeightMass> netSent;  ///< Sent minus received, for each other process.
+};
+
+/// The part of a StatusReport that is sent only to observers.
+struct ObserverDetails {
+    std::vector<ExchangeRow> exchanges;  ///< Cumulative traffic from the sender's nodes.
+    std::vector<std::uint64_t> bytesByNode;
+    std::map<int, double> accuracies;  ///< Accuracy of each of the sender's workers on the sender's own test set.
+    std::uint64_t rejected = 0;
+    std::vector<Event> events;  ///< Events, losses and messages cover the time since the last report.
+    std::vector<LossSample> losses;
+    std::vector<MessageTrace> messages;
+};
+
+/// The phase of one process in a run. `drained`: it takes no more steps and everything it sent is acknowledged. `left`:
+/// it has ended while the run continues on the other PCs.
+enum class SessionPhase : std::uint8_t { waiting, running, drained, ended, left };
+
+/// The periodic report of one DistributedSession to the other processes of the run.
+struct StatusReport {
+    SessionPhase phase = SessionPhase::waiting;
+    double timeS = 0.0;
+    std::uint64_t logDigest = 0;
+    double stampS = 0.0;  ///< Send time on the sender's steady clock.
+    /// The newest stamp from the receiver plus the time since it arrived; gives the round-trip time.
+    std::optional<double> echoS;
+    std::uint64_t unreachableHosts = 0;  ///< Bit mask of the hosts that the sender does not hear from.
+    std::uint64_t cut = 0;
+    std::vector<NodeReport> nodes;
+    std::vector<std::uint64_t> steps;
+    std::optional<WeightBalance> balance;  ///< Set once the sender has ended.
+    std::optional<ObserverDetails> details;
+};
+
+/// Requests the models of a process's nodes, or their sketches.
+struct SnapshotRequest {
+    std::uint64_t id = 0;
+    bool wantsModels = false;
+    /// Number of a consistent cut, chosen by an observer and higher than any before, or 0 for no cut. A node records
+    /// its models and balance on this request, unless it already did so before accepting a push that carried this
+    /// number. Thus nothing counts as received that does not also count as sent (Lai and Yang 1987).
+    std::uint64_t cut = 0;
+};
+/// Answers a SnapshotRequest. The body of the wire message holds one model or sketch.
+struct SnapshotReply {
+    std::uint64_t requestId = 0;
+    std::optional<int> node;                    ///< Nullopt marks the final reply.
+    std::optional<WeightBalance> balance = {};  ///< In the final reply: the balance at the cut.
+};
+
+using Payload = std::variant<Heartbeat, RunManifest, ProposalReply, DuplicateNode, LogEntries, ChannelMessage,
+                             StatusReport, SnapshotRequest, SnapshotReply>;
+/// The header of a wire message: a payload and the id of the run that it belongs to.
+struct Envelope {
+    std::uint64_t run = 0;
+    Payload payload;
+};
+std::string encodeEnvelope(const Envelope& header);
+/// Returns nullopt if \p bytes are not a valid envelope. The caller must still validate the values, such as node
+/// indices.
+std::optional<Envelope> decodeEnvelope(std::string_view bytes);
+
+/// The name under which a rejected message is counted, or null if the message was not rejected.
+using RejectReason = const char*;
+inline constexpr RejectReason kMalformed = "malformed";
+inline constexpr RejectReason kNotAllowed = "not-allowed";
+
+using MessageBody = std::shared_ptr<const std::string>;
+
+/// Sends the messages of one run and counts their bytes.
+struct MessageSender {
+    transport::Wire& wire;
+    std::uint64_t run = 0;
+    std::uint64_t bytes = 0;
+
+    void send(ProcessId to, Payload payload, transport::Lane lane = transport::Lane::control, MessageBody body = {});
+};
+
+}  // namespace gossip::distributed

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "distributed/transport/connection.h"
+
+#include "distributed/transport/serialization.h"
+
+namespace gossip::transport {
+
+static constexpr Lane lastOf(Lane)
+{
+    return Lane::bulk;
+}
+static auto fieldsOf(KeepAlive& v)
+{
+    return std::tie(v.process, v.lane, v.port, v.listVersion, v.failedKeyAttempts);
+}
+static auto fieldsOf(MemberListUpdate& v)
+{
+    return std::tie(v.text);
+}
+static auto fieldsOf(AddressBook& v)
+{
+    return std::tie(v.keyByAddress);
+}
+static auto fieldsOf(MessageStart& v)
+{
+    return std::tie(v.header, v.bodyBytes);
+}
+
+namespace {
+
+/// Size of a body frame. Each frame counts as a sign of life, so frames must arrive often enough even on a 0.5 Mbit/s
+/// link.
+constexpr std::size_t kFrameBytes = std::size_t{64} * 1024;
+
+/// Every control frame starts with these bytes, in all wire versions.
+constexpr std::string_view kFrameMagic = "gossiplab ";
+std::string versionPrefix()
+{
+    return std::string(kFrameMagic) + wireVersion() + " ";
+}
+
+}  // namespace
+
+std::string wireVersion()
+{
+    return std::to_string(kWireVersion) + "." + std::to_string(kStateVersion);
+}
+
+void Connection::send(const ControlFrame& signal)
+{
+    isBroken = isBroken || !m_socket.send(m_route, versionPrefix() + toBytes(signal));
+}
+
+void Connection::send(WireMessage message)
+{
+    const std::string_view body = message.body ? *message.body : std::string_view();
+    send(MessageStart{std::move(message.header), body.size()});
+    for (std::size_t first = 0; first < body.size() && !isBroken; first += kFrameBytes) {
+        isBroken = !m_socket.send(m_route, body.substr(first, kFrameBytes), message.body);
+    }
+}
+
+std::variant<std::monostate, ControlFrame, WireMessage, Connection::Rejection>
+Connection::receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers)
+{
+    lastReceivedS = steadyS();
+    if (m_incoming.bodyBytes > 0) {
+        if (frame.size() > m_incoming.bodyBytes) {
+            isBroken = true;
+            return Rejection{"malformed"};
+        }
+        m_incoming.bodyBytes -= frame.size();
+        if (m_body) {
+            m_body->append(frame);
+        }
+        if (m_body && m_incoming.bodyBytes == 0) {
+            return WireMessage{std::move(m_incoming.header), std::move(m_body)};
+        }
+        return {};
+    }
+    if (!frame.starts_with(kFrameMagic)) {
+        return Rejection{"malformed"};
+    }
+    const std::string mark = versionPrefix();
+    if (!frame.starts_with(mark)) {
+        const std::string_view peerVersion = frame.substr(kFrameMagic.size(), mark.size());
+        return Rejection{"wrong-version",
+                         std::string(peerVersion.substr(0, peerVersion.find_first_not_of("0123456789.")))};
+    }
+    std::optional<ControlFrame> signal = fromBytes<ControlFrame>(frame.substr(mark.size()));
+    if (!signal) {
+        return Rejection{"malformed"};
+    }
+    if (!std::holds_alternative<MessageStart>(*signal)) {
+        return std::move(*signal);
+    }
+    m_incoming = std::get<MessageStart>(std::move(*signal));
+    if (m_incoming.bodyBytes == 0) {
+        return WireMessage{std::move(m_incoming.header)};
+    }
+    if (m_incoming.bodyBytes > maxBodyBytes) {
+        return Rejection{"oversized"};
+    }
+    m_body = buffers.acquire();
+    m_body->clear();
+    m_body->reserve(m_incoming.bodyBytes);
+    return {};
+}
+
+}  // namespace gossip::transport

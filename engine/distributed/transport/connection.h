@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "distributed/transport/buffer_pool.h"
+#include "distributed/transport/socket.h"
+#include "distributed/transport/wire.h"
+
+#include <map>
+#include <optional>
+#include <string>
+#include <variant>
+
+namespace gossip::transport {
+
+/// Version of the wire format. Increment it whenever the serialized form of any message changes.
+inline constexpr std::uint32_t kWireVersion = 2;
+/// Returns kWireVersion and kStateVersion as one string, such as "2.17".
+std::string wireVersion();
+
+/// Sent on each connection, first as a greeting and then periodically to show that the connection is alive.
+struct KeepAlive {
+    /// On the wire this is only a nonce. The receiver derives the process id from the nonce and the sender's key, so no
+    /// member can claim another member's id.
+    ProcessId process = 0;
+    Lane lane = Lane::control;
+    std::uint16_t port = 0;  ///< Port that the sender listens on, or 0 if it is not a node.
+    std::uint64_t listVersion = 0;
+    /// Number of wrong server keys that the sender tried at this address before the right one.
+    std::uint32_t failedKeyAttempts = 0;
+};
+/// Carries the signed member list to a peer that has an older version.
+struct MemberListUpdate {
+    std::string text;
+};
+/// The addresses at which the sender reaches other nodes.
+struct AddressBook {
+    std::map<std::string, std::string> keyByAddress;  ///< Public key of the node at each HOST:PORT.
+};
+/// First frame of a WireMessage. The body follows in separate frames.
+struct MessageStart {
+    std::string header;
+    std::uint64_t bodyBytes = 0;
+};
+/// Any frame that is not a piece of a message body.
+using ControlFrame = std::variant<KeepAlive, MemberListUpdate, AddressBook, MessageStart>;
+
+/// One authenticated connection to another process. Splits outgoing messages into frames and reassembles incoming ones.
+class Connection {
+public:
+    /// \param route  Routing id of the connection; see Socket::send().
+    Connection(Socket& socket, std::string route) : m_socket(socket), m_route(std::move(route)) {}
+
+    void send(const ControlFrame& signal);
+    void send(WireMessage message);
+
+    /// Describes why a frame was rejected.
+    struct Rejection {
+        const char* reason;
+        std::string version = {};  ///< Wire version of the peer, if a version mismatch is the reason.
+    };
+    /// Processes one received frame.
+    /// \param maxBodyBytes  A message with a larger body is rejected and its frames are discarded.
+    /// \return The control frame or message that this frame completes, a rejection, or std::monostate if nothing is
+    /// complete.
+    std::variant<std::monostate, ControlFrame, WireMessage, Rejection>
+    receiveFrame(std::string_view frame, std::size_t maxBodyBytes, const BufferPool& buffers);
+
+    std::string key;  ///< Public key of the peer, authenticated by the handshake.
+    std::string host;
+    int descriptor = -1;  ///< File descriptor of an accepted connection; -1 for an outgoing one.
+    /// The peer's first KeepAlive. Before it arrives, only the lane is known, and only on the connecting side.
+    KeepAlive peer;
+    double openedS = steadyS();
+    double lastReceivedS = openedS;
+    bool isBroken = false;  ///< If true, nothing more is sent on this connection.
+
+private:
+    Socket& m_socket;
+    std::string m_route;
+    MessageStart m_incoming;              ///< The message being received; bodyBytes counts the bytes still missing.
+    std::shared_ptr<std::string> m_body;  ///< Body received so far, or null if the body is being discarded.
+};
+
+}  // namespace gossip::transport

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "distributed/transport/socket.h"
+
+#include <cstdint>
+#include <set>
+
+namespace gossip::transport {
+
+/// Counts connections that ended with unreadable data: not encrypted for this node, altered in transit, or garbage. A
+/// member that knows only an address has to try server keys in turn; it reports those attempts shortly afterwards, and
+/// they are not counted.
+class HandshakeFailures {
+public:
+    void recordEvent(const Socket::Event& event);
+    /// Call after all pending socket events have been recorded. Counts handshakes that ended without an outcome event.
+    void finishEvents();
+    /// Records that a member has sent data on the connection \p descriptor.
+    void markAuthenticated(int descriptor) { m_unauthenticated.erase(descriptor); }
+    /// Subtracts \p tries failures that a member has reported as its own key attempts.
+    void discount(std::uint64_t tries);
+    /// Returns and resets the failure count, or returns 0 while the grace period for discount() is still running.
+    std::uint64_t takeCount();
+
+private:
+    void countFailure();
+
+    std::set<int> m_unauthenticated;      ///< Descriptors of open connections on which no member has sent data.
+    std::size_t m_pendingHandshakes = 0;  ///< Handshakes for which no outcome was reported.
+    std::uint64_t m_recent = 0;
+    double m_sinceS = 0.0;
+};
+
+}  // namespace gossip::transport

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "distributed/transport/member_list.h"
+
+#include "core/files.h"
+#include "distributed/transport/wire.h"
+
+#include <gossip/core/utf8.h>
+
+#include <nlohmann/json.hpp>
+#include <sodium.h>
+
+#include <algorithm>
+#include <charconv>
+
+namespace gossip::transport {
+
+namespace {
+
+using SortedJson = nlohmann::json;
+
+/// Parses JSON and drops everything nested deeper than in a valid file, because serializing it again would recurse just
+/// as deep.
+SortedJson parseShallow(std::string_view text)
+{
+    constexpr int kMaxDepth = 8;
+    return SortedJson::parse(text,
+                             [](int depth, SortedJson::parse_event_t, SortedJson&) { return depth <= kMaxDepth; });
+}
+
+SortedJson memberToJson(const Member& member)
+{
+    const Roles& roles = member.roles;
+    return {{"name", member.name},
+            {"key", toHex(member.key)},
+            {"verifier", toHex(member.verifier)},
+            {"roles", {{"worker", roles.worker}, {"observer", roles.observer}, {"controller", roles.controller}}},
+            {"address", member.address},
+            {"expires", member.expires},
+            {"revoked", member.revoked}};
+}
+
+Member memberFromJson(const SortedJson& json)
+{
+    const SortedJson& roles = json.at("roles");
+    return {json.at("name"),
+            fromHex(json.at("key").get<std::string>()),
+            fromHex(json.at("verifier").get<std::string>()),
+            {roles.at("worker"), roles.at("observer"), roles.at("controller")},
+            json.at("address"),
+            json.at("expires"),
+            json.at("revoked")};
+}
+
+Error notSignedError()
+{
+    return error(GOSSIP_TEXT("The list of members is damaged, or not signed by the cluster's owner."));
+}
+
+Error invalidMemberFileError(const std::string& path)
+{
+    return error(GOSSIP_TEXT("%1 is no member file, or it was altered. Ask the cluster's owner for an invitation."),
+                 {path});
+}
+
+}  // namespace
+
+bool Member::isRevokedOrExpired() const
+{
+    return revoked || (expires > 0 && unixTimeS() > double(expires));
+}
+
+Result<MemberList> MemberList::read(std::string_view text, const std::string& ownerKey)
+try {
+    const SortedJson whole = parseShallow(text.substr(0, kMaxBytes));
+    const SortedJson& json = whole.at("list");
+    const std::string content = json.dump();
+    const std::string signature = fromHex(whole.at("signature").get<std::string>(), crypto_sign_BYTES);
+    if (whole.size() != 2 || !verifySignature(content, signature, ownerKey)) {
+        return notSignedError();
+    }
+    MemberList list{json.at("cluster"), json.at("version"), {}, {}, whole.dump()};
+    for (const SortedJson& member : json.at("members")) {
+        list.members.push_back(memberFromJson(member));
+    }
+    for (const SortedJson& key : json.at("spares")) {
+        list.spareKeys.push_back(fromHex(key.get<std::string>()));
+    }
+    return list;
+} catch (const SortedJson::exception&) {
+    return notSignedError();
+}
+
+void MemberList::sign(const Signer& owner)
+{
+    SortedJson json{{"cluster", cluster}, {"version", version}};
+    for (const Member& member : members) {
+        json["members"].push_back(memberToJson(member));
+    }
+    for (const std::string& key : spareKeys) {
+        json["spares"].push_back(toHex(key));
+    }
+    text = SortedJson{{"list", json}, {"signature", toHex(owner.sign(json.dump()))}}.dump();
+}
+
+const Member* MemberList::findActiveMember(const std::string& key) const
+{
+    const auto found =
+        std::find_if(members.begin(), members.end(), [&key](const Member& each) { return each.key == key; });
+    return found == members.end() || found->isRevokedOrExpired() ? nullptr : &*found;
+}
+
+std::vector<std::string> MemberList::admittedKeys() const
+{
+    std::vector<std::string> keys;
+    for (const Member& member : members) {
+        if (!member.isRevokedOrExpired()) {
+            keys.push_back(member.key);
+        }
+    }
+    keys.insert(keys.end(), spareKeys.begin(), spareKeys.end());
+    return keys;
+}
+
+Result<MemberFile> MemberFile::read(const std::string& path)
+try {
+    const std::optional<std::string> text = platform::readFile(path, 4 * MemberList::kMaxBytes);
+    if (!text) {
+        return error(GOSSIP_TEXT("The member file %1 cannot be read. Is it there, and is it this user's?"), {path});
+    }
+    const SortedJson json = parseShallow(*text);
+    MemberFile file{
+        fromHex(json.at("secret_key").get<std::string>()), fromHex(json.at("owner_key").get<std::string>()), {}};
+    const Result<MemberList> list = MemberList::read(json.at("members").dump(), file.ownerKey);
+    if (!list || file.secret.empty()) {
+        return invalidMemberFileError(path);
+    }
+    file.list = *list;
+    return file.self() ? Result<MemberFile>(file) : invalidMemberFileError(path);
+} catch (const SortedJson::exception&) {
+    return invalidMemberFileError(path);
+}
+
+Result<void> MemberFile::write(const std::string& path) const
+{
+    const SortedJson json{
+        {"secret_key", toHex(secret)}, {"owner_key", toHex(ownerKey)}, {"members", SortedJson::parse(list.text)}};
+    return platform::writeFileAtomically(path, json.dump(1) + "\n", platform::FileReaders::owner);
+}
+
+const Member* MemberFile::self() const
+{
+    const auto found = std::find_if(list.members.begin(), list.members.end(),
+                                    [key = publicKeyOf(secret)](const Member& each) { return each.key == key; });
+    return found == list.members.end() ? nullptr : &*found;
+}
+
+Signer::Signer(const std::string& secret)
+    : m_verifier(crypto_sign_PUBLICKEYBYTES, '\0'),
+      m_key(crypto_sign_SECRETKEYBYTES, '\0')
+{
+    std::string seed(crypto_sign_SEEDBYTES, '\0');
+    crypto_kdf_derive_from_key(sodiumBytes(seed), seed.size(), 0, "signing_", sodiumBytes(secret));
+    crypto_sign_seed_keypair(sodiumBytes(m_verifier), sodiumBytes(m_key), sodiumBytes(seed));
+}
+
+std::string Signer::sign(const std::string& content) const
+{
+    std::string signature(crypto_sign_BYTES, '\0');
+    crypto_sign_detached(sodiumBytes(signature), nullptr, sodiumBytes(content), content.size(), sodiumBytes(m_key));
+    return signature;
+}
+
+bool verifySignature(const std::string& content, const std::string& signature, const std::string& verifier)
+{
+    return sodium_init() >= 0 && signature.size() == crypto_sign_BYTES &&
+           verifier.size() == crypto_sign_PUBLICKEYBYTES &&
+           crypto_sign_verify_detached(sodiumBytes(signature), sodiumBytes(content), content.size(),
+                                       sodiumBytes(verifier)) == 0;
+}
+
+std::string keyedHash(const std::string& content, const std::string& key)
+{
+    std::string tag(crypto_generichash_BYTES_MIN, '\0');
+    crypto_generichash(sodiumBytes(tag), tag.size(), sodiumBytes(content), content.size(), sodiumBytes(key),
+                       key.size());
+    return tag;
+}
+
+Result<std::string> normalizeAddress(const std::string& text)
+{
+    constexpr std::size_t kMaxHostLength = 253;
+    constexpr std::string_view kHostCharacters = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
+    const std::string host = text.substr(0, text.find(':'));
+    std::uint16_t port = host == text ? kClusterPort : 0;
+    const char* const end = text.data() + text.size();
+    const bool isWhole = host == text || std::from_chars(text.data() + host.size() + 1, end, port).ptr == end;
+    if (!isWhole || port == 0 || host.empty() || host.size() > kMaxHostLength ||
+        host.find_first_not_of(kHostCharacters) != std::string::npos) {
+        return error(GOSSIP_TEXT("\"%1\" is no address; allowed: HOST or HOST:PORT, such as 192.168.1.20:47800"),
+                     {truncateForDisplay(text, 60)});
+    }
+    return host + ":" + std::to_string(port);
+}
+
+std::string publicKeyOf(const std::string& secret)
+{
+    std::string key(crypto_scalarmult_BYTES, '\0');
+    crypto_scalarmult_base(sodiumBytes(key), sodiumBytes(secret));
+    return key;
+}
+
+std::string toHex(std::string_view bytes)
+{
+    std::string text(2 * bytes.size(), '\0');
+    sodium_bin2hex(text.data(), text.size() + 1, reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size());
+    return text;
+}
+
+std::string fromHex(std::string_view text, std::size_t bytes)
+{
+    std::string found(bytes, '\0');
+    const bool isRead = text.size() == 2 * bytes && sodium_hex2bin(sodiumBytes(found), bytes, text.data(), text.size(),
+                                                                   nullptr, nullptr, nullptr) == 0;
+    return isRead ? found : std::string();
+}
+
+}  // namespace gossip::transport

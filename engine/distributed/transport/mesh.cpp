@@ -1,0 +1,419 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "distributed/transport/mesh.h"
+
+#include "core/folder_lock.h"
+
+#include <zmq.h>
+
+#include <algorithm>
+#include <cstring>
+#include <set>
+#include <thread>
+
+namespace gossip::transport {
+
+namespace {
+
+constexpr const char* kWakeEndpoint = "inproc://bell";
+
+ProcessId deriveProcessId(const std::string& key, std::uint64_t nonce)
+{
+    ProcessId process = 0;
+    std::memcpy(&process, keyedHash(std::to_string(nonce), key).data(), sizeof process);
+    return process | 1U;
+}
+
+}  // namespace
+
+Mesh::Mesh(MemberFile file, std::string path)
+    : m_path(std::move(path)),
+      m_file(std::move(file)),
+      m_self(*m_file.self()),
+      m_process(deriveProcessId(m_self.key, m_nonce)),
+      m_authenticator(m_context, ZMQ_REP),
+      m_listener(m_context, ZMQ_ROUTER),
+      m_wakeReceiver(m_context, ZMQ_PAIR),
+      m_wakeSender(m_context, ZMQ_PAIR)
+{
+    m_wakeReceiver.bind(kWakeEndpoint);
+    m_wakeSender.connect(kWakeEndpoint);
+}
+
+Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
+{
+    Result<MemberFile> file = MemberFile::read(options.memberFile);
+    if (!file) {
+        return file.error();
+    }
+    if (zmq_has("curve") == 0) {
+        return error(GOSSIP_TEXT("This system's ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to."));
+    }
+    std::unique_ptr<Mesh> mesh(new Mesh(std::move(*file), options.memberFile));
+    for (const std::string& peer : options.peers) {
+        const Result<std::string> address = normalizeAddress(peer);
+        if (!address) {
+            return address.error();
+        }
+        // Stagger the attempts: the first node that answers supplies the others' keys.
+        const double staggerS = kHeartbeatS * double(mesh->m_dialTargets.size());
+        mesh->m_dialTargets[*address].isConfigured = true;
+        mesh->m_dialTargets[*address].nextAttemptS = steadyS() + std::min(staggerS, 2.0);
+    }
+    if (options.beacon) {
+        mesh->m_beacon.emplace(options.interface);
+    }
+    if (Result<void> listens = options.port ? mesh->listen(*options.port, options.interface) : Result<void>();
+        !listens) {
+        return listens.error();
+    }
+    return mesh;
+}
+
+Result<void> Mesh::listen(int port, const std::string& interface)
+{
+    m_listener.configureForNetwork();
+    m_listener.setOption(ZMQ_CURVE_SERVER, 1);
+    m_listener.setOption(ZMQ_CURVE_SECRETKEY, m_file.secret);
+    m_listener.setOption(ZMQ_ZAP_DOMAIN, "gossiplab");
+    m_listener.setOption(ZMQ_ROUTER_MANDATORY, 1);
+    const std::string place = (interface.empty() ? "*" : interface) + ":" + (port == 0 ? "*" : std::to_string(port));
+    if (!m_authenticator.bind("inproc://zeromq.zap.01") || !m_listener.bind("tcp://" + place)) {
+        return error(GOSSIP_TEXT("Cannot listen on %1: %2. A second node on the same PC needs another --port."),
+                     {place, zmq_strerror(zmq_errno())});
+    }
+    m_port = m_listener.port();
+    if (m_beacon) {
+        m_beacon->announce(m_self.key, m_port);
+    }
+    return {};
+}
+
+void Mesh::wake()
+{
+    if (!m_isWakePending.exchange(true)) {
+        const Lock lock(m_wakeMutex);
+        m_wakeSender.send({}, "!");
+    }
+}
+
+/// On the bulk lane, keep-alives can be stuck behind a model whose packets were lost. That lane therefore gets a longer
+/// timeout, and only the control lane decides whether a peer is silent.
+bool Mesh::isOpen(const Connection& connection) const
+{
+    constexpr double kBulkTimeoutFactor = 5.0;
+    constexpr double kHandshakeTimeoutFactor = 2.0;
+    const double nowS = steadyS();
+    const bool usesBulkTimeout = connection.peer.lane == Lane::bulk && nowS >= m_strictLivenessUntilS;
+    const double timeoutFactor = usesBulkTimeout                ? kBulkTimeoutFactor
+                                 : connection.peer.process == 0 ? kHandshakeTimeoutFactor
+                                                                : 1.0;
+    return !connection.isBroken && nowS - connection.lastReceivedS < silentS * timeoutFactor;
+}
+
+void Mesh::send(ProcessId to, Lane lane, WireMessage message)
+{
+    Connection* oldest = nullptr;  // If both sides have connected to each other, all messages use the older connection.
+    for (auto& [place, connection] : m_connections) {
+        if (connection.peer.process == to && connection.peer.lane == lane && isOpen(connection) &&
+            peerInfoOf(connection) && (oldest == nullptr || connection.openedS < oldest->openedS)) {
+            oldest = &connection;
+        }
+    }
+    if (oldest != nullptr) {
+        oldest->send(std::move(message));
+    }
+}
+
+std::optional<PeerInfo> Mesh::peerInfoOf(const Connection& connection) const
+{
+    const Member* member = memberList().findActiveMember(connection.key);
+    if (member == nullptr || connection.peer.process == 0 || connection.peer.process == m_process) {
+        return std::nullopt;
+    }
+    return PeerInfo{connection.peer.process, member->name, member->roles,
+                    connection.peer.port != 0 && member->roles.worker, connection.host};
+}
+
+std::map<ProcessId, PeerInfo> Mesh::connectedPeers() const
+{
+    std::map<ProcessId, PeerInfo> found;
+    std::set<ProcessId> inBulk;
+    for (const auto& [place, connection] : m_connections) {
+        if (const std::optional<PeerInfo> contact = isOpen(connection) ? peerInfoOf(connection) : std::nullopt) {
+            if (connection.peer.lane == Lane::bulk) {
+                inBulk.insert(contact->process);
+            } else {
+                found[contact->process] = *contact;
+            }
+        }
+    }
+    std::erase_if(found, [&inBulk](const auto& each) { return !inBulk.contains(each.first); });
+    return found;
+}
+
+std::vector<Mesh::ReceivedMessage> Mesh::receive(double timeoutS)
+{
+    std::vector<Socket*> sockets{&m_wakeReceiver, &m_authenticator, &m_listener};
+    for (const auto& [place, connection] : m_connections) {
+        if (place.first != &m_listener) {
+            sockets.push_back(place.first);
+        }
+    }
+    std::vector<ReceivedMessage> arrivals;
+    for (Socket* socket : Socket::waitFor(sockets, timeoutS)) {
+        if (socket == &m_wakeReceiver) {
+            m_wakeReceiver.receive();
+            m_isWakePending = false;
+        } else if (socket == &m_authenticator) {
+            answerHandshakes();
+        } else {
+            readSocket(*socket, arrivals);
+        }
+    }
+    runMaintenance();
+    return arrivals;
+}
+
+/// Answers pending ZAP authentication requests; see https://rfc.zeromq.org/spec/27/
+void Mesh::answerHandshakes()
+{
+    for (auto asked = m_authenticator.receive(); !asked.empty(); asked = m_authenticator.receive()) {
+        const std::string key(asked.back().bytes());
+        const std::vector<std::string> admitted = memberList().admittedKeys();
+        const bool isAdmitted = std::find(admitted.begin(), admitted.end(), key) != admitted.end();
+        if (!isAdmitted) {
+            const bool wasMember = std::any_of(memberList().members.begin(), memberList().members.end(),
+                                               [&key](const Member& each) { return each.key == key; });
+            ++refused[wasMember ? "revoked" : "not-a-member"];
+        }
+        m_authenticator.send({"1.0", std::string(asked.at(1).bytes()), isAdmitted ? "200" : "400", "", toHex(key), ""});
+    }
+}
+
+void Mesh::readSocket(Socket& socket, std::vector<ReceivedMessage>& arrivals)
+{
+    constexpr int kMaxFramesPerCall = 256;  // Keeps a peer that sends continuously from starving the others.
+    // Handle events first: the descriptor of a closed connection may already have been reused for a new one.
+    while (const std::optional<Socket::Event> event = socket.nextEvent()) {
+        handleSocketEvent(socket, *event);
+    }
+    if (&socket == &m_listener) {
+        m_handshakeFailures.finishEvents();
+    }
+    for (int left = kMaxFramesPerCall; left > 0; --left) {
+        const std::vector<Frame> frames = socket.receive();
+        if (frames.empty()) {
+            return;
+        }
+        Connection& connection = connectionFor(socket, frames);
+        // On a saturated link keep-alives are delayed, so bulk data also count as a sign of life.
+        for (auto& [place, other] : m_connections) {
+            if (other.peer.process == connection.peer.process && other.peer.lane < connection.peer.lane &&
+                other.peer.process != 0 && steadyS() >= m_strictLivenessUntilS) {
+                other.lastReceivedS = steadyS();
+            }
+        }
+        auto taken = connection.receiveFrame(frames.back().bytes(), maxBodyBytes, m_buffers);
+        if (const auto* signal = std::get_if<ControlFrame>(&taken)) {
+            handleControlFrame(connection, *signal);
+        } else if (const auto* refusal = std::get_if<Connection::Rejection>(&taken)) {
+            ++refused[refusal->reason];
+            if (const Member* member = memberList().findActiveMember(connection.key);
+                member && !refusal->version.empty()) {
+                incompatibleVersions[member->name] = refusal->version;
+            }
+        } else if (auto* message = std::get_if<WireMessage>(&taken); message && peerInfoOf(connection)) {
+            arrivals.push_back({*peerInfoOf(connection), std::move(*message)});
+        }
+    }
+}
+
+Connection& Mesh::connectionFor(Socket& socket, const std::vector<Frame>& frames)
+{
+    if (&socket != &m_listener) {
+        return m_connections.at({&socket, {}});
+    }
+    const std::string route(frames.front().bytes());
+    const std::string key = fromHex(frames.back().property("User-Id"));
+    if (const auto known = m_connections.find({&socket, route});
+        known != m_connections.end() && known->second.key == key) {
+        return known->second;
+    }
+    // A connecting peer may choose its routing id, including one that another peer used before.
+    m_connections.erase({&socket, route});
+    Connection& connection = m_connections.try_emplace({&socket, route}, socket, route).first->second;
+    connection.key = key;
+    connection.host = frames.back().property("Peer-Address");
+    sendKeepAlive(connection);
+    // The descriptor of a closed connection may have been reused.
+    connection.descriptor = connection.isBroken ? -1 : frames.back().descriptor();
+    m_handshakeFailures.markAuthenticated(connection.descriptor);
+    return connection;
+}
+
+void Mesh::handleControlFrame(Connection& connection, const ControlFrame& signal)
+{
+    if (const auto* keepAlive = std::get_if<KeepAlive>(&signal)) {
+        if (keepAlive->listVersion < memberList().version && memberList().findActiveMember(connection.key)) {
+            connection.send(MemberListUpdate{memberList().text});
+        }
+        if (connection.peer.process == 0) {
+            handleGreeting(connection, *keepAlive);
+        }
+    } else if (const auto* newer = std::get_if<MemberListUpdate>(&signal)) {
+        if (const Result<MemberList> told = MemberList::read(newer->text, m_file.ownerKey)) {
+            updateMemberList(*told);
+        } else {
+            ++refused["malformed"];
+        }
+    } else if (const auto from = peerInfoOf(connection); from && (from->isNode || from->roles.controller)) {
+        for (const auto& [address, key] : std::get<AddressBook>(signal).keyByAddress) {
+            const bool isLoopback = address.starts_with("127.") && address.find(':') != std::string::npos;
+            addAddress(isLoopback ? connection.host + address.substr(address.find(':')) : address, key);
+        }
+    }
+}
+
+void Mesh::handleGreeting(Connection& connection, const KeepAlive& keepAlive)
+{
+    // The connecting side determines the lane.
+    const Lane lane = connection.descriptor < 0 ? connection.peer.lane : keepAlive.lane;
+    connection.peer = keepAlive;
+    connection.peer.lane = lane;
+    connection.peer.process = deriveProcessId(connection.key, keepAlive.process);
+    m_handshakeFailures.discount(keepAlive.failedKeyAttempts);
+    if (lane == Lane::control && peerInfoOf(connection)) {
+        incompatibleVersions.erase(peerInfoOf(connection)->name);
+        connection.send(addresses());
+    }
+}
+
+void Mesh::handleSocketEvent(Socket& socket, const Socket::Event& event)
+{
+    const bool isListener = &socket == &m_listener;
+    // After a frame that it cannot decrypt, libzmq may stop reading a connection while keeping it open and writing to
+    // it. It does not report which connection is affected.
+    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
+        m_strictLivenessUntilS = steadyS() + silentS + 2.0 * kHeartbeatS;
+    }
+    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL && event.value == ZMQ_PROTOCOL_ERROR_ZMTP_INVALID_SEQUENCE) {
+        ++refused["replayed"];
+    } else if (isListener || event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_PROTOCOL) {
+        m_handshakeFailures.recordEvent(event);
+    }
+    if (event.kind == ZMQ_EVENT_DISCONNECTED || (event.kind == ZMQ_EVENT_CLOSED && !isListener)) {
+        for (auto& [place, connection] : m_connections) {
+            if (place.first == &socket && (!isListener || connection.descriptor == event.value)) {
+                connection.isBroken = true;
+                connection.descriptor = -1;
+            }
+        }
+        m_lastMaintenanceS = 0.0;
+    }
+    if (event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH || event.kind == ZMQ_EVENT_DISCONNECTED) {
+        for (auto& [address, dial] : m_dialTargets) {
+            if (dial.lanes.front().get() == &socket && m_connections.at({&socket, {}}).peer.process == 0) {
+                onConnectRejected(dial, event.kind == ZMQ_EVENT_HANDSHAKE_FAILED_AUTH);
+            }
+        }
+    }
+}
+
+void Mesh::sendKeepAlive(Connection& connection, std::uint32_t failedKeyAttempts)
+{
+    connection.send(
+        KeepAlive{m_nonce, connection.peer.lane, std::uint16_t(m_port), memberList().version, failedKeyAttempts});
+}
+
+void Mesh::runMaintenance()
+{
+    constexpr double kEveryS = 0.02;
+    const double nowS = steadyS();
+    if (nowS - m_lastMaintenanceS < kEveryS) {
+        return;
+    }
+    m_lastMaintenanceS = nowS;
+    if (nowS - m_lastKeepAliveS >= kHeartbeatS) {
+        m_lastKeepAliveS = nowS;
+        refused["unreadable"] += m_handshakeFailures.takeCount();
+        reloadMemberFile();
+        sendKeepAlives();
+    }
+    updateDialTargets();
+    std::erase_if(m_connections, [&](const auto& each) {
+        return each.first.first == &m_listener && each.second.isBroken && nowS - each.second.lastReceivedS > silentS;
+    });
+}
+
+void Mesh::sendKeepAlives()
+{
+    const AddressBook known = addresses();
+    const std::vector<std::string> admitted = memberList().admittedKeys();
+    std::set<ProcessId> heard;
+    for (const auto& [place, connection] : m_connections) {
+        if (connection.peer.lane == Lane::control && isOpen(connection)) {
+            heard.insert(connection.peer.process);
+        }
+    }
+    for (auto& [place, connection] : m_connections) {
+        const bool isNotAdmitted = std::find(admitted.begin(), admitted.end(), connection.key) == admitted.end();
+        // After a network partition TCP retries at growing intervals, so opening a new connection is faster.
+        connection.isBroken = isNotAdmitted || !isOpen(connection) ||
+                              (connection.peer.process != 0 && !heard.contains(connection.peer.process));
+        if (connection.isBroken && connection.descriptor >= 0) {
+            shutDownConnection(std::exchange(connection.descriptor, -1));
+        }
+        sendKeepAlive(connection);
+        if (known.keyByAddress != m_advertisedAddresses && connection.peer.lane == Lane::control &&
+            peerInfoOf(connection)) {
+            connection.send(known);
+        }
+    }
+    m_advertisedAddresses = known.keyByAddress;
+    for (const auto& [address, key] : m_advertisedAddresses) {
+        addAddress(address, key);
+    }
+    for (const Member& member : memberList().members) {
+        addAddress(member.address, member.key);
+    }
+}
+
+void Mesh::reloadMemberFile()
+{
+    std::error_code ignored;
+    if (const auto written = std::filesystem::last_write_time(m_path, ignored); written != m_memberFileTime) {
+        m_memberFileTime = written;
+        if (const Result<MemberFile> file = MemberFile::read(m_path); file && file->secret == m_file.secret &&
+                                                                      file->list.version > memberList().version &&
+                                                                      file->ownerKey == m_file.ownerKey) {
+            m_file = *file;
+            m_self = *m_file.self();
+        }
+    }
+}
+
+void Mesh::updateMemberList(const MemberList& newer)
+{
+    const MemberFile file{m_file.secret, m_file.ownerKey, newer};
+    if (newer.version <= memberList().version || file.self() == nullptr) {
+        return;
+    }
+    m_file = file;
+    m_self = *file.self();
+    // A node and the GUI may share the file. A process that cannot write it receives the list again after its next
+    // start.
+    const std::string folder = std::filesystem::absolute(m_path).parent_path().string();
+    constexpr int kTries = 20;
+    for (int left = kTries; left > 0; --left) {
+        if (const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder)) {
+            const Result<MemberFile> there = MemberFile::read(m_path);
+            if (there && there->secret == file.secret && there->list.version < newer.version) {
+                (void)file.write(m_path);
+            }
+            return;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+}
+
+}  // namespace gossip::transport

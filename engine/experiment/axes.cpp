@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/axes.h"
+
+#include "scenario/simple_values.h"
+#include "scenario/scenario_document.h"
+#include "experiment/sobol.h"
+
+#include <gossip/scenario/key_labels.h>
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+#include <set>
+
+namespace gossip::sweep {
+
+namespace {
+
+constexpr std::size_t kMaxAxisValues = 1000;
+constexpr double kMaxAxisMagnitude = 1e15;
+
+double roundToFourDigits(double value)
+{
+    std::array<char, 32> text{};
+    const auto end = std::to_chars(text.data(), text.data() + text.size(), value, std::chars_format::general, 4).ptr;
+    double rounded = value;
+    std::from_chars(text.data(), end, rounded);
+    return rounded;
+}
+
+Result<Axis> readRange(const Json& json, const std::string& path, const std::string& key)
+{
+    if (Result<void> known = scenario::requireObject(json, path, {"from", "to", "count", "scale"}); !known) {
+        return known.error();
+    }
+    const Json scale = json.value("scale", Json("linear"));
+    if (scale != "linear" && scale != "log") {
+        return scenario::notAllowed(scenario::pathTo(path, "scale"), scale, {"linear", "log"});
+    }
+    const bool isLogarithmic = scale == "log";
+    const double least = isLogarithmic ? 1e-15 : -kMaxAxisMagnitude;
+    const Result<double> from =
+        scenario::readNumber(json.value("from", Json()), scenario::pathTo(path, "from"), least, kMaxAxisMagnitude);
+    if (!from) {
+        return from.error();
+    }
+    const Result<double> to =
+        scenario::readNumber(json.value("to", Json()), scenario::pathTo(path, "to"), *from, kMaxAxisMagnitude);
+    if (!to) {
+        return to.error();
+    }
+    const ValueRange range{*from, *to, isLogarithmic, describeKey(key).type == FieldInfo::Type::integer};
+    Axis axis{key, {}, range};
+    if (!json.contains("count")) {
+        return axis;
+    }
+    const Result<std::int64_t> count =
+        scenario::readInteger(json["count"], scenario::pathTo(path, "count"), 2, double(kMaxAxisValues));
+    if (!count) {
+        return count.error();
+    }
+    for (std::int64_t i = 0; i < *count; ++i) {
+        const std::string value = canonicalJson(range.at(double(i) / double(*count - 1)));
+        if (axis.values.empty() || axis.values.back() != value) {  // A narrow integer range yields duplicates.
+            axis.values.push_back(value);
+        }
+    }
+    return axis;
+}
+
+Result<Axis> readValues(const Json& json, const std::string& path, const std::string& key)
+{
+    if (!json.is_array() || json.empty()) {
+        return error(GOSSIP_TEXT("%1: %2 is not allowed; allowed: a list of values such as [0.01, 0.1], or "
+                                 "{\"from\": 0.01, \"to\": 1, \"count\": 5, \"scale\": \"log\"}"),
+                     {path, scenario::formatForError(json)});
+    }
+    if (Result<void> list = scenario::requireList(json, path, kMaxAxisValues); !list) {
+        return list.error();
+    }
+    Axis axis{key, {}};
+    for (std::size_t i = 0; i < json.size(); ++i) {
+        const std::string value = canonicalJson(json[i]);
+        if (std::find(axis.values.begin(), axis.values.end(), value) != axis.values.end()) {
+            return scenario::listedTwice(scenario::pathTo(path, i), json[i]);
+        }
+        axis.values.push_back(value);
+    }
+    return axis;
+}
+
+}  // namespace
+
+std::string canonicalJson(const Json& value)
+{
+    Json tidy = value;
+    scenario::normalizeWholeNumbers(tidy);
+    return tidy.dump();
+}
+
+double ValueRange::at(double fraction) const
+{
+    const double exact = isLogarithmic ? from * std::pow(to / from, fraction) : from + fraction * (to - from);
+    const double value = isInteger         ? std::nearbyint(exact)
+                         : fraction <= 0.0 ? from
+                         : fraction >= 1.0 ? to
+                                           : roundToFourDigits(exact);
+    return std::clamp(value, from, to);
+}
+
+std::string Axis::at(double fraction) const
+{
+    if (values.empty()) {
+        return canonicalJson(range->at(fraction));
+    }
+    return values[std::min(std::size_t(fraction * double(values.size())), values.size() - 1)];
+}
+
+Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path)
+{
+    if (Result<void> object = scenario::requireObject(json, path); !object) {
+        return object.error();
+    }
+    if (json.size() > Sobol::kMaxDimensions) {
+        return error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
+                     {path, std::to_string(Sobol::kMaxDimensions)});
+    }
+    std::vector<Axis> axes;
+    for (const auto& [key, value] : json.items()) {
+        const std::string where = scenario::pathTo(path, truncateForDisplay(key, 200));
+        Result<Axis> axis = value.is_object() ? readRange(value, where, key) : readValues(value, where, key);
+        if (!axis) {
+            return axis.error();
+        }
+        axes.push_back(std::move(*axis));
+    }
+    return axes;
+}
+
+std::optional<double> gridSize(const std::vector<Axis>& axes)
+{
+    double size = 1.0;
+    for (const Axis& axis : axes) {
+        if (axis.values.empty()) {
+            return std::nullopt;
+        }
+        size *= double(axis.values.size());
+    }
+    return size;
+}
+
+std::vector<Setting> gridSettings(const std::vector<Axis>& axes)
+{
+    std::vector<Setting> settings{{}};
+    for (const Axis& axis : axes) {
+        std::vector<Setting> longer;
+        for (const Setting& setting : settings) {
+            for (const std::string& value : axis.values) {
+                longer.push_back(setting);
+                longer.back().push_back(value);
+            }
+        }
+        settings = std::move(longer);
+    }
+    return settings;
+}
+
+std::vector<Setting> sampleSettings(const std::vector<Axis>& axes, std::size_t count)
+{
+    if (const std::optional<double> all = gridSize(axes); all && *all <= double(count)) {
+        return gridSettings(axes);
+    }
+    constexpr std::size_t kTries = 20;  // Attempts per setting; narrow integer ranges yield duplicates.
+    Sobol points(axes.size());
+    std::set<Setting> seen;
+    std::vector<Setting> settings;
+    for (std::size_t i = 0; i < kTries * count && settings.size() < count; ++i) {
+        const std::vector<double> point = points.next();
+        Setting setting;
+        for (std::size_t d = 0; d < axes.size(); ++d) {
+            setting.push_back(axes[d].at(point[d]));
+        }
+        if (seen.insert(setting).second) {
+            settings.push_back(std::move(setting));
+        }
+    }
+    return settings;
+}
+
+}  // namespace gossip::sweep

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/mutex.h>
+#include <gossip/experiment/sweep.h>
+
+#include <string>
+#include <utility>
+
+namespace gossip::sweep {
+
+/// Caches the most recently loaded dataset, so that consecutive runs on the same data load it only once.
+/// Threading: thread-safe; callers block while a dataset is loading.
+class DatasetCache {
+public:
+    explicit DatasetCache(DataLoader load) : m_load(std::move(load)) {}
+
+    Result<DatasetPtr> get(const Scenario& scenario)
+    {
+        const Lock lock(m_mutex);
+        const std::string key = keyOf(scenario);
+        if (key != m_key) {
+            Result<DatasetPtr> loaded = m_load(scenario);
+            if (!loaded) {
+                return loaded;
+            }
+            m_key = key;
+            m_data = std::move(*loaded);
+        }
+        return m_data;
+    }
+
+private:
+    /// Returns the cache key. It omits the partition and the label noise, which each run applies by itself.
+    static std::string keyOf(const Scenario& scenario)
+    {
+        Scenario loaded;
+        loaded.workload = scenario.workload;
+        loaded.dataset = scenario.dataset;
+        loaded.dataset.partition = {};
+        loaded.dataset.labelNoise = 0.0;
+        loaded.dataset.labelNoiseByWorker.clear();
+        return toJson(loaded);
+    }
+
+    DataLoader m_load;
+    Mutex m_mutex;
+    std::string m_key GUARDED_BY(m_mutex);  // Empty until a dataset has been loaded.
+    DatasetPtr m_data GUARDED_BY(m_mutex);
+};
+
+}  // namespace gossip::sweep

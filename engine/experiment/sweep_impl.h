@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/folder_lock.h"
+#include "core/system_info.h"
+#include "experiment/dataset_cache.h"
+
+#include <gossip/core/mutex.h>
+#include <gossip/run/run.h>
+#include <gossip/experiment/sweep.h>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <deque>
+#include <map>
+#include <thread>
+#include <utility>
+
+namespace gossip {
+
+/// Executes the remaining runs of a sweep. One control thread steps through the rounds. For each round it starts
+/// SweepOptions::workers threads, each of which executes one run after another.
+struct Sweep::Impl {
+    Impl(SweepPlan wanted, DataLoader load, SweepOptions given)
+        : m_options(std::move(given)),
+          m_threads(
+              std::max(1, (m_options.threads > 0 ? m_options.threads : platform::coreCount()) / m_options.workers)),
+          m_datasetCache(std::move(load)),
+          m_plan(std::make_shared<const SweepPlan>(std::move(wanted)))
+    {}
+    ~Impl() { requestStop(); }
+
+    Result<void> prepare();
+    Result<void> acquireFolder();
+    Result<void> loadRowsAndQueueRuns(std::size_t first);
+    Result<void> checkFirstRun();
+    void startControlThread()
+    {
+        m_controlThread = std::jthread([this] { controlLoop(); });
+    }
+    void requestStop();
+    void setPaused(bool paused);
+
+    void controlLoop();
+    bool addRound();
+    void workerLoop();
+    std::optional<std::size_t> takeNextRun();
+    void executeRun(std::size_t run);
+    void driveRun(std::size_t run, Run& running);
+    void recordResult(std::size_t run, const Scenario& scenario, const Summary& summary);
+    void recordProblem(std::size_t run, const Error& reason);
+    void fail(const Error& reason);
+    void writeTable();
+    [[nodiscard]] std::shared_ptr<const SweepPlan> plan() const
+    {
+        const Lock lock(m_mutex);
+        return m_plan;
+    }
+    [[nodiscard]] std::vector<SweepRow> rows() const
+    {
+        const Lock lock(m_mutex);
+        std::vector<SweepRow> all;
+        for (const auto& [run, row] : m_rows) {
+            all.push_back(row);
+        }
+        return all;
+    }
+    [[nodiscard]] SweepProgress progress() const;
+
+    const SweepOptions m_options;
+    const int m_threads;  // Training threads per run.
+    sweep::DatasetCache m_datasetCache;
+    std::optional<platform::FolderLock> m_lock;  // Locks the sweep folder; each run locks its own folder.
+    std::atomic<bool> m_isStopRequested{false};
+
+    Mutex m_tableMutex;  // Serializes writes of sweep.csv.
+    mutable Mutex m_mutex;
+    ConditionVariable m_changed;
+    std::shared_ptr<const SweepPlan> m_plan GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
+    std::map<std::size_t, SweepRow> m_rows GUARDED_BY(m_mutex);
+    std::deque<std::size_t> m_waiting GUARDED_BY(m_mutex);
+    std::map<std::size_t, SweepProgress::ActiveRun> m_active GUARDED_BY(m_mutex);
+    std::vector<SweepProblem> m_problems GUARDED_BY(m_mutex);
+    std::optional<Error> m_failure GUARDED_BY(m_mutex);
+    std::size_t m_shardRunCount GUARDED_BY(m_mutex) = 0;
+    std::size_t m_ended GUARDED_BY(m_mutex) = 0;   // Number of this shard's runs that have ended.
+    double m_workDone GUARDED_BY(m_mutex) = 0.0;   // In full-length runs, since this process started.
+    double m_totalWork GUARDED_BY(m_mutex) = 0.0;  // Includes later rounds, excludes runs that ended before a resume.
+    bool m_isPaused GUARDED_BY(m_mutex) = false;
+    std::chrono::steady_clock::time_point m_pausedAt GUARDED_BY(m_mutex);
+    bool m_hasEnded GUARDED_BY(m_mutex) = false;
+    // Shifted forward by the duration of each pause.
+    std::chrono::steady_clock::time_point m_began GUARDED_BY(m_mutex) = std::chrono::steady_clock::now();
+    SweepOutcome m_outcome;        // Written by the control thread before it sets m_hasEnded.
+    std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
+};
+
+}  // namespace gossip

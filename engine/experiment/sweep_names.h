@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "spec/enum_names.h"
+
+#include <gossip/experiment/sweep_plan.h>
+
+/// The names of the sweep enumerators as they appear in a specification.
+namespace gossip {
+
+template <>
+struct EnumNames<SweepKind> {
+    static constexpr std::array<std::pair<SweepKind, const char*>, 4> kAll{{{SweepKind::grid, "grid"},
+                                                                            {SweepKind::list, "list"},
+                                                                            {SweepKind::random, "random"},
+                                                                            {SweepKind::halving, "halving"}}};
+};
+
+template <>
+struct EnumNames<SweepMeasure> {
+    static constexpr std::array<std::pair<SweepMeasure, const char*>, 3> kAll{
+        {{SweepMeasure::timeToTarget, "time_to_target"},
+         {SweepMeasure::bytesToTarget, "bytes_to_target"},
+         {SweepMeasure::accuracy, "accuracy"}}};
+};
+
+}  // namespace gossip

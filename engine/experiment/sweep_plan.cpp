@@ -1,0 +1,331 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/experiment/sweep_plan.h>
+
+#include "scenario/scenario_document.h"
+#include "experiment/halving.h"
+#include "experiment/specification_paths.h"
+#include "experiment/sweep_runs.h"
+#include "experiment/specification.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/experiment/race.h>
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <numeric>
+#include <set>
+
+namespace gossip {
+
+namespace {
+
+using scenario::Json;
+using sweep::Setting;
+using sweep::Specification;
+
+constexpr std::string_view kOverridesPath = "protocol_overrides.";
+
+std::string lastKeyComponent(const std::string& key)
+{
+    return key.substr(key.rfind('.') + 1);
+}
+
+bool hasParameter(const std::string& protocol, const std::string& name)
+{
+    const ProtocolInfo* info = findProtocol(protocol);
+    return info != nullptr && std::any_of(info->parameters.begin(), info->parameters.end(),
+                                          [&](const ParameterInfo& each) { return each.key == name; });
+}
+
+/// Returns true if \p key is a parameter that \p protocol lacks but another protocol of the sweep has.
+bool belongsToOtherProtocol(const SweepPlan& plan, const std::string& key, const std::string& protocol)
+{
+    return key.starts_with("protocol.") && !hasParameter(protocol, lastKeyComponent(key)) &&
+           std::any_of(plan.protocols.begin(), plan.protocols.end(),
+                       [&](const std::string& other) { return hasParameter(other, lastKeyComponent(key)); });
+}
+
+/// Removes the scenario's per-protocol overrides of \p key, so that the swept value applies to all protocols.
+void dropOverrides(Json& document, const std::string& key)
+{
+    if (!(key.starts_with("protocol.") || key.starts_with("training.")) || !document.contains("protocol_overrides") ||
+        !document["protocol_overrides"].is_object()) {
+        return;
+    }
+    for (Json& own : document["protocol_overrides"]) {
+        if (own.is_object()) {
+            own.erase(lastKeyComponent(key));
+        }
+    }
+}
+
+/// Returns the position at which a key is applied. Ids come first, because other keys depend on them. Per-protocol
+/// overrides come last, because they take precedence over keys for all protocols.
+int keyPriority(const std::string& key)
+{
+    return key.ends_with(".id") ? 0 : key.starts_with(kOverridesPath) ? 2 : 1;
+}
+
+std::vector<std::size_t> keyApplicationOrder(const std::vector<std::string>& keys)
+{
+    std::vector<std::size_t> order(keys.size());
+    std::iota(order.begin(), order.end(), std::size_t(0));
+    std::stable_sort(order.begin(), order.end(),
+                     [&](std::size_t a, std::size_t b) { return keyPriority(keys[a]) < keyPriority(keys[b]); });
+    return order;
+}
+
+Result<void> applySweptKeys(Json& document, const SweepPlan& plan, const SweepRun& run)
+{
+    for (const std::size_t i : keyApplicationOrder(plan.keys)) {
+        const std::string& key = plan.keys[i];
+        const Json* protocol = scenario::findValue(document, "protocol.id");
+        const std::string id = protocol != nullptr && protocol->is_string() ? protocol->get<std::string>() : "";
+        if (run.values[i].empty() || belongsToOtherProtocol(plan, key, id)) {
+            continue;
+        }
+        dropOverrides(document, key);
+        if (Result<void> laid = scenario::overrideValue(document, key, Json::parse(run.values[i])); !laid) {
+            return laid;
+        }
+    }
+    return {};
+}
+
+/// Rejects settings that are measured anew for each run, because they would make the runs incomparable.
+Result<void> requireNoMeasuredSettings(const Scenario& scenario)
+{
+    if (scenario.workers.measureStep) {
+        return error(GOSSIP_TEXT("workers.step_ms: \"measure\" differs from run to run; for a sweep give a number"));
+    }
+    if (scenario.training.precision == Precision::automatic) {
+        return error(
+            GOSSIP_TEXT("training.precision: \"auto\" may differ from run to run; for a sweep choose f32 or bf16"));
+    }
+    return {};
+}
+
+std::vector<Setting> allSettings(const Specification& read, std::size_t protocolCount)
+{
+    const std::size_t seeds = read.seeds.size();
+    const auto budget = std::size_t(read.budgetRuns);
+    switch (read.kind) {
+    case SweepKind::list:
+        return read.listed;
+    case SweepKind::random:
+        return sweep::sampleSettings(read.axes, budget / (protocolCount * seeds));
+    case SweepKind::halving:
+        return sweep::sampleSettings(read.axes, sweep::initialSettingCount(read.budgetRuns, seeds) / protocolCount);
+    default:
+        return sweep::gridSettings(read.axes);
+    }
+}
+
+Result<void> checkRunCount(const Specification& read, std::size_t protocolCount)
+{
+    const double settings = read.kind == SweepKind::list   ? double(read.listed.size())
+                            : read.kind == SweepKind::grid ? sweep::gridSize(read.axes).value_or(0.0)
+                                                           : 0.0;
+    const double runs = settings * double(protocolCount * read.seeds.size());
+    if (runs > double(kMaxSweepRuns)) {
+        return error(GOSSIP_TEXT("This comes to %1 runs; allowed: at most %2"),
+                     {scenario::formatForError(runs), std::to_string(kMaxSweepRuns)});
+    }
+    return {};
+}
+
+/// Adds the runs to the plan, leaving their names empty.
+void addRuns(SweepPlan& plan, const std::vector<Setting>& settings)
+{
+    const bool isHalving = plan.kind == SweepKind::halving;  // The early rounds of halving use only one seed.
+    const std::vector<std::string> own{""};
+    for (const std::string& protocol : plan.protocols.empty() ? own : plan.protocols) {
+        for (const Setting& setting : settings) {
+            for (const std::uint64_t seed : plan.seeds) {
+                if (!isHalving || seed == plan.seeds.front()) {
+                    plan.runs.push_back({"", protocol, seed, setting});
+                }
+            }
+        }
+    }
+}
+
+/// Validates every setting with its first seed, fills in each run's protocol and counts duplicate runs.
+Result<void> checkRuns(SweepPlan& plan)
+{
+    std::set<std::size_t> seen;  // Hashes of whole scenarios.
+    std::string protocol;
+    for (SweepRun& run : plan.runs) {
+        if (run.seed != plan.seeds.front()) {
+            run.protocol = protocol;  // Same setting as the previous run.
+            continue;
+        }
+        Result<Scenario> scenario = sweepScenario(plan, run);
+        Result<void> checked = scenario ? requireNoMeasuredSettings(*scenario) : scenario.error();
+        if (!checked) {
+            const std::string setting = sweepSettingText(plan, run);
+            return setting.empty() ? checked.error()
+                                   : error(GOSSIP_TEXT("With %1: %2"), {setting, checked.error().str()});
+        }
+        run.protocol = protocol = scenario->protocol.id;
+        if (!seen.insert(std::hash<std::string>()(toJson(*scenario))).second) {
+            plan.duplicateRuns += plan.kind == SweepKind::halving ? 1 : plan.seeds.size();
+        }
+        if (&run == &plan.runs.front()) {
+            plan.firstScenario = std::move(*scenario);
+        }
+    }
+    return {};
+}
+
+/// Adds the stop limits as swept keys, because each round of halving has its own.
+Result<void> addHalvingLimits(SweepPlan& plan)
+{
+    const StopSpec& stop = plan.firstScenario.stop;
+    const std::vector<std::string> limits = sweep::stopLimitKeys(stop);
+    if (limits.empty()) {
+        return error(
+            GOSSIP_TEXT("stop: nothing ends a run of this scenario; set stop.epochs, stop.seconds or stop.steps"));
+    }
+    for (const std::string& key : plan.keys) {
+        if (key.starts_with("stop.")) {
+            return error(GOSSIP_TEXT("%1: this is said by %2 for all runs; leave out one of them"),
+                         {"keys." + key, "kind"});
+        }
+    }
+    plan.keys.insert(plan.keys.end(), limits.begin(), limits.end());
+    for (SweepRun& run : plan.runs) {
+        const std::vector<std::string> own = sweep::stopLimitValues(stop, run.round);
+        run.values.insert(run.values.end(), own.begin(), own.end());
+    }
+    plan.totalRuns = sweep::runsOfAllRounds(plan.runs.size(), plan.seeds.size());
+    return {};
+}
+
+}  // namespace
+
+Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
+{
+    const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
+    if (!read) {
+        return read.error();
+    }
+    const std::size_t protocolCount = std::max<std::size_t>(1, read->protocols.size());
+    if (Result<void> counted = checkRunCount(*read, protocolCount); !counted) {
+        return counted.error();
+    }
+    SweepPlan plan;
+    plan.kind = read->kind;
+    plan.scenario = read->scenario.dump();
+    plan.protocols = read->protocols;
+    plan.seeds = read->seeds;
+    plan.keys = read->listedKeys;
+    plan.goal = read->goal;
+    plan.keepsFolders = read->keepsFolders;
+    plan.specification = read->resolved.dump();
+    if (plan.specification.size() > scenario::kMaxDocumentBytes) {  // The size includes the embedded scenario.
+        return error(GOSSIP_TEXT("The scenario is too big: %1 bytes; allowed: at most %2"),
+                     {std::to_string(plan.specification.size()), std::to_string(scenario::kMaxDocumentBytes)});
+    }
+    for (const sweep::Axis& axis : read->axes) {
+        plan.keys.push_back(axis.key);
+    }
+    addRuns(plan, allSettings(*read, protocolCount));
+    if (plan.runs.empty()) {
+        return error(GOSSIP_TEXT("budget_runs: %1 is too little for so many protocols and seeds"),
+                     {std::to_string(read->budgetRuns)});
+    }
+    if (Result<void> checked = checkRuns(plan); !checked) {
+        return checked.error();
+    }
+    plan.totalRuns = plan.runs.size();
+    if (Result<void> added = plan.kind == SweepKind::halving ? addHalvingLimits(plan) : Result<void>(); !added) {
+        return added.error();
+    }
+    for (std::size_t i = 0; i < plan.runs.size(); ++i) {
+        plan.runs[i].name = sweep::runName(i, plan.totalRuns, plan.runs[i]);
+    }
+    return plan;
+}
+
+std::string sweepJson(const SweepPlan& plan, const std::string& folder)
+{
+    const Json document = sweep::withPortablePaths(Json::parse(plan.specification), folder);
+    const std::string text = document.dump(2) + "\n";
+    // Very long lists fit only without indentation.
+    return text.size() <= scenario::kMaxDocumentBytes ? text : document.dump();
+}
+
+Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run)
+{
+    Json document = Json::parse(plan.scenario);
+    Result<void> laid =
+        run.protocol.empty() ? Result<void>() : scenario::overrideValue(document, "protocol.id", run.protocol);
+    if (laid) {
+        laid = applySweptKeys(document, plan, run);
+    }
+    if (!laid) {
+        return laid.error();
+    }
+    const Result<Scenario> read = scenario::readDocument(document);
+    return read ? raceScenario(*read, read->protocol.id, run.seed) : read.error();
+}
+
+std::string sweepSettingText(const SweepPlan& plan, const SweepRun& run)
+{
+    std::string text;
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        if (run.values[i].empty() || !sweep::keyAppliesTo(plan, run.protocol, plan.keys[i])) {
+            continue;
+        }
+        text += (text.empty() ? "" : ", ") + sweep::formatKeyValue(plan.keys[i], run.values[i]);
+    }
+    return text;
+}
+
+namespace sweep {
+
+std::string runName(std::size_t index, std::size_t all, const SweepRun& run)
+{
+    const std::string number = std::to_string(index + 1);
+    const std::size_t digits = std::to_string(all).size();
+    return std::string(digits - std::min(digits, number.size()), '0') + number + "-" + run.protocol + "-" +
+           std::to_string(run.seed);
+}
+
+std::string unquoted(const std::string& json)
+{
+    const Json value = Json::parse(json, nullptr, false);
+    return value.is_string() ? value.get<std::string>() : json;
+}
+
+std::optional<double> parseJsonNumber(const std::string& json)
+{
+    const Json value = Json::parse(json, nullptr, false);
+    return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
+}
+
+std::string formatKeyValue(const std::string& key, const std::string& json)
+{
+    return truncateForDisplay(key.starts_with(kOverridesPath) ? lastKeyComponent(key) : key, 100) + " " +
+           truncateForDisplay(unquoted(json), 40);
+}
+
+std::string settingName(const SweepPlan& plan, const SweepRun& run)
+{
+    const std::string values = sweepSettingText(plan, run);
+    return values.empty() ? run.protocol : run.protocol + " (" + values + ")";
+}
+
+bool keyAppliesTo(const SweepPlan& plan, const std::string& protocol, const std::string& key)
+{
+    if (key.starts_with(kOverridesPath)) {
+        return key.starts_with(std::string(kOverridesPath) + protocol + ".");
+    }
+    const bool isHalvingLimit = plan.kind == SweepKind::halving && key.starts_with("stop.");
+    return !isHalvingLimit && key != "protocol.id" && !belongsToOtherProtocol(plan, key, protocol);
+}
+
+}  // namespace sweep
+
+}  // namespace gossip

@@ -1,0 +1,295 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/experiment/sweep_result.h>
+
+#include "spec/enum_names.h"
+#include "run_store/csv_builder.h"
+#include "experiment/race_metrics.h"
+#include "scenario/scenario_document.h"
+#include "experiment/sweep_columns.h"
+#include "experiment/halving.h"
+#include "experiment/sweep_runs.h"
+
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdint>
+#include <iterator>
+#include <limits>
+#include <map>
+#include <tuple>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+using scenario::Json;
+
+std::optional<double> meanOfJsonArray(const Json* list)
+{
+    if (list == nullptr || !list->is_array() || list->empty()) {
+        return std::nullopt;
+    }
+    double sum = 0.0;
+    for (const Json& each : *list) {
+        sum += each.is_number() ? each.get<double>() : 0.0;
+    }
+    return sum / double(list->size());
+}
+
+void appendMetricFields(exporters::CsvBuilder& csv, const SweepRow& row)
+{
+    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+        const std::optional<double>& value = row.*column.metric;
+        const bool isCount = value && *value == std::trunc(*value) && std::abs(*value) <= scenario::kMaxSafeInteger;
+        isCount ? csv.field(std::int64_t(*value)) : csv.field(value);  // Writes 1000000 instead of 1e+06.
+    }
+}
+
+/// Returns the final accuracy, or nullopt for a failed (diverged) run.
+std::optional<double> finalAccuracy(const SweepPlan& plan, const SweepRow& row)
+{
+    const bool isBalanced = plan.firstScenario.evaluation.metric == Metric::balancedAccuracy;
+    return row.outcome == RunState::failed ? std::nullopt : isBalanced ? row.balancedAccuracy : row.testAccuracy;
+}
+
+SweepSetting aggregateSetting(const SweepPlan& plan, const std::vector<const SweepRow*>& rows)
+{
+    const auto statsOf = [&rows](const auto& metric) {
+        std::vector<double> values;
+        for (const SweepRow* row : rows) {
+            if (const std::optional<double> value = metric(*row)) {
+                values.push_back(*value);
+            }
+        }
+        return race::computeSeedStats(std::move(values));
+    };
+    SweepSetting setting;
+    setting.run = rows.front()->run;
+    setting.runs = int(rows.size());
+    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+        if (column.cost != nullptr) {
+            setting.*column.cost = statsOf([&](const SweepRow& row) { return row.*column.metric; });
+        }
+    }
+    setting.accuracy = statsOf([&](const SweepRow& row) { return finalAccuracy(plan, row); });
+    setting.reached = setting.timeToTargetS ? setting.timeToTargetS->count : 0;
+    return setting;
+}
+
+/// Returns true if a setting is within the goal's limits. In a shortened round of halving, the limit on bytes sent is
+/// scaled down accordingly.
+bool isWithinLimits(const SweepPlan& plan, const SweepSetting& setting)
+{
+    const double share = plan.kind == SweepKind::halving ? sweep::roundFraction(plan.runs[setting.run].round) : 1.0;
+    return std::all_of(sweep::kMetricColumns.begin(), sweep::kMetricColumns.end(),
+                       [&](const sweep::MetricColumn& column) {
+                           const auto limit = plan.goal.atMost.find(column.name);
+                           if (column.cost == nullptr || limit == plan.goal.atMost.end()) {
+                               return true;
+                           }
+                           const std::optional<SeedStats>& cost = setting.*column.cost;
+                           const double most = limit->second * (column.cost == &SweepSetting::bytesSent ? share : 1.0);
+                           return cost && cost->count == setting.runs && cost->maximum <= most;
+                       });
+}
+
+}  // namespace
+
+std::optional<SweepRow> parseSweepRow(const std::string& summaryJson)
+{
+    const Json summary = Json::parse(summaryJson, nullptr, false);
+    const Json* outcome = scenario::findValue(summary, "outcome");
+    const std::optional<RunState> state =
+        outcome != nullptr && outcome->is_string() ? enumFromName<RunState>(outcome->get<std::string>()) : std::nullopt;
+    const bool hasEnded = state == RunState::finished || state == RunState::stalled || state == RunState::failed;
+    const Json* stoppedBy = scenario::findValue(summary, "stopped_by");
+    if (!hasEnded || (stoppedBy != nullptr && *stoppedBy == "error")) {
+        return std::nullopt;
+    }
+    const auto number = [&summary](const char* path) {
+        const Json* value = scenario::findValue(summary, path);
+        return value != nullptr && value->is_number() ? std::optional(value->get<double>()) : std::nullopt;
+    };
+    const std::optional<double> waitedS = meanOfJsonArray(scenario::findValue(summary, "waited_s"));
+    const double timeS = number("final.time_s").value_or(0.0);
+    SweepRow row;
+    row.outcome = *state;
+    row.timeToTargetS = number("time_to_target_s");
+    row.bytesToTarget = number("bytes_to_target");
+    row.testAccuracy = number("final.test_accuracy");
+    row.workerAccuracyMean = number("final.worker_accuracy_mean");
+    row.balancedAccuracy = number("final.balanced_accuracy");
+    row.bytesSent = number("final.bytes_sent");
+    row.consensusDistance = number("final.consensus_distance");
+    row.waitedShare = waitedS && timeS > 0.0 ? std::optional(*waitedS / timeS) : std::nullopt;
+    row.wallS = number("wall_seconds");
+    return row;
+}
+
+std::string sweepCsv(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+{
+    exporters::CsvBuilder csv;
+    csv.field("run").field("protocol").field("seed");
+    for (const std::string& key : plan.keys) {
+        csv.field(key);
+    }
+    csv.field("outcome");
+    for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+        csv.field(column.name);
+    }
+    csv.endLine();
+    for (const SweepRow& row : rows) {
+        const SweepRun& run = plan.runs[row.run];
+        csv.field(run.name).field(run.protocol).field(run.seed);
+        for (const std::string& value : run.values) {
+            csv.field(sweep::unquoted(value));
+        }
+        csv.field(nameOf(row.outcome));
+        appendMetricFields(csv, row);
+        csv.endLine();
+    }
+    return csv.text();
+}
+
+std::vector<SweepSetting> sweepSettings(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+{
+    int newest = 0;
+    for (const SweepRow& row : rows) {
+        newest = std::max(newest, plan.runs[row.run].round);
+    }
+    std::map<std::pair<std::string, std::vector<std::string>>, std::size_t> places;
+    std::vector<std::vector<const SweepRow*>> groups;
+    for (const SweepRow& row : rows) {
+        const SweepRun& run = plan.runs[row.run];
+        if (run.round == newest) {
+            const auto [index, isNew] = places.try_emplace({run.protocol, run.values}, groups.size());
+            if (isNew) {
+                groups.emplace_back();
+            }
+            groups[index->second].push_back(&row);
+        }
+    }
+    std::vector<SweepSetting> settings;
+    std::transform(groups.begin(), groups.end(), std::back_inserter(settings),
+                   [&](const auto& group) { return aggregateSetting(plan, group); });
+    return settings;
+}
+
+namespace sweep {
+
+RankingMetric rankingMetric(const SweepPlan& plan, SweepMeasure measure)
+{
+    if (plan.firstScenario.workload != Workload::training) {
+        return {&SweepSetting::consensusDistance, 1.0};
+    }
+    switch (measure) {
+    case SweepMeasure::bytesToTarget:
+        return {&SweepSetting::bytesToTarget, 1.0};
+    case SweepMeasure::accuracy:
+        return {&SweepSetting::accuracy, -1.0};
+    default:
+        return {&SweepSetting::timeToTargetS, 1.0};
+    }
+}
+
+std::vector<std::size_t> rankSettings(const SweepPlan& plan, const std::vector<SweepSetting>& settings,
+                                      SweepMeasure measure)
+{
+    const RankingMetric wanted = rankingMetric(plan, measure);
+    const auto sortKey = [&](std::size_t index) {
+        const SweepSetting& setting = settings[index];
+        const std::optional<SeedStats>& metric = setting.*wanted.metric;
+        const double none = std::numeric_limits<double>::infinity();
+        const bool neverSends = measure == SweepMeasure::bytesToTarget &&
+                                // A protocol that never sends must not win on traffic.
+                                !findProtocol(plan.runs[setting.run].protocol)->exchanges;
+        return std::tuple(neverSends, setting.runs - (metric ? metric->count : 0),
+                          metric ? wanted.sign * metric->mean : none,
+                          setting.accuracy ? -setting.accuracy->mean : none);
+    };
+    std::vector<std::size_t> order;
+    for (std::size_t index = 0; index < settings.size(); ++index) {
+        if (isWithinLimits(plan, settings[index])) {
+            order.push_back(index);
+        }
+    }
+    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return sortKey(a) < sortKey(b); });
+    return order;
+}
+
+}  // namespace sweep
+
+std::optional<std::size_t> bestSetting(const SweepPlan& plan, const std::vector<SweepSetting>& settings)
+{
+    const std::vector<std::size_t> order = sweep::rankSettings(plan, settings, plan.goal.best);
+    return order.empty() || !(settings[order.front()].*sweep::rankingMetric(plan, plan.goal.best).metric)
+               ? std::nullopt
+               : std::optional(order.front());
+}
+
+std::vector<std::size_t> sweepParetoFront(const std::vector<SweepSetting>& settings)
+{
+    const auto costs = [&settings](std::size_t index) {
+        const SweepSetting& setting = settings[index];
+        return std::array{setting.timeToTargetS->mean, setting.bytesToTarget->mean, -setting.accuracy->mean};
+    };
+    std::vector<std::size_t> order;
+    for (std::size_t index = 0; index < settings.size(); ++index) {
+        const SweepSetting& setting = settings[index];
+        if (setting.reached == setting.runs && setting.timeToTargetS && setting.bytesToTarget && setting.accuracy) {
+            order.push_back(index);
+        }
+    }
+    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) { return costs(a) < costs(b); });
+    std::vector<std::size_t> front;  // After sorting, a setting can only be dominated by an earlier one.
+    for (const std::size_t index : order) {
+        const auto own = costs(index);
+        const bool isDominated = std::any_of(front.begin(), front.end(), [&](std::size_t better) {
+            const auto other = costs(better);
+            return other != own && other[1] <= own[1] && other[2] <= own[2];
+        });
+        if (!isDominated) {
+            front.push_back(index);
+        }
+    }
+    return front;
+}
+
+std::string sweepResultJson(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+{
+    Json document{{"schema_version", 1}, {"name", plan.firstScenario.name}, {"sentences", Json::array()},
+                  {"best", Json()},      {"front", Json::array()},          {"runs", Json::array()}};
+    for (const LocalizedText& sentence : sweepFindings(plan, rows)) {
+        document["sentences"].push_back(sentence.str());
+    }
+    for (const SweepRow& row : rows) {
+        const SweepRun& run = plan.runs[row.run];
+        Json& each = document["runs"].emplace_back(
+            Json{{"run", run.name}, {"protocol", run.protocol}, {"seed", run.seed}, {"keys", Json::object()}});
+        for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+            each["keys"][plan.keys[i]] = run.values[i].empty() ? Json() : Json::parse(run.values[i]);
+        }
+        each["outcome"] = nameOf(row.outcome);
+        for (const sweep::MetricColumn& column : sweep::kMetricColumns) {
+            const std::optional<double>& value = row.*column.metric;
+            each[column.name] = value ? Json(*value) : Json();
+        }
+    }
+    const std::vector<SweepSetting> settings = sweepSettings(plan, rows);
+    const auto settingJson = [&](std::size_t index) {
+        const SweepRun& run = plan.runs[settings[index].run];
+        return Json{{"run", run.name}, {"protocol", run.protocol}, {"setting", sweepSettingText(plan, run)}};
+    };
+    if (const std::optional<std::size_t> best = bestSetting(plan, settings)) {
+        document["best"] = settingJson(*best);
+    }
+    for (const std::size_t index : sweepParetoFront(settings)) {
+        document["front"].push_back(settingJson(index));
+    }
+    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
+}  // namespace gossip

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/export/run_export.h>
+
+#include "export/tensorboard_writer.h"
+#include "export/chrome_trace_writer.h"
+#include "export/xlsx_writer.h"
+
+#include <gossip/model_io/model_file.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <system_error>
+
+namespace gossip {
+
+namespace {
+
+using ExportNotes = std::vector<LocalizedText>;
+
+struct ExporterEntry {
+    ExportFormat info;
+    Result<ExportNotes> (*write)(const std::string& folder, const std::string& path);  ///< Null for model formats.
+};
+
+const std::vector<ExporterEntry>& exporterTable()
+{
+    static const std::vector<ExporterEntry> all{
+        {{".xlsx", "Excel and LibreOffice: every table of the folder on a sheet of its own, with charts"},
+         exporters::writeWorkbook},
+        {{".onnx", "The trained model, for every runtime that reads ONNX"}, nullptr},
+        {{".safetensors", "The trained model's tensors, for PyTorch and others"}, nullptr},
+        {{".tfevents", "TensorBoard: the figures over time"}, exporters::writeTensorBoardEvents},
+        {{".json", "Perfetto (ui.perfetto.dev): who computed, waited and sent when; the run must have "
+                   "recorded it (recording.timeline)"},
+         exporters::writeChromeTrace},
+    };
+    return all;
+}
+
+const ExporterEntry* findExporter(const std::string& path)
+{
+    const std::string extension = toLowerAscii(std::filesystem::path(path).extension().string());
+    const auto found = std::find_if(exporterTable().begin(), exporterTable().end(),
+                                    [&](const ExporterEntry& format) { return format.info.extension == extension; });
+    return found == exporterTable().end() ? nullptr : &*found;
+}
+
+}  // namespace
+
+const std::vector<ExportFormat>& exportFormats()
+{
+    static const std::vector<ExportFormat> all = [] {
+        std::vector<ExportFormat> infos;
+        std::transform(exporterTable().begin(), exporterTable().end(), std::back_inserter(infos),
+                       [](const ExporterEntry& format) { return format.info; });
+        return infos;
+    }();
+    return all;
+}
+
+bool isModelFormat(const std::string& path)
+{
+    const ExporterEntry* format = findExporter(path);
+    return format != nullptr && format->write == nullptr;
+}
+
+std::string modelFileIn(const std::string& folder, ModelChoice model)
+{
+    const auto existing = [&folder](const char* name) {
+        const std::filesystem::path path = std::filesystem::path(folder) / name;
+        std::error_code unreadable;
+        return std::filesystem::exists(path, unreadable) ? path.string() : std::string();
+    };
+    if (model.worker >= 0) {
+        return {};
+    }
+    const std::string best = model.worker == ModelChoice::kBest ? existing("best.onnx") : std::string();
+    return best.empty() ? existing("model.onnx") : best;  // Without best.onnx, the final model was the best.
+}
+
+Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path, ModelChoice model)
+{
+    const ExporterEntry* format = findExporter(path);
+    if (format == nullptr) {
+        std::string known;
+        for (const ExporterEntry& each : exporterTable()) {
+            known += (known.empty() ? "" : ", ") + each.info.extension;
+        }
+        return error(GOSSIP_TEXT("%1: the file's ending says what is written; allowed: %2"), {path, known});
+    }
+    if (format->write != nullptr) {
+        return format->write(folder, path);
+    }
+    const std::string source = modelFileIn(folder, model);
+    if (source.empty()) {
+        return error(GOSSIP_TEXT("%1 holds no trained model: the run has not ended, or trained none."), {folder});
+    }
+    const Result<void> written = ModelFile::convert(source, path);
+    return written ? Result<ExportNotes>(ExportNotes()) : written.error();
+}
+
+}  // namespace gossip

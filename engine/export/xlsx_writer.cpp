@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "export/xlsx_writer.h"
+
+#include "run_store/csv_builder.h"
+#include "run_store/csv_reader.h"
+
+#include <gossip/model_io/provenance.h>
+#include <gossip/run_store/run_files.h>
+#include <gossip/core/utf8.h>
+#include <gossip/core/atomic_file.h>
+
+#include <xlsxwriter.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string_view>
+#include <system_error>
+
+namespace gossip::exporters {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr std::size_t kMaxCellLength = 32767;  // In characters. This and the next two are limits of Excel.
+constexpr std::size_t kMaxSheetNameLength = 31;
+constexpr lxw_row_t kMaxSheetRows = LXW_ROW_MAX;
+
+/// Describes a worksheet that has been written.
+struct SheetInfo {
+    std::string name;
+    std::map<std::string, lxw_col_t> columns;
+    lxw_row_t rows = 0;  ///< Including the header row.
+    bool isTruncated = false;
+};
+
+/// Returns the directory's CSV files: the most important ones first, then the rest by name.
+std::vector<fs::path> listCsvFiles(const std::string& folder)
+{
+    constexpr std::array<std::string_view, 8> kFirst{"metrics", "standings", "sweep",  "race",
+                                                     "curves",  "workers",   "events", "exchanges"};
+    const auto rank = [&](const fs::path& path) {
+        return std::find(kFirst.begin(), kFirst.end(), path.stem().string()) - kFirst.begin();
+    };
+    std::vector<fs::path> tables;
+    std::error_code unreadable;
+    for (const auto& entry : fs::directory_iterator(folder, unreadable)) {
+        if (entry.path().extension() == ".csv") {
+            tables.push_back(entry.path());
+        }
+    }
+    std::sort(tables.begin(), tables.end(),
+              [&](const fs::path& a, const fs::path& b) { return rank(a) != rank(b) ? rank(a) < rank(b) : a < b; });
+    return tables;
+}
+
+void writeCell(lxw_worksheet* sheet, lxw_row_t row, lxw_col_t column, const std::string& text)
+{
+    const std::optional<double> number = parseCsvNumber(text);
+    if (number && std::isfinite(*number)) {
+        worksheet_write_number(sheet, row, column, *number, nullptr);
+    } else if (!text.empty()) {
+        worksheet_write_string(sheet, row, column, truncateForDisplay(text, kMaxCellLength - 1).c_str(), nullptr);
+    }
+}
+
+SheetInfo writeTable(lxw_workbook* book, const fs::path& path, lxw_format* heading)
+{
+    constexpr double kWidth = 14.0;
+    SheetInfo written{truncateForDisplay(path.stem().string(), kMaxSheetNameLength - 1), {}, 0, false};
+    lxw_worksheet* sheet = workbook_add_worksheet(book, written.name.c_str());
+    CsvReader reader(path.string());
+    if (sheet == nullptr || !reader.next()) {
+        return written;
+    }
+    for (const std::string& name : reader.fields()) {
+        const auto column = lxw_col_t(written.columns.size());
+        written.columns.emplace(name, column);
+        worksheet_write_string(sheet, 0, column, truncateForDisplay(name, kMaxCellLength - 1).c_str(), heading);
+    }
+    worksheet_set_column(sheet, 0, lxw_col_t(std::max<std::size_t>(written.columns.size(), 1) - 1), kWidth, nullptr);
+    worksheet_freeze_panes(sheet, 1, 0);
+    for (written.rows = 1; reader.next(); ++written.rows) {
+        if (written.rows == kMaxSheetRows) {
+            written.isTruncated = true;
+            break;
+        }
+        const std::vector<std::string>& fields = reader.fields();
+        for (std::size_t i = 0; i < std::min(fields.size(), written.columns.size()); ++i) {
+            writeCell(sheet, written.rows, lxw_col_t(i), fields[i]);
+        }
+    }
+    return written;
+}
+
+/// Adds a chart of \p columns of metrics.csv over time. \p position is its vertical slot on the sheet.
+void addChart(lxw_workbook* book, lxw_worksheet* page, int position, const SheetInfo& metrics, const char* title,
+              std::initializer_list<const char*> columns)
+{
+    constexpr int kRowsEach = 22;
+    lxw_chart* chart = workbook_add_chart(book, LXW_CHART_SCATTER_STRAIGHT);
+    for (const char* column : columns) {
+        const auto found = metrics.columns.find(column);
+        if (found != metrics.columns.end()) {
+            lxw_chart_series* series = chart_add_series(chart, nullptr, nullptr);
+            chart_series_set_categories(series, metrics.name.c_str(), 1, 0, metrics.rows - 1, 0);
+            chart_series_set_values(series, metrics.name.c_str(), 1, found->second, metrics.rows - 1, found->second);
+            chart_series_set_name(series, column);
+        }
+    }
+    chart_title_set_name(chart, title);
+    chart_axis_set_name(chart->x_axis, "time_s");
+    chart_show_blanks_as(chart, LXW_CHART_BLANKS_AS_CONNECTED);  // most rows have no evaluation
+    lxw_chart_options size{};
+    size.x_scale = 1.6;
+    size.y_scale = 1.4;
+    worksheet_insert_chart_opt(page, lxw_row_t(position * kRowsEach), 0, chart, &size);
+}
+
+/// Writes a sheet with the scenario's scalar keys for readers. The complete scenario is in the workbook's properties.
+void writeSettings(lxw_workbook* book, const Scenario& scenario, lxw_format* heading)
+{
+    constexpr double kWidth = 32.0;
+    lxw_worksheet* sheet = workbook_add_worksheet(book, "settings");
+    worksheet_set_column(sheet, 0, 1, kWidth, nullptr);
+    worksheet_write_string(sheet, 0, 0, "key", heading);
+    worksheet_write_string(sheet, 0, 1, "value", heading);
+    lxw_row_t row = 0;
+    const auto add = [&](const std::string& key, std::string value) {
+        value.erase(std::remove(value.begin(), value.end(), '"'), value.end());
+        writeCell(sheet, ++row, 0, key);
+        writeCell(sheet, row, 1, value);
+    };
+    for (const FieldInfo& field : scenarioFields()) {
+        add(field.path, fieldValue(scenario, field.path));
+    }
+    for (const auto& [name, value] : scenario.protocol.parameters) {
+        add("protocol." + name, CsvBuilder().field(value).text());
+    }
+}
+
+/// Writes the workbook to the temporary file \p path.
+/// \param scenario  Null if the directory has no single scenario.
+Result<std::vector<LocalizedText>> writeWorkbookFile(const std::vector<fs::path>& tables, const Scenario* scenario,
+                                                     const std::string& provenance, const std::string& path)
+{
+    lxw_workbook_options options{};
+    options.constant_memory = LXW_TRUE;
+    lxw_workbook* book = workbook_new_opt(path.c_str(), &options);
+    lxw_doc_properties properties{};
+    std::string comments = provenance;
+    properties.comments = comments.data();
+    workbook_set_properties(book, &properties);
+    lxw_format* heading = workbook_add_format(book);
+    format_set_bold(heading);
+    const bool isRun = tables.front().stem() == "metrics";
+    lxw_worksheet* page = isRun ? workbook_add_worksheet(book, "charts") : nullptr;
+    std::vector<LocalizedText> notes;
+    for (const fs::path& table : tables) {
+        const SheetInfo sheet = writeTable(book, table, heading);
+        if (sheet.isTruncated) {
+            notes.push_back({GOSSIP_TEXT("%1 is longer than a sheet of Excel; its first %2 rows are in the file."),
+                             {table.filename().string(), std::to_string(kMaxSheetRows - 1)}});
+        }
+        if (sheet.name == "metrics" && page != nullptr && sheet.rows > 1) {
+            addChart(book, page, 0, sheet, "Accuracy",
+                     {"test_accuracy", "worker_accuracy_mean", "worker_accuracy_min"});
+            addChart(book, page, 1, sheet, "Divergence", {"consensus_distance"});
+        }
+    }
+    if (scenario != nullptr) {
+        writeSettings(book, *scenario, heading);
+    }
+    const lxw_error failure = workbook_close(book);
+    return failure == LXW_NO_ERROR
+               ? Result<std::vector<LocalizedText>>(notes)
+               : error(GOSSIP_TEXT("The Excel file cannot be written: %1"), {lxw_strerror(failure)});
+}
+
+}  // namespace
+
+Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path)
+{
+    const std::vector<fs::path> tables = listCsvFiles(folder);
+    if (tables.empty()) {
+        return error(GOSSIP_TEXT("%1 holds no tables (CSV files)."), {folder});
+    }
+    const Result<Scenario> scenario = readFolderScenario(folder);  // Fails for a sweep, which has many scenarios.
+    const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
+    const std::string temporaryPath = path + ".part";
+    // Check this first, because the library would print the error itself.
+    if (Result<void> writable = platform::writeFileAtomically(temporaryPath, {}); !writable) {
+        return writable.error();
+    }
+    auto written = writeWorkbookFile(tables, scenario ? &*scenario : nullptr, provenance, temporaryPath);
+    std::error_code code;
+    if (written) {
+        fs::rename(temporaryPath, path, code);
+    }
+    if (!written || code) {
+        std::error_code ignored;
+        fs::remove(temporaryPath, ignored);
+    }
+    return code ? error(GOSSIP_TEXT("%1 cannot be written: %2"), {path, code.message()}) : written;
+}
+
+}  // namespace gossip::exporters

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+
+#include <string>
+#include <vector>
+
+namespace gossip::exporters {
+
+/// Writes every CSV file of a directory as one sheet of an Excel workbook, with numeric cells stored as numbers. For a
+/// run, the first sheet has charts of accuracy and consensus distance, and the last sheet lists the settings.
+/// \return A note for each table that was too long for a sheet.
+Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, const std::string& path);
+
+}  // namespace gossip::exporters

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/spec/scenario.h>
+
+#include <string>
+#include <vector>
+
+/// The default protocols and conditions for a race.
+namespace gossip {
+
+/// Returns the ids of the protocols that a new race starts with, one of each kind.
+std::vector<std::string> defaultRaceProtocols();
+
+/// Returns the scenario with another clock. For the simulated clock, a missing step time is set to a default.
+Scenario withClock(Scenario scenario, Clock clock);
+
+/// Returns the scenario under the default race conditions: simulated clock, no faults, the last worker four times
+/// slower than the others, links of 100 Mbit/s and 20 ms, and no more epochs than the default protocols need to show
+/// their differences.
+Scenario withDefaultRaceConditions(const Scenario& scenario);
+
+}  // namespace gossip

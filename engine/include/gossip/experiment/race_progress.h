@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/experiment/race_result.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+/// The progress of one protocol in a race toward the target accuracy, aggregated over its seeds.
+struct RaceProgress {
+    enum class State { waiting, running, reached, missed };
+    std::string protocol;
+    State state = State::waiting;
+    /// Mean over the seeds of the time to the target, or the time so far if running, or the end time if missed.
+    double seconds = 0.0;
+    double minS = 0.0;  ///< minS and maxS give the range of that time over the seeds.
+    double maxS = 0.0;
+    double waitedShare = 0.0;             ///< Fraction of `seconds` spent waiting, from 0 to 1.
+    std::optional<double> accuracy;       ///< Latest accuracy of the averaged model or the server's model.
+    std::optional<double> localAccuracy;  ///< Latest mean accuracy of the workers' local models.
+    std::uint64_t bytes = 0;              ///< Bytes sent up to `seconds`.
+    int reached = 0;                      ///< Number of seeds that reached the target.
+    int seeds = 0;
+};
+
+/// Returns one entry per protocol, in the order of \p protocols. With several seeds, only the runs that have reached
+/// the target or ended are counted once there are any, so that the time does not fall back when the next seed starts.
+std::vector<RaceProgress> raceProgress(const std::vector<std::string>& protocols, const std::vector<RaceRun>& runs);
+
+}  // namespace gossip

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+#include <gossip/experiment/sweep_plan.h>
+#include <gossip/experiment/sweep_result.h>
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// A sweep runs a list of scenario variants and writes them into one folder. It can be resumed after being stopped or
+/// killed at any point.
+namespace gossip {
+
+/// Loads a scenario's dataset, or returns null for workloads without one. Called from several threads, but never
+/// concurrently.
+using DataLoader = std::function<Result<DatasetPtr>(const Scenario&)>;
+
+/// Settings for Sweep::start().
+struct SweepOptions {
+    std::string folder = {};  ///< Must be new or empty. With `resume` it may also hold this sweep or some of its runs.
+    bool resume = false;      ///< Reuses the runs that have ended in the folder and continues interrupted ones.
+    int shard = 1;  ///< This process executes every \c shards-th run, starting with this one (counted from 1).
+    int shards = 1;
+    int workers = 1;  ///< Number of runs that execute in parallel.
+    int threads = 0;  ///< Total number of training threads for all runs, or 0 for one per core.
+};
+
+/// The progress of a running sweep.
+struct SweepProgress {
+    struct ActiveRun {
+        std::string name;       ///< SweepRun::name
+        double timeS = 0.0;     ///< On the run's clock.
+        double progress = 0.0;  ///< Fraction of the stop limits used up, from 0 to 1.
+    };
+    std::size_t ended = 0;  ///< Ended runs of this process's shard, including those from before a resume.
+    std::size_t total = 0;
+    std::vector<ActiveRun> active;
+    std::optional<double> secondsLeft;  ///< Estimated real time remaining, or nullopt if it is too early to estimate.
+};
+
+/// A run that could not be executed. It is retried when the sweep is resumed.
+struct SweepProblem {
+    std::string name;  ///< SweepRun::name
+    LocalizedText reason;
+};
+
+/// The results of a sweep that has ended or was read from its folder.
+struct SweepOutcome {
+    SweepPlan plan;
+    std::vector<SweepRow> rows;  ///< One per ended run, in the order of the plan.
+    std::vector<SweepProblem> problems;
+    bool isComplete = false;       ///< True if every run of the plan has a row, including the runs of other shards.
+    std::optional<Error> failure;  ///< Set if the folder could not be written. No run was started after that.
+};
+
+/// Executes the runs of a SweepPlan on background threads and writes the sweep folder.
+/// Threading: all members may be called from any one controlling thread; only wait() blocks. The destructor stops the
+/// sweep.
+class Sweep {
+public:
+    /// Checks the first run against its data, prepares the folder and starts. Fails if the folder is in use, is not
+    /// empty, or belongs to another specification.
+    /// \param plan  With `resume`, this may also be the plan from readSweepFolder() or from an earlier Sweep.
+    static Result<std::unique_ptr<Sweep>> start(SweepPlan plan, DataLoader load, const SweepOptions& options);
+    ~Sweep();
+    Sweep(const Sweep&) = delete;
+    Sweep& operator=(const Sweep&) = delete;
+
+    /// Suspends the active runs and starts no new ones until resume() is called.
+    void pause();
+    void resume();
+    /// Stops the active runs so that they can be resumed later. Does not block.
+    void requestStop();
+    [[nodiscard]] SweepProgress progress() const;
+    /// Returns the rows of the runs that have ended so far, in the order of the plan.
+    [[nodiscard]] std::vector<SweepRow> rows() const;
+    /// Returns the current plan. With successive halving it grows with each round.
+    [[nodiscard]] std::shared_ptr<const SweepPlan> plan() const;
+    [[nodiscard]] bool hasEnded() const;
+    /// Blocks until the sweep has ended and all files are written.
+    const SweepOutcome& wait();
+
+private:
+    struct Impl;
+    explicit Sweep(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+/// Reads the plan and results from a sweep folder without changing it. Fails if the folder has no readable sweep.json
+/// or holds runs of another sweep.
+Result<SweepOutcome> readSweepFolder(const std::string& folder);
+
+/// Returns the indices of the runs in one shard, in execution order. The runs are ordered by seed, so that a sweep that
+/// is stopped early has tried every setting.
+std::vector<std::size_t> runsOfShard(const SweepPlan& plan, int shard, int shards);
+
+/// The estimated time and disk space for some runs of a sweep, extrapolated from short trial runs.
+struct SweepEstimate {
+    struct Cost {
+        std::optional<double> seconds;  ///< Real time, or nullopt if only a target accuracy ends the run.
+        double bytes = 0.0;             ///< Disk space after the run has ended.
+    };
+    std::vector<Cost> runs;    ///< One per requested run.
+    std::size_t settings = 0;  ///< Number of distinct settings among these runs.
+    /// Number of settings that were tried. Each other setting is assumed to cost the same as the one before it.
+    std::size_t tried = 0;
+    double seconds = 0.0;  ///< Total real time, including later rounds and allowing for parallel runs.
+    double bytes = 0.0;
+};
+
+/// Estimates the cost of the given runs. Blocks for one or two seconds for each of up to twelve settings.
+/// \param runs  Indices into SweepPlan::runs. With successive halving, all runs of the first round.
+/// \param progress  Receives the fraction of settings tried so far. Returning false skips the remaining trials.
+Result<SweepEstimate> estimateSweep(const SweepPlan& plan, const std::vector<std::size_t>& runs, const DataLoader& load,
+                                    const SweepOptions& options, const std::function<bool(double share)>& progress);
+
+}  // namespace gossip

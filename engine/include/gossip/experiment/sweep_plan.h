@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// The plan of a sweep: the list of scenario variants that results from one JSON specification. Nothing is run or
+/// written here.
+namespace gossip {
+
+inline constexpr std::size_t kMaxSweepRuns = 10'000;
+
+/// How a sweep chooses its settings.
+enum class SweepKind {
+    grid,    ///< Every combination of the keys' values.
+    list,    ///< Explicitly listed settings, so that related keys can change together.
+    random,  ///< Quasi-random points that cover the keys' ranges evenly.
+    halving  ///< Successive halving: many settings run briefly, the best third run longer, and so on.
+};
+
+/// The measure by which settings are ranked.
+enum class SweepMeasure { timeToTarget, bytesToTarget, accuracy };
+
+/// The objective of a sweep and its constraints.
+struct SweepGoal {
+    SweepMeasure best = SweepMeasure::timeToTarget;
+    std::map<std::string, double> atMost = {};  ///< Upper limits for the best setting, by column name in sweep.csv.
+};
+
+/// Identifies one run of a sweep. sweepScenario() returns its full scenario.
+struct SweepRun {
+    std::string name;  ///< Number, protocol and seed, such as "07-gosgd-2". Also the name of its folder under runs/.
+    std::string protocol;  ///< Protocol id.
+    std::uint64_t seed = 0;
+    /// One JSON text per SweepPlan::keys entry. An empty text keeps the scenario's value.
+    std::vector<std::string> values;
+    int round = 0;  ///< Round of successive halving; 0 is the first and shortest.
+};
+
+/// All runs of a sweep and what they have in common.
+struct SweepPlan {
+    SweepKind kind = SweepKind::grid;
+    std::string scenario;                ///< The base scenario as JSON.
+    std::vector<std::string> protocols;  ///< Protocol ids. If empty, the scenario's protocol is used.
+    std::vector<std::uint64_t> seeds;
+    std::vector<std::string> keys;  ///< The swept keys, in the order of the columns of sweep.csv.
+    std::vector<SweepRun> runs;  ///< In the order of the rows of sweep.csv. With halving, only the rounds known so far.
+    std::size_t totalRuns = 0;   ///< Number of runs, including future rounds of halving.
+    SweepGoal goal;
+    bool keepsFolders = true;  ///< If false, only scenario.json and summary.json are kept of each ended run.
+    Scenario firstScenario;    ///< The scenario of the first run; supplies the name, clock, target accuracy and metric.
+    /// Number of runs that equal another run because their protocol ignores the keys that differ.
+    std::size_t duplicateRuns = 0;
+    std::string specification;  ///< JSON with all defaults filled in, the scenario embedded, and absolute paths.
+};
+
+/// The text of a scenario and the folder that its paths are relative to.
+struct ScenarioText {
+    std::string json;
+    std::string folder;
+};
+/// Looks up a scenario that a specification refers to by name or file.
+using ScenarioResolver = std::function<Result<ScenarioText>(const std::string& name)>;
+
+/// Parses and validates a specification and every setting in it. An error names the key's path, its value and what is
+/// allowed.
+/// \param json  UTF-8 text of at most 1 MiB.
+/// \param folder  The folder that paths in the specification are relative to.
+/// \param resolver  If empty, the scenario must be embedded in the specification, as it is in sweep.json.
+Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver);
+
+/// Returns the contents of sweep.json for \p folder. readSweep() reconstructs the same plan from it without any other
+/// file.
+std::string sweepJson(const SweepPlan& plan, const std::string& folder);
+
+/// Returns the full scenario of one run: the base scenario with the run's protocol (including `protocol_overrides`, as
+/// in a race), key values and seed. A swept key for all protocols replaces the scenario's per-protocol overrides of
+/// that key.
+Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run);
+
+/// Formats the run's values of the keys that affect its protocol, such as "protocol.probability 0.02, tau 50". Returns
+/// an empty string if there are none.
+std::string sweepSettingText(const SweepPlan& plan, const SweepRun& run);
+
+}  // namespace gossip

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/run/run.h>
+
+#include <string>
+#include <vector>
+
+/// Exports the contents of a run directory in formats for other programs. Each file embeds its provenance (see
+/// provenanceJson()).
+namespace gossip {
+
+/// A file format that exportFolder() can write.
+struct ExportFormat {
+    std::string extension;    ///< Including the dot, for example ".xlsx".
+    std::string description;  ///< In English, for the command line's help.
+};
+
+/// Returns all export formats, the most commonly used first.
+const std::vector<ExportFormat>& exportFormats();
+
+/// Atomically exports a run directory to \p path, in the format given by its extension. Interrupted runs are supported.
+/// The directory of a race or sweep can only be exported as .xlsx. May block for seconds if the run is long.
+/// \param model  For model formats: the output model or the best model. Use Run::exportSavedModel() for the others.
+/// \return ExportNotes for the user, for example about rows that did not fit.
+Result<std::vector<LocalizedText>> exportFolder(const std::string& folder, const std::string& path,
+                                                ModelChoice model = {});
+
+/// Returns true if the extension of \p path is that of a model format.
+bool isModelFormat(const std::string& path);
+
+/// Returns the path of the file in a run directory that holds \p model. Returns an empty string if the model exists
+/// only in the checkpoint or not at all.
+std::string modelFileIn(const std::string& folder, ModelChoice model);
+
+}  // namespace gossip

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/records.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <stop_token>
+#include <string>
+#include <vector>
+
+/// A lesson is a directory of experiments whose outcomes the student guesses before running them. The README of the
+/// bundled lessons explains how to write one.
+namespace gossip {
+
+using LessonText = std::map<std::string, std::string>;  ///< Keyed by language ("en", "ja").
+
+/// Fractions from 0 to 1, keyed by the metric names that lessons use.
+using LessonMetrics = std::map<std::string, double>;
+
+/// One experiment of a lesson, with its question.
+struct LessonStep {
+    std::string id;
+    Scenario scenario;     ///< Has the lesson's title, and the step's introductory text as its description.
+    std::string control;   ///< Object name of the widget that the GUI highlights. May be empty.
+    std::string observed;  ///< The metric to guess (see lessonMetrics()). Empty if nothing is guessed.
+    /// The increasing boundaries between the multiple-choice answers, as fractions. If empty, an accuracy is guessed on
+    /// its chart instead.
+    std::vector<double> limits;
+    std::vector<LessonText> answers;  ///< Has one element more than `limits`.
+    LessonText question;
+    /// Has placeholders for fillPlaceholders(). Empty for an open question, which can be tried repeatedly.
+    LessonText explanation;
+    bool keepsExperiment = false;  ///< True if the step continues with the experiment as the user left it.
+    bool isDrawn = false;          ///< True if the user draws the whole curve on the chart, not only its end point.
+    double chance = 0.0;           ///< How much the observed metric varies between seeds (0 to 1); 0 if negligible.
+
+    /// True if the metric refers to the local models instead of the averaged model.
+    [[nodiscard]] bool observesLocalModels() const;
+    /// Returns true if the experiment is the same for every student and its outcome is guessed.
+    [[nodiscard]] bool hasAnswer() const { return !observed.empty() && !explanation.empty() && !keepsExperiment; }
+};
+
+/// A link to further reading.
+struct FurtherReading {
+    std::string title;
+    std::string address;  ///< Starts with https://.
+};
+
+/// A lesson as loaded from its directory.
+struct Lesson {
+    std::string id;  ///< The name of its directory.
+    LessonText title;
+    LessonText summary;
+    std::vector<LessonStep> steps;
+    std::vector<FurtherReading> reading;
+    std::string folder;  ///< An absolute path.
+};
+
+/// Reads and validates a lesson directory, which is untrusted input. An error states the file, the position and what is
+/// allowed.
+Result<Lesson> readLesson(const std::string& folder);
+
+/// Computes the lesson metrics of a finished run. Metrics that were not measured are omitted.
+/// \param first  The first row of the run's metrics.
+LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary);
+
+/// Returns the index of the answer that is correct for the value \p measured.
+std::size_t correctAnswerIndex(const LessonStep& step, double measured);
+
+/// Replaces each {name} in \p text with the result of \p lookup. A name is either a metric of the step's run, such as
+/// {traffic_share}, or the id of an earlier step, which stands for the value observed there.
+std::string fillPlaceholders(const std::string& text,
+                             const std::function<std::string(const std::string& placeholder)>& lookup);
+
+/// Replaces the placeholders with measured values, formatted as percentages.
+/// \param own  The metrics of the step's run.
+/// \param observed  The values observed in earlier steps, keyed by step id.
+std::string fillPlaceholders(const std::string& text, const LessonMetrics& own, const LessonMetrics& observed);
+
+/// Maps the id of each step that has an answer to its metrics: first for the step's own seed, then for the following
+/// seeds.
+using LessonAnswers = std::map<std::string, std::vector<LessonMetrics>>;
+
+/// Options for computeLessonAnswers().
+struct AnswerOptions {
+    /// Loads the dataset. Called only for training workloads.
+    std::function<Result<DatasetPtr>(const Scenario&)> load;
+    int seeds = 3;
+    std::function<void(double share)> progress = {};  ///< Called after every run, on the calling thread.
+    std::stop_token stop = {};                        ///< Cancels the computation, which then returns an error.
+};
+
+/// Runs every step that has an answer, without intervention and as fast as possible, and blocks until all are done.
+/// Each result includes the metric that its step observes.
+Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options);
+
+}  // namespace gossip

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/records.h>
+#include <gossip/spec/scenario.h>
+
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Quantities derived from a scenario and its measurements, shared by the output files, the GUI and the command line.
+/// Accuracies range from 0 to 1.
+namespace gossip {
+
+/// Returns true if workers ever send messages. It is false for protocols without communication and for an exchange
+/// probability of 0.
+bool communicates(const ProtocolSpec& protocol);
+
+/// Returns the classes that each group of `workers.groups` holds when the data are partitioned by groups.
+std::vector<std::set<int>> classesOfGroups(const Scenario& scenario);
+
+/// Returns the highest accuracy that a group can reach without communication: the fraction of test images whose class
+/// the group holds, maximized over the groups. Returns nullopt unless the data are partitioned by groups or sites, and
+/// also if, with sites, one site has every class.
+/// \param dataset  May be null. All classes then count equally, and a partition by sites yields nullopt.
+std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
+
+/// Returns the highest accuracy that \p scenario can reach however long it runs, or nullopt if no limit is known.
+std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
+
+/// Returns the first element of each worker's initial vector, or an empty vector for the training workload.
+std::vector<double> startValues(const Scenario& scenario);
+
+/// Returns a display name for each island (a set of workers that can reach each other). An island that consists of all
+/// live workers of one group gets the group's name. Any other island gets its workers' names joined by "+".
+std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
+std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const Scenario& scenario);
+
+/// Returns true if every island consists of exactly the live workers of one group, so that the islands can be presented
+/// as groups.
+bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
+
+/// The numbers of test images on which accuracies are measured.
+struct EvaluationSampleCounts {
+    int outputModel = 0;
+    int localModels = 0;
+};
+/// Returns the sample counts that result from \p evaluation.
+/// \param testImages  The number of test images in the dataset, after applying test_limit.
+EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, int testImages);
+
+/// Returns a note for the user that explains the automatic choice of precision or warns that another precision is
+/// faster. Returns nullopt if there is nothing to report.
+std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
+
+/// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
+std::optional<LocalizedText> mergeNote(const Summary& summary);
+
+/// Returns the description of a scalar key, with its range narrowed by the other keys of \p scenario where that
+/// applies. Returns nullopt if \p path is not a scalar key.
+std::optional<FieldInfo> effectiveFieldInfo(const Scenario& scenario, std::string_view path);
+
+/// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
+/// does.
+class TargetAccuracyMonitor {
+public:
+    /// Creates a monitor without a target, for which reached() is always nullopt.
+    TargetAccuracyMonitor() = default;
+    /// Uses the scenario's target accuracy and `evaluation.metric`. Workloads without an accuracy have no target.
+    explicit TargetAccuracyMonitor(const Scenario& scenario);
+
+    /// Adds a record. Records must be added in chronological order; those without an evaluation are ignored.
+    void add(const Record& record);
+    [[nodiscard]] double target() const { return m_target; }
+    /// Returns the row that reached the target, once the next evaluation has confirmed it.
+    [[nodiscard]] std::optional<MetricsRow> reached() const;
+
+protected:
+    struct Reached {
+        double accuracy = 0.0;
+        MetricsRow row;
+    };
+    double m_target = 0.0;  ///< Compared with attainableAccuracy().
+    Metric m_metric = Metric::accuracy;
+    /// The confirmed rows, each with a higher accuracy than all before it. They answer reached() for any target, which
+    /// matters because a resumed run may have a different one.
+    std::vector<Reached> m_confirmed;
+    std::optional<Reached> m_latest;
+};
+
+}  // namespace gossip

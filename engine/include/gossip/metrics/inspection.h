@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/records.h>
+#include <gossip/core/result.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+/// Evaluates a model for visual inspection on a production line. One class is good and all others are defects. A piece
+/// whose defect score reaches the threshold is rejected and inspected again. A miss is a defect that passes, and a
+/// false alarm is a good piece that is rejected. Rates and scores range from 0 to 1.
+namespace gossip {
+
+/// The decision rule that accompanies an inspection model.
+struct InspectionRule {
+    std::string goodClass;
+    double threshold = 0.5;  ///< A piece is rejected if its defectScore() is at least this value.
+};
+
+/// Returns true if \p name is a common name for the defect-free class, such as good, OK, normal, 良品 or no-anomaly.
+bool isGoodClassName(std::string_view name);
+
+/// Returns the index of the defect-free class: the class called \p named or, if \p named is empty, the class that
+/// satisfies isGoodClassName(). Returns nullopt unless exactly one class matches.
+std::optional<int> findGoodClass(const std::vector<std::string>& classNames, const std::string& named);
+
+/// Returns the model's confidence that a piece is defective: the sum of the probabilities of all other classes than the
+/// good one. Returns 1 if the sum is not finite, so that the piece is inspected manually.
+/// \param probabilities  One value per class.
+double defectScore(std::span<const float> probabilities, int goodClass);
+
+/// A number of occurrences out of a total.
+struct Proportion {
+    std::uint64_t count = 0;
+    std::uint64_t total = 1;
+
+    [[nodiscard]] double rate() const { return double(count) / double(total); }
+    bool operator==(const Proportion&) const = default;
+};
+
+/// The bounds of a confidence interval for a rate.
+struct ConfidenceInterval {
+    double low = 0.0;
+    double high = 1.0;
+};
+
+/// Returns the 95 % Wilson score interval for a proportion.
+ConfidenceInterval wilsonInterval(const Proportion& proportion);
+/// Returns the exact one-sided 95 % upper confidence bound for a rate when no occurrence was observed in the given
+/// number of trials.
+double zeroCountUpperBound(std::uint64_t total);
+/// Returns a 95 % confidence interval for a rate: wilsonInterval(), or [0, zeroCountUpperBound()] if the count is zero.
+ConfidenceInterval confidenceIntervalOf(const Proportion& proportion);
+/// Returns how many trials without any occurrence are needed to show with 95 % confidence that the true rate is below
+/// \p rate.
+std::uint64_t zeroCountSampleSize(double rate);
+
+/// The numbers of pieces by their true class.
+struct PieceCounts {
+    std::uint64_t defects = 0;
+    std::uint64_t good = 0;
+    bool operator==(const PieceCounts&) const = default;
+};
+
+/// The numbers of misclassified pieces.
+struct InspectionErrors {
+    std::uint64_t misses = 0;
+    std::uint64_t falseAlarms = 0;
+    bool operator==(const InspectionErrors&) const = default;
+};
+
+/// The errors that result from one threshold.
+struct ThresholdPoint {
+    double threshold = 0.5;
+    InspectionErrors selection;  ///< On the pieces used to select the threshold.
+    InspectionErrors test;       ///< On the test set. Equal to `selection` if there is no validation set.
+    bool operator==(const ThresholdPoint&) const = default;
+};
+
+/// The trade-off between misses and false alarms of one model. The test set contains at least one defect and one good
+/// piece.
+struct Inspection {
+    std::string goodClass;
+    PieceCounts test;
+    /// Unset if there is no validation set or it is too small to select a threshold.
+    std::optional<PieceCounts> validation;
+    /// The operating points in order of increasing threshold: all that are optimal for some ratio of prices, the one at
+    /// 0.5, and others in between. There are at most about 150.
+    std::vector<ThresholdPoint> curve;
+    /// Index in `curve` of the threshold selected on the validation set, or else of 0.5.
+    std::size_t selectedIndex = 0;
+
+    [[nodiscard]] const ThresholdPoint& point() const { return curve[selectedIndex]; }
+    /// Returns the pieces used to select the threshold: the validation set if there is one, otherwise the test set.
+    [[nodiscard]] const PieceCounts& selectionPieces() const { return validation ? *validation : test; }
+    [[nodiscard]] Proportion misses(const ThresholdPoint& at) const { return {at.test.misses, test.defects}; }
+    [[nodiscard]] Proportion falseAlarms(const ThresholdPoint& at) const { return {at.test.falseAlarms, test.good}; }
+    [[nodiscard]] InspectionRule rule() const { return {goodClass, point().threshold}; }
+};
+
+/// The minimum number of defects and of good pieces for selecting a threshold. Rates measured on fewer pieces are
+/// reported with a caveat.
+inline constexpr std::uint64_t kMinPiecesPerClass = 30;
+/// Returns true if there are at least kMinPiecesPerClass defects and as many good pieces.
+[[nodiscard]] inline bool hasEnoughPieces(const PieceCounts& pieces)
+{
+    return pieces.defects >= kMinPiecesPerClass && pieces.good >= kMinPiecesPerClass;
+}
+
+/// Computes the threshold curve of a model and selects a threshold.
+/// \param test, validation  Evaluations that include probabilities. \p validation may be empty.
+/// \return nullopt if the test set has no defect or no good piece.
+std::optional<Inspection> computeInspection(const Dataset& data, int goodClass, const Evaluation& test,
+                                            const Evaluation& validation = {});
+
+/// The user's assumptions about a production line.
+struct ProductionAssumptions {
+    double defectsPerThousand = 0.0;  ///< If 0, the defect rate of the evaluated pieces is used.
+    double missPrice = 0.0;           ///< Cost of one defect that passes.
+    double falseAlarmPrice = 0.0;     ///< Cost of inspecting one good piece again.
+
+    [[nodiscard]] bool hasPrices() const { return missPrice > 0.0 || falseAlarmPrice > 0.0; }
+};
+
+/// The expected outcome per 1,000 pieces on a production line.
+struct ProductionForecast {
+    double defects = 0.0;
+    double missed = 0.0;
+    double falseAlarms = 0.0;
+    double cost = 0.0;  ///< Cost of the misses and false alarms, in the currency of the prices.
+
+    /// Returns the number of rejected pieces.
+    [[nodiscard]] double rejected() const { return defects - missed + falseAlarms; }
+    /// Returns the fraction of rejected pieces that are defective, or 0 if none is rejected.
+    [[nodiscard]] double precision() const { return rejected() > 0.0 ? (defects - missed) / rejected() : 0.0; }
+};
+/// Extrapolates the errors measured on the \p evaluated pieces to 1,000 pieces on a production line.
+ProductionForecast forecastProduction(const PieceCounts& evaluated, const InspectionErrors& errors,
+                                      const ProductionAssumptions& assumptions);
+
+/// Returns the index in `curve` with the lowest cost on the pieces used for selection. Without prices, it minimizes the
+/// sum of the miss rate and the false alarm rate. Ties go to the point with fewer misses.
+std::size_t lowestCostIndex(const Inspection& inspection, const ProductionAssumptions& assumptions);
+/// Returns the index in `curve` of the highest threshold that misses none of the defects used for selection.
+std::size_t zeroMissIndex(const Inspection& inspection);
+
+/// Returns sentences for the user on what can and cannot be concluded at the threshold \p at, given the sample sizes.
+std::vector<LocalizedText> inspectionConclusions(const Inspection& inspection, const ThresholdPoint& at);
+
+/// Reads the inspection results from summary.json in a run directory. Returns nullopt if the run has no good class or
+/// has not ended.
+std::optional<Inspection> readInspection(const std::string& folder);
+
+/// The result of the exact McNemar test, which compares two models on the same images. Only images that exactly one
+/// model classifies correctly count.
+struct McNemarResult {
+    std::uint64_t onlyFirst = 0;  ///< Number of images that only the first model classifies correctly.
+    std::uint64_t onlySecond = 0;
+    double pValue = 1.0;  ///< Probability that two equally good models differ at least this much.
+
+    [[nodiscard]] bool isSignificant() const { return pValue < 0.05; }
+};
+McNemarResult mcNemarTest(std::uint64_t onlyFirst, std::uint64_t onlySecond);
+/// Runs the test on the images that both evaluations cover. Both must include probabilities.
+McNemarResult mcNemarTest(const Evaluation& first, const Evaluation& second, const LabeledSamples& images);
+/// Returns a sentence that says which of the models named \p first and \p second is better, or that the difference is
+/// not significant.
+LocalizedText describeMcNemarResult(const McNemarResult& models, const std::string& first, const std::string& second);
+
+/// The accuracy of a model on the test images from one site.
+struct SiteScore {
+    std::string site;
+    Proportion correct;
+};
+/// Returns the score of every site that has evaluated test images, or an empty vector if the dataset does not record
+/// sites.
+/// \param evaluation  Must include probabilities.
+std::vector<SiteScore> siteScores(const Evaluation& evaluation, const Dataset& dataset);
+
+/// A misclassification with the probability that the model gave to the predicted class.
+struct ConfidentMistake {
+    Mistake mistake;
+    float probability = 0.0F;
+};
+/// Returns all misclassifications in order of decreasing confidence. \p evaluation must include probabilities.
+std::vector<ConfidentMistake> mistakesByConfidence(const Evaluation& evaluation, const LabeledSamples& images);
+
+}  // namespace gossip

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstdint>
+#include <limits>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// The values that a running engine outputs: the rows of the CSV files and the data that the GUI draws. They are plain
+/// values that do not point into the engine. Times are seconds on the run's clock since the start, excluding pauses.
+/// Accuracies and message loss rates range from 0 to 1.
+namespace gossip {
+
+/// One row of metrics.csv. An unset optional means that the value was not measured.
+struct MetricsRow {
+    double timeS = 0.0;
+    std::uint64_t steps = 0;  ///< Summed over all workers.
+    double epochs = 0.0;
+    std::optional<double> trainLoss;  ///< Mean cross-entropy, in nats, of the steps since the previous row.
+    std::optional<double> testLoss;
+    std::optional<double> testAccuracy;  ///< Accuracy of the protocol's output model.
+    std::optional<double> workerAccuracyMin;
+    std::optional<double> workerAccuracyMean;
+    std::optional<double> consensusDistance;  ///< √((1/M) Σ‖xᵢ − x̄‖²) over the live workers.
+    std::optional<double> relativeConsensusDistance;
+    std::uint64_t messagesSent = 0;  ///< Cumulative, like all message and byte counts in this row.
+    std::uint64_t messagesDelivered = 0;
+    std::uint64_t messagesLost = 0;
+    std::uint64_t bytesSent = 0;  ///< Payload and headers, including retransmissions.
+    /// Mean staleness, in local steps of the sender, of the models mixed since the previous row.
+    std::optional<double> stalenessMean;
+    int workersAlive = 0;
+    std::optional<double> samplesPerSecond;  ///< Since the previous row.
+    std::optional<double> balancedAccuracy;  ///< Like testAccuracy, but the mean of the per-class recalls.
+    /// For workloads without data: the mean of the first element of the workers' vectors, including messages in flight.
+    /// This is the quantity that communication conserves. It is weighted for protocols with sum-weights.
+    std::optional<double> valueMean;
+};
+
+/// One row of workers.csv.
+struct WorkerRow {
+    double timeS = 0.0;
+    int worker = 0;
+    std::uint64_t steps = 0;
+    std::optional<double> trainLoss;       ///< Mean over this worker's steps since the previous row.
+    std::optional<double> distanceToMean;  ///< ‖xᵢ − x̄‖
+    std::optional<double> sumWeight;       ///< The weight w of GoSGD.
+    int inbox = 0;                         ///< Number of models waiting to be mixed (0 or 1 for GoSGD).
+    std::optional<double> staleness;
+    bool alive = true;
+    double speed = 1.0;  ///< Relative speed; a straggler that is 4 times slower has 0.25.
+    std::optional<double> log2SumWeight;
+    std::optional<double> testAccuracy;  ///< Measured at evaluations, on evaluation.worker_samples images.
+    double waitedS = 0.0;                ///< Cumulative time spent waiting for other nodes.
+    std::optional<double> probability;   ///< Current exchange probability, if the protocol has one.
+    std::optional<double> value;         ///< For workloads without data: the first element of the worker's vector.
+};
+
+/// One row of groups.csv: the accuracy of the averaged model of a set of workers that can currently reach each other.
+struct GroupRow {
+    double timeS = 0.0;
+    std::string group;  ///< A group's name, or the workers' names joined by "+".
+    std::vector<int> workers;
+    double testAccuracy = 0.0;
+    std::optional<double> balancedAccuracy = {};  ///< The mean of the per-class recalls.
+};
+
+/// The consensus distance of the workers within one layer.
+struct LayerDistance {
+    std::string name;  ///< "layer0", "layer1", … in the order of the model.
+    std::size_t parameters = 0;
+    double distance = 0.0;  ///< Consensus distance over this layer's parameters only.
+};
+
+/// The trajectories of the models, projected onto the plane in which they vary most (see TrajectoryProjector). The
+/// plane is fitted to the whole history, so points from different projections are not comparable.
+struct TrajectoryProjection {
+    struct Point {
+        float x = 0.0F;
+        float y = 0.0F;
+    };
+    std::vector<double> timesS;
+    std::vector<Point> points;       ///< Ordered by time, then by compared worker. NaN for a worker that is down.
+    double explainedVariance = 0.0;  ///< Fraction of the total variance that lies in the plane.
+};
+
+/// Diagnostics on how the models of selected workers relate to each other at one point in time. The matrices are
+/// row-major, with one row and one column per compared worker.
+struct Diagnostics {
+    double timeS = 0.0;
+    /// The compared workers in ascending order: all workers up to 64 (fewer for very large models), otherwise an evenly
+    /// spaced subset.
+    std::vector<int> workers;
+    std::vector<LayerDistance> layers;  ///< Computed over all live workers.
+    /// Factor by which the consensus distance changed per round since the previous record. A value above 1 means that
+    /// it grew.
+    std::optional<double> contraction;
+    std::optional<double> predictedContraction;  ///< The factor that communication alone would currently achieve.
+    std::vector<float> distances;  ///< ‖xᵢ − xⱼ‖. This field and the following ones are filled only at evaluations.
+    std::vector<float> sentPerStep;  ///< Messages from row to column per step of the row's worker, since the start.
+    /// The currently expected value of sentPerStep. Empty for protocols without an exchange probability.
+    std::vector<float> expectedPerStep;
+    std::shared_ptr<const TrajectoryProjection> trajectories;
+};
+
+/// The distribution of the total sum-weight in a distributed run. The four parts add up to 1.
+struct WeightAccount {
+    double living = 0.0;    ///< Held by the PCs that have replied.
+    double inFlight = 0.0;  ///< In transit between those PCs.
+    double givenUp = 0.0;   ///< Written off by those PCs: lost, rejected or destroyed by a worker's crash.
+    double vanished = 0.0;  ///< Held by processes that have not replied. Its amount is known, but not its fate.
+};
+
+/// Everything that was measured at one point in time.
+struct Record {
+    MetricsRow metrics;
+    std::vector<WorkerRow> workers;
+    std::vector<GroupRow> groups;         ///< Empty while all workers can reach each other.
+    bool averagedModelAttainable = true;  ///< False if no node could have computed the average over all workers.
+    /// Set if recording.instruments is on, or while diagnostics are requested through Run::setDiagnosticsEnabled().
+    std::shared_ptr<const Diagnostics> diagnostics = {};
+    /// One row of ledger.csv. Set in distributed runs, at an observer's evaluations and at the end.
+    std::optional<WeightAccount> weights = {};
+};
+
+/// Returns the accuracy of a model that was actually available at the time of \p record, which is the value that target
+/// accuracies and races use. It is the accuracy of the output model or, during a network partition, the mean accuracy
+/// of the islands' models weighted by their numbers of workers.
+/// \param metric  The `evaluation.metric` of the run's scenario.
+/// \return nullopt if the record has no evaluation.
+std::optional<double> attainableAccuracy(const Record& record, Metric metric);
+
+/// One row of events.csv, together with its parsed meaning. The values of `kind` are:
+/// - Run events (subject "run"): started, paused, resumed, step, replanned (the fault schedule changed), and the final
+///   states finished, stopped, stalled and failed.
+/// - Fault events: the fault's kind when it takes effect (crash, rejoin, slow, partition, heal, link, network, corrupt,
+///   probability). The suffix "-end" marks a lasting fault that expired or was undone, and "-again" marks that such an
+///   end was undone. A fault that another one ends implicitly (a crash by a rejoin, a slider's value by the next value)
+///   gets no row; ActiveFaults derives that.
+/// - Worker events: rejoined (detail from=PEER or alone), diverged, rejected (detail from=SENDER; only the first per
+///   sender) and counted (detail workers=N).
+/// - Events about another PC (subject: its name): pc-up, pc-silent, pc-dead.
+/// - Events about PCs that an observer can reach but that cannot all reach each other (subject "network"): pc-cut,
+///   pc-healed.
+struct Event {
+    enum class Phase { begins, ends, resumes };
+
+    double timeS = 0.0;
+    std::string kind;
+    std::string subject;  ///< Worker indices separated by spaces, FROM>TO, "network" or "run".
+    std::string detail;   ///< Machine-readable key=value pairs separated by semicolons.
+
+    /// Fault events: the targets and settings. An end that was read from a file has no settings.
+    std::optional<Fault> fault = {};
+    Phase phase = Phase::begins;     ///< Fault events only.
+    std::uint64_t id = 0;            ///< The fault's id in ActiveFaults, or 0 if the event started no fault.
+    std::uint64_t resumedId = 0;     ///< For Phase::resumes: the id of the fault whose end was undone.
+    std::optional<int> worker = {};  ///< Worker events: the worker, or kServerNode for the server.
+    std::optional<int> from = {};    ///< Worker events: the peer.
+    /// For "counted" (RelaySGD): the number of workers that the worker averages over from now on.
+    std::optional<int> counted = {};
+};
+
+/// The minimum severity of the entries written to a run's log.jsonl.
+enum class LogLevel { debug, info, warning, error, off };
+
+/// The value of ExchangeRow::to in a row that totals everything a node sent.
+inline constexpr int kAllPeers = -2;
+
+/// One row of exchanges.csv. The server is kServerNode.
+struct ExchangeRow {
+    int from = 0;
+    int to = 0;
+    std::uint64_t sent = 0;
+    std::uint64_t delivered = 0;
+    std::uint64_t lost = 0;
+    std::uint64_t bytes = 0;
+};
+
+/// The delivery status of a message.
+enum class MessageStatus { inFlight, delivered, lost, rejected };
+
+/// Describes a message. It is reported when the message is sent and again, with the same `id`, when its final status is
+/// known. The server's index equals the number of workers.
+struct MessageTrace {
+    std::uint64_t id = 0;
+    int from = 0;
+    int to = 0;
+    MessageStatus status = MessageStatus::inFlight;
+    double sentS = 0.0;
+    double arrivesS = 0.0;       ///< Expected or actual arrival time.
+    bool resent = false;         ///< True for a retransmission of a reliable message.
+    bool request = false;        ///< True if the message requests parameters instead of carrying them.
+    std::uint64_t ageSteps = 0;  ///< For a delivered model: local steps that the sender has made since sending it.
+};
+
+enum class WorkerState { running, slow, crashed, rejoining, diverged, waiting };
+
+/// The latest known status of a worker.
+struct WorkerStatus {
+    WorkerState state = WorkerState::running;
+    std::uint64_t steps = 0;
+    double trainLoss = std::numeric_limits<double>::quiet_NaN();  ///< Loss of the latest step.
+    double speed = 1.0;
+    int inbox = 0;
+    double log2SumWeight = std::numeric_limits<double>::quiet_NaN();
+    double probability = std::numeric_limits<double>::quiet_NaN();  ///< Current exchange probability.
+};
+
+/// The latest known status of a server.
+struct ServerStatus {
+    bool alive = true;
+    int waiting = 0;  ///< Number of received messages that it has not handled yet.
+};
+
+/// The training loss of one step of one worker.
+struct LossSample {
+    double timeS = 0.0;
+    int worker = 0;
+    float loss = 0.0F;    ///< Mean cross-entropy of the mini-batch, in nats. May be NaN.
+    double beganS = 0.0;  ///< Start time of the step.
+};
+
+/// One-vs-rest precision, recall and error rates of one class.
+struct ClassScore {
+    std::string name;
+    std::uint64_t samples = 0;
+    std::optional<double> precision;
+    std::optional<double> recall;
+    std::optional<double> falseAlarmRate;  ///< Fraction of the other classes' images that are predicted as this class.
+    std::optional<double> missRate;        ///< 1 − recall
+};
+
+/// A misclassified test image.
+struct Mistake {
+    std::uint32_t image = 0;  ///< Index in the test set.
+    int truth = 0;            ///< The true class.
+    int predicted = 0;        ///< The predicted class.
+
+    bool operator==(const Mistake&) const = default;
+};
+
+/// The result of evaluating one model on test images.
+struct Evaluation {
+    double loss = 0.0;  ///< Mean cross-entropy, in nats.
+    double accuracy = 0.0;
+    std::vector<std::vector<std::uint64_t>> confusion;  ///< [true class][predicted class]
+    std::vector<Mistake> mistakes = {};                 ///< Up to the requested number, in evaluation order.
+    double balancedAccuracy = 0.0;          ///< Mean of the per-class recalls, over the classes that occurred.
+    std::vector<float> probabilities = {};  ///< If requested: a row-major matrix of evaluated samples × classes.
+    /// If requested: the sample that each row of `probabilities` belongs to.
+    std::vector<std::uint32_t> sampleIndices = {};
+};
+
+enum class RunState { running, paused, stopping, finished, stopped, stalled, failed };
+
+/// How training.precision was decided when the run was prepared. The times are for one step of one worker. They are 0
+/// if the processor does not support bf16, because nothing was measured then.
+struct PrecisionChoice {
+    Precision used = Precision::f32;
+    bool wasAutomatic = false;  ///< True if the scenario left the choice to the program.
+    double f32Ms = 0.0;
+    double bf16Ms = 0.0;
+};
+
+/// The results of a finished or stopped run, as stored in summary.json.
+struct Summary {
+    RunState outcome = RunState::finished;
+    LocalizedText reason;   ///< Why the run ended, for display.
+    std::string stoppedBy;  ///< "epochs", "seconds", "steps", "target_accuracy", "user", "error", …
+    FailureKind failure = FailureKind::other;  ///< Meaningful only if the run failed.
+    Record final;
+    std::vector<ExchangeRow> exchanges;
+    std::vector<std::uint64_t> bytesByNode;  ///< Bytes sent plus bytes received, per worker and then for the server.
+    /// In the same order: how long the node's busiest resource (uplink, downlink or the server's message handling) was
+    /// in use.
+    std::vector<double> busySByNode;
+    double target = 0.0;  ///< The target for attainableAccuracy() that was timed.
+    /// Confirmed by the following evaluation. Unset if the target was not reached.
+    std::optional<double> timeToTargetS;
+    std::optional<std::uint64_t> bytesToTarget;
+    std::optional<std::uint64_t> stepsToTarget;
+    std::optional<Evaluation> evaluation;  ///< Final evaluation of the output model.
+    /// Accuracy of the workers' averaged model, if the output model is a server's.
+    std::optional<double> meanModelAccuracy;
+    std::vector<ClassScore> classes;
+    double evaluationShare = 0.0;  ///< Fraction of the cores' time spent on evaluations (live clock).
+    double wallSeconds = 0.0;
+    std::uint64_t rejectedMessages = 0;
+    double sumWeightLost = 0.0;            ///< GoSGD: weight that was lost, rejected or destroyed by a crash.
+    std::optional<WeightAccount> weights;  ///< Set for protocols with sum-weights in distributed runs.
+    double sumWeightWaiting = 0.0;         ///< GoSGD: weight that is waiting at its senders for retransmission.
+    /// For pairwise protocols: the number of exchanges that only one side has applied, because the reply was lost or is
+    /// waiting for retransmission.
+    std::uint64_t halfExchanges = 0;
+    /// How far the averaged model drifted because workers mixed without neighbors that timed out, in the units of
+    /// consensus_distance. Unset if no neighbor was left out.
+    std::optional<double> meanMoved;
+    std::uint64_t alteredMessages = 0;  ///< Messages that protocol.merge altered before they were mixed.
+    /// The resulting shift ‖Σ w (altered − sent)‖, over the messages that had a sum-weight.
+    double weightedSumMoved = 0.0;
+    /// For the averaging workload: the factor by which the consensus distance shrank per round (see ConsensusRate).
+    std::optional<double> consensusContraction;
+    std::size_t modelParameters = 0;
+    double expectedMessages = 0.0;  ///< Computed: the messages that the same number of steps would send without faults.
+    double expectedBytes = 0.0;
+    /// Computed: singleSiteAccuracyLimit(), if the classes are partitioned by groups.
+    std::optional<double> groupLimit;
+    std::optional<PrecisionChoice> precision;  ///< Unset if f32 was requested.
+    /// Fingerprint of the dataset (sizes and checksums), independent of its location. Empty without a dataset.
+    std::string data;
+    int threads = 0;
+};
+
+}  // namespace gossip

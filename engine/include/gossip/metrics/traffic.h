@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+
+/// Estimates of network traffic, for comparing what a run sent with what other protocols would send for the same steps.
+/// The values are computed, not measured, and are marked as such wherever they are shown.
+namespace gossip {
+
+/// Returns the size of one complete model in bytes, or nullopt if it is not known yet.
+/// \param dataset  May be null. The size is then estimated from the mean message size.
+/// \param bytesSent, messagesSent  The totals of the run so far.
+std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dataset, std::uint64_t bytesSent,
+                                 std::uint64_t messagesSent);
+
+/// Returns the bytes that ring all-reduce would send for \p steps steps, summed over all workers. Per step, a worker
+/// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
+double allReduceBytes(int workers, double modelBytes, std::uint64_t steps);
+
+/// The mean traffic of one step of one worker.
+struct ExpectedTraffic {
+    double messages = 0.0;
+    double bytes = 0.0;  ///< Including headers.
+};
+/// Returns the expected traffic without faults, at the initial exchange probability. Protocol parameters that the
+/// scenario omits take their defaults.
+/// \param modelParameters  The number of parameters of one model.
+ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters);
+
+/// Formats a ratio for display, such as "1/18", "1/3.2", "2.4" or "13". A ratio close to one yields "1".
+std::string formatRatio(double ratio);
+
+}  // namespace gossip

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/core/result.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+/// Loads the trained models written by Run::exportModel() and classifies new samples with them.
+namespace gossip {
+
+/// A model's prediction for one sample.
+struct Prediction {
+    int label = 0;                     ///< The most probable class.
+    std::vector<float> probabilities;  ///< One value per class.
+};
+
+/// An occlusion sensitivity map: how much the score of one class drops when a square patch of the image is covered with
+/// the mean color of the training images. The score is the log-probability of the class minus the mean log-probability
+/// of all classes.
+struct OcclusionMap {
+    struct Patch {
+        int top = 0;  ///< In pixels, relative to the uncropped image.
+        int left = 0;
+        float drop = 0.0F;  ///< Positive if the patch is evidence for the class, negative if it is evidence against it.
+    };
+    int label = 0;  ///< The class that is explained.
+    int side = 1;   ///< Side length of every patch, in pixels.
+    std::vector<Patch> patches;
+    /// H × W values for the uncropped image: the weighted mean drop of the patches that cover each pixel, or 0 if none
+    /// does.
+    std::vector<float> pixels;
+};
+
+/// An immutable trained model, loaded from an ONNX file and ready for inference.
+/// Threading: any number of threads may use it concurrently. Each concurrent call needs its own scratch memory.
+class ModelFile {
+public:
+    /// Reads an ONNX file that this program wrote. Returns an error for any other file, and for one that was modified
+    /// or truncated.
+    static Result<std::shared_ptr<const ModelFile>> read(const std::string& path);
+    /// Atomically replaces the inspection rule stored in a model file.
+    static Result<void> setInspection(const std::string& path, const InspectionRule& rule);
+    /// Rewrites the model file \p from in the format given by the extension of \p to (see Run::exportModel()).
+    static Result<void> convert(const std::string& from, const std::string& to);
+    ~ModelFile();
+
+    [[nodiscard]] const std::vector<std::string>& classNames() const;
+    [[nodiscard]] const ImageShape& shape() const;  ///< The shape of an input sample; columns × 1 × 1 for a table.
+    [[nodiscard]] bool isTabular() const;           ///< True if the model takes table rows instead of images.
+    /// Returns the Dataset::preprocessing of the training data. It is empty unless the model was trained on a user
+    /// dataset.
+    [[nodiscard]] const std::string& preprocessing() const;
+    [[nodiscard]] const InspectionRule& inspection() const;  ///< Its good class is empty if the model has no rule.
+
+    /// Classifies the sample at \p index.
+    /// \param samples  Must have the shape shape(). Labels are not needed.
+    [[nodiscard]] Prediction predict(const LabeledSamples& samples, std::size_t index) const;
+    /// Computes the occlusion map of the image at \p index for the class \p label. This takes about as long as 150
+    /// predictions.
+    [[nodiscard]] OcclusionMap explain(const LabeledSamples& samples, std::size_t index, int label) const;
+
+private:
+    struct Impl;
+    explicit ModelFile(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+using ModelFilePtr = std::shared_ptr<const ModelFile>;
+
+}  // namespace gossip

@@ -1,0 +1,225 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/metrics/cost_estimate.h>
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+#include <gossip/experiment/sweep_labels.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+#include <variant>
+#include <vector>
+
+/// The content model of a report on a run, race or sweep: sections, sentences, tables and figures. All texts are
+/// untranslated values; the UI's report writers translate and typeset them. Times are seconds on the run's clock, and
+/// fractions range from 0 to 1.
+namespace gossip::report {
+
+/// A scenario text in several languages, keyed by language code ("en", "ja").
+using TextByLanguage = std::map<std::string, std::string>;
+
+/// The semantic color of a chart element. Reports use the same colors as the window.
+enum class ColorRole { ink, muted, gossip, allReduce, localSgd, server, isolated, pooled, running, slow, failed, cut };
+
+/// A paragraph of text.
+struct Paragraph {
+    enum class Kind {
+        plain,
+        listItem,  ///< A list item; its first sentence is the heading.
+        note,      ///< Small print below the block that it explains.
+        warning,   ///< Warns that the report covers an incomplete run.
+        ruled,     ///< Followed by a ruled line to write on.
+        command    ///< A shell command.
+    };
+    Kind kind = Kind::plain;
+    std::vector<LocalizedText> sentences;
+};
+
+/// A table with an optional title and footnote.
+struct Table {
+    struct Column {
+        LocalizedText title;
+        bool isNumber = false;
+    };
+    struct Row {
+        std::vector<LocalizedText> cells;         ///< One cell per column.
+        std::optional<ColorRole> colorRole = {};  ///< Color of the row's line or bar in the figures.
+        std::vector<double> dashes = {};          ///< Dash pattern of the row's line.
+    };
+    LocalizedText title;
+    std::vector<Column> columns;
+    std::vector<Row> rows;
+    LocalizedText note = {};
+};
+
+/// An axis of a chart.
+struct Axis {
+    LocalizedText title;     ///< Includes the unit.
+    bool isPercent = false;  ///< True if the axis runs from 0 to 100 %.
+};
+
+struct Point {
+    double x = 0.0;
+    double y = 0.0;
+};
+
+/// One series of a line chart.
+struct Line {
+    LocalizedText name;  ///< Label drawn at the end of the line.
+    ColorRole colorRole = ColorRole::ink;
+    std::vector<Point> points;
+    bool isThin = false;              ///< True for further seeds of the preceding line and for reference lines.
+    std::vector<double> dashes = {};  ///< Dash pattern as returned by dashPatternOf().
+};
+
+/// The time span of a fault, drawn as a shaded band.
+struct FaultSpan {
+    LocalizedText name;
+    ColorRole colorRole = ColorRole::failed;
+    double from = 0.0;
+    double to = 0.0;
+};
+
+/// A labeled horizontal line at a fixed y value.
+struct TargetLine {
+    LocalizedText name;
+    double at = 0.0;
+};
+
+/// A line chart.
+struct LineFigure {
+    LocalizedText title;
+    Axis x;
+    Axis y;
+    std::vector<Line> lines;
+    std::vector<FaultSpan> faultSpans = {};
+    std::optional<TargetLine> targetLine = {};  ///< Marks the target accuracy.
+};
+
+/// One bar of a bar chart.
+struct Bar {
+    LocalizedText name;
+    ColorRole colorRole = ColorRole::ink;
+    std::optional<double> value;  ///< Nullopt if there is no value; `label` then gives the reason.
+    double waited = 0.0;          ///< The part of the value spent waiting, drawn hatched.
+    /// Minimum and maximum over the seeds; both are 0 for a single seed.
+    std::pair<double, double> seedRange = {0.0, 0.0};
+    LocalizedText label;  ///< Drawn at the end of the bar.
+};
+
+/// A horizontal bar chart.
+struct BarFigure {
+    LocalizedText title;
+    Axis x;
+    std::vector<Bar> bars;
+    LocalizedText hatchingLabel = {};  ///< Legend of the hatched parts; empty if there are none.
+};
+
+/// A square matrix of counts, such as a confusion matrix or the messages between nodes.
+struct MatrixFigure {
+    LocalizedText title;
+    LocalizedText rowTitle;            ///< Title of the row axis.
+    LocalizedText columnTitle;         ///< Title of the column axis.
+    std::vector<LocalizedText> names;  ///< Labels of both the rows and the columns.
+    std::vector<std::vector<std::uint64_t>> counts;
+    bool marksDiagonal = false;  ///< True if the diagonal holds the correct predictions and is highlighted.
+};
+
+/// A heat map of a result over all combinations of two parameters.
+struct HeatMap {
+    struct Cell {
+        LocalizedText text = {};  ///< Empty if nothing is known about this combination.
+        /// From 0 (worst) to 1 (best, strongest color); nullopt if the cell has no value.
+        std::optional<double> score = {};
+        bool isBest = false;
+    };
+    LocalizedText title;
+    LocalizedText rowTitle;     ///< Title of the row axis.
+    LocalizedText columnTitle;  ///< Title of the column axis.
+    std::vector<LocalizedText> rowNames;
+    std::vector<LocalizedText> columnNames;
+    std::vector<std::vector<Cell>> cells;  ///< Indexed by row, then column.
+};
+
+using Figure = std::variant<LineFigure, BarFigure, MatrixFigure, HeatMap>;
+
+/// Figures laid out side by side with equal widths.
+struct FigureRow {
+    std::vector<Figure> figures;
+    LocalizedText note = {};
+};
+
+/// A grid of images from the user's dataset. They are embedded in the report and so leave this computer with it.
+struct ImageGrid {
+    struct Image {
+        std::vector<std::uint8_t> pixels;  ///< Planar, C × H × W.
+        LocalizedText trueLabel;
+        LocalizedText prediction;
+    };
+    LocalizedText title;
+    ImageShape shape;
+    std::vector<Image> images;
+};
+
+using Block = std::variant<Paragraph, Table, FigureRow, ImageGrid>;
+
+/// A titled sequence of blocks.
+struct Section {
+    LocalizedText title;
+    std::vector<Block> blocks;
+};
+
+/// One of the key metrics, which are printed in large type at the top of a report.
+struct KeyMetric {
+    LocalizedText name;
+    LocalizedText value;
+    LocalizedText note;
+};
+
+/// A complete report, independent of language and output format.
+struct Document {
+    TextByLanguage title;
+    LocalizedText kind;        ///< The type of report, such as "Report of a run".
+    LocalizedText conditions;  ///< One-line summary of the experimental conditions.
+    LocalizedText question;
+    TextByLanguage background;            ///< The scenario's description.
+    std::vector<LocalizedText> warnings;  ///< Shown first, for example that the run is incomplete.
+    std::vector<LocalizedText> answer;    ///< Conclusions derived from the metrics, the most important first.
+    std::vector<KeyMetric> keyMetrics;    ///< Time, traffic and accuracy.
+    std::vector<Section> sections;
+    std::string date;            ///< Date of the measurement, such as "2026-12-22".
+    Scenario scenario;           ///< The resolved scenario, embedded in the report file as provenance.
+    SettingLabelMap names = {};  ///< Explains the text arguments that name a sweep setting.
+};
+
+/// Inputs to a report that the folder does not contain.
+struct Options {
+    Prices prices;               ///< Prices of 0 mean that the user gave none; no default is assumed.
+    ProductionAssumptions line;  ///< Parameters of the production line, for inspection reports.
+    /// Set to datasets::isSynthetic(). It is injected because the engine does not depend on the datasets module.
+    bool (*isSynthetic)(const DatasetSpec& data) = nullptr;
+    /// Set to datasets::datasetLabel(), for the same reason.
+    std::string (*datasetLabel)(const DatasetSpec& data) = nullptr;
+    ImageGrid images;  ///< The result of misclassifiedImages() if the report should show them; otherwise empty.
+};
+
+/// Builds the report for a run, race or sweep folder, which may be incomplete. Blocks while reading the folder.
+Result<Document> buildReport(const std::string& folder, const Options& options = {});
+
+/// Reads the scenario of a run, race or sweep folder, from which the test images for misclassifiedImages() can be
+/// loaded. For a sweep, returns the scenario of its best setting.
+Result<Scenario> readReportScenario(const std::string& folder);
+
+/// Returns the test images that the folder's model misclassifies with the highest confidence. Runs inference on the
+/// test split of \p data, which can take several seconds. Fails if the folder has no model or the model was trained on
+/// other data.
+Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& data);
+
+}  // namespace gossip::report

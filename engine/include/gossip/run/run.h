@@ -1,0 +1,200 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/metrics/records.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstdint>
+#include <functional>
+#include <limits>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+namespace distributed {
+class DistributedSession;
+}
+
+/// Options for executing a run that are not part of its scenario.
+struct RunOptions {
+    std::string folder;  ///< Run folder to create and fill. If empty, nothing is written.
+    int threads = 0;     ///< Number of training threads, or 0 for one per core.
+    /// If no worker can step, wait for a command that restores workers instead of ending the run.
+    bool waitWhenStalled = false;
+    /// Resume from the checkpoint in the folder. The stop limits and the location of the data may differ from the
+    /// original run.
+    bool resume = false;
+    bool writesCheckpoints = true;  ///< Whether checkpoints are written to the folder.
+    /// Simulated clock only: time stops at this value until runUntil() moves it.
+    double horizonS = std::numeric_limits<double>::infinity();
+    double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
+    LogLevel logLevel = LogLevel::info;
+    /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
+    std::shared_ptr<distributed::DistributedSession> session = {};
+};
+
+/// The status of a run at one instant. It is cheap to copy because it contains no history.
+struct RunStatus {
+    RunState state = RunState::running;
+    double timeS = 0.0;
+    std::uint64_t steps = 0;
+    double epochs = 0.0;
+    /// Achieved ÷ requested pace over the last few seconds (live clock: for the steps of paced workers).
+    double paceRatio = 1.0;
+    std::vector<WorkerStatus> workers;   ///< one per worker
+    std::optional<ServerStatus> server;  ///< Set only for protocols that have a server.
+    /// Groups of live workers that can reach each other; a single entry if all can.
+    std::vector<std::vector<int>> islands;
+    /// Current and past faults and their effects. Use all() for chart bands and lists, and isDown(), link(), sides()
+    /// and similar for drawing. The pointer stays the same until something changes and is never null in updates from a
+    /// run.
+    std::shared_ptr<const ActiveFaults> faults;
+    NetworkSpec network;       ///< The current network settings, including the effects of active faults.
+    double probability = 0.0;  ///< The highest exchange probability that currently applies.
+    /// Time in seconds for which all workers have been waiting without any message arriving, or 0 if some worker can
+    /// step. It also grows during a stall that may still end, such as a temporary network partition or a pending
+    /// retransmission.
+    double standstillS = 0.0;
+    std::uint64_t messagesSent = 0;
+    std::uint64_t bytesSent = 0;
+};
+
+/// What a run has produced between two calls of Run::drain().
+struct RunDelta {
+    std::vector<Record> records;  ///< Never dropped.
+    std::vector<Event> events;    ///< Never dropped.
+    /// If the queue is not drained in time, the newest samples are dropped and counted.
+    std::vector<LossSample> losses;
+    std::vector<MessageTrace> messages;  ///< Dropped and counted in the same way as `losses`.
+    std::uint64_t lossesSkipped = 0;     ///< Number of loss samples dropped since the start of the run.
+    std::uint64_t messagesSkipped = 0;   ///< Number of message traces dropped since the start of the run.
+};
+
+/// The current status of a run and what it has produced since the last call of Run::drain().
+struct RunUpdate {
+    RunStatus status;
+    RunDelta delta;
+};
+
+/// Selects one of the models of a run for export or evaluation.
+struct ModelChoice {
+    static constexpr int kOutput = -1;  ///< The protocol's output model (for gossip, the average of the live workers).
+    static constexpr int kBest = -2;    ///< The output model at the best evaluation so far.
+    int worker = kOutput;               ///< A worker index, kOutput or kBest.
+};
+
+/// Options for an on-demand evaluation with Run::evaluate().
+struct EvaluateOptions {
+    int samples = 0;   ///< Number of test images, stratified by class, or 0 for all.
+    int mistakes = 0;  ///< Number of misclassified images to report, starting with the first.
+    /// Called on the calling thread every few hundred images with the completed fraction. Return false to cancel.
+    std::function<bool(double share)> progress = {};
+    bool onValidation = false;   ///< Use the validation split instead of the test split.
+    bool probabilities = false;  ///< Also fill Evaluation::probabilities and the sample index of each of its rows.
+};
+
+/// One execution of a scenario: worker replicas, network, recorder.
+///
+/// Threading: all members may be called from any one controlling thread; drain(), post() and the
+/// flow controls never wait for training. Ownership: the destructor stops the run and joins its
+/// threads; it may block for up to one minibatch per thread.
+class Run {
+public:
+    /// Validates the scenario against the data and starts the workers. Fails if they do not fit together, or if the
+    /// folder cannot be written or is not empty.
+    /// With RunOptions::resume, continues the run in the folder. That fails if the run has no readable checkpoint, used
+    /// a different scenario or has finished.
+    /// \param dataset  may be null for workloads without data
+    static Result<std::unique_ptr<Run>> start(const Scenario& scenario, DatasetPtr dataset, const RunOptions& options);
+
+    ~Run();
+    Run(const Run&) = delete;
+    Run& operator=(const Run&) = delete;
+
+    void pause();
+    void resume();
+    /// Lets every live worker take one step, then pauses again.
+    void singleStep();
+    /// Ends the run after the steps in flight; evaluates and writes everything. Does not block.
+    void requestStop();
+    /// Like requestStop(), but only for this process. A distributed run continues on the other nodes.
+    void leave();
+    /// Simulated clock only: limits the speed to this many virtual seconds per real second. 0, the default, means as
+    /// fast as possible.
+    void setPace(double timesRealTime);
+    /// Blocks until the run's time reaches \p untilS and all events due by then are processed, or until the run ends.
+    /// The simulated clock then stops until the next call; the live clock keeps running. Must not be called while
+    /// paused.
+    /// \return false if the run has ended
+    bool runUntil(double untilS);
+    /// Injects a fault immediately; its `atS` is ignored. The command is recorded in events.csv.
+    /// \return the command number, for undo()
+    std::uint64_t post(const Fault& command);
+    /// Exactly reverts one of the last 1,000 commands. Faults that the command started end, and faults that it ended
+    /// become active again for the time that they would still have had. Undoing a command that changed nothing has no
+    /// effect. Undo several commands in reverse order. The undo is also recorded in events.csv.
+    /// \return the number of this command; undoing it redoes the original command
+    std::uint64_t undo(std::uint64_t number);
+    /// Ends faults early, given their IDs, and restores the conditions that applied before them. Faults that have
+    /// already ended are ignored.
+    /// \return the command number, for undo()
+    std::uint64_t endFaults(const std::vector<std::uint64_t>& faults);
+    /// Ends all active faults and restarts all workers that are down, including diverged ones. This restores the
+    /// scenario as if no timeline entry had fired yet; future entries remain scheduled.
+    /// \return the command number, for undo()
+    std::uint64_t restoreAll();
+    /// Replaces the future part of the timeline with \p faults, skipping those whose time has passed. Logged as
+    /// "replanned". Fails without changing anything if the faults are not valid for the scenario.
+    Result<void> setTimeline(const std::vector<Fault>& faults);
+
+    /// Adds diagnostics to the records even if the scenario does not request them. This costs a few milliseconds per
+    /// record.
+    void setDiagnosticsEnabled(bool on);
+
+    /// Moves everything produced since the last call into \p update, replacing its vectors. A resumed run first
+    /// delivers its earlier records and events.
+    void drain(RunUpdate& update);
+
+    /// Blocks until the run has ended and all files are written.
+    const Summary& wait();
+    /// True once wait() would not block.
+    [[nodiscard]] bool hasEnded() const;
+    /// The scenario with every default filled in.
+    [[nodiscard]] const Scenario& scenario() const;
+    /// Returns how the training precision was determined, or nullopt if f32 was requested.
+    [[nodiscard]] const std::optional<PrecisionChoice>& precision() const;
+    /// Returns a scenario for replaying this run: its timeline holds the faults applied so far and those still
+    /// scheduled. After an undo() or restoreAll(), faults that have ended have their actual duration in `for_s`.
+    [[nodiscard]] Scenario recordedScenario() const;
+
+    /// Writes a model as ONNX (input: N×C×H×W floats in 0–255) or, depending on the file extension, as safetensors.
+    /// During a run, blocks until the workers reach a step boundary and exports that state. The write is atomic: a
+    /// partial file never appears at \p path.
+    Result<void> exportModel(const std::string& path, ModelChoice choice);
+    /// Like exportModel(), but uses the latest checkpoint in a run folder. The run may be in progress or finished.
+    /// \param scenario  the scenario of that run
+    /// \return the time of the checkpoint
+    static Result<double> exportSavedModel(const std::string& folder, const Scenario& scenario, DatasetPtr dataset,
+                                           const std::string& path, ModelChoice choice);
+    /// Evaluates a model on the test images, at the same step boundary that exportModel() would use. Fails for
+    /// workloads without images and if `progress` cancels.
+    /// Threading: blocks; may be called from any thread, also after the run has ended.
+    Result<Evaluation> evaluate(ModelChoice choice, const EvaluateOptions& options = {});
+
+private:
+    struct Impl;
+    explicit Run(std::unique_ptr<Impl> impl);
+    std::unique_ptr<Impl> m_impl;
+};
+
+/// Per-class scores from a confusion matrix.
+std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>>& confusion,
+                                    const std::vector<std::string>& classNames);
+
+}  // namespace gossip

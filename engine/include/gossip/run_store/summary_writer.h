@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/metrics/inspection.h>
+#include <gossip/metrics/records.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Formats the summary of a run and the name of its directory, for the GUI and the command line.
+namespace gossip {
+
+/// Returns the text of summary.json.
+/// \param inspection  The inspection results, if the dataset has a known good class.
+std::string summaryJson(const Scenario& resolved, const Summary& summary, const std::vector<std::string>& classNames,
+                        const std::optional<Inspection>& inspection = {});
+
+/// Returns the name of a run's outcome in summary.json: "finished", "stopped", "stalled" or "failed".
+std::string outcomeName(RunState outcome);
+
+/// Returns the default run directory, runs/<name>-<UTC time>, with a numeric suffix if that already exists.
+std::string defaultRunFolder(const Scenario& scenario);
+
+}  // namespace gossip

@@ -1,0 +1,169 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/lesson/lesson.h>
+
+#include "lesson/lesson_metric_names.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/run/run.h>
+#include <gossip/metrics/traffic.h>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+using MaybeNumber = std::optional<double>;
+
+MaybeNumber ratio(MaybeNumber part, MaybeNumber whole)
+{
+    return part && whole && *whole > 0.0 && std::isfinite(*part / *whole) ? MaybeNumber(*part / *whole) : std::nullopt;
+}
+
+/// Returns ‖x̄‖, the norm by which the relative consensus distance is divided.
+MaybeNumber normOfAverage(const MetricsRow& row)
+{
+    return ratio(row.consensusDistance, row.relativeConsensusDistance);
+}
+
+/// Estimates the effective sample size of the consensus value as a fraction of the workers. The initial vectors are
+/// independent, so an average of n of them has 1/n of their variance, and the norm of the consensus reveals n.
+MaybeNumber effectiveSampleFraction(const MetricsRow& first, const MetricsRow& last)
+{
+    const MaybeNumber normRatio = ratio(normOfAverage(first), normOfAverage(last));
+    return normRatio ? MaybeNumber(std::min(1.0, *normRatio * *normRatio)) : std::nullopt;
+}
+
+MaybeNumber stepsDone(const Scenario& scenario, const MetricsRow& last)
+{
+    const double possible =
+        effectiveWorkerCount(scenario) * last.timeS * 1000.0 / std::max(scenario.workers.stepMs, 1e-9);
+    return ratio(double(last.steps), possible);
+}
+
+MaybeNumber trafficShare(const Scenario& scenario, const Summary& summary)
+{
+    const MetricsRow& last = summary.final.metrics;
+    const double model = 4.0 * double(summary.modelParameters);
+    return ratio(double(last.bytesSent), allReduceBytes(scenario.workers.count, model, last.steps));
+}
+
+Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, DatasetPtr data,
+                                    const std::stop_token& stop)
+{
+    Scenario scenario = step.scenario;
+    scenario.seed += std::uint64_t(seedOffset);
+    Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
+    if (!run) {
+        return run.error();
+    }
+    const std::stop_callback onStop(stop, [&run] { (*run)->requestStop(); });
+    const Summary& summary = (*run)->wait();
+    RunUpdate update;
+    (*run)->drain(update);
+    if (summary.outcome != RunState::finished || update.delta.records.empty()) {
+        return Error{summary.reason};
+    }
+    LessonMetrics values = lessonMetrics(scenario, update.delta.records.front().metrics, summary);
+    if (!values.contains(step.observed)) {
+        return error(GOSSIP_TEXT("The step \"%1\" observes %2, which its experiment does not measure."),
+                     {step.id, step.observed});
+    }
+    return values;
+}
+
+}  // namespace
+
+LessonMetrics lessonMetrics(const Scenario& scenario, const MetricsRow& first, const Summary& summary)
+{
+    const MetricsRow& last = summary.final.metrics;
+    const bool isTraining = scenario.workload == Workload::training;
+    const std::pair<const char*, MaybeNumber> all[] = {
+        {lesson::kAccuracy, last.testAccuracy},
+        {lesson::kAccuracyMean, last.workerAccuracyMean},
+        {lesson::kAccuracyWorst, last.workerAccuracyMin},
+        {lesson::kDifferencesLeft, isTraining ? std::nullopt : ratio(last.consensusDistance, first.consensusDistance)},
+        {lesson::kVoices, isTraining ? std::nullopt : effectiveSampleFraction(first, last)},
+        {lesson::kStepsDone, stepsDone(scenario, last)},
+        {lesson::kTrafficShare, trafficShare(scenario, summary)}};
+    LessonMetrics values;
+    for (const auto& [name, measured] : all) {
+        if (measured) {
+            values[name] = *measured;
+        }
+    }
+    return values;
+}
+
+bool LessonStep::observesLocalModels() const
+{
+    return observed == lesson::kAccuracyMean || observed == lesson::kAccuracyWorst;
+}
+
+std::size_t correctAnswerIndex(const LessonStep& step, double measured)
+{
+    return std::size_t(std::upper_bound(step.limits.begin(), step.limits.end(), measured) - step.limits.begin());
+}
+
+std::string fillPlaceholders(const std::string& text,
+                             const std::function<std::string(const std::string& placeholder)>& lookup)
+{
+    std::string filled;
+    std::size_t done = 0;
+    for (std::size_t open = text.find('{'); open != std::string::npos; open = text.find('{', done)) {
+        const std::size_t close = text.find('}', open);
+        if (close == std::string::npos) {
+            break;
+        }
+        filled.append(text, done, open - done).append(lookup(text.substr(open + 1, close - open - 1)));
+        done = close + 1;
+    }
+    return filled.append(text, done);
+}
+
+std::string fillPlaceholders(const std::string& text, const LessonMetrics& own, const LessonMetrics& observed)
+{
+    LessonMetrics known = own;
+    known.insert(observed.begin(), observed.end());  // On a name clash, the run's own metric wins.
+    return fillPlaceholders(text, [&known](const std::string& placeholder) -> std::string {
+        const auto found = known.find(placeholder);
+        if (found == known.end()) {
+            return "–";
+        }
+        const long tenths = std::lround(1000.0 * found->second);
+        return tenths < 100 ? std::to_string(tenths / 10) + "." + std::to_string(tenths % 10) + " %"
+                            : std::to_string(std::lround(100.0 * found->second)) + " %";
+    });
+}
+
+Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOptions& options)
+{
+    const auto runs =
+        options.seeds * std::count_if(lesson.steps.begin(), lesson.steps.end(), std::mem_fn(&LessonStep::hasAnswer));
+    int done = 0;
+    LessonAnswers answers;
+    for (const LessonStep& step : lesson.steps) {
+        if (!step.hasAnswer()) {
+            continue;
+        }
+        const Result<DatasetPtr> data =
+            step.scenario.workload == Workload::training ? options.load(step.scenario) : DatasetPtr();
+        for (int seedOffset = 0; seedOffset < options.seeds; ++seedOffset) {
+            const Result<LessonMetrics> values =
+                data ? runLessonStep(step, seedOffset, *data, options.stop) : data.error();
+            if (!values) {
+                return values.error();
+            }
+            answers[step.id].push_back(*values);
+            if (options.progress) {
+                options.progress(++done / double(runs));
+            }
+        }
+    }
+    return answers;
+}
+
+}  // namespace gossip

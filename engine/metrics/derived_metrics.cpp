@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/metrics/derived_metrics.h>
+
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <map>
+#include <set>
+
+namespace gossip {
+
+namespace {
+
+constexpr int kNoGroup = -1;
+
+/// Returns, for each island, the index of the group whose live workers it consists of, or kNoGroup.
+std::vector<int> groupsOfIslands(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
+{
+    const std::vector<int> groups = scenario.groupOfWorker();
+    std::vector<std::set<int>> members(islands.size());
+    std::map<int, int> parts;  // Number of islands that each group is split into.
+    for (std::size_t i = 0; i < islands.size(); ++i) {
+        for (const int worker : islands[i]) {
+            members[i].insert(std::size_t(worker) < groups.size() ? groups[std::size_t(worker)] : kNoGroup);
+        }
+        for (const int group : members[i]) {
+            ++parts[group];
+        }
+    }
+    std::vector<int> found(islands.size(), kNoGroup);
+    for (std::size_t i = 0; i < islands.size(); ++i) {
+        if (members[i].size() == 1 && parts[*members[i].begin()] == 1) {
+            found[i] = *members[i].begin();
+        }
+    }
+    return found;
+}
+
+double fractionOfHeldClasses(const std::set<int>& held, const LabeledSamples& test, std::size_t limit)
+{
+    const std::size_t count = limit == 0 ? test.count() : std::min(limit, test.count());
+    if (count == 0) {
+        return 0.0;
+    }
+    const auto end = test.labels.begin() + std::ptrdiff_t(count);
+    const auto known = std::count_if(test.labels.begin(), end, [&](int label) { return held.contains(label); });
+    return double(known) / double(count);
+}
+
+/// Returns the classes that a group's workers hold: \p own, adjusted by the manual assignments in `partition.holders`.
+std::set<int> applyClassHolders(std::set<int> own, const std::vector<int>& members, const PartitionSpec& partition)
+{
+    for (const auto& [label, workers] : partition.holders) {
+        const bool isHeld = std::any_of(workers.begin(), workers.end(), [&members](int worker) {
+            return std::find(members.begin(), members.end(), worker) != members.end();
+        });
+        if (isHeld) {
+            own.insert(label);
+        } else {
+            own.erase(label);
+        }
+    }
+    return own;
+}
+
+/// Computes singleSiteAccuracyLimit() for a partition by sites, from the classes that occur among each site's samples.
+std::optional<double> accuracyLimitBySites(const Scenario& scenario, const Dataset& dataset)
+{
+    const LabeledSamples& train = dataset.train;
+    if (train.groups.size() < train.count()) {
+        return std::nullopt;
+    }
+    std::map<std::string, std::set<int>> own;
+    for (std::size_t i = 0; i < train.count(); ++i) {
+        own[dataset.groupNames[train.groups[i]]].insert(train.labels[i]);
+    }
+    double best = 0.0;
+    for (const auto& [name, members] : scenario.workers.groups) {
+        const std::set<int> held = applyClassHolders(own[name], members, scenario.dataset.partition);
+        best = std::max(best, fractionOfHeldClasses(held, dataset.test, std::size_t(scenario.dataset.testLimit)));
+    }
+    return best < 1.0 ? std::optional(best) : std::nullopt;
+}
+
+}  // namespace
+
+bool communicates(const ProtocolSpec& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol.id);
+    return (info == nullptr || info->exchanges) && initialExchangeProbability(protocol).value_or(1.0) > 0.0;
+}
+
+std::vector<std::set<int>> classesOfGroups(const Scenario& scenario)
+{
+    const PartitionSpec& partition = scenario.dataset.partition;
+    std::vector<std::set<int>> held;
+    for (const auto& [name, members] : scenario.workers.groups) {
+        const auto own = std::find_if(partition.classes.begin(), partition.classes.end(),
+                                      [&name = name](const auto& each) { return each.first == name; });
+        const bool hasOwn = own != partition.classes.end();
+        held.push_back(applyClassHolders(
+            hasOwn ? std::set<int>(own->second.begin(), own->second.end()) : std::set<int>(), members, partition));
+    }
+    return held;
+}
+
+std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
+{
+    const PartitionSpec& partition = scenario.dataset.partition;
+    if (scenario.workload == Workload::training && partition.kind == PartitionKind::sites) {
+        return dataset ? accuracyLimitBySites(scenario, *dataset) : std::nullopt;
+    }
+    if (scenario.workload != Workload::training || partition.kind != PartitionKind::groups) {
+        return std::nullopt;
+    }
+    const std::vector<std::set<int>> heldBy = classesOfGroups(scenario);
+    std::set<int> all;
+    for (const std::set<int>& held : heldBy) {
+        all.insert(held.begin(), held.end());
+    }
+    double best = 0.0;
+    for (const std::set<int>& held : heldBy) {
+        best =
+            std::max(best, dataset ? fractionOfHeldClasses(held, dataset->test, std::size_t(scenario.dataset.testLimit))
+                                   : double(held.size()) / double(std::max<std::size_t>(1, all.size())));
+    }
+    return best;
+}
+
+std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& dataset)
+{
+    const bool learnsAlone = !communicates(scenario.protocol) && !isPooled(scenario.protocol);
+    return learnsAlone ? singleSiteAccuracyLimit(scenario, dataset) : std::nullopt;
+}
+
+std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
+{
+    std::vector<std::string> names;
+    const std::vector<int> groups = groupsOfIslands(islands, scenario);
+    for (std::size_t i = 0; i < islands.size(); ++i) {
+        std::string name;
+        for (const int worker : islands[i]) {
+            name += (name.empty() ? "" : "+") + scenario.workerName(worker);
+        }
+        names.push_back(groups[i] == kNoGroup ? name : scenario.workers.groups[std::size_t(groups[i])].first);
+    }
+    return names;
+}
+
+std::vector<std::string> islandNames(const std::vector<GroupRow>& islands, const Scenario& scenario)
+{
+    std::vector<std::vector<int>> workers;
+    std::transform(islands.begin(), islands.end(), std::back_inserter(workers),
+                   [](const GroupRow& island) { return island.workers; });
+    return islandNames(workers, scenario);
+}
+
+bool islandsMatchGroups(const std::vector<std::vector<int>>& islands, const Scenario& scenario)
+{
+    const std::vector<int> groups = groupsOfIslands(islands, scenario);
+    return std::none_of(groups.begin(), groups.end(), [](int group) { return group == kNoGroup; });
+}
+
+EvaluationSampleCounts evaluationSampleCounts(const EvaluationSpec& evaluation, int testImages)
+{
+    const auto capped = [testImages](int samples) { return samples == 0 ? testImages : std::min(samples, testImages); };
+    return {capped(evaluation.samples), capped(evaluation.workerSamples)};
+}
+
+std::optional<LocalizedText> precisionNote(const PrecisionChoice& found)
+{
+    const auto ms = [](double value) {
+        std::array<char, 400> text{};
+        const int digits = value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2;
+        char* const end = text.data() + text.size();
+        return std::string(text.data(), std::to_chars(text.data(), end, value, std::chars_format::fixed, digits).ptr);
+    };
+    if (found.wasAutomatic && found.bf16Ms == 0.0) {
+        return LocalizedText{GOSSIP_TEXT("f32 was chosen, as this processor does not compute in bf16."), {}};
+    }
+    if (found.wasAutomatic && found.used == Precision::bf16) {
+        return LocalizedText{GOSSIP_TEXT("bf16 was chosen: a step takes %1 ms, in f32 %2 ms."),
+                             {ms(found.bf16Ms), ms(found.f32Ms)}};
+    }
+    if (found.wasAutomatic) {
+        return LocalizedText{GOSSIP_TEXT("f32 was chosen: a step takes %1 ms, in bf16 %2 ms."),
+                             {ms(found.f32Ms), ms(found.bf16Ms)}};
+    }
+    if (found.bf16Ms > found.f32Ms) {
+        return LocalizedText{
+            GOSSIP_TEXT("bf16 is slower than f32 on this processor: a step takes %1 ms instead of %2 ms. "
+                        "Set the precision to f32 or auto."),
+            {ms(found.bf16Ms), ms(found.f32Ms)}};
+    }
+    return std::nullopt;
+}
+
+std::optional<LocalizedText> mergeNote(const Summary& summary)
+{
+    if (summary.alteredMessages == 0) {
+        return std::nullopt;
+    }
+    std::array<char, 32> moved{};
+    char* const end = std::to_chars(moved.data(), moved.data() + moved.size(), summary.weightedSumMoved,
+                                    std::chars_format::general, 3)
+                          .ptr;
+    return LocalizedText{
+        summary.weightedSumMoved > 0.0
+            ? GOSSIP_TEXT(
+                  "Messages altered by the defence: %1. That moved the weighted sum of the models by a distance of %2.")
+            : GOSSIP_TEXT("Messages altered by the defence: %1."),
+        {std::to_string(summary.alteredMessages), std::string(moved.data(), end)}};
+}
+
+TargetAccuracyMonitor::TargetAccuracyMonitor(const Scenario& scenario)
+    : m_target(scenario.workload == Workload::training ? scenario.effectiveTargetAccuracy() : 0.0),
+      m_metric(scenario.evaluation.metric)
+{}
+
+void TargetAccuracyMonitor::add(const Record& record)
+{
+    const std::optional<double> accuracy = attainableAccuracy(record, m_metric);
+    if (!accuracy) {
+        return;
+    }
+    if (m_latest) {
+        const double both = std::min(m_latest->accuracy, *accuracy);
+        if (m_confirmed.empty() || both > m_confirmed.back().accuracy) {
+            m_confirmed.push_back({both, m_latest->row});
+        }
+    }
+    m_latest = {*accuracy, record.metrics};
+}
+
+std::optional<MetricsRow> TargetAccuracyMonitor::reached() const
+{
+    const auto found = std::find_if(m_confirmed.begin(), m_confirmed.end(),
+                                    [this](const Reached& each) { return each.accuracy >= m_target; });
+    return m_target > 0.0 && found != m_confirmed.end() ? std::optional(found->row) : std::nullopt;
+}
+
+}  // namespace gossip

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model_io/onnx_metadata.h"
+
+#include "core/checksum.h"
+
+#include <gossip/model_io/provenance.h>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+namespace gossip::exporters {
+
+namespace {
+
+using SortedJson = nlohmann::json;
+
+constexpr std::size_t kMaxModelClasses = 65535;  // Labels are stored in 16 bits.
+
+std::string dumpCompactJson(const SortedJson& json)
+{
+    // Class names come from file names, so invalid UTF-8 is replaced instead of rejected.
+    return json.dump(-1, ' ', false, SortedJson::error_handler_t::replace);
+}
+
+std::array<int, 3> shapeToArray(const ImageShape& shape)
+{
+    return {shape.channels, shape.height, shape.width};
+}
+
+ImageShape shapeFromJson(const SortedJson& list)
+{
+    const auto sides = list.get<std::array<int, 3>>();
+    return {sides[0], sides[1], sides[2]};
+}
+
+std::string inputMetadataJson(const TrainedModel& model)
+{
+    return dumpCompactJson({{"table", model.isTable},
+                            {"shape", shapeToArray(model.sampleShape)},
+                            {"window", shapeToArray(model.input)},
+                            {"mean", model.mean},
+                            {"deviation", model.deviation}});
+}
+
+bool hasValidNormalization(const TrainedModel& model)
+{
+    const auto channels = std::size_t(std::max(model.sampleShape.channels, 0));
+    const auto finite = [](float value) { return std::isfinite(value); };
+    return model.mean.size() == channels && model.deviation.size() == channels &&
+           std::all_of(model.mean.begin(), model.mean.end(), finite) &&
+           std::all_of(model.deviation.begin(), model.deviation.end(),
+                       [&](float value) { return finite(value) && value > 0.0F; });
+}
+
+/// Returns the value of a metadata entry, or an empty string if it is missing.
+std::string metadataValue(const Metadata& metadata, const char* key)
+{
+    const auto found = metadata.find(key);
+    return found == metadata.end() ? std::string() : found->second;
+}
+
+/// Parses \p text and passes the JSON to \p consume. Returns false if the text is not JSON or \p consume throws a JSON
+/// error.
+template <class Consumer>
+bool tryReadJson(const std::string& text, const Consumer& consume)
+{
+    try {
+        consume(SortedJson::parse(text));
+        return true;
+    } catch (const SortedJson::exception&) {
+        return false;
+    }
+}
+
+}  // namespace
+
+Metadata metadataOf(const TrainedModel& model)
+{
+    Scenario layers;
+    layers.model = {"", model.layers};
+    Metadata metadata{{"class_names", dumpCompactJson(model.classNames)},
+                      {kProvenanceName, model.provenance},
+                      {"layers", fieldValue(layers, "model.layers")},
+                      {"input", inputMetadataJson(model)}};
+    if (!model.preprocessing.empty()) {
+        metadata["preprocessing"] = model.preprocessing;
+    }
+    if (!model.inspection.goodClass.empty()) {
+        metadata["inspection"] =
+            dumpCompactJson({{"good_class", model.inspection.goodClass}, {"threshold", model.inspection.threshold}});
+    }
+    return metadata;
+}
+
+std::string applyMetadata(const Metadata& metadata, TrainedModel& model)
+{
+    if (!tryReadJson(metadataValue(metadata, "class_names"),
+                     [&](const SortedJson& json) { json.get_to(model.classNames); }) ||
+        model.classNames.empty() || model.classNames.size() > kMaxModelClasses) {
+        return "class_names";
+    }
+    const auto readInput = [&](const SortedJson& json) {
+        json.at("table").get_to(model.isTable);
+        model.sampleShape = shapeFromJson(json.at("shape"));
+        model.input = shapeFromJson(json.at("window"));
+        json.at("mean").get_to(model.mean);
+        json.at("deviation").get_to(model.deviation);
+    };
+    if (!tryReadJson(metadataValue(metadata, "input"), readInput) || !hasValidNormalization(model)) {
+        return "input";
+    }
+    const auto layers =
+        parseScenario(R"({"schema_version": 1})", {"model.layers=" + metadataValue(metadata, "layers")});
+    if (!layers) {
+        return "layers";
+    }
+    model.layers = layers->model.layers;
+    model.provenance = metadataValue(metadata, kProvenanceName);
+    model.preprocessing = metadataValue(metadata, "preprocessing");
+    const auto readInspection = [&](const SortedJson& json) {
+        json.at("good_class").get_to(model.inspection.goodClass);
+        json.at("threshold").get_to(model.inspection.threshold);
+    };
+    if (metadata.count("inspection") != 0 && !tryReadJson(metadataValue(metadata, "inspection"), readInspection)) {
+        return "inspection";
+    }
+    return {};
+}
+
+std::string checksumTrailer(std::string_view bytes)
+{
+    // The wire encoding of metadata_props { key: "checksum" value: "0123abcd" }.
+    return std::string("\x72\x14\x0A\x08"
+                       "checksum"
+                       "\x12\x08") +
+           formatChecksum(checksum(bytes));
+}
+
+}  // namespace gossip::exporters

@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "model_io/onnx_reader.h"
+
+#include "model_io/onnx_metadata.h"
+#include "nn/shapes.h"
+
+#include <google/protobuf/io/coded_stream.h>
+
+#include <algorithm>
+#include <cmath>
+#include <cstring>
+#include <functional>
+#include <numeric>
+#include <utility>
+
+namespace gossip::exporters {
+
+namespace {
+
+// Field numbers from onnx.proto.
+constexpr std::uint32_t kModelGraph = 7;
+constexpr std::uint32_t kModelMetadata = 14;
+constexpr std::uint32_t kGraphInitializer = 5;
+constexpr std::uint32_t kEntryKey = 1;
+constexpr std::uint32_t kTensorDims = 1;
+constexpr std::uint32_t kTensorFloats = 4;
+constexpr std::uint32_t kTensorName = 8;
+
+constexpr std::size_t kMaxDims = 4;
+constexpr std::size_t kProducerSearchBytes = 32;  // The producer name must appear this close to the start of the file.
+
+/// Iterates over the fields of one Protocol BufferPool message without copying. The library's generated classes would
+/// allocate an object for everything that a file claims to contain, about forty bytes for every two bytes of input.
+class ProtobufFieldReader {
+public:
+    explicit ProtobufFieldReader(std::string_view message)
+        : m_message(message),
+          m_in(reinterpret_cast<const std::uint8_t*>(message.data()), int(message.size()))
+    {}
+
+    /// Advances to the next field. Returns false at the end of the message or if it is malformed.
+    bool next()
+    {
+        constexpr std::uint32_t kVarint = 0;
+        constexpr std::uint32_t kFixed64 = 1;
+        constexpr std::uint32_t kLengthDelimited = 2;
+        constexpr std::uint32_t kFixed32 = 5;
+        const std::uint32_t tag = m_in.ReadTag();
+        number = tag >> 3U;
+        switch (tag & 7U) {
+        case kVarint:
+            return tag != 0 && m_in.ReadVarint64(&value);
+        case kFixed64:
+            return m_in.Skip(8);
+        case kLengthDelimited:
+            return readLengthDelimited();
+        case kFixed32:
+            return m_in.Skip(4);
+        default:
+            return false;
+        }
+    }
+
+    std::uint32_t number = 0;
+    std::uint64_t value = 0;  ///< The value of a varint field.
+    std::string_view bytes;   ///< The payload of a length-delimited field. Other fields leave it unchanged.
+
+private:
+    bool readLengthDelimited()
+    {
+        std::uint32_t size = 0;
+        if (!m_in.ReadVarint32(&size) || size > m_message.size() - std::size_t(m_in.CurrentPosition())) {
+            return false;
+        }
+        bytes = m_message.substr(std::size_t(m_in.CurrentPosition()), size);
+        return m_in.Skip(int(size));
+    }
+
+    std::string_view m_message;
+    google::protobuf::io::CodedInputStream m_in;
+};
+
+struct OnnxTensorView {
+    std::string_view name;
+    std::vector<int> dims;
+    std::string_view floats;  ///< Little-endian.
+};
+
+OnnxTensorView parseTensor(std::string_view message)
+{
+    OnnxTensorView tensor;
+    for (ProtobufFieldReader fields(message); fields.next();) {
+        if (fields.number == kTensorDims && tensor.dims.size() <= kMaxDims) {
+            tensor.dims.push_back(int(fields.value));
+        } else if (fields.number == kTensorFloats) {
+            tensor.floats = fields.bytes;
+        } else if (fields.number == kTensorName) {
+            tensor.name = fields.bytes;
+        }
+    }
+    return tensor;
+}
+
+/// Appends the layers' parameter tensors to \p model. The other initializers are constants that follow from the
+/// metadata.
+void readGraphParameters(std::string_view graph, TrainedModel& model)
+{
+    for (ProtobufFieldReader fields(graph); fields.next();) {
+        if (fields.number != kGraphInitializer) {
+            continue;
+        }
+        OnnxTensorView tensor = parseTensor(fields.bytes);
+        if (tensor.name.starts_with("layer") && model.dims.size() < 2 * nn::kMaxLayers) {
+            const std::size_t before = model.parameters.size();
+            model.parameters.resize(before + tensor.floats.size() / sizeof(float));
+            std::memcpy(model.parameters.data() + before, tensor.floats.data(),
+                        tensor.floats.size() / sizeof(float) * sizeof(float));
+            model.dims.push_back(std::move(tensor.dims));
+        }
+    }
+}
+
+void readMetadataEntry(std::string_view message, Metadata& metadata)
+{
+    std::string_view key;
+    std::string_view value;
+    for (ProtobufFieldReader fields(message); fields.next();) {
+        (fields.number == kEntryKey ? key : value) = fields.bytes;
+    }
+    metadata[std::string(key)] = value;
+}
+
+/// Returns the dimensions of all parameter tensors of \p layers.
+std::vector<std::vector<int>> expectedTensorDims(const std::vector<LayerSpec>& layers,
+                                                 const std::vector<nn::LayerShape>& shapes)
+{
+    std::vector<std::vector<int>> dims;
+    for (std::size_t i = 0; i < layers.size(); ++i) {
+        const LayerSpec& layer = layers[i];
+        if (layer.kind == LayerKind::convolution) {
+            dims.push_back({layer.filters, shapes[i].in.channels, layer.kernel, layer.kernel});
+            dims.push_back({layer.filters});
+        } else if (layer.kind == LayerKind::linear) {
+            dims.push_back({layer.units, int(shapes[i].in.size())});
+            dims.push_back({layer.units});
+        }
+    }
+    return dims;
+}
+
+/// Returns true if the layers, classes and parameters are consistent and within the size limits of a run.
+bool isConsistentModel(const TrainedModel& model)
+{
+    const ImageShape& full = model.sampleShape;
+    const ImageShape& cropped = model.input;
+    const auto shapes = nn::layerShapes(model.layers, cropped);
+    if (!shapes || full.channels != cropped.channels || full.height < cropped.height || full.width < cropped.width ||
+        std::size_t(full.height) > nn::kMaxActivations / std::size_t(full.width)) {
+        return false;
+    }
+    const std::size_t parameters = std::accumulate(
+        shapes->begin(), shapes->end(), std::size_t{0},
+        [](std::size_t sum, const nn::LayerShape& shape) { return sum + shape.weights + shape.biases; });
+    return model.dims == expectedTensorDims(model.layers, *shapes) && model.parameters.size() == parameters &&
+           std::size_t(shapes->back().out.channels) == model.classNames.size();
+}
+
+}  // namespace
+
+Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source)
+{
+    if (bytes.substr(0, kProducerSearchBytes).find("gossiplab") == std::string_view::npos) {
+        return error(GOSSIP_TEXT("%1 is no model that Gossip Lab wrote. Only those can be tried here: they say how a "
+                                 "file becomes their input."),
+                     {source});
+    }
+    const std::size_t payloadSize = bytes.size() - std::min(bytes.size(), checksumTrailer({}).size());
+    if (bytes.substr(payloadSize) != checksumTrailer(bytes.substr(0, payloadSize))) {
+        return error(GOSSIP_TEXT("%1 is not as Gossip Lab wrote it: it was changed or cut off, or is from version 0.2 "
+                                 "or before. Export the model again."),
+                     {source});
+    }
+    TrainedModel model;
+    Metadata metadata;
+    for (ProtobufFieldReader fields(bytes); fields.next();) {
+        if (fields.number == kModelGraph) {
+            readGraphParameters(fields.bytes, model);
+        } else if (fields.number == kModelMetadata) {
+            readMetadataEntry(fields.bytes, metadata);
+        }
+    }
+    std::string invalidEntry = applyMetadata(metadata, model);
+    if (invalidEntry.empty() && !isConsistentModel(model)) {
+        invalidEntry = "parameters";
+    }
+    if (!invalidEntry.empty()) {
+        return error(GOSSIP_TEXT("The model %1 holds something that this version of Gossip Lab does not know (%2). "
+                                 "Use the version that wrote it."),
+                     {source, invalidEntry});
+    }
+    if (!std::all_of(model.parameters.begin(), model.parameters.end(),
+                     [](float value) { return std::isfinite(value); })) {
+        return error(GOSSIP_TEXT("The training of the model %1 diverged: it has no answers. Train it again with a "
+                                 "smaller learning rate."),
+                     {source});
+    }
+    return model;
+}
+
+}  // namespace gossip::exporters

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model_io/onnx_writer.h"
+
+#include <gossip/core/result.h>
+
+#include <string>
+#include <string_view>
+
+namespace gossip::exporters {
+
+/// Restores the model that toOnnx() serialized. Uses at most twice as much memory as \p bytes.
+///
+/// Fails for models that other programs wrote, for truncated or modified files (detected by the checksum), for
+/// inconsistent contents and for non-finite parameters.
+/// \param source  The file name to use in error messages.
+Result<TrainedModel> fromOnnx(std::string_view bytes, const std::string& source);
+
+}  // namespace gossip::exporters

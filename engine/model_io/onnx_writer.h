@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <string>
+#include <vector>
+
+namespace gossip::exporters {
+
+/// A trained model with everything that is needed to use it outside Gossip Workspace.
+struct TrainedModel {
+    std::vector<LayerSpec> layers;  ///< The resolved layers.
+    ImageShape sampleShape;         ///< The shape of an input sample; columns × 1 × 1 for a table.
+    bool isTable = false;           ///< True if the samples are table rows instead of images.
+    ImageShape input;               ///< The shape of the first layer's input, which is the center crop of a sample.
+    /// The dimensions of each parameter tensor in PyTorch layout (nn::ParameterView::dims).
+    std::vector<std::vector<int>> dims;
+    std::vector<float> parameters;  ///< The tensors without padding, concatenated in the order of `dims`.
+    std::vector<float> mean;        ///< Per channel, for pixel values from 0 to 255. For a table, per column.
+    std::vector<float> deviation;
+    std::vector<std::string> classNames;
+    std::string provenance;     ///< The result of provenanceJson().
+    std::string preprocessing;  ///< Dataset::preprocessing. Empty unless the model was trained on a user dataset.
+    InspectionRule inspection;  ///< Its good class is empty if there is no rule.
+};
+
+/// Serializes the model as ONNX (opset 13). The input "pictures" holds N×C×H×W floats from 0 to 255, with a dynamic N;
+/// for tables it is "rows", N×columns. The center crop and the normalization are part of the graph. The outputs are
+/// "logits" (N×classes) and "probabilities". The metadata hold the class names, the provenance and everything else that
+/// fromOnnx() needs. The result passes the ONNX checker.
+Result<std::string> toOnnx(const TrainedModel& model);
+
+}  // namespace gossip::exporters

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/model_io/provenance.h>
+
+#include "core/checksum.h"
+#include "core/version.h"
+
+#include <gossip/scenario/data_path.h>
+#include <gossip/core/utf8.h>
+
+#include <nlohmann/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::size_t kMaxProvenanceStringLength = 40;
+
+/// Converts \p json to one line of ASCII that needs no further escaping in JSON, XML or HTML.
+std::string toEmbeddableJson(const std::string& json)
+{
+    const std::string line = nlohmann::ordered_json::parse(json).dump(-1, ' ', true);
+    std::string plain;
+    plain.reserve(line.size());
+    for (const char c : line) {  // These characters occur only inside strings, where JSON allows such escapes.
+        plain += c == '<' ? "\\u003c" : c == '>' ? "\\u003e" : c == '&' ? "\\u0026" : std::string(1, c);
+    }
+    return plain;
+}
+
+std::string provenanceChecksum(std::string_view version, std::string_view scenario)
+{
+    return formatChecksum(checksum(scenario, checksum(version)));
+}
+
+/// A minimal scanner for the outer object of a provenance document. The scenario inside it is left to parseScenario(),
+/// which validates untrusted input.
+class ProvenanceScanner {
+public:
+    explicit ProvenanceScanner(std::string_view text) : m_remaining(text) {}
+
+    ProvenanceScanner& expect(char c)
+    {
+        skipWhitespace();
+        m_ok = m_ok && m_remaining.starts_with(c);
+        m_remaining.remove_prefix(m_ok ? 1 : 0);
+        return *this;
+    }
+    std::string readString()
+    {
+        expect('"');
+        const std::size_t end = std::min(m_remaining.find('"'), m_remaining.size());
+        const std::string found(m_remaining.substr(0, std::min(end, kMaxProvenanceStringLength)));
+        m_remaining.remove_prefix(end);
+        expect('"');
+        m_ok = m_ok && end <= kMaxProvenanceStringLength;
+        return found;
+    }
+    std::string readStringMember(std::string_view key)
+    {
+        m_ok = readString() == key && m_ok;
+        return expect(':').readString();
+    }
+    /// Returns the remaining text without the document's closing brace.
+    std::string_view rest()
+    {
+        skipWhitespace();
+        const std::size_t end = m_remaining.rfind('}');
+        m_ok = m_ok && end != std::string_view::npos;
+        return m_remaining.substr(0, m_ok ? end : 0);
+    }
+    [[nodiscard]] bool ok() const { return m_ok; }
+
+private:
+    void skipWhitespace()
+    {
+        m_remaining.remove_prefix(std::min(m_remaining.find_first_not_of(" \t\r\n"), m_remaining.size()));
+    }
+    std::string_view m_remaining;
+    bool m_ok = true;
+};
+
+/// Parses a version such as "0.2.0". Missing or non-numeric components count as 0.
+std::array<int, 3> parseVersion(std::string_view version)
+{
+    std::array<int, 3> numbers{};
+    for (int& number : numbers) {
+        std::from_chars(version.data(), version.data() + version.size(), number);
+        version.remove_prefix(std::min(version.find('.'), version.size()));
+        version.remove_prefix(version.empty() ? 0 : 1);
+    }
+    return numbers;
+}
+
+}  // namespace
+
+std::string provenanceJson(const Scenario& resolved, const std::string& folder)
+{
+    const std::string scenario = toEmbeddableJson(toPortableJson(resolved, folder.empty() ? "." : folder));
+    return "{\"" + std::string(kProvenanceName) + "\":\"" + programVersion() + "\",\"checksum\":\"" +
+           provenanceChecksum(programVersion(), scenario) + "\",\"scenario\":" + scenario + "}";
+}
+
+std::string provenanceXmp(std::string_view document)
+{
+    return R"(<?xpacket begin="" id="W5M0MpCehiHzreSzNTczkc9d"?>)"
+           R"(<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">)"
+           R"(<rdf:Description rdf:about="" xmlns:lab="urn:gossiplab:"><lab:gossiplab>)" +
+           std::string(document) + R"(</lab:gossiplab></rdf:Description></rdf:RDF></x:xmpmeta><?xpacket end="w"?>)";
+}
+
+Result<Provenance> readProvenance(std::string_view document, const std::string& folder)
+{
+    ProvenanceScanner in(document);
+    Provenance found;
+    found.version = in.expect('{').readStringMember(kProvenanceName);
+    const std::string written = in.expect(',').readStringMember("checksum");
+    const bool leadsToScenario = in.expect(',').readString() == "scenario";
+    const std::string_view text = in.expect(':').rest();
+    if (!in.ok() || !leadsToScenario) {
+        return error(GOSSIP_TEXT("What it says of its scenario was changed and cannot be read any more."));
+    }
+    const bool isNewer = parseVersion(found.version) > parseVersion(programVersion());
+    Result<Scenario> scenario = parseScenario(text);
+    if (!scenario && isNewer) {
+        return error(
+            GOSSIP_TEXT("It comes from Gossip Lab %1, which is newer than this one (%2): %3"),
+            {truncateForDisplay(found.version, kMaxProvenanceStringLength), programVersion(), scenario.error().str()});
+    }
+    if (!scenario) {
+        return error(GOSSIP_TEXT("Its scenario cannot be read: %1"), {scenario.error().str()});
+    }
+    found.scenario = std::move(*scenario);
+    makePathAbsolute(found.scenario.dataset, folder);
+    using State = Provenance::State;
+    found.state = written != provenanceChecksum(found.version, text) ? State::changed
+                  : isNewer                                          ? State::fromNewerVersion
+                                                                     : State::unchanged;
+    return found;
+}
+
+std::optional<LocalizedText> provenanceWarning(const Provenance& provenance)
+{
+    switch (provenance.state) {
+    case Provenance::State::unchanged:
+        break;
+    case Provenance::State::changed:
+        return LocalizedText{GOSSIP_TEXT("The scenario in this file was changed after Gossip Lab had written it."), {}};
+    case Provenance::State::fromNewerVersion:
+        return LocalizedText{GOSSIP_TEXT("This file comes from Gossip Lab %1, which is newer than this one (%2)."),
+                             {truncateForDisplay(provenance.version, kMaxProvenanceStringLength), programVersion()}};
+    }
+    return std::nullopt;
+}
+
+}  // namespace gossip

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "model_io/onnx_writer.h"
+
+#include <gossip/core/result.h>
+
+#include <string>
+
+namespace gossip::exporters {
+
+/// Serializes the model as safetensors, with the same tensor names ("layer0.weight") and metadata as the ONNX file. The
+/// tensors are f32 in PyTorch layout.
+std::string toSafetensors(const TrainedModel& model);
+
+/// Atomically writes the model to \p path: as safetensors if the extension is .safetensors, and otherwise as ONNX.
+Result<void> writeModel(const TrainedModel& model, const std::string& path);
+
+}  // namespace gossip::exporters

@@ -1,0 +1,288 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "network/event_format.h"
+
+#include "spec/enum_names.h"
+#include "run_store/csv_reader.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <cmath>
+#include <string_view>
+#include <utility>
+
+namespace gossip::exporters {
+
+namespace {
+
+constexpr int kNodeIndexLimit = 1'000'000;
+constexpr std::string_view kServerSubject = "server";
+constexpr std::string_view kNetworkSubject = "network";
+
+/// The suffixes of a fault event's kind, by phase.
+constexpr std::array<std::pair<Event::Phase, std::string_view>, 2> kPhaseSuffixes = {
+    {{Event::Phase::ends, "-end"}, {Event::Phase::resumes, "-again"}}};
+
+using OptionalFaultField = std::optional<double> Fault::*;
+constexpr std::array<std::pair<std::string_view, OptionalFaultField>, 5> kOptionalFaultFields = {
+    {{"latency_ms", &Fault::latencyMs},
+     {"jitter_ms", &Fault::jitterMs},
+     {"bandwidth_mbps", &Fault::bandwidthMbps},
+     {"loss", &Fault::loss},
+     {"for_s", &Fault::forS}}};
+
+// --- writing ---
+
+/// Returns the shortest text that round-trips exactly, in fixed notation if that fits the buffer.
+std::string formatEventNumber(double value)
+{
+    std::array<char, 32> digits{};
+    char* const last = digits.data() + digits.size();
+    auto written = std::to_chars(digits.data(), last, value, std::chars_format::fixed);
+    if (written.ec != std::errc()) {
+        written = std::to_chars(digits.data(), last, value);
+    }
+    return {digits.data(), written.ptr};
+}
+
+std::string joinNodes(const std::vector<int>& nodes)
+{
+    std::string text;
+    for (const int node : nodes) {
+        text += (text.empty() ? "" : " ") + nodeText(node);
+    }
+    return text;
+}
+
+std::string subjectOf(const Fault& fault)
+{
+    if (fault.from >= kServerNode) {
+        return nodeText(fault.from) + ">" + nodeText(fault.to);
+    }
+    return fault.workers.empty() ? std::string(kNetworkSubject) : joinNodes(fault.workers);
+}
+
+void appendDetail(std::string& detail, std::string_view key, const std::string& value)
+{
+    detail += (detail.empty() ? "" : ";") + std::string(key) + "=" + value;
+}
+
+std::string formatFaultSettings(const Fault& fault)
+{
+    std::string detail;
+    if (fault.kind == FaultKind::slow) {
+        appendDetail(detail, "factor", formatEventNumber(fault.factor));
+    }
+    if (fault.kind == FaultKind::probability) {
+        appendDetail(detail, "probability", formatEventNumber(fault.probability));
+    }
+    if (fault.kind == FaultKind::corrupt) {
+        appendDetail(detail, "mode", nameOf(fault.mode));
+    }
+    for (const auto& group : fault.groups) {
+        appendDetail(detail, "group", joinNodes(group));
+    }
+    for (const auto& [key, setting] : kOptionalFaultFields) {
+        if (const auto& value = fault.*setting) {
+            appendDetail(detail, key, formatEventNumber(*value));
+        }
+    }
+    return detail;
+}
+
+Event makeFaultEvent(const Fault& fault, double timeS, Event::Phase phase, std::uint64_t id, std::uint64_t resumedId)
+{
+    Event event;
+    event.timeS = timeS;
+    event.kind = nameOf(fault.kind);
+    for (const auto& [each, suffix] : kPhaseSuffixes) {
+        event.kind += each == phase ? suffix : "";
+    }
+    event.subject = subjectOf(fault);
+    event.detail = phase == Event::Phase::ends ? "" : formatFaultSettings(fault);
+    if (id > 0) {
+        appendDetail(event.detail, "id", std::to_string(id));
+    }
+    if (resumedId > 0) {
+        appendDetail(event.detail, "continues", std::to_string(resumedId));
+    }
+    event.fault = fault;
+    event.phase = phase;
+    event.id = id;
+    event.resumedId = resumedId;
+    return event;
+}
+
+// --- reading ---
+
+template <class Number>
+std::optional<Number> parseEventInteger(std::string_view text)
+{
+    Number number = 0;
+    const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), number);
+    return code == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
+}
+
+std::optional<int> parseEventNode(std::string_view text)
+{
+    if (text == kServerSubject) {
+        return kServerNode;
+    }
+    const auto node = parseEventInteger<int>(text);
+    return node && *node >= 0 && *node < kNodeIndexLimit ? node : std::nullopt;
+}
+
+/// Splits \p text at \p separator and calls \p visit for each token. Stops and returns false as soon as \p visit
+/// returns false.
+template <class Visitor>
+bool forEachToken(std::string_view text, char separator, const Visitor& visit)
+{
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find(separator), text.size());
+        if (!visit(text.substr(0, end))) {
+            return false;
+        }
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    return true;
+}
+
+bool readNodes(std::string_view text, std::vector<int>& nodes)
+{
+    return forEachToken(text, ' ', [&nodes](std::string_view part) {
+        const auto node = parseEventNode(part);
+        if (node) {
+            nodes.push_back(*node);
+        }
+        return node.has_value();
+    });
+}
+
+bool readSubject(std::string_view subject, Fault& fault)
+{
+    if (subject == kNetworkSubject) {
+        return true;
+    }
+    if (const std::size_t arrow = subject.find('>'); arrow != std::string_view::npos) {
+        const auto from = parseEventNode(subject.substr(0, arrow));
+        const auto to = parseEventNode(subject.substr(arrow + 1));
+        fault.from = from.value_or(fault.from);
+        fault.to = to.value_or(fault.to);
+        return from && to;
+    }
+    return readNodes(subject, fault.workers);
+}
+
+bool readSetting(std::string_view key, std::string_view value, Event& event, Fault& fault)
+{
+    if (key == "group") {
+        return readNodes(value, fault.groups.emplace_back());
+    }
+    if (key == "mode") {
+        const auto mode = enumFromName<CorruptMode>(std::string(value));
+        fault.mode = mode.value_or(fault.mode);
+        return mode.has_value();
+    }
+    if (key == "id" || key == "continues") {
+        const auto id = parseEventInteger<std::uint64_t>(value);
+        (key == "id" ? event.id : event.resumedId) = id.value_or(0);
+        return id.has_value();
+    }
+    const auto number = parseCsvNumber(value);
+    if (!number || !std::isfinite(*number)) {
+        return false;
+    }
+    if (key == "factor" || key == "probability") {
+        (key == "factor" ? fault.factor : fault.probability) = *number;
+        return true;
+    }
+    for (const auto& [name, setting] : kOptionalFaultFields) {
+        if (name == key) {
+            fault.*setting = *number;
+            return true;
+        }
+    }
+    return false;
+}
+
+void parseFaultEventFields(Event& event, FaultKind kind)
+{
+    Fault fault;
+    fault.kind = kind;
+    fault.atS = event.timeS;
+    const bool read =
+        readSubject(event.subject, fault) && forEachToken(event.detail, ';', [&](std::string_view part) {
+            const std::size_t equals = std::min(part.find('='), part.size());
+            return equals < part.size() && readSetting(part.substr(0, equals), part.substr(equals + 1), event, fault);
+        });
+    event.fault = read ? std::optional(fault) : std::nullopt;
+}
+
+}  // namespace
+
+std::string nodeText(int node)
+{
+    return node == kServerNode ? std::string(kServerSubject) : std::to_string(node);
+}
+
+Event makeFaultBeginEvent(const Fault& fault, double nowS, std::uint64_t id)
+{
+    Event event = makeFaultEvent(fault, nowS, Event::Phase::begins, id, 0);
+    event.fault->atS = nowS;
+    return event;
+}
+
+Event makeFaultEndEvent(const FaultInstance& fault)
+{
+    return makeFaultEvent(fault.fault, fault.endedS, Event::Phase::ends, fault.id, 0);
+}
+
+Event makeFaultResumeEvent(const FaultInstance& fault)
+{
+    return makeFaultEvent(fault.fault, fault.fault.atS, Event::Phase::resumes, fault.id, fault.continues);
+}
+
+Event makeWorkerEvent(double nowS, std::string kind, int worker, std::optional<int> from)
+{
+    const std::string alone = kind == "rejoined" ? "alone" : "";
+    Event event{nowS, std::move(kind), nodeText(worker), from ? "from=" + nodeText(*from) : alone};
+    event.worker = worker;
+    event.from = from;
+    return event;
+}
+
+Event makeCountedEvent(double nowS, int worker, int counted)
+{
+    Event event{nowS, "counted", nodeText(worker), "workers=" + std::to_string(counted)};
+    parseEventFields(event);
+    return event;
+}
+
+void parseEventFields(Event& event)
+{
+    if (event.kind == "counted") {
+        event.worker = parseEventNode(event.subject);
+        event.counted = parseEventNode(std::string_view(event.detail).substr(event.detail.find('=') + 1));
+        return;
+    }
+    constexpr std::string_view kFrom = "from=";
+    if (event.kind == "rejoined" || event.kind == "diverged" || event.kind == "rejected") {
+        event.worker = parseEventNode(event.subject);
+        event.from = event.detail.starts_with(kFrom)
+                         ? parseEventNode(std::string_view(event.detail).substr(kFrom.size()))
+                         : std::nullopt;
+        return;
+    }
+    std::string_view kind = event.kind;
+    for (const auto& [phase, suffix] : kPhaseSuffixes) {
+        if (kind.ends_with(suffix)) {
+            kind.remove_suffix(suffix.size());
+            event.phase = phase;
+        }
+    }
+    if (const auto known = enumFromName<FaultKind>(std::string(kind))) {
+        parseFaultEventFields(event, *known);
+    }
+}
+
+}  // namespace gossip::exporters

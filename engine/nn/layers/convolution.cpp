@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nn/layers/convolution.h"
+
+namespace gossip::nn {
+
+Convolution::Convolution(std::string name, const LayerSpec& spec, const LayerShape& shape, bool relu,
+                         ParameterTable& table)
+    : m_name(std::move(name)),
+      m_spec(spec),
+      m_shape(shape),
+      m_relu(relu),
+      m_table(table)
+{}
+
+ProductShape Convolution::sizes(const ProgramBuilder& builder, const Tensor& src) const
+{
+    const Dims batch = dimsOf(src.layout);
+    return {batch,
+            {m_spec.filters, m_shape.in.channels, m_spec.kernel, m_spec.kernel},
+            {m_spec.filters},
+            {batch[0], m_shape.out.channels, m_shape.out.height, m_shape.out.width},
+            {m_spec.stride, m_spec.stride},
+            {m_spec.padding, m_spec.padding},
+            builder.operandType()};
+}
+
+Tensor Convolution::forward(ProgramBuilder& builder, const Tensor& src)
+{
+    if (builder.isTraining()) {
+        return forwardTraining(builder, src);
+    }
+    const ProductShape shape = sizes(builder, src);
+    const Layout dst = anyLayout(shape.dst);
+    // Keep the weight layout of the training pass unless it has no optimized implementation.
+    const auto descriptor =
+        convolutionForward(builder.engine(), shape, Pass::inference, m_relu,
+                           {{anyLayout(shape.src, shape.type), m_parameters.weights.layout, dst},
+                            {anyLayout(shape.src, shape.type), anyLayout(shape.weights, shape.type), dst}});
+    builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
+    return runForward<dnnl::convolution_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
+                                                 m_parameters);
+}
+
+Tensor Convolution::forwardTraining(ProgramBuilder& builder, const Tensor& src)
+{
+    m_sizes = sizes(builder, src);
+    m_forward = convolutionForward(
+        builder.engine(), m_sizes, Pass::training, m_relu,
+        {{anyLayout(m_sizes.src, m_sizes.type), anyLayout(m_sizes.weights, m_sizes.type), anyLayout(m_sizes.dst)}});
+    builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
+    m_parameters.weights =
+        m_table.add(m_name + ".weight", {m_spec.filters, m_shape.in.channels, m_spec.kernel, m_spec.kernel},
+                    m_shape.fanIn, masterLayout(m_forward.weights_desc()));
+    m_parameters.bias = m_table.add(m_name + ".bias", {m_spec.filters}, m_shape.fanIn, plainLayout(m_sizes.bias));
+    m_srcLayout = src.layout;
+    m_src = builder.reordered(src, m_forward.src_desc());
+    return runForward<dnnl::convolution_forward>(builder, m_forward, m_src, m_parameters);
+}
+
+void Convolution::backwardWeights(ProgramBuilder& builder, const Tensor& diffDst)
+{
+    const std::string what = m_name + " backward weights";
+    const Layout anyWeights = anyLayout(m_sizes.weights);
+    const auto descriptor = convolutionBackwardWeights(
+        builder.engine(), m_sizes, m_forward,
+        {{m_src.layout, anyWeights, diffDst.layout},
+         {anyLayout(m_sizes.src, m_sizes.type), anyWeights, anyLayout(m_sizes.dst, m_sizes.type)}});
+    builder.recordImplementation(what, descriptor.impl_info_str());
+    runBackwardWeights<dnnl::convolution_backward_weights>(builder, descriptor, m_src, diffDst, m_parameters);
+}
+
+Tensor Convolution::backward(ProgramBuilder& builder, const Tensor& sums, bool wantsDiffSrc)
+{
+    const Tensor diffDst = builder.reordered(sums, withDataType(sums.layout, m_sizes.type));
+    backwardWeights(builder, diffDst);
+    m_src = {};
+    if (!wantsDiffSrc) {
+        return {};
+    }
+    const std::string what = m_name + " backward data";
+    const Layout anyWeights = anyLayout(m_sizes.weights, m_sizes.type);
+    const Layout anySrc = anyLayout(m_sizes.src);
+    const auto dataPass = convolutionBackwardData(builder.engine(), m_sizes, m_forward,
+                                                  {{m_srcLayout, anyWeights, diffDst.layout},
+                                                   {anySrc, anyWeights, diffDst.layout},
+                                                   {anySrc, anyWeights, anyLayout(m_sizes.dst, m_sizes.type)}});
+    builder.recordImplementation(what, dataPass.impl_info_str());
+    return runBackwardData<dnnl::convolution_backward_data>(builder, dataPass, diffDst, m_parameters);
+}
+
+}  // namespace gossip::nn

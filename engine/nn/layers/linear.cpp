@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nn/layers/linear.h"
+
+#include <functional>
+#include <numeric>
+
+namespace gossip::nn {
+namespace {
+
+/// Reinterprets the network input as flat vectors if oneDNN prefers that. The input has a plain layout, so no copy is
+/// needed.
+Tensor flattened(const Tensor& src)
+{
+    if (!kPrefersVectors || src.location.region != MemoryRegion::input) {
+        return src;
+    }
+    const Dims dims = dimsOf(src.layout);
+    const auto values = std::accumulate(dims.begin() + 1, dims.end(), Dims::value_type{1}, std::multiplies<>());
+    return {plainLayout({dims[0], values}), src.location, src.allocation};
+}
+
+}  // namespace
+
+Linear::Linear(std::string name, const LayerSpec& spec, const LayerShape& shape, bool relu, ParameterTable& table)
+    : m_name(std::move(name)),
+      m_spec(spec),
+      m_shape(shape),
+      m_relu(relu),
+      m_table(table)
+{}
+
+ProductShape Linear::sizes(const ProgramBuilder& builder, const Tensor& src) const
+{
+    const Dims dims = dimsOf(src.layout);
+    Dims weights = dims;
+    weights[0] = m_spec.units;
+    return {dims, weights, {m_spec.units}, {dims[0], m_spec.units}, {}, {}, builder.operandType()};
+}
+
+Tensor Linear::forward(ProgramBuilder& builder, const Tensor& given)
+{
+    const Tensor src = flattened(given);
+    if (builder.isTraining()) {
+        return forwardTraining(builder, src);
+    }
+    const ProductShape shape = sizes(builder, src);
+    const Layout& weights = m_parameters.weights.layout;
+    const Layout asIs = withDataType(src.layout, shape.type);
+    const Layout anyWeights = anyLayout(shape.weights, shape.type);
+    const Layout anySrc = anyLayout(shape.src, shape.type);
+    const Layout dst = anyLayout(shape.dst);
+    // Keep the weight layout of the training pass unless it has no optimized implementation.
+    const auto descriptor = productForward(
+        builder.engine(), shape, Pass::inference, m_relu,
+        {{asIs, weights, dst}, {anySrc, weights, dst}, {asIs, anyWeights, dst}, {anySrc, anyWeights, dst}});
+    builder.recordImplementation(m_name + " forward", descriptor.impl_info_str());
+    return runForward<dnnl::inner_product_forward>(builder, descriptor, builder.reordered(src, descriptor.src_desc()),
+                                                   m_parameters);
+}
+
+Tensor Linear::forwardTraining(ProgramBuilder& builder, const Tensor& src)
+{
+    m_sizes = sizes(builder, src);
+    const Layout anyWeights = anyLayout(m_sizes.weights, m_sizes.type);
+    const Layout anyDst = anyLayout(m_sizes.dst);
+    m_forward = productForward(builder.engine(), m_sizes, Pass::training, m_relu,
+                               {{withDataType(src.layout, m_sizes.type), anyWeights, anyDst},
+                                {anyLayout(m_sizes.src, m_sizes.type), anyWeights, anyDst}});
+    builder.recordImplementation(m_name + " forward", m_forward.impl_info_str());
+    m_parameters.weights = m_table.add(m_name + ".weight", {m_spec.units, int(m_shape.in.size())}, m_shape.fanIn,
+                                       masterLayout(m_forward.weights_desc()));
+    m_parameters.bias = m_table.add(m_name + ".bias", {m_spec.units}, m_shape.fanIn, plainLayout(m_sizes.bias));
+    m_srcLayout = src.layout;
+    m_src = builder.reordered(src, m_forward.src_desc());
+    return runForward<dnnl::inner_product_forward>(builder, m_forward, m_src, m_parameters);
+}
+
+Tensor Linear::backward(ProgramBuilder& builder, const Tensor& sums, bool wantsDiffSrc)
+{
+    const Tensor diffDst = builder.reordered(sums, withDataType(sums.layout, m_sizes.type));
+    const Layout& weights = m_parameters.weights.layout;
+    const Layout anyDst = anyLayout(m_sizes.dst, m_sizes.type);
+    const Layout anyGradient = anyLayout(m_sizes.weights);
+    const Layout anyWeights = anyLayout(m_sizes.weights, m_sizes.type);
+    const auto weightsPass = productBackwardWeights(builder.engine(), m_sizes, m_forward,
+                                                    {{m_src.layout, weights, diffDst.layout},
+                                                     {m_src.layout, anyGradient, diffDst.layout},
+                                                     {anyLayout(m_sizes.src, m_sizes.type), anyGradient, anyDst}});
+    builder.recordImplementation(m_name + " backward weights", weightsPass.impl_info_str());
+    runBackwardWeights<dnnl::inner_product_backward_weights>(builder, weightsPass, m_src, diffDst, m_parameters);
+    m_src = {};
+    if (!wantsDiffSrc) {
+        return {};
+    }
+    const auto dataPass = productBackwardData(builder.engine(), m_forward,
+                                              {{m_srcLayout, weights, diffDst.layout},
+                                               {m_srcLayout, anyWeights, diffDst.layout},
+                                               {anyLayout(m_sizes.src), anyWeights, anyDst}});
+    builder.recordImplementation(m_name + " backward data", dataPass.impl_info_str());
+    return runBackwardData<dnnl::inner_product_backward_data>(builder, dataPass, diffDst, m_parameters);
+}
+
+}  // namespace gossip::nn

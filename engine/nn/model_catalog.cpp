@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/protocols/catalog.h>
+
+#include "nn/shapes.h"
+
+#include <algorithm>
+#include <functional>
+
+namespace gossip {
+namespace {
+
+LayerSpec linear(int units)
+{
+    LayerSpec layer;
+    layer.units = units;
+    return layer;
+}
+
+LayerSpec convolution(int filters, int kernel, int padding = 0)
+{
+    LayerSpec layer;
+    layer.kind = LayerKind::convolution;
+    layer.filters = filters;
+    layer.kernel = kernel;
+    layer.padding = padding;
+    return layer;
+}
+
+LayerSpec maxPool(int kernel)
+{
+    LayerSpec layer;
+    layer.kind = LayerKind::maxPool;
+    layer.kernel = kernel;
+    layer.stride = kernel;
+    return layer;
+}
+
+LayerSpec layerOfKind(LayerKind kind)
+{
+    LayerSpec layer;
+    layer.kind = kind;
+    return layer;
+}
+
+using Layers = std::vector<LayerSpec>;
+
+/// LeCun et al., "Gradient-based learning applied to document recognition", 1998, with ReLU and max pooling.
+Layers lenet5()
+{
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
+    return {convolution(6, 5, 2),
+            relu,
+            maxPool(2),
+            convolution(16, 5),
+            relu,
+            maxPool(2),
+            layerOfKind(LayerKind::flatten),
+            linear(120),
+            relu,
+            linear(84),
+            relu,
+            linear(10)};
+}
+
+/// Zhang et al., arXiv 1412.6651, section 5.
+Layers easgdCnn()
+{
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
+    return {convolution(64, 5),  relu, maxPool(2),
+            convolution(128, 5), relu, maxPool(2),
+            convolution(64, 3),  relu, layerOfKind(LayerKind::flatten),
+            linear(256),         relu, layerOfKind(LayerKind::dropout),
+            linear(10)};
+}
+
+/// Stacks convolution blocks, each halving the resolution and doubling the filters, until the feature map is small
+/// enough for one hidden layer.
+Layers smallCnn(const ImageShape& input)
+{
+    constexpr int kFinalSide = 4;    // In pixels.
+    constexpr int kLargeImage = 64;  // Above this size, the first layers would dominate the cost.
+    constexpr int kHidden = 128;
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
+    Layers layers;
+    int height = input.height;
+    int width = input.width;
+    int filters = std::max(height, width) > kLargeImage ? 8 : 16;
+    do {
+        layers.insert(layers.end(), {convolution(filters, 3, 1), relu, maxPool(2)});
+        height /= 2;
+        width /= 2;
+        filters *= 2;
+    } while (std::max(height, width) > kFinalSide && std::min(height, width) > 1);
+    layers.insert(layers.end(), {layerOfKind(LayerKind::flatten), linear(kHidden), relu,
+                                 layerOfKind(LayerKind::dropout), linear(10)});
+    return layers;
+}
+
+struct NamedModel {
+    ModelInfo info;
+    /// Assumes 10 classes; resolveModel() adapts the last layer.
+    std::function<Layers(const ImageShape& input)> layersFor;
+};
+
+const std::vector<NamedModel>& namedModels()
+{
+    const auto always = [](Layers layers) { return [layers](const ImageShape&) { return layers; }; };
+    const LayerSpec relu = layerOfKind(LayerKind::relu);
+    const LayerSpec flatten = layerOfKind(LayerKind::flatten);
+    static const std::vector<NamedModel> all{
+        {{"softmax", GOSSIP_TEXT("One linear layer: softmax regression. The fastest, and convex.")},
+         always({flatten, linear(10)})},
+        {{"mlp", GOSSIP_TEXT("Two hidden layers of 256 and 128 units, no convolutions.")},
+         always({flatten, linear(256), relu, linear(128), relu, linear(10)})},
+        {{"lenet5", GOSSIP_TEXT("Small convolutional network (LeNet-5) for pictures of about 28 × 28 pixels.")},
+         always(lenet5())},
+        {{"easgd-cnn",
+          GOSSIP_TEXT(
+              "Seven-layer convolutional network of the EASGD paper, for colour pictures of about 28 × 28 pixels.")},
+         always(easgdCnn())},
+        {{"small-cnn",
+          GOSSIP_TEXT(
+              "Convolutional network that grows with the pictures, grey or colour, from 8 to 224 pixels a side. "
+              "For own data.")},
+         smallCnn},
+    };
+    return all;
+}
+
+std::string knownModels()
+{
+    std::string names;
+    for (const ModelInfo& model : models()) {
+        names += (names.empty() ? "" : ", ") + model.id;
+    }
+    return names;
+}
+
+/// Inserts a flatten layer before the first linear layer if the list has none there.
+void insertFlatten(std::vector<LayerSpec>& layers)
+{
+    const auto isEither = [](const LayerSpec& layer) {
+        return layer.kind == LayerKind::linear || layer.kind == LayerKind::flatten;
+    };
+    const auto first = std::find_if(layers.begin(), layers.end(), isEither);
+    if (first != layers.end() && first->kind == LayerKind::linear) {
+        layers.insert(first, layerOfKind(LayerKind::flatten));
+    }
+}
+
+void resolvePoolingStrides(std::vector<LayerSpec>& layers)
+{
+    for (LayerSpec& layer : layers) {
+        if (layer.kind == LayerKind::maxPool || layer.kind == LayerKind::averagePool) {
+            layer.stride = nn::poolingStride(layer);
+        }
+    }
+}
+
+}  // namespace
+
+const std::vector<ModelInfo>& models()
+{
+    static const std::vector<ModelInfo> all = [] {
+        std::vector<ModelInfo> infos;
+        for (const NamedModel& model : namedModels()) {
+            infos.push_back(model.info);
+        }
+        return infos;
+    }();
+    return all;
+}
+
+Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes)
+{
+    std::vector<LayerSpec> layers = model.layers;
+    if (layers.empty()) {
+        const auto named = std::find_if(namedModels().begin(), namedModels().end(),
+                                        [&](const NamedModel& each) { return each.info.id == model.id; });
+        if (named == namedModels().end()) {
+            return error(GOSSIP_TEXT("model.id \"%1\" is unknown; known are %2, or give model.layers."),
+                         {model.id, knownModels()});
+        }
+        layers = named->layersFor(input);
+    }
+    if (classes < 2) {
+        return error(GOSSIP_TEXT("The data set has %1 classes; at least 2 are needed to tell pictures apart."),
+                     {std::to_string(classes)});
+    }
+    if (layers.back().kind == LayerKind::linear) {
+        layers.back().units = classes;
+    }
+    insertFlatten(layers);
+    resolvePoolingStrides(layers);
+    if (const auto shapes = nn::layerShapes(layers, input); !shapes) {
+        return shapes.error();
+    }
+    return layers;
+}
+
+Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images)
+{
+    const int largest = std::min(images.height, images.width);
+    if (augment.crop > largest) {
+        return error(GOSSIP_TEXT("training.augment.crop: %1 is not possible with pictures of %2 × %3 pixels; allowed: "
+                                 "0 (whole pictures) to %4"),
+                     {std::to_string(augment.crop), std::to_string(images.width), std::to_string(images.height),
+                      std::to_string(largest)});
+    }
+    const ImageShape window = augment.crop == 0 ? images : ImageShape{images.channels, augment.crop, augment.crop};
+    if (augment.quarterTurns && window.height != window.width) {
+        return error(
+            GOSSIP_TEXT("training.augment.quarter_turns: pictures of %1 × %2 pixels are not square and cannot be "
+                        "turned; leave it off, or cut squares out of them with training.augment.crop"),
+            {std::to_string(window.width), std::to_string(window.height)});
+    }
+    const int furthest = std::min(window.height, window.width) / 2;
+    if (augment.shift > furthest) {
+        return error(
+            GOSSIP_TEXT("training.augment.shift: %1 would leave little of pictures of %2 × %3 pixels; allowed: 0 "
+                        "(none) to %4"),
+            {std::to_string(augment.shift), std::to_string(window.width), std::to_string(window.height),
+             std::to_string(furthest)});
+    }
+    return window;
+}
+
+std::size_t parameterCount(const std::vector<LayerSpec>& layers, const ImageShape& input)
+{
+    std::size_t count = 0;
+    if (const auto shapes = nn::layerShapes(layers, input)) {
+        for (const nn::LayerShape& shape : *shapes) {
+            count += shape.weights + shape.biases;
+        }
+    }
+    return count;
+}
+
+}  // namespace gossip

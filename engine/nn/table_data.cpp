@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/nn/table_data.h>
+
+#include "data/augment.h"
+
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+namespace gossip {
+
+namespace {
+
+bool isSpatialLayer(const LayerSpec& layer)
+{
+    return layer.kind == LayerKind::convolution || layer.kind == LayerKind::maxPool ||
+           layer.kind == LayerKind::averagePool;
+}
+
+bool supportsTabularData(const ModelInfo& model)
+{
+    constexpr ImageShape kAnyImage;
+    const auto layers = resolveModel({model.id, {}}, kAnyImage, 2);
+    return layers && std::none_of(layers->begin(), layers->end(), isSpatialLayer);
+}
+
+std::string tabularModelNames()
+{
+    std::string names;
+    for (const ModelInfo& model : models()) {
+        if (supportsTabularData(model)) {
+            names += (names.empty() ? "" : ", ") + model.id;
+        }
+    }
+    return names;
+}
+
+}  // namespace
+
+Result<void> checkTableCompatibility(const Scenario& scenario)
+{
+    const std::vector<LayerSpec>& layers = scenario.model.layers;
+    if (const auto sliding = std::find_if(layers.begin(), layers.end(), isSpatialLayer); sliding != layers.end()) {
+        return error(GOSSIP_TEXT("model.layers[%1] slides over pictures, but the data are a table; allowed are linear, "
+                                 "relu and dropout layers"),
+                     {std::to_string(sliding - layers.begin())});
+    }
+    const bool known = std::any_of(models().begin(), models().end(), [&](const ModelInfo& model) {
+        return model.id == scenario.model.id && supportsTabularData(model);
+    });
+    if (layers.empty() && !known) {
+        return error(GOSSIP_TEXT("model.id: %1 is made for pictures, but the data are a table; allowed: %2"),
+                     {scenario.model.id, tabularModelNames()});
+    }
+    const AugmentSpec& augment = scenario.training.augment;
+    if (augment.crop > 0 || augment.flip || data::needsAugmenter(augment)) {
+        return error(GOSSIP_TEXT("training.augment changes pictures, but the data are a table; leave it out"));
+    }
+    return {};
+}
+
+}  // namespace gossip

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "protocols/gossip/gosgd.h"
+
+#include "core/prefetch.h"
+#include "core/vector_ops.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip {
+
+GoSgd::GoSgd(const AdaptiveProbability::Options& probability, int workers)
+    : m_workers(workers),
+      m_weight(1.0 / workers),
+      m_adaptation(probability)
+{}
+
+void GoSgd::mix(NodeContext& context)
+{
+    if (!m_inbox) {
+        return;
+    }
+    m_adaptation.onMix(context.parameters(), *m_inbox);
+    const double share = SumWeight::share(m_inboxWeight, m_weight);
+    mixInto(context.parameters(), *m_inbox, float(share));
+    for (const Origin& origin : m_origins) {
+        SumWeight others = m_weight;
+        for (const Origin& other : m_origins) {
+            others += &other == &origin ? SumWeight() : other.weight;
+        }
+        context.recordMix(origin.from, std::uint64_t(origin.senderStep), SumWeight::share(origin.weight, others));
+    }
+    m_weight += m_inboxWeight;
+    m_inboxWeight = SumWeight();
+    m_inbox.reset();
+    m_origins.clear();
+}
+
+void GoSgd::prefetch() const
+{
+    gossip::prefetch(m_inbox.get(), sizeof(FlatArray));
+    gossip::prefetch(m_origins.data(), 1);
+}
+
+void GoSgd::afterStep(NodeContext& context)
+{
+    if (m_inbox) {  // The next step starts by mixing the inbox.
+        gossip::prefetch(m_inbox->data(), 1);
+    }
+    // Draw even if p is 0 or 1, so that a worker's choice of peers does not depend on the history of p.
+    const bool exchange = context.random().uniform() < m_adaptation.onStep(context);
+    const auto to = exchange ? randomNeighbor(context) : std::nullopt;
+    if (to && context.linkIsFree()) {
+        push(context, {.to = *to, .mergePolicy = MergePolicy::byWeight});
+        m_adaptation.onPush(context);
+    }
+}
+
+void GoSgd::push(NodeContext& context, OutgoingMessage outgoing)
+{
+    m_weight = m_weight.half();
+    outgoing.values = context.parameters();
+    outgoing.weight = m_weight;
+    context.send(outgoing);
+    m_adaptation.spendToken();
+}
+
+void GoSgd::receive(NodeContext& context, ModelMessage message)
+{
+    context.robustify(message, context.parameters());
+    mergeIntoInbox(message);
+}
+
+bool GoSgd::reclaim(ModelMessage& message)
+{
+    const bool isUsable = message.parameters && allFinite(message.values());
+    if (isUsable) {
+        mergeIntoInbox(message);
+    }
+    return isUsable;
+}
+
+void GoSgd::mergeIntoInbox(ModelMessage& message)
+{
+    recordOrigin(message);
+    if (!m_inbox) {
+        m_inbox = std::move(message.parameters);
+    } else {
+        mixInto(*m_inbox, *message.parameters, float(SumWeight::share(message.weight, m_inboxWeight)));
+    }
+    m_inboxWeight += message.weight;
+}
+
+void GoSgd::recordOrigin(const ModelMessage& message)
+{
+    const auto known =
+        std::find_if(m_origins.begin(), m_origins.end(), [&](const Origin& o) { return o.from == message.from; });
+    if (known == m_origins.end()) {
+        m_origins.push_back({message.from, double(message.senderStep), message.weight});
+        return;
+    }
+    known->senderStep +=
+        SumWeight::share(message.weight, known->weight) * (double(message.senderStep) - known->senderStep);
+    known->weight += message.weight;
+}
+
+void GoSgd::restoreState(NodeContext& context, const ModelMessage& message)
+{
+    Protocol::restoreState(context, message);
+    m_weight = message.weight;
+    m_weightAtCrash = SumWeight();
+}
+
+bool GoSgd::sendState(NodeContext& context, int rejoiner)
+{
+    if (m_adaptation.hasToken(context)) {
+        push(context, {.to = rejoiner});
+    }
+    return true;
+}
+
+void GoSgd::onCrash(NodeContext& context)
+{
+    context.ledger().add(WeightLoss::dead, m_weight, context.parameters());
+    if (m_inbox) {
+        context.ledger().add(WeightLoss::dead, m_inboxWeight, *m_inbox);
+    }
+    m_weightAtCrash = std::exchange(m_weight, SumWeight());
+    m_inboxWeight = SumWeight();
+    m_inbox.reset();
+    m_origins.clear();
+}
+
+void GoSgd::onRestart(NodeContext& context)
+{
+    context.ledger().restore(m_weightAtCrash, context.parameters());
+    m_weight = std::exchange(m_weightAtCrash, SumWeight());
+}
+
+void GoSgd::save(StateWriter& out) const
+{
+    m_adaptation.save(out);
+    m_weight.save(out);
+    m_weightAtCrash.save(out);
+    out.array(m_inbox);
+    m_inboxWeight.save(out);
+    out.integer(std::uint64_t(m_origins.size()));
+    for (const Origin& origin : m_origins) {
+        out.integer(std::int32_t(origin.from));
+        out.number(origin.senderStep);
+        origin.weight.save(out);
+    }
+}
+
+void GoSgd::load(StateReader& in, ArrayPool& arrays)
+{
+    m_adaptation.load(in);
+    m_weight.load(in);
+    m_weightAtCrash.load(in);
+    m_inbox = in.array(arrays);
+    m_inboxWeight.load(in);
+    m_origins.resize(in.count(sizeof(std::int32_t)));
+    for (Origin& origin : m_origins) {
+        origin.from = in.integer<std::int32_t>(0, m_workers - 1);
+        origin.senderStep = in.number(0.0, 1e18);
+        origin.weight.load(in);
+    }
+}
+
+void GoSgd::visitPending(const WeightVisitor& visit) const
+{
+    if (m_inbox) {
+        visit(m_inboxWeight, *m_inbox);
+    }
+}
+
+}  // namespace gossip

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "protocols/synchronous/local_sgd.h"
+
+namespace gossip {
+
+LocalSgd::LocalSgd(int tau, int workers, double timeoutS)
+    : m_tau(std::uint32_t(tau)),
+      m_ring(workers, timeoutS,
+             {.phase = [this] { return m_phase; },
+              .onStateReplaced = [this](NodeContext& context, std::uint32_t phase) { resumeAtPhase(context, phase); },
+              .onAveraged =
+                  [this](NodeContext& context) {
+                      m_phase = 0;
+                      onAveraged(context);
+                  }})
+{}
+
+void LocalSgd::afterStep(NodeContext& context)
+{
+    m_ring.processDeferred(context);
+    if (m_ring.isActive()) {
+        return;
+    }
+    ++m_phase;
+    if (m_phase >= m_tau) {
+        m_ring.begin(context);
+    }
+}
+
+bool LocalSgd::sendState(NodeContext& context, int rejoiner)
+{
+    m_ring.answerRejoin(context, rejoiner);
+    return true;
+}
+
+void LocalSgd::resumeAtPhase(NodeContext& context, std::uint32_t phase)
+{
+    onStateReplaced(context);
+    m_phase = phase;
+    if (m_phase >= m_tau) {
+        m_ring.begin(context);
+    }
+}
+
+void LocalSgd::save(StateWriter& out) const
+{
+    out.integer(m_phase);
+    m_ring.save(out);
+}
+
+void LocalSgd::load(StateReader& in, ArrayPool& arrays)
+{
+    m_phase = in.integer<std::uint32_t>();
+    m_ring.load(in, arrays);
+}
+
+}  // namespace gossip

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "report/report_format.h"
+
+#include "experiment/race_metrics.h"
+
+#include <gossip/protocols/catalog.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace gossip::report {
+
+LocalizedText verbatim(std::string text)
+{
+    return {"%1", {std::move(text)}};
+}
+
+std::string formatCount(std::uint64_t count)
+{
+    std::string text = std::to_string(count);
+    for (std::size_t at = text.size(); at > 3;) {
+        at -= 3;
+        text.insert(at, ",");
+    }
+    return text;
+}
+
+std::string formatPercent(double share)
+{
+    return race::formatFixed(100.0 * share, 1) + " %";
+}
+
+std::string formatPercentRange(double low, double high)
+{
+    return race::formatFixed(100.0 * low, 1) + "–" + formatPercent(high);
+}
+
+LocalizedText secondsMessage(double seconds)
+{
+    return {GOSSIP_TEXT("%1 s"), {race::formatSeconds(seconds)}};
+}
+
+LocalizedText bytesMessage(double bytes)
+{
+    return verbatim(race::formatBytes(bytes));
+}
+
+LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text)
+{
+    if (!spread) {
+        return verbatim("–");
+    }
+    return spread->minimum == spread->maximum
+               ? verbatim(text(spread->mean))
+               : LocalizedText{"%1\n%2–%3", {text(spread->mean), text(spread->minimum), text(spread->maximum)}};
+}
+
+ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amounts)
+{
+    double most = 0.0;
+    for (const std::optional<SeedStats>& amount : amounts) {
+        most = std::max(most, amount ? amount->maximum : 0.0);
+    }
+    const race::ByteUnit unit = race::byteUnit(most);
+    return {unit.name, [unit](double bytes) {
+                const double value = bytes / unit.bytes;
+                return value < 0.1 ? race::formatThreeDigits(value) : race::formatSeconds(value);
+            }};
+}
+
+void useByteUnit(BarFigure& bars)
+{
+    double longest = 0.0;
+    for (const Bar& bar : bars.bars) {
+        longest = std::max({longest, bar.value.value_or(0.0), bar.seedRange.second});
+    }
+    const race::ByteUnit unit = race::byteUnit(longest);
+    for (Bar& bar : bars.bars) {
+        if (bar.value) {
+            *bar.value /= unit.bytes;
+        }
+        bar.seedRange = {bar.seedRange.first / unit.bytes, bar.seedRange.second / unit.bytes};
+    }
+    bars.x.title = {GOSSIP_TEXT("Data sent [%1]"), {unit.name}};
+}
+
+ColorRole colorRoleOf(const std::string& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol);
+    switch (info != nullptr ? info->family : ProtocolFamily::gossip) {
+    case ProtocolFamily::gossip:
+        return ColorRole::gossip;
+    case ProtocolFamily::allReduce:
+        return ColorRole::allReduce;
+    case ProtocolFamily::localSgd:
+        return ColorRole::localSgd;
+    case ProtocolFamily::server:
+        return ColorRole::server;
+    case ProtocolFamily::isolated:
+        return ColorRole::isolated;
+    case ProtocolFamily::pooled:
+        return ColorRole::pooled;
+    }
+    return ColorRole::ink;
+}
+
+std::string protocolLabel(const std::string& protocol)
+{
+    const ProtocolInfo* info = findProtocol(protocol);
+    return info != nullptr ? info->label : protocol;
+}
+
+std::string nodeName(const Scenario& scenario, int node)
+{
+    return node == kServerNode ? std::string(GOSSIP_TEXT("Server")) : scenario.workerName(node);
+}
+
+std::string formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario)
+{
+    constexpr std::size_t kShown = 4;
+    std::string names;
+    for (std::size_t i = 0; i < std::min(nodes.size(), kShown); ++i) {
+        names += (i == 0 ? "" : ", ") + nodeName(scenario, nodes[i]);
+    }
+    return nodes.size() > kShown ? names + " … (" + std::to_string(nodes.size()) + ")" : names;
+}
+
+LocalizedText faultLabel(const Fault& fault, const Scenario& scenario)
+{
+    const std::string workerNames = formatNodeNames(fault.workers, scenario);
+    switch (fault.kind) {
+    case FaultKind::crash:
+        return {GOSSIP_TEXT("Down: %1"), {workerNames}};
+    case FaultKind::slow:
+        return {GOSSIP_TEXT("Slow: %1"), {workerNames}};
+    case FaultKind::corrupt:
+        return {GOSSIP_TEXT("Sends corrupt data: %1"), {workerNames}};
+    case FaultKind::partition:
+        return {GOSSIP_TEXT("Line cut"), {}};
+    case FaultKind::probability:
+        return {GOSSIP_TEXT("Exchange after %1 of the steps"), {race::formatPercent(fault.probability)}};
+    case FaultKind::link:
+    case FaultKind::network:
+    case FaultKind::rejoin:
+    case FaultKind::heal:
+        break;
+    }
+    return {GOSSIP_TEXT("Network disturbed"), {}};
+}
+
+ColorRole colorRoleOf(FaultKind kind)
+{
+    switch (kind) {
+    case FaultKind::crash:
+    case FaultKind::corrupt:
+        return ColorRole::failed;
+    case FaultKind::partition:
+        return ColorRole::cut;
+    default:
+        return ColorRole::slow;
+    }
+}
+
+std::string clockName(const Scenario& scenario)
+{
+    return scenario.clock == Clock::simulated     ? GOSSIP_TEXT("virtual time (simulated)")
+           : scenario.clock == Clock::distributed ? GOSSIP_TEXT("real time of several PCs")
+                                                  : GOSSIP_TEXT("real time of one PC");
+}
+
+Axis timeAxis(const Scenario& scenario)
+{
+    return {{scenario.clock == Clock::simulated ? GOSSIP_TEXT("Virtual time [s]") : GOSSIP_TEXT("Time [s]"), {}}};
+}
+
+Axis accuracyAxis(const Scenario& scenario)
+{
+    return {{scenario.evaluation.metric == Metric::balancedAccuracy ? GOSSIP_TEXT("Balanced accuracy")
+                                                                    : GOSSIP_TEXT("Accuracy"),
+             {}},
+            true};
+}
+
+LocalizedText targetAccuracyLabel(const Scenario& scenario)
+{
+    return {GOSSIP_TEXT("Goal: %1"), {race::formatPercent(scenario.effectiveTargetAccuracy())}};
+}
+
+}  // namespace gossip::report

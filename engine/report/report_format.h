@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/experiment/race_result.h>
+#include <gossip/report/report.h>
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// Formatting helpers shared by the sentences, tables and figures of a report.
+namespace gossip::report {
+
+/// Wraps text that must not be translated, such as a number or a name given by the user.
+LocalizedText verbatim(std::string text);
+
+std::string formatCount(std::uint64_t count);             ///< "12,500"
+std::string formatPercent(double share);                  ///< "84.5 %", always with one decimal.
+std::string formatPercentRange(double low, double high);  ///< "82.8–86.0 %"
+LocalizedText secondsMessage(double seconds);             ///< "2.40 s"
+LocalizedText bytesMessage(double bytes);                 ///< "47.0 MB"
+
+/// Formats the mean and, if the seeds differ, their range on a second line. Returns a dash for nullopt.
+LocalizedText seedStatsMessage(const std::optional<SeedStats>& spread, const std::function<std::string(double)>& text);
+
+/// Formats several byte counts in a common unit that suits the largest.
+struct ByteFormatter {
+    std::string unit;  ///< "GB"
+    std::function<std::string(double bytes)> text;
+};
+ByteFormatter makeByteFormatter(const std::vector<std::optional<SeedStats>>& amounts);
+/// Converts bars whose values are bytes to a common unit and sets the axis title accordingly.
+void useByteUnit(BarFigure& bars);
+
+ColorRole colorRoleOf(const std::string& protocol);
+std::string protocolLabel(const std::string& protocol);
+
+/// Returns a worker's name, or the translatable name of the server.
+std::string nodeName(const Scenario& scenario, int node);
+/// Formats node names as "2, 5". A long list is cut short and followed by its length.
+std::string formatNodeNames(const std::vector<int>& nodes, const Scenario& scenario);
+/// Returns a short label for a fault in charts and tables, such as "Down: 2, 5".
+LocalizedText faultLabel(const Fault& fault, const Scenario& scenario);
+ColorRole colorRoleOf(FaultKind kind);
+
+/// Returns the translatable name of the scenario's clock.
+std::string clockName(const Scenario& scenario);
+/// Returns the time axis, whose title says whether the time is virtual.
+Axis timeAxis(const Scenario& scenario);
+Axis accuracyAxis(const Scenario& scenario);
+
+/// Returns the label of the target accuracy line. The accuracy axis names the metric.
+LocalizedText targetAccuracyLabel(const Scenario& scenario);
+
+}  // namespace gossip::report

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "report/sweep_report.h"
+
+#include "experiment/race_metrics.h"
+#include "report/report_format.h"
+#include "experiment/sweep_runs.h"
+
+#include <gossip/scenario/key_labels.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <iterator>
+#include <set>
+#include <utility>
+
+namespace gossip::report {
+
+namespace {
+
+constexpr std::size_t kMaxListedValues = 8;
+
+/// Formats values as "1 %, 10 %, 100 %", or many numbers as their range and count: "1–20 (20)".
+LocalizedText formatValueList(const std::string& key, const std::vector<std::string>& values, bool areNumbers = true)
+{
+    const auto text = [&key](const std::string& value) { return valueLabel(key, value).str(); };
+    if (areNumbers && values.size() > kMaxListedValues) {
+        return {"%1–%2 (%3)", {text(values.front()), text(values.back()), std::to_string(values.size())}};
+    }
+    LocalizedText list;
+    for (std::size_t i = 0; i < std::min(values.size(), kMaxListedValues); ++i) {
+        list.text += (i == 0 ? "%" : ", %") + std::to_string(i + 1);
+        list.arguments.push_back(text(values[i]));
+    }
+    list.text += values.size() > kMaxListedValues ? ", …" : "";
+    return list;
+}
+
+std::vector<std::string> seedTextsOf(const SweepPlan& plan)
+{
+    std::vector<std::string> seeds;
+    std::transform(plan.seeds.begin(), plan.seeds.end(), std::back_inserter(seeds),
+                   [](std::uint64_t seed) { return std::to_string(seed); });
+    return seeds;
+}
+
+/// Returns all swept parameters and values. For successive halving, these are those of the first round.
+std::vector<SweepDimension> allDifferences(const SweepReportData& view)
+{
+    std::vector<SweepRow> first;
+    std::copy_if(view.sweep.rows.begin(), view.sweep.rows.end(), std::back_inserter(first),
+                 [&view](const SweepRow& row) { return view.plan().runs[row.run].round == 0; });
+    return sweepDimensions(view.plan(), first);
+}
+
+/// Returns the table row for a constraint of the sweep, identified by its column in sweep.csv.
+Table::Row limitRow(const std::string& column, double most)
+{
+    const auto row = [&](const char* name, const LocalizedText& value) {
+        return Table::Row{{{name, {}}, {GOSSIP_TEXT("at most %1"), {value.str()}}, verbatim("goal.at_most." + column)}};
+    };
+    return column == "time_to_target_s"  ? row(GOSSIP_TEXT("Time to the goal"), secondsMessage(most))
+           : column == "bytes_to_target" ? row(GOSSIP_TEXT("Data sent until the goal"), bytesMessage(most))
+           : column == "bytes_sent"      ? row(GOSSIP_TEXT("Data sent in all"), bytesMessage(most))
+           : column == "waited_share" ? row(GOSSIP_TEXT("Share of time spent waiting"), verbatim(formatPercent(most)))
+                                      : row(GOSSIP_TEXT("Consensus distance"), verbatim(race::formatThreeDigits(most)));
+}
+
+}  // namespace
+
+std::size_t SweepReportData::settingCount() const
+{
+    return std::size_t(std::count_if(plan().runs.begin(), plan().runs.end(), [this](const SweepRun& each) {
+        return each.round == 0 && each.seed == plan().seeds.front();
+    }));
+}
+
+LocalizedText SweepReportData::nameOf(std::size_t settingIndex) const
+{
+    return verbatim(sweep::settingName(plan(), runOf(settingIndex)));
+}
+
+std::string bestRunFolder(const SweepReportData& view, const std::string& folder)
+{
+    return (std::filesystem::path(folder) / "runs" / view.runOf(view.order.front()).name).string();
+}
+
+Result<SweepReportData> readSweepReportData(const std::string& folder)
+{
+    Result<SweepOutcome> sweep = readSweepFolder(folder);
+    if (!sweep) {
+        return sweep.error();
+    }
+    if (sweep->rows.empty()) {
+        return error(GOSSIP_TEXT("No run of the sweep in %1 has come to its end yet; there is nothing to report."),
+                     {folder});
+    }
+    const SweepPlan& plan = sweep->plan;
+    SweepReportData view{.sweep = {},
+                         .settings = sweepSettings(plan, sweep->rows),
+                         .differences = sweepDimensions(plan, sweep->rows),
+                         .order = {},
+                         .withinLimits = 0,
+                         .scenario = plan.firstScenario,
+                         .run = {}};
+    std::set<std::string> names;
+    std::vector<bool> isRanked(view.settings.size());
+    const auto addToOrder = [&](std::size_t settingIndex) {
+        isRanked[settingIndex] = true;
+        if (names.insert(sweep::settingName(plan, plan.runs[view.settings[settingIndex].run])).second) {
+            view.order.push_back(settingIndex);
+        }
+    };
+    for (const std::size_t settingIndex : sweep::rankSettings(plan, view.settings, plan.goal.best)) {
+        addToOrder(settingIndex);
+    }
+    view.withinLimits = view.order.size();
+    for (std::size_t settingIndex = 0; settingIndex < isRanked.size(); ++settingIndex) {
+        if (!isRanked[settingIndex]) {
+            addToOrder(settingIndex);
+        }
+    }
+    if (Result<Scenario> first = sweepScenario(plan, plan.runs[view.settings[view.order.front()].run])) {
+        view.scenario = std::move(*first);
+    }
+    view.sweep = std::move(*sweep);
+    if (Result<RunReportData> run = readRun(bestRunFolder(view, folder))) {
+        view.run = std::move(*run);
+    }
+    return view;
+}
+
+std::vector<SweepMetricInfo> sweepMetricsFor(const Scenario& scenario)
+{
+    if (scenario.workload != Workload::training) {
+        const LocalizedText distance{GOSSIP_TEXT("Consensus distance"), {}};
+        return {{SweepMeasure::timeToTarget,
+                 {GOSSIP_TEXT("Closest together at the end"), {}},
+                 distance,
+                 distance,
+                 [](double value) { return verbatim(race::formatThreeDigits(value)); }}};
+    }
+    const std::string goal = race::formatPercent(scenario.effectiveTargetAccuracy());
+    return {{SweepMeasure::timeToTarget,
+             {GOSSIP_TEXT("Soonest at %1"), {goal}},
+             {GOSSIP_TEXT("Time to %1"), {goal}},
+             timeAxis(scenario).title,
+             secondsMessage},
+            {SweepMeasure::bytesToTarget,
+             {GOSSIP_TEXT("Least data until then"), {}},
+             {GOSSIP_TEXT("Data sent until %1"), {goal}},
+             {},
+             bytesMessage},
+            {SweepMeasure::accuracy,
+             {GOSSIP_TEXT("Best accuracy at the end"), {}},
+             {GOSSIP_TEXT("Accuracy at the end"), {}},
+             {GOSSIP_TEXT("Accuracy at the end [%]"), {}},
+             [](double share) { return verbatim(formatPercent(share)); },
+             0.01}};
+}
+
+LocalizedText missingMetricText(const std::optional<SeedStats>& figure, int runs)
+{
+    return figure ? LocalizedText{GOSSIP_TEXT("%1 of %2 seeds"), {std::to_string(figure->count), std::to_string(runs)}}
+                  : LocalizedText{GOSSIP_TEXT("not reached"), {}};
+}
+
+std::optional<SeedStats> settingStats(const SweepReportData& view, std::size_t settingIndex,
+                                      const SweepMetricInfo& measure)
+{
+    const SweepSetting& setting = view.settings[settingIndex];
+    const std::optional<SeedStats>& figure = setting.*sweep::rankingMetric(view.plan(), measure.measure).metric;
+    return figure && figure->count == setting.runs ? figure : std::nullopt;
+}
+
+LocalizedText settingMetricText(const SweepReportData& view, std::size_t settingIndex, const SweepMetricInfo& measure)
+{
+    if (const std::optional<SeedStats> figure = settingStats(view, settingIndex, measure)) {
+        return measure.value(figure->mean);
+    }
+    const SweepSetting& setting = view.settings[settingIndex];
+    return missingMetricText(setting.*sweep::rankingMetric(view.plan(), measure.measure).metric, setting.runs);
+}
+
+LocalizedText conditionsOf(const SweepReportData& view)
+{
+    const SweepPlan& plan = view.plan();
+    const Scenario& scenario = view.scenario;
+    std::string workers = std::to_string(scenario.workers.count);
+    for (const SweepDimension& difference : view.differences) {
+        if (difference.key == "workers.count") {
+            workers = formatValueList(difference.key, difference.values).str();
+        }
+    }
+    const bool areSeveral = plan.protocols.size() > 1;
+    return {areSeveral ? GOSSIP_TEXT("%1 methods · %2 machines · %3 · seeds: %4")
+                       : GOSSIP_TEXT("%1 · %2 machines · %3 · seeds: %4"),
+            {areSeveral ? std::to_string(plan.protocols.size()) : protocolLabel(scenario.protocol.id), workers,
+             clockName(scenario), formatValueList("seed", seedTextsOf(plan)).str()}};
+}
+
+LocalizedText questionOf(const SweepReportData& view)
+{
+    const std::string settings = std::to_string(view.settingCount());
+    const std::string goal = race::formatPercent(view.scenario.effectiveTargetAccuracy());
+    if (view.scenario.workload != Workload::training) {
+        return {GOSSIP_TEXT("Which of %1 settings brings the machines closest together?"), {settings}};
+    }
+    switch (view.plan().goal.best) {
+    case SweepMeasure::timeToTarget:
+        return {GOSSIP_TEXT("Which of %1 settings reaches %2 soonest?"), {settings, goal}};
+    case SweepMeasure::bytesToTarget:
+        return {GOSSIP_TEXT("Which of %1 settings reaches %2 with the least traffic?"), {settings, goal}};
+    case SweepMeasure::accuracy:
+        break;
+    }
+    return {GOSSIP_TEXT("Which of %1 settings makes the most accurate model?"), {settings}};
+}
+
+std::vector<KeyMetric> factsOf(const SweepReportData& view)
+{
+    std::vector<KeyMetric> facts;
+    for (const SweepMetricInfo& measure : sweepMetricsFor(view.scenario)) {
+        const std::vector<std::size_t> order = sweep::rankSettings(view.plan(), view.settings, measure.measure);
+        if (order.empty()) {  // No setting satisfies the constraints.
+            continue;
+        }
+        const std::size_t best = order.front();
+        if (settingStats(view, best, measure) || view.settings[best].reached > 0) {
+            facts.push_back({measure.best, settingMetricText(view, best, measure), view.nameOf(best)});
+        } else if (measure.measure == SweepMeasure::timeToTarget) {
+            facts.push_back(
+                {measure.title, settingMetricText(view, best, measure), {GOSSIP_TEXT("by any setting"), {}}});
+        }
+    }
+    return facts;
+}
+
+std::vector<Table::Row> sweptParameterRows(const SweepReportData& view)
+{
+    std::vector<Table::Row> rows;
+    for (const SweepDimension& difference : allDifferences(view)) {
+        rows.push_back(
+            {{keyLabel(difference.key), formatValueList(difference.key, difference.values, !difference.numbers.empty()),
+              verbatim(difference.key)}});
+    }
+    rows.push_back({{keyLabel("seed"), formatValueList("seed", seedTextsOf(view.plan())), verbatim("seed")}});
+    for (const auto& [column, most] : view.plan().goal.atMost) {
+        rows.push_back(limitRow(column, most));
+    }
+    return rows;
+}
+
+}  // namespace gossip::report

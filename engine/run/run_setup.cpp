@@ -1,0 +1,345 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "run/run_setup.h"
+
+#include <gossip/core/aligned.h>
+#include "core/system_info.h"
+#include <gossip/core/philox.h>
+#include "data/augment.h"
+#include "data/labels.h"
+#include <gossip/protocols/protocol.h>
+#include "run/precision.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/core/process.h>
+#include <gossip/nn/table_data.h>
+#include <gossip/core/string_utils.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cmath>
+#include <numeric>
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+using Steady = std::chrono::steady_clock;
+
+constexpr int kMaxThreads = 1024;
+/// Besides the training threads: race, run and scheduler control, and the checkpoint writer.
+constexpr int kAuxiliaryThreads = 4;
+
+/// Returns the evaluation order of a split; see TrainingData::testOrder. Public datasets are already shuffled, but in a
+/// user's folders, images of one production lot or defect type are adjacent, so these are shuffled first.
+std::vector<std::uint32_t> stratifiedOrder(const LabeledSamples& part, int classes)
+{
+    std::vector<std::uint32_t> order(part.count());
+    std::iota(order.begin(), order.end(), 0U);
+    if (!part.names.empty()) {
+        std::vector<std::uint32_t> drawn(order.size());
+        std::generate(drawn.begin(), drawn.end(), RandomStream(0, RandomPurpose::shuffle, 0));
+        std::stable_sort(order.begin(), order.end(), [&](auto a, auto b) { return drawn[a] < drawn[b]; });
+    }
+    std::vector<double> countOfClass(std::size_t(classes), 0.0);
+    std::vector<double> rank(order.size());
+    for (const std::uint32_t i : order) {
+        rank[i] = countOfClass[part.labels[i]]++;
+    }
+    for (const std::uint32_t i : order) {
+        rank[i] /= countOfClass[part.labels[i]];
+    }
+    std::stable_sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) { return rank[a] < rank[b]; });
+    return order;
+}
+
+Result<void> checkGoodClass(const std::string& named, const std::vector<std::string>& classNames)
+{
+    if (named.empty() || findGoodClass(classNames, named)) {
+        return {};
+    }
+    return error(GOSSIP_TEXT("dataset.import.good_class: there is no class %1; allowed: %2"),
+                 {named, formatNameList(classNames)});
+}
+
+/// Returns the scenario as if \p workers, those of one process, were the only workers.
+Scenario restrictedToWorkers(Scenario scenario, const std::vector<int>& workers)
+{
+    scenario.workers = {};
+    scenario.workers.count = std::max(1, int(workers.size()));
+    scenario.dataset.partition = {};
+    const std::map<int, double> noise = std::exchange(scenario.dataset.labelNoiseByWorker, {});
+    for (std::size_t place = 0; place < workers.size(); ++place) {
+        if (noise.contains(workers[place])) {
+            scenario.dataset.labelNoiseByWorker[int(place)] = noise.at(workers[place]);
+        }
+    }
+    return scenario;
+}
+
+Result<data::WorkerParts> partitionForWorkers(const Scenario& scenario, const Dataset& dataset, const NodeShare& share)
+{
+    const Scenario dividing = share.usesLocalDataset ? restrictedToWorkers(scenario, share.workers) : scenario;
+    Result<data::WorkerParts> parts = data::partition(dividing, dataset, dividing.workers.count);
+    if (!parts || !share.usesLocalDataset || share.workers.empty()) {
+        return parts;
+    }
+    data::WorkerParts placed(std::size_t(scenario.workers.count));
+    for (std::size_t place = 0; place < share.workers.size(); ++place) {
+        placed[std::size_t(share.workers[place])] = std::move((*parts)[place]);
+    }
+    return placed;
+}
+
+/// Returns the input normalization: the scenario's if specified, else the one agreed between processes, else that
+/// measured on this dataset.
+Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Dataset& dataset, const NodeShare& share)
+{
+    data::Standardization scaling =
+        share.scaling.mean.empty() ? data::computeStandardization(dataset.train, dataset.shape) : share.scaling;
+    if (!spec.scaling.empty() && spec.scaling.size() != scaling.mean.size()) {
+        return error(
+            GOSSIP_TEXT("dataset.scaling: it has %1 entries; allowed: %2, one for each channel or input of these data"),
+            {std::to_string(spec.scaling.size()), std::to_string(scaling.mean.size())});
+    }
+    for (std::size_t i = 0; i < spec.scaling.size(); ++i) {
+        scaling.mean[i] = float(spec.scaling[i][0]);
+        scaling.deviation[i] = float(spec.scaling[i][1]);
+    }
+    return scaling;
+}
+
+/// \param labels  The labels that the workers train on, including label noise.
+Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
+                                                        std::vector<std::uint16_t> labels, const NodeShare& share)
+{
+    if (Result<void> fits = isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>(); !fits) {
+        return fits.error();
+    }
+    const auto classes = int(dataset->classNames.size());
+    if (Result<void> known = checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames); !known) {
+        return known.error();
+    }
+    Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share);
+    if (!scaling) {
+        return scaling.error();
+    }
+    const auto window = networkInputShape(scenario.training.augment, dataset->shape);
+    if (!window) {
+        return window.error();
+    }
+    data::BatchGatherer gather(dataset->shape, *window, *scaling);
+    // Partition by the true labels: noise affects what a worker learns, not which samples it holds.
+    auto parts = partitionForWorkers(scenario, *dataset, share);
+    if (!parts) {
+        return parts.error();
+    }
+    return std::shared_ptr<const TrainingData>(
+        new TrainingData{dataset, std::move(labels), std::move(*scaling), std::move(gather), std::move(*parts),
+                         stratifiedOrder(dataset->test, classes), stratifiedOrder(dataset->validation, classes),
+                         std::max(share.samples, dataset->train.count())});
+}
+
+Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, const TrainingData& data,
+                                                  Precision precision)
+{
+    const ImageShape& input = data.gather.window();
+    auto layers = resolveModel(scenario.model, input, int(data.dataset->classNames.size()));
+    if (!layers) {
+        return layers.error();
+    }
+    auto weights = data::classWeights(scenario.training, data.dataset->classNames, data.labels, data.parts);
+    if (!weights) {
+        return weights.error();
+    }
+    nn::useOneThread();
+    return nn::Net::compile({.layers = std::move(*layers),
+                             .input = input,
+                             .batch = scenario.training.batch,
+                             .precision = precision,
+                             .classWeights = std::move(*weights)});
+}
+
+/// Fails if the run does not fit into free memory, because the operating system would otherwise kill the process
+/// mid-run.
+Result<void> checkMemory(const RunSetup& setup, int workers)
+{
+    constexpr double kArrays = 3.0;  // Per worker: the model, the gradient and the snapshot copy.
+    constexpr double kGigabyte = 1e9;
+    const double models = kArrays * sizeof(float) * double(setup.work->flatSize()) * workers;
+    const double needed = models + (setup.net ? double(setup.net->slotBytes()) * setup.threads : 0.0);
+    const double available = platform::systemMemory().available;
+    if (available == 0.0 || needed <= available) {
+        return {};
+    }
+    const auto gigabytes = [](double bytes) { return std::to_string(std::llround(std::ceil(bytes / kGigabyte))); };
+    return error(
+        GOSSIP_TEXT("This run needs at least %1 GB of memory, and less than %2 GB are free. Take fewer workers, a "
+                    "smaller batch or a smaller model."),
+        {gigabytes(needed), gigabytes(available)}, FailureKind::memory);
+}
+
+/// Times the steps of a throwaway worker on one thread.
+class StepBenchmark {
+public:
+    StepBenchmark(const WorkFactory& work, const std::shared_ptr<const nn::Net>& net, int worker = 0)
+        : m_work(work.makeLocal(worker)),
+          m_slot(net ? std::make_unique<nn::ExecutionSlot>(net) : nullptr),
+          m_x(work.flatSize())
+    {
+        work.initialize(0, m_x);
+    }
+    /// Runs one step and returns its duration [ms].
+    double step()
+    {
+        const auto began = Steady::now();
+        m_work->prepareStep({m_step++, 0.0});
+        m_work->compute(m_x, m_slot.get());
+        m_work->apply(m_x);
+        return std::chrono::duration<double, std::milli>(Steady::now() - began).count();
+    }
+
+private:
+    std::unique_ptr<LocalWork> m_work;
+    std::unique_ptr<nn::ExecutionSlot> m_slot;
+    FlatArray m_x;
+    std::uint64_t m_step = 0;
+};
+
+/// Returns the median duration of a few steps [ms], rounded to the microsecond.
+double measuredStepMs(const RunSetup& setup)
+{
+    constexpr std::size_t kSteps = 15;
+    nn::useOneThread();
+    StepBenchmark benchmark(*setup.work, setup.net);
+    std::array<double, kSteps> tookMs{};
+    std::generate(tookMs.begin(), tookMs.end(), [&] { return benchmark.step(); });
+    std::nth_element(tookMs.begin(), tookMs.begin() + kSteps / 2, tookMs.end());
+    return std::max(0.001, std::round(tookMs[kSteps / 2] * 1000.0) / 1000.0);
+}
+
+/// Returns the fastest of a few steps in each precision. The two alternate so that timing noise affects both.
+StepTimes compareSteps(const Scenario& running, const std::shared_ptr<const TrainingData>& data,
+                       const std::shared_ptr<const nn::Net>& f32, const std::shared_ptr<const nn::Net>& bf16)
+{
+    constexpr int kMinSteps = 3;
+    constexpr int kMaxTimedSteps = 20;
+    constexpr std::chrono::milliseconds kEnough{400};
+    nn::useOneThread();
+    const auto worker =
+        int(std::ranges::find_if(data->parts, [](const auto& part) { return !part.empty(); }) - data->parts.begin());
+    StepBenchmark inF32(*makeWorkFactory(running, f32, data), f32, worker);
+    StepBenchmark inBf16(*makeWorkFactory(running, bf16, data), bf16, worker);
+    StepTimes best{inF32.step(), inBf16.step()};
+    const auto began = Steady::now();
+    for (int i = 1; i < kMinSteps || (i < kMaxTimedSteps && Steady::now() - began < kEnough); ++i) {
+        best = {std::min(best.f32Ms, inF32.step()), std::min(best.bf16Ms, inBf16.step())};
+    }
+    return best;
+}
+
+/// Resolves the scenario's precision, benchmarking steps if there is a choice.
+std::optional<PrecisionChoice> precisionOf(Scenario& running, const std::shared_ptr<const TrainingData>& data)
+{
+    return resolvePrecision(running.training.precision, nn::supportsPrecision(Precision::bf16), [&] {
+        const auto f32 = compileNet(running, *data, Precision::f32);
+        const auto bf16 = compileNet(running, *data, Precision::bf16);
+        // A compilation error is reported later, when the network is compiled for the run.
+        return f32 && bf16 ? compareSteps(running, data, *f32, *bf16) : StepTimes();
+    });
+}
+
+}  // namespace
+
+Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int threads,
+                            const std::optional<PrecisionChoice>& precision, const std::optional<NodeShare>& share)
+{
+    Result<Scenario> checked = checkScenario(wanted);
+    if (!checked) {
+        return checked.error();
+    }
+    if (checked->clock == Clock::distributed && !share) {
+        return error(GOSSIP_TEXT("This scenario is for several PCs: start it by Run ▸ Several PCs… or gossiplab-cli "
+                                 "control, or choose another clock."));
+    }
+    const NodeShare own = share.value_or(NodeShare());
+    if (threads < 0 || threads > kMaxThreads) {
+        return error(GOSSIP_TEXT("threads: %1 is not allowed; allowed: 0 (one per core) to %2."),
+                     {std::to_string(threads), std::to_string(kMaxThreads)});
+    }
+    RunSetup setup;
+    setup.threads = threads == 0 ? platform::coreCount() : threads;
+    // Check before anything is written: later, a failure to create a thread could only terminate the process.
+    if (Result<void> enough = checkThreadsAvailable(setup.threads + kAuxiliaryThreads); !enough) {
+        return enough.error();
+    }
+    setup.scenario = std::move(*checked);
+    setup.effective = setup.scenario;
+    applyProtocolOverrides(setup.effective);
+    const Scenario& running = setup.effective;
+    setup.effective.faults = applicableFaults(setup.scenario.faults, running);
+    if (setup.scenario.workload == Workload::training) {
+        if (!dataset) {
+            return error(GOSSIP_TEXT("Training needs a data set, and none was loaded."));
+        }
+        auto labels = data::trainingLabels(
+            own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers) : setup.scenario, *dataset);
+        if (!labels) {
+            return labels.error();
+        }
+        auto data = prepareData(running, dataset, std::move(*labels), own);
+        if (!data) {
+            return data.error();
+        }
+        setup.precision = precision ? precision : precisionOf(setup.effective, *data);
+        setup.scenario.training.precision = running.training.precision;
+        auto net = compileNet(running, **data, running.training.precision);
+        if (!net) {
+            return net.error();
+        }
+        setup.fingerprint = data::DatasetFingerprint(*dataset);
+        setup.data = std::move(*data);
+        setup.net = std::move(*net);
+    }
+    setup.work = makeWorkFactory(running, setup.net, setup.data);
+    if (Result<void> enough = checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size()));
+        !enough) {
+        return enough.error();
+    }
+    if (running.workers.measureStep) {
+        setup.scenario.workers.stepMs = measuredStepMs(setup);
+        setup.scenario.workers.measureStep = false;
+        setup.effective.workers.stepMs = setup.scenario.workers.stepMs;
+        setup.effective.workers.measureStep = false;
+    }
+    return setup;
+}
+
+std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running)
+{
+    const ActiveFaults none(running, findProtocol(running.protocol.id)->hasServer);
+    std::vector<Fault> fitted;
+    for (const Fault& fault : faults) {
+        if (auto kept = none.restrictedToExistingNodes(fault)) {
+            fitted.push_back(std::move(*kept));
+        }
+    }
+    return fitted;
+}
+
+Scenario withFaults(const Scenario& scenario, std::vector<Fault> applied, double nowS)
+{
+    Scenario recorded = scenario;
+    for (const Fault& planned : scenario.faults) {
+        if (planned.atS > nowS) {
+            applied.push_back(planned);
+        }
+    }
+    recorded.faults = std::move(applied);
+    return recorded;
+}
+
+}  // namespace gossip

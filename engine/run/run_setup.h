@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/work.h"
+#include "data/fingerprint.h"
+#include "nn/net.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/records.h>
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace gossip {
+
+/// A validated scenario with everything prepared that is needed to run it.
+struct RunSetup {
+    Scenario scenario;  ///< The resolved scenario, as it is recorded.
+    /// What actually runs, after protocol overrides (for example, "pooled" has one worker and a larger batch).
+    Scenario effective;
+    int threads = 1;
+    std::shared_ptr<const nn::Net> net;        ///< Null for workloads without data.
+    std::shared_ptr<const TrainingData> data;  ///< Null for workloads without data.
+    std::shared_ptr<const WorkFactory> work;
+    std::optional<PrecisionChoice> precision;  ///< How the precision was chosen; nullopt if f32 was requested.
+    data::DatasetFingerprint fingerprint;      ///< Identifies the dataset.
+};
+
+/// The workers and data of one process in a distributed run.
+struct NodeShare {
+    std::vector<int> workers;  ///< The workers that this process hosts.
+    /// If true, these workers split the entire local dataset among themselves at random.
+    bool usesLocalDataset = false;
+    data::Standardization scaling = {};  ///< Normalization common to all processes; empty until agreed.
+    std::size_t samples = 0;             ///< Training samples in all processes; 0 until agreed.
+};
+
+/// Validates the scenario against the data, partitions the data and compiles the neural network.
+/// \param threads  0 means one per core.
+/// \param precision  When resuming, the precision found at the start of the run. If nullopt, step times are measured if
+/// necessary.
+/// \param share  Required for a run on the distributed clock.
+Result<RunSetup> prepareRun(const Scenario& scenario, DatasetPtr dataset, int threads,
+                            const std::optional<PrecisionChoice>& precision = {},
+                            const std::optional<NodeShare>& share = {});
+
+/// Returns those of \p faults that have a target in the scenario \p running (see
+/// ActiveFaults::restrictedToExistingNodes()).
+std::vector<Fault> applicableFaults(const std::vector<Fault>& faults, const Scenario& running);
+
+/// Returns the scenario with a timeline that consists of the faults \p applied up to \p nowS, followed by those planned
+/// for later.
+Scenario withFaults(const Scenario& scenario, std::vector<Fault> applied, double nowS);
+
+}  // namespace gossip

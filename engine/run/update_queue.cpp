@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "run/update_queue.h"
+
+#include <utility>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::size_t kLossCapacity = 16384;  // About 4 s of output on a fast computer.
+constexpr std::size_t kMessageCapacity = 4096;
+
+exporters::Activity activityOf(const MessageTrace& trace)
+{
+    using exporters::Activity;
+    switch (trace.status) {
+    case MessageStatus::lost:
+        return Activity::lost;
+    case MessageStatus::rejected:
+        return Activity::rejected;
+    default:
+        return trace.request ? Activity::request : Activity::model;
+    }
+}
+
+}  // namespace
+
+void UpdateQueue::onEvent(const Event& event)
+{
+    const Lock lock(m_mutex);
+    m_events.push_back(event);
+    m_unwritten.push_back(event);
+    m_faults.record(event);
+}
+
+void UpdateQueue::onMessage(const MessageTrace& trace)
+{
+    const Lock lock(m_mutex);
+    if (m_keepsTimeline && trace.status != MessageStatus::inFlight) {
+        m_timeline.push_back({trace.sentS, trace.arrivesS, trace.from, activityOf(trace), trace.to});
+    }
+    if (m_messages.size() < kMessageCapacity) {
+        m_messages.push_back(trace);
+    } else {
+        ++m_messagesSkipped;
+    }
+}
+
+void UpdateQueue::onLoss(const LossSample& sample)
+{
+    const Lock lock(m_mutex);
+    if (m_keepsTimeline) {
+        m_timeline.push_back({sample.beganS, sample.timeS, sample.worker, exporters::Activity::step});
+    }
+    if (m_losses.size() < kLossCapacity) {
+        m_losses.push_back(sample);
+    } else {
+        ++m_lossesSkipped;
+    }
+}
+
+void UpdateQueue::onWait(int node, double sinceS, double untilS)
+{
+    if (m_keepsTimeline && untilS > sinceS) {
+        const Lock lock(m_mutex);
+        m_timeline.push_back({sinceS, untilS, node, exporters::Activity::wait});
+    }
+}
+
+void UpdateQueue::onRecord(const Record& record)
+{
+    const Lock lock(m_mutex);
+    m_records.push_back(record);
+}
+
+void UpdateQueue::prependHistory(std::vector<Record> records, std::vector<Event> events)
+{
+    const Lock lock(m_mutex);
+    m_records.insert(m_records.begin(), records.begin(), records.end());
+    // The live clock may already have produced events.
+    m_events.insert(m_events.begin(), events.begin(), events.end());
+}
+
+void UpdateQueue::drain(RunUpdate& update)
+{
+    const Lock lock(m_mutex);
+    update.delta.records = std::exchange(m_records, {});
+    update.delta.events = std::exchange(m_events, {});
+    // Swap so that the buffers are reused and the steady state needs no allocation.
+    update.delta.losses.clear();
+    update.delta.messages.clear();
+    update.delta.losses.swap(m_losses);
+    update.delta.messages.swap(m_messages);
+    update.delta.lossesSkipped = m_lossesSkipped;
+    update.delta.messagesSkipped = m_messagesSkipped;
+}
+
+std::vector<Event> UpdateQueue::takeUnwrittenEvents()
+{
+    const Lock lock(m_mutex);
+    return std::exchange(m_unwritten, {});
+}
+
+std::vector<exporters::TimelineSpan> UpdateQueue::takeTimeline()
+{
+    const Lock lock(m_mutex);
+    return std::exchange(m_timeline, {});
+}
+
+FaultHistory UpdateQueue::faultHistory() const
+{
+    const Lock lock(m_mutex);
+    return m_faults;
+}
+
+void UpdateQueue::save(StateWriter& out) const
+{
+    out.section("fault record");
+    faultHistory().save(out);
+}
+
+void UpdateQueue::load(StateReader& in, int nodes, bool hasServer)
+{
+    in.section("fault record");
+    const Lock lock(m_mutex);
+    m_faults.load(in, nodes, hasServer);
+    for (const Event& event : m_events) {  // The live clock may already have produced events.
+        m_faults.record(event);
+    }
+}
+
+}  // namespace gossip

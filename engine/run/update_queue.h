@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/cluster_host.h"
+#include "run_store/timeline_csv.h"
+#include "run/fault_history.h"
+
+#include <gossip/core/mutex.h>
+#include <gossip/run/run.h>
+
+#include <vector>
+
+namespace gossip {
+
+/// Buffers the engine's output until a consumer drains it. Records and events are always kept. Loss samples and message
+/// traces are bounded: when the buffer is full, new ones are dropped and counted.
+/// Threading: thread-safe; no call waits for training.
+class UpdateQueue : public ClusterListener {
+public:
+    /// \param keepsTimeline  Whether to collect activity spans for the run folder; see takeTimeline().
+    explicit UpdateQueue(bool keepsTimeline) : m_keepsTimeline(keepsTimeline) {}
+    void onEvent(const Event& event) override;
+    void onMessage(const MessageTrace& trace) override;
+    void onLoss(const LossSample& sample) override;
+    void onWait(int node, double sinceS, double untilS) override;
+    void onRecord(const Record& record);
+    /// Prepends the history of a resumed run for observers; it is not written to the folder again. Call it before any
+    /// other member.
+    void prependHistory(std::vector<Record> records, std::vector<Event> events);
+
+    /// Moves all buffered data into \p update.
+    void drain(RunUpdate& update);
+    /// Returns the events since the last call, to be written to the run folder.
+    std::vector<Event> takeUnwrittenEvents();
+    /// Returns the nodes' activity spans (steps, waits, messages) since the last call.
+    std::vector<exporters::TimelineSpan> takeTimeline();
+    [[nodiscard]] FaultHistory faultHistory() const;
+    void save(StateWriter& out) const;  ///< Saves only the fault history; buffered output is not part of the state.
+    /// \param nodes  Number of nodes, including the server.
+    void load(StateReader& in, int nodes, bool hasServer);
+
+private:
+    const bool m_keepsTimeline;
+    mutable Mutex m_mutex;
+    std::vector<exporters::TimelineSpan> m_timeline GUARDED_BY(m_mutex);
+    std::vector<Record> m_records GUARDED_BY(m_mutex);
+    std::vector<Event> m_events GUARDED_BY(m_mutex);
+    std::vector<Event> m_unwritten GUARDED_BY(m_mutex);
+    std::vector<LossSample> m_losses GUARDED_BY(m_mutex);
+    std::vector<MessageTrace> m_messages GUARDED_BY(m_mutex);
+    FaultHistory m_faults GUARDED_BY(m_mutex);
+    std::uint64_t m_lossesSkipped GUARDED_BY(m_mutex) = 0;
+    std::uint64_t m_messagesSkipped GUARDED_BY(m_mutex) = 0;
+};
+
+}  // namespace gossip

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/scenario/key_labels.h>
+
+#include "scenario/keys.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/core/utf8.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+#include <vector>
+
+namespace gossip {
+
+namespace {
+
+constexpr std::string_view kOverridesPrefix = "protocol_overrides.";
+constexpr std::size_t kMaxValueLabelLength = 100;
+
+constexpr std::array<std::string_view, 10> kPercentPaths = {"network.loss",
+                                                            "dataset.label_noise",
+                                                            "dataset.split.test_share",
+                                                            "dataset.split.validation_share",
+                                                            "evaluation.goal",
+                                                            "stop.target_accuracy",
+                                                            "protocol.probability",
+                                                            "protocol.quorum",
+                                                            "training.augment.brightness",
+                                                            "training.augment.contrast"};
+
+using LabelEntry = std::pair<std::string_view, const char*>;
+
+constexpr auto kPartitionLabels = std::to_array<LabelEntry>({
+    {"iid", GOSSIP_TEXT("even (IID)")},
+    {"dirichlet", GOSSIP_TEXT("skewed (Dirichlet)")},
+    {"shards", GOSSIP_TEXT("in sorted slices (shards)")},
+    {"labels", GOSSIP_TEXT("a few classes each")},
+    {"quantity", GOSSIP_TEXT("different amounts")},
+    {"groups", GOSSIP_TEXT("classes by plant")},
+    {"sites", GOSSIP_TEXT("each plant its own")},
+});
+
+constexpr auto kChoiceLabels = std::to_array<LabelEntry>({
+    {"training", GOSSIP_TEXT("training a network")},
+    {"averaging", GOSSIP_TEXT("averaging only, no data")},
+    {"random-walk", GOSSIP_TEXT("random walk, no data")},
+    {"constant", GOSSIP_TEXT("constant")},
+    {"step", GOSSIP_TEXT("drops in steps")},
+    {"cosine", GOSSIP_TEXT("falls smoothly (cosine)")},
+    {"default", GOSSIP_TEXT("as the protocol needs")},
+    {"best-effort", GOSSIP_TEXT("send and forget (best-effort)")},
+    {"reliable", GOSSIP_TEXT("resend until delivered (reliable)")},
+    {"complete", GOSSIP_TEXT("everyone with everyone")},
+    {"ring", GOSSIP_TEXT("ring")},
+    {"torus", GOSSIP_TEXT("grid (torus)")},
+    {"exponential", GOSSIP_TEXT("1, 2, 4, … places ahead (exponential)")},
+    {"one-peer-exponential", GOSSIP_TEXT("exponential, one at a time")},
+    {"star", GOSSIP_TEXT("star")},
+    {"erdos-renyi", GOSSIP_TEXT("random links (Erdős–Rényi)")},
+    {"small-world", GOSSIP_TEXT("ring with shortcuts (small world)")},
+    {"edges", GOSSIP_TEXT("own list of links")},
+    {"none", GOSSIP_TEXT("none")},
+    {"auto", GOSSIP_TEXT("as recognised")},
+    {",", GOSSIP_TEXT(", (comma)")},
+    {";", GOSSIP_TEXT("; (semicolon)")},
+    {".", GOSSIP_TEXT(". (point)")},
+    {"tab", GOSSIP_TEXT("tab")},
+    {"yes", GOSSIP_TEXT("yes")},
+    {"no", GOSSIP_TEXT("no")},
+    {"grey", GOSSIP_TEXT("grey")},
+    {"rgb", GOSSIP_TEXT("in colour")},
+    {"pad", GOSSIP_TEXT("add a margin")},
+    {"stretch", GOSSIP_TEXT("stretch")},
+    {"cut", GOSSIP_TEXT("cut the edges")},
+    {"fill", GOSSIP_TEXT("fill in")},
+    {"drop", GOSSIP_TEXT("leave the row out")},
+    {"given", GOSSIP_TEXT("as the data say")},
+    {"random", GOSSIP_TEXT("at random")},
+    {"group", GOSSIP_TEXT("parts together")},
+    {"column", GOSSIP_TEXT("a column")},
+    {"folder", GOSSIP_TEXT("the folder")},
+    {"pattern", GOSSIP_TEXT("the file name")},
+    {"f32", GOSSIP_TEXT("32 bits (f32)")},
+    {"bf16", GOSSIP_TEXT("16 bits (bf16)")},
+    {"int8", GOSSIP_TEXT("8 bits (int8)")},
+    {"top-k", GOSSIP_TEXT("the largest changes (top-k)")},
+    {"consensus", GOSSIP_TEXT("by distance (consensus)")},
+    {"network", GOSSIP_TEXT("by the line (network)")},
+    {"schedule", GOSSIP_TEXT("by schedule")},
+    {"tokens", GOSSIP_TEXT("within a budget (tokens)")},
+    {"clip", GOSSIP_TEXT("limit the distance (clip)")},
+    {"trimmed", GOSSIP_TEXT("trimmed mean")},
+    {"median", GOSSIP_TEXT("median")},
+    {"local", GOSSIP_TEXT("each sender (EL-Local)")},
+    {"oracle", GOSSIP_TEXT("all together (EL-Oracle)")},
+    {"pairs", GOSSIP_TEXT("random pairs")},
+    {"neighbours", GOSSIP_TEXT("neighbours")},
+    {"sgd", GOSSIP_TEXT("gradient descent (SGD)")},
+    {"adamw", GOSSIP_TEXT("adaptive steps (AdamW)")},
+    {"live", GOSSIP_TEXT("real time of this PC")},
+    {"simulated", GOSSIP_TEXT("virtual time (simulation)")},
+    {"distributed", GOSSIP_TEXT("real time of several PCs")},
+    {"softmax", GOSSIP_TEXT("softmax (one layer)")},
+    {"mlp", GOSSIP_TEXT("MLP (256, 128)")},
+    {"lenet5", GOSSIP_TEXT("LeNet-5 (small picture network)")},
+    {"easgd-cnn", GOSSIP_TEXT("EASGD-CNN (7 layers, slower)")},
+    {"small-cnn", GOSSIP_TEXT("small CNN (fits any picture size)")},
+    {"balanced", GOSSIP_TEXT("balanced")},
+    {"accuracy", GOSSIP_TEXT("accuracy")},
+    {"balanced_accuracy", GOSSIP_TEXT("balanced accuracy")},
+    {"spike", GOSSIP_TEXT("one spike")},
+    {"camps", GOSSIP_TEXT("two camps")},
+    {"ramp", GOSSIP_TEXT("evenly rising")},
+    {"true", GOSSIP_TEXT("yes")},
+    {"false", GOSSIP_TEXT("no")},
+});
+
+/// Labels of the keys whose values are lists or objects.
+constexpr auto kCompoundKeyLabels = std::to_array<LabelEntry>({
+    {"workers.groups", GOSSIP_TEXT("Workers of each plant")},
+    {"workers.names", GOSSIP_TEXT("Names")},
+    {"workers.speed", GOSSIP_TEXT("Speeds of the workers")},
+    {"dataset.partition.classes", GOSSIP_TEXT("Classes of each plant")},
+    {"dataset.partition.holders", GOSSIP_TEXT("Classes given by hand")},
+    {"model.layers", GOSSIP_TEXT("Layers of the model")},
+    {"training.schedule.at_epochs", GOSSIP_TEXT("Rate drops after epochs")},
+    {"topology.edges", GOSSIP_TEXT("Links")},
+    {"topology_changes", GOSSIP_TEXT("Changes of the topology")},
+    {"network.matrix", GOSSIP_TEXT("Lines by pair")},
+    {"network.trace", GOSSIP_TEXT("Lines over time")},
+    {"workers.trace", GOSSIP_TEXT("Speeds over time")},
+    {"faults", GOSSIP_TEXT("Planned disturbances")},
+});
+
+template <class LabelTable>
+std::string lookUpLabel(const LabelTable& table, const std::string& choice)
+{
+    const auto found =
+        std::find_if(table.begin(), table.end(), [&choice](const LabelEntry& each) { return each.first == choice; });
+    return found != table.end() ? found->second : choice;
+}
+
+/// Returns the parameter \p name of the first protocol or topology in \p all that has it, or nullptr.
+template <class Described>
+const ParameterInfo* findParameter(const std::vector<Described>& all, const std::string& name)
+{
+    for (const Described& each : all) {
+        const auto found = std::find_if(each.parameters.begin(), each.parameters.end(),
+                                        [&name](const ParameterInfo& info) { return info.key == name; });
+        if (found != each.parameters.end()) {
+            return &*found;
+        }
+    }
+    return nullptr;
+}
+
+/// Returns "easgd" for "protocol_overrides.easgd.tau", or an empty string if \p path is not a per-protocol override.
+std::string overriddenProtocolId(const std::string& path)
+{
+    const std::size_t end = path.rfind('.');
+    return path.starts_with(kOverridesPrefix) && end > kOverridesPrefix.size()
+               ? path.substr(kOverridesPrefix.size(), end - kOverridesPrefix.size())
+               : "";
+}
+
+std::string percentLabel(double share)
+{
+    std::array<char, 32> text{};
+    const auto end =
+        std::to_chars(text.data(), text.data() + text.size(), 100.0 * share, std::chars_format::general, 4).ptr;
+    return std::string(text.data(), end) + " %";
+}
+
+}  // namespace
+
+FieldInfo describeKey(const std::string& path)
+{
+    const std::string name = path.substr(path.rfind('.') + 1);
+    const bool isOverride = !overriddenProtocolId(path).empty();
+    const bool isTopologyKey = path.starts_with("topology.");
+    if (const scenario::Key* key = scenario::findKey(path); key != nullptr && !key->info.label.empty()) {
+        return key->info;
+    }
+    if (isOverride || isTopologyKey || path.starts_with("protocol.")) {
+        if (const ParameterInfo* info =
+                isTopologyKey ? findParameter(topologies(), name) : findParameter(protocols(), name)) {
+            using Type = FieldInfo::Type;
+            FieldInfo field;
+            field.path = (isTopologyKey ? "topology." : "protocol.") + name;
+            field.type = !info->choices.empty() ? Type::choice : info->integer ? Type::integer : Type::number;
+            field.minimum = info->minimum;
+            field.maximum = info->maximum;
+            field.unit = info->unit;
+            field.label = info->label;
+            return field;
+        }
+    }
+    if (isOverride) {
+        return describeKey("training." + name);
+    }
+    FieldInfo field;
+    field.path = path;
+    field.label = lookUpLabel(kCompoundKeyLabels, path);
+    return field;
+}
+
+LocalizedText keyLabel(const std::string& path)
+{
+    const std::string label = describeKey(path).label;
+    const ProtocolInfo* owner = findProtocol(overriddenProtocolId(path));
+    return owner != nullptr ? LocalizedText{GOSSIP_TEXT("%1: %2"), {owner->label, label}} : LocalizedText{label, {}};
+}
+
+bool isPercent(std::string_view path)
+{
+    return std::find(kPercentPaths.begin(), kPercentPaths.end(), path) != kPercentPaths.end();
+}
+
+std::string choiceLabel(std::string_view path, const std::string& choice)
+{
+    if (path == "protocol.id") {
+        const ProtocolInfo* protocol = findProtocol(choice);
+        return protocol != nullptr ? protocol->label : choice;
+    }
+    if (path == "training.precision" && choice == "auto") {
+        return GOSSIP_TEXT("the faster one (auto)");
+    }
+    return path == "dataset.partition.kind" ? lookUpLabel(kPartitionLabels, choice)
+                                            : lookUpLabel(kChoiceLabels, choice);
+}
+
+LocalizedText valueLabel(const std::string& path, const std::string& json)
+{
+    const FieldInfo key = describeKey(path);
+    const Result<scenario::Json> value = scenario::parseStrictJson(json);
+    if (value && value->is_number() && isPercent(key.path)) {
+        return {"%1", {percentLabel(value->get<double>())}};
+    }
+    if (value && *value == 0 && key.path == "network.bandwidth_mbps") {
+        return {GOSSIP_TEXT("unlimited"), {}};
+    }
+    if (value && (value->is_string() || value->is_boolean())) {
+        return {"%1",
+                {choiceLabel(key.path, truncateForDisplay(value->is_string() ? value->get<std::string>() : json,
+                                                          kMaxValueLabelLength))}};
+    }
+    const std::string text = truncateForDisplay(json, kMaxValueLabelLength);
+    return key.unit.empty() ? LocalizedText{"%1", {text}} : LocalizedText{"%1 %2", {text, key.unit}};
+}
+
+}  // namespace gossip

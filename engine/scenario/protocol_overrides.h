@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "scenario/json_document.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/spec/scenario.h>
+
+#include <string>
+
+/// Support for `protocol_overrides`: the settings that a race changes for individual protocols.
+namespace gossip::scenario {
+
+Json writeOverrides(const ProtocolOverrides& overrides);
+Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& path);
+
+/// Returns a copy of \p scenario that uses \p protocol, as if `protocol.id` had been set, with the overrides for that
+/// protocol applied. Parameters that both protocols share keep their values. The copy's \c protocolOverrides is empty.
+/// The result is not validated.
+Scenario withProtocol(const Scenario& scenario, const std::string& protocol);
+
+/// Removes from \p values every parameter that is not in \p supported, and every choice index that is out of its range.
+/// Used when switching to another protocol or topology.
+void dropUnsupportedParameters(std::map<std::string, double>& values, const std::vector<ParameterInfo>& supported);
+
+}  // namespace gossip::scenario

@@ -1,0 +1,307 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "scenario/scenario_validation.h"
+
+#include "spec/enum_names.h"
+#include "network/network_trace.h"
+#include "scenario/compound_values.h"
+#include "scenario/json_document.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/distributed/members.h>
+#include <gossip/topology/topology.h>
+
+#include <algorithm>
+#include <set>
+
+namespace gossip::scenario {
+
+namespace {
+
+constexpr double kMaxTotalElements = 5e7;  // Limit on workers × dimension, which is 200 MB of vectors.
+constexpr double kMaxImagesPerStep = 16384;
+constexpr double kMinSimulatedStepMs = 0.001;
+
+Result<void> checkSizes(const Scenario& s)
+{
+    if (s.workload != Workload::training && double(s.workers.count) * s.dimension > kMaxTotalElements) {
+        return error(GOSSIP_TEXT("workload_options.dimension: %1 numbers for each of %2 workers do not fit; "
+                                 "allowed: at most %3 for all workers together"),
+                     {std::to_string(s.dimension), std::to_string(s.workers.count), formatForError(kMaxTotalElements)});
+    }
+    if (!s.startValues.empty() && s.startValues.size() != std::size_t(s.workers.count)) {
+        return error(GOSSIP_TEXT("workload_options.start: %1 numbers for %2 workers; allowed: one for each worker"),
+                     {std::to_string(s.startValues.size()), std::to_string(s.workers.count)});
+    }
+    const auto multiple = s.protocol.parameters.find("batch_multiple");
+    if (multiple != s.protocol.parameters.end() && multiple->second * s.training.batch > kMaxImagesPerStep) {
+        return error(
+            GOSSIP_TEXT(
+                "protocol.batch_multiple: %1 times a batch of %2 does not fit; allowed: at most %3 pictures a step"),
+            {formatForError(multiple->second), std::to_string(s.training.batch), formatForError(kMaxImagesPerStep)});
+    }
+    return {};
+}
+
+Result<void> checkWorkers(const WorkersSpec& workers)
+{
+    if (!workers.names.empty() && workers.names.size() != std::size_t(workers.count)) {
+        return error(GOSSIP_TEXT("workers.names: %1 names for %2 workers; allowed: one for each worker, or none"),
+                     {std::to_string(workers.names.size()), std::to_string(workers.count)});
+    }
+    if (workers.groups.size() > kMaxGroups) {
+        return error(GOSSIP_TEXT("workers.groups: %1 groups are not allowed; allowed: at most %2"),
+                     {std::to_string(workers.groups.size()), std::to_string(kMaxGroups)});
+    }
+    std::set<int> seen;
+    for (const auto& [name, members] : workers.groups) {
+        for (const int worker : members) {
+            if (!seen.insert(worker).second) {
+                return error(GOSSIP_TEXT("%1: worker %2 is in two groups; allowed: one"),
+                             {pathTo("workers.groups", name), std::to_string(worker)});
+            }
+        }
+    }
+    return {};
+}
+
+bool hasGroupNamed(const Groups& groups, const std::string& name)
+{
+    return std::any_of(groups.begin(), groups.end(), [&](const auto& group) { return group.first == name; });
+}
+
+Result<void> checkPartitionClasses(const Scenario& s)
+{
+    for (const auto& [name, classes] : s.dataset.partition.classes) {
+        if (!hasGroupNamed(s.workers.groups, name)) {
+            return error(GOSSIP_TEXT("%1: there is no such group in workers.groups"),
+                         {pathTo("dataset.partition.classes", name)});
+        }
+    }
+    const PartitionKind kind = s.dataset.partition.kind;
+    if ((kind != PartitionKind::groups && kind != PartitionKind::sites) || s.workload != Workload::training) {
+        return {};
+    }
+    if (s.workers.groups.empty()) {
+        return error(GOSSIP_TEXT("dataset.partition.kind: \"%1\" needs workers.groups"), {nameOf(kind)});
+    }
+    for (const auto& [name, members] : s.workers.groups) {
+        if (kind == PartitionKind::groups && !hasGroupNamed(s.dataset.partition.classes, name)) {
+            return error(GOSSIP_TEXT("%1: missing; with partition kind groups every group needs its classes"),
+                         {pathTo("dataset.partition.classes", name)});
+        }
+    }
+    const std::vector<int> groups = s.groupOfWorker();
+    const auto ungrouped = std::find(groups.begin(), groups.end(), -1);
+    if (ungrouped != groups.end()) {
+        return error(
+            GOSSIP_TEXT("workers.groups: worker %1 is in no group; with partition kind %2 every worker needs one"),
+            {std::to_string(ungrouped - groups.begin()), nameOf(kind)});
+    }
+    return {};
+}
+
+Result<void> checkClassHolders(const Scenario& s)
+{
+    for (const auto& [label, workers] : s.dataset.partition.holders) {
+        const int last = *std::max_element(workers.begin(), workers.end());
+        if (last >= s.workers.count) {
+            return error(GOSSIP_TEXT("%1: there is no worker %2; allowed: 0 to %3"),
+                         {pathTo("dataset.partition.holders", std::to_string(label)), std::to_string(last),
+                          std::to_string(s.workers.count - 1)});
+        }
+    }
+    return {};
+}
+
+Result<void> checkLabelNoise(const Scenario& s)
+{
+    const auto& shares = s.dataset.labelNoiseByWorker;
+    if (!shares.empty() && shares.rbegin()->first >= s.workers.count) {
+        return error(GOSSIP_TEXT("dataset.label_noise: there is no worker %1; allowed: 0 to %2"),
+                     {std::to_string(shares.rbegin()->first), std::to_string(s.workers.count - 1)});
+    }
+    return {};
+}
+
+Result<void> checkSplit(const SplitSpec& split)
+{
+    if (split.testShare + split.validationShare >= 1.0) {
+        return error(
+            GOSSIP_TEXT("dataset.split: %1 for testing and %2 for choosing a threshold leave nothing to learn from; "
+                        "allowed: less than 1 together"),
+            {formatForError(split.testShare), formatForError(split.validationShare)});
+    }
+    if (split.kind == SplitKind::group && split.groupFrom == GroupSource::pattern && split.pattern.empty()) {
+        return error(
+            GOSSIP_TEXT("dataset.split.pattern: missing; allowed: a regular expression with one group in parentheses, "
+                        "such as ^([^_]+)_"));
+    }
+    return {};
+}
+
+Result<void> checkTraining(const Scenario& s)
+{
+    if (s.training.nesterov && s.training.momentum == 0.0) {
+        return error(
+            GOSSIP_TEXT("training.nesterov: true is not allowed without momentum; set training.momentum above 0"));
+    }
+    if (s.training.schedule.kind == Schedule::cosine && s.training.schedule.epochs == 0.0 && s.stop.epochs == 0.0) {
+        return error(GOSSIP_TEXT(
+            "training.schedule.epochs: a cosine needs an end; set training.schedule.epochs or stop.epochs"));
+    }
+    return {};
+}
+
+/// Checks that `workers.step_ms` is valid for the chosen clock.
+Result<void> checkClock(const Scenario& s)
+{
+    const WorkersSpec& workers = s.workers;
+    if (s.clock != Clock::simulated && workers.measureStep) {
+        return error(GOSSIP_TEXT(
+            "workers.step_ms: \"measure\" belongs to the simulated clock; allowed on the live clock: 0 to 60000"));
+    }
+    if (s.clock == Clock::simulated && !workers.measureStep && workers.stepMs < kMinSimulatedStepMs) {
+        return error(GOSSIP_TEXT("workers.step_ms: %1 is not allowed on the simulated clock, where steps take time; "
+                                 "allowed: %2 to 60000, or \"measure\""),
+                     {formatForError(workers.stepMs), formatForError(kMinSimulatedStepMs)});
+    }
+    return {};
+}
+
+Result<void> checkTopologyAndNetwork(const Scenario& s)
+{
+    if (const auto topology = Topology::make(s.topology, s.workers.count, s.seed); !topology) {
+        return topology.error();
+    }
+    if (!s.topologyChanges.empty() && findProtocol(s.protocol.id)->needsFixedLinks) {
+        return error(GOSSIP_TEXT("topology_changes: with %1 neighbours go in step, and could not agree on the round in "
+                                 "which links change; choose a protocol such as gosgd"),
+                     {s.protocol.id});
+    }
+    for (std::size_t i = 0; i < s.topologyChanges.size(); ++i) {
+        if (const auto topology = Topology::make(s.topologyChanges[i].topology, s.workers.count, s.seed); !topology) {
+            return error(GOSSIP_TEXT("%1: %2"), {pathTo("topology_changes", i), topology.error().str()});
+        }
+    }
+    if (fieldValue(s, "protocol.adapt") == "\"tokens\"" && isReliable(s.network.delivery, s.protocol)) {
+        return error(GOSSIP_TEXT("network.delivery: messages that are sent again would break the budget of "
+                                 "protocol.adapt; allowed: best-effort"));
+    }
+    const Result<NetworkTrace> measured = NetworkTrace::read(s);
+    return measured ? Result<void>() : measured.error();
+}
+
+Result<void> checkHosts(const Scenario& s)
+{
+    std::multiset<int> assignedNodes;
+    for (const auto& [name, nodes] : s.nodes.hosts) {
+        assignedNodes.insert(nodes.begin(), nodes.end());
+    }
+    const bool oneServer = assignedNodes.erase(kServerNode) <= 1;
+    const bool eachOnce = assignedNodes.size() == std::size_t(s.workers.count) &&
+                          *assignedNodes.rbegin() < s.workers.count &&
+                          std::adjacent_find(assignedNodes.begin(), assignedNodes.end()) == assignedNodes.end();
+    if (s.nodes.hosts.empty() || (oneServer && eachOnce && s.nodes.hosts.size() <= kMaxMembers)) {
+        return {};
+    }
+    return error(GOSSIP_TEXT("nodes.hosts: allowed are at most %1 PCs that hold each of the workers 0 to %2 once, and "
+                             "the server at most once"),
+                 {std::to_string(kMaxMembers), std::to_string(s.workers.count - 1)});
+}
+
+Result<void> checkDistributed(const Scenario& s)
+{
+    constexpr int kMaxDistributedWorkers = 128;  // Limited because observers receive data for every pair of workers.
+    if (const std::string& why = findProtocol(s.protocol.id)->singleNodeReason; !why.empty()) {
+        return error(why);
+    }
+    if (s.workers.count > kMaxDistributedWorkers) {
+        return outOfRange("workers.count", s.workers.count, 1, kMaxDistributedWorkers);
+    }
+    const NetworkSpec& network = s.network;
+    if (network.latencyMs + network.jitterMs + network.bandwidthMbps + network.loss + network.serverMs > 0.0 ||
+        !s.traces.isEmpty()) {
+        return error(GOSSIP_TEXT("network: between several PCs the lines are real; set latency, jitter, bandwidth, "
+                                 "loss and server time to 0, and leave out traces"));
+    }
+    if (s.nodes.silentS < 2e-3 * s.nodes.heartbeatMs || s.nodes.silentS > s.nodes.deadAfterS) {
+        return error(
+            GOSSIP_TEXT("nodes.silent_s: %1 is not allowed; allowed: from two heartbeats to nodes.dead_after_s"),
+            {formatForError(s.nodes.silentS)});
+    }
+    return checkHosts(s);
+}
+
+/// Rejects settings that need a dataset (epochs, target accuracy, centralized training) in a workload that has none.
+Result<void> checkDatalessWorkload(const Scenario& s)
+{
+    const std::string workload = nameOf(s.workload);
+    if (s.stop.epochs > 0.0) {
+        return error(
+            GOSSIP_TEXT(
+                "stop.epochs: %1 is not allowed, the workload %2 has no epochs; set stop.steps or stop.seconds"),
+            {formatForError(s.stop.epochs), workload});
+    }
+    if (s.stop.targetAccuracy > 0.0) {
+        return error(GOSSIP_TEXT("stop.target_accuracy: %1 is not allowed, the workload %2 has no accuracy; set "
+                                 "stop.steps or stop.seconds"),
+                     {formatForError(s.stop.targetAccuracy), workload});
+    }
+    if (isPooled(s.protocol)) {
+        return error(GOSSIP_TEXT("protocol.id: \"pooled\" is not allowed, the workload %1 has no data to pool"),
+                     {workload});
+    }
+    return {};
+}
+
+}  // namespace
+
+StopSpec defaultStop(Workload workload)
+{
+    StopSpec stop;
+    if (workload == Workload::training) {
+        stop.epochs = 10.0;
+    } else {
+        stop.steps = 100000;
+    }
+    return stop;
+}
+
+double defaultStepMs(Clock clock)
+{
+    return clock == Clock::simulated ? 10.0 : 0.0;
+}
+
+Result<void> checkCrossKeyConstraints(const Scenario& scenario)
+{
+    if (Result<void> done = checkSizes(scenario); !done) {
+        return done;
+    }
+    if (Result<void> done = checkWorkers(scenario.workers); !done) {
+        return done;
+    }
+    if (Result<void> done = checkPartitionClasses(scenario); !done) {
+        return done;
+    }
+    if (Result<void> done = checkClassHolders(scenario); !done) {
+        return done;
+    }
+    if (Result<void> done = checkLabelNoise(scenario); !done) {
+        return done;
+    }
+    if (Result<void> done = checkSplit(scenario.dataset.split); !done) {
+        return done;
+    }
+    if (Result<void> done = checkClock(scenario); !done) {
+        return done;
+    }
+    if (Result<void> done = checkTopologyAndNetwork(scenario); !done) {
+        return done;
+    }
+    if (Result<void> done = scenario.clock == Clock::distributed ? checkDistributed(scenario) : Result<void>(); !done) {
+        return done;
+    }
+    return scenario.workload == Workload::training ? checkTraining(scenario) : checkDatalessWorkload(scenario);
+}
+
+}  // namespace gossip::scenario

@@ -1,0 +1,584 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/datasets/support/cifar_files.h"
+#include "tests/datasets/support/idx_files.h"
+#include "tests/support/programs.h"
+
+#include <gossip/spec/scenario.h>
+
+#include <QDir>
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <cmath>
+#include <csignal>
+#include <memory>
+#include <sys/types.h>
+
+using namespace gossip::test;
+
+namespace {
+
+/// Rows of a CSV file without its header and without a torn last line; empty when a row's fields are not the header's.
+QList<QByteArrayList> rowsOf(const QString& path)
+{
+    QByteArrayList lines = contentOf(path).split('\n');
+    lines.removeLast();  // what follows the last line end: nothing, or a torn line
+    QList<QByteArrayList> rows;
+    for (const QByteArray& line : lines) {
+        rows << line.split(',');
+        if (rows.last().size() != rows.first().size()) {
+            return {};
+        }
+    }
+    return rows.mid(1);
+}
+
+}  // namespace
+
+class TestCli : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void init();
+    void badInputIsOneSentenceAndExitTwo_data();
+    void badInputIsOneSentenceAndExitTwo();
+    void badDataIsOneSentenceAndExitTwo_data();
+    void badDataIsOneSentenceAndExitTwo();
+    void foldersThatCannotTakeARunAreRefused();
+    void aFullDiskIsSaidAndFailsTheRun();
+    void aFailedRunSaysWhatToTry();
+    void diagnosticsTellOfARunWithoutItsPlace();
+    void helpAndVersionTellNoPathsOfTheBuild();
+    void listsAreComplete_data();
+    void listsAreComplete();
+    void topologiesTellTheirSpectralGap();
+    void aRunTellsWhatItShouldHaveSent();
+    void aRunTellsWhatAGroupAloneCouldReach();
+    void aRingExchangesWithNeighborsOnly();
+    void whatDidNotArriveIsSaid();
+    void aFullStandardOutputIsNotSuccess();
+    void aScenarioThatLinksToItselfIsRefused();
+    void aRunWhoseFolderIsRemovedFails();
+    void aShortRunWritesEveryFile();
+    void croppedImagesTrainFromFolderAndArchive_data();
+    void croppedImagesTrainFromFolderAndArchive();
+    void jsonSummaryIsTheFilesAndAlone();
+    void settingsAndSeedReachTheScenario();
+    void shippedScenariosAreReadableByName();
+    void interruptStopsCleanlyWithEverythingWritten_data();
+    void interruptStopsCleanlyWithEverythingWritten();
+    void killLeavesWhatWasRecordedReadable();
+
+private:
+    [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
+    /// Starts the small run without an end and waits until its metrics.csv has some rows.
+    void startEndless(QProcess& process);
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestCli::initTestCase()
+{
+    QVERIFY2(QFile::exists(program()), "build the target gossiplab-cli first");
+}
+
+void TestCli::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    idxfiles::write(QDir(m_folder->path()), QStringLiteral("small.json"), kSmallRun);
+    QVERIFY(QDir::setCurrent(m_folder->path()));
+}
+
+void TestCli::badInputIsOneSentenceAndExitTwo_data()
+{
+    QTest::addColumn<QStringList>("arguments");
+    QTest::addColumn<QString>("reason");
+    const auto withSetting = [](const char* setting) { return QStringList{"run", "small.json", "--set", setting}; };
+    QTest::newRow("nothing") << QStringList{} << "subcommand is required";
+    QTest::newRow("unknown command") << QStringList{"train"} << "\"train\" is neither a command";
+    QTest::newRow("unknown option") << QStringList{"run", "small.json", "--fast"} << "--fast";
+    QTest::newRow("no scenario") << QStringList{"run"} << "SCENARIO is required";
+    QTest::newRow("two scenarios") << QStringList{"run", "small.json", "other.json"} << "other.json";
+    QTest::newRow("unknown list") << QStringList{"list", "cats"} << "protocols";
+    QTest::newRow("missing file") << QStringList{"run", "missing.json"} << "There is no scenario file missing.json";
+    QTest::newRow("folder") << QStringList{"run", "."} << ". is a folder";
+    QTest::newRow("endless file") << QStringList{"run", "/dev/zero"} << "too big";
+    QTest::newRow("unknown key") << withSetting("training.speed=3") << "training.speed";
+    QTest::newRow("p = 1.5") << withSetting("protocol.probability=1.5")
+                             << "protocol.probability: 1.5 is not allowed; allowed: 0 to 1";
+    QTest::newRow("no workers") << withSetting("workers.count=0") << "workers.count: 0 is not allowed";
+    QTest::newRow("a million workers") << withSetting("workers.count=1000000")
+                                       << "workers.count: 1000000 is not allowed";
+    QTest::newRow("more workers than pictures")
+        << withSetting("dataset.train_limit=3") << "3 training pictures are too few for 4 workers";
+    QTest::newRow("setting without value") << withSetting("training.batch") << "training.batch";
+    QTest::newRow("wrong type") << withSetting("training.batch=many") << "training.batch";
+    QTest::newRow("unknown protocol") << withSetting("protocol.id=telepathy") << "telepathy";
+    QTest::newRow("unknown data set") << withSetting("dataset.id=imagenet") << "imagenet";
+    QTest::newRow("crop larger than the pictures") << withSetting("training.augment.crop=13")
+                                                   << "training.augment.crop: 13 is not possible with pictures of 12 × "
+                                                      "12 pixels; allowed: 0 (whole pictures) to 12";
+    QTest::newRow("file that is no archive")
+        << withSetting("dataset.path=small.json") << "small.json is no tar archive";
+    QTest::newRow("folder without data") << withSetting("dataset.path=.") << "holds no data set that is known";
+    QTest::newRow("unknown topology") << withSetting("topology.id=web") << "web";
+    QTest::newRow("parameter of another topology") << withSetting("topology.degree=4") << "topology.degree";
+    QTest::newRow("torus of a prime number")
+        << QStringList{"run", "small.json", "--set", "topology.id=torus", "--set", "workers.count=7"}
+        << "topology.id: a torus needs rows and columns, which 7 workers do not give; allowed: a workers.count such as "
+           "4, 6";
+    QTest::newRow("own links without links")
+        << withSetting("topology.id=edges") << "topology.edges: no way leads from worker";
+    const auto withLinks = [](const char* links) {
+        return QStringList{
+            "run", "small.json", "--set", "topology.id=edges", "--set", QStringLiteral("topology.edges=") + links};
+    };
+    QTest::newRow("link to nobody") << withLinks("[[0,1],[1,4]]")
+                                    << "topology.edges[1]: there is no worker 4; allowed: 0 to 3";
+    QTest::newRow("link to itself") << withLinks("[[2,2]]") << "topology.edges[0]: a link from worker 2 to itself";
+    QTest::newRow("link of three") << withLinks("[[0,1,2]]") << "is no link; allowed: [from, to]";
+    QTest::newRow("nobody reaches worker 0")
+        << withLinks("[[0,1],[1,2],[2,3],[3,1]]") << "topology.edges: no way leads from worker";
+    QTest::newRow("odd degree") << QStringList{"run",   "small.json",       "--set", "topology.id=small-world",
+                                               "--set", "topology.degree=3"}
+                                << "topology.degree: 3 is not allowed for 4 workers";
+    QTest::newRow("gap of protocols") << QStringList{"list", "protocols", "--workers", "8"}
+                                      << "--workers belongs to: list topologies";
+    QTest::newRow("gap for nobody") << QStringList{"list", "topologies", "--workers", "0"} << "--workers";
+    QTest::newRow("negative seed") << QStringList{"run", "small.json", "--seed", "-1"} << "seed: -1 is not allowed";
+    QTest::newRow("seed of letters") << QStringList{"run", "small.json", "--seed", "x"} << "--seed";
+    QTest::newRow("threads of a half") << QStringList{"run", "small.json", "--threads", "1.5"}
+                                       << "--threads: 1.5 is not allowed; allowed: whole numbers from 1 to 1024";
+    const auto withSeeds = [](const char* seeds) {
+        return QStringList{"race", "small.json", "--protocols", "gosgd", "--seeds", seeds};
+    };
+    QTest::newRow("seeds with dots") << withSeeds("1..3")
+                                     << "--seeds: 1..3 is not allowed; allowed: whole numbers from 0 and ranges";
+    QTest::newRow("seeds backwards") << withSeeds("3-1") << "--seeds: 3-1 is not allowed";
+    QTest::newRow("endless seeds") << withSeeds("1-9007199254740991") << "allowed: at most 100 seeds";
+    const auto withPrice = [](const char* price) { return QStringList{"cost", ".", "--machine-hour", price}; };
+    const QString prices = QStringLiteral("--machine-hour: %1 is not allowed; allowed: numbers such as 1.5 from 0 to "
+                                          "1000000000; see");
+    for (const char* price : {"nan", "inf", "1,5", "-1", "1e300", "1x", "0x10", " 1"}) {
+        QTest::addRow("price %s", price) << withPrice(price) << prices.arg(price);
+    }
+    const auto withCurrency = [](const char* name) { return QStringList{"cost", ".", "--currency", name}; };
+    QTest::newRow("red currency") << withCurrency("\x1b[31mJPY") << "--currency: a name has no control characters";
+    QTest::newRow("currency of two lines") << withCurrency("J\nPY") << "--currency: a name has no control characters";
+    QTest::newRow("no threads") << QStringList{"run", "small.json", "--threads", "0"} << "--threads";
+    QTest::newRow("no folder") << QStringList{"run", "small.json", "--out", ""} << "--out";
+    QTest::newRow("unknown log level") << QStringList{"run", "small.json", "--log-level", "loud"}
+                                       << "--log-level: loud is not allowed; allowed: debug, info, warning, error, off";
+}
+
+void TestCli::badInputIsOneSentenceAndExitTwo()
+{
+    QFETCH(QStringList, arguments);
+    QFETCH(QString, reason);
+    const Ended ended = cli(arguments);
+    QVERIFY2(ended.err.contains(reason) && ended.err.startsWith(QStringLiteral("gossiplab-cli: ")),
+             qPrintable(ended.err));
+    QCOMPARE(ended.err.count(QLatin1Char('\n')), 1);
+    QCOMPARE(ended.code, 2);
+    QVERIFY(ended.out.isEmpty());
+    QCOMPARE(QDir().entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
+             QStringList{QStringLiteral("small.json")});  // no half a run folder
+}
+
+void TestCli::badDataIsOneSentenceAndExitTwo_data()
+{
+    using namespace idxfiles;
+    QTest::addColumn<QString>("file");
+    QTest::addColumn<QByteArray>("content");
+    QTest::addColumn<QString>("reason");
+    const QByteArray packed = gzip(images(40, 6, 5));
+    QTest::newRow("cut off gzip") << "train-images-idx3-ubyte.gz" << packed.left(packed.size() / 2)
+                                  << "cut off in the middle of its gzip data";
+    QTest::newRow("label out of range") << "t10k-labels-idx1-ubyte" << labels(20, 13)
+                                        << "label 10 of picture 10 is out of range";
+    QTest::newRow("counts differ") << "train-labels-idx1-ubyte.gz" << labels(39) << "40 pictures but";
+    QTest::newRow("no IDX file") << "t10k-images-idx3-ubyte" << QByteArray("<!DOCTYPE html>")
+                                 << "not an IDX file of pictures";
+}
+
+void TestCli::badDataIsOneSentenceAndExitTwo()
+{
+    QFETCH(QString, file);
+    QFETCH(QByteArray, content);
+    QFETCH(QString, reason);
+    const QDir data(at(QStringLiteral("data")));
+    idxfiles::writeDataset(data);
+    idxfiles::write(data, file, content);
+    const Ended ended = cli({"run", "small.json", "--set", "dataset.path=data", "--out", "results"});
+    QVERIFY2(ended.err.contains(reason) && ended.err.contains(file), qPrintable(ended.err));
+    QCOMPARE(ended.code, 2);
+    QVERIFY(!QFile::exists(QStringLiteral("results")));
+    QCOMPARE(cli({"run", "small.json", "--set", "dataset.path=nowhere"}).err,
+             QStringLiteral("gossiplab-cli: dataset.path: there is no folder or file %1/nowhere\n")
+                 .arg(QDir::currentPath()));
+}
+
+void TestCli::foldersThatCannotTakeARunAreRefused()
+{
+    QVERIFY(QDir().mkdir(QStringLiteral("used")));
+    idxfiles::write(QDir(QStringLiteral("used")), QStringLiteral("precious.txt"), "old");
+    const Ended used = cli({"run", "small.json", "--quiet", "--out", "used"});
+    QCOMPARE(used.code, 2);
+    QVERIFY2(used.err.contains(QStringLiteral("used")) && used.err.count(QLatin1Char('\n')) == 1, qPrintable(used.err));
+    QCOMPARE(QDir(QStringLiteral("used")).entryList(QDir::Files), QStringList{QStringLiteral("precious.txt")});
+    const Ended unwritable = cli({"run", "small.json", "--quiet", "--out", "small.json/below"});
+    QCOMPARE(unwritable.code, 2);
+    QVERIFY2(unwritable.err.contains(QStringLiteral("small.json")) && unwritable.err.count(QLatin1Char('\n')) == 1,
+             qPrintable(unwritable.err));
+}
+
+void TestCli::aFullDiskIsSaidAndFailsTheRun()
+{
+#ifndef Q_OS_UNIX
+    QSKIP("needs a shell that limits the size of files");
+#endif
+    // Files may grow to 8 KiB and writing more fails, as on a full disk; workers.csv gets there soon.
+    const Ended ended =
+        runProgram(QStringLiteral("bash"), {"-c",
+                                            "ulimit -f 8; exec \"$0\" run small.json --quiet --out full "
+                                            "--set stop.seconds=20 --set stop.steps=0",
+                                            program()});
+    QCOMPARE(ended.code, 1);
+    QVERIFY2(ended.err.contains(QStringLiteral("full/")), qPrintable(ended.err));
+    QVERIFY(rowsOf(QStringLiteral("full/workers.csv")).size() > 10);  // what was recorded before
+}
+
+void TestCli::aFailedRunSaysWhatToTry()
+{
+    const Ended ended = cli({"run", "small.json", "--quiet", "--out", "r", "--log-level", "debug", "--set",
+                             "training.learning_rate=100", "--set", "training.momentum=0.9"});
+    QCOMPARE(ended.code, 1);
+    const QStringList told = ended.err.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+    QCOMPARE(told.size(), 3);
+    QVERIFY2(told[0].contains(QStringLiteral("diverged after ")), qPrintable(told[0]));
+    QCOMPARE(told[1],
+             QStringLiteral("gossiplab-cli: Try a tenth of the learning rate (--set training.learning_rate=10): "
+                            "10 instead of 100."));
+    QCOMPARE(jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("failure")], QJsonValue("diverged"));
+    const QByteArray log = contentOf(QStringLiteral("r/log.jsonl"));
+    QVERIFY2(log.contains("\"what\":\"evaluation\"") && log.contains("\"failure\":\"diverged\""), log.constData());
+}
+
+void TestCli::diagnosticsTellOfARunWithoutItsPlace()
+{
+    QCOMPARE(cli({"run", "small.json", "--quiet", "--out", "r", "--set", "stop.steps=4"}).code, 0);
+    const Ended ended = cli({"diagnostics", QDir::current().absoluteFilePath(QStringLiteral("r"))});
+    QCOMPARE(ended.code, 0);
+    QVERIFY2(ended.out.contains(QStringLiteral("run.ended")) && ended.out.contains(QStringLiteral("\"steps\":4")),
+             qPrintable(ended.out));
+    QVERIFY2(!ended.out.contains(m_folder->path()), qPrintable(ended.out));
+    QCOMPARE(cli({"diagnostics", "nowhere"}).code, 2);
+    QCOMPARE(cli({"diagnostics"}).code, 0);
+}
+
+void TestCli::helpAndVersionTellNoPathsOfTheBuild()
+{
+    for (const QStringList& arguments : {QStringList{"--help"}, QStringList{"run", "--help"},
+                                         QStringList{"list", "--help"}, QStringList{"--version"}}) {
+        const Ended ended = cli(arguments);
+        QCOMPARE(ended.code, 0);
+        QVERIFY(!ended.out.isEmpty() && ended.err.isEmpty());
+        QVERIFY2(!ended.out.contains(QStringLiteral(GOSSIP_SOURCE_DIR)) &&
+                     !ended.out.contains(QStringLiteral(GOSSIP_BIN_DIR)),
+                 qPrintable(ended.out));
+    }
+    QVERIFY(cli({"run", "--help"}).out.contains(QStringLiteral("two-plants")));
+    QVERIFY(cli({"--version"}).out.contains(QStringLiteral("oneDNN")));
+}
+
+void TestCli::listsAreComplete_data()
+{
+    QTest::addColumn<QString>("kind");
+    QTest::addColumn<QStringList>("ids");
+    QTest::newRow("protocols") << "protocols" << QStringList{"gosgd", "isolated", "pooled"};
+    QTest::newRow("models") << "models" << QStringList{"softmax", "mlp", "lenet5", "easgd-cnn", "small-cnn"};
+    QTest::newRow("topologies") << "topologies"
+                                << QStringList{
+                                       "complete", "ring",        "torus",       "exponential", "one-peer-exponential",
+                                       "star",     "erdos-renyi", "small-world", "edges"};
+    QTest::newRow("datasets") << "datasets"
+                              << QStringList{"fashion-mnist", "cifar-10", "mnist", "digits", "surface", "stripes"};
+}
+
+void TestCli::listsAreComplete()
+{
+    QFETCH(QString, kind);
+    QFETCH(QStringList, ids);
+    const QJsonArray list = QJsonDocument::fromJson(cli({"list", kind, "--json"}).out.toUtf8()).array();
+    const QString text = cli({"list", kind}).out;
+    QStringList listed;
+    for (const QJsonValue& entry : list) {
+        listed << entry[QStringLiteral("id")].toString();
+        QVERIFY(!entry[QStringLiteral("help")].toString().isEmpty());
+        QVERIFY(text.contains(listed.last()));
+    }
+    for (const QString& id : ids) {
+        QVERIFY2(listed.contains(id), qPrintable(id));
+    }
+}
+
+void TestCli::aRunTellsWhatItShouldHaveSent()
+{
+    // Two workers in step, 100 steps of each: 2 chunks a step, each half a model of 40 bytes and 64 of header.
+    const char* scenario =
+        R"({"schema_version": 1, "workload": "averaging", "workload_options": {"dimension": 10}, "clock": "simulated",
+        "workers": {"count": 2, "step_ms": 10}, "protocol": {"id": "allreduce"}, "stop": {"steps": 200}})";
+    idxfiles::write(QDir(m_folder->path()), QStringLiteral("two.json"), scenario);
+    const QString out = cli({"run", "two.json", "--quiet", "--out", "two"}).out;
+    QVERIFY2(out.contains(QStringLiteral("Expected        400 messages, 33.6 kB (computed")), qPrintable(out));
+    QVERIFY(!cli({"run", "two.json", "--quiet", "--out", "alone", "--set", "protocol.id=isolated"})
+                 .out.contains(QStringLiteral("Expected")));
+}
+
+void TestCli::aRunTellsWhatAGroupAloneCouldReach()
+{
+    const QString groups = QStringLiteral("workers.groups={\"A\": [0, 1], \"B\": [2, 3]}");
+    const QString classes =
+        QStringLiteral("dataset.partition={\"kind\": \"groups\", \"classes\": {\"A\": [0, 1], \"B\": [2, 3]}}");
+    const Ended ended = cli({"run", "small.json", "--quiet", "--out", "apart", "--set", groups, "--set", classes});
+    QVERIFY2(ended.out.contains(QStringLiteral("One group alone at most 50.0 %")), qPrintable(ended.out + ended.err));
+    QVERIFY(!cli({"run", "small.json", "--quiet", "--out", "mixed"}).out.contains(QStringLiteral("One group alone")));
+}
+
+void TestCli::topologiesTellTheirSpectralGap()
+{
+    // Closed forms: ring (2/3)(1 − cos(2π/16)), star 1/16, torus 4 × 4 and exponential 0.4.
+    const QMap<QString, double> expected{{"complete", 1.0},    {"ring", 0.0507469783},        {"torus", 0.4},
+                                         {"exponential", 0.4}, {"one-peer-exponential", 1.0}, {"star", 0.0625}};
+    int compared = 0;
+    for (const QJsonValue& entry :
+         QJsonDocument::fromJson(cli({"list", "topologies", "--workers", "16", "--json"}).out.toUtf8()).array()) {
+        const QString id = entry[QStringLiteral("id")].toString();
+        const QJsonValue gap = entry[QStringLiteral("spectral_gap")];
+        if (expected.contains(id)) {
+            QVERIFY2(std::abs(gap.toDouble() - expected[id]) < 1e-9, qPrintable(id));
+            ++compared;
+        }
+        QVERIFY2(id == QStringLiteral("edges") ? gap.isUndefined() : gap.toDouble() > 0.0, qPrintable(id));
+    }
+    QCOMPARE(compared, expected.size());
+    QVERIFY(cli({"list", "topologies", "--workers", "16"})
+                .out.contains(QStringLiteral(
+                    "Spectral gap with 16 workers: 0.0507, 32 links; differences halve in 13.3 rounds")));
+    QVERIFY(
+        cli({"list", "topologies", "--workers", "13"}).out.contains(QStringLiteral("a torus needs rows and columns")));
+}
+
+void TestCli::aRingExchangesWithNeighborsOnly()
+{
+    const Ended ended =
+        cli({"run", "averaging", "--quiet", "--out", "r", "--set", "topology.id=ring", "--set", "workers.step_ms=2",
+             "--set", "stop.steps=3200", "--set", "protocol.probability=0.1", "--set", "recording.every_s=0.05"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const auto rows = rowsOf(QStringLiteral("r/exchanges.csv"));
+    QCOMPARE(rows.size(), 16);  // eight workers, two neighbors each
+    for (const QByteArrayList& row : rows) {
+        const int places = std::abs(row[0].toInt() - row[1].toInt());
+        QVERIFY2(places == 1 || places == 7, row.join(',').constData());
+    }
+    const QJsonValue topology = jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("topology")];
+    QVERIFY(std::abs(topology[QStringLiteral("spectral_gap")].toDouble() - 0.1952621459) < 1e-9);
+    const double predicted = topology[QStringLiteral("predicted_contraction_per_round")].toDouble();
+    QVERIFY(std::abs(predicted - (1.0 - 0.39 * 0.1 * 0.2928932188)) < 1e-9);
+    // 400 rounds shrink it to about a hundredth; how fast exactly is another test's claim.
+    const double measured = topology[QStringLiteral("measured_contraction_per_round")].toDouble();
+    QVERIFY2(measured > 0.9 && measured < 1.0, qPrintable(QString::number(measured)));
+}
+
+void TestCli::whatDidNotArriveIsSaid()
+{
+    const auto endOf = [](const char* protocol, const char* loss) {
+        return cli({"run", "averaging", "--quiet", "--out", QUuid::createUuid().toString(), "--set", "clock=simulated",
+                    "--set", "stop.steps=800", "--set", QStringLiteral("protocol.id=%1").arg(QLatin1String(protocol)),
+                    "--set", "network.delivery=best-effort", "--set",
+                    QStringLiteral("network.loss=%1").arg(QLatin1String(loss))})
+            .out;
+    };
+    QVERIFY(endOf("ad-psgd", "0.3").contains(QStringLiteral("one side has moved, the other not")));
+    QVERIFY(endOf("gosgd", "0.3").contains(QStringLiteral("Sum-weight")));
+    QVERIFY(!endOf("ad-psgd", "0").contains(QStringLiteral("one side has moved")));
+    QVERIFY(!endOf("gosgd", "0").contains(QStringLiteral("Sum-weight")));
+}
+
+void TestCli::aFullStandardOutputIsNotSuccess()
+{
+    if (!QFile::exists(QStringLiteral("/dev/full"))) {
+        QSKIP("there is no /dev/full here");
+    }
+    for (const char* arguments : {"list models", "--version", "--help", "run --help"}) {
+        const Ended ended = runProgram(QStringLiteral("sh"),
+                                       {"-c", QStringLiteral("exec \"$0\" %1 > /dev/full").arg(arguments), program()});
+        QVERIFY2(ended.code == 1, arguments);
+        QVERIFY(ended.err.contains(QStringLiteral("standard output")));
+    }
+}
+
+void TestCli::aScenarioThatLinksToItselfIsRefused()
+{
+    QVERIFY(QFile::link(QStringLiteral("loop.json"), QStringLiteral("loop.json")));
+    const Ended ended = cli({"run", "loop.json"});
+    QCOMPARE(ended.code, 2);
+    QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab-cli: Cannot read the scenario loop.json: ")),
+             qPrintable(ended.err));
+}
+
+void TestCli::aRunWhoseFolderIsRemovedFails()
+{
+    QProcess process;
+    startEndless(process);
+    QDir(at(QStringLiteral("r"))).removeRecursively();
+    QVERIFY(process.waitForFinished(kPatienceMs));
+    QCOMPARE(process.exitCode(), 1);
+    QVERIFY(QString::fromUtf8(process.readAllStandardError()).contains(QStringLiteral("removed")));
+}
+
+void TestCli::aShortRunWritesEveryFile()
+{
+    const Ended ended = cli({"run", "small.json", "--out", "deep/results"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const QDir results(QStringLiteral("deep/results"));
+    for (const char* name : {"scenario.json", "metrics.csv", "workers.csv", "exchanges.csv", "events.csv", "groups.csv",
+                             "log.jsonl", "summary.json", "model.onnx"}) {
+        QVERIFY2(results.exists(QString::fromLatin1(name)), name);
+    }
+    QVERIFY(gossip::parseScenario(contentOf(results.filePath(QStringLiteral("scenario.json"))).toStdString()));
+    const auto metrics = rowsOf(results.filePath(QStringLiteral("metrics.csv")));
+    QVERIFY(metrics.size() >= 2);
+    QCOMPARE(metrics.first()[0], QByteArray("0"));
+    QVERIFY(metrics.last()[1].toInt() >= 400);
+    QCOMPARE(rowsOf(results.filePath(QStringLiteral("workers.csv"))).size(), metrics.size() * 4);
+    QVERIFY(ended.out.contains(QStringLiteral("deep/results")) && ended.out.contains(QStringLiteral("Test accuracy")));
+    QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // no line is rewritten where nobody watches a terminal
+}
+
+void TestCli::croppedImagesTrainFromFolderAndArchive_data()
+{
+    QTest::addColumn<QString>("path");
+    QTest::newRow("folder") << "cifar-10-batches-bin";
+    QTest::newRow("archive") << "cifar-10-binary.tar.gz";
+}
+
+void TestCli::croppedImagesTrainFromFolderAndArchive()
+{
+    QFETCH(QString, path);
+    // The path is relative to the scenario's file, not to where the program is started.
+    const QDir data(at(QStringLiteral("elsewhere")));
+    cifarfiles::writeFolder(QDir(data.filePath(QStringLiteral("cifar-10-batches-bin"))));
+    idxfiles::write(data, QStringLiteral("cifar-10-binary.tar.gz"),
+                    idxfiles::gzip(cifarfiles::tar(cifarfiles::wholeSet())));
+    const QString scenario = idxfiles::write(data, QStringLiteral("colour.json"),
+                                             QStringLiteral(R"({"schema_version": 1, "dataset": {"path": "%1"},
+        "model": {"id": "easgd-cnn"}, "training": {"batch": 4, "learning_rate": 0.01, "augment": {"crop": 28, "flip": true}},
+        "workers": {"count": 2}, "stop": {"steps": 8}})")
+                                                 .arg(path)
+                                                 .toUtf8());
+    const Ended ended = cli({"run", scenario, "--quiet", "--out", "r"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const QJsonObject recorded = jsonFile(QStringLiteral("r/scenario.json"));
+    QCOMPARE(recorded[QStringLiteral("dataset")][QStringLiteral("path")].toString(), data.filePath(path));
+    QCOMPARE(recorded[QStringLiteral("training")][QStringLiteral("augment")][QStringLiteral("crop")].toInt(), 28);
+    const QJsonObject summary = jsonFile(QStringLiteral("r/summary.json"));
+    QCOMPARE(summary[QStringLiteral("classes")].toArray().size(), 10);
+    QVERIFY(QFile::exists(QStringLiteral("r/model.onnx")));
+    QVERIFY2(contentOf(QStringLiteral("r/summary.json")).contains("351946"),
+             "the paper's network for 28 x 28 has 351,946 parameters");
+}
+
+void TestCli::jsonSummaryIsTheFilesAndAlone()
+{
+    const Ended ended = cli({"run", "small.json", "--json", "--quiet", "--out", "r"});
+    QCOMPARE(ended.code, 0);
+    QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
+    const QJsonObject printed = QJsonDocument::fromJson(ended.out.toUtf8()).object();
+    QVERIFY(printed.size() > 5);
+    QCOMPARE(printed, jsonFile(QStringLiteral("r/summary.json")));
+}
+
+void TestCli::settingsAndSeedReachTheScenario()
+{
+    QCOMPARE(cli({"run", "--set", "protocol.probability=0.5", "small.json", "--set", "name=changed", "--seed", "77",
+                  "--quiet", "--out", "r"})
+                 .code,
+             0);
+    const QJsonObject scenario = jsonFile(QStringLiteral("r/scenario.json"));
+    QCOMPARE(scenario[QStringLiteral("protocol")][QStringLiteral("probability")].toDouble(), 0.5);
+    QCOMPARE(scenario[QStringLiteral("name")].toString(), QStringLiteral("changed"));
+    QCOMPARE(scenario[QStringLiteral("seed")].toInt(), 77);
+    QCOMPARE(cli({"run", "small.json", "--quiet"}).code, 0);
+    QCOMPARE(QDir(QStringLiteral("runs")).entryList({QStringLiteral("small-*")}).size(), 1);
+}
+
+void TestCli::shippedScenariosAreReadableByName()
+{
+    const QDir shipped(QStringLiteral(GOSSIP_SOURCE_DIR "/resources/scenarios"));
+    const QFileInfoList files = shipped.entryInfoList({QStringLiteral("*.json")});
+    QVERIFY(files.size() >= 5);
+    for (const QFileInfo& file : files) {
+        // Read and understood, then refused for the data's folder (or the results'): nothing is trained here.
+        const Ended ended =
+            cli({"run", file.completeBaseName(), "--set", "dataset.path=nowhere", "--quiet", "--out", "small.json/x"});
+        QCOMPARE(ended.code, 2);
+        QVERIFY2(ended.err.contains(QStringLiteral("small.json")) ||
+                     ended.err.contains(QStringLiteral("no folder or file")),
+                 qPrintable(ended.err));
+    }
+}
+
+void TestCli::startEndless(QProcess& process)
+{
+    process.start(program(), {"run", "small.json", "--out", "r", "--set", "stop.steps=0", "--set", "stop.seconds=600"});
+    QTRY_VERIFY_WITH_TIMEOUT(rowsOf(QStringLiteral("r/metrics.csv")).size() > 8, kPatienceMs);
+}
+
+void TestCli::interruptStopsCleanlyWithEverythingWritten_data()
+{
+    QTest::addColumn<int>("signal");
+    QTest::newRow("Ctrl-C") << SIGINT;
+    QTest::newRow("request to end") << SIGTERM;
+}
+
+void TestCli::interruptStopsCleanlyWithEverythingWritten()
+{
+    QFETCH(int, signal);
+    QProcess process;
+    startEndless(process);
+    QCOMPARE(::kill(pid_t(process.processId()), signal), 0);
+    QVERIFY(process.waitForFinished(kPatienceMs));
+    QCOMPARE(process.exitStatus(), QProcess::NormalExit);
+    QCOMPARE(process.exitCode(), 0);
+    QCOMPARE(jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("outcome")].toString(),
+             QStringLiteral("stopped"));
+    QVERIFY(QFile::exists(QStringLiteral("r/model.onnx")));
+    QVERIFY(contentOf(QStringLiteral("r/metrics.csv")).endsWith('\n'));
+}
+
+void TestCli::killLeavesWhatWasRecordedReadable()
+{
+    QProcess process;
+    startEndless(process);
+    const auto before = rowsOf(QStringLiteral("r/metrics.csv")).size();
+    process.kill();  // signal 9
+    QVERIFY(process.waitForFinished(kPatienceMs));
+    QVERIFY(gossip::parseScenario(contentOf(QStringLiteral("r/scenario.json")).toStdString()));
+    const auto metrics = rowsOf(QStringLiteral("r/metrics.csv"));
+    QVERIFY(metrics.size() >= before);
+    const auto workers = rowsOf(QStringLiteral("r/workers.csv"));
+    QVERIFY(workers.size() >= before * 4 - 4);  // killed between the two files: the newest instant may miss
+    QVERIFY(!rowsOf(QStringLiteral("r/events.csv")).isEmpty());
+    double last = -1.0;
+    for (const QByteArrayList& row : metrics) {
+        QVERIFY(row[0].toDouble() >= last);
+        last = row[0].toDouble();
+    }
+    QVERIFY(!QFile::exists(QStringLiteral("r/summary.json")));  // a reader sees that it never ended
+}
+
+QTEST_GUILESS_MAIN(TestCli)
+#include "test_cli.moc"

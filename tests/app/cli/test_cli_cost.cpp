@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <QFile>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QProcess>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <cmath>
+
+namespace {
+
+constexpr int kPatienceMs = 60000;
+
+QByteArray cli(const QStringList& arguments, int* code)
+{
+    QProcess process;
+    process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"), arguments);
+    process.waitForFinished(kPatienceMs);
+    *code = process.exitStatus() == QProcess::NormalExit ? process.exitCode() : -1;
+    return process.readAllStandardOutput() + process.readAllStandardError();
+}
+
+}  // namespace
+
+class TestCost : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void costsAreThoseOfTheFiles();
+    void whereACutStopsAllTheyStandStill();
+    void anInspectionsMistakesHaveTheirPriceOnOnesOwnLine();
+    void whatIsNoRunFolderIsRefused();
+
+private:
+    QTemporaryDir m_folder;
+};
+
+void TestCost::costsAreThoseOfTheFiles()
+{
+    // Four workers for 100 virtual seconds; one is down from 20 to 60, and the line is cut from 70.2 to 82.2: between
+    // two rows of the record, and in none with an evaluation.
+    const QString scenario = m_folder.filePath(QStringLiteral("priced.json"));
+    QFile file(scenario);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write(
+        R"({"schema_version": 1, "name": "priced", "workload": "averaging", "clock": "simulated", "workers": {"count": 4, "step_ms": 100},
+        "protocol": {"id": "gosgd", "probability": 0.5}, "recording": {"every_s": 1}, "stop": {"seconds": 100},
+        "faults": [{"at_s": 20, "kind": "crash", "workers": [1], "for_s": 40},
+                   {"at_s": 70.2, "kind": "partition", "groups": [[0, 1]], "for_s": 12}]})");
+    file.close();
+    int code = -1;
+    const QString run = m_folder.filePath(QStringLiteral("run"));
+    cli({QStringLiteral("run"), scenario, QStringLiteral("--out"), run, QStringLiteral("--quiet")}, &code);
+    QCOMPARE(code, 0);
+    const QJsonObject told =
+        QJsonDocument::fromJson(cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"),
+                                     QStringLiteral("3600"), QStringLiteral("--gigabyte"), QStringLiteral("1000000"),
+                                     QStringLiteral("--currency"), QStringLiteral("EUR"), QStringLiteral("--json")},
+                                    &code))
+            .object();
+    QCOMPARE(code, 0);
+    QCOMPARE(told.value(QLatin1String("currency")).toString(), QStringLiteral("EUR"));
+    const auto number = [&told](const char* key) { return told.value(QLatin1String(key)).toDouble(-1.0); };
+    QVERIFY(std::abs(number("seconds") - 100.0) < 1e-6);
+    QVERIFY2(std::abs(number("idle_cost") - 40.0) < 1e-6, qPrintable(QString::number(number("idle_cost"))));
+    QVERIFY(std::abs(number("machine_cost") + number("idle_cost") - 400.0) < 1e-6);
+    QVERIFY2(std::abs(number("outage_seconds") - 52.0) < 1e-6, qPrintable(QString::number(number("outage_seconds"))));
+    QFile summary(run + QStringLiteral("/summary.json"));
+    QVERIFY(summary.open(QIODevice::ReadOnly));
+    QFile metrics(run + QStringLiteral("/metrics.csv"));
+    QVERIFY(metrics.open(QIODevice::ReadOnly));
+    const QList<QByteArray> rows = metrics.readAll().trimmed().split('\n');
+    const auto column = rows.front().split(',').indexOf("bytes_sent");
+    QVERIFY(column > 0);
+    QVERIFY(std::abs(number("traffic_cost") - rows.back().split(',').at(column).toDouble() / 1000.0) < 1e-6);
+    QVERIFY(told.value(QLatin1String("seconds_to_target")).isNull());
+    const QByteArray text = cli({QStringLiteral("cost"), run}, &code);
+    QVERIFY2(code == 0 && text.contains("Outages"), text.constData());
+    QVERIFY2(!text.contains("JPY") && !text.contains("Goal"), text.constData());  // no price and no goal was given
+    // 360 seconds of machines
+    const QByteArray yen = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("33.4"),
+                                QStringLiteral("--gigabyte"), QStringLiteral("10")},
+                               &code);
+    QVERIFY2(code == 0 && yen.contains(": 3 JPY\n") && yen.contains(": 0 JPY\n") && yen.contains(" 3 JPY\nOutages"),
+             yen.constData());
+}
+
+void TestCost::whereACutStopsAllTheyStandStill()
+{
+    int code = -1;
+    const QString run = m_folder.filePath(QStringLiteral("stopped"));
+    QStringList arguments{QStringLiteral("run"), QStringLiteral("averaging"), QStringLiteral("--quiet"),
+                          QStringLiteral("--out"), run};
+    for (const char* setting : {"clock=simulated", "protocol.id=allreduce", "workers.count=8", "stop.steps=0",
+                                "stop.epochs=0", "stop.seconds=20", "recording.every_s=1",
+                                R"(faults=[{"at_s":0,"kind":"partition","groups":[[0,1,2,3]],"for_s":10}])"}) {
+        arguments << QStringLiteral("--set") << QLatin1String(setting);
+    }
+    const QByteArray told = cli(arguments, &code);
+    QVERIFY2(code == 0, told.constData());
+    // To the second, as the run was recorded: in the first one everybody finished a step.
+    const QByteArray cost = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("3600"),
+                                 QStringLiteral("--currency"), QStringLiteral("JPY")},
+                                &code);
+    QVERIFY2(cost.contains("Outages         10 s; machines stood still for 1 min 12 s: 72 JPY"), cost.constData());
+}
+
+void TestCost::anInspectionsMistakesHaveTheirPriceOnOnesOwnLine()
+{
+    int code = -1;
+    const QString run = m_folder.filePath(QStringLiteral("inspected"));
+    const QString scenario = m_folder.filePath(QStringLiteral("inspected.json"));
+    QFile file(scenario);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write(R"({"dataset": {"id": "stripes", "import": {"good_class": "rising"}}, "model": {"id": "softmax"},
+        "workers": {"count": 2}, "clock": "simulated", "stop": {"epochs": 1}})");
+    file.close();
+    const QByteArray told = cli({"run", scenario, "--out", run, "--quiet"}, &code);
+    QVERIFY2(code == 0 && told.startsWith("untitled (synthetic data)\n"), told.constData());
+    QFile summary(run + QStringLiteral("/summary.json"));
+    QVERIFY(summary.open(QIODevice::ReadOnly));
+    const QJsonObject inspection =
+        QJsonDocument::fromJson(summary.readAll()).object().value(QLatin1String("inspection")).toObject();
+    const auto rate = [&inspection](const char* of) {
+        return inspection.value(QLatin1String(of)).toObject().value(QLatin1String("rate")).toDouble();
+    };
+    const QStringList priced{"cost",          run, "--defects-per-thousand", "10", "--missed-defect", "1000",
+                             "--false-alarm", "2"};
+    const QJsonObject line = QJsonDocument::fromJson(cli(priced + QStringList("--json"), &code))
+                                 .object()
+                                 .value(QLatin1String("of_1000"))
+                                 .toObject();
+    QCOMPARE(code, 0);
+    const double missed = 10.0 * rate("misses");
+    const double alarms = 990.0 * rate("false_alarms");
+    QVERIFY(std::abs(line.value(QLatin1String("missed")).toDouble(-1.0) - missed) < 1e-6);
+    QVERIFY(std::abs(line.value(QLatin1String("to_look_at")).toDouble(-1.0) - (10.0 - missed + alarms)) < 1e-6);
+    const double cost = line.value(QLatin1String("cost")).toDouble(-1.0);
+    QVERIFY(std::abs(cost - (1000.0 * missed + 2.0 * alarms)) < 1e-6);
+    const QByteArray text = cli(priced, &code);
+    QVERIFY2(text.contains("Of 1,000 pieces 10.0 defective: ") && text.contains(" JPY at threshold "),
+             text.constData());
+    QVERIFY(!cli({"cost", run}, &code).contains("threshold"));  // no price was given
+}
+
+void TestCost::whatIsNoRunFolderIsRefused()
+{
+    int code = -1;
+    QVERIFY(!cli({QStringLiteral("cost"), m_folder.filePath(QStringLiteral("nothing"))}, &code).isEmpty());
+    QCOMPARE(code, 2);
+    cli({QStringLiteral("cost"), m_folder.path(), QStringLiteral("--machine-hour"), QStringLiteral("-1")}, &code);
+    QCOMPARE(code, 2);
+}
+
+QTEST_GUILESS_MAIN(TestCost)
+#include "test_cli_cost.moc"

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/datasets/support/user_files.h"
+#include "tests/support/programs.h"
+
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <array>
+
+using namespace gossip;
+
+/// Own images from the command line: what is there, and the first run on them.
+class TestData : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void theReportSaysWhatMattersFirst();
+    void theProposedScenarioRunsAndGoesOn();
+    void twoProgramsMayOpenOneFolderAtOnce();
+    void whatCannotBeReadIsOneSentence();
+
+private:
+    [[nodiscard]] test::Ended run(const QStringList& arguments) const { return test::cli(arguments, m_environment); }
+
+    QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
+    std::unique_ptr<QTemporaryDir> m_folder;
+    QString m_data;
+};
+
+void TestData::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    m_data = m_folder->filePath(QStringLiteral("our pictures"));
+    m_environment.insert(QStringLiteral("XDG_DATA_HOME"), m_folder->filePath(QStringLiteral("share")));
+    m_environment.insert(QStringLiteral("XDG_CACHE_HOME"), m_folder->filePath(QStringLiteral("cache")));
+    ownfiles::write(m_data, ownfiles::images("A/ok", 60, 1) + ownfiles::images("A/ng", 40, 2, 100) +
+                                ownfiles::images("B/ok", 60, 3) + ownfiles::images("B/ng", 40, 4, 100));
+}
+
+void TestData::theReportSaysWhatMattersFirst()
+{
+    const QString csv = m_folder->filePath(QStringLiteral("where.csv"));
+    const test::Ended ended = run({QStringLiteral("data"), m_data, QStringLiteral("--csv"), csv});
+    QCOMPARE(ended.code, 0);
+    const QStringList lines = ended.out.split(QLatin1Char('\n'));
+    QCOMPARE(lines[0], QStringLiteral("our pictures: 200 pictures in 2 classes"));
+    QVERIFY2(lines[2].startsWith(QStringLiteral("  ! Brightness alone tells the classes apart")),
+             qPrintable(ended.out));
+    QVERIFY(ended.out.contains(QStringLiteral("\nok (good)")));
+    QVERIFY(ended.out.contains(QStringLiteral("\nPlants    A 100, B 100\n")));
+    QCOMPARE(test::contentOf(csv).count('\n'), 201);
+    const test::Ended json = run({QStringLiteral("data"), m_data, QStringLiteral("--json"), QStringLiteral("--quiet")});
+    QVERIFY(json.err.isEmpty());
+    QCOMPARE(QJsonDocument::fromJson(json.out.toUtf8()).object()[QStringLiteral("samples")].toArray().size(), 200);
+}
+
+void TestData::theProposedScenarioRunsAndGoesOn()
+{
+    const QString scenario = m_folder->filePath(QStringLiteral("ours.json"));
+    QCOMPARE(run({QStringLiteral("data"), m_data, QStringLiteral("--scenario"), scenario}).code, 0);
+    QCOMPARE(test::jsonFile(scenario)[QStringLiteral("dataset")].toObject()[QStringLiteral("path")].toString(),
+             QStringLiteral("our pictures"));
+    const QString folder = m_folder->filePath(QStringLiteral("run"));
+    const QStringList first{QStringLiteral("run"),   scenario,
+                            QStringLiteral("--out"), folder,
+                            QStringLiteral("--set"), QStringLiteral("stop.epochs=1"),
+                            QStringLiteral("--set"), QStringLiteral("training.schedule.epochs=2")};
+    const test::Ended ended = run(first);
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QCOMPARE(QDir(m_folder->filePath(QStringLiteral("share/gossiplab/tested"))).entryList(QDir::Files).size(), 1);
+    // The test set is remembered by now, and the same.
+    const test::Ended further = run({QStringLiteral("run"), folder, QStringLiteral("--resume"), QStringLiteral("--set"),
+                                     QStringLiteral("stop.epochs=2")});
+    QVERIFY2(further.code == 0, qPrintable(further.err));
+}
+
+void TestData::twoProgramsMayOpenOneFolderAtOnce()
+{
+    QDir cache(m_folder->filePath(QStringLiteral("cache")));
+    const QStringList arguments{QStringLiteral("data"), m_data, QStringLiteral("--json"), QStringLiteral("--quiet")};
+    const QString alone = run(arguments).out;
+    QVERIFY(alone.startsWith(QLatin1Char('{')));
+    for (int round = 0; round < 10; ++round) {
+        QVERIFY(cache.removeRecursively());
+        std::array<QProcess, 2> programs;
+        for (QProcess& program : programs) {
+            program.setProcessEnvironment(m_environment);
+            program.start(test::program(), arguments);
+        }
+        for (QProcess& program : programs) {
+            QVERIFY(program.waitForFinished(test::kPatienceMs));
+            QCOMPARE(program.exitCode(), 0);
+            QCOMPARE(QString::fromUtf8(program.readAllStandardOutput()), alone);
+        }
+        // What both have decoded is there once, and nothing half-written beside it.
+        QCOMPARE(QDir(cache.filePath(QStringLiteral("gossiplab"))).entryList(QDir::Files).size(), 1);
+    }
+}
+
+void TestData::whatCannotBeReadIsOneSentence()
+{
+    const test::Ended ended = run({QStringLiteral("data"), m_folder->filePath(QStringLiteral("nowhere"))});
+    QCOMPARE(ended.code, 2);
+    QVERIFY(ended.out.isEmpty());
+    QCOMPARE(
+        ended.err,
+        QStringLiteral("gossiplab-cli: dataset.path: there is no folder or file %1/nowhere\n").arg(m_folder->path()));
+}
+
+QTEST_GUILESS_MAIN(TestData)
+#include "test_cli_data.moc"

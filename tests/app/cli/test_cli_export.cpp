@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/programs.h"
+
+#include <QJsonArray>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace gossip;
+
+/// What a run folder becomes for other programs, opened by readers that share no code with ours; and where each file
+/// says that it comes from.
+class TestExport : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void everyTableIsASheetWithNumbersAndCharts();
+    void tensorBoardGetsEveryFigure();
+    void tensorsHaveTheirNames();
+    void theTraceShowsWhoWaitedForWhom_data();
+    void theTraceShowsWhoWaitedForWhom();
+    void aWorkersModelComesFromTheSavedState();
+    void everyFileTellsItsScenario_data();
+    void everyFileTellsItsScenario();
+    void foldersAndTablesTellTheirs();
+    void whatCannotBeDoneIsOneSentence_data();
+    void whatCannotBeDoneIsOneSentence();
+
+private:
+    [[nodiscard]] QString at(const QString& name) const { return m_dir.filePath(name); }
+    /// Runs the small scenario with these settings.
+    void run(const QString& folder, const QStringList& settings) const;
+    [[nodiscard]] QJsonObject exported(const QString& folder, const QString& file) const;
+
+    QTemporaryDir m_dir;
+    /// The system's own, whichever comes first in PATH: that one has the packages.
+    QString m_python = QStandardPaths::findExecutable(QStringLiteral("python3"), {QStringLiteral("/usr/bin")});
+};
+
+void TestExport::run(const QString& folder, const QStringList& settings) const
+{
+    QStringList arguments{QStringLiteral("run"), at(QStringLiteral("small.json")), QStringLiteral("--quiet"),
+                          QStringLiteral("--out"), at(folder)};
+    for (const QString& setting : settings) {
+        arguments << QStringLiteral("--set") << setting;
+    }
+    const test::Ended ended = test::cli(arguments);
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+}
+
+/// What an independent reader finds in it.
+QJsonObject TestExport::exported(const QString& folder, const QString& file) const
+{
+    const test::Ended written = test::cli({QStringLiteral("export"), at(folder), at(file)});
+    if (written.code != 0) {
+        qWarning("%s", qPrintable(written.err));
+        return {};
+    }
+    const test::Ended read =
+        test::runProgram(m_python, {QStringLiteral(GOSSIP_TEST_DATA "/../read_export.py"), at(file)});
+    if (read.code != 0) {
+        qWarning("%s", qPrintable(read.err));
+    }
+    return QJsonDocument::fromJson(read.out.toUtf8()).object();
+}
+
+void TestExport::initTestCase()
+{
+    if (m_python.isEmpty()) {
+        QSKIP("python3 is not installed");
+    }
+    QFile scenario(at(QStringLiteral("small.json")));
+    QVERIFY(scenario.open(QIODevice::WriteOnly) && scenario.write(test::kSmallRun) > 0);
+    scenario.close();
+    run(QStringLiteral("gossip"), {QStringLiteral("clock=simulated"), QStringLiteral("recording.timeline=true"),
+                                   QStringLiteral("network.latency_ms=3"), QStringLiteral("network.loss=0.2")});
+}
+
+void TestExport::everyTableIsASheetWithNumbersAndCharts()
+{
+    const QJsonObject book = exported(QStringLiteral("gossip"), QStringLiteral("a.xlsx"));
+    const QJsonObject sheets = book[QStringLiteral("sheets")].toObject();
+    for (const char* name : {"charts", "metrics", "workers", "events", "exchanges", "groups", "timeline"}) {
+        QVERIFY2(sheets.contains(QLatin1String(name)), name);
+    }
+    const QJsonArray rows = sheets[QStringLiteral("metrics")].toArray();
+    const QList<QByteArray> lines = test::contentOf(at(QStringLiteral("gossip/metrics.csv"))).trimmed().split('\n');
+    QCOMPARE(rows.size(), lines.size());
+    QCOMPARE(rows[0].toObject()[QStringLiteral("A")].toString(), QStringLiteral("time_s"));
+    const QList<QByteArray> last = lines.last().split(',');
+    const QJsonObject cells = rows.last().toObject();
+    QCOMPARE(cells[QStringLiteral("A")].toDouble(-1.0), last[0].toDouble());
+    QCOMPARE(cells[QStringLiteral("F")].toDouble(-1.0), last[5].toDouble());
+    const QJsonArray settings = sheets[QStringLiteral("settings")].toArray();
+    QVERIFY(settings.contains(
+        QJsonObject{{QStringLiteral("A"), QStringLiteral("network.loss")}, {QStringLiteral("B"), 0.2}}));
+    QVERIFY(settings.contains(
+        QJsonObject{{QStringLiteral("A"), QStringLiteral("protocol.probability")}, {QStringLiteral("B"), 0.2}}));
+    const QJsonArray charts = book[QStringLiteral("charts")].toArray();
+    QCOMPARE(charts.size(), 2);
+    QVERIFY(charts[0].toArray().contains(QStringLiteral("metrics!$F$2:$F$%1").arg(lines.size())));
+    QVERIFY(book[QStringLiteral("comments")].toString().startsWith(QStringLiteral("{\"gossiplab\":")));
+}
+
+void TestExport::tensorBoardGetsEveryFigure()
+{
+    const QJsonObject events = exported(QStringLiteral("gossip"), QStringLiteral("a.tfevents"));
+    QCOMPARE(events[QStringLiteral("version")].toString(), QStringLiteral("brain.Event:2"));
+    const QJsonObject scalars = events[QStringLiteral("scalars")].toObject();
+    const QList<QByteArray> lines = test::contentOf(at(QStringLiteral("gossip/metrics.csv"))).trimmed().split('\n');
+    const QJsonArray sent = scalars[QStringLiteral("messages_sent")].toArray();
+    QCOMPARE(sent.size(), lines.size() - 1);
+    const QList<QByteArray> last = lines.last().split(',');
+    QCOMPARE(sent.last().toArray()[0].toDouble(), last[1].toDouble());   // steps
+    QCOMPARE(sent.last().toArray()[2].toDouble(), last[10].toDouble());  // messages_sent
+    const double lastsS = sent.last().toArray()[1].toDouble() - sent.first().toArray()[1].toDouble();
+    QVERIFY(qAbs(lastsS - last[0].toDouble()) < 1e-3);
+    const qsizetype evaluated = std::count_if(lines.begin() + 1, lines.end(),
+                                              [](const QByteArray& line) { return !line.split(',')[5].isEmpty(); });
+    QCOMPARE(scalars[QStringLiteral("test_accuracy")].toArray().size(), evaluated);
+}
+
+void TestExport::tensorsHaveTheirNames()
+{
+    const QJsonObject model = exported(QStringLiteral("gossip"), QStringLiteral("a.safetensors"));
+    const QJsonObject tensors = model[QStringLiteral("tensors")].toObject();
+    QCOMPARE(tensors.size(), 6);  // of mlp's three layers
+    QVERIFY(tensors.contains(QStringLiteral("layer0.weight")) || tensors.contains(QStringLiteral("layer1.weight")));
+    const QJsonObject metadata = model[QStringLiteral("metadata")].toObject();
+    QCOMPARE(metadata[QStringLiteral("format")].toString(), QStringLiteral("pt"));
+    QVERIFY(metadata[QStringLiteral("class_names")].toString().startsWith(QLatin1Char('[')));
+    const QString capitals = at(QStringLiteral("b.SAFETENSORS"));
+    QCOMPARE(test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), capitals}).code, 0);
+    QCOMPARE(test::contentOf(capitals), test::contentOf(at(QStringLiteral("a.safetensors"))));
+}
+
+void TestExport::theTraceShowsWhoWaitedForWhom_data()
+{
+    QTest::addColumn<QString>("clock");
+    QTest::newRow("virtual time") << QStringLiteral("simulated");
+    QTest::newRow("real time") << QStringLiteral("live");
+}
+
+void TestExport::theTraceShowsWhoWaitedForWhom()
+{
+    QFETCH(QString, clock);
+    // Worker 3 needs far longer than the others, and all-reduce has them wait for it; later worker 1 crashes.
+    run(clock, {QStringLiteral("clock=") + clock, QStringLiteral("recording.timeline=true"),
+                QStringLiteral("protocol={\"id\": \"allreduce\"}"), QStringLiteral("workers.step_ms=5"),
+                QStringLiteral("workers.speed=[1, 1, 1, 0.2]"), QStringLiteral("stop.steps=80"),
+                QStringLiteral("protocol.timeout_s=0.5"),
+                QStringLiteral("faults=[{\"at_s\": 0.1, \"kind\": \"crash\", \"workers\": [1]}]")});
+    const QJsonObject trace = exported(clock, clock + QStringLiteral(".json"));
+    QCOMPARE(trace[QStringLiteral("names")].toArray().size(), 4);
+    const QJsonObject slices = trace[QStringLiteral("slices")].toObject();
+    const QByteArray all = QJsonDocument(slices).toJson();
+    QVERIFY2(slices[QStringLiteral("worker 0 computes")].toInt() > 2, all);
+    QVERIFY2(slices[QStringLiteral("worker 1 is down")].toInt() == 1, all);
+    QVERIFY2(all.contains("\"worker 0 waits"), all);
+    if (clock == QLatin1String("simulated")) {  // though its neighbor in the ring sends it the last message
+        QVERIFY2(slices[QStringLiteral("worker 1 waits for worker 3")].toInt() > 2, all);
+        QVERIFY2(slices[QStringLiteral("worker 2 waits for worker 3")].toInt() > 5, all);
+    }
+    QVERIFY(trace[QStringLiteral("flows")].toInt() > 10);
+    QVERIFY(trace[QStringLiteral("messages")].toInt() >= trace[QStringLiteral("flows")].toInt());
+    QVERIFY(trace[QStringLiteral("marks")].toArray().contains(QStringLiteral("crash 1")));
+}
+
+void TestExport::aWorkersModelComesFromTheSavedState()
+{
+    const auto model = [this](const QString& which) {
+        const QString file = at(QStringLiteral("%1.onnx").arg(which));
+        const test::Ended ended = test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file,
+                                             QStringLiteral("--model"), which, QStringLiteral("--quiet")});
+        return ended.code == 0 ? test::contentOf(file) : ended.err.toUtf8();
+    };
+    const QByteArray mean = model(QStringLiteral("mean"));
+    QCOMPARE(mean, test::contentOf(at(QStringLiteral("gossip/model.onnx"))));
+    const QByteArray first = model(QStringLiteral("0"));
+    const QByteArray second = model(QStringLiteral("1"));
+    QVERIFY2(first.size() == mean.size() && second.size() == mean.size(), first.left(300));
+    QVERIFY(first != mean && second != mean && first != second);
+    QVERIFY(model(QStringLiteral("best")).size() == mean.size());
+    QVERIFY(model(QStringLiteral("4")).contains("no worker 4"));
+}
+
+void TestExport::everyFileTellsItsScenario_data()
+{
+    QTest::addColumn<QString>("ending");
+    for (const char* ending : {"xlsx", "onnx", "safetensors", "tfevents", "json"}) {
+        QTest::newRow(ending) << QString::fromLatin1(ending);
+    }
+}
+
+void TestExport::everyFileTellsItsScenario()
+{
+    QFETCH(QString, ending);
+    const QString file = at(QStringLiteral("told.") + ending);
+    QCOMPARE(test::cli({QStringLiteral("export"), at(QStringLiteral("gossip")), file}).code, 0);
+    const test::Ended shown = test::cli({QStringLiteral("show"), file});
+    QCOMPARE(shown.code, 0);
+    QCOMPARE(shown.err, QString());
+    QCOMPARE(shown.out.toUtf8(), test::contentOf(at(QStringLiteral("gossip/scenario.json"))));
+    if (ending == QLatin1String("xlsx")) {
+        return;  // packed: a changed byte breaks it
+    }
+    QByteArray bytes = test::contentOf(file);
+    bytes.replace("\"loss\":0.2", "\"loss\":0.3").replace("\\\"loss\\\":0.2", "\\\"loss\\\":0.3");
+    QFile changed(file);
+    QVERIFY(changed.open(QIODevice::WriteOnly) && changed.write(bytes) == bytes.size());
+    changed.close();
+    const test::Ended told = test::cli({QStringLiteral("show"), file});
+    QCOMPARE(told.code, 1);
+    QVERIFY(told.out.contains(QStringLiteral("0.3")));
+    QVERIFY2(told.err.contains(QStringLiteral("was changed")), qPrintable(told.err));
+}
+
+void TestExport::foldersAndTablesTellTheirs()
+{
+    for (const char* path : {"gossip", "gossip/metrics.csv"}) {
+        const test::Ended shown = test::cli({QStringLiteral("show"), at(QLatin1String(path))});
+        QCOMPARE(shown.code, 0);
+        QCOMPARE(shown.out.toUtf8(), test::contentOf(at(QStringLiteral("gossip/scenario.json"))));
+    }
+}
+
+void TestExport::whatCannotBeDoneIsOneSentence_data()
+{
+    QTest::addColumn<QStringList>("arguments");
+    QTest::addColumn<QString>("says");
+    const QString show = QStringLiteral("show"), run = QStringLiteral("export"), folder = QStringLiteral("%1/gossip");
+    QTest::newRow("no scenario inside") << QStringList{show, QStringLiteral(GOSSIP_TEST_DATA "/../read_export.py")}
+                                        << QStringLiteral("does not say");
+    QTest::newRow("no file") << QStringList{show, QStringLiteral("%1/none.png")} << QStringLiteral("Cannot read");
+    QTest::newRow("no format") << QStringList{run, folder, QStringLiteral("%1/a.doc")} << QStringLiteral(".xlsx");
+    QTest::newRow("no run") << QStringList{run, QStringLiteral("%1"), QStringLiteral("%1/a.xlsx")}
+                            << QStringLiteral("no tables");
+    QTest::newRow("no place") << QStringList{run, folder, QStringLiteral("/proc/nowhere/a.xlsx")}
+                              << QStringLiteral("/proc/nowhere");
+    QTest::newRow("no model") << QStringList{run, folder, QStringLiteral("%1/a.onnx"), QStringLiteral("--model=all")}
+                              << QStringLiteral("mean, best");
+}
+
+void TestExport::whatCannotBeDoneIsOneSentence()
+{
+    QFETCH(QStringList, arguments);
+    QFETCH(QString, says);
+    const test::Ended ended = test::cli(arguments.replaceInStrings(QStringLiteral("%1"), m_dir.path()));
+    QCOMPARE(ended.code, 2);
+    QCOMPARE(ended.out, QString());
+    QCOMPARE(ended.err.count(QLatin1Char('\n')), 1);
+    QVERIFY2(ended.err.contains(says), qPrintable(ended.err));
+}
+
+QTEST_GUILESS_MAIN(TestExport)
+#include "test_cli_export.moc"

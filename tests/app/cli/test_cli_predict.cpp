@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+#include "tests/support/programs.h"
+#include "tests/support/run_files.h"
+
+#include <gossip/model_io/model_file.h>
+
+#include <QDir>
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <cmath>
+
+using namespace gossip;
+using test::cli;
+using test::Ended;
+using test::stripes;
+
+namespace {
+
+constexpr int kImages = 40;
+
+void write(const QString& path, const QByteArray& content)
+{
+    QDir().mkpath(QFileInfo(path).path());
+    QFile file(path);
+    if (!file.open(QIODevice::WriteOnly) || file.write(content) != content.size()) {
+        qFatal("cannot write %s", qPrintable(path));
+    }
+}
+
+/// A test image as a gray file that any program writes.
+QByteArray pgm(std::size_t image)
+{
+    const std::size_t size = stripes()->shape.size();
+    return "P5\n12 12\n255\n" +
+           QByteArray(reinterpret_cast<const char*>(stripes()->test.pixels.data() + image * size), qsizetype(size));
+}
+
+/// Trains on \p data for so many steps. \return its model.onnx
+QString trained(const DatasetPtr& data, const char* model, const QString& folder)
+{
+    // Virtual time, so that it learns as much on a busy machine.
+    const Scenario scenario =
+        test::scenarioFrom(test::kSmallRun, {std::string("model.id=") + model, "clock=simulated", "workers.step_ms=1"});
+    const auto run = Run::start(scenario, data, {.folder = folder.toStdString()});
+    if (!run) {
+        qFatal("%s", run.error().str().c_str());
+    }
+    (*run)->wait();
+    return folder + QStringLiteral("/model.onnx");
+}
+
+/// The lines of a printed table.
+QStringList linesOf(const Ended& ended)
+{
+    return ended.out.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+}
+
+}  // namespace
+
+/// What a trained model says of files, through the whole program.
+class TestPredict : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void answersAreThoseToTheSameImagesOfTheSet();
+    void aFolderGivesEveryImageAndNothingElse();
+    void archivesAreLookedThrough();
+    void whatCannotBeReadIsToldAndTheRestGoesOn();
+    void verdictsFollowTheThreshold();
+    void rowsOfATableAreAnswered();
+    void whatIsNoModelOrHoldsNothingIsBadInput();
+
+private:
+    QTemporaryDir m_folder;
+    QString m_model;
+};
+
+void TestPredict::initTestCase()
+{
+    QVERIFY2(QFile::exists(test::program()), "build the target gossiplab-cli first");
+    QVERIFY(QDir::setCurrent(m_folder.path()));
+    m_model = trained(stripes(), "mlp", m_folder.filePath(QStringLiteral("r")));
+    for (int i = 0; i < kImages; ++i) {
+        write(QStringLiteral("pictures/%1/%2.pgm").arg(i % 3).arg(i, 3, 10, QLatin1Char('0')), pgm(std::size_t(i)));
+    }
+}
+
+void TestPredict::answersAreThoseToTheSameImagesOfTheSet()
+{
+    const auto model = ModelFile::read(m_model.toStdString());
+    QVERIFY2(bool(model), model ? "" : model.error().str().c_str());
+    const Ended ended = cli({"predict", m_model, "pictures", "--json", "--quiet"});
+    QCOMPARE(ended.err, QString());
+    QCOMPARE(ended.code, 0);
+    const QJsonObject document = QJsonDocument::fromJson(ended.out.toUtf8()).object();
+    QCOMPARE(document.value("class_names").toArray().size(), qsizetype(stripes()->classNames.size()));
+    const QJsonArray answers = document.value("answers").toArray();
+    QCOMPARE(answers.size(), kImages);
+    for (const auto& each : answers) {
+        const QString file = each.toObject().value("file").toString();
+        const Prediction expected = (*model)->predict(stripes()->test, file.right(7).left(3).toULongLong());
+        QCOMPARE(each.toObject().value("class").toString(),
+                 QString::fromStdString(stripes()->classNames[std::size_t(expected.label)]));
+        const QJsonArray shares = each.toObject().value("probabilities").toArray();
+        for (qsizetype k = 0; k < shares.size(); ++k) {
+            QCOMPARE(float(shares[k].toDouble()), expected.probabilities[std::size_t(k)]);
+        }
+    }
+}
+
+void TestPredict::aFolderGivesEveryImageAndNothingElse()
+{
+    for (const char* lying : {"Thumbs.db", ".DS_Store", "read me.txt", "__MACOSX/._000.pgm", ".hidden/x.pgm"}) {
+        write(QStringLiteral("pictures/") + QLatin1String(lying), "no picture");
+    }
+    const Ended ended = cli({"predict", m_model, "pictures", "--csv", "--quiet"});
+    QCOMPARE(ended.err, QString());
+    const QStringList lines = linesOf(ended);
+    QCOMPARE(lines.size(), kImages + 1);
+    QVERIFY(lines[0].startsWith(QStringLiteral("file,row,class,probability,verdict,error,p(")));
+    QVERIFY(lines[1].startsWith(QStringLiteral("pictures/0/000.pgm,,")));
+    for (const QString& line : lines) {
+        QCOMPARE(line.count(QLatin1Char(',')), lines[0].count(QLatin1Char(',')));
+    }
+    QStringList names;
+    for (const QString& line : lines.mid(1)) {
+        names << line.section(QLatin1Char(','), 0, 0);
+    }
+    QStringList sorted = names;
+    sorted.sort();
+    QCOMPARE(names, sorted);
+}
+
+void TestPredict::archivesAreLookedThrough()
+{
+    QCOMPARE(test::shell(QStringLiteral("tar czf pictures.tar.gz --exclude='[T.r_]*' pictures")).code, 0);
+    const Ended folder = cli({"predict", m_model, "pictures", "--quiet"});
+    const Ended archive = cli({"predict", m_model, "pictures.tar.gz", "--quiet"});
+    QCOMPARE(archive.err, QString());
+    QCOMPARE(linesOf(archive).size(), kImages);
+    QCOMPARE(QString(archive.out).replace(QStringLiteral("pictures.tar.gz/pictures/"), QStringLiteral("pictures/")),
+             folder.out);
+}
+
+void TestPredict::whatCannotBeReadIsToldAndTheRestGoesOn()
+{
+    write(QStringLiteral("some/a.png"), "\x89PNG\r\n\x1A\n and nothing more");
+    write(QStringLiteral("some/b.pgm"), pgm(0));
+    const Ended ended = cli({"predict", m_model, "missing.jpg", "some", "--quiet"});
+    QCOMPARE(ended.code, 1);
+    QCOMPARE(linesOf(ended).size(), 1);
+    QVERIFY(ended.out.contains(QStringLiteral("some/b.pgm")));
+    QVERIFY2(ended.err.contains(QStringLiteral("missing.jpg")) && ended.err.contains(QStringLiteral("some/a.png: ")) &&
+                 ended.err.contains(QStringLiteral("2 of 3 files could not be read")),
+             qPrintable(ended.err));
+    const Ended csv = cli({"predict", m_model, "missing.jpg", "some", "--csv", "--quiet"});
+    QCOMPARE(csv.code, 1);
+    QCOMPARE(linesOf(csv).size(), 4);
+}
+
+void TestPredict::verdictsFollowTheThreshold()
+{
+    const QString own = m_folder.filePath(QStringLiteral("own.onnx"));
+    QVERIFY(QFile::copy(m_model, own));
+    const Ended without = cli({"predict", m_model, "pictures", "--threshold", "0.5"});
+    QCOMPARE(without.code, 2);
+    QVERIFY(bool(ModelFile::setInspection(own.toStdString(), {stripes()->classNames[1], 0.3})));
+    const auto count = [&](const QStringList& more, const char* verdict) {
+        return linesOf(cli(QStringList{"predict", own, "pictures", "--quiet"} + more))
+            .filter(QLatin1String(verdict))
+            .size();
+    };
+    const auto asStored = count({}, "NG  ");
+    QVERIFY(asStored > 0 && asStored < kImages);
+    QCOMPARE(count({}, "OK  "), kImages - asStored);
+    QCOMPARE(count({"--threshold", "0.3"}, "NG  "), asStored);
+    QCOMPARE(count({"--threshold", "0"}, "NG  "), kImages);
+    const Ended json = cli({"predict", own, "pictures", "--json", "--threshold", "0.9"});
+    const QJsonObject document = QJsonDocument::fromJson(json.out.toUtf8()).object();
+    QCOMPARE(document.value("threshold").toDouble(), 0.9);
+    for (const auto& each : document.value("answers").toArray()) {
+        const double score = each.toObject().value("defect_score").toDouble();
+        QCOMPARE(each.toObject().value("verdict").toString(), score >= 0.9 ? QString("NG") : QString("OK"));
+        QVERIFY(std::abs(score + each.toObject().value("probabilities").toArray()[1].toDouble() - 1.0) < 1e-5);
+    }
+}
+
+void TestPredict::rowsOfATableAreAnswered()
+{
+    QByteArray csv = "width,colour,class\n";
+    for (int i = 0; i < 400; ++i) {
+        const int width = i * 37 % 400;
+        csv +=
+            QByteArray::number(width / 10.0) + (i % 3 == 0 ? ",red," : ",blue,") + (width < 200 ? "good\n" : "bad\n");
+    }
+    write(QStringLiteral("train.csv"), csv);
+    DatasetSpec spec;
+    spec.path = "train.csv";
+    const auto data = datasets::load(spec);
+    QVERIFY2(bool(data), data ? "" : data.error().str().c_str());
+    const QString model = trained(*data, "softmax", "table");
+    write(QStringLiteral("new.csv"), "colour;width\nblue;2\n\nred;39\n");
+    const Ended ended = cli({"predict", model, "new.csv", "--csv", "--quiet"});
+    QCOMPARE(ended.err, QString());
+    const QStringList lines = linesOf(ended);
+    QCOMPARE(lines.size(), 3);
+    QVERIFY2(lines[1].startsWith(QStringLiteral("new.csv,2,good,")) && lines[1].contains(QStringLiteral(",OK,")),
+             qPrintable(lines[1]));
+    QVERIFY2(lines[2].startsWith(QStringLiteral("new.csv,4,bad,")) && lines[2].contains(QStringLiteral(",NG,")),
+             qPrintable(lines[2]));
+    const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
+    QCOMPARE(image.code, 1);
+    // As README has it: > answers.csv, for a spreadsheet, which takes the mark for UTF-8's.
+    QProcess redirected;
+    redirected.setStandardOutputFile(QStringLiteral("answers.csv"));
+    redirected.start(test::program(), {"predict", model, "new.csv", "--csv", "--quiet"});
+    QVERIFY(redirected.waitForFinished(-1));
+    QVERIFY(test::contentOf(QStringLiteral("answers.csv"))
+                .startsWith("\xEF\xBB\xBF"
+                            "file,row,"));
+}
+
+void TestPredict::whatIsNoModelOrHoldsNothingIsBadInput()
+{
+    const auto refused = [](const QStringList& arguments, const char* reason) {
+        const Ended ended = cli(QStringList{"predict"} + arguments);
+        return ended.code == 2 && ended.out.isEmpty() && ended.err.contains(QLatin1String(reason)) &&
+               ended.err.count(QLatin1Char('\n')) == 1;
+    };
+    QVERIFY(refused({"pictures/0/000.pgm", "pictures"}, "is no model that Gossip Lab wrote"));
+    QVERIFY(refused({"none.onnx", "pictures"}, "none.onnx"));
+    QVERIFY(refused({m_model}, "FILES is required"));
+    QVERIFY(refused({m_model, "pictures", "--json", "--csv"}, "--json"));
+    QVERIFY(refused({m_model, "pictures", "--threshold", "2"}, "0 to 1"));
+    QVERIFY(QDir().mkpath(QStringLiteral("empty/er")));
+    QVERIFY(refused({m_model, "empty"}, "There is nothing in empty"));
+}
+
+QTEST_GUILESS_MAIN(TestPredict)
+#include "test_cli_predict.moc"

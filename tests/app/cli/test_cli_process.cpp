@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nn/kernels/simd.h"
+#include "tests/datasets/support/idx_files.h"
+#include "tests/support/programs.h"
+
+#include <QDir>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <csignal>
+#include <fcntl.h>
+#include <memory>
+#include <sys/stat.h>
+#include <sys/types.h>
+#include <unistd.h>
+
+using namespace gossip::test;
+
+#ifdef GOSSIP_SANITIZERS
+constexpr bool kSanitizers = true;  // they start threads of their own
+#else
+constexpr bool kSanitizers = false;
+#endif
+
+/// What the command line's process meets outside: closed streams, readers who leave, signals, limits, locales, paths
+/// that are only bytes, other places than the build folder.
+class TestProcess : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void closedStreamsLeaveTheirNumbersToNoFile_data();
+    void closedStreamsLeaveTheirNumbersToNoFile();
+    void aReaderWhoLeavesEndsNoRun();
+    void aProcessThatStandsStillStopsItsClock();
+    void aRequestToEndIsHeardWhileTheScenarioIsAwaited();
+    void refusedThreadsAreOneSentence_data();
+    void refusedThreadsAreOneSentence();
+    void everyLocaleReadsAndPrintsTheSame();
+    void pathsOfAnyBytesWorkFromStartToResume();
+    void aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn();
+    void aTildeIsTheHomeFolder();
+    void modelsDoNotTellWhereTheDataWere();
+    void noFileTellsWhoseTheDataAre();
+    void installedItFindsItsScenariosWithoutTheSources();
+
+private:
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestProcess::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    idxfiles::write(QDir(m_folder->path()), QStringLiteral("small.json"), kSmallRun);
+    QVERIFY(QDir::setCurrent(m_folder->path()));
+}
+
+void TestProcess::closedStreamsLeaveTheirNumbersToNoFile_data()
+{
+    QTest::addColumn<QString>("closed");
+    for (const char* closed : {"<&-", ">&-", "2>&-", "<&- >&- 2>&-"}) {
+        QTest::newRow(closed) << closed;
+    }
+}
+
+void TestProcess::closedStreamsLeaveTheirNumbersToNoFile()
+{
+    QFETCH(QString, closed);
+    QCOMPARE(shell(QStringLiteral("exec \"$0\" run small.json --out r ") + closed).code, 0);
+    for (const char* name : {"metrics.csv", "workers.csv", "events.csv"}) {
+        const QByteArrayList lines = contentOf(QStringLiteral("r/%1").arg(name)).split('\n');
+        QVERIFY(lines.size() > 2 && lines.last().isEmpty());
+        for (const QByteArray& line : lines.first(lines.size() - 1)) {
+            QVERIFY2(line.count(',') == lines.first().count(','),
+                     line.constData());  // else a sentence is among the rows
+        }
+    }
+    QCOMPARE(jsonFile(QStringLiteral("r/summary.json")).value(QStringLiteral("outcome")).toString(),
+             QStringLiteral("finished"));
+}
+
+void TestProcess::aReaderWhoLeavesEndsNoRun()
+{
+    // The reader takes one line of the progress; what comes later has no reader.
+    const Ended ended = shell(QStringLiteral("{ \"$0\" run small.json --out r; echo $? > code; } 2>&1 | head -1"));
+    QCOMPARE(ended.out.count(QLatin1Char('\n')), 1);
+    QTRY_COMPARE_WITH_TIMEOUT(contentOf(QStringLiteral("code")), QByteArray("0\n"), kPatienceMs);
+    QCOMPARE(jsonFile(QStringLiteral("r/summary.json")).value(QStringLiteral("outcome")).toString(),
+             QStringLiteral("finished"));
+}
+
+void TestProcess::aProcessThatStandsStillStopsItsClock()
+{
+    QProcess process;
+    process.start(program(), {"run", "small.json", "--out", "r", "--quiet", "--set", R"(stop={"seconds": 1000})",
+                              "--set", "workers.step_ms=10"});
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(QStringLiteral("r/metrics.csv")).count('\n') > 3, kPatienceMs);
+    const auto pid = pid_t(process.processId());
+    ::kill(pid, SIGSTOP);
+    QTest::qSleep(3000);
+    ::kill(pid, SIGCONT);
+    ::kill(pid, SIGINT);
+    QVERIFY(process.waitForFinished(kPatienceMs));
+    const QJsonObject summary = jsonFile(QStringLiteral("r/summary.json"));
+    const double countedS =
+        summary.value(QStringLiteral("final")).toObject().value(QStringLiteral("time_s")).toDouble();
+    QVERIFY(countedS > 0.0);
+    QVERIFY2(summary.value(QStringLiteral("wall_seconds")).toDouble() - countedS > 2.5,
+             qPrintable(QString::number(countedS)));
+}
+
+void TestProcess::aRequestToEndIsHeardWhileTheScenarioIsAwaited()
+{
+    for (const QStringList& command : {QStringList{"run"}, QStringList{"race", "--protocols", "gosgd"}}) {
+        const QString pipe = command.first() + QStringLiteral(".pipe");
+        QCOMPARE(::mkfifo(qPrintable(pipe), 0600), 0);
+        QProcess process;
+        process.start(program(), command + QStringList{"--out", "r", pipe});
+        int writer = -1;  // opens as soon as somebody reads
+        QTRY_VERIFY_WITH_TIMEOUT((writer = ::open(qPrintable(pipe), O_WRONLY | O_NONBLOCK)) >= 0, kPatienceMs);
+        ::kill(pid_t(process.processId()), SIGTERM);
+        const bool heard = process.waitForFinished(kPatienceMs);
+        ::close(writer);
+        QVERIFY(heard);
+        QVERIFY(!QFile::exists(QStringLiteral("r")));
+    }
+}
+
+void TestProcess::refusedThreadsAreOneSentence_data()
+{
+    QTest::addColumn<QString>("clock");
+    QTest::newRow("live clock") << "live";
+    QTest::newRow("simulated clock") << "simulated";
+}
+
+void TestProcess::refusedThreadsAreOneSentence()
+{
+    if (kSanitizers) {
+        QSKIP("sanitizers start threads of their own");
+    }
+    QFETCH(QString, clock);
+    // Root has no such limit; a user whom nobody else is has all of it.
+    const bool root = ::geteuid() == 0;
+    const QString user = root ? QStringLiteral("setpriv --reuid 54321 --regid 54321 --clear-groups ") : QString();
+    QVERIFY(QFile::setPermissions(m_folder->path(), QFile::Permissions(0x7777)));
+    if (shell(user + QStringLiteral("\"$0\" --version")).code != 0) {
+        QSKIP("another user cannot start the program here, and root has no limit of threads");
+    }
+    int refused = 0;
+    int done = 0;
+    for (int limit = 1; limit <= (root ? 12 : 1); ++limit) {
+        const QString folder = QStringLiteral("r%1").arg(limit);
+        const Ended ended = shell(QStringLiteral("exec %1prlimit --nproc=%2 \"$0\" run small.json --quiet --threads 2 "
+                                                 "--out %3 --set clock=%4 --set stop.steps=50")
+                                      .arg(user)
+                                      .arg(limit)
+                                      .arg(folder, clock));
+        if (ended.code == 0) {
+            ++done;
+            continue;
+        }
+        ++refused;
+        QCOMPARE(ended.err, QStringLiteral("gossiplab-cli: The system refuses another thread: this user may have %1 "
+                                           "processes and threads at once (ulimit -u). Close other programs, raise the "
+                                           "limit, or use fewer threads.\n")
+                                .arg(limit));
+        QCOMPARE(ended.code, 2);
+        QVERIFY(!QFile::exists(folder));
+    }
+    QVERIFY(refused > 0 && (done > 0 || !root));
+}
+
+void TestProcess::everyLocaleReadsAndPrintsTheSame()
+{
+    const Ended made = shell(QStringLiteral("localedef -i de_DE -f UTF-8 ./de_DE.UTF-8"));
+    if (!QFile::exists(QStringLiteral("de_DE.UTF-8/LC_NUMERIC"))) {
+        QSKIP(qPrintable("no German locale can be made here (package locales): " + made.err));
+    }
+    QProcessEnvironment german = QProcessEnvironment::systemEnvironment();
+    german.insert(QStringLiteral("LOCPATH"), m_folder->path());
+    german.insert(QStringLiteral("LC_ALL"), QStringLiteral("de_DE.UTF-8"));
+    QCOMPARE(runProgram(QStringLiteral("bash"), {"-c", "printf %.1f 1,5"}, german).out, QStringLiteral("1,5"));
+    QProcessEnvironment plain = QProcessEnvironment::systemEnvironment();
+    plain.insert(QStringLiteral("LC_ALL"), QStringLiteral("C"));
+    const QStringList run{"run", "averaging", "--set", "clock=simulated", "--set", "stop.seconds=2.5", "--out"};
+    const Ended first = cli(run + QStringList{"c"}, plain);
+    const Ended second = cli(run + QStringList{"d"}, german);
+    QVERIFY2(first.code == 0 && second.code == 0, qPrintable(second.err));
+    QCOMPARE(QString(second.out).replace(QStringLiteral(" d\n"), QStringLiteral(" c\n")), first.out);
+    QCOMPARE(contentOf(QStringLiteral("d/metrics.csv")), contentOf(QStringLiteral("c/metrics.csv")));
+    for (const QStringList& arguments :
+         {QStringList{"cost", "c", "--machine-hour", "50.5"}, QStringList{"cost", "c", "--machine-hour", "1,5"},
+          QStringList{"list", "topologies", "--workers", "8"}, QStringList{"run", "missing.json"}}) {
+        const Ended there = cli(arguments, german);
+        const Ended here = cli(arguments, plain);
+        QCOMPARE(there.out, here.out);
+        QCOMPARE(there.err, here.err);
+        QCOMPARE(there.code, here.code);
+    }
+}
+
+void TestProcess::pathsOfAnyBytesWorkFromStartToResume()
+{
+    // "café" as a system of the nineties wrote it: no UTF-8.
+    const Ended ended =
+        shell(QStringLiteral("set -e; mkdir $'caf\\xe9'; cp small.json $'caf\\xe9/s.json'; "
+                             "\"$0\" run $'caf\\xe9/s.json' --quiet --out $'caf\\xe9/r'; "
+                             "\"$0\" run $'caf\\xe9/r' --resume --quiet --set stop.steps=500; "
+                             "\"$0\" cost $'caf\\xe9/r'; cp $'caf\\xe9/r/metrics.csv' .; rm -r $'caf\\xe9'"));
+    if (ended.err.contains(QStringLiteral("Invalid or incomplete multibyte"))) {
+        QSKIP("this file system takes UTF-8 only");
+    }
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const QByteArrayList rows = contentOf(QStringLiteral("metrics.csv")).split('\n');
+    QVERIFY(rows[rows.size() - 2].split(',')[1].toInt() >= 500);
+}
+
+void TestProcess::aProcessorThatLaysModelsOutDifferentlyDoesNotGoOn()
+{
+    if (gossip::nn::activeSimdLevel() != gossip::nn::SimdLevel::avx512) {
+        QSKIP("needs a processor with AVX-512, which can play one without");
+    }
+    // Whole vectors of filters on both: as many numbers, in another order.
+    const Ended ended =
+        shell(QStringLiteral("\"$0\" run small.json --quiet --out r --set stop.steps=8 --set 'model={\"layers\": "
+                             "[{\"kind\": \"convolution\", "
+                             "\"filters\": 32, \"kernel\": 3}, {\"kind\": \"linear\", \"units\": 4}]}' && "
+                             "ONEDNN_MAX_CPU_ISA=AVX2 \"$0\" run r --resume --quiet --set stop.steps=16"));
+    QVERIFY2(ended.err.contains(QStringLiteral("another kind of processor")), qPrintable(ended.err));
+    QCOMPARE(ended.code, 2);
+}
+
+void TestProcess::aTildeIsTheHomeFolder()
+{
+    idxfiles::writeDataset(QDir(m_folder->filePath(QStringLiteral("parts"))));
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("HOME"), m_folder->path());
+    const Ended ended = cli({"run", "small.json", "--quiet", "--out", "r", "--set", "dataset.path=~/parts", "--set",
+                             "training.batch=4", "--set", "stop.steps=8"},
+                            environment);
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+}
+
+void TestProcess::modelsDoNotTellWhereTheDataWere()
+{
+    idxfiles::writeDataset(QDir(m_folder->filePath(QStringLiteral("home of Ms Suzuki/parts"))));
+    const Ended ended =
+        cli({"run", "small.json", "--quiet", "--out", "r", "--set", "dataset.path=home of Ms Suzuki/parts", "--set",
+             "training.batch=4", "--set", "stop.steps=8"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    const QByteArray model = contentOf(QStringLiteral("r/model.onnx"));
+    QVERIFY(model.contains("\"path\":\"parts\""));
+    QVERIFY(!model.contains("Suzuki"));
+}
+
+void TestProcess::noFileTellsWhoseTheDataAre()
+{
+    const QString home = m_folder->filePath(QStringLiteral("home of Ms Suzuki"));
+    idxfiles::writeDataset(QDir(home + QStringLiteral("/parts")));
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QStringLiteral("HOME"), home);
+    QFile scenario(m_folder->filePath(QStringLiteral("own.json")));
+    QVERIFY(scenario.open(QIODevice::WriteOnly));
+    scenario.write(
+        R"({"schema_version": 1, "dataset": {"path": "~/parts"}, "model": {"id": "mlp"}, "clock": "simulated",
+        "workers": {"count": 2}, "training": {"batch": 4}, "stop": {"steps": 8}})");
+    scenario.close();
+    for (const QStringList& arguments :
+         {QStringList{"run", "own.json", "--out", "r", "--quiet"},
+          {"run", "r/scenario.json", "--out", "again", "--quiet"},
+          {"run", "r", "--resume", "--set", "stop.steps=12", "--quiet"},
+          {"race", "own.json", "--protocols", "gosgd,easgd", "--out", "race", "--quiet"}}) {
+        const Ended ended = cli(arguments, environment);
+        QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    }
+    int files = 0;
+    for (const char* folder : {"r", "again", "race"}) {
+        QDirIterator each(m_folder->filePath(QLatin1String(folder)), QDir::Files | QDir::Hidden,
+                          QDirIterator::Subdirectories);
+        for (; each.hasNext(); ++files) {
+            QVERIFY2(!contentOf(each.next()).contains("Suzuki"), qPrintable(each.filePath()));
+        }
+    }
+    QVERIFY(files > 30);
+}
+
+void TestProcess::installedItFindsItsScenariosWithoutTheSources()
+{
+    const Ended installed = runProgram(
+        QStringLiteral("cmake"), {"--install", GOSSIP_BIN_DIR "/..", "--prefix", "there", "--component", "command"});
+    QVERIFY2(installed.code == 0, qPrintable(installed.err + installed.out));
+    QVERIFY(QDir(QStringLiteral("there/share/gossiplab/lessons/06-gossip")).exists(QStringLiteral("ja.md")));
+    QVERIFY(QDir().rename(QStringLiteral("there"), QStringLiteral("elsewhere")));
+    const QString moved = QStringLiteral("elsewhere/bin/gossiplab-cli");
+    QVERIFY(!contentOf(moved).contains(GOSSIP_SOURCE_DIR "/resources"));
+    QVERIFY(runProgram(moved, {"run", "--help"}).out.contains(QStringLiteral("two-plants")));
+    const Ended ended = runProgram(
+        moved, {"run", "averaging", "--quiet", "--out", "r", "--set", "clock=simulated", "--set", "stop.steps=10"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QVERIFY(QDir(QStringLiteral("elsewhere/share")).removeRecursively());
+    QCOMPARE(runProgram(moved, {"run", "averaging"}).code, 2);
+}
+
+QTEST_GUILESS_MAIN(TestProcess)
+#include "test_cli_process.moc"

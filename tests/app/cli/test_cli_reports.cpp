@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reports from the command line: without a display, in the language that is asked for.
+#include "tests/support/programs.h"
+
+#include <gossip/lesson/classroom.h>
+
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace gossip::test;
+
+namespace {
+
+/// As on a server: nobody has a display, and the system speaks \p language.
+QProcessEnvironment server(const char* language)
+{
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    for (const char* name : {"DISPLAY", "WAYLAND_DISPLAY", "QT_QPA_PLATFORM", "XDG_RUNTIME_DIR", "LC_MESSAGES"}) {
+        environment.remove(QLatin1String(name));
+    }
+    environment.insert(QStringLiteral("LC_ALL"), QLatin1String(language));
+    return environment;
+}
+
+}  // namespace
+
+class TestReports : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void aServerMakesReportsInBothLanguages();
+    void aLessonGoesOnPaperAndItsGuessesAreCounted();
+    void aSweepsFolderGivesAReport();
+    void whatIsNoFolderOrNoReportIsRefused();
+
+private:
+    QTemporaryDir m_folder;
+    QString m_run = m_folder.filePath(QStringLiteral("run"));
+};
+
+void TestReports::initTestCase()
+{
+    const Ended run = cli({QStringLiteral("run"), QStringLiteral("averaging"), QStringLiteral("--set"),
+                           QStringLiteral("clock=simulated"), QStringLiteral("--set"), QStringLiteral("stop.steps=200"),
+                           QStringLiteral("--out"), m_run, QStringLiteral("--quiet")});
+    QVERIFY2(run.code == 0, qPrintable(run.err));
+    const Ended report = cli({QStringLiteral("report"), m_run, m_folder.filePath(QStringLiteral("first.html"))});
+    if (report.err.contains(QStringLiteral("made without Qt"))) {
+        QSKIP("This build makes no reports");
+    }
+    QVERIFY2(report.code == 0, qPrintable(report.err));
+}
+
+void TestReports::aServerMakesReportsInBothLanguages()
+{
+    const QString page = m_folder.filePath(QStringLiteral("page.html"));
+    const auto languageWith = [&](const QStringList& options, const char* system) {
+        const Ended made = cli(QStringList{QStringLiteral("report"), m_run, page} + options, server(system));
+        return made.code != 0 || !made.err.isEmpty()            ? made.err
+               : contentOf(page).contains("<html lang=\"ja\">") ? QStringLiteral("ja")
+                                                                : QStringLiteral("en");
+    };
+    QCOMPARE(languageWith({}, "C"), QStringLiteral("en"));
+    QCOMPARE(languageWith({}, "ja_JP.UTF-8"), QStringLiteral("ja"));
+    QCOMPARE(languageWith({QStringLiteral("--language"), QStringLiteral("ja")}, "C"), QStringLiteral("ja"));
+    const QString pdf = m_folder.filePath(QStringLiteral("report.pdf"));
+    QCOMPARE(cli({QStringLiteral("report"), m_run, pdf}, server("C")).code, 0);
+    QVERIFY(contentOf(pdf).startsWith("%PDF-"));
+}
+
+void TestReports::aLessonGoesOnPaperAndItsGuessesAreCounted()
+{
+    const QString page = m_folder.filePath(QStringLiteral("sheet.html"));
+    for (const bool isTeachers : {false, true}) {
+        QCOMPARE(cli({"lesson", isTeachers ? "answers" : "worksheet", "03-push", page, "--language", "ja"}, server("C"))
+                     .code,
+                 0);
+        QVERIFY(contentOf(page).contains("問2"));
+        QCOMPARE(contentOf(page).contains("乱数の種 3"), isTeachers);
+    }
+    const QStringList count = {"lesson", "guesses", "03-push", m_folder.path()};
+    QCOMPARE(cli(count).code, 2);
+    const auto lesson = gossip::readLesson(GOSSIP_SOURCE_DIR "/resources/lessons/03-push");
+    QVERIFY(gossip::submitGuesses(*lesson, {"a", {{"weights", {2, 1.0}}}}, m_folder.path().toStdString()));
+    QVERIFY(cli(count).out.contains("1  Those of all alike  <- measured"));
+}
+
+void TestReports::aSweepsFolderGivesAReport()
+{
+    QFile specification(m_folder.filePath(QStringLiteral("sweep.json")));
+    QVERIFY(specification.open(QIODevice::WriteOnly));
+    specification.write(
+        R"({"scenario": "averaging", "keys": {"protocol.probability": [0.1, 0.5], "stop.steps": [200]}})");
+    specification.close();
+    const QString folder = m_folder.filePath(QStringLiteral("sweep"));
+    const Ended sweep = cli({QStringLiteral("sweep"), specification.fileName(), QStringLiteral("--out"), folder});
+    QVERIFY2(sweep.code == 0, qPrintable(sweep.err));
+    const QString page = m_folder.filePath(QStringLiteral("sweep.html"));
+    const Ended report =
+        cli({QStringLiteral("report"), folder, page, QStringLiteral("--language"), QStringLiteral("en")});
+    QVERIFY2(report.code == 0, qPrintable(report.err));
+    QVERIFY(contentOf(page).contains("Search among 2 settings"));
+}
+
+void TestReports::whatIsNoFolderOrNoReportIsRefused()
+{
+    const QString pdf = m_folder.filePath(QStringLiteral("none.pdf"));
+    QCOMPARE(cli({QStringLiteral("report"), m_folder.filePath(QStringLiteral("nothing")), pdf}).code, 2);
+    QCOMPARE(cli({QStringLiteral("report"), m_run, m_folder.filePath(QStringLiteral("report.doc"))}).code, 2);
+    QCOMPARE(cli({QStringLiteral("report"), m_run, pdf, QStringLiteral("--language"), QStringLiteral("fr")}).code, 2);
+    QCOMPARE(cli({QStringLiteral("report"), m_run, QStringLiteral("/nowhere/report.pdf")}).code, 1);
+    QVERIFY(!QFile::exists(pdf));
+}
+
+QTEST_GUILESS_MAIN(TestReports)
+#include "test_cli_reports.moc"

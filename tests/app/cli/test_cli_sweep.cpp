@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/programs.h"
+#include "tests/support/sweeps.h"
+
+#include <QDir>
+#include <QFile>
+#include <QJsonArray>
+#include <QRandomGenerator>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <csignal>
+#include <memory>
+#include <sys/types.h>
+
+using namespace gossip::test;
+
+namespace {
+
+/// Nine runs of a few tenths of a second, with checkpoints all the time.
+const char* const kNine =
+    R"({"scenario": "small.json", "seeds": [1, 2, 3], "keys": {"protocol.probability": [0.1, 0.5, 1]}})";
+
+}  // namespace
+
+/// `gossiplab-cli sweep` as a person types it.
+class TestSweepCommand : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void aSweepPrintsItsTableAndWritesItsFolder();
+    void aDryRunListsTheRunsAndWritesNothing();
+    void jsonIsAlone();
+    void interruptSaysHowToGoOn();
+    void aSweepWhoseRunsAllDivergeFails();
+    void badInputIsOneSentenceAndExitTwo_data();
+    void badInputIsOneSentenceAndExitTwo();
+    void theHelpsExampleIsASpecification();
+    void killedAgainAndAgainItEndsAsIfNeverKilled();
+
+private:
+    [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
+    void write(const QString& name, const QByteArray& content)
+    {
+        QFile file(at(name));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
+    }
+    static Ended sweep(const QStringList& arguments)
+    {
+        return runProgram(program(), QStringList{QStringLiteral("sweep")} + arguments);
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestSweepCommand::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    write("small.json", QByteArray::fromStdString(kSmallScenario).replace("\"goal\": 0.5", "\"goal\": 0.2"));
+    write("nine.json", kNine);
+}
+
+void TestSweepCommand::aSweepPrintsItsTableAndWritesItsFolder()
+{
+    const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--workers", "2"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    for (const char* part : {"20.0 % after [s]", "gosgd: protocol.probability 0.5", "Soonest at 20 %: gosgd",
+                             "seeds alone the same setting comes first", "Written to "}) {
+        QVERIFY2(ended.out.contains(QLatin1String(part)), qPrintable(ended.out));
+    }
+    QVERIFY2(ended.err.contains(QStringLiteral("9-gosgd-3: ")), qPrintable(ended.err));
+    QCOMPARE(contentOf(at("out/sweep.csv")).count('\n'), 10);
+    QVERIFY(!contentOf(at("out/runs/4-gosgd-1/metrics.csv")).isEmpty());
+    QCOMPARE(sweep({at("nine.json"), "--out", at("out")}).code, 2);  // never overwrites
+    const Ended shown = sweep({at("out")});
+    QCOMPARE(shown.code, 0);
+    QCOMPARE(shown.out, ended.out);
+}
+
+void TestSweepCommand::aDryRunListsTheRunsAndWritesNothing()
+{
+    const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--dry-run", "--shard", "2/3", "--quiet"});
+    QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
+    QVERIFY2(ended.out.contains(QStringLiteral("4-gosgd-1  protocol.probability 0.5 ")), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("\n3 runs, about ")), qPrintable(ended.out));
+    QVERIFY(ended.out.contains(QStringLiteral("This is an estimate: ")));
+    QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot),
+             (QStringList{"nine.json", "small.json"}));
+}
+
+void TestSweepCommand::jsonIsAlone()
+{
+    const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--json", "--quiet"});
+    QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
+    const QJsonObject all = QJsonDocument::fromJson(ended.out.toUtf8()).object();
+    QCOMPARE(all["runs"].toArray().size(), 9);
+    const QJsonObject last = all["runs"].toArray().last().toObject();
+    QCOMPARE(last["keys"].toObject()["protocol.probability"].toDouble(), 1.0);
+    QVERIFY(last["test_accuracy"].toDouble() > 0.2 && !all["best"].toObject()["run"].toString().isEmpty());
+}
+
+void TestSweepCommand::interruptSaysHowToGoOn()
+{
+    write("long.json", R"({"scenario": "small.json", "keys": {"stop.steps": [200, 1000000000]}})");
+    QProcess process;
+    process.start(program(), {"sweep", at("long.json"), "--out", at("out"), "--quiet"});
+    QTRY_VERIFY_WITH_TIMEOUT(contentOf(at("out/runs/2-gosgd-1/metrics.csv")).count('\n') > 3, kPatienceMs);
+    QCOMPARE(::kill(pid_t(process.processId()), SIGINT), 0);
+    QVERIFY(process.waitForFinished(kPatienceMs));
+    QCOMPARE(process.exitCode(), 0);
+    const QString out = QString::fromUtf8(process.readAllStandardOutput());
+    QVERIFY2(out.contains(QStringLiteral("1 of 2 runs have ended; gossiplab-cli sweep %1 --resume").arg(at("out"))),
+             qPrintable(out));
+    QCOMPARE(contentOf(at("out/sweep.csv")).count('\n'), 2);
+}
+
+void TestSweepCommand::aSweepWhoseRunsAllDivergeFails()
+{
+    write("wild.json",
+          R"({"scenario": "small.json", "keys": {"training.learning_rate": [100], "training.momentum": [0.99]}})");
+    write("small.json", QByteArray::fromStdString(kSmallScenario).replace("softmax", "mlp"));
+    const Ended ended = sweep({at("wild.json"), "--out", at("out"), "--quiet"});
+    QVERIFY2(ended.code == 1 && ended.err.contains(QStringLiteral("diverged")), qPrintable(ended.err + ended.out));
+    QVERIFY(contentOf(at("out/sweep.csv")).contains(",failed,"));
+}
+
+void TestSweepCommand::badInputIsOneSentenceAndExitTwo_data()
+{
+    QTest::addColumn<QStringList>("arguments");
+    QTest::addColumn<QString>("part");
+    QTest::newRow("nothing") << QStringList{} << "SPECIFICATION is required";
+    QTest::newRow("no file") << QStringList{"none.json"} << "Cannot read the specification";
+    QTest::newRow("no specification") << QStringList{"small.json"} << "this key is not known";
+    QTest::newRow("no sweep") << QStringList{"."} << "has no sweep.json";
+    QTest::newRow("shard") << QStringList{"nine.json", "--shard", "3/2"} << "allowed: a share and how many there are";
+    QTest::newRow("no shard") << QStringList{"nine.json", "--shard", "2"} << "allowed: a share and how many there are";
+    QTest::newRow("workers") << QStringList{"nine.json", "--workers", "0"}
+                             << "0 is not allowed; allowed: whole numbers";
+    QTest::newRow("folder") << QStringList{"nine.json", "--out", "/proc/no"} << "/proc/no";
+    QTest::newRow("no such scenario") << QStringList{"lost.json"} << "There is no scenario file lost";
+}
+
+void TestSweepCommand::badInputIsOneSentenceAndExitTwo()
+{
+    QFETCH(QStringList, arguments);
+    QFETCH(QString, part);
+    write("lost.json", R"({"scenario": "lost"})");
+    for (QString& argument : arguments) {
+        argument = argument.endsWith(u'.') || argument.endsWith(QStringLiteral(".json")) ? at(argument) : argument;
+    }
+    const Ended ended = sweep(arguments + QStringList{"--quiet"});
+    QVERIFY2(ended.code == 2, qPrintable(ended.err + ended.out));
+    QVERIFY2(ended.out.isEmpty() && ended.err.contains(part) && ended.err.count(u'\n') == 1, qPrintable(ended.err));
+}
+
+void TestSweepCommand::theHelpsExampleIsASpecification()
+{
+    const QString help = sweep({"--help"}).out;
+    const qsizetype begin = help.indexOf(QStringLiteral("{\"scenario\": \"paper-setting\""));
+    const qsizetype end = help.indexOf(QStringLiteral("]}"), begin);
+    QVERIFY2(begin > 0 && end > begin, qPrintable(help));
+    // The same with data that are everywhere.
+    const QByteArray text = help.mid(begin, end + 2 - begin)
+                                .replace(QStringLiteral("paper-setting"), QStringLiteral("small.json"))
+                                .toUtf8();
+    write("help.json", text);
+    const Ended ended = sweep({at("help.json"), "--dry-run", "--json", "--quiet"});
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QCOMPARE(QJsonDocument::fromJson(ended.out.toUtf8()).object()["runs"].toArray().size(), 36);
+}
+
+/// Four kills; as the test stress_sweep_kills twenty.
+void TestSweepCommand::killedAgainAndAgainItEndsAsIfNeverKilled()
+{
+    bool isGiven = false;
+    const int wanted = qEnvironmentVariableIntValue("GOSSIP_KILLS", &isGiven);
+    const int kills = isGiven ? wanted : 4;
+    QByteArray longer = QByteArray::fromStdString(kSmallScenario);
+    longer.replace("\"steps\": 200", "\"steps\": " + QByteArray::number(1000 * std::max(4, kills / 2)));
+    longer.replace("\"recording\"", "\"checkpoint\": {\"every_s\": 0.02}, \"recording\"");
+    write("small.json", longer);
+    QVERIFY(sweep({at("nine.json"), "--out", at("whole"), "--quiet"}).code == 0);
+
+    const quint32 seed = QRandomGenerator::global()->generate();
+    QRandomGenerator random(seed);
+    const QStringList again{"sweep", at("nine.json"), "--out", at("killed"), "--resume", "--quiet", "--workers", "2"};
+    int killed = 0;
+    for (int i = 0; killed < kills && i < 3 * kills; ++i) {
+        QProcess process;
+        process.start(program(), again);
+        if (!process.waitForFinished(int(random.bounded(30, 400)))) {
+            process.kill();
+            QVERIFY(process.waitForFinished(kPatienceMs));
+            ++killed;
+        } else {
+            QCOMPARE(process.exitCode(), 0);
+            QVERIFY(QDir(at("killed")).removeRecursively());  // it was faster than the kills: once more
+        }
+    }
+    QVERIFY(killed == kills);
+    const Ended last = runProgram(program(), again);
+    QVERIFY2(last.code == 0, qPrintable(last.err));
+    QVERIFY2(withoutWallTime(contentOf(at("killed/sweep.csv"))) == withoutWallTime(contentOf(at("whole/sweep.csv"))),
+             qPrintable(QStringLiteral("seed %1").arg(seed)));
+}
+
+QTEST_GUILESS_MAIN(TestSweepCommand)
+#include "test_cli_sweep.moc"

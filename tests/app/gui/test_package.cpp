@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/programs.h"
+
+#include <QDir>
+#include <QDirIterator>
+#include <QMimeDatabase>
+#include <QRegularExpression>
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QtTest>
+
+using namespace gossip::test;
+
+/// What lies in an installed folder and in the Debian package, and whether it works there.
+class TestPackage : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void programsFindTheirFilesWhereverTheyAreMoved();
+    void theWindowSaysWhichFilesAreMissing();
+    void noPathOfTheSourcesOrTheBuildIsInstalled();
+    void oneVersionStandsEverywhere();
+    void manualsNameEveryOptionAndNoOther_data();
+    void manualsNameEveryOptionAndNoOther();
+    void completionAsksTheProgram();
+    void theDesktopFilesAreValid();
+    void ofAllFilesOnlyOursOpenWithTheLab();
+    void theDebianPackageIsWithoutFault();
+
+private:
+    [[nodiscard]] QString installed(const char* file) const { return m_folder.filePath(QLatin1String(file)); }
+
+    QTemporaryDir m_folder;
+};
+
+/// The options that a help or manual text names.
+QStringList optionsIn(const QString& text)
+{
+    static const QRegularExpression option(QStringLiteral("(?<![\\w-])--[a-z]+(-[a-z]+)*"));
+    QStringList found;
+    for (auto match = option.globalMatch(text); match.hasNext();) {
+        found << match.next().captured();
+    }
+    found.removeDuplicates();
+    found.sort();
+    return found;
+}
+
+QStringList words(const char* line)
+{
+    return QString::fromLatin1(line).split(QLatin1Char(' '));
+}
+
+void TestPackage::initTestCase()
+{
+    QVERIFY2(QFile::exists(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab")), "build the target gossiplab first");
+    const QString first = m_folder.filePath(QStringLiteral("first place"));
+    const Ended done = runProgram(QStringLiteral("cmake"),
+                                  QStringList{QStringLiteral("--install"), QStringLiteral(GOSSIP_BIN_DIR "/..")}
+                                      << words("--strip --prefix") << first);
+    QVERIFY2(done.code == 0, qPrintable(done.err + done.out));
+    for (const QString& entry : QDir(first).entryList(QDir::AllEntries | QDir::NoDotAndDotDot)) {
+        QVERIFY(QDir().rename(first + QLatin1Char('/') + entry, m_folder.filePath(entry)));
+    }
+    qputenv("XDG_CONFIG_HOME", m_folder.filePath(QStringLiteral("home")).toLocal8Bit());
+}
+
+void TestPackage::programsFindTheirFilesWhereverTheyAreMoved()
+{
+    const Ended run =
+        runProgram(installed("bin/gossiplab-cli"),
+                   words("run averaging --quiet --set clock=simulated --set stop.steps=10 --out") << installed("run"));
+    QVERIFY2(run.code == 0, qPrintable(run.err));
+    QProcess window;
+    window.start(installed("bin/gossiplab"), {installed("run")});
+    const QDir recovery(installed("home/gossiplab/recovery"));  // the window's first sign of life
+    QTRY_VERIFY_WITH_TIMEOUT(!recovery.isEmpty() || window.state() == QProcess::NotRunning, kPatienceMs);
+    QVERIFY2(window.state() == QProcess::Running, window.readAllStandardError().constData());
+    window.kill();
+    window.waitForFinished();
+}
+
+void TestPackage::theWindowSaysWhichFilesAreMissing()
+{
+    QVERIFY(QDir(m_folder.path()).mkpath(QStringLiteral("alone/bin")));
+    QVERIFY(QFile::copy(installed("bin/gossiplab"), installed("alone/bin/gossiplab")));
+    const Ended ended = runProgram(installed("alone/bin/gossiplab"), {});
+    QCOMPARE(ended.code, 1);
+    QVERIFY2(ended.err.contains(installed("alone/share/gossiplab/lessons")), qPrintable(ended.err));
+}
+
+void TestPackage::noPathOfTheSourcesOrTheBuildIsInstalled()
+{
+    for (const char* folder : {"bin", "share"}) {
+        for (QDirIterator file(installed(folder), QDir::Files, QDirIterator::Subdirectories); file.hasNext();) {
+            const QByteArray content = contentOf(file.next());
+            QVERIFY(!content.isEmpty());
+            QVERIFY2(!content.contains(GOSSIP_SOURCE_DIR "/") && !content.contains(GOSSIP_BIN_DIR),
+                     qPrintable(file.filePath()));
+        }
+    }
+}
+
+void TestPackage::oneVersionStandsEverywhere()
+{
+    const QString version = runProgram(installed("bin/gossiplab"), words("--version")).out.trimmed();
+    QVERIFY(version.startsWith(QStringLiteral("gossiplab ")));
+    QVERIFY(cli(words("--version")).out.startsWith(version + QLatin1Char(',')));
+    const QString number = version.section(QLatin1Char(' '), 1);
+    const QByteArray metainfo = contentOf(installed("share/metainfo/org.gossiplab.gossiplab.metainfo.xml"));
+    QVERIFY(metainfo.contains(QStringLiteral("<release version=\"%1\"").arg(number).toUtf8()));
+    const QString news = shell(QStringLiteral("zcat \"$0\""), installed("share/doc/gossiplab/changelog.gz")).out;
+    QVERIFY(news.startsWith(QStringLiteral("gossiplab (%1) ").arg(number)));
+}
+
+void TestPackage::manualsNameEveryOptionAndNoOther_data()
+{
+    QTest::addColumn<QString>("manual");
+    QTest::addColumn<QString>("help");
+    const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
+    QString commands = cli(words("--help")).out;
+    for (const char* command : {"run", "race", "sweep", "list", "cost", "report", "data", "predict", "export", "show",
+                                "lesson", "net invite", "node", "observe", "control", "bench"}) {
+        commands += cli(words(command) + words("--help")).out;
+    }
+    for (const char* language : {"", "ja/"}) {
+        const QString folder = installed("share/man/") + QLatin1String(language) + QLatin1String("man1/");
+        QTest::addRow("%swindow", language) << folder + QLatin1String("gossiplab.1.gz") << window;
+        QTest::addRow("%scommand line", language) << folder + QLatin1String("gossiplab-cli.1.gz") << commands;
+    }
+}
+
+void TestPackage::manualsNameEveryOptionAndNoOther()
+{
+    QFETCH(QString, manual);
+    QFETCH(QString, help);
+    QString text = shell(QStringLiteral("zcat \"$0\""), manual).out;
+    QStringList named = optionsIn(text.replace(QLatin1String("\\-"), QLatin1String("-")));
+    named.removeOne(QStringLiteral("--platform"));  // Qt's own, named as an example
+    QVERIFY(named.size() > 2);
+    QCOMPARE(named, optionsIn(help));
+}
+
+void TestPackage::completionAsksTheProgram()
+{
+    const QString library = QStringLiteral("/usr/share/bash-completion/bash_completion");
+    if (!QFile::exists(library)) {
+        QSKIP("bash-completion is not installed");
+    }
+    const auto offered = [&](const QString& line) {
+        const QString script =
+            QStringLiteral("cd /; . %1; . \"$0/share/bash-completion/completions/gossiplab-cli\"; PATH=$0/bin:$PATH; "
+                           "COMP_LINE='%2'; COMP_POINT=${#COMP_LINE}; COMP_WORDS=(%2); "
+                           "[[ $COMP_LINE == *' ' ]] && COMP_WORDS+=(''); COMP_CWORD=$((${#COMP_WORDS[@]} - 1)); "
+                           "_gossiplab_cli gossiplab-cli; echo ${COMPREPLY[*]}");
+        return shell(script.arg(library, line), m_folder.path()).out.trimmed();
+    };
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
+             QStringLiteral("run race sweep list cost report data predict export show lesson net node observe control "
+                            "diagnostics bench"));
+    QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
+    QCOMPARE(offered(QStringLiteral("gossiplab-cli race straggler --protocols gosgd,elast")),
+             QStringLiteral("gosgd,elastic-gossip"));
+}
+
+void TestPackage::theDesktopFilesAreValid()
+{
+    if (QStandardPaths::findExecutable(QStringLiteral("desktop-file-validate")).isEmpty() ||
+        QStandardPaths::findExecutable(QStringLiteral("appstreamcli")).isEmpty()) {
+        QSKIP("desktop-file-utils and appstream are not installed");
+    }
+    const Ended entry =
+        runProgram(QStringLiteral("desktop-file-validate"), {installed("share/applications/gossiplab.desktop")});
+    QVERIFY2(entry.code == 0 && entry.out.isEmpty(), qPrintable(entry.out));
+    const Ended metainfo =
+        runProgram(QStringLiteral("appstreamcli"),
+                   words("validate --no-net") << installed("share/metainfo/org.gossiplab.gossiplab.metainfo.xml"));
+    // The project has no address on the web yet (app/package.cmake), of which AppStream 1.0 warns.
+    const QString& told = metainfo.out;
+    const bool lacksOnlyThat =
+        told.contains(QStringLiteral("url-homepage-missing")) &&
+        told.count(QRegularExpression(QStringLiteral("^[EW]: "), QRegularExpression::MultilineOption)) == 1;
+    QVERIFY2(metainfo.code == 0 || lacksOnlyThat, qPrintable(metainfo.out));
+}
+
+void TestPackage::ofAllFilesOnlyOursOpenWithTheLab()
+{
+    const QString system = QStringLiteral("/usr/share/mime/packages/freedesktop.org.xml");
+    if (QStandardPaths::findExecutable(QStringLiteral("update-mime-database")).isEmpty() || !QFile::exists(system)) {
+        QSKIP("shared-mime-info is not installed");
+    }
+    QVERIFY(QFile::copy(system, installed("share/mime/packages/freedesktop.org.xml")));
+    const Ended made = runProgram(QStringLiteral("update-mime-database"), {installed("share/mime")});
+    QVERIFY2(made.code == 0, qPrintable(made.err));
+    qputenv("XDG_DATA_HOME", installed("home").toLocal8Bit());
+    qputenv("XDG_DATA_DIRS", installed("share").toLocal8Bit());
+    const auto typeOf = [](const QString& file) { return QMimeDatabase().mimeTypeForFile(file).name(); };
+
+    static const QRegularExpression claimed(QStringLiteral("\nMimeType=([^;\n]+);\n"));  // one
+    const QString entry = QString::fromUtf8(contentOf(installed("share/applications/gossiplab.desktop")));
+    const QString ours = claimed.match(entry).captured(1);
+    QVERIFY(!ours.isEmpty());
+    QCOMPARE(typeOf(installed("share/gossiplab/scenarios/two-plants.json")), ours);
+    QCOMPARE(typeOf(QStringLiteral(GOSSIP_SOURCE_DIR "/CMakePresets.json")), QStringLiteral("application/json"));
+}
+
+void TestPackage::theDebianPackageIsWithoutFault()
+{
+    if (QStandardPaths::findExecutable(QStringLiteral("lintian")).isEmpty()) {
+        QSKIP("lintian is not installed");
+    }
+    // Not by runProgram(): on a busy machine packing takes longer than that waits.
+    const int packed = QProcess::execute(QStringLiteral("cpack"),
+                                         words("-G DEB -B") << installed("package") << QStringLiteral("--config")
+                                                            << QStringLiteral(GOSSIP_BIN_DIR "/../CPackConfig.cmake"));
+    QCOMPARE(packed, 0);
+    const QStringList packages = QDir(installed("package")).entryList({QStringLiteral("gossiplab_*.deb")});
+    QCOMPARE(packages.size(), 1);
+    Ended judged = runProgram(QStringLiteral("lintian"), words("--allow-root --fail-on none")
+                                                             << installed("package/") + packages.first());
+    // What AppStream says is judged, warning by warning, in theDesktopFilesAreValid().
+    judged.out.remove(QRegularExpression(QStringLiteral("W: gossiplab: appstream-metadata-validation-failed .*\n")));
+    QVERIFY2(judged.code == 0 && judged.out.isEmpty(), qPrintable(judged.out + judged.err));
+}
+
+QTEST_GUILESS_MAIN(TestPackage)
+#include "test_package.moc"

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/programs.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <unistd.h>
+
+using namespace gossip::test;
+
+/// The window as a process of its own.
+class TestProgram : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void closedStreamsLeaveTheirNumbersToNoFile();
+    void refusedThreadsAreOneSentence();
+    void aRequestToEndIsHeardAndEndsInGoodOrder();
+
+private:
+    const QString m_window = QStringLiteral(GOSSIP_BIN_DIR "/gossiplab");
+    QTemporaryDir m_home;
+};
+
+void TestProgram::initTestCase()
+{
+    QVERIFY2(QFile::exists(m_window), "build the target gossiplab first");
+    qputenv("HOME", m_home.path().toLocal8Bit());
+    qputenv("XDG_CONFIG_HOME", m_home.path().toLocal8Bit());
+}
+
+void TestProgram::closedStreamsLeaveTheirNumbersToNoFile()
+{
+    if (!QFile::exists(QStringLiteral("/proc/self/fd"))) {
+        QSKIP("there is no /proc here that tells a process's files");
+    }
+    QProcess process;
+    process.start(QStringLiteral("bash"),
+                  {QStringLiteral("-c"), QStringLiteral("exec \"$0\" averaging <&- >&- 2>&-"), m_window});
+    QVERIFY(process.waitForStarted());
+    const auto file = [&process](const QString& name) {
+        return QFileInfo(QStringLiteral("/proc/%1/%2").arg(process.processId()).arg(name)).symLinkTarget();
+    };
+    QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("exe")), QFileInfo(m_window).canonicalFilePath(), kPatienceMs);
+    for (int stream = 0; stream <= 2; ++stream) {
+        QTRY_COMPARE_WITH_TIMEOUT(file(QStringLiteral("fd/%1").arg(stream)), QStringLiteral("/dev/null"), kPatienceMs);
+    }
+    process.kill();
+    process.waitForFinished();
+}
+
+void TestProgram::refusedThreadsAreOneSentence()
+{
+    // Root has no such limit.
+    const QString user =
+        ::geteuid() == 0 ? QStringLiteral("setpriv --reuid 54321 --regid 54321 --clear-groups ") : QString();
+    if (shell(user + QStringLiteral("\"$0\" --version"), m_window).code != 0) {
+        QSKIP("another user cannot start the program here, and root has no limit of threads");
+    }
+    const Ended ended = shell(user + QStringLiteral("prlimit --nproc=1 \"$0\""), m_window);
+    QCOMPARE(ended.code, 1);
+    QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab: The system refuses another thread")) &&
+                 ended.err.count(QLatin1Char('\n')) == 1,
+             qPrintable(ended.err));
+}
+
+void TestProgram::aRequestToEndIsHeardAndEndsInGoodOrder()
+{
+    QDir recovery(m_home.filePath(QStringLiteral("gossiplab/recovery")));
+    recovery.removeRecursively();  // what those who were killed have left
+    QProcess process;
+    process.start(m_window, {QStringLiteral("averaging")});
+    QVERIFY(process.waitForStarted());
+    // It hears signals before its window locks a recovery file.
+    QTRY_VERIFY_WITH_TIMEOUT(!QDir(recovery.path()).entryList({QStringLiteral("*.lock")}).isEmpty(), kPatienceMs);
+    process.terminate();
+    QVERIFY(process.waitForFinished(kPatienceMs));
+    QCOMPARE(process.exitStatus(), QProcess::NormalExit);
+    QCOMPARE(process.exitCode(), 0);
+    QVERIFY(QDir(recovery.path()).entryList(QDir::Files).isEmpty());
+}
+
+QTEST_GUILESS_MAIN(TestProgram)
+#include "test_program.moc"

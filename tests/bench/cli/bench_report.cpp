@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/bench/cli/bench_report.h"
+
+#include "cli/terminal_format.h"
+
+#include <cmath>
+
+namespace gossip::cli {
+namespace {
+
+using bench::BenchReport;
+
+std::string benchCell(const std::string& text, int width = 12)
+{
+    return padded(text, width, true);
+}
+
+std::string millisecondsCell(double seconds)
+{
+    return benchCell(formatDecimal(seconds * 1e3, seconds < 0.01 ? 3 : 2));
+}
+
+/// Shows "-" for a time of 0, which means that the operation was fused into another layer.
+std::string millisecondsOrDashCell(double seconds)
+{
+    return seconds > 0.0 ? millisecondsCell(seconds) : benchCell("-");
+}
+
+std::string gigabytesCell(double bytesPerSecond)
+{
+    return benchCell(formatDecimal(bytesPerSecond * 1e-9, 1));
+}
+
+std::string ratioCell(double value)
+{
+    return benchCell(std::isfinite(value) ? formatDecimal(value, 3) : "-");
+}
+
+std::string stepTable(const BenchReport& report)
+{
+    std::string text = "Training step, one worker on one thread (gather, forward, backward, update)\n" +
+                       padded("", 24) + benchCell("ms") + benchCell("pictures/s") + benchCell("limit ms") +
+                       benchCell("of limit") + benchCell("physical") + benchCell("of physical") +
+                       benchCell("gather ms") + benchCell("update ms") + "\n";
+    for (const bench::StepTime& step : report.steps) {
+        text += padded(step.model + " " + step.precision + ", " + std::to_string(step.batch), 24) +
+                millisecondsCell(step.stepS) + benchCell(formatCount(std::uint64_t(step.batch / step.stepS))) +
+                millisecondsCell(step.limitS) + ratioCell(step.limitS / step.stepS) +
+                millisecondsOrDashCell(step.physicalLimitS) +
+                (step.physicalLimitS > 0.0 ? ratioCell(step.physicalLimitS / step.stepS) : benchCell("-")) +
+                millisecondsCell(step.gatherS) + millisecondsCell(step.updateS) + "\n";
+    }
+    for (const bench::MultiplyAddRate& rate : report.multiplyAdds) {
+        text += padded(rate.vectors, 24) + "  " + formatDecimal(2e-9 * rate.perSecond, 0) +
+                " GFLOP/s of multiplications with addition in registers" +
+                (&rate == &report.multiplyAdds.back() ? ": the physical limit\n" : "\n");
+    }
+    if (!report.multiplyAdds.empty()) {
+        text += padded("", 26) + "of doing them all; a step leaves out most of those with zero, and may be sooner\n";
+    }
+    return report.hasBf16 ? text : text + padded("bf16", 24) + "  this CPU has none (oneDNN needs AVX-512)\n";
+}
+
+std::string layerTable(const bench::StepTime& step)
+{
+    std::string text = "\nLayers of " + step.model + " " + step.precision + " [ms]\n" + padded("", 26) +
+                       benchCell("forward") + benchCell("limit") + benchCell("backward") + benchCell("limit") +
+                       "  limit set by\n";
+    for (const bench::LayerTime& layer : step.layers) {
+        text += padded(layer.name, 26) + millisecondsOrDashCell(layer.forwardS) +
+                millisecondsOrDashCell(layer.forwardLimitS) + millisecondsOrDashCell(layer.backwardS) +
+                millisecondsOrDashCell(layer.backwardLimitS);
+        if (!layer.forwardBy.empty() || !layer.backwardBy.empty()) {
+            text += "  " + (layer.forwardBy.empty() ? "-" : layer.forwardBy) + "; " +
+                    (layer.backwardBy.empty() ? "-" : layer.backwardBy);
+        }
+        text += "\n";
+    }
+    return text;
+}
+
+std::string evaluationTable(const BenchReport& report)
+{
+    std::string text = "\nEvaluation on one thread (gather, forward, scoring)\n" + padded("", 24) +
+                       benchCell("pictures") + benchCell("ms") + benchCell("pictures/s") + benchCell("limit ms") +
+                       benchCell("of limit") + "\n";
+    for (const bench::EvaluationTime& time : report.evaluations) {
+        text += padded(time.model + " " + time.precision, 24) + benchCell(formatCount(time.images)) +
+                millisecondsCell(time.seconds) +
+                benchCell(formatCount(std::uint64_t(double(time.images) / time.seconds))) +
+                millisecondsCell(time.limitS) + ratioCell(time.limitS / time.seconds) + "\n";
+    }
+    return text;
+}
+
+std::string exchangeTable(const BenchReport& report)
+{
+    std::string text = "\nExchange, one thread [GB/s, reads and writes]\n" + padded("size of a model", 24) +
+                       benchCell("push") + benchCell("memcpy") + benchCell("ratio") + benchCell("mix") +
+                       benchCell("a*x + b*y") + benchCell("ratio") + benchCell("check") + "\n";
+    for (const bench::ExchangeThroughput& time : report.exchanges) {
+        text += padded(formatBytes(time.bytes), 24) + gigabytesCell(time.push) + gigabytesCell(time.copy) +
+                ratioCell(time.push / time.copy) + gigabytesCell(time.mix) + gigabytesCell(time.plain) +
+                ratioCell(time.mix / time.plain) + gigabytesCell(time.check) + "\n";
+    }
+    return text;
+}
+
+std::string simulatorTable(const bench::SimulatorThroughput& time)
+{
+    return "\nSimulated clock on one thread, vectors of " + std::to_string(time.numbers) + " numbers\n" +
+           padded("", 24) + benchCell("events/s") + benchCell("limit") + benchCell("of limit") + "\n" +
+           padded(formatCount(std::uint64_t(time.workers)) + " workers", 24) +
+           benchCell(formatCount(std::uint64_t(time.rate))) + benchCell(formatCount(std::uint64_t(time.limit))) +
+           ratioCell(time.rate / time.limit) + "\n";
+}
+
+std::string gossipText(const bench::GossipCost& cost)
+{
+    return "\nGoSGD with easgd-cnn, " + std::to_string(cost.workers) + " workers\n" + padded("", 24) +
+           benchCell("p = 0") + benchCell("p = " + formatDecimal(cost.probability, 1)) + benchCell("cost") +
+           benchCell("of passes") + "\n" + padded("pictures/s", 24) + benchCell(formatDecimal(cost.isolated, 0)) +
+           benchCell(formatDecimal(cost.gossip, 0)) + benchCell(formatPercent(1.0 - cost.gossip / cost.isolated)) +
+           benchCell(formatDecimal(100.0 * cost.exchangeShare, 2) + " %") + "\n";
+}
+
+std::string scalingTable(const bench::ScalingReport& scaling)
+{
+    std::string text = "\nLive runs of " + scaling.model + ", p = 0.1\n" + padded("", 24) + benchCell("threads") +
+                       benchCell("pictures/s") + benchCell("of 1 worker") + benchCell("cores used") +
+                       benchCell("steps each") + benchCell("min / max") + "\n";
+    const double one = scaling.rows.front().imagesPerSecond;
+    for (const bench::ScalingRow& row : scaling.rows) {
+        text += padded(std::to_string(row.workers) + (row.workers == 1 ? " worker" : " workers"), 24) +
+                benchCell(std::to_string(row.threads)) + benchCell(formatDecimal(row.imagesPerSecond, 0)) +
+                ratioCell(row.imagesPerSecond / one) + benchCell(formatDecimal(row.cores, 2)) +
+                benchCell(formatDecimal(row.stepsEach, 1)) + ratioCell(row.fairness) + "\n";
+    }
+    return text + padded("bare primitives, a copy on every thread", 48) + ratioCell(scaling.baselineSpeedup) + "\n";
+}
+
+std::string memoryTable(const bench::MemoryReport& memory)
+{
+    const auto size = [](std::size_t value) { return benchCell(formatBytes(value)); };
+    return "\nMemory of " + memory.model + ", " + formatCount(memory.parameters) + " parameters\n" + padded("", 24) +
+           benchCell("measured") + benchCell("computed") + "\n" + padded("a worker", 24) + size(memory.worker) +
+           size(memory.workerComputed) + "\n" + padded("a thread's slot", 24) + size(memory.slot) +
+           size(memory.slotComputed) + "\n" + padded("peak, " + std::to_string(memory.workers) + " workers", 24) +
+           size(memory.peak) + "\n";
+}
+
+std::string systemNoiseText(const bench::BackgroundLoad& quiet)
+{
+    const bool isQuiet = quiet.spread < 0.02 && quiet.othersCores < 0.05 && quiet.stolenShare < 0.01;
+    return "\nThe machine was " + std::string(isQuiet ? "quiet" : "NOT QUIET: repeat when nothing else runs") +
+           "\n  a fixed loop took " + formatPercent(quiet.spread) +
+           " longer than at best (median); other processes used " + formatDecimal(quiet.othersCores, 2) +
+           " cores; stolen " + formatPercent(quiet.stolenShare) + "; " + formatCount(quiet.switches) +
+           " forced switches in " + formatDuration(quiet.seconds) + "\n";
+}
+
+}  // namespace
+
+std::string benchText(const BenchReport& report)
+{
+    std::string text = report.machine + ", " + std::to_string(report.threads) +
+                       (report.threads == 1 ? " thread" : " threads") + "; " + report.versions + "\n\n";
+    text += report.steps.empty() ? "" : stepTable(report);
+    for (const bench::StepTime& step : report.steps) {
+        text += layerTable(step);
+    }
+    text += report.evaluations.empty() ? "" : evaluationTable(report);
+    text += report.exchanges.empty() ? "" : exchangeTable(report);
+    text += report.simulator ? simulatorTable(*report.simulator) : "";
+    text += report.gossip ? gossipText(*report.gossip) : "";
+    for (const bench::ScalingReport& scaling : report.scaling) {
+        text += scalingTable(scaling);
+    }
+    text += report.memory ? memoryTable(*report.memory) : "";
+    text += systemNoiseText(report.quiet);
+    return report.isComplete ? text : text + "\nStopped before the end.\n";
+}
+
+}  // namespace gossip::cli

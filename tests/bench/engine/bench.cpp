@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/bench/engine/bench.h"
+
+#include "tests/bench/engine/measurements.h"
+#include "tests/bench/engine/multiply_adds.h"
+
+#include "core/system_info.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/core/process.h>
+
+namespace gossip::bench {
+namespace {
+
+constexpr double kExpectedSecondsFull = 65.0;
+constexpr double kExpectedSecondsStepsOnly = 13.0;
+constexpr std::size_t kLargeModel = 64'000'000;  // In bytes; larger than any cache.
+
+Result<void> measureModel(BenchSession& session, BenchReport& report, const BenchCase& subject, double seconds,
+                          bool stepsOnly)
+{
+    const std::string precision = subject.precision == Precision::bf16 ? " in bf16" : "";
+    if (!session.begin("training step of " + subject.model + precision)) {
+        return {};
+    }
+    const Result<RunSetup> setup = prepareBenchRun(subject);
+    if (!setup) {
+        return setup.error();
+    }
+    const Result<StepTime> step = measureStep(session, *setup, seconds);
+    if (!step) {
+        return step.error();
+    }
+    report.steps.push_back(*step);
+    if (subject.precision == Precision::f32 && !report.multiplyAdds.empty()) {
+        report.steps.back().physicalLimitS =
+            multiplyAddsOfStep(setup->net->options()) / report.multiplyAdds.back().perSecond;
+    }
+    if (!stepsOnly && session.begin("evaluation of " + subject.model + precision)) {
+        report.evaluations.push_back(measureEvaluation(session, *setup, seconds / 3.0));
+    }
+    return {};
+}
+
+/// Runs one measurement and passes its result to \p keep, unless the benchmark was canceled in the meantime.
+template <class Part, class Keep>
+Result<void> measurePart(BenchSession& session, const std::string& what, Part part, Keep keep)
+{
+    if (!session.begin(what)) {
+        return {};
+    }
+    auto measured = part();
+    if (!measured) {
+        return measured.error();
+    }
+    if (session.shouldContinue()) {
+        keep(std::move(*measured));
+    }
+    return {};
+}
+
+/// Estimates the cost of exchanges as a fraction of the step time, from the array throughput measured at the model's
+/// size.
+double exchangeShareOf(const BenchReport& report)
+{
+    const ExchangeThroughput& passes = report.exchanges.front();
+    const double size = double(passes.bytes);
+    return report.gossip->probability * (2.0 * size / passes.push + size / passes.check + 3.0 * size / passes.mix) /
+           report.steps.front().stepS;
+}
+
+Result<void> measureAll(BenchSession& session, BenchReport& report, bool stepsOnly)
+{
+    Result<void> done;
+    if (!stepsOnly) {
+        done = measurePart(
+            session, "memory", [&] { return measureMemory(session, report.threads); },
+            [&](MemoryReport memory) { report.memory = std::move(memory); });
+    }
+    if (done && session.begin("multiplications")) {
+        report.multiplyAdds = measureMultiplyAdds(session, 0.2);
+    }
+    done = done ? measureModel(session, report, kEasgdCnn, 10.0, stepsOnly) : done;
+    done = done ? measureModel(session, report, kLenet5, 3.0, stepsOnly) : done;
+    done = done && report.hasBf16 ? measureModel(session, report, kEasgdCnnBf16, 6.0, stepsOnly) : done;
+    if (!done || stepsOnly) {
+        return done;
+    }
+    for (const std::size_t bytes : {report.memory ? report.memory->workerComputed / 3 : 0, kLargeModel}) {
+        if (session.begin("exchange")) {
+            report.exchanges.push_back(measureExchange(session, bytes, 1.5));
+        }
+    }
+    done = measurePart(
+        session, "simulator", [&] { return Result<SimulatorThroughput>(measureSimulator(session, 2.0)); },
+        [&](SimulatorThroughput time) { report.simulator = time; });
+    if (!done) {
+        return done;
+    }
+    done = measurePart(
+        session, "gossip", [&] { return measureGossip(session, report.threads, 12.0); },
+        [&](GossipCost cost) { report.gossip = cost; });
+    if (done && report.gossip) {
+        report.gossip->exchangeShare = exchangeShareOf(report);
+    }
+    for (const BenchCase& subject : {kEasgdCnn, kLenet5}) {
+        done = done ? measurePart(
+                          session, "scaling of " + subject.model,
+                          [&] { return measureScaling(session, subject, report.threads, 12.0); },
+                          [&](ScalingReport scaling) { report.scaling.push_back(std::move(scaling)); })
+                    : done;
+    }
+    return done;
+}
+
+}  // namespace
+
+Result<BenchReport> runBenchmarks(const BenchOptions& options, const BenchProgress& progress)
+{
+    nn::useOneThread();
+    BenchReport report;
+    report.threads = options.threads > 0 ? options.threads : platform::coreCount();
+    if (const Result<void> enough = checkThreadsAvailable(report.threads); !enough) {
+        return enough.error();
+    }
+    report.machine = platform::cpuDescription();
+    report.versions = versions();
+    report.hasBf16 = nn::supportsPrecision(Precision::bf16);
+    BenchSession session(progress, options.stepsOnly ? kExpectedSecondsStepsOnly : kExpectedSecondsFull);
+    if (const Result<void> done = measureAll(session, report, options.stepsOnly); !done) {
+        return done.error();
+    }
+    report.isComplete = session.shouldContinue();
+    report.quiet = session.backgroundLoad();
+    return report;
+}
+
+}  // namespace gossip::bench

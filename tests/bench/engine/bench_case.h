@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "run/run_setup.h"
+
+#include <string>
+
+namespace gossip::bench {
+
+/// A benchmark case: a model with the batch size and precision to measure it with.
+struct BenchCase {
+    std::string model;
+    int batch = 0;
+    Precision precision = Precision::f32;
+};
+inline const BenchCase kEasgdCnn{"easgd-cnn", 64};
+inline const BenchCase kLenet5{"lenet5", 32};
+inline const BenchCase kEasgdCnnBf16{"easgd-cnn", 64, Precision::bf16};
+
+/// Creates a dataset of random pixels: 1 × 28 × 28 for lenet5 and 3 × 32 × 32 for easgd-cnn, which trains on randomly
+/// flipped random crops of 28 × 28.
+DatasetPtr makeRandomDataset(const BenchCase& subject, int train, int test);
+
+/// Returns a scenario for this case that uses SGD with momentum 0.9, effectively never stops, and does not evaluate
+/// during its first minutes.
+Scenario scenarioOf(const BenchCase& subject, int workers, double probability);
+
+/// Prepares a single-worker run of that scenario.
+Result<RunSetup> prepareBenchRun(const BenchCase& subject);
+
+}  // namespace gossip::bench

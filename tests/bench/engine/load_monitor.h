@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/system_info.h"
+
+#include "tests/bench/engine/bench.h"
+
+#include <chrono>
+#include <vector>
+
+namespace gossip::bench {
+
+/// Monitors other activity on the computer, starting at its construction.
+class LoadMonitor {
+public:
+    /// Times a fixed loop of about 0.2 ms.
+    void sample();
+    [[nodiscard]] BackgroundLoad result() const;
+
+private:
+    std::chrono::steady_clock::time_point m_start = std::chrono::steady_clock::now();
+    platform::ProcessUsage m_process = platform::processUsage();
+    platform::SystemCpuUsage m_machine = platform::systemCpuUsage();
+    std::vector<double> m_loops;
+};
+
+}  // namespace gossip::bench

@@ -1,0 +1,503 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+#include "datasets/builtin/idx_reader.h"
+#include "tests/datasets/support/idx_files.h"
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+
+using namespace gossip;
+using namespace gossip::datasets;
+
+class TestIdxReader : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase();
+    void init();
+    void imagesReadBackPlainAndGzipped_data();
+    void imagesReadBackPlainAndGzipped();
+    void labelsReadBack();
+    void gzipOfSeveralMembersIsOneContent();
+    void zerosBehindAGzipMemberArePadding();
+    void relativesOfTheFormatAreTheSameContent();
+    void aLimitReadsTheFirstImagesOnly();
+    void hostileImagesAreOneSentence_data();
+    void hostileImagesAreOneSentence();
+    void hostileLabelsAreOneSentence_data();
+    void hostileLabelsAreOneSentence();
+    void whatIsNoReadableFileIsOneSentence();
+    void theHeadersClaimIsCheckedBeforeMemoryIsTaken();
+    void aBombIsUnpackedNoFurtherThanItsHeaderSays();
+    void aFolderLoadsWithClassesNamedByNumbers();
+    void limitsKeepTheFirstOfEachPart();
+    void foldersThatDoNotFitTogetherAreOneSentence_data();
+    void foldersThatDoNotFitTogetherAreOneSentence();
+    void relativesOfMnistLoadUnderTheirNames_data();
+    void relativesOfMnistLoadUnderTheirNames();
+    void pytorchsFoldersLoad_data();
+    void pytorchsFoldersLoad();
+    void ofSeveralDataSetsOneIsNamed();
+    void aLabelOutOfRangeOfFashionMnistIsOneSentence();
+    void theFolderOfTheEnvironmentComesFirst();
+    void loadingCanBeCancelledAndTellsItsShare();
+    void anUnknownDatasetIsOneSentence();
+    void fashionMnistIsTheRealOne();
+
+private:
+    [[nodiscard]] QDir folder() const { return QDir(m_folder->path()); }
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestIdxReader::initTestCase()
+{
+    qunsetenv("GOSSIPLAB_DATA");
+}
+
+void TestIdxReader::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    QVERIFY(m_folder->isValid());
+}
+
+void TestIdxReader::imagesReadBackPlainAndGzipped_data()
+{
+    QTest::addColumn<bool>("packed");
+    QTest::newRow("plain") << false;
+    QTest::newRow("gzip") << true;
+}
+
+void TestIdxReader::imagesReadBackPlainAndGzipped()
+{
+    QFETCH(bool, packed);
+    const QByteArray content = idxfiles::images(7, 3, 4);
+    const QString path =
+        idxfiles::write(folder(), QStringLiteral("絵 (1).idx"), packed ? idxfiles::gzip(content) : content);
+    const auto images = readIdxImages(path.toStdString());
+    QVERIFY2(images, images ? "" : images.error().str().c_str());
+    QCOMPARE(images->shape.channels, 1);
+    QCOMPARE(images->shape.height, 3);
+    QCOMPARE(images->shape.width, 4);
+    QCOMPARE(images->total, std::size_t(7));
+    QCOMPARE(images->pixels.size(), std::size_t(84));
+    for (std::size_t i = 0; i < 84; ++i) {
+        QCOMPARE(images->pixels[i], std::uint8_t(i));
+    }
+}
+
+void TestIdxReader::labelsReadBack()
+{
+    const QString path = idxfiles::write(folder(), QStringLiteral("l"), idxfiles::gzip(idxfiles::labels(23, 7)));
+    const auto labels = readIdxLabels(path.toStdString());
+    QVERIFY(labels);
+    QCOMPARE(labels->size(), std::size_t(23));
+    for (std::size_t i = 0; i < 23; ++i) {
+        QCOMPARE((*labels)[i], std::uint16_t(i % 7));
+    }
+}
+
+void TestIdxReader::gzipOfSeveralMembersIsOneContent()
+{
+    const QByteArray content = idxfiles::images(7, 3, 4);
+    const QByteArray packed =
+        idxfiles::gzip(content.left(9)) + idxfiles::gzip(content.mid(9, 20)) + idxfiles::gzip(content.mid(29));
+    const auto images = readIdxImages(idxfiles::write(folder(), QStringLiteral("p.gz"), packed).toStdString());
+    QVERIFY2(images, images ? "" : images.error().str().c_str());
+    QCOMPARE(images->pixels.back(), std::uint8_t(83));
+}
+
+void TestIdxReader::zerosBehindAGzipMemberArePadding()
+{
+    const QByteArray content = idxfiles::images(7, 3, 4);
+    const QByteArray zeros(100000, '\0');  // more than is read at once
+    for (const QByteArray& packed : {idxfiles::gzip(content) + zeros, idxfiles::gzip(content.left(9)) + zeros +
+                                                                          idxfiles::gzip(content.mid(9)) + zeros}) {
+        const auto images = readIdxImages(idxfiles::write(folder(), QStringLiteral("p.gz"), packed).toStdString());
+        QVERIFY2(images, images ? "" : images.error().str().c_str());
+        QCOMPARE(images->pixels.back(), std::uint8_t(83));
+    }
+}
+
+void TestIdxReader::relativesOfTheFormatAreTheSameContent()
+{
+    using namespace idxfiles;
+    const auto at = [this](const QByteArray& content) {
+        return write(folder(), QStringLiteral("f"), content).toStdString();
+    };
+    const QByteArray pixels = images(7, 3, 4).mid(16);
+    const std::vector<std::uint8_t> expected(pixels.begin(), pixels.end());
+    for (const QByteArray& head : {header(0x804, {7, 3, 4, 1}), header(0x804, {7, 1, 3, 4})}) {
+        const auto read = readIdxImages(at(head + pixels));
+        QVERIFY2(read, read ? "" : read.error().str().c_str());
+        QCOMPARE(read->shape, (ImageShape{1, 3, 4}));
+        QCOMPARE(read->pixels, expected);
+    }
+    const auto usual = readIdxLabels(at(labels(23)));
+    for (const QByteArray& content : {wideLabels(23), wideLabels(23, 8)}) {
+        const auto read = readIdxLabels(at(content));
+        QVERIFY2(read, read ? "" : read.error().str().c_str());
+        QCOMPARE(*read, *usual);
+    }
+    const auto color = readIdxImages(at(header(0x804, {1, 3, 4, 3}) + QByteArray(36, 'x')));
+    QVERIFY(!color && color.error().str().find("pictures with 3 values a pixel") != std::string::npos);
+    const auto negative = readIdxLabels(at(header(0xC01, {2}) + number(3) + number(0xFFFFFFFFU)));
+    QVERIFY(!negative && negative.error().str().find("label -1 of picture 1 is not possible") != std::string::npos);
+}
+
+void TestIdxReader::aLimitReadsTheFirstImagesOnly()
+{
+    // What lies behind the limit is not even looked at: here it is missing, which only a plain file's size betrays.
+    const QByteArray packed = idxfiles::gzip(idxfiles::images(900, 30, 30));
+    const QString path = idxfiles::write(folder(), QStringLiteral("p.gz"), packed.left(packed.size() - 30));
+    const auto images = readIdxImages(path.toStdString(), 2);
+    QVERIFY2(images, images ? "" : images.error().str().c_str());
+    QCOMPARE(images->total, std::size_t(900));
+    QCOMPARE(images->pixels.size(), std::size_t(1800));
+    QVERIFY(!readIdxImages(path.toStdString()));
+}
+
+void TestIdxReader::hostileImagesAreOneSentence_data()
+{
+    using namespace idxfiles;
+    QTest::addColumn<QByteArray>("content");
+    QTest::addColumn<QString>("reason");
+    const QByteArray good = images(4, 3, 2);
+    QByteArray packed = gzip(good);
+    QTest::newRow("empty") << QByteArray() << "ends too early";
+    QTest::newRow("cut in the header") << good.left(13) << "ends too early";
+    QTest::newRow("cut in the pictures") << good.left(good.size() - 1) << "ends too early";
+    QTest::newRow("one byte more") << good + 'x' << "more than its header says";
+    QTest::newRow("labels instead") << labels(4) << "starts with 0x00000801 instead of 0x00000803";
+    QTest::newRow("a PNG picture") << QByteArray("\x89PNG\r\n\x1a\n0123456789") << "starts with 0x89504e47";
+    QTest::newRow("floats") << header(0xD03, {1, 1, 1}) + "abcd"
+                            << "starts with 0x00000d03";
+    QTest::newRow("no picture") << header(0x803, {0, 28, 28}) << "0 entries";
+    QTest::newRow("no height") << header(0x803, {1, 0, 28}) << "28 × 0 pixels are not possible";
+    QTest::newRow("no width") << header(0x803, {1, 28, 0}) << "0 × 28 pixels are not possible";
+    QTest::newRow("too wide") << header(0x803, {1, 1, 1025}) + QByteArray(1025, 'x')
+                              << "1025 × 1 pixels are not possible";
+    QTest::newRow("sizes that overflow 64 bits")
+        << header(0x803, {0xFFFFFFFFU, 0xFFFFFFFFU, 0xFFFFFFFFU}) << "not possible";
+    QTest::newRow("packed, cut in the data")
+        << packed.left(packed.size() - 9) << "cut off in the middle of its gzip data";
+    QTest::newRow("packed, checksum missing") << packed.left(packed.size() - 8) << "cut off";
+    QTest::newRow("packed, cut in gzip's header") << packed.left(5) << "cut off";
+    QTest::newRow("packed, garbage behind") << packed + "garbage!"
+                                            << "damaged gzip data";
+    QByteArray wrongSum = packed;
+    wrongSum[wrongSum.size() - 6] = char(wrongSum[wrongSum.size() - 6] ^ 1);
+    QTest::newRow("packed, wrong checksum") << wrongSum << "damaged gzip data";
+    packed[2] = 9;
+    QTest::newRow("packed, unknown method") << packed << "damaged gzip data";
+    QTest::newRow("packed, more than it says") << gzip(good + QByteArray(100000, 'x')) << "more than its header says";
+    QTest::newRow("packed twice") << gzip(gzip(good)) << "starts with 0x1f8b";
+}
+
+void TestIdxReader::hostileImagesAreOneSentence()
+{
+    QFETCH(QByteArray, content);
+    QFETCH(QString, reason);
+    const QString path = idxfiles::write(folder(), QStringLiteral("pictures"), content);
+    const auto images = readIdxImages(path.toStdString());
+    QVERIFY(!images);
+    const QString sentence = QString::fromStdString(images.error().str());
+    QVERIFY2(sentence.contains(reason) && sentence.contains(path) && !sentence.contains(QLatin1Char('\n')),
+             qPrintable(sentence));
+}
+
+void TestIdxReader::hostileLabelsAreOneSentence_data()
+{
+    using namespace idxfiles;
+    QTest::addColumn<QByteArray>("content");
+    QTest::addColumn<QString>("reason");
+    QTest::newRow("pictures instead") << images(4, 3, 2) << "starts with 0x00000803 instead of 0x00000801";
+    QTest::newRow("none") << header(0x801, {0}) << "0 entries";
+    QTest::newRow("fewer than it says") << labels(9).left(16) << "ends too early";
+    QTest::newRow("more than it says") << labels(9) + '\1' << "more than its header says";
+    QTest::newRow("four thousand million") << header(0x801, {0xFFFFFFFFU}) << "ends too early";
+}
+
+void TestIdxReader::hostileLabelsAreOneSentence()
+{
+    QFETCH(QByteArray, content);
+    QFETCH(QString, reason);
+    const QString path = idxfiles::write(folder(), QStringLiteral("labels"), content);
+    const auto labels = readIdxLabels(path.toStdString());
+    QVERIFY(!labels);
+    const QString sentence = QString::fromStdString(labels.error().str());
+    QVERIFY2(sentence.contains(reason) && sentence.contains(path), qPrintable(sentence));
+}
+
+void TestIdxReader::whatIsNoReadableFileIsOneSentence()
+{
+    const auto failure = [](const QString& path) {
+        const auto images = readIdxImages(path.toStdString());
+        return images ? QString() : QString::fromStdString(images.error().str());
+    };
+    QVERIFY(failure(folder().filePath(QStringLiteral("nothing"))).startsWith(QStringLiteral("There is no file")));
+    QVERIFY(failure(folder().path()).endsWith(QStringLiteral("is not a file")));
+#ifdef Q_OS_UNIX
+    QVERIFY(failure(QStringLiteral("/dev/zero")).contains(QStringLiteral("is not a file")));  // would never end
+#endif
+}
+
+void TestIdxReader::theHeadersClaimIsCheckedBeforeMemoryIsTaken()
+{
+    // 17 bytes that claim 4 TB; and a packed file that could hold what it claims, but more than is taken into memory.
+    const auto claim = idxfiles::header(0x803, {0xFFFFFFFFU, 32, 32});
+    const auto lie = readIdxImages(idxfiles::write(folder(), QStringLiteral("lie"), claim + 'x').toStdString());
+    QVERIFY(!lie && QString::fromStdString(lie.error().str()).contains(QStringLiteral("ends too early")));
+    const QByteArray bomb = idxfiles::gzip(idxfiles::header(0x803, {2000, 1024, 1024})) + QByteArray(3 << 20, '\0');
+    const auto large = readIdxImages(idxfiles::write(folder(), QStringLiteral("bomb"), bomb).toStdString());
+    QVERIFY(!large);
+    QVERIFY2(
+        QString::fromStdString(large.error().str()).contains(QStringLiteral("holds 2000 MB, more than the 1024 MB")),
+        large.error().str().c_str());
+}
+
+void TestIdxReader::aBombIsUnpackedNoFurtherThanItsHeaderSays()
+{
+    // 20 MB of zeros behind a header that claims four images. The packed data are cut off at their end: a reader that
+    // unpacked them all would complain about that instead.
+    const QByteArray bomb = idxfiles::gzip(idxfiles::images(4, 3, 2) + QByteArray(20 << 20, '\0'));
+    QVERIFY(bomb.size() < 1 << 20);
+    const auto images =
+        readIdxImages(idxfiles::write(folder(), QStringLiteral("bomb.gz"), bomb.left(bomb.size() - 9)).toStdString());
+    QVERIFY(!images);
+    QVERIFY2(QString::fromStdString(images.error().str()).contains(QStringLiteral("more than its header says")),
+             images.error().str().c_str());
+}
+
+void TestIdxReader::aFolderLoadsWithClassesNamedByNumbers()
+{
+    idxfiles::writeDataset(QDir(folder().filePath(QStringLiteral("our parts"))));
+    DatasetSpec spec;
+    spec.path = folder().filePath(QStringLiteral("our parts/")).toStdString();
+    const auto data = load(spec);
+    QVERIFY2(data, data ? "" : data.error().str().c_str());
+    QCOMPARE((*data)->id, std::string("our parts"));
+    QCOMPARE((*data)->train.count(), std::size_t(40));
+    QCOMPARE((*data)->test.count(), std::size_t(20));
+    QCOMPARE((*data)->train.pixels.size(), std::size_t(40 * 30));
+    QCOMPARE((*data)->classNames.size(), std::size_t(10));
+    QCOMPARE((*data)->classNames.back(), std::string("9"));
+}
+
+void TestIdxReader::limitsKeepTheFirstOfEachPart()
+{
+    idxfiles::writeDataset(folder());
+    DatasetSpec spec;
+    spec.path = folder().path().toStdString();
+    spec.trainLimit = 5;
+    spec.testLimit = 1000;  // more than there are: all
+    const auto data = load(spec);
+    QVERIFY(data);
+    QCOMPARE((*data)->train.labels, (std::vector<std::uint16_t>{0, 1, 2, 3, 4}));
+    QCOMPARE((*data)->train.pixels.size(), std::size_t(150));
+    QCOMPARE((*data)->train.pixels.back(), std::uint8_t(149));
+    QCOMPARE((*data)->classNames.size(), std::size_t(10));  // of the whole file
+    QCOMPARE((*data)->test.count(), std::size_t(20));
+}
+
+void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence_data()
+{
+    using namespace idxfiles;
+    QTest::addColumn<QString>("file");
+    QTest::addColumn<QByteArray>("content");  // empty: the file is removed
+    QTest::addColumn<QString>("reason");
+    const auto testImages = QStringLiteral("t10k-images-idx3-ubyte");
+    const auto testLabels = QStringLiteral("t10k-labels-idx1-ubyte");
+    QTest::newRow("missing pictures") << testImages << QByteArray()
+                                      << "There is no file t10k-images-idx3-ubyte or t10k-images-idx3-ubyte.gz";
+    QTest::newRow("missing labels") << testLabels << QByteArray() << "There is no file t10k-labels-idx1-ubyte";
+    QTest::newRow("another number of labels") << testLabels << labels(19) << "holds 20 pictures but";
+    QTest::newRow("another size") << testImages << images(20, 5, 6) << "differ in size";
+    QTest::newRow("label beyond training's")
+        << testLabels << labels(20, 11) << "label 10 of picture 10 is out of range";
+}
+
+void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence()
+{
+    QFETCH(QString, file);
+    QFETCH(QByteArray, content);
+    QFETCH(QString, reason);
+    idxfiles::writeDataset(folder());
+    QVERIFY(QFile::remove(folder().filePath(file)));
+    if (!content.isEmpty()) {
+        idxfiles::write(folder(), file, content);
+    }
+    DatasetSpec spec;
+    spec.path = folder().path().toStdString();
+    const auto data = load(spec);
+    QVERIFY(!data);
+    const QString sentence = QString::fromStdString(data.error().str());
+    QVERIFY2(sentence.contains(reason) && sentence.contains(folder().path()), qPrintable(sentence));
+}
+
+void TestIdxReader::relativesOfMnistLoadUnderTheirNames_data()
+{
+    QTest::addColumn<QString>("training");  // "%1": images or labels
+    QTest::addColumn<QString>("testing");
+    QTest::newRow("MNIST") << "train-%1-idx3-ubyte"
+                           << "t10k-%1-idx3-ubyte.gz";
+    QTest::newRow("MNIST with dots") << "train-%1.idx3-ubyte"
+                                     << "t10k-%1.idx3-ubyte";
+    QTest::newRow("EMNIST") << "emnist-letters-train-%1-idx3-ubyte.gz"
+                            << "emnist-letters-test-%1-idx3-ubyte.gz";
+    QTest::newRow("QMNIST") << "qmnist-train-%1-idx2-int"
+                            << "qmnist-test-%1-idx2-int.gz";
+}
+
+void TestIdxReader::relativesOfMnistLoadUnderTheirNames()
+{
+    using namespace idxfiles;
+    QFETCH(QString, training);
+    QFETCH(QString, testing);
+    const bool wide = training.startsWith(QLatin1String("qmnist"));
+    for (const auto& [name, count] : {std::pair(training, 40U), std::pair(testing, 20U)}) {
+        write(folder(), name.arg(QStringLiteral("images")), images(count, 6, 5));
+        write(folder(), name.arg(QStringLiteral("labels")), wide ? wideLabels(count, 8) : labels(count));
+    }
+    DatasetSpec spec;
+    spec.path = folder().path().toStdString();
+    const auto data = load(spec);
+    QVERIFY2(data, data ? "" : data.error().str().c_str());
+    QCOMPARE((*data)->train.count(), std::size_t(40));
+    QCOMPARE((*data)->test.labels[12], std::uint16_t(2));
+    // EMNIST's files hold column after column.
+    const bool onItsSide = training.startsWith(QLatin1String("emnist"));
+    QCOMPARE((*data)->shape, onItsSide ? (ImageShape{1, 5, 6}) : (ImageShape{1, 6, 5}));
+    QCOMPARE((*data)->train.pixels[30 + 1], std::uint8_t(onItsSide ? 30 + 5 : 30 + 1));
+}
+
+void TestIdxReader::pytorchsFoldersLoad_data()
+{
+    QTest::addColumn<QString>("given");
+    QTest::newRow("the folder itself") << "data/MNIST/raw";
+    QTest::newRow("the one above") << "data/MNIST";
+    QTest::newRow("the one that was given to PyTorch") << "data";
+}
+
+void TestIdxReader::pytorchsFoldersLoad()
+{
+    QFETCH(QString, given);
+    idxfiles::writeDataset(QDir(folder().filePath(QStringLiteral("data/MNIST/raw"))));
+    DatasetSpec spec;
+    spec.path = folder().filePath(given).toStdString();
+    const auto data = load(spec);
+    QVERIFY2(data, data ? "" : data.error().str().c_str());
+    QCOMPARE((*data)->train.count(), std::size_t(40));
+}
+
+void TestIdxReader::ofSeveralDataSetsOneIsNamed()
+{
+    const QDir raw(folder().filePath(QStringLiteral("EMNIST/raw")));
+    idxfiles::writeDataset(raw);
+    for (const QString& name : raw.entryList(QDir::Files)) {
+        const QString part = QString(name).replace(QLatin1String("t10k"), QLatin1String("test"));
+        QVERIFY(QFile::copy(raw.filePath(name), raw.filePath(QStringLiteral("emnist-digits-") + part)));
+        QVERIFY(QFile::rename(raw.filePath(name), raw.filePath(QStringLiteral("emnist-mnist-") + part)));
+    }
+    DatasetSpec spec;
+    spec.path = raw.path().toStdString();
+    const auto several = load(spec);
+    QVERIFY(!several);
+    QCOMPARE(several.error().str(), spec.path + " holds several data sets; name a file of the one that is meant: "
+                                                "emnist-digits-train-images-idx3-ubyte.gz, "
+                                                "emnist-mnist-train-images-idx3-ubyte.gz");
+    spec.path += "/emnist-mnist-train-images-idx3-ubyte.gz";
+    QVERIFY(load(spec));
+    idxfiles::writeDataset(QDir(folder().filePath(QStringLiteral("MNIST/raw"))));
+    spec.path = folder().path().toStdString();
+    const auto twoFolders = load(spec);
+    QVERIFY(!twoFolders);
+    QCOMPARE(twoFolders.error().str(), "dataset.path: " + spec.path +
+                                           " holds several data sets; name the folder of one, such as " + spec.path +
+                                           "/EMNIST/raw");
+}
+
+void TestIdxReader::aLabelOutOfRangeOfFashionMnistIsOneSentence()
+{
+    const QDir place(folder().filePath(QStringLiteral("fashion-mnist")));
+    idxfiles::writeDataset(place);
+    QVERIFY(QFile::remove(place.filePath(QStringLiteral("train-labels-idx1-ubyte.gz"))));
+    idxfiles::write(place, QStringLiteral("train-labels-idx1-ubyte"), idxfiles::labels(40, 12));
+    qputenv("GOSSIPLAB_DATA", folder().path().toUtf8());
+    const auto data = load(DatasetSpec{});
+    qunsetenv("GOSSIPLAB_DATA");
+    QVERIFY(!data);
+    QVERIFY2(QString::fromStdString(data.error().str())
+                 .contains(QStringLiteral("label 10 of picture 10 is out of range; the 10 classes have labels 0 to 9")),
+             data.error().str().c_str());
+}
+
+void TestIdxReader::theFolderOfTheEnvironmentComesFirst()
+{
+    idxfiles::writeDataset(QDir(folder().filePath(QStringLiteral("fashion-mnist"))));
+    qputenv("GOSSIPLAB_DATA", folder().path().toUtf8());
+    const auto data = load(DatasetSpec{});
+    const auto known = catalog();
+    qunsetenv("GOSSIPLAB_DATA");
+    QVERIFY2(data, data ? "" : data.error().str().c_str());
+    QCOMPARE((*data)->train.count(), std::size_t(40));
+    QCOMPARE((*data)->classNames[9], std::string("Ankle boot"));
+    QVERIFY(known[0].available);
+}
+
+void TestIdxReader::loadingCanBeCancelledAndTellsItsShare()
+{
+    idxfiles::writeDataset(folder());
+    DatasetSpec spec;
+    spec.path = folder().path().toStdString();
+    std::vector<double> shares;
+    QVERIFY(load(spec, [&](double share) {
+        shares.push_back(share);
+        return true;
+    }));
+    QVERIFY(shares.size() >= 3);
+    QVERIFY(std::is_sorted(shares.begin(), shares.end()));
+    QCOMPARE(shares.front(), 0.0);
+    QCOMPARE(shares.back(), 1.0);
+    int calls = 0;
+    const auto cancelled = load(spec, [&](double) { return ++calls < 2; });
+    QVERIFY(!cancelled);
+    QCOMPARE(calls, 2);
+    QCOMPARE(cancelled.error().str(), loadCancelled().str());
+}
+
+void TestIdxReader::anUnknownDatasetIsOneSentence()
+{
+    DatasetSpec spec;
+    spec.id = "imagenet";
+    const auto data = load(spec);
+    QVERIFY(!data);
+    QVERIFY(QString::fromStdString(data.error().str()).contains(QStringLiteral("no data set \"imagenet\"")));
+}
+
+void TestIdxReader::fashionMnistIsTheRealOne()
+{
+    if (!catalog()[0].available) {
+        QSKIP("Fashion-MNIST is not on this machine (package dataset-fashion-mnist)");
+    }
+    const auto data = load(DatasetSpec{});
+    QVERIFY2(data, data ? "" : data.error().str().c_str());
+    QCOMPARE((*data)->train.count(), std::size_t(60000));
+    QCOMPARE((*data)->test.count(), std::size_t(10000));
+    for (std::uint16_t c = 0; c < 10; ++c) {
+        QCOMPARE(std::count((*data)->train.labels.begin(), (*data)->train.labels.end(), c), std::ptrdiff_t(6000));
+    }
+    // Its published mean pixel is 0.2860 of 255.
+    double sum = 0.0;
+    for (const std::uint8_t pixel : (*data)->train.pixels) {
+        sum += pixel;
+    }
+    QVERIFY(std::abs(sum / double((*data)->train.pixels.size()) / 255.0 - 0.2860) < 5e-5);
+    QCOMPARE((*data)->train.labels[0], std::uint16_t(9));  // an ankle boot, as its paper shows
+}
+
+QTEST_GUILESS_MAIN(TestIdxReader)
+#include "test_idx_reader.moc"

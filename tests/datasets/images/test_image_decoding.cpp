@@ -1,0 +1,467 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/checksum.h"
+#include "datasets/images/image_decoder.h"
+#include "datasets/images/image_scaler.h"
+#include "datasets/inference/preprocessing.h"
+#include "tests/datasets/support/idx_files.h"
+#include "tests/datasets/support/images.h"
+
+#include <QtEndian>
+#include <QtTest>
+
+#include <algorithm>
+#include <numeric>
+
+using namespace gossip;
+using images::bytesOf;
+using images::written;
+
+using Sample = std::vector<std::uint8_t>;
+
+/// From the content of an image file to a sample: what own images are like, and what has broken other programs.
+class TestImages : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void camerasThatWereTurned_data();
+    void camerasThatWereTurned();
+    void everyKindGivesTheSameColors_data();
+    void everyKindGivesTheSameColors();
+    void printersColors_data();
+    void printersColors();
+    void transparentPixelsLieOnWhite();
+    void theKindIsToldByTheContent_data();
+    void theKindIsToldByTheContent();
+    void whatCannotBeReadIsOneSentence_data();
+    void whatCannotBeReadIsOneSentence();
+    void wholeImagesWithoutTheirEndMarkerAreRead();
+    void lineScansAreLargerThanQtAllows();
+    void largePhotographsAreMadeSmallerOnTheWay();
+    void sixteenBitsKeepTheirRange_data();
+    void sixteenBitsKeepTheirRange();
+    void scalingIsTheMeanOverArea_data();
+    void scalingIsTheMeanOverArea();
+    void otherShapes_data();
+    void otherShapes();
+    void onlyWhatWasWrittenIsTakenForPreprocessing_data();
+    void onlyWhatWasWrittenIsTakenForPreprocessing();
+};
+
+namespace {
+
+std::string how(int height, int width, const char* color, const char* fit = "stretch", int black = 0, int white = 65535)
+{
+    return QStringLiteral(R"({"kind": "pictures", "height": %1, "width": %2, "colour": "%3", "fit": "%4",)"
+                          R"( "range": [%5, %6]})")
+        .arg(height)
+        .arg(width)
+        .arg(QLatin1String(color), QLatin1String(fit))
+        .arg(black)
+        .arg(white)
+        .toStdString();
+}
+
+/// Empty, and the test's failure, when the file is refused.
+Sample sampleOf(const QByteArray& file, const std::string& preprocessing)
+{
+    const auto sample = datasets::applyPreprocessing(preprocessing, bytesOf(file));
+    return sample ? *sample : (qWarning("%s", sample.error().str().c_str()), Sample());
+}
+
+QString refusalOf(const QByteArray& file)
+{
+    const auto sample = datasets::applyPreprocessing(how(8, 8, "rgb"), bytesOf(file));
+    return sample ? QStringLiteral("read") : QString::fromStdString(sample.error().str());
+}
+
+bool isNear(const Sample& sample, const Sample& wanted, int tolerance)
+{
+    return sample.size() == wanted.size() && std::equal(sample.begin(), sample.end(), wanted.begin(),
+                                                        [&](int a, int b) { return std::abs(a - b) <= tolerance; });
+}
+
+/// Says in the EXIF data of a JPEG file how the camera was held.
+QByteArray held(const QByteArray& jpeg, char orientation)
+{
+    QByteArray exif = QByteArray("\xFF\xE1\0\x22"
+                                 "Exif\0\0"
+                                 "II*\0\x08\0\0\0"
+                                 "\x01\0"
+                                 "\x12\x01\x03\0\x01\0\0\0o\0\0\0"
+                                 "\0\0\0\0",
+                                 36);
+    exif[exif.indexOf('o')] = orientation;
+    return jpeg.left(2) + exif + jpeg.mid(2);
+}
+
+/// One part of a PNG file.
+QByteArray chunk(const QByteArray& type, const QByteArray& content)
+{
+    QByteArray size(4, '\0');
+    QByteArray sum(4, '\0');
+    qToBigEndian(quint32(content.size()), size.data());
+    qToBigEndian(checksum((type + content).toStdString()), sum.data());
+    return size + type + content + sum;
+}
+
+constexpr int kBehindHeader = 33;  ///< of a PNG file
+
+}  // namespace
+
+void TestImages::camerasThatWereTurned_data()
+{
+    QTest::addColumn<int>("orientation");
+    QTest::addColumn<Sample>("upright");  // top left, top right, bottom left, bottom right
+    // What the EXIF standard says of the stored image's first row and column; stored are 30, 90, 150, 210.
+    QTest::newRow("taken away by a program, though the pixels are turned") << 0 << Sample{30, 90, 150, 210};
+    QTest::newRow("top, left") << 1 << Sample{30, 90, 150, 210};
+    QTest::newRow("top, right: mirrored") << 2 << Sample{90, 30, 210, 150};
+    QTest::newRow("bottom, right") << 3 << Sample{210, 150, 90, 30};
+    QTest::newRow("bottom, left: mirrored") << 4 << Sample{150, 210, 30, 90};
+    QTest::newRow("left, top: mirrored") << 5 << Sample{30, 150, 90, 210};
+    QTest::newRow("right, top") << 6 << Sample{150, 30, 210, 90};
+    QTest::newRow("right, bottom: mirrored") << 7 << Sample{210, 90, 150, 30};
+    QTest::newRow("left, bottom") << 8 << Sample{90, 210, 30, 150};
+}
+
+void TestImages::camerasThatWereTurned()
+{
+    QFETCH(int, orientation);
+    QFETCH(Sample, upright);
+    QImage stored(32, 16, QImage::Format_Grayscale8);
+    for (int y = 0; y < 16; ++y) {
+        std::fill_n(stored.scanLine(y), 16, uchar(y < 8 ? 30 : 150));
+        std::fill_n(stored.scanLine(y) + 16, 16, uchar(y < 8 ? 90 : 210));
+    }
+    const QByteArray jpeg = written(stored, "jpeg");
+    const QByteArray file = orientation == 0 ? jpeg : held(jpeg, char(orientation));
+    QVERIFY(isNear(sampleOf(file, how(2, 2, "grey")), upright, 1));
+    const auto content = bytesOf(file);
+    const auto image = datasets::ImageDecoder::open(content);
+    QVERIFY(image);
+    QCOMPARE((*image)->size(), (orientation < 5 ? datasets::ImageSize{16, 32} : datasets::ImageSize{32, 16}));
+}
+
+void TestImages::everyKindGivesTheSameColors_data()
+{
+    QTest::addColumn<QByteArray>("file");
+    QTest::addColumn<Sample>("colour");
+    QTest::addColumn<int>("tolerance");
+    const Sample color{200, 100, 50};
+    const Sample gray{60, 60, 60};
+    QImage plain(16, 16, QImage::Format_RGB32);
+    plain.fill(qRgb(200, 100, 50));
+    QImage dark(16, 16, QImage::Format_RGB32);
+    dark.fill(qRgb(60, 60, 60));
+    for (const char* kind : {"png", "tiff"}) {
+        const auto row = [&](const char* what, const QImage& image, QImage::Format format, const Sample& wanted) {
+            QTest::addRow("%s, %s", kind, what) << written(image.convertToFormat(format), kind) << wanted << 0;
+        };
+        row("8 bits, grey", dark, QImage::Format_Grayscale8, gray);
+        row("8 bits, colour", plain, QImage::Format_RGB888, color);
+        row("8 bits, with alpha", plain, QImage::Format_ARGB32, color);
+        row("16 bits, grey", dark, QImage::Format_Grayscale16, gray);
+        row("16 bits, colour", plain, QImage::Format_RGBX64, color);
+        row("16 bits, with alpha", plain, QImage::Format_RGBA64, color);
+        row("palette", plain, QImage::Format_Indexed8, color);
+    }
+    QImage white(16, 16, QImage::Format_Mono);
+    white.setColorTable({qRgb(0, 0, 0), qRgb(255, 255, 255)});
+    white.fill(1);
+    QTest::newRow("png, 1 bit") << written(white, "png") << Sample{255, 255, 255} << 0;
+    QTest::newRow("pbm") << written(white, "pbm") << Sample{255, 255, 255} << 0;
+    QTest::newRow("bmp") << written(plain, "bmp") << color << 0;
+    QTest::newRow("ppm") << written(plain, "ppm") << color << 0;
+    QTest::newRow("pgm") << written(dark.convertToFormat(QImage::Format_Grayscale8), "pgm") << gray << 0;
+    QTest::newRow("pgm, 16 bits") << QByteArray("P5\n# by hand\n16 16\n65535\n") + QByteArray("\x3C\x3C").repeated(256)
+                                  << gray << 0;
+    QTest::newRow("pgm, 10 bits") << QByteArray("P5 16 16 1023 ") + QByteArray("\x00\xF1", 2).repeated(256) << gray
+                                  << 0;
+    QTest::newRow("ppm, 16 bits") << QByteArray("P6 16 16 65535\n") +
+                                         QByteArray("\xC8\xC8\x64\x64\x32\x32").repeated(256)
+                                  << color << 0;
+    QTest::newRow("webp") << written(plain, "webp") << color << 2;
+    QTest::newRow("jpeg, colour") << written(plain, "jpeg") << color << 1;
+    QTest::newRow("jpeg, grey") << written(dark.convertToFormat(QImage::Format_Grayscale8), "jpeg") << gray << 1;
+    // A profile for gray in an image with colors; all that decoders look at is its head.
+    QByteArray profile(132, '\0');
+    qToBigEndian(quint32(profile.size()), profile.data());
+    profile.replace(8, 16, QByteArray("\x02\x40\0\0mntrGRAYXYZ ", 16)).replace(36, 4, "acsp");
+    const QByteArray png = written(plain, "png");
+    QTest::newRow("png, with a profile for grey")
+        << png.left(kBehindHeader) + chunk("iCCP", QByteArray("grey\0\0", 6) + qCompress(profile).mid(4)) +
+               png.mid(kBehindHeader)
+        << color << 0;
+}
+
+void TestImages::everyKindGivesTheSameColors()
+{
+    QFETCH(QByteArray, file);
+    QFETCH(Sample, color);
+    QFETCH(int, tolerance);
+    QVERIFY(!file.isEmpty());
+    QVERIFY(isNear(sampleOf(file, how(1, 1, "rgb")), color, tolerance));
+    // ITU-R BT.601
+    const int brightness = (299 * color[0] + 587 * color[1] + 114 * color[2] + 500) / 1000;
+    QVERIFY(isNear(sampleOf(file, how(1, 1, "grey")), {std::uint8_t(brightness)}, tolerance));
+}
+
+void TestImages::printersColors_data()
+{
+    QTest::addColumn<QByteArray>("file");
+    QTest::addColumn<Sample>("colour");
+    QFile stored(QStringLiteral(GOSSIP_TEST_DATA "/ycck.jpg"));  // left half 200, 100, 50
+    QVERIFY(stored.open(QIODevice::ReadOnly));
+    const QByteArray ycck = stored.readAll();
+    constexpr int kTransform = 17;  // in Adobe's segment, which is the first and 16 bytes long
+    // The same numbers read as ink: Y, Cb, Cr of the color, each darkened by K.
+    const Sample asInk{76, 142, 46};
+    QTest::newRow("YCCK") << ycck << Sample{200, 100, 50};
+    QTest::newRow("CMYK, inverted by Adobe") << QByteArray(ycck).replace(kTransform, 1, QByteArray(1, '\0')) << asInk;
+    QTest::newRow("CMYK, not marked") << ycck.left(2) + ycck.mid(18) << asInk;
+}
+
+void TestImages::printersColors()
+{
+    QFETCH(QByteArray, file);
+    QFETCH(Sample, color);
+    const Sample sample = sampleOf(file, how(1, 2, "rgb"));
+    QCOMPARE(sample.size(), std::size_t(6));
+    QVERIFY(isNear({sample[0], sample[2], sample[4]}, color, 3));
+}
+
+void TestImages::transparentPixelsLieOnWhite()
+{
+    QImage ink(4, 4, QImage::Format_ARGB32);
+    ink.fill(qRgba(0, 0, 0, 0));
+    QCOMPARE(sampleOf(written(ink, "png"), how(1, 1, "grey")), (Sample{255}));
+    ink.fill(qRgba(0, 0, 0, 51));
+    QCOMPARE(sampleOf(written(ink, "png"), how(1, 1, "grey")), (Sample{204}));
+    QCOMPARE(sampleOf(written(ink.convertToFormat(QImage::Format_RGBA64), "png"), how(1, 1, "grey")), (Sample{204}));
+}
+
+void TestImages::theKindIsToldByTheContent_data()
+{
+    QTest::addColumn<QByteArray>("file");
+    QTest::newRow("png") << written(images::colourful(8, 8), "png");
+    QTest::newRow("bmp") << written(images::colourful(8, 8), "bmp");
+    QTest::newRow("packed once more by a web server") << idxfiles::gzip(written(images::colourful(8, 8), "png"));
+}
+
+void TestImages::theKindIsToldByTheContent()
+{
+    QFETCH(QByteArray, file);
+    const Sample sample = sampleOf(file, how(8, 8, "rgb"));
+    QCOMPARE(sample.size(), std::size_t(192));
+    const QImage image = images::colourful(8, 8);
+    for (int i = 0; i < 64; ++i) {
+        const QRgb pixel = image.pixel(i % 8, i / 8);
+        QCOMPARE(qRgb(sample[std::size_t(i)], sample[std::size_t(64 + i)], sample[std::size_t(128 + i)]), pixel);
+    }
+}
+
+void TestImages::whatCannotBeReadIsOneSentence_data()
+{
+    QTest::addColumn<QByteArray>("file");
+    QTest::addColumn<QString>("sentence");
+    const QString noImage =
+        QStringLiteral("It is no JPEG, PNG, BMP, PGM, PPM, TIFF or WebP picture, whatever its name says");
+    const QString cutOff = QStringLiteral("The file ends in the middle of the picture; copy it again");
+    const QString damaged = QStringLiteral("The picture is damaged; save or copy it again");
+    const QImage image = images::colourful(300, 200);
+    QTest::newRow("empty") << QByteArray("") << "The file is empty";
+    QTest::newRow("a text") << QByteArray("<html>not found</html>") << noImage;
+    QTest::newRow("packed twice") << idxfiles::gzip(idxfiles::gzip("x")) << noImage;
+    for (const char* kind : {"png", "bmp", "ppm", "tiff", "webp", "jpeg"}) {
+        const QByteArray whole = written(image, kind);
+        QTest::addRow("half of a %s", kind)
+            << whole.left(whole.size() / 2) << (qstrcmp(kind, "ppm") == 0 ? damaged : cutOff);
+        QTest::addRow("the beginning of a %s", kind)
+            << whole.left(16) << (qstrcmp(kind, "ppm") == 0 ? damaged : QString());
+    }
+    QTest::newRow("half of a pgm of 16 bits") << QByteArray("P5 16 16 65535 ") + QByteArray(300, 'x') << cutOff;
+    QByteArray png = written(image, "png");
+    QTest::newRow("png, pixels damaged") << png.replace(png.size() / 2, 8, "01234567") << damaged;
+    // A few bytes that claim to be 60,000 × 60,000 pixels.
+    const QByteArray header = QByteArray("\0\0\xEA\x60\0\0\xEA\x60\x08\x02\0\0\0", 13);
+    QTest::newRow("png, giant")
+        << written(image, "png").left(8) + chunk("IHDR", header) + chunk("IDAT", qCompress("x").mid(4)) +
+               chunk("IEND", {})
+        << "Its 60000 × 60000 pixels would take 13732 MB of memory, and 1024 MB are allowed; make "
+           "it smaller or cut it into pieces";
+    // A progressive one is held as a whole, however small it becomes.
+    QByteArray progressive = written(image, "jpeg");
+    const qsizetype frame = progressive.indexOf(QByteArray("\xFF\xC0\0\x11", 4));
+    progressive.replace(frame, 9, QByteArray("\xFF\xC2\0\x11\x08\xEA\x60\xEA\x60", 9));
+    QTest::newRow("jpeg, progressive and giant")
+        << progressive
+        << "Its 60000 × 60000 pixels would take 20813 MB of memory, and 1024 MB are allowed; make it smaller or cut it "
+           "into pieces";
+}
+
+void TestImages::whatCannotBeReadIsOneSentence()
+{
+    QFETCH(QByteArray, file);
+    QFETCH(QString, sentence);
+    const QString refusal = refusalOf(file);
+    if (sentence.isEmpty()) {
+        QVERIFY2(refusal != QStringLiteral("read"), "read");
+    } else {
+        QCOMPARE(refusal, sentence);
+    }
+}
+
+void TestImages::wholeImagesWithoutTheirEndMarkerAreRead()
+{
+    const QByteArray whole = written(images::colourful(64, 48), "jpeg");
+    const std::string same = how(48, 64, "rgb");
+    QCOMPARE(sampleOf(whole.chopped(2), same), sampleOf(whole, same));
+    QCOMPARE(sampleOf(whole + QByteArray(100, '\0'), same), sampleOf(whole, same));
+}
+
+void TestImages::lineScansAreLargerThanQtAllows()
+{
+    QImage scan(45000, 1000, QImage::Format_Grayscale8);  // Qt counts 4 bytes a pixel and allows 128 MB
+    scan.fill(77);
+    QCOMPARE(sampleOf(written(scan, "bmp"), how(2, 2, "grey")), Sample(4, 77));
+}
+
+void TestImages::largePhotographsAreMadeSmallerOnTheWay()
+{
+    QImage photograph(3001, 2003, QImage::Format_Grayscale8);
+    for (int y = 0; y < photograph.height(); ++y) {
+        std::fill_n(photograph.scanLine(y), photograph.width(), uchar(y < photograph.height() / 2 ? 40 : 200));
+    }
+    const auto content = bytesOf(held(written(photograph, "jpeg", 90), 6));
+    const auto image = datasets::ImageDecoder::open(content);
+    QVERIFY(image);
+    QVERIFY((*image)->decode());
+    QCOMPARE((*image)->size(), (datasets::ImageSize{3001, 2003}));
+    QCOMPARE((*image)->decodedSize(), (datasets::ImageSize{1500, 1001}));
+    const auto sample = datasets::applyPreprocessing(how(2, 2, "grey"), content);
+    QVERIFY(sample);
+    QVERIFY(isNear(*sample, {200, 40, 200, 40}, 1));  // turned: what was above is on the right
+}
+
+void TestImages::sixteenBitsKeepTheirRange_data()
+{
+    QTest::addColumn<int>("value");
+    QTest::addColumn<int>("sample");
+    QTest::newRow("below") << 90 << 0;
+    QTest::newRow("black") << 100 << 0;
+    QTest::newRow("middle") << 2100 << 128;
+    QTest::newRow("white") << 4100 << 255;
+    QTest::newRow("above") << 65535 << 255;
+}
+
+void TestImages::sixteenBitsKeepTheirRange()
+{
+    QFETCH(int, value);
+    QFETCH(int, sample);
+    QImage image(2, 2, QImage::Format_Grayscale16);
+    for (int y = 0; y < 2; ++y) {
+        std::fill_n(reinterpret_cast<quint16*>(image.scanLine(y)), 2, quint16(value));
+    }
+    for (const char* kind : {"png", "tiff"}) {
+        QCOMPARE(sampleOf(written(image, kind), how(1, 1, "grey", "pad", 100, 4100)), Sample{std::uint8_t(sample)});
+    }
+}
+
+void TestImages::scalingIsTheMeanOverArea_data()
+{
+    QTest::addColumn<int>("from");
+    QTest::addColumn<int>("to");
+    for (const auto& [from, to] :
+         std::vector<std::pair<int, int>>{{12, 12}, {12, 4}, {12, 5}, {13, 7}, {100, 1}, {9, 8}}) {
+        QTest::addRow("%d to %d", from, to) << from << to;
+    }
+}
+
+void TestImages::scalingIsTheMeanOverArea()
+{
+    QFETCH(int, from);
+    QFETCH(int, to);
+    std::vector<std::uint16_t> pixels(std::size_t(from) * std::size_t(from));
+    std::iota(pixels.begin(), pixels.end(), std::uint16_t(7));
+    std::transform(pixels.begin(), pixels.end(), pixels.begin(), [](int i) { return std::uint16_t(i * i % 251); });
+    const datasets::AxisScaling scaling{{0.0, double(from)}, from, to};
+    datasets::ImageScaler scaler(scaling, scaling, 1);
+    for (int y = 0; y < from; ++y) {
+        scaler.addRow(y, std::span(pixels).subspan(std::size_t(y * from), std::size_t(from)));
+    }
+    // Each pixel becomes to × to small ones, of which from × from make a new one.
+    for (int y = 0; y < to; ++y) {
+        for (int x = 0; x < to; ++x) {
+            double sum = 0.0;
+            for (int i = 0; i < from * from; ++i) {
+                const int row = (y * from + i / from) / to;
+                sum += pixels[std::size_t(row * from + (x * from + i % from) / to)];
+            }
+            QVERIFY(std::abs(scaler.values()[std::size_t(y * to + x)] - sum / (from * from)) < 1e-9);
+        }
+    }
+}
+
+void TestImages::otherShapes_data()
+{
+    QTest::addColumn<QString>("fit");
+    QTest::addColumn<int>("height");
+    QTest::addColumn<int>("width");
+    QTest::addColumn<Sample>("sample");
+    // The image is 4 wide and 2 high: columns 0, 100, 200, 40 in both rows.
+    QTest::newRow("pad") << "pad" << 4 << 4 << Sample{85, 85, 85, 85, 0, 100, 200, 40, 0, 100, 200, 40, 85, 85, 85, 85};
+    QTest::newRow("stretch") << "stretch" << 1 << 2 << Sample{50, 120};
+    QTest::newRow("cut") << "cut" << 2 << 2 << Sample{100, 200, 100, 200};
+    QTest::newRow("larger") << "pad" << 2 << 8
+                            << Sample{85, 85, 0, 100, 200, 40, 85, 85, 85, 85, 0, 100, 200, 40, 85, 85};
+    QTest::newRow("between two pixels") << "stretch" << 2 << 8
+                                        << Sample{0, 25, 75, 125, 175, 160, 80, 40, 0, 25, 75, 125, 175, 160, 80, 40};
+}
+
+void TestImages::otherShapes()
+{
+    QFETCH(QString, fit);
+    QFETCH(int, height);
+    QFETCH(int, width);
+    QFETCH(Sample, sample);
+    QImage image(4, 2, QImage::Format_Grayscale8);
+    for (int y = 0; y < 2; ++y) {
+        std::copy_n(std::initializer_list<uchar>{0, 100, 200, 40}.begin(), 4, image.scanLine(y));
+    }
+    QCOMPARE(sampleOf(written(image, "png"), how(height, width, "grey", fit.toLatin1().constData())), sample);
+}
+
+void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing_data()
+{
+    QTest::addColumn<QString>("text");
+    const QString good = QString::fromStdString(datasets::defaultPreprocessing({3, 32, 48}));
+    QTest::newRow("nothing") << "";
+    QTest::newRow("no JSON") << "{";
+    QTest::newRow("a list") << "[]";
+    QTest::newRow("of a table") << QString(good).replace(QStringLiteral("pictures"), QStringLiteral("table"));
+    QTest::newRow("a size of 0") << QString(good).replace(QStringLiteral("32"), QStringLiteral("0"));
+    QTest::newRow("a giant size") << QString(good).replace(QStringLiteral("32"), QStringLiteral("1000000"));
+    QTest::newRow("a size that no integer holds")
+        << QString(good).replace(QStringLiteral("32"), QStringLiteral("8e37"));
+    QTest::newRow("a size that is no whole number")
+        << QString(good).replace(QStringLiteral("32"), QStringLiteral("32.5"));
+    QTest::newRow("an unknown colour") << QString(good).replace(QStringLiteral("rgb"), QStringLiteral("lab"));
+    QTest::newRow("an unknown fit") << QString(good).replace(QStringLiteral("pad"), QStringLiteral("tile"));
+    QTest::newRow("an empty range") << QString(good).replace(QStringLiteral("65535"), QStringLiteral("0"));
+    QTest::newRow("something more") << QString(good).replace(QStringLiteral("{"), QStringLiteral("{\"new\": 1, "));
+}
+
+void TestImages::onlyWhatWasWrittenIsTakenForPreprocessing()
+{
+    QFETCH(QString, text);
+    const auto file = bytesOf(written(images::colourful(8, 8), "png"));
+    QCOMPARE(datasets::applyPreprocessing(datasets::defaultPreprocessing({3, 32, 48}), file)->size(),
+             std::size_t(4608));
+    const auto sample = datasets::applyPreprocessing(text.toStdString(), file);
+    QVERIFY(!sample);
+    QCOMPARE(sample.error().str(),
+             std::string("How the pictures were prepared is written in a way that this version does not know"));
+}
+
+QTEST_GUILESS_MAIN(TestImages)
+#include "test_image_decoding.moc"

@@ -1,0 +1,471 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/io/unicode_normalization.h"
+#include "datasets/images/image_source.h"
+#include "tests/datasets/support/user_files.h"
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <filesystem>
+#include <random>
+#include <set>
+
+#include <sys/fsuid.h>
+
+using namespace gossip;
+using datasets::ImageSource;
+using ownfiles::File;
+using ownfiles::Files;
+
+/// What is found in folders, lists and archives of own images, before any of them is read. Names like "B1.4" are
+/// those of what has broken other programs.
+class TestOwnSources : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+    void cleanup() { std::filesystem::remove_all(at("data").toStdString()); }  // Qt cannot name all of it
+    void namesAreComposedAsUnicodeSays();
+    void everyLayoutIsRecognised_data();
+    void everyLayoutIsRecognised();
+    void listsOfAnyKindNameTheirImages_data();
+    void listsOfAnyKindNameTheirImages();
+    void contentsComeInTheirOrderFromEveryContainer_data();
+    void contentsComeInTheirOrderFromEveryContainer();
+    void namesOfJapaneseArchivesAreReadBeforeTheirPathsAre_data();
+    void namesOfJapaneseArchivesAreReadBeforeTheirPathsAre();
+    void whatIsNoSourceIsOneSentence_data();
+    void whatIsNoSourceIsOneSentence();
+    void damagedFilesInAnArchiveAreToldOneByOne_data();
+    void damagedFilesInAnArchiveAreToldOneByOne();
+    void linksAreFollowedButNotRound();
+    void filesThatVanishAreTold();
+    void whatIsClosedIsTold();
+    void aMillionFilesAreRefusedOrListedInBoundedMemory();
+    void lookingThroughCanBeCancelled();
+
+private:
+    [[nodiscard]] QString at(const QString& name) const { return m_folder->filePath(name); }
+    static Result<ImageSource> open(const QString& path, const DatasetSpec& wanted = {})
+    {
+        DatasetSpec spec = wanted;
+        spec.path = path.toStdString();
+        return datasets::openImageSource(spec, {});
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+namespace {
+
+/// One line an image: "name: class, site, part".
+QString told(const ImageSource& source)
+{
+    QStringList lines;
+    for (const datasets::ImageFile& file : source.files->files()) {
+        QString line = QString::fromStdString(file.name + ": " + file.foundClass);
+        line += file.group.empty() ? QString() : QString::fromStdString(", " + file.group);
+        line += !file.split                                  ? QString()
+                : *file.split == datasets::Split::training   ? QStringLiteral(", training")
+                : *file.split == datasets::Split::validation ? QStringLiteral(", validation")
+                                                             : QStringLiteral(", test");
+        lines << line;
+    }
+    for (const std::string& name : source.emptyClasses) {
+        lines << QString::fromStdString("(" + name + ")");
+    }
+    for (const auto& [name, why] : source.unlabeled) {
+        lines << QString::fromStdString(name + ": - " + why.str());
+    }
+    return lines.join(QLatin1Char('\n'));
+}
+
+Files named(std::initializer_list<const char*> names)
+{
+    Files files;
+    for (const char* name : names) {
+        files.append(File{name, "x"});
+    }
+    return files;
+}
+
+}  // namespace
+
+void TestOwnSources::namesAreComposedAsUnicodeSays()
+{
+    // Against Qt's tables, which come from elsewhere: every character that has parts, and marks in random order.
+    for (char32_t character = 0x80; character < 0x2FA20; ++character) {
+        const QString whole = QString::fromUcs4(&character, 1);
+        const QString apart = whole.normalized(QString::NormalizationForm_D);
+        if (apart != whole && apart.normalized(QString::NormalizationForm_C) == whole) {
+            QCOMPARE(datasets::normalizeNfc(apart.toStdString()), whole.toStdString());
+        }
+    }
+    std::mt19937 random(1);
+    const std::u32string letters = U"aeoAsuカハ";
+    const std::u32string marks = U"\u0301\u0302\u0323\u0327\u0308\u0304\u3099\u309A";
+    for (int round = 0; round < 2000; ++round) {
+        std::u32string text;
+        for (int i = 0; i < 4; ++i) {
+            text += letters[random() % letters.size()];
+            text += marks[random() % marks.size()];
+            text += marks[random() % marks.size()];
+        }
+        const QString apart = QString::fromStdU32String(text).normalized(QString::NormalizationForm_D);
+        QCOMPARE(QString::fromStdString(datasets::normalizeNfc(apart.toStdString())),
+                 apart.normalized(QString::NormalizationForm_C));
+    }
+}
+
+void TestOwnSources::everyLayoutIsRecognised_data()
+{
+    QTest::addColumn<Files>("files");
+    QTest::addColumn<QString>("expected");
+    const auto row = [](const char* name, const Files& files, const char* expected) {
+        QTest::newRow(name) << files << QString::fromUtf8(expected);
+    };
+    row("folders of classes", named({"ok/2.png", "ng/1.JPG", "ok/1.png"}), "ng/1.JPG: ng\nok/1.png: ok\nok/2.png: ok");
+    row("B1.3 Thumbs.db", named({"ok/1.png", "ok/Thumbs.db", "ng/1.png", "ng/desktop.ini"}),
+        "ng/1.png: ng\nok/1.png: ok");
+    row("B1.4 .DS_Store is no class",
+        named({".DS_Store", "ok/.DS_Store", "ok/1.png", "__MACOSX/ok/._1.png", "ng/1.png"}),
+        "ng/1.png: ng\nok/1.png: ok");
+    row("B1.5 a hidden folder is no class", named({".ipynb_checkpoints/1.png", "ok/1.png", "ng/1.png"}),
+        "ng/1.png: ng\nok/1.png: ok");
+    row("B1.6 an empty folder", named({"ok/1.png", "ng/1.png", "dent/"}), "ng/1.png: ng\nok/1.png: ok\n(dent)");
+    row("read-me files", named({"README", "readme.txt", "ok/1.png", "ng/1.png", "ng/notes.docx"}),
+        "ng/1.png: ng\nok/1.png: ok");
+    row("what telephones write is told later", named({"ok/1.heic", "ng/1.png"}), "ng/1.png: ng\nok/1.heic: ok");
+    row("training and test", named({"train/ok/1.png", "train/ng/1.png", "test/ok/1.png", "val/ng/2.png"}),
+        "test/ok/1.png: ok, test\ntrain/ng/1.png: ng, training\ntrain/ok/1.png: ok, training\nval/ng/2.png: ng, "
+        "validation");
+    row("the same in Japanese", named({"学習/良品/1.png", "評価/良品/1.png", "検証/不良/1.png"}),
+        "学習/良品/1.png: 良品, training\n検証/不良/1.png: 不良, validation\n評価/良品/1.png: 良品, test");
+    row("\"test\" as a class", named({"test/1.png", "valid/1.png"}), "test/1.png: test\nvalid/1.png: valid");
+    row("beside training and test",
+        named({"part/train/good/1.png", "part/test/bad/1.png", "part/ground_truth/bad/1.png"}),
+        "part/test/bad/1.png: bad, test\npart/train/good/1.png: good, training\n"
+        "part/ground_truth/bad/1.png: - it lies beside the folders of the training and the test part");
+    row("plants above classes", named({"A/good/1.png", "A/scratch/1.png", "B/good/1.png", "B/dent/1.png"}),
+        "A/good/1.png: good, A\nA/scratch/1.png: scratch, A\nB/dent/1.png: dent, B\nB/good/1.png: good, B");
+    row("plants, parts and classes",
+        named({"A/train/ok/1.png", "A/test/ok/1.png", "B/train/ok/1.png", "B/train/ng/1.png", "B/test/ng/1.png"}),
+        "A/test/ok/1.png: ok, A, test\nA/train/ok/1.png: ok, A, training\nB/test/ng/1.png: ng, B, test\n"
+        "B/train/ng/1.png: ng, B, training\nB/train/ok/1.png: ok, B, training");
+    row("plants below classes", named({"OK/A/1.png", "OK/B/1.png", "NG/A/1.png", "NG/B/1.png"}),
+        "NG/A/1.png: NG, A\nNG/B/1.png: NG, B\nOK/A/1.png: OK, A\nOK/B/1.png: OK, B");
+    row("days below classes", named({"dent/2024-01-05/1.png", "stain/2024-01-05/1.png", "stain/2024-01-06/1.png"}),
+        "dent/2024-01-05/1.png: dent\nstain/2024-01-05/1.png: stain\nstain/2024-01-06/1.png: stain");
+    row("B1.23 several folders of defects", named({"OK/1.png", "NG/dent/1.png", "NG/scratch/1.png"}),
+        "NG/dent/1.png: NG\nNG/scratch/1.png: NG\nOK/1.png: OK");
+    row("digits in plants", named({"A/0/1.png", "A/1/1.png", "B/0/1.png", "B/1/1.png"}),
+        "A/0/1.png: 0, A\nA/1/1.png: 1, A\nB/0/1.png: 0, B\nB/1/1.png: 1, B");
+    row("beside the folders", named({"ok/1.png", "ng/1.png", "logo.png"}),
+        "ng/1.png: ng\nok/1.png: ok\nlogo.png: - it lies in no class's folder");
+    row("B1.16 names from a Mac", named({"\xE3\x82\xAB\xE3\x82\x99/1.png", "\xE3\x82\xAC/2.png", "ok/1.png"}),
+        "ok/1.png: ok\nガ/1.png: ガ\nガ/2.png: ガ");
+    row("names that are not UTF-8", named({"\x95\x5C/1.png", "\x97\xC7\x95\x69/1.png"}),
+        "良品/1.png: 良品\n表/1.png: 表");
+    row("names of no encoding", named({"\x81\xFF\xFE/1.png", "ok/1.png"}), "");
+}
+
+void TestOwnSources::everyLayoutIsRecognised()
+{
+    QFETCH(Files, files);
+    QFETCH(QString, expected);
+    ownfiles::write(at("data"), files);
+    const auto source = open(at("data"));
+    QVERIFY2(source, source ? "" : source.error().str().c_str());
+    if (!expected.isEmpty()) {
+        QCOMPARE(told(*source), expected);
+    }
+    // The same in archives, whose top is the folder itself.
+    Files inFolder;
+    for (File file : files) {
+        file.name.prepend("data/");
+        inFolder.append(file);
+    }
+    const QDir folder(m_folder->path());
+    const QString once = told(*source);
+    for (const QString& archive : {idxfiles::write(folder, "a.zip", ownfiles::zip(inFolder)),
+                                   idxfiles::write(folder, "a.tar", ownfiles::tar(inFolder)),
+                                   idxfiles::write(folder, "a.tgz", idxfiles::gzip(ownfiles::tar(inFolder)))}) {
+        const auto packed = open(archive);
+        QVERIFY2(packed, packed ? "" : packed.error().str().c_str());
+        QCOMPARE(told(*packed).remove(QStringLiteral("data/")), once);
+    }
+}
+
+void TestOwnSources::listsOfAnyKindNameTheirImages_data()
+{
+    QTest::addColumn<QByteArray>("list");
+    QTest::addColumn<QString>("expected");
+    const QString plain = QStringLiteral("img/1.png: dent\nimg/2.png: good\nimg/部品3.png: good");
+    QTest::newRow("B1.27 classes in a list")
+        << QByteArray("file,label\nimg/1.png,dent\nimg/2.png,good\nimg/部品3.png,good\n") << plain;
+    QTest::newRow("paths of Windows, other letters, no endings, blank lines")
+        << QByteArray("image;class\nC:\\data\\img\\1.PNG;dent\n\nimg\\2;good\n部品3;good\n") << plain;
+    QTest::newRow("B1.18 Shift_JIS") << QByteArray("\x83\x74\x83\x40\x83\x43\x83\x8B,\x94\xBB\x92\xE8\n"
+                                                   "img/1.png,dent\nimg/2.png,good\n"
+                                                   "img/\x95\x94\x95\x69"
+                                                   "3.png,good\n")
+                                     << plain;
+    QTest::newRow("B1.19 byte order mark")
+        << QByteArray("\xEF\xBB\xBF"
+                      "file,label\nimg/1.png,dent\nimg/2.png,good\nimg/部品3.png,good\n")
+        << plain;
+    QTest::newRow("B1.16 taken apart in the list")
+        << QByteArray("file,label\nimg/1.png,\xE3\x82\xAB\xE3\x82\x99\nimg/2.png,ok\nimg/部品3.png,ok\n")
+        << QStringLiteral("img/1.png: ガ\nimg/2.png: ok\nimg/部品3.png: ok");
+    QTest::newRow("plant, split, and more columns")
+        << QByteArray("no,file,width,plant,class,split\n1,img/1.png,10,B,dent,train\n2,img/2.png,10,A,good,test\n"
+                      "3,img/部品3.png,10,A,good,val\n")
+        << QStringLiteral("img/1.png: dent, B, training\nimg/2.png: good, A, test\nimg/部品3.png: good, A, validation");
+    QTest::newRow("not all are in it") << QByteArray("file,label\nimg/1.png,dent\nimg/2.png,\n")
+                                       << QStringLiteral("img/1.png: dent\nimg/2.png: - the list gives it no class\n"
+                                                         "img/部品3.png: - it is not in the list");
+}
+
+void TestOwnSources::listsOfAnyKindNameTheirImages()
+{
+    QFETCH(QByteArray, list);
+    QFETCH(QString, expected);
+    Files files = named({"img/1.png", "img/2.png", "img/部品3.png"});
+    files.append({"labels.csv", list});
+    ownfiles::write(at("data"), files);
+    const QString archive = idxfiles::write(QDir(m_folder->path()), "a.zip", ownfiles::zip(files));
+    for (const QString& path : {at("data"), at("data/labels.csv"), archive}) {
+        const auto source = open(path);
+        QVERIFY2(source, source ? "" : source.error().str().c_str());
+        QCOMPARE(int(source->kind), int(datasets::SourceKind::list));
+        QCOMPARE(told(*source), expected);
+    }
+}
+
+void TestOwnSources::contentsComeInTheirOrderFromEveryContainer_data()
+{
+    QTest::addColumn<QString>("path");
+    for (const char* path : {"data", "a.zip", "stored.zip", "a.tar", "a.tar.gz"}) {
+        QTest::newRow(path) << path;
+    }
+}
+
+void TestOwnSources::contentsComeInTheirOrderFromEveryContainer()
+{
+    QFETCH(QString, path);
+    Files files = ownfiles::images("b", 3, 1) + ownfiles::images("a", 3, 2);
+    std::swap(files[0], files[5]);
+    const QDir folder(m_folder->path());
+    ownfiles::write(at("data"), files);
+    idxfiles::write(folder, "a.zip", "a program that unpacks itself" + ownfiles::zip(files));
+    idxfiles::write(folder, "stored.zip", ownfiles::zip(files, {.packed = false}));
+    idxfiles::write(folder, "a.tar", ownfiles::tar(files));
+    idxfiles::write(folder, "a.tar.gz", idxfiles::gzip(ownfiles::tar(files)));
+    const auto source = open(at(path));
+    QVERIFY2(source, source ? "" : source.error().str().c_str());
+    std::set<std::size_t> seen;
+    const std::vector<std::size_t> wanted{0, 2, 3, 5};
+    const auto visited = source->files->visit(wanted, [&](std::size_t number, const auto& content) {
+        const std::string& name = source->files->files()[number].name;
+        const auto file =
+            std::find_if(files.begin(), files.end(), [&](const File& each) { return each.name == name.c_str(); });
+        const bool same =
+            content && std::equal(content->begin(), content->end(), file->content.begin(), file->content.end(),
+                                  [](std::uint8_t a, char b) { return a == std::uint8_t(b); });
+        seen.insert(same ? number : 99);
+        return true;
+    });
+    QVERIFY(visited);
+    QVERIFY(seen == std::set<std::size_t>(wanted.begin(), wanted.end()));
+    int calls = 0;
+    QVERIFY(source->files->visit(wanted, [&calls](std::size_t, const auto&) { return ++calls < 2; }));
+    QCOMPARE(calls, 2);
+}
+
+void TestOwnSources::namesOfJapaneseArchivesAreReadBeforeTheirPathsAre_data()
+{
+    QTest::addColumn<bool>("zip");
+    QTest::newRow("B1.17 zip") << true;
+    QTest::newRow("tar") << false;
+}
+
+/// The second byte of ソ, 表 and 能 is that of a backslash.
+void TestOwnSources::namesOfJapaneseArchivesAreReadBeforeTheirPathsAre()
+{
+    QFETCH(bool, zip);
+    const Files files = named({"\x83\x5C\x94\x5C/\x95\x5C.png", "ok/\x83\x5C.png"});
+    const QString path =
+        idxfiles::write(QDir(m_folder->path()), "a", zip ? ownfiles::zip(files) : ownfiles::tar(files));
+    const auto source = open(path);
+    QVERIFY2(source, source ? "" : source.error().str().c_str());
+    QCOMPARE(told(*source), QStringLiteral("ok/ソ.png: ok\nソ能/表.png: ソ能"));
+}
+
+void TestOwnSources::whatIsNoSourceIsOneSentence_data()
+{
+    QTest::addColumn<QByteArray>("content");  // null: a folder without images
+    QTest::addColumn<QString>("sentence");
+    const QByteArray good = ownfiles::zip(ownfiles::images("a", 2, 1) + ownfiles::images("b", 2, 2));
+    const QString damaged =
+        QStringLiteral("%1 is no zip archive, or it is damaged or cut off; copy or download it again");
+    const QString none = QStringLiteral(
+        "dataset.path: %1 holds no data set that is known. Put the pictures of each class into a folder of its "
+        "own, or add a list (CSV) with a column of file names and one of classes");
+    QTest::newRow("B1.24 an empty folder") << QByteArray() << none;
+    QTest::newRow("an empty zip") << ownfiles::zip({}) << none;
+    QTest::newRow("pictures without folders") << ownfiles::zip(named({"1.png", "2.png"})) << none;
+    QTest::newRow("a list without a class")
+        << ownfiles::zip(named({"1.png"}) + Files{File{"list.csv", "file,label\n1.png,\n"}}) << none;
+    QTest::newRow("out of the archive") << ownfiles::zip(named({"../../a/1.png", "/../b/2.png"})) << none;
+    QTest::newRow("links") << ownfiles::zip(named({"a/1.png", "b/1.png"}), {.attributes = 0xA1FF}) << none;
+    QTest::newRow("cut off") << good.chopped(30) << damaged;
+    QTest::newRow("only its first bytes") << QByteArray("PK\3\4") << damaged;
+    QTest::newRow("a bomb") << ownfiles::zip(named({"a/1.png", "b/1.png"}), {.claimedSize = 0xFFFFFF00})
+                            << "%1 claims to hold more than can be in it; it is damaged or a trap";
+    QTest::newRow("something else")
+        << QByteArray("Rar!\x1A\7\1") + QByteArray(1000, 'x')
+        << "%1 is neither a folder nor an archive that is read (zip, tar, tar.gz); unpack it and "
+           "choose the folder";
+}
+
+void TestOwnSources::whatIsNoSourceIsOneSentence()
+{
+    QFETCH(QByteArray, content);
+    QFETCH(QString, sentence);
+    const QString path = at("source");
+    if (content.isNull()) {
+        QDir().mkpath(path);
+    } else {
+        idxfiles::write(QDir(m_folder->path()), "source", content);
+    }
+    const auto source = open(path);
+    QVERIFY(!source);
+    QCOMPARE(QString::fromStdString(source.error().str()), sentence.arg(path));
+}
+
+void TestOwnSources::damagedFilesInAnArchiveAreToldOneByOne_data()
+{
+    QTest::addColumn<QByteArray>("archive");
+    QTest::addColumn<QString>("sentence");
+    const Files files = ownfiles::images("a", 1, 1) + ownfiles::images("b", 1, 2);
+    const QString damaged = QStringLiteral("its data in the archive are damaged; copy or download the archive again");
+    QTest::newRow("a flipped bit") << ownfiles::zip(files, {.packed = false}).replace(100, 1, "\xFF") << damaged;
+    QTest::newRow("another size") << ownfiles::zip(files, {.claimedSize = 5}) << damaged;
+    QTest::newRow("a password") << ownfiles::zip(files, {.flags = 1})
+                                << "it is locked with a password; unpack the archive and choose the folder";
+    QTest::newRow("another method")
+        << ownfiles::zip(files, {.otherMethod = 14})
+        << "it is packed in a way that is not read (method 14); unpack the archive and choose "
+           "the folder";
+}
+
+void TestOwnSources::damagedFilesInAnArchiveAreToldOneByOne()
+{
+    QFETCH(QByteArray, archive);
+    QFETCH(QString, sentence);
+    const auto source = open(idxfiles::write(QDir(m_folder->path()), "a.zip", archive));
+    QVERIFY2(source, source ? "" : source.error().str().c_str());
+    QString why;
+    QVERIFY(source->files->visit(std::vector<std::size_t>{0}, [&why](std::size_t, const auto& content) {
+        why = content ? QStringLiteral("nothing") : QString::fromStdString(content.error().str());
+        return true;
+    }));
+    QCOMPARE(why, sentence);
+}
+
+void TestOwnSources::linksAreFollowedButNotRound()
+{
+    namespace fs = std::filesystem;
+    ownfiles::write(at("elsewhere"), named({"1.png"}));
+    ownfiles::write(at("data"), named({"ok/1.png", "ng/1.png"}));
+    fs::create_directory_symlink(at("elsewhere").toStdString(), at("data/dent").toStdString());
+    fs::create_directory_symlink(at("data").toStdString(), at("data/ok/round").toStdString());
+    fs::create_symlink(at("nowhere").toStdString(), at("data/ok/2.png").toStdString());
+    const auto source = open(at("data"));
+    QVERIFY2(source, source ? "" : source.error().str().c_str());
+    QCOMPARE(told(*source), QStringLiteral("dent/1.png: dent\nng/1.png: ng\nok/1.png: ok"));
+}
+
+void TestOwnSources::filesThatVanishAreTold()
+{
+    ownfiles::write(at("data"), named({"ok/1.png", "ng/1.png"}));
+    const auto source = open(at("data"));
+    QVERIFY(source);
+    QFile::remove(at("data/ng/1.png"));
+    QString why;
+    QVERIFY(source->files->visit(std::vector<std::size_t>{0}, [&why](std::size_t, const auto& content) {
+        why = content ? QStringLiteral("nothing") : QString::fromStdString(content.error().str());
+        return true;
+    }));
+    QCOMPARE(why, QStringLiteral("it cannot be read: No such file or directory"));
+}
+
+void TestOwnSources::whatIsClosedIsTold()
+{
+    ownfiles::write(at("data"), named({"ok/1.png", "ng/1.png", "dent/1.png"}));
+    const auto allow = [this](const QString& name, unsigned rights) {
+        std::filesystem::permissions(at(name).toStdString(), std::filesystem::perms(rights));
+    };
+    allow(QStringLiteral("."), 0755);
+    allow(QStringLiteral("data/ng/1.png"), 0);
+    allow(QStringLiteral("data/dent"), 0);
+    const int self = setfsuid(65534);  // root may read everything: this thread is nobody for a while
+    const bool closed = QDir(at("data/dent")).entryList(QDir::Files).isEmpty();
+    const auto source = open(at("data"));
+    QString why;
+    if (source) {
+        (void)source->files->visit(std::vector<std::size_t>{0}, [&why](std::size_t, const auto& content) {
+            why = content ? QStringLiteral("nothing") : QString::fromStdString(content.error().str());
+            return true;
+        });
+    }
+    setfsuid(uid_t(self));
+    allow(QStringLiteral("data/dent"), 0755);
+    if (!closed) {
+        QSKIP("Root may read everything and cannot be nobody here: what closed folders do was not tested");
+    }
+    QVERIFY(source);
+    QCOMPARE(told(*source), QStringLiteral("ng/1.png: ng\nok/1.png: ok\n(dent)"));
+    QVERIFY(source->warnings.back().serious);
+    QCOMPARE(QString::fromStdString(source->warnings.back().text.str()),
+             QStringLiteral("The folder dent cannot be read: Permission denied"));
+    QCOMPARE(why, QStringLiteral("it cannot be read: Permission denied"));
+}
+
+void TestOwnSources::aMillionFilesAreRefusedOrListedInBoundedMemory()
+{
+    const QByteArray entry = ownfiles::zip({{"a/1.png", ""}}, {.packed = false}).mid(30 + 7, 46 + 7);  // of the list
+    QVERIFY(entry.startsWith("PK\1\2"));
+    const std::size_t many = datasets::kMaxEntries + 1;
+    const QByteArray list = entry.repeated(qsizetype(many));
+    // More than 65,535 files need the larger record.
+    const auto large = ownfiles::little<std::uint64_t>;
+    const QByteArray end = QByteArray("PK\6\6") + large(44) + QByteArray(12, '\0') + large(many) + large(many) +
+                           large(std::uint64_t(list.size())) + large(0) + QByteArray("PK\6\7") + QByteArray(4, '\0') +
+                           large(std::uint64_t(list.size())) + QByteArray(4, '\0') + QByteArray("PK\5\6") +
+                           QByteArray(4, '\0') + QByteArray(12, '\xFF') + QByteArray(2, '\0');
+    const QString path = idxfiles::write(QDir(m_folder->path()), "many.zip", list + end);
+    const auto source = open(path);
+    QVERIFY(!source);
+    QCOMPARE(QString::fromStdString(source.error().str()), path + QStringLiteral(" holds more than 1000000 files"));
+}
+
+void TestOwnSources::lookingThroughCanBeCancelled()
+{
+    Files files;
+    for (int i = 0; i < 1100; ++i) {
+        files.append(File{"ok/" + QByteArray::number(i) + ".png", "x"});
+    }
+    ownfiles::write(at("data"), files);
+    idxfiles::write(QDir(m_folder->path()), "a.tar", ownfiles::tar(files));
+    for (const char* name : {"data", "a.tar"}) {
+        DatasetSpec spec;
+        spec.path = at(name).toStdString();
+        const auto source = datasets::openImageSource(spec, [](double) { return false; });
+        QVERIFY(!source);
+        QCOMPARE(QString::fromStdString(source.error().str()), QStringLiteral("Loading the data set was cancelled"));
+    }
+}
+
+QTEST_GUILESS_MAIN(TestOwnSources)
+#include "test_image_sources.moc"

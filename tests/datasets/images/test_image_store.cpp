@@ -1,0 +1,497 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/images/image_cache.h"
+#include "datasets/images/decode_pool.h"
+#include "datasets/images/image_store.h"
+#include "datasets/inference/preprocessing.h"
+#include "tests/datasets/support/images.h"
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+#include <atomic>
+#include <bit>
+#include <chrono>
+#include <memory>
+#include <thread>
+
+#include <csignal>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+using namespace gossip;
+using datasets::DecodedImages;
+using images::colourful;
+using images::MemoryFiles;
+using images::written;
+
+/// All images of a source at once, and what is kept of them for the next opening.
+class TestImageStore : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void importingIsPreprocessingBitForBit_data();
+    void importingIsPreprocessingBitForBit();
+    void sizeIsProposedFromWhatIsThere_data();
+    void sizeIsProposedFromWhatIsThere();
+    void colorIsProposedFromWhatIsThere();
+    void filesInHandTakeBoundedMemory();
+    void cameraDataAreScaledByTheirOwnRange();
+    void copiesAreKnownByTheirPixels();
+    void nearCopiesDifferInFewBits();
+    void brightnessAndSharpnessAreWhatTheyAreCalled();
+    void whatCannotBeReadDoesNotStopTheRest();
+    void cancellingEndsIt();
+    void secondOpeningReadsNoImage();
+    void anyChangeIsReadAnew_data();
+    void anyChangeIsReadAnew();
+    void damagedCacheIsReadAnew();
+    void programKilledWhileWritingLeavesNothingToRead();
+    void fullDiskOnlyMeansNoCache();
+    void oldestSourcesMakeRoom();
+    void severalProgramsMayOpenTheSameSource();
+
+private:
+    [[nodiscard]] QDir cache() const { return QDir(m_folder->filePath(QStringLiteral("gossiplab"))); }
+    /// The only file that is kept.
+    [[nodiscard]] QString kept() const
+    {
+        const QStringList files = cache().entryList({QStringLiteral("*.pictures")}, QDir::Files);
+        return files.size() == 1 ? cache().filePath(files.front()) : QString();
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+namespace {
+
+const std::string kSource = "/some/where/検査";
+
+DecodedImages decoded(const MemoryFiles& files, const ImportSpec& how = {}, const std::string& source = kSource)
+{
+    auto images = datasets::decodeImages(files, source, how, {});
+    return images ? std::move(*images) : (qWarning("%s", images.error().str().c_str()), DecodedImages());
+}
+
+std::vector<std::uint8_t> sampleAt(const DecodedImages& images, std::size_t number)
+{
+    const auto from = images.pixels.begin() + std::ptrdiff_t(number * images.shape.size());
+    return {from, from + std::ptrdiff_t(images.shape.size())};
+}
+
+bool areEqual(const DecodedImages& a, const DecodedImages& b)
+{
+    const auto sameFacts = [](const datasets::ImageMetadata& x, const datasets::ImageMetadata& y) {
+        return x.rejection.str() == y.rejection.str() && x.height == y.height && x.width == y.width &&
+               x.gray == y.gray && x.contentHash == y.contentHash && x.perceptualHash == y.perceptualHash &&
+               x.brightness == y.brightness && x.sharpness == y.sharpness;
+    };
+    return a.shape == b.shape && a.pixels == b.pixels && a.preprocessing == b.preprocessing &&
+           std::equal(a.metadata.begin(), a.metadata.end(), b.metadata.begin(), b.metadata.end(), sameFacts);
+}
+
+/// Images of every sort, one that is none, and names as they come.
+MemoryFiles mixedFiles()
+{
+    MemoryFiles files;
+    files.add("良品/ガラス.png", written(colourful(40, 30, 1), "png"));
+    files.add("良品/b.jpg", written(colourful(90, 120, 2), "jpeg", 90));
+    files.add("傷/not a jpeg.jpg", written(colourful(40, 30, 3), "bmp"));
+    files.add("傷/d.png", written(colourful(30, 30, 4).convertToFormat(QImage::Format_Grayscale16), "png"));
+    files.add("傷/e.tif", written(colourful(31, 17, 5).convertToFormat(QImage::Format_RGBA64), "tiff"));
+    files.add("傷/readme.png", "no picture");
+    files.add("傷/g.png", written(colourful(12, 12, 6).convertToFormat(QImage::Format_Grayscale8), "png"));
+    return files;
+}
+
+}  // namespace
+
+void TestImageStore::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    qputenv("XDG_CACHE_HOME", m_folder->path().toUtf8());
+}
+
+void TestImageStore::importingIsPreprocessingBitForBit_data()
+{
+    QTest::addColumn<int>("colour");
+    QTest::addColumn<int>("fit");
+    QTest::addColumn<int>("range");
+    for (const auto& [name, color] :
+         {std::pair{"automatic", ImportColor::automatic}, {"grey", ImportColor::gray}, {"rgb", ImportColor::rgb}}) {
+        QTest::addRow("%s, pad", name) << int(color) << int(ImportFit::pad) << int(ImportRange::automatic);
+        QTest::addRow("%s, stretch", name) << int(color) << int(ImportFit::stretch) << int(ImportRange::full);
+        QTest::addRow("%s, cut", name) << int(color) << int(ImportFit::cut) << int(ImportRange::automatic);
+    }
+}
+
+void TestImageStore::importingIsPreprocessingBitForBit()
+{
+    QFETCH(int, color);
+    QFETCH(int, fit);
+    QFETCH(int, range);
+    ImportSpec how;
+    how.height = 24;
+    how.width = 28;
+    how.color = ImportColor(color);
+    how.fit = ImportFit(fit);
+    how.range = ImportRange(range);
+    const MemoryFiles files = mixedFiles();
+    const DecodedImages images = decoded(files, how);
+    QCOMPARE(images.shape, (ImageShape{how.color == ImportColor::gray ? 1 : 3, 24, 28}));
+    QCOMPARE(images.metadata.size(), files.files().size());
+    for (std::size_t i = 0; i < images.metadata.size(); ++i) {
+        const auto sample = datasets::applyPreprocessing(images.preprocessing, images::bytesOf(files.content(i)));
+        QCOMPARE(bool(sample), images.metadata[i].rejection.text.empty());
+        QCOMPARE(sampleAt(images, i), sample ? *sample : std::vector<std::uint8_t>(images.shape.size()));
+    }
+}
+
+void TestImageStore::sizeIsProposedFromWhatIsThere_data()
+{
+    QTest::addColumn<QList<QSize>>("sizes");
+    QTest::addColumn<QSize>("proposed");
+    QTest::newRow("small ones stay as they are") << QList<QSize>(5, QSize(24, 40)) << QSize(24, 40);
+    QTest::newRow("large ones keep their shape") << QList<QSize>(5, QSize(640, 480)) << QSize(64, 48);
+    QTest::newRow("most decide") << QList<QSize>{{32, 32}, {32, 32}, {500, 100}} << QSize(32, 32);
+    QTest::newRow("lines are not made thinner than a network sees")
+        << QList<QSize>(3, QSize(1000, 20)) << QSize(64, 16);
+    QTest::newRow("tiny ones neither") << QList<QSize>(3, QSize(8, 8)) << QSize(16, 16);
+}
+
+void TestImageStore::sizeIsProposedFromWhatIsThere()
+{
+    QFETCH(QList<QSize>, sizes);
+    QFETCH(QSize, proposed);
+    MemoryFiles files;
+    for (const QSize& size : sizes) {
+        files.add(std::to_string(files.files().size()), written(colourful(size.width(), size.height()), "png"));
+    }
+    const ImageShape shape = decoded(files).shape;
+    QCOMPARE(QSize(shape.width, shape.height), proposed);
+}
+
+void TestImageStore::colorIsProposedFromWhatIsThere()
+{
+    MemoryFiles files;
+    for (int i = 0; i < 19; ++i) {  // gray, though their files have three channels
+        const QImage gray = colourful(16, 16, i).convertToFormat(QImage::Format_Grayscale8);
+        files.add(std::to_string(i), written(gray.convertToFormat(QImage::Format_RGB32), "png"));
+    }
+    const DecodedImages gray = decoded(files);
+    QCOMPARE(gray.shape.channels, 1);
+    QVERIFY(gray.metadata.front().gray);
+
+    files.add("coloured", written(colourful(16, 16), "png"));
+    const DecodedImages colored = decoded(files);
+    QCOMPARE(colored.shape.channels, 3);
+    QVERIFY(!colored.metadata.back().gray);
+    for (std::size_t i = 0; i < 19; ++i) {
+        const std::vector<std::uint8_t> one = sampleAt(gray, i);
+        std::vector<std::uint8_t> thrice = one;
+        thrice.insert(thrice.end(), one.begin(), one.end());
+        thrice.insert(thrice.end(), one.begin(), one.end());
+        QCOMPARE(sampleAt(colored, i), thrice);
+    }
+
+    files.add("broken", "no picture");  // does not count
+    QCOMPARE(decoded(files).shape.channels, 3);
+    files.add("another", written(colourful(16, 16).convertToFormat(QImage::Format_Grayscale8), "png"));
+    const DecodedImages stray = decoded(files);
+    QCOMPARE(stray.shape.channels, 1);
+    ImportSpec how;
+    how.color = ImportColor::gray;
+    QVERIFY(stray.pixels == decoded(files, how).pixels);
+}
+
+/// Each of these is more than half of what all may take.
+void TestImageStore::filesInHandTakeBoundedMemory()
+{
+    std::atomic<int> inHand = 0;
+    std::atomic<int> most = 0;
+    datasets::DecodePool crew(
+        [&](std::size_t /*number*/, const std::vector<std::uint8_t>& /*content*/) {
+            most = std::max(int(most), ++inHand);
+            for (int look = 0; look < 50 && inHand < 2; ++look) {  // time enough for another one
+                std::this_thread::sleep_for(std::chrono::milliseconds(1));
+            }
+            --inHand;
+        },
+        100);
+    const std::size_t bytes = 60 * std::max(1U, std::thread::hardware_concurrency());
+    for (std::size_t number = 0; number < 4; ++number) {
+        crew.add(number, std::vector<std::uint8_t>(bytes));
+    }
+    crew.finish();
+    QCOMPARE(int(most), 1);
+}
+
+void TestImageStore::cameraDataAreScaledByTheirOwnRange()
+{
+    MemoryFiles files;
+    for (const int value : {64, 1023, 4095}) {  // 12 bits in files of 16
+        QImage image(16, 16, QImage::Format_Grayscale16);
+        for (int y = 0; y < 16; ++y) {
+            std::fill_n(reinterpret_cast<quint16*>(image.scanLine(y)), 16, quint16(value));
+        }
+        files.add(std::to_string(value), written(image, value == 1023 ? "tiff" : "png"));
+    }
+    const DecodedImages own = decoded(files);
+    QCOMPARE(sampleAt(own, 0).front(), std::uint8_t(0));
+    QCOMPARE(sampleAt(own, 1).front(), std::uint8_t(61));  // (1023 − 64) / (4095 − 64), the same for all
+    QCOMPARE(sampleAt(own, 2).front(), std::uint8_t(255));
+    ImportSpec how;
+    how.range = ImportRange::full;
+    QCOMPARE(sampleAt(decoded(files, how), 2).front(), std::uint8_t(16));
+}
+
+void TestImageStore::copiesAreKnownByTheirPixels()
+{
+    const QImage gray = colourful(50, 40).convertToFormat(QImage::Format_Grayscale8);
+    QImage changed = gray;
+    changed.scanLine(39)[49] ^= 1;
+    MemoryFiles files;
+    files.add("a.png", written(gray, "png"));
+    files.add("b.bmp", written(gray.convertToFormat(QImage::Format_RGB32), "bmp"));
+    files.add("c.tif", written(gray.convertToFormat(QImage::Format_ARGB32), "tiff"));
+    files.add("changed.png", written(changed, "png"));
+    files.add("cut.png", written(gray.copy(0, 0, 40, 50), "png"));
+    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
+    QCOMPARE(facts[1].contentHash, facts[0].contentHash);
+    QCOMPARE(facts[2].contentHash, facts[0].contentHash);
+    QVERIFY(facts[3].contentHash != facts[0].contentHash);
+    QVERIFY(facts[4].contentHash != facts[0].contentHash);
+}
+
+void TestImageStore::nearCopiesDifferInFewBits()
+{
+    // Soft shapes, as photographs have.
+    const auto photograph = [](int seed) {
+        return colourful(5, 4, seed).scaled(200, 160, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+    };
+    MemoryFiles files;
+    files.add("a", written(photograph(1), "png"));
+    files.add("smaller",
+              written(photograph(1).scaled(90, 70, Qt::IgnoreAspectRatio, Qt::SmoothTransformation), "jpeg", 60));
+    files.add("another", written(photograph(1).mirrored(true, false), "png"));
+    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
+    QVERIFY(std::popcount(facts[0].perceptualHash ^ facts[1].perceptualHash) <= 4);
+    QVERIFY(std::popcount(facts[0].perceptualHash ^ facts[2].perceptualHash) > 12);
+}
+
+void TestImageStore::brightnessAndSharpnessAreWhatTheyAreCalled()
+{
+    QImage board(18, 18, QImage::Format_Grayscale8);
+    for (int y = 0; y < 18; ++y) {
+        for (int x = 0; x < 18; ++x) {
+            board.scanLine(y)[x] = (x + y) % 2 == 0 ? 255 : 0;
+        }
+    }
+    QImage flat(18, 18, QImage::Format_Grayscale8);
+    flat.fill(51);
+    MemoryFiles files;
+    files.add("board", written(board, "png"));
+    files.add("flat", written(flat, "png"));
+    const std::vector<datasets::ImageMetadata> facts = decoded(files).metadata;
+    QCOMPARE(facts[0].brightness, 0.5F);
+    QCOMPARE(facts[0].sharpness, 16.0F);  // the Laplacian is 4 and −4 by turns
+    QCOMPARE(facts[1].brightness, 0.2F);
+    QVERIFY(facts[1].sharpness < 1e-9F);
+}
+
+void TestImageStore::whatCannotBeReadDoesNotStopTheRest()
+{
+    MemoryFiles files = mixedFiles();
+    files.lose(1);
+    const DecodedImages images = decoded(files);
+    QCOMPARE(images.metadata[1].rejection.str(), std::string("The file is gone"));
+    QVERIFY(!images.metadata[5].rejection.text.empty());
+    QCOMPARE(std::count_if(images.metadata.begin(), images.metadata.end(),
+                           [](const auto& facts) { return facts.rejection.text.empty(); }),
+             5);
+    QVERIFY(kept().isEmpty());  // the lost file may be back next time
+}
+
+void TestImageStore::cancellingEndsIt()
+{
+    MemoryFiles files;
+    for (int i = 0; i < 1000; ++i) {
+        files.add(std::to_string(i), written(colourful(16, 16, i), "png"));
+    }
+    const auto images = datasets::decodeImages(files, kSource, {}, [](double /*share*/) { return false; });
+    QVERIFY(!images);
+    QVERIFY(files.reads() < 200);  // some were looked at for their size
+    QVERIFY(kept().isEmpty());
+}
+
+void TestImageStore::secondOpeningReadsNoImage()
+{
+    const MemoryFiles files = mixedFiles();
+    const DecodedImages first = decoded(files);
+    QVERIFY(first.cacheWarning.text.empty());
+    const int reads = files.reads();
+    QVERIFY(areEqual(decoded(files), first));
+    QCOMPARE(files.reads(), reads);
+    QVERIFY(cache().removeRecursively());  // safe at any time
+    QVERIFY(areEqual(decoded(files), first));
+    QVERIFY(files.reads() > reads);
+}
+
+void TestImageStore::anyChangeIsReadAnew_data()
+{
+    QTest::addColumn<int>("change");
+    QTest::newRow("a file is newer") << 0;
+    QTest::newRow("a file more") << 1;
+    QTest::newRow("another size") << 2;
+    QTest::newRow("another fit") << 3;
+    QTest::newRow("another colour") << 4;
+}
+
+void TestImageStore::anyChangeIsReadAnew()
+{
+    QFETCH(int, change);
+    MemoryFiles files = mixedFiles();
+    decoded(files);
+    ImportSpec how;
+    switch (change) {
+    case 0:
+        files.touch(0);
+        break;
+    case 1:
+        files.add("z.png", written(colourful(9, 9), "png"));
+        break;
+    case 2:
+        how.height = how.width = 20;
+        break;
+    case 3:
+        how.fit = ImportFit::cut;
+        break;
+    default:
+        how.color = ImportColor::gray;
+        break;
+    }
+    const int reads = files.reads();
+    decoded(files, how);
+    QVERIFY(files.reads() > reads);
+    QVERIFY(!kept().isEmpty());  // in place of the old one
+}
+
+void TestImageStore::damagedCacheIsReadAnew()
+{
+    const MemoryFiles files = mixedFiles();
+    const DecodedImages first = decoded(files);
+    const auto content = [&] {
+        QFile file(kept());
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    };
+    const QByteArray whole = content();
+    const auto isReadAnewFrom = [&](const QByteArray& damaged) {
+        {
+            QFile file(kept());
+            file.open(QIODevice::WriteOnly);
+            file.write(damaged);
+        }
+        const int reads = files.reads();
+        return areEqual(decoded(files), first) && files.reads() > reads && content() == whole;
+    };
+    for (qsizetype at = 0; at < whole.size(); at += at < 50 ? 7 : whole.size() / 20) {
+        QByteArray damaged = whole;
+        damaged[at] = char(damaged[at] ^ 0x10);
+        QVERIFY2(isReadAnewFrom(damaged), qPrintable(QStringLiteral("byte %1").arg(at)));
+        QVERIFY2(isReadAnewFrom(whole.left(at)), qPrintable(QStringLiteral("cut at %1").arg(at)));
+    }
+    QVERIFY(isReadAnewFrom(whole + 'x'));
+}
+
+void TestImageStore::programKilledWhileWritingLeavesNothingToRead()
+{
+    const MemoryFiles files = mixedFiles();
+    const DecodedImages images = decoded(files);
+    QVERIFY(cache().removeRecursively());
+    const pid_t child = fork();
+    if (child == 0) {
+        const rlimit little{2000, 2000};  // the system kills whoever writes more into a file
+        setrlimit(RLIMIT_FSIZE, &little);
+        _exit(datasets::writeImageCache(kSource, 1, images) ? 0 : 1);
+    }
+    int status = 0;
+    QCOMPARE(waitpid(child, &status, 0), child);
+    QVERIFY(WIFSIGNALED(status));
+    QCOMPARE(cache().entryList({QStringLiteral("*.part")}, QDir::Files).size(), 1);
+    QVERIFY(kept().isEmpty());
+    const int reads = files.reads();
+    QVERIFY(!decoded(files).pixels.empty());
+    QVERIFY(files.reads() > reads);
+    QVERIFY(!kept().isEmpty());
+
+    QFile left(cache().filePath(cache().entryList({QStringLiteral("*.part")}, QDir::Files).front()));
+    QVERIFY(left.open(QIODevice::ReadWrite));
+    left.setFileTime(QDateTime::currentDateTime().addDays(-1), QFileDevice::FileModificationTime);
+    left.close();
+    decoded(files, {}, "another source");
+    QVERIFY(!left.exists());
+}
+
+void TestImageStore::fullDiskOnlyMeansNoCache()
+{
+    const MemoryFiles files = mixedFiles();
+    rlimit usual{};
+    getrlimit(RLIMIT_FSIZE, &usual);
+    const rlimit little{2000, usual.rlim_max};
+    const auto handler = std::signal(SIGXFSZ, SIG_IGN);
+    setrlimit(RLIMIT_FSIZE, &little);
+    const DecodedImages images = decoded(files);
+    setrlimit(RLIMIT_FSIZE, &usual);
+    std::signal(SIGXFSZ, handler);
+    QVERIFY(!images.pixels.empty());
+    QCOMPARE(images.cacheWarning.str(), std::string("The decoded pictures could not be kept (File too large): the next "
+                                                    "opening will take as long as this one"));
+    QVERIFY(cache().entryList(QDir::Files).isEmpty());
+}
+
+void TestImageStore::oldestSourcesMakeRoom()
+{
+    const DecodedImages images = decoded(mixedFiles());
+    const auto bytes = std::uint64_t(QFileInfo(kept()).size());
+    QVERIFY(cache().removeRecursively());
+    const auto keep = [&](const std::string& source) {
+        QTest::qWait(20);  // times of files are not finer on every system
+        return bool(datasets::writeImageCache(source, 1, images, 2 * bytes + 100));
+    };
+    const auto isKept = [&](const std::string& source) {
+        return datasets::readImageCache(source, 1, images.metadata.size()).has_value();
+    };
+    QVERIFY(keep("a") && keep("b"));
+    QTest::qWait(20);
+    QVERIFY(isKept("a"));  // opened again: "b" is now the oldest
+    QVERIFY(keep("c"));
+    QVERIFY(isKept("a") && !isKept("b") && isKept("c"));
+}
+
+void TestImageStore::severalProgramsMayOpenTheSameSource()
+{
+    const MemoryFiles files = mixedFiles();
+    const DecodedImages wanted = decoded(files);
+    const QString name = kept();
+    std::atomic<int> right = 0;
+    std::vector<std::thread> threads;
+    for (int i = 0; i < 4; ++i) {
+        threads.emplace_back([&] {
+            for (int round = 0; round < 10; ++round) {
+                QFile::remove(name);
+                right += areEqual(decoded(files), wanted) ? 1 : 0;
+            }
+        });
+    }
+    for (std::thread& thread : threads) {
+        thread.join();
+    }
+    QCOMPARE(int(right), 40);
+    QVERIFY(!kept().isEmpty());
+    QVERIFY(cache().entryList({QStringLiteral("*.part")}, QDir::Files).isEmpty());
+}
+
+QTEST_GUILESS_MAIN(TestImageStore)
+#include "test_image_store.moc"

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/system_info.h"
+#include "datasets/import/import.h"
+#include "datasets/images/image_source.h"
+#include "tests/datasets/support/idx_files.h"
+#include "tests/datasets/support/memory_tree.h"
+#include "tests/datasets/support/user_files.h"
+#include "tests/datasets/support/images.h"
+
+#include <QElapsedTimer>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+#include <filesystem>
+#include <random>
+
+using namespace gossip;
+
+/// As many images as people have, from the folder to the split. Times are printed; what is checked is memory, and
+/// that nothing is lost.
+class TestManyImages : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void photographsOfTwentyMegapixels();
+    void packedOnes();
+    void manySmallOnes();
+    void aMillionNames();
+
+private:
+    /// Imports the folder twice, the second time from the cache.
+    /// \return [bytes] that it took at most beyond what was there before; very much when not all images were used
+    [[nodiscard]] std::size_t imported(std::size_t images) const;
+    [[nodiscard]] QDir data() const { return QDir(m_folder->filePath(QStringLiteral("data"))); }
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+namespace {
+
+/// What is in use [bytes]. The peak is that of what follows.
+std::size_t memoryFromNowOn()
+{
+    QFile peak(QStringLiteral("/proc/self/clear_refs"));
+    if (!peak.open(QIODevice::WriteOnly) || peak.write("5") != 1) {
+        qWarning("The peak of memory may be that of an earlier test");
+    }
+    return platform::processUsage().residentBytes;
+}
+
+}  // namespace
+
+void TestManyImages::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
+    qputenv("XDG_DATA_HOME", m_folder->filePath(QStringLiteral("share")).toUtf8());
+}
+
+std::size_t TestManyImages::imported(std::size_t images) const
+{
+    Result<Scenario> scenario = parseScenario("{}", {});
+    scenario->dataset.path = data().path().toStdString();
+    const std::size_t before = memoryFromNowOn();
+    for (const char* time : {"first", "second"}) {
+        QElapsedTimer timer;
+        timer.start();
+        const auto import = datasets::inspectDataset(*scenario);
+        qInfo("%s opening: %.1f s", time, double(timer.elapsed()) / 1000.0);
+        if (!import || import->data->train.count() + import->data->test.count() != images) {
+            return std::numeric_limits<std::size_t>::max();
+        }
+    }
+    const std::size_t peak = platform::processUsage().peakResidentBytes;
+    qInfo("at most %zu MB more than before", (peak - before) >> 20U);
+    return peak - before;
+}
+
+void TestManyImages::photographsOfTwentyMegapixels()
+{
+    // Twenty different ones, each under a hundred names. Noise, so that the files are as large as a camera's.
+    std::minstd_rand random(1);
+    for (int i = 0; i < 20; ++i) {
+        QImage photograph = images::colourful(5472, 3648, i);
+        for (int y = 0; y < photograph.height(); ++y) {
+            auto* row = reinterpret_cast<QRgb*>(photograph.scanLine(y));
+            std::transform(row, row + photograph.width(), row,
+                           [&](QRgb pixel) { return pixel ^ (random() & 0x0F0F0FU); });
+        }
+        const QByteArray folder = i % 2 == 0 ? "ok/" : "ng/";
+        const QByteArray name = folder + QByteArray::number(i);
+        ownfiles::write(data(), {{name + ".jpg", images::written(photograph, "jpeg", 90)}});
+        const std::string file = data().filePath(QString::fromLatin1(name)).toStdString();
+        for (int copy = 1; copy < 100; ++copy) {
+            std::filesystem::create_hard_link(file + ".jpg", file + "-" + std::to_string(copy) + ".jpg");
+        }
+    }
+    QVERIFY(imported(2000) < std::size_t{400} << 20U);
+}
+
+void TestManyImages::manySmallOnes()
+{
+    for (int i = 0; i < 60000; ++i) {
+        QImage image = images::colourful(32, 32, i);  // repeats itself after 256
+        for (int place = 0; place < 16 * 16; ++place) {
+            image.setPixel(place % 16, place / 16, qRgb(i / 256, i / 256, i / 256));
+        }
+        ownfiles::write(data(), {{"class " + QByteArray::number(i % 10) + "/" + QByteArray::number(i) + ".jpg",
+                                  images::written(image, "jpeg", 90)}});
+    }
+    constexpr std::size_t kSamples = std::size_t(60000) * 3 * 32 * 32;
+    QVERIFY(imported(60000) < 3 * kSamples);
+}
+
+void TestManyImages::aMillionNames()
+{
+    datasets::ListingBuilder builder;
+    const std::size_t before = memoryFromNowOn();
+    const auto add = [&](std::size_t i) {
+        return builder.addFile((i % 2 == 0 ? "ok/" : "ng/") + std::to_string(i) + ".png", 1, 1, i);
+    };
+    QElapsedTimer timer;
+    timer.start();
+    for (std::size_t i = 0; i < datasets::kMaxEntries; ++i) {
+        QVERIFY(add(i));
+    }
+    const auto oneMore = add(datasets::kMaxEntries);
+    QVERIFY(!oneMore);
+    QCOMPARE(QString::fromStdString(oneMore.error().str()),
+             QStringLiteral("There are more than 1000000 files; choose the folder that holds the pictures only"));
+    const auto tree = std::make_shared<test::MemoryTree>(builder.finish("folder"));
+    const auto source = datasets::kClassFoldersLayout.open({tree, {}}, {});
+    QVERIFY(source && *source);
+    QCOMPARE((*source)->files->files().size(), datasets::kMaxEntries);
+    qInfo("found in %.1f s", double(timer.elapsed()) / 1000.0);
+    QVERIFY(platform::processUsage().peakResidentBytes - before < std::size_t{1} << 30U);
+}
+
+/// Some kilobytes each that become 190 MB, and as many again when they are decoded.
+void TestManyImages::packedOnes()
+{
+    constexpr int kSide = 14000;
+    for (int i = 0; i < 4; ++i) {
+        QByteArray content = "P5 14000 14000 255\n";
+        content.append(qsizetype(kSide) * kSide, char(0x40 + i));
+        ownfiles::write(data(),
+                        {{(i % 2 == 0 ? "ok/" : "ng/") + QByteArray::number(i) + ".pgm", idxfiles::gzip(content)}});
+    }
+    QVERIFY(imported(4) < std::size_t{600} << 20U);
+}
+
+QTEST_GUILESS_MAIN(TestManyImages)
+#include "test_many_images.moc"

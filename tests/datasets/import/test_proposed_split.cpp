@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/catalog/catalog.h"
+#include "datasets/import/import.h"
+#include "tests/datasets/support/user_files.h"
+
+#include <gossip/metrics/inspection.h>
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+using namespace gossip;
+using namespace gossip::datasets;
+
+/// How many images are held back to choose a threshold by when nobody has said anything about it.
+class TestProposedSplit : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void enoughDefectsAreHeldBackForTheThreshold();
+    void whereAThresholdIsOfNoUseNothingIsHeldBack_data();
+    void whereAThresholdIsOfNoUseNothingIsHeldBack();
+
+private:
+    [[nodiscard]] ImportResult looked(const ownfiles::Files& files, ValidationPolicy holding) const
+    {
+        ownfiles::write(m_folder->filePath(QStringLiteral("data")), files);
+        Scenario asked;
+        asked.dataset.path = m_folder->filePath(QStringLiteral("data")).toStdString();
+        Result<ImportResult> import = inspectDataset(*checkScenario(asked), {}, holding);
+        if (!import) {
+            qFatal("%s", import.error().str().c_str());
+        }
+        return *import;
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestProposedSplit::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    qputenv("XDG_DATA_HOME", m_folder->filePath(QStringLiteral("share")).toUtf8());
+    qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
+}
+
+void TestProposedSplit::enoughDefectsAreHeldBackForTheThreshold()
+{
+    const ownfiles::Files files =
+        ownfiles::images("good", 200, 1) + ownfiles::images("dent", 120, 2) + ownfiles::images("scratch", 100, 3);
+    const ImportResult import = looked(files, ValidationPolicy::proposed);
+    const DatasetSpec& spec = import.report.proposal.dataset;
+    QCOMPARE(spec.split.validationShare, kValidationShare);
+    std::uint64_t defects = 0;
+    for (const ClassReport& each : import.report.classes) {
+        defects += each.name == "good" ? 0 : each.validation;
+    }
+    QVERIFY(hasEnoughPieces({defects, import.data->validation.count() - defects}));
+    const Result<DatasetPtr> loaded = load(spec);
+    QVERIFY2(bool(loaded), loaded ? "" : loaded.error().str().c_str());
+    QCOMPARE((*loaded)->validation.names, import.data->validation.names);
+    QVERIFY(looked({}, ValidationPolicy::fromScenario).data->validation.names.empty());
+}
+
+void TestProposedSplit::whereAThresholdIsOfNoUseNothingIsHeldBack_data()
+{
+    QTest::addColumn<ownfiles::Files>("files");
+    QTest::newRow("too few defects") << ownfiles::images("good", 260, 1) + ownfiles::images("dent", 190, 2);
+    QTest::newRow("too few good pieces") << ownfiles::images("good", 190, 1) + ownfiles::images("dent", 260, 2);
+    QTest::newRow("nothing is good") << ownfiles::images("cat", 220, 1) + ownfiles::images("dog", 220, 2);
+}
+
+void TestProposedSplit::whereAThresholdIsOfNoUseNothingIsHeldBack()
+{
+    QFETCH(ownfiles::Files, files);
+    const ImportResult import = looked(files, ValidationPolicy::proposed);
+    QCOMPARE(import.report.proposal.dataset.split.validationShare, 0.0);
+    QVERIFY(import.data->validation.labels.empty());
+}
+
+QTEST_MAIN(TestProposedSplit)
+#include "test_proposed_split.moc"

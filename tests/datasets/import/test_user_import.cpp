@@ -1,0 +1,706 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
+#include "datasets/import/frozen_test_set.h"
+#include "datasets/import/split.h"
+#include "datasets/import/shortcut_detection.h"
+#include "tests/datasets/support/user_files.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+#include <bit>
+#include <chrono>
+#include <cmath>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <random>
+#include <set>
+#include <thread>
+#include <utility>
+
+#include <sys/stat.h>
+
+using namespace gossip;
+using namespace gossip::datasets;
+using ownfiles::File;
+using ownfiles::Files;
+
+namespace {
+
+using Kind = DataWarning::Kind;
+
+std::size_t countOf(const ImportReport& report, Split part)
+{
+    return std::size_t(std::count_if(report.samples.begin(), report.samples.end(),
+                                     [part](const SampleReport& each) { return each.part == part; }));
+}
+
+/// The sentence about something; empty: nothing was said.
+QString said(const ImportReport& report, Kind kind)
+{
+    const auto found = std::find_if(report.concerns.begin(), report.concerns.end(),
+                                    [kind](const DataWarning& each) { return each.kind == kind; });
+    return found == report.concerns.end() ? QString() : QString::fromStdString(found->text.str());
+}
+
+std::set<std::string> namesOf(const LabeledSamples& images)
+{
+    return {images.names.begin(), images.names.end()};
+}
+
+/// Where each image went, by its name; reasons for those that are left out.
+std::map<std::string, std::string> places(const ImportReport& report)
+{
+    std::map<std::string, std::string> found;
+    for (const SampleReport& sample : report.samples) {
+        found[sample.name] = sample.part == Split::excluded     ? sample.reason.str()
+                             : sample.part == Split::test       ? "test"
+                             : sample.part == Split::validation ? "validation"
+                                                                : "training";
+    }
+    return found;
+}
+
+}  // namespace
+
+/// From own images to a data set: who is for training and who for testing, what is said about it, what is proposed.
+class TestOwnImport : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init();
+    void everyImageHasOnePlace();
+    void loadingGivesTheSameData();
+    void givenPartsStayAndTheirLeaksAreToldAndLeftOut();
+    void partsWithOneClassToLearnFromAreMixedAnew();
+    void classesAreMergedAndLeftOut();
+    void limitsKeepTheProportions();
+    void whatIsLeftOutForGoodIsNotToldAgain();
+    void lotsStayOnOneSide_data();
+    void lotsStayOnOneSide();
+    void lotsOnBothSidesAreTold_data();
+    void lotsOnBothSidesAreTold();
+    void copiesAndContradictionsAreTold();
+    void contradictionsAreFoundAmongWhatIsUsed();
+    void aFewColorsInGrayAreTold();
+    void whatCannotBeLearntIsOneSentence_data();
+    void whatCannotBeLearntIsOneSentence();
+    void aTestSetThatWasLookedAtKeepsItsMembers();
+    void aLimitKeepsWhatWasLookedAt();
+    void aMovedFolderKeepsItsTestSet();
+    void programsAtOnceForgetNoTestSet();
+    void filesMayChangeWhileTheyAreRead_data();
+    void filesMayChangeWhileTheyAreRead();
+    void whatAloneTellsTheClassesIsFoundOut_data();
+    void whatAloneTellsTheClassesIsFoundOut();
+    void nearCopiesAreThoseOfANaiveSearch();
+    void proposalsAreScenariosThatStart();
+    void theReportIsCsvAndJson();
+
+private:
+    [[nodiscard]] Scenario scenario(const std::vector<std::string>& settings = {}) const
+    {
+        Result<Scenario> made = parseScenario("{}", settings);
+        if (!made) {
+            qFatal("%s", made.error().str().c_str());
+        }
+        made->dataset.path = m_folder->filePath(QStringLiteral("data")).toStdString();
+        return *made;
+    }
+    void write(const Files& files) const { ownfiles::write(m_folder->filePath(QStringLiteral("data")), files); }
+    /// Ends the test when there is none.
+    [[nodiscard]] ImportResult inspected(const std::vector<std::string>& settings = {}) const
+    {
+        Result<ImportResult> import = inspectDataset(scenario(settings));
+        if (!import) {
+            qFatal("%s", import.error().str().c_str());
+        }
+        return *import;
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestOwnImport::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    qputenv("XDG_DATA_HOME", m_folder->filePath(QStringLiteral("share")).toUtf8());
+    qputenv("XDG_CACHE_HOME", m_folder->filePath(QStringLiteral("cache")).toUtf8());
+}
+
+void TestOwnImport::everyImageHasOnePlace()
+{
+    write(ownfiles::images("A/ok", 30, 1) + ownfiles::images("A/ng", 10, 2) + ownfiles::images("B/ok", 20, 3) +
+          ownfiles::images("B/ng", 10, 4) + Files{{"A/ok/broken.png", "no picture"}, {"logo.png", "x"}});
+    const ImportResult import = inspected({"dataset.split.validation_share=0.1"});
+    const ImportReport& report = import.report;
+    const Dataset& data = *import.data;
+    QCOMPARE(report.samples.size(), std::size_t(72));
+    QCOMPARE(countOf(report, Split::excluded), std::size_t(2));
+    QCOMPARE(data.test.count(), std::size_t(14));       // 20 % of 50 and of 20
+    QCOMPARE(data.validation.count(), std::size_t(7));  // 10 %
+    QCOMPARE(data.train.count(), std::size_t(49));
+    QVERIFY(data.classNames == (std::vector<std::string>{"ng", "ok"}));
+    QVERIFY(data.groupNames == (std::vector<std::string>{"A", "B"}));
+    QCOMPARE(report.goodClass, std::string("ok"));
+    std::set<std::pair<Split, std::size_t>> seen;
+    for (const SampleReport& sample : report.samples) {
+        if (sample.part == Split::excluded) {
+            QVERIFY(!sample.reason.text.empty());
+            continue;
+        }
+        const LabeledSamples& part = sample.part == Split::training     ? data.train
+                                     : sample.part == Split::validation ? data.validation
+                                                                        : data.test;
+        QVERIFY(seen.emplace(sample.part, sample.indexInSplit).second);
+        QCOMPARE(part.names[sample.indexInSplit], sample.name);
+        QCOMPARE(int(part.labels[sample.indexInSplit]), sample.label);
+        QCOMPARE(int(part.groups[sample.indexInSplit]), sample.group);
+        QCOMPARE(data.classNames[std::size_t(sample.label)], sample.foundClass);
+        QCOMPARE(part.pixels.size(), part.count() * data.shape.size());
+    }
+    QCOMPARE(said(report, Kind::unreadable),
+             QStringLiteral("Pictures that could not be read: 1 of 71. The other 70 are used"));
+}
+
+void TestOwnImport::loadingGivesTheSameData()
+{
+    write(ownfiles::images("ok", 12, 1) + ownfiles::images("ng", 12, 2));
+    const ImportResult import = inspected();
+    const auto loaded = load(scenario().dataset);
+    QVERIFY2(loaded, loaded ? "" : loaded.error().str().c_str());
+    QCOMPARE((*loaded)->id, std::string("data"));
+    QCOMPARE(import.data->id, std::string("data"));
+    QVERIFY((*loaded)->train.names == import.data->train.names);
+    QVERIFY((*loaded)->train.pixels == import.data->train.pixels);
+    QVERIFY((*loaded)->test.names == import.data->test.names);
+}
+
+void TestOwnImport::givenPartsStayAndTheirLeaksAreToldAndLeftOut()
+{
+    Files files = ownfiles::images("train/ok", 10, 1) + ownfiles::images("train/ng", 10, 2) +
+                  ownfiles::images("test/ok", 5, 3) + ownfiles::images("test/ng", 5, 4);
+    files.append(File{"train/ng/again.pgm", files.back().content});
+    write(files);
+    const ImportResult import = inspected();
+    QCOMPARE(import.data->train.count(), std::size_t(20));
+    QCOMPARE(import.data->test.count(), std::size_t(10));
+    QCOMPARE(places(import.report)["train/ng/again.pgm"],
+             std::string("a copy of it is on the other side of the split"));
+    QVERIFY(said(import.report, Kind::leak).startsWith("The same content for training and for testing: 1 times."));
+    const ImportResult mixed = inspected({"dataset.split.kind=random"});
+    QCOMPARE(mixed.data->test.count() + mixed.data->train.count(), std::size_t(31));  // copies stay together
+    QVERIFY(said(mixed.report, Kind::leak).isEmpty());
+}
+
+void TestOwnImport::partsWithOneClassToLearnFromAreMixedAnew()
+{
+    write(ownfiles::images("train/good", 20, 1) + ownfiles::images("test/good", 5, 2) +
+          ownfiles::images("test/dent", 10, 3));
+    const ImportResult import = inspected();
+    QVERIFY(import.report.classes[0].training > 0 && import.report.classes[1].training > 0);
+    QVERIFY(said(import.report, Kind::assumed).startsWith("The training part has only one class"));
+}
+
+void TestOwnImport::classesAreMergedAndLeftOut()
+{
+    write(ownfiles::images("good", 20, 1) + ownfiles::images("dent", 10, 2) + ownfiles::images("stain", 10, 3) +
+          ownfiles::images("other", 10, 4));
+    const ImportResult all = inspected();
+    const ImportResult merged = inspected({R"(dataset.import.classes={"NG": ["stain", "dent"], "OK": ["good"]})",
+                                           R"(dataset.import.exclude=["good/3.pgm"])"});
+    QVERIFY(merged.data->classNames == (std::vector<std::string>{"NG", "OK"}));
+    QCOMPARE(merged.report.goodClass, std::string("OK"));
+    std::map<std::string, std::string> where = places(merged.report);
+    const std::map<std::string, std::string> before = places(all.report);
+    QCOMPARE(where["other/1.pgm"], std::string("its class is left out"));
+    QCOMPARE(where["good/3.pgm"], std::string("left out by hand"));
+    for (const auto& [name, place] : before) {  // the same images are for testing whatever is made of them
+        QVERIFY(name.starts_with("other") || name == "good/3.pgm" || where[name] == place);
+    }
+    Result<ImportResult> unknown =
+        inspectDataset(scenario({R"(dataset.import.classes={"NG": ["dint"], "OK": ["good"]})"}));
+    QVERIFY(!unknown);
+    QCOMPARE(QString::fromStdString(unknown.error().str()),
+             QStringLiteral("dataset.import.classes: there is no class \"dint\" in these data; there are: \"dent\", "
+                            "\"good\", \"other\", "
+                            "\"stain\""));
+}
+
+void TestOwnImport::limitsKeepTheProportions()
+{
+    write(ownfiles::images("a", 75, 1) + ownfiles::images("b", 25, 2));
+    const ImportResult import = inspected({"dataset.train_limit=40", "dataset.test_limit=8"});
+    QCOMPARE(import.data->train.count(), std::size_t(40));
+    QCOMPARE(import.report.classes[0].training, std::size_t(30));
+    QCOMPARE(import.report.classes[0].test, std::size_t(6));
+    QCOMPARE(countOf(import.report, Split::excluded), std::size_t(52));
+}
+
+void TestOwnImport::whatIsLeftOutForGoodIsNotToldAgain()
+{
+    write(ownfiles::images("ok", 10, 1) + ownfiles::images("ng", 10, 2) +
+          Files{{"ok/broken.png", "no picture"}, {"ng/broken.png", "none either"}});
+    QVERIFY(said(inspected().report, Kind::unreadable).startsWith("Pictures that could not be read: 2 of 22."));
+    const ImportReport one = inspected({R"(dataset.import.exclude=["ok/broken.png"])"}).report;
+    QCOMPARE(said(one, Kind::unreadable),
+             QStringLiteral("Pictures that could not be read: 1 of 21. The other 20 are used"));
+    const ImportReport none = inspected({R"(dataset.import.exclude=["ok/broken.png", "ng/broken.png"])"}).report;
+    QVERIFY(said(none, Kind::unreadable).isEmpty());
+    QCOMPARE(places(none)["ok/broken.png"], std::string("left out by hand"));
+
+    write(Files{{"../rows.csv", "x,class\n5,a\n2,b\n9,a\n4,b\n7,a\n1,b\n8,a,torn\n"}});
+    Scenario table = scenario();
+    table.dataset.path = m_folder->filePath(QStringLiteral("rows.csv")).toStdString();
+    const Result<ImportResult> torn = inspectDataset(table);
+    QVERIFY2(torn, torn ? "" : torn.error().str().c_str());
+    QVERIFY(!said(torn->report, Kind::unreadable).isEmpty());
+    table.dataset.import.exclude = {"row 8"};
+    const Result<ImportResult> settled = inspectDataset(table);
+    QVERIFY(settled);
+    QVERIFY(said(settled->report, Kind::unreadable).isEmpty());
+    QCOMPARE(places(settled->report)["row 8"], std::string("left out by hand"));
+}
+
+void TestOwnImport::lotsStayOnOneSide_data()
+{
+    QTest::addColumn<QString>("place");  // of image %3 of class %1 and lot %2
+    QTest::addColumn<bool>("listed");
+    QTest::addColumn<QString>("from");
+    QTest::newRow("days below classes") << "%1/2024-01-%2/%3.pgm" << false << "folder";
+    QTest::newRow("lots below classes") << "%1/lot%2/%3.pgm" << false << "folder";
+    QTest::newRow("lots below classes and plants") << "plant %3/%1/lot%2/0.pgm" << false << "folder";
+    QTest::newRow("parts as given, mixed anew") << "train/%1/2024-01-%2/%3.pgm" << false << "folder";
+    QTest::newRow("a list beside folders") << "%1/lot%2/%3.pgm" << true << "folder";
+    QTest::newRow("the usual pattern") << "%1/LOT%2_%3.pgm" << false << "pattern";
+}
+
+/// A lot has good parts and others: all of them are for testing, or none.
+void TestOwnImport::lotsStayOnOneSide()
+{
+    QFETCH(QString, place);
+    QFETCH(bool, listed);
+    QFETCH(QString, from);
+    Files files;
+    QByteArray list = "file,label\n";
+    std::map<std::string, QString> lotOf;
+    for (int i = 0; i < 80; ++i) {
+        const QString label = i % 2 == 0 ? QStringLiteral("OK") : QStringLiteral("NG");
+        const int site = i / 2 % 4;
+        const QString lot = QString::number(10 + i / 8);
+        QString name = place.arg(label, lot).replace(QStringLiteral("%3"), QString::number(site));
+        name.replace(QStringLiteral("train"), site < 2 ? QStringLiteral("train") : QStringLiteral("test"));
+        files.append({name.toUtf8(), ownfiles::image(i)});
+        list += name.toUtf8() + "," + label.toUtf8() + "\n";
+        lotOf[name.toStdString()] = place.startsWith(QStringLiteral("plant")) ? lot + QString::number(site) : lot;
+    }
+    write(files + (listed ? Files{{"labels.csv", list}} : Files()));
+    const ImportResult import =
+        inspected({"dataset.split.kind=group", "dataset.split.group_from=" + from.toStdString(),
+                   from == QStringLiteral("pattern") ? "dataset.split.pattern=^([^_]+)_" : "seed=1"});
+    std::map<QString, std::set<Split>> sides;
+    for (const SampleReport& sample : import.report.samples) {
+        sides[lotOf.at(sample.name)].insert(sample.part);
+    }
+    for (const auto& [lot, parts] : sides) {
+        QVERIFY2(parts.size() == 1 && !parts.contains(Split::excluded), qPrintable(lot));
+    }
+    QCOMPARE(countOf(import.report, Split::test), std::size_t(16));
+    QVERIFY(said(import.report, Kind::leak).isEmpty());
+}
+
+void TestOwnImport::lotsOnBothSidesAreTold_data()
+{
+    QTest::addColumn<QString>("place");  // of image %2 of lot %1
+    QTest::addColumn<QStringList>("settings");
+    QTest::addColumn<QString>("lot");
+    QTest::newRow("folders") << "2024-01-0%1/%2.pgm" << QStringList() << "2024-01-02";
+    QTest::newRow("a pattern") << "LOT%1_%2.pgm"
+                               << QStringList{"dataset.split.group_from=pattern", "dataset.split.pattern=^([^_]+)_"}
+                               << "LOT2";
+    QTest::newRow("a column") << "%1%2.pgm"
+                              << QStringList{"dataset.split.group_from=column", "dataset.split.pattern=batch"} << "L2";
+    QTest::newRow("kinds of defects are no lots") << "dent/%1%2.pgm" << QStringList() << "";
+}
+
+/// Lots 1 and 2 are for training, 2 and 3 for testing, as the source says.
+void TestOwnImport::lotsOnBothSidesAreTold()
+{
+    QFETCH(QString, place);
+    QFETCH(QStringList, settings);
+    QFETCH(QString, lot);
+    Files files;
+    QByteArray list = "file,label,split,batch\n";
+    for (int i = 0; i < 40; ++i) {
+        const QString part = i < 20 ? QStringLiteral("train") : QStringLiteral("test");
+        const QString label = i % 2 == 0 ? QStringLiteral("OK") : QStringLiteral("NG");
+        const int number = i < 20 ? 1 + i / 10 : i / 10;
+        QString name = part + '/' + label + '/' + place.arg(number).arg(i);
+        name.replace(QStringLiteral("OK/dent"), QStringLiteral("OK"));
+        files.append({name.toUtf8(), ownfiles::image(i)});
+        list += (name + ',' + label + ',' + part + ",L%1\n").arg(number).toUtf8();
+    }
+    write(files + (lot == QStringLiteral("L2") ? Files{{"labels.csv", list}} : Files()));
+    std::vector<std::string> wanted;
+    for (const QString& setting : settings) {
+        wanted.push_back(setting.toStdString());
+    }
+    const ImportReport report = inspected(wanted).report;
+    QCOMPARE(countOf(report, Split::test), std::size_t(20));
+    const QString sentence =
+        QStringLiteral("Parts, lots or days for training and for testing at once: 1, such as %1. What belongs together "
+                       "looks alike, so the test will look better than the line: split by groups");
+    QCOMPARE(said(report, Kind::leak), lot.isEmpty() ? QString() : sentence.arg(lot));
+}
+
+void TestOwnImport::copiesAndContradictionsAreTold()
+{
+    Files files = ownfiles::images("a", 20, 1) + ownfiles::images("b", 20, 2);
+    files.append(File{"a/copy.pgm", files[3].content});
+    files.append(File{"b/wrong.pgm", files[5].content});
+    files.append(File{"c/1.pgm", ownfiles::image(99)});
+    files.append(File{"d/", {}});
+    write(files);
+    const ImportReport report = inspected().report;
+    QVERIFY(said(report, Kind::copies).startsWith("Copies of others: 1."));
+    QVERIFY(said(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
+    QVERIFY(said(report, Kind::smallClass).startsWith("The class c has only one example"));
+    QCOMPARE(said(report, Kind::emptyClass), QStringLiteral("Classes without a picture: \"d\""));
+    QVERIFY(report.concerns.front().serious && !report.concerns.back().serious);
+    QCOMPARE(report.classes.back().name, std::string("d"));
+    for (const DataWarning& concern : report.concerns) {
+        if (concern.kind == Kind::conflict) {
+            QCOMPARE(report.samples[concern.samples[0]].name, std::string("a/5.pgm"));
+            QCOMPARE(report.samples[concern.samples[1]].name, std::string("b/wrong.pgm"));
+        }
+    }
+}
+
+void TestOwnImport::contradictionsAreFoundAmongWhatIsUsed()
+{
+    Files files = ownfiles::images("a", 20, 1) + ownfiles::images("b", 20, 2) + ownfiles::images("c", 20, 3);
+    files.append(File{"b/again.pgm", files[3].content});
+    files.append(File{"c/again.pgm", files[3].content});
+    write(files);
+    const ImportReport report = inspected({R"(dataset.import.exclude=["a/3.pgm"])"}).report;
+    QVERIFY(said(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
+    QVERIFY(report.samples[report.concerns.front().samples[0]].name == "b/again.pgm");
+}
+
+void TestOwnImport::aFewColorsInGrayAreTold()
+{
+    Files files = ownfiles::images("a", 30, 1) + ownfiles::images("b", 30, 2);
+    files.append(File{"b/stray.ppm", "P6 16 16 255\n" + QByteArray("\x80\x10\x20").repeated(256)});
+    write(files);
+    const ImportResult import = inspected();
+    QCOMPARE(import.data->shape.channels, 1);
+    QCOMPARE(said(import.report, Kind::assumed),
+             QStringLiteral("Pictures with colours: only 1 of 61. All are learnt in grey"));
+    QVERIFY(said(inspected({"dataset.import.colour=grey"}).report, Kind::assumed).isEmpty());
+}
+
+void TestOwnImport::whatCannotBeLearntIsOneSentence_data()
+{
+    QTest::addColumn<QStringList>("folders");
+    QTest::addColumn<QString>("setting");
+    QTest::addColumn<QString>("sentence");
+    QTest::newRow("one class")
+        << QStringList{"ok"} << "seed=1"
+        << "%1 has examples of one class only (ok). A network learns to tell classes apart: add some of "
+           "another";
+    QTest::newRow("a good class that is not there")
+        << QStringList{"ok", "ng"} << "dataset.import.good_class=fine"
+        << "dataset.import.good_class: there is no class \"fine\" in these data; there are: \"ng\", \"ok\"";
+    QTest::newRow("one lot")
+        << QStringList{"ok", "ng"}
+        << R"x(dataset.split={"kind": "group", "group_from": "pattern", "pattern": "(pgm)"})x"
+        << "dataset.split: nothing tells which pictures belong together. Put each part or lot into a "
+           "folder of its own below its class, name a column of the list, or set group_from to pattern "
+           "and give a pattern that fits the files' names";
+    QTest::newRow("no lots")
+        << QStringList{"ok", "ng"} << "dataset.split.kind=group"
+        << "dataset.split: nothing tells which pictures belong together. Put each part or lot into a "
+           "folder of its own below its class, name a column of the list, or set group_from to pattern "
+           "and give a pattern that fits the files' names";
+}
+
+void TestOwnImport::whatCannotBeLearntIsOneSentence()
+{
+    QFETCH(QStringList, folders);
+    QFETCH(QString, setting);
+    QFETCH(QString, sentence);
+    for (int i = 0; i < folders.size(); ++i) {
+        write(ownfiles::images(folders[i].toUtf8(), 5, i));
+    }
+    const Scenario asked = scenario({setting.toStdString()});
+    const Result<ImportResult> import = inspectDataset(asked);
+    QVERIFY(!import);
+    QCOMPARE(QString::fromStdString(import.error().str()),
+             sentence.replace(QStringLiteral("%1"), QString::fromStdString(asked.dataset.path)));
+}
+
+void TestOwnImport::aTestSetThatWasLookedAtKeepsItsMembers()
+{
+    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
+    const Scenario asked = scenario();
+    const auto first = load(asked.dataset);
+    QVERIFY(first);
+    QVERIFY(loadFrozenTestSet(asked.dataset).empty());
+    QVERIFY(freezeTestSet(asked.dataset, **first));
+    write(ownfiles::images("a/new", 60, 5));
+    const ImportResult later = inspected();
+    const std::set<std::string> now = namesOf(later.data->test);
+    for (const std::string& name : (*first)->test.names) {
+        QVERIFY2(now.contains(name), name.c_str());
+    }
+    QVERIFY(now.size() > (*first)->test.count());
+    QVERIFY(loadFrozenTestSet(scenario({"dataset.split.seed=2"}).dataset).empty());  // another split, another test
+    // A damaged file is none.
+    const QDir kept(m_folder->filePath(QStringLiteral("share/gossiplab/tested")));
+    QCOMPARE(kept.entryList(QDir::Files).size(), 1);
+    idxfiles::write(kept, kept.entryList(QDir::Files).first(), "{\"subject\": 3, \"names");
+    QVERIFY(loadFrozenTestSet(asked.dataset).empty());
+}
+
+void TestOwnImport::aLimitKeepsWhatWasLookedAt()
+{
+    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
+    const Scenario asked = scenario({"dataset.test_limit=8"});
+    const auto first = load(asked.dataset);
+    QVERIFY(first);
+    QVERIFY(freezeTestSet(asked.dataset, **first));
+    write(ownfiles::images("a/new", 300, 5));
+    const ImportResult later = inspected({"dataset.test_limit=8"});
+    QVERIFY(namesOf(later.data->test) == namesOf((*first)->test));
+}
+
+void TestOwnImport::aMovedFolderKeepsItsTestSet()
+{
+    write(ownfiles::images("a", 50, 1) + ownfiles::images("b", 50, 2));
+    Scenario asked = scenario();
+    const auto first = load(asked.dataset);
+    QVERIFY(first);
+    Dataset judged;  // by images that would not be drawn for it again
+    judged.test.names.assign((*first)->train.names.begin(), (*first)->train.names.begin() + 10);
+    QVERIFY(freezeTestSet(asked.dataset, judged));
+    const std::unordered_set<std::string_view> present(judged.test.names.begin(), judged.test.names.end());
+    const std::filesystem::path place = m_folder->filePath(QStringLiteral("elsewhere/data")).toStdString();
+    asked.dataset.path = place.string();
+    QVERIFY(loadFrozenTestSet(asked.dataset, present).empty());  // the old place is still there: these are others
+    std::filesystem::create_directory(place.parent_path());
+    std::filesystem::rename(scenario().dataset.path, place);
+    QVERIFY(loadFrozenTestSet(asked.dataset, {"a/1.pgm", "b/other.pgm"}).empty());
+    const auto later = load(asked.dataset);
+    QVERIFY(later);
+    const std::set<std::string> now = namesOf((*later)->test);
+    for (const std::string& name : judged.test.names) {
+        QVERIFY2(now.contains(name), name.c_str());
+    }
+}
+
+void TestOwnImport::programsAtOnceForgetNoTestSet()
+{
+    const DatasetSpec spec = scenario().dataset;
+    constexpr int kPrograms = 8;
+    std::vector<std::thread> programs;
+    for (int i = 0; i < kPrograms; ++i) {
+        programs.emplace_back([&spec, i] {
+            Dataset data;
+            data.test.names = {"common", std::to_string(i)};
+            if (!freezeTestSet(spec, data)) {
+                qWarning("not written");
+            }
+        });
+    }
+    for (std::thread& program : programs) {
+        program.join();
+    }
+    QCOMPARE(loadFrozenTestSet(spec).size(), std::size_t(kPrograms + 1));
+}
+
+void TestOwnImport::filesMayChangeWhileTheyAreRead_data()
+{
+    QTest::addColumn<QByteArray>("content");
+    QTest::addColumn<QString>("sentence");
+    const QString changed = QStringLiteral("it was changed while the folder was read; open the folder again");
+    QTest::newRow("another picture") << ownfiles::image(77) << changed;
+    QTest::newRow("half of it") << ownfiles::image(5).chopped(100) << changed;
+    QTest::newRow("gone") << QByteArray() << QStringLiteral("it cannot be read: No such file or directory");
+    QTest::newRow("a pipe, and nobody writes")
+        << QByteArray("pipe") << QStringLiteral("it cannot be read: Operation not supported");
+}
+
+void TestOwnImport::filesMayChangeWhileTheyAreRead()
+{
+    QFETCH(QByteArray, content);
+    QFETCH(QString, sentence);
+    const Files files = ownfiles::images("ng", 20, 1) + ownfiles::images("ok", 20, 2);
+    write(files);
+    const std::filesystem::path file = m_folder->filePath(QStringLiteral("data/ok/5.pgm")).toStdString();
+    const auto time = std::filesystem::last_write_time(file) - std::chrono::hours(1);
+    std::filesystem::last_write_time(file, time);
+    bool changed = false;
+    // The first file has been read when this is called, the others have only been listed.
+    const auto import = inspectDataset(scenario(), [&](double done) {
+        if (done > 0.0 && !std::exchange(changed, true)) {
+            std::filesystem::remove(file);
+            if (content == "pipe") {
+                mkfifo(file.c_str(), 0600);
+            } else if (!content.isNull()) {
+                std::ofstream(file, std::ios::binary).write(content.data(), content.size());
+            }
+        }
+        return true;
+    });
+    QVERIFY2(import, import ? "" : import.error().str().c_str());
+    QCOMPARE(QString::fromStdString(places(import->report)["ok/5.pgm"]), sentence);
+    QCOMPARE(countOf(import->report, Split::excluded), std::size_t(1));
+    // Put back from a copy, with the time that it had: nothing else is taken for it.
+    std::filesystem::remove(file);
+    write({files[25]});
+    std::filesystem::last_write_time(file, time);
+    const ImportResult next = inspected();
+    QCOMPARE(countOf(next.report, Split::excluded), std::size_t(0));
+    QVERIFY(QDir(m_folder->filePath(QStringLiteral("cache"))).removeRecursively());
+    QVERIFY(next.data->train.pixels == inspected().data->train.pixels);
+}
+
+void TestOwnImport::whatAloneTellsTheClassesIsFoundOut_data()
+{
+    // How images of one class differ from those of the other, by three deviations.
+    QTest::addColumn<float>("brighter");
+    QTest::addColumn<float>("sharper");
+    QTest::addColumn<int>("wider");
+    QTest::addColumn<double>("later");  // [days]
+    QTest::addColumn<QString>("sentence");
+    QTest::newRow("nothing") << 0.0F << 1.0F << 0 << 0.0 << QString();
+    QTest::newRow("lamp") << 0.15F << 1.0F << 0 << 0.0 << "Brightness alone";
+    QTest::newRow("focus") << 0.0F << std::exp(0.9F) << 0 << 0.0 << "Sharpness alone";
+    QTest::newRow("camera") << 0.0F << 1.0F << 30 << 0.0 << "The size of the pictures alone";
+    QTest::newRow("day") << 0.0F << 1.0F << 0 << 30.0 << "The day of the files alone";
+    QTest::newRow("folders copied one after the other") << 0.0F << 1.0F << 0 << 0.001 << QString();
+}
+
+void TestOwnImport::whatAloneTellsTheClassesIsFoundOut()
+{
+    constexpr double kDay = 86400e9;  // [ns]
+    QFETCH(float, brighter);
+    QFETCH(float, sharper);
+    QFETCH(int, wider);
+    QFETCH(double, later);
+    QFETCH(QString, sentence);
+    ImportReport report;
+    report.classNames = {"a", "b"};
+    std::vector<ImageTraits> all;
+    std::mt19937 random(1);
+    std::normal_distribution<float> noise;
+    for (int i = 0; i < 200; ++i) {
+        SampleReport sample;
+        sample.name = std::to_string(i);
+        sample.label = i % 2;
+        report.samples.push_back(sample);
+        // Each image is a little different, whatever its class.
+        ImageTraits traits;
+        traits.brightness = 0.5F + 0.05F * noise(random) + (i % 2 == 0 ? 0.0F : brighter);
+        traits.sharpness = 0.01F * std::exp(0.3F * noise(random)) * (i % 2 == 0 ? 1.0F : sharper);
+        traits.height = 200;
+        traits.width = int(300.0F + 10.0F * noise(random)) + (i % 2 == 0 ? 0 : wider);
+        const double day = std::round(19000.0 + 10.0 * double(noise(random))) + 0.5;
+        traits.modifiedNs = std::int64_t(kDay * (day + (i % 2 == 0 ? 0.0 : later)));
+        all.push_back(traits);
+    }
+    const auto found = findShortcut(report, all);
+    QCOMPARE(QString::fromUtf8(found ? found->text : "").left(sentence.size()), sentence);
+    QCOMPARE(bool(found), !sentence.isEmpty());
+    if (found) {
+        // Two normal distributions 3 deviations apart: a threshold in the middle is right in 93.3 %.
+        QVERIFY2(std::abs(found->balancedAccuracy - 0.933) < 0.05,
+                 qPrintable(QString::number(found->balancedAccuracy)));
+        QCOMPARE(found->chance, 0.5);
+    }
+}
+
+void TestOwnImport::nearCopiesAreThoseOfANaiveSearch()
+{
+    ImportReport report;
+    std::mt19937_64 random(7);
+    for (std::size_t i = 0; i < 400; ++i) {
+        SampleReport sample;
+        sample.label = i % 10 == 0 ? -1 : 0;  // left out: not looked at
+        sample.perceptualHash = random();
+        if (i > 0 && i % 3 == 0) {
+            sample.perceptualHash = report.samples[random() % i].perceptualHash;
+            for (std::uint64_t flips = random() % 14; flips > 0; --flips) {
+                sample.perceptualHash ^= std::uint64_t{1} << (random() % 64);
+            }
+        }
+        report.samples.push_back(sample);
+    }
+    for (const int bits : {0, 1, 3, 5, 8, 15}) {
+        std::vector<std::tuple<int, std::size_t, std::size_t>> expected;
+        for (std::size_t a = 0; a < report.samples.size(); ++a) {
+            for (std::size_t b = a + 1; b < report.samples.size(); ++b) {
+                const int differing =
+                    std::popcount(report.samples[a].perceptualHash ^ report.samples[b].perceptualHash);
+                if (report.samples[a].label >= 0 && report.samples[b].label >= 0 && differing <= bits) {
+                    expected.emplace_back(differing, a, b);
+                }
+            }
+        }
+        std::sort(expected.begin(), expected.end());
+        const auto found = findNearDuplicates(report, bits, 10000);
+        QCOMPARE(found.size(), expected.size());
+        for (std::size_t i = 0; i < found.size(); ++i) {
+            QCOMPARE(found[i], std::pair(std::get<1>(expected[i]), std::get<2>(expected[i])));
+        }
+    }
+    QCOMPARE(findNearDuplicates(report, 15, 5).size(), std::size_t(5));
+}
+
+void TestOwnImport::proposalsAreScenariosThatStart()
+{
+    write(ownfiles::images("A/ok", 200, 1) + ownfiles::images("A/ng", 20, 2) + ownfiles::images("B/ok", 100, 3) +
+          ownfiles::images("B/ng", 10, 4));
+    Scenario base = scenario();
+    base.title["en"] = "Another story";
+    base.workers.count = 3;
+    base.faults.emplace_back();
+    base.faults.back().workers = {2};
+    const Result<ImportResult> import = inspectDataset(base);
+    QVERIFY2(import, import ? "" : import.error().str().c_str());
+    const Scenario& proposal = import->report.proposal;
+    QVERIFY(checkScenario(proposal));
+    QCOMPARE(proposal.name, std::string("data"));
+    QCOMPARE(proposal.dataset.path, base.dataset.path);
+    QVERIFY(proposal.title.empty() && proposal.faults.empty());
+    QCOMPARE(int(proposal.dataset.partition.kind), int(PartitionKind::sites));
+    QCOMPARE(proposal.workers.count, 8);
+    QCOMPARE(proposal.workers.groups.size(), std::size_t(2));
+    QCOMPARE(proposal.workers.groups[1].first, std::string("B"));
+    QCOMPARE(proposal.workers.names[4], std::string("B-1"));
+    QCOMPARE(int(proposal.training.classWeights), int(ClassWeights::none));  // "ok" is good
+    QCOMPARE(int(proposal.evaluation.metric), int(Metric::balancedAccuracy));
+}
+
+void TestOwnImport::theReportIsCsvAndJson()
+{
+    write(ownfiles::images("a", 10, 1) + ownfiles::images("b", 10, 2) + Files{{"b/=1,\"x\".pgm", ownfiles::image(77)}});
+    const ImportReport report = inspected().report;
+    const QStringList lines = QString::fromStdString(splitAssignmentCsv(report)).split(QLatin1Char('\n'));
+    QVERIFY(splitAssignmentCsv(report).starts_with("\xEF\xBB\xBFname,"));  // else Excel garbles Japanese
+    QCOMPARE(lines.size(), 23);
+    QCOMPARE(lines.first(), QStringLiteral("name,class,group,part,reason"));
+    QVERIFY(lines[21].startsWith("\"b/=1,\"\"x\"\".pgm\",b,,t"));
+    const QJsonObject json = QJsonDocument::fromJson(QByteArray::fromStdString(toJson(report))).object();
+    QCOMPARE(json["samples"].toArray().size(), 21);
+    QCOMPARE(json["classes"].toArray()[1].toObject()["name"].toString(), QStringLiteral("b"));
+    QVERIFY(parseScenario(QJsonDocument(json["proposal"].toObject()).toJson().toStdString()));
+}
+
+QTEST_GUILESS_MAIN(TestOwnImport)
+#include "test_user_import.moc"

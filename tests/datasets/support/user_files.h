@@ -1,0 +1,116 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "tests/datasets/support/cifar_files.h"
+
+#include <zlib.h>
+
+#include <QByteArray>
+#include <QDir>
+#include <QList>
+
+#include <cstdint>
+#include <filesystem>
+#include <fstream>
+
+/// Small folders and archives of own images.
+namespace ownfiles {
+
+struct File {
+    QByteArray name;  ///< relative, in the bytes that the system or archive has
+    QByteArray content = {};
+};
+using Files = QList<File>;
+
+/// A gray image (PGM) of 16 × 16 pixels; another one for each \p seed, in the brightness \p base.
+inline QByteArray image(int seed, int base = 60)
+{
+    QByteArray bytes = "P5 16 16 255\n";
+    std::uint32_t state = std::uint32_t(seed) * 2654435761U + 1U;
+    for (int i = 0; i < 16 * 16; ++i) {
+        state = state * 1664525U + 1013904223U;
+        bytes.append(char(base + int(state >> 25U)));
+    }
+    return bytes;
+}
+
+/// \p count images "<folder>/<n>.pgm", each different from those of another \p seed.
+inline Files images(const QByteArray& folder, int count, int seed, int base = 60)
+{
+    Files files;
+    for (int i = 0; i < count; ++i) {
+        files.append({folder + "/" + QByteArray::number(i) + ".pgm", image(1000 * seed + i, base)});
+    }
+    return files;
+}
+
+/// Through the system's own calls: names may be in any encoding.
+inline void write(const QDir& folder, const Files& files)
+{
+    for (const File& file : files) {
+        const QByteArray path = folder.path().toUtf8() + "/" + file.name;
+        const std::filesystem::path place(path.toStdString());
+        std::filesystem::create_directories(file.name.endsWith('/') ? place : place.parent_path());
+        if (!file.name.endsWith('/')) {
+            std::ofstream(place, std::ios::binary).write(file.content.data(), file.content.size());
+        }
+    }
+}
+
+template <class Number>
+QByteArray little(Number value)
+{
+    QByteArray bytes;
+    for (std::size_t i = 0; i < sizeof(Number); ++i) {
+        bytes.append(char(std::uint64_t(value) >> (8 * i)));
+    }
+    return bytes;
+}
+
+/// What a zip archive says of a file beside its content.
+struct ZipTraits {
+    bool packed = true;
+    std::uint16_t flags = 0;
+    std::uint16_t otherMethod = 0;  ///< written in place of the real one
+    std::uint32_t attributes = 0;   ///< of Unix, such as those of a link
+    std::uint32_t claimedSize = 0;  ///< in place of the real one
+};
+
+inline QByteArray zip(const Files& files, const ZipTraits& traits = {})
+{
+    QByteArray all;
+    QByteArray list;
+    for (const File& file : files) {
+        QByteArray content = file.content;
+        if (traits.packed) {
+            content = qCompress(file.content).mid(6).chopped(4);  // without Qt's size, zlib's head and its checksum
+        }
+        const std::uint16_t method = traits.otherMethod != 0 ? traits.otherMethod : traits.packed ? 8 : 0;
+        const auto sum =
+            std::uint32_t(crc32(0, reinterpret_cast<const Bytef*>(file.content.data()), uInt(file.content.size())));
+        const std::uint32_t size = traits.claimedSize != 0 ? traits.claimedSize : std::uint32_t(file.content.size());
+        const QByteArray common = little(std::uint16_t(20)) + little(traits.flags) + little(method) +
+                                  little(std::uint16_t(0)) + little(std::uint16_t(0x5A21)) + little(sum) +
+                                  little(std::uint32_t(content.size())) + little(size) +
+                                  little(std::uint16_t(file.name.size())) + little(std::uint16_t(0));
+        list += QByteArray("PK\1\2") + little(std::uint16_t(0x0314)) + common + little(std::uint16_t(0)) +
+                little(std::uint32_t(0)) + little(std::uint32_t(traits.attributes << 16U)) +
+                little(std::uint32_t(all.size())) + file.name;
+        all += QByteArray("PK\3\4") + common + file.name + content;
+    }
+    return all + list + QByteArray("PK\5\6") + QByteArray(4, '\0') + little(std::uint16_t(files.size())) +
+           little(std::uint16_t(files.size())) + little(std::uint32_t(list.size())) +
+           little(std::uint32_t(all.size())) + little(std::uint16_t(0));
+}
+
+inline QByteArray tar(const Files& files)
+{
+    QByteArray bytes;
+    for (const File& file : files) {
+        bytes += file.name.endsWith('/') ? cifarfiles::tarHeader(file.name, 0, '5')
+                                         : cifarfiles::tarFile(file.name, file.content);
+    }
+    return bytes + cifarfiles::tarEnd();
+}
+
+}  // namespace ownfiles

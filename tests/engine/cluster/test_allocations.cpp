@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/engine/cluster/counted_new.h"
+#include "tests/support/cluster_rig.h"
+
+#include <QtTest>
+
+using namespace gossip;
+
+/// What exchanges may allocate, and how much may pile up.
+class TestExchangeMemory : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void steadyExchangeAllocatesNoArrays();
+    void whatIsAllocatedDoesNotGrowWithTheModel();
+    void pausedReceiverHoldsOneModelAndThePoolStaysSmall();
+    void aCutHoldsOneModelForEachSender();
+    void slowLinksHoldFewModels_data();
+    void slowLinksHoldFewModels();
+    void aWorkerNeedsNoMoreInALargerCluster_data();
+    void aWorkerNeedsNoMoreInALargerCluster();
+};
+
+namespace {
+
+constexpr int kWorkers = 8;
+constexpr int kWarmUpRounds = 50;
+constexpr int kRounds = 125;  // × 8 workers: 1,000 steps
+
+struct Allocated {
+    std::size_t arrays = 0;
+    std::size_t bytes = 0;
+};
+
+/// By 1,000 steps of GoSGD with p = 1, after a warm-up.
+Allocated duringSteadyExchange(int dimension)
+{
+    test::SerialRig rig(test::vectorScenario(Workload::averaging, kWorkers, dimension, 1.0, 7));
+    for (int round = 0; round < kWarmUpRounds; ++round) {
+        rig.serial.round(nullptr);
+    }
+    g_watchedSize = std::size_t(dimension) * sizeof(float);
+    const Allocated before{g_watched, g_bytes};
+    for (int round = 0; round < kRounds; ++round) {
+        rig.listener.traces.clear();  // what the test's own listener keeps is not the subject
+        rig.serial.round(nullptr);
+    }
+    const Allocated all{g_watched - before.arrays, g_bytes - before.bytes};
+    g_watchedSize = SIZE_MAX;
+    return all;
+}
+
+}  // namespace
+
+void TestExchangeMemory::steadyExchangeAllocatesNoArrays()
+{
+    const Allocated allocated = duringSteadyExchange(100'000);
+    qInfo("%zu bytes a step", allocated.bytes / (kRounds * kWorkers));
+    QCOMPARE(allocated.arrays, std::size_t(0));
+}
+
+void TestExchangeMemory::whatIsAllocatedDoesNotGrowWithTheModel()
+{
+    QCOMPARE(duringSteadyExchange(50'000).bytes, duringSteadyExchange(200'000).bytes);
+}
+
+void TestExchangeMemory::pausedReceiverHoldsOneModelAndThePoolStaysSmall()
+{
+    constexpr int kDimension = 100'000;
+    constexpr int kPushes = 1000;
+    test::SerialRig rig(test::vectorScenario(Workload::averaging, 2, kDimension, 1.0, 7));
+    Cluster& cluster = rig.cluster;
+    g_watchedSize = kDimension * sizeof(float);
+    const std::size_t before = g_watched;
+    for (int push = 0; push < kPushes; ++push) {  // worker 1 never steps
+        Outbox outbox;
+        const auto ticket = cluster.beginStep(0, double(push), outbox);
+        QVERIFY(ticket);
+        cluster.finishStep(*ticket, cluster.computeStep(*ticket, nullptr), double(push), outbox);
+        QCOMPARE(outbox.size(), std::size_t(1));
+        auto flight = cluster.router().send(std::move(outbox.front()), double(push));
+        QVERIFY(flight);
+        Outbox answers;
+        cluster.deliver(std::move(flight->message), double(push), answers);
+    }
+    const std::size_t arrays = g_watched - before;
+    g_watchedSize = SIZE_MAX;
+    QCOMPARE(cluster.network().totals().delivered, std::uint64_t(kPushes));
+    QCOMPARE(cluster.statuses()[1].inbox, 1);
+    QVERIFY2(arrays <= 2, qPrintable(QString::number(arrays)));  // one waits, one travels
+    QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
+}
+
+void TestExchangeMemory::aCutHoldsOneModelForEachSender()
+{
+    constexpr int kDimension = 10'000;
+    Scenario scenario = test::vectorScenario(Workload::averaging, kWorkers, kDimension, 1.0, 7);
+    scenario.network.delivery = Delivery::reliable;
+    test::SerialRig rig(scenario);
+    Fault cut;
+    cut.kind = FaultKind::partition;
+    cut.groups = {{0, 1, 2, 3}, {4, 5, 6, 7}};
+    rig.serial.applyCommand(cut);
+    g_watchedSize = kDimension * sizeof(float);
+    const std::size_t before = g_watched;
+    for (int round = 0; round < 1000; ++round) {
+        rig.serial.round(nullptr);
+    }
+    const std::size_t arrays = g_watched - before;
+    g_watchedSize = SIZE_MAX;
+    QVERIFY2(arrays <= kWorkers + 2 * kWorkers, qPrintable(QString::number(arrays)));  // those that travel, too
+    QVERIFY(rig.cluster.weightAwaitingResend() > 0.5);  // nearly all of it has been sent across
+    QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
+    cut.kind = FaultKind::heal;
+    rig.serial.applyCommand(cut);
+    for (int round = 0; round < 10; ++round) {
+        rig.serial.round(nullptr);
+    }
+    QCOMPARE(rig.cluster.weightAwaitingResend(), 0.0);
+    QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-9);
+}
+
+void TestExchangeMemory::slowLinksHoldFewModels_data()
+{
+    QTest::addColumn<QString>("protocol");
+    QTest::addColumn<double>("serverMs");
+    QTest::addColumn<int>("most");  // models that are on their way, of eight workers
+    for (const char* protocol : {"gosgd", "gossip-average", "push-sum"}) {
+        QTest::newRow(protocol) << protocol << 0.0 << 2 * kWorkers;
+    }
+    for (const char* protocol : {"elastic-gossip", "ad-psgd", "easgd", "downpour"}) {
+        QTest::newRow(protocol) << protocol << 0.0 << 4 * kWorkers;  // questions and answers
+    }
+    for (const auto& [protocol, each] : {std::pair("epidemic", 2), std::pair("divshare", 16), std::pair("relay", 2),
+                                         std::pair("gasloc", 1), std::pair("decoupled", 8)}) {  // messages a round
+        QTest::newRow(protocol) << protocol << 0.0 << 3 * each * kWorkers;
+    }
+    QTest::newRow("easgd, slow server") << "easgd" << 5000.0 << 4 * kWorkers;
+    for (const char* protocol :
+         {"d-psgd", "gossip-pga", "choco", "allreduce", "local-sgd"}) {  // whole rounds to 7 others
+        QTest::newRow(protocol) << protocol << 0.0 << 3 * 7 * kWorkers;
+    }
+    QTest::newRow("push-sum, in step") << "push-sum, in step" << 0.0 << 2 * kWorkers;
+}
+
+void TestExchangeMemory::slowLinksHoldFewModels()
+{
+    QFETCH(QString, protocol);
+    QFETCH(double, serverMs);
+    QFETCH(int, most);
+    Scenario scenario = test::vectorScenario(Workload::averaging, kWorkers, 1000, 1.0, 7);
+    scenario.protocol.id = protocol.section(',', 0, 0).toStdString();
+    scenario.protocol.timeoutS = 3.0;  // who waits gives up long before a message is through
+    scenario.protocol.parameters.clear();
+    for (const ParameterInfo& parameter : findProtocol(scenario.protocol.id)->parameters) {
+        if (parameter.key == "probability" || parameter.key == "tau" ||
+            (parameter.key == "overlap" && !protocol.contains(','))) {
+            scenario.protocol.parameters[parameter.key] = 1.0;
+        }
+    }
+    scenario.network.bandwidthMbps = serverMs > 0.0 ? 0.0 : 0.001;  // half a minute a model; a step takes a second
+    scenario.network.serverMs = serverMs;
+    test::SerialRig rig(*checkScenario(scenario));
+    std::size_t atMost = 0;
+    for (int round = 0; round < 2000; ++round) {
+        rig.listener.traces.clear();
+        rig.serial.round(nullptr);
+        std::size_t flying = 0;
+        rig.serial.visitFlying([&](const ModelMessage& message) { flying += message.parameters ? 1 : 0; });
+        atMost = std::max(atMost, flying);
+    }
+    QVERIFY2(atMost >= kWorkers && atMost <= std::size_t(most), qPrintable(QString::number(atMost)));
+    QVERIFY(rig.cluster.network().totals().delivered > 60);
+}
+
+void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster_data()
+{
+    QTest::addColumn<QString>("protocol");
+    for (const ProtocolInfo& info : protocols()) {
+        if (info.id != "pooled") {  // which is for images only
+            QTest::newRow(info.id.c_str()) << QString::fromStdString(info.id);
+        }
+    }
+}
+
+void TestExchangeMemory::aWorkerNeedsNoMoreInALargerCluster()
+{
+    QFETCH(QString, protocol);
+    const auto needs = [&](int workers) {  // bytes a worker: to make it, and saved after some rounds
+        Scenario scenario = test::vectorScenario(Workload::averaging, workers, 10, 1.0, 7);
+        scenario.protocol.id = protocol.toStdString();
+        scenario.protocol.parameters.clear();
+        scenario.topology.id = "ring";
+        scenario = *checkScenario(scenario);
+        const std::size_t before = g_bytes;
+        test::SerialRig rig(scenario);
+        const std::size_t made = g_bytes - before;
+        for (int round = 0; round < 3; ++round) {
+            rig.serial.round(nullptr);
+        }
+        StateWriter out;
+        rig.serial.save(out);
+        return std::pair(double(made) / workers, double(out.finish().size()) / workers);
+    };
+    const auto [madeOfFew, savedOfFew] = needs(100);
+    const auto [madeOfMany, savedOfMany] = needs(1000);
+    qInfo("made: %.0f and %.0f bytes, saved: %.0f and %.0f", madeOfFew, madeOfMany, savedOfFew, savedOfMany);
+    QVERIFY(madeOfMany < 1.1 * madeOfFew);
+    QVERIFY(savedOfMany < 1.1 * savedOfFew);
+}
+
+QTEST_GUILESS_MAIN(TestExchangeMemory)
+#include "test_allocations.moc"

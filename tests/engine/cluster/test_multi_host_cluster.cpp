@@ -1,0 +1,467 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "metrics/consensus.h"
+#include "tests/support/protocol_rig.h"
+#include "tests/support/seeds.h"
+#include "tests/support/multi_host_rig.h"
+
+#include <QRegularExpression>
+#include <QTest>
+
+using namespace gossip;
+using namespace gossip::distributed;
+using namespace gossip::test;
+
+namespace {
+
+constexpr int kLarge = int(ReliableChannel::kWindowBytes / sizeof(float)) + 1;
+
+Scenario averaging(const QString& settings, quint64 seed = 1)
+{
+    std::vector<std::string> all{"seed=" + std::to_string(seed)};
+    for (const QString& setting : settings.split(' ')) {
+        all.push_back(setting.toStdString());
+    }
+    const auto scenario =
+        parseScenario(R"({"schema_version": 1, "workload": "averaging", "workload_options": {"dimension": 24}})", all);
+    if (!scenario) {
+        qFatal("%s", scenario.error().str().c_str());
+    }
+    return *scenario;
+}
+
+void addRows(const QStringList& settings, int seedCount)
+{
+    QTest::addColumn<QString>("settings");
+    QTest::addColumn<int>("parts");
+    QTest::addColumn<quint64>("seed");
+    for (const QString& each : settings) {
+        for (int seed = 1; seed <= seeds(seedCount); ++seed) {
+            for (const int parts : {2, 4}) {
+                QTest::addRow("%s in %d, seed %d", qPrintable(each), parts, seed) << each << parts << quint64(seed);
+            }
+        }
+    }
+}
+
+const QStringList kWeighted{"protocol.probability=0.4", "protocol.probability=0.4 network.delivery=reliable",
+                            "protocol.id=push-sum", "protocol.id=push-sum protocol.overlap=1 topology.id=exponential",
+                            "protocol.id=push-sum network.delivery=best-effort protocol.timeout_s=1"};
+
+QStringList offered()
+{
+    QStringList all;
+    for (const ProtocolInfo& protocol : protocols()) {
+        if (protocol.singleNodeReason.empty() && protocol.exchanges) {
+            all << QString::fromStdString("protocol.id=" + protocol.id);
+            for (const ParameterInfo& parameter : protocol.parameters) {
+                all.last() += parameter.key == "probability" ? " protocol.probability=0.3"
+                              : parameter.key == "tau"       ? " protocol.tau=2"
+                                                             : "";
+            }
+        }
+    }
+    return all;
+}
+
+SplitRig fetchedRig(const QString& more = {})
+{
+    QFETCH(QString, settings);
+    QFETCH(int, parts);
+    QFETCH(quint64, seed);
+    return {averaging(settings + more, seed), parts};
+}
+
+/// Of the first number; at rest.
+double weightedSum(const SplitRig& rig)
+{
+    double sum = 0.0;
+    for (const auto& part : rig.parts) {
+        sum += part->ledger.weighted.front();
+        part->visitWeights(
+            [&](const SumWeight& weight, auto x) { sum += x.empty() ? 0.0 : weight.value() * double(x.front()); });
+    }
+    return sum;
+}
+
+double widthOf(const SplitRig& rig)
+{
+    std::set<float> firsts;
+    const std::vector<FlatArray> all = rig.models();
+    for (const FlatArray& x : std::span(all).first(kWorkers)) {
+        firsts.insert(x.front());
+    }
+    return double(*firsts.rbegin() - *firsts.begin());
+}
+
+bool allStep(SplitRig& rig)
+{
+    rig.rounds(40);
+    const std::vector<std::uint64_t> before = rig.holderOf(0).directory().steps();
+    rig.rounds(20);
+    const std::vector<std::uint64_t> after = rig.holderOf(0).directory().steps();
+    return std::equal(before.begin(), before.begin() + kWorkers, after.begin(),
+                      [](auto was, auto is) { return is >= was + 5; });
+}
+
+double totalOf(const WeightAccount& account)
+{
+    return account.living + account.inFlight + account.givenUp + account.vanished;
+}
+
+template <class Kind>
+std::optional<Kind> contentOf(const SplitRig::Travelling& each)
+{
+    const auto dispatch = std::get<ChannelMessage>(decodeEnvelope(each.letter.header)->payload);
+    return std::holds_alternative<Kind>(dispatch) ? std::optional(std::get<Kind>(dispatch)) : std::nullopt;
+}
+
+/// Changes one thing, and keeps the letter readable.
+void forge(ModelMessage& message, ArrayPool& arrays, RandomStream& random)
+{
+    const auto odd = [&] { return std::array<std::uint32_t, 4>{0, random.below(20), random(), ~0U}[random.below(4)]; };
+    switch (random.below(11)) {
+    case 0:
+        message.kind = std::uint8_t(50 * random.below(3) + random.below(5));
+        break;
+    case 1:
+        message.content = MessageContent(random.below(4));
+        break;
+    case 2:
+        message.round = odd();
+        break;
+    case 3:
+        message.tag = odd();
+        break;
+    case 4:
+        message.mergePolicy = MergePolicy(random.below(3));
+        break;
+    case 5:
+        (random.below(2) == 0 ? message.from : message.to) = int(random.below(kWorkers + 3)) - 1;
+        break;
+    case 6:
+        message.weight = SumWeight(double(odd()));
+        break;
+    case 7: {
+        WorkerSet nodes = WorkerSet::allWorkers(1 + int(random.below(kWorkers)));
+        message.members =
+            random.below(2) == 0 ? nullptr : std::make_shared<const Membership>(Membership{odd(), odd(), nodes});
+        break;
+    }
+    case 8:
+        message.parameters.reset();
+        message.count = 0;
+        break;
+    default:
+        message.parameters = arrays.acquire();
+        message.count =
+            random.below(2) == 0 ? message.parameters->size() : random.below(std::uint32_t(message.parameters->size()));
+        message.offset = random.below(std::uint32_t(message.parameters->size() - message.count + 1));
+        std::fill(message.parameters->begin(), message.parameters->end(), random.below(2) == 0 ? NAN : 1.0F);
+    }
+}
+
+}  // namespace
+
+/// The protocols, unchanged, on a cluster that is split in two and in four.
+class TestSplitCluster : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void noWeightIsLostWhateverTheLinesDo_data() { addRows(kWeighted, 5); }
+    void noWeightIsLostWhateverTheLinesDo()
+    {
+        SplitRig rig = fetchedRig();
+        const double before = weightedSum(rig);
+        rig.mishap = 0.15;
+        for (int round = 0; round < 200; ++round) {
+            rig.cutOff = round % 30 > 22 ? round / 30 % int(rig.parts.size()) : -1;
+            rig.round();
+            QVERIFY(rig.account().inFlight > -1e-12);  // nothing was taken twice
+            QVERIFY(std::abs(*computeValueMean(rig.balances()) - before) < 1e-5);
+        }
+        rig.rest();
+        QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
+        QVERIFY(std::abs(weightedSum(rig) - before) < 1e-5);
+        QVERIFY(rig.refused["replayed"] > 0);
+        QCOMPARE(rig.refused["malformed"], 0);
+    }
+
+    void theLedgerMakesOneUnderFaultsAndKills_data() { addRows(kWeighted, 5); }
+    void theLedgerMakesOneUnderFaultsAndKills()
+    {
+        SplitRig rig = fetchedRig();
+        RandomStream random(rig.scenario.seed, RandomPurpose::link, 1000);
+        rig.mishap = 0.1;
+        for (int round = 0; round < 300; ++round) {
+            if (random.below(8) == 0) {
+                rig.apply(randomFault(random, true));
+            }
+            if (round % 100 == 5) {
+                rig.restart(1);
+            }
+            rig.round();
+            QVERIFY(std::abs(totalOf(rig.account()) - 1.0) < 1e-9);
+        }
+        rig.rest();
+        QVERIFY(std::abs(rig.account().inFlight) < 1e-12);
+        QVERIFY(rig.account().vanished != 0.0);
+        for (const auto& part : rig.parts) {
+            const Network::Totals totals = part->cluster.network().totals();
+            QCOMPARE(totals.sent, totals.delivered + totals.lost + part->serial.inFlight());
+        }
+    }
+
+    void survivorsKnowWhatDiedWithAProcess()
+    {
+        SplitRig rig(averaging("protocol.probability=0.4"), 4);
+        rig.rounds(20);
+        double held = 0.0;
+        rig.parts[2]->visitWeights([&](const SumWeight& weight, auto) { held += weight.value(); });
+        rig.restart(2);
+        rig.rounds(20);
+        QVERIFY(std::abs(rig.account().vanished - held) < 1e-12);
+        QVERIFY(std::abs(rig.account().living + held - 1.0) < 1e-12);
+    }
+
+    void inStepItIsTheSameAsOneProcess_data()
+    {
+        addRows({"protocol.id=allreduce", "protocol.id=local-sgd protocol.tau=3", "protocol.id=d-psgd topology.id=ring",
+                 "protocol.id=gossip-pga topology.id=ring", "protocol.id=push-sum", "protocol.id=diloco protocol.tau=3",
+                 "protocol.id=noloco protocol.tau=3", "protocol.id=relay",
+                 "protocol.id=allreduce network.compression=bf16"},
+                1);
+    }
+    void inStepItIsTheSameAsOneProcess()
+    {
+        SplitRig split = fetchedRig(" workload=random-walk");
+        SerialRig whole(split.scenario);
+        for (int round = 0; round < 40; ++round) {
+            split.round();
+            whole.serial.round(nullptr);
+        }
+        QCOMPARE(split.models(), models(whole));
+    }
+
+    /// The figures of engine/DESIGN.md, section 7.
+    void steadyDivergenceOfTheRandomWalk_data()
+    {
+        addRows({"protocol.id=gosgd protocol.probability=0.1", "protocol.id=gossip-average protocol.probability=0.02",
+                 "protocol.id=local-sgd protocol.tau=10"},
+                1);
+    }
+    void steadyDivergenceOfTheRandomWalk()
+    {
+        constexpr int kRounds = 6000;
+        const std::map<std::string, double> expected{
+            {"gosgd", 17.7}, {"gossip-average", 67.0}, {"local-sgd", 7.0 / 8.0 * 4.5}};
+        SplitRig rig = fetchedRig(" workload=random-walk");
+        const std::vector<std::size_t> all{0, 1, 2, 3, 4, 5, 6, 7};
+        rig.rounds(300);
+        double mean = 0.0;
+        for (int round = 0; round < kRounds; ++round) {
+            rig.round();
+            const std::vector<FlatArray> now = rig.models();
+            mean += std::pow(metrics::consensus(now, metrics::averageModels(now, all)).distance, 2) / 24 / kRounds;
+        }
+        QVERIFY2(std::abs(mean / expected.at(rig.scenario.protocol.id) - 1.0) < 0.1, qPrintable(QString::number(mean)));
+    }
+
+    /// test_protocols.cpp compares that of one process with the formulas.
+    void trafficIsThatOfOneProcess_data() { addRows(offered(), 1); }
+    void trafficIsThatOfOneProcess()
+    {
+        SplitRig rig = fetchedRig(" workload=random-walk topology.id=ring");
+        SerialRig whole(rig.scenario);
+        for (int round = 0; round < 120; ++round) {
+            rig.round();
+            whole.serial.round(nullptr);
+        }
+        double share = 0.0;
+        for (const auto& part : rig.parts) {
+            share += double(part->cluster.network().totals().bytes) / double(whole.cluster.network().totals().bytes);
+        }
+        // Only between parts do offers cross, and the refusal of one carries no model.
+        const double least = rig.scenario.protocol.id == "ad-psgd" ? 0.85 : 0.95;
+        QVERIFY2(share > least && share < 1.05, qPrintable(QString::number(share)));
+    }
+
+    void averagingEndsAtTheMeanOfTheStart_data()
+    {
+        addRows(offered().filter(QRegularExpression("=(gosgd|push-sum|elastic-gossip|ad-psgd|easgd|eamsgd|downpour|"
+                                                    "allreduce|local-sgd|d-psgd|gossip-pga)( |$)")),
+                1);
+    }
+    void averagingEndsAtTheMeanOfTheStart()
+    {
+        SplitRig rig = fetchedRig();
+        std::vector<FlatArray> start = rig.models();
+        start.resize(kWorkers);
+        for (int round = 0; round < 1000 && widthOf(rig) > 1e-5; ++round) {
+            rig.round();
+        }
+        QVERIFY(std::abs(double(rig.models().front().front()) - sumOf(start).front() / kWorkers) < 1e-4);
+    }
+
+    void everybodyGoesOnAfterRandomFaults_data() { addRows(offered(), 2); }
+    void everybodyGoesOnAfterRandomFaults()
+    {
+        SplitRig rig = fetchedRig(" protocol.timeout_s=2 workload_options.dimension=5");
+        const bool hasServer = rig.holderOf(0).server().has_value();
+        RandomStream random(rig.scenario.seed, RandomPurpose::link, 1000);
+        for (int round = 0; round < 30; ++round) {
+            rig.apply(randomFault(random, true, hasServer));
+            rig.rounds(5);
+        }
+        for (int again = 0; again < 2; ++again) {  // a timed one may end with a return to what was before it
+            std::ranges::for_each(mendingFaults(kWorkers, hasServer), [&](const Fault& fault) { rig.apply(fault); });
+            rig.rounds(40);
+        }
+        QVERIFY(allStep(rig));
+        QVERIFY(std::ranges::all_of(rig.models(), [](const FlatArray& x) { return allFinite(x); }));
+        QCOMPARE(rig.refused["malformed"], 0);  // no honest message
+    }
+
+    void aRestoredPartGoesOnBitForBit_data() { addRows(offered(), 1); }
+    void aRestoredPartGoesOnBitForBit()
+    {
+        SplitRig rig = fetchedRig(" workload=random-walk");
+        SplitRig restored = fetchedRig(" workload=random-walk");
+        rig.rounds(11);
+        for (std::size_t host = 0; host < rig.parts.size(); ++host) {
+            StateWriter out;
+            rig.parts[host]->serial.save(out);
+            const std::string state = out.finish();
+            StateReader in(state);
+            restored.parts[host]->serial.load(in);
+            QVERIFY(in.end());
+        }
+        rig.rounds(12);
+        restored.rounds(12);
+        QCOMPARE(restored.models(), rig.models());
+    }
+
+    void everyProtocolAgreesAfterBadLinesACutAndAKill_data() { addRows(offered(), 3); }
+    void everyProtocolAgreesAfterBadLinesACutAndAKill()
+    {
+        SplitRig rig = fetchedRig();
+        const double before = widthOf(rig);
+        rig.mishap = 0.05;
+        rig.rounds(10);
+        rig.cutOff = 1;
+        rig.rounds(10);
+        rig.rest();
+        rig.rounds(10);
+        rig.restart(int(rig.scenario.seed % 2));
+        rig.rounds(260);
+        QVERIFY(allStep(rig));
+        QVERIFY2(widthOf(rig) < 0.02 * before, qPrintable(QString::number(widthOf(rig))));
+        QCOMPARE(rig.refused["malformed"], 0);
+    }
+
+    void nobodyComesBackUntrained_data()
+    {
+        addRows(offered().replaceInStrings("protocol.id", "topology.id=ring protocol.id"), 2);
+    }
+    void nobodyComesBackUntrained()
+    {
+        QFETCH(QString, settings);
+        QFETCH(int, parts);
+        QFETCH(quint64, seed);
+        SplitRig rig(averaging(settings, seed), parts, kWorkers / parts);
+        rig.rounds(10 + int(seed));
+        rig.restart(0);
+        QVERIFY(allStep(rig));
+        QVERIFY(std::ranges::none_of(rig.parts[0]->listener.events,
+                                     [](const Event& event) { return event.detail == "alone"; }));
+    }
+
+    void allGoOnFromStatesOfDifferentAge_data() { addRows(offered(), 2); }
+    void allGoOnFromStatesOfDifferentAge()
+    {
+        SplitRig rig = fetchedRig();
+        std::vector<std::string> states;
+        for (const auto& part : rig.parts) {
+            rig.rounds(2 + int(rig.scenario.seed));
+            StateWriter out;
+            part->serial.save(out);
+            states.push_back(out.finish());
+        }
+        for (int host = 0; host < std::ssize(states); ++host) {
+            rig.replace(host, states[std::size_t(host)]);
+        }
+        for (int host = 0; host < std::ssize(states); ++host) {
+            rig.join(host);
+            rig.rounds(2);
+        }
+        QVERIFY(allStep(rig));
+    }
+
+    /// Most of what it shows, it shows under AddressSanitizer.
+    void forgedMessagesBreakNoProtocol_data()
+    {
+        addRows(offered() + offered().replaceInStrings("protocol.id", "protocol.merge=clip protocol.id"), 4);
+    }
+    void forgedMessagesBreakNoProtocol()
+    {
+        QFETCH(QString, settings);
+        QFETCH(int, parts);
+        QFETCH(quint64, seed);
+        SplitRig rig(averaging(settings + " protocol.timeout_s=1", seed), parts);
+        RandomStream random(seed, RandomPurpose::link, 1000);
+        ArrayPool arrays(24);
+        int forged = 0;
+        rig.onTheWay = [&](SplitRig::Travelling& each) {
+            auto push = contentOf<Push>(each);
+            auto message = push ? rig.codec.decodeMessage(push->message, each.letter.body, arrays) : std::nullopt;
+            for (; message && random.below(3) == 0; ++forged) {
+                forge(*message, arrays, random);
+                push->message = ModelCodec::encodeHeader(*message);
+                each.letter = {encodeEnvelope({0, *push}), rig.codec.encodeBody(*message)};
+            }
+        };
+        for (int life = 0; life < 6; ++life) {
+            rig.rounds(8);
+            rig.restart(life % 2);
+        }
+        QVERIFY(forged > 0);
+    }
+
+    void aStoppedReceiverCostsEachSenderOneModel()
+    {
+        SplitRig rig(averaging("protocol.probability=1 workload_options.dimension=" + QString::number(kLarge)), 2);
+        rig.stopped = 1;
+        rig.rounds(12);
+        for (int worker = 0; worker < kWorkers; worker += 2) {
+            QCOMPARE(rig.parts[0]->courier.queuedCount(worker), 1);
+        }
+        QCOMPARE(rig.parts[0]->cluster.network().totals().sent, 12U * 4U);  // and keeps none from sending
+        QVERIFY(std::ranges::none_of(rig.letters, [](const auto& each) { return bool(each.letter.body); }));
+        rig.rest();
+        QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
+    }
+
+    void largeModelsComeOneAtATimeWhenSoAsked()
+    {
+        SplitRig rig(averaging("nodes.inbox_models=1 protocol.probability=1 workload_options.dimension=" +
+                               QString::number(kLarge)),
+                     4);
+        std::map<ProcessId, int> coming;
+        int most = 0;
+        rig.onTheWay = [&](SplitRig::Travelling& each) {
+            coming[each.to] -= contentOf<Push>(each) ? 1 : 0;
+            most = std::max(most, coming[each.from] += contentOf<Grant>(each) ? 1 : 0);
+        };
+        rig.rounds(4);
+        QCOMPARE(most, 1);
+        rig.mishap = 0.3;  // and no lost offer or grant blocks the place
+        for (int round = 0; round < 12; ++round) {
+            rig.cutOff = round % 6;
+            rig.round();
+        }
+        rig.rest();
+        QVERIFY(std::ranges::all_of(rig.parts, [](const auto& part) { return part->courier.isIdle(); }));
+        QVERIFY(std::abs(rig.account().living - 1.0) < 1e-12);
+    }
+};
+
+QTEST_GUILESS_MAIN(TestSplitCluster)
+#include "test_multi_host_cluster.moc"

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/simulated_rig.h"
+#include "tests/support/simulated_runs.h"
+
+#include <QElapsedTimer>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace gossip;
+using namespace gossip::test;
+
+/// Pauses, single steps, pace and ends on the simulated clock.
+class TestSimulatedCourse : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void pausesPaceAndDrainingChangeNothing();
+    void singleStepsAreOneStepOfEveryWorker_data();
+    void singleStepsAreOneStepOfEveryWorker();
+    void aSingleStepEndsWhereNobodyCanStep();
+    void endsAreExact();
+    void everyInstantHasOneRecord();
+    void withAWatcherAStalledRunWaits();
+    void aPaceIsKept();
+};
+
+void TestSimulatedCourse::pausesPaceAndDrainingChangeNothing()
+{
+    const Scenario scenario = scenarioFrom(kTraining);
+    const CsvFiles undisturbed = filesOf(scenario, 1);
+    const QTemporaryDir dir;
+    const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
+    const auto run = startRun(scenario, {.folder = folder, .threads = 2});
+    RunUpdate update;
+    for (int i = 0; !run->hasEnded(); ++i) {
+        run->setPace(i % 3 == 0 ? 5.0 : 0.0);
+        run->pause();
+        run->drain(update);
+        run->resume();
+        QTest::qSleep(5);
+    }
+    CsvFiles disturbed = csvFiles(folder);
+    disturbed["events.csv"] = undisturbed.at("events.csv");  // it tells of the pauses
+    compare(disturbed, undisturbed);
+}
+
+void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker_data()
+{
+    QTest::addColumn<QString>("protocol");
+    QTest::addColumn<double>("latencyMs");
+    QTest::newRow("nobody waits") << "gosgd" << 0.0;
+    QTest::newRow("all wait for all") << "allreduce" << 30.0;  // between two steps there is a time when nobody can step
+    QTest::newRow("all wait for the server") << "easgd" << 30.0;
+}
+
+void TestSimulatedCourse::singleStepsAreOneStepOfEveryWorker()
+{
+    QFETCH(QString, protocol);
+    QFETCH(double, latencyMs);
+    Scenario scenario = simulated(Workload::averaging, 4, 0.3);
+    if (protocol != QStringLiteral("gosgd")) {
+        scenario.protocol.id = protocol.toStdString();
+        scenario.protocol.parameters.clear();
+        scenario = *checkScenario(scenario);
+    }
+    scenario.network.latencyMs = latencyMs;
+    scenario.workers.speed = {1.0, 0.25, 2.0, 1.0};
+    const auto run = startRun(scenario);
+    run->pause();
+    RunUpdate update;
+    const auto paused = [&] {
+        run->drain(update);
+        return update.status.state == RunState::paused;
+    };
+    QTRY_VERIFY(paused());
+    std::vector<std::uint64_t> before;
+    for (const WorkerStatus& status : update.status.workers) {
+        before.push_back(status.steps);
+    }
+    for (std::uint64_t step = 1; step <= 3; ++step) {
+        run->singleStep();
+        QTRY_VERIFY(paused());
+        for (std::size_t worker = 0; worker < 4; ++worker) {
+            QCOMPARE(update.status.workers[worker].steps, before[worker] + step);
+        }
+    }
+}
+
+void TestSimulatedCourse::aSingleStepEndsWhereNobodyCanStep()
+{
+    Scenario scenario = simulated(Workload::averaging, 3, 0.3);
+    scenario.protocol.id = "allreduce";
+    scenario.protocol.parameters.clear();
+    scenario = *checkScenario(scenario);
+    Fault crash;
+    crash.workers = {1};
+    scenario.faults.push_back(crash);
+    auto run = Run::start(scenario, nullptr, {.folder = {}, .threads = 1, .waitWhenStalled = true});
+    QVERIFY(run);
+    RunUpdate update;
+    const auto state = [&] {
+        (*run)->drain(update);
+        return update.status.state;
+    };
+    QTRY_COMPARE(state(), RunState::stalled);  // the others wait for worker 1
+    (*run)->pause();
+    QTRY_COMPARE(state(), RunState::paused);
+    const double timeS = update.status.timeS;
+    (*run)->singleStep();
+    QTRY_COMPARE(state(), RunState::paused);
+    QCOMPARE(update.status.timeS, timeS);
+    Fault rejoin = crash;
+    rejoin.kind = FaultKind::rejoin;
+    (*run)->post(rejoin);
+    (*run)->singleStep();
+    QTRY_VERIFY(state() == RunState::paused && update.status.workers[0].steps == 2);
+    QCOMPARE(update.status.workers[2].steps, std::uint64_t(2));
+}
+
+void TestSimulatedCourse::endsAreExact()
+{
+    Scenario scenario = simulated(Workload::averaging, 5, 0.5);
+    scenario.stop.steps = 1003;
+    const auto bySteps = startRun(scenario);
+    QCOMPARE(bySteps->wait().stoppedBy, std::string("steps"));
+    QCOMPARE(bySteps->wait().final.metrics.steps, 1003U);
+    QCOMPARE(bySteps->wait().final.metrics.timeS, 2.01);
+    QCOMPARE(bySteps->wait().final.metrics.messagesDelivered, bySteps->wait().final.metrics.messagesSent);
+
+    scenario.stop = {};
+    scenario.stop.seconds = 1.0;
+    const auto bySeconds = startRun(scenario);
+    QCOMPARE(bySeconds->wait().stoppedBy, std::string("seconds"));
+    QCOMPARE(bySeconds->wait().final.metrics.steps, 500U);
+    QCOMPARE(bySeconds->wait().final.metrics.timeS, 1.0);
+
+    Fault crash;
+    crash.workers = {0, 1, 2, 3, 4};
+    crash.atS = 0.25;
+    scenario.faults = {crash};
+    const auto stalled = startRun(scenario);
+    QCOMPARE(stalled->wait().outcome, RunState::stalled);
+    QCOMPARE(stalled->wait().final.metrics.timeS, 0.25);
+
+    const auto byTarget = startRun(scenarioFrom(kTraining, {"stop.seconds=0", "stop.target_accuracy=0.6"}));
+    const Summary& summary = byTarget->wait();
+    QCOMPARE(summary.stoppedBy, std::string("target_accuracy"));
+    QCOMPARE(*summary.timeToTargetS + 0.5, summary.final.metrics.timeS);
+}
+
+void TestSimulatedCourse::everyInstantHasOneRecord()
+{
+    const QTemporaryDir dir;
+    const auto timesOf = [&dir](const char* name) {
+        QList<QByteArray> times;
+        for (const QByteArray& line :
+             contentOf(dir.filePath(QLatin1String(name)).toStdString() + "/metrics.csv").split('\n')) {
+            times << line.left(line.indexOf(','));
+        }
+        return times.mid(1, times.size() - 2);
+    };
+    // The end is a record's instant, but no evaluation's.
+    const Scenario scenario = scenarioFrom(kTraining, {"stop.seconds=0.75"});
+    startRun(scenario, {.folder = dir.filePath(QStringLiteral("over")).toStdString()})->wait();
+    QCOMPARE(timesOf("over"), (QList<QByteArray>{"0", "0.25", "0.5", "0.75"}));
+
+    const auto run =
+        startRun(scenario, {.folder = dir.filePath(QStringLiteral("stopped")).toStdString(), .horizonS = 0.25});
+    QVERIFY(run->runUntil(0.25));
+    run->requestStop();
+    run->wait();
+    QCOMPARE(timesOf("stopped"), (QList<QByteArray>{"0", "0.25", "0.250000001"}));
+}
+
+void TestSimulatedCourse::withAWatcherAStalledRunWaits()
+{
+    Scenario scenario = simulated(Workload::averaging, 3, 0.2);
+    Fault crash;
+    crash.workers = {0, 1, 2};
+    crash.atS = 0.5;
+    scenario.faults = {crash};
+    scenario.stop.seconds = 2.0;
+    const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
+    RunUpdate update;
+    const auto stalled = [&] {
+        run->drain(update);
+        return update.status.state == RunState::stalled && update.status.timeS >= 0.5;
+    };
+    QTRY_VERIFY(stalled());
+    QVERIFY(!run->hasEnded());
+    Fault rejoin = crash;
+    rejoin.kind = FaultKind::rejoin;
+    run->post(rejoin);
+    QCOMPARE(run->wait().stoppedBy, std::string("seconds"));
+    QCOMPARE(run->wait().final.metrics.workersAlive, 3);
+}
+
+void TestSimulatedCourse::aPaceIsKept()
+{
+    Scenario scenario = simulated(Workload::averaging, 2, 0.2);
+    scenario.stop.seconds = 1e6;
+    const auto run = startRun(scenario);
+    run->setPace(10.0);
+    QElapsedTimer real;
+    real.start();
+    RunUpdate first;
+    run->drain(first);
+    RunUpdate last;
+    QTRY_VERIFY2_WITH_TIMEOUT((run->drain(last), last.status.timeS > first.status.timeS + 2.0),
+                              qPrintable(QString::number(last.status.timeS)), 20'000);
+    // At most ten virtual seconds in each of ours, and the step that was under way when the pace was set.
+    const double most = 10.0 * double(real.elapsed()) * 1e-3 + 0.1;
+    QVERIFY2(last.status.timeS - first.status.timeS <= most,
+             qPrintable(QStringLiteral("%1 > %2").arg(last.status.timeS - first.status.timeS).arg(most)));
+    run->requestStop();
+}
+
+QTEST_GUILESS_MAIN(TestSimulatedCourse)
+#include "test_simulated_schedule.moc"

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/files.h"
+#include "core/folder_lock.h"
+#include "core/system_info.h"
+#include "tests/support/file_size_limit.h"
+
+#include <QtTest>
+
+#include <algorithm>
+#include <csignal>
+#include <spawn.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <thread>
+#include <unistd.h>
+
+using namespace gossip;
+using gossip::test::FileSizeLimit;
+
+namespace {
+
+QByteArray content(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray("(cannot be opened)");
+}
+
+}  // namespace
+
+class TestPlatform : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init() { QVERIFY(m_folder.isValid()); }
+    void atomicWriteReplacesTheWholeContentAndLeavesNothingBeside();
+    void failedAtomicWriteKeepsTheOldContent();
+    void unwritablePlaceIsNamedWithTheCause();
+    void appendFileRefusesAnExistingFile();
+    void fullDiskTakesTheTornPieceBack();
+    void aLockedFolderIsRefusedAndTheOwnerNamed();
+    void aLockEndsWithItsProcessHoweverThatEnds();
+    void programsThatAreStartedDoNotInheritALock();
+    void lowerPriorityTouchesOnlyTheCallingThread();
+    void threadTimeCountsOnlyItsOwnThread();
+    void machineNameTellsTheCores();
+
+private:
+    std::string path(const char* name) const { return m_folder.filePath(QString::fromLatin1(name)).toStdString(); }
+    QTemporaryDir m_folder;
+};
+
+void TestPlatform::atomicWriteReplacesTheWholeContentAndLeavesNothingBeside()
+{
+    QTemporaryDir folder;
+    const std::string file = folder.filePath(QStringLiteral("a")).toStdString();
+    QVERIFY(platform::writeFileAtomically(file, "a long first content"));
+    QVERIFY(platform::writeFileAtomically(file, std::string("s\0rt", 4)));
+    QCOMPARE(content(QString::fromStdString(file)), QByteArray("s\0rt", 4));
+    QCOMPARE(QDir(folder.path()).entryList(QDir::Files), QStringList{QStringLiteral("a")});
+}
+
+void TestPlatform::failedAtomicWriteKeepsTheOldContent()
+{
+    const std::string file = path("kept");
+    QVERIFY(platform::writeFileAtomically(file, "old"));
+    {
+        const FileSizeLimit full(1000);
+        const Result<void> result = platform::writeFileAtomically(file, std::string(5000, 'x'));
+        QVERIFY(!result);
+        QVERIFY2(result.error().str().find("free some space") != std::string::npos, result.error().str().c_str());
+    }
+    QCOMPARE(content(QString::fromStdString(file)), QByteArray("old"));
+    QVERIFY(!QFile::exists(QString::fromStdString(file + ".part")));
+}
+
+void TestPlatform::unwritablePlaceIsNamedWithTheCause()
+{
+    const Result<void> result = platform::writeFileAtomically(path("missing/file"), "x");
+    QVERIFY(!result);
+    QCOMPARE(result.error().str(),
+             path("missing/file") + ": No such file or directory; its folder does not exist or was removed");
+}
+
+void TestPlatform::appendFileRefusesAnExistingFile()
+{
+    QVERIFY(platform::writeFileAtomically(path("there"), "precious"));
+    QVERIFY(!platform::AppendFile::create(path("there")));
+    QCOMPARE(content(QString::fromStdString(path("there"))), QByteArray("precious"));
+}
+
+void TestPlatform::fullDiskTakesTheTornPieceBack()
+{
+    auto file = platform::AppendFile::create(path("rows.csv"));
+    QVERIFY(file);
+    QVERIFY(file->append(std::string(990, 'a') + "\n"));
+    {
+        const FileSizeLimit full(1000);
+        const Result<void> result = file->append("this line fits only in part\n");
+        QVERIFY(!result);
+        QVERIFY(result.error().str().starts_with(path("rows.csv") + ": "));
+    }
+    QCOMPARE(content(QString::fromStdString(path("rows.csv"))), QByteArray(990, 'a') + '\n');
+    QVERIFY(file->append("after\n"));
+    QCOMPARE(content(QString::fromStdString(path("rows.csv"))), QByteArray(990, 'a') + "\nafter\n");
+}
+
+void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
+{
+    const std::string folder = m_folder.path().toStdString();
+    {
+        const auto lock = platform::FolderLock::acquire(folder);
+        QVERIFY(lock && platform::FolderLock::isHeld(folder));
+        const auto second = platform::FolderLock::acquire(folder);  // of the same process: a window has a race and runs
+        QVERIFY(!second);
+        const QString owner = QStringLiteral("is being written by unit_tests (process %1, since 20")
+                                  .arg(QCoreApplication::applicationPid());
+        QVERIFY2(QString::fromStdString(second.error().str()).contains(owner), second.error().str().c_str());
+    }
+    QVERIFY(!platform::FolderLock::isHeld(folder));
+    QVERIFY(!QFile::exists(m_folder.filePath(QStringLiteral(".lock"))));
+    QVERIFY(platform::FolderLock::acquire(folder));
+    QVERIFY(!platform::FolderLock::acquire(folder + "/missing"));
+}
+
+void TestPlatform::aLockEndsWithItsProcessHoweverThatEnds()
+{
+    const std::string folder = m_folder.path().toStdString();
+    const pid_t child = fork();
+    if (child == 0) {
+        const auto lock = platform::FolderLock::acquire(folder);
+        for (;;) {
+            pause();
+        }
+    }
+    QTRY_VERIFY(platform::FolderLock::isHeld(folder));
+    QVERIFY(!platform::FolderLock::acquire(folder));
+    QCOMPARE(kill(child, SIGKILL), 0);
+    QCOMPARE(waitpid(child, nullptr, 0), child);
+    QVERIFY(QFile::exists(m_folder.filePath(QStringLiteral(".lock"))));
+    QVERIFY(!platform::FolderLock::isHeld(folder));
+    QVERIFY(platform::FolderLock::acquire(folder));
+}
+
+void TestPlatform::programsThatAreStartedDoNotInheritALock()
+{
+    const std::string folder = m_folder.path().toStdString();
+    std::string name = "sleep", seconds = "60";
+    char* const arguments[] = {name.data(), seconds.data(), nullptr};
+    pid_t program = 0;
+    {
+        const auto lock = platform::FolderLock::acquire(folder);
+        // Not QProcess: after its vfork ThreadSanitizer takes this process for the child, in which no thread may begin.
+        QCOMPARE(posix_spawnp(&program, name.c_str(), nullptr, nullptr, arguments, environ), 0);
+    }
+    QVERIFY(platform::FolderLock::acquire(folder));
+    QCOMPARE(kill(program, SIGKILL), 0);
+    QCOMPARE(waitpid(program, nullptr, 0), program);
+}
+
+void TestPlatform::lowerPriorityTouchesOnlyTheCallingThread()
+{
+    const int before = getpriority(PRIO_PROCESS, 0);
+    int inThread = -100;
+    std::thread([&] {
+        platform::lowerThreadPriority();
+        platform::lowerThreadPriority();
+        inThread = getpriority(PRIO_PROCESS, 0);
+    }).join();
+    QCOMPARE(inThread, std::max(10, before));
+    QCOMPARE(getpriority(PRIO_PROCESS, 0), before);
+}
+
+void TestPlatform::threadTimeCountsOnlyItsOwnThread()
+{
+    const double start = platform::threadCpuSeconds();
+    double inThread = 0.0;
+    std::thread([&] {
+        while (platform::threadCpuSeconds() < 0.05) {}
+        inThread = platform::threadCpuSeconds();
+    }).join();
+    QVERIFY(inThread >= 0.05);
+    QVERIFY(platform::threadCpuSeconds() - start < 0.05);
+}
+
+void TestPlatform::machineNameTellsTheCores()
+{
+    const int cores = platform::coreCount();
+    QVERIFY(cores >= 1);
+    QVERIFY(cores <= int(std::thread::hardware_concurrency()));
+    const QString name = QString::fromStdString(platform::cpuDescription());
+    QVERIFY2(QRegularExpression(QStringLiteral("^\\S.*, %1 cores?$").arg(cores)).match(name).hasMatch(),
+             qPrintable(name));
+}
+
+QTEST_GUILESS_MAIN(TestPlatform)
+#include "test_platform.moc"

@@ -1,0 +1,311 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "data/augment.h"
+
+#include <gossip/data/augment.h>
+#include <gossip/protocols/catalog.h>
+
+#include <QtTest>
+
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <set>
+#include <vector>
+
+using namespace gossip;
+using data::Augmentation;
+
+namespace {
+
+/// An image in which every pixel differs from its neighbors.
+LabeledSamples someImages(const ImageShape& shape, int count)
+{
+    LabeledSamples images;
+    for (std::size_t i = 0; i < shape.size() * std::size_t(count); ++i) {
+        images.pixels.push_back(std::uint8_t(i * 37 % 251 + i / 97 % 5));
+    }
+    images.labels.assign(std::size_t(count), 0);
+    return images;
+}
+
+/// One plane as rows; each setting is a step of its own, as people describe it.
+using Plane = std::vector<std::vector<int>>;
+
+Plane moved(const Plane& from, const Augmentation& look, int height, int width)
+{
+    const auto at = [&](int y, int x) {
+        const auto row = std::size_t(std::clamp(y, 0, int(from.size()) - 1));
+        return from[row][std::size_t(std::clamp(x, 0, int(from[row].size()) - 1))];
+    };
+    Plane window(std::size_t(height), std::vector<int>(std::size_t(width), 0));
+    for (int y = 0; y < height; ++y) {
+        for (int x = 0; x < width; ++x) {
+            window[std::size_t(y)][std::size_t(x)] =
+                at(look.crop.top + y - look.shiftDown, look.crop.left + x - look.shiftRight);
+        }
+    }
+    return window;
+}
+
+Plane turnedClockwise(const Plane& from)
+{
+    Plane turned(from.front().size());
+    for (std::size_t column = 0; column < turned.size(); ++column) {
+        for (std::size_t row = from.size(); row-- > 0;) {
+            turned[column].push_back(from[row][column]);
+        }
+    }
+    return turned;
+}
+
+int changedLevel(int value, const Augmentation& look)
+{
+    const double level = (value - 127.5) * look.contrast + 127.5 + look.brightness * 255.0;
+    return int(std::floor(std::min(255.0, std::max(0.0, level)) + 0.5));
+}
+
+/// What a look shows of a plane, step by step.
+Plane seen(Plane plane, const Augmentation& look, const ImageShape& window)
+{
+    plane = moved(plane, look, window.height, window.width);
+    if (look.crop.mirrored) {
+        for (std::vector<int>& row : plane) {
+            std::reverse(row.begin(), row.end());
+        }
+    }
+    if (look.flipVertical) {
+        std::reverse(plane.begin(), plane.end());
+    }
+    for (int turn = 0; turn < look.quarterTurns; ++turn) {
+        plane = turnedClockwise(plane);
+    }
+    for (std::vector<int>& row : plane) {
+        for (int& value : row) {
+            value = changedLevel(value, look);
+        }
+    }
+    return plane;
+}
+
+Plane planeOf(const std::uint8_t* pixels, const ImageShape& shape)
+{
+    Plane plane(std::size_t(shape.height));
+    for (std::vector<int>& row : plane) {
+        row.assign(pixels, pixels + shape.width);
+        pixels += shape.width;
+    }
+    return plane;
+}
+
+AugmentSpec everything()
+{
+    return {.crop = 8,
+            .flip = true,
+            .flipVertical = true,
+            .quarterTurns = true,
+            .shift = 3,
+            .brightness = 0.3,
+            .contrast = 0.5};
+}
+
+std::vector<Augmentation> drawn(const AugmentSpec& augment, std::uint64_t seed = 1, std::uint32_t worker = 2,
+                                std::uint64_t step = 3, std::size_t count = 64)
+{
+    std::vector<Augmentation> looks(count);
+    data::drawAugmentations(augment, {1, 10, 11}, {1, 8, 8}, seed, worker, step, looks);
+    return looks;
+}
+
+}  // namespace
+
+/// What training makes of images.
+class TestAugment : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void everyLookIsThatOfPlainSteps();
+    void aPlainLookIsWhatGatherCopies();
+    void viewsStayThoseWithoutOtherSettings();
+    void noSettingChangesWhatAnotherDraws();
+    void drawsDependOnSeedWorkerAndStepOnly();
+    void drawsCoverTheirRangesEvenly();
+    void previewsAreWhatTrainingSees();
+    void whatDoesNotFitIsRefusedInASentence_data();
+    void whatDoesNotFitIsRefusedInASentence();
+};
+
+void TestAugment::everyLookIsThatOfPlainSteps()
+{
+    const ImageShape shape{2, 10, 11};
+    const ImageShape window{2, 8, 8};
+    const LabeledSamples images = someImages(shape, 5);
+    const data::Standardization scaling{{10.0F, 120.5F}, {3.0F, 50.0F}};
+    const std::vector<Augmentation> looks = drawn(everything(), 7, 0, 0, 200);
+    std::vector<std::uint32_t> indices;
+    for (std::size_t i = 0; i < looks.size(); ++i) {
+        indices.push_back(std::uint32_t(i % 5));
+    }
+    std::vector<float> out(looks.size() * window.size() + 1, -77.0F);
+    data::Augmenter augmenter(shape, window);
+    augmenter(images, indices, looks, scaling, std::span(out).first(out.size() - 1));
+    const float* got = out.data();
+    for (std::size_t i = 0; i < looks.size(); ++i) {
+        for (std::size_t channel = 0; channel < 2; ++channel) {
+            const std::uint8_t* pixels = images.pixels.data() + indices[i] * shape.size() + channel * 110;
+            for (const std::vector<int>& row : seen(planeOf(pixels, shape), looks[i], window)) {
+                for (const int value : row) {
+                    QCOMPARE(*got++, (float(value) - scaling.mean[channel]) / scaling.deviation[channel]);
+                }
+            }
+        }
+    }
+    QCOMPARE(out.back(), -77.0F);
+}
+
+void TestAugment::aPlainLookIsWhatGatherCopies()
+{
+    const ImageShape shape{3, 9, 13};
+    const ImageShape window{3, 6, 11};
+    const LabeledSamples images = someImages(shape, 4);
+    const data::Standardization scaling{{10.0F, 120.5F, 99.0F}, {3.0F, 50.0F, 7.0F}};
+    const std::vector<std::uint32_t> indices{3, 0, 1};
+    const std::vector<data::ImageCrop> views{{0, 0, false}, {3, 2, true}, {1, 1, false}};
+    std::vector<Augmentation> looks(3);
+    std::transform(views.begin(), views.end(), looks.begin(), [](const data::ImageCrop& view) {
+        Augmentation look;
+        look.crop = view;
+        return look;
+    });
+    std::vector<float> gathered(3 * window.size());
+    std::vector<float> augmented(3 * window.size());
+    data::BatchGatherer(shape, window, scaling)(images, indices, views, gathered);
+    data::Augmenter(shape, window)(images, indices, looks, scaling, augmented);
+    QVERIFY(gathered == augmented);
+}
+
+void TestAugment::viewsStayThoseWithoutOtherSettings()
+{
+    // A run with crop and flip keeps its images when something else is switched on, too.
+    std::vector<data::ImageCrop> views(64);
+    data::drawCrops({1, 10, 11}, {1, 8, 8}, true, 1, 2, 3, views);
+    const std::vector<Augmentation> looks = drawn(everything());
+    for (std::size_t i = 0; i < views.size(); ++i) {
+        QCOMPARE(looks[i].crop, views[i]);
+    }
+}
+
+void TestAugment::noSettingChangesWhatAnotherDraws()
+{
+    const std::vector<Augmentation> all = drawn(everything());
+    AugmentSpec one;
+    one.crop = 8;
+    one.quarterTurns = true;
+    std::vector<Augmentation> alone = drawn(one);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        QCOMPARE(alone[i].quarterTurns, all[i].quarterTurns);
+        QVERIFY(!alone[i].flipVertical && alone[i].shiftDown == 0 && alone[i].contrast == 1.0 &&
+                alone[i].brightness == 0.0);
+    }
+    one.quarterTurns = false;
+    one.brightness = 0.3;
+    alone = drawn(one);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        QCOMPARE(alone[i].brightness, all[i].brightness);
+    }
+}
+
+void TestAugment::drawsDependOnSeedWorkerAndStepOnly()
+{
+    const std::vector<Augmentation> first = drawn(everything());
+    QVERIFY(drawn(everything()) == first);
+    QVERIFY(drawn(everything(), 2) != first);
+    QVERIFY(drawn(everything(), 1, 1) != first);
+    QVERIFY(drawn(everything(), 1, 2, 4) != first);
+}
+
+void TestAugment::drawsCoverTheirRangesEvenly()
+{
+    constexpr int kDraws = 20000;
+    const std::vector<Augmentation> looks = drawn(everything(), 5, 0, 0, kDraws);
+    std::map<int, int> turns;
+    std::map<std::pair<int, int>, int> shifts;
+    double upsideDown = 0.0;
+    double contrast = 0.0;
+    double squares = 0.0;
+    std::set<bool> signs;
+    for (const Augmentation& look : looks) {
+        ++turns[look.quarterTurns];
+        ++shifts[{look.shiftDown, look.shiftRight}];
+        upsideDown += look.flipVertical ? 1.0 : 0.0;
+        contrast += look.contrast;
+        squares += look.brightness * look.brightness;
+        signs.insert(look.brightness > 0.0);
+        QVERIFY(look.contrast >= 0.5 && look.contrast <= 1.5 && std::abs(look.brightness) <= 0.3);
+        QVERIFY(std::abs(look.shiftDown) <= 3 && std::abs(look.shiftRight) <= 3);
+    }
+    const auto isEven = [](const auto& counts, std::size_t cells) {
+        const double expected = double(kDraws) / double(cells);
+        return counts.size() == cells && std::all_of(counts.begin(), counts.end(), [&](const auto& cell) {
+                   return std::abs(cell.second - expected) < 5.0 * std::sqrt(expected);
+               });
+    };
+    QVERIFY(isEven(turns, 4));
+    QVERIFY(isEven(shifts, 49));
+    QVERIFY(std::abs(upsideDown / kDraws - 0.5) < 0.02);
+    QVERIFY(std::abs(contrast / kDraws - 1.0) < 0.01);
+    QVERIFY(std::abs(squares / kDraws - 0.03) < 0.001);  // of an even spread: most² / 3
+    QCOMPARE(signs.size(), std::size_t(2));
+}
+
+void TestAugment::previewsAreWhatTrainingSees()
+{
+    const ImageShape shape{1, 10, 11};
+    const LabeledSamples images = someImages(shape, 1);
+    const auto previews = augmentedPreviews(everything(), images.pixels, shape, 12, 1);
+    QVERIFY(previews);
+    QCOMPARE(previews->count(), std::size_t(12));
+    QCOMPARE(previews->shape, (ImageShape{1, 8, 8}));
+    const std::vector<Augmentation> looks = drawn(everything(), 1, 0, 0, 12);
+    std::vector<float> trained(12 * 64);
+    data::Augmenter(shape, previews->shape)(images, std::vector<std::uint32_t>(12, 0), looks, {{0.0F}, {1.0F}},
+                                            trained);
+    QVERIFY(std::equal(trained.begin(), trained.end(), previews->pixels.begin()));
+    QVERIFY(augmentedPreviews(everything(), images.pixels, shape, 12, 2)->pixels != previews->pixels);
+    // Without augmentation all look alike: the image itself.
+    const auto plain = augmentedPreviews({}, images.pixels, shape, 2);
+    QVERIFY(std::equal(images.pixels.begin(), images.pixels.end(), plain->pixels.begin() + 110));
+}
+
+void TestAugment::whatDoesNotFitIsRefusedInASentence_data()
+{
+    QTest::addColumn<int>("crop");
+    QTest::addColumn<bool>("turns");
+    QTest::addColumn<int>("shift");
+    QTest::addColumn<QString>("said");
+    QTest::newRow("square") << 0 << true << 0 << "pictures of 11 × 10 pixels are not square";
+    QTest::newRow("squares cut out of it") << 8 << true << 4 << "";
+    QTest::newRow("shift") << 0 << false << 6 << "training.augment.shift: 6 would leave little";
+    QTest::newRow("crop") << 11 << false << 0 << "training.augment.crop: 11 is not possible";
+}
+
+void TestAugment::whatDoesNotFitIsRefusedInASentence()
+{
+    QFETCH(int, crop);
+    QFETCH(bool, turns);
+    QFETCH(int, shift);
+    QFETCH(QString, said);
+    const ImageShape shape{1, 10, 11};
+    AugmentSpec augment;
+    augment.crop = crop;
+    augment.quarterTurns = turns;
+    augment.shift = shift;
+    const auto previews = augmentedPreviews(augment, someImages(shape, 1).pixels, shape, 1);
+    QCOMPARE(bool(previews), said.isEmpty());
+    if (!previews) {
+        QVERIFY2(previews.error().str().find(said.toStdString()) != std::string::npos, previews.error().str().c_str());
+    }
+    QVERIFY(!augmentedPreviews({}, std::vector<std::uint8_t>(3), shape, 1));
+}
+
+QTEST_GUILESS_MAIN(TestAugment)
+#include "test_augment.moc"

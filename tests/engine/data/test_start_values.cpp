@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/core/philox.h>
+#include "tests/support/cluster_rig.h"
+
+#include <gossip/metrics/derived_metrics.h>
+
+#include <QTest>
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+using Values = std::vector<double>;
+
+Scenario starting(const std::string& start, int workers = 5)
+{
+    const std::string json = R"({"workload": "averaging", "workers": {"count": )" + std::to_string(workers) +
+                             R"(}, "workload_options": {"dimension": 3, "start": )" + start + "}}";
+    const Result<Scenario> scenario = parseScenario(json);
+    if (!scenario) {
+        qFatal("%s", scenario.error().str().c_str());
+    }
+    return *scenario;
+}
+
+}  // namespace
+
+/// What the workers of `averaging` begin with.
+class TestStartValues : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void patternsAreWhatTheirNamesSay();
+    void numbersByHandAreTaken();
+    void workersHoldWhatIsSaid();
+    void atRandomIsAsItAlwaysWas();
+    void numbersFollowTheNumberOfWorkers();
+    void aPatternTakesThePlaceOfNumbersByHand();
+};
+
+void TestStartValues::patternsAreWhatTheirNamesSay()
+{
+    QCOMPARE(startValues(starting(R"("spike")")), (Values{100, 0, 0, 0, 0}));
+    QCOMPARE(startValues(starting(R"("camps")", 4)), (Values{0, 0, 100, 100}));
+    QCOMPARE(startValues(starting(R"("ramp")")), (Values{0, 25, 50, 75, 100}));
+    QCOMPARE(startValues(starting(R"("ramp")", 1)), Values{0});
+    QVERIFY(startValues(*parseScenario("{}")).empty());  // it learns from images
+}
+
+void TestStartValues::numbersByHandAreTaken()
+{
+    const Scenario scenario = starting("[3, -1.5, 0, 1000, 7]");
+    QCOMPARE(startValues(scenario), (Values{3, -1.5, 0, 1000, 7}));
+    QCOMPARE(startValues(*parseScenario(toJson(scenario))), startValues(scenario));
+}
+
+void TestStartValues::workersHoldWhatIsSaid()
+{
+    for (const char* start : {R"("random")", R"("camps")", "[1, 2, 3, 4, 5]"}) {
+        const SerialRig rig(starting(start));
+        const Values said = startValues(rig.scenario);
+        FlatArray x;
+        for (int worker = 0; worker < 5; ++worker) {
+            rig.cluster.copyParameters(worker, x);
+            QCOMPARE(double(x.front()), said[std::size_t(worker)]);
+            QCOMPARE(x.back() == x.front(), rig.scenario.start != StartPattern::random || start[0] == '[');
+        }
+    }
+}
+
+void TestStartValues::atRandomIsAsItAlwaysWas()
+{
+    const SerialRig rig(starting(R"("random")"));
+    FlatArray x;
+    rig.cluster.copyParameters(3, x);
+    RandomStream random(rig.scenario.seed, RandomPurpose::init, 3);
+    for (const float number : x) {
+        QCOMPARE(number, float(random.normal()));
+    }
+}
+
+void TestStartValues::numbersFollowTheNumberOfWorkers()
+{
+    Scenario scenario = starting("[1, 2, 3, 4, 5]");
+    QVERIFY(setFieldValue(scenario, "workers.count", "3"));
+    QCOMPARE(startValues(scenario), (Values{1, 2, 3}));
+    QVERIFY(setFieldValue(scenario, "workers.count", "4"));
+    QCOMPARE(startValues(scenario), (Values{1, 2, 3, 0}));
+}
+
+void TestStartValues::aPatternTakesThePlaceOfNumbersByHand()
+{
+    Scenario scenario = starting("[1, 2, 3, 4, 5]");
+    QCOMPARE(fieldValue(scenario, "workload_options.start"), std::string("[1,2,3,4,5]"));
+    QVERIFY(!setFieldValue(scenario, "workload_options.start", "[1, 2]"));
+    QVERIFY(setFieldValue(scenario, "workload_options.start", R"("spike")"));
+    QCOMPARE(startValues(scenario), (Values{100, 0, 0, 0, 0}));
+}
+
+QTEST_GUILESS_MAIN(TestStartValues)
+#include "test_start_values.moc"

@@ -1,0 +1,543 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/checksum.h"
+#include "network/compression.h"
+#include "core/files.h"
+#include "distributed/session/agreement.h"
+#include "distributed/session/command_log.h"
+#include "distributed/session/model_codec.h"
+#include "run/run_setup.h"
+#include "tests/support/node_thread.h"
+#include "tests/support/seeds.h"
+#include "distributed/transport/mesh.h"
+
+#include <gossip/metrics/outage_tracker.h>
+
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <cstring>
+#include <filesystem>
+
+using namespace gossip;
+using namespace gossip::distributed;
+using namespace gossip::test;
+using namespace gossip::transport;
+
+namespace {
+
+constexpr int kWaitMs = 60000;
+const ContinuePredicate kAlways = [] { return true; };
+
+Scenario endless(const std::vector<std::string>& settings = {})
+{
+    return *parseScenario(R"({"schema_version": 1, "workload": "averaging", "model": {"id": "softmax"},
+        "workers": {"count": 4, "step_ms": 10}, "protocol": {"probability": 0.5}, "stop": {"seconds": 600},
+        "recording": {"every_s": 0.1}, "evaluation": {"every_s": 0.2}})",
+                          settings);
+}
+
+DatasetPtr images(std::uint32_t count, std::uint32_t brightest)
+{
+    Dataset set{"secret-set", {1, 4, 4}, {"OK", "NG"}, {}, {}};
+    RandomStream random(count, RandomPurpose::noise, 0);
+    for (std::uint32_t i = 0; i < count; ++i) {
+        set.train.labels.push_back(i % 2);
+        set.train.names.push_back("secret-" + std::to_string(i));
+        std::generate_n(std::back_inserter(set.train.pixels), 16, [&] { return random.below(brightest); });
+    }
+    set.test = set.train;
+    return std::make_shared<const Dataset>(set);
+}
+
+struct Site {
+    Site()
+    {
+        (void)createCluster(net);
+        for (const char* name : {"A", "B"}) {
+            (void)inviteMember(net, {name}, file(name));
+        }
+    }
+    [[nodiscard]] std::string file(const std::string& name) const { return net + "/../" + name + ".member"; }
+    [[nodiscard]] std::unique_ptr<NodeAgent> owner(const std::vector<std::string>& peers) const
+    {
+        auto station =
+            std::move(*NodeAgent::open({.memberFile = ownerMemberFile(net), .peers = peers, .beacon = false}));
+        (void)QTest::qWaitFor([&] { return station->status().connectedNodes().size() == peers.size(); }, kWaitMs);
+        return station;
+    }
+
+    QTemporaryDir folder;
+    std::string net = folder.filePath("plant.net").toStdString();
+};
+
+/// Holds a member's keys, says what it likes and keeps all that it is told.
+struct Insider {
+    Insider(const std::string& file, const NodeThread& node, std::optional<int> port = {})
+        : mesh(std::move(*Mesh::open({file, port, {node.address}})))
+    {
+        mesh->maxBodyBytes = 1 << 20;
+    }
+    bool until(const std::function<bool()>& isDone)
+    {
+        return QTest::qWaitFor(
+            [&] {
+                for (const Mesh::ReceivedMessage& arrival : mesh->receive(0.0)) {
+                    heard += arrival.message.header + (arrival.message.body ? *arrival.message.body : "");
+                    const Envelope head = *decodeEnvelope(arrival.message.header);
+                    newest[head.payload.index()] = arrival.message;
+                    run = head.run;
+                }
+                return isDone();
+            },
+            kWaitMs);
+    }
+    void send(const WireMessage& letter)
+    {
+        for (const auto& [process, contact] : mesh->connectedPeers()) {
+            mesh->send(process, Lane::control, letter);
+        }
+    }
+    void say(const Payload& text) { send({encodeEnvelope({run, text})}); }
+    [[nodiscard]] bool has(const Payload& kind) const { return newest.contains(kind.index()); }
+    /// As the PC with workers 2 and 3.
+    static StatusReport report()
+    {
+        StatusReport told;
+        told.stampS = steadyS();
+        told.steps.resize(4);
+        told.nodes.emplace_back().node = 2;
+        told.nodes.emplace_back().node = 3;
+        return told;
+    }
+
+    std::unique_ptr<Mesh> mesh;
+    std::uint64_t run = 0;
+    std::string heard;
+    std::map<std::size_t, WireMessage> newest;
+};
+
+/// With the checksum made right again.
+std::string mutated(std::string bytes, RandomStream& random)
+{
+    constexpr std::uint32_t kKept = 28;  // format and run
+    bytes.resize(bytes.size() - 4);
+    do {
+        bytes[kKept + random.below(std::uint32_t(bytes.size()) - kKept)] =
+            char(std::array<std::uint32_t, 4>{0, 1, 255, random()}[random.below(4)]);
+    } while (random.below(3) == 0);
+    const std::uint32_t sum = checksum(bytes);
+    return bytes.append(reinterpret_cast<const char*>(&sum), 4);
+}
+
+}  // namespace
+
+/// Members, what PCs agree on, and stations on real sockets. Whole processes are in tests/cluster.
+class TestStation : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void keysAreTheirUsersAloneAndNeverWrittenOver()
+    {
+        using std::filesystem::perms;
+        const Site site;
+        for (const std::string& path : {site.file("A"), ownerMemberFile(site.net), site.net + "/owner.key"}) {
+            QVERIFY(std::filesystem::status(path).permissions() == (perms::owner_read | perms::owner_write));
+        }
+        QVERIFY(!createCluster(site.net));
+        QVERIFY(!inviteMember(site.net, {"C"}, site.file("A")));
+        QVERIFY(!inviteMember(site.net, {"C"}, site.file("nowhere/C")));
+        for (const char* name : {"A", "", "../C", "C\x1b", "\xff"}) {
+            QVERIFY(!inviteMember(site.net, {name}, site.file("C")));
+        }
+        for (const char* address : {"a:b", ":1", "a:0", "a:65536", "a;b:1", "a:"}) {
+            QVERIFY(!inviteMember(site.net, {.name = "C", .address = address}, site.file("C")));
+        }
+        QCOMPARE(MemberFile::read(ownerMemberFile(site.net))->list.members.size(), 3U);
+    }
+
+    void onlyTheOwnersListCounts()
+    {
+        const Site site;
+        const MemberFile a = *MemberFile::read(site.file("A"));
+        QVERIFY(MemberList::read(a.list.text, a.ownerKey));
+        QVERIFY(!MemberList::read(MemberFile::read(Site().file("A"))->list.text, a.ownerKey));
+        QVERIFY(!MemberList::read("{\"list\":" + std::string(30000, '[') + std::string(30000, ']') + "}", a.ownerKey));
+        for (std::size_t i = 0; i < a.list.text.size(); i += 3) {
+            std::string altered = a.list.text;
+            altered[i] ^= 1;
+            QVERIFY(!MemberList::read(altered, a.ownerKey));
+        }
+    }
+
+    void whoIsRevokedOrExpiredIsNotAdmitted()
+    {
+        const Site site;
+        QVERIFY(revokeMember(site.net, "A"));
+        QVERIFY(!revokeMember(site.net, "owner"));
+        QVERIFY(inviteMember(site.net, {"A"}, site.file("again")));
+        QVERIFY(inviteMember(site.net, {.name = "第二工場", .days = -1}, site.file("over")));
+        const std::vector<std::string> keys = MemberFile::read(ownerMemberFile(site.net))->list.admittedKeys();
+        for (const auto& [name, times] : {std::pair("A", 0), {"again", 1}, {"over", 0}, {"B", 1}}) {
+            QCOMPARE(std::ranges::count(keys, MemberFile::read(site.file(name))->self()->key), times);
+        }
+    }
+
+    void aScenarioIsRefusedWithTheKeyThatCannotBe()
+    {
+        for (const std::string setting :
+             {"network.latency_ms=5", "workers.count=200", "nodes.silent_s=40",
+              R"(nodes.hosts={"A": [0, 1], "B": [1, 2]})", R"(nodes.hosts={"A": [0, 1, 2, 4]})",
+              R"(nodes.hosts={"A": [0, 1, "server"], "B": [2, 3, "server"]})"}) {
+            QVERIFY2(
+                makeDistributedScenario(endless({setting}), {"A", "B"}).error().str().starts_with(setting.substr(0, 7)),
+                setting.c_str());
+        }
+        const Scenario sent = *makeDistributedScenario(endless({R"(protocol={"id": "easgd"})"}), {"A", "B", "C"});
+        QCOMPARE(sent.nodes.hosts, (Groups{{"A", {0, 1, kServerNode}}, {"B", {2}}, {"C", {3}}}));
+        QVERIFY(!Run::start(sent, nullptr, {}));
+        Scenario prying = sent;
+        prying.dataset.path = "/home";
+        QVERIFY(CommandLog::create(1, {1, toJson(sent)}));
+        QVERIFY(!CommandLog::create(1, {1, toJson(prying)}));
+    }
+
+    void pooledScalingIsThatOfAllImages()
+    {
+        LabeledSamples all;
+        std::vector<DatasetProfile> facts;
+        for (const DatasetPtr& set : {images(30, 60), images(100, 256)}) {
+            facts.push_back(profileDataset(*set));
+            all.pixels.insert(all.pixels.end(), set->train.pixels.begin(), set->train.pixels.end());
+        }
+        all.labels.resize(mergeProfiles(facts).samples);
+        const data::Standardization expected = data::computeStandardization(all, facts[0].shape);
+        QCOMPARE(mergeProfiles(facts).scaling.mean[0], expected.mean[0]);
+        QCOMPARE(mergeProfiles(facts).scaling.deviation[0], expected.deviation[0]);
+        QVERIFY(checkCompatible("A", facts[0], "B", facts[1], true));
+        facts[1].layout = 1;
+        QVERIFY(!checkCompatible("A", facts[0], "B", facts[1], true));
+    }
+
+    void aColumnMayBeConstantOrASwitchOnOnePcOnly()
+    {
+        const auto table = [](const std::vector<float>& values) {
+            return Dataset{"", {4, 1, 1}, {}, {{}, std::vector<std::uint16_t>(values.size() / 4), values}, {}};
+        };
+        const Dataset all = table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7, 0.02F, 5, 0, 7});
+        const DatasetProfile facts = mergeProfiles(
+            {profileDataset(table({0.01F, 0, 1, 7, 0.01F, 1, 0, 7})), profileDataset(table({0.02F, 5, 0, 7}))});
+        for (std::size_t i = 0; i < 4; ++i) {
+            QCOMPARE(facts.scaling.mean[i], data::computeStandardization(all.train, all.shape).mean[i]);
+            QCOMPARE(facts.scaling.deviation[i], data::computeStandardization(all.train, all.shape).deviation[i]);
+        }
+    }
+
+    void anOrderWaitsForTheOneBeforeIt()
+    {
+        const RunManifest charter{1, toJson(*makeDistributedScenario(endless(), {"A"}))};
+        const auto giver = *CommandLog::create(1, charter);
+        const auto cutOff = *CommandLog::create(1, charter);
+        QVERIFY(giver->issue(1.0, FlowCommand::pause) && giver->issue(1.0, FlowCommand::resume));
+        for (const std::size_t comes : {1, 0, 1}) {
+            QVERIFY(cutOff->add(giver->entries()[comes]));
+        }
+        QCOMPARE(cutOff->entries().back().id, giver->entries().back().id);
+    }
+
+    void onlyAControllersCharterBeginsARun()
+    {
+        const Site site;
+        QVERIFY(inviteMember(site.net, {"C", {.controller = false}}, site.file("C")));
+        const NodeThread a(site.file("A"), {});
+        Insider worker(site.file("C"), a, 0);
+        const auto passOn = [&](const Signer& signer) {
+            RunManifest charter{1, toJson(*makeDistributedScenario(endless(), {"A"})), false, {}, {{"C", 1}}};
+            charter.signature = signer.sign(encodeEnvelope({7, charter}));
+            worker.send({encodeEnvelope({7, charter})});
+        };
+        QVERIFY(
+            worker.until([&] { return passOn(worker.mesh->signer()), a.figures().refused.contains("not-allowed"); }));
+        QVERIFY(!a.station->status().run);
+        passOn(Signer(MemberFile::read(site.file("B"))->secret));
+        QVERIFY(worker.until([&] { return a.station->status().run.has_value(); }));
+    }
+
+    void packedValuesAreThoseOfTheModelledNetwork()
+    {
+        RandomStream random(1, RandomPurpose::noise, 0);
+        for (const Compression compression : {Compression::none, Compression::bf16, Compression::int8}) {
+            std::vector<float> values(700);
+            std::generate_n(values.begin(), 400, [&] { return float(random.normal()); });
+            std::vector<float> come(values.size());
+            unpack(*ModelCodec(endless(), nullptr).encodeValues(values, compression), compression, come);
+            quantizeInPlace(values, compression);
+            QCOMPARE(come, values);
+            values[5] = NAN;
+            unpack(*ModelCodec(endless(), nullptr).encodeValues(values, compression), compression, come);
+            QVERIFY(std::isnan(come[5]));
+        }
+    }
+
+    void sketchesKeepDistancesWithinAFewPercent()
+    {
+        const FlatArray ones(20000, 1.0F);
+        double squares = 0.0;
+        for (int seed = 0; seed < 40; ++seed) {
+            const FlatArray sketch =
+                ModelCodec(endless({"workload_options.dimension=20000", "seed=" + std::to_string(seed)}), nullptr)
+                    .sketch(ones);
+            squares +=
+                std::pow(std::inner_product(sketch.begin(), sketch.end(), sketch.begin(), 0.0) / 20000 - 1.0, 2) / 40;
+        }
+        QVERIFY(std::sqrt(squares) < 0.06);
+    }
+
+    void whatIsDoneToAnObservedRunIsDoneEverywhere()
+    {
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        const NodeThread b(site.file("B"), {a.address});
+        const auto owner = site.owner({a.address, b.address});
+        QVERIFY(owner->start(endless(), kAlways));
+        const auto run = std::move(*owner->observe(nullptr, {}, {}));
+        RunUpdate update;
+        const auto now = [&] { return run->drain(update), update.status; };
+        QTRY_VERIFY_WITH_TIMEOUT(now().steps > 40, kWaitMs);
+        Fault crash;
+        crash.workers = {3};
+        const std::uint64_t number = run->post(crash);
+        QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::crashed, kWaitMs);
+        run->undo(number);
+        QTRY_VERIFY_WITH_TIMEOUT(now().workers[3].state == WorkerState::running, kWaitMs);
+        run->pause();
+        std::uint64_t steps = 0;
+        while (steps != now().steps) {
+            steps = update.status.steps;
+            QTest::qWait(1000);
+        }
+        run->singleStep();
+        QTRY_COMPARE_WITH_TIMEOUT(now().steps, steps + 4, kWaitMs);
+        QVERIFY(owner->resume(kAlways));
+        QTRY_VERIFY_WITH_TIMEOUT(now().steps > steps + 40, kWaitMs);
+        run->requestStop();
+        const WeightAccount account = *run->wait().weights;
+        QVERIFY(account.givenUp > 0.0 && std::abs(account.living + account.givenUp - 1.0) < 1e-12);
+        QTRY_VERIFY_WITH_TIMEOUT(!owner->status().isRunning, kWaitMs);
+    }
+
+    void theLedgerIsExactAtEveryEvaluation()
+    {
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        const NodeThread b(site.file("B"), {a.address});
+        const auto owner = site.owner({a.address, b.address});
+        QVERIFY(
+            owner->start(endless({"workers.step_ms=1", "protocol.probability=1", "evaluation.every_s=0.1"}), kAlways));
+        const auto run = std::move(*owner->observe(nullptr, {}, {}));
+        std::vector<Record> weighed;
+        QVERIFY(QTest::qWaitFor(
+            [&] {
+                RunUpdate update;
+                run->drain(update);
+                std::ranges::copy_if(update.delta.records, std::back_inserter(weighed),
+                                     [](const Record& each) { return each.weights.has_value(); });
+                return weighed.size() > 25;
+            },
+            kWaitMs));
+        run->requestStop();
+        const double agreed = *run->wait().final.workers.front().value;
+        for (const Record& each : weighed) {
+            QVERIFY(each.weights->inFlight > -1e-12);
+            QVERIFY(std::abs(each.weights->living + each.weights->inFlight - 1.0) < 1e-12);
+            QVERIFY(std::abs(*each.metrics.valueMean - agreed) < 1e-4);
+        }
+    }
+
+    void aPushFromBeyondACutIsNotCountedBeforeIt()
+    {
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        QVERIFY(site.owner({a.address})->start(endless({"nodes.min_peers=1", "protocol.probability=0"}), kAlways));
+        Insider b(site.file("B"), a, 0);
+        QVERIFY(b.until([&] { return b.has(StatusReport()) && !b.mesh->connectedPeers().empty(); }));
+        const ModelCodec codec(endless(), nullptr);
+        ModelMessage message;
+        message.from = 2;
+        message.count = std::size_t(endless().dimension);
+        message.weight = SumWeight(0.125);
+        b.send({encodeEnvelope({b.run, Push{1, 1, ModelCodec::encodeHeader(message), 5}}),
+                codec.encodeModel(FlatArray(message.count, 1.0F))});
+        for (const auto& cutAndHeld : {std::pair(5U, 0.5), {6U, 0.625}}) {
+            SnapshotReply last;
+            QVERIFY(b.until([&] {
+                b.say(SnapshotRequest{cutAndHeld.first, false, cutAndHeld.first});
+                last = b.has(SnapshotReply())
+                           ? std::get<SnapshotReply>(
+                                 decodeEnvelope(b.newest[Payload(SnapshotReply()).index()].header)->payload)
+                           : last;
+                return last.requestId == cutAndHeld.first && last.balance;
+            }));
+            QCOMPARE(last.balance->held.weight, cutAndHeld.second);
+        }
+    }
+
+    void outagesLastFromWhenTheyAreNoticed()
+    {
+        OutageTracker outages(*makeDistributedScenario(endless(), {"A", "network"}));
+        for (const Event& event : std::vector<Event>{{1, "pc-up", "A", ""},
+                                                     {2, "pc-silent", "network", ""},
+                                                     {3, "pc-cut", "network", ""},
+                                                     {4, "pc-silent", "network", ""},
+                                                     {5, "pc-dead", "network", ""},
+                                                     {6, "pc-up", "network", ""},
+                                                     {7, "pc-silent", "X", ""}}) {
+            outages.update(event);
+        }
+        const std::vector<FaultInstance> all = outages.combinedWith({});
+        QCOMPARE(all.size(), 2U);
+        QVERIFY(all[0].fault.workers == (std::vector{2, 3}) && all[0].fault.atS == 2 && all[0].endedS == 6);
+        QVERIFY(all[1].fault.kind == FaultKind::partition && all[1].isActive() && outages.isPartitioned());
+    }
+
+    void aScenarioMayFixTheScaling()
+    {
+        const auto prepared = [](const std::string& scaling) {
+            return prepareRun(endless({"workload=training", "dataset.scaling=" + scaling}), images(200, 256), 1, {},
+                              {});
+        };
+        QCOMPARE(prepared("[[100, 50]]")->data->scaling.mean, std::vector{100.0F});
+        QCOMPARE(prepared("[[100, 50]]")->data->scaling.deviation, std::vector{50.0F});
+        QVERIFY(
+            prepared("[[1, 1], [1, 1]]").error().str().starts_with("dataset.scaling: it has 2 entries; allowed: 1"));
+        for (const std::string wrong : {"[[1, 0]]", "[1, 1]", "[[1e99, 1]]", "7"}) {
+            QVERIFY(!parseScenario(toJson(endless()), {"dataset.scaling=" + wrong}));
+        }
+    }
+
+    void whatDiffersIsNamed()
+    {
+        DatasetProfile a;
+        DatasetProfile b;
+        a.columns = {7, 8, 9};
+        b.columns = {7, 9};
+        QCOMPARE(checkCompatible("A", a, "B", b, true).error().message.arguments,
+                 (std::vector<std::string>{"A", "3", "B", "2", "2"}));
+        Socket socket(makeZmqContext(), 0);
+        QCOMPARE(
+            std::get<Connection::Rejection>(Connection(socket, {}).receiveFrame("gossiplab 1.9 \x1b[", 0, {})).version,
+            "1.9");
+    }
+
+    void aNodeFileFillsInWhatOptionsLeaveOpen()
+    {
+        const QTemporaryDir folder;
+        const std::string path = folder.path().toStdString();
+        NodeAgentOptions station{.memberFile = path + "/A.member", .port = 0};
+        NodeOptions node;
+        const auto with = [&](const char* text) {
+            (void)platform::writeFileAtomically(path + "/node.json", text);
+            return applyNodeConfigFile(station, node);
+        };
+        QVERIFY(with(R"({"data": "pictures", "port": 9, "interface": "lo", "threads": 3, "peers": ["b:1"]})"));
+        QCOMPARE(node.dataPath, path + "/pictures");
+        QVERIFY(station.port == 0 && station.interface == "lo" && node.threads == 3 && station.peers.size() == 1);
+        for (const char* wrong : {"", "[]", R"({"prot": 1})", R"({"port": 70000})", R"({"peers": "b"})"}) {
+            QVERIFY(with(wrong).error().str().starts_with(path + "/node.json: "));
+        }
+    }
+
+    void evenWithTheKeysNoImageNameOrPathIsToBeRead()
+    {
+        const Site site;
+        const DatasetPtr data = images(64, 256);
+        const NodeThread a(site.file("A"), {}, data);
+        const auto owner = site.owner({a.address});
+        QVERIFY(owner->start(endless({"workload=training", "nodes.min_peers=1", "dataset.path=/secret-of-the-owner",
+                                      R"(dataset.import.exclude=["secret-1"])"}),
+                             kAlways));
+        for (const std::optional<int> port : {std::optional(0), std::optional<int>()}) {
+            Insider insider(site.file("B"), a, port);
+            QVERIFY(insider.until([&] {
+                for (const Payload& text :
+                     {Payload(Heartbeat()), Payload(Insider::report()), Payload(SnapshotRequest{randomId(), !port})}) {
+                    insider.say(text);
+                }
+                return insider.has(RunManifest()) && insider.has(StatusReport()) && insider.has(SnapshotReply()) &&
+                       (!port || insider.has(ChannelMessage()));
+            }));
+            QVERIFY(insider.heard.find("schema_version") != std::string::npos);
+            QCOMPARE(insider.heard.find("secret"), std::string::npos);
+            for (auto pixel = data->train.pixels.begin(); pixel != data->train.pixels.end(); pixel += 8) {
+                QCOMPARE(insider.heard.find(std::string(pixel, pixel + 8)), std::string::npos);
+            }
+        }
+    }
+
+    void aMemberIsHeldToItsRoleAndToTheForms()
+    {
+        const Site site;
+        const NodeThread a(site.file("A"), {});
+        QVERIFY(site.owner({a.address})->start(endless({"nodes.evaluation=local"}), kAlways));
+        QTRY_VERIFY_WITH_TIMEOUT(a.figures().state == PcState::running, kWaitMs);
+        QVERIFY(inviteMember(site.net, {"guest", {.worker = false, .controller = false}}, site.file("guest")));
+        Insider guest(site.file("guest"), a);
+        QVERIFY(guest.until([&] { return guest.run != 0 && !guest.mesh->connectedPeers().empty(); }));
+        guest.say(LogEntries{{1, 0.0, FlowCommand::stop}});
+        guest.say(RunManifest());
+        guest.say(SnapshotRequest{1, true});
+        guest.say(Push());
+        guest.send({"rubbish"});
+        guest.send({encodeEnvelope({guest.run + 1, Push()})});
+        guest.send({"", std::make_shared<const std::string>(1 << 20, 'x')});
+        const std::string expected = "malformed 1, not-allowed 4, other-scenario 1, oversized 1";
+        QVERIFY2(guest.until([&] { return formatRejections(a.figures()).starts_with(expected); }),
+                 formatRejections(a.figures()).c_str());
+        QVERIFY(a.figures().state == PcState::running && !guest.has(SnapshotReply()));
+    }
+
+    /// A worker's PC is believed, so the run may end by it; node and observer must stand it.
+    void mutatedLettersBreakNobody()
+    {
+        for (int seed = 1; seed <= seeds(4); ++seed) {
+            const Site site;
+            const NodeThread a(site.file("A"), {});
+            const auto owner = site.owner({a.address});
+            QVERIFY(owner->start(endless({"nodes.min_peers=1", "nodes.dead_after_s=2", "stop={\"steps\": 1e12}"}),
+                                 kAlways));
+            const auto run = std::move(*owner->observe(nullptr, {}, {.folder = site.net + "/seen"}));
+            Insider rogue(site.file("B"), a, 0);
+            QVERIFY(rogue.until([&] { return rogue.run != 0 && rogue.mesh->connectedPeers().size() == 2; }));
+            RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 0);
+            Fault fault;
+            fault.kind = FaultKind(2 * seed);
+            fault.workers = {1};
+            fault.forS = 0.1;
+            StatusReport detailed = Insider::report();
+            detailed.balance = WeightBalance{0.5, {0.5}, 0.0, {{1, {0.1}}}};
+            detailed.details =
+                ObserverDetails{{{2, 0}}, {0, 0, 0, 0}, {{2, 0.5}}, 0, {{0.0, "rejoined", "", ""}}, {{0.0, 2}}, {{}}};
+            detailed.details->events.front().worker = 2;
+            int rounds = 0;
+            QVERIFY(rogue.until([&] {
+                detailed.stampS = steadyS();
+                for (const Payload& text :
+                     std::vector<Payload>{Insider::report(), detailed, Heartbeat(), SnapshotRequest(),
+                                          SnapshotReply{1, 2}, Ack{5, {4}}, Offer{1}, Grant{1}, Push{1, 1, "x"},
+                                          LogEntries{{random(), 0.0, fault},
+                                                     {random(), 0.0, EndFaults{{1}}},
+                                                     {random(), 0.0, std::vector{fault}}}}) {
+                    for (int again = 0; again < 3; ++again) {
+                        rogue.send({mutated(encodeEnvelope({rogue.run, text}), random)});
+                    }
+                }
+                return ++rounds > 100;
+            }));
+            QVERIFY(rogue.until([&] { return a.figures().refused["malformed"] > 100; }));
+            rogue.mesh.reset();
+            run->requestStop();
+            QVERIFY(run->wait().outcome != RunState::failed);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestStation)
+#include "test_node_agent.moc"

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/mutated_json.h"
+#include "tests/support/sweeps.h"
+
+#include <gossip/experiment/sweep.h>
+
+#include <QTest>
+
+using namespace gossip;
+using tests::Json;
+
+namespace {
+
+const std::vector<std::string> kValid = {
+    R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"training.batch": [8, 16], "network.loss": {"from": 0, "to": 0.5, "count": 3}},
+       "goal": {"best": "accuracy", "at_most": {"bytes_sent": 1e9}}, "keep": "figures")",
+    R"("kind": "list", "runs": [{"protocol.id": "gosgd", "protocol.probability": 0.01}, {"protocol.id": "easgd", "protocol.tau": 9}])",
+    R"("kind": "random", "budget_runs": 9, "keys": {"protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}, "dataset.path": ["a", "b"]})",
+    R"("kind": "halving", "budget_runs": 9, "seeds": [3, 4], "keys": {"training.learning_rate": {"from": 0.01, "to": 1, "scale": "log"}})"};
+
+/// What must hold for any text at all; empty, or what does not.
+std::string whatIsWrong(const Result<SweepPlan>& plan)
+{
+    if (!plan) {
+        const std::string sentence = plan.error().str();
+        return sentence.empty() || sentence.size() > 3000 ? "the sentence is empty or too long: " + sentence : "";
+    }
+    if (plan->runs.empty() || plan->runs.size() > kMaxSweepRuns) {
+        return "it has " + std::to_string(plan->runs.size()) + " runs";
+    }
+    const Result<SweepPlan> again = readSweep(sweepJson(*plan, "/nowhere"), "/nowhere", {});
+    if (!again) {
+        return "what was accepted does not read back: " + again.error().str();
+    }
+    return again->specification == plan->specification ? "" : "what was accepted reads back as something else";
+}
+
+}  // namespace
+
+class FuzzSweep : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void damagedSpecificationsAreRefusedOrReadBack();
+};
+
+void FuzzSweep::damagedSpecificationsAreRefusedOrReadBack()
+{
+    bool isGiven = false;
+    const int wanted = qEnvironmentVariableIntValue("GOSSIP_FUZZ_ROUNDS", &isGiven);
+    const int rounds = isGiven ? wanted : 2000;
+    const std::uint64_t first = qEnvironmentVariable("GOSSIP_FUZZ_SEED", QStringLiteral("1")).toULongLong();
+    int accepted = 0;
+    for (int i = 0; i < rounds; ++i) {
+        tests::RandomScenario random(first + std::uint64_t(i));
+        const std::string valid = test::smallSweep(kValid[std::size_t(random.integer(0, int(kValid.size()) - 1))]);
+        const std::string text =
+            random.coin() ? tests::mutateStructure(Json::parse(valid), random) : tests::mutateBytes(valid, random);
+        const Result<SweepPlan> plan = test::tryPlan(text);
+        accepted += plan ? 1 : 0;
+        const std::string wrong = whatIsWrong(plan);
+        QVERIFY2(wrong.empty(), qPrintable(QStringLiteral("GOSSIP_FUZZ_SEED=%1 GOSSIP_FUZZ_ROUNDS=1: %2\n%3")
+                                               .arg(first + std::uint64_t(i))
+                                               .arg(QString::fromStdString(wrong), QString::fromUtf8(text.c_str()))));
+    }
+    qInfo("%d of %d accepted", accepted, rounds);
+    QVERIFY(rounds < 100 || (accepted > rounds / 50 && accepted < rounds * 19 / 20));
+}
+
+QTEST_GUILESS_MAIN(FuzzSweep)
+#include "test_fuzz_sweep.moc"

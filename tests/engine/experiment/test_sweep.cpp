@@ -1,0 +1,450 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/sweeps.h"
+#include "experiment/halving.h"
+#include "experiment/sobol.h"
+
+#include <gossip/run_store/summary_writer.h>
+#include <gossip/experiment/sweep.h>
+
+#include <QTest>
+
+#include <algorithm>
+#include <set>
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+using Texts = std::vector<std::string>;
+
+Texts sentences(const SweepPlan& plan, const std::vector<SweepRow>& rows)
+{
+    Texts texts;
+    for (const LocalizedText& each : sweepFindings(plan, rows)) {
+        texts.push_back(each.str());
+    }
+    return texts;
+}
+
+void hasSentence(const Texts& texts, const std::string& wanted)
+{
+    std::string all;
+    for (const std::string& text : texts) {
+        all += text + "\n";
+    }
+    QVERIFY2(std::find(texts.begin(), texts.end(), wanted) != texts.end(), (wanted + "\nis not in\n" + all).c_str());
+}
+
+const char* const kRates = R"("keys": {"protocol.probability": [0.1, 0.2, 0.4]})";
+
+}  // namespace
+
+/// What a sweep will run, and what its rows come to.
+class TestSweep : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aGridHasEveryValueWithEveryOther();
+    void tiedKeysChangeTogether();
+    void aKeyForAllCountsBeforeWhatTheScenarioSetsForOne();
+    void rangesAreEvenAndKeepToWholeNumbers();
+    void sobolsFirstPointsAreTheKnownOnes();
+    void randomSettingsDifferAndFillTheRange();
+    void refusals_data();
+    void refusals();
+    void aSweepFileReadsBackAsItsPlan();
+    void sharesAreTheWholeAndNothingTwice();
+    void aRowFollowsFromASummary();
+    void theTableHasTheColumnsOfTheContract();
+    void theBestIsNamedWithItsSpread();
+    void whatIsNotClearIsSaidToBe();
+    void withoutAccuraciesTheClosestWorkersAreBest();
+    void theEdgeOfWhatWasTriedIsTold();
+    void limitsLeaveOutWhatExceedsThem();
+    void theFrontHasWhatNothingBeats();
+    void halvingLetsTheBestThirdGoOn();
+};
+
+void TestSweep::aGridHasEveryValueWithEveryOther()
+{
+    const SweepPlan plan = planOf(smallSweep(
+        R"("protocols": ["gosgd", "easgd"], "seeds": [7, 8], "keys": {"training.batch": [8, 16], "network.loss": [0, 0.5]})"));
+    QCOMPARE(plan.keys, (Texts{"training.batch", "network.loss"}));
+    QCOMPARE(plan.runs.size(), std::size_t(16));
+    QCOMPARE(plan.runs[0].name, std::string("01-gosgd-7"));
+    QCOMPARE(plan.runs[3].name, std::string("04-gosgd-8"));
+    QCOMPARE(plan.runs[3].values, (Texts{"8", "0.5"}));
+    QCOMPARE(plan.runs[12].name, std::string("13-easgd-7"));
+    QCOMPARE(plan.runs[12].values, (Texts{"16", "0"}));
+    const Result<Scenario> last = sweepScenario(plan, plan.runs[15]);
+    QVERIFY(last && last->protocol.id == "easgd" && last->seed == 8 && last->training.batch == 16);
+    QCOMPARE(last->network.loss, 0.5);
+    QCOMPARE(last->clock, Clock::simulated);  // since nothing says otherwise
+    const SweepPlan live = planOf(smallSweep(R"("keys": {"clock": ["live"]})"));
+    QCOMPARE(live.firstScenario.clock, Clock::live);
+}
+
+void TestSweep::tiedKeysChangeTogether()
+{
+    const SweepPlan plan = planOf(smallSweep(R"("protocols": ["gosgd", "easgd", "local-sgd"], "kind": "list", "runs": [
+        {"protocol.probability": 0.01, "protocol_overrides.easgd.tau": 100, "protocol_overrides.local-sgd.tau": 100},
+        {"protocol.probability": 0.4, "protocol_overrides.easgd.tau": 3}])"));
+    QCOMPARE(plan.runs.size(), std::size_t(6));
+    const auto parameter = [&](std::size_t run, const char* name) {
+        return sweepScenario(plan, plan.runs[run])->protocol.parameters.at(name);
+    };
+    QCOMPARE(parameter(0, "probability"), 0.01);
+    QCOMPARE(parameter(2, "tau"), 100.0);
+    QCOMPARE(parameter(3, "tau"), 3.0);
+    QCOMPARE(parameter(4, "tau"), 100.0);
+    QCOMPARE(sweepSettingText(plan, plan.runs[0]), std::string("protocol.probability 0.01"));
+    QCOMPARE(sweepSettingText(plan, plan.runs[3]), std::string("tau 3"));
+    QVERIFY(plan.runs[5].values[2].empty());  // the second entry says nothing of it
+    QCOMPARE(plan.duplicateRuns, std::size_t(0));
+    const SweepPlan idle = planOf(smallSweep(std::string(R"("protocols": ["gosgd", "isolated"], )") + kRates));
+    QCOMPARE(idle.duplicateRuns, std::size_t(2));  // who never sends has no probability
+}
+
+void TestSweep::aKeyForAllCountsBeforeWhatTheScenarioSetsForOne()
+{
+    const std::string scenario =
+        R"({"dataset": {"id": "stripes"}, "protocol_overrides": {"local-sgd": {"tau": 10, "momentum": 0.5}}})";
+    const SweepPlan plan =
+        planOf(smallSweep(R"("protocols": ["local-sgd", "gosgd"], "keys": {"protocol.tau": [4, 5]})", scenario));
+    const Result<Scenario> own = sweepScenario(plan, plan.runs[1]);
+    QVERIFY(own);
+    QCOMPARE(own->protocol.parameters.at("tau"), 5.0);
+    QCOMPARE(own->training.momentum, 0.5);
+}
+
+void TestSweep::rangesAreEvenAndKeepToWholeNumbers()
+{
+    const auto values = [](const std::string& keys) {
+        Texts all;
+        for (const SweepRun& run : planOf(smallSweep("\"keys\": {" + keys + "}")).runs) {
+            all.push_back(run.values[0]);
+        }
+        return all;
+    };
+    QCOMPARE(values(R"("protocol.probability": {"from": 0.01, "to": 1, "count": 5, "scale": "log"})"),
+             (Texts{"0.01", "0.03162", "0.1", "0.3162", "1"}));
+    QCOMPARE(values(R"("network.loss": {"from": 0, "to": 0.5, "count": 3})"), (Texts{"0", "0.25", "0.5"}));
+    QCOMPARE(values(R"("training.batch": {"from": 1, "to": 4, "count": 7})"), (Texts{"1", "2", "3", "4"}));
+}
+
+void TestSweep::sobolsFirstPointsAreTheKnownOnes()
+{
+    // As Joe and Kuo's own program prints them for three dimensions, behind the origin.
+    const std::vector<std::vector<double>> known{{0.5, 0.5, 0.5},       {0.75, 0.25, 0.25},      {0.25, 0.75, 0.75},
+                                                 {0.375, 0.375, 0.625}, {0.875, 0.875, 0.125},   {0.625, 0.125, 0.875},
+                                                 {0.125, 0.625, 0.375}, {0.1875, 0.3125, 0.9375}};
+    sweep::Sobol points(3);
+    for (const std::vector<double>& point : known) {
+        QCOMPARE(points.next(), point);
+    }
+    // Every dimension: of 64 points each 64th holds exactly one (the origin is the one left out).
+    sweep::Sobol many(sweep::Sobol::kMaxDimensions);
+    std::vector<std::set<int>> places(sweep::Sobol::kMaxDimensions, {0});
+    for (int i = 1; i < 64; ++i) {
+        const std::vector<double> point = many.next();
+        for (std::size_t d = 0; d < point.size(); ++d) {
+            places[d].insert(int(64.0 * point[d]));
+        }
+    }
+    QVERIFY(std::all_of(places.begin(), places.end(), [](const auto& taken) { return taken.size() == 64; }));
+}
+
+void TestSweep::randomSettingsDifferAndFillTheRange()
+{
+    const SweepPlan plan = planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "seeds": [1, 2], "keys": {
+        "protocol.probability": {"from": 0.001, "to": 1, "scale": "log"}, "training.batch": [8, 16]})"));
+    QCOMPARE(plan.runs.size(), std::size_t(20));
+    std::set<Texts> settings;
+    int small = 0;
+    for (const SweepRun& run : plan.runs) {
+        settings.insert(run.values);
+        small += std::stod(run.values[0]) < 0.0316 ? 1 : 0;
+    }
+    QCOMPARE(settings.size(), std::size_t(10));
+    QVERIFY(small >= 8 && small <= 12);  // half of a logarithmic range
+    const SweepPlan few =
+        planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "keys": {"training.batch": [8, 16]})"));
+    QCOMPARE(few.runs.size(), std::size_t(2));  // there are no more
+}
+
+void TestSweep::refusals_data()
+{
+    QTest::addColumn<QString>("json");
+    QTest::addColumn<QString>("sentence");
+    const auto row = [](const char* name, const std::string& json, const char* sentence) {
+        QTest::newRow(name) << QString::fromStdString(json) << QString::fromUtf8(sentence);
+    };
+    row("no object", "3", "The specification is 3; allowed: an object");
+    row("no JSON", "{", "line 1");
+    row("unknown key", smallSweep(R"("key": {})"),
+        "key: this key is not known; nearest: keys; allowed: schema_version,");
+    row("no scenario", "{}", "scenario: nothing is not allowed");
+    row("unknown scenario", R"({"scenario": "large"})", "There is no scenario large");
+    row("bad scenario", R"({"scenario": {"stop": {"epochs": -1}}})", "stop.epochs: -1 is not allowed");
+    row("version", smallSweep(R"("schema_version": 2)"), "schema_version: 2 is not allowed; allowed: 1");
+    row("kind", smallSweep(R"("kind": "all")"), "kind: \"all\" is not allowed; allowed: grid, list, random, halving");
+    row("protocol", smallSweep(R"("protocols": ["gosgd", "x"])"), "protocols[1]: \"x\" is not allowed; allowed: gosgd");
+    row("protocol twice", smallSweep(R"("protocols": ["gosgd", "gosgd"])"), "protocols[1]: \"gosgd\" is listed twice");
+    row("seed", smallSweep(R"("seeds": [1, -1])"), "seeds[1]: -1 is not allowed; allowed: 0 to 9007199254740991");
+    row("no seed", smallSweep(R"("seeds": [])"), "seeds: [] is not allowed");
+    row("one value", smallSweep(R"("keys": {"training.batch": 8})"),
+        "keys.training.batch: 8 is not allowed; allowed: a list of values such as [0.01, 0.1]");
+    row("value twice", smallSweep(R"("keys": {"training.batch": [8, 8.0]})"),
+        "keys.training.batch[1]: 8 is listed twice");
+    row("value out of range", smallSweep(R"("keys": {"training.batch": [8, 0]})"),
+        "With training.batch 0: training.batch: 0 is not allowed; allowed: 1 to 4096");
+    row("unknown path", smallSweep(R"("keys": {"training.bach": [8]})"),
+        "training.bach: this key is not known; nearest: batch");
+    row("no path", smallSweep(R"("keys": {"training..batch": [8]})"), "training..batch: this is no path to a key");
+    row("range", smallSweep(R"("keys": {"network.loss": {"from": 1, "to": 0, "count": 2}})"),
+        "keys.network.loss.to: 0 is not allowed; allowed: 1 to");
+    row("range from 0", smallSweep(R"("keys": {"network.loss": {"from": 0, "to": 1, "count": 2, "scale": "log"}})"),
+        "keys.network.loss.from: 0 is not allowed");
+    row("range's key", smallSweep(R"("keys": {"network.loss": {"from": 0, "to": 1, "step": 2}})"),
+        "keys.network.loss.step: this key is not known; allowed: from, to, count, scale");
+    row("endless grid", smallSweep(R"("keys": {"network.loss": {"from": 0, "to": 1}})"),
+        "keys.network.loss: a grid needs to know how many values; add a count");
+    row("too many",
+        smallSweep(
+            R"("keys": {"network.loss": {"from": 0, "to": 1, "count": 1000}, "network.latency_ms": {"from": 0, "to": 1, "count": 1000}})"),
+        "This comes to 1000000 runs; allowed: at most 10000");
+    row("seed as a key", smallSweep(R"("keys": {"seed": [1, 2]})"), "keys.seed: this is said by seeds for all runs");
+    row("two protocols", smallSweep(R"("protocols": ["gosgd"], "keys": {"protocol.id": ["easgd"]})"),
+        "keys.protocol.id: this is said by protocols for all runs");
+    row("runs of a grid", smallSweep(R"("runs": [{}])"), "runs: only a list has them");
+    row("keys of a list", smallSweep(R"("kind": "list", "keys": {})"), "keys: a list has its keys in runs");
+    row("empty list", smallSweep(R"("kind": "list", "runs": [])"), "runs: a list needs them");
+    row("no run", smallSweep(R"("kind": "list", "runs": [3])"), "runs[0]: 3 is not an object");
+    row("no budget", smallSweep(std::string(R"("kind": "random", )") + kRates),
+        "budget_runs: null is not a whole number");
+    row("small budget", smallSweep(std::string(R"("kind": "random", "budget_runs": 2, "seeds": [1, 2, 3], )") + kRates),
+        "budget_runs: 2 is too little for so many protocols and seeds");
+    row("budget of a grid", smallSweep(R"("budget_runs": 2)"), "budget_runs: only the kinds random and halving");
+    row("nothing to choose", smallSweep(R"("kind": "random", "budget_runs": 2)"),
+        "keys: there is nothing to choose from");
+    row("goal", smallSweep(R"("goal": {"best": "price"})"),
+        "goal.best: \"price\" is not allowed; allowed: time_to_target");
+    row("limit", smallSweep(R"("goal": {"at_most": {"bytes": 3}})"), "goal.at_most.bytes: this key is not known");
+    row("keep", smallSweep(R"("keep": "all")"), "keep: \"all\" is not allowed; allowed: folders, figures");
+    row("measured", smallSweep(R"("keys": {"workers.step_ms": ["measure"]})"), "for a sweep give a number");
+    row("rounds", smallSweep(R"("kind": "halving", "budget_runs": 9, "keys": {"stop.steps": [10, 20]})"),
+        "keys.stop.steps: this is said by kind for all runs");
+}
+
+void TestSweep::refusals()
+{
+    QFETCH(QString, json);
+    QFETCH(QString, sentence);
+    const Result<SweepPlan> plan = tryPlan(json.toStdString());
+    QVERIFY(!plan);
+    const QString said = QString::fromStdString(plan.error().str());
+    QVERIFY2(said.contains(sentence), qPrintable(said));
+}
+
+void TestSweep::aSweepFileReadsBackAsItsPlan()
+{
+    const SweepPlan plan =
+        planOf(R"({"scenario": "small", "protocols": ["gosgd", "easgd"], "seeds": [3, 4], "goal": {"best": "accuracy",
+        "at_most": {"bytes_sent": 1e9}}, "keep": "figures", "keys": {"dataset.path": ["mine", "/far/theirs"]}})");
+    QCOMPARE(plan.runs[0].values[0], std::string("\"/nowhere/mine\""));
+    const std::string file = sweepJson(plan, "/nowhere");
+    QVERIFY2(file.find("\"mine\"") != std::string::npos && file.find("\"/far/theirs\"") != std::string::npos,
+             file.c_str());
+    const Result<SweepPlan> again = readSweep(file, "/nowhere", {});
+    QVERIFY2(again, again ? "" : again.error().str().c_str());
+    QCOMPARE(again->specification, plan.specification);
+    QCOMPARE(again->runs.size(), std::size_t(8));
+    QVERIFY(!again->keepsFolders && again->goal.best == SweepMeasure::accuracy);
+    for (std::size_t i = 0; i < plan.runs.size(); ++i) {
+        QCOMPARE(toJson(*sweepScenario(*again, again->runs[i])), toJson(*sweepScenario(plan, plan.runs[i])));
+    }
+}
+
+void TestSweep::sharesAreTheWholeAndNothingTwice()
+{
+    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2, 3], )") + kRates));
+    QCOMPARE(runsOfShard(plan, 1, 1), (std::vector<std::size_t>{0, 3, 6, 1, 4, 7, 2, 5, 8}));  // every setting first
+    std::multiset<std::size_t> all;
+    for (int shard = 1; shard <= 4; ++shard) {
+        const std::vector<std::size_t> share = runsOfShard(plan, shard, 4);
+        QVERIFY(share.size() == 2 || share.size() == 3);
+        all.insert(share.begin(), share.end());
+    }
+    QCOMPARE(all, (std::multiset<std::size_t>{0, 1, 2, 3, 4, 5, 6, 7, 8}));
+}
+
+void TestSweep::aRowFollowsFromASummary()
+{
+    Scenario scenario;
+    Summary summary;
+    summary.timeToTargetS = 2.25;
+    summary.bytesToTarget = 1'000'000;
+    summary.wallSeconds = 0.5;
+    summary.final.metrics.timeS = 8.0;
+    summary.final.metrics.testAccuracy = 0.1 + 0.2;
+    summary.final.metrics.balancedAccuracy = 0.25;
+    summary.final.metrics.bytesSent = 3'000'000;
+    summary.final.workers.resize(2);
+    summary.final.workers[1].waitedS = 4.0;
+    const std::optional<SweepRow> row = parseSweepRow(summaryJson(scenario, summary, {}));
+    QVERIFY(row);
+    QCOMPARE(row->outcome, RunState::finished);
+    QCOMPARE(row->timeToTargetS, std::optional(2.25));
+    QCOMPARE(row->bytesToTarget, std::optional(1e6));
+    QVERIFY(row->testAccuracy == 0.1 + 0.2);  // to the last bit
+    QCOMPARE(row->balancedAccuracy, std::optional(0.25));
+    QCOMPARE(row->bytesSent, std::optional(3e6));
+    QVERIFY(!row->workerAccuracyMean && !row->consensusDistance);
+    QCOMPARE(row->waitedShare, std::optional(0.25));
+    QCOMPARE(row->wallS, std::optional(0.5));
+
+    summary.outcome = RunState::stopped;
+    QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
+    summary.outcome = RunState::failed;
+    summary.stoppedBy = "error";  // the disk was full: no result
+    QVERIFY(!parseSweepRow(summaryJson(scenario, summary, {})));
+    summary.stoppedBy = "divergence";
+    QVERIFY(parseSweepRow(summaryJson(scenario, summary, {})));
+    for (const char* broken : {"", "{", "3", R"({"outcome": 3})", R"({"outcome": "running"})"}) {
+        QVERIFY(!parseSweepRow(broken));
+    }
+}
+
+void TestSweep::theTableHasTheColumnsOfTheContract()
+{
+    const SweepPlan plan =
+        planOf(smallSweep(R"("keys": {"protocol.probability": [0.1], "dataset.partition.kind": ["iid", "labels"]})"));
+    SweepRow row = rowOf(1, 2.5, 1e6, 0.75);
+    row.wallS = 0.125;
+    QCOMPARE(
+        QByteArray::fromStdString(sweepCsv(plan, {row})),
+        QByteArray(
+            "run,protocol,seed,protocol.probability,dataset.partition.kind,outcome,time_to_target_s,bytes_to_target,"
+            "test_accuracy,worker_accuracy_mean,balanced_accuracy,bytes_sent,consensus_distance,waited_share,wall_s\n"
+            "2-gosgd-1,gosgd,1,0.1,labels,finished,2.5,1000000,0.75,,,2000000,,,0.125\n"));
+}
+
+void TestSweep::theBestIsNamedWithItsSpread()
+{
+    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kRates));
+    const Texts found = sentences(plan, {rowOf(0, 30, 1e6, 0.9), rowOf(1, 32, 1e6, 0.9), rowOf(2, 20, 2e6, 0.8),
+                                         rowOf(3, 22, 2e6, 0.8), rowOf(4, 10, 3e6, 0.7), rowOf(5, 0, 0, 0.4)});
+    hasSentence(
+        found,
+        "Soonest at 50 %: gosgd (protocol.probability 0.2), after 21.0 ± 1.00 s.");  // not 0.4, which once missed
+    hasSentence(found, "Least traffic until 50 %: gosgd (protocol.probability 0.1), with 1.0 MB ± 0 B.");
+    hasSentence(found, "Most accurate at the end: gosgd (protocol.probability 0.1), with 90 % ± 0 %.");
+    hasSentence(sentences(plan, {rowOf(0, 0, 0, 0.3)}), "No setting reached 50 %.");
+    hasSentence(sentences(plan, {}), "No run has come to its end yet.");
+}
+
+void TestSweep::whatIsNotClearIsSaidToBe()
+{
+    const SweepPlan plan = planOf(smallSweep(std::string(R"("seeds": [1, 2], )") + kRates));
+    const auto with = [&](double other) {
+        return sentences(plan, {rowOf(0, 30, 1, 0.9), rowOf(1, 30, 1, 0.9), rowOf(2, 20, 1, 0.8), rowOf(3, 24, 1, 0.8),
+                                rowOf(4, other, 1, 0.7), rowOf(5, 30, 1, 0.7)});
+    };
+    hasSentence(with(24.5), "That is clear: no other setting comes within the spread of its seeds.");
+    hasSentence(with(24.0), "That is not clear. Other settings within the spread of its seeds: 1.");
+    hasSentence(with(19.0), "With 1 of 2 seeds alone the same setting comes first.");
+    const SweepPlan one = planOf(smallSweep(kRates));
+    hasSentence(sentences(one, {rowOf(0, 1, 1, 1), rowOf(1, 2, 1, 1)}),
+                "One seed does not show what is chance: run the best settings with several.");
+}
+
+void TestSweep::withoutAccuraciesTheClosestWorkersAreBest()
+{
+    const SweepPlan plan =
+        planOf(smallSweep(R"("keys": {"topology.id": ["ring", "complete"]})", R"({"workload": "averaging"})"));
+    SweepRow ring;
+    ring.consensusDistance = 0.01;
+    SweepRow complete = ring;
+    complete.run = 1;
+    complete.consensusDistance = 0.00012345;
+    const Texts found = sentences(plan, {ring, complete});
+    QCOMPARE(found.front(),
+             std::string("Closest together at the end: gosgd (topology.id complete), at a distance of 0.000123."));
+    QCOMPARE(found.size(), std::size_t(2));
+}
+
+void TestSweep::theEdgeOfWhatWasTriedIsTold()
+{
+    const auto best = [](const std::string& values, std::size_t run) {
+        const SweepPlan plan = planOf(smallSweep("\"keys\": {\"protocol.probability\": " + values + "}"));
+        std::vector<SweepRow> rows;
+        for (std::size_t i = 0; i < plan.runs.size(); ++i) {
+            rows.push_back(rowOf(i, i == run ? 1.0 : 2.0, 1, 1));
+        }
+        return sentences(plan, rows);
+    };
+    hasSentence(best("[0.1, 0.2, 0.4]", 0),
+                "protocol.probability 0.1 is the smallest that was tried: a better one may lie below.");
+    hasSentence(best("[0.1, 0.2, 0.4]", 2),
+                "protocol.probability 0.4 is the largest that was tried: a better one may lie above.");
+    for (const Texts& inside : {best("[0.1, 0.2, 0.4]", 1), best("[0.1, 0.2, 1]", 2)}) {  // above 1 there is nothing
+        QVERIFY(std::none_of(inside.begin(), inside.end(),
+                             [](const std::string& text) { return text.find("was tried") != std::string::npos; }));
+    }
+}
+
+void TestSweep::limitsLeaveOutWhatExceedsThem()
+{
+    const SweepPlan plan =
+        planOf(smallSweep(std::string(R"("goal": {"best": "accuracy", "at_most": {"bytes_sent": 4e6}}, )") + kRates));
+    const std::vector<SweepRow> rows{rowOf(0, 9, 1e6, 0.7), rowOf(1, 9, 2e6, 0.8), rowOf(2, 9, 2.1e6, 0.9)};
+    QCOMPARE(bestSetting(plan, sweepSettings(plan, rows)), std::optional<std::size_t>(1));
+    QCOMPARE(sentences(plan, rows).front(),
+             std::string("Most accurate at the end: gosgd (protocol.probability 0.2), with 80 %."));
+    hasSentence(sentences(plan, {rows[2]}), "No setting keeps to the limits of the goal.");
+}
+
+void TestSweep::theFrontHasWhatNothingBeats()
+{
+    const SweepPlan plan = planOf(smallSweep(R"("keys": {"protocol.probability": [0.1, 0.2, 0.3, 0.4, 0.5, 0.6]})"));
+    const std::vector<SweepRow> rows{rowOf(0, 9, 3e6, 0.7), rowOf(1, 5, 5e6, 0.7),
+                                     rowOf(2, 9, 4e6, 0.7),  // slower, more, equally good: beaten
+                                     rowOf(3, 9, 5e6, 0.8), rowOf(4, 5, 5e6, 0.7),  // equal to another: not beaten
+                                     rowOf(5, 0, 0, 0.9)};
+    QCOMPARE(sweepParetoFront(sweepSettings(plan, rows)), (std::vector<std::size_t>{1, 4, 0, 3}));
+}
+
+void TestSweep::halvingLetsTheBestThirdGoOn()
+{
+    SweepPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 5, "seeds": [1, 2, 3], "keys": {
+        "protocol.probability": {"from": 0.01, "to": 1, "scale": "log"}})"));
+    QCOMPARE(plan.runs.size(), std::size_t(9));  // 9/9 + 3/3 + 3 of the one that is left
+    QCOMPARE(plan.totalRuns, std::size_t(15));
+    QCOMPARE(plan.keys, (Texts{"protocol.probability", "stop.steps"}));
+    QCOMPARE(sweepScenario(plan, plan.runs[0])->stop.steps, std::uint64_t(23));
+    std::vector<SweepRow> rows;
+    for (std::size_t i = 0; i < 9; ++i) {
+        rows.push_back(rowOf(i, i == 4 ? 1.0 : 0.0, 1, 0.01 * double(i)));
+    }
+    QVERIFY(sweep::addRound(plan, rows));
+    QCOMPARE(plan.runs.size(), std::size_t(12));  // who reached the goal, then the most accurate
+    QCOMPARE(plan.runs[9].values[0], plan.runs[4].values[0]);
+    QCOMPARE(plan.runs[10].values[0], plan.runs[7].values[0]);
+    QCOMPARE(plan.runs[11].values[0], plan.runs[8].values[0]);
+    QCOMPARE(plan.runs[9].name, std::string("10-gosgd-1"));
+    for (std::size_t i = 9; i < 12; ++i) {
+        rows.push_back(rowOf(i, double(20 - i), 1, 0.9));
+    }
+    QVERIFY(sweep::addRound(plan, rows));
+    QCOMPARE(plan.runs.size(), std::size_t(15));
+    QCOMPARE(plan.runs[14].values[0], plan.runs[8].values[0]);
+    QCOMPARE(plan.runs[14].seed, std::uint64_t(3));
+    QCOMPARE(sweepScenario(plan, plan.runs[14])->stop.steps, std::uint64_t(200));
+    QVERIFY(!sweep::addRound(plan, rows));
+    hasSentence(sentences(plan, rows), "Of 9 settings, the best 3 ran to the end.");
+    hasSentence(sentences(plan, rows),
+                "Soonest at 50 %: gosgd (protocol.probability " + plan.runs[8].values[0] + "), after 9.00 s.");
+}
+
+QTEST_GUILESS_MAIN(TestSweep)
+#include "test_sweep.moc"

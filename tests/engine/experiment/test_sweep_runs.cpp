@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/run_files.h"
+#include "tests/support/sweeps.h"
+#include "experiment/trial_directory.h"
+
+#include <gossip/run_store/run_files.h>
+#include <gossip/experiment/sweep.h>
+
+#include <QDir>
+#include <QFile>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <atomic>
+#include <memory>
+#include <vector>
+
+using namespace gossip;
+using gossip::test::planOf;
+using gossip::test::smallSweep;
+using gossip::test::withoutWallTime;
+
+namespace {
+
+const char* const kTwelve =
+    R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"protocol.probability": [0.1, 0.5, 1]},
+    "goal": {"best": "accuracy"})";
+
+Result<DatasetPtr> load(const Scenario& scenario)
+{
+    return scenario.workload == Workload::training ? gossip::test::stripes() : nullptr;
+}
+
+Result<DatasetPtr> loadNothing(const Scenario&)
+{
+    return error("There are no data here");
+}
+
+}  // namespace
+
+/// A sweep's table is the same however its runs were done.
+class TestSweepRuns : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void sideBySideIsTheSame();
+    void sharesPutTogetherAreTheWhole();
+    void aStoppedSweepGoesOn();
+    void aRunThatBrokeOffGoesOnFromItsCheckpoint();
+    void aRunThatGoesOnIsLookedAtFromItsFirstMoment();
+    void figuresAloneAreTheSame();
+    void aPausedSweepStandsStill();
+    void otherRunsAndSpecificationsAreRefused();
+    void aRunThatCannotBeDoneIsToldAndTheOthersGoOn();
+    void halvingIsTheSameAfterAStop();
+    void halvingFindsWhatTheWholeGridHas();
+    void anEstimateNamesEveryRun();
+
+private:
+    [[nodiscard]] std::string at(const QString& name) const { return m_folder.filePath(name).toStdString(); }
+    SweepOutcome run(const SweepPlan& plan, SweepOptions options, const QString& folder,
+                     const DataLoader& loader = load)
+    {
+        options.folder = at(folder);
+        Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, loader, options);
+        if (!sweep) {
+            qFatal("%s", sweep.error().str().c_str());
+        }
+        return (*sweep)->wait();
+    }
+    [[nodiscard]] QByteArray table(const QString& folder) const
+    {
+        return withoutWallTime(gossip::test::contentOf(at(folder) + "/sweep.csv"));
+    }
+
+    QTemporaryDir m_folder;
+    SweepPlan m_plan = planOf(smallSweep(kTwelve));
+    QByteArray m_expected;
+};
+
+void TestSweepRuns::initTestCase()
+{
+    const SweepOutcome outcome = run(m_plan, {.threads = 1}, "whole");
+    QVERIFY(outcome.isComplete && outcome.problems.empty() && !outcome.failure);
+    QCOMPARE(outcome.rows.size(), std::size_t(12));
+    m_expected = table("whole");
+    QCOMPARE(m_expected.count('\n'), 13);
+    QVERIFY(m_expected.contains("\n05-gosgd-1,gosgd,1,1,finished,"));
+    const std::string one = at("whole/runs/05-gosgd-1");
+    QCOMPARE(runFolderState(one), RunFolderState::finished);
+    QVERIFY(QFile::exists(QString::fromStdString(one + "/model.onnx")));
+    QVERIFY(!QFile::exists(QString::fromStdString(one + "/checkpoint")));
+}
+
+void TestSweepRuns::sideBySideIsTheSame()
+{
+    run(m_plan, {.workers = 3, .threads = 3}, "three");
+    QCOMPARE(table("three"), m_expected);
+}
+
+void TestSweepRuns::sharesPutTogetherAreTheWhole()
+{
+    QVERIFY(!run(m_plan, {.shard = 1, .shards = 2}, "first").isComplete);
+    run(m_plan, {.shard = 2, .shards = 2}, "second");
+    QCOMPARE(table("first").count('\n') + table("second").count('\n'), 14);
+    QDir runs(QString::fromStdString(at("second/runs")));
+    for (const QString& name : runs.entryList(QDir::Dirs | QDir::NoDotAndDotDot)) {
+        QVERIFY(runs.rename(name, QString::fromStdString(at("first/runs/")) + name));
+    }
+    const Result<SweepOutcome> read = readSweepFolder(at("first"));
+    QVERIFY(read && read->isComplete);
+    // What is left to do is the table, for which nobody needs the data.
+    QVERIFY(run(m_plan, {.resume = true}, "first", loadNothing).isComplete);
+    QCOMPARE(table("first"), m_expected);
+}
+
+void TestSweepRuns::aStoppedSweepGoesOn()
+{
+    for (int i = 0; table("stopped") != m_expected; ++i) {
+        QVERIFY2(i < 100, "it does not come to its end");
+        const Result<std::unique_ptr<Sweep>> sweep =
+            Sweep::start(m_plan, load, {.folder = at("stopped"), .resume = true, .workers = 2, .threads = 2});
+        QVERIFY2(sweep, sweep ? "" : sweep.error().str().c_str());
+        const std::size_t before = (*sweep)->rows().size();
+        QTRY_VERIFY((*sweep)->hasEnded() || (*sweep)->rows().size() > before);
+        (*sweep)->requestStop();  // in the middle of others
+        const SweepOutcome& outcome = (*sweep)->wait();
+        QVERIFY(outcome.problems.empty() && !outcome.failure);
+        QVERIFY(outcome.rows.size() > before || outcome.isComplete);
+    }
+}
+
+void TestSweepRuns::aRunThatBrokeOffGoesOnFromItsCheckpoint()
+{
+    const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
+    double before = 0.0;
+    for (int i = 0; i < 2; ++i) {
+        const Result<std::unique_ptr<Sweep>> sweep =
+            Sweep::start(endless, load, {.folder = at("endless"), .resume = true, .threads = 1});
+        QVERIFY(sweep);
+        double timeS = 0.0;
+        const auto hasGoneOn = [&] {
+            const SweepProgress now = (*sweep)->progress();
+            timeS = now.active.empty() ? 0.0 : now.active.front().timeS;
+            return timeS > 0.0;
+        };
+        QTRY_VERIFY(hasGoneOn());
+        QVERIFY2(timeS >= before, qPrintable(QStringLiteral("at %1 s after %2 s").arg(timeS).arg(before)));
+        QTRY_VERIFY(hasGoneOn() && timeS > 20.0);
+        before = timeS;
+        (*sweep)->requestStop();
+        QVERIFY((*sweep)->wait().rows.empty());
+    }
+}
+
+void TestSweepRuns::aRunThatGoesOnIsLookedAtFromItsFirstMoment()
+{
+    const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
+    const SweepRun& only = endless.runs.front();
+    const Result<Scenario> scenario = sweepScenario(endless, only);
+    QVERIFY(scenario);
+    for (int i = 0; i < 2; ++i) {
+        const Result<std::unique_ptr<Run>> run =
+            sweep::TrialDirectory(at("looks"), only).start(*scenario, gossip::test::stripes(), 1);
+        QVERIFY(run);
+        RunUpdate begun;
+        (*run)->drain(begun);
+        QVERIFY(begun.status.timeS >= 2.0 * i);  // where the first one was stopped
+        std::vector<double> looks;               // at each of which it can be stopped
+        sweep::runToEnd(**run, [&](const RunUpdate& update) {
+            looks.push_back(update.status.timeS - begun.status.timeS);
+            if (looks.back() > 2.0) {
+                (*run)->requestStop();
+            }
+        });
+        QVERIFY(!looks.empty() && looks.front() > 0.0 && looks.front() < 0.02);
+    }
+}
+
+void TestSweepRuns::figuresAloneAreTheSame()
+{
+    const SweepPlan plan = planOf(smallSweep(std::string(kTwelve) + R"(, "keep": "figures")"));
+    run(plan, {}, "figures");
+    QCOMPARE(table("figures"), m_expected);
+    QCOMPARE(QDir(QString::fromStdString(at("figures/runs/01-gosgd-1"))).entryList(QDir::Files | QDir::Hidden),
+             (QStringList{"scenario.json", "summary.json"}));
+    QVERIFY(run(plan, {.resume = true}, "figures", loadNothing).isComplete);
+    QCOMPARE(table("figures"), m_expected);
+}
+
+void TestSweepRuns::aPausedSweepStandsStill()
+{
+    const SweepPlan endless = planOf(smallSweep(R"("keys": {"stop.steps": [1000000000]})"));
+    const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(endless, load, {.folder = at("paused"), .threads = 1});
+    QVERIFY(sweep);
+    const auto timeS = [&] {
+        const SweepProgress now = (*sweep)->progress();
+        return now.active.empty() ? 0.0 : now.active.front().timeS;
+    };
+    QTRY_VERIFY(timeS() > 0.0);
+    (*sweep)->pause();
+    double last = 0.0;
+    int same = 0;
+    const auto standsStill = [&] {  // for ten looks, in which it would otherwise have gone on several times
+        const double now = timeS();
+        same = now == last ? same + 1 : 0;
+        last = now;
+        return same >= 10;
+    };
+    QTRY_VERIFY(standsStill());
+    (*sweep)->resume();
+    QTRY_VERIFY(timeS() > last);
+    (*sweep)->pause();
+    (*sweep)->requestStop();  // which a pause does not hold up
+    QVERIFY(!(*sweep)->wait().isComplete);
+}
+
+void TestSweepRuns::otherRunsAndSpecificationsAreRefused()
+{
+    const auto refusal = [](const SweepPlan& plan, const SweepOptions& options) {
+        const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, load, options);
+        return sweep ? std::string("it started") : sweep.error().str();
+    };
+    const std::string folder = at("whole");
+    QVERIFY(refusal(m_plan, {.folder = folder}).find("is not empty") != std::string::npos);
+    const SweepPlan other = planOf(smallSweep(R"("seeds": [1, 2], "keys": {"protocol.probability": [0.1, 0.6, 1]})"));
+    QVERIFY(refusal(other, {.folder = folder, .resume = true}).find("another specification") != std::string::npos);
+    // Runs of another sweep, put into a folder of their names.
+    const SweepPlan alike = planOf(smallSweep(
+        R"("protocols": ["gosgd", "easgd"], "seeds": [1, 2], "keys": {"protocol.probability": [0.2, 0.5, 1]})"));
+    QVERIFY(QDir().mkpath(QString::fromStdString(at("mixed"))));
+    QVERIFY(QFile::link(QString::fromStdString(at("whole/runs")), QString::fromStdString(at("mixed/runs"))));
+    const std::string said = refusal(alike, {.folder = at("mixed"), .resume = true});
+    QVERIFY2(said.find("01-gosgd-1 holds a run of another sweep") != std::string::npos, said.c_str());
+    QVERIFY(refusal(m_plan, {.folder = at("x"), .shard = 3, .shards = 2}).find("shard: 3 is not allowed") !=
+            std::string::npos);
+    QVERIFY(!QDir(QString::fromStdString(at("x"))).exists());
+}
+
+void TestSweepRuns::aRunThatCannotBeDoneIsToldAndTheOthersGoOn()
+{
+    // Only the data show that the images are smaller.
+    const SweepPlan plan = planOf(smallSweep(R"("keys": {"training.augment.crop": [0, 100]})"));
+    const SweepOutcome outcome = run(plan, {}, "partly");
+    QCOMPARE(outcome.rows.size(), std::size_t(1));
+    QCOMPARE(outcome.problems.size(), std::size_t(1));
+    QCOMPARE(outcome.problems.front().name, std::string("2-gosgd-1"));
+    QVERIFY(!outcome.isComplete && !outcome.failure);
+}
+
+void TestSweepRuns::halvingIsTheSameAfterAStop()
+{
+    const SweepPlan plan = planOf(smallSweep(R"("kind": "halving", "budget_runs": 4, "seeds": [1, 2],
+        "goal": {"best": "accuracy"}, "keys": {"training.learning_rate": {"from": 0.0001, "to": 0.1, "scale": "log"}})"));
+    const SweepOutcome whole = run(plan, {.workers = 2, .threads = 2}, "halved");
+    QVERIFY(whole.isComplete);
+    QCOMPARE(whole.rows.size(), plan.totalRuns);
+    for (bool isComplete = false; !isComplete;) {
+        // Not the sweep's own rows, to which those of later rounds come only after it has begun: it would be stopped
+        // before it does anything.
+        const Result<SweepOutcome> there = readSweepFolder(at("again"));
+        const std::size_t before = there ? there->rows.size() : 0;
+        const Result<std::unique_ptr<Sweep>> sweep = Sweep::start(plan, load, {.folder = at("again"), .resume = true});
+        QVERIFY(sweep);
+        QTRY_VERIFY((*sweep)->hasEnded() || (*sweep)->rows().size() > before + 3);
+        (*sweep)->requestStop();
+        isComplete = (*sweep)->wait().isComplete;
+    }
+    QCOMPARE(table("again"), table("halved"));
+    QCOMPARE(readSweepFolder(at("again"))->rows.size(), plan.totalRuns);
+}
+
+void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
+{
+    const std::string scenario = R"({"dataset": {"id": "stripes"}, "model": {"id": "mlp"}, "workers": {"count": 4},
+        "protocol": {"probability": 0.2}, "training": {"batch": 8}, "stop": {"steps": 450},
+        "evaluation": {"every_s": 0.2, "samples": 200, "worker_samples": 20}})";
+    const std::string rates =
+        R"("keys": {"training.learning_rate": [0.0001, 0.0003, 0.001, 0.003, 0.01, 0.03, 0.1, 0.3, 10]},
+        "seeds": [1, 2], "goal": {"best": "accuracy"})";
+    const SweepOutcome grid = run(planOf(smallSweep(rates, scenario)), {}, "grid");
+    const SweepOutcome halving =
+        run(planOf(smallSweep(rates + R"(, "kind": "halving", "budget_runs": 4)", scenario)), {}, "found");
+    QVERIFY(grid.isComplete && halving.isComplete);
+    const auto best = [](const SweepOutcome& outcome) {
+        const std::vector<SweepSetting> settings = sweepSettings(outcome.plan, outcome.rows);
+        return settings[*bestSetting(outcome.plan, settings)];
+    };
+    const SweepSetting found = best(halving);
+    const SweepSetting wanted = best(grid);
+    QVERIFY2(found.accuracy->maximum >= wanted.accuracy->minimum,
+             qPrintable(QStringLiteral("%1 instead of %2").arg(found.accuracy->mean).arg(wanted.accuracy->mean)));
+    QVERIFY(wanted.accuracy->mean > 0.6);  // there was something to find
+}
+
+void TestSweepRuns::anEstimateNamesEveryRun()
+{
+    const std::vector<std::size_t> runs = runsOfShard(m_plan, 1, 2);
+    const Result<SweepEstimate> estimate = estimateSweep(m_plan, runs, load, {}, [](double) { return true; });
+    QVERIFY(estimate);
+    QCOMPARE(estimate->runs.size(), runs.size());
+    QVERIFY(estimate->tried == estimate->settings && estimate->settings > 1);
+    QVERIFY(estimate->seconds > 0.0 && estimate->bytes > 0.0);
+    // The files take about as much as was said.
+    double real = 0.0;
+    const QDir one(QString::fromStdString(at("whole/runs/01-gosgd-1")));
+    for (const QFileInfo& file : one.entryInfoList(QDir::Files)) {
+        real += double(file.size());
+    }
+    QVERIFY2(estimate->runs[0].bytes > 0.5 * real && estimate->runs[0].bytes < 2.0 * real,
+             qPrintable(QStringLiteral("%1 for %2").arg(estimate->runs[0].bytes).arg(real)));
+}
+
+QTEST_GUILESS_MAIN(TestSweepRuns)
+#include "test_sweep_runs.moc"

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/export/support_report.h>
+
+#include <nlohmann/json.hpp>
+
+#include <QtTest>
+
+using namespace gossip;
+
+class TestDiagnostics : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void versionsMachineSettingsAndNewestMessagesAreThere();
+    void noPathIsTold();
+};
+
+void TestDiagnostics::versionsMachineSettingsAndNewestMessagesAreThere()
+{
+    const QTemporaryDir folder;
+    QFile log(folder.filePath(QStringLiteral("log.jsonl")));
+    QVERIFY(log.open(QIODevice::WriteOnly));
+    for (int line = 0; line < 100; ++line) {
+        log.write("{\"line\":" + QByteArray::number(line) + "}\n");
+    }
+    log.close();
+    Scenario scenario;
+    scenario.seed = 4711;
+    const QString text = QString::fromStdString(supportReportText({.folder = folder.path().toStdString(),
+                                                                   .scenario = scenario,
+                                                                   .window = "Qt 6",
+                                                                   .message = "Something went wrong."}));
+    for (const char* part : {"oneDNN", "TBB", "Window: Qt 6\n", "System: ", " core", "Memory: ", " GB free",
+                             "Message: Something went wrong.\n", "{\"line\":70}", "{\"line\":99}"}) {
+        QVERIFY2(text.contains(QLatin1String(part)), qPrintable(text));
+    }
+    QVERIFY(!text.contains(QStringLiteral("{\"line\":69}")));
+    const QString json = text.section(QStringLiteral("Scenario: "), 1);
+    QCOMPARE(parseScenario(json.toStdString())->seed, std::uint64_t(4711));
+    QVERIFY(!supportReportText({}).empty());
+    QVERIFY(log.resize(0));
+    QVERIFY(supportReportText({.folder = folder.path().toStdString()}).find("Log") == std::string::npos);
+}
+
+void TestDiagnostics::noPathIsTold()
+{
+    const QTemporaryDir base(QDir::tempPath() + QStringLiteral("/Taro, secret plan (2)-XXXXXX"));
+    const QString folder = base.filePath(QStringLiteral("our runs/run-1"));
+    QVERIFY(QDir().mkpath(folder));
+    QFile log(folder + QStringLiteral("/log.jsonl"));
+    QVERIFY(log.open(QIODevice::WriteOnly));
+    const QByteArray path = base.path().toUtf8();
+    log.write("{\"reason\":\"" + folder.toUtf8() + "/metrics.csv: No space left\"}\n");
+    log.write("{\"reason\":\"Cannot read " + path + "/line 3/parts\"}\n");
+    log.write("{\"reason\":\"~/hidden/old.csv: gone; see /srv/hidden place/new.csv\"}\n");
+    log.close();
+    Scenario scenario;
+    scenario.dataset.path = base.filePath(QStringLiteral("line 3/parts")).toStdString();
+    scenario.dataset.import.exclude = {"NG/hidden-face.png"};
+    const QString text =
+        QString::fromStdString(supportReportText({.folder = folder.toStdString(),
+                                                  .scenario = scenario,
+                                                  .message = "There is no folder or file /home/hidden/pictures"}));
+    for (const char* secret : {"Taro", "secret", "our runs", "line 3", "hidden", "srv", "home", "~"}) {
+        QVERIFY2(!text.contains(QLatin1String(secret)), qPrintable(text));
+    }
+    for (const char* left : {"run-1/metrics.csv: No space left", "Cannot read parts", "old.csv: gone; see new.csv",
+                             "no folder or file pictures", "\"path\":\"parts\""}) {
+        QVERIFY2(text.contains(QLatin1String(left)), qPrintable(text));
+    }
+}
+
+QTEST_GUILESS_MAIN(TestDiagnostics)
+#include "test_system_report.moc"

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/lesson/lesson.h>
+
+#include <QDir>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <functional>
+#include <sys/stat.h>
+
+using namespace gossip;
+
+/// Lessons as folders: what is read of them, and how mistakes are told.
+class TestLesson : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void everyShippedLessonIsSound();
+    void aStepIsTheExperimentWithItsChanges();
+    void mistakesAreToldWithTheirPlace_data();
+    void mistakesAreToldWithTheirPlace();
+    void oneLanguageIsEnough();
+    void whatIsNoFileIsNotRead();
+    void gapsAreFilled();
+    void answersLieBetweenLimits();
+    void dataInOnePlaceAreLearntByOneMachine();
+
+private:
+    [[nodiscard]] QString file(const QString& name) const { return m_folder->filePath(name); }
+    void write(const QString& name, const QByteArray& content) const;
+    void replace(const QString& name, const QByteArray& before, const QByteArray& after) const;
+    [[nodiscard]] Result<Lesson> read() const { return readLesson(m_folder->path().toStdString()); }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+namespace {
+
+QByteArray contentOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+QString shipped(const QString& name)
+{
+    return QStringLiteral(GOSSIP_SOURCE_DIR "/resources/lessons/") + name;
+}
+
+}  // namespace
+
+void TestLesson::write(const QString& name, const QByteArray& content) const
+{
+    QFile target(file(name));
+    QVERIFY(target.open(QIODevice::WriteOnly) && target.write(content) == content.size());
+}
+
+void TestLesson::replace(const QString& name, const QByteArray& before, const QByteArray& after) const
+{
+    QByteArray content = contentOf(file(name));
+    QVERIFY2(content.contains(before), before.constData());
+    write(name, content.replace(content.indexOf(before), before.size(), after));
+}
+
+void TestLesson::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    for (const char* name : {"lesson.json", "scenario.json", "en.md", "ja.md"}) {
+        write(QLatin1String(name), contentOf(shipped(QStringLiteral("06-gossip/") + QLatin1String(name))));
+    }
+}
+
+void TestLesson::everyShippedLessonIsSound()
+{
+    const QStringList names = QDir(shipped({})).entryList(QDir::Dirs | QDir::NoDotAndDotDot, QDir::Name);
+    QCOMPARE(names.size(), 10);
+    for (const QString& name : names) {
+        const Result<Lesson> lesson = readLesson(shipped(name).toStdString());
+        QVERIFY2(lesson,
+                 lesson ? "" : qPrintable(name + QStringLiteral(": ") + QString::fromStdString(lesson.error().str())));
+        QCOMPARE(lesson->id, name.toStdString());
+        QVERIFY(lesson->title.at("en") != lesson->title.at("ja"));
+        QVERIFY(lesson->steps.size() >= 3 && lesson->steps.size() <= 5);
+        QVERIFY(!lesson->steps.front().explanation.empty() &&
+                lesson->steps.back().explanation.empty());  // the last one is the pupil's
+    }
+}
+
+void TestLesson::aStepIsTheExperimentWithItsChanges()
+{
+    const Result<Lesson> lesson = read();
+    QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
+    const LessonStep& often = lesson->steps[1];
+    QCOMPARE(often.scenario.protocol.parameters.at("probability"), 0.5);
+    QCOMPARE(often.scenario.workers.count, lesson->steps[0].scenario.workers.count);
+    QCOMPARE(often.scenario.name, lesson->id);
+    QCOMPARE(often.scenario.title, lesson->title);
+    QVERIFY(parseScenario(toJson(often.scenario)));
+}
+
+void TestLesson::mistakesAreToldWithTheirPlace_data()
+{
+    QTest::addColumn<QString>("name");
+    QTest::addColumn<QByteArray>("before");
+    QTest::addColumn<QByteArray>("after");
+    QTest::addColumn<QByteArray>("told");
+    const auto row = [](const char* what, const char* name, const char* before, const char* after, const char* told) {
+        QTest::newRow(what) << QString::fromLatin1(name) << QByteArray(before) << QByteArray(after) << QByteArray(told);
+    };
+    row("no JSON", "lesson.json", "{\"id\": \"often\"", "{\"id\" \"often\"", "lesson.json: line 5, column");
+    row("unknown key", "lesson.json", "\"observe\"", "\"obsrve\"",
+        "lesson.json, line 4: steps[0].obsrve: this key is not known; nearest: observe");
+    row("unknown figure", "lesson.json", "\"traffic_share\"", "\"trafic\"",
+        "lesson.json, line 6: steps[2].observe: \"trafic\" is not");
+    row("unknown control", "lesson.json", "\"show\": \"probability\"", "\"show\": \"window\"",
+        "steps[0].show: \"window\" is not");
+    row("falling limits", "lesson.json", "[0.1, 0.5]", "[0.5, 0.1]",
+        "steps[2].limits[1]: 0.1 is not allowed; allowed: 0.5 to 1");
+    row("no limits", "lesson.json", ",\n     \"limits\": [0.1, 0.5]", "", "steps[2].limits: only accuracies");
+    row("bad change", "lesson.json", "0.5}", "5}",
+        "lesson.json, line 5: steps[1].do: protocol.probability: 5 is not allowed");
+    row("unknown scenario key", "scenario.json", "\"seed\"", "\"sed\"",
+        "scenario.json: sed: this key is not known; nearest: seed");
+    row("no end", "scenario.json", "\"seconds\": 20", "\"steps\": 20",
+        "steps[0]: this experiment does not end by itself");
+    row("a step twice", "lesson.json", "\"often\"", "\"rarely\"", "line 5: steps[1].id");
+    row("no step", "lesson.json", "{\"id\": \"often\"", "7\n, {\"id\": \"often\"", "line 5: steps[1]");
+    row("no web page", "lesson.json", "https://", "file://", "reading[0].address");
+    row("other steps", "en.md", "## often", "## usually",
+        "en.md: step 2 is \"usually\" here and \"often\" in lesson.json");
+    row("unknown heading", "en.md", "### ask", "### question", "en.md, line 9: this heading is not known here");
+    row("answers", "en.md", "- More than a half\n", "", "this step has 2 answers; allowed: 3");
+    row("unknown gap", "en.md", "{rarely}", "{seldom}", "{seldom} is no figure");
+    row("a later step", "en.md", "{accuracy_mean}, hardly", "{often}, hardly", "{often} is no figure");
+    row("link", "en.md", "Now each sends", "[Now](http://x) each sends", "are not shown; allowed: headings");
+    row("too long", "ja.md", "今度は、2回に1回送ります。", QByteArray("長").repeated(60).constData(),
+        "has 120 columns; allowed: 1 to 100");
+    row("Shift_JIS", "ja.md", "今度は", "\x8d\xa1", "ja.md, line 19: this is no plain text");
+}
+
+void TestLesson::mistakesAreToldWithTheirPlace()
+{
+    QFETCH(QString, name);
+    QFETCH(QByteArray, before);
+    QFETCH(QByteArray, after);
+    QFETCH(QByteArray, told);
+    replace(name, before, after);
+    const Result<Lesson> lesson = read();
+    QVERIFY(!lesson);
+    QVERIFY2(lesson.error().str().find(told.toStdString()) != std::string::npos, lesson.error().str().c_str());
+}
+
+void TestLesson::oneLanguageIsEnough()
+{
+    QVERIFY(QFile::remove(file(QStringLiteral("en.md"))));
+    const Result<Lesson> lesson = read();
+    QVERIFY2(lesson, lesson ? "" : lesson.error().str().c_str());
+    QCOMPARE(lesson->title.at("en"), lesson->title.at("ja"));
+    QVERIFY(QFile::remove(file(QStringLiteral("ja.md"))));
+    QVERIFY(!read());
+}
+
+void TestLesson::whatIsNoFileIsNotRead()
+{
+    QVERIFY(QFile::remove(file(QStringLiteral("lesson.json"))));
+    QCOMPARE(mkfifo(file(QStringLiteral("lesson.json")).toLocal8Bit().constData(), 0600), 0);  // would never end
+    const Result<Lesson> lesson = read();
+    QVERIFY(!lesson && lesson.error().str().starts_with("lesson.json cannot be read"));
+    QVERIFY(!readLesson("/nowhere"));
+}
+
+void TestLesson::gapsAreFilled()
+{
+    const auto twice = [](const std::string& gap) { return gap + gap; };
+    QCOMPARE(fillPlaceholders("{a} of {b}.", twice), std::string("aa of bb."));
+    QCOMPARE(fillPlaceholders("none", twice), std::string("none"));
+    QCOMPARE(fillPlaceholders("{a} {open", twice), std::string("aa {open"));
+}
+
+void TestLesson::answersLieBetweenLimits()
+{
+    LessonStep step;
+    step.limits = {0.1, 0.5};
+    QCOMPARE(correctAnswerIndex(step, 0.0), std::size_t(0));
+    QCOMPARE(correctAnswerIndex(step, 0.3), std::size_t(1));
+    QCOMPARE(correctAnswerIndex(step, 1.0), std::size_t(2));
+}
+
+void TestLesson::dataInOnePlaceAreLearntByOneMachine()
+{
+    Scenario scenario;
+    scenario.protocol.id = "pooled";
+    scenario.workers.count = 4;
+    scenario.workers.stepMs = 100.0;
+    Summary summary;
+    summary.final.metrics.timeS = 10.0;
+    summary.final.metrics.steps = 100;
+    QCOMPARE(lessonMetrics(scenario, MetricsRow(), summary).at("steps_done"), 1.0);
+}
+
+QTEST_APPLESS_MAIN(TestLesson)
+#include "test_lesson.moc"

@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "run/precision.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/metrics/derived_metrics.h>
+
+#include <QTest>
+
+#include <memory>
+
+using namespace gossip;
+
+namespace {
+
+/// Workers 0 to 3 in site A with classes 0 to 4, 4 to 7 in site B with the others.
+Scenario twoSites()
+{
+    Scenario scenario;
+    scenario.workers.count = 8;
+    scenario.workers.names = {"A-1", "A-2", "A-3", "A-4", "B-1", "B-2", "B-3", "B-4"};
+    scenario.workers.groups = {{"A", {0, 1, 2, 3}}, {"B", {4, 5, 6, 7}}};
+    scenario.dataset.partition.kind = PartitionKind::groups;
+    scenario.dataset.partition.classes = {{"A", {0, 1, 2, 3, 4}}, {"B", {5, 6, 7, 8, 9}}};
+    return scenario;
+}
+
+Record evaluatedAt(double timeS, double accuracy)
+{
+    Record record;
+    record.metrics.timeS = timeS;
+    record.metrics.testAccuracy = accuracy;
+    return record;
+}
+
+using Islands = std::vector<std::vector<int>>;
+using Names = std::vector<std::string>;
+
+}  // namespace
+
+class TestFindings : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void protocolsBelongToTheFamilyOfWhatTheyDo();
+    void theLimitOfOneSiteCountsTestImages();
+    void aSiteKnowsTheClassesAmongItsOwnSamples();
+    void onlyWhoLearnsAloneHasALimit();
+    void anIslandIsItsGroupEvenWhileSomeOfItAreDown();
+    void aGoalIsReachedWhenTheNextEvaluationConfirmsIt();
+    void aGoalGoesByTheChosenMeasure();
+    void whoHasNoGoalNeverReachesIt();
+    void aFieldsRangeIsTheOneThatTheScenarioTakes();
+    void accuraciesAreMeasuredOnSoManyImages();
+    void precisionIsSettledByTimeAndTold_data();
+    void precisionIsSettledByTimeAndTold();
+};
+
+void TestFindings::protocolsBelongToTheFamilyOfWhatTheyDo()
+{
+    for (const ProtocolInfo& info : protocols()) {
+        const bool never = info.family == ProtocolFamily::isolated || info.family == ProtocolFamily::pooled;
+        QVERIFY2(info.exchanges != never, info.id.c_str());
+        QVERIFY2(info.hasServer == (info.family == ProtocolFamily::server), info.id.c_str());
+    }
+}
+
+void TestFindings::theLimitOfOneSiteCountsTestImages()
+{
+    Scenario scenario = twoSites();
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, nullptr), 0.5);
+    auto dataset = std::make_shared<Dataset>();
+    dataset->test.labels = {0, 1, 2, 3, 5, 5, 6, 7, 8, 9};  // four of site A's classes, six of site B's
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.6);
+    scenario.dataset.partition.holders = {{4, {7}}, {0, {1, 5}}};  // B has them now, and one of them also A
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.7);
+    scenario.dataset.partition.kind = PartitionKind::iid;
+    QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
+}
+
+void TestFindings::aSiteKnowsTheClassesAmongItsOwnSamples()
+{
+    Scenario scenario = twoSites();
+    scenario.dataset.partition.kind = PartitionKind::sites;
+    QVERIFY(!singleSiteAccuracyLimit(scenario, nullptr));
+    auto dataset = std::make_shared<Dataset>();
+    dataset->groupNames = {"A", "B"};
+    dataset->train.labels = {0, 1, 0, 2, 1, 0};
+    dataset->train.groups = {0, 0, 0, 1, 0, 1};
+    dataset->test.labels = {0, 0, 1, 2, 2, 2, 2, 2, 0, 0};  // A knows 0 and 1, B 0 and 2
+    QCOMPARE(*singleSiteAccuracyLimit(scenario, dataset), 0.9);
+    dataset->train.groups[3] = 0;  // now A has seen everything
+    QVERIFY(!singleSiteAccuracyLimit(scenario, dataset));
+}
+
+void TestFindings::onlyWhoLearnsAloneHasALimit()
+{
+    Scenario scenario = twoSites();
+    const auto limitOf = [&](const char* protocol) {
+        scenario.protocol.id = protocol;
+        return accuracyLimit(scenario, nullptr);
+    };
+    QCOMPARE(limitOf("isolated"), std::optional(0.5));
+    QVERIFY(!limitOf("gosgd") && !limitOf("pooled"));  // one machine with all data has none
+    scenario.protocol.parameters = {{"probability", 0.0}};
+    QCOMPARE(limitOf("gosgd"), std::optional(0.5));
+}
+
+void TestFindings::anIslandIsItsGroupEvenWhileSomeOfItAreDown()
+{
+    const Scenario scenario = twoSites();
+    QCOMPARE(islandNames(Islands{{0, 1, 2, 3}, {4, 5, 6, 7}}, scenario), (Names{"A", "B"}));
+    const Islands someDown{{0, 2}, {4, 5, 6, 7}};
+    QCOMPARE(islandNames(someDown, scenario), (Names{"A", "B"}));
+    QVERIFY(islandsMatchGroups(someDown, scenario));
+    // Two parts of one group, or parts of two groups, are no group.
+    const Islands oneOut{{0}, {1, 2, 3}};
+    QCOMPARE(islandNames(oneOut, scenario), (Names{"A-1", "A-2+A-3+A-4"}));
+    QVERIFY(!islandsMatchGroups(oneOut, scenario));
+    QCOMPARE(islandNames(Islands{{3, 4}, {5}}, scenario), (Names{"A-4+B-1", "B-2"}));
+    QVERIFY(!islandsMatchGroups({{0, 4}, {1, 5}}, Scenario()));
+}
+
+void TestFindings::aGoalIsReachedWhenTheNextEvaluationConfirmsIt()
+{
+    TargetAccuracyMonitor watch(twoSites());
+    QCOMPARE(watch.target(), 0.8);
+    watch.add(evaluatedAt(10, 0.81));
+    QVERIFY(!watch.reached());
+    watch.add(evaluatedAt(12, 0.79));
+    watch.add(evaluatedAt(14, 0.82));
+    watch.add(Record());  // no evaluation
+    QVERIFY(!watch.reached());
+    watch.add(evaluatedAt(16, 0.8));
+    watch.add(evaluatedAt(18, 0.5));
+    QCOMPARE(watch.reached()->timeS, 14.0);
+}
+
+void TestFindings::aGoalGoesByTheChosenMeasure()
+{
+    Scenario scenario = twoSites();
+    scenario.evaluation.metric = Metric::balancedAccuracy;
+    TargetAccuracyMonitor watch(scenario);
+    const auto add = [&watch](double timeS, double accuracy, double balanced) {
+        Record record = evaluatedAt(timeS, accuracy);
+        record.metrics.balancedAccuracy = balanced;
+        watch.add(record);
+    };
+    add(1, 0.95, 0.5);
+    add(2, 0.95, 0.5);
+    QVERIFY(!watch.reached());
+    add(3, 0.7, 0.8);
+    add(4, 0.7, 0.8);
+    QCOMPARE(watch.reached()->timeS, 3.0);
+}
+
+void TestFindings::whoHasNoGoalNeverReachesIt()
+{
+    Scenario scenario = twoSites();
+    scenario.evaluation.goal = 0.0;
+    TargetAccuracyMonitor none(scenario);
+    none.add(evaluatedAt(1, 0.9));
+    none.add(evaluatedAt(2, 0.9));
+    QVERIFY(!none.reached());
+    scenario = Scenario();
+    scenario.workload = Workload::averaging;  // has no accuracy
+    QCOMPARE(TargetAccuracyMonitor(scenario).target(), 0.0);
+}
+
+void TestFindings::aFieldsRangeIsTheOneThatTheScenarioTakes()
+{
+    Scenario scenario = *checkScenario(Scenario());
+    const double most = effectiveFieldInfo(scenario, "workers.count")->maximum;
+    QVERIFY(setFieldValue(scenario, "workers.count", std::to_string(int(most))));
+    QVERIFY(!setFieldValue(scenario, "workers.count", std::to_string(int(most) + 1)));
+    scenario.workload = Workload::averaging;
+    QVERIFY(effectiveFieldInfo(scenario, "workers.count")->maximum > most);
+    QVERIFY(!effectiveFieldInfo(scenario, "workers.groups") && !effectiveFieldInfo(scenario, "nothing"));
+}
+
+void TestFindings::accuraciesAreMeasuredOnSoManyImages()
+{
+    EvaluationSpec evaluation;
+    evaluation.samples = 0;
+    evaluation.workerSamples = 1000;
+    QCOMPARE(evaluationSampleCounts(evaluation, 10000).outputModel, 10000);
+    QCOMPARE(evaluationSampleCounts(evaluation, 10000).localModels, 1000);
+    QCOMPARE(evaluationSampleCounts(evaluation, 600).localModels, 600);
+}
+
+void TestFindings::precisionIsSettledByTimeAndTold_data()
+{
+    QTest::addColumn<Precision>("wanted");
+    QTest::addColumn<bool>("hasBf16");
+    QTest::addColumn<double>("bf16Ms");  // f32 takes 54 ms
+    QTest::addColumn<Precision>("used");
+    QTest::addColumn<QString>("note");
+    QTest::newRow("f32") << Precision::f32 << true << 1.0 << Precision::f32 << QString();
+    QTest::newRow("faster bf16") << Precision::bf16 << true << 31.0 << Precision::bf16 << QString();
+    QTest::newRow("slower bf16") << Precision::bf16 << true << 93.2 << Precision::bf16
+                                 << "bf16 is slower than f32 on this processor: a step takes 93.2 ms instead of 54.0 "
+                                    "ms. Set the precision to f32 or auto.";
+    QTest::newRow("auto, bf16 faster") << Precision::automatic << true << 31.0 << Precision::bf16
+                                       << "bf16 was chosen: a step takes 31.0 ms, in f32 54.0 ms.";
+    QTest::newRow("auto, bf16 hardly faster") << Precision::automatic << true << 53.0 << Precision::f32
+                                              << "f32 was chosen: a step takes 54.0 ms, in bf16 53.0 ms.";
+    QTest::newRow("auto, bf16 slower") << Precision::automatic << true << 134.0 << Precision::f32
+                                       << "f32 was chosen: a step takes 54.0 ms, in bf16 134 ms.";
+    QTest::newRow("auto, no bf16") << Precision::automatic << false << 1.0 << Precision::f32
+                                   << "f32 was chosen, as this processor does not compute in bf16.";
+}
+
+void TestFindings::precisionIsSettledByTimeAndTold()
+{
+    QFETCH(Precision, wanted);
+    QFETCH(bool, hasBf16);
+    QFETCH(double, bf16Ms);
+    QFETCH(QString, note);
+    const bool isComparable = wanted != Precision::f32 && hasBf16;
+    int measured = 0;
+    const auto found = resolvePrecision(wanted, hasBf16, [&] {
+        ++measured;
+        return StepTimes{54.0, bf16Ms};
+    });
+    QCOMPARE(measured, isComparable ? 1 : 0);
+    QTEST(wanted, "used");
+    QVERIFY(!found || found->used == wanted);
+    const std::optional<LocalizedText> told = found ? precisionNote(*found) : std::nullopt;
+    QCOMPARE(told ? QString::fromStdString(told->str()) : QString(), note);
+}
+
+QTEST_GUILESS_MAIN(TestFindings)
+#include "test_findings.moc"

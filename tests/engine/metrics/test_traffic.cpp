@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/metrics/traffic.h>
+
+#include <QTest>
+
+using namespace gossip;
+
+class TestTraffic : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void allReduceSendsTwoChunksLessThanTwoModelsAStep();
+    void modelSizeComesFromTheMessagesWhereTheDataAreUnknown();
+    void ratiosReadAsPeopleSayThem_data();
+    void ratiosReadAsPeopleSayThem();
+};
+
+void TestTraffic::allReduceSendsTwoChunksLessThanTwoModelsAStep()
+{
+    // 8 workers, one step each, a model of 8000 bytes: 8 · 14 chunks of 1000 + 64 bytes.
+    QCOMPARE(allReduceBytes(8, 8000.0, 8), 8.0 * 14.0 * 1064.0);
+    QCOMPARE(allReduceBytes(1, 8000.0, 8), 0.0);
+}
+
+void TestTraffic::modelSizeComesFromTheMessagesWhereTheDataAreUnknown()
+{
+    Scenario scenario;
+    QCOMPARE(*modelBytes(scenario, nullptr, 10 * 8064, 10), 8000.0);
+    QVERIFY(!modelBytes(scenario, nullptr, 0, 0));
+    scenario.workload = Workload::averaging;
+    scenario.dimension = 25;
+    QCOMPARE(*modelBytes(scenario, nullptr, 0, 0), 100.0);
+}
+
+void TestTraffic::ratiosReadAsPeopleSayThem_data()
+{
+    QTest::addColumn<double>("ratio");
+    QTest::addColumn<QString>("text");
+    QTest::newRow("an eighteenth") << 0.0556 << "1/18";
+    QTest::newRow("about a third") << 0.3125 << "1/3.2";
+    QTest::newRow("nearly ten") << 0.1002 << "1/10";
+    QTest::newRow("hardly less") << 0.99 << "1";
+    QTest::newRow("equal") << 1.0 << "1";
+    QTest::newRow("more") << 2.41 << "2.4";
+    QTest::newRow("much more") << 12.7 << "13";
+}
+
+void TestTraffic::ratiosReadAsPeopleSayThem()
+{
+    QFETCH(double, ratio);
+    QFETCH(QString, text);
+    QCOMPARE(QString::fromStdString(formatRatio(ratio)), text);
+}
+
+QTEST_APPLESS_MAIN(TestTraffic)
+#include "test_traffic.moc"

@@ -1,0 +1,392 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Models that leave a run and come back as files.
+#include "model_io/onnx_metadata.h"
+#include "model_io/onnx_reader.h"
+#include "tests/support/watched_run.h"
+
+#include <gossip/model_io/model_file.h>
+
+#include <onnx/onnx_pb.h>
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+#include <cmath>
+#include <fstream>
+#include <limits>
+#include <thread>
+
+using namespace gossip;
+using namespace gossip::test;
+using exporters::fromOnnx;
+using exporters::TrainedModel;
+
+namespace {
+
+void write(const std::string& path, const std::string& bytes)
+{
+    std::ofstream(path, std::ios::binary) << bytes;
+}
+
+/// Linear on 2 × 9 × 6 images, of which it sees the center, 2 × 5 × 4; three classes.
+TrainedModel linearModel()
+{
+    TrainedModel model;
+    model.layers = {{.kind = LayerKind::linear, .units = 3}};
+    model.sampleShape = {2, 9, 6};
+    model.input = {2, 5, 4};
+    model.dims = {{3, 40}, {3}};
+    model.parameters.resize(123);
+    for (std::size_t i = 0; i < model.parameters.size(); ++i) {
+        model.parameters[i] = float(std::sin(double(i * i)));
+    }
+    model.mean = {100.0F, 50.0F};
+    model.deviation = {40.0F, 0.1F};
+    model.classNames = {"good", "きず", "a \"dent\""};
+    model.provenance = R"({"name": "x"})";
+    model.preprocessing = R"({"kind": "pictures"})";
+    model.inspection = {"good", 0.1};
+    return model;
+}
+
+std::string bytesOf(const TrainedModel& model)
+{
+    const Result<std::string> bytes = exporters::toOnnx(model);
+    if (!bytes) {
+        qFatal("%s", bytes.error().str().c_str());
+    }
+    return *bytes;
+}
+
+/// The file as another program would save it, with or without a checksum that fits.
+template <class Change>
+std::string changed(const std::string& bytes, const Change& change, bool seals)
+{
+    onnx::ModelProto proto;
+    if (!proto.ParseFromString(bytes)) {
+        qFatal("not an ONNX file");
+    }
+    proto.mutable_metadata_props()->RemoveLast();  // the checksum
+    change(proto);
+    const std::string saved = proto.SerializeAsString();
+    return seals ? saved + exporters::checksumTrailer(saved) : saved;
+}
+
+std::string& entryOf(onnx::ModelProto& proto, const std::string& key)
+{
+    for (auto& entry : *proto.mutable_metadata_props()) {
+        if (entry.key() == key) {
+            return *entry.mutable_value();
+        }
+    }
+    qFatal("no entry %s", key.c_str());
+}
+
+LabeledSamples noise(const ImageShape& shape, std::size_t count)
+{
+    LabeledSamples images;
+    images.labels.resize(count);
+    for (std::size_t i = 0; i < count * shape.size(); ++i) {
+        images.pixels.push_back(std::uint8_t(i * i * 31 >> 3U));
+    }
+    return images;
+}
+
+}  // namespace
+
+class TestModelFile : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init() { m_folder = std::make_unique<QTemporaryDir>(); }
+    void aFileGivesBackTheValueThatItWasMadeOf();
+    void answersAreThoseOfTheRun_data();
+    void answersAreThoseOfTheRun();
+    void theRunsFolderHasItsThreshold();
+    void anotherThresholdLeavesTheRestAlone();
+    void whatIsNotOurModelAsItWasWrittenIsRefused_data();
+    void whatIsNotOurModelAsItWasWrittenIsRefused();
+    void filesThatCannotBeModelsAreNotRead();
+    void whatCoveringTakesFromALinearModelIsItsWeights();
+    void whatSpeaksForAClassIsWhereItsWeightIs();
+    void manyThreadsAskAtOnce();
+
+private:
+    [[nodiscard]] std::string file() const { return m_folder->filePath(QStringLiteral("m.onnx")).toStdString(); }
+    [[nodiscard]] ModelFilePtr read() const
+    {
+        const auto model = ModelFile::read(file());
+        if (!model) {
+            qFatal("%s", model.error().str().c_str());
+        }
+        return *model;
+    }
+
+    std::unique_ptr<QTemporaryDir> m_folder;
+};
+
+void TestModelFile::aFileGivesBackTheValueThatItWasMadeOf()
+{
+    const TrainedModel model = linearModel();
+    const std::string bytes = bytesOf(model);
+    const Result<TrainedModel> back = fromOnnx(bytes, "m.onnx");
+    QVERIFY2(bool(back), back ? "" : back.error().str().c_str());
+    QCOMPARE(back->layers, model.layers);
+    QCOMPARE(back->sampleShape, model.sampleShape);
+    QCOMPARE(back->input, model.input);
+    QCOMPARE(back->dims, model.dims);
+    QCOMPARE(back->parameters, model.parameters);
+    QCOMPARE(back->mean, model.mean);
+    QCOMPARE(back->deviation, model.deviation);
+    QCOMPARE(back->classNames, model.classNames);
+    QCOMPARE(back->preprocessing, model.preprocessing);
+    QCOMPARE(back->inspection.goodClass, model.inspection.goodClass);
+    QCOMPARE(back->inspection.threshold, model.inspection.threshold);
+    QCOMPARE(bytesOf(*back), bytes);
+}
+
+void TestModelFile::answersAreThoseOfTheRun_data()
+{
+    QTest::addColumn<QString>("model");
+    QTest::newRow("mlp") << R"(, "model": {"id": "mlp"})";
+    QTest::newRow("convolutions on the centre of the pictures") << R"(, "model": {"layers": [
+        {"kind": "convolution", "filters": 8, "kernel": 3, "padding": 1}, {"kind": "relu"}, {"kind": "max-pool", "kernel": 2},
+        {"kind": "dropout"}, {"kind": "average-pool", "kernel": 2, "stride": 1}, {"kind": "linear", "units": 4}]})";
+}
+
+void TestModelFile::answersAreThoseOfTheRun()
+{
+    QFETCH(QString, model);
+    Scenario scenario = scenarioFrom(toJson(training(R"(, "stop": {"steps": 100})")), {});
+    const auto own = parseScenario((R"({"schema_version": 1)" + model + "}").toStdString());
+    QVERIFY2(bool(own), own ? "" : own.error().str().c_str());
+    scenario.model = own->model;
+    scenario.training.augment.crop = model.contains(QLatin1String("convolution")) ? 9 : 0;
+    const auto run = startRun(scenario);
+    run->wait();
+    const auto expected = run->evaluate({1}, {.probabilities = true});
+    QVERIFY(bool(expected));
+    QVERIFY(bool(run->exportModel(file(), {1})));
+    const ModelFilePtr back = read();
+    const DatasetPtr data = stripes();
+    QCOMPARE(back->classNames(), data->classNames);
+    QCOMPARE(back->shape(), data->shape);
+    QVERIFY(back->preprocessing().empty() && !back->isTabular());
+    QCOMPARE(expected->sampleIndices.size(), data->test.count());
+    const std::size_t classes = data->classNames.size();
+    for (std::size_t i = 0; i < expected->sampleIndices.size(); ++i) {
+        const Prediction answer = back->predict(data->test, expected->sampleIndices[i]);
+        QCOMPARE(answer.probabilities.size(), classes);
+        for (std::size_t k = 0; k < classes; ++k) {
+            QVERIFY(std::abs(answer.probabilities[k] - expected->probabilities[i * classes + k]) < 1e-5F);
+        }
+        QCOMPARE(std::size_t(answer.label),
+                 std::size_t(std::max_element(answer.probabilities.begin(), answer.probabilities.end()) -
+                             answer.probabilities.begin()));
+    }
+}
+
+void TestModelFile::theRunsFolderHasItsThreshold()
+{
+    Dataset data = *stripes();
+    data.classNames[2] = "good";
+    const std::string folder = m_folder->filePath(QStringLiteral("run")).toStdString();
+    const auto run =
+        Run::start(training(R"(, "stop": {"steps": 60})"), std::make_shared<const Dataset>(data), {.folder = folder});
+    QVERIFY2(bool(run), run ? "" : run.error().str().c_str());
+    (*run)->wait();
+    const auto model = ModelFile::read(folder + "/model.onnx");
+    QVERIFY2(bool(model), model ? "" : model.error().str().c_str());
+    const std::optional<Inspection> inspection = readInspection(folder);
+    QVERIFY(inspection.has_value());
+    QCOMPARE((*model)->inspection().goodClass, std::string("good"));
+    QCOMPARE((*model)->inspection().threshold, inspection->rule().threshold);
+}
+
+void TestModelFile::anotherThresholdLeavesTheRestAlone()
+{
+    TrainedModel model = linearModel();
+    write(file(), bytesOf(model));
+    QVERIFY(bool(ModelFile::setInspection(file(), {"きず", 0.75})));
+    QCOMPARE(read()->inspection().goodClass, std::string("きず"));
+    model.inspection = {"きず", 0.75};
+    QCOMPARE(contentOf(file()).toStdString(), bytesOf(model));
+    QVERIFY(!ModelFile::setInspection(file() + "x", {}));
+}
+
+void TestModelFile::whatIsNotOurModelAsItWasWrittenIsRefused_data()
+{
+    QTest::addColumn<QByteArray>("bytes");
+    QTest::addColumn<QString>("reason");
+    const std::string good = bytesOf(linearModel());
+    const auto row = [](const char* name, const std::string& bytes, const char* reason) {
+        QTest::newRow(name) << QByteArray::fromStdString(bytes) << QString::fromLatin1(reason);
+    };
+    const char* const foreign = "is no model that Gossip Lab wrote";
+    const char* const other = "is not as Gossip Lab wrote it";
+    row("nothing", "", foreign);
+    row("text", "a model, perhaps", foreign);
+    row("of another program",
+        changed(
+            good, [](auto& proto) { proto.set_producer_name("pytorch"); }, true),
+        foreign);
+    row("cut off", good.substr(0, good.size() - 1), other);
+    row("half", good.substr(0, good.size() / 2), other);
+    row("something behind it", good + '\n', other);
+    std::string bit = good;
+    bit[bit.size() / 2] = char(bit[bit.size() / 2] ^ 1);
+    row("one bit", bit, other);
+    row("saved by another program",
+        changed(
+            good, [](auto&) {}, false),
+        other);
+
+    const auto strange = [&](const char* name, const char* what, const auto& change) {
+        row(name, changed(good, change, true), what);
+    };
+    strange("a layer of the future", "(layers)",
+            [](auto& proto) { entryOf(proto, "layers") = R"([{"kind": "attention"}])"; });
+    strange("no layers", "(layers)", [](auto& proto) { entryOf(proto, "layers") = "[]"; });
+    strange("layers that do not end", "(layers)",
+            [](auto& proto) { entryOf(proto, "layers") = std::string(9999, '['); });
+    strange("classes as an object", "(class_names)", [](auto& proto) { entryOf(proto, "class_names") = "{}"; });
+    strange("a class too few", "(parameters)",
+            [](auto& proto) { entryOf(proto, "class_names") = R"(["good", "dent"])"; });
+    strange("no scaling", "(input)", [](auto& proto) { entryOf(proto, "input") = "{}"; });
+    strange("scaling by nothing", "(input)", [](auto& proto) {
+        std::string& input = entryOf(proto, "input");
+        input.replace(input.find("40.0"), 4, "0.0");
+    });
+    strange("pictures without end", "(parameters)", [](auto& proto) {
+        std::string& input = entryOf(proto, "input");
+        input.replace(input.find("[2,9,6]"), 7, "[2,2147483647,2147483647]");
+    });
+    strange("pictures smaller than what is seen", "(parameters)", [](auto& proto) {
+        std::string& input = entryOf(proto, "input");
+        input.replace(input.find("[2,9,6]"), 7, "[2,4,6]");
+    });
+    strange("a threshold in words", "(inspection)",
+            [](auto& proto) { entryOf(proto, "inspection") = R"({"good_class": "good", "threshold": "half"})"; });
+    strange("a weight too few", "(parameters)", [](auto& proto) {
+        for (auto& tensor : *proto.mutable_graph()->mutable_initializer()) {
+            if (tensor.name() == "layer0.weight") {
+                tensor.mutable_float_data()->RemoveLast();
+            }
+        }
+    });
+    strange("a layer without parameters", "(parameters)",
+            [](auto& proto) { proto.mutable_graph()->mutable_initializer()->RemoveLast(); });
+    TrainedModel diverged = linearModel();
+    diverged.parameters[7] = std::numeric_limits<float>::quiet_NaN();
+    row("diverged", bytesOf(diverged), "diverged: it has no answers");
+}
+
+void TestModelFile::whatIsNotOurModelAsItWasWrittenIsRefused()
+{
+    QFETCH(QByteArray, bytes);
+    QFETCH(QString, reason);
+    write(file(), bytes.toStdString());
+    const auto model = ModelFile::read(file());
+    QVERIFY(!model);
+    const QString sentence = QString::fromStdString(model.error().str());
+    QVERIFY2(sentence.contains(reason) && sentence.contains(QString::fromStdString(file())), qPrintable(sentence));
+}
+
+void TestModelFile::filesThatCannotBeModelsAreNotRead()
+{
+    QVERIFY(!ModelFile::read(file()));
+    QVERIFY(!ModelFile::read(m_folder->path().toStdString()));
+    QVERIFY(!ModelFile::read("/dev/zero"));
+    QFile giant(QString::fromStdString(file()));
+    QVERIFY(giant.open(QIODevice::WriteOnly) && giant.resize(qint64{1} << 40));  // holds nothing
+    const auto model = ModelFile::read(file());
+    QVERIFY(!model);
+    QVERIFY2(model.error().str().find("larger than any model") != std::string::npos, model.error().str().c_str());
+}
+
+void TestModelFile::whatCoveringTakesFromALinearModelIsItsWeights()
+{
+    const TrainedModel model = linearModel();
+    write(file(), bytesOf(model));
+    const LabeledSamples images = noise(model.sampleShape, 3);
+    const ModelFilePtr back = read();
+    const auto pixel = [&](int image, int channel, int y, int x) {
+        const std::uint8_t value = images.pixels[std::size_t(((image * 2 + channel) * 9 + y) * 6 + x)];
+        return (double(value) - double(model.mean[std::size_t(channel)])) /
+               double(model.deviation[std::size_t(channel)]);
+    };
+    // The seen center begins at row 2, column 1.
+    const auto weight = [&](int label, int channel, int y, int x) {
+        return double(model.parameters[std::size_t(label * 40 + (channel * 5 + y - 2) * 4 + x - 1)]);
+    };
+    for (int label = 0; label < 3; ++label) {
+        const OcclusionMap map = back->explain(images, 2, label);
+        QCOMPARE(map.label, label);
+        QCOMPARE(map.side, 1);
+        QCOMPARE(map.patches.size(), std::size_t(20));
+        for (const OcclusionMap::Patch& patch : map.patches) {
+            double expected = 0.0;
+            for (int channel = 0; channel < 2; ++channel) {
+                const double all = weight(0, channel, patch.top, patch.left) +
+                                   weight(1, channel, patch.top, patch.left) +
+                                   weight(2, channel, patch.top, patch.left);
+                expected += (weight(label, channel, patch.top, patch.left) - all / 3.0) *
+                            pixel(2, channel, patch.top, patch.left);
+            }
+            QVERIFY2(std::abs(double(patch.drop) - expected) < 1e-3 * std::max(1.0, std::abs(expected)),
+                     qPrintable(QStringLiteral("%1 for %2").arg(double(patch.drop)).arg(expected)));
+            QCOMPARE(map.pixels[std::size_t(patch.top * 6 + patch.left)], patch.drop);
+        }
+        QCOMPARE(map.pixels.size(), std::size_t(54));
+        QCOMPARE(map.pixels.front(), 0.0F);  // the network does not see the corner
+        QCOMPARE(map.pixels.back(), 0.0F);
+    }
+}
+
+void TestModelFile::whatSpeaksForAClassIsWhereItsWeightIs()
+{
+    TrainedModel model = linearModel();
+    model.sampleShape = model.input = {1, 30, 40};
+    model.dims = {{3, 1200}, {3}};
+    model.parameters.assign(3603, 0.0F);
+    model.parameters[1200 + 17 * 40 + 39] = 2.0F;  // of the second class, at the right edge
+    model.mean = {0.0F};
+    model.deviation = {1.0F};
+    write(file(), bytesOf(model));
+    LabeledSamples white;
+    white.pixels.assign(1200, 255);
+    const OcclusionMap map = read()->explain(white, 0, 1);
+    QCOMPARE(map.side, 5);
+    const float most = *std::max_element(map.pixels.begin(), map.pixels.end());
+    QCOMPARE(map.pixels[17 * 40 + 39], most);
+    QVERIFY(std::abs(most - 2.0F * 255.0F * 2.0F / 3.0F) < 0.01F);
+    QCOMPARE(map.pixels[17 * 40 + 30], 0.0F);
+    QVERIFY(read()->explain(white, 0, 2).pixels[17 * 40 + 39] < 0.0F);  // there it speaks against the third
+}
+
+void TestModelFile::manyThreadsAskAtOnce()
+{
+    write(file(), bytesOf(linearModel()));
+    const ModelFilePtr model = read();
+    const LabeledSamples images = noise(model->shape(), 40);
+    std::vector<std::vector<float>> alone;
+    for (std::size_t i = 0; i < images.count(); ++i) {
+        alone.push_back(model->predict(images, i).probabilities);
+    }
+    std::vector<int> equal(4, 0);
+    {
+        std::vector<std::jthread> threads;
+        for (int& count : equal) {
+            threads.emplace_back([&] {
+                for (std::size_t i = 0; i < images.count(); ++i) {
+                    count += model->predict(images, i).probabilities == alone[i] ? 1 : 0;
+                }
+            });
+        }
+    }
+    QCOMPARE(equal, std::vector<int>(4, 40));
+}
+
+QTEST_GUILESS_MAIN(TestModelFile)
+#include "test_model_file.moc"

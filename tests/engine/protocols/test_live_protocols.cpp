@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/live_rig.h"
+
+#include <QTest>
+
+using namespace gossip;
+using namespace gossip::test;
+
+/// Every protocol on the live clock: it learns, its workers exchange what it says, and it goes on after faults.
+class TestLiveProtocols : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void learns_data();
+    void learns();
+    void goesOnAfterFaults_data() { learns_data(); }
+    void goesOnAfterFaults();
+    void nobodyComesBackToARunThatHasFailed();
+};
+
+void TestLiveProtocols::learns_data()
+{
+    QTest::addColumn<QString>("id");
+    for (const ProtocolInfo& info : protocols()) {
+        QTest::newRow(info.id.c_str()) << QString::fromStdString(info.id);
+    }
+}
+
+void TestLiveProtocols::learns()
+{
+    QFETCH(QString, id);
+    Scenario scenario = liveScenario(id.toStdString());
+    scenario.protocol.timeoutS = 10.0;  // nobody is to give up on a busy machine
+    scenario.stop.epochs = 0.0;
+    scenario.stop.steps = 1280;
+    // A server's model is what it has merged: there must be many rounds, and time for its timers to come due.
+    scenario.workers.stepMs = 2.0;
+    if (const auto tau = scenario.protocol.parameters.find("tau"); tau != scenario.protocol.parameters.end()) {
+        tau->second = std::min(tau->second, 10.0);
+    }
+    const auto run = startRun(scenario, {.folder = {}, .threads = 3});
+    const Summary& summary = run->wait();
+    const MetricsRow& end = summary.final.metrics;
+    QCOMPARE(summary.outcome, RunState::finished);
+    QVERIFY2(*end.testAccuracy > 0.4, qPrintable(QString::number(*end.testAccuracy)));  // four directions
+    QCOMPARE(end.messagesSent > 0, findProtocol(id.toStdString())->exchanges);
+    QCOMPARE(end.messagesDelivered, end.messagesSent);  // a faultless network
+}
+
+void TestLiveProtocols::goesOnAfterFaults()
+{
+    QFETCH(QString, id);
+    const QString trouble = surviveLiveFaults(id.toStdString(), 1, 40);
+    QVERIFY2(trouble.isEmpty(), qPrintable(trouble));
+}
+
+void TestLiveProtocols::nobodyComesBackToARunThatHasFailed()
+{
+    Scenario scenario = liveScenario("eamsgd");
+    scenario.training.learningRate = 10.0;
+    scenario.training.weightDecay = 1.0;  // every step multiplies the parameters by −9
+    const auto run = startRun(scenario, {.folder = {}, .threads = 3});
+    QCOMPARE(run->wait().outcome, RunState::failed);
+    mend(*run, true);
+    RunUpdate update;
+    run->drain(update);
+    for (const WorkerStatus& worker : update.status.workers) {
+        QCOMPARE(worker.state, WorkerState::diverged);
+    }
+}
+
+QTEST_GUILESS_MAIN(TestLiveProtocols)
+#include "test_live_protocols.moc"

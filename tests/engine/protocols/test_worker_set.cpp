@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/core/philox.h>
+#include <gossip/protocols/worker_set.h>
+
+#include <QtTest>
+
+#include <algorithm>
+#include <iterator>
+#include <set>
+
+using namespace gossip;
+
+/// Sets of workers do what std::set does, with bytes that do not grow with the cluster.
+class TestWorkerSet : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void behavesAsAPlainSet();
+    void everybodyAndASiteTakeTheSameRoom();
+    void savedSetsComeBackAndWrongOnesAreRefused();
+};
+
+void TestWorkerSet::behavesAsAPlainSet()
+{
+    constexpr int kWorkers = 12;
+    for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+        RandomStream random(seed, RandomPurpose::noise, 1);
+        WorkerSet found;
+        std::set<int> plain;
+        for (std::uint32_t left = 1 + random.below(2 * kWorkers); left > 0; --left) {
+            const auto worker = int(random.below(kWorkers));
+            found.insert(worker);
+            plain.insert(worker);
+        }
+        QCOMPARE(found.size(), int(plain.size()));
+        WorkerSet ascending;
+        for (const int worker : plain) {
+            ascending.insert(worker);
+            QVERIFY(found.includes(ascending));
+            QCOMPARE(ascending.includes(found), ascending.size() == found.size());
+        }
+        QVERIFY(found == ascending);
+        for (int worker = 0; worker < kWorkers; ++worker) {
+            const auto next = plain.upper_bound(worker);
+            QCOMPARE(found.contains(worker), plain.count(worker) > 0);
+            QCOMPARE(found.indexOf(worker), int(std::distance(plain.begin(), plain.lower_bound(worker))));
+            QCOMPARE(found.next(worker), next == plain.end() ? *plain.begin() : *next);
+        }
+    }
+}
+
+void TestWorkerSet::everybodyAndASiteTakeTheSameRoom()
+{
+    const auto room = [](const WorkerSet& set) {
+        StateWriter out;
+        set.save(out);
+        return out.finish().size();
+    };
+    WorkerSet site;
+    for (int worker = 400; worker < 900; ++worker) {
+        site.insert(worker);
+    }
+    QCOMPARE(room(WorkerSet::allWorkers(1000)), room(WorkerSet::allWorkers(8)));
+    QCOMPARE(room(site), room(WorkerSet::allWorkers(8)));
+    QVERIFY(WorkerSet::allWorkers(8) < site);  // it has the lowest number
+}
+
+void TestWorkerSet::savedSetsComeBackAndWrongOnesAreRefused()
+{
+    WorkerSet set = WorkerSet::allWorkers(3);
+    set.insert(7);
+    StateWriter out;
+    set.save(out);
+    const std::string bytes = out.finish();
+    for (const int nodes : {8, 7}) {
+        StateReader in(bytes);
+        WorkerSet loaded;
+        loaded.load(in, nodes);
+        QCOMPARE(bool(in.end()), nodes == 8);
+        QCOMPARE(loaded == set, nodes == 8);
+    }
+    WorkerSet().save(out);
+    const std::string nobody = out.finish();
+    StateReader in(nobody);
+    WorkerSet loaded;
+    loaded.load(in, 8);
+    QVERIFY(!in.end());
+}
+
+QTEST_GUILESS_MAIN(TestWorkerSet)
+#include "test_worker_set.moc"

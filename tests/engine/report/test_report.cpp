@@ -1,0 +1,374 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/report_folders.h"
+
+#include <gossip/experiment/race_folder.h>
+#include <gossip/report/report.h>
+
+#include <QDir>
+
+#include <algorithm>
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+report::Document read(const std::string& folder, const report::Options& options = {})
+{
+    Result<report::Document> document = report::buildReport(folder, options);
+    if (!document) {
+        qFatal("%s", document.error().str().c_str());
+    }
+    return std::move(*document);
+}
+
+const report::Section* find(const report::Document& document, const char* title)
+{
+    const auto found = std::find_if(document.sections.begin(), document.sections.end(),
+                                    [title](const report::Section& section) { return section.title.text == title; });
+    return found != document.sections.end() ? &*found : nullptr;
+}
+
+template <class Block>
+const Block* first(const report::Section* section)
+{
+    if (section != nullptr) {
+        for (const report::Block& block : section->blocks) {
+            if (const auto* found = std::get_if<Block>(&block)) {
+                return found;
+            }
+        }
+    }
+    return nullptr;
+}
+
+/// Whether each cell belongs to a column.
+bool isWhole(const report::Document& document)
+{
+    bool isWhole = true;
+    for (const report::Section& section : document.sections) {
+        for (const report::Block& block : section.blocks) {
+            if (const auto* table = std::get_if<report::Table>(&block)) {
+                isWhole = isWhole && std::all_of(table->rows.begin(), table->rows.end(), [table](const auto& row) {
+                              return row.cells.size() == table->columns.size();
+                          });
+            }
+        }
+    }
+    return isWhole;
+}
+
+/// What the table of settings says of a key.
+std::string valueOf(const report::Table* settings, const char* key)
+{
+    for (const report::Table::Row& row : settings->rows) {
+        if (row.cells.back().str() == key) {
+            return row.cells.at(1).str();
+        }
+    }
+    return {};
+}
+
+/// With a goal that its runs reach.
+std::string easySweep(const std::string& rest)
+{
+    std::string scenario = kSmallScenario;
+    return smallSweep(rest, scenario.replace(scenario.find("\"goal\": 0.5"), 11, "\"goal\": 0.2"));
+}
+
+const char* const kTwoKeys = R"("seeds": [1, 2], "keys": {"protocol.probability": [0.1, 1], "network.loss": [0, 0.5]})";
+
+}  // namespace
+
+class TestReport : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aRunBecomesADocument();
+    void aRunThatBrokeOffSaysSo();
+    void pricesAreNeverInvented();
+    void averagingHasNoAccuracy();
+    void aRaceIsReadBack();
+    void aRaceThatBrokeOffSaysSo();
+    void damagedRacesAreReadAsFarAsTheyGo();
+    void aSweepComparesItsSettings();
+    void aSweepThatBrokeOffSaysSo();
+    void howManyThingsDifferDecidesTheFigure_data();
+    void howManyThingsDifferDecidesTheFigure();
+    void aGoalThatNobodyReachedIsSaidToBe();
+    void ofFiguresOnlyThereIsAReportButNoImage();
+    void wrongImagesComeOnlyWhenAskedFor();
+    void otherFoldersAreRefused();
+};
+
+void TestReport::aRunBecomesADocument()
+{
+    const QTemporaryDir dir;
+    const report::Document document = read(runIn(dir, crashing()));
+    QCOMPARE(document.title.at("ja"), std::string("1台が故障"));
+    QVERIFY(document.warnings.empty());
+    QVERIFY(!document.answer.empty());
+    QCOMPARE(document.keyMetrics.size(), std::size_t(3));
+    QCOMPARE(document.date.size(), std::size_t(10));
+
+    const auto* faults = first<report::Table>(find(document, "What the disturbances did"));
+    QVERIFY(faults != nullptr);
+    QCOMPARE(faults->rows.size(), std::size_t(1));
+    QCOMPARE(faults->rows[0].cells[0].str(), std::string("Down: 1"));
+    QCOMPARE(faults->rows[0].cells[5].str(), std::string("did not wait"));
+
+    const auto* exchanges = first<report::FigureRow>(find(document, "Who exchanged with whom"));
+    QVERIFY(exchanges != nullptr);
+    QCOMPARE(std::get<report::MatrixFigure>(exchanges->figures[0]).counts.size(), std::size_t(4));
+    for (const char* title : {"Time, traffic, quality", "What the model gets wrong", "What it would cost",
+                              "How it was made", "What this does not show"}) {
+        QVERIFY2(find(document, title) != nullptr, title);
+    }
+    QVERIFY(isWhole(document));
+    const auto* made = first<report::Table>(find(document, "How it was made"));
+    QCOMPARE(valueOf(made, "dataset.partition.kind"), std::string("even (IID)"));
+    QCOMPARE(valueOf(made, "protocol.probability"), std::string("30 %"));
+}
+
+void TestReport::aRunThatBrokeOffSaysSo()
+{
+    const QTemporaryDir dir;
+    const std::string folder = runIn(dir, crashing());
+    QVERIFY(QFile::remove(QString::fromStdString(folder + "/summary.json")));
+    const report::Document document = read(folder);
+    QCOMPARE(document.warnings.size(), std::size_t(1));
+    QVERIFY(document.warnings[0].str().find("broke off") != std::string::npos);
+    QVERIFY(!document.answer.empty());
+}
+
+void TestReport::pricesAreNeverInvented()
+{
+    const QTemporaryDir dir;
+    const std::string folder = runIn(dir, crashing());
+    const report::Document unpriced = read(folder);
+    QCOMPARE(first<report::Table>(find(unpriced, "What it would cost"))->columns.size(), std::size_t(4));
+    report::Options options;
+    options.prices.machineHour = 50.0;
+    const report::Document priced = read(folder, options);
+    QCOMPARE(first<report::Table>(find(priced, "What it would cost"))->columns.size(), std::size_t(6));
+}
+
+void TestReport::averagingHasNoAccuracy()
+{
+    const QTemporaryDir dir;
+    const report::Document document = read(runIn(
+        dir,
+        scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated", "stop": {"steps": 400},
+                              "protocol": {"id": "gosgd", "probability": 0.5}, "dataset": {"id": "stripes"}})")));
+    QVERIFY(!document.answer.empty());
+    QVERIFY2(document.answer[0].str().find("come closer") != std::string::npos, document.answer[0].str().c_str());
+    QVERIFY(find(document, "What the model gets wrong") == nullptr);
+}
+
+void TestReport::aRaceIsReadBack()
+{
+    const QTemporaryDir dir;
+    const std::string folder = raceIn(dir, {"gosgd", "allreduce"}, {1, 2});
+    QVERIFY(isRaceFolder(folder));
+    const Result<RaceFolder> race = readRaceFolder(folder);
+    QVERIFY(race);
+    QVERIFY(race->result.isComplete);
+    QVERIFY(race->warnings.empty());
+    QCOMPARE(race->protocols, (std::vector<std::string>{"gosgd", "allreduce"}));
+    QCOMPARE(race->result.runs.size(), std::size_t(4));
+    // The same figures as the race itself wrote, and so the same sentences.
+    QCOMPARE(QByteArray::fromStdString(standingsCsv(race->result.standings)), contentOf(folder + "/standings.csv"));
+
+    const report::Document document = read(folder);
+    QVERIFY(document.warnings.empty());
+    QCOMPARE(document.kind.str(), std::string("Comparison of 2 methods"));
+    const auto* standings = first<report::Table>(find(document, "Time, traffic, quality"));
+    QVERIFY(standings != nullptr);
+    QCOMPARE(standings->rows.size(), std::size_t(2));
+    const auto* exchanges = first<report::FigureRow>(find(document, "Who exchanged with whom"));
+    QVERIFY(exchanges != nullptr);
+    QCOMPARE(exchanges->figures.size(), std::size_t(2));
+}
+
+void TestReport::aRaceThatBrokeOffSaysSo()
+{
+    const QTemporaryDir dir;
+    const std::string folder = raceIn(dir, {"gosgd", "isolated"}, {1});
+    // As a kill in the middle of the second run leaves it.
+    for (const char* name : {"/race.json", "/standings.csv"}) {
+        QVERIFY(QFile::remove(QString::fromStdString(folder + name)));
+    }
+    for (const char* name : {"/race.csv", "/curves.csv"}) {
+        QFile file(QString::fromStdString(folder + name));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QByteArray kept;
+        for (const QByteArray& line : file.readAll().split('\n')) {
+            kept += line.isEmpty() || line.startsWith("isolated") ? QByteArray() : line + '\n';
+        }
+        file.close();
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(kept);
+    }
+    const Result<RaceFolder> race = readRaceFolder(folder);
+    QVERIFY(race);
+    QVERIFY(!race->result.isComplete);
+    QCOMPARE(race->protocols.size(), std::size_t(2));
+    const report::Document document = read(folder);
+    QCOMPARE(document.warnings.size(), std::size_t(1));
+    QVERIFY(document.answer.front().str().find("Nothing is decided yet") != std::string::npos);
+}
+
+void TestReport::damagedRacesAreReadAsFarAsTheyGo()
+{
+    const QTemporaryDir dir;
+    const std::string folder = raceIn(dir, {"gosgd"}, {1, 2});
+    QFile file(QString::fromStdString(folder + "/race.csv"));
+    QVERIFY(file.open(QIODevice::Append));
+    file.write("no-protocol,1,finished\n");
+    file.close();
+    const Result<RaceFolder> race = readRaceFolder(folder);
+    QVERIFY(race);
+    QCOMPARE(race->warnings.size(), std::size_t(1));
+    QCOMPARE(race->result.standings.at(0).runs, 2);
+}
+
+void TestReport::aSweepComparesItsSettings()
+{
+    const QTemporaryDir dir;
+    const std::string folder = sweepIn(dir, easySweep(kTwoKeys));
+    const report::Document document = read(folder);
+    QVERIFY(document.warnings.empty());
+    QCOMPARE(document.kind.str(), std::string("Search among 4 settings"));
+    QCOMPARE(document.question.str(), std::string("Which of 4 settings reaches 20 % soonest?"));
+    QCOMPARE(document.keyMetrics.size(), std::size_t(3));
+    // Whoever sets it in type finds what the settings are called.
+    QVERIFY(document.names.contains(document.keyMetrics[0].note.arguments.at(0)));
+
+    const report::Section* settings = find(document, "The settings compared");
+    const auto* figures = first<report::FigureRow>(settings);
+    QVERIFY(figures != nullptr);
+    const auto& map = std::get<report::HeatMap>(figures->figures.at(0));
+    QCOMPARE(map.columnNames.at(1).str(), std::string("100 %"));
+    int best = 0;
+    for (const auto& row : map.cells) {
+        for (const report::HeatMap::Cell& cell : row) {
+            best += cell.isBest ? 1 : 0;
+            QVERIFY(!cell.isBest || cell.score == 1.0);
+        }
+    }
+    QCOMPARE(best, 1);
+    const auto* table = first<report::Table>(settings);
+    QCOMPARE(table->rows.size(), std::size_t(4));
+    QCOMPARE(table->columns.size(), std::size_t(5));
+    QVERIFY(isWhole(document));
+
+    // What was tried stands in the place of the scenario's own values.
+    const auto* made = first<report::Table>(find(document, "How it was made"));
+    QCOMPARE(valueOf(made, "protocol.probability"), std::string("10 %, 100 %"));
+    QCOMPARE(valueOf(made, "seed"), std::string("1, 2"));
+    const Result<Scenario> best1 = report::readReportScenario(folder);
+    QVERIFY(best1 && best1->network.loss == document.scenario.network.loss);
+    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, *stripes());
+    QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
+}
+
+void TestReport::aSweepThatBrokeOffSaysSo()
+{
+    const QTemporaryDir dir;
+    const std::string folder = sweepIn(dir, smallSweep(kTwoKeys));
+    const QDir runs(QString::fromStdString(folder + "/runs"));
+    const QStringList names = runs.entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+    QCOMPARE(names.size(), 8);
+    QVERIFY(QFile::remove(runs.filePath(names.front() + QStringLiteral("/summary.json"))));
+    const report::Document document = read(folder);
+    QCOMPARE(document.warnings.size(), std::size_t(1));
+    QVERIFY2(document.warnings[0].str().find("7 of 8") != std::string::npos, document.warnings[0].str().c_str());
+    for (const QString& name : names) {
+        QFile::remove(runs.filePath(name + QStringLiteral("/summary.json")));
+    }
+    QVERIFY(!report::buildReport(folder));
+}
+
+void TestReport::howManyThingsDifferDecidesTheFigure_data()
+{
+    QTest::addColumn<QString>("rest");
+    QTest::addColumn<int>("columns");  // that say what is set
+    QTest::addColumn<bool>("isMap");
+    QTest::newRow("one key") << QStringLiteral(R"("keys": {"training.batch": [8, 16]})") << 1 << false;
+    QTest::newRow("a key and protocols")
+        << QStringLiteral(R"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16]})") << 2 << true;
+    QTest::newRow("three keys")
+        << QStringLiteral(R"("keys": {"training.batch": [8, 16], "network.loss": [0, 0.5], "workers.count": [2, 4]})")
+        << 3 << false;
+    QTest::newRow("four things") << QStringLiteral(
+                                        R"("protocols": ["gosgd", "isolated"], "keys": {"training.batch": [8, 16],
+        "training.momentum": [0, 0.5], "workers.count": [2, 4]})")
+                                 << 1 << false;
+    QTest::newRow("a list") << QStringLiteral(R"("kind": "list", "runs": [{"training.batch": 8, "training.momentum": 0},
+        {"training.batch": 16, "training.momentum": 0.5}])")
+                            << 2 << false;
+}
+
+void TestReport::howManyThingsDifferDecidesTheFigure()
+{
+    QFETCH(QString, rest);
+    QFETCH(int, columns);
+    QFETCH(bool, isMap);
+    const QTemporaryDir dir;
+    const report::Document document = read(sweepIn(dir, easySweep(rest.toStdString())));
+    const report::Section* settings = find(document, "The settings compared");
+    const auto* figures = first<report::FigureRow>(settings);
+    QVERIFY(figures != nullptr);
+    QCOMPARE(std::holds_alternative<report::HeatMap>(figures->figures.at(0)), isMap);
+    QCOMPARE(first<report::Table>(settings)->columns.size(), std::size_t(columns + 3));
+    QVERIFY(isWhole(document));
+}
+
+void TestReport::aGoalThatNobodyReachedIsSaidToBe()
+{
+    const QTemporaryDir dir;
+    const report::Document document =
+        read(sweepIn(dir, smallSweep(R"("keys": {"stop.steps": [8, 16], "network.loss": [0, 0.5]})")));
+    QCOMPARE(document.keyMetrics.at(0).value.str(), std::string("not reached"));
+    const report::Section* settings = find(document, "The settings compared");
+    const auto& map = std::get<report::HeatMap>(first<report::FigureRow>(settings)->figures.at(0));
+    QCOMPARE(map.title.str(), std::string("Accuracy at the end"));
+    QCOMPARE(first<report::Table>(settings)->columns.at(2).title.str(), std::string("Accuracy at the end [%]"));
+}
+
+void TestReport::ofFiguresOnlyThereIsAReportButNoImage()
+{
+    const QTemporaryDir dir;
+    const std::string folder = sweepIn(dir, smallSweep(R"("keep": "figures", "keys": {"network.loss": [0, 0.5]})"));
+    const report::Document document = read(folder);
+    QVERIFY(find(document, "What the model gets wrong") == nullptr);
+    QVERIFY(find(document, "What this does not show") != nullptr);
+    QVERIFY(!report::misclassifiedImages(folder, *stripes()));
+}
+
+void TestReport::wrongImagesComeOnlyWhenAskedFor()
+{
+    const QTemporaryDir dir;
+    const std::string folder = runIn(dir, crashing());
+    const report::Document without = read(folder);
+    QVERIFY(first<report::ImageGrid>(find(without, "What the model gets wrong")) == nullptr);
+    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, *stripes());
+    QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
+    report::Options options;
+    options.images = *wrong;
+    if (wrong->images.empty()) {
+        QSKIP("The model makes no mistake");
+    }
+    QCOMPARE(wrong->images[0].pixels.size(), wrong->shape.size());
+    const report::Document with = read(folder, options);
+    QVERIFY(first<report::ImageGrid>(find(with, "What the model gets wrong")) != nullptr);
+}
+
+void TestReport::otherFoldersAreRefused()
+{
+    const QTemporaryDir dir;
+    QVERIFY(!report::buildReport(dir.path().toStdString()));
+    QVERIFY(!report::buildReport("/nowhere"));
+}
+
+QTEST_GUILESS_MAIN(TestReport)
+#include "test_report.moc"

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What a report says of figures, at the boundaries where it begins to say something else.
+#include "report/findings.h"
+#include "report/report_format.h"
+
+#include <QTest>
+
+using namespace gossip;
+using namespace gossip::report;
+
+namespace {
+
+SeedStats spread(double mean, double minimum, double maximum)
+{
+    return {3, mean, minimum, maximum};
+}
+
+RaceStanding standing(const std::string& protocol, double seconds, double bytes, double accuracy, double wavering)
+{
+    RaceStanding made;
+    made.protocol = protocol;
+    made.runs = made.reached = 3;
+    made.timeToTargetS = spread(seconds, seconds - wavering, seconds + wavering);
+    made.bytesToTarget = spread(bytes, bytes, bytes);
+    made.accuracy = spread(accuracy, accuracy - wavering / 100.0, accuracy + wavering / 100.0);
+    made.waitedShare = spread(0.0, 0.0, 0.0);
+    made.bottleneckShare = spread(0.0, 0.0, 0.0);
+    return made;
+}
+
+RaceResult raceOf(std::vector<RaceStanding> standings)
+{
+    const Scenario scenario = *parseScenario(R"({"schema_version": 1})");
+    RaceResult race;
+    race.standings = std::move(standings);
+    race.verdict = raceVerdict(scenario, race.standings);
+    return race;
+}
+
+FaultImpact effectWith(double before, double during)
+{
+    FaultImpact effect;
+    effect.stepRateBefore = before;
+    effect.stepRateDuring = during;
+    return effect;
+}
+
+bool says(const LocalizedText& message, const char* part)
+{
+    return QString::fromStdString(message.str()).contains(QString::fromUtf8(part));
+}
+
+}  // namespace
+
+class TestReportFindings : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aGoalThatWasNotReachedIsADefeat();
+    void trafficTurnsADefeatWhereItIsNoLess();
+    void ownModelsAreToldOnlyWhereTheyAreWeaker();
+    void nobodyWaitsUpToATenth();
+    void withoutAFaultNothingIsSaidOfFaults();
+    void defeatsOfGossipComeFirst();
+    void withinTheSpreadNobodyIsBeaten();
+    void whoWaitsIsNamed();
+    void aHotSpotIsOneFromTwiceTheEvenShare();
+    void fewImagesAreCalledFew();
+    void oneSeedIsNotASpread();
+    void whatIsAllRightHasNoMistake();
+    void averagingIsJudgedByItsDistance();
+    void anAxisOfBytesHasAUnitThatSuitsIt();
+};
+
+void TestReportFindings::aGoalThatWasNotReachedIsADefeat()
+{
+    TargetMetrics figures{.targetAccuracy = 0.8, .reachedS = 2.5, .durationS = 4.0, .accuracy = 0.85};
+    QVERIFY(!describeTarget(figures).isNegative);
+    QCOMPARE(describeTarget(figures).sentence.str(),
+             std::string("The goal of 80 % was reached after 2.50 s of virtual time; "
+                         "at the end 85.0 % of the test pictures are recognised."));
+    figures.reachedS.reset();
+    QVERIFY(describeTarget(figures).isNegative);
+    QVERIFY(says(describeTarget(figures).sentence, "not reached within 4.00 s"));
+    figures.targetAccuracy = 0.0;
+    QVERIFY(!describeTarget(figures).isNegative);
+    figures.accuracy.reset();
+    QVERIFY(says(describeTarget(figures).sentence, "before anything was measured"));
+}
+
+void TestReportFindings::trafficTurnsADefeatWhereItIsNoLess()
+{
+    QVERIFY(!describeTraffic(0.0, 5e6));
+    QVERIFY(!describeTraffic(5e6, 0.0));
+    QVERIFY(!describeTraffic(1e6, 5e6)->isNegative);
+    QVERIFY(says(describeTraffic(1e6, 5e6)->sentence, "1/5"));
+    QVERIFY(describeTraffic(5e6, 5e6)->isNegative);
+    QVERIFY(describeTraffic(10e6, 5e6)->isNegative);
+    QVERIFY(says(describeTraffic(10e6, 5e6)->sentence, "2 times"));
+}
+
+void TestReportFindings::ownModelsAreToldOnlyWhereTheyAreWeaker()
+{
+    QVERIFY(!describeLocalModels(0.8, 0.79, 0.7));
+    QVERIFY(describeLocalModels(0.8, 0.775, 0.7));
+    QVERIFY(!describeLocalModels(0.8, std::nullopt, std::nullopt));
+}
+
+void TestReportFindings::nobodyWaitsUpToATenth()
+{
+    QVERIFY(!describeFaults({effectWith(10.0, 9.0)})->isNegative);
+    const auto slower = describeFaults({effectWith(10.0, 10.0), effectWith(10.0, 8.9)});
+    QVERIFY(slower->isNegative);
+    QVERIFY(says(slower->sentence, "89 %"));
+    QVERIFY(says(*describeFaultImpact(effectWith(10.0, 9.0)), "did not wait"));
+    QVERIFY(says(*describeFaultImpact(effectWith(10.0, 5.0)), "slowed down"));
+    QVERIFY(says(*describeFaultImpact(effectWith(10.0, 1.0)), "stood still"));
+}
+
+void TestReportFindings::withoutAFaultNothingIsSaidOfFaults()
+{
+    QVERIFY(!describeFaults({}));
+    QVERIFY(!describeFaults({FaultImpact{}}));  // too short to measure anybody's pace
+    QVERIFY(!describeFaultImpact(FaultImpact{}));
+}
+
+void TestReportFindings::defeatsOfGossipComeFirst()
+{
+    // Fastest, but less accurate and with more traffic than others.
+    const RaceResult race =
+        raceOf({standing("gosgd", 2.0, 9e6, 0.80, 0.1), standing("local-sgd", 4.0, 3e6, 0.90, 0.1)});
+    const std::vector<LocalizedText> answer = conclusionsOf(race);
+    QVERIFY(answer.size() >= 3);
+    QVERIFY2(says(answer[0], "Gossip was not the most accurate"), answer[0].str().c_str());
+    QVERIFY2(says(answer[1], "Gossip did not send the least"), answer[1].str().c_str());
+    QVERIFY2(says(answer[2], "was the fastest"), answer[2].str().c_str());
+
+    // Beaten in time, too: the race's own headline says so.
+    const std::vector<LocalizedText> slower =
+        conclusionsOf(raceOf({standing("gosgd", 4.0, 9e6, 0.80, 0.1), standing("local-sgd", 2.0, 3e6, 0.90, 0.1)}));
+    QVERIFY2(says(slower[0], "Gossip was not the fastest"), slower[0].str().c_str());
+
+    QVERIFY(describeGossipLosses(raceOf({standing("gosgd", 2.0, 1e6, 0.9, 0.1), standing("easgd", 4.0, 3e6, 0.8, 0.1)}))
+                .empty());
+}
+
+void TestReportFindings::withinTheSpreadNobodyIsBeaten()
+{
+    const auto raceWith = [](double wavering) {
+        return raceOf({standing("gosgd", 2.0, 1e6, 0.80, wavering), standing("local-sgd", 4.0, 3e6, 0.82, wavering)});
+    };
+    QCOMPARE(describeGossipLosses(raceWith(0.9)).size(), std::size_t(1));
+    QVERIFY(describeGossipLosses(raceWith(1.1)).empty());
+    // Who reached no goal has no traffic until it, and is told of by the headline.
+    RaceStanding missed = standing("gosgd", 2.0, 1e6, 0.9, 0.0);
+    missed.timeToTargetS.reset();
+    missed.bytesToTarget.reset();
+    missed.reached = 0;
+    const std::vector<LocalizedText> answer =
+        conclusionsOf(raceOf({missed, standing("local-sgd", 4.0, 3e6, 0.8, 0.0)}));
+    QVERIFY2(says(answer.front(), "Gossip did not get there"), answer.front().str().c_str());
+}
+
+void TestReportFindings::whoWaitsIsNamed()
+{
+    QVERIFY(!describeRetainedStepRates({{"gosgd", 1.0}}));
+    QVERIFY(says(*describeRetainedStepRates({{"gosgd", 1.0}, {"easgd", 0.9}}), "No method had to wait"));
+    QVERIFY(says(
+        *describeRetainedStepRates({{"allreduce", 0.1}, {"easgd", 1.1}, {"gosgd", 0.9}}),
+        "With Gossip (GoSGD) the other machines learnt on at full pace; with All in step (all-reduce) they stood"));
+    QVERIFY(says(*describeRetainedStepRates({{"allreduce", 0.11}, {"gosgd", 0.9}}), "fell to 11 %"));
+    QVERIFY(says(*describeRetainedStepRates({{"allreduce", 0.1}, {"gosgd", 0.8}}), "Every method was held up"));
+}
+
+void TestReportFindings::aHotSpotIsOneFromTwiceTheEvenShare()
+{
+    const Scenario scenario = *parseScenario(R"({"schema_version": 1})");
+    QVERIFY(!describeBusiestNode({3, 0.49}, 8, scenario).isNegative);
+    QVERIFY(describeBusiestNode({3, 0.5}, 8, scenario).isNegative);
+    QVERIFY(says(describeBusiestNode({kServerNode, 1.0}, 9, scenario).sentence, "server"));
+}
+
+void TestReportFindings::fewImagesAreCalledFew()
+{
+    QVERIFY(says(describeSampleSize(0.9, 299), "Only 299"));
+    QVERIFY(!says(describeSampleSize(0.9, 300), "Only"));
+    QVERIFY(says(describeSampleSize(0.9, 2000), "88.6–91.2 %"));
+}
+
+void TestReportFindings::oneSeedIsNotASpread()
+{
+    QVERIFY(says(describeSeedCount(1), "Only one seed"));
+    QVERIFY(says(describeSeedCount(2), "2 seeds"));
+}
+
+void TestReportFindings::whatIsAllRightHasNoMistake()
+{
+    QVERIFY(!describeTopConfusion({{5, 0}, {0, 5}}, {"good", "bad"}));
+    QCOMPARE(describeTopConfusion({{5, 0}, {2, 3}}, {"good", "bad"})->str(),
+             std::string("The most frequent mistake: “bad” taken for “good”, 2 times of 5."));
+    QVERIFY(says(describeInspectionErrors({0, 20}, {1, 10}).sentence, "None of the 20 defects"));
+    QVERIFY(says(describeInspectionErrors({1, 20}, {1, 10}).sentence, "Of 20 defects 1"));
+}
+
+void TestReportFindings::averagingIsJudgedByItsDistance()
+{
+    QVERIFY(!describeConsensus(std::nullopt, 1.0));
+    QVERIFY(!describeConsensus(0.0, 1.0));
+    QVERIFY(describeConsensus(2.0, 2.0)->isNegative);
+    QVERIFY(!describeConsensus(2.0, 1.0)->isNegative);
+    QVERIFY(says(describeConsensus(2.0, 1.0)->sentence, "50.0 %"));
+}
+
+void TestReportFindings::anAxisOfBytesHasAUnitThatSuitsIt()
+{
+    BarFigure bars{.title = {},
+                   .x = {},
+                   .bars = {{.name = {}, .value = 50e9, .label = {}}, {.name = {}, .value = 4e7, .label = {}}}};
+    useByteUnit(bars);
+    QCOMPARE(bars.x.title.str(), std::string("Data sent [GB]"));
+    QCOMPARE(*bars.bars[0].value, 50.0);
+    const ByteFormatter texts = makeByteFormatter({spread(3e6, 2e6, 999.6e6), std::nullopt});
+    QCOMPARE(texts.unit, std::string("GB"));
+    QCOMPARE(texts.text(3e6), std::string("0.003"));
+    QCOMPARE(texts.text(999.6e6), std::string("1.00"));
+    QCOMPARE(makeByteFormatter({spread(3e6, 2e6, 999.4e6)}).unit, std::string("MB"));
+}
+
+QTEST_GUILESS_MAIN(TestReportFindings)
+#include "test_report_findings.moc"

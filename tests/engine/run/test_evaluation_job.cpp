@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "run/evaluation_job.h"
+
+#include "tests/bench/engine/bench_case.h"
+
+#include <QtTest>
+
+using namespace gossip;
+
+class TestEvaluationJob : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void initTestCase() { nn::useOneThread(); }
+    void itHurriesWhenItIsBehindAndCanBeInTime();
+};
+
+void TestEvaluationJob::itHurriesWhenItIsBehindAndCanBeInTime()
+{
+    const auto setup =
+        prepareRun(bench::scenarioOf(bench::kLenet5, 1, 0.0), bench::makeRandomDataset(bench::kLenet5, 100, 200), 1);
+    QVERIFY(setup);
+    EvaluationJob job(setup->net, setup->data);
+    job.add(FlatArray(setup->net->flatSize()), {});
+    nn::ExecutionSlot slot(setup->net);
+    QVERIFY(job.runChunk(slot));
+    QCOMPARE(job.shareDone(), 0.25);
+    const double wholeS = 4.0 * job.cpuSeconds();
+    QVERIFY(wholeS > 0.0);
+
+    const double roomyS = 10.0 * wholeS;
+    QVERIFY(!job.isBehind(0.0, roomyS, 1));  // as on the simulated clock, which stands meanwhile
+    QVERIFY(!job.isBehind(0.1 * roomyS, roomyS, 1));
+    QVERIFY(job.isBehind(0.25 * roomyS, roomyS, 1));
+    QVERIFY(!job.isBehind(wholeS, wholeS, 1));  // it would leave training no time
+    QVERIFY(job.isBehind(wholeS, wholeS, 4));
+}
+
+QTEST_GUILESS_MAIN(TestEvaluationJob)
+#include "test_evaluation_job.moc"

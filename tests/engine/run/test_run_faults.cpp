@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/faults.h"
+#include "tests/support/watched_run.h"
+
+#include <QTest>
+
+#include <algorithm>
+#include <cmath>
+#include <thread>
+
+using namespace gossip;
+using namespace gossip::test;
+
+/// Faults of whole runs on the live clock, through the public interface only.
+class TestRunFaults : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aCrashStopsNobodyAndARejoinerTakesAPeersParameters();
+    void aWorkerAloneGoesOnFromItsOwnState();
+    void slowingOneWorkerSlowsOnlyThatOne();
+    void aCutMakesIslandsAndHealingEndsThem();
+    void timelineActsAtItsTimes();
+    void withNobodyLeftTheRunIsStalled();
+    void withAWatcherAStalledRunWaits();
+    void waitingForAnswersOnTheirWayIsNoStall();
+    void corruptParametersAreRejectedAndCounted();
+    void commandsBecomeAScenarioThatReplaysThem();
+    void aChangedTimelineActsInARunningRun();
+};
+
+void TestRunFaults::aCrashStopsNobodyAndARejoinerTakesAPeersParameters()
+{
+    const auto run = startRun(vectors(4, 1.0, 0.2));
+    Watcher watcher(*run);
+    run->post(faultOf(FaultKind::crash, {1}));
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[1].state == WorkerState::crashed; }));
+    const std::uint64_t stepsOfCrashed = watcher.update.status.workers[1].steps;
+    const std::uint64_t stepsOfOther = watcher.update.status.workers[0].steps;
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[0].steps > stepsOfOther + 50; }));
+    QCOMPARE(watcher.update.status.workers[1].steps, stepsOfCrashed);
+    run->post(faultOf(FaultKind::rejoin, {1}));
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[1].steps > stepsOfCrashed; }));
+    const auto rejoined =
+        std::find_if(watcher.events.begin(), watcher.events.end(), [](const Event& e) { return e.kind == "rejoined"; });
+    QVERIFY(rejoined != watcher.events.end());
+    QVERIFY2(rejoined->detail.starts_with("from="), rejoined->detail.c_str());
+}
+
+void TestRunFaults::aWorkerAloneGoesOnFromItsOwnState()
+{
+    Scenario scenario = vectors(2, 1.0, 0.5);
+    const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
+    Watcher watcher(*run);
+    run->post(faultOf(FaultKind::crash, {0, 1}));
+    QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::stalled; }));
+    run->post(faultOf(FaultKind::rejoin, {0}));
+    QVERIFY(watcher.until([&] { return watcher.saw("rejoined"); }));
+    QCOMPARE(watcher.events.back().detail, std::string("alone"));
+}
+
+void TestRunFaults::slowingOneWorkerSlowsOnlyThatOne()
+{
+    const auto run = startRun(vectors(4, 4.0, 0.0));
+    Fault slow = faultOf(FaultKind::slow, {2});
+    slow.factor = 4.0;
+    run->post(slow);
+    Watcher watcher(*run);
+    QVERIFY(watcher.until([&] { return watcher.update.status.workers[0].steps >= 200; }));
+    const double ratio =
+        double(watcher.update.status.workers[0].steps) / double(watcher.update.status.workers[2].steps);
+    QVERIFY2(ratio > 3.0 && ratio < 5.0, qPrintable(QString::number(ratio)));
+    QCOMPARE(watcher.update.status.workers[2].state, WorkerState::slow);
+    QCOMPARE(watcher.update.status.workers[2].speed, 0.25);
+}
+
+void TestRunFaults::aCutMakesIslandsAndHealingEndsThem()
+{
+    const auto run = startRun(training(R"(, "stop": {"epochs": 100000})"));
+    Watcher watcher(*run);
+    Fault cut = faultOf(FaultKind::partition);
+    cut.groups = {{0, 1}, {2, 3}};
+    run->post(cut);
+    std::optional<Record> record;
+    QVERIFY(watcher.until([&] { return (record = watcher.newestEvaluated()) && record->groups.size() == 2; }));
+    QVERIFY(!record->averagedModelAttainable);
+    QCOMPARE(record->groups[0].workers, (std::vector<int>{0, 1}));
+    QVERIFY(record->groups[1].testAccuracy > 0.0);
+    QCOMPARE(watcher.update.status.islands.size(), std::size_t(2));
+    run->post(faultOf(FaultKind::heal));
+    QVERIFY(watcher.until([&] { return (record = watcher.newestEvaluated())->groups.empty(); }));
+    QVERIFY(record->averagedModelAttainable);
+}
+
+void TestRunFaults::timelineActsAtItsTimes()
+{
+    Scenario scenario = vectors(4, 2.0, 0.2);
+    Fault crash = faultOf(FaultKind::crash, {3});
+    crash.atS = 0.1;
+    crash.forS = 0.1;
+    Fault loss = faultOf(FaultKind::network);
+    loss.atS = 0.15;
+    loss.loss = 1.0;
+    loss.forS = 0.1;
+    scenario.faults = {crash, loss};
+    scenario.stop.seconds = 0.5;
+    const auto run = startRun(scenario);
+    run->wait();
+    Watcher watcher(*run);
+    watcher.until([] { return true; });
+    const auto timeOf = [&](const std::string& kind) {
+        const auto found =
+            std::find_if(watcher.events.begin(), watcher.events.end(), [&](const Event& e) { return e.kind == kind; });
+        return found == watcher.events.end() ? -1.0 : found->timeS;
+    };
+    // Never before its time; how long after is the machine's affair.
+    QVERIFY(timeOf("crash") >= 0.1);
+    QVERIFY(timeOf("crash-end") >= timeOf("crash") + 0.1);
+    QVERIFY(timeOf("network") >= 0.15);
+    QVERIFY(timeOf("network-end") >= timeOf("network") + 0.1);
+    QVERIFY(watcher.saw("rejoined"));
+}
+
+void TestRunFaults::withNobodyLeftTheRunIsStalled()
+{
+    Scenario scenario = vectors(3, 1.0, 0.2);
+    Fault crash = faultOf(FaultKind::crash, {0, 1, 2});
+    crash.atS = 0.05;
+    scenario.faults = {crash};
+    const auto run = startRun(scenario);
+    QCOMPARE(run->wait().outcome, RunState::stalled);
+}
+
+void TestRunFaults::withAWatcherAStalledRunWaits()
+{
+    const auto run = startRun(vectors(3, 1.0, 0.2), {.folder = {}, .threads = 0, .waitWhenStalled = true});
+    Watcher watcher(*run);
+    run->post(faultOf(FaultKind::crash, {0, 1, 2}));
+    QVERIFY(watcher.until([&] { return watcher.update.status.state == RunState::stalled; }));
+    QVERIFY(!run->hasEnded());
+    run->post(faultOf(FaultKind::rejoin, {0, 1, 2}));
+    QVERIFY(watcher.until([&] {
+        return watcher.update.status.state == RunState::running &&
+               watcher.update.status.workers[2].state == WorkerState::running;
+    }));
+}
+
+void TestRunFaults::waitingForAnswersOnTheirWayIsNoStall()
+{
+    Scenario scenario = vectors(2, 1.0, 0.2);
+    scenario.protocol.id = "easgd";
+    scenario.protocol.parameters = {{"tau", 1.0}};
+    scenario.network.latencyMs = 100.0;  // nearly always both wait for the server
+    const auto run = startRun(scenario, {.folder = {}, .threads = 0, .waitWhenStalled = true});
+    Watcher watcher(*run);
+    QVERIFY(watcher.until([&] {
+        return watcher.update.status.state == RunState::stalled || watcher.update.status.workers[0].steps >= 5;
+    }));
+    QCOMPARE(watcher.update.status.state, RunState::running);
+    QVERIFY(watcher.update.status.server && watcher.update.status.server->alive);
+}
+
+void TestRunFaults::corruptParametersAreRejectedAndCounted()
+{
+    Scenario scenario = vectors(3, 0.0, 1.0);
+    Fault corrupt = faultOf(FaultKind::corrupt, {0});
+    scenario.faults = {corrupt};
+    scenario.stop.steps = 3000;
+    const auto run = startRun(scenario);
+    const Summary& summary = run->wait();
+    QVERIFY(summary.rejectedMessages > 0);
+    QVERIFY(summary.sumWeightLost > 0.0);
+    for (const WorkerRow& row : summary.final.workers) {
+        QVERIFY(std::isfinite(*row.distanceToMean));
+    }
+}
+
+void TestRunFaults::commandsBecomeAScenarioThatReplaysThem()
+{
+    const auto run = startRun(vectors(4, 1.0, 0.2));
+    Watcher watcher(*run);
+    run->post(faultOf(FaultKind::crash, {1}));
+    Fault probability = faultOf(FaultKind::probability);
+    probability.probability = 0.7;
+    run->post(probability);
+    QVERIFY(watcher.until([&] { return watcher.saw("crash") && watcher.saw("probability"); }));
+    QCOMPARE(watcher.update.status.probability, 0.7);
+    const Scenario recorded = run->recordedScenario();
+    QCOMPARE(recorded.faults.size(), std::size_t(2));
+    const Result<Scenario> readBack = parseScenario(toJson(recorded));
+    QVERIFY2(bool(readBack), readBack ? "" : readBack.error().str().c_str());
+    QCOMPARE(readBack->faults[0].workers, std::vector<int>{1});
+    QCOMPARE(readBack->faults[1].probability, 0.7);
+}
+
+void TestRunFaults::aChangedTimelineActsInARunningRun()
+{
+    Scenario scenario = vectors(4, 1.0, 0.2);
+    const auto at = [](double timeS, int worker) {
+        Fault crash = faultOf(FaultKind::crash, {worker});
+        crash.atS = timeS;
+        return crash;
+    };
+    scenario.faults = {at(0.05, 0), at(0.8, 1)};
+    const auto run = startRun(scenario);
+    Watcher watcher(*run);
+    QVERIFY(watcher.until([&] { return watcher.saw("crash"); }));
+    QVERIFY(bool(run->setTimeline({at(0.05, 3), at(0.9, 2)})));  // 3's time is over
+    QCOMPARE(run->recordedScenario().faults.back().workers, std::vector<int>{2});
+    QVERIFY(watcher.until([&] { return watcher.update.status.timeS > 1.0; }));
+    std::vector<WorkerState> states;
+    for (const WorkerStatus& worker : watcher.update.status.workers) {
+        states.push_back(worker.state);
+    }
+    const auto crashed = WorkerState::crashed;
+    QVERIFY(states[0] == crashed && states[1] != crashed && states[2] == crashed && states[3] != crashed);
+    QVERIFY(watcher.saw("replanned"));
+    QVERIFY(bool(run->setTimeline({})));
+    QCOMPARE(run->recordedScenario().faults.size(), std::size_t(2));
+}
+
+QTEST_GUILESS_MAIN(TestRunFaults)
+#include "test_run_faults.moc"

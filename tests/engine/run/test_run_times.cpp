@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "run/checkpoint.h"
+
+#include <gossip/run/time_left.h>
+
+#include <QTest>
+
+using gossip::RunState;
+using gossip::RunStatus;
+using gossip::StopSpec;
+using gossip::TimeLeft;
+
+namespace {
+
+RunStatus statusAt(double epochs, std::uint64_t steps, RunState state = RunState::running)
+{
+    RunStatus now;
+    now.state = state;
+    now.epochs = epochs;
+    now.steps = steps;
+    return now;
+}
+
+TimeLeft::Clock::time_point at(int seconds)
+{
+    return TimeLeft::Clock::time_point(std::chrono::seconds(seconds));
+}
+
+}  // namespace
+
+class TestRunTimes : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theNearestLimitCounts();
+    void whatWasDoneBeforeAndPausesSayNothing();
+    void withoutALimitNobodyKnows();
+    void aKilledRunLosesHalfAtMost();
+};
+
+void TestRunTimes::theNearestLimitCounts()
+{
+    StopSpec stop;
+    stop.epochs = 10.0;
+    stop.steps = 1000;
+    TimeLeft left(stop);
+    left.update(statusAt(0.0, 0), at(100));
+    QVERIFY(!left.seconds());
+    left.update(statusAt(2.0, 500), at(110));
+    QCOMPARE(*left.seconds(), 10.0);  // by steps; the epochs would take 40
+}
+
+void TestRunTimes::whatWasDoneBeforeAndPausesSayNothing()
+{
+    StopSpec stop;
+    stop.epochs = 10.0;
+    TimeLeft left(stop);
+    left.update(statusAt(6.0, 0), at(0));  // resumed
+    left.update(statusAt(7.0, 0), at(10));
+    left.update(statusAt(7.0, 0, RunState::paused), at(1000));
+    QCOMPARE(*left.seconds(), 30.0);
+}
+
+void TestRunTimes::withoutALimitNobodyKnows()
+{
+    TimeLeft left;
+    left.update(statusAt(0.0, 0), at(0));
+    left.update(statusAt(1.0, 100), at(10));
+    QVERIFY(!left.seconds());
+}
+
+void TestRunTimes::aKilledRunLosesHalfAtMost()
+{
+    double lastS = 0.0;
+    while (lastS < 100.0) {
+        const double nextS = lastS + gossip::checkpointDelayS(30.0, lastS);
+        QVERIFY(nextS <= 2.0 || nextS <= 2.0 * lastS);
+        QVERIFY(nextS - lastS <= 30.0);
+        lastS = nextS;
+    }
+    QCOMPARE(gossip::checkpointDelayS(0.5, 0.0), 0.5);  // who wants them closer has them closer
+}
+
+QTEST_APPLESS_MAIN(TestRunTimes)
+#include "test_run_times.moc"

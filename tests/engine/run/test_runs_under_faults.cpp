@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/faults.h"
+#include "tests/support/random_fault.h"
+#include "tests/support/run_files.h"
+#include "tests/support/seeds.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/run_store/run_files.h>
+
+#include <QTest>
+
+#include <string>
+#include <vector>
+
+using namespace gossip;
+using namespace gossip::test;
+
+namespace {
+
+const char* const kVectors = R"({"schema_version": 1, "workload": "averaging", "workers": {"count": 8, "step_ms": 10},
+    "protocol": {"id": "gosgd", "probability": 0.1}, "clock": "simulated", "stop": {"seconds": 12}})";
+
+const char* const kBarrier =
+    R"({"schema_version": 1, "dataset": {"id": "stripes"}, "workers": {"count": 4, "step_ms": 10},
+    "model": {"id": "softmax"}, "training": {"batch": 8}, "protocol": {"id": "allreduce"}, "clock": "simulated",
+    "evaluation": {"every_s": 1, "samples": 50, "worker_samples": 20}, "stop": {"steps": 100000}})";
+
+Fault cut(double atS, std::optional<double> forS = {})
+{
+    Fault fault = faultOf(FaultKind::partition);
+    fault.groups = {{0, 1, 2, 3}, {4, 5, 6, 7}};
+    fault.atS = atS;
+    fault.forS = forS;
+    return fault;
+}
+
+Fault planned(FaultKind kind, double atS, std::vector<int> workers = {}, std::optional<double> forS = {})
+{
+    Fault fault = faultOf(kind, std::move(workers));
+    fault.atS = atS;
+    fault.forS = forS;
+    return fault;
+}
+
+Fault deadLink()
+{
+    Fault fault = faultOf(FaultKind::link);
+    fault.from = 0;
+    fault.to = 1;
+    fault.loss = 1.0;
+    fault.atS = 0.05;
+    return fault;
+}
+
+RunStatus statusOf(Run& run)
+{
+    RunUpdate update;
+    run.drain(update);
+    return update.status;
+}
+
+/// So many tenths of a second on the live clock are as many seconds on the simulated one.
+Scenario onClock(Clock clock, std::vector<Fault> faults)
+{
+    Scenario scenario = scenarioFrom(kVectors);
+    scenario.clock = clock;
+    const double scale = clock == Clock::live ? 0.1 : 1.0;
+    scenario.stop.seconds *= scale;
+    for (Fault& fault : faults) {
+        fault.atS *= scale;
+        fault.forS = fault.forS ? std::optional(*fault.forS * scale) : std::nullopt;
+    }
+    scenario.faults = std::move(faults);
+    return scenario;
+}
+
+void addClocks()
+{
+    QTest::addColumn<Clock>("clock");
+    QTest::newRow("simulated") << Clock::simulated;
+    QTest::newRow("live") << Clock::live;
+}
+
+}  // namespace
+
+/// What is in force in a run: on its timeline, by command, taken back, and in its files.
+class TestDisturbedRuns : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theEndOfATimedFaultLeavesLaterOnes_data() { addClocks(); }
+    void theEndOfATimedFaultLeavesLaterOnes();
+    void aCutLastsWhileAnyOfItsFaultsDoes();
+    void aLastingDeadLinkStallsABarrier_data() { addClocks(); }
+    void aLastingDeadLinkStallsABarrier();
+    void aWatchedStallMakesNoTimePassAndEndsWithARestore();
+    void aStandstillIsAFactWhileItLasts();
+    void whoHasOnlyDeadLinksIsAnIsland();
+    void whatIsTakenBackWasNever();
+    void oneOfSeveralIsEndedBeforeItsTime();
+    void takingBackAReturnOfWhoWasNeverDownCrashesNobody();
+    void recordedRunsRepeatWhatWasTakenBack_data();
+    void recordedRunsRepeatWhatWasTakenBack();
+};
+
+void TestDisturbedRuns::theEndOfATimedFaultLeavesLaterOnes()
+{
+    QFETCH(Clock, clock);
+    const auto run =
+        startRun(onClock(clock, {cut(1, 5), planned(FaultKind::crash, 1, {2}, 5), planned(FaultKind::heal, 2),
+                                 planned(FaultKind::rejoin, 2, {2}), cut(4), planned(FaultKind::crash, 4, {2})}));
+    run->wait();
+    const RunStatus now = statusOf(*run);
+    QVERIFY(now.faults->isPartitionedBetween(0, 7));
+    QCOMPARE(now.islands.size(), std::size_t(2));
+    QCOMPARE(now.workers[2].state, WorkerState::crashed);
+    QCOMPARE(now.faults->active().size(), std::size_t(2));
+}
+
+void TestDisturbedRuns::aCutLastsWhileAnyOfItsFaultsDoes()
+{
+    const auto run = startRun(onClock(Clock::simulated, {cut(1, 5), cut(4, 5)}), {.folder = {}, .horizonS = 0.5});
+    for (const auto& [atS, islands] :
+         std::vector<std::pair<double, std::size_t>>{{0.9, 1}, {1.1, 2}, {5.0, 2}, {6.1, 2}, {8.9, 2}, {9.1, 1}}) {
+        QVERIFY(run->runUntil(atS));
+        QVERIFY2(statusOf(*run).islands.size() == islands, qPrintable(QString::number(atS)));
+    }
+}
+
+void TestDisturbedRuns::aLastingDeadLinkStallsABarrier()
+{
+    QFETCH(Clock, clock);
+    Scenario scenario = scenarioFrom(kBarrier);
+    scenario.clock = clock;
+    scenario.faults = {deadLink()};
+    QCOMPARE(startRun(scenario)->wait().outcome, RunState::stalled);
+}
+
+void TestDisturbedRuns::aWatchedStallMakesNoTimePassAndEndsWithARestore()
+{
+    Scenario scenario = scenarioFrom(kBarrier);
+    scenario.faults = {deadLink()};
+    const auto run = startRun(scenario, {.folder = {}, .waitWhenStalled = true});
+    QTRY_COMPARE_WITH_TIMEOUT(statusOf(*run).state, RunState::stalled, 20000);
+    const RunStatus stalled = statusOf(*run);
+    QTest::qSleep(100);
+    QCOMPARE(statusOf(*run).timeS, stalled.timeS);
+    run->restoreAll();
+    QTRY_VERIFY_WITH_TIMEOUT(statusOf(*run).steps > stalled.steps + 40, 20000);
+}
+
+void TestDisturbedRuns::aStandstillIsAFactWhileItLasts()
+{
+    Scenario scenario = scenarioFrom(kBarrier);
+    Fault apart = faultOf(FaultKind::partition);
+    apart.groups = {{0, 1}};
+    apart.atS = 1.0;
+    apart.forS = 20.0;
+    scenario.faults = {apart};
+    const auto run = startRun(scenario, {.folder = {}, .horizonS = 0.5});
+    QVERIFY(run->runUntil(0.9));
+    QCOMPARE(statusOf(*run).standstillS, 0.0);
+    QVERIFY(run->runUntil(15.0));
+    QVERIFY(statusOf(*run).standstillS > 13.0);
+    QCOMPARE(statusOf(*run).state, RunState::running);
+    QVERIFY(run->runUntil(25.0));
+    QCOMPARE(statusOf(*run).standstillS, 0.0);
+}
+
+void TestDisturbedRuns::whoHasOnlyDeadLinksIsAnIsland()
+{
+    Fault links = faultOf(FaultKind::link, {3});
+    links.loss = 1.0;
+    links.atS = 1.0;
+    const auto run = startRun(onClock(Clock::simulated, {links}), {.folder = {}, .horizonS = 0.5});
+    QVERIFY(run->runUntil(2.0));
+    QCOMPARE(statusOf(*run).islands, (std::vector<std::vector<int>>{{0, 1, 2, 4, 5, 6, 7}, {3}}));
+}
+
+void TestDisturbedRuns::whatIsTakenBackWasNever()
+{
+    const auto run = startRun(onClock(Clock::simulated, {cut(1)}), {.folder = {}, .horizonS = 0.5});
+    QVERIFY(run->runUntil(2.0));
+    const std::uint64_t healed = run->post(faultOf(FaultKind::heal));
+    const std::uint64_t slowed = run->post(faultOf(FaultKind::slow, {5}, 4.0));
+    QVERIFY(run->runUntil(3.0));
+    QVERIFY(statusOf(*run).islands.size() == 1 && statusOf(*run).faults->slowFactor(5) == 4.0);
+    const std::uint64_t restored = run->restoreAll();
+    QVERIFY(run->runUntil(4.0));
+    QVERIFY(statusOf(*run).faults->active().empty());
+    run->undo(restored);
+    QVERIFY(run->runUntil(5.0));
+    QCOMPARE(statusOf(*run).faults->slowFactor(5), 4.0);
+    run->undo(slowed);
+    const std::uint64_t apart = run->undo(healed);
+    QVERIFY(run->runUntil(6.0));
+    QVERIFY(statusOf(*run).islands.size() == 2 && statusOf(*run).faults->slowFactor(5) == 1.0);
+    run->undo(apart);
+    run->undo(apart);  // once is enough
+    QVERIFY(run->runUntil(7.0));
+    QCOMPARE(statusOf(*run).islands.size(), std::size_t(1));
+}
+
+void TestDisturbedRuns::oneOfSeveralIsEndedBeforeItsTime()
+{
+    Fault dead = faultOf(FaultKind::link, {3});
+    dead.loss = 1.0;
+    dead.forS = 9.0;
+    dead.atS = 1.0;
+    const auto run = startRun(onClock(Clock::simulated, {dead}), {.folder = {}, .horizonS = 0.5});
+    QVERIFY(run->runUntil(2.0));
+    run->post(faultOf(FaultKind::slow, {5}, 4.0));
+    const std::uint64_t ended = run->endFaults({statusOf(*run).faults->active().front().id});
+    QVERIFY(run->runUntil(3.0));
+    QCOMPARE(statusOf(*run).faults->active().size(), std::size_t(1));
+    QVERIFY(!statusOf(*run).faults->hasLinkFaults() && statusOf(*run).islands.size() == 1);
+    run->undo(ended);
+    QVERIFY(run->runUntil(4.0));
+    QVERIFY(!statusOf(*run).faults->canDeliver(3, 0));
+    QVERIFY(run->runUntil(11.0));  // and it ends when it would have
+    QVERIFY(statusOf(*run).faults->canDeliver(3, 0));
+}
+
+void TestDisturbedRuns::takingBackAReturnOfWhoWasNeverDownCrashesNobody()
+{
+    const auto run = startRun(onClock(Clock::simulated, {}), {.folder = {}, .horizonS = 0.5});
+    QVERIFY(run->runUntil(1.0));
+    const std::uint64_t back = run->post(faultOf(FaultKind::rejoin, {1}));
+    QVERIFY(run->runUntil(2.0));
+    run->undo(back);
+    QVERIFY(run->runUntil(3.0));
+    QCOMPARE(statusOf(*run).workers[1].state, WorkerState::running);
+}
+
+void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack_data()
+{
+    QTest::addColumn<int>("seed");
+    for (int seed = 1; seed <= test::seeds(20); ++seed) {
+        QTest::addRow("seed %d", seed) << seed;
+    }
+}
+
+/// Random commands, some taken back, now and then all restored: the folder's events give the run's own value, and the
+/// recorded scenario the same files. Only events.csv says how it came about.
+void TestDisturbedRuns::recordedRunsRepeatWhatWasTakenBack()
+{
+    QFETCH(int, seed);
+    RandomStream random(std::uint64_t(seed), RandomPurpose::noise, 4);
+    Scenario scenario = onClock(Clock::simulated, {});
+    scenario.seed = std::uint64_t(seed);
+    scenario.network.latencyMs = 3.0;
+    const QTemporaryDir dir;
+    const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
+    const auto run = startRun(scenario, {.folder = folder, .threads = 1, .horizonS = 0.1});
+    std::vector<std::uint64_t> done;
+    for (int i = 1; i <= 30; ++i) {
+        QVERIFY(run->runUntil(0.35 * i));
+        const std::uint32_t what = random.below(8);
+        if (what < 5 || done.empty()) {
+            done.push_back(run->post(randomFault(random, true)));
+        } else if (what < 7) {
+            run->undo(done.back());
+            done.pop_back();
+        } else {
+            done.push_back(run->restoreAll());
+        }
+    }
+    (void)run->runUntil(13.0);
+    run->wait();
+    const auto files = readRunFolder(folder);
+    QVERIFY(bool(files));
+    ActiveFaults read(files->scenario, findProtocol(files->scenario.protocol.id)->hasServer);
+    for (const Event& event : files->events) {
+        read.replay(event);
+    }
+    QVERIFY(read.all() == statusOf(*run).faults->all());
+
+    auto expected = csvFiles(folder);
+    auto actual = filesOf(*parseScenario(toJson(run->recordedScenario())), 1);
+    for (const char* name : {"metrics.csv", "workers.csv", "exchanges.csv"}) {
+        QVERIFY2(actual.at(name) == expected.at(name), name);
+    }
+}
+
+QTEST_GUILESS_MAIN(TestDisturbedRuns)
+#include "test_runs_under_faults.moc"

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "export/wait_attribution.h"
+#include "run_store/run_folder.h"
+#include "run_store/timeline_csv.h"
+
+#include <QTemporaryDir>
+#include <QtTest>
+
+#include <algorithm>
+
+using namespace gossip;
+using exporters::Activity;
+using exporters::TimelineSpan;
+using exporters::WaitAttribution;
+
+/// Who did what when, as a file, and who kept whom waiting.
+class TestTimeline : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void linesReadBack();
+    void aFullFileEndsAtTheSameLineHoweverItIsWritten();
+    void inARingTheSlowestIsWaitedFor_data();
+    void inARingTheSlowestIsWaitedFor();
+    void whoAnswersAtOnceIsStillWaitedFor();
+    void aServerIsWaitedForItself();
+    void aTimeOutHasNobody();
+};
+
+namespace {
+
+/// Writes them into a run folder, so many at a time, and reads them back.
+exporters::Timeline written(const std::vector<TimelineSpan>& stretches, std::size_t together)
+{
+    const QTemporaryDir dir;
+    const std::string folder = dir.filePath(QStringLiteral("run")).toStdString();
+    Scenario scenario;
+    scenario.recordTimeline = true;
+    auto run = exporters::RunFolder::create(folder, scenario);
+    for (std::size_t at = 0; at < stretches.size(); at += together) {
+        const auto begin = stretches.begin() + std::ptrdiff_t(at);
+        const auto end = stretches.begin() + std::ptrdiff_t(std::min(at + together, stretches.size()));
+        if (!(*run)->append(std::vector<TimelineSpan>(begin, end))) {
+            return {};
+        }
+    }
+    return exporters::readTimeline(folder + "/timeline.csv", scenario.workers.count);
+}
+
+}  // namespace
+
+void TestTimeline::linesReadBack()
+{
+    const std::vector<TimelineSpan> all{{0.0, 0.0105, 3, Activity::step},
+                                        {0.0105, 0.25, 3, Activity::wait},
+                                        {0.1, 0.25, 8, Activity::model, 3},  // from the server
+                                        {0.2, 0.3, 0, Activity::lost, 7}};
+    const exporters::Timeline timeline = written(all, 2);
+    QCOMPARE(timeline.spans.size(), all.size());
+    QVERIFY(!timeline.isTruncated);
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const TimelineSpan& read = timeline.spans[i];
+        QVERIFY(read.sinceS == all[i].sinceS && read.untilS == all[i].untilS && read.node == all[i].node);
+        QVERIFY(read.activity == all[i].activity && read.peer == all[i].peer);
+    }
+}
+
+void TestTimeline::aFullFileEndsAtTheSameLineHoweverItIsWritten()
+{
+    const std::vector<TimelineSpan> many(700'000, {1.0, 2.0, 1, Activity::step});
+    const exporters::Timeline atOnce = written(many, many.size());
+    QVERIFY(atOnce.isTruncated && atOnce.spans.size() < many.size());
+    QCOMPARE(written(many, 9'973).spans.size(), atOnce.spans.size());
+}
+
+void TestTimeline::inARingTheSlowestIsWaitedFor_data()
+{
+    QTest::addColumn<double>("latencyS");
+    QTest::newRow("far") << 0.01;
+    QTest::newRow("no distance") << 0.0;
+}
+
+void TestTimeline::inARingTheSlowestIsWaitedFor()
+{
+    QFETCH(double, latencyS);
+    // Of four workers 2 is the last to have computed; its message goes twice round the ring.
+    std::vector<TimelineSpan> all;
+    for (const int worker : {0, 1, 3}) {
+        all.push_back({0.0, 0.1 + 0.01 * worker, worker, Activity::step});
+    }
+    all.push_back({0.0, 0.5, 2, Activity::step});
+    double atS = 0.5;
+    for (int hop = 0; hop < 6; ++hop) {
+        all.push_back({atS, atS + latencyS, (2 + hop) % 4, Activity::model, (3 + hop) % 4});
+        atS += latencyS;
+    }
+    const WaitAttribution awaited(all, 4);
+    QCOMPARE(awaited.causeOf({0.1, atS, 0, Activity::wait}).value_or(-1), 2);
+}
+
+void TestTimeline::whoAnswersAtOnceIsStillWaitedFor()
+{
+    const WaitAttribution awaited(
+        {{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 0, Activity::model, 1}, {0.2, 0.3, 1, Activity::model, 0}}, 2);
+    QCOMPARE(awaited.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 1);
+}
+
+void TestTimeline::aServerIsWaitedForItself()
+{
+    const WaitAttribution awaited({{0.0, 0.1, 0, Activity::step},
+                                   {0.05, 0.15, 1, Activity::model, 2},
+                                   {0.1, 0.2, 0, Activity::model, 2},
+                                   {0.2, 0.3, 2, Activity::model, 0}},
+                                  2);
+    QCOMPARE(awaited.causeOf({0.1, 0.3, 0, Activity::wait}).value_or(-1), 2);
+}
+
+void TestTimeline::aTimeOutHasNobody()
+{
+    const WaitAttribution awaited({{0.0, 0.1, 0, Activity::step}, {0.1, 0.2, 1, Activity::lost, 0}}, 2);
+    QVERIFY(!awaited.causeOf({0.1, 0.2, 0, Activity::wait}));
+}
+
+QTEST_GUILESS_MAIN(TestTimeline)
+#include "test_timeline_file.moc"

@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/random_scenario.h"
+#include "tests/support/run_files.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/key_labels.h>
+#include <gossip/spec/scenario.h>
+
+#include <QTest>
+
+#include <limits>
+#include <set>
+
+using namespace gossip;
+using test::contentOf;
+using test::scenarioFrom;
+using tests::Json;
+
+namespace {
+
+/// Every path of a document that leads to a single value.
+void collectPaths(const Json& json, const std::string& path, std::set<std::string>& paths)
+{
+    for (const auto& [key, value] : json.items()) {
+        const std::string where = path.empty() ? key : path + "." + key;
+        if (value.is_object()) {
+            collectPaths(value, where, paths);
+        } else if (!value.is_array()) {
+            paths.insert(where);
+        }
+    }
+}
+
+}  // namespace
+
+/// The scenario as a form sees it: one field after the other.
+class TestScenarioFields : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void theFieldTableCoversEverySimpleKey();
+    void fieldsDescribeThemselves();
+    void peopleReadKeysAndValuesInTheirOwnWords();
+    void fieldsReadAndSetEveryValueAtTheirBounds();
+    void aFieldBeyondItsBoundsIsRefusedAndNothingChanges();
+    void namesGroupsAndSpeedsFollowTheNumberOfWorkers();
+    void aNewWorkloadGetsItsOwnStop();
+    void aNewClockGetsItsOwnStepTime();
+};
+
+void TestScenarioFields::theFieldTableCoversEverySimpleKey()
+{
+    std::set<std::string> written;
+    collectPaths(Json::parse(toJson(scenarioFrom("{}"))), "", written);
+    for (const ParameterInfo& parameter : findProtocol("gosgd")->parameters) {
+        written.erase("protocol." + parameter.key);
+    }
+    written.erase("protocol_overrides");
+    written.erase("workers.speed");  // may be a list
+    std::set<std::string> fields;
+    for (const FieldInfo& field : scenarioFields()) {
+        QVERIFY2(fields.insert(field.path).second, field.path.c_str());
+    }
+    QVERIFY(fields == written);
+    QVERIFY(fields.size() > 40);
+}
+
+void TestScenarioFields::fieldsDescribeThemselves()
+{
+    for (const FieldInfo& field : scenarioFields()) {
+        QVERIFY2(!field.label.empty() && field.help.size() > field.label.size(), field.path.c_str());
+        QVERIFY2(field.help.back() == '.', field.path.c_str());
+        const bool choice = field.type == FieldInfo::Type::choice;
+        QVERIFY2(choice != field.choices.empty(), field.path.c_str());
+        QVERIFY2(choice || field.maximum >= field.minimum, field.path.c_str());
+    }
+}
+
+void TestScenarioFields::peopleReadKeysAndValuesInTheirOwnWords()
+{
+    const auto value = [](const char* path, const char* json) { return valueLabel(path, json).str(); };
+    QCOMPARE(value("dataset.partition.kind", "\"iid\""), std::string("even (IID)"));
+    QCOMPARE(value("training.precision", "\"auto\""), std::string("the faster one (auto)"));
+    QCOMPARE(value("protocol.id", "\"allreduce\""), std::string("All in step (all-reduce)"));
+    QCOMPARE(value("network.loss", "0.07"), std::string("7 %"));
+    QCOMPARE(value("protocol_overrides.gosgd.probability", "0.0005"), std::string("0.05 %"));
+    QCOMPARE(value("training.momentum", "0.9"), std::string("0.9"));  // no share
+    QCOMPARE(value("network.latency_ms", "20"), std::string("20 ms"));
+    QCOMPARE(value("network.bandwidth_mbps", "0"), std::string("unlimited"));
+    QCOMPARE(keyLabel("protocol.probability").str(), std::string("Exchange probability p"));
+    QCOMPARE(keyLabel("protocol_overrides.easgd.tau").str(), std::string("Elastic server (EASGD): Local steps tau"));
+    QCOMPARE(keyLabel("protocol_overrides.easgd.momentum").str(), std::string("Elastic server (EASGD): Momentum"));
+    QCOMPARE(keyLabel("no.such").str(), std::string("no.such"));
+    for (const FieldInfo& field : scenarioFields()) {
+        QCOMPARE(keyLabel(field.path).str(), field.label);
+    }
+}
+
+void TestScenarioFields::fieldsReadAndSetEveryValueAtTheirBounds()
+{
+    for (const FieldInfo& field : scenarioFields()) {
+        std::vector<std::string> values;
+        for (const std::string& choice : field.choices) {
+            values.push_back(Json(choice).dump());
+        }
+        if (field.type == FieldInfo::Type::integer || field.type == FieldInfo::Type::number) {
+            for (const double bound : {field.minimum, field.maximum}) {
+                values.push_back(bound == double(std::int64_t(bound)) ? std::to_string(std::int64_t(bound))
+                                                                      : Json(bound).dump());
+            }
+        }
+        if (field.type == FieldInfo::Type::boolean) {
+            values = {"true", "false"};
+        }
+        if (field.type == FieldInfo::Type::text) {
+            values = {"\"x\"", "\"名前\""};
+        }
+        // Ten thousand workers only hold numbers, one each.
+        const bool many = field.path == "workers.count" || field.path.starts_with("workload_options");
+        const Scenario base =
+            scenarioFrom(field.path == "topology.id" ? R"({"workers": {"count": 6}, "topology": {"id": "edges",
+                                               "edges": [[0, 1], [1, 2], [2, 3], [3, 4], [4, 5], [5, 0]]}})"
+                         : many ? R"({"workload": "averaging", "workload_options": {"dimension": 10}})"
+                                : R"({"training": {"momentum": 0.5}, "workers": {"count": 2, "groups": {"A": [0, 1]}},
+                                               "dataset": {"partition": {"classes": {"A": [1]}}}})");
+        for (const std::string& value : values) {
+            Scenario scenario = base;
+            const Result<void> set = setFieldValue(scenario, field.path, value);
+            QVERIFY2(set, (field.path + "=" + value + ": " + (set ? "" : set.error().str())).c_str());
+            QCOMPARE(fieldValue(scenario, field.path), value);
+            QVERIFY(parseScenario(toJson(scenario)));
+        }
+    }
+}
+
+void TestScenarioFields::aFieldBeyondItsBoundsIsRefusedAndNothingChanges()
+{
+    Scenario scenario = scenarioFrom("{}");
+    const std::string before = toJson(scenario);
+    for (const FieldInfo& field : scenarioFields()) {
+        std::vector<std::string> bad = {"null", "[]", "{}", "1 2", "NaN"};
+        if (field.type == FieldInfo::Type::integer || field.type == FieldInfo::Type::number) {
+            bad.insert(bad.end(), {"\"1\"", "-1e-9", Json(field.maximum * 2 + 1).dump()});
+        }
+        if (field.type == FieldInfo::Type::integer) {
+            bad.emplace_back("1.5");
+        }
+        if (field.type == FieldInfo::Type::choice) {
+            bad.insert(bad.end(), {"\"nonsense\"", "1"});
+        }
+        for (const std::string& value : bad) {
+            const Result<void> set = setFieldValue(scenario, field.path, value);
+            QVERIFY2(!set, (field.path + "=" + value).c_str());
+            QVERIFY2(set.error().str().starts_with(field.path + ": "), set.error().str().c_str());
+        }
+    }
+    QCOMPARE(QString::fromStdString(setFieldValue(scenario, "training.nothing", "1").error().str()),
+             QStringLiteral("training.nothing: a scenario has no such key"));
+    QCOMPARE(toJson(scenario), before);
+}
+
+void TestScenarioFields::namesGroupsAndSpeedsFollowTheNumberOfWorkers()
+{
+    Scenario s = scenarioFrom(contentOf(GOSSIP_SOURCE_DIR "/resources/scenarios/two-plants.json").toStdString());
+    QVERIFY(setFieldValue(s, "workers.speed", "[1, 1, 1, 1, 1, 1, 1, 0.5]"));
+    QVERIFY(setFieldValue(s, "workers.count", "10"));
+    QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2, 3, 8}}, {"B", {4, 5, 6, 7, 9}}}));
+    QCOMPARE(s.workerName(8), std::string("A-5"));
+    QCOMPARE(s.workerName(9), std::string("B-5"));
+    QCOMPARE(s.workers.speed.size(), std::size_t(10));
+    QVERIFY(setFieldValue(s, "workers.count", "5"));
+    QVERIFY((s.workers.groups == Groups{{"A", {0, 1, 2, 3}}, {"B", {4}}}));
+    QCOMPARE(s.workers.names.size(), std::size_t(5));
+    const Result<void> four = setFieldValue(s, "workers.count", "4");
+    QVERIFY(!four);
+    QCOMPARE(QString::fromStdString(four.error().str()),
+             QStringLiteral("workers.groups.B: this list is empty; allowed: at least one number"));
+    QCOMPARE(s.workers.count, 5);
+}
+
+void TestScenarioFields::aNewWorkloadGetsItsOwnStop()
+{
+    Scenario s = scenarioFrom("{}");
+    QVERIFY(setFieldValue(s, "workload", "\"averaging\""));
+    QVERIFY(s.stop.epochs == 0.0 && s.stop.steps == 100000);
+    QVERIFY(setFieldValue(s, "workload", "\"training\""));
+    QVERIFY(s.stop.epochs == 10.0 && s.stop.steps == 0);
+}
+
+void TestScenarioFields::aNewClockGetsItsOwnStepTime()
+{
+    QCOMPARE(scenarioFrom(R"({"clock": "simulated"})").workers.stepMs, 10.0);
+    QVERIFY(scenarioFrom(R"({"clock": "simulated", "workers": {"step_ms": "measure"}})").workers.measureStep);
+    Scenario s = scenarioFrom("{}");
+    QVERIFY(setFieldValue(s, "clock", "\"simulated\""));
+    QCOMPARE(s.workers.stepMs, 10.0);
+    QVERIFY(setFieldValue(s, "workers.step_ms", "\"measure\""));
+    QCOMPARE(fieldValue(s, "workers.step_ms"), std::string("\"measure\""));
+    QVERIFY(setFieldValue(s, "clock", "\"live\""));
+    QVERIFY(s.workers.stepMs == 0.0 && !s.workers.measureStep);
+    QVERIFY(setFieldValue(s, "workers.step_ms", "30"));
+    QVERIFY(setFieldValue(s, "clock", "\"simulated\""));
+    QCOMPARE(s.workers.stepMs, 30.0);
+}
+
+QTEST_GUILESS_MAIN(TestScenarioFields)
+#include "test_scenario_fields.moc"

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/io/file_tree.h"
+#include "datasets/images/image_source.h"
+#include "tests/fuzz/fuzz_target.h"
+
+#include <algorithm>
+#include <memory>
+#include <numeric>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace gossip::fuzz {
+
+/// Names that lead nowhere else and can be shown.
+inline void mustBeSound(const datasets::FileListing& listing)
+{
+    for (const datasets::TreeFile& file : listing.files) {
+        const std::string path = "/" + file.name + "/";
+        must(isOneLine(file.name) && path.find("//") == std::string::npos && path.find("/../") == std::string::npos);
+    }
+    must(std::is_sorted(listing.files.begin(), listing.files.end(),
+                        [](const datasets::TreeFile& a, const datasets::TreeFile& b) { return a.name < b.name; }));
+}
+
+/// Lists an archive, reads every file in it, and looks for images in folders of classes.
+inline void readArchive(const std::string& path)
+{
+    auto opened = datasets::openFileTree(path, {});
+    if (!opened) {
+        mustBeOneSentence(opened.error().message);
+        return;
+    }
+    const std::shared_ptr<const datasets::FileTree> tree = std::move(*opened);
+    const std::vector<datasets::TreeFile>& files = tree->listing().files;
+    mustBeSound(tree->listing());
+    std::vector<std::size_t> all(files.size());
+    std::iota(all.begin(), all.end(), std::size_t{0});
+    const Result<void> visited = tree->visit(all, [&files](std::size_t number, const auto& content) {
+        if (content) {
+            must(content->size() <= files[number].bytes);
+        } else {
+            mustBeOneSentence(content.error().message);
+        }
+        return true;
+    });
+    if (!visited) {
+        mustBeOneSentence(visited.error().message);
+    }
+    const auto found = datasets::kClassFoldersLayout.open({tree, {}}, {});
+    if (found && *found) {
+        for (const datasets::ImageFile& file : (*found)->files->files()) {
+            must(!file.foundClass.empty());
+        }
+    }
+}
+
+}  // namespace gossip::fuzz

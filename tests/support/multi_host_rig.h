@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "distributed/session/reliable_channel.h"
+#include "tests/support/cluster_rig.h"
+
+#include <set>
+
+namespace gossip::test {
+
+/// One cluster of vectors in several parts, each with a scheduler and a ReliableChannel of its own, joined by a
+/// loopback that treats letters as badly as it is told to. One thread, repeatable.
+class SplitRig {
+public:
+    using ProcessId = transport::ProcessId;
+    struct Travelling {
+        ProcessId from;
+        int host;  ///< the sender's
+        ProcessId to;
+        transport::WireMessage letter;
+    };
+
+    struct Process : transport::Wire {
+        Process(SplitRig& owner, int number)
+            : rig(owner),
+              host(number),
+              id(++owner.m_processes),
+              ledger(rig.m_work->flatSize()),
+              courier({*this}, rig.m_hostOf, rig.scenario.nodes.inboxModels),
+              serial({rig.scenario, rig.m_work, listener, ledger, {rig.m_hostOf, host, &courier}}),
+              cluster(serial.cluster())
+        {}
+        ~Process() override { courier.close(); }
+        void send(ProcessId to, transport::Lane, transport::WireMessage letter) override
+        {
+            rig.letters.push_back({id, host, to, std::move(letter)});
+        }
+        void wake() override {}
+        template <class Act>
+        void inTurn(const Act& act)
+        {
+            serial.intervene([&](Outbox& outbox) {
+                act(distributed::ReliableChannel::CallContext{cluster, rig.codec, serial.now(), outbox});
+            });
+        }
+        /// Of workers, inboxes and the modelled network.
+        void visitWeights(const WeightVisitor& visit) const
+        {
+            cluster.visitWeights(visit);
+            serial.visitFlying([&](const ModelMessage& message) { visit(message.weight, message.values()); });
+        }
+
+        SplitRig& rig;
+        const int host;
+        const ProcessId id;
+        Listener listener;
+        FullLedger ledger;
+        distributed::ReliableChannel courier;
+        SerialScheduler serial;
+        Cluster& cluster;
+        double initial = 0.0;
+        std::map<int, ProcessId> sees;
+    };
+
+    /// Node n is in part n mod \p count, or with its neighbors in runs of \p together.
+    SplitRig(const Scenario& wanted, int count, int together = 1)
+        : scenario(wanted),
+          codec(scenario, nullptr),
+          m_work(makeWorkFactory(scenario, nullptr, nullptr)),
+          m_random(scenario.seed, RandomPurpose::link, 2000)
+    {
+        for (int node = 0; node < scenario.workers.count + (findProtocol(scenario.protocol.id)->hasServer ? 1 : 0);
+             ++node) {
+            m_hostOf.push_back(node / together % count);
+        }
+        for (int host = 0; host < count; ++host) {
+            parts.push_back(std::make_unique<Process>(*this, host));
+            parts.back()->initial = 1.0 / count;
+        }
+        tell();
+        carry();
+    }
+
+    void round()
+    {
+        tell();
+        for (const auto& part : parts) {
+            part->courier.resendControlMessages();
+            part->serial.round(nullptr);
+        }
+        carry();
+    }
+    void rounds(int count)
+    {
+        for (; count > 0; --count) {
+            round();
+        }
+    }
+    void apply(const Fault& fault)
+    {
+        for (const auto& part : parts) {
+            part->serial.applyCommand(fault);
+        }
+    }
+    /// Kills a part's process, and starts another that knows nothing.
+    void restart(int host)
+    {
+        replace(host, {});
+        join(host);
+    }
+    /// \param state  what its scheduler has saved; empty: nothing
+    void replace(int host, const std::string& state)
+    {
+        Process& part = *(parts[std::size_t(host)] = std::make_unique<Process>(*this, host));
+        if (StateReader in(state); !state.empty()) {
+            part.serial.load(in);
+        }
+        part.inTurn([](const auto& turn) { turn.cluster.lifecycle().setAway(true, turn.nowS, turn.outbox); });
+        part.ledger.weight = 0.0;
+    }
+    void join(int host)
+    {
+        tell();
+        parts[std::size_t(host)]->inTurn(
+            [](const auto& turn) { turn.cluster.lifecycle().setAway(false, turn.nowS, turn.outbox); });
+    }
+    /// Mends the lines, and lets all arrive without another step.
+    void rest()
+    {
+        mishap = 0.0;
+        cutOff = stopped = -1;
+        tell();
+        do {
+            carry();
+            for (const auto& part : parts) {
+                part->courier.resendControlMessages();
+            }
+        } while (!letters.empty());
+    }
+
+    [[nodiscard]] WeightAccount account() const { return distributed::computeWeightAccount(balances()); }
+    [[nodiscard]] std::map<ProcessId, distributed::WeightBalance> balances() const
+    {
+        std::map<ProcessId, distributed::WeightBalance> all;
+        for (const auto& part : parts) {
+            distributed::WeightBalance& balance = all[part->id] = {part->initial, {}, part->ledger.weight, {}};
+            part->visitWeights([&](const SumWeight& weight, auto x) { balance.held.add(weight.value(), x); });
+            part->courier.addToBalance(balance);
+        }
+        return all;
+    }
+    /// By node.
+    [[nodiscard]] std::vector<FlatArray> models() const
+    {
+        std::vector<FlatArray> all(m_hostOf.size());
+        for (std::size_t node = 0; node < all.size(); ++node) {
+            holderOf(int(node)).copyParameters(int(node), all[node]);
+        }
+        return all;
+    }
+    [[nodiscard]] Cluster& holderOf(int node) const { return parts[std::size_t(m_hostOf[std::size_t(node)])]->cluster; }
+
+    const Scenario scenario;
+    const distributed::ModelCodec codec;
+    std::vector<Travelling> letters;
+    std::vector<std::unique_ptr<Process>> parts;
+    double mishap = 0.0;  ///< chance of a letter to be lost, and again to be late, and to come twice
+    int cutOff = -1;      ///< a host; the others know it
+    int stopped = -1;     ///< a host that reads no letter; nobody knows it
+    std::map<std::string, int> refused;
+    std::function<void(Travelling&)> onTheWay = [](Travelling&) {};
+
+private:
+    void tell()
+    {
+        for (const auto& part : parts) {
+            for (const auto& other : parts) {
+                if (other != part) {
+                    part->inTurn([&](const auto& turn) { hear(*part, *other, turn); });
+                }
+            }
+        }
+    }
+    void hear(Process& part, Process& other, const distributed::ReliableChannel::CallContext& turn) const
+    {
+        if (part.host == cutOff || other.host == cutOff) {
+            part.sees.erase(other.host);
+            part.cluster.directory().markHostDown(other.host);
+            return part.courier.onHostDown(other.host, turn);
+        }
+        if (std::exchange(part.sees[other.host], other.id) != other.id) {
+            part.courier.onHostUp(other.host, other.id, turn);
+        }
+        for (const NodeReport& report : other.cluster.directory().localReports(turn.nowS)) {
+            part.cluster.directory().updateProxy(report, 0, turn.nowS);
+        }
+        const std::vector<std::uint64_t> steps = other.cluster.directory().steps();
+        for (std::size_t node = 0; node < steps.size(); ++node) {
+            part.cluster.directory().updateSteps(int(node), steps[node], turn.nowS);
+        }
+    }
+    void carry()
+    {
+        std::vector<Travelling> late;
+        for (int hop = 0; hop < 100; ++hop) {
+            for (const auto& part : parts) {
+                part->inTurn([&](const auto& turn) { part->courier.processOutgoing(turn); });
+            }
+            if (letters.empty()) {
+                break;
+            }
+            for (Travelling& each : std::exchange(letters, {})) {
+                const auto to =
+                    std::find_if(parts.begin(), parts.end(), [&](const auto& part) { return part->id == each.to; });
+                if (to == parts.end() || each.host == cutOff || (*to)->host == cutOff || m_random.uniform() < mishap) {
+                    continue;
+                }
+                const bool isLate = (*to)->host == stopped || m_random.uniform() < mishap;
+                if (isLate || m_random.uniform() < mishap) {
+                    late.push_back(each);
+                }
+                if (!isLate) {
+                    deliver(each, **to);
+                }
+            }
+        }
+        letters.insert(letters.begin(), late.begin(), late.end());
+    }
+    void deliver(Travelling& each, Process& to)
+    {
+        onTheWay(each);
+        const auto dispatch =
+            std::get<distributed::ChannelMessage>(distributed::decodeEnvelope(each.letter.header)->payload);
+        to.inTurn([&](const auto& turn) {
+            if (const char* why = to.courier.handleMessage(each.host, each.from, dispatch, each.letter.body, turn)) {
+                ++refused[why];
+            }
+        });
+    }
+
+    std::shared_ptr<const WorkFactory> m_work;
+    std::vector<int> m_hostOf;
+    RandomStream m_random;
+    ProcessId m_processes = 0;
+};
+
+}  // namespace gossip::test

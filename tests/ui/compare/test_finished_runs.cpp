@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/report_folders.h"
+#include "tests/support/sweeps.h"
+
+#include "ui/session/workspace.h"
+#include "ui/compare/race_curves.h"
+#include "ui/compare/finished_runs_page.h"
+#include "ui/compare/finished_runs_presentation.h"
+#include "ui/compare/sweep_page.h"
+#include "ui/common/message_bar.h"
+#include "tests/ui/support/window_rig.h"
+
+#include "tests/ui/support/cut_off.h"
+
+#include <gossip/model_io/provenance.h>
+#include <gossip/experiment/sweep.h>
+
+#include <QAbstractButton>
+#include <QComboBox>
+#include <QDir>
+#include <QFileDialog>
+#include <QLabel>
+#include <QTabWidget>
+#include <QTableWidget>
+#include <QTest>
+#include <QTimer>
+
+#include <algorithm>
+#include <set>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 60000;
+
+gossip::ComparedRun runOf(const char* folder, const std::vector<std::string>& settings)
+{
+    gossip::ComparedRun run{.folder = folder,
+                            .scenario = gossip::test::scenarioFrom(R"({"schema_version": 1})", settings),
+                            .records = {},
+                            .outcome = gossip::RunState::finished,
+                            .testSetId = {},
+                            .fileWarnings = {}};
+    for (int i = 0; i < 9; ++i) {
+        gossip::Record& record = run.records.emplace_back();
+        record.metrics.timeS = i;
+        record.metrics.testAccuracy = i == 4 ? 0.9 : 0.5;  // one that is far out
+        record.metrics.trainLoss = 2.0;
+    }
+    return run;
+}
+
+QStringList namesOf(const std::vector<gossip::ComparedRun>& runs)
+{
+    return runNames(runs, differingSettings(runs));
+}
+
+}  // namespace
+
+class TestFinishedRuns : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void runsAreCalledByWhatTellsThemApart();
+    void settingsSpeakTheWordsOfTheForm();
+    void linesAreSmoothedBeforeWhatWasMeasured();
+    void aDozenRunsAreToldApart();
+    void droppedFoldersStandSideBySide();
+    void aFolderOfManyRunsOpensWhereItBelongs();
+    void resultsLeadToOthers();
+    void allIsLegibleInEveryLanguage_data();
+    void allIsLegibleInEveryLanguage();
+    void cleanup() { m_rig.close(); }
+
+private:
+    template <class Widget>
+    Widget* find(const char* name)
+    {
+        return m_rig.window->findChild<Widget*>(QLatin1String(name));
+    }
+    FinishedRunsPage& page() { return *m_rig.window->findChild<FinishedRunsPage*>(); }
+    void drop(const QStringList& paths) { dropFiles(*m_rig.window, paths); }
+    [[nodiscard]] QString message() { return m_rig.window->messageBar().message(); }
+
+    QTemporaryDir m_files;
+    QString m_often;
+    QString m_rarely;
+    WindowRig m_rig;
+};
+
+void TestFinishedRuns::initTestCase()
+{
+    for (const auto& [folder, probability] : {std::pair(&m_often, 0.5), std::pair(&m_rarely, 0.1)}) {
+        *folder = QFileInfo(m_files.path()).canonicalFilePath() + QStringLiteral("/p%1").arg(probability);
+        gossip::Scenario scenario = gossip::test::crashing();
+        scenario.protocol.parameters["probability"] = probability;
+        gossip::test::startRun(scenario, {.folder = folder->toStdString(), .threads = 2})->wait();
+    }
+}
+
+void TestFinishedRuns::runsAreCalledByWhatTellsThemApart()
+{
+    const auto gossip = runOf("/runs/a", {"protocol.probability=0.1"});
+    const auto often = runOf("/runs/b", {"protocol.probability=0.5"});
+    const auto ring = runOf("/runs/c", {"protocol.id=allreduce"});
+    const auto others = runOf("/runs/d", {"seed=7", "training.batch=8", "network.loss=0.1"});
+    QCOMPARE(namesOf({gossip}), QStringList{QStringLiteral("a")});
+    QCOMPARE(namesOf({gossip, often}), (QStringList{QStringLiteral("Exchange probability p 10 %"),
+                                                    QStringLiteral("Exchange probability p 50 %")}));
+    const QStringList three = namesOf({gossip, often, ring});
+    QCOMPARE(three[0], QStringLiteral("Gossip (GoSGD), exchange probability p 10 %"));
+    QCOMPARE(three[2], QStringLiteral("All in step (all-reduce)"));
+    QCOMPARE(namesOf({gossip, runOf("/x/a", {"protocol.probability=0.1"})}),
+             (QStringList{QStringLiteral("/runs/a"), QStringLiteral("/x/a")}));
+    QCOMPARE(namesOf({others, runOf("/x/e", {})}), (QStringList{QStringLiteral("Seed 7"), QStringLiteral("Seed 1")}));
+}
+
+void TestFinishedRuns::settingsSpeakTheWordsOfTheForm()
+{
+    const std::vector<RunSetting> settings = differingSettings(
+        {runOf("/a", {"network.bandwidth_mbps=100", "seed=20261222", "dataset.partition.kind=dirichlet",
+                      R"(faults=[{"at_s": 25, "kind": "crash", "workers": [2], "for_s": 5}])", "protocol.id=isolated"}),
+         runOf("/b", {"dataset.partition.alpha=3", "recording.timeline=true"})});
+    const auto of = [&settings](const char* path) {
+        const auto found = std::find_if(settings.begin(), settings.end(),
+                                        [path](const RunSetting& setting) { return setting.path == path; });
+        return found != settings.end() ? found->name + u'|' + found->values.join(u'|') : QString();
+    };
+    QCOMPARE(of("network.bandwidth_mbps"), QStringLiteral("Bandwidth|100 Mbit/s|unlimited"));
+    QVERIFY2(of("seed").contains(QStringLiteral("222|1")), qPrintable(of("seed")));
+    QVERIFY2(of("dataset.partition.alpha").endsWith(QStringLiteral("|–")), qPrintable(of("dataset.partition.alpha")));
+    QCOMPARE(of("faults"), QStringLiteral("Planned disturbances|0:25–0:30 2 down|–"));
+    QVERIFY2(of("protocol.probability").startsWith(QStringLiteral("Exchange probability p|–|")),
+             qPrintable(of("protocol.probability")));
+    QCOMPARE(of("recording.timeline"), QStringLiteral("Record who waited for whom|no|yes"));
+}
+
+void TestFinishedRuns::linesAreSmoothedBeforeWhatWasMeasured()
+{
+    const std::vector<gossip::ComparedRun> runs{runOf("/a", {})};
+    const auto lines =
+        runLines(runs, {QStringLiteral("a")}, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
+    QCOMPARE(lines[0].raw[4], QPointF(4.0, 0.9));
+    QCOMPARE(lines[0].points[4], QPointF(4.0, 0.5));
+    QCOMPARE(runLines(runs, {QString()}, PlottedMetric::loss, RaceAxis::time, {})[0].points[0].y(), 2.0);
+    QVERIFY(runLines(runs, {QString()}, PlottedMetric::distance, RaceAxis::time, {})[0].points.empty());
+
+    RaceCurves curves;
+    curves.resize(600, 300);
+    curves.setLines(RaceAxis::time, 0.0, lines);
+    const QImage both = curves.grab().toImage();
+    auto smooth = lines;
+    smooth[0].raw.clear();
+    curves.setLines(RaceAxis::time, 0.0, smooth);
+    QVERIFY(both != curves.grab().toImage());
+}
+
+void TestFinishedRuns::aDozenRunsAreToldApart()
+{
+    std::vector<gossip::ComparedRun> runs(gossip::kMaxComparedRuns, runOf("/a", {}));
+    runs[5].scenario.protocol.id = "allreduce";
+    QStringList names;
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        names << QStringLiteral("run %1").arg(i);
+    }
+    const auto lines = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
+    std::set<std::pair<QRgb, int>> looks;
+    for (const RaceCurves::Line& line : lines) {
+        looks.emplace(line.pen().color().rgb(), int(line.pen().style()));
+    }
+    QCOMPARE(looks.size(), runs.size());
+    QCOMPARE(lines[0].pen().color(), theme().gossip);
+    QCOMPARE(lines[5].pen().color(), theme().allReduce);  // as in every race
+    runs[7].scenario.seed = 2;
+    const auto seeds = runLines(runs, names, PlottedMetric::accuracy, RaceAxis::time, gossip::Metric::accuracy);
+    QCOMPARE(seeds[7].pen(), seeds[0].pen());  // who compares settings is not asked to tell seeds apart
+}
+
+void TestFinishedRuns::droppedFoldersStandSideBySide()
+{
+    m_rig.open();
+    const QString broken = m_files.filePath(QStringLiteral("broken"));
+    QVERIFY(QDir().mkpath(broken) &&
+            QFile::copy(m_often + QStringLiteral("/scenario.json"), broken + QStringLiteral("/scenario.json")));
+    drop({m_often, m_rarely, broken});
+    QCOMPARE(m_rig.window->page(), Page::compare);
+    QCOMPARE(find<QTabWidget>("compareTabs")->currentIndex(), 2);
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
+    QVERIFY2(message().contains(broken), qPrintable(message()));
+
+    auto* table = find<QTableWidget>("finishedRuns");
+    QCOMPARE(table->rowCount(), 2);
+    QCOMPARE(table->item(0, 0)->text(), QStringLiteral("Exchange probability p 50 %"));
+    QCOMPARE(table->item(1, 1)->toolTip(), QDir::toNativeSeparators(m_rarely));
+    QVERIFY(table->item(1, table->columnCount() - 1)->text().startsWith(QStringLiteral("finished")));
+    auto* differences = find<QTableWidget>("finishedDifferences");
+    QCOMPARE(differences->rowCount(), 1);
+    QCOMPARE(differences->item(0, 0)->text(), QStringLiteral("Exchange probability p"));
+    QCOMPARE(differences->item(0, 2)->text(), QStringLiteral("10 %"));
+    auto* curves = find<RaceCurves>("finishedCurves");
+    QCOMPARE(curves->labelRects(curves->size()).size(), std::size_t(2));
+    const double wholeS = curves->valueAt(1.0);
+    find<QComboBox>("finishedAxis")->setCurrentIndex(int(RaceAxis::traffic));
+    QVERIFY(curves->valueAt(1.0) > 100.0 * wholeS);  // bytes
+
+    const QString png = m_files.filePath(QStringLiteral("chart.png"));
+    QVERIFY(page().slide().savePng(png));
+    QCOMPARE(gossip::provenanceOf(png.toStdString())->scenario.name, std::string("crashing"));
+
+    drop({m_often});  // known already
+    m_rig.window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_rig.window.get()));
+    table->setFocus();
+    QTest::keyClick(table, Qt::Key_Down);
+    QTest::keyClick(table, Qt::Key_Delete);
+    QTRY_COMPARE(page().runs().size(), std::size_t(1));
+    QCOMPARE(page().runs()[0].folder, m_often.toStdString());
+    QCOMPARE(differences->rowCount(), 0);
+    QTest::mouseClick(find<QAbstractButton>("finishedRemove"), Qt::LeftButton);
+    QVERIFY(page().runs().empty() && !curves->isVisible());
+    drop({m_rarely});  // the page is in front
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(1), kPatienceMs);
+}
+
+void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
+{
+    const QString race = QString::fromStdString(gossip::test::raceIn(m_files, {"gosgd", "isolated"}, {1}));
+    const QString search = m_files.filePath(QStringLiteral("search"));
+    auto sweep = gossip::Sweep::start(
+        gossip::test::planOf(gossip::test::smallSweep(R"("keys": {"protocol.probability": [0.1, 1]})")),
+        [](const gossip::Scenario&) -> gossip::Result<gossip::DatasetPtr> { return gossip::test::stripes(); },
+        {.folder = search.toStdString(), .threads = 2});
+    QVERIFY2(bool(sweep), sweep ? "" : sweep.error().str().c_str());
+    QVERIFY((*sweep)->wait().isComplete);
+
+    m_rig.open();
+    const auto* tabs = find<QTabWidget>("compareTabs");
+    drop({search});
+    QVERIFY(m_rig.window->page() == Page::compare && tabs->currentIndex() == 1);
+    const SweepController& shown = m_rig.window->findChild<SweepPage*>()->sweep();
+    QTRY_COMPARE_WITH_TIMEOUT(shown.rows().size(), std::size_t(2), kPatienceMs);
+    m_rig.window->setPage(Page::run);
+    drop({race});
+    QVERIFY(m_rig.window->page() == Page::compare && tabs->currentIndex() == 2);
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
+    QCOMPARE(m_rig.lab().document()->scenario().name, std::string("crashing"));
+}
+
+void TestFinishedRuns::resultsLeadToOthers()
+{
+    m_rig.open();
+    m_rig.lab().run()->open(m_often);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    m_rig.window->setPage(Page::results);
+    QTimer::singleShot(0, this, [this] {
+        auto* dialog = m_rig.window->findChild<QFileDialog*>();
+        dialog->setDirectory(m_files.path());
+        dialog->selectFile(m_rarely);
+        QMetaObject::invokeMethod(dialog, "accept");
+    });
+    QTest::mouseClick(find<QAbstractButton>("compareWithRuns"), Qt::LeftButton);
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
+    QVERIFY(page().isVisible());
+    QTest::keyClick(find<QTableWidget>("finishedRuns"), Qt::Key_Down);
+    QTest::keyClick(find<QTableWidget>("finishedRuns"), Qt::Key_Return);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->folder(), m_rarely, kPatienceMs);
+    QCOMPARE(m_rig.window->page(), Page::results);
+}
+
+void TestFinishedRuns::allIsLegibleInEveryLanguage_data()
+{
+    QTest::addColumn<QString>("language");
+    QTest::newRow("English") << QStringLiteral("en");
+    QTest::newRow("Japanese") << QStringLiteral("ja");
+}
+
+void TestFinishedRuns::allIsLegibleInEveryLanguage()
+{
+    QFETCH(QString, language);
+    m_rig.open(language);
+    drop({m_often, m_rarely});
+    QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
+    QTRY_VERIFY2(clippedTexts(m_rig.window.get()).isEmpty(), qPrintable(clippedTexts(m_rig.window.get()).join(u'\n')));
+    const auto* table = find<QTableWidget>("finishedRuns");
+    QTRY_VERIFY(table->viewport()->height() >= table->rowViewportPosition(1) + table->rowHeight(1));
+}
+
+QTEST_MAIN(TestFinishedRuns)
+#include "test_finished_runs.moc"

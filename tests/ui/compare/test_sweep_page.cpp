@@ -1,0 +1,315 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/sweeps.h"
+
+#include "ui/session/workspace.h"
+#include "ui/session/scenario_io.h"
+#include "ui/compare/sweep_drawing.h"
+#include "ui/common/report_dialog.h"
+#include "ui/compare/sweep_page.h"
+#include "ui/compare/sweep_setup.h"
+#include "ui/compare/sweep_presentation.h"
+#include "tests/ui/support/window_rig.h"
+
+#include <gossip/model_io/provenance.h>
+
+#include <QAbstractButton>
+#include <QComboBox>
+#include <QDoubleSpinBox>
+#include <QFile>
+#include <QFileInfo>
+#include <QImage>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMenu>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QSpinBox>
+#include <QTabWidget>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace gossip::ui;
+using gossip::test::planOf;
+using gossip::test::rowOf;
+using gossip::test::smallSweep;
+
+namespace {
+
+constexpr int kPatienceMs = 120000;
+
+gossip::Scenario small()
+{
+    return *gossip::parseScenario(gossip::test::kSmallScenario);
+}
+
+/// Two keys with two values each; one setting never reached the goal.
+const char* const kFour = R"("keys": {"protocol.probability": [0.1, 1], "network.loss": [0.2, 0]})";
+const std::vector<gossip::SweepRow> kRows = {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 8.0, 2e6, 0.8), rowOf(2, 5.0, 9e6, 0.7),
+                                             rowOf(3, 0.0, 0.0, 0.3)};
+
+}  // namespace
+
+class TestSearchPage : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void typedValuesAreAListOrARange_data();
+    void typedValuesAreAListOrARange();
+    void theTableHasOnlyWhatDiffersInOrder();
+    void aMeanOfTheLuckyOnesIsNone();
+    void findingsSpeakOfKeysByTheirNames();
+    void everyImageShowsEverySettingThatItCan_data();
+    void everyImageShowsEverySettingThatItCan();
+    void theScenarioProposesWhatToVary();
+    void whatCannotBeSearchedIsSaidAndNotStarted();
+    void aSearchRunsAndItsCellsOpenTheirRuns();
+    void aSearchThatWasStoppedGoesOnAndOpensAgain();
+    void cleanup() { m_rig.close(); }
+
+private:
+    template <class Widget>
+    Widget* find(const char* name)
+    {
+        return m_rig.window->findChild<Widget*>(QLatin1String(name));
+    }
+    SweepPage& openSearch(const gossip::Scenario& scenario);
+    void type(int row, const QString& values);
+
+    QTemporaryDir m_files;
+    WindowRig m_rig;
+};
+
+SweepPage& TestSearchPage::openSearch(const gossip::Scenario& scenario)
+{
+    m_rig.open();
+    const QString path = m_files.filePath(QStringLiteral("small.json"));
+    QString why;
+    if (!writeScenario(scenario, path, &why) || !m_rig.lab().document()->open(path, &why)) {
+        qFatal("%s", qPrintable(why));
+    }
+    m_rig.window->setPage(Page::compare);
+    find<QTabWidget>("compareTabs")->setCurrentIndex(1);
+    return *m_rig.window->findChild<SweepPage*>();
+}
+
+void TestSearchPage::type(int row, const QString& values)
+{
+    auto* line = m_rig.window->findChildren<QLineEdit*>(QStringLiteral("searchValues")).at(row);
+    line->selectAll();
+    QTest::keyClicks(line, values);
+}
+
+void TestSearchPage::typedValuesAreAListOrARange_data()
+{
+    QTest::addColumn<QString>("typed");
+    QTest::addColumn<bool>("percent");
+    QTest::addColumn<QString>("json");
+    QTest::newRow("numbers") << QStringLiteral("1, 2.5;3") << false << QStringLiteral("[1, 2.5, 3]");
+    QTest::newRow("percent") << QStringLiteral("0.1、7 %、100") << true << QStringLiteral("[0.001, 0.07, 1]");
+    QTest::newRow("words") << QStringLiteral("iid, dirichlet") << false << QStringLiteral(R"(["iid", "dirichlet"])");
+    QTest::newRow("truth") << QStringLiteral("true, false") << false << QStringLiteral("[true, false]");
+    QTest::newRow("range") << QStringLiteral("0 .. 40") << true
+                           << QStringLiteral(R"({"from": 0, "to": 0.4, "count": 5})");
+    QTest::newRow("wide range") << QStringLiteral("0.01..1 / 7") << false
+                                << QStringLiteral(R"({"from": 0.01, "to": 1, "count": 7, "scale": "log"})");
+    QTest::newRow("nothing") << QStringLiteral(" , ") << false << QStringLiteral("");
+}
+
+void TestSearchPage::typedValuesAreAListOrARange()
+{
+    QFETCH(QString, typed);
+    QFETCH(bool, percent);
+    QFETCH(QString, json);
+    QCOMPARE(QString::fromStdString(sweepValuesJson(typed, {"key", {}, {}, percent}, 5).value_or("")), json);
+}
+
+void TestSearchPage::theTableHasOnlyWhatDiffersInOrder()
+{
+    const gossip::SweepPlan plan = planOf(smallSweep(
+        R"("seeds": [1, 2], "protocols": ["gosgd"], "keys": {"training.batch": [8], "network.loss": [0.2, 0]})"));
+    const SweepTable table = sweepTable(plan, {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 7.0, 2e6, 0.8)});
+    QCOMPARE(table.axes.size(), std::size_t(1));
+    QCOMPARE(table.axes[0].values, (QStringList{QStringLiteral("0 %"), QStringLiteral("20 %")}));
+    QCOMPARE(table.points.size(), std::size_t(1));
+    QCOMPARE(table.points[0].valueIndices, std::vector<int>{1});
+    QCOMPARE(table.points[0].metrics[0]->mean, 8.0);
+}
+
+void TestSearchPage::aMeanOfTheLuckyOnesIsNone()
+{
+    const gossip::SweepPlan plan = planOf(smallSweep(R"("seeds": [1, 2], "keys": {"network.loss": [0, 0.2]})"));
+    const SweepTable table = sweepTable(
+        plan, {rowOf(0, 9.0, 2e6, 0.7), rowOf(1, 7.0, 2e6, 0.8), rowOf(2, 1.0, 1e6, 0.7), rowOf(3, 0.0, 0.0, 0.3)});
+    QCOMPARE(sweepValue(table.points[0], 0), std::optional(8.0));
+    QVERIFY(!sweepValue(table.points[1], 0));
+    QVERIFY(sweepValue(table.points[1], 2));
+}
+
+void TestSearchPage::findingsSpeakOfKeysByTheirNames()
+{
+    const gossip::SweepPlan plan = planOf(smallSweep(kFour));
+    const QStringList sentences = sweepSentences(plan, kRows);
+    QVERIFY2(sentences.front().contains(QStringLiteral("xchange probability p 100 %, message loss 20 %")),
+             qPrintable(sentences.front()));
+    QVERIFY2(!sentences.join(u' ').contains(QStringLiteral("protocol.")), qPrintable(sentences.join(u'\n')));
+}
+
+void TestSearchPage::everyImageShowsEverySettingThatItCan_data()
+{
+    QTest::addColumn<int>("chart");
+    QTest::addColumn<int>("shown");
+    QTest::newRow("map") << int(SweepChart::map) << 4;
+    QTest::newRow("lines") << int(SweepChart::lines) << 3;  // over the time to a goal that one missed
+    QTest::newRow("front") << int(SweepChart::front) << 3;
+    QTest::newRow("parallel") << int(SweepChart::parallel) << 4;
+}
+
+void TestSearchPage::everyImageShowsEverySettingThatItCan()
+{
+    QFETCH(int, chart);
+    QFETCH(int, shown);
+    SweepChartView image;
+    image.resize(800, 500);
+    image.setTable(sweepTable(planOf(smallSweep(kFour)), kRows));
+    image.setChoice({SweepChart(chart), 0, 0, 1});
+    image.grab();
+    int places = 0;
+    for (int point = 0; point < 4; ++point) {
+        const QRectF place = image.pointRect(point);
+        places += place.isEmpty() ? 0 : 1;
+        QVERIFY(place.isEmpty() || QRectF(image.rect()).contains(place));
+    }
+    QCOMPARE(places, shown);
+    QSignalSpy picked(&image, &SweepChartView::pointActivated);
+    QTest::keyClick(&image, Qt::Key_Right);
+    QTest::keyClick(&image, Qt::Key_Return);
+    QCOMPARE(picked.size(), 1);
+}
+
+void TestSearchPage::theScenarioProposesWhatToVary()
+{
+    openSearch(small());
+    const auto* setup = m_rig.window->findChild<SweepSetup*>();
+    QVERIFY2(setup->plan(), qPrintable(setup->errorText()));
+    QCOMPARE(setup->plan()->keys, (std::vector<std::string>{"protocol.probability", "network.loss"}));
+    QCOMPARE(setup->plan()->runs.size(), std::size_t(9));
+    find<QSpinBox>("searchSeeds")->setValue(3);
+    QTest::mouseClick(find<QAbstractButton>("searchAddKey"), Qt::LeftButton);
+    QCOMPARE(setup->plan()->keys.size(), std::size_t(3));
+    QVERIFY(find<QLabel>("searchCost")->text().contains(QStringLiteral("81 runs")));
+    find<QSpinBox>("searchSeeds")->setValue(1);
+    find<QSpinBox>("searchBudget")->setValue(12);
+    find<QComboBox>("searchKind")->setCurrentIndex(1);
+    type(0, QStringLiteral("1 .. 100"));
+    QVERIFY2(setup->plan(), qPrintable(setup->errorText()));
+    QCOMPARE(setup->plan()->kind, gossip::SweepKind::random);
+    QCOMPARE(setup->plan()->runs.size(), std::size_t(12));
+    find<QComboBox>("searchKind")->setCurrentIndex(2);
+    QCOMPARE(setup->plan()->kind, gossip::SweepKind::halving);
+    QVERIFY(setup->plan()->runs.size() > 12);  // for a shorter time
+    find<QComboBox>("searchKind")->setCurrentIndex(0);
+    type(0, QStringLiteral("10"));
+    type(1, QStringLiteral("0"));
+    type(2, QStringLiteral("0.05"));
+    // One run: how long it takes is told before anybody starts it.
+    QTRY_VERIFY_WITH_TIMEOUT(find<QLabel>("searchCost")->text().contains(QStringLiteral("about")), kPatienceMs);
+    m_rig.window->setPage(Page::prepare);
+    find<QSpinBox>("searchSeeds")->setValue(2);
+    QVERIFY(!setup->plan());  // nobody waits for it there
+    m_rig.window->setPage(Page::compare);
+    QVERIFY(setup->plan() && setup->plan()->seeds.size() == 2);
+}
+
+void TestSearchPage::whatCannotBeSearchedIsSaidAndNotStarted()
+{
+    openSearch(small());
+    type(0, QStringLiteral("150"));
+    QVERIFY(!find<QAbstractButton>("searchStart")->isEnabled());
+    QVERIFY(find<QLabel>("searchCost")->text().contains(QStringLiteral("1.5")));
+    auto* key = m_rig.window->findChild<QComboBox*>(QStringLiteral("searchKey"));
+    key->lineEdit()->selectAll();
+    QTest::keyClicks(key->lineEdit(), QStringLiteral("topology.id"));
+    QTest::keyClick(key->lineEdit(), Qt::Key_Return);
+    type(0, QStringLiteral("ring, complete"));
+    QVERIFY2(find<QAbstractButton>("searchStart")->isEnabled(), qPrintable(find<QLabel>("searchCost")->text()));
+    for (QAction* protocol : find<QPushButton>("searchProtocols")->menu()->actions()) {
+        protocol->setChecked(false);
+    }
+    QVERIFY(!find<QAbstractButton>("searchStart")->isEnabled());
+    QTest::mouseClick(find<QAbstractButton>("searchAddKey"), Qt::LeftButton);
+    QCOMPARE(m_rig.window->findChildren<QLineEdit*>(QStringLiteral("searchValues")).size(), 3);
+}
+
+void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
+{
+    SweepPage& page = openSearch(small());
+    type(0, QStringLiteral("10, 100"));
+    type(1, QStringLiteral("0, 50"));
+    QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
+    QVERIFY(page.sweep().isActive() && m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
+    QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
+    QCOMPARE(page.sweep().rows().size(), std::size_t(4));
+    QVERIFY(!m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
+    QCOMPARE(find<QLabel>("searchHeadline")->text(), sweepSentences(*page.sweep().plan(), page.sweep().rows()).front());
+
+    const QString png = m_files.filePath(QStringLiteral("a.png"));
+    const QString svg = m_files.filePath(QStringLiteral("a.svg"));
+    const QString csv = m_files.filePath(QStringLiteral("a.csv"));
+    QVERIFY(page.savePng(png) && page.saveSvg(svg) && page.saveCsv(csv));
+    QVERIFY(QImage(png).width() >= 1600 && QFileInfo(svg).size() > 1000);
+    for (const QString& image : {png, svg}) {
+        const auto origin = gossip::provenanceOf(image.toStdString());
+        QVERIFY(origin && origin->scenario.name == "small");
+    }
+    QFile table(csv);
+    QVERIFY(table.open(QIODevice::ReadOnly));
+    QCOMPARE(table.readAll().count('\n'), 5);
+
+    find<QAbstractButton>("makeSearchReport")->click();
+    auto* report = page.findChild<ReportDialog*>();
+    const QString html = m_files.filePath(QStringLiteral("search.html"));
+    report->generate(html);
+    QTRY_VERIFY_WITH_TIMEOUT(!report->isBusy(), kPatienceMs);
+    QVERIFY2(QFile::exists(html), qPrintable(report->statusText()));
+    report->close();
+
+    auto* image = find<SweepChartView>("sweepPicture");
+    QTRY_VERIFY(!image->pointRect(2).isEmpty());
+    const QPoint cell = image->pointRect(2).center().toPoint();
+    QTest::mouseMove(image, cell);
+    QTRY_VERIFY(find<QLabel>("searchPointed")->text().contains(QStringLiteral("100 %")));
+    QTest::mouseClick(image, Qt::LeftButton, {}, cell);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QCOMPARE(m_rig.window->page(), Page::results);
+    QVERIFY(m_rig.lab().run()->folder().endsWith(QString::fromStdString(page.sweep().plan()->runs[2].name)));
+}
+
+void TestSearchPage::aSearchThatWasStoppedGoesOnAndOpensAgain()
+{
+    gossip::Scenario longer = small();
+    longer.stop.steps = 0;
+    longer.stop.epochs = 500.0;
+    SweepPage& page = openSearch(longer);
+    find<QDoubleSpinBox>("searchEpochs")->setValue(500.0);
+    type(0, QStringLiteral("10, 100"));
+    type(1, QStringLiteral("0"));
+    QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
+    QTRY_COMPARE_WITH_TIMEOUT(page.sweep().phase(), SweepController::Phase::running, kPatienceMs);
+    QTest::mouseClick(find<QAbstractButton>("searchPause"), Qt::LeftButton);
+    QCOMPARE(page.sweep().phase(), SweepController::Phase::paused);
+    QTest::mouseClick(find<QAbstractButton>("searchStop"), Qt::LeftButton);
+    QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
+    QVERIFY(page.sweep().canRunRemaining() && page.sweep().rows().size() < 2);
+
+    const QString folder = page.sweep().folder();
+    SweepPage& other = openSearch(small());
+    QVERIFY(!find<QAbstractButton>("searchGoOn")->isVisible());
+    other.sweep().open(folder);
+    QTRY_VERIFY_WITH_TIMEOUT(find<QAbstractButton>("searchGoOn")->isVisible(), kPatienceMs);
+    QTest::mouseClick(find<QAbstractButton>("searchGoOn"), Qt::LeftButton);
+    QTRY_VERIFY_WITH_TIMEOUT(!other.sweep().isActive() && other.sweep().rows().size() == 2, kPatienceMs);
+    QVERIFY(!other.sweep().canRunRemaining());
+}
+
+QTEST_MAIN(TestSearchPage)
+#include "test_sweep_page.moc"

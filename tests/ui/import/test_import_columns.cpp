@@ -1,0 +1,197 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of the import page that shows a table: real files, looked at as the program does.
+#include "ui/session/import_session.h"
+#include "ui/common/theme/theme.h"
+#include "ui/import/import_columns.h"
+#include "ui/import/import_fields.h"
+#include "ui/common/language.h"
+
+#include "tests/ui/support/cut_off.h"
+
+#include <QComboBox>
+#include <QFile>
+#include <QPushButton>
+#include <QStandardPaths>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <memory>
+
+using namespace gossip;
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 30000;
+
+}  // namespace
+
+class TestImportColumns : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase();
+    void cleanup();
+
+    void theFirstRowsAreShownAsTheyWereRead();
+    void howTheyWereReadCanBeChanged();
+    void columnsAreChosenWhereTheyStand();
+    void noTextIsCutOff_data();
+    void noTextIsCutOff();
+
+private:
+    /// Looks at a table of 40 rows. \param head  its first row
+    void open(const QByteArray& head);
+    [[nodiscard]] bool settles() const
+    {
+        return QTest::qWaitFor([this] { return m_session->isReady() && !m_session->isInspecting(); }, kPatienceMs);
+    }
+    [[nodiscard]] QString cell(int row, int column) const
+    {
+        const QAbstractItemModel* rows = m_columns->view().model();
+        return rows->index(row, column).data().toString();
+    }
+    [[nodiscard]] QString name(int column) const
+    {
+        return m_columns->view().model()->headerData(column, Qt::Horizontal).toString();
+    }
+    [[nodiscard]] bool says(const char* words) const
+    {
+        const auto labels = m_columns->findChildren<QLabel*>();
+        return std::any_of(labels.begin(), labels.end(),
+                           [&](const QLabel* label) { return label->text().contains(QString::fromUtf8(words)); });
+    }
+    /// As a person does it in the list of choices.
+    void choose(const char* path, const char* value) const
+    {
+        auto* list = qobject_cast<QComboBox*>(m_columns->findChild<ImportFields*>()->editor(path)->editor());
+        list->setCurrentIndex(list->findData(QLatin1String(value)));
+        Q_EMIT list->activated(list->currentIndex());
+    }
+
+    QTemporaryDir m_folder;
+    std::unique_ptr<ThemeStore> m_theme;
+    std::unique_ptr<ImportSession> m_session;
+    std::unique_ptr<ImportColumns> m_columns;
+};
+
+void TestImportColumns::initTestCase()
+{
+    QStandardPaths::setTestModeEnabled(true);
+    m_theme = std::make_unique<ThemeStore>();
+}
+
+void TestImportColumns::cleanupTestCase()
+{
+    m_theme.reset();
+}
+
+void TestImportColumns::cleanup()
+{
+    m_columns.reset();
+    m_session.reset();
+}
+
+void TestImportColumns::open(const QByteArray& head)
+{
+    QByteArray csv = head;
+    for (int row = 0; row < 40; ++row) {
+        csv += QByteArray::number(row * row % 37) + ",5;" + (row % 2 == 0 ? "up" : "down") + ";" +
+               QByteArray::number(row * 5 % 11) + (row % 3 == 0 ? ";OK\n" : ";NG\n");
+    }
+    QFile file(m_folder.filePath(QStringLiteral("a.csv")));
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(csv) == csv.size());
+    file.close();
+    m_session = std::make_unique<ImportSession>(datasets::inspectDataset);
+    m_columns = std::make_unique<ImportColumns>(m_session.get());
+    Scenario asked;
+    asked.dataset.path = file.fileName().toStdString();
+    m_session->open(asked);
+    QVERIFY2(settles(), qPrintable(m_session->failure()));
+    m_columns->resize(820, 300);
+    m_columns->show();
+}
+
+void TestImportColumns::theFirstRowsAreShownAsTheyWereRead()
+{
+    open("\x89\xB7\x93x;side;count;class\n");  // 温度 in Shift_JIS
+    QCOMPARE(name(0), QStringLiteral("温度"));
+    QCOMPARE(cell(ImportColumnModel::Role, 0), QStringLiteral("number"));
+    QCOMPARE(cell(ImportColumnModel::Role, 3), QStringLiteral("the class"));
+    QCOMPARE(cell(ImportColumnModel::Values, 1), QStringLiteral("2 different"));
+    QCOMPARE(cell(ImportColumnModel::FirstRow, 0), QStringLiteral("0,5"));
+    QCOMPARE(cell(ImportColumnModel::FirstRow + 2, 0), QStringLiteral("4,5"));
+    QCOMPARE(cell(ImportColumnModel::FirstRow + 1, 1), QStringLiteral("down"));
+    QVERIFY(says("Read as CP932, cells separated by \";\", decimal sign \",\"; the first row names the columns"));
+}
+
+void TestImportColumns::howTheyWereReadCanBeChanged()
+{
+    open("7,5;up;3;OK\n");
+    QVERIFY(says("the first row is data already"));
+    QCOMPARE(name(3), QStringLiteral("column 4"));
+    m_columns->view().selectColumn(1);
+    m_columns->findChild<QPushButton*>(QStringLiteral("importLabel"))->click();
+    QVERIFY(settles());
+    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("the class"));
+    m_columns->findChild<QPushButton*>(QStringLiteral("importReading"))->click();
+    QVERIFY(m_columns->findChild<ImportFields*>()->isVisible());
+    choose("dataset.import.header", "yes");
+    QVERIFY2(settles(), qPrintable(m_session->failure()));
+    QCOMPARE(name(3), QStringLiteral("OK"));
+    QCOMPARE(cell(ImportColumnModel::FirstRow, 0), QStringLiteral("0,5"));
+    choose("dataset.import.header", "no");
+    choose("dataset.import.separator", "tab");
+    QCOMPARE(m_session->requested().dataset.import.text.separator, std::string("tab"));
+    QVERIFY(QTest::qWaitFor([this] { return !m_session->isInspecting(); }, kPatienceMs));
+    QVERIFY(!m_session->failure().isEmpty());  // there are no tabs in it
+    m_session->history()->undo();
+    QVERIFY(settles());
+    QCOMPARE(name(3), QStringLiteral("column 4"));
+}
+
+void TestImportColumns::columnsAreChosenWhereTheyStand()
+{
+    open("x;side;count;class\n");
+    const auto press = [this](const char* button) {
+        m_columns->findChild<QPushButton*>(QLatin1String(button))->click();
+        return settles();
+    };
+    m_columns->view().selectColumn(1);
+    QVERIFY(press("importColumnOut"));
+    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("left out"));
+    QCOMPARE(m_session->found()->data->shape.size(), std::size_t(2));
+    m_columns->view().selectColumn(1);
+    QVERIFY(press("importColumnIn"));
+    QCOMPARE(cell(ImportColumnModel::Role, 1), QStringLiteral("words"));
+    QCOMPARE(m_session->found()->data->shape.size(), std::size_t(4));
+}
+
+void TestImportColumns::noTextIsCutOff_data()
+{
+    QTest::addColumn<QString>("language");
+    QTest::newRow("English") << QStringLiteral("en");
+    QTest::newRow("Japanese") << QStringLiteral("ja");
+}
+
+void TestImportColumns::noTextIsCutOff()
+{
+    QFETCH(QString, language);
+    Language spoken;
+    spoken.setChoice(language);
+    open("x;side;count;class\n");
+    for (const bool differently : {false, true}) {
+        m_columns->findChild<QPushButton*>(QStringLiteral("importReading"))->setChecked(differently);
+        QStringList cut = clippedTexts(m_columns.get());
+        QVERIFY2(QTest::qWaitFor([&] { return (cut = clippedTexts(m_columns.get())).isEmpty(); }, 2000),
+                 qPrintable(cut.join(QStringLiteral("; "))));
+        // No button stands on the rows.
+        const QWidget* button = m_columns->findChild<QPushButton*>(QStringLiteral("importLabel"));
+        QVERIFY(m_columns->view().geometry().bottom() < button->geometry().top());
+    }
+    spoken.setChoice(QStringLiteral("en"));
+}
+
+QTEST_MAIN(TestImportColumns)
+#include "test_import_columns.moc"

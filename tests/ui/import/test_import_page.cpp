@@ -1,0 +1,442 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Own data: what the page makes of a look at them, and what it hands to the scenario. The looks are made up.
+#include "ui/import/import_classes.h"
+#include "ui/import/import_warnings.h"
+#include "ui/import/class_merging.h"
+#include "ui/import/import_images.h"
+#include "ui/import/import_assignments.h"
+#include "ui/import/import_proposal.h"
+#include "ui/common/language.h"
+
+#include "tests/ui/support/cut_off.h"
+#include "tests/ui/support/import_rig.h"
+
+#include <QLineEdit>
+#include <QMimeData>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
+#include <QTreeView>
+
+#include <memory>
+
+using namespace gossip;
+using namespace gossip::ui;
+using datasets::DataWarning;
+
+namespace {
+
+constexpr int kPatienceMs = ImportRig::kPatienceMs;
+
+/// The names of classes with their members: "OK: good; NG: scratch, dent".
+QString textOf(const MergedClasses& classes)
+{
+    QStringList texts;
+    for (const auto& [name, members] : classes) {
+        QStringList names;
+        for (const std::string& member : members) {
+            names << QString::fromStdString(member);
+        }
+        texts << QStringLiteral("%1: %2").arg(QString::fromStdString(name), names.join(QStringLiteral(", ")));
+    }
+    return texts.join(QStringLiteral("; "));
+}
+
+}  // namespace
+
+class TestImportPage : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void cleanup() { m_rig.close(); }
+
+    void classesAreMergedLeftOutAndTakenApart();
+    void onlyTheNewestWishIsLookedAt();
+    void aLookThatIsGivenUpLeavesWhatWasFound();
+    void whatCannotBeUsedSaysWhyAndCanBeUndone();
+    void whatHasGoneCanBeFoundAgain();
+    void seriousConcernsComeFirst();
+    void droppingAClassOnAnotherMergesThem();
+    void aTickLeavesAClassOut();
+    void manyClassesBecomeTwo();
+    void whatIsLeftOutGoesIntoTheScenario();
+    void startingTakesWhatThePageShows();
+    void nothingStartsBeforeTheDataWereLookedThrough();
+    void settingsMadeElsewhereStay();
+    void everyFileSaysWhereItWent();
+    void sixtyThousandImagesAreShownAsTheyAreSeen();
+    void noTextIsCutOff_data();
+    void noTextIsCutOff();
+
+private:
+    ImportRig m_rig;
+};
+
+void TestImportPage::classesAreMergedLeftOutAndTakenApart()
+{
+    const gossip::ui::ClassNameList found = {"good", "scratch", "dent", "stain"};
+    ImportSpec import;
+    const auto now = [&] { return activeClasses(import, found); };
+    QCOMPARE(textOf(now()), QStringLiteral("good: good; scratch: scratch; dent: dent; stain: stain"));
+    setClasses(import, moveToClass(now(), {"dent", "stain"}, "scratch"), found);
+    QCOMPARE(textOf(import.classes), QStringLiteral("good: good; scratch: scratch, dent, stain"));
+    setClasses(import, excludeClasses(now(), {"good", "stain"}), found);
+    QCOMPARE(textOf(import.classes), QStringLiteral("scratch: scratch, dent"));
+    setClasses(import, unmergeClasses(now(), {"dent", "good"}), found);
+    QCOMPARE(textOf(import.classes), QStringLiteral("good: good; scratch: scratch; dent: dent"));
+    setClasses(import, unmergeClasses(now(), {"stain"}), found);
+    QVERIFY(import.classes.empty());  // all as they are found
+
+    import.goodClass = kOkClassName;
+    setClasses(import, binaryClasses(now(), {"good", "stain"}), found);
+    QCOMPARE(textOf(import.classes), QStringLiteral("OK: good, stain; NG: scratch, dent"));
+    QCOMPARE(import.goodClass, std::string(kOkClassName));
+    setClasses(import, unmergeClasses(now(), {"good", "stain"}), found);
+    QVERIFY(import.goodClass.empty());  // there is no class of that name any more
+
+    import.classes = {{"a", { "gone" }}, { "b", { "dent", "gone" } }};  // as a file written for other data may say
+    QCOMPARE(textOf(now()), QStringLiteral("b: dent"));
+}
+
+void TestImportPage::onlyTheNewestWishIsLookedAt()
+{
+    m_rig.waits = true;
+    m_rig.open({});
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 1, kPatienceMs);
+    DatasetSpec dataset = m_rig.session->requested().dataset;
+    for (int side = 16; side < 26; ++side) {
+        dataset.import.height = dataset.import.width = side;
+        m_rig.session->setDatasetSpec(dataset, QStringLiteral("size"), "size");
+    }
+    QCOMPARE(m_rig.session->history()->count(), 1);  // one field in a row is one step
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 2, kPatienceMs);
+    m_rig.waits = false;
+    QVERIFY(m_rig.settles() && m_rig.session->isReady());
+    QCOMPARE(m_rig.looks.load(), 2);
+    QCOMPARE(m_rig.session->found()->report.proposal.dataset.import.height, 25);
+}
+
+void TestImportPage::aLookThatIsGivenUpLeavesWhatWasFound()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    const ImportSession::ImportPtr before = m_rig.session->found();
+    m_rig.waits = true;
+    m_rig.find<QTreeView>("importClasses")
+        ->model()
+        ->setData(m_rig.find<QTreeView>("importClasses")->model()->index(2, 0), Qt::Unchecked, Qt::CheckStateRole);
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 2, kPatienceMs);
+    QVERIFY(!m_rig.session->isReady());
+    m_rig.session->cancel();
+    QVERIFY(m_rig.session->isReady() && m_rig.session->found() == before);
+    QVERIFY(m_rig.import().classes.empty());
+    m_rig.session->history()->redo();
+    QVERIFY(!m_rig.import().classes.empty());
+    m_rig.waits = false;
+    QVERIFY(m_rig.settles() && m_rig.session->isReady() && m_rig.session->found() != before);
+
+    m_rig.waits = true;  // the first look at other data has nothing to go back to
+    m_rig.page->open(m_rig.folder.path() + QStringLiteral("/other"));
+    m_rig.session->cancel();
+    QVERIFY(m_rig.session->isEmpty() && m_rig.session->found() == nullptr);
+    QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible());
+}
+
+void TestImportPage::whatCannotBeUsedSaysWhyAndCanBeUndone()
+{
+    fake::OwnData own;
+    own.classes = {{"good", 10}, {"bad", 10}};
+    m_rig.open(own);
+    QVERIFY(m_rig.settles());
+    auto* view = m_rig.find<QTreeView>("importClasses");
+    view->model()->setData(view->model()->index(1, 0), Qt::Unchecked, Qt::CheckStateRole);
+    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.session->failure().isEmpty(), kPatienceMs);
+    QVERIFY(m_rig.session->found() != nullptr);  // still shown
+    QVERIFY(!m_rig.find<QPushButton>("importLearn")->isEnabled());
+    QVERIFY(m_rig.page->blockingReason().contains(QStringLiteral("only one class")));
+    m_rig.session->history()->undo();
+    QVERIFY(m_rig.session->isReady() && m_rig.page->blockingReason().isEmpty());
+    QVERIFY(m_rig.find<QPushButton>("importLearn")->isEnabled());
+    m_rig.session->history()->redo();  // known already: nobody looks again
+    QVERIFY(!m_rig.session->isInspecting() && !m_rig.session->failure().isEmpty());
+}
+
+void TestImportPage::whatHasGoneCanBeFoundAgain()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    m_rig.own.classes.resize(1);  // the look fails
+    m_rig.page->open(m_rig.folder.path() + QStringLiteral("/unplugged"));
+    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.find<QPushButton>("importFindAgain")->isVisible());
+    QVERIFY(!m_rig.find<QPushButton>("importFolder")->isVisible());
+    m_rig.page->open(m_rig.folder.path());  // is there, and still of no use
+    QVERIFY(m_rig.settles());
+    QVERIFY(!m_rig.find<QPushButton>("importFindAgain")->isVisible());
+    QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible() &&
+            m_rig.find<QPushButton>("importLookAgain")->isVisible());
+}
+
+void TestImportPage::seriousConcernsComeFirst()
+{
+    fake::OwnData own;
+    own.concerns = {{DataWarning::Kind::smallClass, false, {"dent has only 10 pictures.", {}}, {}},
+                    {DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
+                    {DataWarning::Kind::nearCopies, false, {"2 pictures look alike.", {}}, {1, 2}}};
+    m_rig.open(own);
+    QVERIFY(m_rig.settles());
+    const auto* concerns = m_rig.page->findChild<ImportWarnings*>();
+    const auto lines = [concerns] {
+        QStringList seen;
+        for (const QLabel* label : concerns->findChildren<QLabel*>()) {
+            if (label->isVisible()) {
+                seen << label->text();
+            }
+        }
+        return seen;
+    };
+    QTRY_COMPARE(lines().size(), 4);  // with the title
+    QCOMPARE(lines().at(1), QStringLiteral("2 pictures are in both parts."));
+    const QList<QPushButton*> shows = concerns->findChildren<QPushButton*>(QStringLiteral("importShow"));
+    QCOMPARE(shows.size(), 2);
+    shows.front()->click();
+    const ImportGallery& gallery = m_rig.page->findChild<ImportImages*>()->gallery();
+    QVERIFY(gallery.isVisible());
+    QCOMPARE(gallery.samples(), (std::vector<std::size_t>{0, 4}));
+    QTest::keyClick(m_rig.page->findChild<ImportGallery*>(), Qt::Key_Escape);
+    QVERIFY(!gallery.isVisible() && concerns->isVisible());
+}
+
+void TestImportPage::droppingAClassOnAnotherMergesThem()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    ImportClassModel& model = m_rig.page->findChild<ImportClasses*>()->model();
+    const std::unique_ptr<QMimeData> dragged(model.mimeData({model.index(2, 0)}));
+    QVERIFY(model.dropMimeData(dragged.get(), Qt::CopyAction, -1, -1, model.index(1, 0)));
+    QTRY_COMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; dent + scratch: scratch, dent"));
+    QVERIFY(m_rig.settles());
+    QCOMPARE(model.rowCount(), 2);
+    QCOMPARE(model.rowCount(model.index(1, 0)), 2);  // its members stand below it
+    QCOMPARE(model.index(1, ImportClassModel::Images).data().toInt(), 20);
+    QVERIFY(model.setData(model.index(1, 0), QStringLiteral("  defect "), Qt::EditRole));
+    QTRY_COMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; defect: scratch, dent"));
+    m_rig.session->history()->undo();
+    m_rig.session->history()->undo();
+    QVERIFY(m_rig.import().classes.empty());
+
+    // The same by keyboard.
+    auto* view = m_rig.find<QTreeView>("importClasses");
+    view->setFocus();
+    view->setCurrentIndex(model.index(1, 0));
+    QTest::keyClick(view, Qt::Key_Down, Qt::ShiftModifier);
+    QVERIFY(m_rig.find<QPushButton>("importMerge")->isEnabled());
+    m_rig.find<QPushButton>("importMerge")->click();
+    QCOMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; dent + scratch: scratch, dent"));
+}
+
+void TestImportPage::aTickLeavesAClassOut()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    auto* view = m_rig.find<QTreeView>("importClasses");
+    view->setFocus();
+    view->setCurrentIndex(view->model()->index(1, 0));
+    QTest::keyClick(view, Qt::Key_Space);
+    QTRY_COMPARE(textOf(m_rig.import().classes), QStringLiteral("good: good; dent: dent"));
+    QVERIFY(m_rig.settles());
+    QCOMPARE(m_rig.session->found()->report.classNames.size(), std::size_t(2));
+    const QModelIndex out = view->model()->index(2, 0);  // behind the others, with what it had
+    QCOMPARE(out.data().toString(), QStringLiteral("scratch"));
+    QCOMPARE(out.siblingAtColumn(ImportClassModel::Images).data().toInt(), 10);
+    view->setCurrentIndex(out);
+    QTest::keyClick(view, Qt::Key_Space);
+    QTRY_VERIFY(m_rig.import().classes.empty());
+}
+
+void TestImportPage::manyClassesBecomeTwo()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.find<QPushButton>("importOkOrNot")->isEnabled());  // "good" is known to be good
+    m_rig.find<QPushButton>("importOkOrNot")->click();
+    QCOMPARE(textOf(m_rig.import().classes), QStringLiteral("OK: good; NG: scratch, dent"));
+    QCOMPARE(m_rig.import().goodClass, std::string("OK"));
+    QVERIFY(m_rig.settles());
+    QCOMPARE(m_rig.session->found()->report.classes.size(), std::size_t(2));
+    QCOMPARE(m_rig.session->found()->report.classes[1].training, std::size_t(16));
+}
+
+void TestImportPage::whatIsLeftOutGoesIntoTheScenario()
+{
+    fake::OwnData own;
+    own.concerns = {{DataWarning::Kind::copies, false, {"Copies.", {}}, {3, 5}}};
+    m_rig.open(own);
+    QVERIFY(m_rig.settles());
+    m_rig.page->findChild<ImportWarnings*>()->findChild<QPushButton*>(QStringLiteral("importShow"))->click();
+    auto* gallery = m_rig.page->findChild<ImportGallery*>();
+    QTest::keyClick(gallery, Qt::Key_Home);
+    QTest::keyClick(gallery, Qt::Key_Right);
+    QCOMPARE(gallery->selectedSamples(), (std::vector<std::size_t>{5}));
+    QTest::keyClick(gallery, Qt::Key_Delete);
+    QCOMPARE(m_rig.import().exclude, std::vector<std::string>{"good/5.png"});
+    QVERIFY(m_rig.settles());
+    QCOMPARE(m_rig.session->found()->report.samples[5].part, datasets::Split::excluded);
+    m_rig.session->history()->undo();
+    QVERIFY(m_rig.import().exclude.empty());
+}
+
+void TestImportPage::startingTakesWhatThePageShows()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));  // asks for what is entered, as a start does
+    const Scenario& scenario = m_rig.lab->document()->scenario();
+    QCOMPARE(scenario.dataset.path, m_rig.folder.path().toStdString());
+    QCOMPARE(scenario.training.batch, 16);
+    QCOMPARE(m_rig.lab->datasetLoader().cached(scenario.dataset),
+             m_rig.session->found()->data);  // nothing is read twice
+    m_rig.lab->document()->history()->undo();
+    QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
+
+    m_rig.page->hide();  // another page is in front: it is about the scenario again
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
+    QVERIFY(m_rig.lab->document()->scenario().dataset.path.empty());
+}
+
+void TestImportPage::nothingStartsBeforeTheDataWereLookedThrough()
+{
+    m_rig.waits = true;
+    m_rig.open({});
+    const QSignalSpy refused(m_rig.lab.get(), &Workspace::refused);
+    m_rig.lab->start();
+    QCOMPARE(refused.count(), 1);
+    QVERIFY(!m_rig.page->blockingReason().isEmpty());
+    QVERIFY(!m_rig.lab->run()->isActive());
+    const QSignalSpy cleared(m_rig.lab.get(), &Workspace::blockerCleared);
+    m_rig.waits = false;
+    QVERIFY(m_rig.settles());
+    QCOMPARE(cleared.count(), 1);
+}
+
+void TestImportPage::settingsMadeElsewhereStay()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    m_rig.find<QPushButton>("importSettings")->click();
+    m_rig.page->hide();
+    Scenario changed = m_rig.lab->document()->scenario();
+    changed.training.batch = 64;
+    changed.network.latencyMs = 12.0;
+    m_rig.lab->document()->edit(changed, {QStringLiteral("by the form"), {}});
+    m_rig.page->show();
+    QCOMPARE(m_rig.page->findChild<ImportProposal*>()->scenario().training.batch, 64);  // shown here, too
+    m_rig.find<QPushButton>("importOkOrNot")->click();
+    QVERIFY(m_rig.settles());
+    QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
+    QCOMPARE(m_rig.lab->document()->scenario().training.batch, 64);
+    QCOMPARE(m_rig.lab->document()->scenario().network.latencyMs, 12.0);
+}
+
+void TestImportPage::everyFileSaysWhereItWent()
+{
+    m_rig.open({});
+    QVERIFY(m_rig.settles());
+    m_rig.find<QPushButton>("importWhere")->click();
+    ImportAssignmentModel& model = m_rig.page->findChild<ImportAssignments*>()->model();
+    QCOMPARE(model.rowCount(), 40);
+    QTest::keyClicks(m_rig.find<QLineEdit>("importFind"), QStringLiteral("test SCRATCH"));
+    QCOMPARE(model.rowCount(), 2);  // all words, anywhere, in any case
+    QCOMPARE(model.index(0, ImportAssignmentModel::Name).data().toString(), QStringLiteral("scratch/4.png"));
+}
+
+void TestImportPage::sixtyThousandImagesAreShownAsTheyAreSeen()
+{
+    fake::OwnData own;
+    own.classes.clear();
+    for (int i = 0; i < 100; ++i) {
+        own.classes.emplace_back("class " + std::to_string(i), 600);
+    }
+    m_rig.open(own);
+    QVERIFY(m_rig.settles());
+    auto* images = m_rig.page->findChild<ImportImages*>();
+    gossip::ui::ClassNameList all;
+    for (const auto& [name, count] : own.classes) {
+        all.push_back(name);
+    }
+    images->showClasses(m_rig.session->found(), QStringLiteral("all"), all);
+    ImportGallery& gallery = images->gallery();
+    QCOMPARE(gallery.samples().size(), std::size_t(60000));
+    gallery.setParent(nullptr);  // a window of its own: the page shows its overview
+    gallery.resize(800, 500);
+    gallery.show();
+    QTest::keyClick(&gallery, Qt::Key_End);
+    QCOMPARE(gallery.selectedSamples(), (std::vector<std::size_t>{59999}));
+    // The last image is gray level 599 % 256 all over; it must stand in the lowest row.
+    const QImage seen = gallery.viewport()->grab().toImage();
+    int found = 0;
+    for (int y = seen.height() / 2; y < seen.height(); ++y) {
+        for (int x = 0; x < seen.width(); ++x) {
+            found += seen.pixelColor(x, y).rgb() == qRgb(87, 87, 87) ? 1 : 0;
+        }
+    }
+    gallery.setParent(images);
+    QVERIFY2(found > 500, qPrintable(QString::number(found)));
+}
+
+void TestImportPage::noTextIsCutOff_data()
+{
+    QTest::addColumn<QString>("language");
+    QTest::addColumn<int>("classes");
+    for (const char* language : {"en", "ja"}) {
+        for (const int classes : {2, 100}) {
+            QTest::addRow("%s, %d classes", language, classes) << QString::fromLatin1(language) << classes;
+        }
+    }
+}
+
+void TestImportPage::noTextIsCutOff()
+{
+    QFETCH(QString, language);
+    QFETCH(int, classes);
+    Language spoken;
+    spoken.setChoice(language);
+    fake::OwnData own;
+    own.classes.clear();
+    for (int i = 0; i < classes; ++i) {
+        own.classes.emplace_back(
+            (i % 2 ? "第二工場 外観検査 傷あり " : "surface without any visible defect ") + std::to_string(i), 20);
+    }
+    own.sites = {"A", "Plant of the very long name in the north"};
+    own.concerns = {{DataWarning::Kind::leak, true, {"2 pictures are in both parts.", {}}, {0, 4}},
+                    {DataWarning::Kind::unreadable, false, {"3 of 1,200 pictures could not be read.", {}}, {1, 2}}};
+    m_rig.open(own);
+    QVERIFY(m_rig.settles());
+    for (const QSize size : {QSize(1108, 584), QSize(1208, 704), QSize(1848, 984)}) {
+        m_rig.page->resize(size);
+        for (const char* view : {"", "importSplit", "importWhere", "importPictures"}) {
+            auto* tree = m_rig.find<QTreeView>("importClasses");
+            tree->setCurrentIndex(tree->model()->index(0, 0));
+            if (*view != '\0') {
+                m_rig.find<QPushButton>(view)->click();
+            }
+            QStringList cut = clippedTexts(m_rig.page.get());
+            for (int i = 0; i < 40 && !cut.isEmpty(); ++i) {  // until all has its place
+                QTest::qWait(50);
+                cut = clippedTexts(m_rig.page.get());
+            }
+            QVERIFY2(cut.isEmpty(), qPrintable(QStringLiteral("%1 px, %2: %3")
+                                                   .arg(size.width())
+                                                   .arg(QLatin1String(view), cut.join(QLatin1Char('\n')))));
+            m_rig.find<QPushButton>("importSplit")->setChecked(false);
+            for (QPushButton* back : m_rig.page->findChildren<QPushButton*>(QStringLiteral("importBack"))) {
+                if (back->isVisible()) {
+                    back->click();
+                }
+            }
+        }
+    }
+    spoken.setChoice(QStringLiteral("en"));
+}
+
+QTEST_MAIN(TestImportPage)
+#include "test_import_page.moc"

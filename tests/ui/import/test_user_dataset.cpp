@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A stranger's way with own images: drop a folder on the window, look at one page, press F5.
+#include "ui/session/import_session.h"
+#include "ui/import/import_page.h"
+#include "ui/common/message_bar.h"
+
+#include "tests/ui/support/window_rig.h"
+
+#include <QDir>
+#include <QImage>
+#include <QPushButton>
+#include <QTableView>
+#include <QTest>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 60000;
+constexpr int kImages = 40;  // of each class
+constexpr int kSide = 20;    // px
+
+}  // namespace
+
+class TestOwnData : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void init() { m_rig.open(); }
+    void cleanupTestCase() { m_rig.close(); }
+
+    void aDroppedFolderIsLearntWithF5();
+    void aFolderGivenAtStartIsShown();
+    void foldersSideBySideAreTheClasses();
+    void whatHoldsNoDataSaysSoOnThePage();
+    void theFormLeadsToTheDataAndBack();
+    void undoIsAboutWhatIsInFront();
+
+private:
+    void drop(const QStringList& paths) { dropFiles(*m_rig.window, paths); }
+    [[nodiscard]] bool isShown() const;
+    template <typename Widget>
+    Widget* find(const char* name)
+    {
+        return m_rig.window->findChild<Widget*>(QLatin1String(name));
+    }
+    [[nodiscard]] const gossip::Scenario& document() { return m_rig.lab().document()->scenario(); }
+
+    WindowRig m_rig;
+    QTemporaryDir m_folder;
+    const QStringList m_classes = {QStringLiteral("良品"), QStringLiteral("キズ 深い"), QStringLiteral("dent")};
+};
+
+/// Each class is as bright as no other, with some noise.
+void TestOwnData::initTestCase()
+{
+    for (int number = 0; number < int(m_classes.size()); ++number) {
+        QVERIFY(QDir(m_folder.path()).mkpath(m_classes[number]));
+        for (int i = 0; i < kImages; ++i) {
+            QImage image(kSide, kSide, QImage::Format_Grayscale8);
+            for (int y = 0; y < kSide; ++y) {
+                for (int x = 0; x < kSide; ++x) {
+                    image.scanLine(y)[x] = uchar(40 + 80 * number + (x * 7 + y * 13 + i * 29) % 31);
+                }
+            }
+            QVERIFY(image.save(m_folder.filePath(QStringLiteral("%1/%2.png").arg(m_classes[number]).arg(i))));
+        }
+    }
+}
+
+/// The page is in front and its look is over.
+bool TestOwnData::isShown() const
+{
+    const auto* page = m_rig.window->findChild<ImportPage*>();
+    const auto* session = m_rig.window->findChild<ImportSession*>();
+    return page->isVisible() && QTest::qWaitFor([session] { return !session->isInspecting(); }, kPatienceMs) &&
+           session->isReady();
+}
+
+void TestOwnData::aDroppedFolderIsLearntWithF5()
+{
+    drop({m_folder.path()});
+    QVERIFY(isShown());
+    m_rig.window->actions().start->trigger();  // F5
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
+    QCOMPARE(m_rig.window->page(), Page::run);
+    QCOMPARE(document().dataset.path, m_folder.path().toStdString());
+    const gossip::DatasetPtr dataset = m_rig.lab().run()->dataset();
+    QCOMPARE(dataset->classNames.size(), std::size_t(3));
+    QCOMPARE(dataset->train.count() + dataset->test.count(), std::size_t(3 * kImages));
+    m_rig.window->actions().stop->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    m_rig.window->setPage(Page::results);
+    const auto* scores = find<QTableView>("scoreTable");
+    QStringList named;
+    for (int row = 0; row < scores->model()->rowCount(); ++row) {
+        named << scores->model()->index(row, 0).data().toString();
+    }
+    for (const QString& name : m_classes) {
+        QVERIFY2(named.contains(name), qPrintable(named.join(QLatin1Char('\n'))));
+    }
+    m_rig.window->setPage(Page::prepare);
+    QVERIFY(isShown());  // as it was left
+}
+
+void TestOwnData::aFolderGivenAtStartIsShown()
+{
+    m_rig.window->openAtStart(m_folder.path());
+    QVERIFY(isShown());
+    QCOMPARE(document().dataset.path, m_folder.path().toStdString());
+}
+
+void TestOwnData::foldersSideBySideAreTheClasses()
+{
+    drop({m_folder.filePath(m_classes[0]), m_folder.filePath(m_classes[2])});
+    QVERIFY(isShown());
+    QCOMPARE(find<ImportSession>("importSession")->found()->report.classNames.size(), std::size_t(2));
+}
+
+void TestOwnData::whatHoldsNoDataSaysSoOnThePage()
+{
+    const QTemporaryDir empty;
+    drop({empty.path()});
+    const auto* session = find<ImportSession>("importSession");
+    QTRY_VERIFY_WITH_TIMEOUT(!session->failure().isEmpty(), kPatienceMs);
+    QVERIFY(find<QPushButton>("importFolder")->isVisible());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
+    m_rig.window->actions().start->trigger();  // nothing to learn from: said, not ignored
+    QVERIFY(!m_rig.lab().run()->isActive());
+    QCOMPARE(m_rig.window->messageBar().message(), session->failure());
+}
+
+void TestOwnData::theFormLeadsToTheDataAndBack()
+{
+    m_rig.window->setPage(Page::prepare);
+    find<QPushButton>("ownData")->click();
+    const auto* page = m_rig.window->findChild<ImportPage*>();
+    QVERIFY(page->isVisible() && find<QPushButton>("importFolder")->isVisible());
+    find<QPushButton>("importToForm")->click();
+    QVERIFY(!page->isVisible());
+    drop({m_folder.path()});
+    QVERIFY(isShown());
+    find<QPushButton>("importSettings")->click();
+    QVERIFY(!page->isVisible() && m_rig.window->page() == Page::prepare);
+    QCOMPARE(document().dataset.path, m_folder.path().toStdString());
+    find<QPushButton>("ownData")->click();
+    QVERIFY(isShown());
+}
+
+void TestOwnData::undoIsAboutWhatIsInFront()
+{
+    drop({m_folder.path()});
+    QVERIFY(isShown());
+    const auto* session = find<ImportSession>("importSession");
+    find<QPushButton>("importOkOrNot")->click();
+    QVERIFY(!session->requested().dataset.import.classes.empty());
+    m_rig.window->actions().undo->trigger();
+    QVERIFY(session->requested().dataset.import.classes.empty());
+    QVERIFY(m_rig.window->actions().redo->isEnabled());
+    QVERIFY(!m_rig.lab().document()->history()->canRedo());
+}
+
+QTEST_MAIN(TestOwnData)
+#include "test_user_dataset.moc"

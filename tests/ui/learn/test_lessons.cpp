@@ -1,0 +1,439 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The lessons in the window: step by step through questions, runs and reasons, in both languages, and a person's own
+// beside those of the program. What comes out of their runs is in property_lesson_answers.
+#include "tests/ui/support/window_rig.h"
+
+#include "ui/common/bundled_files.h"
+#include "ui/plot/accuracy_chart.h"
+#include "ui/learn/guess_mark.h"
+#include "ui/common/theme/spotlight.h"
+#include "ui/learn/lesson_library.h"
+#include "ui/common/format.h"
+#include "ui/learn/learn_page.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/learn/lesson_bar.h"
+#include "ui/run/run_page.h"
+
+#include <QAbstractButton>
+#include <QAccessible>
+#include <QApplication>
+#include <QDir>
+#include <QFile>
+#include <QGraphicsOpacityEffect>
+#include <QUndoStack>
+
+#include <array>
+#include <optional>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 60000;
+constexpr int kNumbers = 0;  ///< a lesson whose first question has answers to choose from
+constexpr int kDigits = 3;   ///< one whose first question is answered on the chart
+constexpr int kGossip = 5;
+
+}  // namespace
+
+class TestLessons : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase() { qputenv("XDG_DATA_HOME", m_home.path().toLocal8Bit()); }
+    void theCardsBeginTheirLessons();
+    void whatAStepPointsAtIsThere();
+    void aGuessIsDraggedAndMovedByKeys();
+    void anAnswerIsChosenBeforeTheRun();
+    void theBarTellsHowFarOffAndWhyAndLeadsOn();
+    void whoHadAHandInItIsTold();
+    void startAgainEndsTheRunFirst();
+    void oneControlIsLitAndNoneIsLocked();
+    void leavingUndoesEverything();
+    void whatWasOpenComesBack();
+    void theLastLessonGoesOnWithOwnData();
+    void ownLessonsAppearAndMistakesAreTold();
+    void nothingMovesAndNothingIsCutOff_data();
+    void nothingMovesAndNothingIsCutOff();
+    void cleanup() { m_rig.close(); }
+
+private:
+    void begin(int lesson);
+    void runToTheEnd();
+    void dragTo(int percent);
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    template <class Widget>
+    Widget* find(const char* name = "")
+    {
+        return m_rig.window->findChild<Widget*>(QLatin1String(name));
+    }
+    [[nodiscard]] QList<QPushButton*> cards()
+    {
+        return m_rig.window->findChildren<QPushButton*>(QStringLiteral("beginLesson"));
+    }
+    void press(const char* name) { QTest::mouseClick(find<QPushButton>(name), Qt::LeftButton); }
+    void choose(int answer)
+    {
+        m_rig.window->findChildren<QAbstractButton*>(QStringLiteral("lessonAnswer"))[answer]->click();
+    }
+    [[nodiscard]] LessonBar& bar() { return *find<LessonBar>("lesson"); }
+    [[nodiscard]] GuessMark& mark() { return *find<GuessMark>("guess"); }
+    [[nodiscard]] bool isRunning() { return lab().run()->phase() == RunSession::Phase::running; }
+
+    QTemporaryDir m_home;
+    const std::vector<gossip::Lesson> m_lessons = readLessons().all;
+    WindowRig m_rig;
+};
+
+void TestLessons::begin(int lesson)
+{
+    if (!m_rig.window) {
+        m_rig.open();
+    }
+    m_rig.window->setPage(Page::learn);
+    QTest::mouseClick(cards()[lesson], Qt::LeftButton);
+    QTest::qWait(200);  // charts lay themselves out ten times a second
+}
+
+void TestLessons::runToTheEnd()
+{
+    const RunPage& page = m_rig.window->runPage();
+    const auto places = [&page] {
+        return QList{page.map()->geometry(), page.accuracyChart()->geometry(), page.strip()->geometry()};
+    };
+    const auto before = places();
+    lab().run()->setPace(0.0);
+    press("lessonRun");
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QTest::qWait(50);
+    QCOMPARE(places(), before);  // nothing moves, whatever is said
+}
+
+void TestLessons::dragTo(int percent)
+{
+    const QPoint from = mark().flag().center();
+    const QRectF plot = m_rig.window->runPage().accuracyChart()->chart()->plotArea();
+    const QPoint to = from - QPoint(0, qRound((percent - mark().value()) * plot.height() / 100.0));
+    QTest::mousePress(&mark(), Qt::LeftButton, {}, from);
+    QTest::mouseMove(&mark(), to);
+    QTest::mouseRelease(&mark(), Qt::LeftButton, {}, to);
+}
+
+void TestLessons::theCardsBeginTheirLessons()
+{
+    QCOMPARE(m_lessons.size(), std::size_t(10));
+    m_rig.open();
+    m_rig.window->setPage(Page::learn);
+    QCOMPARE(cards().size(), qsizetype(m_lessons.size()));
+    for (int i = 0; i < int(m_lessons.size()); ++i) {
+        begin(i);
+        const gossip::LessonStep& first = m_lessons[std::size_t(i)].steps.front();
+        QCOMPARE(m_rig.window->page(), Page::run);
+        QVERIFY(bar().isVisible() && find<QPushButton>("lessonRun")->isVisible());
+        QCOMPARE(mark().isVisible(), first.limits.empty());
+        QVERIFY(bar().heading().endsWith(scenarioDescription(first.scenario)));
+        QVERIFY(bar().text().startsWith(textInCurrentLanguage(first.question)));
+        QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(first.scenario));
+        QVERIFY(!lab().document()->isModified());
+        QCOMPARE(lab().run()->pace(), 1.0);
+    }
+}
+
+void TestLessons::whatAStepPointsAtIsThere()
+{
+    m_rig.open();
+    for (const gossip::Lesson& lesson : m_lessons) {
+        for (const gossip::LessonStep& step : lesson.steps) {
+            const QString control = QString::fromStdString(step.control);
+            QVERIFY2(control.isEmpty() || m_rig.window->runPage().findChild<QWidget*>(control), qPrintable(control));
+        }
+    }
+}
+
+void TestLessons::aGuessIsDraggedAndMovedByKeys()
+{
+    begin(kDigits);
+    for (const int percent : {30, 92, 4, 55}) {
+        dragTo(percent);
+        QVERIFY2(std::abs(mark().value() - percent) <= 1, qPrintable(QString::number(mark().value())));
+        const QRectF plot = m_rig.window->runPage().accuracyChart()->chart()->plotArea();
+        const double onScale =
+            100.0 * (plot.bottom() - mark().mapToParent(QPoint(0, mark().flag().bottom() + 1)).y()) / plot.height();
+        QVERIFY2(std::abs(onScale - mark().value()) < 1.0,
+                 qPrintable(QString::number(onScale)));  // it stands where it says
+    }
+    mark().setValue(55);
+    mark().setFocus();
+    QTest::keyClick(&mark(), Qt::Key_Up);
+    QCOMPARE(mark().value(), 56);
+    QTest::keyClick(&mark(), Qt::Key_Left);
+    QTest::keyClick(&mark(), Qt::Key_Down);
+    QCOMPARE(mark().value(), 54);
+    QTest::keyClick(&mark(), Qt::Key_PageUp);
+    QCOMPARE(mark().value(), 64);
+    for (const char* next : {"lessonRun", "lessonAgain", "lessonClose"}) {
+        QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
+        QCOMPARE(QApplication::focusWidget()->objectName(), QLatin1String(next));
+    }
+    QCOMPARE(mark().accessibleName(), QStringLiteral("Your guess"));
+    QAccessibleInterface* spoken = QAccessible::queryAccessibleInterface(&mark());
+    QVERIFY(spoken != nullptr && spoken->valueInterface() != nullptr);
+    QCOMPARE(spoken->role(), QAccessible::Slider);
+    QCOMPARE(spoken->valueInterface()->currentValue().toInt(), 64);
+}
+
+void TestLessons::anAnswerIsChosenBeforeTheRun()
+{
+    begin(kNumbers);
+    const gossip::LessonStep& step = m_lessons[kNumbers].steps[0];
+    QVERIFY(!find<QPushButton>("lessonRun")->isEnabled());
+    choose(2);
+    QVERIFY(find<QPushButton>("lessonRun")->isEnabled());
+    runToTheEnd();
+    QCOMPARE(bar().heading(), QStringLiteral("Measured: \"%1\". You guessed: \"%2\".")
+                                  .arg(textInCurrentLanguage(step.answers[0]), textInCurrentLanguage(step.answers[2])));
+    QVERIFY2(!bar().text().contains(QLatin1Char('{')) && bar().text().startsWith(QStringLiteral("17 % is left")),
+             qPrintable(bar().text()));
+    press("lessonAgain");
+    QVERIFY(!find<QPushButton>("lessonRun")->isEnabled());  // nothing is chosen any more
+    choose(0);
+    runToTheEnd();
+    QCOMPARE(bar().heading(),
+             QStringLiteral("Just as you guessed: \"%1\".").arg(textInCurrentLanguage(step.answers[0])));
+    press("lessonNext");
+    choose(0);
+    runToTheEnd();
+    QVERIFY2(bar().text().contains(QStringLiteral("17 % with eight")), qPrintable(bar().text()));  // of the step before
+}
+
+void TestLessons::theBarTellsHowFarOffAndWhyAndLeadsOn()
+{
+    begin(kDigits);
+    const gossip::Lesson& lesson = m_lessons[kDigits];
+    for (int i = 0; i < int(lesson.steps.size()); ++i) {
+        const gossip::LessonStep& step = lesson.steps[std::size_t(i)];
+        QVERIFY(bar().heading().startsWith(QStringLiteral("%1/%2").arg(i + 1).arg(lesson.steps.size())));
+        QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(step.scenario));
+        QVERIFY(mark().isEnabled());
+        QCOMPARE(find<QPushButton>("lessonNext")->isVisible(), step.explanation.empty());
+        mark().setValue(2);
+        runToTheEnd();
+        const int measured = qRound(100.0 * *lab().run()->summary()->final.metrics.workerAccuracyMean);
+        QCOMPARE(bar().heading(),
+                 QStringLiteral("%1 points higher than you guessed: %2 %, not 2 %.").arg(measured - 2).arg(measured));
+        QCOMPARE(bar().text() == textInCurrentLanguage(step.question), step.explanation.empty());
+        QCOMPARE(mark().isEnabled(), step.explanation.empty());  // an open question is tried again
+        QCOMPARE(find<QPushButton>("lessonRun")->isVisible(), step.explanation.empty());
+        press("lessonNext");
+    }
+    QCOMPARE(lab().document()->scenario().name, m_lessons[kDigits + 1].id);
+}
+
+void TestLessons::whoHadAHandInItIsTold()
+{
+    begin(kDigits);
+    press("lessonRun");
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
+    m_rig.window->actions().stop->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QVERIFY(bar().heading().contains(QStringLiteral("than you guessed")));
+    QVERIFY(bar().text().startsWith(QStringLiteral("You had a hand in this run")));
+}
+
+void TestLessons::startAgainEndsTheRunFirst()
+{
+    begin(kDigits);
+    press("lessonRun");
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
+    QVERIFY(!mark().isEnabled() && !find<QPushButton>("lessonRun")->isEnabled());
+    press("lessonAgain");
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::idle, kPatienceMs);
+    QVERIFY(mark().isEnabled() && find<QPushButton>("lessonRun")->isEnabled());
+    QVERIFY(bar().text().startsWith(textInCurrentLanguage(m_lessons[kDigits].steps[0].question)));
+}
+
+void TestLessons::oneControlIsLitAndNoneIsLocked()
+{
+    begin(kGossip);
+    auto* lit = find<QWidget>("probability");
+    auto* ring = find<Spotlight>("spotlight");
+    RunPage& page = m_rig.window->runPage();
+    const auto around = [&] { return QRect(lit->mapTo(&page, QPoint()), lit->size()); };
+    QVERIFY(ring->isVisible() && lit->graphicsEffect() == nullptr);
+    for (const QSize size : {QSize(1280, 800), QSize(1600, 900)}) {
+        m_rig.window->resize(size);
+        QTRY_VERIFY(ring->geometry().contains(around()));
+        QVERIFY(ring->width() - lit->width() < 20 && ring->height() - lit->height() < 20);
+    }
+    for (const char* name : {"crash", "slow", "cut", "restore", "latency", "loss", "start", "pause", "stop"}) {
+        const auto* other = find<QWidget>(name);
+        const auto* effect = qobject_cast<QGraphicsOpacityEffect*>(other->graphicsEffect());
+        QVERIFY2(effect != nullptr && effect->opacity() == Spotlight::kDimmedOpacity, name);
+    }
+    press("start");  // a dimmed control works as ever
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
+    press("crash");
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers[1].state, gossip::WorkerState::crashed, kPatienceMs);
+    m_rig.language().setChoice(QStringLiteral("ja"));
+    QTRY_VERIFY(ring->geometry().contains(around()));
+    QTRY_VERIFY(bar().text().startsWith(QString::fromStdString(m_lessons[kGossip].steps[0].question.at("ja"))));
+    QVERIFY(isRunning());
+}
+
+void TestLessons::leavingUndoesEverything()
+{
+    m_rig.open();
+    lab().run()->setPace(5.0);
+    const int before = m_rig.window->runPage().accuracyChart()->height();
+    begin(kGossip);
+    press("lessonRun");
+    QTRY_VERIFY_WITH_TIMEOUT(isRunning(), kPatienceMs);
+    press("lessonClose");
+    QVERIFY(!bar().isVisible() && !mark().isVisible() && !find<Spotlight>("spotlight")->isVisible());
+    QCOMPARE(lab().run()->pace(), 5.0);
+    for (const QWidget* widget : m_rig.window->findChildren<QWidget*>()) {
+        QVERIFY2(widget->graphicsEffect() == nullptr, qPrintable(widget->objectName()));
+    }
+    QTRY_COMPARE(m_rig.window->runPage().accuracyChart()->height(), before);
+    QVERIFY(isRunning());  // whoever leaves may go on watching
+    lab().run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    begin(kNumbers);
+    lab().document()->setScenario(endlessScenario());  // another experiment is no lesson any more
+    QVERIFY(!bar().isVisible() && !mark().isVisible());
+    QCOMPARE(lab().run()->pace(), 5.0);
+}
+
+void TestLessons::whatWasOpenComesBack()
+{
+    m_rig.open();
+    lab().document()->setScenario(endlessScenario());
+    begin(kNumbers);
+    QCOMPARE(lab().document()->scenario().name, m_lessons[kNumbers].id);
+    lab().document()->history()->undo();
+    QCOMPARE(lab().document()->scenario().name, std::string("small"));
+    QVERIFY(lab().document()->isModified() && !bar().isVisible());
+}
+
+void TestLessons::theLastLessonGoesOnWithOwnData()
+{
+    begin(int(m_lessons.size()) - 1);
+    runToTheEnd();
+    press("lessonNext");
+    gossip::Scenario own = endlessScenario();
+    own.clock = gossip::Clock::simulated;
+    own.stop.seconds = 1.0;
+    lab().document()->setScenario(own);
+    QVERIFY(bar().isVisible() && mark().isVisible());
+    runToTheEnd();
+    QVERIFY(bar().heading().contains(QStringLiteral("you guessed")));
+    press("lessonNext");
+    QCOMPARE(lab().document()->scenario().name, own.name);
+    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);  // its results are what is talked about
+    QVERIFY(!find<QPushButton>("lessonRun")->isVisible());
+    press("lessonNext");
+    press("lessonNext");  // there is none: all lessons
+    QCOMPARE(m_rig.window->page(), Page::learn);
+    QVERIFY(!bar().isVisibleTo(&m_rig.window->runPage()));
+}
+
+void TestLessons::ownLessonsAppearAndMistakesAreTold()
+{
+    for (const char* name : {"mine", "broken"}) {
+        const QDir own(userLessonsFolder() + QLatin1Char('/') + QLatin1String(name));
+        QVERIFY(own.mkpath(QStringLiteral(".")));
+        for (const char* file : {"lesson.json", "scenario.json", "ja.md"}) {
+            QVERIFY(QFile::copy(bundledPath(QStringLiteral("lessons/06-gossip/") + QLatin1String(file)),
+                                own.filePath(QLatin1String(file))));
+        }
+    }
+    QVERIFY(QFile::remove(userLessonsFolder() + QStringLiteral("/broken/scenario.json")));
+    m_rig.open();
+    m_rig.window->setPage(Page::learn);
+    QCOMPARE(cards().size(), qsizetype(m_lessons.size()) + 1);
+    QStringList said;
+    for (const QLabel* label : find<LearnPage>()->findChildren<QLabel*>()) {
+        said << label->text();
+    }
+    QVERIFY(said.join(QLatin1Char('\n')).contains(QStringLiteral("broken: scenario.json cannot be read")));
+    QTest::mouseClick(cards().last(), Qt::LeftButton);
+    QCOMPARE(lab().document()->scenario().name, std::string("mine"));
+    QVERIFY(QDir(userLessonsFolder()).removeRecursively());
+    m_rig.window->setPage(Page::learn);  // read anew
+    QCOMPARE(cards().size(), qsizetype(m_lessons.size()));
+}
+
+void TestLessons::nothingMovesAndNothingIsCutOff_data()
+{
+    QTest::addColumn<QString>("language");
+    QTest::addColumn<QSize>("size");
+    for (const QString& language : {QStringLiteral("en"), QStringLiteral("ja")}) {
+        for (const QSize size : {QSize(1180, 680), QSize(1920, 1080)}) {  // the narrowest, and the largest text
+            QTest::newRow(qPrintable(QStringLiteral("%1 %2").arg(language).arg(size.width()))) << language << size;
+        }
+    }
+}
+
+void TestLessons::nothingMovesAndNothingIsCutOff()
+{
+    QFETCH(QString, language);
+    QFETCH(QSize, size);
+    m_rig.open(language, size);
+    QStringList cut;
+    const auto check = [&cut](const QWidget* widget, const QString& text) {
+        const auto* label = qobject_cast<const QLabel*>(widget);
+        const bool wraps = label != nullptr && label->wordWrap();
+        const QRect room(0, 0, widget->width(), wraps ? 10000 : widget->height());
+        const QRect needed = QFontMetrics(widget->font()).boundingRect(room, wraps ? Qt::TextWordWrap : 0, text);
+        if (needed.width() > widget->width() || needed.height() > widget->height()) {
+            cut << QStringLiteral("%1×%2 > %3×%4: %5")
+                       .arg(needed.width())
+                       .arg(needed.height())
+                       .arg(widget->width())
+                       .arg(widget->height())
+                       .arg(text);
+        }
+    };
+    std::optional<int> barHeight;
+    for (const gossip::Lesson& lesson : m_lessons) {
+        for (const gossip::LessonStep& step : lesson.steps) {
+            gossip::Lesson alone = lesson;
+            alone.steps = {step};
+            bar().begin({alone}, 0);
+            QTest::qWait(20);
+            const QList<QLabel*> labels = bar().findChildren<QLabel*>();
+            const int body = labels.last()->parentWidget()->height();
+            QTRY_VERIFY(bar().height() > body + labels.first()->height());  // laid out
+            for (const QLabel* label : labels) {
+                check(label, label->text());
+            }
+            for (const QAbstractButton* button : bar().findChildren<QAbstractButton*>()) {
+                if (button->isVisible() && button->width() < button->sizeHint().width()) {
+                    cut << button->text();
+                }
+            }
+            // The longest that can be said at the end: with what is chance.
+            const QString chance = LessonBar::tr(" Chance alone moves this figure by some %1 points.");
+            const std::string why = gossip::fillPlaceholders(textInCurrentLanguage(step.explanation).toStdString(),
+                                                             [](const std::string&) { return std::string("88.8 %"); });
+            for (const QLabel* label : labels) {
+                if (label->wordWrap()) {
+                    const QRect room(0, 0, label->width(), 10000);
+                    const int high = QFontMetrics(label->font())
+                                         .boundingRect(room, Qt::TextWordWrap, QString::fromStdString(why) + chance)
+                                         .height();
+                    if (high > label->parentWidget()->height()) {
+                        cut << QStringLiteral("%1 > %2: ").arg(high).arg(label->parentWidget()->height()) +
+                                   QString::fromStdString(why);
+                    }
+                }
+            }
+            QCOMPARE(bar().height(), barHeight.value_or(bar().height()));
+            barHeight = bar().height();
+        }
+    }
+    QVERIFY2(cut.isEmpty(), qPrintable(cut.join(QLatin1Char('\n'))));
+}
+
+QTEST_MAIN(TestLessons)
+#include "test_lessons.moc"

@@ -1,0 +1,270 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Around the lessons: a pupil's locked window, the teacher's page, the tour.
+#include "tests/ui/support/window_rig.h"
+
+#include "datasets/catalog/lesson_catalog.h"
+#include "ui/plot/divergence_chart.h"
+#include "ui/learn/guess_mark.h"
+#include "ui/learn/classroom_panel.h"
+#include "ui/learn/guess_histogram.h"
+#include "ui/learn/lesson_bar.h"
+#include "ui/common/message_bar.h"
+#include "ui/shell/tour_bar.h"
+
+#include <gossip/model_io/provenance.h>
+
+#include <QApplication>
+#include <QTimer>
+
+#include <cmath>
+#include <numbers>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 60000;
+
+gossip::Lesson lessonCalled(const char* id)
+{
+    return *gossip::datasets::findLesson(id);
+}
+
+}  // namespace
+
+class TestTeaching : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void firstGuessesReachTheTeacher();
+    void aLockedWindowHasNoWayOut();
+    void nothingRunsBeforeItsGuess();
+    void aFolderThatTakesNothingIsTold();
+    void sheetsAreWrittenOrCancelled();
+    void aDroppedLessonStandsBesideTheOthers();
+    void aGuessIsDrawn();
+    void thePredictedLineIsThatOfTheRing();
+    void theTourEndsWithACutByHand();
+    void theTourIsOfferedOnceAndSkippedAtOnce();
+    void cleanup() { m_rig.close(); }
+
+private:
+    template <class Widget = QAbstractButton>
+    Widget* find(const char* name = nullptr)
+    {
+        return m_rig.window->findChild<Widget*>(QString::fromLatin1(name));
+    }
+    void answerAndRun(int answer);
+
+    std::optional<QTemporaryDir> m_folder;
+    WindowRig m_rig;
+};
+
+void TestTeaching::init()
+{
+    m_folder.emplace();
+    m_rig.open();
+}
+
+void TestTeaching::answerAndRun(int answer)
+{
+    QTRY_COMPARE(m_rig.lab().run()->phase(), RunSession::Phase::idle);
+    m_rig.window->findChildren<QAbstractButton*>(QStringLiteral("lessonAnswer"))[answer]->click();
+    m_rig.lab().run()->setPace(0.0);
+    find("lessonRun")->click();
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+}
+
+void TestTeaching::firstGuessesReachTheTeacher()
+{
+    m_rig.window->lockTo(lessonCalled("03-push"), m_folder->path());
+    answerAndRun(2);
+    find("lessonAgain")->click();
+    answerAndRun(0);  // wiser now
+    find("lessonNext")->click();
+    answerAndRun(1);
+    find("lessonNext")->click();
+    QCOMPARE(find("lessonNext")->text(), QStringLiteral("Next pupil"));
+    find("lessonNext")->click();
+    answerAndRun(1);
+
+    m_rig.open();
+    dropFiles(*m_rig.window, {m_folder->path()});
+    const auto& tally = find<ClassroomPanel>()->tally();
+    QTRY_VERIFY_WITH_TIMEOUT(tally, kPatienceMs);
+    QCOMPARE(tally->students, 2);
+    QCOMPARE(tally->confirmed, 1);
+    QCOMPARE(tally->steps[0].counts, (std::vector{0, 1, 1}));
+    QCOMPARE(tally->steps[1].counts, (std::vector{0, 1, 0}));
+    QTRY_VERIFY(find<GuessHistogram>()->isVisible());
+    QVERIFY(find<QLineEdit>("classCommand")->text().startsWith(QStringLiteral("gossiplab --lesson 03-push --locked")));
+}
+
+void TestTeaching::aLockedWindowHasNoWayOut()
+{
+    MainWindow& window = *m_rig.window;
+    window.lockTo(lessonCalled("03-push"), m_folder->path());
+    QVERIFY(!window.acceptDrops() && !window.actions().undo->isEnabled());
+    answerAndRun(0);
+    QStringList asked;
+    QTimer watch;
+    connect(&watch, &QTimer::timeout, [&asked] {
+        if (QWidget* dialog = QApplication::activeModalWidget()) {
+            asked << dialog->windowTitle();
+            dialog->close();
+        }
+    });
+    watch.start(10);
+    for (const char* keys :
+         {"Ctrl+3", "Ctrl+4", "Ctrl+5", "Ctrl+N", "Ctrl+O", "Ctrl+Shift+O", "Ctrl+S", "Ctrl+E", "F11"}) {
+        QTest::keySequence(&window, QKeySequence(QLatin1String(keys)));
+        QVERIFY2(find<LessonBar>()->isVisible(), keys);
+    }
+    for (const Page page : {Page::run, Page::prepare}) {
+        window.setPage(page);
+        for (const char* name : {"page3", "page4", "page5", "toResults", "toRace", "lessonClose", "ownData",
+                                 "exampleList", "saveFromPrepare", "browse"}) {
+            QVERIFY2(!find<QWidget>(name)->isVisible(), name);
+        }
+    }
+    gossip::Scenario renamed = m_rig.lab().document()->scenario();
+    renamed.name = "mine";
+    m_rig.lab().document()->setScenario(renamed);
+    QVERIFY(!find<LessonBar>()->isHidden());
+    QVERIFY(window.close());
+    QCOMPARE(asked, QStringList());
+}
+
+void TestTeaching::nothingRunsBeforeItsGuess()
+{
+    m_rig.window->lockTo(lessonCalled("04-one-machine"), m_folder->path());
+    m_rig.lab().start();
+    m_rig.lab().step();
+    QVERIFY(!m_rig.lab().run()->isActive() && !find("lessonRun")->isEnabled());
+    QTest::keyClick(find<GuessMark>(), Qt::Key_Up);
+    m_rig.lab().step();  // which changes the run
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
+    m_rig.lab().run()->setPace(0.0);
+    m_rig.window->actions().start->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QVERIFY(find<LessonBar>()->text().startsWith(QStringLiteral("You had a hand")));
+}
+
+void TestTeaching::aFolderThatTakesNothingIsTold()
+{
+    m_rig.window->lockTo(lessonCalled("03-push"), QStringLiteral("/dev/null/class"));
+    answerAndRun(0);
+    QTRY_VERIFY(m_rig.window->messageBar().isVisible());
+    QVERIFY(m_rig.window->messageBar().message().startsWith(QStringLiteral("Your guesses are not handed in")));
+}
+
+void TestTeaching::sheetsAreWrittenOrCancelled()
+{
+    m_rig.window->setPage(Page::learn);
+    const QString path = m_folder->filePath(QStringLiteral("sheet.pdf"));
+    for (const auto sheet : {ClassroomPanel::Sheet::worksheet, ClassroomPanel::Sheet::answers}) {
+        find<ClassroomPanel>()->writeSheet(sheet, path);
+        QTRY_VERIFY_WITH_TIMEOUT(find("classAnswers")->isEnabled(), kPatienceMs);
+        QCOMPARE(gossip::provenanceOf(path.toStdString())->scenario.name, "01-averages");
+        QVERIFY(QFile::remove(path));
+    }
+    gossip::Lesson endless = lessonCalled("03-push");
+    endless.steps[0].scenario.stop.seconds = 1e6;
+    find<ClassroomPanel>()->setLessons({endless});
+    find<ClassroomPanel>()->writeSheet(ClassroomPanel::Sheet::answers, path);
+    find("classCancel")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(find("classAnswers")->isEnabled(), kPatienceMs);
+    QVERIFY(!QFile::exists(path));
+}
+
+void TestTeaching::aDroppedLessonStandsBesideTheOthers()
+{
+    const QString mine = m_folder->filePath(QStringLiteral("mine"));
+    std::filesystem::copy(lessonCalled("03-push").folder, mine.toStdString());
+    for (const QString& dropped : {mine, m_folder->path()}) {
+        dropFiles(*m_rig.window, {dropped});
+        QCOMPARE(m_rig.window->page(), Page::learn);
+        const auto cards = m_rig.window->findChildren<QPushButton*>(QStringLiteral("beginLesson"));
+        QCOMPARE(cards.size(), 11);
+        cards.last()->click();
+        QCOMPARE(m_rig.lab().document()->scenario().name, "mine");
+    }
+}
+
+void TestTeaching::aGuessIsDrawn()
+{
+    gossip::Lesson lesson = lessonCalled("08-failures");
+    std::erase_if(lesson.steps, [](const gossip::LessonStep& step) { return !step.isDrawn; });
+    m_rig.window->beginLesson(lesson);
+    for (int turn = 0; turn < 3; ++turn) {  // one long wait may pass while a busy machine runs no timer
+        QTest::qWait(110);                  // charts lay themselves out ten times a second
+    }
+    auto* mark = find<GuessMark>();
+    QTest::mousePress(mark, Qt::LeftButton, {}, {0, mark->height() - 1});
+    QTest::mouseMove(mark, {mark->width() / 2, 0});
+    QTest::mouseMove(mark, {mark->width() * 3 / 4, mark->height() / 2});
+    QTest::mouseRelease(mark, Qt::LeftButton);
+    QCOMPARE(mark->curve()[0], 0);
+    QVERIFY(std::abs(mark->curve()[10] - 50) <= 2);
+    QCOMPARE(mark->curve()[20], 100);
+    QVERIFY(std::abs(mark->value() - 50) <= 1);
+    QTest::keyClick(mark, Qt::Key_PageDown);
+    QVERIFY(std::abs(mark->curve()[35] - 40) <= 1 && mark->curve()[20] == 100);
+}
+
+void TestTeaching::thePredictedLineIsThatOfTheRing()
+{
+    m_rig.window->beginLesson(lessonCalled("02-topologies"));
+    answerAndRun(0);
+    const std::vector<QStringList> rows = find<DivergenceChart>("divergenceChart")->table();
+    const qsizetype column = rows.front().indexOf(QStringLiteral("predicted_distance"));
+    const double left = rows.back()[column].toDouble() / rows[1][column].toDouble();
+    QVERIFY(std::abs(left - std::pow(1.0 - 0.039 * (1.0 - std::cos(std::numbers::pi / 8.0)), 200.0)) < 0.01);
+    QCOMPARE(rows[1][column], rows[1][column - 1]);
+    QVERIFY(rows.back()[column - 1].toDouble() < rows.back()[column].toDouble());  // as the lesson says
+}
+
+void TestTeaching::theTourEndsWithACutByHand()
+{
+    m_rig.lab().document()->setScenario(endlessScenario());
+    m_rig.window->startTourOnFirstLaunch();
+    const TourBar& tour = *find<TourBar>();
+    const auto pressWhatIsLit = [this] {
+        QTest::qWait(50);
+        const auto* ring = find<QWidget>("tourLight");
+        QTest::mouseClick(ring->parentWidget()->childAt(ring->geometry().center()), Qt::LeftButton);
+    };
+    pressWhatIsLit();
+    QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::watch, kPatienceMs);
+    m_rig.lab().run()->stop();  // there is nothing to cut any more
+    QTRY_VERIFY_WITH_TIMEOUT(!m_rig.lab().run()->isActive(), kPatienceMs);
+    QCOMPARE(tour.currentStep(), TourBar::Step::start);
+    pressWhatIsLit();
+    QTRY_VERIFY_WITH_TIMEOUT(find("tourNext")->isVisible() && find("cut")->isEnabled(), kPatienceMs);
+    find("tourNext")->click();
+    QVERIFY(!find("tourNext")->isVisible());
+    pressWhatIsLit();
+    QTRY_COMPARE_WITH_TIMEOUT(tour.currentStep(), TourBar::Step::done, kPatienceMs);
+    QTRY_VERIFY(find("restore")->isEnabled());
+    pressWhatIsLit();
+    QTRY_VERIFY_WITH_TIMEOUT(tour.isHidden(), kPatienceMs);
+}
+
+void TestTeaching::theTourIsOfferedOnceAndSkippedAtOnce()
+{
+    const TourBar& tour = *find<TourBar>();
+    m_rig.window->startTourOnFirstLaunch();
+    QVERIFY(tour.isVisible());
+    find("tourClose")->click();
+    m_rig.window->startTourOnFirstLaunch();
+    QVERIFY(tour.isHidden() && find<QWidget>("tourLight")->isHidden());
+    m_rig.window->beginLesson(lessonCalled("03-push"));
+    m_rig.window->actions().tour->trigger();
+    QVERIFY(tour.isVisible() && find<LessonBar>()->isHidden());
+    QCOMPARE(m_rig.lab().document()->scenario().name, "two-plants");
+    m_rig.window->beginLesson(lessonCalled("03-push"));
+    QVERIFY(tour.isHidden());
+}
+
+QTEST_MAIN(TestTeaching)
+#include "test_teaching.moc"

@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reports as files: made, and read back by a program that is not ours.
+#include "tests/support/report_folders.h"
+#include "ui/common/report_dialog.h"
+#include "ui/report/pagination.h"
+#include "ui/report/pdf_outline.h"
+#include "ui/report/report_file.h"
+
+#include <gossip/model_io/provenance.h>
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QImage>
+#include <QProcess>
+#include <QPushButton>
+#include <QRegularExpression>
+#include <QStandardPaths>
+#include <QXmlStreamReader>
+
+using namespace gossip;
+using namespace gossip::test;
+using namespace gossip::ui;
+
+namespace {
+
+/// A file's text as poppler finds it; empty where that is not installed.
+QString textOf(const QString& pdf)
+{
+    QProcess reader;
+    reader.start(QStringLiteral("pdftotext"), {QStringLiteral("-layout"), pdf, QStringLiteral("-")});
+    return reader.waitForFinished() ? QString::fromUtf8(reader.readAllStandardOutput()).simplified() : QString();
+}
+
+/// Whether nothing is drawn in the margins.
+bool isEmptyBeside(const QImage& page, int margin)
+{
+    for (int y = 0; y < page.height(); ++y) {
+        for (int x = 0; x < margin; ++x) {
+            if (qGray(page.pixel(x, y)) < 250 || qGray(page.pixel(page.width() - 1 - x, y)) < 250) {
+                return false;
+            }
+        }
+    }
+    return !page.isNull();
+}
+
+bool canRead()
+{
+    return !QStandardPaths::findExecutable(QStringLiteral("pdftotext")).isEmpty();
+}
+
+QString write(const QTemporaryDir& dir, const std::string& folder, const char* name, const char* language)
+{
+    const Result<report::Document> document = report::buildReport(folder);
+    if (!document) {
+        qFatal("%s", document.error().str().c_str());
+    }
+    const QString path = dir.filePath(QLatin1String(name));
+    const Result<void> written = writeReport(*document, path.toStdString(), language);
+    if (!written) {
+        qFatal("%s", written.error().str().c_str());
+    }
+    return path;
+}
+
+}  // namespace
+
+class TestReportFiles : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aPdfIsReadBackInBothLanguages();
+    void aWebPageIsWholeAndLoadsNothing();
+    void aSweepIsReadBackInBothLanguages();
+    void sixtyFourWorkersHaveRoom();
+    void aRunThatBrokeOffIsReported();
+    void nothingLeavesItsPage();
+    void piecesThatBelongTogetherStayTogether();
+    void anUnknownPdfComesBackAsItIs();
+    void whatCannotBeWrittenIsSaid();
+    void theWindowMakesOne();
+    void aReportOfNumbersHasNoImages();
+};
+
+void TestReportFiles::aPdfIsReadBackInBothLanguages()
+{
+    const QTemporaryDir dir;
+    const std::string folder = runIn(dir, crashing());
+    const QString english = write(dir, folder, "en.pdf", "en");
+    const QString japanese = write(dir, folder, "ja.pdf", "ja");
+    // The scenario is inside.
+    const QByteArray bytes = contentOf(english.toStdString());
+    QVERIFY(bytes.startsWith("%PDF-"));
+    QVERIFY(bytes.contains("<lab:gossiplab>"));
+    QVERIFY(bytes.contains("/Outlines"));
+    if (!canRead()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
+    }
+    for (const char* part : {"One of them fails", "What the disturbances did", "Down: 1", "did not wait",
+                             "What this does not show", "Page 1 of"}) {
+        QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
+    }
+    for (const char* part : {"1台が故障", "障害の影響", "故障中：1", "この報告書では分からないこと"}) {
+        QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
+    }
+}
+
+void TestReportFiles::aWebPageIsWholeAndLoadsNothing()
+{
+    const QTemporaryDir dir;
+    const std::string folder = raceIn(dir, {"gosgd", "allreduce"}, {1});
+    const QString page = QString::fromUtf8(contentOf(write(dir, folder, "page.html", "ja").toStdString()));
+    QVERIFY(page.contains(QStringLiteral("<html lang=\"ja\">")));
+    QVERIFY(page.contains(QString::fromUtf8("全員同期方式")));
+    static const QRegularExpression loads(QStringLiteral("<link|<iframe|url\\(|src=\"(?!data:)|href=|@import"));
+    QVERIFY2(!page.contains(loads), qPrintable(loads.match(page).captured()));
+
+    // The only script is no program but the scenario.
+    static const QRegularExpression script(QStringLiteral("<script([^>]*)>(.*?)</script>"),
+                                           QRegularExpression::DotMatchesEverythingOption);
+    QCOMPARE(page.count(QStringLiteral("<script")), qsizetype(1));
+    const QRegularExpressionMatch found = script.match(page);
+    QCOMPARE(found.captured(1), QStringLiteral(" type=\"application/json\" id=\"gossiplab\""));
+    const Result<Provenance> provenance = readProvenance(found.captured(2).toStdString(), dir.path().toStdString());
+    QVERIFY(provenance);
+    QVERIFY(provenance->state == Provenance::State::unchanged);
+    QCOMPARE(provenance->scenario.name, std::string("crashing"));
+
+    // Every figure is well-formed.
+    static const QRegularExpression figure(QStringLiteral("<svg.*?</svg>"),
+                                           QRegularExpression::DotMatchesEverythingOption);
+    int figures = 0;
+    for (auto each = figure.globalMatch(page); each.hasNext(); ++figures) {
+        QXmlStreamReader xml(each.next().captured());
+        while (!xml.atEnd()) {
+            xml.readNext();
+        }
+        QVERIFY2(!xml.hasError(), qPrintable(xml.errorString()));
+    }
+    QVERIFY(figures >= 5);
+}
+
+void TestReportFiles::aSweepIsReadBackInBothLanguages()
+{
+    const QTemporaryDir dir;
+    const std::string folder = sweepIn(
+        dir, smallSweep(R"("keys": {"protocol.probability": [0.1, 1], "dataset.partition.kind": ["iid", "labels"]})"));
+    const QString english = write(dir, folder, "en.pdf", "en");
+    const QString japanese = write(dir, folder, "ja.pdf", "ja");
+    QVERIFY(QFileInfo(english).size() > 10000);
+    if (!canRead()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
+    }
+    for (const char* part :
+         {"The settings compared", "exchange probability p 10", "a few classes each", "even (IID)"}) {
+        QVERIFY2(textOf(english).contains(QLatin1String(part)), part);
+    }
+    for (const char* part : {"情報交換の頻度 10", "均等に配る"}) {
+        QVERIFY2(textOf(japanese).contains(QString::fromUtf8(part)), part);
+    }
+    for (const QString& pdf : {english, japanese}) {  // sentences speak of keys by their names
+        QVERIFY(!textOf(pdf).contains(QStringLiteral("gosgd (")));
+    }
+}
+
+void TestReportFiles::sixtyFourWorkersHaveRoom()
+{
+    const QTemporaryDir dir;
+    const QString pdf = write(dir, runIn(dir, crashing(64)), "many.pdf", "en");
+    QVERIFY(QFileInfo(pdf).size() > 10000);
+    if (!canRead()) {
+        QSKIP("pdftotext is not installed (poppler-utils): the text is not read back");
+    }
+    QVERIFY(textOf(pdf).contains(QStringLiteral("64 machines")));
+    QVERIFY(textOf(pdf).contains(QStringLiteral("Who exchanged with whom")));
+}
+
+void TestReportFiles::aRunThatBrokeOffIsReported()
+{
+    const QTemporaryDir dir;
+    const std::string folder = runIn(dir, crashing());
+    QVERIFY(QFile::remove(QString::fromStdString(folder + "/summary.json")));
+    const QString page = QString::fromUtf8(contentOf(write(dir, folder, "page.html", "ja").toStdString()));
+    QVERIFY(page.contains(QString::fromUtf8("この実験は途中で切れた")));
+    QVERIFY(QFileInfo(write(dir, folder, "broken.pdf", "en")).size() > 10000);
+}
+
+/// Around a page's text nothing but its head and foot is drawn.
+void TestReportFiles::nothingLeavesItsPage()
+{
+    if (QStandardPaths::findExecutable(QStringLiteral("pdftoppm")).isEmpty()) {
+        QSKIP("pdftoppm is not installed (poppler-utils): pages are not looked at");
+    }
+    const QTemporaryDir dir;
+    const std::string folder = raceIn(dir, {"gosgd", "easgd", "allreduce"}, {1, 2});
+    for (const char* language : {"en", "ja"}) {
+        const QString pdf = write(dir, folder, "pages.pdf", language);
+        QProcess painter;
+        painter.start(QStringLiteral("pdftoppm"), {QStringLiteral("-r"), QStringLiteral("72"), QStringLiteral("-png"),
+                                                   pdf, dir.filePath(QLatin1String(language))});
+        QVERIFY(painter.waitForFinished());
+        const QStringList pages = QDir(dir.path()).entryList({QLatin1String(language) + QStringLiteral("-*.png")});
+        QVERIFY(pages.size() > 2);
+        for (const QString& name : pages) {
+            QVERIFY2(isEmptyBeside(QImage(dir.filePath(name)), 50), qPrintable(name));
+        }
+    }
+}
+
+void TestReportFiles::piecesThatBelongTogetherStayTogether()
+{
+    const auto piece = [](double height, bool staysWithNext, double least = 0.0) {
+        return LayoutItem{.height = height, .minHeight = least, .gap = 10.0, .keepWithNext = staysWithNext};
+    };
+    // A heading moves with what it heads.
+    const std::vector<LayoutItem> moved{piece(60.0, false), piece(10.0, true), piece(30.0, false)};
+    QCOMPARE(paginate(moved, 100.0).size(), std::size_t(2));
+    QCOMPARE(paginate(moved, 100.0)[1].size(), std::size_t(2));
+    QCOMPARE(paginate(moved, 120.0).size(), std::size_t(1));
+    // A figure gives way before it moves, but not below what it needs.
+    const std::vector<LayoutItem> shrunk{piece(60.0, false), piece(50.0, false, 30.0)};
+    QCOMPARE(paginate(shrunk, 100.0).size(), std::size_t(1));
+    QCOMPARE(paginate(shrunk, 100.0)[0][1].height, 30.0);
+    QCOMPARE(paginate(shrunk, 99.0).size(), std::size_t(2));
+    // A last page of a few lines is saved by smaller gaps.
+    const std::vector<LayoutItem> few{piece(45.0, false), piece(45.0, false), piece(5.0, false)};
+    QCOMPARE(paginate(few, 110.0).size(), std::size_t(2));
+    QCOMPARE(paginateCompactly(few, 110.0).size(), std::size_t(1));
+}
+
+void TestReportFiles::anUnknownPdfComesBackAsItIs()
+{
+    const std::vector<Bookmark> one{{QStringLiteral("Title"), 0, 100.0}};
+    for (const QByteArray& pdf : {QByteArray(), QByteArray("%PDF-1.7 trailer"), QByteArray("nothing of the kind")}) {
+        QCOMPARE(addPdfOutline(pdf, one, QStringLiteral("en")), pdf);
+    }
+}
+
+void TestReportFiles::whatCannotBeWrittenIsSaid()
+{
+    const QTemporaryDir dir;
+    const Result<report::Document> document = report::buildReport(runIn(dir, crashing()));
+    QVERIFY(document);
+    QVERIFY(!writeReport(*document, "/nowhere/report.pdf", "en"));
+    QVERIFY(hasReportExtension("a.PDF"));
+    QVERIFY(!hasReportExtension("a.doc"));
+}
+
+void TestReportFiles::theWindowMakesOne()
+{
+    const QTemporaryDir dir;
+    ReportSource source;
+    source.folder = runIn(dir, crashing());
+    source.dataset = stripes();
+    auto* dialog = new ReportDialog(source, nullptr);
+    dialog->findChild<QComboBox*>(QStringLiteral("reportLanguage"))->setCurrentIndex(0);
+    dialog->findChild<QCheckBox*>(QStringLiteral("reportPictures"))->setChecked(true);
+    dialog->show();
+    const auto* open = dialog->findChild<QPushButton*>(QStringLiteral("reportOpen"));
+    QVERIFY(!open->isVisible());
+    const QString path = dir.filePath(QStringLiteral("from the window.html"));
+    dialog->generate(path);
+    QTRY_VERIFY(!dialog->isBusy());
+    QVERIFY2(open->isVisible(), qPrintable(dialog->statusText()));
+    QVERIFY(contentOf(path.toStdString()).contains("<html lang=\"ja\">"));
+    dialog->generate(QStringLiteral("/nowhere/report.pdf"));
+    QTRY_VERIFY(!dialog->isBusy());
+    QVERIFY(!open->isVisible());
+    QVERIFY(!dialog->statusText().isEmpty());
+    delete dialog;
+}
+
+void TestReportFiles::aReportOfNumbersHasNoImages()
+{
+    const QTemporaryDir dir;
+    ReportSource source;
+    source.folder = runIn(dir, scenarioFrom(R"({"schema_version": 1, "workload": "averaging", "clock": "simulated",
+        "stop": {"steps": 400}})"));
+    ReportDialog dialog(source, nullptr);
+    dialog.findChild<QCheckBox*>(QStringLiteral("reportPictures"))->setChecked(true);
+    const QString path = dir.filePath(QStringLiteral("numbers.html"));
+    dialog.generate(path);
+    QTRY_VERIFY(!dialog.isBusy());
+    QVERIFY2(QFile::exists(path), qPrintable(dialog.statusText()));
+}
+
+QTEST_MAIN(TestReportFiles)
+#include "test_report_files.moc"

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the window does when a run fails: it says what happened and offers what may help, a button each.
+#include "tests/ui/support/window_rig.h"
+
+#include "ui/common/runs_folder.h"
+#include "ui/results/failure_panel.h"
+#include "ui/import/import_page.h"
+#include "ui/common/message_bar.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QLabel>
+#include <QPushButton>
+#include <QTabWidget>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 60000;
+
+/// Diverges within its first steps.
+gossip::Scenario tooFast()
+{
+    return *gossip::parseScenario(R"({"schema_version": 1, "name": "too-fast", "dataset": {"id": "stripes"},
+        "model": {"id": "mlp"}, "workers": {"count": 4}, "clock": "simulated", "stop": {"epochs": 5},
+        "training": {"learning_rate": 100, "momentum": 0.9}})");
+}
+
+}  // namespace
+
+class TestFailedRuns : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup() { m_rig.close(); }
+    void aDivergedRunOffersASmallerRateAsOneUndoStep();
+    void itsFolderTellsTheSame();
+    void missingDataLeadToWhereTheyAreFound();
+    void nobodyIsTakenAwayFromAnotherPage();
+    void diagnosticsAreCopiedWithoutPaths();
+
+private:
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    [[nodiscard]] FailurePanel* panel() { return m_rig.window->findChild<FailurePanel*>(); }
+    /// Texts that can be read there.
+    [[nodiscard]] QString texts()
+    {
+        QString all;
+        for (const QLabel* label : panel()->findChildren<QLabel*>()) {
+            all += label->isVisible() ? label->text() + QLatin1Char('\n') : QString();
+        }
+        return all;
+    }
+    [[nodiscard]] QList<QPushButton*> remedies()
+    {
+        QList<QPushButton*> buttons = panel()->findChildren<QPushButton*>();
+        buttons.removeIf([](const QPushButton* button) { return !button->isVisible(); });
+        return buttons;
+    }
+    [[nodiscard]] bool fails()
+    {
+        lab().start();
+        return QTest::qWaitFor([this] { return !lab().run()->isActive() && lab().run()->failure(); }, kPatienceMs);
+    }
+
+    WindowRig m_rig;
+};
+
+void TestFailedRuns::init()
+{
+    m_rig.open();
+    lab().document()->setScenario(tooFast());
+    QVERIFY(!panel()->isVisible());
+}
+
+void TestFailedRuns::aDivergedRunOffersASmallerRateAsOneUndoStep()
+{
+    QVERIFY(fails());
+    QCOMPARE(m_rig.window->page(), Page::results);
+    QVERIFY2(texts().contains(QStringLiteral("at a learning rate of 100")), qPrintable(texts()));
+    QVERIFY(texts().contains(QDir::toNativeSeparators(lab().run()->folder())));
+    QVERIFY(!m_rig.window->messageBar().isVisible());
+    // What it would say of a model that diverged: no defect was missed.
+    QVERIFY(!m_rig.window->findChild<QTabWidget*>(QStringLiteral("resultTabs"))->isVisible());
+    QCOMPARE(remedies().size(), 2);
+    QCOMPARE(remedies().first()->text(), QStringLiteral("Try a tenth of the learning rate"));
+
+    QSignalSpy started(lab().run(), &RunSession::started);
+    remedies().first()->click();
+    QVERIFY(started.wait(kPatienceMs));
+    QCOMPARE(lab().run()->scenario().training.learningRate, 10.0);
+    QCOMPARE(lab().document()->scenario().training.learningRate, 10.0);
+    QCOMPARE(lab().document()->history()->count(), 1);
+    QVERIFY(!panel()->isVisibleTo(panel()->parentWidget()));
+    lab().document()->history()->undo();
+    QCOMPARE(gossip::toJson(lab().document()->scenario()), gossip::toJson(tooFast()));
+}
+
+void TestFailedRuns::itsFolderTellsTheSame()
+{
+    QVERIFY(fails());
+    const QString told = texts();
+    const QString folder = lab().run()->folder();
+    lab().document()->setScenario(endlessScenario());
+    QVERIFY(!panel()->isVisible());  // what helped the one does not help the other
+    m_rig.window->setPage(Page::run);
+    m_rig.window->openAtStart(folder);
+    QTRY_VERIFY_WITH_TIMEOUT(panel()->isVisible(), kPatienceMs);
+    QCOMPARE(texts(), told);
+    QCOMPARE(remedies().size(), 2);
+}
+
+void TestFailedRuns::missingDataLeadToWhereTheyAreFound()
+{
+    gossip::Scenario scenario = tooFast();
+    scenario.dataset.path = "/no/such/pictures";
+    lab().document()->setScenario(scenario);
+    QVERIFY(fails());
+    QVERIFY2(texts().contains(QStringLiteral("/no/such/pictures")), qPrintable(texts()));
+    QCOMPARE(remedies().size(), 1);
+    remedies().first()->click();
+    QCOMPARE(m_rig.window->page(), Page::prepare);
+    QVERIFY(m_rig.window->findChild<ImportPage*>()->isVisible());
+}
+
+void TestFailedRuns::nobodyIsTakenAwayFromAnotherPage()
+{
+    QSignalSpy started(lab().run(), &RunSession::started);
+    lab().start();
+    QVERIFY(started.wait(kPatienceMs));
+    m_rig.window->setPage(Page::prepare);
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->failure(), kPatienceMs);
+    QCOMPARE(m_rig.window->page(), Page::prepare);
+    QTRY_VERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("diverged")));
+}
+
+void TestFailedRuns::diagnosticsAreCopiedWithoutPaths()
+{
+    QVERIFY(fails());
+    m_rig.window->actions().diagnostics->trigger();
+    const QString copied = QGuiApplication::clipboard()->text();
+    for (const char* part : {"oneDNN", "Qt ", "run.ended", "\"name\":\"too-fast\""}) {
+        QVERIFY2(copied.contains(QLatin1String(part)), qPrintable(copied));
+    }
+    QVERIFY2(!copied.contains(QFileInfo(runsFolder()).path()), qPrintable(copied));
+    QVERIFY(m_rig.window->messageBar().message().startsWith(QStringLiteral("Copied")));
+}
+
+QTEST_MAIN(TestFailedRuns)
+#include "test_failed_runs.moc"

@@ -1,0 +1,506 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/workspace.h"
+#include "ui/results/threshold_chart.h"
+#include "ui/common/theme/theme.h"
+#include "ui/session/run_history.h"
+#include "ui/common/format.h"
+#include "ui/results/cost_panel.h"
+#include "ui/results/export_panel.h"
+#include "ui/results/inspection_panel.h"
+#include "ui/results/mistakes_panel.h"
+#include "ui/common/report_dialog.h"
+#include "ui/results/results_page.h"
+
+#include <gossip/model_io/model_file.h>
+#include <gossip/model_io/provenance.h>
+
+#include <QApplication>
+#include <QComboBox>
+#include <QDir>
+#include <QDoubleSpinBox>
+#include <QFile>
+#include <QLabel>
+#include <QListWidget>
+#include <QPushButton>
+#include <QSettings>
+#include <QSignalSpy>
+#include <QSlider>
+#include <QStackedWidget>
+#include <QStandardPaths>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QtTest>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kRunMs = 60000;
+
+QString allTexts(const QWidget& page)
+{
+    QStringList texts;
+    for (const auto* label : page.findChildren<QLabel*>()) {
+        if (label->isVisibleTo(&page)) {
+            texts << label->text();
+        }
+    }
+    return texts.join(QLatin1Char('\n'));
+}
+
+}  // namespace
+
+class TestResultsPage : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void cleanupTestCase() { m_theme.reset(); }
+    void init();
+    void cleanup();
+
+    void emptyPageOffersTheOneActThatFillsIt();
+    void endedRunShowsWhatItsSummarySays();
+    void csvExportCopiesEveryFileAndNeverOverwrites();
+    void onnxOfAnyWorkerIsWrittenOffTheWindowsThread();
+    void exportToAnImpossiblePlaceIsExplained();
+    void chartsAreWrittenAsPngAndSvg();
+    void figuresAreWrittenForOtherPrograms();
+    void runningModelIsEvaluatedOnDemand();
+    void averagingShowsSpreadInsteadOfAccuracy();
+    void pageMayGoWhileAnExportIsUnderWay();
+    void anOpenedFolderGivesItsModelAway();
+    void anEndedRunIsReported();
+    void noPriceIsInvented();
+    void withAGoodClassTheInspectionLeads();
+    void theGoodClassIsChosenHereAndCanBeTakenBack();
+    void anOpenedFolderStillHasItsCurve();
+    void aWorkerIsComparedWithTheMeanModel();
+    void wronglyLabelledImagesAreLeftOutByTheScenario();
+    void eachSiteSeesWhatTheModelIsWorthToIt();
+    void unevenClassesHaveTheirBalancedAccuracyToo();
+
+private:
+    void open(const std::vector<std::string>& overrides);
+    void runToTheEnd();
+    void waitForExport();
+    [[nodiscard]] InspectionPanel* inspection() const { return m_page->findChild<InspectionPanel*>(); }
+
+    std::unique_ptr<ThemeStore> m_theme;
+    std::unique_ptr<QTemporaryDir> m_folder;
+    std::unique_ptr<Workspace> m_lab;
+    std::unique_ptr<RunHistory> m_history;
+    std::unique_ptr<ResultsPage> m_page;
+};
+
+void TestResultsPage::initTestCase()
+{
+    QStandardPaths::setTestModeEnabled(true);
+    QCoreApplication::setOrganizationName(QStringLiteral("gossiplab-tests"));
+    QCoreApplication::setApplicationName(QStringLiteral("results-page"));
+    m_theme = std::make_unique<ThemeStore>();
+}
+
+void TestResultsPage::init()
+{
+    m_folder = std::make_unique<QTemporaryDir>();
+    QSettings().setValue(QStringLiteral("runs folder"), m_folder->path());
+    m_lab = std::make_unique<Workspace>();
+    m_history = std::make_unique<RunHistory>(m_lab->run());
+    open({"stop.epochs=1"});
+    m_page = std::make_unique<ResultsPage>(m_history.get(), m_lab->document());
+    m_page->resize(1208, 704);
+    m_page->show();
+}
+
+void TestResultsPage::cleanup()
+{
+    m_page.reset();
+    m_lab.reset();
+    m_folder.reset();
+}
+
+void TestResultsPage::open(const std::vector<std::string>& overrides)
+{
+    const auto scenario = gossip::parseScenario(R"({"schema_version": 1, "name": "small", "dataset": {"id": "stripes"},
+        "model": {"id": "softmax"}, "workers": {"count": 2}, "training": {"batch": 16},
+        "evaluation": {"every_s": 0.2, "worker_samples": 50}})",
+                                                overrides);
+    QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
+    m_lab->document()->setScenario(*scenario);
+}
+
+void TestResultsPage::runToTheEnd()
+{
+    QSignalSpy ended(m_lab->run(), &RunSession::ended);
+    QSignalSpy failed(m_lab->run(), &RunSession::failed);
+    m_lab->start();
+    QVERIFY(ended.wait(kRunMs));
+    QVERIFY2(failed.isEmpty(), failed.isEmpty() ? "" : qPrintable(failed.first().first().toString()));
+}
+
+void TestResultsPage::waitForExport()
+{
+    QTRY_VERIFY_WITH_TIMEOUT(!m_page->exports()->isBusy(), kRunMs);
+}
+
+void TestResultsPage::emptyPageOffersTheOneActThatFillsIt()
+{
+    QSignalSpy starts(m_page.get(), &ResultsPage::startRequested);
+    QList<QPushButton*> visible;
+    for (auto* button : m_page->findChildren<QPushButton*>()) {
+        if (button->isVisible()) {
+            visible << button;
+        }
+    }
+    QCOMPARE(visible.size(), 1);
+    visible.first()->click();
+    QCOMPARE(starts.count(), 1);
+}
+
+void TestResultsPage::endedRunShowsWhatItsSummarySays()
+{
+    runToTheEnd();
+    const gossip::Summary& summary = *m_lab->run()->summary();
+    QVERIFY(summary.evaluation.has_value());
+    const QString texts = allTexts(*m_page);
+    QVERIFY2(texts.contains(percentText(summary.final.metrics.testAccuracy)), qPrintable(texts));
+    QVERIFY2(texts.contains(byteCountText(summary.final.metrics.bytesSent)), qPrintable(texts));
+    QVERIFY(texts.contains(protocolText("gosgd")));
+    QVERIFY(texts.contains(QStringLiteral("seed 1")));
+    int tables = 0;
+    for (const auto* table : m_page->findChildren<QTableView*>()) {
+        if (table->objectName() == QLatin1String("tryAnswers")) {
+            continue;  // nothing was tried
+        }
+        ++tables;
+        QCOMPARE(std::size_t(table->model()->rowCount()), m_lab->run()->dataset()->classNames.size());
+    }
+    QCOMPARE(tables, 2);
+}
+
+void TestResultsPage::csvExportCopiesEveryFileAndNeverOverwrites()
+{
+    runToTheEnd();
+    const QString target = m_folder->filePath(QStringLiteral("taken"));
+    m_page->exports()->exportCsv(target);
+    waitForExport();
+    const QStringList source =
+        QDir(m_lab->run()->folder()).entryList({QStringLiteral("*.csv"), QStringLiteral("scenario.json")});
+    QVERIFY(source.size() >= 5);
+    QCOMPARE(QDir(target).entryList(QDir::Files), source);
+    for (const QString& name : source) {
+        QFile a(m_lab->run()->folder() + QLatin1Char('/') + name), b(target + QLatin1Char('/') + name);
+        QVERIFY(a.open(QIODevice::ReadOnly) && b.open(QIODevice::ReadOnly));
+        QCOMPARE(b.readAll(), a.readAll());
+    }
+    m_page->exports()->exportCsv(target);
+    waitForExport();
+    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("already holds files")),
+             qPrintable(m_page->exports()->statusText()));
+}
+
+void TestResultsPage::onnxOfAnyWorkerIsWrittenOffTheWindowsThread()
+{
+    runToTheEnd();
+    auto* models = m_page->exports()->findChild<QComboBox*>();
+    QCOMPARE(models->count(), 4);  // the mean model, the best so far and two workers
+    QList<QByteArray> written;
+    for (int choice = 0; choice < models->count(); ++choice) {
+        models->setCurrentIndex(choice);
+        const QString path = m_folder->filePath(QStringLiteral("model%1.onnx").arg(choice));
+        m_page->exports()->exportModel(path);
+        QVERIFY(m_page->exports()->isBusy());  // it came back before the work was done
+        waitForExport();
+        QFile file(path);
+        QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(m_page->exports()->statusText()));
+        written << file.readAll();
+        QVERIFY(written.last().size() > 1000);
+    }
+    QVERIFY(written[0] != written[2]);
+    QVERIFY(written[2] != written[3]);
+}
+
+void TestResultsPage::exportToAnImpossiblePlaceIsExplained()
+{
+    runToTheEnd();
+    m_page->exports()->exportModel(QStringLiteral("/proc/nowhere/model.onnx"));
+    waitForExport();
+    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("/proc/nowhere")),
+             qPrintable(m_page->exports()->statusText()));
+    m_page->exports()->exportCsv(QStringLiteral("/proc/nowhere"));
+    waitForExport();
+    QVERIFY2(m_page->exports()->statusText().contains(QStringLiteral("/proc/nowhere")),
+             qPrintable(m_page->exports()->statusText()));
+}
+
+void TestResultsPage::chartsAreWrittenAsPngAndSvg()
+{
+    runToTheEnd();
+    m_page->exports()->exportCharts(m_folder->path(), QStringLiteral("png"));
+    m_page->exports()->exportCharts(m_folder->path(), QStringLiteral("svg"));
+    m_page->exports()->exportCharts(m_folder->path(), QStringLiteral("pdf"));
+    const QDir folder(m_folder->path());
+    const QStringList png = folder.entryList({QStringLiteral("*.png")}),
+                      svg = folder.entryList({QStringLiteral("*.svg")});
+    QCOMPARE(png.size(), 4);
+    QCOMPARE(svg.size(), 4);
+    QCOMPARE(folder.entryList({QStringLiteral("*.pdf")}).size(), 4);
+    const QImage image(folder.filePath(png.first()));
+    QVERIFY(image.width() >= 600);
+    QFile drawing(folder.filePath(svg.first()));
+    QVERIFY(drawing.open(QIODevice::ReadOnly));
+    QVERIFY(drawing.readAll().contains("<svg"));
+}
+
+void TestResultsPage::figuresAreWrittenForOtherPrograms()
+{
+    runToTheEnd();
+    const QString path = m_folder->filePath(QStringLiteral("figures.xlsx"));
+    m_page->exports()->exportFile(path);
+    waitForExport();
+    QVERIFY2(m_page->exports()->statusText().contains(path), qPrintable(m_page->exports()->statusText()));
+    QVERIFY(bool(gossip::provenanceOf(path.toStdString())));
+    m_page->exports()->exportFile(m_folder->filePath(QStringLiteral("trace.json")));
+    waitForExport();
+    QVERIFY(m_page->exports()->statusText().contains(QStringLiteral("recording.timeline")));
+}
+
+void TestResultsPage::runningModelIsEvaluatedOnDemand()
+{
+    open({"stop.seconds=600", "workers.step_ms=5"});
+    QSignalSpy started(m_lab->run(), &RunSession::started);
+    QSignalSpy evaluated(m_page->exports(), &ExportPanel::evaluated);
+    m_lab->start();
+    QVERIFY(started.wait(kRunMs));
+    auto* button = m_page->findChild<QPushButton*>(QStringLiteral("evaluateNow"));
+    m_page->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_page.get()));
+    button->setFocus();
+    m_page->exports()->evaluateNow();
+    QVERIFY(!button->isEnabled());
+    QVERIFY(QApplication::focusWidget() == m_page->exports());  // not the price that stands next
+    QVERIFY(evaluated.wait(kRunMs));
+    QVERIFY(m_lab->run()->isActive());
+    const auto evaluation = evaluated.first().first().value<gossip::Evaluation>();
+    QVERIFY(allTexts(*m_page).contains(percentText(evaluation.accuracy)));
+    QSignalSpy ended(m_lab->run(), &RunSession::ended);
+    m_lab->run()->stop();
+    QVERIFY(ended.wait(kRunMs));
+}
+
+void TestResultsPage::averagingShowsSpreadInsteadOfAccuracy()
+{
+    const auto scenario = gossip::parseScenario(
+        R"({"schema_version": 1, "workload": "averaging", "workers": {"count": 4}, "stop": {"steps": 2000}})");
+    QVERIFY2(bool(scenario), scenario ? "" : scenario.error().str().c_str());
+    m_lab->document()->setScenario(*scenario);
+    runToTheEnd();
+    for (const auto* table : m_page->findChildren<QTableView*>()) {
+        QVERIFY(!table->isVisible());
+    }
+    QVERIFY(allTexts(*m_page).contains(numberText(m_lab->run()->summary()->final.metrics.consensusDistance)));
+}
+
+void TestResultsPage::pageMayGoWhileAnExportIsUnderWay()
+{
+    runToTheEnd();
+    const QString path = m_folder->filePath(QStringLiteral("late.onnx"));
+    m_page->exports()->exportModel(path);
+    m_page.reset();  // waits for the file; its outcome has nobody left to tell
+    m_lab.reset();
+    QVERIFY(QFile::exists(path));
+    QCoreApplication::processEvents();
+}
+
+void TestResultsPage::anOpenedFolderGivesItsModelAway()
+{
+    runToTheEnd();
+    auto* choice = m_page->findChild<QComboBox*>(QStringLiteral("exportModelChoice"));
+    choice->setCurrentIndex(choice->count() - 1);  // a single worker's, which no folder keeps
+    const QString folder = m_lab->run()->folder();
+    QSignalSpy ended(m_lab->run(), &RunSession::ended);
+    m_lab->run()->open(folder);
+    QVERIFY(ended.wait(kRunMs));
+    QVERIFY(m_lab->run()->engineRun() == nullptr);
+    QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("exportOnnx"))->isEnabled());
+    // On the live clock an earlier evaluation is sometimes the best.
+    QCOMPARE(choice->count(), QFile::exists(folder + QStringLiteral("/best.onnx")) ? 2 : 1);
+    choice->setCurrentIndex(0);
+    const QString taken = m_folder->filePath(QStringLiteral("taken.onnx"));
+    m_page->exports()->exportModel(taken);
+    waitForExport();
+    const auto content = [](const QString& path) {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    };
+    QVERIFY(!content(taken).isEmpty());
+    QCOMPARE(content(taken), content(folder + QStringLiteral("/model.onnx")));
+}
+
+void TestResultsPage::anEndedRunIsReported()
+{
+    auto* button = m_page->findChild<QPushButton*>(QStringLiteral("makeReport"));
+    runToTheEnd();
+    QVERIFY(button->isEnabled());
+    button->click();
+    auto* dialog = m_page->findChild<ReportDialog*>();
+    QVERIFY(dialog != nullptr);
+    const QString path = m_folder->filePath(QStringLiteral("report.html"));
+    dialog->generate(path);
+    QTRY_VERIFY_WITH_TIMEOUT(!dialog->isBusy(), kRunMs);
+    QVERIFY2(QFile::exists(path), qPrintable(dialog->statusText()));
+}
+
+void TestResultsPage::noPriceIsInvented()
+{
+    const auto* panel = m_page->findChild<CostPanel*>();
+    const QString texts = panel->texts().join(QLatin1Char('\n'));
+    QVERIFY2(!texts.contains(QStringLiteral("USD")), qPrintable(texts));
+    m_page->findChild<QDoubleSpinBox*>(QStringLiteral("priceHour"))->setValue(60.0);
+    QVERIFY(panel->texts().join(QLatin1Char('\n')).contains(QStringLiteral("USD")));
+    QSettings().remove(QStringLiteral("prices"));
+}
+
+void TestResultsPage::withAGoodClassTheInspectionLeads()
+{
+    open({"stop.epochs=1", "dataset.import.good_class=rising"});
+    runToTheEnd();
+    QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
+    QVERIFY(inspection()->isVisible());
+    const gossip::Inspection& counted = *inspection()->inspection();
+    QCOMPARE(counted.test.good, m_lab->run()->dataset()->test.count() / 4);
+    auto* threshold = m_page->findChild<QSlider*>(QStringLiteral("threshold"));
+    const auto shows = [this](std::uint64_t misses) {
+        return allTexts(*inspection())
+            .contains(QStringLiteral("%1 of %2").arg(misses).arg(inspection()->inspection()->test.defects));
+    };
+    QVERIFY(shows(counted.point().test.misses));
+    threshold->setValue(threshold->maximum());
+    QVERIFY(shows(counted.curve.back().test.misses));
+    QCOMPARE(inspection()->rule().threshold, counted.curve.back().threshold);
+    m_page->findChild<QPushButton*>(QStringLiteral("withoutMiss"))->click();
+    QVERIFY(shows(0));
+
+    auto* chart = m_page->findChild<ThresholdChart*>();
+    QTest::mouseClick(chart, Qt::LeftButton, {}, chart->positionOf(0).toPoint());
+    QCOMPARE(threshold->value(), 0);
+
+    m_page->findChild<QDoubleSpinBox*>(QStringLiteral("missPrice"))->setValue(1000.0);
+    m_page->findChild<QPushButton*>(QStringLiteral("cheapest"))->click();
+    QCOMPARE(std::size_t(threshold->value()), gossip::lowestCostIndex(counted, inspection()->terms()));
+    QSettings().remove(QStringLiteral("inspection"));
+}
+
+void TestResultsPage::theGoodClassIsChosenHereAndCanBeTakenBack()
+{
+    runToTheEnd();
+    auto* classes = m_page->findChild<QComboBox*>(QStringLiteral("goodClass"));
+    QCOMPARE(classes->currentIndex(), -1);
+    QVERIFY(!inspection()->inspection());
+    Q_EMIT classes->activated(1);
+    QCOMPARE(m_lab->document()->scenario().dataset.import.goodClass, std::string("vertical"));
+    QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
+    QCOMPARE(inspection()->inspection()->goodClass, std::string("vertical"));
+    m_lab->document()->history()->undo();
+    QTRY_VERIFY_WITH_TIMEOUT(!inspection()->inspection(), kRunMs);
+}
+
+void TestResultsPage::anOpenedFolderStillHasItsCurve()
+{
+    open({"stop.epochs=1", "dataset.import.good_class=rising"});
+    runToTheEnd();
+    QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
+    const auto curve = inspection()->inspection()->curve;
+    auto* threshold = m_page->findChild<QSlider*>(QStringLiteral("threshold"));
+    threshold->setValue(7);  // goes into the model
+    const std::string model = m_lab->run()->folder().toStdString() + "/model.onnx";
+    const auto kept = [&model] { return (*gossip::ModelFile::read(model))->inspection().threshold; };
+    QTRY_COMPARE_WITH_TIMEOUT(kept(), curve[7].threshold, kRunMs);
+    QSignalSpy ended(m_lab->run(), &RunSession::ended);
+    m_lab->run()->open(m_lab->run()->folder());
+    QVERIFY(ended.wait(kRunMs));
+    QVERIFY(m_lab->run()->engineRun() == nullptr);
+    QTRY_VERIFY_WITH_TIMEOUT(inspection()->inspection().has_value(), kRunMs);
+    QVERIFY(inspection()->inspection()->curve == curve);
+    QCOMPARE(threshold->value(), 7);
+    QVERIFY(!m_page->findChild<QComboBox*>(QStringLiteral("goodClass"))->isEnabled());
+}
+
+void TestResultsPage::aWorkerIsComparedWithTheMeanModel()
+{
+    runToTheEnd();
+    QVERIFY(!allTexts(*m_page).contains(QStringLiteral("alone is right")));
+    m_page->exports()->findChild<QComboBox*>()->setCurrentIndex(2);  // the first worker
+    m_page->exports()->evaluateNow();
+    waitForExport();
+    QVERIFY2(allTexts(*m_page).contains(QStringLiteral("alone is right")), qPrintable(allTexts(*m_page)));
+}
+
+void TestResultsPage::wronglyLabelledImagesAreLeftOutByTheScenario()
+{
+    runToTheEnd();  // of the data that the scenario is about
+    auto data = std::make_shared<gossip::Dataset>();
+    data->classNames = {"good", "dent"};
+    data->shape = {1, 1, 1};
+    gossip::Evaluation answers;
+    for (std::uint32_t i = 0; i < 30; ++i) {  // all wrong, the later the surer
+        data->test.labels.push_back(0);
+        data->test.pixels.push_back(0);
+        data->test.names.push_back("good/" + std::to_string(i) + ".png");
+        answers.sampleIndices.push_back(i);
+        answers.probabilities.insert(answers.probabilities.end(), {0.4F - 0.01F * float(i), 0.6F + 0.01F * float(i)});
+    }
+    MistakesPanel panel(m_lab->run(), m_lab->document(), nullptr);
+    panel.setEvaluation(answers, data);
+    QCOMPARE(panel.count(), std::size_t(30));
+    auto* images = panel.findChild<QListWidget*>();
+    auto* leaveOut = panel.findChild<QPushButton*>(QStringLiteral("leaveOut"));
+    QVERIFY(!leaveOut->isEnabled());
+    images->item(0)->setSelected(true);
+    images->item(1)->setSelected(true);
+    leaveOut->click();
+    const auto excluded = [this] { return m_lab->document()->scenario().dataset.import.exclude; };
+    QCOMPARE(excluded(), (std::vector<std::string>{"good/29.png", "good/28.png"}));
+    images->item(0)->setSelected(false);
+    leaveOut->click();  // takes the second one back in
+    QCOMPARE(excluded(), (std::vector<std::string>{"good/29.png"}));
+    m_lab->document()->history()->undo();
+    m_lab->document()->history()->undo();
+    QVERIFY(excluded().empty());
+    QCOMPARE(images->count(), 24);
+    panel.findChild<QPushButton*>(QStringLiteral("furtherMistakes"))->click();
+    QCOMPARE(images->count(), 6);
+}
+
+void TestResultsPage::eachSiteSeesWhatTheModelIsWorthToIt()
+{
+    auto* compare = m_page->findChild<QPushButton*>(QStringLiteral("compareWithAlone"));
+    runToTheEnd();
+    QVERIFY(!compare->isVisible());  // no sites
+    open({"stop.epochs=1", "dataset.id=surface", "dataset.surface.count=300", "workers.count=3",
+          R"(workers.groups={"A": [0], "B": [1], "C": [2]})", "dataset.partition.kind=sites"});
+    runToTheEnd();
+    const gossip::Dataset& data = *m_lab->run()->dataset();
+    const auto ofA = std::count(data.test.groups.begin(), data.test.groups.end(), 0);
+    const QString scores = m_page->findChild<QLabel*>(QStringLiteral("plantScores"))->text();
+    QVERIFY2(scores.contains(QStringLiteral("(of %1), Plant B ").arg(ofA)), qPrintable(scores));
+    QVERIFY(allTexts(*m_page).contains(QStringLiteral("(synthetic data)")));
+    QSignalSpy wanted(m_page.get(), &ResultsPage::comparisonRequested);
+    QVERIFY(compare->isVisible());
+    compare->click();
+    QCOMPARE(wanted.size(), 1);
+}
+
+void TestResultsPage::unevenClassesHaveTheirBalancedAccuracyToo()
+{
+    open({"stop.epochs=1", "dataset.id=surface", "dataset.surface.count=300", "dataset.surface.imbalance=9"});
+    runToTheEnd();
+    const auto& metrics = m_lab->run()->summary()->final.metrics;
+    QVERIFY(percentText(metrics.balancedAccuracy) != percentText(metrics.testAccuracy));
+    const QString texts = allTexts(*m_page);
+    QVERIFY2(texts.contains(QStringLiteral("balanced %1").arg(percentText(metrics.balancedAccuracy))),
+             qPrintable(texts));
+}
+
+QTEST_MAIN(TestResultsPage)
+#include "test_results_page.moc"

@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/window_rig.h"
+#include "tests/support/faults.h"
+#include "tests/support/random_fault.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/run/run_page.h"
+
+#include <QtTest>
+
+using namespace gossip;
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 20000;
+constexpr double kPace = 20.0;
+constexpr std::uint64_t kSeed = 11;
+constexpr int kActs = 12;
+constexpr double kActedS = 0.5;  // virtual: ten steps, and commands act between two
+
+/// Eight workers that only exchange, in virtual time, until they are stopped.
+Scenario endlessAveraging()
+{
+    const auto scenario = parseScenario(
+        R"({"schema_version": 1, "workload": "averaging", "clock": "simulated", "workload_options": {"dimension": 4},
+            "workers": {"count": 8, "step_ms": 50, "groups": {"A": [0, 1, 2, 3], "B": [4, 5, 6, 7]}},
+            "recording": {"every_s": 1}, "stop": {"seconds": 1000000}})");
+    return *scenario;
+}
+
+/// All that is in force.
+std::vector<double> inForce(const ActiveFaults& faults)
+{
+    std::vector<double> all(faults.sides().begin(), faults.sides().end());
+    for (int a = 0; a < test::kFaultWorkers; ++a) {
+        const auto corruption = faults.corruption(a);
+        all.insert(all.end(), {double(faults.isDown(a)), faults.slowFactor(a), corruption ? double(*corruption) : -1.0,
+                               faults.probability(a)});
+        for (int b = 0; b < test::kFaultWorkers; ++b) {
+            const NetworkSpec link = faults.link(a, b);
+            all.insert(all.end(), {link.latencyMs, link.jitterMs, link.bandwidthMbps, link.loss});
+        }
+    }
+    return all;
+}
+
+}  // namespace
+
+class TestTakingBack : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init();
+    void cleanup() { m_rig.close(); }
+    void undoLeavesWhatWasBeforeAndRedoWhatWasAfter();
+    void restoreAllLeavesTheScenarioAsItWasWritten();
+    void bringingBackWhoWasNeverDownIsUndoneByNothing();
+    void restoringRightAfterAnUndoHealsWhatThatHadCut();
+    void movesOfOneSliderAreOneStep();
+    void restoringTheLineEndsATimedFaultAndLeavesNothingBehind();
+    void restoringIsOfferedWhileThereIsSomethingToRestore();
+
+private:
+    [[nodiscard]] RunEditor& edits() { return *m_rig.window->runPage().editor(); }
+    [[nodiscard]] const RunStatus& now() { return m_rig.lab().run()->latest().status; }
+    std::vector<double> afterwards();
+    void actAtRandom(RandomStream& random);
+
+    WindowRig m_rig;
+};
+
+void TestTakingBack::init()
+{
+    m_rig.open();
+    m_rig.lab().document()->setScenario(endlessAveraging());
+    m_rig.lab().run()->setPace(kPace);
+    m_rig.window->actions().start->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(now().timeS > 0.0, kPatienceMs);
+}
+
+/// What is in force once everything said so far has acted.
+std::vector<double> TestTakingBack::afterwards()
+{
+    QSignalSpy updates(m_rig.lab().run(), &RunSession::updated);
+    updates.wait(kPatienceMs);  // the newest known may be of long before
+    const double saidS = now().timeS;
+    [&] { QTRY_VERIFY_WITH_TIMEOUT(now().timeS > saidS + kActedS, kPatienceMs); }();
+    return inForce(*now().faults);
+}
+
+/// By key on the map, or as sliders and menus do it. Two machines always stay up, so that time goes on.
+void TestTakingBack::actAtRandom(RandomStream& random)
+{
+    const auto anybody = [&random] { return int(random.below(test::kFaultWorkers - 2)); };
+    const Qt::Key keys[] = {Qt::Key_K, Qt::Key_R, Qt::Key_L, Qt::Key_I, Qt::Key_D, Qt::Key_X, Qt::Key_H};
+    const std::uint32_t key = random.below(std::uint32_t(std::size(keys)) + 5);
+    if (key < std::size(keys)) {
+        ClusterMap* map = m_rig.window->runPage().map();
+        map->setSelectedNodes({anybody(), anybody()});
+        return QTest::keyClick(map, keys[key]);
+    }
+    Fault fault = test::randomFault(random, true);
+    fault.forS.reset();  // it would end meanwhile
+    if (!fault.workers.empty()) {
+        fault.workers = {anybody()};
+    }
+    edits().applyCommand(fault);
+}
+
+void TestTakingBack::undoLeavesWhatWasBeforeAndRedoWhatWasAfter()
+{
+    RandomStream random(kSeed, RandomPurpose::noise, 0);
+    std::vector<double> before = afterwards();
+    for (int i = 0; i < kActs; ++i) {
+        QSignalSpy steps(&edits(), &RunEditor::changed);
+        actAtRandom(random);
+        if (steps.isEmpty()) {
+            continue;  // there was nothing to do
+        }
+        const std::vector<double> after = afterwards();
+        edits().undo();
+        QCOMPARE(afterwards(), before);
+        edits().redo();
+        QCOMPARE(afterwards(), after);
+        before = after;
+    }
+}
+
+void TestTakingBack::restoreAllLeavesTheScenarioAsItWasWritten()
+{
+    RandomStream random(kSeed, RandomPurpose::noise, 1);
+    const std::vector<double> calm = afterwards();
+    for (int round = 0; round < 4; ++round) {
+        for (int i = 0; i < kActs / 2; ++i) {
+            actAtRandom(random);
+        }
+        const std::vector<double> disturbed = afterwards();
+        m_rig.window->actions().restore->trigger();
+        QCOMPARE(afterwards(), calm);
+        QVERIFY(now().faults->active().empty());
+        QTRY_VERIFY_WITH_TIMEOUT(
+            std::all_of(now().workers.begin(), now().workers.end(),
+                        [](const WorkerStatus& worker) { return worker.state == WorkerState::running; }),
+            kPatienceMs);
+        m_rig.window->actions().undo->trigger();
+        QCOMPARE(afterwards(), disturbed);
+    }
+}
+
+void TestTakingBack::bringingBackWhoWasNeverDownIsUndoneByNothing()
+{
+    edits().applyCommand(fake::faultOf(FaultKind::rejoin, {3}));
+    afterwards();
+    edits().undo();
+    afterwards();
+    QVERIFY(!now().faults->isDown(3) && now().workers[3].state == WorkerState::running);
+}
+
+void TestTakingBack::restoringRightAfterAnUndoHealsWhatThatHadCut()
+{
+    edits().applyCommand(fake::cutBetweenSites(m_rig.lab().run()->scenario()));
+    edits().applyCommand(fake::faultOf(FaultKind::heal));
+    afterwards();
+    edits().undo();  // cut again
+    edits().restoreAll();
+    afterwards();
+    QVERIFY(!now().faults->isPartitioned() && now().islands.size() == 1);
+}
+
+void TestTakingBack::movesOfOneSliderAreOneStep()
+{
+    const std::vector<double> calm = afterwards();
+    Fault loss = fake::faultOf(FaultKind::network);
+    for (const double share : {0.1, 0.2, 0.3}) {
+        loss.loss = share;
+        edits().applyCommand(loss);
+    }
+    afterwards();
+    QCOMPARE(now().network.loss, 0.3);
+    edits().undo();
+    QCOMPARE(afterwards(), calm);
+    QVERIFY(!edits().canUndo());
+}
+
+void TestTakingBack::restoringTheLineEndsATimedFaultAndLeavesNothingBehind()
+{
+    const std::vector<double> calm = afterwards();
+    Fault dead = fake::faultOf(FaultKind::link, {2});
+    dead.loss = 1.0;
+    dead.forS = 1e5;
+    edits().applyCommand(dead);
+    const std::vector<double> disturbed = afterwards();
+    QVERIFY(disturbed != calm);
+    QTest::keyClick(m_rig.window->runPage().map(), Qt::Key_H);
+    QCOMPARE(afterwards(), calm);
+    QVERIFY(now().faults->active().empty());
+    edits().undo();
+    QCOMPARE(afterwards(), disturbed);
+}
+
+void TestTakingBack::restoringIsOfferedWhileThereIsSomethingToRestore()
+{
+    const QAction* action = m_rig.window->actions().restore;
+    const auto* button = m_rig.window->findChild<QPushButton*>(QStringLiteral("restore"));
+    afterwards();
+    QVERIFY(!action->isEnabled() && !button->isEnabled());
+    edits().applyCommand(fake::faultOf(FaultKind::crash, {3}));
+    QVERIFY(action->isEnabled() && button->isEnabled());  // at once, not only when it has acted
+    afterwards();
+    QVERIFY(action->isEnabled() && button->isEnabled());
+    edits().restoreAll();
+    afterwards();
+    QVERIFY(!action->isEnabled() && !button->isEnabled());
+}
+
+QTEST_MAIN(TestTakingBack)
+#include "test_undo.moc"

@@ -1,0 +1,457 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/window_rig.h"
+
+#include "ui/session/run_replay.h"
+#include "ui/plot/time_axis.h"
+#include "ui/common/theme/theme.h"
+#include "ui/run/details/event_log_model.h"
+#include "ui/session/run_recording.h"
+#include "ui/run/details/worker_table_model.h"
+#include "ui/run/details/detail_drawer.h"
+#include "ui/plot/metric_cards.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/run/map/worker_item.h"
+#include "ui/shell/actions.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/common/language.h"
+#include "ui/shell/main_window.h"
+#include "ui/common/message_bar.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/run/run_page.h"
+#include "ui/run/timeline/scrub_bar.h"
+#include "ui/run/timeline/timeline.h"
+
+#include <QLabel>
+#include <QPushButton>
+#include <QSettings>
+#include <QSlider>
+#include <QTest>
+
+#include <cmath>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 20000;
+
+gossip::Scenario endlessSites()
+{
+    gossip::Scenario scenario = endlessScenario();
+    scenario.evaluation.everyS = 0.1;
+    scenario.stop.seconds = 60.0;
+    return *gossip::checkScenario(scenario);
+}
+
+RunOverview factsAt(double timeS)
+{
+    RunOverview facts;
+    facts.timeS = timeS;
+    return facts;
+}
+
+}  // namespace
+
+class TestRecorder : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init() { m_rig.open(); }
+    void cleanup() { m_rig.close(); }
+    void aMomentHasWhatWasKnownThenAndNothingLater();
+    void anEvaluationBelongsToItsInstantHoweverLateItIsKnown();
+    void recordingsOfAnyLengthStayWithinTheirBounds();
+    void pausedTimeIsOneMoment();
+    void lookingBackShowsThatMomentEverywhere();
+    void theKeyEndAndTheSlidersEndGoBackToLive();
+    void whatIsDoneWhileLookingBackActsNow();
+    void afterTheEndTheRunCanBeLookedThrough();
+    void aPlanTakenBackShowsTheRunsFaultsAgain();
+    void aFinishedRunFolderIsShownWithoutRunningIt();
+    void afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt();
+    void longRunsAreReplayedInFewUpdatesWithNothingLeftOut();
+
+private:
+    void start();
+    void theBarEndsBelowNow();
+    [[nodiscard]] Workspace& lab() { return m_rig.window->workspace(); }
+    [[nodiscard]] RunPage& page() { return m_rig.window->runPage(); }
+    template <class Widget>
+    Widget* find(const char* name)
+    {
+        return m_rig.window->findChild<Widget*>(QLatin1String(name));
+    }
+
+    WindowRig m_rig;
+};
+
+void TestRecorder::start()
+{
+    lab().document()->setScenario(endlessSites());
+    m_rig.window->actions().start->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.timeS > 0.8, kPatienceMs);
+}
+
+/// The bar's handle and the timeline tell one time at one place.
+void TestRecorder::theBarEndsBelowNow()
+{
+    const auto* slider = find<QSlider>("scrub");
+    const Timeline* timeline = page().strip()->timeline();
+    const double endX = slider->x() + slider->width() - 9.0;  // half a handle
+    const double nowX = timeline->xOf(page().history()->newestS());
+    QVERIFY2(std::abs(endX - nowX) < 2.0, qPrintable(QStringLiteral("%1 %2").arg(endX).arg(nowX)));
+}
+
+void TestRecorder::aMomentHasWhatWasKnownThenAndNothingLater()
+{
+    const gossip::Scenario scenario = gossip::fake::twoSites();
+    RunRecording recording;
+    QVERIFY(recording.isEmpty());
+    for (int i = 0; i <= 100; ++i) {
+        auto update = gossip::fake::updateAt(scenario, 0.1 * i, i % 4 == 0);
+        if (i == 50) {
+            update.delta.events.push_back(
+                gossip::fake::eventOf(5.0, gossip::fake::cutBetweenSites(scenario), "partition"));
+        }
+        update.status.workers[3].state = i >= 60 ? gossip::WorkerState::crashed : gossip::WorkerState::running;
+        recording.add(update, factsAt(0.1 * i));
+    }
+    QCOMPARE(recording.newestS(), 10.0);
+    const auto before = recording.at(4.95);
+    QCOMPARE(before.update.status.timeS, 4.9);
+    QCOMPARE(before.facts.timeS, 4.9);
+    QVERIFY(before.update.delta.events.empty());
+    QCOMPARE(before.update.status.workers[3].state, gossip::WorkerState::running);
+    QCOMPARE(before.update.delta.records.size(), std::size_t(2));
+    QCOMPARE(before.update.delta.records[0].metrics.timeS, 4.8);  // the newest evaluation
+    QVERIFY(before.update.delta.records[0].metrics.testAccuracy.has_value());
+    QCOMPARE(before.update.delta.records[1].metrics.timeS, 4.9);
+    const auto after = recording.at(7.0);
+    QCOMPARE(after.update.delta.events.size(), std::size_t(1));
+    QCOMPARE(after.update.status.workers[3].state, gossip::WorkerState::crashed);
+    QCOMPARE(recording.at(-5.0).update.status.timeS, 0.0);
+    QCOMPARE(recording.at(1e9).update.status.timeS, 10.0);
+    recording.reset();
+    QVERIFY(recording.isEmpty());
+}
+
+void TestRecorder::anEvaluationBelongsToItsInstantHoweverLateItIsKnown()
+{
+    const gossip::Scenario scenario = gossip::fake::twoSites();
+    RunRecording recording;
+    for (int i = 0; i <= 40; ++i) {
+        auto update = gossip::fake::updateAt(scenario, 0.1 * i);
+        update.delta.records[0].metrics.timeS = 0.1 * i - 0.5;  // half a second of work
+        update.delta.records[0].metrics.testAccuracy = 0.01 * i;
+        if (i < 5) {
+            update.delta.records.clear();
+        }
+        recording.add(update, factsAt(0.1 * i));
+    }
+    const auto moment = recording.at(2.0);
+    QCOMPARE(moment.update.status.timeS, 2.0);
+    QCOMPARE(moment.update.delta.records.back().metrics.timeS, 2.0);
+    QCOMPARE(moment.facts.accuracy, std::optional(0.25));
+}
+
+void TestRecorder::recordingsOfAnyLengthStayWithinTheirBounds()
+{
+    // Few workers: bounded by count. Many workers: by memory.
+    for (const auto& [workers, updates] : {std::pair(2, 30000), std::pair(10000, 60)}) {
+        const gossip::Scenario scenario = gossip::fake::noGroups(workers);
+        RunRecording recording;
+        auto update = gossip::fake::updateAt(scenario, 0.0);
+        for (int i = 0; i < updates; ++i) {
+            update.status.timeS = i;
+            update.delta.records[0].metrics.timeS = i;
+            recording.add(update, factsAt(i));
+            QVERIFY(recording.momentCount() <= RunRecording::kMaxMoments);
+            QVERIFY(recording.bytes() <= RunRecording::kMaxBytes || recording.momentCount() <= 2);
+        }
+        QCOMPARE(recording.newestS(), double(updates - 1));
+        // Evenly spread: wherever one looks, a moment is not far.
+        double farthest = 0.0;
+        for (int t = 0; t < updates; ++t) {
+            farthest = std::max(farthest, t - recording.at(t).update.status.timeS);
+        }
+        QVERIFY2(farthest <= 4.0 * updates / double(recording.momentCount()), qPrintable(QString::number(farthest)));
+    }
+}
+
+void TestRecorder::pausedTimeIsOneMoment()
+{
+    const gossip::Scenario scenario = gossip::fake::twoSites();
+    RunRecording recording;
+    auto update = gossip::fake::updateAt(scenario, 1.0);
+    recording.add(update, factsAt(1.0));
+    for (int i = 0; i < 1000; ++i) {
+        update.status.workers[0].steps = std::uint64_t(i);
+        recording.add(update, factsAt(1.0));
+    }
+    QCOMPARE(recording.momentCount(), std::size_t(1));
+    QCOMPARE(recording.at(1.0).update.status.workers[0].steps, std::uint64_t(999));
+}
+
+void TestRecorder::lookingBackShowsThatMomentEverywhere()
+{
+    start();
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).steps > 5, kPatienceMs);
+    const double thenS = lab().run()->latest().status.timeS;
+    page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
+                              kPatienceMs);
+    const double crashedS = lab().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > crashedS + 0.5, kPatienceMs);
+    auto* table = m_rig.window->findChild<WorkerTableModel*>();
+    auto* log = m_rig.window->findChild<EventLogModel*>();
+    auto* axis = m_rig.window->findChild<TimeAxis*>();
+    const auto cardTexts = [this] {
+        QStringList all;
+        for (const MetricCard* card : m_rig.window->findChildren<MetricCard*>()) {
+            for (const QLabel* label : card->findChildren<QLabel*>()) {
+                all << label->text();
+            }
+        }
+        return all.join(QLatin1Char('|'));
+    };
+    QTRY_COMPARE(table->row(2).state, gossip::WorkerState::crashed);
+    const int events = log->rowCount();
+    QVERIFY(events >= 2);
+
+    page().history()->lookBack(thenS);
+    QCOMPARE(page().history()->momentS(), std::optional(thenS));
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
+    QCOMPARE(table->row(2).state, gossip::WorkerState::running);
+    const std::uint64_t steps = lab().run()->latest().status.workers[2].steps;
+    QVERIFY2(table->row(2).steps > 0 && table->row(2).steps <= steps,
+             qPrintable(QStringLiteral("%1 of %2").arg(table->row(2).steps).arg(steps)));
+    QVERIFY(log->rowCount() < events);
+    QCOMPARE(axis->momentS(), std::optional(thenS));
+    QVERIFY2(!cardTexts().contains(QStringLiteral("3 / 4")) && cardTexts().contains(QStringLiteral("4 / 4")),
+             qPrintable(cardTexts()));
+    QVERIFY(find<QLabel>("past")->isVisible());
+    QVERIFY2(find<QLabel>("past")->text().startsWith(
+                 QStringLiteral("Showing %1 s of ").arg(QLocale().toString(thenS, 'f', 1))),
+             qPrintable(find<QLabel>("past")->text()));
+    QVERIFY(!find<QPushButton>("crash")->isVisible());
+
+    // The run goes on, and what is shown stays.
+    const double wasS = lab().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > wasS + 0.5, kPatienceMs);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
+    QCOMPARE(table->row(2).state, gossip::WorkerState::running);
+
+    page().history()->backToLive();
+    QVERIFY(!page().history()->momentS());
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::crashed);
+    QCOMPARE(table->row(2).state, gossip::WorkerState::crashed);
+    QVERIFY(log->rowCount() >= events);
+    QVERIFY(!axis->momentS());
+    QVERIFY(find<QPushButton>("crash")->isVisible());
+}
+
+void TestRecorder::theKeyEndAndTheSlidersEndGoBackToLive()
+{
+    start();
+    auto* slider = find<QSlider>("scrub");
+    Actions& actions = m_rig.window->actions();
+    QVERIFY(slider->isEnabled());
+    QVERIFY(!actions.toLive->isEnabled());
+    QCOMPARE(slider->value(), slider->maximum());
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->latest().status.timeS > 3.0,
+                             kPatienceMs);  // the bar has the timeline's scale: wide enough to be hit
+    QTest::mouseClick(slider, Qt::LeftButton, {}, QPoint(slider->width() / 2, slider->height() / 2));
+    QVERIFY(page().history()->momentS().has_value());
+    QVERIFY2(std::abs(*page().history()->momentS() - lab().run()->latest().status.timeS / 2) <
+                 0.3 * lab().run()->latest().status.timeS,
+             qPrintable(QString::number(*page().history()->momentS())));
+    QVERIFY(actions.toLive->isEnabled());
+    actions.toLive->trigger();
+    QVERIFY(!page().history()->momentS());
+    QCOMPARE(actions.toLive->shortcut(), QKeySequence(Qt::Key_End));
+    slider->setFocus();
+    QTest::keyClick(slider, Qt::Key_Left);
+    QVERIFY(page().history()->momentS().has_value());
+    QTest::keyClick(slider, Qt::Key_Home);
+    QCOMPARE(page().history()->momentS(), std::optional(0.0));
+    slider->setValue(slider->maximum());
+    QVERIFY(!page().history()->momentS());
+    actions.earlier->trigger();
+    QVERIFY(page().history()->momentS().has_value());
+    QTest::mouseClick(find<QPushButton>("toLive"), Qt::LeftButton);
+    QVERIFY(!page().history()->momentS());
+}
+
+void TestRecorder::whatIsDoneWhileLookingBackActsNow()
+{
+    start();
+    page().history()->lookBack(0.3);
+    page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
+    QVERIFY(!page().history()->momentS());
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(1).state, gossip::WorkerState::crashed,
+                              kPatienceMs);
+}
+
+void TestRecorder::afterTheEndTheRunCanBeLookedThrough()
+{
+    start();
+    m_rig.window->actions().stop->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    page().history()->lookBack(0.2);
+    QCOMPARE(page().history()->momentS(), std::optional(0.2));
+    const QString over = find<QPushButton>("toLive")->text();
+    QVERIFY2(over.contains(QStringLiteral("end")), qPrintable(over));
+    page().history()->backToLive();
+    // Another scenario has no past.
+    lab().document()->setScenario(gossip::fake::noGroups(3));
+    QVERIFY(page().history()->isEmpty());
+    QVERIFY(!find<QSlider>("scrub")->isEnabled());
+}
+
+void TestRecorder::aPlanTakenBackShowsTheRunsFaultsAgain()
+{
+    start();
+    page().strip()->toggleCrash();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->latest().status.workers.at(std::size_t(page().map()->selectedWorker())).state ==
+            gossip::WorkerState::crashed,
+        kPatienceMs);
+    lab().run()->stop();
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->phase() == RunSession::Phase::ended, kPatienceMs);
+    const auto marks = [this] { return page().strip()->timeline()->marks(); };
+    QCOMPARE(marks().size(), std::size_t(1));
+    QVERIFY(marks()[0].past);
+    theBarEndsBelowNow();
+
+    gossip::Fault later = marks()[0].fault;
+    later.atS = 90.0;  // later than the timeline reached
+    QVERIFY(page().editor()->setPlannedFaults({later}, QStringLiteral("moved")));
+    QVERIFY(!marks()[0].past);
+    theBarEndsBelowNow();
+    // The run can still be looked through, and is told to be over.
+    const double end = lab().run()->latest().status.timeS;
+    page().history()->lookBack(0.3);
+    QVERIFY2(find<QLabel>("past")->text().contains(QLocale().toString(0.3, 'f', 1)),
+             qPrintable(find<QLabel>("past")->text()));
+    QVERIFY2(!find<QLabel>("past")->text().contains(QLocale().toString(0.0, 'f', 1) + QStringLiteral(" s")),
+             qPrintable(find<QLabel>("past")->text()));
+    QVERIFY(find<QPushButton>("toLive")->text().contains(QStringLiteral("To the end")));
+
+    m_rig.window->actions().undo->trigger();
+    QCOMPARE(marks().size(), std::size_t(1));
+    QVERIFY(marks()[0].past && marks()[0].fault.atS < end);
+}
+
+void TestRecorder::aFinishedRunFolderIsShownWithoutRunningIt()
+{
+    start();
+    page().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {2}));
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.workers.at(2).state, gossip::WorkerState::crashed,
+                              kPatienceMs);
+    m_rig.window->actions().stop->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    const QString folder = lab().run()->folder();
+    const double endS = lab().run()->summary()->final.metrics.timeS;
+    const auto steps = lab().run()->summary()->final.metrics.steps;
+    const double accuracy = lab().run()->summary()->evaluation->accuracy;
+    const auto confusion = lab().run()->summary()->evaluation->confusion;
+    const auto signs = [this] {
+        std::vector<std::pair<gossip::FaultKind, bool>> all;
+        for (const Timeline::Mark& mark : page().strip()->timeline()->marks()) {
+            all.emplace_back(mark.fault.kind, mark.past);
+        }
+        return all;
+    };
+    const auto signsBefore = signs();
+    QCOMPARE(signsBefore.size(), std::size_t(1));
+
+    cleanup();
+    init();
+    m_rig.window->openAtStart(folder);
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+    QVERIFY(lab().run()->engineRun() == nullptr);
+    QVERIFY(lab().run()->hasRun());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
+    QCOMPARE(signs(), signsBefore);
+    QCOMPARE(page().strip()->timeline()->effectEndS(page().strip()->timeline()->marks()[0]), std::optional(endS));
+    theBarEndsBelowNow();
+    QCOMPARE(lab().run()->latest().status.timeS, endS);
+    QCOMPARE(lab().run()->latest().status.steps, steps);
+    QVERIFY(lab().run()->summary() != nullptr && lab().run()->summary()->evaluation.has_value());
+    QCOMPARE(lab().run()->summary()->evaluation->accuracy, accuracy);
+    QCOMPARE(lab().run()->summary()->evaluation->confusion, confusion);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::crashed);
+    QVERIFY(!page().history()->isEmpty());
+    page().history()->lookBack(0.2);
+    QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
+    // Its scenario can be run again.
+    m_rig.window->actions().start->trigger();
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->engineRun() != nullptr && lab().run()->latest().status.steps > 0,
+                             kPatienceMs);
+}
+
+void TestRecorder::afterATimedFaultTheReplayedNetworkIsAsTheSliderHadSetIt()
+{
+    gossip::RunFiles files;
+    files.scenario = gossip::fake::twoSites();
+    for (int i = 0; i <= 6; ++i) {
+        files.records.push_back(gossip::fake::updateAt(files.scenario, i).delta.records.front());
+    }
+    gossip::Fault slider = gossip::fake::faultOf(gossip::FaultKind::network);
+    slider.latencyMs = 100.0;
+    gossip::Fault timed = gossip::fake::faultOf(gossip::FaultKind::network);
+    timed.loss = 0.5;
+    timed.forS = 2.0;
+    files.events = {gossip::fake::eventOf(0.5, slider, "network"), gossip::fake::eventOf(2.5, timed, "network"),
+                    gossip::fake::eventOf(4.5, gossip::fake::faultOf(gossip::FaultKind::network), "network-end")};
+    files.events.back().phase = gossip::Event::Phase::ends;
+    RunReplay replay(files, gossip::RunState::finished);
+    gossip::RunUpdate update;
+    std::vector<std::pair<double, double>> seen;
+    while (replay.next(update)) {
+        seen.emplace_back(update.status.network.latencyMs, update.status.network.loss);
+    }
+    const std::vector<std::pair<double, double>> expected = {{0, 0},     {100, 0}, {100, 0}, {100, 0.5},
+                                                             {100, 0.5}, {100, 0}, {100, 0}};
+    QCOMPARE(seen, expected);
+}
+
+void TestRecorder::longRunsAreReplayedInFewUpdatesWithNothingLeftOut()
+{
+    gossip::RunFiles files;
+    files.scenario = gossip::fake::twoSites();
+    constexpr int kRecords = 9999;
+    for (int i = 0; i < kRecords; ++i) {
+        files.records.push_back(gossip::fake::updateAt(files.scenario, i).delta.records.front());
+        if (i % 100 == 0) {
+            files.events.push_back(
+                {i + 0.5, "slow", "3", {}, gossip::fake::faultOf(gossip::FaultKind::slow, {3}, 4.0)});
+        }
+    }
+    files.events.push_back({1e6, "stopped", "run", {}, {}});
+    const std::size_t events = files.events.size();
+    RunReplay replay(files, gossip::RunState::stopped);
+    gossip::RunUpdate update;
+    std::size_t updates = 0;
+    std::size_t told = 0;
+    double nextS = 0.0;
+    while (replay.next(update)) {
+        ++updates;
+        for (const gossip::Record& record : update.delta.records) {
+            QCOMPARE(record.metrics.timeS, nextS++);
+        }
+        for (const gossip::Event& event : update.delta.events) {
+            QVERIFY(event.timeS <= update.status.timeS || event.timeS == 1e6);
+        }
+        told += update.delta.events.size();
+        QCOMPARE(update.status.timeS, nextS - 1);
+    }
+    QCOMPARE(nextS, double(kRecords));
+    QCOMPARE(told, events);
+    QVERIFY(updates <= RunReplay::kMaxUpdates + 1);
+    QCOMPARE(update.status.state, gossip::RunState::stopped);
+}
+
+QTEST_MAIN(TestRecorder)
+#include "test_recorder.moc"

@@ -1,0 +1,392 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The window speaks of what it shows: the run that was, the race that goes on, the value as it was when it was
+// measured.
+#include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/window_rig.h"
+#include "ui/common/bundled_files.h"
+#include "ui/plot/accuracy_chart.h"
+#include "ui/compare/race_bars.h"
+#include "ui/common/save_dialog.h"
+#include "ui/results/export_panel.h"
+#include "ui/forms/field_editor.h"
+#include "ui/prepare/prepare_page.h"
+#include "ui/compare/race_page.h"
+#include "ui/results/results_page.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/common/message_bar.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/run/run_page.h"
+#include "ui/documents/scenario_files.h"
+
+#include <QDir>
+#include <QDoubleSpinBox>
+#include <QFileDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QTimer>
+#include <QtTest>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 120000;
+
+/// Two seconds in virtual time; worker 2 is down from the first on.
+gossip::Scenario shortScenario()
+{
+    gossip::Scenario scenario = endlessScenario();
+    scenario.clock = gossip::Clock::simulated;
+    scenario.stop.seconds = 2.0;
+    scenario.faults = {gossip::fake::faultOf(gossip::FaultKind::crash, {2})};
+    scenario.faults[0].atS = 1.0;
+    return *gossip::checkScenario(scenario);
+}
+
+QMap<QString, QByteArray> filesIn(const QString& folder)
+{
+    QMap<QString, QByteArray> files;
+    for (const QString& name : QDir(folder).entryList(QDir::Files)) {
+        QFile file(QDir(folder).filePath(name));
+        files[name] = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+    return files;
+}
+
+gossip::RaceProgress missed(double seconds, std::uint64_t bytes)
+{
+    gossip::RaceProgress bar;
+    bar.protocol = "gosgd";
+    bar.state = gossip::RaceProgress::State::missed;
+    bar.seconds = bar.minS = bar.maxS = seconds;
+    bar.bytes = bytes;
+    return bar;
+}
+
+}  // namespace
+
+class TestWhatIsShown : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void init() { m_rig.open(); }
+    void cleanup() { m_rig.close(); }
+    void imagesAreOfTheRunWhateverScenarioIsOpenSince();
+    void anEditLeavesTheRunInSight();
+    void anOpenedRunIsSavedWithWhatWasDisturbed();
+    void whatCannotBeOpenedEndsNoRun();
+    void aRaceIsNamedAndRepeatedAsItWasStarted();
+    void whoMissedTheGoalSentNothingUntilThere();
+    void aValueKeepsTheNameOfItsTime();
+    void aFewEpochsMayBeRaced();
+    void aHintGoesWhenTheRunBegins();
+    void aRunThatEndedCutHasNoMeanModel();
+    void aNameWithoutEndingGetsOne();
+    void aMessageLeavesTheTimelineInSight();
+    void theModelsButtonsAreScrolledTo();
+    void noTextStandsOnTheEdgeOfABar();
+    void aCurrencyNobodyChoseFollowsTheLanguage();
+
+private:
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    template <class Widget>
+    Widget* find(const char* name)
+    {
+        return m_rig.window->findChild<Widget*>(QLatin1String(name));
+    }
+    /// Nothing is unsaved.
+    void open(const gossip::Scenario& scenario);
+    void runToTheEnd(const gossip::Scenario& scenario);
+    void startEndless();
+    /// Presses this in the next question, if one comes.
+    void answer(const QString& button);
+
+    WindowRig m_rig;
+    QTemporaryDir m_folder;
+};
+
+void TestWhatIsShown::open(const gossip::Scenario& scenario)
+{
+    lab().document()->setScenario(scenario);
+    QString why;
+    QVERIFY2(lab().document()->save(m_folder.filePath(QStringLiteral("own.json")), &why), qPrintable(why));
+}
+
+void TestWhatIsShown::runToTheEnd(const gossip::Scenario& scenario)
+{
+    open(scenario);
+    m_rig.window->actions().start->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+}
+
+void TestWhatIsShown::startEndless()
+{
+    open(endlessScenario());
+    m_rig.window->actions().start->trigger();
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
+}
+
+void TestWhatIsShown::answer(const QString& button)
+{
+    QTimer::singleShot(200, this, [button] {
+        if (const auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
+            for (QAbstractButton* each : box->buttons()) {
+                if (each->text() == button) {
+                    return each->click();
+                }
+            }
+        }
+    });
+}
+
+void TestWhatIsShown::imagesAreOfTheRunWhateverScenarioIsOpenSince()
+{
+    runToTheEnd(shortScenario());
+    auto* exports = m_rig.window->findChild<ExportPanel*>();
+    const QString folder = m_folder.filePath(QStringLiteral("charts"));
+    exports->exportCharts(folder, QStringLiteral("svg"));
+    const QMap<QString, QByteArray> before = filesIn(folder);
+    QCOMPARE(before.size(), 4);
+    QString why;
+    QVERIFY(lab().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
+    exports->exportCharts(folder, QStringLiteral("svg"));
+    QVERIFY(filesIn(folder) == before);  // nothing is written over
+    QVERIFY(filesIn(folder + QStringLiteral("-2")) == before);
+    for (const QByteArray& image : before) {
+        QVERIFY(!image.contains("Start the experiment"));
+    }
+}
+
+void TestWhatIsShown::anEditLeavesTheRunInSight()
+{
+    runToTheEnd(shortScenario());
+    RunPage& page = m_rig.window->runPage();
+    const auto isInSight = [&page] {
+        const auto& marks = page.strip()->timeline()->marks();
+        return !page.history()->isEmpty() && page.accuracyChart()->table().size() > 3 && marks.size() == 1 &&
+               marks[0].past;
+    };
+    QVERIFY(isInSight());
+    auto* form = m_rig.window->findChild<PreparePage*>();
+    for (const auto& [field, value] : {std::pair("training.batch", "16"), std::pair("workers.count", "6")}) {
+        const std::string before = gossip::toJson(lab().document()->scenario());
+        form->editor(field)->enterText(QLatin1String(value));
+        QVERIFY(gossip::toJson(lab().document()->scenario()) != before);
+        QVERIFY2(isInSight(), field);
+        m_rig.window->actions().undo->trigger();
+        QCOMPARE(gossip::toJson(lab().document()->scenario()), before);
+        QVERIFY2(isInSight(), field);
+    }
+}
+
+void TestWhatIsShown::anOpenedRunIsSavedWithWhatWasDisturbed()
+{
+    runToTheEnd(shortScenario());
+    lab().run()->open(lab().run()->folder());
+    QTRY_VERIFY_WITH_TIMEOUT(lab().run()->engineRun() == nullptr && !lab().run()->isActive(), kPatienceMs);
+    QVERIFY(m_rig.window->actions().saveReplay->isEnabled());
+    const QString path = m_folder.filePath(QStringLiteral("replay.json"));
+    QString why;
+    QVERIFY2(lab().run()->saveReplay(path, &why), qPrintable(why));
+    QVERIFY(lab().document()->open(path, &why));
+    QCOMPARE(lab().document()->scenario().faults.size(), std::size_t(1));
+}
+
+void TestWhatIsShown::whatCannotBeOpenedEndsNoRun()
+{
+    startEndless();
+    auto* files = m_rig.window->findChild<ScenarioFiles*>();
+    const QString bad = m_folder.filePath(QStringLiteral("bad.json"));
+    QFile file(bad);
+    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(R"({"schema_version": 1, "workers": {"count": -3}})") > 0);
+    file.close();
+    answer(QStringLiteral("End it and open"));
+    files->openPath(bad);
+    QTest::qWait(300);
+    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
+    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("not a scenario")));
+    gossip::Scenario edited = lab().document()->scenario();
+    edited.seed = 99;
+    lab().document()->setScenario(edited);
+    answer(QStringLiteral("Go back"));
+    files->openPath(bundledPath(QStringLiteral("scenarios/averaging.json")));
+    QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
+    QCOMPARE(lab().document()->scenario().seed, std::uint64_t(99));
+}
+
+void TestWhatIsShown::aRaceIsNamedAndRepeatedAsItWasStarted()
+{
+    open(endlessScenario());
+    auto* page = m_rig.window->findChild<RacePage*>();
+    auto* epochs = find<QDoubleSpinBox>("raceEpochs");
+    epochs->setValue(500.0);
+    const QString command = page->command();
+    find<QPushButton>("raceStart")->click();
+    QTRY_COMPARE_WITH_TIMEOUT(page->race().phase(), RaceController::Phase::racing, kPatienceMs);
+    QString why;
+    QVERIFY(lab().document()->replaceWith(bundledPath(QStringLiteral("scenarios/slow-network.json")), &why));
+    QCOMPARE(epochs->value(), 500.0);
+    QVERIFY(m_rig.window->windowTitle().contains(QStringLiteral("small")));
+    QVERIFY(find<QLabel>("raceGrey")->text().contains(QStringLiteral("small")));
+    const auto protocolsOf = [](const QString& line) { return line.section(QStringLiteral(" --protocols "), 1); };
+    QVERIFY2(page->command().contains(QStringLiteral("small")), qPrintable(page->command()));
+    QCOMPARE(protocolsOf(page->command()), protocolsOf(command));
+    const auto* folder = find<QLabel>("recordingFolder");
+    QVERIFY2(folder->text().startsWith(QStringLiteral("Recording")), qPrintable(folder->text()));
+    QCOMPARE(folder->toolTip(), QString::fromStdString(page->race().options().folder));
+    page->race().stop();
+    QTRY_VERIFY_WITH_TIMEOUT(!page->race().isActive(), kPatienceMs);
+    QVERIFY(epochs->value() != 500.0);  // of the scenario that would race next
+    QVERIFY(page->command().contains(QStringLiteral("small")));
+}
+
+void TestWhatIsShown::whoMissedTheGoalSentNothingUntilThere()
+{
+    RaceBars little;
+    RaceBars much;
+    little.setBars({missed(10.0, 1000)});
+    much.setBars({missed(10.0, 5'000'000'000)});
+    for (RaceBars* bars : {&little, &much}) {
+        bars->resize(1000, 140);
+    }
+    QCOMPARE(little.grab().toImage(), much.grab().toImage());
+}
+
+void TestWhatIsShown::aValueKeepsTheNameOfItsTime()
+{
+    const gossip::Scenario scenario = gossip::fake::twoSites();
+    RunOverviewTracker watch;
+    watch.start(scenario, nullptr);
+    const auto after = [&](double timeS, bool evaluated, bool cut) {
+        gossip::RunUpdate update = gossip::fake::updateAt(scenario, timeS, evaluated);
+        if (cut) {
+            gossip::fake::cutOff(update, scenario, 0.4, 0.5);
+        }
+        if (!evaluated) {
+            update.delta.records.front().groups.clear();
+        }
+        watch.apply(update);
+        return watch.facts();
+    };
+    QVERIFY(after(10, true, false).averagedModelAttainable);
+    QVERIFY(after(11, false, true).averagedModelAttainable);  // the value is from before the cut
+    QVERIFY(!after(12, true, true).averagedModelAttainable);
+    const RunOverview repaired = after(13, false, false);
+    QVERIFY(!repaired.averagedModelAttainable && repaired.islands.size() == 2);
+    QVERIFY(after(14, true, false).averagedModelAttainable);
+}
+
+void TestWhatIsShown::aFewEpochsMayBeRaced()
+{
+    auto* epochs = find<QDoubleSpinBox>("raceEpochs");
+    epochs->setValue(8.0);
+    for (const auto& [typed, taken] : {std::pair("0.3", 0.3), std::pair("0", 0.1)}) {
+        epochs->selectAll();
+        QTest::keyClicks(epochs, QLatin1String(typed));
+        QTest::keyClick(epochs, Qt::Key_Return);
+        QCOMPARE(epochs->value(), taken);
+    }
+}
+
+void TestWhatIsShown::aHintGoesWhenTheRunBegins()
+{
+    open(endlessScenario());
+    m_rig.window->runPage().editor()->applyCommand(gossip::fake::faultOf(gossip::FaultKind::crash, {1}));
+    QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
+    QSignalSpy started(lab().run(), &RunSession::started);
+    m_rig.window->actions().start->trigger();
+    QVERIFY(!started.isEmpty() || started.wait(kPatienceMs));
+    QVERIFY(!m_rig.window->runPage().statusText().contains(QStringLiteral("Nothing runs now")));
+}
+
+void TestWhatIsShown::aRunThatEndedCutHasNoMeanModel()
+{
+    gossip::Scenario scenario = shortScenario();
+    scenario.faults = {gossip::fake::cutBetweenSites(scenario)};
+    scenario.faults[0].atS = 1.0;
+    runToTheEnd(scenario);
+    QStringList texts;
+    for (const QLabel* label : m_rig.window->findChild<ResultsPage*>()->findChildren<QLabel*>()) {
+        texts << label->text();
+    }
+    const QString all = texts.join(QLatin1Char('\n'));
+    QVERIFY2(all.contains(QStringLiteral("(If all were collected, ")), qPrintable(all));
+    QVERIFY2(!all.contains(QStringLiteral("(Mean model, ")), qPrintable(all));
+}
+
+void TestWhatIsShown::aNameWithoutEndingGetsOne()
+{
+    const QString typed = m_folder.filePath(QStringLiteral("taken"));
+    QTimer::singleShot(300, this, [typed] {
+        auto* dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+        QVERIFY(dialog != nullptr);
+        dialog->findChild<QLineEdit*>()->setText(typed);
+        QMetaObject::invokeMethod(dialog, "accept");
+    });
+    const QString path = askWhereToSave(m_rig.window.get(), QStringLiteral("title"), typed + QStringLiteral(".onnx"),
+                                        QStringLiteral("ONNX model (*.onnx)"));
+    QCOMPARE(path, typed + QStringLiteral(".onnx"));
+}
+
+void TestWhatIsShown::aMessageLeavesTheTimelineInSight()
+{
+    const auto* timeline = m_rig.window->runPage().strip()->timeline();
+    for (const int height : {760, 768, 784, 800}) {
+        m_rig.window->messageBar().hide();
+        m_rig.window->resize(1280, height);
+        QTest::qWait(50);
+        QVERIFY(timeline->isVisible());
+        m_rig.window->messageBar().showError(QStringLiteral("Something went wrong."));
+        QTest::qWait(50);
+        QVERIFY2(timeline->isVisible(), qPrintable(QString::number(height)));
+        QCOMPARE(m_rig.window->height(), height);
+    }
+}
+
+void TestWhatIsShown::theModelsButtonsAreScrolledTo()
+{
+    runToTheEnd(shortScenario());
+    m_rig.window->resize(1180, 680);
+    m_rig.window->actions().exportModel->trigger();
+    QCOMPARE(m_rig.window->page(), Page::results);
+    QTRY_VERIFY(!find<QPushButton>("exportOnnx")->visibleRegion().isEmpty());
+}
+
+void TestWhatIsShown::noTextStandsOnTheEdgeOfABar()
+{
+    const auto isInk = [](const QColor& color) { return color.value() < 110; };
+    const auto isEdge = [](const QColor& color) { return color.hsvSaturation() > 90 && color.value() >= 110; };
+    for (int share = 30; share <= 100; share += 2) {
+        RaceBars bars;
+        bars.resize(860, 200);
+        bars.setBars({missed(100.0, 0), missed(share, 0)});
+        const QImage image = bars.grab().toImage();
+        const int y = 30 + 58 + 29;  // the middle of the second row
+        for (int x = 250; x < image.width() - 12; ++x) {
+            bool edge = false;
+            bool before = false;
+            bool after = false;
+            for (int row = y - 7; row <= y + 7; ++row) {
+                edge = edge || isEdge(image.pixelColor(x, row));
+                for (int away = 2; away <= 6; ++away) {
+                    before = before || isInk(image.pixelColor(x - away, row));
+                    after = after || isInk(image.pixelColor(x + away, row));
+                }
+            }
+            QVERIFY2(!(edge && before && after), qPrintable(QStringLiteral("%1 % at %2").arg(share).arg(x)));
+        }
+    }
+}
+
+void TestWhatIsShown::aCurrencyNobodyChoseFollowsTheLanguage()
+{
+    m_rig.open(QStringLiteral("ja"));
+    const QString yen = find<QLineEdit>("priceCurrency")->text();
+    m_rig.language().setChoice(QStringLiteral("en"));
+    QTRY_COMPARE(find<QLineEdit>("priceCurrency")->text(), QStringLiteral("USD"));
+    QVERIFY(yen != QStringLiteral("USD"));
+}
+
+QTEST_MAIN(TestWhatIsShown)
+#include "test_displayed_values.moc"

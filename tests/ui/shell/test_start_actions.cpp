@@ -1,0 +1,243 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One scenario, one truth: what was looked at or changed last is what starts, from every page, and nothing is lost.
+#include "tests/ui/support/window_rig.h"
+
+#include "ui/session/import_session.h"
+#include "ui/results/export_panel.h"
+#include "ui/import/import_page.h"
+#include "ui/common/message_bar.h"
+
+#include <QComboBox>
+#include <QDir>
+#include <QImage>
+#include <QMenu>
+#include <QPushButton>
+#include <QToolButton>
+
+#include <algorithm>
+
+using namespace gossip::ui;
+
+namespace {
+
+constexpr int kPatienceMs = 60000;
+constexpr int kImages = 30;  // of each class
+constexpr int kSide = 16;    // px
+
+}  // namespace
+
+class TestWhatStarts : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase();
+    void init();
+    void cleanup() { m_rig.close(); }
+
+    void ownDataStartFromEveryPage();
+    void nothingElseStartsWhileOwnDataAreLookedThrough();
+    void anotherScenarioTakesTheirPlaceAndTheyComeBack();
+    void thePageThatOneIsOnStays();
+    void whatResultsLeaveOutIsLeftOutOnPrepare();
+    void choosingTheGoodClassLeavesTheRunWhereItIs();
+    void whatWasLearntFromAndRunCanBeFoundAgain();
+    void aRunThatWasEndedGoesOn();
+    void theEndPutsAwayWhatWasMeasuredBefore();
+
+private:
+    [[nodiscard]] Workspace& lab() { return m_rig.lab(); }
+    [[nodiscard]] const gossip::Scenario& document() { return lab().document()->scenario(); }
+    [[nodiscard]] ImportSession* session() { return find<ImportSession>("importSession"); }
+    [[nodiscard]] ImportPage* page() { return m_rig.window->findChild<ImportPage*>(); }
+    template <typename Widget>
+    Widget* find(const char* name)
+    {
+        return m_rig.window->findChild<Widget*>(QLatin1String(name));
+    }
+    [[nodiscard]] bool isLookedThrough()
+    {
+        return QTest::qWaitFor([this] { return session()->isReady(); }, kPatienceMs);
+    }
+    void start();
+    void end();
+
+    WindowRig m_rig;
+    QTemporaryDir m_folder;
+};
+
+/// Three classes, each as bright as no other.
+void TestWhatStarts::initTestCase()
+{
+    const QStringList classes = {QStringLiteral("ok"), QStringLiteral("dent"), QStringLiteral("scratch")};
+    for (int number = 0; number < int(classes.size()); ++number) {
+        QVERIFY(QDir(m_folder.path()).mkpath(classes[number]));
+        for (int i = 0; i < kImages; ++i) {
+            QImage image(kSide, kSide, QImage::Format_Grayscale8);
+            for (int y = 0; y < kSide; ++y) {
+                for (int x = 0; x < kSide; ++x) {
+                    image.scanLine(y)[x] = uchar(40 + 80 * number + (x * 7 + y * 13 + i * 29) % 31);
+                }
+            }
+            QVERIFY(image.save(m_folder.filePath(QStringLiteral("%1/%2.png").arg(classes[number]).arg(i))));
+        }
+    }
+}
+
+void TestWhatStarts::init()
+{
+    m_rig.open();
+    m_rig.window->openAtStart(m_folder.path());
+    QCOMPARE(m_rig.window->page(), Page::prepare);
+}
+
+void TestWhatStarts::start()
+{
+    find<QPushButton>("start")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > 8, kPatienceMs);
+}
+
+void TestWhatStarts::end()
+{
+    lab().run()->stop();
+    QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
+}
+
+void TestWhatStarts::ownDataStartFromEveryPage()
+{
+    QVERIFY(isLookedThrough());
+    QVERIFY(!lab().document()->isModified());  // nobody has decided anything that could be lost
+    m_rig.window->setPage(Page::run);
+    QVERIFY2(m_rig.window->windowTitle().startsWith(QFileInfo(m_folder.path()).fileName()),
+             qPrintable(m_rig.window->windowTitle()));
+    start();
+    QCOMPARE(lab().run()->dataset()->classNames.size(), std::size_t(3));
+    end();
+    m_rig.window->setPage(Page::prepare);
+    find<QPushButton>("importOkOrNot")->click();
+    QVERIFY(isLookedThrough());
+    m_rig.window->setPage(Page::results);
+    start();
+    QCOMPARE(lab().run()->dataset()->classNames.size(), std::size_t(2));
+}
+
+void TestWhatStarts::nothingElseStartsWhileOwnDataAreLookedThrough()
+{
+    m_rig.window->setPage(Page::run);
+    QVERIFY(session()->isInspecting());
+    find<QPushButton>("start")->click();
+    QVERIFY(!lab().run()->isActive());
+    QVERIFY(page()->isVisible() && m_rig.window->messageBar().isVisible());
+    QVERIFY(isLookedThrough());
+    QVERIFY(!m_rig.window->messageBar().isVisible());
+    start();
+    QCOMPARE(lab().run()->dataset()->classNames.size(), std::size_t(3));
+}
+
+void TestWhatStarts::anotherScenarioTakesTheirPlaceAndTheyComeBack()
+{
+    QVERIFY(isLookedThrough());
+    find<QPushButton>("importOkOrNot")->click();
+    QVERIFY(isLookedThrough());
+    find<QPushButton>("importSettings")->click();
+    lab().document()->history()->setIndex(0);  // back to the first example, as "Undo" does
+    QVERIFY(document().dataset.path.empty());
+    m_rig.window->setPage(Page::run);
+    m_rig.window->setPage(Page::prepare);
+    QVERIFY(!page()->isVisible());
+    find<QPushButton>("ownData")->click();
+    QVERIFY(page()->isVisible());
+    QCOMPARE(document().dataset.path, m_folder.path().toStdString());
+    QCOMPARE(document().dataset.import.classes.size(), std::size_t(2));
+}
+
+void TestWhatStarts::thePageThatOneIsOnStays()
+{
+    QVERIFY(isLookedThrough());
+    const std::string before = gossip::toJson(document());
+    find<QToolButton>("page1")->click();
+    m_rig.window->actions().pages[0]->trigger();
+    QVERIFY(page()->isVisible());
+    QCOMPARE(gossip::toJson(document()), before);
+}
+
+void TestWhatStarts::whatResultsLeaveOutIsLeftOutOnPrepare()
+{
+    QVERIFY(isLookedThrough());
+    m_rig.window->setPage(Page::results);
+    gossip::Scenario fewer = document();
+    fewer.dataset.import.exclude = {"ok/3.png"};
+    lab().document()->edit(fewer, {QStringLiteral("Leave pictures out"), {}});
+    m_rig.window->setPage(Page::prepare);
+    QVERIFY(isLookedThrough());
+    QCOMPARE(session()->found()->data->train.count() + session()->found()->data->test.count(),
+             std::size_t(3 * kImages - 1));
+    QCOMPARE(document().dataset.import.exclude.size(), std::size_t(1));
+    QVERIFY2(m_rig.window->actions().undo->text().contains(QStringLiteral("Leave pictures out")),
+             qPrintable(m_rig.window->actions().undo->text()));
+    m_rig.window->actions().undo->trigger();
+    QVERIFY(isLookedThrough());
+    QVERIFY(document().dataset.import.exclude.empty());
+}
+
+void TestWhatStarts::choosingTheGoodClassLeavesTheRunWhereItIs()
+{
+    QVERIFY(isLookedThrough());
+    start();
+    end();
+    m_rig.window->setPage(Page::results);
+    auto* good = find<QComboBox>("goodClass");
+    QTRY_VERIFY_WITH_TIMEOUT(good->count() >= 3, kPatienceMs);
+    const int other = good->currentIndex() == 1 ? 2 : 1;
+    good->setCurrentIndex(other);
+    Q_EMIT good->activated(other);
+    QVERIFY(!document().dataset.import.goodClass.empty());
+    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);
+    m_rig.window->setPage(Page::prepare);
+    QVERIFY(isLookedThrough());
+    QCOMPARE(lab().run()->phase(), RunSession::Phase::ended);
+}
+
+void TestWhatStarts::whatWasLearntFromAndRunCanBeFoundAgain()
+{
+    QVERIFY(isLookedThrough());
+    start();
+    end();
+    const QString run = lab().run()->folder();
+    Q_EMIT m_rig.window->actions().recent->aboutToShow();
+    const QList<QAction*> entries = m_rig.window->actions().recent->actions();
+    for (const QString& path : {m_folder.path(), run}) {
+        const bool isListed = std::any_of(entries.begin(), entries.end(), [&path](const QAction* entry) {
+            return entry->isEnabled() && entry->text() == QDir::toNativeSeparators(path);
+        });
+        QVERIFY2(isListed, qPrintable(path));
+    }
+}
+
+void TestWhatStarts::aRunThatWasEndedGoesOn()
+{
+    QVERIFY(isLookedThrough());
+    start();
+    QVERIFY(!find<QPushButton>("goOn")->isVisible());
+    end();
+    const QString folder = lab().run()->folder();
+    const std::uint64_t steps = lab().run()->latest().status.steps;
+    QVERIFY(find<QPushButton>("goOn")->isVisible());
+    find<QPushButton>("goOn")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        lab().run()->phase() == RunSession::Phase::running && lab().run()->latest().status.steps > steps, kPatienceMs);
+    QCOMPARE(lab().run()->folder(), folder);
+}
+
+void TestWhatStarts::theEndPutsAwayWhatWasMeasuredBefore()
+{
+    QVERIFY(isLookedThrough());
+    start();
+    auto* exports = m_rig.window->findChild<ExportPanel*>();
+    find<QPushButton>("evaluateNow")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(exports->statusText().contains(QStringLiteral("gets")), kPatienceMs);
+    end();
+    QVERIFY2(exports->statusText().isEmpty(), qPrintable(exports->statusText()));
+}
+
+QTEST_MAIN(TestWhatStarts)
+#include "test_start_actions.moc"

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/import/import.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+#include <random>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// Made-up own data in the shape of real ones, for tests of what the window makes of them.
+namespace gossip::fake {
+
+struct OwnData {
+    std::vector<std::pair<std::string, int>> classes = {{"good", 20}, {"scratch", 10}, {"dent", 10}};
+    std::vector<std::string> sites = {};  ///< images come from them by turns
+    int side = 8;
+    std::vector<datasets::DataWarning> concerns = {};
+    double proposedShare = 0.0;                ///< worth holding back to choose a threshold by
+    std::vector<std::uint64_t> likeness = {};  ///< of the first images; the others are like none
+};
+
+/// The class that a found one belongs to, by the list in the scenario; -1: none.
+inline int classAfterMerging(const MergedClasses& classes, const std::string& found)
+{
+    for (std::size_t i = 0; i < classes.size(); ++i) {
+        if (std::find(classes[i].second.begin(), classes[i].second.end(), found) != classes[i].second.end()) {
+            return int(i);
+        }
+    }
+    return -1;
+}
+
+/// What a look at them finds: every fifth image of a class is for testing, and the one before it for choosing a
+/// threshold when any are to be held back. All pixels of an image are its number.
+inline Result<datasets::ImportResult>
+look(const OwnData& own, const Scenario& asked,
+     datasets::ValidationPolicy holding = datasets::ValidationPolicy::fromScenario)
+{
+    datasets::ImportResult import;
+    datasets::ImportReport& report = import.report;
+    auto data = std::make_shared<Dataset>();
+    data->id = "own";
+    data->shape = {1, own.side, own.side};
+    MergedClasses classes = asked.dataset.import.classes;
+    for (const auto& [name, count] : own.classes) {
+        report.foundClasses.push_back(name);
+        if (asked.dataset.import.classes.empty()) {
+            classes.push_back({name, {name}});
+        }
+    }
+    if (classes.size() < 2) {
+        return error("There is only one class. Take in another one.");
+    }
+    for (const auto& [name, members] : classes) {
+        report.classNames.push_back(name);
+        report.classes.push_back({name, 0, 0, 0});
+    }
+    const double share =
+        holding == datasets::ValidationPolicy::proposed ? own.proposedShare : asked.dataset.split.validationShare;
+    report.source = asked.dataset.path;
+    report.groupNames = own.sites;
+    report.sizes = {{480, 640, 30}, {600, 800, 10}};
+    report.goodClass = "good";
+    report.concerns = own.concerns;
+    const auto& exclude = asked.dataset.import.exclude;
+    for (const auto& [name, count] : own.classes) {
+        for (int i = 0; i < count; ++i) {
+            datasets::SampleReport sample;
+            sample.name = name + "/" + std::to_string(i) + ".png";
+            sample.foundClass = name;
+            sample.label = classAfterMerging(classes, name);
+            sample.group = own.sites.empty() ? -1 : i % int(own.sites.size());
+            const bool isExcluded = std::find(exclude.begin(), exclude.end(), sample.name) != exclude.end();
+            const std::size_t number = report.samples.size();
+            sample.perceptualHash = number < own.likeness.size() ? own.likeness[number] : std::mt19937_64(number)();
+            if (sample.label >= 0 && !isExcluded) {
+                const bool isTest = i % 5 == 4;
+                const bool isHeld = share > 0.0 && i % 5 == 3;
+                LabeledSamples& part = isTest ? data->test : isHeld ? data->validation : data->train;
+                datasets::ClassReport& counts = report.classes[std::size_t(sample.label)];
+                sample.part = isTest   ? datasets::Split::test
+                              : isHeld ? datasets::Split::validation
+                                       : datasets::Split::training;
+                sample.indexInSplit = part.count();
+                part.labels.push_back(std::uint16_t(sample.label));
+                part.pixels.insert(part.pixels.end(), data->shape.size(), std::uint8_t(i));
+                ++(isTest ? counts.test : isHeld ? counts.validation : counts.training);
+            } else {
+                sample.label = -1;
+                sample.reason.text = isExcluded ? "left out by hand" : "its class is left out";
+            }
+            report.samples.push_back(sample);
+        }
+    }
+    data->classNames = report.classNames;
+    data->groupNames = own.sites;
+    import.data = data;
+    report.proposal = asked;
+    report.proposal.dataset.split.validationShare = share;
+    report.proposal.model = {"softmax", {}};
+    report.proposal.training.batch = 16;
+    report.proposal.workers.count = 4;
+    return import;
+}
+
+}  // namespace gossip::fake

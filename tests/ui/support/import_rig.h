@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/session/import_session.h"
+#include "ui/session/workspace.h"
+#include "ui/common/theme/theme.h"
+#include "ui/import/import_page.h"
+
+#include "tests/ui/support/fake_import.h"
+
+#include <QStandardPaths>
+#include <QTemporaryDir>
+#include <QTest>
+
+#include <atomic>
+#include <memory>
+
+/// The import page on made-up data.
+namespace gossip::ui {
+
+struct ImportRig {
+    static constexpr int kPatienceMs = 30000;
+
+    ImportRig()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        theme = std::make_unique<ThemeStore>();
+    }
+    ~ImportRig() { close(); }
+    ImportRig(const ImportRig&) = delete;
+    ImportRig& operator=(const ImportRig&) = delete;
+
+    void open(const fake::OwnData& data)
+    {
+        own = data;
+        looks = 0;
+        lab = std::make_unique<Workspace>();
+        session = std::make_unique<ImportSession>(
+            [this](const Scenario& asked, const datasets::LoadProgress& progress,
+                   datasets::ValidationPolicy holding) -> Result<datasets::ImportResult> {
+                ++looks;
+                for (double share = 0.0; waits; share += 0.0003 * (0.3 - share)) {  // never nearly done
+                    if (!progress(share)) {
+                        return error("given up");
+                    }
+                    QTest::qSleep(1);
+                }
+                return fake::look(own, asked, holding);
+            });
+        page = std::make_unique<ImportPage>(lab.get(), session.get());
+        page->resize(1208, 704);
+        page->show();
+        page->open(folder.path());
+    }
+    void close()
+    {
+        waits = false;
+        page.reset();
+        session.reset();
+        lab.reset();
+    }
+
+    template <typename Widget>
+    Widget* find(const char* name)
+    {
+        return page->findChild<Widget*>(QLatin1String(name));
+    }
+    [[nodiscard]] const ImportSpec& import() const { return session->requested().dataset.import; }
+    [[nodiscard]] bool settles() const
+    {
+        return QTest::qWaitFor([this] { return !session->isInspecting(); }, kPatienceMs);
+    }
+
+    QTemporaryDir folder;
+    std::unique_ptr<ThemeStore> theme;
+    fake::OwnData own;
+    std::atomic<int> looks = 0;
+    std::atomic<bool> waits = false;  ///< a look goes on until it is given up or this is false
+    std::unique_ptr<Workspace> lab;
+    std::unique_ptr<ImportSession> session;
+    std::unique_ptr<ImportPage> page;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,341 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/cluster/cluster_dialog.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/format.h"
+#include "ui/common/explain_control.h"
+
+#include <QBoxLayout>
+#include <QEvent>
+#include <QFileDialog>
+#include <QHeaderView>
+#include <QMessageBox>
+#include <QRegularExpression>
+#include <QSettings>
+#include <QStyledItemDelegate>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr auto kMemberKey = "cluster/member";
+constexpr auto kPeersKey = "cluster/peers";
+constexpr int kStatusPollMs = 300;
+
+/// Adds padding to cells, so that texts do not touch in columns sized to their contents.
+class PaddedCellDelegate : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override
+    {
+        return QStyledItemDelegate::sizeHint(option, index) + QSize(option.fontMetrics.height() / 2, 0);
+    }
+};
+
+}  // namespace
+
+ClusterDialog* ClusterDialog::showFor(Workspace* lab, QWidget* window)
+{
+    auto* dialog = window->findChild<ClusterDialog*>();
+    dialog = dialog ? dialog : new ClusterDialog(lab, window);
+    dialog->show();
+    dialog->refresh();
+    dialog->raise();
+    dialog->activateWindow();
+    return dialog;
+}
+
+ClusterDialog::ClusterDialog(Workspace* lab, QWidget* window) : QDialog(window), m_lab(lab)
+{
+    makeButtons();
+    layOut();
+    retranslate();
+    resize(QSize(52, 21) * fontMetrics().height());
+    const QSettings settings;
+    m_address->setText(settings.value(QLatin1String(kPeersKey)).toString());
+    join(settings.value(QLatin1String(kMemberKey)).toString());
+    connect(m_address, &QLineEdit::editingFinished, this, [this] {
+        if (m_address->isModified()) {
+            join(m_memberFile);
+        }
+    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ClusterDialog::refresh);
+    auto* timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, &ClusterDialog::refresh);
+    timer->start(kStatusPollMs);
+}
+
+QPushButton* ClusterDialog::makeButton(const char* name, const std::function<void()>& act)
+{
+    auto* button = new QPushButton;
+    button->setObjectName(QLatin1String(name));
+    button->setAutoDefault(false);
+    connect(button, &QPushButton::clicked, this, act);
+    return button;
+}
+
+void ClusterDialog::makeButtons()
+{
+    const auto members = [] { return tr("Member files (*.member)"); };
+    m_create = makeButton("foundCluster", [this] {
+        createCluster(askWhereToSave(this, tr("Name the cluster"), QDir::home().filePath(QStringLiteral("plant.net")),
+                                     tr("Clusters (*.net)")));
+    });
+    m_join = makeButton("joinCluster", [this, members] {
+        join(QFileDialog::getOpenFileName(this, tr("Open a member file"), m_memberFile, members()));
+    });
+    m_invite = makeButton("invitePc", [this, members] {
+        const QString proposal = QDir::cleanPath(
+            QStringLiteral("%1/../../PC-%2.member").arg(m_memberFile, QString::number(m_nodes.rowCount() + 1)));
+        invite(askWhereToSave(this, tr("Name the file as the PC is to be called"), proposal, members()));
+    });
+    m_revoke = makeButton("revokePc", [this] { revoke(); });
+    m_start = makeButton("startOnPcs", [this] { attachToRun(true); });
+    m_watch = makeButton("watchPcs", [this] { attachToRun(false); });
+    m_leave = makeButton("leavePcs", [this] { m_lab->run()->leave(); });
+    m_close = makeButton("closeCluster", [this] { hide(); });
+}
+
+void ClusterDialog::layOut()
+{
+    setRole(m_title, "title");
+    setRole(m_about, "muted");
+    setRole(m_problems, "error");
+    for (QLabel* label : {m_title, m_about, m_next, m_problems}) {
+        label->setTextFormat(Qt::PlainText);
+        label->setWordWrap(label != m_title);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    }
+    m_next->setObjectName(QStringLiteral("nextStep"));
+    m_problems->setObjectName(QStringLiteral("clusterProblems"));
+    m_addressLabel->setBuddy(m_address);
+    m_table->setModel(&m_nodes);
+    m_table->setItemDelegate(new PaddedCellDelegate(m_table));
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setTabKeyNavigation(false);
+    m_table->setShowGrid(false);
+    m_table->setWordWrap(false);
+    m_table->verticalHeader()->hide();
+    for (int each = 0; each < NodeTableModel::kColumnCount; ++each) {
+        m_table->horizontalHeader()->setSectionResizeMode(
+            each, each < NodeTableModel::kWorkers ? QHeaderView::ResizeToContents : QHeaderView::Stretch);
+    }
+    auto* column = new QVBoxLayout(this);
+    const auto addRow = [column](std::initializer_list<QWidget*> widgets) {
+        auto* row = new QHBoxLayout;
+        for (QWidget* widget : widgets) {
+            widget ? row->addWidget(widget) : row->addStretch();
+        }
+        column->addLayout(row);
+    };
+    addRow({m_title, nullptr, m_create, m_join});
+    column->addWidget(m_about);
+    column->addWidget(m_table, 1);
+    addRow({m_invite, m_revoke, m_addressLabel, m_address});
+    column->addWidget(m_next);
+    column->addWidget(m_problems);
+    addRow({m_start, m_watch, m_leave, nullptr, m_close});
+}
+
+void ClusterDialog::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+    QDialog::changeEvent(event);
+}
+
+void ClusterDialog::retranslate()
+{
+    const auto name = [](QPushButton* button, const QString& text, const QString& help) {
+        button->setText(text);
+        explainControl(button, text, help);
+    };
+    setWindowTitle(tr("Several PCs"));
+    m_about->setText(tr("Each PC learns from the data that it has. Only models and figures travel, encrypted, and only "
+                        "between PCs that were invited."));
+    name(m_create, tr("Make a cluster…"),
+         tr("Makes a folder with the key of a new cluster. Whoever has that folder can invite PCs and shut them out."));
+    name(m_join, tr("Open a member file…"),
+         tr("Joins a cluster that somebody has made. This window watches and controls; it does not learn itself."));
+    name(m_invite, tr("Invite a PC…"),
+         tr("Writes the file that lets one PC in. Carry it there by hand, and keep it as secret as a password."));
+    name(m_revoke, tr("Shut out"),
+         tr("Makes the file of the selected PC worthless. The others end their connections to it at once."));
+    name(m_start, tr("Start on these PCs"),
+         tr("Runs the window's scenario on the PCs that are ready. It is shown, disturbed and recorded as any run."));
+    name(m_watch, tr("Watch their run"),
+         tr("Shows and records the run that is going on, from now on. Of one that has ended it fetches the result."));
+    name(m_leave, tr("Stop watching"), tr("Ends the recording in this window. The PCs go on with the run."));
+    name(m_close, tr("Close"), tr("Hides this list. A run goes on, and is still recorded."));
+    m_addressLabel->setText(tr("Address of a PC"));
+    m_addressLabel->setIndent(2 * fontMetrics().height());
+    m_address->setPlaceholderText(tr("only if none is found, e.g. 192.168.1.20"));
+    explainControl(
+        m_address, m_addressLabel->text(),
+        tr("PCs in the same LAN are found without it. Elsewhere one address is enough: that PC tells of the others."));
+    explainControl(m_table, windowTitle(),
+                   tr("What each PC has sent to the others stands beside what the simulation counts for the same "
+                      "messages. What it sends to be watched is counted apart."));
+}
+
+std::string ClusterDialog::ownerFolder() const
+{
+    const std::string folder = QFileInfo(m_memberFile).absolutePath().toStdString();
+    return m_agent && QFileInfo(QString::fromStdString(gossip::ownerMemberFile(folder))) == QFileInfo(m_memberFile)
+               ? folder
+               : std::string();
+}
+
+const gossip::PcStatus* ClusterDialog::selectedNode() const
+{
+    const QModelIndexList rows = m_table->selectionModel()->selectedRows();
+    return rows.isEmpty() ? nullptr : &m_nodes.at(rows.front().row());
+}
+
+QString ClusterDialog::nextStepText(const gossip::ClusterStatus& status) const
+{
+    const auto absent =
+        std::ranges::find(status.pcs, gossip::PcState::absent, [](const auto& pc) { return pc.metrics.state; });
+    if (!m_agent) {
+        return tr("Make a cluster, or open the member file that you were given.");
+    }
+    if (status.isRunning) {
+        return tr("“%1” is running on these PCs.").arg(scenarioTitle(status.run->scenario));
+    }
+    if (absent != status.pcs.end()) {
+        return tr("Carry %1.member to its PC, and enter this there (port %2 must be open; for own pictures add --data "
+                  "FOLDER):\ngossiplab-cli node --join %1.member")
+            .arg(QString::fromStdString(absent->name), QString::number(gossip::kClusterPort));
+    }
+    if (status.pcs.empty()) {
+        return tr("Invite each PC that is to learn; this one too, if it is.");
+    }
+    return status.connectedNodes().empty()
+               ? tr("No PC answers now.")
+               : tr("Ready to start “%1”.").arg(scenarioTitle(m_lab->document()->scenario()));
+}
+
+void ClusterDialog::refresh()
+{
+    if (!isVisible()) {
+        return;
+    }
+    const gossip::ClusterStatus status = m_agent ? m_agent->status() : gossip::ClusterStatus();
+    m_nodes.setNodes(status.pcs);
+    m_title->setText(
+        m_agent ? tr("Cluster %1, as %2").arg(QString::fromStdString(status.name), QString::fromStdString(status.self))
+                : tr("No cluster yet"));
+    m_next->setText(nextStepText(status));
+    QStringList problems{m_error};
+    for (const gossip::LocalizedText& problem : status.problems) {
+        problems << engineText(problem);
+    }
+    for (const gossip::PcStatus& pc : status.pcs) {
+        problems << engineText(pc.metrics.problem);
+    }
+    problems.removeAll(QString());
+    m_problems->setText(problems.join(QLatin1Char('\n')));
+    m_problems->setVisible(!problems.isEmpty());
+
+    const RunSession& run = *m_lab->run();
+    const bool mayWatch = !run.isActive() && status.roles.observer && !status.connectedNodes().empty();
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_create, m_join, m_address}) {
+        widget->setEnabled(!run.isDistributed());
+    }
+    m_invite->setEnabled(!ownerFolder().empty());
+    m_revoke->setEnabled(m_invite->isEnabled() && selectedNode() &&
+                         selectedNode()->metrics.state != gossip::PcState::revoked);
+    m_start->setEnabled(mayWatch && status.roles.controller && !status.isRunning);
+    m_watch->setEnabled(mayWatch && status.run);
+    m_leave->setEnabled(run.isDistributed());
+    const QPushButton* next = !m_agent             ? m_create
+                              : status.pcs.empty() ? m_invite
+                              : status.isRunning   ? m_watch
+                                                   : m_start;
+    for (QPushButton* button : {m_create, m_invite, m_watch, m_start}) {
+        setRole(button, button == next && button->isEnabled() ? "primary" : "");
+    }
+}
+
+bool ClusterDialog::checkResult(const gossip::Result<void>& result)
+{
+    m_error = result ? QString() : engineText(result.error());
+    refresh();
+    return bool(result);
+}
+
+void ClusterDialog::createCluster(const QString& folder)
+{
+    if (!folder.isEmpty() && checkResult(gossip::createCluster(folder.toStdString()))) {
+        join(QString::fromStdString(gossip::ownerMemberFile(folder.toStdString())));
+    }
+}
+
+void ClusterDialog::join(const QString& memberFile)
+{
+    if (memberFile.isEmpty()) {
+        return;
+    }
+    gossip::NodeAgentOptions options{memberFile.toStdString()};
+    // Also accept full-width characters.
+    const QString addresses = m_address->text().normalized(QString::NormalizationForm_KC);
+    for (const QString& address : addresses.split(QRegularExpression(QStringLiteral("[, ]")), Qt::SkipEmptyParts)) {
+        options.peers.push_back(address.toStdString());
+    }
+    m_address->setModified(false);
+    auto opened = gossip::NodeAgent::open(options);
+    if (opened) {
+        m_agent = std::move(*opened);
+        m_memberFile = memberFile;
+        QSettings().setValue(QLatin1String(kMemberKey), m_memberFile);
+        QSettings().setValue(QLatin1String(kPeersKey), addresses);
+    }
+    checkResult(opened ? gossip::Result<void>() : opened.error());
+}
+
+void ClusterDialog::invite(const QString& memberFile)
+{
+    if (!memberFile.isEmpty()) {
+        checkResult(gossip::inviteMember(ownerFolder(), {QFileInfo(memberFile).completeBaseName().toStdString()},
+                                         memberFile.toStdString()));
+    }
+}
+
+void ClusterDialog::revoke()
+{
+    const std::string name = selectedNode()->name;
+    const QString question =
+        tr("Shut %1 out? To come back it needs a new invitation.").arg(QString::fromStdString(name));
+    if (QMessageBox::question(this, windowTitle(), question, QMessageBox::Yes | QMessageBox::No, QMessageBox::No) ==
+        QMessageBox::Yes) {
+        checkResult(gossip::revokeMember(ownerFolder(), name));
+    }
+}
+
+void ClusterDialog::attachToRun(bool startsNewRun)
+{
+    const std::optional<gossip::SharedRun> existingRun = startsNewRun ? std::nullopt : m_agent->status().run;
+    const gossip::Scenario& edited = m_lab->document()->scenario();
+    if (existingRun && existingRun->usesUserDataset && edited.dataset.path.empty()) {
+        m_error = tr("That run is on each PC's own data. First drop on the window the pictures that its model is to be "
+                     "tested on here.");
+        return refresh();
+    }
+    m_error.clear();
+    hide();  // The main window shows the run, or why it cannot start.
+    if (m_lab->checkCanStart()) {
+        gossip::Scenario scenario = existingRun ? existingRun->scenario : edited;
+        if (existingRun && existingRun->usesUserDataset) {
+            scenario.dataset.path = edited.dataset.path;
+        }
+        m_lab->run()->attachDistributed(m_agent, scenario, startsNewRun);
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/session/workspace.h"
+#include "ui/cluster/node_table_model.h"
+
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QTableView>
+
+#include <functional>
+
+namespace gossip::ui {
+
+/// The dialog behind Run ▸ Several PCs. Creates a cluster, invites nodes, shows their status, and starts or attaches to
+/// a distributed run in the main window. The program sends nothing and does not listen on the network until this dialog
+/// is first opened.
+class ClusterDialog : public QDialog {
+    Q_OBJECT
+public:
+    /// Shows and raises the dialog of \p window, creating it on first use.
+    static ClusterDialog* showFor(Workspace* lab, QWidget* window);
+
+    // The actions of the buttons, once a file has been chosen.
+    void createCluster(const QString& folder);
+    void join(const QString& memberFile);
+    void invite(const QString& memberFile);  ///< The node is named after the file.
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    ClusterDialog(Workspace* lab, QWidget* window);
+    QPushButton* makeButton(const char* name, const std::function<void()>& act);
+    void makeButtons();
+    void layOut();
+    void retranslate();
+    void refresh();
+    [[nodiscard]] QString nextStepText(const gossip::ClusterStatus& status) const;
+    /// Returns the cluster's folder, or an empty string if this member is not the owner.
+    [[nodiscard]] std::string ownerFolder() const;
+    [[nodiscard]] const gossip::PcStatus* selectedNode() const;
+    /// Displays the error of \p result, if any, and returns true on success.
+    bool checkResult(const gossip::Result<void>& result);
+    void revoke();
+    void attachToRun(bool startsNewRun);
+
+    Workspace* m_lab;
+    std::shared_ptr<gossip::NodeAgent> m_agent;
+    QString m_memberFile;
+    QString m_error;
+    NodeTableModel m_nodes;
+    QLabel* m_title = new QLabel;
+    QLabel* m_about = new QLabel;
+    QLabel* m_addressLabel = new QLabel;
+    QLineEdit* m_address = new QLineEdit;
+    QTableView* m_table = new QTableView;
+    QLabel* m_next = new QLabel;
+    QLabel* m_problems = new QLabel;
+    QPushButton *m_create{}, *m_join{}, *m_invite{}, *m_revoke{}, *m_start{}, *m_watch{}, *m_leave{}, *m_close{};
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+
+#include <QString>
+
+#include <string>
+
+namespace gossip::ui {
+
+/// Translates a text that is marked with GOSSIP_TEXT in the engine or dataset code (translation context "engine").
+QString engineText(const std::string& text);
+
+/// Translates an engine message and fills in its placeholders.
+QString engineText(const gossip::LocalizedText& message);
+QString engineText(const gossip::Error& error);
+
+}  // namespace gossip::ui

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/spec/scenario.h>
+
+#include <QString>
+
+namespace gossip::ui {
+
+/// Returns a short translated label of a fault for the timeline, such as "A-2 down".
+QString faultText(const gossip::Fault& fault, const gossip::Scenario& scenario);
+
+}  // namespace gossip::ui

@@ -1,0 +1,257 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/format.h"
+
+#include "ui/common/engine_text.h"
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/key_labels.h>
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <cmath>
+#include <set>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr double kMinFractionShownAsPercent = 0.001;  ///< Smaller fractions are shown as powers of two.
+const QString kDash = QStringLiteral("–");
+
+struct Words {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::Words)
+};
+
+}  // namespace
+
+QString textInCurrentLanguage(const std::map<std::string, std::string>& texts)
+{
+    const std::string language = QLocale().name().section(QLatin1Char('_'), 0, 0).toStdString();
+    for (const std::string& wanted : {language, std::string("en")}) {
+        const auto found = texts.find(wanted);
+        if (found != texts.end()) {
+            return QString::fromStdString(found->second);
+        }
+    }
+    return {};
+}
+
+QString percentText(std::optional<double> fraction, int decimals)
+{
+    if (!fraction || !std::isfinite(*fraction)) {
+        return kDash;
+    }
+    return Words::tr("%1 %").arg(QLocale().toString(100.0 * *fraction, 'f', decimals));
+}
+
+QString numberText(std::optional<double> value, int digits)
+{
+    if (!value || !std::isfinite(*value)) {
+        return kDash;
+    }
+    return QLocale().toString(*value, 'g', digits);
+}
+
+QString compactPercentText(double fraction)
+{
+    return Words::tr("%1 %").arg(QLocale().toString(100.0 * fraction, 'g', 3));
+}
+
+QString targetAccuracyText(double fraction, gossip::Metric metric)
+{
+    //: A goal in balanced accuracy: each class counts the same
+    return metric == gossip::Metric::balancedAccuracy ? Words::tr("%1 (balanced)").arg(compactPercentText(fraction))
+                                                      : compactPercentText(fraction);
+}
+
+QString withTestCount(const QString& what, int images)
+{
+    //: %1 is an accuracy's name, %n on how many images, or rows of a table, it was measured
+    return images > 0 ? Words::tr("%1 · %Ln tests", nullptr, images).arg(what) : what;
+}
+
+QString byteCountText(std::uint64_t bytes)
+{
+    return byteCountText(bytes, bytes);
+}
+
+QString byteCountText(std::uint64_t bytes, std::uint64_t reference)
+{
+    const double value = double(bytes);
+    if (reference < 1000) {
+        return Words::tr("%1 B").arg(QLocale().toString(qulonglong(bytes)));
+    }
+    if (reference < 1000000) {
+        return Words::tr("%1 kB").arg(QLocale().toString(value / 1e3, 'f', 1));
+    }
+    if (reference < 100000000) {
+        return Words::tr("%1 MB").arg(QLocale().toString(value / 1e6, 'f', 1));
+    }
+    return Words::tr("%1 GB").arg(QLocale().toString(value / 1e9, 'f', 2));
+}
+
+QString timeText(double seconds)
+{
+    if (seconds < 10.0) {  // Short durations are shown with tenths of a second.
+        return Words::tr("%1 s").arg(
+            QLocale().toString(std::floor(10.0 * std::max(0.0, seconds) + 1e-6) / 10.0, 'f', 1));
+    }
+    return clockText(seconds);
+}
+
+QString clockText(double seconds)
+{
+    const qlonglong whole = qlonglong(std::max(0.0, seconds));
+    const auto twoDigits = [](qlonglong number) { return QStringLiteral("%1").arg(number, 2, 10, QLatin1Char('0')); };
+    if (whole < 3600) {
+        return QStringLiteral("%1:%2").arg(whole / 60).arg(twoDigits(whole % 60));
+    }
+    return QStringLiteral("%1:%2:%3").arg(whole / 3600).arg(twoDigits(whole / 60 % 60), twoDigits(whole % 60));
+}
+
+QString weightText(double log2Weight)
+{
+    if (!std::isfinite(log2Weight)) {
+        return kDash;
+    }
+    const double fraction = std::exp2(log2Weight);
+    if (fraction >= kMinFractionShownAsPercent) {
+        return percentText(fraction, fraction >= 0.1 ? 1 : 2);
+    }
+    QString exponent = QString::number(log2Weight, 'f', 0);
+    for (QChar& character : exponent) {  // Convert to superscript characters.
+        character =
+            character == QLatin1Char('-') ? QChar(0x207B) : QStringLiteral("⁰¹²³⁴⁵⁶⁷⁸⁹").at(character.digitValue());
+    }
+    return QLatin1Char('2') + exponent;
+}
+
+QString workerStateText(gossip::WorkerState state)
+{
+    switch (state) {
+    case WorkerState::running:
+        return Words::tr("running");
+    case WorkerState::slow:
+        return Words::tr("slow");
+    case WorkerState::crashed:
+        return Words::tr("down");
+    case WorkerState::rejoining:
+        return Words::tr("coming back");
+    case WorkerState::diverged:
+        return Words::tr("diverged");
+    case WorkerState::waiting:
+        return Words::tr("waiting");
+    }
+    return {};
+}
+
+QString runStateText(gossip::RunState state)
+{
+    switch (state) {
+    case RunState::running:
+        return Words::tr("running");
+    case RunState::paused:
+        return Words::tr("paused");
+    case RunState::stopping:
+        return Words::tr("ending");
+    case RunState::finished:
+        return Words::tr("finished");
+    case RunState::stopped:
+        return Words::tr("ended by hand");
+    case RunState::stalled:
+        return Words::tr("stood still");
+    case RunState::failed:
+        return Words::tr("broke off");
+    }
+    return {};
+}
+
+QString protocolText(const std::string& id)
+{
+    const gossip::ProtocolInfo* info = gossip::findProtocol(id);
+    return info ? engineText(info->label) : QString::fromStdString(id);
+}
+
+QString choiceText(std::string_view path, const std::string& value)
+{
+    if (path == "dataset.id") {
+        gossip::DatasetSpec set;
+        set.id = value;
+        return engineText(gossip::datasets::labelOf(set));
+    }
+    return engineText(gossip::choiceLabel(path, value));
+}
+
+QString classText(const std::string& name)
+{
+    static const std::set<std::string> shipped = [] {
+        std::set<std::string> names;
+        for (const auto& set : gossip::datasets::catalog()) {
+            names.insert(set.classNames.begin(), set.classNames.end());
+        }
+        return names;
+    }();
+    return shipped.contains(name) ? engineText(name) : QString::fromStdString(name);
+}
+
+QString scenarioTitle(const gossip::Scenario& scenario)
+{
+    const QString title = textInCurrentLanguage(scenario.title);
+    if (title.isEmpty() && scenario.name == gossip::Scenario().name) {
+        return Words::tr("Untitled");
+    }
+    return title.isEmpty() ? QString::fromStdString(scenario.name) : title;
+}
+
+QString titleWithDataNote(const gossip::Scenario& scenario)
+{
+    const bool synthetic =
+        scenario.workload == gossip::Workload::training && gossip::datasets::isSynthetic(scenario.dataset);
+    return synthetic ? Words::tr("%1 (synthetic data)").arg(scenarioTitle(scenario)) : scenarioTitle(scenario);
+}
+
+QStringList conditionsOf(const gossip::Scenario& scenario)
+{
+    return {titleWithDataNote(scenario), protocolText(scenario.protocol.id),
+            Words::tr("%n worker(s)", nullptr, scenario.workers.count),
+            choiceText("clock", gossip::clockName(scenario.clock)), Words::tr("seed %1").arg(scenario.seed)};
+}
+
+QString sceneText(const gossip::Scene& scene)
+{
+    return textInCurrentLanguage(scene.sentence);
+}
+
+QString scenarioDescription(const gossip::Scenario& scenario)
+{
+    return textInCurrentLanguage(scenario.description);
+}
+
+QString workerText(const gossip::Scenario& scenario, int worker)
+{
+    if (worker == gossip::kServerNode) {
+        return Words::tr("the server");
+    }
+    return QString::fromStdString(scenario.workerName(worker));
+}
+
+QString siteText(const std::string& group)
+{
+    const QString name = QString::fromStdString(group);
+    return name.size() == 1 ? Words::tr("Plant %1").arg(name) : name;
+}
+
+QString islandText(const std::string& name)
+{
+    const QStringList members = QString::fromStdString(name).split(u'+');
+    if (members.size() <= 2) {
+        return members.join(u'+');
+    }
+    //: %1 is a worker's name, %n how many others are with it
+    return Words::tr("%1 and %n more", nullptr, int(members.size()) - 1).arg(members.front());
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/metrics/records.h>
+#include <gossip/spec/scenario.h>
+
+#include <QString>
+#include <QStringList>
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+/// Functions that format numbers and names for display in the current language.
+namespace gossip::ui {
+
+/// Formats a fraction as a percentage, such as "80.7 %". Returns a dash if the value is missing or not finite.
+QString percentText(std::optional<double> fraction, int decimals = 1);
+
+/// Formats a target or limit as a percentage without trailing zeros, such as "80 %" or "82.5 %".
+QString compactPercentText(double fraction);
+/// Formats a target accuracy and names its metric unless that is plain accuracy, such as "80 % (balanced)".
+QString targetAccuracyText(double fraction, gossip::Metric metric);
+
+/// Appends the number of test images to the name of an accuracy. A count of 0 means unknown and is omitted.
+QString withTestCount(const QString& what, int images);
+
+/// Formats a number with \p digits significant digits and no trailing zeros. Returns a dash if the value is missing or
+/// not finite.
+QString numberText(std::optional<double> value, int digits = 3);
+
+/// Formats a byte count in decimal units, such as "0.29 GB".
+QString byteCountText(std::uint64_t bytes);
+/// Formats \p bytes in the unit that \p reference would be shown in, so that the two are easy to compare.
+QString byteCountText(std::uint64_t bytes, std::uint64_t reference);
+
+/// Formats a duration as "8.4 s", "0:31" or "1:02:03", always rounding down.
+QString timeText(double seconds);
+
+/// Formats a duration like a stopwatch: "0:08", "0:31" or "1:02:03".
+QString clockText(double seconds);
+
+/// Formats a weight, given as its base-2 logarithm, as a percentage ("12.5 %") or, if it is tiny, as a power of two
+/// ("2⁻³⁷").
+QString weightText(double log2Weight);
+
+QString workerStateText(gossip::WorkerState state);
+
+/// Returns a short label for the state or outcome of a run.
+QString runStateText(gossip::RunState state);
+
+/// Returns the translated display name of a protocol, or \p id if the protocol is unknown.
+QString protocolText(const std::string& id);
+
+/// Returns the display name of an enumerated scenario value, for example of "iid" for the key "dataset.partition.kind".
+/// Falls back to the value itself.
+QString choiceText(std::string_view path, const std::string& value);
+
+/// Returns the display name of a class. Class names of built-in datasets are translated; the user's are returned
+/// unchanged.
+QString classText(const std::string& name);
+
+/// Returns the entry of \p texts for the current language, falling back to English and then to an empty string.
+QString textInCurrentLanguage(const std::map<std::string, std::string>& texts);
+
+/// Return the scenario's title or description in the current language, falling back to English. A missing title is
+/// replaced by the scenario's name, a missing description by an empty string.
+QString scenarioTitle(const gossip::Scenario& scenario);
+QString scenarioDescription(const gossip::Scenario& scenario);
+/// Returns the scenario's title for results, with a note added if the data is synthetic.
+QString titleWithDataNote(const gossip::Scenario& scenario);
+
+/// Lists the conditions under which a run's metrics are measured: scenario, protocol, worker count, clock and seed.
+QStringList conditionsOf(const gossip::Scenario& scenario);
+
+/// Returns a scene's caption in the current language, falling back to English.
+QString sceneText(const gossip::Scene& scene);
+
+/// Abbreviates an island name from islandNames(): "A", "A-1+A-2" or "A-1 and 3 more".
+QString islandText(const std::string& name);
+
+/// Returns the display name of a site. A single-letter name gets a translated prefix; longer names are returned
+/// unchanged.
+QString siteText(const std::string& group);
+
+/// Returns the worker's name, or "the server" for kServerNode.
+QString workerText(const gossip::Scenario& scenario, int worker);
+
+}  // namespace gossip::ui

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/common/background_job.h"
+
+#include <gossip/data/dataset.h>
+#include <gossip/report/report.h>
+
+#include <QDialog>
+#include <QString>
+#include <QTimer>
+
+#include <string>
+
+class QCheckBox;
+class QComboBox;
+class QLabel;
+class QProgressBar;
+class QPushButton;
+
+namespace gossip::ui {
+
+/// The inputs of a report.
+struct ReportSource {
+    std::string folder;                  ///< The output folder of a run, race or sweep.
+    gossip::Prices prices;               ///< Prices entered by the user.
+    gossip::ProductionAssumptions line;  ///< Inspection line parameters entered by the user.
+    gossip::DatasetPtr dataset;          ///< If null, the dataset is loaded again when the report includes images.
+};
+
+/// A dialog that asks for the report's language, format and content, writes the report in the background, and offers to
+/// open it.
+class ReportDialog : public QDialog {
+    Q_OBJECT
+public:
+    ReportDialog(ReportSource source, QWidget* parent);
+
+    /// Starts writing the report.
+    /// \param path  The output file; must end in .pdf or .html.
+    void generate(const QString& path);
+    [[nodiscard]] QString statusText() const;  ///< The success or error message of the last attempt.
+    [[nodiscard]] bool isBusy() const { return m_job.isBusy(); }
+
+private:
+    void askForPathAndGenerate();
+    void refresh();
+    void showStatus(const QString& text, bool succeeded);
+
+    ReportSource m_source;
+    QString m_writtenPath;
+    QComboBox* m_language;
+    QComboBox* m_format;
+    QCheckBox* m_includeImages;
+    QLabel* m_status;
+    QProgressBar* m_progress;
+    QPushButton* m_generateButton;
+    QPushButton* m_openButton;
+    QTimer m_progressDelay;  ///< Delays the progress bar, so that it does not flash for quick reports.
+    BackgroundJob m_job;     // Declared last, so that its task ends before the other members are destroyed.
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/common/table_row.h"
+
+#include "datasets/tables/table_preprocessing.h"
+
+#include <QCoreApplication>
+#include <QLocale>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kCellSignificantDigits = 6;  // The precision of a float.
+
+/// Formats one cell.
+/// \param values  The column's features: a single number, or a one-hot encoding of the category.
+QString cellText(const datasets::FeatureColumn& column, const float* values)
+{
+    if (column.categories.empty()) {
+        return QLocale().toString(double(*values), 'g', kCellSignificantDigits);
+    }
+    const auto place = std::size_t(std::find(values, values + column.width(), 1.0F) - values);
+    return place < column.categories.size() ? QString::fromStdString(column.categories[place]) : QStringLiteral("–");
+}
+
+}  // namespace
+
+QString rowText(const gossip::LabeledSamples& split, std::size_t number)
+{
+    const QString name =
+        split.pixels.empty() && number < split.names.size() ? QString::fromStdString(split.names[number]) : QString();
+    return name.startsWith(QLatin1String("row "))
+               //: A row of a table, by its number in the spreadsheet
+               ? QCoreApplication::translate("gossip::ui::TableRow", "Row %1").arg(name.mid(4))
+               : name;
+}
+
+QString cellsText(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number)
+{
+    const auto preprocessing = datasets::parseTablePreprocessing(data.preprocessing);
+    if (!preprocessing || split.values.size() < (number + 1) * preprocessing->width()) {
+        return {};
+    }
+    const float* values = split.values.data() + number * preprocessing->width();
+    QStringList cells;
+    for (const datasets::FeatureColumn& column : preprocessing->columns) {
+        cells << QString::fromStdString(column.name) + QLatin1Char(' ') + cellText(column, values);
+        values += column.width();
+    }
+    return cells.join(QLatin1String(", "));
+}
+
+}  // namespace gossip::ui

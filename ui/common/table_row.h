@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+
+#include <QString>
+
+#include <cstddef>
+
+/// Text for samples of a tabular dataset, shown in place of an image. Both functions return an empty string for image
+/// data.
+namespace gossip::ui {
+
+/// Returns a label such as "Row 17", numbered as in a spreadsheet.
+QString rowText(const gossip::LabeledSamples& split, std::size_t number);
+
+/// Returns the row's features as the model receives them, such as "Type L, Torque 40.1".
+QString cellsText(const gossip::Dataset& data, const gossip::LabeledSamples& split, std::size_t number);
+
+}  // namespace gossip::ui

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QColor>
+#include <QFont>
+#include <QObject>
+#include <QPalette>
+#include <QPen>
+#include <QString>
+
+#include <gossip/metrics/records.h>
+
+#include <array>
+
+class QWidget;
+
+namespace gossip::ui {
+
+/// The colors and fonts of the GUI. They are read from theme.json, the only place that defines them.
+struct Theme {
+    bool dark = false;
+    QColor background, panel, ink, muted, grid, border;
+    QColor primary, primaryText;
+    QColor running, slow, slowText, failed, failedText, cut,
+        resting;                 ///< Worker and link states. "resting" means rejoining or not started.
+    QColor gauge;                ///< The fill color of a node.
+    std::array<QColor, 6> heat;  ///< Heat map color stops, from lowest to highest.
+    QColor gossip, allReduce, server, localSgd, isolated, pooled;  ///< Protocol families.
+
+    /// The color and the pen of a protocol's curve in charts.
+    [[nodiscard]] QColor protocolColor(const std::string& protocolId) const;
+    [[nodiscard]] QPen protocolPen(const std::string& protocolId) const;
+};
+
+/// The user's theme setting.
+enum class ThemeChoice { system, light, dark };
+
+/// Holds the current theme and signals changes to it. There is one instance per application, created by main().
+class ThemeStore : public QObject {
+    Q_OBJECT
+public:
+    explicit ThemeStore(QObject* parent = nullptr);
+    ~ThemeStore() override;
+    static ThemeStore& instance();  ///< Returns the first instance that was constructed.
+    [[nodiscard]] const Theme& theme() const { return m_theme; }
+    [[nodiscard]] ThemeChoice choice() const { return m_choice; }
+    void setChoice(ThemeChoice choice);  ///< Applies the palette and style sheet to the application.
+    void setTextSize(int px);  ///< Sets the body text size (initially 13 px). Every uiFont() and Px scales with it.
+
+Q_SIGNALS:
+    void changed();
+
+private:
+    void apply();
+    void applyText();
+
+    Theme m_theme;
+    ThemeChoice m_choice = ThemeChoice::system;
+};
+
+/// Shorthand for ThemeStore::instance().theme(), except while a ScopedExportTheme exists.
+const Theme& theme();
+
+/// A scope guard for exporting charts. While it exists, theme() returns the light theme and text has its default size,
+/// regardless of the window's settings.
+class ScopedExportTheme {
+public:
+    ScopedExportTheme();
+    ~ScopedExportTheme();
+    Q_DISABLE_COPY_MOVE(ScopedExportTheme)
+
+private:
+    double m_savedTextScale;  ///< The window's text scale, restored by the destructor.
+};
+
+/// Returns the current text size relative to the default. It depends on the window size; see ThemeStore::setTextSize().
+double textScale();
+
+/// Lays out and repaints \p widget whenever the colors or the text size change.
+void updateOnThemeChange(QWidget* widget);
+
+/// A length in pixels that scales with the text size. The constructor takes the length at the default text size.
+class Px {
+public:
+    constexpr explicit Px(double base) : m_base(base) {}
+    operator double() const { return m_base * textScale(); }
+    [[nodiscard]] int rounded() const { return int(*this + 0.5); }
+
+private:
+    double m_base;
+};
+
+/// Returns the GUI font, which has Japanese glyphs ("Noto Sans CJK JP") and tabular digits. \p pixelSize is multiplied
+/// by textScale().
+QFont uiFont(int pixelSize = 13, bool bold = false);
+/// Like uiFont(), but at exactly \p pixelSize, for drawings that are scaled as a whole.
+QFont unscaledFont(int pixelSize = 13, bool bold = false);
+
+}  // namespace gossip::ui

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/compare/compare_pages.h"
+
+#include "ui/common/explain_control.h"
+
+#include <QEvent>
+
+namespace gossip::ui {
+
+ComparePages::ComparePages(QWidget* race, QWidget* sweep, QWidget* finished, QWidget* parent) : QTabWidget(parent)
+{
+    setObjectName(QStringLiteral("compareTabs"));
+    setDocumentMode(true);
+    addTab(race, QString());
+    addTab(sweep, QString());
+    addTab(finished, QString());
+    retranslate();
+}
+
+void ComparePages::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+    QTabWidget::changeEvent(event);
+}
+
+void ComparePages::retranslate()
+{
+    setTabText(0, tr("Race of protocols"));
+    setTabText(1, tr("Search for the best setting"));
+    setTabText(2, tr("Finished runs"));
+    explainControl(
+        this, tr("What to compare"),
+        tr("Chooses between a race of protocols under the same conditions, a search for the best values, and "
+           "runs that are over side by side. Only one race or search goes on at a time."));
+    setToolTip({});  // Otherwise the tooltip would appear over every page.
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,461 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/compare/race_page.h"
+
+#include "ui/session/command_line.h"
+#include "ui/session/workspace.h"
+#include "ui/common/engine_text.h"
+#include "ui/compare/race_bars.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/format.h"
+#include "ui/compare/race_presentation.h"
+
+#include <gossip/experiment/race_conditions.h>
+
+#include <QButtonGroup>
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QScrollArea>
+#include <QSignalBlocker>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kMaxSeeds = 10;
+constexpr double kMinEpochs = 0.1;
+constexpr double kMaxEpochs = 1000.0;
+enum RaceConditionsChoice { usual, asScenario };
+
+}  // namespace
+
+RacePage::RacePage(Workspace* lab, QWidget* parent)
+    : QWidget(parent),
+      m_lab(lab),
+      m_race(new RaceController(lab->datasetLoader(), this)),
+      m_protocols(new QPushButton(this)),
+      m_protocolMenu(new ProtocolMenu(this)),
+      m_conditionsLabel(new QLabel(this)),
+      m_conditions(new QComboBox(this)),
+      m_clockLabel(new QLabel(this)),
+      m_clock(new QComboBox(this)),
+      m_seedsLabel(new QLabel(this)),
+      m_seeds(new QSpinBox(this)),
+      m_epochsLabel(new QLabel(this)),
+      m_epochs(new QDoubleSpinBox(this)),
+      m_start(new QPushButton(this)),
+      m_cancel(new QPushButton(this)),
+      m_export(new QPushButton(this)),
+      m_report(new QPushButton(this)),
+      m_progress(new QProgressBar(this)),
+      m_progressLabel(new QLabel(this)),
+      m_headline(new QLabel(this)),
+      m_reasons(new QLabel(this)),
+      m_conditionsNote(new QLabel(this)),
+      m_tabs(new QTabWidget(this)),
+      m_bars(new RaceBars),
+      m_curves(new RaceCurves),
+      m_axes(new QButtonGroup(this)),
+      m_logarithmic(new QPushButton(this))
+{
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 4, 8, 4);
+    column->setSpacing(6);
+    column->addWidget(makeControls());
+    column->addWidget(makeSummaryPanel());
+    auto* scroll = new QScrollArea;
+    scroll->setWidget(m_bars);
+    scroll->setWidgetResizable(true);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    m_tabs->addTab(scroll, QString());
+    m_tabs->addTab(makeCurves(), QString());
+    m_tabs->setObjectName(QStringLiteral("raceTabs"));
+    m_tabs->setDocumentMode(true);
+    column->addWidget(m_tabs, 1);
+    makeExports();
+    m_protocolMenu->setCheckedIds(gossip::defaultRaceProtocols());
+    connectRace();
+    retranslate();
+}
+
+RacePage::~RacePage()
+{
+    delete m_race;  // Stop the race before the widgets that it updates are destroyed.
+}
+
+QWidget* RacePage::makeControls()
+{
+    auto* panel = new QFrame(this);
+    setRole(panel, "panel");
+    setRole(m_start, "primary");
+    setRole(m_cancel, "quiet");
+    setRole(m_progressLabel, "muted");
+    m_start->setObjectName(QStringLiteral("raceStart"));
+    m_cancel->setObjectName(QStringLiteral("raceCancel"));
+    m_protocols->setObjectName(QStringLiteral("raceProtocols"));
+    m_conditions->setObjectName(QStringLiteral("raceConditions"));
+    m_clock->setObjectName(QStringLiteral("raceClock"));
+    m_seeds->setObjectName(QStringLiteral("raceSeeds"));
+    m_epochs->setObjectName(QStringLiteral("raceEpochs"));
+    m_export->setObjectName(QStringLiteral("raceExport"));
+    m_protocols->setMenu(m_protocolMenu);
+    setRole(m_protocols, "menu");
+    setRole(m_export, "menu");
+    m_conditions->addItems({QString(), QString()});
+    m_clock->addItems({QString(), QString()});
+    m_seeds->setRange(1, kMaxSeeds);
+    m_epochs->setRange(kMinEpochs, kMaxEpochs);
+    m_epochs->setDecimals(1);
+    for (QAbstractSpinBox* box : std::initializer_list<QAbstractSpinBox*>{m_seeds, m_epochs}) {
+        // Clamp instead of reverting to the previous value.
+        box->setCorrectionMode(QAbstractSpinBox::CorrectToNearestValue);
+    }
+    suggestEpochs();
+    m_progress->setRange(0, 1000);
+    m_progress->setTextVisible(false);
+    m_progress->setFixedWidth(140);
+    auto* row = new QHBoxLayout(panel);
+    row->setContentsMargins(12, 6, 12, 6);
+    row->setSpacing(8);
+    for (QWidget* widget :
+         std::initializer_list<QWidget*>{m_start, m_cancel, m_protocols, m_conditionsLabel, m_conditions, m_clockLabel,
+                                         m_clock, m_epochsLabel, m_epochs, m_seedsLabel, m_seeds}) {
+        row->addWidget(widget);
+    }
+    row->addStretch();
+    row->addWidget(m_export);
+    m_conditionsLabel->setBuddy(m_conditions);
+    m_clockLabel->setBuddy(m_clock);
+    m_seedsLabel->setBuddy(m_seeds);
+    m_epochsLabel->setBuddy(m_epochs);
+    return panel;
+}
+
+QWidget* RacePage::makeSummaryPanel()
+{
+    auto* panel = new QFrame(this);
+    setRole(panel, "panel");
+    setRole(m_conditionsNote, "muted");
+    for (QLabel* label : {m_headline, m_reasons, m_conditionsNote}) {
+        label->setWordWrap(true);
+        label->setTextFormat(Qt::PlainText);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    }
+    m_headline->setObjectName(QStringLiteral("raceHeadline"));
+    m_conditionsNote->setObjectName(QStringLiteral("raceGrey"));
+    auto* progress = new QHBoxLayout;
+    progress->addWidget(m_progress);
+    progress->addWidget(m_progressLabel, 1);
+    auto* column = new QVBoxLayout(panel);
+    column->setContentsMargins(14, 8, 14, 8);
+    column->setSpacing(4);
+    m_report->setObjectName(QStringLiteral("makeRaceReport"));
+    connect(m_report, &QPushButton::clicked, this, &RacePage::makeReport);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_headline, 1);
+    head->addWidget(m_report, 0, Qt::AlignTop);
+    column->addLayout(head);
+    column->addLayout(progress);
+    column->addWidget(m_reasons);
+    column->addWidget(m_conditionsNote);
+    return panel;
+}
+
+QWidget* RacePage::makeCurves()
+{
+    auto* page = new QWidget;
+    auto* row = new QHBoxLayout;
+    m_axes->setExclusive(true);
+    for (int axis = 0; axis < 3; ++axis) {
+        auto* button = new QPushButton(page);
+        button->setObjectName(QStringLiteral("raceAxis%1").arg(axis));
+        button->setCheckable(true);
+        button->setChecked(axis == 0);
+        m_axes->addButton(button, axis);
+        row->addWidget(button);
+    }
+    m_logarithmic->setObjectName(QStringLiteral("raceLogarithmic"));
+    m_logarithmic->setCheckable(true);
+    row->addSpacing(16);
+    row->addWidget(m_logarithmic);
+    row->addStretch();
+    auto* column = new QVBoxLayout(page);
+    column->addLayout(row);
+    column->addWidget(m_curves, 1);
+    connect(m_logarithmic, &QPushButton::clicked, m_curves, &RaceCurves::setLogarithmic);
+    connect(m_axes, &QButtonGroup::idClicked, this, &RacePage::showRace);
+    return page;
+}
+
+void RacePage::connectRace()
+{
+    connect(m_start, &QPushButton::clicked, this, &RacePage::start);
+    connect(m_cancel, &QPushButton::clicked, m_race, &RaceController::stop);
+    connect(m_race, &RaceController::phaseChanged, this, [this] {
+        m_lab->setBlocker(Workspace::Blocker::race, m_race->isActive());
+        if (!m_race->isActive() && std::exchange(m_epochsUpdatePending, false)) {
+            suggestEpochs();
+        }
+        refresh();
+    });
+    connect(m_race, &RaceController::loadProgress, this,
+            [this](double share) { m_progress->setValue(int(1000 * share)); });
+    connect(m_race, &RaceController::updated, this, [this] {
+        showRace();
+        refreshProgress();
+    });
+    connect(m_race, &RaceController::ended, this, [this] {
+        showRace();
+        refresh();
+    });
+    connect(m_race, &RaceController::failed, this, &RacePage::failed);
+    connect(m_protocolMenu, &ProtocolMenu::selectionChanged, this, &RacePage::onOptionsChanged);
+    connect(m_conditions, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
+    connect(m_clock, &QComboBox::currentIndexChanged, this, &RacePage::onOptionsChanged);
+    connect(m_lab->run(), &RunSession::phaseChanged, this, &RacePage::onOptionsChanged);
+    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
+        m_epochsUpdatePending = m_race->isActive();
+        if (!m_epochsUpdatePending) {
+            suggestEpochs();
+        }
+        onOptionsChanged();
+    });
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RacePage::retranslate);
+}
+
+gossip::Scenario RacePage::scenario() const
+{
+    gossip::Scenario race = m_conditions->currentIndex() == RaceConditionsChoice::usual
+                                ? gossip::withDefaultRaceConditions(m_lab->document()->scenario())
+                                : m_lab->document()->scenario();
+    race = gossip::withClock(race, m_clock->currentIndex() == 0 ? gossip::Clock::simulated : gossip::Clock::live);
+    race.stop.epochs = m_epochs->value();
+    return race;
+}
+
+/// Sets the epoch limit to the edited scenario's if its conditions are selected and it has one, or else to the default.
+void RacePage::suggestEpochs()
+{
+    const gossip::Scenario& edited = m_lab->document()->scenario();
+    const bool isOwn = m_conditions->currentIndex() == RaceConditionsChoice::asScenario && edited.stop.epochs > 0.0;
+    m_epochs->setValue(isOwn ? edited.stop.epochs : gossip::withDefaultRaceConditions(edited).stop.epochs);
+}
+
+bool RacePage::hasRace() const
+{
+    return m_race->isActive() || m_race->result() != nullptr;
+}
+
+/// Returns the scenario of the displayed race or, before the first race, of the one configured.
+gossip::Scenario RacePage::shownScenario() const
+{
+    return hasRace() ? m_race->scenario() : scenario();
+}
+
+/// Returns the protocols and seeds of a race started now.
+gossip::RaceOptions RacePage::options() const
+{
+    gossip::RaceOptions options;
+    options.protocols = selectedProtocols();
+    const gossip::Scenario race = scenario();
+    for (int i = 0; i < m_seeds->value(); ++i) {
+        options.seeds.push_back(race.seed + std::uint64_t(i));
+    }
+    options.sideBySide = race.clock == gossip::Clock::simulated;
+    return options;
+}
+
+void RacePage::start()
+{
+    if (!m_lab->checkBlocked(Workspace::Blocker::invalidEntry) && !m_lab->checkBlocked(Workspace::Blocker::sweep)) {
+        m_race->start(scenario(), options());
+    }
+}
+
+void RacePage::compareWithBaselines(const gossip::Scenario& run)
+{
+    if (m_lab->checkBlocked(Workspace::Blocker::sweep)) {
+        return;
+    }
+    m_protocolMenu->setCheckedIds({run.protocol.id, "isolated", "pooled"});
+    m_conditions->setCurrentIndex(RaceConditionsChoice::asScenario);
+    m_clock->setCurrentIndex(0);
+    m_seeds->setValue(1);
+    gossip::RaceOptions same = options();
+    same.seeds = {run.seed};
+    m_race->start(gossip::withClock(run, gossip::Clock::simulated), same);
+}
+
+QString RacePage::command() const
+{
+    const gossip::RaceOptions shown = hasRace() ? m_race->options() : options();
+    QStringList protocols;
+    for (const std::string& id : shown.protocols) {
+        protocols << QString::fromStdString(id);
+    }
+    QStringList seeds;
+    for (const std::uint64_t seed : shown.seeds) {
+        seeds << QString::number(seed);
+    }
+    return commandLine(shownScenario(), m_lab->document()->path(), QStringLiteral("race")) +
+           QLatin1String(" --protocols ") + protocols.join(QLatin1Char(',')) + QLatin1String(" --seeds ") +
+           seeds.join(QLatin1Char(','));
+}
+
+void RacePage::onOptionsChanged()
+{
+    refreshControls();
+    if (!m_race->isActive()) {
+        refresh();
+    }
+}
+
+void RacePage::refreshControls()
+{
+    const bool racing = m_race->isActive();
+    const bool trains = m_lab->document()->scenario().workload == gossip::Workload::training;
+    const bool hadFocus = m_start->hasFocus() || m_cancel->hasFocus();
+    // Disabling a focused button would move the focus.
+    m_cancel->setEnabled(m_race->phase() != RaceController::Phase::stopping || hadFocus);
+    m_start->setEnabled(!racing && !m_lab->run()->isActive() && trains && !selectedProtocols().empty());
+    m_start->setVisible(!racing);
+    m_cancel->setVisible(racing);
+    if (hadFocus) {
+        (racing ? m_cancel : m_start)->setFocus();
+    }
+    for (QWidget* control : std::initializer_list<QWidget*>{m_protocols, m_conditions, m_clock, m_seeds, m_epochs}) {
+        control->setEnabled(!racing);
+    }
+    m_protocols->setText(tr("%n protocols", nullptr, int(selectedProtocols().size())));
+    const bool shown = !m_race->lanes().empty();
+    for (QAction* action : {m_png, m_svg, m_pdf, m_copyImage}) {
+        action->setEnabled(shown);
+    }
+    m_csv->setEnabled(m_race->result() != nullptr);
+    m_report->setVisible(!racing && m_race->result() != nullptr);
+    m_copyCommand->setEnabled(hasRace() || !selectedProtocols().empty());
+}
+
+void RacePage::refresh()
+{
+    refreshControls();
+    refreshProgress();
+    showVerdict();
+}
+
+void RacePage::refreshProgress()
+{
+    const bool racing = m_race->isActive();
+    m_tabs->setTabEnabled(1, !m_race->lanes().empty());
+    if (m_race->lanes().empty()) {
+        showRace();  // Show the selected protocols with empty bars.
+    }
+    m_progress->setVisible(racing);
+    m_progressLabel->setVisible(racing);
+    if (m_race->phase() == RaceController::Phase::loading) {
+        return m_progressLabel->setText(tr("Reading the pictures"));
+    }
+    const double share = raceFractionDone(m_race->lanes());
+    m_progress->setValue(int(1000 * share));
+    if (m_race->phase() == RaceController::Phase::stopping) {
+        m_progressLabel->setText(tr("The race is ending"));
+    } else if (share < 0.02) {
+        m_progressLabel->setText(tr("Under way"));
+    } else {
+        m_progressLabel->setText(tr("about %1 left").arg(clockText(m_race->elapsedS() * (1.0 - share) / share)));
+    }
+}
+
+void RacePage::showRace()
+{
+    const gossip::Scenario race = shownScenario();
+    const double goal = race.effectiveTargetAccuracy();
+    const auto axis = RaceAxis(m_axes->checkedId());
+    m_bars->setTargetAccuracy(goal, race.evaluation.metric);
+    m_curves->setMetric(race.evaluation.metric);
+    m_bars->setBars(gossip::raceProgress(m_race->lanes().empty() ? selectedProtocols() : m_race->options().protocols,
+                                         m_race->lanes()));
+    m_curves->setLines(axis, goal, raceLines(axis, m_race->lanes()));
+    m_logarithmic->setChecked(m_curves->isLogarithmic());
+}
+
+void RacePage::showVerdict()
+{
+    const gossip::RaceResult* result = m_race->result();
+    const bool racing = m_race->isActive();
+    m_headline->setFont(uiFont(24, true));
+    m_reasons->setFont(uiFont(15));
+    QStringList reasons;
+    if (racing) {
+        m_headline->setText(tr("Who reaches the goal first?"));
+    } else if (result == nullptr) {
+        const bool trains = m_lab->document()->scenario().workload == gossip::Workload::training;
+        m_headline->setText(tr("Let protocols race"));
+        reasons << (m_lab->run()->isActive() ? tr("A run is going on. End it first; then the race has all cores.")
+                    : trains ? tr("All learn from the same pictures with the same start and the same faults. Here it "
+                                  "will say who was first, by how much, and at what price.")
+                             : tr("This workload has no accuracy that could be raced for. Open a scenario that trains "
+                                  "a network."));
+    } else {
+        m_headline->setText(engineText(result->verdict.headline));
+        for (const auto* part : {&result->verdict.reasons, &result->verdict.tradeOffs, &result->verdict.otherWinners,
+                                 &result->verdict.notes}) {
+            for (const gossip::LocalizedText& sentence : *part) {
+                reasons << engineText(sentence);
+            }
+        }
+    }
+    m_reasons->setText(reasons.join(QLatin1Char(' ')));
+    m_reasons->setVisible(!reasons.isEmpty());
+    const bool simulated = shownScenario().clock == gossip::Clock::simulated;
+    const QString clock = simulated ? tr("Seconds are virtual time (simulation).")
+                                    : tr("Seconds are this PC's real time, one protocol after the other.");
+    m_conditionsNote->setText(conditionsText() + QLatin1Char(' ') + clock);
+}
+
+void RacePage::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+    QWidget::changeEvent(event);
+}
+
+void RacePage::retranslate()
+{
+    m_start->setText(tr("Start the race"));
+    m_cancel->setText(tr("Cancel"));
+    m_conditionsLabel->setText(tr("Conditions"));
+    m_conditions->setItemText(0, tr("One slow, 100 Mbit/s, 20 ms"));
+    m_conditions->setItemText(1, tr("As the scenario says"));
+    m_clockLabel->setText(tr("Clock"));
+    m_clock->setItemText(0, tr("Virtual time"));
+    m_clock->setItemText(1, tr("Real time of this PC"));
+    m_epochsLabel->setText(tr("At most"));
+    m_epochs->setSuffix(tr(" epochs"));
+    m_seedsLabel->setText(tr("Seeds"));
+    m_export->setText(tr("Export"));
+    m_report->setText(tr("Make a report…"));
+    m_png->setText(tr("Picture (PNG)…"));
+    m_svg->setText(tr("Picture (SVG)…"));
+    m_pdf->setText(tr("Picture (PDF)…"));
+    m_copyImage->setText(tr("Copy as picture"));
+    m_csv->setText(tr("Figures (CSV)…"));
+    m_copyCommand->setText(tr("Copy as command"));
+    m_tabs->setTabText(0, tr("Who is first"));
+    m_tabs->setTabText(1, tr("Curves"));
+    const QString axes[] = {tr("Over time"), tr("Over data sent"), tr("Over steps")};
+    for (int axis = 0; axis < 3; ++axis) {
+        m_axes->button(axis)->setText(axes[axis]);
+    }
+    m_logarithmic->setText(tr("Logarithmic"));
+    m_protocolMenu->retranslate();
+    updateHelpTexts();
+    refresh();
+}
+
+}  // namespace gossip::ui

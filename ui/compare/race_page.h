@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/session/race_controller.h"
+#include "ui/compare/race_curves.h"
+#include "ui/plot/slide.h"
+#include "ui/compare/protocol_menu.h"
+
+#include <QComboBox>
+#include <QDoubleSpinBox>
+#include <QLabel>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QSpinBox>
+#include <QTabWidget>
+#include <QWidget>
+
+#include <string>
+#include <vector>
+
+class QButtonGroup;
+
+namespace gossip::ui {
+
+class Workspace;
+class RaceBars;
+
+/// The race tab of the Compare page (比較). Runs several protocols under the same conditions and shows, in a chart and
+/// a summary, which one reaches the target accuracy first and at what cost.
+class RacePage : public QWidget {
+    Q_OBJECT
+public:
+    explicit RacePage(Workspace* lab, QWidget* parent = nullptr);
+    ~RacePage() override;
+
+    [[nodiscard]] RaceController& race() { return *m_race; }
+    [[nodiscard]] std::vector<std::string> selectedProtocols() const { return m_protocolMenu->checkedIds(); }
+    /// Returns the scenario that a race started now would use.
+    [[nodiscard]] gossip::Scenario scenario() const;
+    [[nodiscard]] gossip::Scenario shownScenario() const;
+    /// Returns the shell command that repeats the displayed race or, before the first race, runs the one configured.
+    [[nodiscard]] QString command() const;
+    bool savePng(const QString& path) const;  ///< Exports the visible chart as a slide.
+    bool saveSvg(const QString& path) const;
+    bool savePdf(const QString& path) const;
+    bool saveCsv(const QString& path) const;  ///< Exports the metrics aggregated over the seeds.
+
+public Q_SLOTS:
+    void start();
+    /// Races the scenario of a run against the two baselines, local-only and centralized training, with the same seed.
+    void compareWithBaselines(const gossip::Scenario& run);
+
+Q_SIGNALS:
+    void failed(const QString& sentence);
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    QWidget* makeControls();
+    QWidget* makeSummaryPanel();
+    QWidget* makeCurves();
+    void makeExports();
+    void connectRace();
+    void refresh();
+    void refreshControls();
+    void refreshProgress();
+    void showRace();
+    void showVerdict();
+    void onOptionsChanged();
+    void suggestEpochs();
+    [[nodiscard]] bool hasRace() const;  ///< True if a running or finished race is displayed.
+    [[nodiscard]] gossip::RaceOptions options() const;
+    void askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const);
+    [[nodiscard]] Slide slide() const;
+    void retranslate();
+    void updateHelpTexts();
+    void makeReport();
+    [[nodiscard]] QString conditionsText() const;
+
+    Workspace* m_lab;
+    RaceController* m_race;
+    QPushButton* m_protocols;
+    ProtocolMenu* m_protocolMenu;
+    QLabel* m_conditionsLabel;
+    QComboBox* m_conditions;  ///< Standard conditions, or those of the scenario.
+    QLabel* m_clockLabel;
+    QComboBox* m_clock;  ///< Simulated or live.
+    QLabel* m_seedsLabel;
+    QSpinBox* m_seeds;
+    QLabel* m_epochsLabel;
+    QDoubleSpinBox* m_epochs;
+    /// The scenario changed during a race; m_epochs is updated when the race ends.
+    bool m_epochsUpdatePending = false;
+    QPushButton* m_start;
+    QPushButton* m_cancel;
+    QPushButton* m_export;
+    QPushButton* m_report;
+    QAction *m_png, *m_svg, *m_pdf, *m_csv, *m_copyCommand, *m_copyImage;
+    QProgressBar* m_progress;
+    QLabel* m_progressLabel;
+    QLabel* m_headline;
+    QLabel* m_reasons;
+    QLabel* m_conditionsNote;
+    QTabWidget* m_tabs;
+    RaceBars* m_bars;
+    RaceCurves* m_curves;
+    QButtonGroup* m_axes;
+    QPushButton* m_logarithmic;
+};
+
+}  // namespace gossip::ui

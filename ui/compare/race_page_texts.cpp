@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The help texts, condition summary and exports of RacePage.
+#include "ui/compare/race_page.h"
+
+#include "ui/session/workspace.h"
+#include "ui/compare/race_bars.h"
+#include "ui/common/csv_bom.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/format.h"
+#include "ui/common/explain_control.h"
+#include "ui/common/report_dialog.h"
+
+#include <QButtonGroup>
+#include <QClipboard>
+#include <QDir>
+#include <QGuiApplication>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+void RacePage::makeExports()
+{
+    auto* menu = new QMenu(this);
+    m_png =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PNG (*.png)"), &RacePage::savePng); });
+    m_svg =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("SVG (*.svg)"), &RacePage::saveSvg); });
+    m_pdf =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("PDF (*.pdf)"), &RacePage::savePdf); });
+    m_csv =
+        menu->addAction(QString(), this, [this] { askAndExport(QStringLiteral("CSV (*.csv)"), &RacePage::saveCsv); });
+    menu->addSeparator();
+    m_copyImage =
+        menu->addAction(QString(), this, [this] { QGuiApplication::clipboard()->setImage(slide().toImage()); });
+    m_copyCommand = menu->addAction(QString(), this, [this] {
+        if (hasRace() || !m_lab->checkBlocked(Workspace::Blocker::invalidEntry)) {
+            QGuiApplication::clipboard()->setText(command());
+        }
+    });
+    m_export->setMenu(menu);
+}
+
+void RacePage::askAndExport(const QString& filter, bool (RacePage::*save)(const QString&) const)
+{
+    const QString ending = filter.section(QLatin1Char('*'), 1).chopped(1);
+    const QString path =
+        askWhereToSave(this, tr("Save the race"), QDir::home().filePath(QLatin1String("race") + ending), filter);
+    if (!path.isEmpty() && !(this->*save)(path)) {
+        Q_EMIT failed(tr("%1 cannot be written.").arg(QDir::toNativeSeparators(path)));
+    }
+}
+
+void RacePage::makeReport()
+{
+    auto* dialog =
+        new ReportDialog({.folder = m_race->options().folder, .prices = {}, .line = {}, .dataset = nullptr}, this);
+    dialog->open();
+}
+
+Slide RacePage::slide() const
+{
+    QStringList seeds;
+    for (const std::uint64_t seed : m_race->options().seeds) {
+        seeds << QString::number(seed);
+    }
+    const QString seedsText =
+        seeds.isEmpty() ? QString() : u' ' + tr("Seeds: %1.").arg(seeds.join(tr(", ", "between conditions")));
+    return {m_headline->text(), m_conditionsNote->text() + seedsText,
+            [this](QPainter& painter, const QSizeF& size) {
+                m_tabs->currentIndex() == 0 ? m_bars->draw(painter, size) : m_curves->draw(painter, size);
+            },
+            shownScenario()};
+}
+
+bool RacePage::savePng(const QString& path) const
+{
+    return slide().savePng(path);
+}
+
+bool RacePage::saveSvg(const QString& path) const
+{
+    return slide().saveSvg(path);
+}
+
+bool RacePage::savePdf(const QString& path) const
+{
+    return slide().savePdf(path);
+}
+
+bool RacePage::saveCsv(const QString& path) const
+{
+    const gossip::RaceResult* result = m_race->result();
+    return result != nullptr &&
+           saveFileAtomically(path,
+                              csvByteOrderMark() + QByteArray::fromStdString(gossip::standingsCsv(result->standings)));
+}
+
+QString RacePage::conditionsText() const
+{
+    const gossip::Scenario race = shownScenario();
+    QStringList parts{titleWithDataNote(race), tr("%n workers", nullptr, race.workers.count)};
+    if (!race.workers.speed.empty()) {
+        const auto [slowest, fastest] = std::minmax_element(race.workers.speed.begin(), race.workers.speed.end());
+        if (*slowest < *fastest) {
+            parts << tr("the slowest at 1/%1 of the speed").arg(numberText(*fastest / *slowest));
+        }
+    }
+    parts << (race.network.bandwidthMbps > 0.0 ? tr("lines of %1 Mbit/s").arg(numberText(race.network.bandwidthMbps))
+                                               : tr("lines without limit"));
+    if (race.network.latencyMs > 0.0) {
+        parts << tr("latency %1 ms").arg(numberText(race.network.latencyMs));
+    }
+    if (race.network.loss > 0.0) {
+        parts << tr("%1 lost").arg(percentText(race.network.loss, 0));
+    }
+    if (!race.traces.isEmpty()) {
+        parts << tr("but for what the scenario's tables say");
+    }
+    if (race.clock == gossip::Clock::simulated) {
+        parts << tr("%1 ms a step").arg(numberText(race.workers.stepMs));
+    }
+    return parts.join(tr(", ", "between conditions")) + tr(".", "after conditions");
+}
+
+void RacePage::updateHelpTexts()
+{
+    explainControl(
+        m_start, m_start->text(),
+        tr("Starts the race of the picked protocols. Each gets the same data, the same initial model and the same "
+           "faults."));
+    explainControl(
+        m_cancel, m_cancel->text(),
+        tr("Ends the race after the steps in flight. What was measured until then stays on the screen and in its "
+           "folder."));
+    explainControl(m_protocols, tr("Protocols in the race"),
+                   tr("Which protocols take part. Four take part at first; all others of this program can be added."));
+    explainControl(
+        m_conditions, m_conditionsLabel->text(),
+        tr("Under which conditions they race. The usual ones have one machine four times slower than the others and "
+           "an ordinary line between them."));
+    explainControl(
+        m_clock, m_clockLabel->text(),
+        tr("Virtual time models how long steps and transfers take, so that speeds can be compared. Real time shares "
+           "this PC's cores among all workers and says little about speed."));
+    explainControl(
+        m_epochs, tr("Give up after"),
+        tr("Who has not reached the goal after so many epochs has missed it. More epochs take longer and show the "
+           "final quality better."));
+    explainControl(
+        m_seeds, m_seedsLabel->text(),
+        tr("How often the race is repeated with other random draws. With several the whiskers show whether a "
+           "difference is more than chance."));
+    explainControl(m_tabs, tr("Picture of the race"),
+                   tr("Chooses between the bars, which say who was first, and the curves. Both show the same race."));
+    explainControl(
+        m_export, m_export->text(),
+        tr("Saves the picture or the figures, or copies the command line that repeats this race. Nothing leaves this "
+           "PC by itself."));
+    explainControl(
+        m_report, m_report->text(),
+        tr("Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, in Japanese or "
+           "English."));
+    m_curves->setAccessibleName(tr("Accuracy of each protocol in the race"));
+    explainControl(m_logarithmic, m_logarithmic->text(),
+                   tr("Equal ways along the axis are equal factors. So a slow protocol does not squeeze the others."));
+    for (int axis = 0; axis < 3; ++axis) {
+        explainControl(
+            m_axes->button(axis), m_axes->button(axis)->text(),
+            tr("Draws the accuracy over this quantity. Time shows who is fast, data sent who is thrifty, steps who "
+               "learns most from each."));
+    }
+}
+
+}  // namespace gossip::ui

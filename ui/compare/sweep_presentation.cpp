@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/compare/sweep_presentation.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/report/report_language.h"
+
+#include <gossip/scenario/key_labels.h>
+#include <gossip/experiment/sweep_labels.h>
+
+#include <QCoreApplication>
+#include <QLocale>
+
+#include <cmath>
+#include <optional>
+
+namespace gossip::ui {
+
+namespace {
+
+struct SweepPresentationTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::SweepView)
+};
+
+QString secondsText(double value)
+{
+    return SweepPresentationTr::tr("%1 s").arg(
+        QLocale().toString(value, 'f', value < 10.0 && value != std::round(value) ? 1 : 0));
+}
+
+QString bytesText(double value)
+{
+    return byteCountText(std::uint64_t(value));
+}
+
+QString shareText(double value)
+{
+    return percentText(value);
+}
+
+QString distanceText(double value)
+{
+    return numberText(value);
+}
+
+struct SweepMetricSource {
+    SweepChartMetric metric;
+    std::optional<gossip::SeedStats> gossip::SweepSetting::*spread;
+};
+
+/// For training, the first three metrics are those that a sweep can optimize.
+std::vector<SweepMetricSource> sweepMetricSources(const gossip::Scenario& scenario)
+{
+    using Setting = gossip::SweepSetting;
+    std::vector<SweepMetricSource> measures;
+    if (scenario.workload == gossip::Workload::training) {
+        const QString goal = compactPercentText(scenario.effectiveTargetAccuracy());
+        measures = {{{SweepPresentationTr::tr("Time until %1").arg(goal), secondsText}, &Setting::timeToTargetS},
+                    {{SweepPresentationTr::tr("Data sent until %1").arg(goal), bytesText}, &Setting::bytesToTarget},
+                    {{scenario.evaluation.metric == gossip::Metric::balancedAccuracy
+                          ? SweepPresentationTr::tr("Balanced accuracy")
+                          : SweepPresentationTr::tr("Accuracy at the end"),
+                      shareText, true, true},
+                     &Setting::accuracy}};
+    }
+    measures.push_back({{SweepPresentationTr::tr("Divergence at the end"), distanceText}, &Setting::consensusDistance});
+    measures.push_back({{SweepPresentationTr::tr("Data sent in all"), bytesText}, &Setting::bytesSent});
+    measures.push_back(
+        {{SweepPresentationTr::tr("Share of time spent waiting"), shareText, false, true}, &Setting::waitedShare});
+    return measures;
+}
+
+QString translated(const std::string& text)
+{
+    return engineText(text);
+}
+
+}  // namespace
+
+SweepKey sweepKey(const std::string& path)
+{
+    const gossip::FieldInfo key = gossip::describeKey(path);
+    const bool isPercent = gossip::isPercent(key.path);
+    return {path, engineText(gossip::keyLabel(path)), isPercent ? QStringLiteral("%") : engineText(key.unit),
+            isPercent};
+}
+
+SweepTable sweepTable(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows)
+{
+    const std::vector<gossip::SweepSetting> settings = gossip::sweepSettings(plan, rows);
+    const std::vector<SweepMetricSource> measures = sweepMetricSources(plan.firstScenario);
+    SweepTable table;
+    table.hasTargetMetrics = plan.firstScenario.workload == gossip::Workload::training;
+    for (const SweepMetricSource& measure : measures) {
+        table.metrics.push_back(measure.metric);
+    }
+    for (const gossip::SweepSetting& setting : settings) {
+        SweepPoint& point = table.points.emplace_back();
+        point.run = setting.run;
+        point.runs = setting.runs;
+        for (const SweepMetricSource& measure : measures) {
+            point.metrics.push_back(setting.*measure.spread);
+        }
+    }
+    for (const gossip::SweepDimension& difference : gossip::sweepDimensions(plan, rows)) {
+        SweepAxis& axis = table.axes.emplace_back(SweepAxis{engineText(gossip::keyLabel(difference.key))});
+        axis.numbers = difference.numbers;
+        for (const std::string& value : difference.values) {
+            axis.values << engineText(gossip::valueLabel(difference.key, value));
+            if (difference.key == "protocol.id") {
+                axis.protocols.push_back(value.substr(1, value.size() - 2));  // Strip the JSON quotation marks.
+            }
+        }
+        for (std::size_t i = 0; i < settings.size(); ++i) {
+            table.points[i].valueIndices.push_back(difference.valueIndices[i]);
+        }
+    }
+    if (const std::optional<std::size_t> best = gossip::bestSetting(plan, settings)) {
+        table.points[*best].isBest = true;
+    }
+    for (const std::size_t place : gossip::sweepParetoFront(settings)) {
+        table.points[place].isOnFront = true;
+    }
+    return table;
+}
+
+int objectiveMetricIndex(const gossip::SweepPlan& plan)
+{
+    return plan.firstScenario.workload == gossip::Workload::training ? int(plan.goal.best) : 0;
+}
+
+QString sweepSettingName(const gossip::SweepPlan& plan, const gossip::SweepRun& run)
+{
+    return settingText(gossip::sweepSettingLabel(plan, run), translated);
+}
+
+QStringList sweepSentences(const gossip::SweepPlan& plan, const std::vector<gossip::SweepRow>& rows)
+{
+    const gossip::SettingLabelMap names = gossip::sweepSettingLabels(plan, rows);
+    QStringList sentences;
+    for (const gossip::LocalizedText& sentence : gossip::sweepFindings(plan, rows)) {
+        sentences << formatLocalizedText(sentence, translated, names);
+    }
+    return sentences;
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,414 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/documents/scenario_files.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/recent_files.h"
+#include "ui/session/scenario_io.h"
+#include "ui/common/bundled_files.h"
+#include "ui/common/theme/menu_heading.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/format.h"
+
+#include <gossip/model_io/provenance.h>
+#include <gossip/experiment/race_folder.h>
+
+#include <QDir>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QMenu>
+#include <QMessageBox>
+#include <QPushButton>
+#include <QSaveFile>
+#include <QSettings>
+
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr auto kScenarioFolderSettingsKey = "scenario folder";
+
+/// Returns the extensions of exported files that can embed their scenario.
+QStringList exportedExtensions()
+{
+    return QStringLiteral("png svg pdf html xlsx onnx safetensors tfevents json").split(QLatin1Char(' '));
+}
+
+QString lastScenarioFolder()
+{
+    return QSettings().value(QLatin1String(kScenarioFolderSettingsKey), QDir::homePath()).toString();
+}
+
+QString bundledScenarioPath(const QString& name)
+{
+    return bundledPath(QStringLiteral("scenarios/%1.json").arg(name));
+}
+
+QString firstExamplePath()
+{
+    return bundledScenarioPath(QStringLiteral("two-plants"));
+}
+
+/// Resolves a name such as two-plants to the bundled scenario, as the command line does. Existing paths are returned
+/// unchanged.
+QString resolveScenarioPath(const QString& path)
+{
+    const QString shipped = bundledScenarioPath(path);
+    return !QFileInfo::exists(path) && QFileInfo::exists(shipped) ? shipped : path;
+}
+
+bool isRunFolder(const QString& folder)
+{
+    return QFile::exists(folder + QLatin1String("/scenario.json"));
+}
+
+bool isSweepOutputFolder(const QString& folder)
+{
+    return QFile::exists(folder + QLatin1String("/sweep.json"));
+}
+
+/// Returns true if \p path can only be a user dataset. Whether it is usable is determined later by inspecting it.
+bool isUserDatasetPath(const QString& path)
+{
+    static const QStringList extensions = {QStringLiteral("zip"), QStringLiteral("tar"), QStringLiteral("gz"),
+                                           QStringLiteral("tgz"), QStringLiteral("csv"), QStringLiteral("tsv")};
+    const QFileInfo info(path);
+    return info.isDir() ? !isRunFolder(path) : info.isFile() && extensions.contains(info.suffix().toLower());
+}
+
+}  // namespace
+
+ScenarioFiles::ScenarioFiles(Workspace* workspace, OngoingWork* work, QWidget* window)
+    : QObject(window),
+      m_workspace(workspace),
+      m_work(work),
+      m_window(window)
+{
+    connect(m_workspace->run(), &RunSession::started, this, &ScenarioFiles::addRunToRecent);
+}
+
+void ScenarioFiles::openAtStart(const QString& given)
+{
+    const bool data = isUserDatasetPath(given);
+    const QString path = data ? QString() : resolveScenarioPath(given);
+    QString error;
+    if (path.isEmpty() || !m_workspace->document()->open(path, &error)) {
+        const QString first = error;
+        if (!m_workspace->document()->open(firstExamplePath(), &error)) {
+            Q_EMIT failed(error);
+        } else if (openEmbeddedScenario(given)) {
+            return;
+        } else if (isSweepOutputFolder(given)) {
+            Q_EMIT sweepOpened(given);
+        } else if (!first.isEmpty()) {
+            Q_EMIT failed(tr("%1 (The first example is open instead.)").arg(first));
+        } else if (data) {
+            Q_EMIT dataOpened(given, {});
+        }
+        return;
+    }
+    addToRecent(path);
+    showRun(path);
+}
+
+void ScenarioFiles::showRun(const QString& path)
+{
+    if (QFileInfo(path).isDir() && QFile::exists(path + QLatin1String("/metrics.csv"))) {
+        m_workspace->run()->open(path);
+    } else if (gossip::isRaceFolder(path.toStdString())) {
+        Q_EMIT raceOpened(path);
+    }
+}
+
+void ScenarioFiles::prepareToOpen(const QString& path, const std::function<void()>& then)
+{
+    if (QString error; !readScenario(path, &error)) {
+        Q_EMIT failed(error);
+    } else if (maybeSave()) {
+        m_work->afterEndingRun(tr("End it and open"), then);
+    }
+}
+
+void ScenarioFiles::openPath(const QString& path, const std::function<void()>& then)
+{
+    prepareToOpen(path, [this, path, then] {
+        if (open(path) && then) {
+            then();
+        }
+    });
+}
+
+void ScenarioFiles::openFirstExample(const std::function<void()>& then)
+{
+    openPath(firstExamplePath(), then);
+}
+
+void ScenarioFiles::openScenario(const gossip::Scenario& scenario, const QString& description,
+                                 const std::function<void()>& then)
+{
+    m_work->afterEndingRun(tr("End it and open"), [this, scenario, description, then] {
+        m_workspace->document()->replaceWith(scenario, description);
+        Q_EMIT opened();
+        then();
+    });
+}
+
+bool ScenarioFiles::open(const QString& path)
+{
+    QString error;
+    if (!m_workspace->document()->open(path, &error)) {
+        Q_EMIT failed(error);
+        return false;
+    }
+    addToRecent(path);
+    Q_EMIT opened();
+    if (wasInterrupted(runFolderState(path))) {
+        Q_EMIT interruptedRunOpened(path);  // The run can be resumed; its history appears when it is.
+    } else {
+        showRun(path);
+    }
+    return true;
+}
+
+bool ScenarioFiles::openEmbeddedScenario(const QString& path)
+{
+    constexpr qint64 kMaxFileBytes = 512 << 20;  // Reading more would block the GUI.
+    const QFileInfo info(path);
+    if (!info.isFile() || info.size() > kMaxFileBytes || !exportedExtensions().contains(info.suffix().toLower())) {
+        return false;
+    }
+    const auto found = gossip::provenanceOf(path.toStdString());
+    if (!found) {
+        return false;
+    }
+    openScenario(found->scenario, tr("Scenario of %1").arg(info.fileName()), [this, found] {
+        if (const auto warning = gossip::provenanceWarning(*found)) {
+            Q_EMIT failed(engineText(*warning));
+        }
+    });
+    return true;
+}
+
+void ScenarioFiles::openDropped(const QStringList& paths)
+{
+    const QString path = paths.front();
+    const QFileInfo info(path);
+    if (paths.size() > 1) {
+        QStringList folders;
+        for (const QString& each : paths) {
+            if (const QFileInfo one(each); one.isDir() && one.absolutePath() == info.absolutePath()) {
+                folders << one.fileName();
+            }
+        }
+        return folders.size() == paths.size()
+                   ? Q_EMIT dataOpened(info.absolutePath(), folders)
+                   : Q_EMIT failed(
+                         tr("Several things at once are understood when they are folders of pictures that lie "
+                            "side by side, one for each class."));
+    }
+    if (!isRunFolder(info.absolutePath()) && openEmbeddedScenario(path)) {
+        return;
+    }
+    const bool otherJson = info.fileName() == QLatin1String("summary.json");
+    if (info.isDir() ? isRunFolder(path) : info.suffix() == QLatin1String("json") && !otherJson) {
+        return openPath(path);
+    }
+    // Any file that a run has written (metrics.csv, model.onnx, checkpoint/state) opens its run folder.
+    for (const QString& folder : {info.absolutePath(), QFileInfo(info.absolutePath()).absolutePath()}) {
+        if (isRunFolder(folder)) {
+            return openPath(folder);
+        }
+    }
+    if (isSweepOutputFolder(path)) {
+        return Q_EMIT sweepOpened(path);
+    }
+    if (isUserDatasetPath(path)) {
+        return Q_EMIT dataOpened(path, {});
+    }
+    Q_EMIT failed(tr("%1 cannot be opened here. Drop a scenario (JSON), a run folder or one of its files, or a folder, "
+                     "archive or table of your own data.")
+                      .arg(QDir::toNativeSeparators(path)));
+}
+
+void ScenarioFiles::restore(const RecoveryData& recovered)
+{
+    QString error;
+    if (!recovered.scenarioPath.isEmpty() && !m_workspace->document()->open(recovered.scenarioPath, &error)) {
+        Q_EMIT failed(error);  // The file is gone, but the edits can still be restored.
+    }
+    m_workspace->document()->setScenario(*recovered.edited);
+}
+
+void ScenarioFiles::newScenario(const std::function<void()>& then)
+{
+    openPath(bundledScenarioPath(QStringLiteral("iid-reference")), [this, then] {
+        m_workspace->document()->makeNew();
+        then();
+    });
+}
+
+void ScenarioFiles::askAndOpen()
+{
+    const QString exported = QLatin1String("*.") + exportedExtensions().join(QLatin1String(" *."));
+    const QString path = QFileDialog::getOpenFileName(m_window, tr("Open scenario"), lastScenarioFolder(),
+                                                      tr("Scenarios (*.json)") + QLatin1String(";;") +
+                                                          tr("Scenario of an exported file (%1)").arg(exported));
+    if (!path.isEmpty()) {
+        openDropped({path});
+    }
+}
+
+void ScenarioFiles::askAndOpenFolder()
+{
+    const QString path = QFileDialog::getExistingDirectory(m_window, tr("Open a run folder"), lastScenarioFolder());
+    if (!path.isEmpty()) {
+        openDropped({path});
+    }
+}
+
+QString ScenarioFiles::askForSavePath(const QString& title)
+{
+    const QString name = QString::fromStdString(m_workspace->document()->scenario().name) + QLatin1String(".json");
+    return askWhereToSave(m_window, title, QDir(lastScenarioFolder()).filePath(name), tr("Scenarios (*.json)"));
+}
+
+bool ScenarioFiles::save()
+{
+    if (m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
+        return false;
+    }
+    if (m_workspace->document()->path().isEmpty()) {
+        return saveAs();
+    }
+    QString error;
+    if (m_workspace->document()->save(m_workspace->document()->path(), &error)) {
+        return true;
+    }
+    Q_EMIT failed(error);
+    return false;
+}
+
+bool ScenarioFiles::saveAs()
+{
+    if (m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
+        return false;
+    }
+    const QString path = askForSavePath(tr("Save scenario"));
+    if (path.isEmpty()) {
+        return false;
+    }
+    QString error;
+    if (!m_workspace->document()->save(path, &error)) {
+        Q_EMIT failed(error);
+        return false;
+    }
+    addToRecent(path);
+    return true;
+}
+
+void ScenarioFiles::saveReplay()
+{
+    const QString path = askForSavePath(tr("Save with what was disturbed"));
+    if (path.isEmpty()) {
+        return;
+    }
+    QString error;
+    if (m_workspace->run()->saveReplay(path, &error)) {
+        addToRecent(path);
+    } else {
+        Q_EMIT failed(error);
+    }
+}
+
+bool ScenarioFiles::maybeSave()
+{
+    if (!m_workspace->document()->isModified()) {
+        return true;
+    }
+    QMessageBox box(
+        QMessageBox::Question, tr("Gossip Lab"),
+        tr("The scenario \"%1\" was changed. Save it?").arg(scenarioTitle(m_workspace->document()->scenario())),
+        QMessageBox::NoButton, m_window);
+    QPushButton* keep = box.addButton(tr("Save"), QMessageBox::AcceptRole);
+    QPushButton* drop = box.addButton(tr("Do not save"), QMessageBox::DestructiveRole);
+    box.addButton(tr("Go back"), QMessageBox::RejectRole);
+    box.exec();
+    if (box.clickedButton() == keep) {
+        return save();
+    }
+    return box.clickedButton() == drop;
+}
+
+void ScenarioFiles::addToRecent(const QString& path)
+{
+    if (isBundled(path)) {
+        return;
+    }
+    addRecentFile(isRunFolder(path) ? RecentKind::runs : RecentKind::scenarios, path);
+    QSettings().setValue(QLatin1String(kScenarioFolderSettingsKey), QFileInfo(path).absolutePath());
+}
+
+/// Adds a run that was started here, and its user dataset, to the recent files.
+void ScenarioFiles::addRunToRecent()
+{
+    const RunSession& run = *m_workspace->run();
+    if (run.engineRun() == nullptr) {
+        return;
+    }
+    addRecentFile(RecentKind::runs, run.folder());
+    if (!run.scenario().dataset.path.empty()) {
+        addRecentFile(RecentKind::data, QString::fromStdString(run.scenario().dataset.path));
+    }
+}
+
+void ScenarioFiles::fillExamples(QMenu* menu)
+{
+    menu->clear();
+    const QDir folder(bundledPath(QStringLiteral("scenarios")));
+    QStringList files = folder.entryList({QStringLiteral("*.json")}, QDir::Files, QDir::Name);
+    const QString first = QFileInfo(firstExamplePath()).fileName();
+    if (files.removeOne(first)) {
+        files.prepend(first);
+    }
+    for (const QString& file : files) {
+        const QString path = folder.filePath(file);
+        QFile source(path);
+        if (!source.open(QIODevice::ReadOnly)) {
+            continue;
+        }
+        const QByteArray json = source.readAll();
+        const auto scenario = gossip::parseScenario({json.constData(), std::size_t(json.size())});
+        QAction* action = menu->addAction(scenario ? scenarioTitle(*scenario) : file);
+        action->setData(path);
+        connect(action, &QAction::triggered, this, [this, path] { openPath(path); });
+    }
+}
+
+void ScenarioFiles::fillRecent(QMenu* menu)
+{
+    menu->clear();
+    const std::pair<RecentKind, QString> kinds[] = {
+        {RecentKind::data, tr("Own data")}, {RecentKind::scenarios, tr("Scenarios")}, {RecentKind::runs, tr("Runs")}};
+    for (const auto& [kind, title] : kinds) {
+        const QStringList files = recentFiles(kind);
+        if (!files.isEmpty()) {
+            addMenuHeading(*menu, title);
+        }
+        for (const QString& file : files) {
+            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, kind] {
+                if (kind == RecentKind::data) {
+                    // If the data is missing, the import page reports it and helps locate it.
+                    Q_EMIT dataOpened(file, {});
+                } else {
+                    openPath(file);
+                }
+            });
+        }
+    }
+    if (menu->isEmpty()) {
+        menu->addAction(tr("Nothing yet"))->setEnabled(false);
+    }
+}
+
+}  // namespace gossip::ui

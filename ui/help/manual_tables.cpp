@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/help/manual_tables.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/forms/field_editor.h"
+#include "ui/forms/scenario_form.h"
+#include "ui/shell/manual_controls.h"
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/key_labels.h>
+
+#include <QCoreApplication>
+#include <QRegularExpression>
+#include <QStringList>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+using Type = gossip::FieldInfo::Type;
+
+struct ManualTablesTr {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ManualTablesTr)
+};
+
+template <class Infos>
+QString helpIn(const Infos& infos, const std::string& id)
+{
+    const auto found = std::find_if(infos.begin(), infos.end(), [&id](const auto& info) { return info.id == id; });
+    return found == infos.end() ? QString() : engineText(found->help);
+}
+
+/// Returns the help text of a topology, model or dataset choice, or an empty string for other keys.
+QString choiceHelpText(const std::string& path, const std::string& choice)
+{
+    return path == "topology.id"  ? helpIn(gossip::topologies(), choice)
+           : path == "model.id"   ? helpIn(gossip::models(), choice)
+           : path == "dataset.id" ? helpIn(gossip::datasets::catalog(), choice)
+                                  : QString();
+}
+
+QString choicesHtml(const gossip::FieldInfo& info)
+{
+    QString html;
+    for (const std::string& choice : info.choices) {
+        const QString word = QString::fromStdString(choice).toHtmlEscaped();
+        QString name = choiceText(info.path, choice).toHtmlEscaped();
+        if (name == word) {
+            name.clear();
+        }
+        const QString help = choiceHelpText(info.path, choice).toHtmlEscaped();
+        html +=
+            QStringLiteral("<li><code>%1</code> %2%3</li>")
+                .arg(word,
+                     info.path == "protocol.id" ? QStringLiteral("<a href=\"protocols.html#%1\">%2</a>").arg(word, name)
+                                                : name,
+                     help.isEmpty() ? QString() : QStringLiteral("<br>") + help);
+    }
+    return html.isEmpty() ? html : QStringLiteral("<ul>%1</ul>").arg(html);
+}
+
+/// Returns a line with the field's key in the scenario file, its allowed range and its default value.
+QString factsHtml(const FormField& field, const gossip::Scenario& scenario)
+{
+    const gossip::FieldInfo& info = field.info;
+    QStringList facts{QStringLiteral("<code>%1</code>").arg(QString::fromStdString(field.keyInFile()))};
+    if (info.type == Type::number || info.type == Type::integer) {
+        facts << FieldEditor::rangeText(field).toHtmlEscaped();
+    }
+    if (const std::string value = formValue(scenario, info.path); !value.empty() && value != "\"\"") {
+        facts << ManualTablesTr::tr("usually %1").arg(engineText(gossip::valueLabel(info.path, value)).toHtmlEscaped());
+    }
+    return QStringLiteral("<p class=\"facts\">%1</p>").arg(facts.join(QStringLiteral(" · ")));
+}
+
+/// \param heading The heading's tag name, such as "h3".
+QString entryHtml(const FormField& field, const gossip::Scenario& scenario, const QString& heading, const QString& id)
+{
+    return QStringLiteral("<%1 id=\"%2\">%3</%1>\n<p>%4</p>\n%5%6\n")
+        .arg(heading, id, engineText(field.info.label).toHtmlEscaped(), engineText(field.info.help).toHtmlEscaped(),
+             choicesHtml(field.info), factsHtml(field, scenario));
+}
+
+QString settingsHtml(const QStringList& prefixes)
+{
+    const gossip::Scenario defaults = *gossip::parseScenario("{\"schema_version\": 1}");
+    QString html;
+    for (const FormField& field : formFields(defaults)) {
+        const QString path = QString::fromStdString(field.info.path);
+        if (std::any_of(prefixes.begin(), prefixes.end(), [&path](const QString& prefix) {
+                return path == prefix || path.startsWith(prefix + QLatin1Char('.'));
+            })) {
+            html += entryHtml(field, defaults, QStringLiteral("h3"), path);
+        }
+    }
+    return html;
+}
+
+QString protocolHtml(const QString& id)
+{
+    static const QRegularExpression paper(QStringLiteral("arXiv (\\d{4}\\.\\d{4,5})"));
+    const gossip::ProtocolInfo* info = gossip::findProtocol(id.toStdString());
+    if (info == nullptr) {
+        return {};
+    }
+    QString source = QString::fromStdString(info->source).toHtmlEscaped();
+    source.replace(paper, QStringLiteral("<a href=\"https://arxiv.org/abs/\\1\">arXiv \\1</a>"));
+    return QStringLiteral("<h3 id=\"%1\">%2</h3>\n<p>%3</p>\n<p class=\"facts\"><code>%1</code>%4</p>\n")
+        .arg(id, engineText(info->label).toHtmlEscaped(), engineText(info->help).toHtmlEscaped(),
+             source.isEmpty() ? source : QStringLiteral(" · ") + ManualTablesTr::tr("Source: %1").arg(source));
+}
+
+QString parametersHtml(const QString& id)
+{
+    const auto scenario = gossip::parseScenario("{\"schema_version\": 1}", {"protocol.id=" + id.toStdString()});
+    const auto fields = formFields(*scenario);
+    QString html;
+    for (const gossip::ParameterInfo& parameter : gossip::findProtocol(scenario->protocol.id)->parameters) {
+        const auto field = std::find_if(fields.begin(), fields.end(), [&parameter](const FormField& each) {
+            return each.info.path == "protocol." + parameter.key;
+        });
+        html += entryHtml(*field, *scenario, QStringLiteral("h4"),
+                          id + QLatin1Char('.') + QString::fromStdString(parameter.key));
+    }
+    return html;
+}
+
+}  // namespace
+
+QString manualTable(const QString& kind, const QString& argument, const QWidget* window)
+{
+    return kind == QLatin1String("settings")     ? settingsHtml(argument.split(QLatin1Char(' ')))
+           : kind == QLatin1String("protocol")   ? protocolHtml(argument)
+           : kind == QLatin1String("parameters") ? parametersHtml(argument)
+           : kind == QLatin1String("controls")   ? controlsHtml(window)
+                                                 : QString();
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/help/manual.h"
+
+#include <QWidget>
+
+#include <array>
+
+class QLineEdit;
+class QPushButton;
+class QTextBrowser;
+class QTreeWidget;
+class QTreeWidgetItem;
+
+namespace gossip::ui {
+
+/// The window that displays the manual, with the table of contents and the search on the left and a chapter on the
+/// right.
+class ManualWindow : public QWidget {
+    Q_OBJECT
+public:
+    /// Opens or raises the manual of \p window at the section on \p control, or at the beginning if \p control is null.
+    static void open(QWidget* window, const QWidget* control);
+
+    [[nodiscard]] QTextBrowser* page() const { return m_page; }
+
+protected:
+    void changeEvent(QEvent* event) override;
+
+private:
+    explicit ManualWindow(QWidget* window);
+    void layOut();
+    void reloadManual();  ///< Regenerates the manual from the main window's current controls.
+    void fillContents();
+    void retranslate();
+    void applyTheme();             ///< Sets the colors and the text size.
+    void filterContents();         ///< Shows only the sections that contain all search terms.
+    void syncContentsSelection();  ///< Selects the displayed section in the table of contents.
+    void highlightSearchTerms();
+    void showSection(QTreeWidgetItem* section);
+    [[nodiscard]] QStringList searchTerms() const;
+    [[nodiscard]] QTreeWidgetItem* bestHit() const;
+
+    enum Button { back, forward, smaller, larger, kButtons };
+
+    Manual m_manual;
+    QLineEdit* m_find;
+    QTreeWidget* m_contents;
+    std::array<QPushButton*, kButtons> m_buttons{};
+    QTextBrowser* m_page;
+};
+
+}  // namespace gossip::ui

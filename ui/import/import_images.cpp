@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/import/import_images.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/import/import_sample.h"
+#include "ui/common/label_and_panel.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLocale>
+#include <QPushButton>
+#include <QSlider>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+using gossip::datasets::DataWarning;
+
+constexpr int kDefaultHashDistance = 6;  // Hamming distance between 64-bit perceptual hashes.
+constexpr std::size_t kMaxShownPairs = 500;
+constexpr std::size_t kMaxCandidatePairs = 20000;
+constexpr int kSimilaritySearchDelayMs = 200;
+constexpr Px kToleranceSliderWidth(160);
+
+/// Returns similar pairs, most similar first. They are ranked by pixel difference, because hashes discriminate poorly
+/// when all images show the same material.
+std::vector<std::size_t> nearestPairs(const gossip::datasets::ImportResult& import, int bits)
+{
+    struct Pair {
+        double difference;
+        std::size_t one;
+        std::size_t other;
+    };
+    std::vector<Pair> pairs;
+    for (const auto& [one, other] : gossip::datasets::findNearDuplicates(import.report, bits, kMaxCandidatePairs)) {
+        pairs.push_back({pixelDifference(import, one, other), one, other});
+    }
+    std::stable_sort(pairs.begin(), pairs.end(),
+                     [](const Pair& a, const Pair& b) { return a.difference < b.difference; });
+    pairs.resize(std::min(pairs.size(), kMaxShownPairs));
+    std::vector<std::size_t> samples;
+    for (const Pair& pair : pairs) {
+        samples.insert(samples.end(), {pair.one, pair.other});
+    }
+    return samples;
+}
+
+}  // namespace
+
+ImportImages::ImportImages(QWidget* parent)
+    : QFrame(parent),
+      m_back(new QPushButton(this)),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
+      m_note(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_toleranceRow(new QWidget(this)),
+      m_toleranceLabel(new QLabel(m_toleranceRow)),
+      m_toleranceSlider(new QSlider(Qt::Horizontal, m_toleranceRow)),
+      m_gallery(new ImportGallery(this)),
+      m_selectionLabel(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_exclude(new QPushButton(this))
+{
+    setProperty("role", QStringLiteral("panel"));
+    m_back->setObjectName(QStringLiteral("importBack"));
+    m_toleranceSlider->setObjectName(QStringLiteral("importAlike"));
+    m_gallery->setObjectName(QStringLiteral("importGallery"));
+    m_exclude->setObjectName(QStringLiteral("importLeaveOut"));
+    m_toleranceSlider->setRange(0, gossip::datasets::kMaxNearDuplicateBits);
+    m_toleranceSlider->setValue(kDefaultHashDistance);
+    m_toleranceSlider->setPageStep(2);
+    m_searchTimer.setSingleShot(true);
+    m_searchTimer.setInterval(kSimilaritySearchDelayMs);
+
+    auto* slider = new QHBoxLayout(m_toleranceRow);
+    slider->setContentsMargins(0, 0, 0, 0);
+    slider->addWidget(m_toleranceLabel);
+    slider->addWidget(m_toleranceSlider);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_back, 0, Qt::AlignTop);
+    head->addWidget(m_title, 1);
+    head->addWidget(m_toleranceRow);
+    auto* foot = new QHBoxLayout;
+    foot->addWidget(m_selectionLabel, 1);
+    foot->addWidget(m_exclude);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 8, 12, 8);
+    column->addLayout(head);
+    column->addWidget(m_note);
+    column->addWidget(m_gallery, 1);
+    column->addLayout(foot);
+
+    connect(m_back, &QPushButton::clicked, this, &ImportImages::closeRequested);
+    connect(m_exclude, &QPushButton::clicked, this, [this] { Q_EMIT excludeRequested(m_gallery->selectedSamples()); });
+    connect(m_gallery, &ImportGallery::selectionChanged, this, &ImportImages::refreshSelection);
+    connect(m_toleranceSlider, &QSlider::valueChanged, this, [this] { m_searchTimer.start(); });
+    connect(&m_searchTimer, &QTimer::timeout, this, &ImportImages::startSimilaritySearch);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportImages::retranslate);
+    retranslate();
+}
+
+void ImportImages::showClasses(const ImportSession::ImportPtr& found, const QString& title,
+                               const std::vector<std::string>& classes)
+{
+    m_result = found;
+    m_subject = Subject::classes;
+    m_className = title;
+    m_classes = classes;
+    refresh();
+}
+
+void ImportImages::showWarning(const ImportSession::ImportPtr& found, std::size_t concern)
+{
+    m_result = found;
+    m_warningKind = found->report.concerns[concern].kind;
+    m_warningIndex = concern;
+    m_subject = m_warningKind == DataWarning::Kind::nearCopies ? Subject::nearDuplicates : Subject::warning;
+    refresh();
+}
+
+void ImportImages::showNearDuplicates(const ImportSession::ImportPtr& found)
+{
+    m_result = found;
+    m_subject = Subject::nearDuplicates;
+    refresh();
+}
+
+void ImportImages::updateImport(const ImportSession::ImportPtr& found)
+{
+    if (!m_result || found == m_result) {
+        return;
+    }
+    m_result = found;
+    const auto& concerns = found->report.concerns;
+    const auto same = std::find_if(concerns.begin(), concerns.end(),
+                                   [this](const DataWarning& each) { return each.kind == m_warningKind; });
+    if (m_subject == Subject::warning && same == concerns.end()) {
+        m_subject = Subject::classes;
+        return Q_EMIT closeRequested();  // The warning has been resolved.
+    }
+    m_warningIndex = std::size_t(same - concerns.begin());
+    refresh();
+}
+
+void ImportImages::clear()
+{
+    m_subject = Subject::classes;
+    m_result.reset();
+    m_gallery->setSamples({}, {}, false);
+}
+
+void ImportImages::refresh()
+{
+    m_toleranceRow->setVisible(m_subject == Subject::nearDuplicates);
+    if (m_subject == Subject::nearDuplicates) {
+        m_gallery->setSamples(m_result, {}, true);
+        startSimilaritySearch();
+    } else if (m_subject == Subject::warning) {
+        const DataWarning& concern = m_result->report.concerns[m_warningIndex];
+        const bool pairs = concern.kind == DataWarning::Kind::copies || concern.kind == DataWarning::Kind::conflict ||
+                           concern.kind == DataWarning::Kind::leak;
+        m_gallery->setSamples(m_result, concern.samples, pairs);
+    } else {
+        std::vector<std::size_t> samples;
+        for (std::size_t i = 0; i < m_result->report.samples.size(); ++i) {
+            const auto& sample = m_result->report.samples[i];
+            if (sample.part != gossip::datasets::Split::excluded &&
+                std::find(m_classes.begin(), m_classes.end(), sample.foundClass) != m_classes.end()) {
+                samples.push_back(i);
+            }
+        }
+        m_gallery->setSamples(m_result, std::move(samples), false);
+    }
+    retranslate();
+}
+
+/// Runs in the background, because the search can take a second for tens of thousands of images.
+void ImportImages::startSimilaritySearch()
+{
+    const bool begun =
+        m_job.start([this, found = m_result, bits = m_toleranceSlider->value()]() -> BackgroundJob::Completion {
+            return [this, found, bits, samples = nearestPairs(*found, bits)] {
+                if (found != m_result || bits != m_toleranceSlider->value()) {
+                    return m_searchTimer.start();
+                }
+                if (m_subject == Subject::nearDuplicates) {
+                    m_gallery->setSamples(m_result, samples, true);
+                    retranslate();
+                }
+            };
+        });
+    if (!begun) {
+        m_searchTimer.start();
+    }
+}
+
+void ImportImages::refreshSelection()
+{
+    const std::vector<std::size_t> chosen = m_gallery->selectedSamples();
+    m_exclude->setEnabled(!chosen.empty());
+    m_selectionLabel->setText(
+        chosen.size() == 1 ? sampleDescription(m_result->report, chosen.front()).replace(QLatin1Char('\n'), tr(" · "))
+        : chosen.empty()   ? QString()
+                           : tr("%n picture(s) chosen", nullptr, int(chosen.size())));
+}
+
+void ImportImages::keyPressEvent(QKeyEvent* event)
+{
+    if (event->key() == Qt::Key_Escape) {
+        Q_EMIT closeRequested();
+    } else if (event->key() == Qt::Key_Delete && m_exclude->isEnabled()) {
+        Q_EMIT excludeRequested(m_gallery->selectedSamples());
+    } else {
+        QFrame::keyPressEvent(event);
+    }
+}
+
+void ImportImages::retranslate()
+{
+    const int shown = int(m_gallery->samples().size());
+    m_back->setText(tr("Back"));
+    m_back->setToolTip(tr("Esc"));
+    m_exclude->setText(tr("Leave out"));
+    m_exclude->setToolTip(tr("Leaves the chosen pictures out for good (Del). The files stay as they are."));
+    m_gallery->setAccessibleName(tr("Pictures"));
+    m_toleranceSlider->setFixedWidth(kToleranceSliderWidth.rounded());
+    m_toleranceSlider->setAccessibleName(tr("How different two pictures may be"));
+    m_toleranceLabel->setText(tr("How different they may be"));
+    m_note->setFont(uiFont(12));
+    m_note->setVisible(m_subject == Subject::nearDuplicates);
+    if (m_result && m_subject == Subject::warning) {
+        m_title->setText(engineText(m_result->report.concerns[m_warningIndex].text));
+    } else if (m_subject == Subject::nearDuplicates) {
+        m_title->setText(m_job.isBusy() ? tr("Comparing every picture with every other")
+                                        : tr("%n pair(s) that look alike", nullptr, shown / 2));
+        m_note->setText(
+            tr("The most alike come first. Pictures of one part look alike, too: choose what is one and the "
+               "same picture and leave one of them out."));
+    } else {
+        m_title->setText(tr("%1: %n picture(s)", nullptr, shown).arg(m_className));
+    }
+    refreshSelection();
+}
+
+void ImportImages::changeEvent(QEvent* event)
+{
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/import/import_sample.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/mistake_gallery.h"
+
+#include <QCoreApplication>
+#include <QStringList>
+
+#include <cmath>
+#include <numeric>
+#include <span>
+
+namespace gossip::ui {
+
+namespace {
+
+/// Provides the translation context for this file.
+struct ImportSample {
+    Q_DECLARE_TR_FUNCTIONS(gossip::ui::ImportSample)
+};
+
+using gossip::datasets::Split;
+
+const gossip::LabeledSamples& imagesOf(const gossip::Dataset& data, Split part)
+{
+    return part == Split::training ? data.train : part == Split::validation ? data.validation : data.test;
+}
+
+}  // namespace
+
+bool hasImages(const gossip::datasets::ImportResult& import)
+{
+    return !import.report.samples.empty() && import.data && !import.data->train.pixels.empty();
+}
+
+QImage sampleImage(const gossip::datasets::ImportResult& import, std::size_t sample)
+{
+    const gossip::datasets::SampleReport& one = import.report.samples[sample];
+    if (one.part == Split::excluded || !import.data) {
+        return {};
+    }
+    const gossip::LabeledSamples& images = imagesOf(*import.data, one.part);
+    return images.pixels.empty() || one.indexInSplit >= images.count()
+               ? QImage()
+               : sampleImage(images, import.data->shape, one.indexInSplit);
+}
+
+double pixelDifference(const gossip::datasets::ImportResult& import, std::size_t one, std::size_t other)
+{
+    const auto pixelsOf = [&import](std::size_t sample) {
+        const gossip::datasets::SampleReport& about = import.report.samples[sample];
+        const std::size_t size = import.data->shape.size();
+        return std::span(imagesOf(*import.data, about.part).pixels).subspan(about.indexInSplit * size, size);
+    };
+    const auto a = pixelsOf(one);
+    const auto b = pixelsOf(other);
+    const double count = double(a.size());
+    const double brighter = double(std::accumulate(a.begin(), a.end(), 0L) - std::accumulate(b.begin(), b.end(), 0L));
+    double sum = 0.0;
+    for (std::size_t i = 0; i < a.size(); ++i) {
+        sum += std::abs(double(a[i]) - double(b[i]) - brighter / count);
+    }
+    return sum / count;
+}
+
+QString splitDisplayName(Split part)
+{
+    switch (part) {
+    case Split::training:
+        return ImportSample::tr("for learning");
+    case Split::validation:
+        return ImportSample::tr("for the threshold");
+    case Split::test:
+        return ImportSample::tr("for testing");
+    case Split::excluded:
+        break;
+    }
+    return ImportSample::tr("left out");
+}
+
+QString sampleClassText(const gossip::datasets::ImportReport& report, std::size_t sample)
+{
+    const gossip::datasets::SampleReport& one = report.samples[sample];
+    return QString::fromStdString(one.label >= 0 ? report.classNames[std::size_t(one.label)] : one.foundClass);
+}
+
+QString sampleSiteText(const gossip::datasets::ImportReport& report, std::size_t sample)
+{
+    const int group = report.samples[sample].group;
+    return group >= 0 ? siteText(report.groupNames[std::size_t(group)]) : QString();
+}
+
+QString sampleDescription(const gossip::datasets::ImportReport& report, std::size_t sample)
+{
+    const gossip::datasets::SampleReport& one = report.samples[sample];
+    QStringList lines = {QString::fromStdString(one.name), sampleClassText(report, sample),
+                         sampleSiteText(report, sample), splitDisplayName(one.part), engineText(one.reason)};
+    lines.removeAll(QString());
+    return lines.join(QLatin1Char('\n'));
+}
+
+}  // namespace gossip::ui

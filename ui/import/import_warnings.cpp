@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/import/import_warnings.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/theme/theme.h"
+#include "ui/import/import_sample.h"
+#include "ui/common/label_and_panel.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <numeric>
+
+namespace gossip::ui {
+
+namespace {
+
+using gossip::datasets::DataWarning;
+
+constexpr Px kWarningIconSide(16);
+constexpr Px kMaxWarningListHeight(132);  // Longer lists scroll.
+
+/// Shows "!" in a triangle for a serious warning, like the mark of a diverged worker, and a dot otherwise.
+class DataWarningIcon : public QWidget {
+public:
+    DataWarningIcon(bool serious, QWidget* parent) : QWidget(parent), m_serious(serious)
+    {
+        setFixedSize(kWarningIconSide.rounded(), kWarningIconSide.rounded());
+    }
+
+protected:
+    void paintEvent(QPaintEvent*) override
+    {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.scale(width() / 16.0, height() / 16.0);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(m_serious ? theme().failed : theme().resting);
+        if (!m_serious) {
+            painter.drawEllipse(QPointF(8, 8), 3, 3);
+            return;
+        }
+        painter.drawPolygon(QPolygonF({{8, 1}, {15.5, 14.5}, {0.5, 14.5}}));
+        painter.setPen(QPen(theme().panel, 1.8, Qt::SolidLine, Qt::RoundCap));
+        painter.drawLine(QPointF(8, 6), QPointF(8, 9.6));
+        painter.drawPoint(QPointF(8, 12.2));
+    }
+
+private:
+    bool m_serious;
+};
+
+}  // namespace
+
+ImportWarnings::ImportWarnings(QWidget* parent)
+    : QFrame(parent),
+      m_title(makeRoleLabel(QStringLiteral("title"), this)),
+      m_nearDuplicates(new QPushButton(this)),
+      m_scroll(new QScrollArea(this)),
+      m_lines(new QWidget),
+      m_column(new QVBoxLayout(m_lines))
+{
+    setProperty("role", QStringLiteral("panel"));
+    m_nearDuplicates->setObjectName(QStringLiteral("importNearCopies"));
+    m_column->setContentsMargins(0, 0, 4, 0);
+    m_column->setSpacing(2);
+    m_scroll->setWidget(m_lines);
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->viewport()->setAutoFillBackground(false);
+    m_lines->setAutoFillBackground(false);
+    m_lines->installEventFilter(this);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 8, 8, 8);
+    column->setSpacing(4);
+    auto* head = new QHBoxLayout;
+    head->addWidget(m_title, 1);
+    head->addWidget(m_nearDuplicates, 0, Qt::AlignTop);
+    column->addLayout(head);
+    column->addWidget(m_scroll);
+    connect(m_nearDuplicates, &QPushButton::clicked, this, &ImportWarnings::nearDuplicatesRequested);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ImportWarnings::rebuild);
+    rebuild();
+}
+
+void ImportWarnings::setImport(const ImportSession::ImportPtr& found)
+{
+    if (found != m_result) {
+        m_result = found;
+        rebuild();
+    }
+}
+
+void ImportWarnings::rebuild()
+{
+    m_nearDuplicates->setText(tr("Look for near copies…"));
+    if (!m_result) {
+        return;
+    }
+    while (const QLayoutItem* item = m_column->takeAt(0)) {
+        item->widget()->hide();
+        item->widget()->deleteLater();  // One of its buttons may have triggered this call.
+        delete item;
+    }
+    const auto& concerns = m_result->report.concerns;
+    std::vector<std::size_t> order(concerns.size());
+    std::iota(order.begin(), order.end(), std::size_t(0));
+    std::stable_partition(order.begin(), order.end(), [&concerns](std::size_t i) { return concerns[i].serious; });
+    for (const std::size_t warningIndex : order) {
+        addWarningRow(warningIndex);
+    }
+    m_title->setText(concerns.empty() ? tr("Nothing stands out: no unreadable files, copies or classes too small.")
+                                      : tr("Before you learn from these"));
+    m_nearDuplicates->setVisible(hasImages(*m_result));
+    m_scroll->setVisible(!concerns.empty());
+    fitHeight();
+}
+
+void ImportWarnings::addWarningRow(std::size_t warningIndex)
+{
+    const DataWarning& warning = m_result->report.concerns[warningIndex];
+    auto* line = new QWidget(m_lines);
+    auto* row = new QHBoxLayout(line);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(new DataWarningIcon(warning.serious, line), 0, Qt::AlignVCenter);
+    QLabel* text = makeRoleLabel(QString(), line);
+    text->setTextFormat(Qt::PlainText);
+    text->setText(engineText(warning.text));
+    text->setAccessibleName(warning.serious ? tr("Serious: %1").arg(text->text()) : text->text());
+    row->addWidget(text, 1);
+    if (warning.kind == DataWarning::Kind::unreadable && !warning.samples.empty()) {
+        auto* leave = new QPushButton(tr("Leave them out for good"), line);
+        leave->setObjectName(QStringLiteral("importLeaveUnreadable"));
+        leave->setWhatsThis(tr("Leaves these files out from now on. The files themselves stay as they are."));
+        connect(leave, &QPushButton::clicked, this,
+                [this, samples = warning.samples] { Q_EMIT excludeRequested(samples); });
+        row->addWidget(leave);
+    }
+    if (!warning.samples.empty()) {
+        auto* showButton = new QPushButton(tr("Show"), line);
+        showButton->setObjectName(QStringLiteral("importShow"));
+        showButton->setWhatsThis(tr("Shows what this sentence is about. Nothing is changed by it."));
+        showButton->setAccessibleName(tr("Show: %1").arg(text->text()));
+        connect(showButton, &QPushButton::clicked, this, [this, warningIndex] { Q_EMIT showRequested(warningIndex); });
+        row->addWidget(showButton);
+    }
+    m_column->addWidget(line);
+}
+
+/// Fits the height of the list to its rows, up to a limit.
+void ImportWarnings::fitHeight()
+{
+    const int width = m_scroll->viewport()->width();
+    const int need = m_column->hasHeightForWidth() ? m_column->heightForWidth(width) : m_column->sizeHint().height();
+    m_scroll->setFixedHeight(std::min(need, kMaxWarningListHeight.rounded()));
+}
+
+void ImportWarnings::resizeEvent(QResizeEvent* event)
+{
+    QFrame::resizeEvent(event);
+    fitHeight();
+}
+
+/// New rows have a height only after they are shown, which is signaled by a layout request.
+bool ImportWarnings::eventFilter(QObject* watched, QEvent* event)
+{
+    if (watched == m_lines && event->type() == QEvent::LayoutRequest) {
+        fitHeight();
+    }
+    return QFrame::eventFilter(watched, event);
+}
+
+void ImportWarnings::changeEvent(QEvent* event)
+{
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        rebuild();
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,459 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/learn/lesson_bar.h"
+
+#include "ui/plot/accuracy_chart.h"
+#include "ui/learn/guess_mark.h"
+#include "ui/plot/time_axis.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/spotlight.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/format.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/run_bar.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/run/run_page.h"
+#include "ui/documents/scenario_files.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QRadioButton>
+#include <QUndoStack>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <cmath>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kInitialGuess = 67;  // Percent. Covers neither a likely result nor an empty chart's text.
+constexpr int kMaxAnswers = 4;     // The limit that gossip::readLesson() enforces.
+constexpr double kPace = 1.0;      // Virtual seconds per real second; slow enough to watch.
+
+QPushButton* signButton(const char* name, IconShape sign, QAnyStringView role, QWidget* parent)
+{
+    auto* made = new QPushButton(themedIcon(sign, role == QAnyStringView("primary")), QString(), parent);
+    made->setObjectName(QLatin1String(name));
+    setRole(made, role);
+    return made;
+}
+
+/// Creates enough radio buttons for any step. refreshAnswers() sets their texts.
+QWidget* makeAnswers(QButtonGroup& choice, QWidget* parent)
+{
+    auto* answers = new QWidget(parent);
+    auto* row = new QHBoxLayout(answers);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(18);
+    for (int i = 0; i < kMaxAnswers; ++i) {
+        auto* answer = new QRadioButton(LessonBar::tr("Answer"), answers);
+        answer->setObjectName(QStringLiteral("lessonAnswer"));
+        choice.addButton(answer, i);
+        row->addWidget(answer);
+    }
+    row->addStretch(1);
+    return answers;
+}
+
+}  // namespace
+
+LessonBar::LessonBar(Workspace* lab, ScenarioFiles* files, RunBar* runBar, RunPage* page)
+    : QFrame(page),
+      m_lab(lab),
+      m_files(files),
+      m_runBar(runBar),
+      m_page(page),
+      m_mark(new GuessMark(page->accuracyChart(), page->timeAxis())),
+      m_spotlight(new Spotlight(page)),
+      m_heading(new QLabel(this)),
+      m_body(new QWidget(this)),
+      m_text(new QLabel(m_body)),
+      m_answers(makeAnswers(m_choice, m_body)),
+      m_run(signButton("lessonRun", IconShape::play, "primary", this)),
+      m_next(signButton("lessonNext", IconShape::play, "primary", this)),
+      m_startAgain(signButton("lessonAgain", IconShape::restore, "quiet", this)),
+      m_leave(signButton("lessonClose", IconShape::close, "quiet", this))
+{
+    setObjectName(QStringLiteral("lesson"));
+    setRole(this, "offer");
+    layOut();
+    connectWorkspace();
+    connect(&m_choice, &QButtonGroup::idClicked, this, &LessonBar::refresh);
+    connect(m_mark, &GuessMark::valueChanged, this, [this] {
+        if (!std::exchange(m_hasMarkMoved, true)) {
+            refresh();
+        }
+    });
+    connect(m_run, &QPushButton::clicked, m_lab, &Workspace::start);
+    connect(m_next, &QPushButton::clicked, this, &LessonBar::next);
+    connect(m_startAgain, &QPushButton::clicked, this, &LessonBar::restartStep);
+    connect(m_leave, &QPushButton::clicked, this, &LessonBar::leave);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &LessonBar::refresh);
+    page->setTopBar(this);
+    refresh();
+    hide();
+}
+
+void LessonBar::layOut()
+{
+    for (QLabel* label : {m_heading, m_text}) {
+        label->setTextFormat(Qt::PlainText);
+    }
+    m_text->setWordWrap(true);
+    m_text->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    auto* body = new QVBoxLayout(m_body);
+    body->setContentsMargins(0, 0, 0, 0);
+    body->setSpacing(2);
+    body->addWidget(m_text, 1);
+    body->addWidget(m_answers);
+    auto* texts = new QVBoxLayout;
+    texts->setSpacing(2);
+    texts->addWidget(m_heading);
+    texts->addWidget(m_body);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(14, 6, 8, 6);
+    row->setSpacing(8);
+    row->addLayout(texts, 1);
+    auto* buttons = new QVBoxLayout;  // Two rows of buttons leave more width for the text.
+    for (const auto& [left, right] : {std::pair(m_next, m_run), std::pair(m_startAgain, m_leave)}) {
+        auto* side = new QHBoxLayout;
+        side->addStretch(1);
+        side->addWidget(left);
+        side->addWidget(right);
+        buttons->addLayout(side);
+    }
+    row->addLayout(buttons);
+}
+
+void LessonBar::connectWorkspace()
+{
+    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
+        if (m_lesson && !m_isLocked && !step().keepsExperiment && m_lab->document()->scenario().name != lesson().id) {
+            leave();  // Another scenario was opened.
+        }
+    });
+    connect(m_lab->run(), &RunSession::phaseChanged, this, [this] {
+        if (m_pendingStep && !m_lab->run()->isActive()) {  // Queued, so that other slots see the end of the run first.
+            const auto enterPendingStep = [this] {
+                if (m_pendingStep) {
+                    goToStep(*m_pendingStep);
+                }
+            };
+            QMetaObject::invokeMethod(this, enterPendingStep, Qt::QueuedConnection);
+        }
+        refresh();
+    });
+    connect(m_lab->run(), &RunSession::started, this, [this] {
+        m_isResultShown = false;
+        m_userIntervened = false;
+        m_firstMetrics.reset();
+        if (m_lesson) {
+            m_guess = guess();
+            if (step().hasAnswer()) {
+                Q_EMIT guessed(step().id, m_guess);
+            }
+        }
+        m_mark->setMeasuredValue(std::nullopt);
+        refresh();
+    });
+    connect(m_lab->run(), &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
+        for (const gossip::Event& event : update.delta.events) {
+            m_userIntervened = m_userIntervened || event.kind == "step";  // Single-stepping makes fast workers wait.
+        }
+        if (!m_firstMetrics && !update.delta.records.empty()) {
+            m_firstMetrics = update.delta.records.front().metrics;
+        }
+    });
+    connect(m_lab->run(), &RunSession::ended, this, &LessonBar::showResult);
+}
+
+void LessonBar::lock()
+{
+    m_isLocked = true;
+    m_leave->hide();
+}
+
+void LessonBar::begin(const std::vector<gossip::Lesson>& lessons, int lesson)
+{
+    const gossip::Scenario first = lessons[std::size_t(lesson)].steps.front().scenario;
+    m_files->openScenario(first, scenarioTitle(first), [this, lessons, lesson] {
+        leave();
+        m_lessons = lessons;
+        m_lesson = lesson;
+        m_paceBefore = m_lab->run()->pace();
+        m_lab->run()->setPace(kPace);
+        show();
+        Q_EMIT pageRequested(Page::run);
+        enterStep(0);
+        Q_EMIT lessonStarted();
+    });
+}
+
+void LessonBar::enterStep(int index)
+{
+    m_step = index;
+    m_pendingStep.reset();
+    m_isResultShown = false;
+    m_choice.setExclusive(false);  // Otherwise one button would stay checked.
+    for (QAbstractButton* answer : m_choice.buttons()) {
+        answer->setChecked(false);
+    }
+    m_choice.setExclusive(true);
+    const bool onChart = !step().observed.empty() && step().limits.empty();
+    m_mark->setMeasuredValue(std::nullopt);
+    m_mark->setValue(kInitialGuess);
+    m_hasMarkMoved = false;
+    m_mark->setColor(step().observesLocalModels() ? &Theme::running : &Theme::primary);
+    const double untilS = step().keepsExperiment ? 0.0 : step().scenario.stop.seconds;
+    m_page->timeAxis()->setPlannedDuration(untilS);
+    m_mark->setCurveDuration(step().isDrawn ? untilS : 0.0);
+    m_mark->setVisible(onChart);
+    if (m_isLocked) {
+        m_lab->document()->history()->clear();  // Undo would open other experiments.
+    }
+    highlightControl();
+    refresh();
+    (onChart ? static_cast<QWidget*>(m_mark) : step().limits.empty() ? m_run : m_choice.button(0))->setFocus();
+}
+
+void LessonBar::highlightControl()
+{
+    m_spotlight->turnOff();
+    if (step().control.empty()) {
+        return;
+    }
+    QList<QWidget*> others;
+    const auto add = [&others](const auto& found) {
+        for (QWidget* widget : found) {
+            others << widget;
+        }
+    };
+    for (QWidget* place : std::initializer_list<QWidget*>{m_runBar, m_page->strip()}) {
+        add(place->findChildren<QPushButton*>());
+        add(place->findChildren<ValueSlider*>());
+    }
+    auto* lit = m_page->findChild<QWidget*>(QString::fromStdString(step().control));
+    others.removeOne(lit);
+    m_spotlight->turnOn(lit, others);
+}
+
+void LessonBar::goToStep(int index)
+{
+    const gossip::LessonStep& wanted = lesson().steps[std::size_t(index)];
+    if (wanted.keepsExperiment) {
+        return enterStep(index);
+    }
+    m_pendingStep = index;
+    if (m_lab->run()->isActive()) {
+        return m_lab->run()->stop();
+    }
+    m_lab->document()->replaceWith(wanted.scenario, scenarioTitle(wanted.scenario));
+    enterStep(index);
+}
+
+void LessonBar::restartStep()
+{
+    if (m_lesson) {
+        goToStep(m_step);
+    }
+}
+
+void LessonBar::next()
+{
+    if (m_step + 1 < int(lesson().steps.size())) {
+        return goToStep(m_step + 1);
+    }
+    if (m_isLocked) {
+        return begin(m_lessons, *m_lesson);
+    }
+    if (*m_lesson + 1 < int(m_lessons.size())) {
+        return begin(m_lessons, *m_lesson + 1);
+    }
+    leave();
+    Q_EMIT pageRequested(Page::learn);
+}
+
+void LessonBar::leave()
+{
+    if (!m_lesson) {
+        return;
+    }
+    m_lesson.reset();
+    m_pendingStep.reset();
+    m_isResultShown = false;
+    m_observed.clear();
+    m_mark->setMeasuredValue(std::nullopt);
+    m_mark->hide();
+    m_page->timeAxis()->setPlannedDuration(0.0);
+    m_page->accuracyChart()->setReferencesShown(true);
+    m_spotlight->turnOff();
+    m_lab->run()->setPace(m_paceBefore);
+    hide();
+}
+
+void LessonBar::showResult()
+{
+    if (!m_lesson || m_pendingStep) {
+        return;
+    }
+    const gossip::Summary& summary = *m_lab->run()->summary();
+    m_isResultShown = true;
+    m_userIntervened = m_userIntervened || m_page->editor()->hasManualEdits() ||
+                       summary.outcome != gossip::RunState::finished ||
+                       gossip::toJson(m_lab->run()->scenario()) != gossip::toJson(step().scenario);
+    m_metrics = gossip::lessonMetrics(m_lab->run()->scenario(), m_firstMetrics.value_or(gossip::MetricsRow()), summary);
+    m_measured.reset();
+    if (const auto found = m_metrics.find(step().observed); found != m_metrics.end()) {
+        m_measured = found->second;
+        if (!m_userIntervened && step().hasAnswer()) {
+            m_observed[step().id] = *m_measured;
+            Q_EMIT measured(step().id, *m_measured);
+        }
+    }
+    m_mark->setMeasuredValue(m_measured ? std::optional(100.0 * *m_measured) : std::nullopt);
+    refresh();
+}
+
+std::optional<int> LessonBar::guess() const
+{
+    const int value = step().limits.empty() ? m_mark->value() : m_choice.checkedId();
+    return value >= 0 ? std::optional(value) : std::nullopt;
+}
+
+/// Returns the question, followed by instructions for answering it on the chart.
+QString LessonBar::instructionText() const
+{
+    return (step().isDrawn ? tr("%1 Draw on the chart, from left to right, how the line will go. Then press [Run].")
+                           : tr("%1 Drag the mark to your guess, then press [Run]."))
+        .arg(textInCurrentLanguage(step().question));
+}
+
+QString LessonBar::varianceNote() const
+{
+    const int points = int(std::lround(100.0 * step().chance));
+    return points > 0 && !m_userIntervened ? tr(" Chance alone moves this figure by some %1 points.").arg(points)
+                                           : QString();
+}
+
+QString LessonBar::verdictText() const
+{
+    if (!m_measured) {
+        return tr("Nothing was measured this time. Start again.");
+    }
+    if (step().limits.empty()) {
+        return differenceText();
+    }
+    const auto answer = [this](std::size_t index) { return textInCurrentLanguage(step().answers[index]); };
+    const std::size_t right = gossip::correctAnswerIndex(step(), *m_measured);
+    if (isOpenQuestion()) {  // Show the exact value, so that small changes between tries are visible.
+        return tr("Measured: %1, \"%2\".").arg(percentText(m_measured), answer(right));
+    }
+    if (!m_guess) {
+        return tr("Measured: \"%1\".").arg(answer(right));
+    }
+    return std::size_t(*m_guess) == right
+               ? tr("Just as you guessed: \"%1\".").arg(answer(right))
+               : tr("Measured: \"%1\". You guessed: \"%2\".").arg(answer(right), answer(std::size_t(*m_guess)));
+}
+
+QString LessonBar::differenceText() const
+{
+    const int points = int(std::lround(100.0 * *m_measured));
+    const int off = points - m_guess.value_or(kInitialGuess);
+    const QString truth = percentText(points / 100.0, 0);
+    const QString expected = percentText((points - off) / 100.0, 0);
+    if (off == 0) {
+        return tr("Just as you guessed: %1.").arg(truth);
+    }
+    return off < 0 ? tr("%n point(s) lower than you guessed: %1, not %2.", nullptr, -off).arg(truth, expected)
+                   : tr("%n point(s) higher than you guessed: %1, not %2.", nullptr, off).arg(truth, expected);
+}
+
+QString LessonBar::explanationText() const
+{
+    const QString why = QString::fromStdString(
+        gossip::fillPlaceholders(textInCurrentLanguage(step().explanation).toStdString(), m_metrics, m_observed));
+    return m_userIntervened
+               ? tr("You had a hand in this run, so the lesson's reason may not fit it. For the reason, press "
+                    "[Start again] and let it run by itself.")
+               : why + varianceNote();
+}
+
+void LessonBar::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+    }
+    QFrame::changeEvent(event);
+}
+
+void LessonBar::refresh()
+{
+    m_run->setText(tr("Run"));
+    m_startAgain->setText(tr("Start again"));
+    m_leave->setText(tr("Close"));
+    m_next->setText(tr("Next"));
+    if (!m_lesson) {
+        return;
+    }
+    const bool active = m_lab->run()->isActive();
+    const bool resultShown = m_isResultShown && !active;
+    const bool guessesOnChart = m_mark->isVisibleTo(m_mark->parentWidget());
+    const QString question = textInCurrentLanguage(step().question);
+    m_heading->setFont(uiFont(15, true));
+    m_text->setFont(uiFont(14));
+    m_heading->setText(resultShown && !step().observed.empty() ? verdictText()
+                                                               : QStringLiteral("%1/%2  %3")
+                                                                     .arg(m_step + 1)
+                                                                     .arg(lesson().steps.size())
+                                                                     .arg(scenarioDescription(step().scenario)));
+    m_text->setText(resultShown && !isOpenQuestion()                 ? explanationText()
+                    : guessesOnChart && !active && !isOpenQuestion() ? instructionText()
+                                                                     : question);
+    m_mark->setLocked(active || (resultShown && !isOpenQuestion()));
+    m_page->accuracyChart()->setReferencesShown(active || resultShown);  // Reference lines would give the answer away.
+    refreshAnswers(active, resultShown);
+    refreshButtons(active, resultShown);
+    layout()->activate();  // A hidden page is not laid out automatically and would reappear with the old height.
+}
+
+void LessonBar::refreshAnswers(bool active, bool resultShown)
+{
+    for (std::size_t i = 0; i < std::size_t(kMaxAnswers); ++i) {
+        QAbstractButton* answer = m_choice.button(int(i));
+        answer->setVisible(i < step().answers.size());
+        answer->setEnabled(!active);
+        if (i < step().answers.size()) {
+            answer->setText(textInCurrentLanguage(step().answers[i]));
+        }
+    }
+    m_answers->setVisible(!step().answers.empty() && (isOpenQuestion() || !resultShown));
+    const int line = m_text->fontMetrics().lineSpacing();  // A fixed height keeps the widgets below from moving.
+    m_body->setFixedHeight(std::max(3 * line, 2 * line + m_choice.button(0)->sizeHint().height()) + 4);
+}
+
+void LessonBar::refreshButtons(bool active, bool resultShown)
+{
+    const bool lastStep = m_step + 1 == int(lesson().steps.size());
+    const bool lastLesson = *m_lesson + 1 == int(m_lessons.size());
+    const bool runs = !step().keepsExperiment || !step().observed.empty();
+    m_next->setText(!lastStep    ? tr("Next")
+                    : m_isLocked ? tr("Next pupil")
+                    : lastLesson ? tr("To all lessons")
+                                 : tr("Next lesson"));
+    m_run->setVisible(runs && (isOpenQuestion() || !resultShown));
+    const bool lacksGuess = !isOpenQuestion() && (step().limits.empty() ? m_isLocked && !m_hasMarkMoved : !guess());
+    m_lab->setBlocker(Workspace::Blocker::guess, m_isLocked && lacksGuess);
+    m_run->setEnabled(!active && !lacksGuess);
+    m_next->setVisible(resultShown || isOpenQuestion());
+    const bool isNextPrimary = resultShown || !runs;  // Only one button is the primary action.
+    setRole(m_run, isNextPrimary ? "" : "primary");
+    m_run->setIcon(themedIcon(IconShape::play, !isNextPrimary));
+    setRole(m_next, isNextPrimary ? "primary" : "");
+    m_next->setIcon(themedIcon(IconShape::play, isNextPrimary));
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/plot/time_chart.h"
+
+#include <gossip/data/dataset.h>
+
+#include <array>
+
+namespace gossip::ui {
+
+/// Plots accuracy over time for the averaged model, the local models and, during a network partition, each island's
+/// averaged model.
+///
+/// While the workers could not really form the average of all models, its curve is gray and labeled accordingly.
+/// Otherwise it would look healthy although no site has such a model. If the target is a balanced accuracy, that metric
+/// gets its own curve, which always refers to attainable models.
+class AccuracyChart : public TimeChart {
+    Q_OBJECT
+public:
+    /// The pen styles of the island curves. Each curve's label shows a sample of its style.
+    static constexpr std::array kIslandPens{Qt::DashLine, Qt::DotLine, Qt::DashDotLine, Qt::DashDotDotLine};
+
+    explicit AccuracyChart(TimeAxis* axis, QWidget* parent = nullptr);
+
+    /// Sets the dataset whose test images determine the single-site limit. If it is null, all classes have equal
+    /// weight.
+    void setDataset(const gossip::DatasetPtr& dataset);
+    /// Shows or hides the target and single-site limit lines. They are hidden while a student makes a prediction.
+    void setReferencesShown(bool shown);
+
+protected:
+    void configure() override;
+    void appendData(const gossip::RunUpdate& update) override;
+    void clearData() override;
+    [[nodiscard]] QString title() const override;
+    [[nodiscard]] QString emptyText() const override;
+    [[nodiscard]] bool isMeasured() const override { return scenario().workload == gossip::Workload::training; }
+    [[nodiscard]] QString valueText(double value) const override;
+    [[nodiscard]] QStringList labelsToReserve() const override;
+
+private:
+    void appendAveraged(const gossip::Record& record);
+    void appendBalanced(const gossip::Record& record);
+    void appendWorkers(const gossip::Record& record);
+    void appendIslands(const gossip::Record& record);
+    void updateReferences();
+    [[nodiscard]] bool usesBalancedAccuracy() const
+    {
+        return scenario().evaluation.metric == gossip::Metric::balancedAccuracy;
+    }
+    [[nodiscard]] QString islandLabel(const std::string& name) const;
+
+    gossip::DatasetPtr m_dataset;
+    bool m_referencesShown = true;
+    SeriesBuffer m_rawMean;  // All evaluations of the averaged model, attainable or not.
+    SeriesBuffer m_medianMean;
+    std::vector<bool> m_attainable;  // Parallel to m_rawMean.
+    ChartBand& m_workerBand;
+    ChartLine& m_raw;
+    ChartLine& m_local;
+    ChartLine& m_unattainable;
+    ChartLine& m_averaged;
+    ChartLine& m_balanced;  ///< Used only if the target metric is balanced accuracy.
+    std::vector<ChartLine*> m_islands;
+    std::vector<std::string> m_islandNames;  // The island that each curve in m_islands shows.
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/plot/divergence_chart.h"
+
+#include "ui/common/theme/theme.h"
+
+#include <gossip/topology/topology.h>
+
+#include <QLocale>
+
+#include <cmath>
+
+namespace gossip::ui {
+
+DivergenceChart::DivergenceChart(TimeAxis* axis, QWidget* parent)
+    : TimeChart(axis, parent),
+      m_distance(addLine(QStringLiteral("consensus_distance"), {[this] { return protocolColor(); }, 2.5})),
+      m_predicted(addLine(QStringLiteral("predicted_distance"), {[] { return theme().muted; }, 1.5, Qt::DashLine}))
+{
+    setScaleKind(SteppedRange::Scale::logarithmic);
+}
+
+void DivergenceChart::configure()
+{
+    m_distance.label = tr("All workers");
+    m_contractionFactor = gossip::predictedContraction(scenario());
+    m_predicted.label = m_contractionFactor ? tr("Rough forecast") : QString();
+}
+
+void DivergenceChart::appendData(const gossip::RunUpdate& update)
+{
+    for (const gossip::Record& record : update.delta.records) {
+        if (record.metrics.consensusDistance) {
+            m_distance.buffer.append(record.metrics.timeS, *record.metrics.consensusDistance);
+            const auto& disturbed = update.status.faults;
+            if (m_contractionFactor && (!disturbed || disturbed->all().empty() ||
+                                        record.metrics.timeS <= disturbed->all().front().fault.atS)) {
+                predict(record.metrics);
+            }
+        }
+    }
+}
+
+void DivergenceChart::predict(const gossip::MetricsRow& row)
+{
+    constexpr double kRounding = 1e-7;  // Rounding errors keep the measured distance from falling further.
+    m_initialDistance = m_initialDistance.value_or(*row.consensusDistance);
+    if (const double left = std::pow(*m_contractionFactor, double(row.steps) / scenario().workers.count);
+        left > kRounding) {
+        m_predicted.buffer.append(row.timeS, left * *m_initialDistance);
+    }
+}
+
+QString DivergenceChart::title() const
+{
+    return tr("Model divergence (consensus distance, log scale)");
+}
+QString DivergenceChart::emptyText() const
+{
+    return tr("Start the experiment and it shows here how far the models are apart.");
+}
+QString DivergenceChart::valueText(double value) const
+{
+    return QLocale().toString(value, 'g', 3);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,290 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/plot/metric_cards.h"
+
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/format.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/traffic.h>
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLocale>
+#include <QResizeEvent>
+#include <QStringList>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <array>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kCardRefreshIntervalMs = 250;
+constexpr Px kCardHeight(72);
+constexpr Px kLargeCardHeight(83);
+constexpr std::array kCardStretchFactors = {10, 10, 9, 12};  // Relative widths; the traffic card has the most text.
+constexpr Px kNarrowCardWidth(262);                          // Below this width a card uses smaller fonts.
+const QString kNoValueText = QStringLiteral("–");
+
+QString islandsText(const std::vector<gossip::GroupRow>& islands, const gossip::Scenario& scenario)
+{
+    QStringList parts;
+    if (islands.size() <= 2) {
+        const std::vector<std::string> names = gossip::islandNames(islands, scenario);
+        for (std::size_t i = 0; i < islands.size(); ++i) {
+            parts << MetricCards::tr("%1 alone %2").arg(islandText(names[i]), percentText(islands[i].testAccuracy));
+        }
+        return parts.join(QLatin1Char('\n'));
+    }
+    const auto [low, high] = std::minmax_element(
+        islands.begin(), islands.end(), [](const auto& a, const auto& b) { return a.testAccuracy < b.testAccuracy; });
+    const bool single =
+        std::all_of(islands.begin(), islands.end(), [](const auto& island) { return island.workers.size() == 1; });
+    const int count = int(islands.size());
+    const auto percent = [](double share) { return QLocale().toString(100.0 * share, 'f', 0); };
+    //: %1 and %2 are the lowest and highest accuracy
+    return (single ? MetricCards::tr("%n alone\n(%1–%2 %)", nullptr, count)
+                   : MetricCards::tr("%n parts\n(%1–%2 %)", nullptr, count))
+        .arg(percent(low->testAccuracy), percent(high->testAccuracy));
+}
+
+}  // namespace
+
+MetricCard::MetricCard(QWidget* parent)
+    : QFrame(parent),
+      m_title(new QLabel(this)),
+      m_value(new QLabel(this)),
+      m_ratio(new QLabel(this)),
+      m_note(new QLabel(this))
+{
+    setRole(this, "panel");
+    setRole(m_title, "muted");
+    m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_note->setAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    m_note->setTextFormat(Qt::PlainText);
+    // The card's width must not depend on its text.
+    m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_ratio->setTextFormat(Qt::PlainText);
+    m_ratio->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_ratio->hide();
+    auto* beside = new QVBoxLayout;
+    beside->setSpacing(0);
+    beside->addStretch();
+    beside->addWidget(m_ratio);
+    beside->addWidget(m_note);
+    beside->addStretch();
+    auto* row = new QHBoxLayout;
+    row->setSpacing(10);
+    row->addWidget(m_value);
+    row->addLayout(beside, 1);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 5, 10, 4);
+    column->setSpacing(0);
+    column->addWidget(m_title);
+    column->addLayout(row, 1);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &MetricCard::applyTheme);
+    applyTheme();
+}
+
+void MetricCard::display(const QString& title, const QString& value, const QString& note, bool healthy)
+{
+    m_plainTitle = title;
+    m_title->setText(title);
+    m_value->setText(value);
+    m_note->setText(note);
+    if (healthy != m_healthy) {
+        m_healthy = healthy;
+        applyTheme();
+    }
+}
+
+void MetricCard::displayAccuracy(const QString& title, int images, const QString& value, const QString& note,
+                                 bool healthy)
+{
+    display(title, value, note, healthy);
+    m_title->setText(withTestCount(title, images));
+}
+
+void MetricCard::displayRatio(const QString& title, const QString& value, const QString& ratio, const QString& note)
+{
+    display(title, value, note);
+    m_ratio->setText(ratio);
+    m_ratio->setVisible(!ratio.isEmpty());
+}
+
+void MetricCard::resizeEvent(QResizeEvent* event)
+{
+    QFrame::resizeEvent(event);
+    if ((event->oldSize().width() < kNarrowCardWidth) != (event->size().width() < kNarrowCardWidth)) {
+        applyTheme();
+    }
+}
+
+void MetricCard::applyTheme()
+{
+    const Theme& t = theme();
+    const bool narrow = width() < kNarrowCardWidth;
+    const bool large = textScale() > 1.0;  // A large window has space for digits that are legible from a distance.
+    setFixedHeight((large ? kLargeCardHeight : kCardHeight).rounded());
+    m_title->setFont(uiFont(narrow ? 11 : 12));
+    m_value->setFont(uiFont(large ? 35 : narrow ? 21 : 28, true));
+    m_ratio->setFont(uiFont(large ? 18 : narrow ? 11 : 15, true));
+    m_note->setFont(uiFont(12));
+    m_value->setStyleSheet(QStringLiteral("color: %1").arg((m_healthy ? t.ink : t.resting).name()));
+    m_note->setStyleSheet(QStringLiteral("color: %1").arg((m_healthy ? t.muted : t.ink).name()));
+}
+
+MetricCards::MetricCards(QWidget* parent) : QWidget(parent)
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    for (std::size_t i = 0; i < std::size(m_cards); ++i) {
+        m_cards[i] = new MetricCard(this);
+        row->addWidget(m_cards[i], kCardStretchFactors[i]);
+    }
+    refresh();
+}
+
+void MetricCards::start(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+{
+    m_scenario = scenario;
+    m_dataset = dataset;
+    m_facts = {};
+    m_facts.workers = gossip::effectiveWorkerCount(scenario);
+    m_facts.targetAccuracy = gossip::TargetAccuracyMonitor(scenario).target();
+    m_facts.metric = scenario.evaluation.metric;
+    m_started = false;
+    refresh();
+}
+
+void MetricCards::apply(const RunOverview& facts)
+{
+    const bool over = facts.state != gossip::RunState::running;
+    m_facts = facts;
+    m_started = true;
+    if (m_sinceRefresh.isValid() && m_sinceRefresh.elapsed() < kCardRefreshIntervalMs && !over) {
+        return;
+    }
+    m_sinceRefresh.start();
+    refresh();
+}
+
+void MetricCards::applyImmediately(const RunOverview& facts)
+{
+    m_sinceRefresh.invalidate();
+    apply(facts);
+}
+
+void MetricCards::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+    }
+    QWidget::changeEvent(event);
+}
+
+void MetricCards::refresh()
+{
+    if (m_scenario.workload == gossip::Workload::training) {
+        showAccuracy();
+    } else {
+        showDistance();
+    }
+    showWorkers();
+    showTraffic();
+}
+
+/// Describes the target accuracy and when it was reached. If the target applies to balanced accuracy, which the card
+/// does not show, the note includes its current value.
+QString MetricCards::targetNote() const
+{
+    if (m_facts.targetAccuracy <= 0.0) {
+        return {};
+    }
+    const QString goal = compactPercentText(m_facts.targetAccuracy);
+    const QString reached = m_facts.targetReachedS ? timeText(*m_facts.targetReachedS) : QString();
+    if (m_facts.metric == gossip::Metric::balancedAccuracy) {
+        const QString balanced =
+            tr("Balanced %1").arg(percentText(m_facts.attainableBalancedAccuracy)) + QLatin1Char('\n');
+        return balanced + (reached.isEmpty() ? tr("Goal %1").arg(goal) : tr("Goal %1 at %2").arg(goal, reached));
+    }
+    return tr("Goal %1").arg(goal) +
+           (reached.isEmpty() ? QString() : QLatin1Char('\n') + tr("reached at %1").arg(reached));
+}
+
+void MetricCards::showAccuracy()
+{
+    if (m_facts.averagedModelAttainable) {
+        m_cards[0]->displayAccuracy(tr("Mean model, accuracy"), m_facts.testImageCounts.outputModel,
+                                    percentText(m_facts.accuracy), targetNote());
+    } else {
+        m_cards[0]->displayAccuracy(tr("If all models were collected"), m_facts.testImageCounts.outputModel,
+                                    percentText(m_facts.accuracy), islandsText(m_facts.islands, m_scenario), false);
+    }
+    QStringList note;
+    note << tr("Lowest %1").arg(percentText(m_facts.workerAccuracyMin));
+    if (m_facts.singleSiteLimit) {
+        note << tr("Limit of one plant %1").arg(compactPercentText(*m_facts.singleSiteLimit));
+    }
+    m_cards[1]->displayAccuracy(tr("Workers' models (mean)"), m_facts.testImageCounts.localModels,
+                                percentText(m_facts.workerAccuracyMean), note.join(QLatin1Char('\n')));
+}
+
+void MetricCards::showDistance()
+{
+    m_cards[0]->display(tr("Divergence of the models"), numberText(m_facts.consensusDistance),
+                        tr("Distance to\ntheir mean"));
+    const auto sum = m_facts.valueMean ? std::optional(*m_facts.valueMean * m_facts.workers) : std::nullopt;
+    m_cards[1]->display(tr("Mean of the numbers"), numberText(m_facts.valueMean, 4),
+                        tr("Sum %1").arg(numberText(sum, 6)));
+}
+
+void MetricCards::showWorkers()
+{
+    QString value = kNoValueText;
+    QStringList note;
+    if (m_started || m_scenario.workers.count > 0) {
+        value = tr("%1 / %2", "running of all workers").arg(m_started ? m_facts.alive() : 0).arg(m_facts.workers);
+    }
+    if (!m_started) {
+        note << tr("Not started");
+    } else if (m_facts.partitionedSinceS) {
+        note << tr("Line cut since %1").arg(timeText(*m_facts.partitionedSinceS));
+    } else if (!m_facts.exchanges) {
+        note << tr("No exchange");
+    } else if (m_facts.hasLinkFaults) {
+        note << tr("Single lines disturbed");
+        // With a node down in a distributed run, the link state is unknown.
+    } else if (m_scenario.clock != gossip::Clock::distributed || m_facts.down.empty()) {
+        note << tr("Lines in order");
+    }
+    if (!m_facts.slow.empty()) {
+        note << tr("%n slow", nullptr, int(m_facts.slow.size()));
+    } else if (m_facts.messageLoss > 0.0) {
+        note << tr("%1 lost").arg(percentText(m_facts.messageLoss, 0));
+    }
+    m_cards[2]->display(tr("Running"), value, note.join(QLatin1Char('\n')));
+}
+
+void MetricCards::showTraffic()
+{
+    const auto model = gossip::modelBytes(m_scenario, m_dataset, m_facts.bytesSent, m_facts.messagesSent);
+    const double computed = model ? gossip::allReduceBytes(m_facts.workers, *model, m_facts.steps) : 0.0;
+    const QString sent = byteCountText(m_facts.bytesSent);
+    if (m_scenario.workload != gossip::Workload::training || m_facts.bytesSent == 0 || computed <= 0.0) {
+        const QString messages = tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent)));
+        return m_cards[3]->displayRatio(tr("Data sent"), sent, {}, messages);
+    }
+    const QString ratio = QString::fromStdString(gossip::formatRatio(double(m_facts.bytesSent) / computed));
+    m_cards[3]->displayRatio(tr("Data sent"), sent,
+                             ratio.startsWith(QLatin1String("1/")) ? tr("%1 of all-reduce").arg(ratio)
+                                                                   : tr("%1 × all-reduce").arg(ratio),
+                             tr("%1, computed").arg(byteCountText(std::uint64_t(computed), m_facts.bytesSent)));
+}
+
+}  // namespace gossip::ui

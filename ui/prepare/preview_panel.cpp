@@ -1,0 +1,336 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/prepare/preview_panel.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/format.h"
+#include "ui/prepare/class_assignment.h"
+#include "ui/prepare/data_distribution_view.h"
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/data/partition.h>
+#include <gossip/topology/topology.h>
+#include <gossip/metrics/traffic.h>
+
+#include <QLabel>
+#include <QLocale>
+#include <QPushButton>
+#include <QSignalBlocker>
+#include <QSlider>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr double kMinDirichletAlpha = 0.01;  // The slider's left end, where workers hardly share any class.
+constexpr int kSkewSteps = 80;
+constexpr double kSkewStepsPerDecade = 20.0;    // Reaches α = 100, where the distribution is nearly uniform.
+constexpr int kMaxWorkersForSpectralGap = 256;  // Up to this size the gap can be computed between two keystrokes.
+
+std::optional<gossip::datasets::DatasetInfo> findCatalogDataset(const std::string& id)
+{
+    for (const auto& info : gossip::datasets::catalog()) {
+        if (info.id == id) {
+            return info;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Returns the labels of a training set with equally large classes, to preview the distribution before the real data is
+/// loaded.
+std::vector<std::uint16_t> balancedLabels(const gossip::datasets::DatasetInfo& info, int limit)
+{
+    const int count = limit > 0 ? std::min(limit, info.trainCount) : info.trainCount;
+    std::vector<std::uint16_t> labels(std::size_t(count), 0);
+    for (std::size_t i = 0; i < labels.size(); ++i) {
+        labels[i] = std::uint16_t(i % info.classNames.size());
+    }
+    return labels;
+}
+
+QStringList workerNames(const gossip::Scenario& scenario)
+{
+    QStringList names;
+    for (int worker = 0; worker < gossip::effectiveWorkerCount(scenario); ++worker) {
+        names << workerText(scenario, worker);
+    }
+    return names;
+}
+
+QLabel* makePreviewLabel(QWidget* parent, const QString& role)
+{
+    auto* made = new QLabel(parent);
+    made->setProperty("role", role);
+    made->setWordWrap(true);
+    return made;
+}
+
+}  // namespace
+
+PreviewPanel::PreviewPanel(QWidget* parent)
+    : QWidget(parent),
+      m_distributionTitle(makePreviewLabel(this, QStringLiteral("title"))),
+      m_distributionNote(makePreviewLabel(this, QStringLiteral("muted"))),
+      m_distribution(new DataDistributionView(this)),
+      m_skewText(makePreviewLabel(this, QString())),
+      m_skew(new QSlider(Qt::Horizontal, this)),
+      m_assignmentNote(makePreviewLabel(this, QStringLiteral("muted"))),
+      m_resetAssignments(new QPushButton(tr("Take back what was given by hand"), this)),
+      m_unused(makePreviewLabel(this, QStringLiteral("warning"))),
+      m_costTitle(makePreviewLabel(this, QStringLiteral("title"))),
+      m_costs(makePreviewLabel(this, QString())),
+      m_spectralGap(makePreviewLabel(this, QString())),
+      m_spectralGapNote(makePreviewLabel(this, QStringLiteral("muted")))
+{
+    m_costs->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 10, 12, 10);
+    column->setSpacing(6);
+    column->addWidget(m_distributionTitle);
+    column->addWidget(m_distribution);
+    column->addWidget(m_skewText);
+    column->addWidget(m_skew);
+    column->addWidget(m_unused);
+    column->addWidget(m_assignmentNote);
+    column->addWidget(m_resetAssignments, 0, Qt::AlignLeft);
+    column->addWidget(m_distributionNote);
+    column->addSpacing(10);
+    column->addWidget(m_costTitle);
+    column->addWidget(m_costs);
+    column->addSpacing(10);
+    column->addWidget(m_spectralGap);
+    column->addWidget(m_spectralGapNote);
+    column->addStretch();
+    const auto fitNotes = [this] {
+        for (QLabel* note : {m_distributionNote, m_spectralGapNote, m_assignmentNote}) {
+            note->setFont(uiFont(12));
+        }
+    };
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, fitNotes);
+    fitNotes();
+    connectDistribution();
+}
+
+void PreviewPanel::connectDistribution()
+{
+    m_distribution->setObjectName(QStringLiteral("dataSpread"));
+    m_skew->setObjectName(QStringLiteral("dataSkew"));
+    m_skew->setAccessibleName(tr("Skew"));
+    m_skew->setRange(0, kSkewSteps);
+    connect(m_skew, &QSlider::valueChanged, this, &PreviewPanel::applySkew);
+    connect(m_distribution, &DataDistributionView::toggleRequested, this, [this](int label, int worker) {
+        const auto changed = withClassToggled(m_scenario, m_counts, label, worker);
+        changed ? applyAssignment(*changed) : m_assignmentNote->setText(engineText(changed.error()));
+    });
+    connect(m_distribution, &DataDistributionView::assignRequested, this, [this](int label, int worker, bool toSite) {
+        applyAssignment(
+            withClassAssigned(m_scenario, label, toSite ? workersAtSameSite(m_scenario, worker) : std::vector{worker}));
+    });
+    m_assignmentNote->setObjectName(QStringLiteral("splitNote"));
+    m_resetAssignments->setObjectName(QStringLiteral("takeSplitBack"));
+    m_resetAssignments->setProperty("role", QStringLiteral("quiet"));
+    connect(m_resetAssignments, &QPushButton::clicked, this, [this] {
+        gossip::Scenario withoutAssignments = m_scenario;
+        withoutAssignments.dataset.partition.holders.clear();
+        setScenario(gossip::Scenario(withoutAssignments), m_dataset);
+        Q_EMIT edited(withoutAssignments, tr("Who gets which pictures"), {});
+    });
+}
+
+/// Applies a manual class assignment, unless it would leave a worker without images.
+void PreviewPanel::applyAssignment(const gossip::Scenario& changed)
+{
+    if (const auto counts = countsOf(changed); !counts) {
+        m_assignmentNote->setText(engineText(counts.error()));
+        return;
+    }
+    setScenario(gossip::Scenario(changed), m_dataset);
+    Q_EMIT edited(changed, tr("Who gets which pictures"), {});
+}
+
+/// Updates the grid while the slider moves, without waiting for the form to apply the change.
+void PreviewPanel::applySkew(int position)
+{
+    const double alpha = kMinDirichletAlpha * std::pow(10.0, position / kSkewStepsPerDecade);
+    m_scenario.dataset.partition.alpha = QString::number(alpha, 'g', 2).toDouble();
+    setScenario(gossip::Scenario(m_scenario), m_dataset);
+    Q_EMIT edited(m_scenario, tr("Skew"), "dataset.partition.alpha");
+}
+
+void PreviewPanel::showAssignmentControls(const gossip::Scenario& scenario)
+{
+    const bool hasDistribution = !m_counts.empty();
+    const bool skewed = hasDistribution && scenario.dataset.partition.kind == gossip::PartitionKind::dirichlet;
+    m_skew->setVisible(skewed);
+    m_skewText->setVisible(skewed);
+    m_skewText->setText(tr("Skew α: %1 (smaller is more skewed)").arg(numberText(scenario.dataset.partition.alpha)));
+    m_skew->setAccessibleName(tr("Skew"));
+    const QSignalBlocker blocker(m_skew);
+    m_skew->setValue(
+        int(std::lround(kSkewStepsPerDecade * std::log10(scenario.dataset.partition.alpha / kMinDirichletAlpha))));
+    m_assignmentNote->setVisible(hasDistribution);
+    m_assignmentNote->setText(
+        scenario.workers.groups.empty()
+            ? tr("Drag a class to a worker: it alone holds it then. A click gives or takes it.")
+            : tr("Drag a class to a worker: it alone holds it then, or with Shift its whole plant. A click gives or "
+                 "takes it."));
+    const bool hasManualAssignments = !scenario.dataset.partition.holders.empty();
+    if (hasManualAssignments && scenario.dataset.partition.kind == gossip::PartitionKind::sites) {
+        m_assignmentNote->setText(tr("What was given by hand leaves the plant that it comes from."));
+    }
+    m_resetAssignments->setText(tr("Take back what was given by hand"));
+    const bool trains = scenario.workload == gossip::Workload::training;
+    m_resetAssignments->setVisible(trains && hasManualAssignments);
+}
+
+void PreviewPanel::setScenario(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+{
+    const bool trains = scenario.workload == gossip::Workload::training;
+    m_scenario = scenario;
+    m_dataset = dataset;
+    m_counts.clear();
+    m_unused->hide();
+    m_distributionTitle->setText(tr("Who gets which pictures"));
+    m_distributionTitle->setVisible(trains);
+    m_distribution->setVisible(trains);
+    m_costTitle->setText(tr("What follows"));
+    if (trains) {
+        showDistribution(scenario, dataset);
+    } else {
+        m_distributionNote->setText(tr("This scenario needs no pictures: every worker holds a row of numbers."));
+    }
+    showAssignmentControls(scenario);
+    showCosts(scenario, dataset);
+    showSpectralGap(scenario);
+}
+
+/// Returns the class counts per worker for the loaded dataset or, if there is none, for equally large classes.
+gossip::Result<gossip::ClassCounts> PreviewPanel::countsOf(const gossip::Scenario& scenario) const
+{
+    if (m_dataset) {
+        return gossip::classCounts(scenario, *m_dataset);
+    }
+    const auto info = findCatalogDataset(scenario.dataset.id);
+    return gossip::classCounts(scenario, balancedLabels(*info, scenario.dataset.trainLimit),
+                               int(info->classNames.size()));
+}
+
+void PreviewPanel::showDistribution(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+{
+    m_distribution->setCounts({}, {}, {});
+    const auto info = findCatalogDataset(scenario.dataset.id);
+    const bool real = dataset != nullptr;
+    if (!real && info && !info->available && scenario.dataset.path.empty()) {
+        m_distributionNote->setText(
+            tr("These pictures are not on this computer yet. %1").arg(engineText(info->installHint)));
+        return;
+    }
+    // This partition needs each image's site, which only the loaded data has.
+    const bool bySites = scenario.dataset.partition.kind == gossip::PartitionKind::sites;
+    if (!real && (!info || info->classNames.empty() || !scenario.dataset.path.empty() || bySites)) {
+        m_distributionNote->setText(tr("The picture appears once the data were loaded by a run."));
+        return;
+    }
+    if (gossip::isPooled(scenario.protocol)) {
+        m_distributionNote->setText(tr("One machine holds all pictures."));
+        return;
+    }
+    const std::vector<std::string>& classNames = real ? dataset->classNames : info->classNames;
+    const auto counts = countsOf(scenario);
+    if (!counts) {
+        m_distributionNote->setText(engineText(counts.error()));
+        return;
+    }
+    QStringList classes;
+    for (const std::string& name : classNames) {
+        classes << classText(name);
+    }
+    m_distribution->setCounts(*counts, workerNames(scenario), classes);
+    m_counts = *counts;
+    const auto labels = real ? dataset->train.labels : balancedLabels(*info, scenario.dataset.trainLimit);
+    if (const auto unused = gossip::unusedClassesWarning(m_counts, labels, classNames)) {
+        m_unused->setText(engineText(*unused));
+        m_unused->show();
+    }
+    QStringList numbered;
+    for (int i = 0; i < classes.size(); ++i) {
+        numbered << QStringLiteral("%1 %2").arg(i).arg(classes[i]);
+    }
+    const QString legend = tr("Classes: %1.").arg(numbered.join(tr(", ")));
+    m_distributionNote->setText(real ? legend : tr("%1 Computed for equally large classes.").arg(legend));
+}
+
+void PreviewPanel::showCosts(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+{
+    const QLocale locale;
+    const auto info = scenario.dataset.path.empty() ? findCatalogDataset(scenario.dataset.id) : std::nullopt;
+    const bool trains = scenario.workload == gossip::Workload::training;
+    if (trains && !dataset && !info) {
+        m_costs->setText(tr("Known once the data were looked through."));
+        return;
+    }
+    std::size_t values = std::size_t(std::max(0, scenario.dimension));
+    QStringList lines;
+    if (trains) {
+        const auto input = gossip::networkInputShape(scenario.training.augment, dataset ? dataset->shape : info->shape);
+        const std::size_t classes = dataset ? dataset->classNames.size() : info->classNames.size();
+        const auto layers = input ? gossip::resolveModel(scenario.model, *input, int(classes)) : input.error();
+        if (!layers) {
+            m_costs->setText(engineText(layers.error()));
+            return;
+        }
+        values = gossip::parameterCount(*layers, *input);
+        lines << tr("The model has %1 parameters.").arg(locale.toString(qulonglong(values)));
+    }
+    const gossip::ExpectedTraffic step = gossip::expectedTraffic(scenario, values);
+    if (step.messages <= 0.0) {
+        lines << tr("Nobody sends anything.");
+    } else {
+        lines << tr("One message carries %1.").arg(byteCountText(std::uint64_t(step.bytes / step.messages)));
+        lines << tr("Expected: %1 messages in one step of all %2 workers, that is %3 for each.")
+                     .arg(numberText(step.messages * scenario.workers.count))
+                     .arg(scenario.workers.count)
+                     .arg(numberText(step.messages));
+        lines << tr("In 1,000 steps of each worker: about %1.")
+                     .arg(byteCountText(std::uint64_t(1000.0 * step.bytes * scenario.workers.count)));
+    }
+    if (info && !info->available && trains) {
+        lines << engineText(info->installHint);
+    }
+    m_costs->setText(lines.join(QStringLiteral("\n")));
+}
+
+void PreviewPanel::showSpectralGap(const gossip::Scenario& scenario)
+{
+    const auto topology = gossip::Topology::make(scenario.topology, scenario.workers.count, scenario.seed);
+    const bool matters = topology && scenario.workers.count > 1 && gossip::communicates(scenario.protocol);
+    m_spectralGap->setVisible(matters);
+    m_spectralGapNote->setVisible(matters);
+    if (!matters) {
+        return;
+    }
+    if (scenario.workers.count > kMaxWorkersForSpectralGap && !topology->isComplete() && !topology->isCirculant()) {
+        m_spectralGap->setText(tr("Ease of spreading (spectral gap): after the run"));
+        m_spectralGapNote->setText(tr("With so many workers it takes a while to compute; summary.json has it."));
+        return;
+    }
+    const double gap = gossip::spectralGap(*topology).gap;
+    m_spectralGap->setText(tr("Ease of spreading (spectral gap): %1").arg(numberText(gap)));
+    const double rounds = gossip::halfLifeRounds(1.0 - gap);
+    m_spectralGapNote->setText(rounds < 1.0 ? tr("From 0 to 1, given by the topology. 1: after one round in which "
+                                                 "everybody averages with all neighbours, all agree.")
+                                            : tr("From 0 to 1, given by the topology. Differences halve in about %1 "
+                                                 "rounds in which everybody averages with all neighbours.")
+                                                  .arg(QLocale().toString(rounds, 'f', rounds < 10.0 ? 1 : 0)));
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/report/image_grid_layout.h"
+
+#include <QPainter>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr std::size_t kImagesPerRow = 6;
+constexpr double kBetweenImages = 12.0;
+constexpr double kCaptionHeight = 34.0;
+constexpr double kCaptionSize = 7.0;
+
+}  // namespace
+
+QImage gridImageAt(const gossip::report::ImageGrid& images, std::size_t number)
+{
+    const std::vector<std::uint8_t>& pixels = images.images[number].pixels;
+    const gossip::ImageShape& shape = images.shape;
+    const std::size_t plane = std::size_t(shape.width) * std::size_t(shape.height);
+    QImage image(shape.width, shape.height, QImage::Format_RGB32);
+    for (int row = 0; row < shape.height; ++row) {
+        for (int column = 0; column < shape.width; ++column) {
+            const std::size_t at = std::size_t(row) * std::size_t(shape.width) + std::size_t(column);
+            const auto value = [&](int channel) { return int(pixels[plane * std::size_t(channel) + at]); };
+            image.setPixel(column, row,
+                           shape.channels >= 3 ? qRgb(value(0), value(1), value(2))
+                                               : qRgb(value(0), value(0), value(0)));
+        }
+    }
+    return image;
+}
+
+std::vector<LayoutItem> layoutImageGrid(const gossip::report::ImageGrid& images, double width,
+                                        const ReportLanguage& language)
+{
+    const double side = (width - kBetweenImages * double(kImagesPerRow - 1)) / double(kImagesPerRow);
+    std::vector<LayoutItem> items;
+    for (std::size_t first = 0; first < images.images.size(); first += kImagesPerRow) {
+        const auto draw = [&images, &language, first, side](const QRectF& rect, PainterCanvas& canvas) {
+            const std::size_t end = std::min(first + kImagesPerRow, images.images.size());
+            for (std::size_t i = first; i < end; ++i) {
+                const QImage image = gridImageAt(images, i);
+                const double scale = side / double(std::max(image.width(), image.height()));
+                const QPointF corner(rect.left() + double(i - first) * (side + kBetweenImages), rect.top());
+                canvas.painter().drawImage(
+                    QRectF(kUnitsPerPoint * corner, kUnitsPerPoint * scale * QSizeF(image.size())), image);
+                TextLayout(language.text(images.images[i].trueLabel), side,
+                           {.size = kCaptionSize, .isBold = true, .leading = 1.3})
+                    .draw(corner + QPointF(0.0, side + 4.0), canvas);
+                TextLayout(language.text(images.images[i].prediction), side,
+                           {.size = kCaptionSize, .color = QStringLiteral("muted"), .leading = 1.3})
+                    .draw(corner + QPointF(0.0, side + 14.0), canvas);
+            }
+        };
+        items.push_back({.height = side + kCaptionHeight, .gap = 10.0, .draw = draw});
+    }
+    return items;
+}
+
+}  // namespace gossip::ui

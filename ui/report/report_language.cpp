@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/report/report_language.h"
+
+#include <QRegularExpression>
+#include <QStringList>
+
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr auto kBetweenValues = QT_TRANSLATE_NOOP("engine", ", ");
+
+}  // namespace
+
+QString inlineLabel(const QString& name)
+{
+    QString text = name.section(QStringLiteral("（"), 0, 0);
+    if (text.size() > 1 && text.at(1).isLower()) {
+        text[0] = text.at(0).toLower();
+    }
+    return text;
+}
+
+QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
+                            const gossip::SettingLabelMap& names)
+{
+    // Substitute with the engine's own function, which leaves a "%2" inside an argument untouched.
+    gossip::LocalizedText translated{translate(message.text).toStdString(), {}};
+    for (const std::string& argument : message.arguments) {
+        const auto setting = names.find(argument);
+        translated.arguments.push_back(
+            (setting != names.end() ? settingText(setting->second, translate) : translate(argument)).toStdString());
+    }
+    QString text = QString::fromStdString(translated.str());
+    if (message.text.starts_with("%1") && !message.arguments.empty() && names.contains(message.arguments.front())) {
+        text[0] = text.at(0).toUpper();
+    }
+    return text;
+}
+
+QString settingText(const gossip::SettingLabel& setting, const Translate& translate)
+{
+    QStringList parts;
+    for (const gossip::NamedValue& each : setting) {
+        const QString value = formatLocalizedText(each.value, translate);
+        parts << (each.name.text.empty()
+                      ? value
+                      : inlineLabel(formatLocalizedText(each.name, translate)) + QLatin1Char(' ') + value);
+    }
+    return parts.join(translate(kBetweenValues));
+}
+
+ReportLanguage::ReportLanguage(const std::string& code, gossip::SettingLabelMap names)
+    : m_code(code == "ja" ? QStringLiteral("ja") : QStringLiteral("en")),
+      m_names(std::move(names))
+{
+    if (m_code == QLatin1String("ja") && !m_translator.load(QStringLiteral(":/i18n/gossiplab_ja.qm"))) {
+        qFatal("The Japanese texts are missing from the program's resources.");
+    }
+}
+
+QString ReportLanguage::translated(const std::string& text) const
+{
+    const QString found = text.empty() ? QString() : m_translator.translate("engine", text.c_str());
+    return found.isEmpty() ? QString::fromStdString(text) : found;
+}
+
+QString ReportLanguage::text(const gossip::LocalizedText& message) const
+{
+    static const QRegularExpression unit(
+        QStringLiteral("(?<=[0-9]) (?=(%|ms|s|min|h|B|kB|MB|GB|TB|Mbit/s)(?![A-Za-z0-9]))"));
+    return formatLocalizedText(
+               message, [this](const std::string& text) { return translated(text); }, m_names)
+        .replace(unit, QString(QChar::Nbsp));  // Prevent a line break between a number and its unit.
+}
+
+QString ReportLanguage::text(const std::vector<gossip::LocalizedText>& sentences) const
+{
+    QStringList all;
+    for (const gossip::LocalizedText& sentence : sentences) {
+        all << text(sentence);
+    }
+    return all.join(sentenceSeparator());
+}
+
+QString ReportLanguage::text(const gossip::report::TextByLanguage& texts) const
+{
+    for (const std::string& wanted : {m_code.toStdString(), std::string("en")}) {
+        if (const auto found = texts.find(wanted); found != texts.end()) {
+            return QString::fromStdString(found->second);
+        }
+    }
+    return texts.empty() ? QString() : QString::fromStdString(texts.begin()->second);
+}
+
+QString ReportLanguage::sentenceSeparator() const
+{
+    return m_code == QLatin1String("ja") ? QString() : QStringLiteral(" ");
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/report/report.h>
+#include <gossip/core/result.h>
+#include <gossip/experiment/sweep_labels.h>
+
+#include <QString>
+#include <QTranslator>
+
+#include <functional>
+#include <string>
+#include <vector>
+
+namespace gossip::ui {
+
+using Translate = std::function<QString(const std::string&)>;  ///< Translates a single source text.
+
+/// Translates an engine message and substitutes its arguments. Arguments are translated too, as they may be engine
+/// texts such as a protocol's label. An argument that is a key of \p names is replaced by the description of that sweep
+/// setting.
+QString formatLocalizedText(const gossip::LocalizedText& message, const Translate& translate,
+                            const gossip::SettingLabelMap& names = {});
+
+/// Adapts a key's label for use inside a sentence: removes the part in full-width parentheses and lowercases the first
+/// letter of an ordinary word.
+QString inlineLabel(const QString& name);
+/// Describes a sweep setting for use inside a sentence: "exchange probability p 10 %, message loss 0 %".
+QString settingText(const gossip::SettingLabel& setting, const Translate& translate);
+
+/// Translates the texts of one report, independently of the language of the window or the system.
+/// Threading: an instance must be used by one thread only.
+class ReportLanguage {
+public:
+    /// \param code "ja" or "en"; any other code selects English.
+    /// \param names The sweep settings that the report refers to.
+    explicit ReportLanguage(const std::string& code, gossip::SettingLabelMap names = {});
+
+    [[nodiscard]] QString code() const { return m_code; }
+    /// Returns the translated text. In table cells, the part after a line feed is set in small type below the rest.
+    [[nodiscard]] QString text(const gossip::LocalizedText& message) const;
+    /// Translates the sentences and joins them with sentenceSeparator().
+    [[nodiscard]] QString text(const std::vector<gossip::LocalizedText>& sentences) const;
+    [[nodiscard]] QString text(const gossip::report::TextByLanguage& texts) const;
+    [[nodiscard]] QString sentenceSeparator() const;
+
+private:
+    [[nodiscard]] QString translated(const std::string& text) const;
+
+    QString m_code;
+    gossip::SettingLabelMap m_names;
+    QTranslator m_translator;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/report/table_layout.h"
+
+#include <QStringList>
+
+#include <algorithm>
+#include <numeric>
+
+namespace gossip::ui {
+
+namespace {
+
+namespace rep = gossip::report;
+
+constexpr double kTableFontSize = 8.5;
+constexpr double kTableHeaderFontSize = 7.5;
+constexpr double kNarrowColumnGap = 8.0;
+constexpr std::size_t kWideTableColumns = 6;
+constexpr std::size_t kShortTableRows = 10;
+constexpr double kColumnGap = 12.0;
+constexpr double kPadding = 3.6;                 // Above and below a row's text.
+constexpr double kTableLineSample = 16.0;        // Length of the line sample in front of a protocol's name.
+constexpr double kMinJapaneseColumnChars = 5.0;  // Narrower columns of Japanese text look ragged.
+
+/// Returns the width of the longest part of \p text that must not be broken.
+double minUnbrokenWidth(const QString& text, double size)
+{
+    double least = 0.0;
+    for (const QString& word : text.split(QLatin1Char(' '))) {
+        const bool canBreak = std::any_of(word.begin(), word.end(), [](QChar c) { return c.unicode() >= 0x3000; });
+        const double width = reportTextWidth(word, size);
+        least = std::max(least, canBreak ? std::min(width, kMinJapaneseColumnChars * size) : width);
+    }
+    return least;
+}
+
+/// The positions and widths of a table's columns.
+struct TableColumnLayout {
+    std::vector<double> lefts;
+    std::vector<double> widths;
+    bool hasSamples = false;
+};
+
+TableColumnLayout layoutTableColumns(const rep::Table& table, double width, const ReportLanguage& language)
+{
+    TableColumnLayout layout;
+    const std::size_t columns = table.columns.size();
+    layout.hasSamples =
+        std::any_of(table.rows.begin(), table.rows.end(), [](const auto& row) { return row.colorRole; });
+    std::vector<double> least(columns);
+    std::vector<double> natural(columns);
+    const auto measure = [&](std::size_t column, const QString& text, double size, double indent) {
+        for (const QString& line : text.split(QLatin1Char('\n'))) {
+            least[column] = std::max(least[column], minUnbrokenWidth(line, size) + indent);
+            natural[column] = std::max(natural[column], reportTextWidth(line, size) + indent + 0.5);
+        }
+    };
+    for (std::size_t column = 0; column < columns; ++column) {
+        measure(column, language.text(table.columns[column].title), kTableHeaderFontSize, 0.0);
+        for (const rep::Table::Row& row : table.rows) {
+            measure(column, language.text(row.cells[column]), kTableFontSize,
+                    column == 0 && layout.hasSamples ? kTableLineSample + 5.0 : 0.0);
+        }
+    }
+    const double between = columns > kWideTableColumns ? kNarrowColumnGap : kColumnGap;
+    const double room = width - between * double(columns - 1);
+    const double sumLeast = std::accumulate(least.begin(), least.end(), 0.0);
+    const double sumNatural = std::accumulate(natural.begin(), natural.end(), 0.0);
+    double left = 0.0;
+    for (std::size_t column = 0; column < columns; ++column) {
+        // If all columns fit at their natural width, they share the remaining space equally. Otherwise each gets its
+        // minimum width plus a proportional part of the space that is left.
+        const double own = sumNatural <= room ? natural[column] + (room - sumNatural) / double(columns)
+                           : sumNatural > sumLeast
+                               ? least[column] + std::max(0.0, room - sumLeast) * (natural[column] - least[column]) /
+                                                     (sumNatural - sumLeast)
+                               : least[column] * room / sumLeast;
+        layout.lefts.push_back(left);
+        layout.widths.push_back(own);
+        left += own + between;
+    }
+    return layout;
+}
+
+struct TableRowLayout {
+    std::vector<TextLayout> cells;
+    double height = 0.0;
+};
+
+TableRowLayout layoutTableRow(const rep::Table& table, const TableColumnLayout& layout, const QStringList& texts,
+                              const TextLayout::Style& style, double indent)
+{
+    TableRowLayout row;
+    for (std::size_t column = 0; column < table.columns.size(); ++column) {
+        TextLayout::Style own = style;
+        own.alignment = table.columns[column].isNumber ? Qt::AlignRight : Qt::AlignLeft;
+        row.cells.emplace_back(texts[int(column)], layout.widths[column] - (column == 0 ? indent : 0.0), own);
+        row.height = std::max(row.height, row.cells.back().height() + 2.0 * kPadding);
+    }
+    return row;
+}
+
+/// \param alignBottom Aligns the texts with the bottom of the row, as in the header.
+void drawRow(const TableRowLayout& row, const TableColumnLayout& layout, const QRectF& rect, double indent,
+             bool alignBottom, PainterCanvas& canvas)
+{
+    for (std::size_t column = 0; column < row.cells.size(); ++column) {
+        const double top = alignBottom ? rect.bottom() - kPadding - row.cells[column].height() : rect.top() + kPadding;
+        row.cells[column].draw({rect.left() + layout.lefts[column] + (column == 0 ? indent : 0.0), top}, canvas);
+    }
+}
+
+}  // namespace
+
+std::vector<LayoutItem> layoutTable(const rep::Table& table, double width, const ReportLanguage& language)
+{
+    const TableColumnLayout layout = layoutTableColumns(table, width, language);
+    QStringList titles;
+    for (const rep::Table::Column& column : table.columns) {
+        titles << language.text(column.title);
+    }
+    const TableRowLayout head = layoutTableRow(
+        table, layout, titles, {.size = kTableHeaderFontSize, .color = QStringLiteral("muted"), .leading = 1.3}, 0.0);
+    const auto drawHead = [head, layout, width](const QRectF& rect, PainterCanvas& canvas) {
+        drawRow(head, layout, rect, 0.0, true, canvas);
+        canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)}, {QStringLiteral("ink"), 0.7});
+    };
+    std::vector<LayoutItem> items;
+    items.push_back({.height = head.height, .gap = 8.0, .keepWithNext = true, .draw = drawHead});
+    for (std::size_t i = 0; i < table.rows.size(); ++i) {
+        const rep::Table::Row& each = table.rows[i];
+        QStringList texts;
+        for (const gossip::LocalizedText& cell : each.cells) {
+            texts << language.text(cell);
+        }
+        const double indent = layout.hasSamples ? kTableLineSample + 5.0 : 0.0;
+        const TableRowLayout row =
+            layoutTableRow(table, layout, texts, {.size = kTableFontSize, .leading = 1.4}, indent);
+        const auto draw = [row, layout, width, indent, tone = each.colorRole,
+                           dashes = each.dashes](const QRectF& rect, PainterCanvas& canvas) {
+            if (tone) {
+                const double middle = rect.top() + kPadding + 0.58 * kTableFontSize;
+                canvas.drawPolyline({{rect.left(), middle}, {rect.left() + kTableLineSample, middle}},
+                                    strokeOf(*tone, dashes));
+            }
+            drawRow(row, layout, rect, indent, false, canvas);
+            canvas.drawPolyline({rect.bottomLeft(), rect.bottomLeft() + QPointF(width, 0.0)},
+                                {QStringLiteral("grid"), 0.5});
+        };
+        // Keep short tables on one page. In longer ones, never leave the first or last few rows alone on a page.
+        const bool isTied = table.rows.size() <= kShortTableRows || i < 3 || i + 3 >= table.rows.size();
+        const bool keepWithNext = isTied && i + 1 < table.rows.size();
+        items.push_back({.height = row.height,
+                         .keepWithNext = keepWithNext,
+                         .draw = draw,
+                         .drawHeader = drawHead,
+                         .headerHeight = head.height});
+    }
+    return items;
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/results/cost_panel.h"
+
+#include "ui/session/run_session.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/format.h"
+
+#include <gossip/metrics/derived_metrics.h>
+
+#include <QEvent>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QLocale>
+#include <QSettings>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr double kMaxResourcePrice = 1e9;
+constexpr int kMaxCurrencyLength = 8;
+constexpr auto kHourKey = "prices/machine hour";
+constexpr auto kGigabyteKey = "prices/gigabyte";
+constexpr auto kCurrencyKey = "prices/currency";
+
+/// Formats machine time, for example "24 s", "6.5 min" or "3.2 h".
+QString machineTimeText(double hours)
+{
+    const double seconds = 3600.0 * hours;
+    return seconds < 60.0 ? CostPanel::tr("%1 s").arg(numberText(seconds))
+           : hours < 1.0  ? CostPanel::tr("%1 min").arg(numberText(60.0 * hours))
+                          : CostPanel::tr("%1 h").arg(numberText(hours));
+}
+
+/// Creates a spin box for a stored price. A price of 0 means "not set" and is shown as blank.
+QDoubleSpinBox* makePriceSpinBox(const char* name, const char* key, QWidget* parent)
+{
+    auto* box = new QDoubleSpinBox(parent);
+    box->setObjectName(QLatin1String(name));
+    box->setRange(0.0, kMaxResourcePrice);
+    box->setDecimals(2);
+    box->setSpecialValueText(QStringLiteral(" "));
+    box->setValue(QSettings().value(QLatin1String(key), 0.0).toDouble());
+    return box;
+}
+
+}  // namespace
+
+CostPanel::CostPanel(RunSession* run, QWidget* parent)
+    : QFrame(parent),
+      m_run(run),
+      m_title(new QLabel(this)),
+      m_mistakes(new QLabel(this)),
+      m_hourLabel(new QLabel(this)),
+      m_hour(makePriceSpinBox("priceHour", kHourKey, this)),
+      m_gigabyteLabel(new QLabel(this)),
+      m_gigabyte(makePriceSpinBox("priceGigabyte", kGigabyteKey, this)),
+      m_currencyLabel(new QLabel(this)),
+      m_currency(new QLineEdit(this))
+{
+    setRole(this, "panel");
+    setRole(m_title, "title");
+    m_currency->setObjectName(QStringLiteral("priceCurrency"));
+    m_currency->setMaxLength(kMaxCurrencyLength);
+    m_currency->setFixedWidth(64);
+    makeLayout();
+    connect(m_hour, &QDoubleSpinBox::valueChanged, this, &CostPanel::savePrices);
+    connect(m_gigabyte, &QDoubleSpinBox::valueChanged, this, &CostPanel::savePrices);
+    connect(m_currency, &QLineEdit::textEdited, this, &CostPanel::savePrices);
+    connect(m_run, &RunSession::started, this, &CostPanel::reset);
+    connect(m_run, &RunSession::updated, this, [this](const gossip::RunUpdate& update) {
+        for (const gossip::Event& event : update.delta.events) {
+            m_meter.add(event);
+        }
+        for (const gossip::Record& record : update.delta.records) {
+            m_meter.add(record);
+        }
+        if (!update.delta.records.empty()) {
+            refresh();
+        }
+    });
+    connect(m_run, &RunSession::ended, this, &CostPanel::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &CostPanel::retranslate);
+    reset();
+    retranslate();
+}
+
+void CostPanel::makeLayout()
+{
+    auto* grid = new QGridLayout(this);
+    grid->setContentsMargins(12, 6, 12, 6);
+    grid->setHorizontalSpacing(20);
+    grid->setVerticalSpacing(2);
+    auto* head = new QHBoxLayout;
+    head->setSpacing(8);
+    head->addWidget(m_title);
+    head->addStretch();
+    for (QWidget* widget : std::initializer_list<QWidget*>{m_hourLabel, m_hour, m_gigabyteLabel, m_gigabyte,
+                                                           m_currencyLabel, m_currency}) {
+        head->addWidget(widget);
+    }
+    grid->addLayout(head, 0, 0, 1, 2);
+    m_mistakes->setObjectName(QStringLiteral("costOfMistakes"));
+    m_mistakes->setTextFormat(Qt::PlainText);
+    m_mistakes->setWordWrap(true);
+    m_mistakes->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    grid->addWidget(m_mistakes, 1, 0, 1, 2);
+    for (int i = 0; i < int(m_resultLabels.size()); ++i) {
+        QLabel*& line = m_resultLabels[std::size_t(i)];
+        line = new QLabel(this);
+        line->setTextFormat(Qt::PlainText);
+        line->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        grid->addWidget(line, 2 + i / 2, i % 2);
+    }
+    grid->setColumnStretch(0, 1);
+    grid->setColumnStretch(1, 1);
+    m_hourLabel->setBuddy(m_hour);
+    m_gigabyteLabel->setBuddy(m_gigabyte);
+    m_currencyLabel->setBuddy(m_currency);
+}
+
+gossip::Prices CostPanel::prices() const
+{
+    return {m_hour->value(), m_gigabyte->value(), m_currency->text().toStdString()};
+}
+
+void CostPanel::setInspectionOutcome(const std::optional<gossip::ProductionForecast>& line,
+                                     const gossip::ProductionAssumptions& terms)
+{
+    m_inspectionOutcome = line;
+    m_costWithoutInspection = line ? line->defects * terms.missPrice : 0.0;
+    refresh();
+}
+
+QStringList CostPanel::texts() const
+{
+    QStringList all{m_mistakes->text()};
+    for (const QLabel* line : m_resultLabels) {
+        all << line->text();
+    }
+    return all;
+}
+
+void CostPanel::reset()
+{
+    m_meter = gossip::CostEstimator(m_run->scenario());
+    refresh();
+}
+
+void CostPanel::savePrices()
+{
+    QSettings settings;
+    settings.setValue(QLatin1String(kHourKey), m_hour->value());
+    settings.setValue(QLatin1String(kGigabyteKey), m_gigabyte->value());
+    settings.setValue(QLatin1String(kCurrencyKey), m_currency->text());
+    refresh();
+}
+
+QString CostPanel::formatMoney(double amount) const
+{
+    return tr("%1 %2", "amount, currency")
+        .arg(QLocale().toString(amount, 'f', gossip::currencyDecimals(m_currency->text().toStdString())),
+             m_currency->text());
+}
+
+/// Returns the cost of mistakes per 1,000 pieces, a hint on what to enter first, or an empty string if the data has
+/// nothing to inspect.
+QString CostPanel::mistakesText() const
+{
+    if (!m_inspectionOutcome) {
+        return m_run->scenario().dataset.path.empty()
+                   ? QString()
+                   : tr("What mistakes cost stands here once “Good or defective” knows the good class.");
+    }
+    if (m_inspectionOutcome->cost <= 0.0 && m_costWithoutInspection <= 0.0) {
+        return tr("Say under “Good or defective” what a mistake costs: then both stand here, mistakes with this model "
+                  "and without any inspection.");
+    }
+    const QString both = tr("Mistakes among 1,000 pieces: %1. Without any inspection: %2.")
+                             .arg(formatMoney(m_inspectionOutcome->cost), formatMoney(m_costWithoutInspection));
+    return m_inspectionOutcome->cost < m_costWithoutInspection
+               ? both
+               : both + QLatin1Char(' ') + tr("With this threshold the inspection does not pay.");
+}
+
+QString CostPanel::costText(const gossip::CostEstimate& estimate) const
+{
+    const QString machines = machineTimeText(estimate.machineHours);
+    if (m_hour->value() <= 0.0 && m_gigabyte->value() <= 0.0) {
+        return tr("Machines: %1 together. With your prices above, the cost stands here.").arg(machines);
+    }
+    const QString cost = tr("Cost: %1 (machines, %2 together: %3; data: %4)")
+                             .arg(formatMoney(estimate.cost()), machines, formatMoney(estimate.machineCost),
+                                  formatMoney(estimate.trafficCost));
+    return estimate.costToTarget ? cost + tr("; until the goal %1").arg(formatMoney(*estimate.costToTarget)) : cost;
+}
+
+void CostPanel::refresh()
+{
+    m_mistakes->setText(mistakesText());
+    const bool hasMistakes = !m_mistakes->text().isEmpty();
+    m_mistakes->setVisible(hasMistakes);
+    for (QLabel* line : m_resultLabels) {  // Hide the rental costs from inspection users who have entered no prices.
+        line->setVisible(!hasMistakes || m_hour->value() > 0.0 || m_gigabyte->value() > 0.0);
+    }
+    const gossip::Prices prices = this->prices();
+    const gossip::CostEstimate estimate =
+        gossip::roundedForDisplay(m_meter.result(prices, m_run->summary()), prices.currency);
+    const QString clock = m_run->scenario().clock == gossip::Clock::simulated
+                              ? tr("virtual time")
+                              : choiceText("clock", gossip::clockName(m_run->scenario().clock));
+    if (m_run->summary() == nullptr) {  // Whether the target counts as reached is decided at the end of the run.
+        m_resultLabels[0]->setText(tr("So far: %1 (%2)").arg(timeText(estimate.seconds), clock));
+    } else {
+        const bool hasTarget = gossip::TargetAccuracyMonitor(m_run->scenario()).target() > 0.0;
+        m_resultLabels[0]->setText(
+            estimate.secondsToTarget ? tr("Goal reached after %1 (%2)").arg(timeText(*estimate.secondsToTarget), clock)
+            : hasTarget              ? tr("Goal not reached in %1 (%2)").arg(timeText(estimate.seconds), clock)
+                                     : tr("Length: %1 (%2)").arg(timeText(estimate.seconds), clock));
+    }
+    const QString sent = byteCountText(std::uint64_t(estimate.gigabytes * 1e9 + 0.5));
+    m_resultLabels[1]->setText(
+        estimate.gigabytesToTarget
+            ? tr("Data sent: %1, until the goal %2")
+                  .arg(sent, byteCountText(std::uint64_t(*estimate.gigabytesToTarget * 1e9 + 0.5)))
+            : tr("Data sent: %1").arg(sent));
+    m_resultLabels[2]->setText(costText(estimate));
+    QString outages = estimate.outageSeconds > 0.0
+                          ? tr("Outages: %1 with machines or lines down; machines stood still for %2")
+                                .arg(timeText(estimate.outageSeconds), machineTimeText(estimate.idleMachineHours))
+                          : tr("Outages: none");
+    if (estimate.idleCost > 0.0) {
+        outages += tr(" (%1)", "money").arg(formatMoney(estimate.idleCost));
+    }
+    m_resultLabels[3]->setText(outages);
+}
+
+void CostPanel::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+    QFrame::changeEvent(event);
+}
+
+void CostPanel::retranslate()
+{
+    m_title->setText(tr("What it would cost"));
+    m_hourLabel->setText(tr("A rented machine for an hour"));
+    m_gigabyteLabel->setText(tr("A gigabyte sent"));
+    m_currencyLabel->setText(tr("Currency"));
+    m_currency->setText(QSettings()
+                            .value(QLatin1String(kCurrencyKey), tr("USD", "usual currency of this language's readers"))
+                            .toString());
+    m_hour->setAccessibleName(m_hourLabel->text());
+    m_gigabyte->setAccessibleName(m_gigabyteLabel->text());
+    m_currency->setAccessibleName(m_currencyLabel->text());
+    refresh();
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,504 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/results/prediction_panel.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/session/run_session.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/results/saliency_view.h"
+#include "ui/common/mistake_gallery.h"
+
+#include <QComboBox>
+#include <QDir>
+#include <QDragEnterEvent>
+#include <QFileDialog>
+#include <QFileInfo>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLocale>
+#include <QMimeData>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QSaveFile>
+#include <QSortFilterProxyModel>
+#include <QStackedWidget>
+#include <QTableView>
+#include <QTemporaryDir>
+#include <QUrl>
+#include <QVBoxLayout>
+
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+using datasets::Predictor;
+using datasets::SamplePrediction;
+
+// Indexes in the combo box that selects what the saliency map explains. The classes come last.
+constexpr int kPredictedClassItem = 0;
+constexpr int kNoSaliencyItem = 1;
+constexpr int kFirstClassItem = 2;
+
+/// Returns the model file of an opened run folder, or an empty string if there is none.
+QString openedFolderModelPath(const RunSession& run)
+{
+    const QString file = run.folder() + QLatin1String("/model.onnx");
+    return run.engineRun() == nullptr && !run.folder().isEmpty() && QFileInfo::exists(file) ? file : QString();
+}
+
+/// Loads the current model. A live run's model goes through the same file format as an export, and the call blocks
+/// until the workers' next steps.
+gossip::Result<gossip::ModelFilePtr> loadCurrentModel(const std::shared_ptr<gossip::Run>& live, const QString& file,
+                                                      int worker)
+{
+    if (!live) {
+        return gossip::ModelFile::read(file.toStdString());
+    }
+    const QTemporaryDir folder;
+    const std::string written = folder.filePath(QStringLiteral("model.onnx")).toStdString();
+    const gossip::Result<void> exported = live->exportModel(written, {worker});
+    return exported ? gossip::ModelFile::read(written) : gossip::Result<gossip::ModelFilePtr>(exported.error());
+}
+
+QStringList localPathsIn(const QMimeData& dropped)
+{
+    QStringList paths;
+    for (const QUrl& url : dropped.urls()) {
+        if (url.isLocalFile()) {
+            paths << url.toLocalFile();
+        }
+    }
+    return paths;
+}
+
+}  // namespace
+
+PredictionPanel::PredictionPanel(RunSession* run, RuleProvider rule, QWidget* parent)
+    : QWidget(parent),
+      m_run(run),
+      m_ruleProvider(std::move(rule)),
+      m_predictions(new PredictionTableModel(this)),
+      m_sorted(new QSortFilterProxyModel(this)),
+      m_files(new QPushButton(this)),
+      m_folder(new QPushButton(this)),
+      m_save(new QPushButton(this)),
+      m_status(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_progress(new QProgressBar(this)),
+      m_stop(new QPushButton(this)),
+      m_pages(new QStackedWidget(this)),
+      m_hint(makeRoleLabel(QStringLiteral("muted"), this)),
+      m_table(new QTableView(this)),
+      m_saliencyView(new SaliencyView(this)),
+      m_saliencyClassLabel(new QLabel(this)),
+      m_saliencyClass(new QComboBox(this)),
+      m_predictionLabel(makeRoleLabel(QString(), this))
+{
+    setAcceptDrops(true);
+    const std::pair<QWidget*, const char*> names[] = {{m_files, "tryFiles"},
+                                                      {m_folder, "tryFolder"},
+                                                      {m_save, "tryCsv"},
+                                                      {m_stop, "tryStop"},
+                                                      {m_table, "tryAnswers"},
+                                                      {m_saliencyClass, "tryWhy"},
+                                                      {m_saliencyView, "tryPicture"},
+                                                      {m_predictionLabel, "trySentence"}};
+    for (const auto& [widget, name] : names) {
+        widget->setObjectName(QLatin1String(name));
+    }
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 8, 0, 0);
+    row->setSpacing(8);
+    row->addWidget(makeTablePane(), 3);
+    m_detailPane = makeDetailPane();
+    row->addWidget(m_detailPane, 2);
+    connectControls();
+    retranslate();
+    refresh();
+}
+
+PredictionPanel::~PredictionPanel()
+{
+    if (m_canceled) {
+        *m_canceled = true;
+    }
+}
+
+QFrame* PredictionPanel::makeTablePane()
+{
+    m_hint->setAlignment(Qt::AlignCenter);
+    m_sorted->setSourceModel(m_predictions);
+    m_sorted->setSortRole(PredictionTableModel::kSortRole);
+    m_table->setModel(m_sorted);
+    // Keep the order of discovery until the user sorts.
+    m_table->horizontalHeader()->setSortIndicator(-1, Qt::AscendingOrder);
+    m_table->setSortingEnabled(true);
+    m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    m_table->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setTabKeyNavigation(false);
+    m_table->setShowGrid(false);
+    m_table->setWordWrap(false);
+    m_table->verticalHeader()->hide();
+    m_table->horizontalHeader()->setHighlightSections(false);
+    m_table->horizontalHeader()->setStretchLastSection(true);
+    m_pages->addWidget(m_hint);
+    m_pages->addWidget(m_table);
+    m_progress->setTextVisible(false);
+    auto* buttons = new QHBoxLayout;
+    for (QWidget* part : std::initializer_list<QWidget*>{m_files, m_folder, m_save}) {
+        buttons->addWidget(part);
+    }
+    buttons->addWidget(m_status, 1);
+    buttons->addWidget(m_progress);
+    buttons->addWidget(m_stop);
+    QFrame* frame = makePanel(this);
+    auto* column = new QVBoxLayout(frame);
+    column->setContentsMargins(12, 8, 12, 8);
+    column->addWidget(m_pages, 1);
+    column->addLayout(buttons);
+    return frame;
+}
+
+QFrame* PredictionPanel::makeDetailPane()
+{
+    m_predictionLabel->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_saliencyClassLabel->setBuddy(m_saliencyClass);
+    auto* classRow = new QHBoxLayout;
+    classRow->addWidget(m_saliencyClassLabel);
+    classRow->addWidget(m_saliencyClass, 1);
+    QFrame* frame = makePanel(this);
+    auto* column = new QVBoxLayout(frame);
+    column->setContentsMargins(12, 8, 12, 8);
+    column->addWidget(m_predictionLabel);
+    column->addWidget(m_saliencyView, 1);
+    column->addLayout(classRow);
+    return frame;
+}
+
+void PredictionPanel::connectControls()
+{
+    connect(m_files, &QPushButton::clicked, this,
+            [this] { predictFiles(QFileDialog::getOpenFileNames(this, tr("Try the model on"), QDir::homePath())); });
+    connect(m_folder, &QPushButton::clicked, this, [this] {
+        const QString folder = QFileDialog::getExistingDirectory(this, tr("Try the model on"), QDir::homePath());
+        predictFiles(folder.isEmpty() ? QStringList() : QStringList{folder});
+    });
+    connect(m_save, &QPushButton::clicked, this, [this] {
+        saveCsv(askWhereToSave(this, tr("Save the answers"), QDir::home().filePath(QStringLiteral("answers.csv")),
+                               tr("CSV table (*.csv)")));
+    });
+    connect(m_stop, &QPushButton::clicked, this, [this] { *m_canceled = true; });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &PredictionPanel::showSelected);
+    connect(m_saliencyClass, &QComboBox::currentIndexChanged, this, &PredictionPanel::updateSaliency);
+    connect(&m_job, &BackgroundJob::busyChanged, this, &PredictionPanel::refresh);
+    connect(m_run, &RunSession::phaseChanged, this, &PredictionPanel::refresh);
+    connect(m_run, &RunSession::started, this, [this] {  // The displayed predictions belong to another model.
+        reset(nullptr);
+        refresh();
+    });
+}
+
+bool PredictionPanel::canPredict() const
+{
+    return m_run->hasRun() && m_run->scenario().workload == gossip::Workload::training &&
+           (m_run->engineRun() || !openedFolderModelPath(*m_run).isEmpty());
+}
+
+void PredictionPanel::predictFiles(const QStringList& paths)
+{
+    if (paths.isEmpty()) {
+        return;
+    }
+    startPrediction([paths](Predictor& predictor, const datasets::LoadProgress& progress) {
+        for (const QString& path : paths) {
+            predictor.add(path.toStdString(), progress);
+        }
+    });
+}
+
+void PredictionPanel::predictTestImage(std::size_t number, int worker)
+{
+    const gossip::DatasetPtr images = m_run->dataset();
+    const std::string name = images->test.names.empty()
+                                 ? tr("test picture %1").arg(QLocale().toString(qulonglong(number + 1))).toStdString()
+                                 : images->test.names[number];
+    startPrediction(
+        [images, number, name](Predictor& predictor, const auto&) { predictor.addTestImage(images, number, name); },
+        worker);
+}
+
+void PredictionPanel::startPrediction(const InputLoader& loadInputs, int worker)
+{
+    if (!canPredict()) {
+        return;
+    }
+    if (m_job.isBusy()) {  // Cancel the running job; the latest request wins.
+        m_queuedRequest = [this, loadInputs, worker] { startPrediction(loadInputs, worker); };
+        *m_canceled = true;
+        return;
+    }
+    auto canceled = std::make_shared<std::atomic<bool>>(false);
+    m_canceled = canceled;
+    showStatus(tr("The model of this moment is taken …"), true);
+    m_progress->setRange(0, 0);
+    const auto postToGui = [this](std::function<void()> callback) {
+        QMetaObject::invokeMethod(this, std::move(callback), Qt::QueuedConnection);
+    };
+    m_job.start([this, postToGui, canceled, loadInputs, worker, chosen = m_ruleProvider(), live = m_run->engineRun(),
+                 file = openedFolderModelPath(*m_run)]() -> BackgroundJob::Completion {
+        const auto model = loadCurrentModel(live, file, worker);
+        if (!model) {
+            return [this, why = model.error()] { showStatus(engineText(why), false); };
+        }
+        auto predictor =
+            std::make_shared<Predictor>(*model, chosen.goodClass.empty() ? (*model)->inspection() : chosen);
+        loadInputs(*predictor, [&](double) { return !*canceled; });
+        if (predictor->fileCount() == 0) {
+            return [this] { showStatus(tr("There is nothing in it that this model could take."), false); };
+        }
+        postToGui([this, predictor] { reset(predictor); });
+        predictor->run([&](const std::vector<SamplePrediction>& newest, std::size_t done) {
+            postToGui([this, predictor, newest, done] {
+                if (predictor == m_predictor) {
+                    appendPredictions(newest, done);
+                }
+            });
+            return !*canceled;
+        });
+        return {};
+    });
+}
+
+void PredictionPanel::reset(const std::shared_ptr<const Predictor>& predictor)
+{
+    m_predictor = predictor;
+    m_predictions->begin(predictor);
+    m_table->setColumnHidden(PredictionTableModel::Verdict, !predictor || predictor->rule().goodClass.empty());
+    m_saliencyView->clear();
+    m_predictionLabel->clear();
+    m_status->clear();
+    fillClasses();
+}
+
+void PredictionPanel::appendPredictions(const std::vector<SamplePrediction>& newest, std::size_t done)
+{
+    const bool isFirst = m_predictions->predictions().empty();
+    m_predictions->append(newest);
+    if (isFirst) {
+        m_pages->setCurrentWidget(m_table);
+        m_detailPane->setVisible(true);
+        fitColumns();
+        m_table->selectRow(0);
+    }
+    m_done = done;
+    m_progress->setRange(0, int(m_predictor->fileCount()));
+    m_progress->setValue(int(done));
+    showProgressStatus();
+}
+
+void PredictionPanel::fitColumns()
+{
+    for (const int column :
+         {PredictionTableModel::Verdict, PredictionTableModel::Class, PredictionTableModel::Confidence}) {
+        m_table->resizeColumnToContents(column);
+    }
+}
+
+void PredictionPanel::showProgressStatus()
+{
+    const auto number = [](std::size_t value) { return QLocale().toString(qulonglong(value)); };
+    const std::size_t unread = m_predictions->unreadableCount();
+    const QString all = tr("%1 of %2 files").arg(number(m_done), number(m_predictor->fileCount()));
+    showStatus(unread == 0 ? all : tr("%1; %2 could not be read").arg(all, number(unread)), true);
+}
+
+void PredictionPanel::showStatus(const QString& message, bool success)
+{
+    m_status->setText(message);
+    setRole(m_status, success ? QStringLiteral("muted") : QStringLiteral("error"));
+}
+
+void PredictionPanel::refresh()
+{
+    if (!m_job.isBusy() && m_queuedRequest) {
+        return std::exchange(m_queuedRequest, nullptr)();
+    }
+    const bool hasAnswers = !m_predictions->predictions().empty();
+    m_pages->setCurrentWidget(hasAnswers ? static_cast<QWidget*>(m_table) : m_hint);
+    m_detailPane->setVisible(hasAnswers);
+    m_files->setEnabled(canPredict());
+    m_folder->setEnabled(canPredict());
+    m_progress->setVisible(m_job.isBusy());
+    m_stop->setVisible(m_job.isBusy());
+    m_save->setEnabled(hasAnswers && !m_job.isBusy());
+    m_saliencyClass->setEnabled(m_predictor && !m_predictor->model().isTabular());
+}
+
+const SamplePrediction* PredictionPanel::selectedPrediction() const
+{
+    const int row = m_sorted->mapToSource(m_table->currentIndex()).row();
+    return row >= 0 && row < m_predictions->rowCount() ? &m_predictions->predictions()[std::size_t(row)] : nullptr;
+}
+
+void PredictionPanel::showSelected()
+{
+    if (const SamplePrediction* prediction = selectedPrediction()) {
+        m_predictionLabel->setText(predictionText(*prediction));
+        updateSaliency();
+    }
+}
+
+QString PredictionPanel::predictionText(const SamplePrediction& prediction) const
+{
+    if (!prediction.rejection.text.empty()) {
+        return engineText(prediction.rejection);
+    }
+    const auto label = std::size_t(prediction.answer.label);
+    const QString sure = tr("%1, %2 sure.")
+                             .arg(engineText(m_predictor->model().classNames()[label]),
+                                  percentText(double(prediction.answer.probabilities[label])));
+    if (prediction.verdict == datasets::Verdict::none) {
+        return sure;
+    }
+    //: %1 is OK or NG; %2 how sure the model is that the piece is defective
+    return sure + QLatin1Char('\n') +
+           tr("%1: %2 for a defect, the threshold is %3.")
+               .arg(verdictText(prediction.verdict), percentText(prediction.defectScore),
+                    compactPercentText(m_predictor->rule().threshold));
+}
+
+/// Reloads the selected image and computes the saliency map for the requested class in the background.
+void PredictionPanel::updateSaliency()
+{
+    if (m_saliencyJob.isBusy()) {
+        m_saliencyStale = true;
+        return;
+    }
+    const SamplePrediction* prediction = selectedPrediction();
+    if (prediction == nullptr || !prediction->rejection.text.empty() || m_predictor->model().isTabular()) {
+        return m_saliencyView->clear();
+    }
+    const int asked = m_saliencyClass->currentIndex();
+    const int label = asked >= kFirstClassItem ? asked - kFirstClassItem : prediction->answer.label;
+    m_saliencyJob.start([this, predictor = m_predictor, file = prediction->file, asked,
+                         label]() -> BackgroundJob::Completion {
+        const auto sample = predictor->samplesOf(file);
+        const QImage image = sample ? sampleImage(*sample, predictor->model().shape(), 0) : QImage();
+        const gossip::OcclusionMap map =
+            sample && asked != kNoSaliencyItem ? predictor->model().explain(*sample, 0, label) : gossip::OcclusionMap();
+        return [this, predictor, image, map] {
+            if (std::exchange(m_saliencyStale, false)) {
+                return updateSaliency();
+            }
+            if (predictor == m_predictor) {
+                m_saliencyView->setImage(image, map);
+            }
+        };
+    });
+}
+
+void PredictionPanel::saveCsv(const QString& path)
+{
+    if (path.isEmpty() || !m_predictor || m_job.isBusy()) {
+        return;
+    }
+    m_job.start(
+        [this, path, predictor = m_predictor, answers = m_predictions->predictions()]() -> BackgroundJob::Completion {
+            const QByteArray text =
+                QByteArray::fromStdString(predictionCsvHeader(*predictor) + predictionCsvLines(*predictor, answers));
+            QSaveFile file(path);
+            const bool written = file.open(QIODevice::WriteOnly) && file.write(text) == text.size() && file.commit();
+            return [this, written, shown = QDir::toNativeSeparators(path)] {
+                showStatus(written ? tr("The answers are in %1.").arg(shown)
+                                   : tr("%1 cannot be written. Choose a folder that you may write to.").arg(shown),
+                           written);
+            };
+        });
+}
+
+QString PredictionPanel::statusText() const
+{
+    return m_status->text();
+}
+
+void PredictionPanel::fillClasses()
+{
+    const int before = m_saliencyClass->currentIndex();
+    const QSignalBlocker blocker(m_saliencyClass);
+    m_saliencyClass->clear();
+    m_saliencyClass->addItems({tr("the answer"), tr("nothing: the picture alone")});
+    if (m_predictor) {
+        for (const std::string& name : m_predictor->model().classNames()) {
+            m_saliencyClass->addItem(engineText(name));
+        }
+    }
+    m_saliencyClass->setCurrentIndex(before >= 0 && before < m_saliencyClass->count() ? before : kPredictedClassItem);
+}
+
+void PredictionPanel::retranslate()
+{
+    m_hint->setText(tr("Drop pictures, a folder or a table here: the model says what they are.\n"
+                       "It sees them as it saw those that it learnt from. They stay on this PC."));
+    m_files->setText(tr("Files…"));
+    m_folder->setText(tr("Folder…"));
+    m_save->setText(tr("Answers (CSV)…"));
+    m_stop->setText(tr("Stop"));
+    m_saliencyClassLabel->setText(tr("Show what speaks for"));
+    m_saliencyClass->setAccessibleName(m_saliencyClassLabel->text());
+    m_table->setAccessibleName(tr("What the model says"));
+    m_saliencyView->setAccessibleName(tr("The picture as the model sees it"));
+    m_progress->setAccessibleName(tr("Progress"));
+    setHelpTexts();
+    m_predictions->retranslate();
+    fillClasses();
+    if (const SamplePrediction* prediction = selectedPrediction()) {
+        m_predictionLabel->setText(predictionText(*prediction));
+        fitColumns();
+        showProgressStatus();
+    }
+}
+
+void PredictionPanel::setHelpTexts()
+{
+    m_files->setWhatsThis(tr("Chooses pictures, an archive of pictures, or a table, and tries the model of this moment "
+                             "on them. Dropping them here does the same."));
+    m_folder->setWhatsThis(tr("Chooses a folder; every picture in it and below it is tried. What systems leave lying "
+                              "about is passed over."));
+    m_save->setWhatsThis(tr("Saves all answers as a table that every spreadsheet opens. It says how sure the model is "
+                            "of each class."));
+    m_stop->setWhatsThis(tr("Ends the trial. The answers so far stay."));
+    m_table->setWhatsThis(tr("What the model says of each file. The chosen one is shown beside it."));
+    m_saliencyView->setWhatsThis(
+        tr("The picture as the model sees it. What glows speaks for the class below: covered with the usual colour of "
+           "the training pictures, it makes the model less sure. If the background glows, the model looks at the "
+           "wrong thing."));
+    m_saliencyClass->setWhatsThis(
+        tr("Chooses the class for which the picture shows what speaks. That of the answer is shown first."));
+}
+
+void PredictionPanel::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+}
+
+void PredictionPanel::dragEnterEvent(QDragEnterEvent* event)
+{
+    if (event->mimeData()->hasUrls() && canPredict()) {
+        event->acceptProposedAction();
+    }
+}
+
+void PredictionPanel::dropEvent(QDropEvent* event)
+{
+    predictFiles(localPathsIn(*event->mimeData()));
+    event->acceptProposedAction();
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,555 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/results/results_page.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/session/run_history.h"
+#include "ui/common/format.h"
+#include "ui/results/cost_panel.h"
+#include "ui/common/explain_control.h"
+#include "ui/results/export_panel.h"
+#include "ui/results/failure_panel.h"
+#include "ui/plot/metric_cards.h"
+#include "ui/results/inspection_panel.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/results/mistakes_panel.h"
+#include "ui/results/site_scores_panel.h"
+#include "ui/common/report_dialog.h"
+#include "ui/common/rotated_header.h"
+#include "ui/results/prediction_panel.h"
+
+#include <gossip/metrics/derived_metrics.h>
+
+#include <QDir>
+#include <QEvent>
+#include <QFrame>
+#include <QHBoxLayout>
+#include <QHeaderView>
+#include <QLabel>
+#include <QLocale>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QTabWidget>
+#include <QTableView>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kMetricsRefreshMs = 250;
+constexpr std::size_t kListedConfusions = 3;
+constexpr Px kResultRowHeight(20);
+constexpr Px kMaxResultsWidth(1800);  // On a wider page, related items would be too far apart.
+constexpr int kMaxRowsWithoutScrolling = 16;
+
+QTableView* makeResultTable(QWidget* parent, QAbstractItemModel* model)
+{
+    auto* made = new QTableView(parent);
+    made->setModel(model);
+    made->setEditTriggers(QAbstractItemView::NoEditTriggers);
+    made->setTabKeyNavigation(false);
+    made->setShowGrid(false);
+    made->setWordWrap(false);
+    made->setCornerButtonEnabled(false);
+    return made;
+}
+
+/// Returns the caption for the averaged model, which is marked as hypothetical if the workers could not have formed it.
+QString averagedModelCaption(bool couldExist)
+{
+    return couldExist ? ResultsPage::tr("Mean model") : ResultsPage::tr("If all were collected");
+}
+
+}  // namespace
+
+ResultsPage::ResultsPage(RunHistory* history, ScenarioDocument* document, QWidget* parent)
+    : QWidget(parent),
+      m_history(history),
+      m_run(history->run()),
+      m_scores(new ClassScoreModel(this)),
+      m_confusion(new ConfusionModel(this)),
+      m_tabs(new QTabWidget(this)),
+      m_inspection(new InspectionPanel(m_run, document, m_tabs)),
+      m_confidentMistakes(new MistakesPanel(m_run, document, m_tabs))
+{
+    setObjectName(QStringLiteral("page"));
+    m_stack = new QStackedWidget(this);
+    m_stack->addWidget(makeEmptyPage());
+    m_stack->addWidget(makeContentPage());
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(8, 8, 8, 8);
+    auto* failure = new FailurePanel(m_run, this);
+    connect(failure, &FailurePanel::remedyRequested, this, &ResultsPage::remedyRequested);
+    column->addWidget(failure);
+    column->addWidget(m_stack, 1);
+    column->addStretch();
+    connectRun();
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &ResultsPage::updateSizes);
+    updateSizes();
+    retranslate();
+    if (m_run->hasRun()) {
+        onRunStarted();
+    }
+}
+
+QWidget* ResultsPage::makeEmptyPage()
+{
+    auto* page = new QWidget(this);
+    m_emptyText = makeRoleLabel(QStringLiteral("muted"), page);
+    m_emptyText->setAlignment(Qt::AlignCenter);
+    m_emptyStart = new QPushButton(page);
+    m_emptyStart->setObjectName(QStringLiteral("startFromResults"));
+    m_emptyStart->setProperty("role", QStringLiteral("primary"));
+    connect(m_emptyStart, &QPushButton::clicked, this, &ResultsPage::startRequested);
+    auto* column = new QVBoxLayout(page);
+    column->addStretch();
+    column->addWidget(m_emptyText);
+    column->addSpacing(12);
+    column->addWidget(m_emptyStart, 0, Qt::AlignHCenter);
+    column->addStretch();
+    return page;
+}
+
+QWidget* ResultsPage::makeContentPage()
+{
+    auto* page = new QWidget(this);
+    m_conditions = makeRoleLabel(QStringLiteral("muted"), page);
+    m_conditions->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_partitionWarning = makeRoleLabel(QStringLiteral("warning"), page);
+    makeTabs();
+    auto* frame = makePanel(page);
+    m_exports = new ExportPanel(m_run, frame);
+    m_exports->setRuleProvider([this] { return m_inspection->rule(); });
+    auto* framed = new QVBoxLayout(frame);
+    framed->setContentsMargins(12, 8, 12, 8);
+    framed->addWidget(m_exports);
+
+    auto* column = new QVBoxLayout(page);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(8);
+    column->addWidget(makeMetricCards());
+    m_report = new QPushButton(page);
+    m_report->setObjectName(QStringLiteral("makeReport"));
+    connect(m_report, &QPushButton::clicked, this, &ResultsPage::makeReport);
+    m_compare = new QPushButton(page);
+    m_compare->setObjectName(QStringLiteral("compareWithRuns"));
+    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT folderComparisonRequested(m_run->folder()); });
+    auto* about = new QHBoxLayout;
+    about->addWidget(m_conditions, 1);
+    about->addWidget(m_compare, 0, Qt::AlignTop);
+    about->addWidget(m_report, 0, Qt::AlignTop);
+    column->addLayout(about);
+    column->addWidget(m_partitionWarning);
+    m_siteScores = new SiteScoresPanel(m_run, page);
+    connect(m_siteScores, &SiteScoresPanel::comparisonRequested, this, &ResultsPage::comparisonRequested);
+    column->addWidget(m_siteScores);
+    column->addWidget(m_tabs, 1);
+    column->addStretch();
+    m_costs = new CostPanel(m_run, page);
+    column->addWidget(m_costs);
+    connect(m_inspection, &InspectionPanel::outcomeChanged, m_costs, [this] {
+        m_costs->setInspectionOutcome(m_inspection->lineOutcome(), m_inspection->terms());
+        showConfusionNote();
+    });
+    column->addWidget(frame);
+    return page;
+}
+
+QWidget* ResultsPage::makeMetricCards()
+{
+    auto* box = new QWidget(this);
+    auto* row = new QHBoxLayout(box);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    for (MetricCard*& card : m_cards) {
+        card = new MetricCard(box);
+        row->addWidget(card, 1);
+    }
+    return box;
+}
+
+void ResultsPage::makeTabs()
+{
+    m_tabs->setObjectName(QStringLiteral("resultTabs"));
+    auto* classes = new QWidget(m_tabs);
+    auto* tables = new QHBoxLayout(classes);
+    tables->setContentsMargins(0, 8, 0, 0);
+    tables->setSpacing(8);
+    tables->addWidget(makeScores(), 11);
+    tables->addWidget(makeConfusions(), 12);
+    m_tabs->addTab(classes, QString());
+    m_tabs->addTab(m_inspection, QString());
+    m_tabs->addTab(m_confidentMistakes, QString());
+    auto* predictionPanel = new PredictionPanel(
+        m_run, [this] { return m_inspection->rule(); }, m_tabs);
+    m_tabs->addTab(predictionPanel, QString());
+    connect(m_confidentMistakes, &MistakesPanel::explanationRequested, predictionPanel,
+            [this, predictionPanel](std::size_t image) {
+                m_tabs->setCurrentWidget(predictionPanel);
+                predictionPanel->predictTestImage(image, m_evaluatedWorker);
+            });
+    connect(m_tabs, &QTabWidget::tabBarClicked, this, [this] { m_autoOpenInspection = false; });
+    connect(m_inspection, &InspectionPanel::inspectionChanged, this, [this] {
+        if (m_inspection->inspection() && std::exchange(m_autoOpenInspection, false)) {
+            m_tabs->setCurrentWidget(m_inspection);
+        }
+    });
+}
+
+QFrame* ResultsPage::makeScores()
+{
+    QFrame* frame = makePanel(this);
+    m_scoresTitle = makeRoleLabel(QStringLiteral("title"), frame);
+    m_scoreTable = makeResultTable(frame, m_scores);
+    m_scoreTable->setObjectName(QStringLiteral("scoreTable"));
+    m_scoreTable->verticalHeader()->hide();
+    m_scoreTable->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
+    m_scoreTable->setSelectionBehavior(QAbstractItemView::SelectRows);
+    m_scoreTable->horizontalHeader()->setHighlightSections(false);
+    m_scoreTable->horizontalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_scoreTable->horizontalHeader()->setSectionResizeMode(ClassScoreModel::Name, QHeaderView::Stretch);
+    m_mistakesTitle = makeRoleLabel(QStringLiteral("title"), frame);
+    m_mistakes = makeRoleLabel(QString(), frame);
+    m_mistakes->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_comparison = makeRoleLabel(QString(), frame);
+    m_comparison->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_scoresEmpty = makeRoleLabel(QStringLiteral("muted"), frame);
+    m_scoresEmpty->setAlignment(Qt::AlignCenter);
+    auto* column = new QVBoxLayout(frame);
+    column->setContentsMargins(12, 8, 12, 8);
+    column->addWidget(m_scoresTitle);
+    column->addWidget(m_scoresEmpty, 1);
+    column->addWidget(m_scoreTable, 1);
+    column->addWidget(m_mistakesTitle);
+    column->addWidget(m_mistakes);
+    column->addWidget(m_comparison);
+    return frame;
+}
+
+QFrame* ResultsPage::makeConfusions()
+{
+    QFrame* frame = makePanel(this);
+    m_confusionTitle = makeRoleLabel(QStringLiteral("title"), frame);
+    m_confusionNote = makeRoleLabel(QStringLiteral("muted"), frame);
+    m_confusionEmpty = makeRoleLabel(QStringLiteral("muted"), frame);
+    m_confusionEmpty->setAlignment(Qt::AlignCenter);
+    m_confusionTable = makeResultTable(frame, m_confusion);
+    m_confusionTable->setObjectName(QStringLiteral("confusionTable"));
+    m_confusionTable->setHorizontalHeader(new RotatedHeader(m_confusionTable));
+    m_confusionTable->setSelectionMode(QAbstractItemView::NoSelection);
+    for (QHeaderView* header : {m_confusionTable->horizontalHeader(), m_confusionTable->verticalHeader()}) {
+        header->setMinimumSectionSize(kResultRowHeight.rounded());
+        header->setSectionResizeMode(QHeaderView::Stretch);
+    }
+    auto* column = new QVBoxLayout(frame);
+    column->setContentsMargins(12, 8, 12, 8);
+    column->addWidget(m_confusionTitle);
+    column->addWidget(m_confusionNote);
+    column->addWidget(m_confusionEmpty, 1);
+    column->addWidget(m_confusionTable, 1);
+    return frame;
+}
+
+void ResultsPage::connectRun()
+{
+    connect(m_run, &RunSession::started, this, &ResultsPage::onRunStarted);
+    connect(m_history, &RunHistory::updateAdded, this, [this] {
+        m_facts = m_history->newestFacts();
+        if (isVisible() && m_sinceRefresh.hasExpired(kMetricsRefreshMs)) {
+            showMetrics();
+        }
+    });
+    connect(m_run, &RunSession::ended, this, &ResultsPage::onRunEnded);
+    connect(m_run, &RunSession::phaseChanged, m_exports, &ExportPanel::refresh);
+    connect(m_run, &RunSession::phaseChanged, this, &ResultsPage::showMetrics);
+    connect(m_run, &RunSession::failureChanged, this, &ResultsPage::showFailure);
+    connect(m_exports, &ExportPanel::evaluated, this, [this](const gossip::Evaluation& evaluation, int worker) {
+        showEvaluation(evaluation, worker, m_facts.components.size() <= 1);
+    });
+}
+
+/// Hides the results if the run never started or its model diverged, because there are no meaningful metrics then.
+void ResultsPage::showFailure()
+{
+    const std::optional<RunFailure>& failure = m_run->failure();
+    m_stack->setVisible(!failure || (m_run->hasRun() && failure->kind != gossip::FailureKind::diverged));
+}
+
+void ResultsPage::onRunStarted()
+{
+    m_facts = m_history->newestFacts();
+    m_evaluation = {};
+    m_evaluatedWorker = -1;
+    m_scores->setScores({});
+    m_confusion->setConfusion({}, {});
+    m_inspection->clear();
+    m_confidentMistakes->setEvaluation({}, nullptr);
+    m_siteScores->setEvaluation({});
+    m_autoOpenInspection = true;
+    m_tabs->setVisible(m_run->scenario().workload == gossip::Workload::training);
+    m_exports->refresh();
+    m_stack->setCurrentIndex(1);
+    showMetrics();
+    showMistakes();
+    if (m_run->summary() != nullptr) {
+        onRunEnded();
+    }
+}
+
+void ResultsPage::onRunEnded()
+{
+    if (const gossip::Summary* summary = m_run->summary(); summary != nullptr && summary->evaluation) {
+        showEvaluation(*summary->evaluation, -1, m_facts.averagedModelAttainable);
+    }
+    m_exports->refresh();
+    showMetrics();
+}
+
+void ResultsPage::showMetrics()
+{
+    m_sinceRefresh.start();
+    if (!m_run->hasRun()) {
+        return;
+    }
+    const gossip::Scenario& scenario = m_run->scenario();
+    if (scenario.workload == gossip::Workload::training) {
+        showTrainingMetrics(scenario);
+    } else {
+        showConsensusMetrics();
+    }
+    m_cards[3]->display(tr("Data sent"), byteCountText(m_facts.bytesSent),
+                        tr("%1 messages").arg(QLocale().toString(qulonglong(m_facts.messagesSent))));
+    m_partitionWarning->setText(
+        m_run->isActive()
+            ? tr("Not all workers can reach each other now. Nobody can form the mean model: "
+                 "its accuracy is that of all workers collected in one place.")
+            : tr("At the end not all workers could reach each other. Nobody could have formed the mean model: "
+                 "its accuracy is that of all workers collected in one place."));
+    const bool isPartitioned = m_run->isActive() ? m_facts.components.size() > 1 : !m_facts.averagedModelAttainable;
+    m_partitionWarning->setVisible(isPartitioned && scenario.workload == gossip::Workload::training);
+    showConditions();
+}
+
+/// Returns the note below the accuracy. It includes the balanced accuracy if class imbalance makes that differ.
+QString ResultsPage::accuracyNote() const
+{
+    const QString balanced = percentText(m_facts.averagedBalancedAccuracy);
+    return !m_facts.averagedBalancedAccuracy || balanced == percentText(m_facts.accuracy)
+               ? tr("of the tests\nare right")
+               : tr("of the tests;\nbalanced %1").arg(balanced);
+}
+
+void ResultsPage::showTrainingMetrics(const gossip::Scenario& scenario)
+{
+    const gossip::Summary* summary = m_run->summary();
+    m_cards[0]->displayAccuracy(averagedModelCaption(m_facts.averagedModelAttainable),
+                                m_facts.testImageCounts.outputModel, percentText(m_facts.accuracy), accuracyNote(),
+                                m_facts.averagedModelAttainable);
+    const auto reached = summary != nullptr ? summary->timeToTargetS : m_facts.targetReachedS;
+    const double goal =
+        summary != nullptr && summary->target > 0.0 ? summary->target : scenario.effectiveTargetAccuracy();
+    const QString note = summary != nullptr && summary->bytesToTarget && reached
+                             ? tr("after %1 sent").arg(byteCountText(*summary->bytesToTarget))
+                             : QString();
+    m_cards[1]->display(goal > 0.0 ? tr("Time to %1").arg(targetAccuracyText(goal, scenario.evaluation.metric))
+                                   : tr("No goal is set"),
+                        reached                            ? tr("%1 s").arg(QLocale().toString(*reached, 'f', 1))
+                        : summary != nullptr && goal > 0.0 ? tr("not reached")
+                                                           : QStringLiteral("–"),
+                        note);
+    m_cards[2]->displayAccuracy(tr("Workers' own models"), m_facts.testImageCounts.localModels,
+                                percentText(m_facts.workerAccuracyMean),
+                                tr("mean\nlowest %1").arg(percentText(m_facts.workerAccuracyMin)));
+}
+
+void ResultsPage::showConsensusMetrics()
+{
+    m_cards[0]->display(tr("Model spread"), numberText(m_facts.consensusDistance), tr("consensus distance"));
+    m_cards[1]->display(tr("Relative spread"), numberText(m_facts.relativeDistance), tr("part of the mean's length"));
+    m_cards[2]->display(tr("Steps"), QLocale().toString(qulonglong(m_facts.steps)), tr("of all workers"));
+}
+
+void ResultsPage::showConditions()
+{
+    const gossip::Scenario& scenario = m_run->scenario();
+    const gossip::Summary* summary = m_run->summary();
+    QStringList parts = conditionsOf(scenario);
+    parts << timeText(m_facts.timeS) << runStateText(summary != nullptr ? summary->outcome : m_facts.state);
+    const bool omitReason = m_run->failure() || summary == nullptr || summary->outcome == gossip::RunState::stopped;
+    if (!omitReason && !summary->reason.text.empty()) {
+        parts << engineText(summary->reason);
+    }
+    if (const auto note =
+            summary != nullptr && summary->precision ? gossip::precisionNote(*summary->precision) : std::nullopt) {
+        parts << engineText(*note);
+    }
+    if (const auto note = summary != nullptr ? gossip::mergeNote(*summary) : std::nullopt) {
+        parts << engineText(*note);
+    }
+    m_conditions->setText(parts.join(tr(" · ")));
+    for (QPushButton* button : {m_compare, m_report}) {
+        button->setEnabled(!m_run->isActive() && !m_run->folder().isEmpty());
+    }
+}
+
+void ResultsPage::makeReport()
+{
+    auto* dialog = new ReportDialog({.folder = QDir::toNativeSeparators(m_run->folder()).toStdString(),
+                                     .prices = m_costs->prices(),
+                                     .line = m_inspection->terms(),
+                                     .dataset = m_run->dataset()},
+                                    this);
+    dialog->open();
+}
+
+void ResultsPage::showEvaluation(const gossip::Evaluation& evaluation, int worker, bool couldExist)
+{
+    m_evaluation = evaluation;
+    m_evaluatedWorker = worker;
+    m_evaluatedModelCouldExist = couldExist;
+    std::vector<std::string> names;
+    if (const auto dataset = m_run->dataset()) {
+        names = dataset->classNames;
+    } else if (m_run->summary() != nullptr) {  // An opened run folder has the metrics but not the dataset.
+        for (const gossip::ClassScore& score : m_run->summary()->classes) {
+            names.push_back(score.name);
+        }
+    }
+    m_scores->setScores(gossip::classScores(evaluation.confusion, names));
+    m_confusion->setConfusion(evaluation.confusion, names);
+    m_inspection->setEvaluation(evaluation, worker);
+    m_confidentMistakes->setEvaluation(evaluation, m_run->dataset());
+    updateSizes();
+    showMistakes();
+    m_siteScores->setEvaluation(evaluation);
+}
+
+/// Compares the evaluated worker's model with the averaged model on the same test images. Returns an empty string if
+/// there is nothing to compare.
+QString ResultsPage::comparisonText() const
+{
+    const gossip::Summary* summary = m_run->summary();
+    if (m_evaluatedWorker < 0 || summary == nullptr || !summary->evaluation || m_run->dataset() == nullptr) {
+        return {};
+    }
+    const gossip::McNemarResult models =
+        gossip::mcNemarTest(*summary->evaluation, m_evaluation, m_run->dataset()->test);
+    return engineText(gossip::describeMcNemarResult(models,
+                                                    averagedModelCaption(m_facts.averagedModelAttainable).toStdString(),
+                                                    workerText(m_run->scenario(), m_evaluatedWorker).toStdString()));
+}
+
+/// Updates the sizes that depend on the text size.
+void ResultsPage::updateSizes()
+{
+    m_stack->setMaximumWidth(kMaxResultsWidth.rounded());
+    for (QTableView* shown : {m_scoreTable, m_confusionTable}) {
+        const int rows = std::min(shown->model()->rowCount(), kMaxRowsWithoutScrolling);
+        shown->verticalHeader()->setMinimumSectionSize(kResultRowHeight.rounded());
+        shown->verticalHeader()->setDefaultSectionSize(kResultRowHeight.rounded());
+        shown->setMinimumHeight(shown->horizontalHeader()->sizeHint().height() + rows * kResultRowHeight.rounded() + 2);
+    }
+}
+
+QString ResultsPage::evaluatedModelName() const
+{
+    return m_evaluatedWorker < 0 ? averagedModelCaption(m_evaluatedModelCouldExist)
+                                 : workerText(m_run->scenario(), m_evaluatedWorker);
+}
+
+void ResultsPage::showMistakes()
+{
+    const bool known = !m_evaluation.confusion.empty();
+    const QString model = evaluatedModelName();
+    m_siteScores->setModelName(model);
+    const int images = int(totalImageCount(m_evaluation.confusion));
+    const QString about =
+        known ? withTestCount(tr("%1, %2 right").arg(model, percentText(m_evaluation.accuracy)), images) : QString();
+    m_scoresTitle->setText(known ? tr("Class by class (%1)").arg(about) : tr("Class by class"));
+    m_confusionTitle->setText(tr("What it is taken for (confusion matrix)"));
+    showConfusionNote();
+    const bool ofFolder = m_run->hasRun() && m_run->engineRun() == nullptr;
+    const QString nothing = tr("This run broke off before its last evaluation.");
+    m_confusionEmpty->setText(ofFolder ? nothing : tr("Filled at the end of the run, or now by “Evaluate now”."));
+    m_scoresEmpty->setText(
+        ofFolder ? nothing : tr("Every class's scores appear here when the run ends, or now by “Evaluate now”."));
+    for (QWidget* part : std::initializer_list<QWidget*>{m_confusionNote, m_confusionTable, m_scoreTable,
+                                                         m_mistakesTitle, m_mistakes}) {
+        part->setVisible(known);
+    }
+    for (QWidget* part : {m_confusionEmpty, m_scoresEmpty}) {
+        part->setVisible(!known);
+    }
+    m_mistakesTitle->setText(tr("Most frequent mistakes"));
+    QStringList lines;
+    const auto name = [this](int label) { return m_confusion->headerData(label, Qt::Vertical).toString(); };
+    for (const Confusion& mistake : worstConfusions(m_evaluation.confusion, kListedConfusions)) {
+        lines << tr("%1 taken for %2: %3")
+                     .arg(name(mistake.trueClass), name(mistake.predictedClass),
+                          QLocale().toString(qulonglong(mistake.images)));
+    }
+    m_comparison->setText(comparisonText());
+    m_comparison->setVisible(!m_comparison->text().isEmpty());
+    m_mistakes->setText(lines.isEmpty() ? tr("None.") : lines.join(QLatin1Char('\n')));
+}
+
+/// The confusion matrix uses no threshold, so the note points out when the inspection tab uses one and its counts
+/// differ.
+void ResultsPage::showConfusionNote()
+{
+    QString note = tr("Rows: what it is. Columns: the class that the model finds most probable.");
+    if (const double threshold = m_inspection->rule().threshold; threshold != gossip::InspectionRule().threshold) {
+        note += QLatin1Char(' ') + tr("“Good or defective” counts by the threshold %1.").arg(numberText(threshold, 2));
+    }
+    m_confusionNote->setText(note);
+}
+
+void ResultsPage::retranslate()
+{
+    m_emptyText->setText(
+        tr("Once a run has begun, the model's accuracy, its mistakes and everything to take away are here."));
+    m_emptyStart->setText(tr("Start the run"));
+    m_report->setText(tr("Make a report…"));
+    explainControl(m_report, m_report->text(),
+                   tr("Puts the answer in sentences, figures and tables, to print or hand on. PDF or web page, "
+                      "in Japanese or English, of runs that have ended."));
+    m_compare->setText(tr("Compare with…"));
+    explainControl(m_compare, m_compare->text(),
+                   tr("Puts this run beside others that are over: choose their folders. One chart and one table "
+                      "show them all, and what differs in their settings."));
+    m_tabs->setTabText(0, tr("Class by class"));
+    m_tabs->setTabText(1, tr("Good or defective"));
+    m_tabs->setTabText(2, tr("Surest mistakes"));
+    m_tabs->setTabText(3, tr("Try it on pictures"));
+    m_tabs->setAccessibleName(tr("What the model is good for"));
+    m_tabs->setWhatsThis(
+        tr("Chooses what is shown of the model: every class, what an inspection line would see, or the "
+           "pictures that it is surest of and wrong about. The figures above and below stay."));
+    m_scoreTable->setAccessibleName(tr("Scores of every class"));
+    m_confusionTable->setAccessibleName(tr("Confusion matrix"));
+    m_scores->retranslate();
+    m_confusion->retranslate();
+    showMetrics();
+    showMistakes();
+}
+
+void ResultsPage::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+}
+
+void ResultsPage::showEvent(QShowEvent* event)
+{
+    QWidget::showEvent(event);
+    showMetrics();
+}
+
+}  // namespace gossip::ui

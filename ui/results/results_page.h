@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/results/class_score_model.h"
+#include "ui/common/confusion_model.h"
+#include "ui/session/run_overview.h"
+
+#include <gossip/run/failure.h>
+#include <gossip/metrics/records.h>
+
+#include <QElapsedTimer>
+#include <QWidget>
+
+class QFrame;
+class QLabel;
+class QPushButton;
+class QStackedWidget;
+class QTableView;
+class QTabWidget;
+
+namespace gossip::ui {
+
+class CostPanel;
+class ExportPanel;
+class MetricCard;
+class InspectionPanel;
+class MistakesPanel;
+class SiteScoresPanel;
+class RunHistory;
+class RunSession;
+class ScenarioDocument;
+
+/// The Results page: the model's accuracy, per class and from the view of an inspection line, its mistakes, and all
+/// exports. The page is empty until a run has started. During a run it shows the latest metrics and any evaluation made
+/// on demand.
+class ResultsPage : public QWidget {
+    Q_OBJECT
+public:
+    /// \param document Receives findings about the data: the good class and the mislabeled images.
+    ResultsPage(RunHistory* history, ScenarioDocument* document, QWidget* parent = nullptr);
+
+    [[nodiscard]] ExportPanel* exports() const { return m_exports; }
+
+Q_SIGNALS:
+    void startRequested();                                  ///< The start button of the empty page was clicked.
+    void comparisonRequested(const gossip::Scenario& run);  ///< Asks to compare the run with local-only training.
+    void remedyRequested(const gossip::Remedy& remedy);     ///< The user chose a remedy after a failure.
+    void folderComparisonRequested(const QString& folder);  ///< Asks to compare the run in \p folder with other runs.
+
+protected:
+    void changeEvent(QEvent* event) override;
+    void showEvent(QShowEvent* event) override;
+
+private:
+    QWidget* makeEmptyPage();
+    QWidget* makeContentPage();
+    QWidget* makeMetricCards();
+    void makeTabs();
+    QFrame* makeScores();
+    QFrame* makeConfusions();
+    void connectRun();
+    void showFailure();
+    void onRunStarted();
+    void onRunEnded();
+    void showMetrics();
+    void showTrainingMetrics(const gossip::Scenario& scenario);
+    [[nodiscard]] QString accuracyNote() const;
+    void showConsensusMetrics();
+    void showConditions();
+    void makeReport();
+    /// \param couldExist True if the workers could have formed the averaged model when it was evaluated.
+    void showEvaluation(const gossip::Evaluation& evaluation, int worker, bool couldExist);
+    void showMistakes();
+    [[nodiscard]] QString evaluatedModelName() const;
+    void showConfusionNote();
+    [[nodiscard]] QString comparisonText() const;
+    void retranslate();
+    void updateSizes();
+
+    RunHistory* m_history;
+    RunSession* m_run;
+    RunOverview m_facts;  ///< Describes the last run, even if another scenario has been opened since.
+    gossip::Evaluation m_evaluation;
+    int m_evaluatedWorker = -1;  ///< -1 for the averaged model.
+    bool m_evaluatedModelCouldExist = true;
+    ClassScoreModel* m_scores;  ///< The models are child objects, because the views are destroyed after the members.
+    ConfusionModel* m_confusion;
+    QElapsedTimer m_sinceRefresh;
+    QStackedWidget* m_stack = nullptr;
+    QLabel* m_emptyText = nullptr;
+    QPushButton* m_emptyStart = nullptr;
+    MetricCard* m_cards[4] = {};
+    QLabel* m_conditions = nullptr;
+    QPushButton* m_report = nullptr;
+    QPushButton* m_compare = nullptr;
+    CostPanel* m_costs = nullptr;
+    QLabel* m_partitionWarning = nullptr;
+    SiteScoresPanel* m_siteScores = nullptr;
+    QTabWidget* m_tabs;
+    /// Switch to the inspection tab when it has results, unless the user picks a tab first.
+    bool m_autoOpenInspection = false;
+    InspectionPanel* m_inspection;
+    MistakesPanel* m_confidentMistakes;
+    QLabel* m_scoresTitle = nullptr;
+    QLabel* m_scoresEmpty = nullptr;
+    QTableView* m_scoreTable = nullptr;
+    QLabel* m_mistakesTitle = nullptr;
+    QLabel* m_mistakes = nullptr;
+    QLabel* m_comparison = nullptr;
+    QLabel* m_confusionTitle = nullptr;
+    QLabel* m_confusionNote = nullptr;
+    QLabel* m_confusionEmpty = nullptr;
+    QTableView* m_confusionTable = nullptr;
+    ExportPanel* m_exports = nullptr;
+};
+
+}  // namespace gossip::ui

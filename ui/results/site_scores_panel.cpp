@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/results/site_scores_panel.h"
+
+#include "ui/session/run_session.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
+
+#include <gossip/metrics/derived_metrics.h>
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QLocale>
+
+namespace gossip::ui {
+
+SiteScoresPanel::SiteScoresPanel(RunSession* run, QWidget* parent)
+    : QWidget(parent),
+      m_run(run),
+      m_scores(makeRoleLabel(QString(), this)),
+      m_compare(new QPushButton(this))
+{
+    m_scores->setObjectName(QStringLiteral("plantScores"));
+    m_scores->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_compare->setObjectName(QStringLiteral("compareWithAlone"));
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(m_scores, 1);
+    row->addWidget(m_compare);
+    connect(m_compare, &QPushButton::clicked, this, [this] { Q_EMIT comparisonRequested(m_run->scenario()); });
+    connect(m_run, &RunSession::phaseChanged, this, &SiteScoresPanel::refresh);
+    refresh();
+}
+
+void SiteScoresPanel::setEvaluation(const gossip::Evaluation& evaluation)
+{
+    // Compute the scores now, because the next run may use another dataset.
+    const auto dataset = m_run->dataset();
+    const bool isKnown = dataset && !evaluation.probabilities.empty();
+    m_sites = isKnown ? gossip::siteScores(evaluation, *dataset) : std::vector<gossip::SiteScore>();
+    refresh();
+}
+
+void SiteScoresPanel::setModelName(const QString& model)
+{
+    m_model = model;
+    refresh();
+}
+
+void SiteScoresPanel::refresh()
+{
+    QStringList sites;
+    for (const gossip::SiteScore& score : m_sites) {
+        //: a site's name, the share that is right, the number of images
+        sites << tr("%1 %2 (of %3)")
+                     .arg(siteText(score.site), percentText(score.correct.rate()),
+                          QLocale().toString(qulonglong(score.correct.total)));
+    }
+    m_scores->setText(sites.isEmpty()
+                          ? QString()
+                          : tr("%1, right on each plant's own test pictures: %2").arg(m_model, sites.join(tr(", "))));
+    m_compare->setText(tr("Compare with machines that learn alone"));
+    const gossip::Scenario& scenario = m_run->scenario();
+    const bool hasSites = scenario.workload == gossip::Workload::training && scenario.workers.groups.size() > 1;
+    const bool canCompare =
+        m_run->hasRun() && !m_run->isActive() && hasSites && gossip::communicates(scenario.protocol);
+    m_compare->setVisible(canCompare);
+    setVisible(canCompare || !sites.isEmpty());
+}
+
+void SiteScoresPanel::changeEvent(QEvent* event)
+{
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The links, site frames and partition walls of ClusterMap, and the editing of links.
+#include "ui/run/map/cluster_map.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/run/map/message_layer.h"
+#include "ui/common/mistake_gallery.h"
+
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/nn/table_data.h>
+
+#include <QLocale>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+namespace gossip::ui {
+namespace {
+
+constexpr qsizetype kSampleImagesPerSite = 3;
+constexpr std::size_t kMaxSingleLinkCuts = 64;  // Each link that is cut individually costs a lookup for every message.
+
+}  // namespace
+
+void ClusterMap::updateLinks()
+{
+    using LinkState = MapBackdrop::LinkState;
+    std::vector<MapBackdrop::Link> links;
+    if (m_layout.centers.size() != m_items.size()) {
+        return;  // Not laid out yet.
+    }
+    const bool all = m_scenario.workers.count <= MapLayout::kMaxDetailedWorkers;
+    const std::vector<int>& part = m_links.sides();
+    for (int i = 0; i < m_links.nodeCount(); ++i) {
+        for (int j = i + 1; j < m_links.nodeCount(); ++j) {
+            const bool touchesCurrent = i == m_currentNode || j == m_currentNode;
+            const bool shown = touchesCurrent || all || m_links.hasLinkFaults();
+            if (!shown || part[std::size_t(i)] != part[std::size_t(j)]) {
+                continue;  // Links across a partition are not drawn.
+            }
+            if (!m_links.linked(i, j)) {
+                continue;
+            }
+            MapBackdrop::Link link;
+            link.state = m_links.state(i, j);
+            if (!touchesCurrent && !all && link.state == LinkState::normal) {
+                continue;
+            }
+            link.line = QLineF(m_layout.centers[std::size_t(i)], m_layout.centers[std::size_t(j)]);
+            link.highlighted = touchesCurrent && all;
+            if (m_reduceMotion && touchesCurrent && m_links.messageCount(i, j) > 0) {
+                link.count = QLocale().toString(qulonglong(m_links.messageCount(i, j)));
+            }
+            links.push_back(link);
+        }
+    }
+    m_backdrop->setLinks(std::move(links));
+}
+
+/// Returns a few training images for a site: images that originate from it, or one image of each of its first classes.
+/// Returns none once a run has started, or if the sites share their classes.
+QList<QImage> ClusterMap::sampleImagesOf(const std::string& site) const
+{
+    QList<QImage> images;
+    if (!m_started && m_sampleImages != nullptr && m_scenario.dataset.partition.kind == gossip::PartitionKind::sites) {
+        const std::vector<std::string>& sites = m_sampleImages->groupNames;
+        const auto& origins = m_sampleImages->train.groups;
+        const auto number = std::find(sites.begin(), sites.end(), site) - sites.begin();
+        for (std::size_t i = 0; i < origins.size() && images.size() < kSampleImagesPerSite; ++i) {
+            if (origins[i] == number) {
+                images << sampleImage(m_sampleImages->train, m_sampleImages->shape, i);
+            }
+        }
+        return images;
+    }
+    const gossip::Groups& sites = m_scenario.workers.groups;
+    const auto own = std::find_if(sites.begin(), sites.end(), [&](const auto& each) { return each.first == site; });
+    const bool byClass = !m_scenario.dataset.partition.classes.empty() && own != sites.end();
+    if (m_started || m_sampleImages == nullptr || gossip::isTable(*m_sampleImages) || !byClass) {
+        return images;
+    }
+    const std::vector<std::uint16_t>& labels = m_sampleImages->train.labels;
+    const std::set<int> held = gossip::classesOfGroups(m_scenario)[std::size_t(own - sites.begin())];
+    for (const int wanted : held) {
+        const auto found = std::find(labels.begin(), labels.end(), wanted);
+        if (found != labels.end() && images.size() < kSampleImagesPerSite) {
+            images << sampleImage(m_sampleImages->train, m_sampleImages->shape, std::size_t(found - labels.begin()));
+        }
+    }
+    return images;
+}
+
+/// Draws a frame around each site. If workers of different sites are intermixed, frames would mislead, so none is
+/// drawn.
+void ClusterMap::updateSiteFrames()
+{
+    std::vector<MapBackdrop::SiteFrame> sites;
+    if (m_layout.centers.size() != m_items.size()) {
+        return;  // Not laid out yet.
+    }
+    for (const auto& [name, workers] : m_scenario.workers.groups) {
+        const QRectF frame = m_layout.frameAround(workers);
+        for (int node = 0; node < m_links.nodeCount(); ++node) {
+            const bool inside = frame.intersects(m_layout.footprint(node));
+            if (inside && std::find(workers.begin(), workers.end(), node) == workers.end()) {
+                return m_backdrop->setSiteFrames({});
+            }
+        }
+        sites.push_back({frame, siteText(name), sampleImagesOf(name)});
+    }
+    m_backdrop->setSiteFrames(std::move(sites));
+}
+
+void ClusterMap::updateWalls()
+{
+    std::vector<QLineF> walls;
+    m_cutOff.assign(m_items.size(), false);
+    const std::vector<int>& part = m_links.sides();
+    std::map<int, std::size_t> sizes;
+    for (const int one : part) {
+        ++sizes[one];
+    }
+    if (m_links.isPartitioned() && sizes.size() > 1 && m_layout.centers.size() == m_items.size()) {
+        const auto smaller = [](const auto& a, const auto& b) { return a.second < b.second; };
+        const int largest = std::max_element(sizes.begin(), sizes.end(), smaller)->first;
+        bool mixed = false;
+        for (const auto& [one, size] : sizes) {
+            if (sizes.size() == 2 && one == largest) {
+                continue;  // One wall is enough for two parts.
+            }
+            std::vector<QPointF> inside;
+            std::vector<QPointF> outside;
+            for (std::size_t i = 0; i < part.size(); ++i) {
+                (part[i] == one ? inside : outside).push_back(m_layout.centers[i]);
+            }
+            const auto wall = wallBetween(inside, outside, m_backdrop->boundingRect(), m_layout.radius + 2.0);
+            if (wall) {
+                walls.push_back(*wall);
+            }
+            mixed |= !wall;
+        }
+        // If no straight wall separates the parts, all nodes outside the largest part get a dashed outline.
+        for (std::size_t i = 0; mixed && i < part.size(); ++i) {
+            m_cutOff[i] = part[i] != largest;
+        }
+    }
+    m_messages->setWalls(walls);
+    m_backdrop->setWalls(std::move(walls), tr("Line cut %1").arg(timeText(m_links.partitionStartS())));
+}
+
+void ClusterMap::cutAlong(const QLineF& line)
+{
+    std::vector<NodePair> crossed = m_links.crossedBy(line, m_layout.centers);
+    if (crossed.empty()) {
+        return Q_EMIT hintRequested(tr("The line crosses no link.\nDraw it across links with Shift held down."));
+    }
+    std::erase_if(crossed, [this](const NodePair& link) { return !m_links.canCommunicate(link.first, link.second); });
+    if (crossed.empty()) {
+        return Q_EMIT hintRequested(tr("These links are cut already.\nThe key H restores them."));
+    }
+    const std::vector<gossip::Fault> cuts =
+        cutLinksCommands(m_scenario, m_links.sides(), m_links.undirectedLinks(), crossed);
+    if (cuts.size() > 2 * kMaxSingleLinkCuts) {
+        return Q_EMIT hintRequested(
+            tr("These are too many links to cut one by one.\nDraw the line right across to part the machines."));
+    }
+    if (cuts.size() == 1) {
+        Q_EMIT commandRequested(cuts.front());
+    } else {
+        Q_EMIT commandsRequested(cuts);
+    }
+}
+
+void ClusterMap::setLinksEditable(bool editable)
+{
+    m_linksEditable = editable;
+    if (!editable) {
+        setLinkMode(false);
+    }
+}
+
+void ClusterMap::setLinkMode(bool on)
+{
+    if (on && !m_links.hasTopology()) {
+        return Q_EMIT hintRequested(
+            tr("This way of learning has no links of its own.\nChoose one whose machines exchange directly."));
+    }
+    if (on && !m_linksEditable) {
+        return Q_EMIT hintRequested(tr("Links can be changed before a run.\nEnd this one first; a cut acts at once."));
+    }
+    m_linkMode = on;
+    viewport()->setCursor(on ? Qt::CrossCursor : Qt::ArrowCursor);
+    viewport()->update();
+}
+
+void ClusterMap::toggleSelectionLinks()
+{
+    std::vector<NodePair> pairs;
+    for (const int a : m_selection) {
+        for (const int b : m_selection) {
+            if (a < b) {
+                pairs.emplace_back(a, b);
+            }
+        }
+    }
+    if (pairs.empty()) {
+        return Q_EMIT hintRequested(
+            tr("Choose two machines or more first.\nCtrl+click, Shift+arrows or a frame does it."));
+    }
+    toggleLinks(pairs);
+}
+
+void ClusterMap::toggleLinks(const std::vector<NodePair>& toggled)
+{
+    if (!m_linksEditable || !m_links.hasTopology()) {
+        return setLinkMode(true);  // Emits the hint that explains why links cannot be edited.
+    }
+    gossip::Scenario edited = m_scenario;
+    edited.topology = topologyWithToggledLinks(m_links.directedLinks(), toggled);
+    const auto checked = gossip::Topology::make(edited.topology, edited.workers.count, edited.seed);
+    if (!checked) {
+        return Q_EMIT hintRequested(engineText(checked.error()));
+    }
+    Q_EMIT topologyEdited(edited.topology);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,324 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/run/run_bar.h"
+
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/common/format.h"
+
+#include <QEvent>
+#include <QHBoxLayout>
+#include <QResizeEvent>
+#include <QThread>
+#include <QVBoxLayout>
+
+#include <algorithm>
+#include <cmath>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr double kUnlimitedPace = 1e9;  // The slider's last value, meaning as fast as possible.
+constexpr Px kRunBarHeight(48);
+constexpr Px kPaceWidth(170);
+constexpr Px kProgressWidth(150);
+constexpr Px kMinWidthForClockNote(1100);  // In a narrower bar, the note appears only as the clock's tooltip.
+const std::vector<double> kPaces = {0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, kUnlimitedPace};
+
+QPushButton* quietButton(IconShape shape, const char* name, QWidget* parent)
+{
+    auto* button = new QPushButton(themedIcon(shape), QString(), parent);
+    setRole(button, "quiet");
+    button->setObjectName(QLatin1String(name));
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+}  // namespace
+
+RunBar::RunBar(Workspace* workspace, QWidget* parent)
+    : QWidget(parent),
+      m_workspace(workspace),
+      m_start(new QPushButton(this)),
+      m_pause(quietButton(IconShape::pause, "pause", this)),
+      m_step(quietButton(IconShape::step, "step", this)),
+      m_stop(quietButton(IconShape::stop, "stop", this)),
+      m_resumeFromCheckpoint(quietButton(IconShape::play, "goOn", this)),
+      m_results(quietButton(IconShape::results, "toResults", this)),
+      m_race(quietButton(IconShape::bars, "toRace", this)),
+      m_title(new QLabel(this)),
+      m_pace(new ValueSlider(kPaces, this)),
+      m_right(new QStackedWidget(this)),
+      m_clock(new QLabel),
+      m_clockNote(new QLabel),
+      m_loading(new QLabel),
+      m_progress(new QProgressBar),
+      m_cancel(quietButton(IconShape::close, "cancel", nullptr))
+{
+    setRole(this, "bar");
+    setAttribute(Qt::WA_StyledBackground);
+    setRole(m_start, "primary");
+    m_start->setObjectName(QStringLiteral("start"));
+    m_start->setIcon(themedIcon(IconShape::play, true));
+    setRole(m_title, "title");
+    m_title->setTextFormat(Qt::PlainText);
+    m_title->setMinimumWidth(60);
+    m_title->installEventFilter(this);  // The title is elided again whenever its width changes.
+    m_title->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    setRole(m_clockNote, "muted");
+    m_pace->setObjectName(QStringLiteral("pace"));
+    m_pace->showValue(kUnlimitedPace);
+    m_progress->setTextVisible(false);
+    m_progress->setRange(0, 1000);
+
+    auto* clocks = new QWidget;
+    auto* clockColumn = new QVBoxLayout(clocks);
+    clockColumn->setContentsMargins(0, 3, 0, 3);
+    clockColumn->setSpacing(0);
+    clockColumn->addWidget(m_clock, 0, Qt::AlignRight);
+    clockColumn->addWidget(m_clockNote, 0, Qt::AlignRight);
+    auto* loading = new QWidget;
+    auto* loadingRow = new QHBoxLayout(loading);
+    loadingRow->setContentsMargins(0, 3, 0, 3);
+    auto* loadingColumn = new QVBoxLayout;  // Stacked, to be no wider than the clock that it replaces.
+    loadingColumn->setSpacing(0);
+    loadingColumn->addWidget(m_loading);
+    loadingColumn->addWidget(m_progress);
+    loadingRow->addLayout(loadingColumn);
+    loadingRow->addWidget(m_cancel);
+    m_right->addWidget(clocks);
+    m_right->addWidget(loading);
+    m_right->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(12, 0, 14, 0);
+    row->setSpacing(4);
+    for (QWidget* widget :
+         std::initializer_list<QWidget*>{m_start, m_pause, m_step, m_stop, m_resumeFromCheckpoint, m_results, m_race}) {
+        row->addWidget(widget);
+    }
+    row->addSpacing(16);
+    row->addWidget(m_title, 1);
+    row->addWidget(m_pace);
+    row->addSpacing(12);
+    row->addWidget(m_right);
+
+    connect(m_start, &QPushButton::clicked, this, &RunBar::startOrResume);
+    connect(m_pause, &QPushButton::clicked, this, &RunBar::pauseOrResume);
+    connect(m_step, &QPushButton::clicked, m_workspace, &Workspace::step);
+    connect(m_stop, &QPushButton::clicked, m_workspace->run(), &RunSession::stop);
+    connect(m_cancel, &QPushButton::clicked, m_workspace->run(), &RunSession::stop);
+    connect(m_resumeFromCheckpoint, &QPushButton::clicked, this, &RunBar::resumeFromCheckpointRequested);
+    connect(m_results, &QPushButton::clicked, this, &RunBar::resultsRequested);
+    connect(m_race, &QPushButton::clicked, this, &RunBar::raceRequested);
+    connect(m_pace, &ValueSlider::valuePicked, this,
+            [this](double pace) { m_workspace->run()->setPace(pace >= kUnlimitedPace ? 0.0 : pace); });
+    connect(m_workspace->run(), &RunSession::paceChanged, this, [this] {
+        m_pace->showValue(m_workspace->run()->pace() > 0.0 ? m_workspace->run()->pace() : kUnlimitedPace);
+    });
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, &RunBar::refresh);
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, &RunBar::refresh);
+    connect(m_workspace->document(), &ScenarioDocument::saved, this, &RunBar::refresh);
+    connect(m_workspace, &Workspace::blockerSet, this, &RunBar::refresh);
+    connect(m_workspace, &Workspace::blockerCleared, this, &RunBar::refresh);
+    connect(m_workspace->run(), &RunSession::updated, this, &RunBar::showClock);
+    connect(m_workspace->run(), &RunSession::loadProgress, this,
+            [this](double share) { m_progress->setValue(int(1000 * share)); });
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RunBar::applyTheme);
+    applyTheme();
+}
+
+void RunBar::startOrResume()
+{
+    if (m_workspace->run()->phase() == RunSession::Phase::paused) {
+        m_workspace->run()->resume();
+    } else {
+        m_workspace->start();
+    }
+}
+
+void RunBar::pauseOrResume()
+{
+    if (m_workspace->run()->phase() == RunSession::Phase::paused) {
+        m_workspace->run()->resume();
+    } else {
+        m_workspace->run()->pause();
+    }
+}
+
+void RunBar::resizeEvent(QResizeEvent* event)
+{
+    m_clockNote->setVisible(width() >= kMinWidthForClockNote);
+    QWidget::resizeEvent(event);
+}
+
+bool RunBar::eventFilter(QObject* watched, QEvent* event)
+{
+    if (watched == m_title && event->type() == QEvent::Resize) {
+        refreshTitle();
+    }
+    if (watched != m_title && (event->type() == QEvent::Show || event->type() == QEvent::Hide)) {
+        refreshStartButtonRole();
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+void RunBar::yieldToPrimaryButtonsOf(const QWidget* window)
+{
+    for (QPushButton* other : window->findChildren<QPushButton*>()) {
+        if (other != m_start && other->property("role") == QStringLiteral("primary")) {
+            m_otherPrimaryButtons << other;
+            other->installEventFilter(this);
+        }
+    }
+}
+
+void RunBar::refreshStartButtonRole()
+{
+    const bool isPrimary = std::none_of(m_otherPrimaryButtons.begin(), m_otherPrimaryButtons.end(),
+                                        [](const QPushButton* other) { return other->isVisible(); });
+    setRole(m_start, isPrimary ? "primary" : "");
+    m_start->setIcon(themedIcon(IconShape::play, isPrimary));
+}
+
+void RunBar::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+    }
+    QWidget::changeEvent(event);
+}
+
+/// Updates the sizes that depend on the text size.
+void RunBar::applyTheme()
+{
+    setFixedHeight(kRunBarHeight.rounded());
+    m_pace->setFixedWidth(kPaceWidth.rounded());
+    m_progress->setFixedWidth(kProgressWidth.rounded());
+    m_clockNote->setVisible(width() >= kMinWidthForClockNote);
+    m_start->setMinimumWidth(0);
+    refresh();
+}
+
+void RunBar::refresh()
+{
+    const RunSession::Phase phase = m_workspace->run()->phase();
+    const bool inactive = phase == RunSession::Phase::idle || phase == RunSession::Phase::ended;
+    const bool paused = phase == RunSession::Phase::paused;
+    const bool running = phase == RunSession::Phase::running;
+    const bool sweepActive = m_workspace->hasBlocker(Workspace::Blocker::sweep);
+    const bool raceActive = m_workspace->hasBlocker(Workspace::Blocker::race);
+    const bool wasDistributed =
+        phase == RunSession::Phase::ended && m_workspace->run()->scenario().clock == gossip::Clock::distributed;
+    m_start->setText(sweepActive                            ? tr("Search under way")
+                     : raceActive                           ? tr("Race under way")
+                     : paused                               ? tr("Go on  F5")
+                     : wasDistributed                       ? tr("Start on this PC  F5")
+                     : phase == RunSession::Phase::ended    ? tr("Start again  F5")
+                     : inactive                             ? tr("Start the run  F5")
+                     : phase == RunSession::Phase::stopping ? tr("Ending…")
+                     : phase == RunSession::Phase::loading  ? tr("Reading data…")
+                                                            : tr("Running"));
+    m_start->setEnabled((inactive && !raceActive && !sweepActive) || paused);
+    m_start->setToolTip(sweepActive  ? tr("End the search first; then a run has all cores.")
+                        : raceActive ? tr("End the race first; then a run has all cores.")
+                                     : QString());
+    // Never shrink, so that neighboring widgets do not move.
+    m_start->setMinimumWidth(std::max(m_start->minimumWidth(), m_start->sizeHint().width()));
+    if (paused && m_pause->hasFocus()) {
+        m_start->setFocus();  // The start button now resumes the run.
+    }
+    m_pause->setText(tr("Pause"));
+    m_pause->setToolTip(tr("Space"));
+    m_pause->setEnabled(running);
+    m_step->setText(tr("1 step"));
+    m_step->setToolTip(tr("One step of every worker (F10)"));
+    m_step->setEnabled((inactive && !raceActive) || running || paused);
+    m_stop->setText(tr("End"));
+    m_stop->setToolTip(tr("Ends the run, evaluates and writes everything (Shift+F5)"));
+    m_stop->setEnabled(running || paused || phase == RunSession::Phase::loading);
+    m_resumeFromCheckpoint->setText(tr("Go on with it"));
+    m_resumeFromCheckpoint->setToolTip(tr("The run was ended before its time. It learns on from where it stood."));
+    m_results->setText(tr("See the results"));
+    m_race->setText(tr("Compare protocols"));
+    // After the run has ended, follow-up actions replace pause, step and stop.
+    const bool ended = phase == RunSession::Phase::ended;
+    m_pause->setVisible(!ended);
+    m_step->setVisible(!ended);
+    m_stop->setVisible(!ended);
+    m_resumeFromCheckpoint->setVisible(m_workspace->run()->canResumeFromCheckpoint());
+    m_results->setVisible(ended);
+    // A run that was stopped early is not a result to compare.
+    m_race->setVisible(ended && !m_workspace->run()->canResumeFromCheckpoint());
+    m_pace->setTexts(tr("Pace"), tr("How fast virtual time passes at most, beside real time."), [](double pace) {
+        return pace >= kUnlimitedPace ? tr("as fast as possible") : tr("%1 × real time").arg(numberText(pace));
+    });
+    m_loading->setText(tr("Reading the pictures"));
+    m_cancel->setText(tr("Cancel"));
+    m_cancel->setEnabled(phase == RunSession::Phase::loading);
+    if (phase == RunSession::Phase::loading) {
+        m_progress->setValue(0);
+    }
+    m_right->setCurrentIndex(phase == RunSession::Phase::loading ? 1 : 0);
+    m_title->setFont(uiFont(14, true));
+    m_clock->setFont(uiFont(14, true));
+    m_clockNote->setFont(uiFont(11));
+    refreshTitle();
+    showClock();
+}
+
+void RunBar::setRaceScenario(const std::optional<gossip::Scenario>& scenario)
+{
+    m_raceScenario = scenario;
+    refreshTitle();
+}
+
+void RunBar::refreshTitle()
+{
+    const gossip::Scenario& scenario = m_raceScenario ? *m_raceScenario : m_workspace->scenario();
+    const bool isEdited = !m_raceScenario && !m_workspace->run()->isActive() && m_workspace->document()->isModified();
+    const QString title = scenarioTitle(scenario) + (isEdited ? QStringLiteral(" *") : QString());
+    const QString shown = QFontMetrics(m_title->font()).elidedText(title, Qt::ElideRight, m_title->width());
+    const QString description = scenarioDescription(scenario);
+    m_title->setText(shown);
+    m_title->setAccessibleName(title);
+    m_title->setToolTip(shown == title ? description : title + u'\n' + description);
+}
+
+/// Formats the remaining time, rounded up to coarse steps so that it does not fluctuate with the estimate.
+QString RunBar::remainingTimeText() const
+{
+    const std::optional<double> leftS = m_workspace->run()->secondsLeft();
+    if (!leftS) {
+        return {};
+    }
+    const double stepS = *leftS > 120.0 ? 30.0 : *leftS > 20.0 ? 5.0 : 1.0;
+    return tr(" · about %1 left").arg(clockText(stepS * std::ceil(*leftS / stepS)));
+}
+
+void RunBar::showClock()
+{
+    const RunSession& run = *m_workspace->run();
+    const bool ran = run.phase() != RunSession::Phase::idle && run.phase() != RunSession::Phase::loading;
+    const gossip::Scenario& scenario = ran ? run.scenario() : m_workspace->scenario();
+    const bool simulated = scenario.clock == gossip::Clock::simulated;
+    const bool distributed = scenario.clock == gossip::Clock::distributed;
+    m_pace->setVisible(simulated);
+    const QString name = simulated     ? tr("Virtual time (simulation)  %1")
+                         : distributed ? tr("Real time of the cluster  %1")
+                                       : tr("Real time of this PC  %1");
+    const double timeS = ran ? run.latest().status.timeS : 0.0;
+    m_clock->setText(name.arg(run.phase() == RunSession::Phase::ended ? timeText(timeS) : clockText(timeS)) +
+                     remainingTimeText());
+    const int workers = scenario.workers.count;
+    const int cores = QThread::idealThreadCount();
+    m_clockNote->setText(
+        simulated         ? tr("%1 ms a step, however fast this PC is").arg(numberText(scenario.workers.stepMs))
+        : distributed     ? tr("Real PCs and real lines; see Run ▸ Several PCs")
+        : workers > cores ? tr("%1 workers share %2 cores; speeds are compared in [Compare]").arg(workers).arg(cores)
+                          : tr("Speeds are compared in [Compare]"));
+    m_clock->setToolTip(m_clockNote->text());
+}
+
+}  // namespace gossip::ui

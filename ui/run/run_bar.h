@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/session/workspace.h"
+#include "ui/common/value_slider.h"
+
+#include <QLabel>
+#include <QProgressBar>
+#include <QPushButton>
+#include <QStackedWidget>
+#include <QWidget>
+
+#include <optional>
+
+namespace gossip::ui {
+
+/// The toolbar below the menu: start, pause, step and stop buttons, the scenario's title, the run's clock, and the data
+/// loading progress.
+class RunBar : public QWidget {
+    Q_OBJECT
+public:
+    explicit RunBar(Workspace* workspace, QWidget* parent = nullptr);
+
+    /// Starts a run, or resumes a paused one. This is the action of F5.
+    void startOrResume();
+    void pauseOrResume();
+    /// Makes the start button lose its primary style while another primary button of \p window is visible, so that a
+    /// page has only one primary action.
+    void yieldToPrimaryButtonsOf(const QWidget* window);
+    /// Sets the scenario of a race in progress, which the title then shows; nullopt if there is no race.
+    void setRaceScenario(const std::optional<gossip::Scenario>& scenario);
+
+Q_SIGNALS:
+    void resumeFromCheckpointRequested();  ///< The user wants to continue the stopped run.
+    void resultsRequested();
+    void raceRequested();
+
+protected:
+    void changeEvent(QEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    void applyTheme();
+    void refresh();
+    void refreshStartButtonRole();
+    void refreshTitle();
+    void showClock();
+    [[nodiscard]] QString remainingTimeText() const;
+
+    Workspace* m_workspace;
+    QPushButton* m_start;
+    QPushButton* m_pause;
+    QPushButton* m_step;
+    QPushButton* m_stop;
+    QPushButton* m_resumeFromCheckpoint;
+    QPushButton* m_results;
+    QPushButton* m_race;
+    QLabel* m_title;
+    std::optional<gossip::Scenario> m_raceScenario;
+    ValueSlider* m_pace;  ///< Shown only for the simulated clock.
+    QStackedWidget* m_right;
+    QLabel* m_clock;
+    QLabel* m_clockNote;
+    QLabel* m_loading;
+    QProgressBar* m_progress;
+    QPushButton* m_cancel;
+    QList<const QPushButton*> m_otherPrimaryButtons;  ///< These take precedence over the start button while visible.
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,488 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/run/run_page.h"
+
+#include "datasets/catalog/catalog.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/start_thread.h"
+#include "ui/plot/accuracy_chart.h"
+#include "ui/plot/divergence_chart.h"
+#include "ui/plot/loss_chart.h"
+#include "ui/plot/time_axis.h"
+#include "ui/plot/traffic_chart.h"
+#include "ui/plot/value_chart.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/run/narrator.h"
+#include "ui/run/details/detail_drawer.h"
+#include "ui/plot/metric_cards.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/run/initial_value_bars.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/run_editor.h"
+
+#include <gossip/metrics/derived_metrics.h>
+
+#include <QEvent>
+#include <QGridLayout>
+#include <QHBoxLayout>
+#include <QPushButton>
+#include <QSignalBlocker>
+#include <QStackedWidget>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kHintMs = 5000;
+constexpr int kSampleImageLimit = 200;
+constexpr int kDivergenceHeightPercent = 42;  // Percentage of the chart area's height.
+// In px. Each chart gets half of it, and about half of that remains for its plot.
+constexpr int kMinFourChartsWidth = 1160;
+// Compared with the window height, so that a message bar above the page does not fold the timeline.
+constexpr Px kMinUnfoldedWindowHeight(760);
+constexpr Px kMinTwoChartsHeight(560);  // With the top bar visible, a page lower than this shows only one chart.
+constexpr Px kMinMapWidth(420);
+constexpr Px kMaxMapWidth(537);  // 620 px at 1920×1080
+
+}  // namespace
+
+RunPage::RunPage(Workspace* lab, RunHistory* history, QWidget* parent)
+    : QWidget(parent),
+      m_lab(lab),
+      m_history(history),
+      m_editor(new RunEditor(lab, this)),
+      m_metricCards(new MetricCards(this)),
+      m_map(new ClusterMap(this)),
+      m_statusLabel(new QLabel(this)),
+      m_axis(new TimeAxis(this)),
+      m_mainView(new QStackedWidget(this)),
+      m_accuracy(new AccuracyChart(m_axis, m_mainView)),
+      m_values(new ValueChart(m_axis, m_mainView)),
+      m_initialValues(new InitialValueBars(m_mainView)),
+      m_newValuesButton(new QPushButton(this)),
+      m_divergence(new DivergenceChart(m_axis, this)),
+      m_drawer(new DetailDrawer(history, this)),
+      m_strip(new FaultStrip(this))
+{
+    makeMainView();
+    auto* middle = new QHBoxLayout;
+    middle->setSpacing(8);
+    middle->addWidget(makeMapPanel());
+    middle->addWidget(makeCharts(), 1);
+    middle->addWidget(m_drawer);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(0, 4, 8, 4);
+    column->setSpacing(4);
+    column->addWidget(m_metricCards);
+    column->addLayout(middle, 1);
+    column->addWidget(m_strip);
+
+    connect(m_map, &ClusterMap::workerSelected, m_strip, &FaultStrip::setSelectedWorker);
+    connect(m_map, &ClusterMap::workerSelected, m_drawer, &DetailDrawer::setSelectedWorker);
+    connect(m_drawer, &DetailDrawer::workerSelected, m_map, &ClusterMap::selectWorker);
+    connect(m_drawer, &DetailDrawer::commandRequested, m_editor, &RunEditor::applyCommand);
+    connect(m_drawer, &DetailDrawer::openChanged, this, &RunPage::detailedChanged);
+    connect(m_drawer, &DetailDrawer::openChanged, this, &RunPage::placeCharts);
+    connect(m_map, &ClusterMap::commandRequested, m_editor, &RunEditor::applyCommand);
+    connect(m_map, &ClusterMap::commandsRequested, m_editor, &RunEditor::applyCommands);
+    connect(m_map, &ClusterMap::restoreRequested, m_editor, &RunEditor::restoreLinks);
+    connect(m_map, &ClusterMap::topologyEdited, m_editor, &RunEditor::setTopology);
+    connect(m_map, &ClusterMap::hintRequested, this, &RunPage::showHint);
+    connect(m_editor, &RunEditor::hintRequested, this, &RunPage::showHint);
+    // Leave playback, so that the action is visible at once.
+    connect(m_editor, &RunEditor::runEdited, m_history, &RunHistory::backToLive);
+    connect(m_strip, &FaultStrip::commandRequested, m_editor, &RunEditor::applyCommand);
+    connect(m_strip, &FaultStrip::restoreRequested, m_editor, &RunEditor::restoreAll);
+    connect(m_editor, &RunEditor::canRestoreChanged, m_strip, &FaultStrip::setRestorable);
+    connect(m_strip, &FaultStrip::hintRequested, this, &RunPage::showHint);
+    connect(m_strip, &FaultStrip::momentPicked, m_history, &RunHistory::lookBack);
+    connect(m_strip, &FaultStrip::livePicked, m_history, &RunHistory::backToLive);
+    connect(m_strip->timeline(), &Timeline::hintRequested, this, &RunPage::showHint);
+    connect(m_strip->timeline(), &Timeline::planEdited, m_editor, [this](const auto& faults, const QString& what) {
+        if (m_editor->setPlannedFaults(faults, what)) {
+            return;
+        }
+        if (m_lab->run()->isActive()) {
+            m_strip->timeline()->showPlan(m_lab->run()->scenario().faults);
+        } else {
+            m_strip->setScenario(m_lab->document()->scenario());
+        }
+    });
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &RunPage::applyTheme);
+    m_map->setObjectName(QStringLiteral("map"));
+    m_divergence->setObjectName(QStringLiteral("divergenceChart"));
+    m_hintTimer.setSingleShot(true);
+    m_hintTimer.setInterval(kHintMs);
+    connect(&m_hintTimer, &QTimer::timeout, this, &RunPage::refreshStatusText);
+    connectWorkspace();
+    applyTheme();
+    m_history->reset(m_lab->document()->scenario());
+}
+
+RunPage::~RunPage()
+{
+    // The charts use their axes until they are destroyed. As child objects they would be deleted after the axes.
+    m_drawer->reclaimCharts();
+    delete m_accuracy;
+    delete m_values;
+    delete m_divergence;
+}
+
+QWidget* RunPage::makeMapPanel()
+{
+    m_mapPanel = new QFrame(this);
+    setRole(m_mapPanel, "panel");
+    m_statusLabel->setObjectName(QStringLiteral("now"));
+    m_statusLabel->setWordWrap(true);
+    m_statusLabel->setTextFormat(Qt::PlainText);
+    m_statusLabel->setAlignment(Qt::AlignLeft | Qt::AlignTop);
+    auto* column = new QVBoxLayout(m_mapPanel);
+    column->setContentsMargins(2, 2, 2, 6);
+    column->setSpacing(2);
+    column->addWidget(m_map, 1);
+    auto* indented = new QHBoxLayout;
+    indented->setContentsMargins(12, 0, 12, 0);
+    indented->addWidget(m_statusLabel);
+    column->addLayout(indented);
+    return m_mapPanel;
+}
+
+QWidget* RunPage::makeCharts()
+{
+    auto* charts = new QWidget(this);
+    auto* grid = new QGridLayout(charts);
+    m_chartGrid = grid;
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setSpacing(4);
+    m_accuracyPanel = makePanel(m_mainView);
+    m_accuracyPanel->layout()->addWidget(m_newValuesButton);
+    m_accuracyPanel->layout()->setAlignment(m_newValuesButton, Qt::AlignRight);
+    m_divergencePanel = makePanel(m_divergence);
+    m_lossPanel = makePanel(nullptr);
+    m_trafficPanel = makePanel(nullptr);
+    grid->addWidget(m_accuracyPanel, 0, 0);
+    grid->addWidget(m_divergencePanel, 1, 0);
+    grid->addWidget(m_lossPanel, 0, 1);
+    grid->addWidget(m_trafficPanel, 1, 1);
+    grid->setRowStretch(0, 100 - kDivergenceHeightPercent);
+    grid->setRowStretch(1, kDivergenceHeightPercent);
+    grid->setColumnStretch(0, 1);
+    for (QFrame* panel : {m_lossPanel, m_trafficPanel}) {
+        panel->hide();
+    }
+    return charts;
+}
+
+void RunPage::makeMainView()
+{
+    m_accuracy->setObjectName(QStringLiteral("accuracyChart"));
+    m_values->setObjectName(QStringLiteral("valueChart"));
+    m_initialValues->setObjectName(QStringLiteral("startBars"));
+    m_newValuesButton->setObjectName(QStringLiteral("newNumbers"));
+    for (QWidget* view : std::initializer_list<QWidget*>{m_accuracy, m_values, m_initialValues}) {
+        m_mainView->addWidget(view);
+    }
+    m_mainView->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_newValuesButton->setText(tr("Set new numbers"));
+    connect(m_map, &ClusterMap::workerSelected, m_values, &ValueChart::selectWorker);
+    connect(m_map, &ClusterMap::valueStepped, m_editor, &RunEditor::stepInitialValue);
+    connect(m_initialValues, &InitialValueBars::valueStepped, m_editor, &RunEditor::stepInitialValue);
+    connect(m_initialValues, &InitialValueBars::valueDragged, m_editor, &RunEditor::setInitialValue);
+    connect(m_newValuesButton, &QPushButton::clicked, this,
+            [this] { m_history->reset(m_lab->document()->scenario()); });
+}
+
+/// Selects the main view: the accuracy chart for training, otherwise the workers' values. Before an averaging run it
+/// shows the editable initial values.
+void RunPage::showMainView()
+{
+    const gossip::Workload workload = m_history->scenario().workload;
+    const bool averages = workload == gossip::Workload::averaging && !m_lab->run()->isActive();
+    m_mainView->setCurrentWidget(workload == gossip::Workload::training ? static_cast<QWidget*>(m_accuracy)
+                                 : averages && m_history->isEmpty()     ? static_cast<QWidget*>(m_initialValues)
+                                                                        : m_values);
+    m_newValuesButton->setVisible(averages && !m_history->isEmpty());
+}
+
+void RunPage::setMainScale(double text, double lines)
+{
+    m_accuracy->setScale(text, lines);
+    m_values->setScale(text, lines);
+    m_initialValues->setScale(text);
+}
+
+QFrame* RunPage::makePanel(QWidget* chart)
+{
+    auto* panel = new QFrame(this);
+    setRole(panel, "panel");
+    auto* inside = new QVBoxLayout(panel);
+    inside->setContentsMargins(2, 2, 2, 2);
+    if (chart != nullptr) {
+        inside->addWidget(chart);
+    }
+    return panel;
+}
+
+/// Shows four charts if each is still legible; otherwise the loss and traffic charts stay in the drawer.
+void RunPage::placeCharts()
+{
+    const int availableWidth = width() - m_mapPanel->minimumWidth() - m_drawer->minimumWidth();
+    const bool four = m_drawer->isOpen() && availableWidth >= kMinFourChartsWidth;
+    if (four == m_fourCharts) {
+        return;
+    }
+    m_fourCharts = four;
+    if (four) {
+        m_drawer->lendCharts(m_lossPanel->layout(), m_trafficPanel->layout());
+    } else {
+        m_drawer->reclaimCharts();
+    }
+    m_lossPanel->setVisible(four);
+    m_trafficPanel->setVisible(four);
+    m_chartGrid->setColumnStretch(1, four ? 1 : 0);
+}
+
+void RunPage::setTopBar(QWidget* bar)
+{
+    static_cast<QVBoxLayout*>(layout())->insertWidget(0, bar);
+    m_topBar = bar;
+    bar->installEventFilter(this);
+}
+
+bool RunPage::eventFilter(QObject* watched, QEvent* event)
+{
+    if (watched == m_topBar && (event->type() == QEvent::Show || event->type() == QEvent::Hide)) {
+        updateLayout();
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+void RunPage::reclaimViews()
+{
+    static_cast<QVBoxLayout*>(m_mapPanel->layout())->insertWidget(0, m_map, 1);
+    static_cast<QVBoxLayout*>(m_accuracyPanel->layout())->insertWidget(0, m_mainView);
+}
+
+void RunPage::connectWorkspace()
+{
+    connect(m_lab->document(), &ScenarioDocument::changed, this, [this] {
+        const ScenarioChange change = m_lab->document()->lastChange();
+        if (m_lab->run()->isActive()) {
+            return;
+        }
+        if (change == ScenarioChange::faultsOrTopology ||
+            (change != ScenarioChange::replaced && !m_history->isEmpty())) {
+            showNextScenario();
+        } else {
+            m_history->reset(m_lab->document()->scenario());
+        }
+    });
+    connect(m_history, &RunHistory::wasReset, this, &RunPage::resetViews);
+    connect(m_history, &RunHistory::updateAdded, this, &RunPage::apply);
+    connect(m_history, &RunHistory::momentChanged, this, &RunPage::showMoment);
+    connect(m_lab->run(), &RunSession::timelineChanged, this,
+            [this] { m_strip->timeline()->showPlan(m_lab->run()->scenario().faults); });
+    connect(m_lab->run(), &RunSession::ended, this, [this] {
+        m_faultsAtRunEnd = m_lab->document()->scenario().faults;
+        showRecordedFaults();
+    });
+    connect(m_lab->run(), &RunSession::phaseChanged, this, [this] {
+        const RunSession& run = *m_lab->run();
+        updateLinksEditable();
+        showMainView();
+        m_strip->timeline()->setEditable(run.isInProgress() ? Timeline::Editable::pending
+                                         : run.isActive()   ? Timeline::Editable::none
+                                                            : Timeline::Editable::all);
+        refreshStatusText();
+    });
+}
+
+/// Shows the edited scenario while the previous run stays on screen. The timeline keeps showing the recorded faults
+/// until the planned faults change.
+void RunPage::showNextScenario()
+{
+    const gossip::Scenario& next = m_lab->document()->scenario();
+    m_history->backToLive();
+    m_strip->setScenario(next);
+    updateLinksEditable();
+    if (mapMatchesNextScenario()) {
+        m_map->setTopology(next.topology);
+    }
+    if (m_faultsAtRunEnd == next.faults) {
+        showRecordedFaults();
+    }
+}
+
+/// Returns true if the map shows as many workers as the next run will have.
+bool RunPage::mapMatchesNextScenario() const
+{
+    return m_history->scenario().workers.count == m_lab->document()->scenario().workers.count;
+}
+
+void RunPage::updateLinksEditable()
+{
+    m_map->setLinksEditable(!m_lab->run()->isActive() && mapMatchesNextScenario());
+}
+
+void RunPage::showRecordedFaults()
+{
+    const RunSession& run = *m_lab->run();
+    m_strip->timeline()->showRecorded((run.engineRun() ? run.engineRun()->recordedScenario() : run.scenario()).faults,
+                                      run.latest().status.timeS);
+}
+
+/// Resets all views for a new run or for the scenario of the next run.
+void RunPage::resetViews()
+{
+    const gossip::Scenario& scenario = m_history->scenario();
+    m_faultsAtRunEnd.reset();
+    m_hintTimer.stop();  // The hint referred to the previous run.
+    m_metricCards->start(scenario, m_history->dataset());
+    m_map->setScenario(scenario);
+    updateLinksEditable();
+    m_map->setTestImageCount(m_history->facts().testImageCounts.localModels);
+    m_accuracy->setDataset(m_history->dataset());
+    m_accuracy->setScenario(scenario);
+    m_values->setScenario(scenario);
+    m_values->selectWorker(m_map->selectedWorker());
+    m_initialValues->setScenario(scenario);
+    showMainView();
+    m_divergence->setScenario(scenario);
+    m_strip->setMoment(std::nullopt);
+    m_strip->setRecordedUntil(0.0);
+    m_strip->setScenario(scenario);
+    m_strip->setSelectedWorker(m_map->selectedWorker());
+    m_drawer->setSelectedWorker(m_map->selectedWorker());
+    refreshStatusText();
+    loadSampleImages();
+    if (m_lab->run()->isActive()) {
+        m_map->setFocus();  // The map's keyboard shortcuts apply from now on.
+    }
+    const std::shared_ptr<gossip::Run>& live = m_lab->run()->engineRun();
+    if (const auto note = live && live->precision() ? gossip::precisionNote(*live->precision()) : std::nullopt) {
+        showHint(engineText(*note));
+    }
+}
+
+/// Loads some of the sites' training images in the background, so that the map can show them before a run loads the
+/// dataset.
+void RunPage::loadSampleImages()
+{
+    gossip::DatasetSpec sampleSpec = m_history->scenario().dataset;
+    const std::string source = sampleSpec.path.empty() ? sampleSpec.id : sampleSpec.path;
+    const bool byClass = sampleSpec.partition.kind == gossip::PartitionKind::groups;
+    const bool byOrigin = sampleSpec.partition.kind == gossip::PartitionKind::sites && sampleSpec.path.empty();
+    if ((!byClass && !byOrigin) || source == m_sampleImageSource) {
+        return;
+    }
+    m_sampleImageSource = source;
+    m_map->setSampleImages(nullptr);
+    sampleSpec.trainLimit = byClass ? kSampleImageLimit : sampleSpec.trainLimit;
+    sampleSpec.testLimit = 1;
+    // If the thread cannot be started, only the sample images are missing.
+    (void)startThread(m_imageLoader, [this, sampleSpec, source] {
+        const gossip::Result<gossip::DatasetPtr> read = gossip::datasets::load(sampleSpec);
+        if (!read) {
+            return;  // The error is reported when the run is started.
+        }
+        QMetaObject::invokeMethod(
+            this,
+            [this, source, images = *read] {
+                if (m_sampleImageSource == source) {
+                    m_map->setSampleImages(images);
+                }
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void RunPage::apply(const gossip::RunUpdate& update)
+{
+    m_accuracy->apply(update);
+    m_values->apply(update);
+    m_divergence->apply(update);
+    m_strip->apply(update);
+    m_strip->setRecordedUntil(m_history->newestS());
+    if (m_history->momentS()) {
+        return;
+    }
+    m_metricCards->apply(m_history->facts());
+    m_map->apply(update);
+    refreshStatusText();
+}
+
+void RunPage::showMoment(const gossip::RunUpdate& moment)
+{
+    m_metricCards->applyImmediately(m_history->facts());
+    m_map->showMoment(moment);
+    m_axis->setMoment(m_history->momentS());
+    m_strip->setMoment(m_history->momentS());
+    m_hintTimer.stop();
+    refreshStatusText();
+}
+
+void RunPage::showHint(const QString& hint)
+{
+    m_hintTimer.start();
+    m_statusLabel->setText(hint);
+}
+
+void RunPage::refreshStatusText()
+{
+    if (m_hintTimer.isActive()) {
+        return;
+    }
+    const bool loading = m_lab->run()->phase() == RunSession::Phase::loading;
+    const bool before = !m_history->momentS() && (loading || m_lab->run()->phase() == RunSession::Phase::idle);
+    const QString text = before ? Narrator::textBeforeRun(m_lab->document()->scenario(), loading)
+                                : Narrator::statusText(m_history->scenario(), m_history->facts());
+    if (text != m_statusLabel->text()) {
+        m_statusLabel->setText(text);
+    }
+}
+
+void RunPage::setDetailed(bool detailed)
+{
+    const QSignalBlocker blocker(this);  // Emit detailedChanged() only for user actions.
+    m_drawer->setOpen(detailed);
+    placeCharts();
+}
+
+void RunPage::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        m_hintTimer.stop();
+        m_newValuesButton->setText(tr("Set new numbers"));
+        refreshStatusText();
+    }
+    QWidget::changeEvent(event);
+}
+
+void RunPage::resizeEvent(QResizeEvent* event)
+{
+    updateLayout();
+    QWidget::resizeEvent(event);
+}
+
+void RunPage::applyTheme()
+{
+    m_statusLabel->setFont(uiFont(14));
+    m_statusLabel->setFixedHeight(2 * m_statusLabel->fontMetrics().lineSpacing() + 4);
+    updateLayout();
+}
+
+/// Adapts the layout to the page size and the text size.
+void RunPage::updateLayout()
+{
+    m_mapPanel->setFixedWidth(std::clamp(width() / 3, kMinMapWidth.rounded(), kMaxMapWidth.rounded()));
+    m_strip->setFolded(window()->height() < kMinUnfoldedWindowHeight);
+    const bool crowded = m_topBar != nullptr && !m_topBar->isHidden() && height() < kMinTwoChartsHeight;
+    m_divergencePanel->setVisible(!crowded);
+    m_chartGrid->setRowStretch(1, crowded ? 0 : kDivergenceHeightPercent);
+    placeCharts();
+}
+
+}  // namespace gossip::ui

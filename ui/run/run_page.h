@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "ui/session/workspace.h"
+#include "ui/session/run_history.h"
+
+#include <QFrame>
+#include <QLabel>
+#include <QTimer>
+#include <QWidget>
+
+#include <optional>
+#include <thread>
+#include <vector>
+
+class QGridLayout;
+class QPushButton;
+class QStackedWidget;
+
+namespace gossip::ui {
+
+class AccuracyChart;
+class ClusterMap;
+class DetailDrawer;
+class DivergenceChart;
+class FaultStrip;
+class MetricCards;
+class RunEditor;
+class InitialValueBars;
+class TimeAxis;
+class ValueChart;
+
+/// The Run page (実験): metric cards, the map with the status text, the charts, the details drawer and the fault strip.
+/// Requests from the fault strip and the map are forwarded to RunEditor.
+class RunPage : public QWidget {
+    Q_OBJECT
+public:
+    RunPage(Workspace* lab, RunHistory* history, QWidget* parent = nullptr);
+    ~RunPage() override;
+
+    [[nodiscard]] ClusterMap* map() const { return m_map; }
+    [[nodiscard]] FaultStrip* strip() const { return m_strip; }
+    [[nodiscard]] AccuracyChart* accuracyChart() const { return m_accuracy; }
+    [[nodiscard]] TimeAxis* timeAxis() const { return m_axis; }
+    /// Returns the main chart area: the accuracy chart for training, or the workers' values for other workloads.
+    [[nodiscard]] QStackedWidget* mainView() const { return m_mainView; }
+    void setMainScale(double text, double lines);  ///< Scales the main view; see TimeChart::setScale().
+    [[nodiscard]] const MetricCards& metricCards() const { return *m_metricCards; }
+    [[nodiscard]] RunHistory* history() const { return m_history; }
+    /// Inserts \p bar above the metric cards. It takes up space only while it is visible.
+    void setTopBar(QWidget* bar);
+    /// Puts the map and the main view back into this page after another page has borrowed them.
+    void reclaimViews();
+    [[nodiscard]] QString statusText() const { return m_statusLabel->text(); }
+    [[nodiscard]] RunEditor* editor() const { return m_editor; }
+    /// Opens or closes the details drawer without emitting detailedChanged().
+    void setDetailed(bool detailed);
+
+Q_SIGNALS:
+    void detailedChanged(bool detailed);  ///< Emitted when the user opens or closes the drawer with its handle.
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void changeEvent(QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
+
+private:
+    QWidget* makeMapPanel();
+    QWidget* makeCharts();
+    QFrame* makePanel(QWidget* chart);
+    void makeMainView();
+    void showMainView();
+    void placeCharts();
+    void connectWorkspace();
+    void resetViews();
+    void loadSampleImages();
+    void apply(const gossip::RunUpdate& update);
+    void showMoment(const gossip::RunUpdate& moment);
+    void showNextScenario();
+    void showRecordedFaults();
+    [[nodiscard]] bool mapMatchesNextScenario() const;
+    void updateLinksEditable();
+    void showHint(const QString& hint);
+    void refreshStatusText();
+    void applyTheme();
+    void updateLayout();
+
+    Workspace* m_lab;
+    RunHistory* m_history;
+    /// The faults planned when the displayed run ended; nullopt until it has ended.
+    std::optional<std::vector<gossip::Fault>> m_faultsAtRunEnd;
+    std::string m_sampleImageSource;  ///< ID or path of the dataset whose sample images the map shows.
+    RunEditor* m_editor;
+    MetricCards* m_metricCards;
+    ClusterMap* m_map;
+    QFrame* m_mapPanel = nullptr;
+    QFrame* m_accuracyPanel = nullptr;
+    QFrame* m_divergencePanel = nullptr;
+    QWidget* m_topBar = nullptr;  ///< The widget passed to setTopBar(), or null.
+    QGridLayout* m_chartGrid = nullptr;
+    QFrame* m_lossPanel = nullptr;
+    QFrame* m_trafficPanel = nullptr;
+    bool m_fourCharts = false;  ///< True if the loss and traffic charts are shown beside accuracy and divergence.
+    QLabel* m_statusLabel;
+    TimeAxis* m_axis;
+    QStackedWidget* m_mainView;
+    AccuracyChart* m_accuracy;
+    ValueChart* m_values;
+    InitialValueBars* m_initialValues;
+    QPushButton* m_newValuesButton;  ///< Shown below the value chart after an averaging run has ended.
+    DivergenceChart* m_divergence;
+    DetailDrawer* m_drawer;
+    FaultStrip* m_strip;
+    QTimer m_hintTimer;  ///< While this timer is active, the status label shows a hint.
+    /// Loads the sample images. Declared last, so that it is joined before the other members are destroyed.
+    std::jthread m_imageLoader;
+};
+
+}  // namespace gossip::ui

@@ -1,0 +1,370 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/run/timeline/fault_editor.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+
+#include <gossip/protocols/catalog.h>
+#include <gossip/metrics/derived_metrics.h>
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QDoubleSpinBox>
+#include <QFormLayout>
+#include <QLabel>
+#include <QListWidget>
+#include <QLocale>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+
+using gossip::Fault;
+using gossip::FaultKind;
+
+constexpr double kSpinBoxLimit = 1e9;  // The real ranges are checked and reported by validate().
+constexpr const char* kLossPath = "network.loss";
+constexpr int kNodesHeight = 132;  // px; the list scrolls
+
+bool targetsNodes(FaultKind kind)
+{
+    return kind != FaultKind::heal && kind != FaultKind::network;
+}
+
+bool hasDuration(FaultKind kind)
+{
+    return kind != FaultKind::rejoin && kind != FaultKind::heal;
+}
+
+bool hasNetworkParameters(FaultKind kind)
+{
+    return kind == FaultKind::link || kind == FaultKind::network;
+}
+
+}  // namespace
+
+FaultEditor::FaultEditor(const gossip::Scenario& scenario, const Fault& fault, QWidget* parent)
+    : QDialog(parent),
+      m_scenario(scenario),
+      m_original(fault),
+      m_form(new QFormLayout),
+      m_errorLabel(new QLabel(this))
+{
+    setObjectName(QStringLiteral("faultEditor"));
+    setWindowTitle(tr("Fault on the timeline"));
+    m_errorLabel->setObjectName(QStringLiteral("why"));
+    m_errorLabel->setWordWrap(true);
+    auto* column = new QVBoxLayout(this);
+    column->addLayout(m_form);
+    column->addWidget(m_errorLabel);
+    makeKindAndTimeFields();
+    makeStrengthFields();
+    makeNetworkFields();
+    makeNodeList();
+    makeButtons();
+    fillFields();
+    m_ready = true;
+    updateVisibleRows();
+}
+
+void FaultEditor::makeButtons()
+{
+    auto* buttons = new QDialogButtonBox(QDialogButtonBox::Cancel, this);
+    m_apply = buttons->addButton(tr("Apply"), QDialogButtonBox::AcceptRole);
+    m_apply->setObjectName(QStringLiteral("apply"));
+    buttons->button(QDialogButtonBox::Cancel)->setText(tr("Cancel"));
+    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    layout()->addWidget(buttons);
+}
+
+QDoubleSpinBox* FaultEditor::makeSpinBox(const char* name, double minimum, double maximum, int decimals,
+                                         const QString& unit)
+{
+    auto* made = new QDoubleSpinBox(this);
+    made->setObjectName(QLatin1String(name));
+    made->setRange(-kSpinBoxLimit, kSpinBoxLimit);
+    m_ranges.push_back({made, minimum, maximum});
+    made->setDecimals(decimals);
+    made->setSuffix(unit);
+    connect(made, &QDoubleSpinBox::valueChanged, this, &FaultEditor::validate);
+    return made;
+}
+
+double FaultEditor::maximumOf(const char* path) const
+{
+    return gossip::effectiveFieldInfo(m_scenario, path)->maximum;
+}
+
+void FaultEditor::addRow(const char* name, const QString& label, QWidget* field, const QString& help)
+{
+    field->setObjectName(QLatin1String(name));
+    field->setAccessibleName(label);
+    field->setToolTip(help);
+    field->setWhatsThis(help);
+    m_form->addRow(label, field);
+}
+
+FaultEditor::OptionalField FaultEditor::addOptionalRow(const char* name, const QString& label, const char* path,
+                                                       const QString& unit, const QString& help)
+{
+    const double displayFactor = path == kLossPath ? 100.0 : 1.0;  // The loss rate is shown as a percentage.
+    OptionalField made{new QCheckBox(label, this), makeSpinBox(name, 0.0, displayFactor * maximumOf(path), 1, unit)};
+    made.checkBox->setObjectName(QLatin1String(name) + QLatin1String("Changes"));
+    made.checkBox->setWhatsThis(help);
+    made.value->setAccessibleName(label);
+    made.value->setToolTip(help);
+    made.value->setWhatsThis(help);
+    connect(made.checkBox, &QCheckBox::toggled, made.value, &QWidget::setEnabled);
+    connect(made.checkBox, &QCheckBox::toggled, this, &FaultEditor::validate);
+    m_form->addRow(made.checkBox, made.value);
+    return made;
+}
+
+void FaultEditor::makeKindAndTimeFields()
+{
+    m_kind = new QComboBox(this);
+    const std::initializer_list<std::pair<FaultKind, QString>> kinds{
+        {FaultKind::crash, tr("Crash")},
+        {FaultKind::rejoin, tr("Bring back")},
+        {FaultKind::slow, tr("Slow down")},
+        {FaultKind::corrupt, tr("Send broken data")},
+        {FaultKind::partition, tr("Cut the line between parts")},
+        {FaultKind::heal, tr("Restore the line")},
+        {FaultKind::link, tr("Disturb lines")},
+        {FaultKind::network, tr("Change the network")},
+        {FaultKind::probability, tr("Change the exchange frequency")}};
+    for (const auto& [kind, text] : kinds) {
+        m_kind->addItem(text, int(kind));
+    }
+    connect(m_kind, &QComboBox::currentIndexChanged, this, &FaultEditor::updateVisibleRows);
+    addRow("kind", tr("What happens"), m_kind, tr("What this entry does to the run. The fields below follow it."));
+    m_at = makeSpinBox("at", 0.0, maximumOf("stop.seconds"), 3, tr(" s"));
+    addRow("at", tr("At"), m_at, tr("When it acts, in seconds of the run's clock. Pauses do not count."));
+    m_ends = new QCheckBox(tr("Ends by itself after"), this);
+    m_ends->setObjectName(QStringLiteral("ends"));
+    m_duration = makeSpinBox("duration", 0.1, maximumOf("stop.seconds"), 3, tr(" s"));
+    m_duration->setAccessibleName(m_ends->text());
+    for (QWidget* each : std::initializer_list<QWidget*>{m_ends, m_duration}) {
+        each->setWhatsThis(tr("How long it lasts. Without it, it lasts until another entry ends it."));
+    }
+    connect(m_ends, &QCheckBox::toggled, m_duration, &QWidget::setEnabled);
+    connect(m_ends, &QCheckBox::toggled, this, &FaultEditor::validate);
+    m_form->addRow(m_ends, m_duration);
+}
+
+void FaultEditor::makeStrengthFields()
+{
+    m_factor = makeSpinBox("factor", 1.0, 1000.0, 1, tr(" times"));
+    addRow("factor", tr("Slower by"), m_factor, tr("How many times longer each step takes. 1 is the usual speed."));
+    m_mode = new QComboBox(this);
+    m_mode->addItem(tr("unreadable: receivers reject it"), int(gossip::CorruptMode::nan));
+    m_mode->addItem(tr("noise: nobody notices"), int(gossip::CorruptMode::noise));
+    m_mode->addItem(tr("the opposite of its model"), int(gossip::CorruptMode::signFlip));
+    m_mode->addItem(tr("ten times its model"), int(gossip::CorruptMode::scale));
+    m_mode->addItem(tr("what it learns from swapped labels"), int(gossip::CorruptMode::labelFlip));
+    connect(m_mode, &QComboBox::currentIndexChanged, this, &FaultEditor::validate);
+    addRow("mode", tr("Data sent"), m_mode,
+           tr("What the machines send instead of their models. Noise spreads, unreadable data does not."));
+    m_probability = makeSpinBox("probability", 0.0, 100.0, 1, tr(" %"));
+    addRow("probability", tr("Exchange frequency"), m_probability,
+           tr("How often a machine sends its model after a step. 0 % stops all exchanges."));
+}
+
+void FaultEditor::makeNetworkFields()
+{
+    m_latency = addOptionalRow("latency", tr("Latency"), "network.latency_ms", tr(" ms"),
+                               tr("How long every message is on its way. Unticked, it stays as it is."));
+    m_jitter = addOptionalRow("jitter", tr("Jitter"), "network.jitter_ms", tr(" ms"),
+                              tr("How much the latency varies. Unticked, it stays as it is."));
+    m_bandwidth = addOptionalRow("bandwidth", tr("Bandwidth"), "network.bandwidth_mbps", tr(" Mbit/s"),
+                                 tr("How much a line carries; 0 is unlimited. Unticked, it stays as it is."));
+    m_loss = addOptionalRow("loss", tr("Lost messages"), kLossPath, tr(" %"),
+                            tr("Share of the messages that never arrive. Unticked, it stays as it is."));
+}
+
+void FaultEditor::makeNodeList()
+{
+    m_nodes = new QListWidget(this);
+    m_nodes->setFixedHeight(kNodesHeight);
+    connect(m_nodes, &QListWidget::itemChanged, this, &FaultEditor::validate);
+    addRow("nodes", tr("Machines"), m_nodes,
+           tr("Whom it concerns. For a cut: who stays together, apart from all others."));
+}
+
+void FaultEditor::fillFields()
+{
+    m_kind->setCurrentIndex(m_kind->findData(int(m_original.kind)));
+    m_at->setValue(m_original.atS);
+    m_ends->setChecked(m_original.forS.has_value());
+    m_duration->setEnabled(m_ends->isChecked());
+    m_duration->setValue(m_original.forS.value_or(10.0));
+    m_factor->setValue(m_original.kind == FaultKind::slow ? m_original.factor : 4.0);
+    m_mode->setCurrentIndex(m_mode->findData(int(m_original.mode)));
+    m_probability->setValue(100.0 * m_original.probability);
+    const auto fill = [](const OptionalField& field, const std::optional<double>& value, double usual) {
+        field.checkBox->setChecked(value.has_value());
+        field.value->setEnabled(value.has_value());
+        field.value->setValue(value.value_or(usual));
+    };
+    fill(m_latency, m_original.latencyMs, m_scenario.network.latencyMs);
+    fill(m_jitter, m_original.jitterMs, m_scenario.network.jitterMs);
+    fill(m_bandwidth, m_original.bandwidthMbps, m_scenario.network.bandwidthMbps);
+    fill(m_loss, m_original.loss ? std::optional(100.0 * *m_original.loss) : std::nullopt,
+         100.0 * m_scenario.network.loss);
+    fillNodes();
+}
+
+void FaultEditor::fillNodes()
+{
+    std::vector<int> chosen = m_original.workers;
+    if (m_original.kind == FaultKind::partition && !m_original.groups.empty()) {
+        chosen = m_original.groups.front();
+    } else if (m_original.kind == FaultKind::link && chosen.empty()) {
+        chosen = {m_original.from, m_original.to};
+    }
+    const auto add = [&](int node) {
+        auto* item = new QListWidgetItem(workerText(m_scenario, node), m_nodes);
+        item->setData(Qt::UserRole, node);
+        item->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable | Qt::ItemIsUserCheckable);
+        item->setCheckState(std::find(chosen.begin(), chosen.end(), node) != chosen.end() ? Qt::Checked
+                                                                                          : Qt::Unchecked);
+    };
+    for (int worker = 0; worker < m_scenario.workers.count; ++worker) {
+        add(worker);
+    }
+    const gossip::ProtocolInfo* protocol = gossip::findProtocol(m_scenario.protocol.id);
+    if (protocol != nullptr && protocol->hasServer) {
+        add(gossip::kServerNode);
+    }
+    m_originalNodes = checkedNodes();
+}
+
+FaultKind FaultEditor::kind() const
+{
+    return FaultKind(m_kind->currentData().toInt());
+}
+
+std::vector<int> FaultEditor::checkedNodes() const
+{
+    std::vector<int> nodes;
+    for (int row = 0; row < m_nodes->count(); ++row) {
+        if (m_nodes->item(row)->checkState() == Qt::Checked) {
+            nodes.push_back(m_nodes->item(row)->data(Qt::UserRole).toInt());
+        }
+    }
+    return nodes;
+}
+
+void FaultEditor::updateVisibleRows()
+{
+    if (!m_ready) {
+        return;
+    }
+    const auto show = [this](QWidget* field, bool shown) { m_form->setRowVisible(field, shown); };
+    show(m_duration, hasDuration(kind()));
+    show(m_factor, kind() == FaultKind::slow);
+    show(m_mode, kind() == FaultKind::corrupt);
+    show(m_probability, kind() == FaultKind::probability);
+    for (const OptionalField& each : {m_latency, m_jitter, m_bandwidth, m_loss}) {
+        show(each.value, hasNetworkParameters(kind()));
+    }
+    show(m_nodes, targetsNodes(kind()));
+    validate();
+    adjustSize();
+}
+
+Fault FaultEditor::fault() const
+{
+    Fault edited;
+    edited.kind = kind();
+    edited.atS = m_at->value();
+    if (hasDuration(edited.kind) && m_ends->isChecked()) {
+        edited.forS = m_duration->value();
+    }
+    if (edited.kind == FaultKind::slow) {
+        edited.factor = m_factor->value();
+    }
+    if (edited.kind == FaultKind::corrupt) {
+        edited.mode = gossip::CorruptMode(m_mode->currentData().toInt());
+    }
+    if (edited.kind == FaultKind::probability) {
+        edited.probability = m_probability->value() / 100.0;
+    }
+    if (hasNetworkParameters(edited.kind)) {
+        readNetwork(edited);
+    }
+    if (targetsNodes(edited.kind)) {
+        readNodes(edited);
+    }
+    return edited;
+}
+
+void FaultEditor::readNetwork(Fault& fault) const
+{
+    const auto read = [](const OptionalField& field) {
+        return field.checkBox->isChecked() ? std::optional(field.value->value()) : std::nullopt;
+    };
+    fault.latencyMs = read(m_latency);
+    fault.jitterMs = read(m_jitter);
+    fault.bandwidthMbps = read(m_bandwidth);
+    fault.loss = read(m_loss);
+    if (fault.loss) {
+        *fault.loss /= 100.0;
+    }
+}
+
+/// Reads the affected nodes. A single-link fault or a partition into more than two parts is preserved as long as the
+/// checked nodes are unchanged.
+void FaultEditor::readNodes(Fault& fault) const
+{
+    const std::vector<int> nodes = checkedNodes();
+    const bool same = fault.kind == m_original.kind && nodes == m_originalNodes;
+    if (fault.kind == FaultKind::partition) {
+        fault.groups = same ? m_original.groups : std::vector<std::vector<int>>{nodes};
+    } else if (same && m_original.workers.empty()) {
+        fault.from = m_original.from;
+        fault.to = m_original.to;
+    } else {
+        fault.workers = nodes;
+    }
+}
+
+/// Returns the error text for the first value that is out of range, or an empty string.
+QString FaultEditor::rangeError() const
+{
+    const QLocale locale;
+    for (const FieldRange& range : m_ranges) {
+        const double value = range.field->value();
+        const bool counts = range.field->isEnabled() && range.field->isVisibleTo(this);
+        if (counts && (value < range.minimum || value > range.maximum)) {
+            return tr("%1: allowed is %2–%3%4 (entered: %5).")
+                .arg(range.field->accessibleName(), locale.toString(range.minimum),
+                     locale.toString(range.maximum, 'g', 8), range.field->suffix(), locale.toString(value, 'g', 8));
+        }
+    }
+    return {};
+}
+
+void FaultEditor::validate()
+{
+    if (!m_ready) {
+        return;
+    }
+    if (const QString rangeProblem = rangeError(); !rangeProblem.isEmpty()) {
+        m_errorLabel->setText(rangeProblem);
+        return m_apply->setEnabled(false);
+    }
+    gossip::Scenario candidate = m_scenario;
+    candidate.faults = {fault()};
+    const auto checked = gossip::checkScenario(candidate);
+    m_errorLabel->setText(checked ? QString() : engineText(checked.error()));
+    m_apply->setEnabled(bool(checked));
+}
+
+}  // namespace gossip::ui

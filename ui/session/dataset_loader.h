@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "datasets/catalog/catalog.h"
+
+#include <gossip/core/mutex.h>
+
+namespace gossip::ui {
+
+/// Returns true if both specifications load the same samples in the same way. Partitioning and label noise are ignored.
+bool loadsSameData(const gossip::DatasetSpec& a, const gossip::DatasetSpec& b);
+
+/// Loads datasets and caches the most recent one, so that a repeated request returns immediately. Runs and races share
+/// one loader.
+///
+/// Threading: thread-safe.
+class DatasetLoader {
+public:
+    /// Loads a dataset for a run or race, blocking until it is ready. Because users select models by these results, the
+    /// test set is recorded with freezeTestSet().
+    /// \param progress  Called on the calling thread with the fraction loaded; returning false cancels loading.
+    gossip::Result<gossip::DatasetPtr> load(const gossip::DatasetSpec& spec,
+                                            const gossip::datasets::LoadProgress& progress);
+    /// Returns the cached dataset if it matches \p spec, otherwise null.
+    [[nodiscard]] gossip::DatasetPtr cached(const gossip::DatasetSpec& spec);
+    /// Caches a dataset that was loaded elsewhere. It must be what load() would return for \p spec.
+    void store(const gossip::DatasetSpec& spec, const gossip::DatasetPtr& dataset);
+
+private:
+    Mutex m_mutex;
+    gossip::DatasetSpec m_spec GUARDED_BY(m_mutex);  ///< The specification of the cached dataset.
+    gossip::DatasetPtr m_cached GUARDED_BY(m_mutex);
+};
+
+}  // namespace gossip::ui

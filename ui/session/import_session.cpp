@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/import_session.h"
+
+#include "ui/session/dataset_loader.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/start_thread.h"
+
+#include <QUndoCommand>
+
+#include <stop_token>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kImportDebounceMs = 250;           // Delay after an edit, in case more follow.
+constexpr double kImportProgressStep = 0.002;    // The smallest progress increment that is reported.
+constexpr double kMinElapsedForEstimateS = 1.5;  // Earlier estimates would fluctuate too much.
+constexpr double kMinProgressForEstimate = 0.02;
+
+}  // namespace
+
+/// An undoable change of the import settings. QUndoStack applies it when it is pushed.
+class ImportSession::EditCommand : public QUndoCommand {
+public:
+    EditCommand(ImportSession* session, Settings after, const QString& description, std::string field)
+        : QUndoCommand(description),
+          m_session(session),
+          m_before(session->m_settings),
+          m_after(std::move(after)),
+          m_field(std::move(field))
+    {}
+    void undo() override { m_session->applySettings(m_before); }
+    void redo() override { m_session->applySettings(m_after); }
+    [[nodiscard]] int id() const override { return m_field.empty() ? -1 : 0; }
+    bool mergeWith(const QUndoCommand* newer) override
+    {
+        const auto* next = static_cast<const EditCommand*>(newer);
+        if (next->m_field != m_field) {
+            return false;
+        }
+        m_after = next->m_after;
+        setText(next->text());
+        return true;
+    }
+
+private:
+    ImportSession* m_session;
+    Settings m_before;
+    Settings m_after;
+    std::string m_field;
+};
+
+ImportSession::ImportSession(Inspect inspect, QObject* parent) : QObject(parent), m_inspect(std::move(inspect))
+{
+    m_debounce.setSingleShot(true);
+    m_debounce.setInterval(kImportDebounceMs);
+    setObjectName(QStringLiteral("importSession"));
+    connect(&m_debounce, &QTimer::timeout, this, &ImportSession::startInspection);
+}
+
+ImportSession::~ImportSession()
+{
+    m_thread.request_stop();
+}
+
+void ImportSession::open(const gossip::Scenario& asked, gossip::datasets::ValidationPolicy holding)
+{
+    m_history.clear();
+    m_found.reset();
+    m_settings = {asked, {}, holding, ++m_lastRevision};
+    startInspection();
+    Q_EMIT changed();
+}
+
+bool ImportSession::isImporting(const gossip::DatasetSpec& dataset) const
+{
+    return !isEmpty() && (loadsSameData(m_settings.requested.dataset, dataset) ||
+                          (m_found && loadsSameData(m_found->report.proposal.dataset, dataset)));
+}
+
+bool ImportSession::isInspecting() const
+{
+    return !isEmpty() && m_settings.revision != m_foundRevision && m_settings.revision != m_failedRevision;
+}
+
+QString ImportSession::failure() const
+{
+    return !isEmpty() && m_settings.revision == m_failedRevision ? m_failure : QString();
+}
+
+std::optional<double> ImportSession::secondsLeft(double share) const
+{
+    const double sinceS = double(m_inspectionTimer.elapsed()) / 1000.0;
+    if (sinceS < kMinElapsedForEstimateS || share < kMinProgressForEstimate) {
+        return std::nullopt;
+    }
+    return sinceS * (1.0 - share) / share;
+}
+
+void ImportSession::setDatasetSpec(const gossip::DatasetSpec& dataset, const QString& description,
+                                   const std::string& field)
+{
+    Settings next = m_settings;
+    if (dataset.split.validationShare != m_settings.requested.dataset.split.validationShare) {
+        next.holding = gossip::datasets::ValidationPolicy::fromScenario;
+    }
+    next.requested.dataset = dataset;
+    next.revision = ++m_lastRevision;
+    m_history.push(new EditCommand(this, std::move(next), description, field));
+}
+
+void ImportSession::setOverrides(const Overrides& choices, const QString& description, const std::string& field)
+{
+    Settings next = m_settings;
+    next.overrides = choices;
+    m_history.push(new EditCommand(this, std::move(next), description, field));
+}
+
+void ImportSession::reinspect()
+{
+    setDatasetSpec(m_settings.requested.dataset, tr("Look again"));
+}
+
+void ImportSession::cancel()
+{
+    while (m_found && !isReady() && m_history.canUndo()) {
+        m_history.undo();
+    }
+    if (!isReady()) {  // There is no earlier state to revert to.
+        m_history.clear();
+        m_found.reset();
+        m_settings = {};
+    }
+    m_thread.request_stop();
+    Q_EMIT changed();
+}
+
+void ImportSession::applySettings(const Settings& settings)
+{
+    m_settings = settings;
+    if (isInspecting()) {
+        m_debounce.start();
+    } else if (isReady()) {
+        applyProposedValidationShare();  // These settings were saved before the inspection proposed a fraction.
+    }
+    Q_EMIT changed();
+}
+
+void ImportSession::applyProposedValidationShare()
+{
+    if (m_settings.holding == gossip::datasets::ValidationPolicy::proposed) {
+        m_settings.requested.dataset.split.validationShare = m_found->report.proposal.dataset.split.validationShare;
+    }
+}
+
+void ImportSession::startInspection()
+{
+    if (m_thread.joinable()) {
+        if (m_runningRevision != m_settings.revision) {
+            m_thread.request_stop();  // finish() then starts the next inspection.
+        }
+        return;
+    }
+    if (!isInspecting()) {
+        return;
+    }
+    m_runningRevision = m_settings.revision;
+    m_inspectionTimer.start();
+    const auto onThread = [this, settings = m_settings](const std::stop_token& stop) {
+        double reported = 0.0;
+        const auto reportProgress = [this, stop, &reported](double share) {
+            if (share >= reported + kImportProgressStep) {
+                reported = share;
+                QMetaObject::invokeMethod(
+                    this, [this, share] { Q_EMIT progressed(share); }, Qt::QueuedConnection);
+            }
+            return !stop.stop_requested();
+        };
+        auto outcome = m_inspect(settings.requested, reportProgress, settings.holding);
+        QMetaObject::invokeMethod(
+            this,
+            [this, revision = settings.revision, outcome = std::move(outcome)]() mutable {
+                finish(revision, std::move(outcome));
+            },
+            Qt::QueuedConnection);
+    };
+    if (const QString threadError = startThread(m_thread, onThread); !threadError.isEmpty()) {
+        m_failure = threadError;
+        m_failedRevision = m_settings.revision;
+        Q_EMIT changed();
+    }
+}
+
+void ImportSession::finish(std::uint64_t revision, gossip::Result<gossip::datasets::ImportResult> outcome)
+{
+    const bool wasStopped = m_thread.get_stop_token().stop_requested();
+    m_thread.join();
+    if (wasStopped || revision != m_settings.revision) {
+        return this->startInspection();  // The result is outdated. Inspect the current settings, if there are any.
+    }
+    if (outcome) {
+        m_found = std::make_shared<const gossip::datasets::ImportResult>(std::move(*outcome));
+        m_foundRevision = revision;
+        applyProposedValidationShare();
+    } else {
+        m_failure = engineText(outcome.error());
+        m_failedRevision = revision;
+    }
+    Q_EMIT changed();
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/run_history.h"
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+RunHistory::RunHistory(RunSession* run, QObject* parent) : QObject(parent), m_run(run)
+{
+    connect(run, &RunSession::started, this, [this] { reset(m_run->scenario(), m_run->dataset()); });
+    connect(run, &RunSession::updated, this, &RunHistory::addUpdate);
+}
+
+void RunHistory::reset(const gossip::Scenario& scenario)
+{
+    reset(scenario, nullptr);
+}
+
+void RunHistory::reset(const gossip::Scenario& scenario, const gossip::DatasetPtr& dataset)
+{
+    m_scenario = scenario;
+    m_dataset = dataset;
+    m_tracker.start(scenario, dataset);
+    m_recording.reset();
+    m_workers.reset(scenario.workers.count);
+    m_diagnostics.reset();
+    m_momentS.reset();
+    Q_EMIT wasReset();
+}
+
+void RunHistory::addUpdate(const gossip::RunUpdate& update)
+{
+    m_tracker.apply(update);
+    m_recording.add(update, m_tracker.facts());
+    m_workers.apply(update);
+    for (const gossip::Record& record : update.delta.records) {
+        m_diagnostics.add(record);
+    }
+    Q_EMIT updateAdded(update);
+}
+
+void RunHistory::lookBack(double timeS)
+{
+    if (isEmpty()) {
+        return;
+    }
+    if (timeS >= newestS()) {
+        return backToLive();
+    }
+    m_momentS = std::max(0.0, timeS);
+    showMoment(m_recording.at(*m_momentS));
+}
+
+void RunHistory::lookBackBy(double seconds)
+{
+    lookBack(m_momentS.value_or(newestS()) - seconds);
+}
+
+void RunHistory::backToLive()
+{
+    if (m_momentS) {
+        m_momentS.reset();
+        showMoment(m_recording.newest());
+    }
+}
+
+void RunHistory::showMoment(const RunRecording::Moment& moment)
+{
+    m_pastFacts = moment.facts;
+    Q_EMIT momentChanged(moment.update);
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,442 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/run_session.h"
+
+#include "ui/session/dataset_loader.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/runs_folder.h"
+#include "ui/session/run_replay.h"
+#include "ui/session/scenario_io.h"
+#include "ui/common/start_thread.h"
+
+#include <gossip/run/failure.h>
+#include <gossip/distributed/node_agent.h>
+
+#include <QDir>
+#include <QFileInfo>
+
+#include <algorithm>
+#include <iterator>
+#include <stop_token>
+#include <tuple>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kRunPollMs = 33;  // 30 updates a second.
+
+/// Returns the faults that occurred, followed by the planned faults that were still in the future when the run ended.
+std::vector<gossip::Fault> recordedAndPendingFaults(const gossip::RunFiles& files)
+{
+    std::vector<gossip::Fault> faults;
+    for (const gossip::Event& event : files.events) {
+        if (event.fault && event.phase != gossip::Event::Phase::ends) {
+            faults.push_back(*event.fault);
+            faults.back().atS = event.timeS;
+        }
+    }
+    const double endS = files.records.empty() ? 0.0 : files.records.back().metrics.timeS;
+    std::copy_if(files.scenario.faults.begin(), files.scenario.faults.end(), std::back_inserter(faults),
+                 [endS](const gossip::Fault& fault) { return fault.atS > endS; });
+    return faults;
+}
+
+}  // namespace
+
+/// The result that the preparation thread passes to the GUI thread.
+struct RunSession::PreparedRun {
+    std::shared_ptr<gossip::Run> run;
+    gossip::DatasetPtr dataset;
+    std::optional<gossip::Error> error;
+};
+
+RunSession::RunSession(DatasetLoader& data, QObject* parent) : QObject(parent), m_datasetLoader(data)
+{
+    m_timer.setInterval(kRunPollMs);
+    m_timer.setTimerType(Qt::PreciseTimer);
+    connect(&m_timer, &QTimer::timeout, this, &RunSession::poll);
+}
+
+RunSession::~RunSession()
+{
+    m_timer.stop();
+    m_preparation.request_stop();
+}
+
+void RunSession::setPhase(Phase next)
+{
+    if (next != m_phase) {
+        m_phase = next;
+        if (!isActive()) {
+            m_agent.reset();
+        }
+        Q_EMIT phaseChanged(next);
+    }
+}
+
+void RunSession::start(const gossip::Scenario& scenario, bool paused)
+{
+    m_startsPaused = paused;
+    begin(scenario, uniqueRunFolder(scenario), false);
+}
+
+void RunSession::resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario)
+{
+    m_startsPaused = false;
+    begin(scenario, folder, true);
+}
+
+void RunSession::attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario,
+                                   bool startsRun)
+{
+    m_agent = std::move(agent);
+    m_startsDistributedRun = startsRun;
+    start(scenario);
+}
+
+void RunSession::begin(const gossip::Scenario& scenario, const QString& folder, bool resume)
+{
+    m_stopRequested = false;
+    m_historyPending = resume;
+    m_previous = {m_scenario, m_folder};
+    m_scenario = scenario;
+    m_folder = folder;
+    gossip::RunOptions options{QDir::toNativeSeparators(folder).toStdString(), 0, true, resume};
+    options.pace = m_pace;
+    load([this, options](const std::stop_token& stop) { prepare(stop, options); });
+}
+
+template <class Work>
+void RunSession::load(Work&& work)
+{
+    setFailure({});
+    setPhase(Phase::loading);
+    if (const QString threadError = startThread(m_preparation, std::forward<Work>(work)); !threadError.isEmpty()) {
+        restorePreviousRun();
+        setPhase(Phase::idle);
+        Q_EMIT failed(threadError);
+    }
+}
+
+/// Runs on the preparation thread and reports only through the GUI thread's event loop.
+void RunSession::prepare(const std::stop_token& stop, const gossip::RunOptions& options)
+{
+    PreparedRun prepared;
+    if (m_scenario.workload == gossip::Workload::training) {
+        const auto loaded = m_datasetLoader.load(m_scenario.dataset, [this, stop](double share) {
+            QMetaObject::invokeMethod(
+                this, [this, share] { Q_EMIT loadProgress(share); }, Qt::QueuedConnection);
+            return !stop.stop_requested();
+        });
+        if (loaded) {
+            prepared.dataset = *loaded;
+        } else {
+            prepared.error = loaded.error();
+        }
+    }
+    if (!prepared.error && !stop.stop_requested()) {
+        auto begun = launch(prepared.dataset, options, stop);
+        if (begun) {
+            prepared.run = std::move(*begun);
+        } else {
+            prepared.error = begun.error();
+        }
+    }
+    QMetaObject::invokeMethod(
+        this, [this, result = std::move(prepared)]() mutable { onPrepared(std::move(result)); }, Qt::QueuedConnection);
+}
+
+gossip::Result<std::unique_ptr<gossip::Run>>
+RunSession::launch(const gossip::DatasetPtr& dataset, const gossip::RunOptions& options, const std::stop_token& stop)
+{
+    if (!m_agent) {
+        return gossip::Run::start(m_scenario, dataset, options);
+    }
+    const auto begun = m_startsDistributedRun ? m_agent->start(m_scenario, [&stop] { return !stop.stop_requested(); })
+                                              : gossip::Result<void>();
+    return begun ? m_agent->observe(dataset, m_scenario.dataset.path, options) : begun.error();
+}
+
+/// Restores the scenario and folder of the previous run after loading has failed or was canceled.
+void RunSession::restorePreviousRun()
+{
+    std::tie(m_scenario, m_folder) = std::exchange(m_previous, {});
+}
+
+void RunSession::onPrepared(PreparedRun prepared)
+{
+    m_preparation.join();
+    if (m_stopRequested || prepared.error) {
+        gossip::Scenario wanted = m_scenario;
+        restorePreviousRun();
+        if (!m_stopRequested && prepared.error->kind != gossip::FailureKind::other) {
+            setFailure(RunFailure{prepared.error->kind, prepared.error->message, std::move(wanted), {}});
+        }
+        setPhase(Phase::idle);
+        if (!m_stopRequested) {
+            Q_EMIT failed(engineText(*prepared.error));
+        }
+        return;
+    }
+    m_run = std::move(prepared.run);
+    m_dataset = std::move(prepared.dataset);
+    m_hasRun = true;
+    m_latest = {};
+    m_summary.reset();
+    m_scenario = m_run->scenario();
+    m_timeLeft = gossip::TimeLeft(m_scenario.stop);
+    m_run->setPace(m_pace);  // The pace may have changed during loading.
+    if (m_historyPending) {
+        // The timeline may have been edited before the run was interrupted.
+        m_scenario.faults = m_run->recordedScenario().faults;
+    }
+    if (m_startsPaused) {
+        m_run->pause();
+        m_run->singleStep();
+    }
+    setPhase(m_startsPaused ? Phase::paused : Phase::running);
+    Q_EMIT started();
+    m_timer.start();
+}
+
+void RunSession::open(const QString& folder)
+{
+    m_stopRequested = false;
+    m_previous = {m_scenario, m_folder};
+    m_folder = QFileInfo(folder).absoluteFilePath();
+    load([this, path = QDir::toNativeSeparators(m_folder).toStdString()] {
+        auto read = gossip::readRunFolder(path);
+        QMetaObject::invokeMethod(
+            this,
+            [this, read = std::move(read)]() mutable {
+                m_preparation.join();
+                if (read && !m_stopRequested) {
+                    return showRunFiles(std::move(*read));
+                }
+                restorePreviousRun();
+                setPhase(Phase::idle);
+                if (!read) {
+                    Q_EMIT failed(engineText(read.error()));
+                }
+            },
+            Qt::QueuedConnection);
+    });
+}
+
+void RunSession::showRunFiles(gossip::RunFiles files)
+{
+    m_run.reset();
+    m_dataset.reset();
+    m_hasRun = true;
+    m_latest = {};
+    m_summary.reset();
+    m_scenario = files.scenario;
+    Q_EMIT started();
+    gossip::Summary summary = files.summary.value_or(gossip::Summary());
+    if (!files.summary) {
+        summary.outcome = gossip::RunState::failed;  // A folder without a summary belongs to an interrupted run.
+    }
+    std::vector<gossip::Fault> acted = recordedAndPendingFaults(files);
+    const std::vector<gossip::LocalizedText> damages = files.readWarnings;
+    emitHistory(std::move(files), summary.outcome);
+    m_scenario.faults = std::move(acted);
+    setSummary(std::move(summary));
+    setPhase(Phase::ended);
+    Q_EMIT ended();
+    if (!damages.empty()) {
+        Q_EMIT failed(engineText(damages.front()));
+    }
+}
+
+void RunSession::emitHistory(gossip::RunFiles past, gossip::RunState end)
+{
+    RunReplay replay(std::move(past), end);
+    while (replay.next(m_latest)) {
+        Q_EMIT updated(m_latest);
+    }
+}
+
+void RunSession::poll()
+{
+    const bool isFirst = !m_latest.status.faults;
+    const bool over = m_run->hasEnded();  // Checked before draining, so that no update can follow the final drain.
+    m_run->drain(m_latest);
+    if (std::exchange(m_historyPending, false)) {
+        gossip::RunUpdate now = std::exchange(m_latest, {});
+        gossip::RunFiles past;
+        past.scenario = m_scenario;
+        past.records = std::exchange(now.delta.records, {});
+        past.events = std::exchange(now.delta.events, {});
+        emitHistory(std::move(past), gossip::RunState::running);
+        m_latest = std::move(now);
+    }
+    if (const auto late = isFirst ? gossip::lateRecordingNote(m_scenario, m_latest.status.timeS) : std::nullopt) {
+        Q_EMIT failed(engineText(*late));
+    }
+    m_timeLeft.update(m_latest.status, gossip::TimeLeft::Clock::now());
+    if (m_latest.status.state == gossip::RunState::paused) {
+        setPhase(Phase::paused);
+    } else if (m_latest.status.state == gossip::RunState::running ||
+               (m_latest.status.state == gossip::RunState::stalled && !over)) {
+        setPhase(Phase::running);  // A stalled run waits for the user to restart a worker.
+    } else if (!over) {
+        setPhase(Phase::stopping);  // Also covers a run that has ended but is still writing its files.
+    }
+    Q_EMIT updated(m_latest);
+    if (over) {
+        finish();
+    }
+}
+
+void RunSession::finish()
+{
+    m_timer.stop();
+    setSummary(m_run->wait());  // Does not block, because the run has ended.
+    setPhase(Phase::ended);
+    Q_EMIT ended();
+    if (m_summary->outcome == gossip::RunState::failed) {
+        Q_EMIT failed(engineText(m_summary->reason));
+    }
+}
+
+void RunSession::setSummary(gossip::Summary summary)
+{
+    m_summary = std::move(summary);
+    if (m_summary->outcome == gossip::RunState::failed && m_summary->failure != gossip::FailureKind::other) {
+        setFailure(
+            RunFailure{m_summary->failure, gossip::describeFailure(m_scenario, *m_summary), m_scenario, m_folder});
+    }
+}
+
+void RunSession::setFailure(std::optional<RunFailure> failure)
+{
+    const bool changes = failure || m_failure;
+    m_failure = std::move(failure);
+    if (changes) {
+        Q_EMIT failureChanged();
+    }
+}
+
+std::optional<double> RunSession::secondsLeft() const
+{
+    return isInProgress() ? m_timeLeft.seconds() : std::nullopt;
+}
+
+bool RunSession::canResumeFromCheckpoint() const
+{
+    return m_phase == Phase::ended && m_summary->outcome == gossip::RunState::stopped &&
+           QFileInfo::exists(m_folder + QLatin1String("/checkpoint/state"));
+}
+
+void RunSession::resetToIdle()
+{
+    if (m_phase == Phase::ended) {
+        setPhase(Phase::idle);
+    }
+}
+
+void RunSession::setPace(double timesRealTime)
+{
+    m_pace = timesRealTime;
+    if (m_run) {
+        m_run->setPace(timesRealTime);
+    }
+    Q_EMIT paceChanged();
+}
+
+bool RunSession::saveReplay(const QString& path, QString* error) const
+{
+    if (!m_hasRun) {
+        *error = tr("Nothing was run yet, so there is nothing to repeat. Start a run first.");
+        return false;
+    }
+    return writeScenario(m_run ? m_run->recordedScenario() : m_scenario, path, error);
+}
+
+bool RunSession::checkCanCommand()
+{
+    const bool observerOnly = isInProgress() && m_agent && !m_agent->status().roles.controller;
+    if (observerOnly) {
+        Q_EMIT failed(tr("This member file only allows watching. The run goes on as it was."));
+    }
+    return isInProgress() && !observerOnly;
+}
+
+void RunSession::pause()
+{
+    if (m_phase == Phase::running && checkCanCommand()) {
+        m_run->pause();
+    }
+}
+
+void RunSession::resume()
+{
+    if (m_phase == Phase::paused && checkCanCommand()) {
+        m_run->resume();
+    }
+}
+
+void RunSession::step()
+{
+    if (checkCanCommand()) {
+        m_run->singleStep();
+    }
+}
+
+void RunSession::stop()
+{
+    if (isInProgress()) {
+        m_run->requestStop();
+    } else {
+        leave();
+    }
+}
+
+void RunSession::leave()
+{
+    if (m_phase == Phase::loading) {
+        m_stopRequested = true;
+        m_preparation.request_stop();
+        setPhase(Phase::stopping);
+    } else if (isInProgress()) {
+        m_run->leave();
+    }
+}
+
+std::uint64_t RunSession::post(const gossip::Fault& command)
+{
+    return checkCanCommand() ? m_run->post(command) : 0;
+}
+
+std::uint64_t RunSession::undo(std::uint64_t command)
+{
+    return checkCanCommand() ? m_run->undo(command) : 0;
+}
+
+std::uint64_t RunSession::endFaults(const std::vector<std::uint64_t>& faults)
+{
+    return checkCanCommand() ? m_run->endFaults(faults) : 0;
+}
+
+std::uint64_t RunSession::restoreAll()
+{
+    return checkCanCommand() ? m_run->restoreAll() : 0;
+}
+
+bool RunSession::setTimeline(const std::vector<gossip::Fault>& faults, QString* error)
+{
+    if (!isInProgress()) {
+        *error = tr("Nothing runs now.");
+        return false;
+    }
+    if (const auto taken = m_run->setTimeline(faults); !taken) {
+        *error = engineText(taken.error());
+        return false;
+    }
+    m_scenario.faults = faults;
+    Q_EMIT timelineChanged();
+    return true;
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/records.h>
+#include <gossip/run/run.h>
+#include <gossip/run_store/run_files.h>
+#include <gossip/spec/scenario.h>
+#include <gossip/run/time_left.h>
+
+#include <QObject>
+#include <QString>
+#include <QTimer>
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <thread>
+#include <utility>
+#include <vector>
+
+namespace gossip {
+class NodeAgent;
+}
+
+namespace gossip::ui {
+
+class DatasetLoader;
+
+/// Describes why a run failed or could not start, for failures that have a known remedy (see FailureKind).
+struct RunFailure {
+    gossip::FailureKind kind = gossip::FailureKind::other;
+    gossip::LocalizedText what;
+    gossip::Scenario scenario;
+    QString folder;  ///< Empty if the run had no folder.
+};
+
+/// The run being displayed: in progress, ended, or loaded from a run folder. All three emit the same signals, so views
+/// need not distinguish them: started(), then updated() from the beginning of the run, then ended().
+///
+/// Threading: lives on the GUI thread. Datasets and folders are read on a background thread.
+/// Ownership: the destructor cancels loading, stops the run and joins both.
+class RunSession : public QObject {
+    Q_OBJECT
+public:
+    /// `idle` means that the scenario being edited has not been run yet, and `loading` that data or files are being
+    /// read. The other phases correspond to the engine's run states.
+    enum class Phase { idle, loading, running, paused, stopping, ended };
+    Q_ENUM(Phase)
+
+    /// \param data  Must outlive the session.
+    explicit RunSession(DatasetLoader& data, QObject* parent = nullptr);
+    ~RunSession() override;
+
+    [[nodiscard]] Phase phase() const { return m_phase; }
+    [[nodiscard]] bool isActive() const { return m_phase != Phase::idle && m_phase != Phase::ended; }
+    /// Returns true if the run is running or paused, and therefore accepts commands.
+    [[nodiscard]] bool isInProgress() const { return m_phase == Phase::running || m_phase == Phase::paused; }
+    /// True if the active run spans several nodes.
+    [[nodiscard]] bool isDistributed() const { return isActive() && m_agent != nullptr; }
+    /// Returns true if there is a run to display, either started here or loaded from a folder.
+    [[nodiscard]] bool hasRun() const { return m_hasRun; }
+
+    // The following accessors refer to the current or last run.
+    [[nodiscard]] const gossip::Scenario& scenario() const { return m_scenario; }
+    [[nodiscard]] const gossip::RunUpdate& latest() const { return m_latest; }
+    /// Null until the run has ended.
+    [[nodiscard]] const gossip::Summary* summary() const { return m_summary ? &*m_summary : nullptr; }
+    [[nodiscard]] const gossip::DatasetPtr& dataset() const { return m_dataset; }  ///< May be null.
+    [[nodiscard]] const QString& folder() const { return m_folder; }
+    /// Returns the failure of the last run or start attempt, or nullopt if it did not fail or there is no known remedy.
+    [[nodiscard]] const std::optional<RunFailure>& failure() const { return m_failure; }
+    /// Returns the engine's run, which holds the models, or null for a run loaded from a folder. It stays available
+    /// after the run has ended. Code that uses it on another thread must copy the pointer, because the next run
+    /// replaces it.
+    [[nodiscard]] const std::shared_ptr<gossip::Run>& engineRun() const { return m_run; }
+
+    /// Returns the estimated wall-clock time until the run finishes, or nullopt if it is unknown or no run is in
+    /// progress.
+    [[nodiscard]] std::optional<double> secondsLeft() const;
+    /// Returns true if the user stopped the run and its folder has a checkpoint to resume from.
+    [[nodiscard]] bool canResumeFromCheckpoint() const;
+
+    /// Saves the run's scenario with the faults that occurred on its timeline, so that running it repeats them. On
+    /// failure, returns false and sets \p error.
+    bool saveReplay(const QString& path, QString* error) const;
+
+    /// Returns the speed limit of the simulated clock in virtual seconds per real second; 0 means as fast as possible.
+    /// The setting carries over to later runs.
+    [[nodiscard]] double pace() const { return m_pace; }
+    void setPace(double timesRealTime);
+
+    /// Loads the data if necessary and starts a run. This and the next two functions must not be called while a run is
+    /// active.
+    /// \param paused  If true, every worker takes one step and the run then pauses.
+    void start(const gossip::Scenario& scenario, bool paused = false);
+    /// Resumes the run in \p folder from its latest checkpoint. Its earlier history is emitted first.
+    void resumeFromCheckpoint(const QString& folder, const gossip::Scenario& scenario);
+    /// Observes a distributed run.
+    /// \param startsRun  If true, the run is first started on the nodes. Otherwise \p scenario is that of the existing
+    /// run.
+    void attachDistributed(std::shared_ptr<gossip::NodeAgent> agent, const gossip::Scenario& scenario, bool startsRun);
+    /// Loads and displays the run in \p folder. Emits failed() if it cannot be read.
+    void open(const QString& folder);
+    /// Changes the phase from ended to idle. Called when the edited scenario no longer matches the run.
+    void resetToIdle();
+    /// Clears failure(), whose remedy does not apply to another scenario.
+    void clearFailure() { setFailure({}); }
+
+    // These forward to the corresponding functions of gossip::Run. If no run is in progress, they do nothing and return
+    // 0.
+    std::uint64_t post(const gossip::Fault& command);
+    std::uint64_t undo(std::uint64_t command);
+    std::uint64_t endFaults(const std::vector<std::uint64_t>& faults);
+    std::uint64_t restoreAll();
+    /// Replaces the future part of the run's fault timeline with \p faults, and updates scenario() accordingly.
+    /// \return False if no run is in progress or the run rejects the faults.
+    bool setTimeline(const std::vector<gossip::Fault>& faults, QString* error);
+
+public Q_SLOTS:
+    void pause();
+    void resume();
+    void step();  ///< Advances every worker by one step.
+    void stop();
+    void leave();  ///< Like stop(), but the other nodes of a distributed run continue.
+
+Q_SIGNALS:
+    void phaseChanged(gossip::ui::RunSession::Phase phase);
+    void loadProgress(double share);
+    void started();                                 ///< Emitted before the first updated().
+    void updated(const gossip::RunUpdate& update);  ///< Emitted with one complete update, at most 30 times a second.
+    void timelineChanged();                         ///< The fault timeline of the run in progress has changed.
+    void paceChanged();
+    void ended();                         ///< Emitted after the last updated(); summary() is available.
+    void failed(const QString& message);  ///< The run could not start, or has failed.
+    void failureChanged();                ///< Emitted before ended() and failed().
+
+private:
+    struct PreparedRun;
+    void setPhase(Phase next);
+    void begin(const gossip::Scenario& scenario, const QString& folder, bool resume);
+    /// Enters the loading phase and runs \p work on the preparation thread.
+    template <class Work>
+    void load(Work&& work);
+    [[nodiscard]] bool checkCanCommand();
+    gossip::Result<std::unique_ptr<gossip::Run>> launch(const gossip::DatasetPtr& dataset,
+                                                        const gossip::RunOptions& options, const std::stop_token& stop);
+    void restorePreviousRun();
+    void prepare(const std::stop_token& stop, const gossip::RunOptions& options);
+    void onPrepared(PreparedRun prepared);
+    void showRunFiles(gossip::RunFiles files);
+    void emitHistory(gossip::RunFiles past, gossip::RunState end);
+    void poll();
+    void finish();
+    void setSummary(gossip::Summary summary);
+    void setFailure(std::optional<RunFailure> failure);
+
+    DatasetLoader& m_datasetLoader;
+    Phase m_phase = Phase::idle;
+    bool m_hasRun = false;
+    gossip::Scenario m_scenario;
+    gossip::RunUpdate m_latest;
+    std::optional<gossip::Summary> m_summary;
+    std::optional<RunFailure> m_failure;
+    gossip::DatasetPtr m_dataset;
+    QString m_folder;
+    /// The scenario and folder of the run before the one being loaded.
+    std::pair<gossip::Scenario, QString> m_previous;
+    double m_pace = 0.0;
+    bool m_startsPaused = false;
+    bool m_stopRequested = false;
+    gossip::TimeLeft m_timeLeft;
+    bool m_historyPending = false;  ///< True if the history of a resumed run has not been emitted yet.
+    QTimer m_timer;
+    std::shared_ptr<gossip::NodeAgent> m_agent;  ///< Set while a distributed run is active.
+    bool m_startsDistributedRun = false;
+    std::shared_ptr<gossip::Run> m_run;
+    std::jthread m_preparation;  // Declared last, so that the thread is joined before the other members are destroyed.
+};
+
+}  // namespace gossip::ui

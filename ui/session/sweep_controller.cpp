@@ -1,0 +1,322 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/sweep_controller.h"
+
+#include "ui/session/dataset_loader.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/runs_folder.h"
+#include "ui/common/start_thread.h"
+
+#include <QDir>
+#include <QTimer>
+
+#include <optional>
+#include <stop_token>
+#include <thread>
+#include <utility>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr int kSweepPollMs = 200;
+
+struct PreparedSweep {
+    std::unique_ptr<gossip::Sweep> sweep;
+    /// This and `folder` are set if an existing folder was opened for viewing.
+    std::optional<gossip::SweepOutcome> outcome;
+    QString folder;
+    std::optional<gossip::Error> error;
+};
+
+}  // namespace
+
+struct SweepController::Impl {
+    Impl(SweepController* owner, DatasetLoader& loader) : controller(owner), data(loader) {}
+
+    void setPhase(Phase next);
+    template <class Task>
+    void prepare(Task work);
+    void begin(gossip::SweepPlan first, bool resumes);
+    void onPrepared(PreparedSweep prepared);
+    void showOutcome(gossip::SweepOutcome outcome);
+    void poll();
+    void finish();
+    [[nodiscard]] gossip::DataLoader loader(const std::stop_token& stop);
+    void estimateNext();
+
+    SweepController* controller;
+    DatasetLoader& data;
+    Phase phase = Phase::idle;
+    std::shared_ptr<const gossip::SweepPlan> plan;
+    std::vector<gossip::SweepRow> rows;
+    gossip::SweepProgress progress;
+    QString folder;
+    bool isComplete = true;
+    QTimer timer;
+    std::unique_ptr<gossip::Sweep> sweep;
+    std::optional<gossip::SweepPlan> pendingEstimate;  ///< The latest estimate request that has not been started yet.
+    // The threads are declared last, so that they are joined before the other members are destroyed.
+    std::jthread preparation;
+    std::jthread estimation;
+};
+
+void SweepController::Impl::setPhase(Phase next)
+{
+    if (next != phase) {
+        phase = next;
+        Q_EMIT controller->phaseChanged(next);
+    }
+}
+
+gossip::DataLoader SweepController::Impl::loader(const std::stop_token& stop)
+{
+    // Does not capture `this`, which the sweep may briefly outlive.
+    return [&from = data, stop](const gossip::Scenario& scenario) {
+        return scenario.workload == gossip::Workload::training
+                   ? from.load(scenario.dataset, [stop](double) { return !stop.stop_requested(); })
+                   : gossip::Result<gossip::DatasetPtr>(nullptr);
+    };
+}
+
+/// Runs \p work on the preparation thread and passes its result to onPrepared() through the GUI thread's event loop.
+template <class Task>
+void SweepController::Impl::prepare(Task work)
+{
+    setPhase(Phase::preparing);
+    const auto onThread = [this, work = std::move(work)](const std::stop_token& stop) {
+        auto prepared = std::make_shared<PreparedSweep>(work(stop));
+        QMetaObject::invokeMethod(
+            controller, [this, prepared] { onPrepared(std::move(*prepared)); }, Qt::QueuedConnection);
+    };
+    if (const QString threadError = startThread(preparation, onThread); !threadError.isEmpty()) {
+        setPhase(Phase::idle);
+        Q_EMIT controller->failed(threadError);
+    }
+}
+
+void SweepController::Impl::begin(gossip::SweepPlan first, bool resumes)
+{
+    controller->cancelEstimate();
+    const gossip::SweepOptions options{.folder = QDir::toNativeSeparators(folder).toStdString(), .resume = resumes};
+    prepare([this, options, first = std::move(first)](const std::stop_token& stop) {
+        PreparedSweep prepared;
+        auto started = gossip::Sweep::start(first, loader(stop), options);
+        if (started) {
+            prepared.sweep = std::move(*started);
+        } else {
+            prepared.error = started.error();
+        }
+        return prepared;
+    });
+}
+
+void SweepController::Impl::onPrepared(PreparedSweep prepared)
+{
+    preparation.join();
+    if (prepared.error) {
+        const bool wasStopped = phase == Phase::stopping;
+        setPhase(Phase::idle);
+        return wasStopped ? void() : Q_EMIT controller->failed(engineText(*prepared.error));
+    }
+    if (prepared.outcome) {
+        folder = prepared.folder;
+        return showOutcome(std::move(*prepared.outcome));
+    }
+    sweep = std::move(prepared.sweep);
+    plan = sweep->plan();
+    if (phase == Phase::stopping) {
+        sweep->requestStop();
+    } else {
+        setPhase(Phase::running);
+    }
+    timer.start();
+    poll();
+}
+
+/// Displays the results of a sweep that is not running, and returns to the idle phase.
+void SweepController::Impl::showOutcome(gossip::SweepOutcome outcome)
+{
+    plan = std::make_shared<const gossip::SweepPlan>(std::move(outcome.plan));
+    rows = std::move(outcome.rows);
+    isComplete = outcome.isComplete;
+    setPhase(Phase::idle);
+    Q_EMIT controller->updated();
+}
+
+void SweepController::Impl::poll()
+{
+    if (sweep->hasEnded()) {
+        return finish();
+    }
+    plan = sweep->plan();
+    rows = sweep->rows();
+    progress = sweep->progress();
+    Q_EMIT controller->updated();
+}
+
+void SweepController::Impl::finish()
+{
+    timer.stop();
+    const gossip::SweepOutcome outcome = sweep->wait();  // Does not block, because the sweep has ended.
+    sweep.reset();
+    const bool wasStopped = phase == Phase::stopping;
+    showOutcome(outcome);
+    if (outcome.failure) {
+        Q_EMIT controller->failed(engineText(*outcome.failure));
+    } else if (!outcome.problems.empty() && !wasStopped) {
+        Q_EMIT controller->failed(engineText(outcome.problems.front().reason));
+    }
+}
+
+/// Starts the pending estimate unless one is still running; estimates run one at a time.
+void SweepController::Impl::estimateNext()
+{
+    if (estimation.joinable() || !pendingEstimate) {
+        return;
+    }
+    const auto work = [this, of = *std::exchange(pendingEstimate, std::nullopt)](const std::stop_token& stop) {
+        const std::size_t all = of.runs.size();
+        std::vector<std::size_t> sampledRuns = {0};
+        for (const std::size_t run : {all / 2, all - 1}) {
+            if (run != sampledRuns.back()) {
+                sampledRuns.push_back(run);
+            }
+        }
+        const auto shouldContinue = [&stop](double) { return !stop.stop_requested(); };
+        const auto estimate = gossip::estimateSweep(of, sampledRuns, loader(stop), {}, shouldContinue);
+        const bool isValid = estimate && !stop.stop_requested();
+        const double seconds = isValid ? estimate->seconds * double(all) / double(sampledRuns.size()) : 0.0;
+        QMetaObject::invokeMethod(
+            controller,
+            [this, isValid, seconds] {
+                estimation.join();
+                if (isValid && !pendingEstimate) {
+                    Q_EMIT controller->estimated(seconds);
+                }
+                estimateNext();
+            },
+            Qt::QueuedConnection);
+    };
+    startThread(estimation, work);  // If the thread cannot be created, no estimate is emitted.
+}
+
+SweepController::SweepController(DatasetLoader& data, QObject* parent)
+    : QObject(parent),
+      m_impl(std::make_unique<Impl>(this, data))
+{
+    m_impl->timer.setInterval(kSweepPollMs);
+    connect(&m_impl->timer, &QTimer::timeout, this, [this] { m_impl->poll(); });
+}
+
+SweepController::~SweepController()
+{
+    m_impl->timer.stop();
+    m_impl->preparation.request_stop();
+    m_impl->estimation.request_stop();
+}
+
+SweepController::Phase SweepController::phase() const
+{
+    return m_impl->phase;
+}
+const std::shared_ptr<const gossip::SweepPlan>& SweepController::plan() const
+{
+    return m_impl->plan;
+}
+const std::vector<gossip::SweepRow>& SweepController::rows() const
+{
+    return m_impl->rows;
+}
+const gossip::SweepProgress& SweepController::progress() const
+{
+    return m_impl->progress;
+}
+const QString& SweepController::folder() const
+{
+    return m_impl->folder;
+}
+
+bool SweepController::canRunRemaining() const
+{
+    return !isActive() && m_impl->plan != nullptr && !m_impl->isComplete;
+}
+
+void SweepController::estimate(const gossip::SweepPlan& plan)
+{
+    m_impl->estimation.request_stop();
+    m_impl->pendingEstimate = plan;
+    m_impl->estimateNext();
+}
+
+void SweepController::cancelEstimate()
+{
+    m_impl->pendingEstimate.reset();
+    m_impl->estimation.request_stop();
+}
+
+void SweepController::start(const gossip::SweepPlan& plan)
+{
+    if (isActive()) {
+        return;
+    }
+    m_impl->folder = uniqueRunFolder(plan.firstScenario, "search-");
+    m_impl->plan = std::make_shared<const gossip::SweepPlan>(plan);
+    m_impl->rows.clear();
+    m_impl->progress = {};
+    m_impl->isComplete = true;  // The sweep cannot be continued until its folder exists.
+    m_impl->begin(plan, false);
+}
+
+void SweepController::runRemaining()
+{
+    if (canRunRemaining()) {
+        m_impl->begin(*m_impl->plan, true);
+    }
+}
+
+void SweepController::open(const QString& folder)
+{
+    if (isActive()) {
+        return;
+    }
+    m_impl->prepare([folder](const std::stop_token&) {
+        PreparedSweep prepared;
+        auto outcome = gossip::readSweepFolder(QDir::toNativeSeparators(folder).toStdString());
+        if (outcome) {
+            prepared.outcome = std::move(*outcome);
+            prepared.folder = folder;
+        } else {
+            prepared.error = outcome.error();
+        }
+        return prepared;
+    });
+}
+
+void SweepController::pause()
+{
+    if (m_impl->phase == Phase::running) {
+        m_impl->sweep->pause();
+        m_impl->setPhase(Phase::paused);
+    }
+}
+
+void SweepController::resume()
+{
+    if (m_impl->phase == Phase::paused) {
+        m_impl->sweep->resume();
+        m_impl->setPhase(Phase::running);
+    }
+}
+
+void SweepController::stop()
+{
+    if (m_impl->phase == Phase::preparing) {
+        m_impl->preparation.request_stop();
+        m_impl->setPhase(Phase::stopping);
+    } else if (m_impl->phase == Phase::running || m_impl->phase == Phase::paused) {
+        m_impl->sweep->requestStop();
+        m_impl->setPhase(Phase::stopping);
+    }
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,623 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/main_window.h"
+
+#include "ui/session/command_line.h"
+#include "ui/session/import_session.h"
+#include "ui/session/scenario_io.h"
+#include "ui/common/theme/theme.h"
+#include "ui/session/run_history.h"
+#include "ui/common/format.h"
+#include "ui/compare/compare_pages.h"
+#include "ui/results/export_panel.h"
+#include "ui/compare/finished_runs_page.h"
+#include "ui/import/import_page.h"
+#include "ui/prepare/prepare_page.h"
+#include "ui/compare/race_page.h"
+#include "ui/results/results_page.h"
+#include "ui/compare/sweep_page.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/shell/actions.h"
+#include "ui/cluster/cluster_dialog.h"
+#include "ui/help/whats_this.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/shell/help_dialogs.h"
+#include "ui/help/manual_window.h"
+#include "ui/common/message_bar.h"
+#include "ui/documents/ongoing_work.h"
+#include "ui/run/presenter_page.h"
+#include "ui/documents/recovery.h"
+#include "ui/run/run_bar.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/run/run_page.h"
+#include "ui/documents/scenario_files.h"
+#include "ui/shell/status_line.h"
+#include "ui/shell/tour_bar.h"
+
+#include <gossip/scenario/command_line.h>
+
+#include <QApplication>
+#include <QClipboard>
+#include <QCloseEvent>
+#include <QDir>
+#include <QGraphicsView>
+#include <QGuiApplication>
+#include <QHBoxLayout>
+#include <QLocale>
+#include <QMenuBar>
+#include <QResizeEvent>
+#include <QScreen>
+#include <QScrollArea>
+#include <QSettings>
+#include <QVBoxLayout>
+#include <QWhatsThis>
+#include <QWindow>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+namespace gossip::ui {
+
+namespace {
+
+constexpr QSize kInitialWindowSize(1280, 800);
+constexpr QSize kMinWindowSize(1180, 680);
+/// The body text size for windows of at least the given size. Lengths that hold text scale with it.
+struct TextSizeStep {
+    QSize from;
+    int px;
+};
+constexpr std::array kTextSizeSteps = {TextSizeStep{{3200, 1700}, 20}, TextSizeStep{{2400, 1300}, 17},
+                                       TextSizeStep{{1680, 940}, 15}, TextSizeStep{{1080, 560}, 13},
+                                       TextSizeStep{{0, 0}, 11}};
+constexpr int kMaxShownCommandLength = 140;  // Characters of a copied command shown in the message bar.
+constexpr int kTitleBarHeight = 32;          // Pixels reserved for the window manager's title bar.
+constexpr auto kGeometryKey = "window/geometry";
+constexpr auto kDetailedShortcut = "Ctrl+D";
+constexpr auto kDetailedSettingsKey = "window/detailed";
+/// Wraps a page in a scroll area, for windows that are too small for it.
+QScrollArea* scrollable(QWidget* page, QWidget* parent = nullptr)
+{
+    auto* area = new QScrollArea(parent);
+    area->setWidget(page);
+    area->setWidgetResizable(true);
+    area->setFrameShape(QFrame::NoFrame);
+    area->setFocusPolicy(Qt::NoFocus);
+    return area;
+}
+
+const QStringList kLanguages = {QStringLiteral("system"), QStringLiteral("ja"), QStringLiteral("en")};
+
+}  // namespace
+
+MainWindow::MainWindow(Language& language, QWidget* parent)
+    : QMainWindow(parent),
+      m_language(language),
+      m_workspace(new Workspace(this)),
+      m_history(new RunHistory(m_workspace->run(), this)),
+      m_import(new ImportSession(&gossip::datasets::inspectDataset, this)),
+      m_prepare(new QStackedWidget),
+      m_recovery(new Recovery(m_workspace, this)),
+      m_runBar(new RunBar(m_workspace)),
+      m_messageBar(new MessageBar),
+      m_rail(new PageRail),
+      m_pages(new QStackedWidget),
+      m_rootStack(new QStackedWidget),
+      m_actions(new Actions(menuBar(), this))
+{
+    layOut();
+    enableFileDrops();
+    connectFiles();
+    connectRun();
+    connectView();
+    restoreSettings();
+    setPage(Page::run);
+    refreshActions();
+    refreshTitle();
+    applyWhatsThisTexts(this);
+}
+
+MainWindow::~MainWindow()
+{
+    setPresenterMode(false);  // Returns the widgets that the presenter view borrowed from the pages.
+    // Delete the pages first: some refer to the workspace, which the base class would destroy before them.
+    centralWidget()->hide();  // Otherwise deleting each page would show the next one.
+    delete centralWidget();
+}
+
+void MainWindow::openAtStart(const QString& path)
+{
+    m_files->openAtStart(path);
+    if (!m_messageBar->isVisibleTo(this)) {  // An error about the path takes precedence.
+        offerRecovery();
+    }
+}
+
+void MainWindow::offerRecovery()
+{
+    const std::optional<RecoveryData> recovered = m_recovery->find();
+    if (!recovered) {
+        return;
+    }
+    const auto next = [this, recovered = *recovered] {
+        m_recovery->discard(recovered);
+        offerRecovery();
+    };
+    if (!recovered->runFolder.isEmpty()) {
+        return offerInterruptedRun(recovered->runFolder, next);
+    }
+    m_messageBar->showPrompt(tr("The window was closed before \"%1\" was saved. The changes are still there.")
+                                 .arg(scenarioTitle(*recovered->edited)),
+                             {{tr("Bring them back"),
+                               [this, recovered = *recovered] {
+                                   m_files->restore(recovered);
+                                   m_recovery->save();
+                                   m_recovery->discard(recovered);
+                               }},
+                              {tr("Drop them"), next}});
+}
+
+void MainWindow::offerInterruptedRun(const QString& folder, const std::function<void()>& decided)
+{
+    const auto choice = [this, folder, decided](const std::function<void()>& act) {
+        return [this, folder, decided, act] {
+            decided();
+            m_messageBar->hide();
+            m_files->prepareToOpen(folder, [this, folder, act] {
+                if (QString error; m_workspace->document()->open(folder, &error)) {
+                    act();
+                } else {
+                    m_messageBar->showError(error);
+                }
+            });
+        };
+    };
+    const QString where = QDir::toNativeSeparators(folder);
+    const MessageBar::Choice viewChoice = {tr("Look at it"),
+                                           choice([this, folder] { m_workspace->run()->open(folder); })};
+    const MessageBar::Choice leave = {tr("Leave it"), decided};
+    QString error;  // Ignored here; opening the folder reports it.
+    if (const auto scenario = readScenario(folder, &error); scenario && scenario->clock == gossip::Clock::distributed) {
+        const auto showPcs = [this, decided] {
+            decided();
+            m_messageBar->hide();
+            ClusterDialog::showFor(m_workspace, this);
+        };
+        m_messageBar->showPrompt(
+            tr("The recording in %1 broke off. The other PCs may be going on with the run.").arg(where),
+            {{tr("Show the PCs"), showPcs}, viewChoice, leave});
+    } else if (runFolderState(folder) == gossip::RunFolderState::interrupted) {
+        m_messageBar->showPrompt(
+            tr("The run in %1 broke off. It can go on from its last saved state.").arg(where),
+            {{tr("Go on with it"), choice([this, folder] { m_workspace->resumeFromCheckpoint(folder); })},
+             viewChoice,
+             leave});
+    } else {
+        m_messageBar->showPrompt(
+            tr("The run in %1 broke off before its state was saved. It can only start again.").arg(where),
+            {{tr("Start again"), choice([this] { m_workspace->start(); })}, viewChoice, leave});
+    }
+}
+
+void MainWindow::copyCommand()
+{
+    const bool ran =
+        m_workspace->run()->engineRun() != nullptr && m_workspace->run()->phase() != RunSession::Phase::idle;
+    if (!ran && m_workspace->checkBlocked(Workspace::Blocker::invalidEntry)) {
+        return;
+    }
+    const gossip::Scenario scenario = !ran ? m_workspace->document()->scenario()
+                                      : m_runPage->editor()->hasManualEdits()
+                                          ? m_workspace->run()->engineRun()->recordedScenario()
+                                          : m_workspace->run()->scenario();
+    const QString line = commandLine(scenario, m_workspace->document()->path(),
+                                     QString::fromStdString(gossip::startSubcommand(scenario)));
+    QGuiApplication::clipboard()->setText(line);
+    m_messageBar->showPrompt(
+        line.size() <= kMaxShownCommandLength
+            ? tr("Copied: %1").arg(line)
+            : tr("Copied: a command of %1 characters that repeats exactly this. Paste it into a terminal.")
+                  .arg(QLocale().toString(line.size())),
+        {});
+}
+
+/// Shows the Results page and scrolls to the model export buttons.
+void MainWindow::showModelExport()
+{
+    setPage(Page::results);
+    auto* area = static_cast<QScrollArea*>(m_pages->currentWidget());
+    auto* exports = area->findChild<ExportPanel*>();
+    exports->focusExportButton();
+    QMetaObject::invokeMethod(  // Queued until the page has been laid out.
+        area, [area, exports] { area->ensureWidgetVisible(exports); }, Qt::QueuedConnection);
+}
+
+void MainWindow::enableFileDrops()
+{
+    setAcceptDrops(true);
+    for (QGraphicsView* view : findChildren<QGraphicsView*>()) {
+        view->viewport()->setAcceptDrops(false);  // These views would swallow drops without handling them.
+    }
+}
+
+Page MainWindow::page() const
+{
+    return Page(m_pages->currentIndex());
+}
+
+void MainWindow::makePages()
+{
+    auto* prepare = new PreparePage(m_workspace);
+    connect(m_workspace, &Workspace::refused, this, [this, prepare](Workspace::Blocker error) {
+        if (error == Workspace::Blocker::race) {
+            m_blockerMessage = tr("A race is going on. End it first; then a run has all cores.");
+        } else if (error == Workspace::Blocker::sweep) {
+            m_blockerMessage = tr("A search is going on. End it first; it can go on later from where it was.");
+        } else if (error == Workspace::Blocker::guess) {
+            setPage(Page::run);
+            m_blockerMessage = tr("Make your guess first.");
+        } else if (error == Workspace::Blocker::data) {
+            showImport(true);
+            setPage(Page::prepare);
+            m_blockerMessage = m_importPage->blockingReason();
+        } else {
+            showImport(false);
+            setPage(Page::prepare);
+            prepare->revealFirstError();
+            m_blockerMessage =
+                tr("%1 Until that is mended nothing starts and nothing is saved.").arg(prepare->firstError());
+        }
+        m_messageBar->showError(m_blockerMessage);
+    });
+    connect(m_workspace, &Workspace::blockerCleared, this, [this] { m_messageBar->dismissError(m_blockerMessage); });
+    auto* results = new ResultsPage(m_history, m_workspace->document());
+    m_runPage = new RunPage(m_workspace, m_history);
+    m_race = new RacePage(m_workspace);
+    auto* sweepPage = new SweepPage(m_workspace);
+    m_finished = new FinishedRunsPage;
+    m_compare = new ComparePages(scrollable(m_race), scrollable(sweepPage), scrollable(m_finished));
+    m_work = new OngoingWork(m_workspace, &m_race->race(), &sweepPage->sweep(), this);
+    m_files = new ScenarioFiles(m_workspace, m_work, this);
+    m_pages->addWidget(m_prepare);
+    m_prepare->addWidget(scrollable(prepare, m_prepare));
+    m_pages->addWidget(m_runPage);  // Adapts to small sizes without scrolling.
+    m_pages->addWidget(m_compare);
+    m_pages->addWidget(scrollable(results, m_pages));
+    m_pages->addWidget(scrollable(makeLearn(), m_pages));
+    m_status = new StatusLine(m_history, &m_race->race(), m_runPage->map()->viewport());
+    connect(&m_race->race(), &RaceController::phaseChanged, this, [this] {
+        const RaceController& race = m_race->race();
+        m_runBar->setRaceScenario(race.isActive() ? std::optional(race.scenario()) : std::nullopt);
+        refreshTitle();
+    });
+    connect(results, &ResultsPage::startRequested, m_workspace, &Workspace::start);
+    connect(results, &ResultsPage::remedyRequested, this, &MainWindow::tryRemedy);
+    connect(sweepPage, &SweepPage::failed, m_messageBar, &MessageBar::showError);
+    connect(m_finished, &FinishedRunsPage::failed, m_messageBar, &MessageBar::showError);
+    const auto showRun = [this](const QString& folder) {
+        m_files->openPath(folder, [this] { setPage(Page::results); });
+    };
+    connect(sweepPage, &SweepPage::openRunRequested, m_files, showRun);
+    connect(m_finished, &FinishedRunsPage::openRunRequested, m_files, showRun);
+    connect(m_files, &ScenarioFiles::sweepOpened, this, [this, sweepPage](const QString& folder) {
+        showComparison(Comparison::sweep);
+        sweepPage->sweep().open(folder);
+    });
+    connect(m_files, &ScenarioFiles::raceOpened, this, [this](const QString& folder) {
+        m_finished->addFolders({folder});
+        showComparison(Comparison::finishedRuns);
+    });
+    connect(results, &ResultsPage::folderComparisonRequested, this, [this](const QString& folder) {
+        if (m_finished->compareWith(folder)) {
+            showComparison(Comparison::finishedRuns);
+        }
+    });
+    connect(results, &ResultsPage::comparisonRequested, this, [this](const gossip::Scenario& run) {
+        showComparison(Comparison::race);
+        m_race->compareWithBaselines(run);
+    });
+    connect(prepare, &PreparePage::saveRequested, m_files, &ScenarioFiles::save);
+    m_prepare->addWidget(scrollable(makeImport(), m_prepare));
+    connect(prepare, &PreparePage::dataRequested, this, &MainWindow::showData);
+}
+
+/// Builds the widget tree from the outside in, because reparenting a widget reapplies the style sheet to it and all its
+/// children.
+void MainWindow::layOut()
+{
+    setCentralWidget(m_rootStack);
+    auto* normalView = new QWidget;
+    m_rootStack->addWidget(normalView);
+    auto* beside = new QVBoxLayout;  // The column next to the page rail.
+    beside->setSpacing(0);
+    beside->addWidget(m_runBar);
+    beside->addWidget(m_messageBar);
+    m_tour = new TourBar(m_workspace, normalView);
+    beside->addWidget(m_tour);
+    beside->addWidget(m_pages, 1);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(0);
+    row->addWidget(m_rail);
+    row->addLayout(beside, 1);
+    auto* column = new QVBoxLayout(normalView);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(0);
+    column->addLayout(row, 1);
+    makePages();
+    connectTour();
+    column->addWidget(m_status);
+    m_runBar->yieldToPrimaryButtonsOf(normalView);
+    m_presenter = new PresenterPage(m_workspace, m_runPage);
+    m_rootStack->addWidget(m_presenter);
+}
+
+void MainWindow::setPresenterMode(bool on)
+{
+    if (on == (m_rootStack->currentWidget() == m_presenter)) {
+        return;
+    }
+    if (on) {
+        setPage(Page::run);
+        m_rootStack->setCurrentWidget(m_presenter);
+        m_presenter->enter();
+    } else {
+        m_presenter->leave();
+        m_rootStack->setCurrentIndex(0);
+    }
+    menuBar()->setVisible(!on);
+    setWindowState(windowState().setFlag(Qt::WindowFullScreen, on));
+    m_actions->presenter->setChecked(on);
+}
+
+void MainWindow::connectFiles()
+{
+    const Actions& a = *m_actions;
+    connect(a.newScenario, &QAction::triggered, m_files,
+            [this] { m_files->newScenario([this] { setPage(Page::prepare); }); });
+    connect(a.open, &QAction::triggered, m_files, &ScenarioFiles::askAndOpen);
+    connect(a.openFolder, &QAction::triggered, m_files, &ScenarioFiles::askAndOpenFolder);
+    connect(a.save, &QAction::triggered, m_files, &ScenarioFiles::save);
+    connect(a.saveAs, &QAction::triggered, m_files, &ScenarioFiles::saveAs);
+    connect(a.saveReplay, &QAction::triggered, m_files, &ScenarioFiles::saveReplay);
+    connect(a.exportModel, &QAction::triggered, this, &MainWindow::showModelExport);
+    connect(a.copyCommand, &QAction::triggered, this, &MainWindow::copyCommand);
+    connect(m_files, &ScenarioFiles::interruptedRunOpened, this,
+            [this](const QString& folder) { offerInterruptedRun(folder, [] {}); });
+    connect(a.quit, &QAction::triggered, this, &QWidget::close);
+    connect(a.examples, &QMenu::aboutToShow, m_files, [this] { m_files->fillExamples(m_actions->examples); });
+    connect(a.recent, &QMenu::aboutToShow, m_files, [this] { m_files->fillRecent(m_actions->recent); });
+    connect(m_files, &ScenarioFiles::failed, m_messageBar, &MessageBar::showError);
+    connect(m_files, &ScenarioFiles::opened, m_messageBar, &QWidget::hide);
+    connect(m_race, &RacePage::failed, m_messageBar, &MessageBar::showError);
+    connect(m_workspace->run(), &RunSession::failureChanged, this, &MainWindow::showFailure);
+    connect(m_workspace->run(), &RunSession::failed, this, [this](const QString& sentence) {
+        if (!showFailure()) {
+            m_messageBar->showError(sentence);
+        }
+    });
+    connect(m_workspace->run(), &RunSession::started, m_messageBar, &QWidget::hide);
+    connect(m_workspace->document(), &ScenarioDocument::changed, this, &MainWindow::refreshTitle);
+    connect(m_workspace->document(), &ScenarioDocument::saved, this, &MainWindow::refreshTitle);
+}
+
+void MainWindow::connectRun()
+{
+    const Actions& a = *m_actions;
+    connect(a.start, &QAction::triggered, m_runBar, &RunBar::startOrResume);
+    connect(a.pause, &QAction::triggered, m_runBar, &RunBar::pauseOrResume);
+    connect(a.step, &QAction::triggered, m_workspace, &Workspace::step);
+    connect(a.stop, &QAction::triggered, m_workspace->run(), &RunSession::stop);
+    connect(a.cluster, &QAction::triggered, this, [this] { ClusterDialog::showFor(m_workspace, this); });
+    connect(a.crash, &QAction::triggered, m_runPage->strip(), &FaultStrip::toggleCrash);
+    connect(a.slow, &QAction::triggered, m_runPage->strip(), &FaultStrip::toggleSlowdown);
+    connect(a.cut, &QAction::triggered, m_runPage->strip(), &FaultStrip::togglePartition);
+    connect(a.restore, &QAction::triggered, m_runPage->editor(), &RunEditor::restoreAll);
+    connect(a.earlier, &QAction::triggered, m_history, [this] { m_history->lookBackBy(1.0); });
+    connect(a.later, &QAction::triggered, m_history, [this] { m_history->lookBackBy(-1.0); });
+    connect(a.toLive, &QAction::triggered, m_history, &RunHistory::backToLive);
+    connect(m_history, &RunHistory::wasReset, this, &MainWindow::refreshActions);
+    connect(m_history, &RunHistory::momentChanged, this, &MainWindow::refreshActions);
+    connect(a.undo, &QAction::triggered, m_runPage->editor(), &RunEditor::undo);
+    connect(a.redo, &QAction::triggered, m_runPage->editor(), &RunEditor::redo);
+    connect(m_runPage->editor(), &RunEditor::changed, this, &MainWindow::refreshActions);
+    connect(m_runPage->editor(), &RunEditor::canRestoreChanged, a.restore, &QAction::setEnabled);
+    connect(m_runBar, &RunBar::resultsRequested, this, [this] { setPage(Page::results); });
+    connect(m_runBar, &RunBar::resumeFromCheckpointRequested, this, [this] {
+        const QString folder = m_workspace->run()->folder();
+        m_files->prepareToOpen(folder, [this, folder] { m_workspace->resumeFromCheckpoint(folder); });
+    });
+    connect(m_runBar, &RunBar::raceRequested, this, [this] { showComparison(Comparison::race); });
+    connect(m_workspace->run(), &RunSession::phaseChanged, this, [this](RunSession::Phase phase) {
+        refreshActions();
+        refreshTitle();
+        if (phase == RunSession::Phase::loading && page() != Page::run) {
+            setPage(Page::run);
+        }
+    });
+    connect(m_work, &OngoingWork::ended, this, [this] {
+        if (m_closing) {
+            close();
+        }
+    });
+}
+
+void MainWindow::connectView()
+{
+    const Actions& a = *m_actions;
+    connect(m_rail, &PageRail::pagePicked, this, &MainWindow::setPage);
+    for (int i = 0; i < kPageCount; ++i) {
+        connect(a.pages[std::size_t(i)], &QAction::triggered, this, [this, i] { setPage(Page(i)); });
+    }
+    connect(a.simple, &QAction::triggered, this, [this] { setDetailed(false); });
+    connect(a.detailed, &QAction::triggered, this, [this] { setDetailed(true); });
+    connect(m_runPage, &RunPage::detailedChanged, this, &MainWindow::setDetailed);
+    connect(a.presenter, &QAction::toggled, this, &MainWindow::setPresenterMode);
+    connect(m_presenter, &PresenterPage::leaveRequested, this, [this] { setPresenterMode(false); });
+    for (int i = 0; i < 3; ++i) {
+        connect(a.themes[std::size_t(i)], &QAction::triggered, this,
+                [i] { ThemeStore::instance().setChoice(ThemeChoice(i)); });
+        connect(a.languages[std::size_t(i)], &QAction::triggered, this,
+                [this, i] { m_language.setChoice(kLanguages.at(i)); });
+    }
+    connect(a.manual, &QAction::triggered, this, [this] {
+        const QWidget* control = QApplication::focusWidget();
+        // The rail has the initial focus, so focus there does not indicate what the user wants help with.
+        ManualWindow::open(this, m_rail->isAncestorOf(control) ? nullptr : control);
+    });
+    connect(a.shortcuts, &QAction::triggered, this, [this] { showShortcuts(this, *m_actions); });
+    connect(a.whatsThis, &QAction::triggered, this, &QWhatsThis::enterWhatsThisMode);
+    connect(a.diagnostics, &QAction::triggered, this, &MainWindow::copyDiagnostics);
+    connect(a.about, &QAction::triggered, this, [this] { showAbout(this); });
+    a.themes[std::size_t(ThemeStore::instance().choice())]->setChecked(true);
+    a.languages[std::size_t(std::max<qsizetype>(0, kLanguages.indexOf(m_language.choice())))]->setChecked(true);
+}
+
+QSize MainWindow::availableScreenSize() const
+{
+    return screen()->availableGeometry().size() - QSize(0, kTitleBarHeight);
+}
+
+/// Limits the minimum size to the screen, which matters on small or highly scaled screens. Pages then scroll.
+void MainWindow::fitToScreen()
+{
+    setMinimumSize(kMinWindowSize.boundedTo(availableScreenSize()));
+}
+
+void MainWindow::showEvent(QShowEvent* event)
+{
+    QMainWindow::showEvent(event);
+    connect(windowHandle(), &QWindow::screenChanged, this, &MainWindow::fitToScreen, Qt::UniqueConnection);
+}
+
+void MainWindow::restoreSettings()
+{
+    const QSettings settings;
+    const QSize room = availableScreenSize();
+    fitToScreen();
+    resize(kInitialWindowSize.boundedTo(room));
+    if (room.width() <= kInitialWindowSize.width() || room.height() <= kInitialWindowSize.height()) {
+        setWindowState(Qt::WindowMaximized);
+    }
+    restoreGeometry(settings.value(QLatin1String(kGeometryKey)).toByteArray());
+    showDetailed(settings.value(QLatin1String(kDetailedSettingsKey), false).toBool());
+}
+
+void MainWindow::setDetailed(bool detailed)
+{
+    QSettings().setValue(QLatin1String(kDetailedSettingsKey), detailed);
+    showDetailed(detailed);
+}
+
+void MainWindow::showDetailed(bool detailed)
+{
+    QAction* const shown = detailed ? m_actions->detailed : m_actions->simple;
+    QAction* const other = detailed ? m_actions->simple : m_actions->detailed;
+    shown->setChecked(true);
+    shown->setShortcut({});  // The shortcut always belongs to the other mode, so that it toggles.
+    other->setShortcut(QKeySequence(QLatin1String(kDetailedShortcut)));
+    m_runPage->setDetailed(detailed);
+}
+
+void MainWindow::setPage(Page page)
+{
+    m_pages->setCurrentIndex(int(page));
+    m_rail->setPage(page);
+    const bool imports = m_prepare->currentIndex() == 1;
+    m_runPage->editor()->setForegroundStack(page != Page::prepare ? nullptr
+                                            : imports             ? m_import->history()
+                                                                  : m_workspace->document()->history());
+}
+
+void MainWindow::showComparison(Comparison what)
+{
+    setPage(Page::compare);
+    m_compare->setCurrentIndex(int(what));
+}
+
+void MainWindow::closeEvent(QCloseEvent* event)
+{
+    QSettings().setValue(QLatin1String(kGeometryKey), saveGeometry());
+    if (!m_closing && (!m_work->confirmEnd(tr("End it and close")) || (m_lock == nullptr && !m_files->maybeSave()))) {
+        return event->ignore();
+    }
+    // Wait for the final evaluation and the files. A second close request does not wait.
+    if (!m_closing && m_work->isActive()) {
+        m_closing = true;
+        m_work->stopAll();
+        return event->ignore();
+    }
+    event->accept();
+}
+
+void MainWindow::quitWithoutPrompt()
+{
+    m_recovery->keepOnExit();
+    m_closing = true;
+    const auto leave = [this] {
+        close();
+        QCoreApplication::exit();  // Also ends the event loop of an open dialog.
+    };
+    if (!m_work->isActive()) {
+        return leave();
+    }
+    connect(m_work, &OngoingWork::ended, this, leave);
+    m_work->stopAll();
+}
+
+void MainWindow::resizeEvent(QResizeEvent* event)
+{
+    const auto step = std::find_if(kTextSizeSteps.begin(), kTextSizeSteps.end(), [event](const TextSizeStep& one) {
+        return one.from.boundedTo(event->size()) == one.from;
+    });
+    ThemeStore::instance().setTextSize(step->px);
+    // Large windows default to the detailed view, unless the user has made a choice.
+    if (const QSettings settings; !settings.contains(QLatin1String(kDetailedSettingsKey))) {
+        showDetailed(textScale() > 1.0);
+    }
+    QMainWindow::resizeEvent(event);
+}
+
+void MainWindow::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        m_actions->retranslate();
+        applyWhatsThisTexts(this);
+        refreshActions();
+        refreshTitle();
+    }
+    QMainWindow::changeEvent(event);
+}
+
+void MainWindow::refreshActions()
+{
+    const Actions& a = *m_actions;
+    const RunSession::Phase phase = m_workspace->run()->phase();
+    const bool inProgress = m_workspace->run()->isInProgress();
+    a.saveReplay->setEnabled(m_workspace->run()->hasRun() && phase != RunSession::Phase::loading);
+    a.exportModel->setEnabled(m_workspace->run()->hasRun());
+    a.start->setEnabled(!m_workspace->run()->isActive() || phase == RunSession::Phase::paused);
+    a.pause->setEnabled(inProgress);
+    a.step->setEnabled(inProgress || !m_workspace->run()->isActive());
+    a.stop->setEnabled(inProgress || phase == RunSession::Phase::loading);
+    for (QAction* action : {a.crash, a.slow, a.cut}) {
+        action->setEnabled(inProgress);
+    }
+    a.restore->setEnabled(m_runPage->editor()->canRestore());
+    a.earlier->setEnabled((inProgress || !m_history->isEmpty()) && m_history->momentS().value_or(1.0) > 0.0);
+    for (QAction* action : {a.later, a.toLive}) {
+        action->setEnabled(m_history->momentS().has_value());
+    }
+    const RunEditor& edits = *m_runPage->editor();
+    a.undo->setEnabled(edits.canUndo());
+    a.redo->setEnabled(edits.canRedo());
+    m_actions->setUndoTexts(edits.undoText(), edits.redoText());
+}
+
+void MainWindow::refreshTitle()
+{
+    const gossip::Scenario& scenario = m_race->race().isActive() ? m_race->race().scenario() : m_workspace->scenario();
+    setWindowTitle(scenarioTitle(scenario) + QStringLiteral("[*]"));
+    setWindowModified(m_workspace->document()->isModified());
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The part of MainWindow that handles failed runs and copies diagnostics for support.
+#include "ui/shell/main_window.h"
+
+#include "ui/common/engine_text.h"
+#include "ui/common/runs_folder.h"
+#include "ui/common/message_bar.h"
+#include "ui/documents/scenario_files.h"
+
+#include <gossip/export/support_report.h>
+#include <gossip/run/failure.h>
+
+#include <QClipboard>
+#include <QDir>
+#include <QFileDialog>
+#include <QGuiApplication>
+#include <QLocale>
+#include <QScrollArea>
+
+namespace gossip::ui {
+
+/// After a failure with known remedies, switches from the Run page to the Results page, which lists them.
+/// \return True if the Results page is now showing the failure.
+bool MainWindow::showFailure()
+{
+    if (!m_workspace->run()->failure() || m_lock != nullptr) {
+        return false;
+    }
+    if (page() == Page::run) {
+        setPage(Page::results);
+        static_cast<QScrollArea*>(m_pages->currentWidget())->ensureVisible(0, 0);
+    }
+    return page() == Page::results;
+}
+
+void MainWindow::tryRemedy(const gossip::Remedy& remedy)
+{
+    const QString folder = m_workspace->run()->failure()->folder;
+    switch (remedy.action) {
+    case gossip::Remedy::Action::change: {
+        ScenarioDocument& document = *m_workspace->document();
+        const auto changed = gossip::parseScenario(gossip::toJson(document.scenario()), remedy.settings);
+        if (!changed) {  // The scenario was edited after the failure.
+            return m_messageBar->showError(engineText(changed.error()));
+        }
+        document.edit(*changed, {engineText(remedy.title), {}});
+        m_workspace->start();
+        break;
+    }
+    case gossip::Remedy::Action::resume:
+        m_files->prepareToOpen(folder, [this, folder] { m_workspace->resumeFromCheckpoint(folder); });
+        break;
+    case gossip::Remedy::Action::chooseFolder: {
+        const QString other = QFileDialog::getExistingDirectory(this, tr("Where runs are written"), runsFolder());
+        if (!other.isEmpty()) {
+            setRunsFolder(other);
+            m_workspace->start();
+        }
+        break;
+    }
+    case gossip::Remedy::Action::findData:
+        showData();
+        setPage(Page::prepare);
+    }
+}
+
+void MainWindow::copyDiagnostics()
+{
+    const RunSession& run = *m_workspace->run();
+    const QString shown = m_messageBar->isVisible() ? m_messageBar->message() : QString();
+    const QString window = QStringLiteral("Qt %1, %2, %3 × %4")
+                               .arg(QLatin1String(qVersion()), QLocale().name())
+                               .arg(width())
+                               .arg(height());
+    QGuiApplication::clipboard()->setText(QString::fromStdString(gossip::supportReportText(
+        {.folder = run.hasRun() ? QDir::toNativeSeparators(run.folder()).toStdString() : std::string(),
+         .scenario = m_workspace->scenario(),
+         .window = window.toStdString(),
+         .message = shown.toStdString()})));
+    m_messageBar->showPrompt(
+        tr("Copied: versions, this PC, the settings and the newest messages. No pictures, and no folders. "
+           "Paste it where you ask for help."),
+        {});
+}
+
+}  // namespace gossip::ui

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/status_line.h"
+
+#include "ui/session/race_controller.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/session/run_history.h"
+
+#include <QDir>
+#include <QEvent>
+#include <QFontMetrics>
+#include <QHBoxLayout>
+#include <QLocale>
+
+#include <algorithm>
+
+namespace gossip::ui {
+
+namespace {
+constexpr int kStatusRefreshMs = 500;
+constexpr double kPaceWarningThreshold = 0.95;  // A warning appears below this fraction of the requested pace.
+constexpr Px kStatusLineHeight(24);
+constexpr double kMaxFolderWidthFraction = 0.28;  // Relative to the width of the status line.
+constexpr Px kMaxFolderLabelWidth(420);           // Longer paths are elided in the middle.
+}  // namespace
+
+StatusLine::StatusLine(RunHistory* history, const RaceController* race, QWidget* painted, QWidget* parent)
+    : QWidget(parent),
+      m_history(history),
+      m_race(race),
+      m_painted(painted),
+      m_privacy(new QLabel(this)),
+      m_speed(new QLabel(this)),
+      m_frames(new QLabel(this)),
+      m_notes(new QLabel(this)),
+      m_folder(new QLabel(this))
+{
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(12, 0, 12, 0);
+    row->setSpacing(18);
+    for (QLabel* label : {m_privacy, m_speed, m_frames, m_folder, m_notes}) {
+        row->addWidget(label);
+    }
+    row->addStretch();
+    for (QLabel* label : {m_privacy, m_speed, m_frames, m_folder}) {
+        setRole(label, "muted");
+    }
+    setRole(m_notes, "warning");
+    m_folder->setObjectName(QStringLiteral("recordingFolder"));
+    m_folder->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    painted->installEventFilter(this);
+    connect(m_history->run(), &RunSession::phaseChanged, this, &StatusLine::refresh);
+    connect(m_race, &RaceController::phaseChanged, this, &StatusLine::refresh);
+    connect(&ThemeStore::instance(), &ThemeStore::changed, this, &StatusLine::refresh);
+    connect(&m_timer, &QTimer::timeout, this, &StatusLine::refresh);
+    m_timer.start(kStatusRefreshMs);
+    m_frameRateTimer.start();
+    refresh();
+}
+
+bool StatusLine::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Paint) {
+        ++m_paintCount;
+    }
+    return QWidget::eventFilter(watched, event);
+}
+
+void StatusLine::changeEvent(QEvent* event)
+{
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+    }
+    QWidget::changeEvent(event);
+}
+
+QString StatusLine::speedText() const
+{
+    const auto& speed = m_history->newestFacts().samplesPerSecond;
+    return speed && *speed > 0.0 ? tr("%1 pictures/s").arg(QLocale().toString(*speed, 'f', 0)) : QString();
+}
+
+QString StatusLine::folder() const
+{
+    return QDir::toNativeSeparators(m_race->isActive() ? QString::fromStdString(m_race->options().folder)
+                                                       : m_history->run()->folder());
+}
+
+QString StatusLine::folderText() const
+{
+    QString shown = folder();
+    if (shown.isEmpty()) {
+        return tr("Not recording");
+    }
+    if (shown.startsWith(QDir::homePath())) {
+        shown.replace(0, QDir::homePath().size(), QStringLiteral("~"));
+    }
+    shown = QFontMetrics(uiFont(12))
+                .elidedText(shown, Qt::ElideMiddle,
+                            int(std::min<double>(kMaxFolderLabelWidth, kMaxFolderWidthFraction * width())));
+    return m_race->isActive() || m_history->run()->isActive() ? tr("Recording: %1").arg(shown)
+           : m_history->isEmpty()                             ? tr("The run before this is in %1").arg(shown)
+                                                              : tr("Recorded in %1").arg(shown);
+}
+
+void StatusLine::refresh()
+{
+    setFixedHeight(kStatusLineHeight.rounded());
+    for (QLabel* label : {m_privacy, m_speed, m_frames, m_folder, m_notes}) {
+        label->setFont(uiFont(12));
+    }
+    m_privacy->setText(tr("Pictures never leave this PC"));
+    const bool running = m_history->run()->phase() == RunSession::Phase::running;
+    const qint64 elapsed = m_frameRateTimer.elapsed();
+    if (elapsed >= kStatusRefreshMs) {
+        m_frames->setText(running && m_painted->isVisible()
+                              ? tr("%1 frames/s drawn").arg(qRound(1000.0 * m_paintCount / double(elapsed)))
+                              : QString());
+        m_paintCount = 0;
+        m_frameRateTimer.restart();
+    }
+    m_speed->setText(running ? speedText() : QString());
+    m_folder->setText(folderText());
+    m_folder->setToolTip(folder());
+    QStringList notes;
+    const auto& [status, delta] = m_history->run()->latest();
+    if (running && m_history->run()->scenario().workers.stepMs > 0.0 && status.timeS > 2.0 &&
+        status.paceRatio < kPaceWarningThreshold) {
+        notes << tr("This PC reaches %1 % of the speed that was set").arg(qRound(100.0 * status.paceRatio));
+    }
+    if (delta.lossesSkipped + delta.messagesSkipped > 0) {
+        notes << tr("%1 samples not drawn")
+                     .arg(QLocale().toString(qulonglong(delta.lossesSkipped + delta.messagesSkipped)));
+    }
+    m_notes->setText(notes.join(QStringLiteral("   ")));
+    for (QLabel* label : {m_speed, m_frames, m_notes}) {
+        label->setVisible(!label->text().isEmpty());
+    }
+}
+
+}  // namespace gossip::ui
