@@ -1,25 +1,26 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 find_package(CLI11 REQUIRED)
-find_package(nlohmann_json REQUIRED)
 
-file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h)
+# What gossiplab-cli shares with the benchmark in tests/bench.
+gossip_add_module(gossip_cli_common cli/common MODULES gossip_core)
+target_include_directories(gossip_cli_common PUBLIC .)
+target_link_libraries(gossip_cli_common PUBLIC CLI11::CLI11)
+
+file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h cli/commands/*.cpp cli/commands/*.h)
 add_executable(gossiplab-cli ${cli_sources})
-gossip_join_sources(gossiplab-cli ${cli_sources})
-target_include_directories(gossiplab-cli PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-target_compile_options(gossiplab-cli PRIVATE ${GOSSIP_COLD_CODE})
-target_link_libraries(gossiplab-cli PRIVATE gossip::datasets gossip::engine CLI11::CLI11 nlohmann_json::nlohmann_json)
+target_link_libraries(gossiplab-cli PRIVATE gossip_cli_common gossip_datasets gossip_engine nlohmann_json::nlohmann_json)
 
 if(GOSSIP_GUI)
-    # A build without the window says that it makes no reports.
-    target_link_libraries(gossiplab-cli PRIVATE gossip::report)
+    # Reports are typeset with Qt. Without it, the commands that write them say so.
+    target_link_libraries(gossiplab-cli PRIVATE gossip_ui_report)
     target_compile_definitions(gossiplab-cli PRIVATE GOSSIP_REPORTS)
+
     add_executable(gossiplab gui/main.cpp)
-    target_compile_definitions(gossiplab PRIVATE GOSSIP_VERSION="${PROJECT_VERSION}")
-    target_link_libraries(gossiplab PRIVATE gossip::ui)
+    target_compile_definitions(gossiplab PRIVATE QT_NO_KEYWORDS QT_NO_CAST_FROM_ASCII GOSSIP_VERSION="${PROJECT_VERSION}")
+    target_link_libraries(gossiplab PRIVATE gossip_ui_shell)
 endif()
 
-# The program finds what is shipped relative to itself, so the build folder looks like an installed one.
-include(GNUInstallDirs)
+# The programs find the bundled scenarios and lessons relative to themselves, so the build folder mimics an installation.
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/share/gossiplab)
 foreach(shipped scenarios lessons)
     file(CREATE_LINK ${CMAKE_SOURCE_DIR}/resources/${shipped} ${CMAKE_BINARY_DIR}/share/gossiplab/${shipped}
@@ -31,4 +32,4 @@ install(TARGETS gossiplab-cli RUNTIME COMPONENT command)
 if(GOSSIP_GUI)
     install(TARGETS gossiplab RUNTIME COMPONENT window)
 endif()
-include(package.cmake)
+include(cmake/package.cmake)

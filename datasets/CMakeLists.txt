@@ -1,31 +1,44 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-find_package(ZLIB REQUIRED)
-find_package(LibArchive REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(Qt6 6.4 QUIET COMPONENTS Gui)   # reads pictures; the command line is built without it, too
+# The modules that read data, from the lowest to the highest.
+find_package(Qt6 6.4 QUIET COMPONENTS Gui)
 
-file(GLOB_RECURSE datasets_sources CONFIGURE_DEPENDS *.cpp *.h)
+function(gossip_datasets_module name)
+    gossip_add_module(gossip_datasets_${name} ${name} ${ARGN})
+    target_include_directories(gossip_datasets_${name} PUBLIC ${PROJECT_SOURCE_DIR})
+endfunction()
+
+gossip_datasets_module(common
+    MODULES gossip_core gossip_spec)
+gossip_datasets_module(io
+    MODULES gossip_core gossip_datasets_common
+    LIBRARIES LibArchive::LibArchive ZLIB::ZLIB)
+gossip_datasets_module(builtin
+    MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io)
+gossip_datasets_module(tables
+    MODULES gossip_core gossip_spec gossip_data gossip_datasets_common gossip_datasets_io
+    LIBRARIES nlohmann_json::nlohmann_json)
+gossip_datasets_module(images
+    MODULES gossip_core gossip_data gossip_metrics gossip_datasets_common gossip_datasets_io gossip_datasets_tables
+    LIBRARIES ZLIB::ZLIB nlohmann_json::nlohmann_json)
+gossip_datasets_module(import
+    MODULES gossip_core gossip_spec gossip_data gossip_metrics gossip_scenario gossip_datasets_common gossip_datasets_io
+            gossip_datasets_tables gossip_datasets_images
+    LIBRARIES ZLIB::ZLIB nlohmann_json::nlohmann_json)
+gossip_datasets_module(catalog
+    MODULES gossip_core gossip_spec gossip_data gossip_scenario gossip_lesson gossip_datasets_common gossip_datasets_io
+            gossip_datasets_builtin gossip_datasets_import)
+gossip_datasets_module(inference
+    MODULES gossip_core gossip_data gossip_metrics gossip_model_io gossip_datasets_common gossip_datasets_io
+            gossip_datasets_tables gossip_datasets_images
+    LIBRARIES nlohmann_json::nlohmann_json)
+
+add_library(gossip_datasets INTERFACE)
+target_link_libraries(gossip_datasets INTERFACE gossip_datasets_catalog gossip_datasets_inference)
+
+# Qt decodes JPEG, PNG and other image formats. A build without Qt reads Netpbm files only.
 if(TARGET Qt6::Gui)
-    list(FILTER datasets_sources EXCLUDE REGEX "/decode_without_qt\\.cpp$")
+    target_link_libraries(gossip_datasets_images PRIVATE Qt6::Gui)
+    set_source_files_properties(images/image_decoder_no_qt.cpp PROPERTIES HEADER_FILE_ONLY ON)
 else()
-    list(FILTER datasets_sources EXCLUDE REGEX "/decode_with_qt\\.cpp$")
+    set_source_files_properties(images/image_decoder_qt.cpp PROPERTIES HEADER_FILE_ONLY ON)
 endif()
-
-# Those without loops over pixels, cells or the bytes of a file are compiled for being soon built.
-set(cold_sources ${datasets_sources})
-list(FILTER cold_sources INCLUDE REGEX
-    "/(catalogue|import|import_texts|places|preprocessing|trial|cache|concerns|file_tree[a-z_]*|frozen_test|own_data|picture_source[a-z_]*|proposal|table_preprocessing|zip_file)\\.cpp$")
-add_library(gossip_datasets_cold OBJECT ${cold_sources})
-gossip_join_sources(gossip_datasets_cold ${cold_sources})
-target_compile_options(gossip_datasets_cold PRIVATE ${GOSSIP_COLD_CODE})
-
-list(REMOVE_ITEM datasets_sources ${cold_sources})
-add_library(gossip_datasets STATIC ${datasets_sources} $<TARGET_OBJECTS:gossip_datasets_cold>)
-add_library(gossip::datasets ALIAS gossip_datasets)
-gossip_join_sources(gossip_datasets ${datasets_sources})
-foreach(part gossip_datasets gossip_datasets_cold)
-    target_include_directories(${part} PUBLIC ${CMAKE_SOURCE_DIR})
-    target_link_libraries(${part}
-        PUBLIC gossip::engine
-        PRIVATE ZLIB::ZLIB LibArchive::LibArchive nlohmann_json::nlohmann_json $<TARGET_NAME_IF_EXISTS:Qt6::Gui>)
-endforeach()

@@ -1,69 +1,79 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-find_package(TBB REQUIRED)
-find_package(nlohmann_json REQUIRED)
-find_package(Protobuf REQUIRED)
-find_package(ZLIB REQUIRED)
-find_package(Eigen3 REQUIRED NO_MODULE)
-find_package(spdlog REQUIRED)
+# The engine's modules, from the lowest to the highest. Module <name> has its sources and internal headers in <name>/ and
+# its public headers in include/gossip/<name>/.
+function(gossip_engine_module name)
+    gossip_add_module(gossip_${name} include/gossip/${name} ${name} ${ARGN})
+    target_include_directories(gossip_${name} PUBLIC include PRIVATE .)
+    if(name STREQUAL "core")
+        target_precompile_headers(gossip_core PRIVATE
+            <algorithm> <filesystem> <functional> <map> <memory> <mutex> <optional> <random> <string> <vector>)
+    else()
+        target_precompile_headers(gossip_${name} REUSE_FROM gossip_core)
+    endif()
+endfunction()
 
-# Debian's dnnl-config.cmake insists on OpenCL headers; the CPU library needs none.
-find_path(DNNL_INCLUDE_DIR dnnl.hpp REQUIRED)
-find_library(DNNL_LIBRARY dnnl REQUIRED)
-# It runs on libgomp. Under clang OpenMP::OpenMP_CXX would be libomp: two runtimes in one process.
-find_library(GOMP_LIBRARY NAMES gomp libgomp.so.1 REQUIRED)
-add_library(gossip::dnnl UNKNOWN IMPORTED GLOBAL)
-set_target_properties(gossip::dnnl PROPERTIES
-    IMPORTED_LOCATION "${DNNL_LIBRARY}"
-    INTERFACE_INCLUDE_DIRECTORIES "${DNNL_INCLUDE_DIR}"
-    INTERFACE_LINK_LIBRARIES "${GOMP_LIBRARY}")
+gossip_engine_module(core
+    LIBRARIES ZLIB::ZLIB Threads::Threads)
+gossip_engine_module(spec
+    MODULES gossip_core)
+gossip_engine_module(topology
+    MODULES gossip_core gossip_spec
+    LIBRARIES Eigen3::Eigen)
+gossip_engine_module(network
+    MODULES gossip_core gossip_spec)
+gossip_engine_module(protocols protocols/common protocols/gossip protocols/synchronous protocols/server protocols/outer_step
+    MODULES gossip_core gossip_spec gossip_topology gossip_network)
+gossip_engine_module(data
+    MODULES gossip_core gossip_spec gossip_protocols)
+gossip_engine_module(nn nn/layers nn/kernels
+    MODULES gossip_core gossip_spec gossip_data
+    LIBRARIES TBB::tbb gossip::dnnl)
+gossip_engine_module(metrics
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn)
+gossip_engine_module(scenario
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_nn
+    LIBRARIES nlohmann_json::nlohmann_json)
+gossip_engine_module(run_store
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
+            gossip_scenario
+    LIBRARIES nlohmann_json::nlohmann_json spdlog::spdlog)
+gossip_engine_module(model_io
+    MODULES gossip_core gossip_spec gossip_data gossip_nn gossip_metrics gossip_scenario
+    LIBRARIES ZLIB::ZLIB gossip::onnx nlohmann_json::nlohmann_json)
+gossip_engine_module(cluster
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
+    LIBRARIES TBB::tbb)
+gossip_engine_module(run
+    MODULES gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
+            gossip_scenario gossip_run_store gossip_model_io gossip_cluster)
+gossip_engine_module(export
+    MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_nn gossip_scenario gossip_run_store
+            gossip_model_io gossip_run
+    LIBRARIES gossip::xlsxwriter nlohmann_json::nlohmann_json)
+gossip_engine_module(distributed distributed/transport distributed/session distributed/node
+    MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_data gossip_nn gossip_scenario
+            gossip_run_store gossip_cluster gossip_run
+    LIBRARIES gossip::zeromq nlohmann_json::nlohmann_json)
+gossip_engine_module(experiment
+    MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_nn gossip_metrics gossip_scenario
+            gossip_run_store gossip_run
+    LIBRARIES nlohmann_json::nlohmann_json)
+gossip_engine_module(lesson
+    MODULES gossip_core gossip_spec gossip_protocols gossip_data gossip_metrics gossip_scenario gossip_run)
+gossip_engine_module(report
+    MODULES gossip_core gossip_spec gossip_network gossip_protocols gossip_data gossip_metrics gossip_scenario
+            gossip_run_store gossip_model_io gossip_distributed gossip_experiment gossip_lesson)
 
-find_path(ONNX_INCLUDE_DIR onnx/onnx_pb.h REQUIRED)
-find_library(ONNX_LIBRARY onnx REQUIRED)
-find_library(ONNX_PROTO_LIBRARY onnx_proto REQUIRED)
-add_library(gossip::onnx INTERFACE IMPORTED GLOBAL)
-target_include_directories(gossip::onnx INTERFACE ${ONNX_INCLUDE_DIR})
-target_link_libraries(gossip::onnx INTERFACE ${ONNX_LIBRARY} ${ONNX_PROTO_LIBRARY} protobuf::libprotobuf)
-target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
+# The whole engine.
+add_library(gossip_engine INTERFACE)
+target_link_libraries(gossip_engine INTERFACE
+    gossip_core gossip_spec gossip_topology gossip_network gossip_protocols gossip_data gossip_nn gossip_metrics
+    gossip_scenario gossip_run_store gossip_model_io gossip_cluster gossip_run gossip_export gossip_distributed
+    gossip_experiment gossip_lesson gossip_report)
 
-find_path(XLSXWRITER_INCLUDE_DIR xlsxwriter.h REQUIRED)
-find_library(XLSXWRITER_LIBRARY xlsxwriter REQUIRED)
-add_library(gossip::xlsxwriter UNKNOWN IMPORTED GLOBAL)
-set_target_properties(gossip::xlsxwriter PROPERTIES
-    IMPORTED_LOCATION "${XLSXWRITER_LIBRARY}"
-    INTERFACE_INCLUDE_DIRECTORIES "${XLSXWRITER_INCLUDE_DIR}")
-
-add_library(gossip::zeromq INTERFACE IMPORTED GLOBAL)
-foreach(name czmq zmq sodium)
-    find_path(${name}_INCLUDE_DIR ${name}.h REQUIRED)
-    find_library(${name}_LIBRARY ${name} REQUIRED)
-    target_include_directories(gossip::zeromq INTERFACE ${${name}_INCLUDE_DIR})
-    target_link_libraries(gossip::zeromq INTERFACE ${${name}_LIBRARY})
-endforeach()
-
-# The rooms without loops over a step's numbers or over events are compiled for being soon built.
-file(GLOB_RECURSE cold_sources CONFIGURE_DEPENDS
-    distributed/*.cpp exporters/*.cpp lesson/*.cpp race/*.cpp report/*.cpp run/*.cpp scenario/*.cpp station/*.cpp sweep/*.cpp transport/*.cpp)
-add_library(gossip_engine_cold OBJECT ${cold_sources})
-gossip_join_sources(gossip_engine_cold ${cold_sources})
-target_compile_options(gossip_engine_cold PRIVATE ${GOSSIP_COLD_CODE})
-
-file(GLOB_RECURSE engine_sources CONFIGURE_DEPENDS *.cpp *.h)
-list(REMOVE_ITEM engine_sources ${cold_sources})
-add_library(gossip_engine STATIC ${engine_sources} $<TARGET_OBJECTS:gossip_engine_cold>)
-add_library(gossip::engine ALIAS gossip_engine)
-gossip_join_sources(gossip_engine ${engine_sources})
-# No errno: square roots become vector code.
-set_source_files_properties(core/normal.cpp nn/adamw.cpp PROPERTIES COMPILE_OPTIONS -fno-math-errno SKIP_PRECOMPILE_HEADERS ON)
-# The same bits in its plain code and in that for AVX2.
+# Without errno, square roots are vectorized.
+set_source_files_properties(core/gaussian_noise.cpp nn/adamw.cpp PROPERTIES
+    COMPILE_OPTIONS -fno-math-errno SKIP_PRECOMPILE_HEADERS ON)
+# Without fused multiply-adds, the scalar and the AVX2 update give the same bits.
 set_source_files_properties(nn/sgd.cpp PROPERTIES COMPILE_OPTIONS -ffp-contract=off SKIP_PRECOMPILE_HEADERS ON)
-# Only where it is said, so that a new version compiles one file.
 set_source_files_properties(core/version.cpp PROPERTIES COMPILE_DEFINITIONS GOSSIP_VERSION="${PROJECT_VERSION}")
-foreach(part gossip_engine gossip_engine_cold)
-    target_include_directories(${part} PUBLIC include PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})
-    target_link_libraries(${part}
-        PUBLIC gossip_build_flags Threads::Threads
-        PRIVATE gossip::dnnl gossip::onnx TBB::tbb ZLIB::ZLIB gossip::xlsxwriter nlohmann_json::nlohmann_json Eigen3::Eigen
-                spdlog::spdlog gossip::zeromq)
-    # The standard's headers are a third of what the compiler does here; every file still includes what it uses.
-    target_precompile_headers(${part} PRIVATE <algorithm> <functional> <map> <memory> <mutex> <optional> <random> <string> <vector>)
-endforeach()

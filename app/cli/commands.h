@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "tests/bench/engine/bench.h"
+#include "cli/common/output.h"
+
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/records.h>
@@ -12,10 +13,6 @@
 #include <vector>
 
 namespace gossip::cli {
-
-inline constexpr int kExitDone = 0;
-inline constexpr int kExitFailed = 1;    ///< The run failed, or its results could not be written.
-inline constexpr int kExitBadInput = 2;  ///< Invalid usage or input; nothing was run.
 
 /// Arguments of the `run` command.
 struct RunArguments {
@@ -131,15 +128,5 @@ int lessonCommand(const LessonArguments& arguments);
 /// Prints the information needed for a support request. Returns the exit code.
 /// \param folder  The folder of the run in question, or empty.
 int diagnosticsCommand(const std::string& folder);
-
-/// Measures the training speed of this computer. Returns the exit code.
-int benchCommand(const bench::BenchOptions& options, bool json);
-
-/// Writes \p text to stdout.
-/// \return The exit code: kExitFailed if writing failed, for example on a full disk. A closed pipe is not an error.
-int printOutput(const std::string& text);
-
-/// Writes one line to stderr, prefixed with the program name and with control characters replaced. Returns \p exitCode.
-int printDiagnostic(const std::string& sentence, int exitCode);
 
 }  // namespace gossip::cli

@@ -3,19 +3,18 @@
 #include "cli/commands/cluster.h"
 #include "cli/commands/export.h"
 #include "cli/commands/predict.h"
-#include "cli/number_options.h"
+#include "cli/common/number_options.h"
 #include "cli/scenario_file.h"
 #include "cli/sweep_help.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/core/process.h>
 #include <gossip/core/utf8.h>
+#include <gossip/nn/versions.h>
 
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
 #include <array>
-#include <cerrno>
 #include <cstdio>
 #include <exception>
 #include <sstream>
@@ -25,25 +24,6 @@
 #include <vector>
 
 namespace gossip::cli {
-
-int printOutput(const std::string& text)
-{
-    const bool written = std::fwrite(text.data(), 1, text.size(), stdout) == text.size();
-    if ((std::fflush(stdout) != 0 || !written) && errno != EPIPE) {
-        return printDiagnostic("The results could not be written to standard output", kExitFailed);
-    }
-    return kExitDone;
-}
-
-int printDiagnostic(const std::string& sentence, int exitCode)
-{
-    // It may quote an argument, which must not be able to send control codes to the terminal.
-    std::string line = sentence;
-    std::replace_if(
-        line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
-    std::fprintf(stderr, "gossiplab-cli: %s\n", line.c_str());
-    return exitCode;
-}
 
 namespace {
 
@@ -357,19 +337,6 @@ void addDiagnosticsCommand(CLI::App& app, std::string& folder)
     diagnostics->footer("No pictures, and of folders and files only the last part of their names.");
 }
 
-void addBenchCommand(CLI::App& app, bench::BenchOptions& options, bool& json)
-{
-    CLI::App* bench = app.add_subcommand(
-        "bench", "How fast this machine trains and exchanges, beside its limits (two or three minutes)");
-    addThreadsOption(*bench, options.threads, "Threads of the live runs");
-    bench->add_flag("--steps-only", options.stepsOnly, "Only the training steps (a quarter of a minute)");
-    bench->add_flag("--json", json, "Print JSON: seconds, bytes, and rates per second");
-    bench->footer("The limit of a step is the sum of the fastest bare primitives known here (convolutions, products, "
-                  "pooling, ReLU); the physical one is that of a loop that multiplies and adds in registers.\n"
-                  "With ONEDNN_MAX_CPU_ISA=AVX2 in the environment, all is as on a processor without AVX-512.\n"
-                  "Ctrl-C prints what was measured so far.");
-}
-
 int dispatch(int argc, char** argv)
 {
     CLI::App app("Gossip Lab on the command line: workers that learn together by gossip, without a server",
@@ -377,8 +344,6 @@ int dispatch(int argc, char** argv)
     RunArguments run;
     RaceArguments race;
     SweepArguments sweep;
-    bench::BenchOptions benchOptions;
-    bool json = false;
     ListArguments list;
     CostArguments cost;
     ReportArguments report;
@@ -402,7 +367,6 @@ int dispatch(int argc, char** argv)
     addLessonCommand(app, lesson);
     addClusterCommands(app, cluster);
     addDiagnosticsCommand(app, diagnosticsFolder);
-    addBenchCommand(app, benchOptions, json);
     app.set_version_flag("--version", versions());
     app.require_subcommand(1);
     app.footer("Examples:\n  gossiplab-cli run two-plants\n  gossiplab-cli list datasets\n  gossiplab-cli run --help");
@@ -420,15 +384,12 @@ int dispatch(int argc, char** argv)
         const std::string sentence = noCommand ? "\"" + extra.front() +
                                                      "\" is neither a command (run, race, sweep, list, cost, report, "
                                                      "data, predict, export, show, lesson, "
-                                                     "net, node, observe, control, diagnostics, bench) nor an option"
+                                                     "net, node, observe, control, diagnostics) nor an option"
                                                : stop.what();
         return printDiagnostic(sentence + "; see gossiplab-cli --help", kExitBadInput);
     }
     if (cluster.chosen) {
         return cluster.chosen(cluster);
-    }
-    if (app.got_subcommand("bench")) {
-        return benchCommand(benchOptions, json);
     }
     if (app.got_subcommand("cost")) {
         return costCommand(cost);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cli/signals.h"
+#include "cli/common/signals.h"
 
 #include <chrono>
 #include <optional>

@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/report.h"
 
-#include "cli/terminal_format.h"
-
+#include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/run_store/summary_writer.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/run_store/summary_writer.h>
 
 #include <algorithm>
 #include <cmath>

@@ -4,9 +4,8 @@
 #include "cli/status_line.h"
 
 #include <gossip/metrics/records.h>
-#include <gossip/run/run.h>
-#include <gossip/spec/scenario.h>
 #include <gossip/run/time_left.h>
+#include <gossip/spec/scenario.h>
 
 #include <optional>
 #include <string>

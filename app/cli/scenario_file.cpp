@@ -2,14 +2,15 @@
 #include "cli/scenario_file.h"
 
 #include "cli/commands.h"
-#include "cli/signals.h"
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
 #include "cli/status_line.h"
-#include "cli/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 #include "datasets/import/frozen_test_set.h"
 
-#include <gossip/scenario/data_path.h>
 #include <gossip/core/process.h>
+#include <gossip/scenario/data_path.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <cerrno>

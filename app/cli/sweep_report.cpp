@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/sweep_report.h"
 
+#include "cli/common/terminal_format.h"
 #include "cli/report.h"
-#include "cli/terminal_format.h"
 
 #include <nlohmann/json.hpp>
 

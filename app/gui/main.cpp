@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/lesson_catalog.h"
-#include "ui/common/engine_text.h"
 #include "ui/common/bundled_files.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/learn/lesson_library.h"
-#include "ui/common/language.h"
 #include "ui/shell/main_window.h"
-#include "ui/help/manual.h"
+#include "ui/shell/manual_controls.h"
 #include "ui/shell/termination_notifier.h"
 
 #include <gossip/core/process.h>

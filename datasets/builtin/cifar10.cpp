@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/builtin/cifar10.h"
 
-#include "datasets/io/byte_source.h"
 #include "datasets/builtin/idx_reader.h"
+#include "datasets/io/byte_source.h"
 #include "datasets/io/tar_reader.h"
 
 #include <gossip/core/utf8.h>

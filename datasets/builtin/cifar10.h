@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/catalog/catalog.h"
+#include "datasets/common/load_progress.h"
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/spec/dataset_spec.h>
 
 #include <filesystem>
 #include <functional>

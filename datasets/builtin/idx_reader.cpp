@@ -242,9 +242,4 @@ Result<void> checkLabels(const std::vector<std::uint16_t>& labels, int classes, 
     return {};
 }
 
-Error loadCancelled()
-{
-    return error(GOSSIP_TEXT("Loading the data set was cancelled"));
-}
-
 }  // namespace gossip::datasets

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/catalog/catalog.h"
+#include "datasets/common/load_progress.h"
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
+#include <gossip/data/dataset.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -35,8 +35,5 @@ Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path);
 
 /// Fails when a label is not below \p classes.
 Result<void> checkLabels(const std::vector<std::uint16_t>& labels, int classes, const std::string& path);
-
-/// Returns the error that reports cancellation by the progress callback.
-Error loadCancelled();
 
 }  // namespace gossip::datasets

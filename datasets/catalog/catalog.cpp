@@ -4,14 +4,13 @@
 #include "datasets/builtin/cifar10.h"
 #include "datasets/builtin/digits.h"
 #include "datasets/builtin/idx_folder.h"
-#include "datasets/builtin/idx_reader.h"
-#include "datasets/import/user_dataset.h"
-#include "datasets/io/standard_folders.h"
 #include "datasets/builtin/stripes.h"
 #include "datasets/builtin/surface.h"
+#include "datasets/import/user_dataset.h"
+#include "datasets/io/standard_folders.h"
 
-#include <gossip/scenario/data_path.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/scenario/data_path.h>
 
 #include <algorithm>
 #include <array>

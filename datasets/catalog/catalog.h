@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
+#include "datasets/common/load_progress.h"
+
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/spec/dataset_spec.h>
 
 #include <functional>
 #include <string>
@@ -37,9 +39,6 @@ bool isSynthetic(const DatasetSpec& spec);
 /// Returns the number of training images after applying the limit, or 0 for a user dataset, whose size is unknown until
 /// it is read.
 int trainingCount(const DatasetSpec& spec);
-
-/// Progress callback, called with a fraction from 0 to 1 while loading. It returns false to cancel.
-using LoadProgress = std::function<bool(double share)>;
 
 /// Loads a scenario's dataset and applies `train_limit` and `test_limit`. All input is bounded and validated; an error
 /// is one sentence that names the file.

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_cache.h"
 
-#include "datasets/io/fast_hash.h"
 #include "datasets/images/image_sample.h"
+#include "datasets/io/fast_hash.h"
 #include "datasets/io/json_numbers.h"
 #include "datasets/io/standard_folders.h"
 

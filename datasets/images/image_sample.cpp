@@ -2,9 +2,9 @@
 #include "datasets/images/image_sample.h"
 
 #include "datasets/images/decode_pool.h"
-#include "datasets/io/fast_hash.h"
 #include "datasets/images/image_format.h"
 #include "datasets/images/image_scaler.h"
+#include "datasets/io/fast_hash.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/import_report.h"
 #include "datasets/images/image_decoder.h"
 #include "datasets/images/image_store.h"
 
 #include <gossip/data/dataset.h>
-#include <gossip/spec/scenario.h>
 
 #include <cstdint>
 #include <span>

@@ -2,9 +2,9 @@
 #include "datasets/images/image_source.h"
 
 #include "datasets/io/byte_source.h"
+#include "datasets/io/file_names.h"
 #include "datasets/io/unicode_normalization.h"
 #include "datasets/tables/csv_table.h"
-#include "datasets/io/file_names.h"
 #include "datasets/tables/table_columns.h"
 
 #include <gossip/core/string_utils.h>

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_store.h"
 
-#include "datasets/builtin/idx_reader.h"
-#include "datasets/images/image_cache.h"
 #include "datasets/images/decode_pool.h"
-#include "datasets/io/fast_hash.h"
+#include "datasets/images/image_cache.h"
 #include "datasets/images/image_sample.h"
+#include "datasets/io/fast_hash.h"
 
 #include <gossip/core/mutex.h>
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/load_progress.h"
 #include "datasets/io/image_files.h"
+
+#include <gossip/data/dataset.h>
 
 namespace gossip::datasets {
 

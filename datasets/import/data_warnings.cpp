@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/data_warnings.h"
 
+#include "datasets/import/import.h"
+
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
 
 #include <span>

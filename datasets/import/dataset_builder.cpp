@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/dataset_builder.h"
 
-#include "datasets/io/unicode_normalization.h"
-#include "datasets/tables/csv_table.h"
 #include "datasets/import/frozen_test_set.h"
 #include "datasets/import/lots.h"
 #include "datasets/import/split.h"
+#include "datasets/io/file_names.h"
+#include "datasets/io/unicode_normalization.h"
+#include "datasets/tables/csv_table.h"
 
-#include <gossip/metrics/inspection.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/metrics/inspection.h>
 
 #include <algorithm>
 #include <map>
@@ -458,27 +459,6 @@ Result<BuiltDataset> DatasetBuilder::finish()
 }
 
 }  // namespace
-
-void sortClasses(std::vector<std::string>& names, char decimal)
-{
-    std::sort(names.begin(), names.end(), [decimal](const std::string& a, const std::string& b) {
-        const std::optional<double> first = parseCellNumber(a, decimal);
-        const std::optional<double> second = parseCellNumber(b, decimal);
-        if (first.has_value() != second.has_value()) {
-            return first.has_value();
-        }
-        return first && *first != *second ? *first < *second : a < b;
-    });
-}
-
-std::unordered_set<std::string> excludedNames(const ImportSpec& options)
-{
-    std::unordered_set<std::string> names;
-    for (const std::string& name : options.exclude) {
-        names.insert(normalizeNfc(name));
-    }
-    return names;
-}
 
 Result<BuiltDataset> buildDataset(SourceSamples input, const DatasetSpec& spec)
 {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
+#include "datasets/common/import_report.h"
+
+#include <gossip/data/dataset.h>
 
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <unordered_set>
 #include <vector>
 
 /// Turns the samples of a source (images or table rows) into a dataset and a report of where each sample went.
@@ -31,12 +32,6 @@ struct SourceSamples {
     std::vector<std::uint8_t> pixels;  ///< samples × shape for images; empty for a table, whose values are added later.
     std::string preprocessing;         ///< See Dataset::preprocessing.
 };
-
-/// Sorts numbers first, in numeric order, followed by text in alphabetical order.
-void sortClasses(std::vector<std::string>& names, char decimal = '.');
-
-/// Returns the manually excluded samples, normalized like SampleReport::name. No warnings should be raised about them.
-std::unordered_set<std::string> excludedNames(const ImportSpec& options);
 
 /// The result of buildDataset().
 struct BuiltDataset {

@@ -2,8 +2,10 @@
 #include "datasets/import/import.h"
 
 #include "datasets/import/data_warnings.h"
-#include "datasets/import/user_dataset.h"
 #include "datasets/import/proposal.h"
+#include "datasets/import/user_dataset.h"
+
+#include <gossip/scenario/parser.h>
 
 #include <memory>
 #include <utility>

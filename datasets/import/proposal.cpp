@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/proposal.h"
 
-#include <gossip/metrics/inspection.h>
+#include "datasets/import/import.h"
+
 #include <gossip/core/utf8.h>
+#include <gossip/metrics/inspection.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
+#include "datasets/common/import_report.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/user_dataset.h"
 
-#include "datasets/builtin/idx_reader.h"
-#include "datasets/import/dataset_builder.h"
-#include "datasets/io/file_names.h"
 #include "datasets/images/image_source.h"
 #include "datasets/images/image_store.h"
+#include "datasets/import/dataset_builder.h"
+#include "datasets/io/file_names.h"
+#include "datasets/io/tar_reader.h"
 #include "datasets/tables/table_reader.h"
 #include "datasets/tables/table_values.h"
-#include "datasets/io/tar_reader.h"
 
 #include <gossip/core/string_utils.h>
 

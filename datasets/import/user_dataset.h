@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
+#include "datasets/common/load_progress.h"
 #include "datasets/import/shortcut_detection.h"
 
 #include <gossip/data/dataset.h>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/inference/predictor.h"
 
-#include "datasets/tables/csv_cell.h"
 #include "datasets/images/decode_pool.h"
+#include "datasets/inference/preprocessing.h"
 #include "datasets/io/file_names.h"
 #include "datasets/io/file_tree.h"
+#include "datasets/tables/csv_cell.h"
 #include "datasets/tables/table_values.h"
-#include "datasets/inference/preprocessing.h"
 
 #include <gossip/core/mutex.h>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/catalog/catalog.h"
+#include "datasets/common/load_progress.h"
 
+#include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/model_io/model_file.h>
-#include <gossip/core/result.h>
 
 #include <cstddef>
 #include <cstdint>

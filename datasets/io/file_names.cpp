@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_names.h"
 
-#include "datasets/io/unicode_normalization.h"
 #include "datasets/io/text_encoding.h"
+#include "datasets/io/unicode_normalization.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
@@ -152,6 +152,15 @@ std::string joinPathComponents(const std::vector<std::string_view>& parts)
         path += part;
     }
     return path;
+}
+
+std::unordered_set<std::string> excludedNames(const ImportSpec& options)
+{
+    std::unordered_set<std::string> names;
+    for (const std::string& name : options.exclude) {
+        names.insert(normalizeNfc(name));
+    }
+    return names;
 }
 
 }  // namespace gossip::datasets

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
+#include "datasets/common/import_report.h"
 
 #include <optional>
 #include <string>
 #include <string_view>
+#include <unordered_set>
 #include <vector>
 
 /// Heuristics that interpret the file, folder and column names of a user dataset.
@@ -38,5 +39,8 @@ std::vector<std::string_view> pathComponents(std::string_view path);
 
 /// Joins path components with slashes; the inverse of pathComponents().
 std::string joinPathComponents(const std::vector<std::string_view>& parts);
+
+/// Returns the manually excluded samples, normalized like SampleReport::name. No warnings should be raised about them.
+std::unordered_set<std::string> excludedNames(const ImportSpec& options);
 
 }  // namespace gossip::datasets

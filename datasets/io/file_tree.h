@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/load_progress.h"
 #include "datasets/io/image_files.h"
 
 #include <cstddef>

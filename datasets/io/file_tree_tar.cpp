@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/io/file_tree.h"
 
-#include "datasets/builtin/idx_reader.h"
 #include "datasets/io/tar_reader.h"
 
 #include <algorithm>

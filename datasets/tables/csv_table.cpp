@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/tables/csv_table.h"
 
-#include "datasets/tables/csv_record_reader.h"
 #include "datasets/io/gunzip.h"
 #include "datasets/io/text_encoding.h"
+#include "datasets/tables/csv_record_reader.h"
 
 #include <algorithm>
 #include <array>
@@ -396,6 +396,18 @@ Result<CsvTable> readCsv(std::span<const std::uint8_t> bytes, const std::string&
     return content ? readUncompressedCsv(*content, source, options)
                    : error(GOSSIP_TEXT("%1: its gzip data are damaged or cut off, or hold more than %2 MB"),
                            {source, std::to_string(kMaxCsvBytes >> 20U)});
+}
+
+void sortClasses(std::vector<std::string>& names, char decimal)
+{
+    std::sort(names.begin(), names.end(), [decimal](const std::string& a, const std::string& b) {
+        const std::optional<double> first = parseCellNumber(a, decimal);
+        const std::optional<double> second = parseCellNumber(b, decimal);
+        if (first.has_value() != second.has_value()) {
+            return first.has_value();
+        }
+        return first && *first != *second ? *first < *second : a < b;
+    });
 }
 
 }  // namespace gossip::datasets

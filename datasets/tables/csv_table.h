@@ -2,7 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/spec/dataset_spec.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -65,5 +65,8 @@ TextFormat formatOf(const CsvTable& table);
 /// Parses a whole cell as a number. Thousands separators, a percent sign (ignored) and full-width digits are accepted.
 /// Returns nullopt for other text and for non-finite values.
 std::optional<double> parseCellNumber(std::string_view cell, char decimal);
+
+/// Sorts numbers first, in numeric order, followed by text in alphabetical order.
+void sortClasses(std::vector<std::string>& names, char decimal = '.');
 
 }  // namespace gossip::datasets

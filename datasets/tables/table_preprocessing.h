@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/common/import_report.h"
 #include "datasets/tables/csv_table.h"
 
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
 
 #include <cstddef>
 #include <optional>

@@ -2,12 +2,11 @@
 #include "datasets/tables/table_reader.h"
 
 #include "datasets/io/byte_source.h"
-#include "datasets/builtin/idx_reader.h"
-#include "datasets/import/dataset_builder.h"
 #include "datasets/io/fast_hash.h"
-#include "datasets/tables/target_leakage.h"
+#include "datasets/io/file_names.h"
 #include "datasets/tables/table_columns.h"
 #include "datasets/tables/table_roles.h"
+#include "datasets/tables/target_leakage.h"
 
 #include <gossip/core/utf8.h>
 

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_columns.h"
 
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
 
 #include <cstddef>
 #include <optional>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
+#include "datasets/common/import_report.h"
 #include "datasets/tables/csv_table.h"
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
+#include <gossip/data/dataset.h>
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/import/import.h"
 #include "datasets/tables/csv_table.h"
 #include "datasets/tables/table_preprocessing.h"
 

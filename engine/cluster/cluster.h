@@ -2,9 +2,9 @@
 #pragma once
 
 #include "cluster/cluster_view.h"
+#include "cluster/message_router.h"
 #include "cluster/node_directory.h"
 #include "cluster/node_lifecycle.h"
-#include "cluster/message_router.h"
 
 #include <cstdint>
 #include <optional>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/protocols/protocol.h>
-
 #include <gossip/metrics/records.h>
+#include <gossip/protocols/protocol.h>
 
 #include <cstdint>
 

@@ -3,7 +3,7 @@
 
 #include "cluster/nodes.h"
 
-#include <gossip/run/run.h>
+#include <gossip/metrics/run_status.h>
 
 #include <cstdint>
 #include <memory>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/spec/scenario.h>
+#include <gossip/spec/fault.h>
 
 #include <cstdint>
 #include <optional>

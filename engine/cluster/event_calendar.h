@@ -5,8 +5,6 @@
 #include "cluster/event_queue.h"
 #include "core/prefetch.h"
 
-#include <gossip/spec/scenario.h>
-
 #include <cstddef>
 #include <cstdint>
 #include <limits>

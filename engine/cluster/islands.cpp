@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/islands.h"
 
-#include <gossip/protocols/catalog.h>
-
 #include <algorithm>
 #include <functional>
 #include <map>

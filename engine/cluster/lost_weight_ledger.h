@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/protocols/protocol.h>
-
 #include <gossip/core/mutex.h>
+#include <gossip/protocols/protocol.h>
 
 namespace gossip {
 

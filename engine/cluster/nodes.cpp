@@ -2,10 +2,11 @@
 #include "cluster/nodes.h"
 
 #include "cluster/node_directory.h"
-#include "core/vector_ops.h"
 #include "core/rounding.h"
+#include "core/vector_ops.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <algorithm>
 #include <utility>

@@ -8,8 +8,8 @@
 #include "core/prefetch.h"
 #include "network/network.h"
 
-#include <gossip/network/active_faults.h>
 #include <gossip/core/mutex.h>
+#include <gossip/network/active_faults.h>
 #include <gossip/topology/topology.h>
 
 #include <atomic>

@@ -2,12 +2,12 @@
 #pragma once
 
 #include "cluster/work.h"
-#include <gossip/core/aligned.h>
-#include <gossip/core/philox.h>
-#include <gossip/protocols/protocol.h>
 #include "protocols/common/robust_aggregator.h"
 
+#include <gossip/core/aligned.h>
 #include <gossip/core/mutex.h>
+#include <gossip/core/philox.h>
+#include <gossip/protocols/protocol.h>
 #include <gossip/spec/scenario.h>
 
 #include <atomic>

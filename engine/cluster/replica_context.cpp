@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/replica_context.h"
 
-#include "network/compression.h"
 #include "core/vector_ops.h"
+#include "network/compression.h"
 #include "network/event_format.h"
 
 #include <algorithm>

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "cluster/cluster.h"
+
 #include <gossip/core/state_stream.h>
 
 #include <functional>

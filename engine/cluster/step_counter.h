@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/counter.h"
+
 #include <gossip/core/state_stream.h>
 
 #include <cstdint>

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cluster/work.h"
 
-#include <gossip/core/aligned.h>
 #include "core/gaussian_noise.h"
 #include "data/augment.h"
 #include "data/initial_vector.h"
 #include "nn/adamw.h"
 #include "nn/sgd.h"
+
+#include <gossip/core/aligned.h>
 
 #include <optional>
 #include <utility>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/result.h>
 #include <gossip/core/atomic_file.h>
+#include <gossip/core/result.h>
 
 #include <cstdint>
 #include <string>

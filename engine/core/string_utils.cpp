@@ -2,6 +2,7 @@
 #include <gossip/core/string_utils.h>
 
 #include <algorithm>
+#include <charconv>
 #include <cstddef>
 
 namespace gossip {
@@ -37,6 +38,16 @@ std::string toLowerAscii(std::string_view text)
     std::transform(small.begin(), small.end(), small.begin(),
                    [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
     return small;
+}
+
+std::optional<double> parseCsvNumber(std::string_view text)
+{
+    if (text == "nan") {
+        return std::numeric_limits<double>::quiet_NaN();
+    }
+    double value = 0.0;
+    const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), value);
+    return code == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
 }
 
 }  // namespace gossip

@@ -2,7 +2,6 @@
 #include "data/augment.h"
 
 #include <gossip/data/augment.h>
-#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <cassert>
@@ -181,6 +180,33 @@ Result<AugmentPreviews> augmentedPreviews(const AugmentSpec& augment, std::span<
         augmenter(image, augmentations[i], std::span(previews.pixels).subspan(i * window->size(), window->size()));
     }
     return previews;
+}
+
+Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images)
+{
+    const int largest = std::min(images.height, images.width);
+    if (augment.crop > largest) {
+        return error(GOSSIP_TEXT("training.augment.crop: %1 is not possible with pictures of %2 × %3 pixels; allowed: "
+                                 "0 (whole pictures) to %4"),
+                     {std::to_string(augment.crop), std::to_string(images.width), std::to_string(images.height),
+                      std::to_string(largest)});
+    }
+    const ImageShape window = augment.crop == 0 ? images : ImageShape{images.channels, augment.crop, augment.crop};
+    if (augment.quarterTurns && window.height != window.width) {
+        return error(
+            GOSSIP_TEXT("training.augment.quarter_turns: pictures of %1 × %2 pixels are not square and cannot be "
+                        "turned; leave it off, or cut squares out of them with training.augment.crop"),
+            {std::to_string(window.width), std::to_string(window.height)});
+    }
+    const int furthest = std::min(window.height, window.width) / 2;
+    if (augment.shift > furthest) {
+        return error(
+            GOSSIP_TEXT("training.augment.shift: %1 would leave little of pictures of %2 × %3 pixels; allowed: 0 "
+                        "(none) to %4"),
+            {std::to_string(augment.shift), std::to_string(window.width), std::to_string(window.height),
+             std::to_string(furthest)});
+    }
+    return window;
 }
 
 }  // namespace gossip

@@ -4,7 +4,6 @@
 #include "data/batches.h"
 
 #include <gossip/data/dataset.h>
-#include <gossip/spec/scenario.h>
 
 #include <array>
 #include <cstddef>

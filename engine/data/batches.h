@@ -2,10 +2,9 @@
 #pragma once
 
 #include <gossip/core/philox.h>
-#include <gossip/core/state_stream.h>
-
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
+#include <gossip/core/state_stream.h>
+#include <gossip/data/dataset.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstdint>

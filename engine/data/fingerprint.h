@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/core/state_stream.h>
-
 #include <gossip/data/dataset.h>
 
 #include <optional>

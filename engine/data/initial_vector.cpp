@@ -2,8 +2,7 @@
 #include "data/initial_vector.h"
 
 #include <gossip/core/philox.h>
-
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/data/start_values.h>
 
 #include <algorithm>
 

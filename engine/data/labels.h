@@ -3,8 +3,8 @@
 
 #include "data/batches.h"
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
+#include <gossip/data/dataset.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstdint>

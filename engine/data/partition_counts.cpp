@@ -3,8 +3,8 @@
 
 #include "data/batches.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/protocols/catalog.h>
 
 namespace gossip {
 

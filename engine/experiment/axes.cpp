@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/axes.h"
 
-#include "scenario/simple_values.h"
-#include "scenario/scenario_document.h"
 #include "experiment/sobol.h"
+#include "scenario/scenario_document.h"
+#include "scenario/simple_values.h"
 
-#include <gossip/scenario/key_labels.h>
 #include <gossip/core/utf8.h>
+#include <gossip/scenario/key_labels.h>
 
 #include <algorithm>
 #include <array>

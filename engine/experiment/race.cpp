@@ -1,23 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/race.h>
 
+#include "core/elapsed.h"
 #include "core/files.h"
 #include "core/folder_lock.h"
-#include "run_store/run_folder.h"
 #include "experiment/race_curve.h"
 #include "experiment/race_files.h"
 #include "run/run_setup.h"
+#include "run_store/run_folder.h"
 #include "scenario/protocol_overrides.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/scenario/data_path.h>
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/metrics/inspection.h>
 #include <gossip/core/mutex.h>
 #include <gossip/core/process.h>
 #include <gossip/experiment/race_folder.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/protocols/catalog.h>
 #include <gossip/run/run.h>
 #include <gossip/run/time_left.h>
+#include <gossip/scenario/data_path.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <atomic>
@@ -38,11 +40,6 @@ using Steady = std::chrono::steady_clock;
 
 constexpr double kFirstSliceS = 0.01;  // On the run's clock.
 constexpr double kTargetRoundS = 0.1;  // Real time that one slice of all active runs should take.
-
-double secondsSince(Steady::time_point began)
-{
-    return std::chrono::duration<double>(Steady::now() - began).count();
-}
 
 /// An active run and the index of its RaceRun entry.
 struct ActiveRaceRun {

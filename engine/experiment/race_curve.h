@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/derived_metrics.h>
 #include <gossip/experiment/race_result.h>
+#include <gossip/metrics/derived_metrics.h>
 
 #include <vector>
 

@@ -2,10 +2,11 @@
 #include "experiment/race_files.h"
 
 #include "core/system_info.h"
-#include "spec/enum_names.h"
+#include "metrics/run_state_names.h"
 #include "run_store/csv_builder.h"
+#include "spec/enum_names.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/versions.h>
 
 #include <nlohmann/json.hpp>
 

@@ -2,9 +2,10 @@
 #include <gossip/experiment/race_folder.h>
 
 #include "core/files.h"
-#include "spec/enum_names.h"
-#include "run_store/csv_reader.h"
 #include "experiment/race_files.h"
+#include "metrics/run_state_names.h"
+#include "run_store/csv_reader.h"
+#include "spec/enum_names.h"
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/run_files.h>

@@ -4,9 +4,9 @@
 #include "experiment/race_metrics.h"
 #include "scenario/protocol_overrides.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <functional>

@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/specification.h"
 
-#include "scenario/keys.h"
-#include "scenario/simple_values.h"
-#include "scenario/scenario_document.h"
-#include "experiment/sweep_columns.h"
 #include "experiment/specification_paths.h"
+#include "experiment/sweep_columns.h"
 #include "experiment/sweep_names.h"
+#include "scenario/keys.h"
+#include "scenario/scenario_document.h"
+#include "scenario/simple_values.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/experiment/race.h>
 #include <gossip/core/utf8.h>
+#include <gossip/experiment/race.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <utility>

@@ -2,10 +2,10 @@
 #include <gossip/experiment/sweep.h>
 
 #include "core/files.h"
-#include "scenario/json_document.h"
 #include "experiment/halving.h"
-#include "experiment/trial_directory.h"
 #include "experiment/sweep_impl.h"
+#include "experiment/trial_directory.h"
+#include "scenario/json_document.h"
 
 #include <gossip/core/process.h>
 

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "experiment/sweep_impl.h"
 
+#include "core/elapsed.h"
 #include "core/files.h"
-#include "run_store/run_folder.h"
-#include "run/run_setup.h"
 #include "experiment/halving.h"
-#include "experiment/trial_directory.h"
 #include "experiment/specification.h"
+#include "experiment/trial_directory.h"
+#include "run/run_setup.h"
+#include "run_store/run_folder.h"
 
 #include <gossip/core/process.h>
 #include <gossip/run/time_left.h>
@@ -23,11 +24,6 @@ using Steady = std::chrono::steady_clock;
 
 constexpr int kAuxiliaryThreadsPerRun = 6;  // The threads of a run that do not train.
 constexpr double kMinEstimateDelayS = 2.0;  // The first moments are a poor basis for an estimate.
-
-double secondsSince(Steady::time_point began)
-{
-    return std::chrono::duration<double>(Steady::now() - began).count();
-}
 
 /// Returns the cost of a run as a fraction of a full-length run.
 double workOf(const SweepPlan& plan, const SweepRun& run)

@@ -6,8 +6,8 @@
 #include "experiment/dataset_cache.h"
 
 #include <gossip/core/mutex.h>
-#include <gossip/run/run.h>
 #include <gossip/experiment/sweep.h>
+#include <gossip/run/run.h>
 
 #include <algorithm>
 #include <atomic>

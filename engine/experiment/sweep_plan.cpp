@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/sweep_plan.h>
 
-#include "scenario/scenario_document.h"
 #include "experiment/halving.h"
+#include "experiment/specification.h"
 #include "experiment/specification_paths.h"
 #include "experiment/sweep_runs.h"
-#include "experiment/specification.h"
+#include "scenario/scenario_document.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/experiment/race.h>
 #include <gossip/core/utf8.h>
+#include <gossip/experiment/race.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <numeric>

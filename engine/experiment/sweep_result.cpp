@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/experiment/sweep_result.h>
 
-#include "spec/enum_names.h"
-#include "run_store/csv_builder.h"
-#include "experiment/race_metrics.h"
-#include "scenario/scenario_document.h"
-#include "experiment/sweep_columns.h"
 #include "experiment/halving.h"
+#include "experiment/race_metrics.h"
+#include "experiment/sweep_columns.h"
 #include "experiment/sweep_runs.h"
+#include "metrics/run_state_names.h"
+#include "run_store/csv_builder.h"
+#include "scenario/scenario_document.h"
+#include "spec/enum_names.h"
 
 #include <gossip/protocols/catalog.h>
 

@@ -6,6 +6,7 @@
 #include "scenario/json_document.h"
 
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <chrono>
@@ -20,7 +21,7 @@ namespace {
 namespace fs = std::filesystem;
 using Steady = std::chrono::steady_clock;
 
-constexpr double kFirstSliceS = 0.01;       // On the run's clock.
+constexpr double kFirstTrialSliceS = 0.01;  // On the run's clock.
 constexpr double kProgressIntervalS = 0.1;  // In real time.
 
 /// Returns a text that is equal for two runs of the same scenario, wherever their data are stored.
@@ -108,7 +109,7 @@ void runToEnd(Run& run, const std::function<void(const RunUpdate&)>& onProgress)
 {
     RunUpdate update;
     run.drain(update);  // A resumed run does not start at time 0.
-    double slice = kFirstSliceS;
+    double slice = kFirstTrialSliceS;
     Steady::time_point began = Steady::now();
     for (double untilS = update.status.timeS + slice; run.runUntil(untilS); untilS += slice) {
         run.drain(update);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/run/run.h>
 #include <gossip/experiment/sweep_plan.h>
 #include <gossip/experiment/sweep_result.h>
+#include <gossip/run/run.h>
 
 #include <cstddef>
 #include <functional>

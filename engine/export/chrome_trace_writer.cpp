@@ -6,11 +6,11 @@
 #include "export/wait_attribution.h"
 #include "run_store/timeline_csv.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/network/active_faults.h>
-#include <gossip/model_io/provenance.h>
-#include <gossip/run_store/run_files.h>
 #include <gossip/core/atomic_file.h>
+#include <gossip/model_io/provenance.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/run_store/run_files.h>
 
 #include <nlohmann/json.hpp>
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/export/run_export.h>
 
-#include "export/tensorboard_writer.h"
 #include "export/chrome_trace_writer.h"
+#include "export/tensorboard_writer.h"
 #include "export/xlsx_writer.h"
 
-#include <gossip/model_io/model_file.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/model_io/model_file.h>
 
 #include <algorithm>
 #include <filesystem>

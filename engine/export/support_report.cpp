@@ -4,7 +4,7 @@
 #include "core/files.h"
 #include "core/system_info.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/versions.h>
 
 #include <nlohmann/json.hpp>
 

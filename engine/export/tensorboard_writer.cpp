@@ -6,9 +6,10 @@
 #include "run_store/csv_headers.h"
 #include "run_store/csv_reader.h"
 
+#include <gossip/core/atomic_file.h>
+#include <gossip/core/string_utils.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>
-#include <gossip/core/atomic_file.h>
 
 #include <array>
 #include <bit>

@@ -4,10 +4,12 @@
 #include "run_store/csv_builder.h"
 #include "run_store/csv_reader.h"
 
+#include <gossip/core/atomic_file.h>
+#include <gossip/core/string_utils.h>
+#include <gossip/core/utf8.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>
-#include <gossip/core/utf8.h>
-#include <gossip/core/atomic_file.h>
+#include <gossip/scenario/fields.h>
 
 #include <xlsxwriter.h>
 

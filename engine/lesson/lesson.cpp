@@ -2,11 +2,12 @@
 #include <gossip/lesson/lesson.h>
 
 #include "core/files.h"
-#include "lesson/lesson_metric_names.h"
 #include "lesson/lesson_markdown.h"
+#include "lesson/lesson_metric_names.h"
 #include "scenario/simple_values.h"
 
 #include <gossip/scenario/data_path.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <filesystem>

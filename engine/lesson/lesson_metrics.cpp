@@ -3,9 +3,9 @@
 
 #include "lesson/lesson_metric_names.h"
 
+#include <gossip/metrics/traffic.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run/run.h>
-#include <gossip/metrics/traffic.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/run/run.h>
+#include <gossip/metrics/class_scores.h>
 
 #include <numeric>
 

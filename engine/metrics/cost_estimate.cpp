@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/metrics/cost_estimate.h>
+
 #include <gossip/protocols/catalog.h>
 
 #include <algorithm>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/core/aligned.h>
-
 #include <gossip/metrics/records.h>
 
 #include <cstddef>

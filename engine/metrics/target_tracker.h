@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/core/state_stream.h>
-
 #include <gossip/metrics/derived_metrics.h>
 
 namespace gossip::metrics {

@@ -3,7 +3,8 @@
 
 #include "network/network.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/data/augment.h>
+#include <gossip/nn/model_catalog.h>
 
 #include <array>
 #include <charconv>

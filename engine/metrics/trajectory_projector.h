@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/core/state_stream.h>
-
 #include <gossip/metrics/records.h>
 
 #include <array>

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/model_io/model_file.h>
 
-#include <gossip/core/aligned.h>
 #include "core/files.h"
 #include "data/batches.h"
+#include "metrics/score_accumulator.h"
 #include "model_io/onnx_reader.h"
 #include "model_io/safetensors.h"
-#include "metrics/score_accumulator.h"
 #include "nn/net.h"
 #include "nn/shapes.h"
 
+#include <gossip/core/aligned.h>
 #include <gossip/core/mutex.h>
 
 #include <algorithm>

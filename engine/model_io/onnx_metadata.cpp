@@ -4,6 +4,8 @@
 #include "core/checksum.h"
 
 #include <gossip/model_io/provenance.h>
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
 

@@ -4,8 +4,9 @@
 #include "core/checksum.h"
 #include "core/version.h"
 
-#include <gossip/scenario/data_path.h>
 #include <gossip/core/utf8.h>
+#include <gossip/scenario/data_path.h>
+#include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
 

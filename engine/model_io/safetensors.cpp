@@ -5,8 +5,8 @@
 
 #include "model_io/onnx_metadata.h"
 
-#include <gossip/core/string_utils.h>
 #include <gossip/core/atomic_file.h>
+#include <gossip/core/string_utils.h>
 
 #include <nlohmann/json.hpp>
 

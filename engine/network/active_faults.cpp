@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/network/active_faults.h>
 
-#include <gossip/protocols/catalog.h>
-
 #include <algorithm>
 #include <array>
 #include <functional>

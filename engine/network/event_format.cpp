@@ -2,7 +2,8 @@
 #include "network/event_format.h"
 
 #include "spec/enum_names.h"
-#include "run_store/csv_reader.h"
+
+#include <gossip/core/string_utils.h>
 
 #include <algorithm>
 #include <array>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/network/active_faults.h>
-#include <gossip/metrics/records.h>
 
 #include <optional>
 #include <string>

@@ -2,9 +2,7 @@
 #pragma once
 
 #include <gossip/core/state_stream.h>
-
 #include <gossip/network/active_faults.h>
-#include <gossip/spec/scenario.h>
 
 #include <vector>
 

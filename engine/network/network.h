@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/philox.h>
-#include <gossip/core/state_stream.h>
 #include "network/network_trace.h"
 
-#include <gossip/network/active_faults.h>
 #include <gossip/core/mutex.h>
-#include <gossip/metrics/records.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/core/philox.h>
+#include <gossip/core/state_stream.h>
+#include <gossip/network/active_faults.h>
 
 #include <cstddef>
 #include <cstdint>

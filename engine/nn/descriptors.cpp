@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/descriptors.h"
 
+#include <gossip/core/result.h>
+
 #include <utility>
 
 namespace gossip::nn {

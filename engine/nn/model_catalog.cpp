@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/model_catalog.h>
 
 #include "nn/shapes.h"
 
@@ -196,33 +196,6 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
         return shapes.error();
     }
     return layers;
-}
-
-Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images)
-{
-    const int largest = std::min(images.height, images.width);
-    if (augment.crop > largest) {
-        return error(GOSSIP_TEXT("training.augment.crop: %1 is not possible with pictures of %2 × %3 pixels; allowed: "
-                                 "0 (whole pictures) to %4"),
-                     {std::to_string(augment.crop), std::to_string(images.width), std::to_string(images.height),
-                      std::to_string(largest)});
-    }
-    const ImageShape window = augment.crop == 0 ? images : ImageShape{images.channels, augment.crop, augment.crop};
-    if (augment.quarterTurns && window.height != window.width) {
-        return error(
-            GOSSIP_TEXT("training.augment.quarter_turns: pictures of %1 × %2 pixels are not square and cannot be "
-                        "turned; leave it off, or cut squares out of them with training.augment.crop"),
-            {std::to_string(window.width), std::to_string(window.height)});
-    }
-    const int furthest = std::min(window.height, window.width) / 2;
-    if (augment.shift > furthest) {
-        return error(
-            GOSSIP_TEXT("training.augment.shift: %1 would leave little of pictures of %2 × %3 pixels; allowed: 0 "
-                        "(none) to %4"),
-            {std::to_string(augment.shift), std::to_string(window.width), std::to_string(window.height),
-             std::to_string(furthest)});
-    }
-    return window;
 }
 
 std::size_t parameterCount(const std::vector<LayerSpec>& layers, const ImageShape& input)

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/net.h"
 
-#include <gossip/core/aligned.h>
 #include "core/checksum.h"
-#include <gossip/core/philox.h>
 #include "nn/layers/convolution.h"
 #include "nn/layers/cross_entropy.h"
 #include "nn/layers/dropout.h"
-#include "nn/layers/linear.h"
-#include "nn/net_impl.h"
 #include "nn/layers/fused_convolution.h"
+#include "nn/layers/linear.h"
 #include "nn/layers/pooling.h"
 #include "nn/layers/relu.h"
+#include "nn/net_impl.h"
+
+#include <gossip/core/aligned.h>
+#include <gossip/core/philox.h>
 
 #include <algorithm>
 #include <cmath>

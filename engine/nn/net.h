@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/nn/model_catalog.h>
 
 #include <cstddef>
 #include <cstdint>

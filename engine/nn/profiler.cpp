@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/profiler.h"
 
-#include <gossip/core/philox.h>
 #include "nn/baseline_primitives.h"
 #include "nn/executor.h"
+
+#include <gossip/core/philox.h>
+#include <gossip/spec/scenario.h>
 
 #include <algorithm>
 #include <array>

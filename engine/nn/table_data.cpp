@@ -3,7 +3,7 @@
 
 #include "data/augment.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/model_catalog.h>
 
 #include <algorithm>
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/versions.h>
 
 #include "core/version.h"
 

@@ -57,12 +57,6 @@ bool isReliable(Delivery delivery, const ProtocolSpec& spec)
     return delivery == Delivery::protocolDefault ? findProtocol(spec.id)->reliable : delivery == Delivery::reliable;
 }
 
-std::optional<double> initialExchangeProbability(const ProtocolSpec& spec)
-{
-    const auto found = spec.parameters.find("probability");
-    return found == spec.parameters.end() ? std::nullopt : std::optional(found->second);
-}
-
 bool isPooled(const ProtocolSpec& spec)
 {
     const ProtocolInfo* info = findProtocol(spec.id);

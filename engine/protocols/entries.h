@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/protocols/protocol.h>
-
 #include <gossip/protocols/catalog.h>
+#include <gossip/protocols/protocol.h>
 #include <gossip/spec/scenario.h>
-#include <gossip/metrics/traffic.h>
 
 #include <functional>
 #include <map>

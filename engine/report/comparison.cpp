@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/report/comparison.h>
 
-#include "experiment/race_metrics.h"
 #include "experiment/race_curve.h"
-#include "report/sections.h"
+#include "experiment/race_metrics.h"
 #include "report/report_format.h"
+#include "report/sections.h"
 #include "scenario/keys.h"
 #include "scenario/scenario_document.h"
 

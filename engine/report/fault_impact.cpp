@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/fault_impact.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/network/active_faults.h>
 #include <gossip/metrics/outage_tracker.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/protocols/catalog.h>
 
 #include <algorithm>
 #include <utility>

@@ -3,8 +3,8 @@
 
 #include "report/fault_impact.h"
 
-#include <gossip/metrics/inspection.h>
 #include <gossip/experiment/race_result.h>
+#include <gossip/metrics/inspection.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstdint>

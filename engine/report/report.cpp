@@ -3,14 +3,13 @@
 
 #include "experiment/race_metrics.h"
 #include "report/findings.h"
+#include "report/report_format.h"
 #include "report/sections.h"
 #include "report/sweep_report.h"
-#include "report/report_format.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/scenario/command_line.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/model_io/model_file.h>
+#include <gossip/scenario/command_line.h>
 
 #include <algorithm>
 #include <chrono>

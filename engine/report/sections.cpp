@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "report/sections.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/metrics/derived_metrics.h>
 #include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/traffic.h>
 
 #include <algorithm>

@@ -5,6 +5,7 @@
 #include "report/report_format.h"
 
 #include <gossip/experiment/race_folder.h>
+#include <gossip/metrics/traffic.h>
 #include <gossip/report/report.h>
 #include <gossip/run_store/run_files.h>
 

@@ -5,11 +5,10 @@
 #include "report/findings.h"
 #include "report/report_format.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/report/dash_pattern.h>
-#include <gossip/metrics/derived_metrics.h>
 #include <gossip/distributed/node_agent.h>
+#include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/traffic.h>
+#include <gossip/report/dash_pattern.h>
 
 #include <utility>
 

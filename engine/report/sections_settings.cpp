@@ -7,6 +7,7 @@
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 #include "report/sweep_report.h"
 
 #include "experiment/race_metrics.h"
-#include "report/report_format.h"
 #include "experiment/sweep_runs.h"
+#include "report/report_format.h"
 
 #include <gossip/scenario/key_labels.h>
 

@@ -3,8 +3,8 @@
 #include "report/sweep_report.h"
 
 #include "experiment/race_metrics.h"
-#include "report/report_format.h"
 #include "experiment/sweep_runs.h"
+#include "report/report_format.h"
 
 #include <gossip/report/dash_pattern.h>
 #include <gossip/scenario/key_labels.h>
@@ -198,7 +198,7 @@ LocalizedText sweptValueText(const SweepReportData& view, const SweepDimension& 
 }
 
 /// Returns the table of settings, the best first.
-Table settingsTable(const SweepReportData& view)
+Table sweepSettingsTable(const SweepReportData& view)
 {
     std::vector<SweepDimension> differences = view.differences;
     std::stable_partition(differences.begin(), differences.end(), [](const SweepDimension& each) {
@@ -250,7 +250,7 @@ Section measuresOf(const SweepReportData& view)
     if (view.order.size() > 1) {
         addFigure(view, section.blocks);
     }
-    section.blocks.emplace_back(settingsTable(view));
+    section.blocks.emplace_back(sweepSettingsTable(view));
     if (view.withinLimits < view.order.size()) {
         section.blocks.emplace_back(
             Paragraph{Paragraph::Kind::note,

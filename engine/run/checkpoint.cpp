@@ -3,6 +3,9 @@
 
 #include "core/files.h"
 
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
+
 #include <algorithm>
 #include <filesystem>
 #include <fstream>

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/core/state_stream.h>
 #include "data/fingerprint.h"
-#include "run_store/run_folder.h"
 #include "run/run_setup.h"
+#include "run_store/run_folder.h"
+
+#include <gossip/core/state_stream.h>
 
 #include <chrono>
 #include <functional>

@@ -3,8 +3,6 @@
 
 #include "metrics/predicted_contraction.h"
 
-#include <gossip/protocols/catalog.h>
-
 #include <algorithm>
 #include <cmath>
 #include <limits>

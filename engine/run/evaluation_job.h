@@ -2,10 +2,10 @@
 #pragma once
 
 #include "cluster/work.h"
-#include <gossip/core/aligned.h>
 #include "metrics/score_accumulator.h"
 #include "nn/net.h"
 
+#include <gossip/core/aligned.h>
 #include <gossip/core/mutex.h>
 #include <gossip/metrics/records.h>
 #include <gossip/run/run.h>

@@ -3,6 +3,8 @@
 
 #include "scenario/json_document.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <algorithm>
 #include <cmath>
 #include <cstdio>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/metrics/records.h>
-#include <gossip/spec/scenario.h>
 
 #include <functional>
 #include <optional>

@@ -59,7 +59,7 @@ void summarizeWorkerAccuracy(Record& record)
     }
 }
 
-void estimateFromSketches(const distributed::Snapshot& remote, Record& record)
+void estimateFromSketches(const RemoteSnapshot& remote, Record& record)
 {
     std::vector<int> workers;
     std::vector<FlatArray> sketches;
@@ -82,7 +82,7 @@ void estimateFromSketches(const distributed::Snapshot& remote, Record& record)
 
 Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler,
                    std::shared_ptr<const nn::Net> net, std::shared_ptr<const TrainingData> data, UpdateQueue& updates,
-                   exporters::RunFolder* folder, distributed::DistributedSession* session)
+                   exporters::RunFolder* folder, RunCoordinator* coordinator)
     : m_scenario(scenario),
       m_cluster(cluster),
       m_scheduler(scheduler),
@@ -90,14 +90,14 @@ Recorder::Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& sc
       m_data(std::move(data)),
       m_updates(updates),
       m_folder(folder),
-      m_session(session),
+      m_coordinator(coordinator),
       m_target(scenario),
       m_diagnostics(scenario, cluster, m_net.get())
 {}
 
 void Recorder::recordStart()
 {
-    if (m_session) {
+    if (m_coordinator) {
         m_nextRecordS = m_scheduler.now();
         return;  // The record is now due and is taken once the other nodes have replied.
     }
@@ -114,8 +114,8 @@ Result<void> Recorder::poll()
     const bool mayEvaluate = m_scheduler.isCallerDriven() || (nowS >= m_cooldownUntilS && !evaluationRuns);
     // finish() takes the last record, with an evaluation.
     const bool isLast = m_scheduler.endReason() != ClusterEnd::none;
-    const bool isDue =
-        !isLast && nowS >= m_nextEvaluationS && mayEvaluate && !(m_session && m_session->isEvaluatedElsewhere());
+    const bool isDue = !isLast && nowS >= m_nextEvaluationS && mayEvaluate &&
+                       !(m_coordinator && m_coordinator->isEvaluatedElsewhere());
     const bool evaluate = isDue && pollRemoteSnapshot();
     const bool waits = isDue && !evaluate;
     if (!isLast && (evaluate || nowS >= m_nextRecordS + (waits ? m_scenario.recordingEveryS : 0.0))) {
@@ -130,15 +130,15 @@ Result<void> Recorder::poll()
 
 bool Recorder::pollRemoteSnapshot()
 {
-    m_remoteSnapshot = m_session ? m_session->pollSnapshot() : std::nullopt;
-    return !m_session || m_remoteSnapshot;
+    m_remoteSnapshot = m_coordinator ? m_coordinator->pollSnapshot() : std::nullopt;
+    return !m_coordinator || m_remoteSnapshot;
 }
 
 Record Recorder::finish()
 {
     constexpr double kAfterAllS = 1e-9;  // One tick later, as for commands: each instant has at most one record.
     const double nowS = m_scheduler.now();
-    const bool isTaken = nowS <= m_lastRecordS && (m_lastRecordEvaluated || !m_net) && !m_session;
+    const bool isTaken = nowS <= m_lastRecordS && (m_lastRecordEvaluated || !m_net) && !m_coordinator;
     while (!pollRemoteSnapshot()) {
         m_scheduler.runPendingWork();
     }
@@ -164,7 +164,7 @@ void Recorder::resume(const Record& newest)
 
 ClusterSnapshot Recorder::snapshotAt(double nowS)
 {
-    if (m_net || m_session) {
+    if (m_net || m_coordinator) {
         return m_cluster.snapshot(nowS);
     }
     ClusterSnapshot taken;
@@ -224,7 +224,7 @@ void Recorder::takeRecord(double nowS, bool evaluate)
     if (evaluate && m_net && !snapshot.living.empty()) {
         pending.job = std::make_shared<EvaluationJob>(m_net, m_data);
     }
-    const std::optional<distributed::Snapshot> remote = std::exchange(m_remoteSnapshot, std::nullopt);
+    const std::optional<RemoteSnapshot> remote = std::exchange(m_remoteSnapshot, std::nullopt);
     if (remote) {
         pending.record.weights = remote->weights;
         pending.record.metrics.valueMean = remote->valueMean;

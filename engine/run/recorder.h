@@ -2,13 +2,13 @@
 #pragma once
 
 #include "cluster/scheduler.h"
-#include "distributed/session/distributed_session.h"
-#include "run_store/run_folder.h"
 #include "metrics/consensus_rate.h"
 #include "metrics/target_tracker.h"
-#include "run/evaluation_job.h"
-#include "run/update_queue.h"
 #include "run/diagnostics_sampler.h"
+#include "run/evaluation_job.h"
+#include "run/run_coordinator.h"
+#include "run/update_queue.h"
+#include "run_store/run_folder.h"
 
 #include <algorithm>
 #include <deque>
@@ -30,7 +30,7 @@ public:
     /// and metrics that need all models are computed only at evaluations.
     Recorder(const Scenario& scenario, ClusterView& cluster, Scheduler& scheduler, std::shared_ptr<const nn::Net> net,
              std::shared_ptr<const TrainingData> data, UpdateQueue& updates, exporters::RunFolder* folder,
-             distributed::DistributedSession* session);
+             RunCoordinator* coordinator);
 
     /// Takes the record at time 0. Call it before the cluster starts.
     void recordStart();
@@ -103,8 +103,8 @@ private:
     std::shared_ptr<const TrainingData> m_data;
     UpdateQueue& m_updates;
     exporters::RunFolder* m_folder;
-    distributed::DistributedSession* m_session;
-    std::optional<distributed::Snapshot> m_remoteSnapshot;  ///< To be used by the next record.
+    RunCoordinator* m_coordinator;
+    std::optional<RemoteSnapshot> m_remoteSnapshot;  ///< To be used by the next record.
     metrics::TargetTracker m_target;
     metrics::ConsensusRate m_consensusRate;
     DiagnosticsSampler m_diagnostics;

@@ -7,6 +7,7 @@
 #include "run/run_impl.h"
 
 #include <gossip/core/process.h>
+#include <gossip/scenario/parser.h>
 
 #include <new>
 #include <system_error>
@@ -52,22 +53,22 @@ try {
 
 void Run::pause()
 {
-    m_impl->submit(distributed::FlowCommand::pause);
+    m_impl->submit(FlowCommand::pause);
 }
 
 void Run::resume()
 {
-    m_impl->submit(distributed::FlowCommand::resume);
+    m_impl->submit(FlowCommand::resume);
 }
 
 void Run::singleStep()
 {
-    m_impl->submit(distributed::FlowCommand::step);
+    m_impl->submit(FlowCommand::step);
 }
 
 void Run::requestStop()
 {
-    m_impl->submit(distributed::FlowCommand::stop);
+    m_impl->submit(FlowCommand::stop);
     leave();  // This also applies to a member that is not allowed to issue commands.
 }
 

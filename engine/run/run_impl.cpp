@@ -2,8 +2,8 @@
 #include "run/run_impl.h"
 
 #include "cluster/live_scheduler.h"
+#include "core/serialization.h"
 #include "network/fault_state.h"
-#include "distributed/transport/serialization.h"
 
 #include <gossip/run_store/run_files.h>
 
@@ -14,16 +14,17 @@ namespace gossip {
 
 Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder, const RunOptions& options,
                 Checkpoint* checkpoint)
-    : m_session(options.session),
+    : m_coordinator(options.coordinator),
       m_setup(std::move(prepared)),
       m_folder(std::move(folder)),
       m_updates(m_setup.scenario.recordTimeline && m_folder),
       m_scheduler(makeScheduler(
-          {m_setup.effective, m_setup.work, m_updates, m_ledger, m_session ? m_session->placement() : Placement()},
+          {m_setup.effective, m_setup.work, m_updates, m_ledger,
+           m_coordinator ? m_coordinator->placement() : Placement()},
           m_setup.net, {m_setup.threads, options.waitWhenStalled, checkpoint ? &checkpoint->reader() : nullptr})),
       m_cluster(m_scheduler->cluster()),
       m_recorder(m_setup.scenario, m_cluster, *m_scheduler, m_setup.net, m_setup.data, m_updates, m_folder.get(),
-                 m_session.get()),
+                 m_coordinator.get()),
       m_checkpointer(m_setup, m_folder.get(), checkpoint ? checkpoint->wallSeconds() : 0.0),
       m_keepsState(options.writesCheckpoints),
       m_timeline(m_setup.scenario.faults),
@@ -35,8 +36,8 @@ Run::Impl::Impl(RunSetup prepared, std::unique_ptr<exporters::RunFolder> folder,
         m_updates.load(checkpoint->reader(), m_cluster.workers(), m_cluster.server().has_value());
         constexpr bool kMayNameServer = true;  // A timeline may name a server that this protocol does not have.
         m_timeline = loadFaults(checkpoint->reader(), m_setup.scenario.workers.count, kMayNameServer);
-        if (m_session) {
-            transport::deserialize(checkpoint->reader(), m_savedLogEntries);
+        if (m_coordinator) {
+            transport::deserialize(checkpoint->reader(), m_savedCommandIds);
         }
     }
 }
@@ -114,18 +115,16 @@ Result<void> Run::Impl::restoreHistory(const Checkpoint& checkpoint)
 
 std::optional<NodeShare> Run::Impl::localShareOf(const RunOptions& options)
 {
-    return options.session ? std::optional(options.session->share()) : std::nullopt;
+    return options.coordinator ? std::optional(options.coordinator->share()) : std::nullopt;
 }
 
 void Run::Impl::launch(bool resumed)
 {
-    if (m_session) {
-        m_session->attach({static_cast<LiveScheduler&>(*m_scheduler),
-                           m_updates,
-                           m_ledger,
-                           {m_setup.effective, m_setup.net},
-                           [this](const distributed::LogEntry& entry) { apply(entry); }},
-                          {m_savedLogEntries.begin(), m_savedLogEntries.end()});
+    if (m_coordinator) {
+        m_coordinator->attach(
+            {static_cast<LiveScheduler&>(*m_scheduler), m_updates, m_ledger, m_setup,
+             [this](std::uint64_t id, double atS, const RunCommand& command) { apply(id, atS, command); }},
+            {m_savedCommandIds.begin(), m_savedCommandIds.end()});
     }
     m_controlThread = std::jthread([this, resumed] { controlLoop(resumed); });
 }
@@ -136,8 +135,8 @@ Run::Impl::~Impl()
     if (m_controlThread.joinable()) {
         m_controlThread.join();
     }
-    if (m_session) {
-        m_session->detach();
+    if (m_coordinator) {
+        m_coordinator->detach();
     }
 }
 
@@ -175,7 +174,7 @@ Result<void> Run::Impl::saveState()
     }
     std::string state;
     // Must not be called under the scheduler's lock.
-    const auto orders = m_session ? m_session->appliedEntryIds() : std::set<std::uint64_t>();
+    const auto appliedIds = m_coordinator ? m_coordinator->appliedCommandIds() : std::set<std::uint64_t>();
     m_scheduler->runQuiesced([&] {
         saved = writeEvents();
         state = m_checkpointer.serialize([&](StateWriter& out) {
@@ -183,12 +182,12 @@ Result<void> Run::Impl::saveState()
             m_recorder.save(out);
             m_updates.save(out);
             saveFaults(out, timeline());
-            if (m_session) {
-                transport::serialize(out, orders);
+            if (m_coordinator) {
+                transport::serialize(out, appliedIds);
             }
         });
     });
-    if (m_session && m_session->appliedEntryIds() != orders) {
+    if (m_coordinator && m_coordinator->appliedCommandIds() != appliedIds) {
         return saved;  // It is unknown whether this state includes the latest command, so keep the previous checkpoint.
     }
     return saved ? m_checkpointer.write(std::move(state)) : saved;
@@ -196,8 +195,8 @@ Result<void> Run::Impl::saveState()
 
 void Run::Impl::controlLoop(bool resumed)
 {
-    if (m_session) {
-        m_session->join();
+    if (m_coordinator) {
+        m_coordinator->join();
     }
     if (!resumed) {
         logRun("started",
@@ -206,7 +205,7 @@ void Run::Impl::controlLoop(bool resumed)
     }
     m_scheduler->start();
     if (hasReachedTarget()) {  // The run was killed while it was ending.
-        submit(distributed::FlowCommand::reached);
+        submit(FlowCommand::reached);
     }
     // The last checkpoint of a simulated run is taken before the step limit has had any effect, so resuming with a
     // higher limit gives the same result as having used that limit from the start.
@@ -216,7 +215,7 @@ void Run::Impl::controlLoop(bool resumed)
         m_scheduler->advance(std::min(m_recorder.nextS(), waitAtHorizon()));
         recorded = m_recorder.poll();
         if (hasReachedTarget()) {
-            submit(distributed::FlowCommand::reached);
+            submit(FlowCommand::reached);
         }
         if (recorded) {
             recorded = writeEvents();
@@ -232,8 +231,8 @@ void Run::Impl::controlLoop(bool resumed)
         m_scheduler->advance(m_recorder.nextS());
     }
     m_scheduler->pause();  // Freeze the end time, however long the last evaluations take.
-    if (m_session) {
-        m_session->drain();
+    if (m_coordinator) {
+        m_coordinator->drain();
     }
     m_recorder.flush();
     if (recorded && m_recorder.writeStatus() && !limited) {
@@ -265,36 +264,34 @@ void Run::Impl::leave()
     m_changed.notifyAll();
 }
 
-std::uint64_t Run::Impl::submit(distributed::LoggedCommand what)
+std::uint64_t Run::Impl::submit(RunCommand command)
 {
-    if (m_session) {
-        return m_session->issueCommand(std::move(what));
+    if (m_coordinator) {
+        return m_coordinator->issueCommand(std::move(command));
     }
     const std::uint64_t number = ++m_commands;
-    apply({number, 0.0, std::move(what)});
+    apply(number, 0.0, command);
     return number;
 }
 
-void Run::Impl::apply(const distributed::LogEntry& entry)
+void Run::Impl::apply(std::uint64_t id, double atS, const RunCommand& command)
 {
-    if (const Command* command = std::get_if<Command>(&entry.command)) {
-        const Fault* fault = std::get_if<Fault>(command);
+    if (const Command* posted = std::get_if<Command>(&command)) {
+        const Fault* fault = std::get_if<Fault>(posted);
         const std::optional<Fault> fitted =
             fault ? m_cluster.activeFaults()->restrictedToExistingNodes(*fault) : std::nullopt;
         if (fitted || !fault) {
-            m_scheduler->post(
-                {fitted ? *fitted : *command, entry.id, m_session ? std::optional(entry.atS) : std::nullopt});
+            m_scheduler->post({fitted ? *fitted : *posted, id, m_coordinator ? std::optional(atS) : std::nullopt});
         }
-    } else if (const auto* flow = std::get_if<distributed::FlowCommand>(&entry.command)) {
+    } else if (const auto* flow = std::get_if<FlowCommand>(&command)) {
         apply(*flow);
     } else {
-        setTimeline(std::get<std::vector<Fault>>(entry.command));
+        setTimeline(std::get<std::vector<Fault>>(command));
     }
 }
 
-void Run::Impl::apply(distributed::FlowCommand flow)
+void Run::Impl::apply(FlowCommand flow)
 {
-    using distributed::FlowCommand;
     switch (flow) {
     case FlowCommand::pause:
         m_scheduler->pause();

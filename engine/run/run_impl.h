@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/inspection.h>
-#include <gossip/core/mutex.h>
-#include <gossip/run/run.h>
-
-#include "cluster/scheduler.h"
 #include "cluster/lost_weight_ledger.h"
-#include "distributed/session/distributed_session.h"
+#include "cluster/scheduler.h"
 #include "model_io/onnx_writer.h"
-#include "run_store/run_folder.h"
 #include "run/checkpoint.h"
-#include "run/update_queue.h"
 #include "run/recorder.h"
+#include "run/run_coordinator.h"
 #include "run/run_setup.h"
+#include "run/update_queue.h"
+#include "run_store/run_folder.h"
+
+#include <gossip/core/mutex.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/run/run.h>
 
 #include <atomic>
 #include <memory>
@@ -51,9 +51,9 @@ struct Run::Impl {
     void leave();
     /// Issues an instruction to the whole run, across all of its processes.
     /// \return The instruction's number, or 0 if it was not accepted.
-    std::uint64_t submit(distributed::LoggedCommand what);
-    void apply(const distributed::LogEntry& entry);
-    void apply(distributed::FlowCommand flow);
+    std::uint64_t submit(RunCommand command);
+    void apply(std::uint64_t id, double atS, const RunCommand& command);
+    void apply(FlowCommand flow);
     [[nodiscard]] bool hasReachedTarget() const;
     [[nodiscard]] bool meetsStopLimits(const MetricsRow& end) const;
     Result<void> restoreHistory(const Checkpoint& checkpoint);
@@ -71,7 +71,7 @@ struct Run::Impl {
     [[nodiscard]] std::vector<Fault> timeline() const;
     void setTimeline(std::vector<Fault> faults);
 
-    std::shared_ptr<distributed::DistributedSession> m_session;  // Null unless the run is distributed.
+    std::shared_ptr<RunCoordinator> m_coordinator;  // Null unless the run is distributed.
     RunSetup m_setup;
     std::unique_ptr<exporters::RunFolder> m_folder;
     UpdateQueue m_updates;
@@ -81,7 +81,7 @@ struct Run::Impl {
     Recorder m_recorder;
     Checkpointer m_checkpointer;
     bool m_keepsState;
-    std::vector<std::uint64_t> m_savedLogEntries;  // See DistributedSession::attach().
+    std::vector<std::uint64_t> m_savedCommandIds;  // See RunCoordinator::attach().
 
     mutable Mutex m_timelineMutex;  // No other lock is acquired while this one is held.
     // The planned faults, including past ones; initially the scenario's.

@@ -4,11 +4,12 @@
 
 #include "metrics/consensus.h"
 
-#include <gossip/run/failure.h>
+#include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/nn/table_data.h>
-#include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/run/failure.h>
 
 #include <algorithm>
 #include <filesystem>
@@ -22,8 +23,8 @@ void Run::Impl::finalize(const Result<void>& recorded)
 {
     m_summary.final = m_recorder.finish();
     m_summary.weights = m_summary.final.weights;
-    if (m_session && m_session->role().host == Placement::kObserver) {
-        m_session->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
+    if (m_coordinator && m_coordinator->isObserver()) {
+        m_coordinator->detach();  // An observer keeps what it has seen; a node stays attached for later observers.
     }
     Result<void> outcome = recorded ? m_recorder.writeStatus() : recorded;
     m_summary.exchanges = m_cluster.network().exchanges();
@@ -49,7 +50,7 @@ void Run::Impl::finalize(const Result<void>& recorded)
     }
     m_summary.wallSeconds = m_checkpointer.wallSeconds();
     m_summary.evaluationShare = m_recorder.evaluationCpuSeconds() / (m_summary.wallSeconds * m_setup.threads);
-    m_summary.rejectedMessages = m_cluster.rejectedCount() + (m_session ? m_session->rejectedElsewhere() : 0);
+    m_summary.rejectedMessages = m_cluster.rejectedCount() + (m_coordinator ? m_coordinator->rejectedElsewhere() : 0);
     m_summary.sumWeightLost =
         m_summary.weights ? m_summary.weights->givenUp + m_summary.weights->vanished : m_ledger.lostWeight();
     const ClusterView::RobustnessTotals altered = m_cluster.robustnessTotals();
@@ -124,7 +125,7 @@ void Run::Impl::setOutcome(const Result<void>& recorded)
         }
         break;
     default:
-        if (m_session && m_session->phase() == distributed::SessionPhase::left) {
+        if (m_coordinator && m_coordinator->hasLeft()) {
             assign(RunState::stopped, "user",
                    {GOSSIP_TEXT("This PC has left the run, which was not stopped on the others."), {}});
         } else if (m_stopRequested) {
@@ -158,7 +159,7 @@ Result<void> Run::Impl::writeResults()
     }
     const std::optional<Inspection> inspected = inspection();
     if (Result<void> written =
-            m_session ? m_folder->writeFile("cluster.json", toJson(m_session->pcs())) : Result<void>();
+            m_coordinator ? m_folder->writeFile("cluster.json", m_coordinator->statusJson()) : Result<void>();
         !written) {
         return written;
     }

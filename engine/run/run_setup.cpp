@@ -1,20 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run/run_setup.h"
 
-#include <gossip/core/aligned.h>
 #include "core/system_info.h"
-#include <gossip/core/philox.h>
 #include "data/augment.h"
 #include "data/labels.h"
-#include <gossip/protocols/protocol.h>
 #include "run/precision.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/network/active_faults.h>
-#include <gossip/metrics/inspection.h>
+#include <gossip/core/aligned.h>
+#include <gossip/core/philox.h>
 #include <gossip/core/process.h>
-#include <gossip/nn/table_data.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/data/augment.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/network/active_faults.h>
+#include <gossip/nn/table_data.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/protocols/protocol.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <array>

@@ -5,9 +5,9 @@
 #include "data/fingerprint.h"
 #include "nn/net.h"
 
+#include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/records.h>
-#include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
 #include <memory>

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "cluster/cluster_host.h"
-#include "run_store/timeline_csv.h"
 #include "run/fault_history.h"
+#include "run_store/timeline_csv.h"
 
 #include <gossip/core/mutex.h>
-#include <gossip/run/run.h>
+#include <gossip/metrics/run_status.h>
 
 #include <vector>
 

@@ -3,6 +3,8 @@
 
 #include "run_store/csv_headers.h"
 
+#include <gossip/core/string_utils.h>
+
 #include <charconv>
 #include <cmath>
 #include <limits>
@@ -90,16 +92,6 @@ bool CsvReader::isHeader(std::string_view names) const
         }
     }
     return joined == names;
-}
-
-std::optional<double> parseCsvNumber(std::string_view text)
-{
-    if (text == "nan") {
-        return std::numeric_limits<double>::quiet_NaN();
-    }
-    double value = 0.0;
-    const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), value);
-    return code == std::errc() && end == text.data() + text.size() ? std::optional(value) : std::nullopt;
 }
 
 std::string FieldReader::text()

@@ -65,8 +65,4 @@ private:
     bool m_ok = true;
 };
 
-/// Parses all of \p text as a number, including "nan", "inf" and "-inf" as CsvBuilder writes them. Returns nullopt on
-/// failure.
-std::optional<double> parseCsvNumber(std::string_view text);
-
 }  // namespace gossip::exporters

@@ -3,13 +3,14 @@
 
 #include "core/files.h"
 #include "core/folder_lock.h"
+#include "network/event_format.h"
 #include "run_store/csv_headers.h"
 #include "run_store/csv_reader.h"
-#include "network/event_format.h"
 #include "run_store/summary_reader.h"
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/data_path.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <charconv>

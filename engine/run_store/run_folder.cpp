@@ -8,8 +8,8 @@
 #include "run_store/diagnostics_csv.h"
 #include "run_store/run_log.h"
 
-#include <gossip/scenario/data_path.h>
 #include <gossip/run_store/summary_writer.h>
+#include <gossip/scenario/data_path.h>
 
 #include <algorithm>
 #include <filesystem>

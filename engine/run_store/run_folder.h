@@ -5,10 +5,10 @@
 #include "core/folder_lock.h"
 #include "run_store/timeline_csv.h"
 
+#include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/metrics/records.h>
-#include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
 #include <array>

@@ -3,9 +3,10 @@
 
 #include "core/checksum.h"
 #include "core/system_info.h"
+#include "metrics/run_state_names.h"
 #include "spec/enum_names.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/versions.h>
 
 #include <nlohmann/json.hpp>
 #include <spdlog/logger.h>

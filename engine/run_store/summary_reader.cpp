@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/summary_reader.h"
 
+#include "metrics/run_state_names.h"
 #include "spec/enum_names.h"
 
-#include <gossip/run/run.h>
+#include <gossip/metrics/class_scores.h>
 
 #include <nlohmann/json.hpp>
 

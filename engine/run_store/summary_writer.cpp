@@ -2,12 +2,14 @@
 #include <gossip/run_store/summary_writer.h>
 
 #include "core/system_info.h"
-#include "spec/enum_names.h"
-#include "run_store/inspection_json.h"
 #include "metrics/predicted_contraction.h"
+#include "metrics/run_state_names.h"
+#include "run_store/inspection_json.h"
+#include "spec/enum_names.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/nn/versions.h>
+#include <gossip/protocols/catalog.h>
 #include <gossip/topology/topology.h>
 
 #include <nlohmann/json.hpp>

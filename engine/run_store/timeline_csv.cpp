@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run_store/timeline_csv.h"
 
-#include "spec/enum_names.h"
 #include "run_store/csv_headers.h"
 #include "run_store/csv_reader.h"
+#include "spec/enum_names.h"
 
 #include <cmath>
 #include <filesystem>

@@ -4,8 +4,10 @@
 #include "core/files.h"
 #include "scenario/json_document.h"
 
-#include <gossip/scenario/data_path.h>
 #include <gossip/core/process.h>
+#include <gossip/scenario/data_path.h>
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 
 #include <array>
 #include <charconv>

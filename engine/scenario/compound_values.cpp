@@ -2,8 +2,8 @@
 #include "scenario/compound_values.h"
 
 #include "spec/enum_names.h"
-#include <gossip/core/philox.h>
 
+#include <gossip/core/philox.h>
 #include <gossip/core/utf8.h>
 
 #include <algorithm>

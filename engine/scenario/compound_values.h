@@ -3,7 +3,7 @@
 
 #include "scenario/simple_values.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/spec/parameter_info.h>
 #include <gossip/spec/scenario.h>
 
 #include <map>

@@ -3,6 +3,8 @@
 
 #include "scenario/keys.h"
 
+#include <gossip/topology/topology_catalog.h>
+
 namespace gossip::scenario {
 
 namespace {

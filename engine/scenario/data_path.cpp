@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/scenario/data_path.h>
 
+#include <gossip/scenario/parser.h>
+
 #include <cstdlib>
 #include <filesystem>
 

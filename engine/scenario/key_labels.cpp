@@ -3,8 +3,9 @@
 
 #include "scenario/keys.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/core/utf8.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <algorithm>
 #include <array>
@@ -144,7 +145,7 @@ std::string lookUpLabel(const LabelTable& table, const std::string& choice)
 
 /// Returns the parameter \p name of the first protocol or topology in \p all that has it, or nullptr.
 template <class Described>
-const ParameterInfo* findParameter(const std::vector<Described>& all, const std::string& name)
+const ParameterInfo* findParameterInfo(const std::vector<Described>& all, const std::string& name)
 {
     for (const Described& each : all) {
         const auto found = std::find_if(each.parameters.begin(), each.parameters.end(),
@@ -185,7 +186,7 @@ FieldInfo describeKey(const std::string& path)
     }
     if (isOverride || isTopologyKey || path.starts_with("protocol.")) {
         if (const ParameterInfo* info =
-                isTopologyKey ? findParameter(topologies(), name) : findParameter(protocols(), name)) {
+                isTopologyKey ? findParameterInfo(topologies(), name) : findParameterInfo(protocols(), name)) {
             using Type = FieldInfo::Type;
             FieldInfo field;
             field.path = (isTopologyKey ? "topology." : "protocol.") + name;

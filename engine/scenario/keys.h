@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "spec/enum_names.h"
 #include "scenario/simple_values.h"
+#include "spec/enum_names.h"
 
+#include <gossip/scenario/fields.h>
 #include <gossip/spec/scenario.h>
 
 #include <functional>

@@ -3,7 +3,7 @@
 
 #include "scenario/compound_values.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/model_catalog.h>
 
 namespace gossip::scenario {
 

@@ -3,8 +3,6 @@
 
 #include "scenario/compound_values.h"
 
-#include <gossip/distributed/members.h>
-
 #include <algorithm>
 
 namespace gossip::scenario {

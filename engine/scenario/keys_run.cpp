@@ -5,6 +5,7 @@
 #include "scenario/protocol_overrides.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <algorithm>
 

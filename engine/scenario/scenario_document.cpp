@@ -3,8 +3,9 @@
 
 #include "scenario/keys.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/core/utf8.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <algorithm>
 #include <cmath>

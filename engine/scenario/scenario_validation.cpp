@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "scenario/scenario_validation.h"
 
-#include "spec/enum_names.h"
 #include "network/network_trace.h"
 #include "scenario/compound_values.h"
 #include "scenario/json_document.h"
+#include "spec/enum_names.h"
 
 #include <gossip/protocols/catalog.h>
-#include <gossip/distributed/members.h>
+#include <gossip/scenario/fields.h>
 #include <gossip/topology/topology.h>
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/records.h>
+#include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
 #include <array>
@@ -130,17 +130,6 @@ template <>
 struct EnumNames<Optimizer> {
     static constexpr std::array<std::pair<Optimizer, const char*>, 2> kAll{
         {{Optimizer::sgd, "sgd"}, {Optimizer::adamw, "adamw"}}};
-};
-
-template <>
-struct EnumNames<RunState> {
-    static constexpr std::array<std::pair<RunState, const char*>, 7> kAll{{{RunState::running, "running"},
-                                                                           {RunState::paused, "paused"},
-                                                                           {RunState::stopping, "stopping"},
-                                                                           {RunState::finished, "finished"},
-                                                                           {RunState::stopped, "stopped"},
-                                                                           {RunState::stalled, "stalled"},
-                                                                           {RunState::failed, "failed"}}};
 };
 
 template <>

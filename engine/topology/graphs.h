@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
 
 #include <cstddef>
 #include <cstdint>

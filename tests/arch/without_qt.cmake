@@ -6,7 +6,7 @@ cmake_minimum_required(VERSION 3.22)
 file(REMOVE_RECURSE "${SCRATCH}")
 execute_process(
     COMMAND ${CMAKE_COMMAND} -S "${ROOT}" -B "${SCRATCH}" -G Ninja -DCMAKE_DISABLE_FIND_PACKAGE_Qt6=ON
-        -DCMAKE_EXPORT_COMPILE_COMMANDS=ON -DGOSSIP_JOIN_SOURCES=OFF
+        -DCMAKE_EXPORT_COMPILE_COMMANDS=ON
     RESULT_VARIABLE result OUTPUT_VARIABLE output ERROR_VARIABLE output)
 if(NOT result EQUAL 0)
     message(FATAL_ERROR "cannot be configured without Qt:\n${output}")

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The parts of a training step and of an exchange, each by itself.
 #include <gossip/core/aligned.h>
-#include <gossip/core/philox.h>
+
 #include "core/vector_ops.h"
 #include "data/batches.h"
 #include "metrics/score_accumulator.h"
@@ -9,7 +9,7 @@
 #include "nn/profiler.h"
 #include "nn/sgd.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/core/philox.h>
 
 #include <benchmark/benchmark.h>
 

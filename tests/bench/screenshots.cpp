@@ -8,19 +8,20 @@
 // screenshots.sh makes the images small and puts them where README.md shows them.
 
 #include "tests/bench/user_dataset.h"
+
 #include "tests/bench/stage.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/format.h"
+#include "ui/compare/race_page.h"
 #include "ui/forms/field_editor.h"
 #include "ui/import/import_page.h"
-#include "ui/compare/race_page.h"
+#include "ui/learn/lesson_bar.h"
 #include "ui/results/prediction_panel.h"
 #include "ui/run/map/cluster_map.h"
-#include "ui/shell/actions.h"
-#include "ui/learn/lesson_bar.h"
-#include "ui/shell/main_window.h"
 #include "ui/run/presenter_page.h"
 #include "ui/run/run_page.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/main_window.h"
 
 #include <QAbstractButton>
 #include <QDir>

@@ -3,12 +3,12 @@
 // arrivals. Arguments: workers, numbers per worker. Step times vary by a tenth, one exchange in two steps, 1 ms of
 // latency. And steps a second of simulated training. Arguments: workers, threads.
 #include "tests/bench/engine/bench_case.h"
+
 #include "tests/bench/engine/vector_cluster.h"
 
 #include <gossip/run/run.h>
 
 #include <benchmark/benchmark.h>
-
 #include <malloc.h>
 
 namespace {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/common/theme/theme.h"
 #include "ui/common/language.h"
+#include "ui/common/theme/theme.h"
 
 #include <QApplication>
 #include <QTemporaryDir>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How long a person waits for the window, for a run's first drawn point, and for the data. Needs a display.
 #include "datasets/catalog/catalog.h"
+
 #include "tests/bench/stage.h"
 #include "ui/plot/time_chart.h"
 #include "ui/shell/main_window.h"
@@ -10,11 +11,12 @@
 #include <QTimer>
 #include <QXYSeries>
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <cstdio>
 #include <functional>
 #include <memory>
-#include <unistd.h>
 #include <utility>
 #include <vector>
 

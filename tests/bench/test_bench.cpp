@@ -4,9 +4,9 @@
 #include <QJsonObject>
 #include <QProcess>
 #include <QtTest>
+#include <sys/types.h>
 
 #include <csignal>
-#include <sys/types.h>
 
 namespace {
 
@@ -26,8 +26,8 @@ private Q_SLOTS:
 void TestBench::interruptPrintsWhatIsThereAsJsonAlone()
 {
     QProcess process;
-    process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-cli"), {QStringLiteral("bench"), QStringLiteral("--json"),
-                                                                    QStringLiteral("--threads"), QStringLiteral("1")});
+    process.start(QStringLiteral(GOSSIP_BIN_DIR "/gossiplab-bench"),
+                  {QStringLiteral("--json"), QStringLiteral("--threads"), QStringLiteral("1")});
     QByteArray progress;
     QTRY_VERIFY_WITH_TIMEOUT((progress += process.readAllStandardError()).contains("Measuring (0 %): memory"),
                              kPatienceMs);

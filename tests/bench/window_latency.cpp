@@ -6,6 +6,7 @@
 //   window_latency [WORKERS] [SECONDS]      under a real display (or Xvfb); prints one table
 
 #include "tests/bench/stage.h"
+
 #include "ui/run/map/cluster_map.h"
 #include "ui/shell/main_window.h"
 

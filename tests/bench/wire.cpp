@@ -3,8 +3,9 @@
 // push, from the Transport to the receiver's inbox and the receipt. With one at a time the time is the latency, answer
 // included.
 #include "distributed/session/reliable_channel.h"
-#include "tests/support/cluster_rig.h"
+
 #include "distributed/transport/mesh.h"
+#include "tests/support/cluster_rig.h"
 
 #include <benchmark/benchmark.h>
 #include <zmq.h>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "datasets/io/file_tree.h"
 #include "datasets/images/image_source.h"
+#include "datasets/io/file_tree.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/images/image_source.h"
-#include "tests/fuzz/fuzz_target.h"
 #include "tests/datasets/support/memory_tree.h"
+#include "tests/fuzz/fuzz_target.h"
 
 using namespace gossip;
 

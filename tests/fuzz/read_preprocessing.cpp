@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/tables/table_values.h"
 #include "datasets/inference/preprocessing.h"
-#include "tests/fuzz/fuzz_target.h"
+#include "datasets/tables/table_values.h"
 #include "tests/datasets/support/tables.h"
+#include "tests/fuzz/fuzz_target.h"
 
 using namespace gossip;
 

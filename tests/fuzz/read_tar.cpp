@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/fuzz/fuzzed_archive.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/fuzz/fuzzed_archive.h"
 
 #include <cstdio>
 

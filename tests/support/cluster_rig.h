@@ -4,7 +4,7 @@
 #include "core/vector_ops.h"
 #include "tests/support/serial_scheduler.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <cmath>
 #include <memory>

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/network/active_faults.h>
-#include <gossip/spec/scenario.h>
 
 #include <memory>
 #include <utility>

@@ -5,8 +5,6 @@
 #include "tests/support/random_fault.h"
 #include "tests/support/run_files.h"
 
-#include <gossip/protocols/catalog.h>
-
 #include <QString>
 
 #include <algorithm>

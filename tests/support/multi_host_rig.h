@@ -4,6 +4,8 @@
 #include "distributed/session/reliable_channel.h"
 #include "tests/support/cluster_rig.h"
 
+#include <gossip/protocols/catalog.h>
+
 #include <set>
 
 namespace gossip::test {

@@ -5,6 +5,8 @@
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 
+#include <gossip/protocols/catalog.h>
+
 #include <QString>
 
 #include <algorithm>

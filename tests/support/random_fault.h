@@ -2,8 +2,7 @@
 #pragma once
 
 #include <gossip/core/philox.h>
-
-#include <gossip/spec/scenario.h>
+#include <gossip/spec/fault.h>
 
 #include <array>
 

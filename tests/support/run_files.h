@@ -4,6 +4,7 @@
 #include "datasets/catalog/catalog.h"
 
 #include <gossip/run/run.h>
+#include <gossip/scenario/parser.h>
 
 #include <QByteArray>
 #include <QFile>

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "cluster/event_calendar.h"
+#include "datasets/catalog/catalog.h"
+
 #include <gossip/core/philox.h>
 
 #include <algorithm>

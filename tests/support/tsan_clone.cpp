@@ -2,9 +2,13 @@
 // QProcess starts a program by a clone() that shares the parent's memory until exec. ThreadSanitizer takes every
 // clone() for a fork, and dies of this one, so it goes past the sanitizer to the C library.
 
+#ifdef __has_feature
+#if __has_feature(thread_sanitizer)
 extern "C" int __clone(int (*run)(void*), void* stack, int flags, void* argument, ...);
 
 extern "C" int clone(int (*run)(void*), void* stack, int flags, void* argument, int* parent, void* storage, int* child)
 {
     return __clone(run, stack, flags, argument, parent, storage, child);
 }
+#endif
+#endif

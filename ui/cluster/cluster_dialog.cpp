@@ -2,10 +2,10 @@
 #include "ui/cluster/cluster_dialog.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/theme/role.h"
-#include "ui/common/save_dialog.h"
-#include "ui/common/format.h"
 #include "ui/common/explain_control.h"
+#include "ui/common/format.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/theme/role.h"
 
 #include <QBoxLayout>
 #include <QEvent>

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/format.h"
 
-#include "ui/common/engine_text.h"
-
 #include "datasets/catalog/catalog.h"
+#include "ui/common/engine_text.h"
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>

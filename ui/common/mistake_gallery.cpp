@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/mistake_gallery.h"
 
-#include "ui/common/theme/theme.h"
 #include "ui/common/table_row.h"
+#include "ui/common/theme/theme.h"
 
 #include <QFontMetricsF>
 #include <QHelpEvent>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/common/report_dialog.h"
 
-#include "ui/common/engine_text.h"
-#include "ui/common/theme/role.h"
-#include "ui/common/save_dialog.h"
-#include "ui/report/report_file.h"
-
 #include "datasets/catalog/catalog.h"
+#include "ui/common/engine_text.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/theme/role.h"
+#include "ui/report/report_file.h"
 
 #include <QCheckBox>
 #include <QComboBox>

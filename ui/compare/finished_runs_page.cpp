@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/finished_runs_page.h"
 
+#include "ui/common/background_job.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/background_job.h"
 #include "ui/compare/finished_runs_presentation.h"
-#include "ui/common/label_and_panel.h"
 
 #include <QDir>
 #include <QEvent>

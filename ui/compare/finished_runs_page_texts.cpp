@@ -2,9 +2,9 @@
 // The texts, file dialogs and exports of FinishedRunsPage.
 #include "ui/compare/finished_runs_page.h"
 
-#include "ui/common/save_dialog.h"
-#include "ui/common/format.h"
 #include "ui/common/explain_control.h"
+#include "ui/common/format.h"
+#include "ui/common/save_dialog.h"
 
 #include <QAbstractItemView>
 #include <QClipboard>

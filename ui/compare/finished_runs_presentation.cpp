@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/finished_runs_presentation.h"
 
+#include "datasets/import/import.h"
 #include "ui/common/engine_text.h"
-#include "ui/plot/series_buffer.h"
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
-#include "ui/forms/scenario_form.h"
 #include "ui/compare/sweep_presentation.h"
+#include "ui/forms/scenario_form.h"
+#include "ui/plot/series_buffer.h"
 #include "ui/report/report_language.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <QCoreApplication>
 #include <QDir>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/race_bars.h"
 
-#include "ui/plot_layout/axis_steps.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
+#include "ui/plot_layout/axis_steps.h"
 
 #include <QEvent>
 #include <QFontMetricsF>
@@ -25,18 +25,18 @@ constexpr double kHeading = 30.0;  // All lengths are in pixels.
 constexpr double kMinRaceRowHeight = 58.0;
 constexpr double kMaxRaceRowHeight = 140.0;  // Reached when few protocols share a large window.
 constexpr double kBarShare = 0.45;           // Fraction of the row height.
-constexpr double kMargin = 12.0;
-constexpr double kSample = 28.0;     // Length of the line sample next to a protocol's name.
-constexpr double kFlagWidth = 92.0;  // Space for the flag and the time to the right of the longest bar.
-constexpr double kEndText = 20.0;    // Distance from the end of a bar to its time.
-constexpr double kHatch = 6.0;       // Spacing of the hatching lines.
-constexpr double kFoot = 52.0;       // Height of the axis and the legend below it.
+constexpr double kBarMargin = 12.0;
+constexpr double kBarSampleLength = 28.0;  // Length of the line sample next to a protocol's name.
+constexpr double kFlagWidth = 92.0;        // Space for the flag and the time to the right of the longest bar.
+constexpr double kEndText = 20.0;          // Distance from the end of a bar to its time.
+constexpr double kHatch = 6.0;             // Spacing of the hatching lines.
+constexpr double kBarFoot = 52.0;          // Height of the axis and the legend below it.
 constexpr double kAxisText = 20.0;
 constexpr QSizeF kLegendBox(20.0, 12.0);
-constexpr int kTicks = 6;
+constexpr int kBarTicks = 6;
 constexpr double kAxisHeadroom = 1.05;  // Axis length relative to the longest bar while the race is running.
 
-QString secondsText(double seconds)
+QString barSecondsText(double seconds)
 {
     return RaceBars::tr("%1 s").arg(QLocale().toString(seconds, 'f', seconds < 10.0 ? 1 : 0));
 }
@@ -92,7 +92,7 @@ void RaceBars::setBars(std::vector<RaceProgress> bars)
 QSize RaceBars::minimumSizeHint() const
 {
     const double rows = double(std::max<std::size_t>(m_bars.size(), 2));
-    return (QSizeF(640.0, kHeading + kMinRaceRowHeight * rows + kFoot) * textScale()).toSize();
+    return (QSizeF(640.0, kHeading + kMinRaceRowHeight * rows + kBarFoot) * textScale()).toSize();
 }
 
 QSize RaceBars::sizeHint() const
@@ -123,7 +123,8 @@ void RaceBars::updateAccessibleText()
     for (const RaceProgress& bar : m_bars) {
         lines << tr("%1: %2, accuracy of the mean model %3, of the machines' own models %4, %5 sent")
                      .arg(protocolText(bar.protocol),
-                          bar.state == RaceProgress::State::reached ? secondsText(bar.seconds) : tr("goal not reached"),
+                          bar.state == RaceProgress::State::reached ? barSecondsText(bar.seconds)
+                                                                    : tr("goal not reached"),
                           percentText(bar.accuracy), percentText(bar.localAccuracy), byteCountText(bar.bytes));
     }
     setAccessibleName(tr("Race: time to the goal of each protocol"));
@@ -136,16 +137,17 @@ RaceBars::Columns RaceBars::columnsFor(const QSizeF& size) const
     const QFontMetricsF small(unscaledFont(12));
     Columns columns;
     columns.width = size.width();
-    columns.rowHeight = std::clamp((size.height() - kHeading - kFoot) / double(std::max<std::size_t>(m_bars.size(), 1)),
-                                   kMinRaceRowHeight, kMaxRaceRowHeight);
+    columns.rowHeight =
+        std::clamp((size.height() - kHeading - kBarFoot) / double(std::max<std::size_t>(m_bars.size(), 1)),
+                   kMinRaceRowHeight, kMaxRaceRowHeight);
     double name = 0.0;
     double longest = 0.0;
     for (const RaceProgress& bar : m_bars) {
         name = std::max(name, metrics.horizontalAdvance(protocolText(bar.protocol)));
         longest = std::max({longest, bar.seconds, bar.maxS});
     }
-    columns.left = kMargin + kSample + 8.0 + name + 14.0;
-    columns.traffic = size.width() - kMargin;
+    columns.left = kBarMargin + kBarSampleLength + 8.0 + name + 14.0;
+    columns.traffic = size.width() - kBarMargin;
     columns.localAccuracy = columns.traffic -
                             std::max(small.horizontalAdvance(tr("Data to the goal")),
                                      metrics.horizontalAdvance(QStringLiteral("88.88 GB"))) -
@@ -201,7 +203,7 @@ void RaceBars::drawAxis(QPainter& painter, const Columns& columns) const
     }
     const double bottom = kHeading + columns.rowHeight * double(m_bars.size());
     painter.setFont(unscaledFont(12));
-    for (const double tick : linearTicks(0.0, columns.longestS, kTicks)) {
+    for (const double tick : linearTicks(0.0, columns.longestS, kBarTicks)) {
         const double x = std::round(columns.x(tick)) + 0.5;
         painter.setPen(QPen(theme().grid, 1.0));
         painter.drawLine(QPointF(x, kHeading), QPointF(x, bottom));
@@ -252,10 +254,10 @@ void RaceBars::drawBar(QPainter& painter, const Columns& columns, const RaceProg
 {
     const QColor color = theme().protocolColor(bar.protocol);
     painter.setPen(theme().protocolPen(bar.protocol));
-    painter.drawLine(QPointF(kMargin, row.center().y()), QPointF(kMargin + kSample, row.center().y()));
+    painter.drawLine(QPointF(kBarMargin, row.center().y()), QPointF(kBarMargin + kBarSampleLength, row.center().y()));
     painter.setPen(theme().ink);
     painter.setFont(unscaledFont(14, true));
-    painter.drawText(QRectF(kMargin + kSample + 8, row.top(), columns.left, row.height()),
+    painter.drawText(QRectF(kBarMargin + kBarSampleLength + 8, row.top(), columns.left, row.height()),
                      int(Qt::AlignLeft | Qt::AlignVCenter), protocolText(bar.protocol));
 
     const double height = kBarShare * row.height();
@@ -275,7 +277,7 @@ void RaceBars::drawBar(QPainter& painter, const Columns& columns, const RaceProg
 void RaceBars::drawMissed(QPainter& painter, const Columns& columns, const RaceProgress& bar, const QRectF& box) const
 {
     painter.setFont(unscaledFont(12));
-    const QString text = tr("Goal not reached (ended at %1)").arg(secondsText(bar.seconds));
+    const QString text = tr("Goal not reached (ended at %1)").arg(barSecondsText(bar.seconds));
     const double width = QFontMetricsF(painter.font()).horizontalAdvance(text);
     const bool inside = width + 16 < box.width();
     const double left = inside ? box.left() + 8 : std::min(box.right() + 8, columns.right + kFlagWidth - width);
@@ -316,7 +318,7 @@ void RaceBars::drawEnd(QPainter& painter, const Columns& columns, const RaceProg
     }
     painter.setPen(bar.state == RaceProgress::State::reached ? theme().ink : theme().muted);
     painter.drawText(QRectF(end + kEndText, y - 12, kFlagWidth, 24), int(Qt::AlignLeft | Qt::AlignVCenter),
-                     secondsText(bar.seconds));
+                     barSecondsText(bar.seconds));
     if (bar.reached < bar.seeds && bar.state == RaceProgress::State::reached) {
         painter.setFont(unscaledFont(11));
         painter.setPen(theme().muted);

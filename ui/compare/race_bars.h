@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/experiment/race_progress.h>
+
 #include <QCoreApplication>
 #include <QWidget>
-
-#include <gossip/experiment/race_progress.h>
 
 #include <vector>
 

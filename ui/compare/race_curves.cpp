@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/race_curves.h"
 
-#include "ui/plot_layout/axis_steps.h"
-#include "ui/plot/chart_decor.h"
-#include "ui/plot_layout/label_layout.h"
-#include "ui/compare/race_bars.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
+#include "ui/compare/race_bars.h"
+#include "ui/plot/chart_decor.h"
+#include "ui/plot_layout/axis_steps.h"
+#include "ui/plot_layout/label_layout.h"
 
 #include <QEvent>
 #include <QFontMetricsF>
@@ -25,10 +25,10 @@ namespace {
 constexpr double kLeft = 52.0;  // Margins around the plot, in pixels.
 constexpr double kTop = 34.0;
 constexpr double kBottom = 44.0;
-constexpr double kLabelGap = 18.0;
-constexpr double kSample = 28.0;  // Length of a line sample; long enough for every dash pattern to repeat.
-constexpr double kMargin = 6.0;
-constexpr int kTicks = 6;
+constexpr double kCurveLabelGap = 18.0;
+constexpr double kCurveSampleLength = 28.0;  // Length of a line sample; long enough for every dash pattern to repeat.
+constexpr double kCurveMargin = 6.0;
+constexpr int kCurveTicks = 6;
 constexpr int kLogTicks = 9;           // Enough for 1, 2, 5, 10, … over three decades.
 constexpr double kAutoLogRatio = 5.0;  // Ratio of the longest to the shortest line above which the axis is logarithmic.
 constexpr double kMinVisibleFraction = 0.01;
@@ -244,7 +244,7 @@ QRectF RaceCurves::plotRect(const QSizeF& size) const
         widest = std::max(widest, QFontMetricsF(unscaledFont(12)).horizontalAdvance(nameOf(line)));
     }
     return QRectF(QPointF(kLeft, kTop),
-                  QPointF(size.width() - widest - kSample - 3 * kMargin, size.height() - kBottom));
+                  QPointF(size.width() - widest - kCurveSampleLength - 3 * kCurveMargin, size.height() - kBottom));
 }
 
 /// Returns each labeled line's last raw value at or before x = \p value. A line that ends earlier keeps its final
@@ -305,18 +305,18 @@ void RaceCurves::drawGrid(QPainter& painter, const QRectF& plot) const
 {
     painter.setPen(theme().ink);
     painter.setFont(unscaledFont(13, true));
-    painter.drawText(QRectF(kMargin, 6, plot.right(), 20), int(Qt::AlignLeft | Qt::AlignVCenter),
+    painter.drawText(QRectF(kCurveMargin, 6, plot.right(), 20), int(Qt::AlignLeft | Qt::AlignVCenter),
                      !m_quantity.isEmpty()                          ? m_quantity
                      : m_metric == gossip::Metric::balancedAccuracy ? tr("Balanced accuracy [%]")
                                                                     : tr("Accuracy [%]"));
     painter.setFont(unscaledFont(12));
     const bool isShare = m_quantity.isEmpty();
-    for (const double tick : isShare ? std::vector{0.0, 0.25, 0.5, 0.75, 1.0} : linearTicks(0.0, m_maxY, kTicks)) {
+    for (const double tick : isShare ? std::vector{0.0, 0.25, 0.5, 0.75, 1.0} : linearTicks(0.0, m_maxY, kCurveTicks)) {
         const double y = mapToPlot({0.0, tick}, plot).y();
         painter.setPen(QPen(theme().grid, 1.0));
         painter.drawLine(QPointF(plot.left(), y), QPointF(plot.right(), y));
         painter.setPen(theme().muted);
-        painter.drawText(QRectF(0, y - 10, kLeft - kMargin, 20), int(Qt::AlignRight | Qt::AlignVCenter),
+        painter.drawText(QRectF(0, y - 10, kLeft - kCurveMargin, 20), int(Qt::AlignRight | Qt::AlignVCenter),
                          isShare ? QLocale().toString(100.0 * tick) : numberText(tick));
     }
     drawTicks(painter, plot);
@@ -327,8 +327,8 @@ void RaceCurves::drawGrid(QPainter& painter, const QRectF& plot) const
         painter.setPen(QPen(theme().muted, 1.4, Qt::DashDotLine, Qt::FlatCap));
         painter.drawLine(QPointF(plot.left(), y), QPointF(plot.right(), y));
         // Label the target where curves are least likely to be: they rise steeply on the left and end above the target.
-        painter.drawText(QRectF(plot.right() - 200 - kMargin, y + 1, 200, 18), int(Qt::AlignRight | Qt::AlignVCenter),
-                         tr("Goal %1").arg(percentText(m_targetAccuracy, 0)));
+        painter.drawText(QRectF(plot.right() - 200 - kCurveMargin, y + 1, 200, 18),
+                         int(Qt::AlignRight | Qt::AlignVCenter), tr("Goal %1").arg(percentText(m_targetAccuracy, 0)));
     }
 }
 
@@ -338,7 +338,7 @@ void RaceCurves::drawTicks(QPainter& painter, const QRectF& plot) const
     const double to = valueAt(1.0);
     std::vector<double> ticks = m_logarithmic ? logTicks(from, to, kLogTicks) : std::vector<double>();
     if (ticks.size() < 2) {  // The visible range spans less than a factor of two.
-        ticks = linearTicks(from, to, kTicks);
+        ticks = linearTicks(from, to, kCurveTicks);
     }
     for (const double tick : ticks) {
         const double x = mapToPlot({tick, 0.0}, plot).x();
@@ -383,7 +383,7 @@ std::vector<RaceCurves::Label> RaceCurves::labels(const QRectF& plot) const
         labels.push_back({&line, 0.0});
         wanted.push_back(mapToPlot(line.points.back(), plot).y());
     }
-    const std::vector<double> places = placeLabels(wanted, kLabelGap, plot.top(), plot.bottom());
+    const std::vector<double> places = placeLabels(wanted, kCurveLabelGap, plot.top(), plot.bottom());
     labels.resize(places.size());
     for (std::size_t i = 0; i < places.size(); ++i) {
         labels[i].y = places[i];
@@ -396,8 +396,8 @@ std::vector<QRectF> RaceCurves::labelRects(const QSizeF& size) const
     const QRectF plot = plotRect(size);
     std::vector<QRectF> places;
     for (const Label& label : labels(plot)) {
-        places.emplace_back(plot.right() + kMargin, label.y - kLabelGap / 2, size.width() - plot.right() - kMargin,
-                            kLabelGap);
+        places.emplace_back(plot.right() + kCurveMargin, label.y - kCurveLabelGap / 2,
+                            size.width() - plot.right() - kCurveMargin, kCurveLabelGap);
     }
     return places;
 }
@@ -406,12 +406,12 @@ void RaceCurves::drawLabels(QPainter& painter, const QRectF& plot) const
 {
     painter.setFont(unscaledFont(12));
     for (const Label& label : labels(plot)) {
-        const double left = plot.right() + kMargin;
+        const double left = plot.right() + kCurveMargin;
         painter.setPen(label.line->pen());
-        painter.drawLine(QPointF(left, label.y), QPointF(left + kSample, label.y));
+        painter.drawLine(QPointF(left, label.y), QPointF(left + kCurveSampleLength, label.y));
         painter.setPen(theme().ink);
-        painter.drawText(QRectF(left + kSample + kMargin, label.y - 10, 400, 20), int(Qt::AlignLeft | Qt::AlignVCenter),
-                         nameOf(*label.line));
+        painter.drawText(QRectF(left + kCurveSampleLength + kCurveMargin, label.y - 10, 400, 20),
+                         int(Qt::AlignLeft | Qt::AlignVCenter), nameOf(*label.line));
     }
 }
 

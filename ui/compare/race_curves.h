@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/spec/scenario.h>
+
 #include <QPen>
 #include <QPointF>
 #include <QString>
 #include <QWidget>
-
-#include <gossip/spec/scenario.h>
 
 #include <optional>
 #include <string>

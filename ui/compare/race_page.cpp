@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/race_page.h"
 
-#include "ui/session/command_line.h"
-#include "ui/session/workspace.h"
 #include "ui/common/engine_text.h"
-#include "ui/compare/race_bars.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
+#include "ui/compare/comparison_limits.h"
+#include "ui/compare/race_bars.h"
 #include "ui/compare/race_presentation.h"
+#include "ui/session/command_line.h"
+#include "ui/session/workspace.h"
 
 #include <gossip/experiment/race_conditions.h>
 
@@ -26,9 +27,6 @@ namespace gossip::ui {
 
 namespace {
 
-constexpr int kMaxSeeds = 10;
-constexpr double kMinEpochs = 0.1;
-constexpr double kMaxEpochs = 1000.0;
 enum RaceConditionsChoice { usual, asScenario };
 
 }  // namespace

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/race_controller.h"
+#include "ui/compare/protocol_menu.h"
 #include "ui/compare/race_curves.h"
 #include "ui/plot/slide.h"
-#include "ui/compare/protocol_menu.h"
+#include "ui/session/race_controller.h"
 
 #include <QComboBox>
 #include <QDoubleSpinBox>

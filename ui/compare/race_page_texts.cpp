@@ -2,14 +2,14 @@
 // The help texts, condition summary and exports of RacePage.
 #include "ui/compare/race_page.h"
 
-#include "ui/session/workspace.h"
-#include "ui/compare/race_bars.h"
 #include "ui/common/csv_bom.h"
+#include "ui/common/explain_control.h"
+#include "ui/common/format.h"
+#include "ui/common/report_dialog.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
-#include "ui/common/explain_control.h"
-#include "ui/common/report_dialog.h"
+#include "ui/compare/race_bars.h"
+#include "ui/session/workspace.h"
 
 #include <QButtonGroup>
 #include <QClipboard>

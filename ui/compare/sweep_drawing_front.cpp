@@ -2,8 +2,8 @@
 // Scatter plot of time against traffic, with accuracy as color. Settings on the Pareto front are enlarged and labeled.
 #include "ui/compare/sweep_drawing.h"
 
-#include "ui/plot_layout/axis_steps.h"
 #include "ui/common/theme/theme.h"
+#include "ui/plot_layout/axis_steps.h"
 
 #include <QCoreApplication>
 #include <QFontMetricsF>
@@ -18,12 +18,12 @@ enum FrontMetric { time, traffic, quality };
 
 constexpr double kFrontLeft = 68.0;  // Margins around the plot, in pixels.
 constexpr double kFrontTop = 52.0;
-constexpr double kFoot = 44.0;
+constexpr double kFrontFoot = 44.0;
 constexpr double kRight = 24.0;
 constexpr double kRangePadding = 0.15;  // Added on both sides, as a fraction of the value range.
 constexpr double kMinSpan = 0.1;        // Minimum axis range, as a fraction of the largest value.
-constexpr int kTicks = 5;
-constexpr double kDot = 5.0;
+constexpr int kFrontTicks = 5;
+constexpr double kFrontDotRadius = 5.0;
 constexpr double kFrontDotRadius = 9.0;
 
 struct ParetoFrontTr {
@@ -34,7 +34,8 @@ class ParetoFrontPainter {
 public:
     explicit ParetoFrontPainter(const SweepPaintContext& context)
         : m_context(context),
-          m_plot(QPointF(kFrontLeft, kFrontTop), QPointF(context.size.width() - kRight, context.size.height() - kFoot)),
+          m_plot(QPointF(kFrontLeft, kFrontTop),
+                 QPointF(context.size.width() - kRight, context.size.height() - kFrontFoot)),
           m_range(sweepRange(context.table, quality))
     {
         for (const int metric : {time, traffic}) {
@@ -86,7 +87,7 @@ private:
     void drawGrid() const
     {
         QPainter& painter = m_context.painter;
-        for (const double tick : linearTicks(m_low[traffic], m_high[traffic], kTicks)) {
+        for (const double tick : linearTicks(m_low[traffic], m_high[traffic], kFrontTicks)) {
             const double y = mapToPlot(m_low[time], tick).y();
             painter.setPen(QPen(theme().grid, 1.0));
             painter.drawLine(QPointF(m_plot.left(), y), QPointF(m_plot.right(), y));
@@ -94,7 +95,7 @@ private:
             painter.drawText(QRectF(0, y - 10, kFrontLeft - 6, 20), int(Qt::AlignRight | Qt::AlignVCenter),
                              m_context.table.metrics[traffic].text(tick));
         }
-        for (const double tick : linearTicks(m_low[time], m_high[time], kTicks)) {
+        for (const double tick : linearTicks(m_low[time], m_high[time], kFrontTicks)) {
             const double x = mapToPlot(tick, m_low[traffic]).x();
             painter.drawLine(QPointF(x, m_plot.bottom()), QPointF(x, m_plot.bottom() + 3));
             painter.drawText(QRectF(x - 50, m_plot.bottom() + 4, 100, 18), int(Qt::AlignCenter),
@@ -114,7 +115,7 @@ private:
             return;
         }
         const QPointF at = mapToPlot(*timeS, *bytes);
-        const double radius = point.isOnFront ? kFrontDotRadius : kDot;
+        const double radius = point.isOnFront ? kFrontDotRadius : kFrontDotRadius;
         const bool isHovered = index == m_context.hoveredPoint;
         m_context.painter.setBrush(sweepColor(*accuracy, *m_range));
         m_context.painter.setPen(QPen(isHovered         ? theme().primary

@@ -3,10 +3,10 @@
 // seeds.
 #include "ui/compare/sweep_drawing.h"
 
+#include "ui/common/confusion_model.h"
+#include "ui/common/theme/theme.h"
 #include "ui/plot_layout/axis_steps.h"
 #include "ui/plot_layout/label_layout.h"
-#include "ui/common/theme/theme.h"
-#include "ui/common/confusion_model.h"
 
 #include <QFontMetricsF>
 
@@ -22,12 +22,12 @@ constexpr double kLinesLeft = 64.0;  // Margins around the plot, in pixels.
 constexpr double kLinesTop = 30.0;
 constexpr double kLinesFoot = 44.0;
 constexpr double kMaxSeriesLabelWidth = 220.0;
-constexpr double kSample = 24.0;
-constexpr double kLabelGap = 18.0;
+constexpr double kLineSampleLength = 24.0;
+constexpr double kLineLabelGap = 18.0;
 constexpr double kInset = 12.0;
 constexpr int kGridLines = 5;
 constexpr double kYAxisHeadroom = 1.08;  // Axis maximum relative to the largest value.
-constexpr double kDot = 4.0;
+constexpr double kLineDotRadius = 4.0;
 constexpr double kFaint = 0.55;  // Start of the part of the color scale that stands out from the background.
 
 class SweepLinesPainter {
@@ -45,8 +45,8 @@ public:
         }
         if (m_series != nullptr) {
             const double title = QFontMetricsF(unscaledFont(12)).horizontalAdvance(m_series->name) + 8.0;
-            names =
-                std::max(std::min(kMaxSeriesLabelWidth, names) + kSample + 14.0, std::min(kMaxSeriesLabelWidth, title));
+            names = std::max(std::min(kMaxSeriesLabelWidth, names) + kLineSampleLength + 14.0,
+                             std::min(kMaxSeriesLabelWidth, title));
         } else {
             names = 8.0;
         }
@@ -172,9 +172,10 @@ private:
             painter.setBrush(pen.color());
             painter.setPen(isHovered || isBest ? QPen(isHovered ? theme().primary : theme().ink, 2.4)
                                                : QPen(Qt::NoPen));
-            painter.drawEllipse(path[i], isHovered || isBest ? kDot + 3 : kDot, isHovered || isBest ? kDot + 3 : kDot);
+            painter.drawEllipse(path[i], isHovered || isBest ? kLineDotRadius + 3 : kLineDotRadius,
+                                isHovered || isBest ? kLineDotRadius + 3 : kLineDotRadius);
             QPainterPath area;
-            area.addEllipse(path[i++], 3 * kDot, 3 * kDot);
+            area.addEllipse(path[i++], 3 * kLineDotRadius, 3 * kLineDotRadius);
             hitAreas.push_back({area, point});
         }
     }
@@ -188,7 +189,8 @@ private:
             series.push_back(valueIndex);
             wanted.push_back(y(spreadOf(line.rbegin()->second)->mean));
         }
-        const std::vector<double> places = placeLabels(wanted, kLabelGap, m_plot.top() + kLabelGap, m_plot.bottom());
+        const std::vector<double> places =
+            placeLabels(wanted, kLineLabelGap, m_plot.top() + kLineLabelGap, m_plot.bottom());
         painter.setFont(unscaledFont(12));
         painter.setPen(theme().muted);
         painter.drawText(QRectF(m_plot.right() + 6, m_plot.top() - 20, m_context.size.width() - m_plot.right() - 6, 20),
@@ -198,9 +200,9 @@ private:
         for (std::size_t i = 0; i < places.size(); ++i) {
             const double left = m_plot.right() + 6.0;
             painter.setPen(penOf(series[i]));
-            painter.drawLine(QPointF(left, places[i]), QPointF(left + kSample, places[i]));
+            painter.drawLine(QPointF(left, places[i]), QPointF(left + kLineSampleLength, places[i]));
             painter.setPen(theme().ink);
-            painter.drawText(QRectF(left + kSample + 6, places[i] - 10, kMaxSeriesLabelWidth, 20),
+            painter.drawText(QRectF(left + kLineSampleLength + 6, places[i] - 10, kMaxSeriesLabelWidth, 20),
                              int(Qt::AlignLeft | Qt::AlignVCenter), nameOf(series[i]));
         }
     }

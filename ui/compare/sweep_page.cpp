@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/sweep_page.h"
 
-#include "ui/session/workspace.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
-#include "ui/compare/sweep_setup.h"
 #include "ui/compare/sweep_presentation.h"
+#include "ui/compare/sweep_setup.h"
+#include "ui/session/workspace.h"
 
 #include <QButtonGroup>
 #include <QDir>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/sweep_controller.h"
-#include "ui/plot/slide.h"
 #include "ui/compare/sweep_chart_view.h"
+#include "ui/plot/slide.h"
+#include "ui/session/sweep_controller.h"
 
 #include <QComboBox>
 #include <QLabel>

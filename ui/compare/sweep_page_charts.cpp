@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The charts of SweepPage: which are available, what they show, and the details of a hovered setting.
 #include "ui/compare/sweep_page.h"
+
 #include "ui/compare/sweep_presentation.h"
 
 #include <QButtonGroup>

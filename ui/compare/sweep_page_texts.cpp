@@ -3,9 +3,9 @@
 #include "ui/compare/sweep_page.h"
 
 #include "ui/common/csv_bom.h"
-#include "ui/common/save_dialog.h"
 #include "ui/common/explain_control.h"
 #include "ui/common/report_dialog.h"
+#include "ui/common/save_dialog.h"
 
 #include <QButtonGroup>
 #include <QDir>

@@ -5,8 +5,8 @@
 #include "ui/common/format.h"
 #include "ui/report/report_language.h"
 
-#include <gossip/scenario/key_labels.h>
 #include <gossip/experiment/sweep_labels.h>
+#include <gossip/scenario/key_labels.h>
 
 #include <QCoreApplication>
 #include <QLocale>

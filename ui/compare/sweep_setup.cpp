@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/compare/sweep_setup.h"
 
-#include "ui/session/workspace.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/theme/role.h"
+#include "ui/compare/comparison_limits.h"
 #include "ui/forms/scenario_form.h"
+#include "ui/session/workspace.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/experiment/race_conditions.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QEvent>
 #include <QGridLayout>
@@ -40,9 +41,6 @@ constexpr std::array kProposals = {SweepKeyProposal{"protocol.probability", "1, 
                                    SweepKeyProposal{"training.batch", "16, 32, 64"},
                                    SweepKeyProposal{"workers.count", "2, 4, 8"}};
 constexpr std::size_t kMaxRows = 4;
-constexpr int kMaxSeeds = 10;
-constexpr double kMinEpochs = 0.1;
-constexpr double kMaxEpochs = 1000.0;
 constexpr double kDefaultImagesPerRun = 90'000.0;  // Takes a few seconds on an ordinary PC.
 constexpr double kAssumedDatasetSize = 60'000.0;   // Used while the dataset is not loaded.
 constexpr int kRangeValues = 5;

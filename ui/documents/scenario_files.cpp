@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/documents/scenario_files.h"
 
-#include "ui/common/engine_text.h"
-#include "ui/common/recent_files.h"
-#include "ui/session/scenario_io.h"
 #include "ui/common/bundled_files.h"
-#include "ui/common/theme/menu_heading.h"
-#include "ui/common/save_dialog.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/recent_files.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/theme/menu_heading.h"
+#include "ui/session/scenario_io.h"
 
-#include <gossip/model_io/provenance.h>
 #include <gossip/experiment/race_folder.h>
+#include <gossip/model_io/provenance.h>
 
 #include <QDir>
 #include <QFileDialog>
@@ -392,12 +392,13 @@ void ScenarioFiles::fillRecent(QMenu* menu)
         {RecentKind::data, tr("Own data")}, {RecentKind::scenarios, tr("Scenarios")}, {RecentKind::runs, tr("Runs")}};
     for (const auto& [kind, title] : kinds) {
         const QStringList files = recentFiles(kind);
+        const bool isData = kind == RecentKind::data;
         if (!files.isEmpty()) {
             addMenuHeading(*menu, title);
         }
         for (const QString& file : files) {
-            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, kind] {
-                if (kind == RecentKind::data) {
+            connect(menu->addAction(QDir::toNativeSeparators(file)), &QAction::triggered, this, [this, file, isData] {
+                if (isData) {
                     // If the data is missing, the import page reports it and helps locate it.
                     Q_EMIT dataOpened(file, {});
                 } else {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/workspace.h"
 #include "ui/documents/ongoing_work.h"
 #include "ui/documents/recovery.h"
+#include "ui/session/workspace.h"
 
 #include <QObject>
 #include <QString>

@@ -2,10 +2,10 @@
 #include "ui/forms/field_editor.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
 
 #include <QCheckBox>
 #include <QComboBox>

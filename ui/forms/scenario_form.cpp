@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/forms/scenario_form.h"
 
-#include "ui/forms/groups_text.h"
-
 #include "datasets/catalog/catalog.h"
+#include "datasets/import/import.h"
+#include "ui/forms/groups_text.h"
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
+#include <gossip/scenario/parser.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <QJsonArray>
 #include <QJsonDocument>

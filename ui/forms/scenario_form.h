@@ -2,6 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
+#include <gossip/scenario/fields.h>
 #include <gossip/spec/scenario.h>
 
 #include <QJsonValue>

@@ -2,7 +2,6 @@
 #include "ui/help/manual.h"
 
 #include "ui/common/language.h"
-#include "ui/shell/main_window.h"
 #include "ui/help/manual_tables.h"
 
 #include <QDir>
@@ -59,16 +58,6 @@ QString webPage(const Manual& manual, const QString& file)
              manual.html(file));
 }
 
-bool writePages(const Manual& manual, const QDir& folder)
-{
-    return folder.mkpath(QStringLiteral(".")) &&
-           std::all_of(Manual::files().begin(), Manual::files().end(), [&](const QString& name) {
-               QSaveFile file(folder.filePath(name));
-               return file.open(QIODevice::WriteOnly) && file.write(webPage(manual, name).toUtf8()) > 0 &&
-                      file.commit();
-           });
-}
-
 }  // namespace
 
 const QStringList& Manual::files()
@@ -81,7 +70,7 @@ const QStringList& Manual::files()
     return names;
 }
 
-Manual::Manual(const QWidget* window)
+Manual::Manual(const QString& controlsHtml)
 {
     static const QRegularExpression placeholder(QStringLiteral("<!--(\\w+) ?([^>]*)-->"));
     for (const QString& file : files()) {
@@ -91,7 +80,7 @@ Manual::Manual(const QWidget* window)
         for (auto found = placeholder.globalMatch(written); found.hasNext();) {
             const QRegularExpressionMatch table = found.next();
             html += written.mid(end, table.capturedStart() - end) +
-                    manualTable(table.captured(1), table.captured(2), window);
+                    manualTable(table.captured(1), table.captured(2), controlsHtml);
             end = table.capturedEnd();
         }
         addChapter(file, html + written.mid(end));
@@ -140,17 +129,13 @@ QString Manual::normalizeForSearch(const QString& text)
     return text.normalized(QString::NormalizationForm_KC).toCaseFolded().simplified();
 }
 
-bool writeManual(Language& language, const QString& folder)
+bool Manual::writePages(const QString& folder) const
 {
-    const QString before = language.choice();
-    bool written = true;
-    for (const QString& code : {QStringLiteral("en"), QStringLiteral("ja")}) {
-        language.setChoice(code);
-        const MainWindow window(language);  // A new window has no texts left over from another language.
-        written = writePages(Manual(&window), QDir(folder).filePath(code)) && written;
-    }
-    language.setChoice(before);
-    return written;
+    const QDir pages(folder);
+    return pages.mkpath(QStringLiteral(".")) && std::all_of(files().begin(), files().end(), [&](const QString& name) {
+               QSaveFile file(pages.filePath(name));
+               return file.open(QIODevice::WriteOnly) && file.write(webPage(*this, name).toUtf8()) > 0 && file.commit();
+           });
 }
 
 }  // namespace gossip::ui

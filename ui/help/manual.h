@@ -10,8 +10,6 @@ class QWidget;
 
 namespace gossip::ui {
 
-class Language;
-
 /// The user manual in the current language. Its chapters are HTML resources. Reference tables (settings, protocol
 /// parameters, controls) are generated and inserted at placeholder comments such as <!--settings training-->.
 class Manual {
@@ -25,8 +23,8 @@ public:
     };
 
     Manual() = default;
-    /// \param window The window whose controls the manual describes.
-    explicit Manual(const QWidget* window);
+    /// \param controlsHtml The reference of the window's controls, inserted at the placeholder <!--controls-->.
+    explicit Manual(const QString& controlsHtml);
 
     /// Returns the file names of the chapters, in reading order.
     static const QStringList& files();
@@ -35,6 +33,9 @@ public:
     /// Returns the link to the section that describes \p control or its nearest described ancestor, or an empty string
     /// if there is none.
     [[nodiscard]] QString linkFor(const QWidget* control) const;
+
+    /// Writes every chapter into \p folder as a standalone web page. Returns true if all files were written.
+    [[nodiscard]] bool writePages(const QString& folder) const;
 
     /// Normalizes character width, case and whitespace for searching.
     static QString normalizeForSearch(const QString& text);
@@ -45,10 +46,5 @@ private:
     QHash<QString, QString> m_html;  ///< Keyed by file name.
     QList<Section> m_sections;
 };
-
-/// Writes the manual in every language as web pages (FOLDER/en/index.html and so on). Temporarily switches the
-/// application to each language.
-/// \return True if all files were written.
-bool writeManual(Language& language, const QString& folder);
 
 }  // namespace gossip::ui

@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/help/manual_tables.h"
 
+#include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
 #include "ui/forms/field_editor.h"
 #include "ui/forms/scenario_form.h"
-#include "ui/shell/manual_controls.h"
 
-#include "datasets/catalog/catalog.h"
-
+#include <gossip/nn/model_catalog.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
+#include <gossip/scenario/parser.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -132,12 +133,12 @@ QString parametersHtml(const QString& id)
 
 }  // namespace
 
-QString manualTable(const QString& kind, const QString& argument, const QWidget* window)
+QString manualTable(const QString& kind, const QString& argument, const QString& controlsHtml)
 {
     return kind == QLatin1String("settings")     ? settingsHtml(argument.split(QLatin1Char(' ')))
            : kind == QLatin1String("protocol")   ? protocolHtml(argument)
            : kind == QLatin1String("parameters") ? parametersHtml(argument)
-           : kind == QLatin1String("controls")   ? controlsHtml(window)
+           : kind == QLatin1String("controls")   ? controlsHtml
                                                  : QString();
 }
 

@@ -3,14 +3,12 @@
 
 #include <QString>
 
-class QWidget;
-
 namespace gossip::ui {
 
 /// Generates a reference table for the manual, as HTML in the current language. Returns an empty string for an unknown
 /// \p kind.
-/// \param kind "settings", "protocol", "parameters" or "controls" (those of \p window).
+/// \param kind "settings", "protocol", "parameters" or "controls" (returns \p controlsHtml).
 /// \param argument For "settings", space-separated key prefixes; for "protocol" and "parameters", the protocol's ID.
-QString manualTable(const QString& kind, const QString& argument, const QWidget* window);
+QString manualTable(const QString& kind, const QString& argument, const QString& controlsHtml);
 
 }  // namespace gossip::ui

@@ -65,11 +65,11 @@ QString manualStyleSheet(const Theme& theme)
 
 }  // namespace
 
-void ManualWindow::open(QWidget* window, const QWidget* control)
+void ManualWindow::open(QWidget* window, const QWidget* control, ControlsReference controls)
 {
     auto* manual = window->findChild<ManualWindow*>(QString(), Qt::FindDirectChildrenOnly);
     if (manual == nullptr) {
-        manual = new ManualWindow(window);
+        manual = new ManualWindow(window, controls);
     } else {
         manual->reloadManual();  // The window may have gained controls since.
     }
@@ -80,8 +80,9 @@ void ManualWindow::open(QWidget* window, const QWidget* control)
     manual->activateWindow();
 }
 
-ManualWindow::ManualWindow(QWidget* window)
+ManualWindow::ManualWindow(QWidget* window, ControlsReference controls)
     : QWidget(window, Qt::Window),
+      m_controls(controls),
       m_find(new QLineEdit(this)),
       m_contents(new QTreeWidget(this)),
       m_page(new ManualBrowser(m_manual, this))
@@ -155,7 +156,7 @@ void ManualWindow::applyTheme()
 
 void ManualWindow::reloadManual()
 {
-    m_manual = Manual(parentWidget());
+    m_manual = Manual(m_controls(parentWidget()));
     m_page->reload();
     fillContents();
 }

@@ -20,8 +20,11 @@ namespace gossip::ui {
 class ManualWindow : public QWidget {
     Q_OBJECT
 public:
+    /// Returns the HTML reference of the controls that a window has now, in the current language.
+    using ControlsReference = QString (*)(const QWidget* window);
+
     /// Opens or raises the manual of \p window at the section on \p control, or at the beginning if \p control is null.
-    static void open(QWidget* window, const QWidget* control);
+    static void open(QWidget* window, const QWidget* control, ControlsReference controls);
 
     [[nodiscard]] QTextBrowser* page() const { return m_page; }
 
@@ -29,7 +32,7 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    explicit ManualWindow(QWidget* window);
+    explicit ManualWindow(QWidget* window, ControlsReference controls);
     void layOut();
     void reloadManual();  ///< Regenerates the manual from the main window's current controls.
     void fillContents();
@@ -44,6 +47,7 @@ private:
 
     enum Button { back, forward, smaller, larger, kButtons };
 
+    ControlsReference m_controls;
     Manual m_manual;
     QLineEdit* m_find;
     QTreeWidget* m_contents;

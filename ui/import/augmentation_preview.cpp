@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/import/augmentation_preview.h"
 
-#include "ui/common/theme/theme.h"
 #include "ui/common/mistake_gallery.h"
+#include "ui/common/theme/theme.h"
 
 #include <gossip/data/augment.h>
 

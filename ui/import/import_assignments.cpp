@@ -2,10 +2,10 @@
 #include "ui/import/import_assignments.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/save_dialog.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_sample.h"
-#include "ui/common/label_and_panel.h"
 
 #include <QDir>
 #include <QEvent>

@@ -2,10 +2,10 @@
 #include "ui/import/import_columns.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_fields.h"
-#include "ui/common/label_and_panel.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/import/import_notice.h"
 
-#include "ui/common/theme/button.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/theme/button.h"
+#include "ui/common/theme/theme.h"
 
 #include <QDir>
 #include <QEvent>

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/import/import_page.h"
 
-#include "ui/session/dataset_loader.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/button.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
+#include "ui/import/import_assignments.h"
 #include "ui/import/import_classes.h"
 #include "ui/import/import_columns.h"
-#include "ui/import/import_warnings.h"
-#include "ui/import/import_notice.h"
 #include "ui/import/import_images.h"
-#include "ui/import/import_assignments.h"
+#include "ui/import/import_notice.h"
 #include "ui/import/import_proposal.h"
 #include "ui/import/import_split.h"
-#include "ui/common/label_and_panel.h"
+#include "ui/import/import_warnings.h"
+#include "ui/session/dataset_loader.h"
 
 #include <QDir>
 #include <QEvent>

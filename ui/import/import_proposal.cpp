@@ -2,14 +2,14 @@
 #include "ui/import/import_proposal.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
-#include "ui/import/import_fields.h"
 #include "ui/import/augmentation_preview.h"
-#include "ui/common/label_and_panel.h"
+#include "ui/import/import_fields.h"
 
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/scenario/parser.h>
 
 #include <QComboBox>
 #include <QEvent>

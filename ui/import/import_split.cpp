@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/import/import_split.h"
 
+#include "datasets/import/split.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_fields.h"
 #include "ui/import/import_sample.h"
-#include "ui/common/label_and_panel.h"
-
-#include "datasets/import/split.h"
 
 #include <gossip/metrics/inspection.h>
 

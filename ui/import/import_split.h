@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/import_session.h"
 #include "ui/common/background_job.h"
+#include "ui/session/import_session.h"
 
 #include <QFrame>
 #include <QTimer>

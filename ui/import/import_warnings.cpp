@@ -2,9 +2,9 @@
 #include "ui/import/import_warnings.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_sample.h"
-#include "ui/common/label_and_panel.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -2,19 +2,19 @@
 #include "ui/learn/classroom_panel.h"
 
 #include "datasets/catalog/catalog.h"
-#include "ui/common/engine_text.h"
 #include "ui/common/bundled_files.h"
-#include "ui/common/theme/role.h"
-#include "ui/common/save_dialog.h"
-#include "ui/learn/lesson_library.h"
-#include "ui/common/format.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/explain_control.h"
+#include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/report/report_file.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/theme/role.h"
 #include "ui/learn/guess_histogram.h"
+#include "ui/learn/lesson_library.h"
+#include "ui/report/report_file.h"
 
-#include <gossip/scenario/command_line.h>
 #include <gossip/report/worksheet.h>
+#include <gossip/scenario/command_line.h>
 
 #include <QClipboard>
 #include <QDir>

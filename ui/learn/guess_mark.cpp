@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/learn/guess_mark.h"
 
-#include "ui/plot/time_axis.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
+#include "ui/plot/time_axis.h"
 
 #include <QEvent>
 #include <QMouseEvent>

@@ -2,12 +2,12 @@
 #include "ui/learn/learn_page.h"
 
 #include "datasets/catalog/lesson_catalog.h"
+#include "ui/common/explain_control.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
 #include "ui/learn/classroom_panel.h"
-#include "ui/common/explain_control.h"
 
 #include <QDir>
 #include <QEvent>

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/learn/lesson_bar.h"
 
-#include "ui/plot/accuracy_chart.h"
-#include "ui/learn/guess_mark.h"
-#include "ui/plot/time_axis.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/spotlight.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
-#include "ui/run/timeline/fault_strip.h"
-#include "ui/run/run_bar.h"
-#include "ui/run/timeline/run_editor.h"
-#include "ui/run/run_page.h"
 #include "ui/documents/scenario_files.h"
+#include "ui/learn/guess_mark.h"
+#include "ui/plot/accuracy_chart.h"
+#include "ui/plot/time_axis.h"
+#include "ui/run/run_bar.h"
+#include "ui/run/run_page.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/run_editor.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

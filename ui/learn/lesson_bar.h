@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/workspace.h"
 #include "ui/common/page_rail.h"
+#include "ui/session/workspace.h"
 
 #include <gossip/lesson/lesson.h>
 

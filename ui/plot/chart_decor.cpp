@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/chart_decor.h"
 
-#include "ui/plot_layout/label_layout.h"
 #include "ui/common/theme/theme.h"
+#include "ui/plot_layout/label_layout.h"
 
 #include <QFontMetricsF>
 #include <QLocale>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/plot_layout/axis_steps.h"
 #include "ui/plot/fault_strips.h"
+#include "ui/plot_layout/axis_steps.h"
 
 #include <QCoreApplication>
 #include <QPen>

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/metric_cards.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/plot/time_chart.h"
 
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
 
 #include <QEvent>
 #include <QGraphicsLayout>

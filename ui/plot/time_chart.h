@@ -6,7 +6,7 @@
 #include "ui/plot/slide.h"
 #include "ui/plot/time_axis.h"
 
-#include <gossip/run/run.h>
+#include <gossip/metrics/run_status.h>
 
 #include <QTimer>
 #include <QtCharts/QChartView>

@@ -3,8 +3,8 @@
 #include "ui/plot/time_chart.h"
 
 #include "ui/common/csv_bom.h"
-#include "ui/common/save_dialog.h"
 #include "ui/common/format.h"
+#include "ui/common/save_dialog.h"
 
 #include <gossip/core/string_utils.h>
 

@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/prepare/prepare_page.h"
 
-#include "ui/session/workspace.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/theme/theme.h"
 #include "ui/prepare/preview_panel.h"
 #include "ui/prepare/scenario_list.h"
-
-#include <gossip/metrics/derived_metrics.h>
+#include "ui/session/workspace.h"
 
 #include <QEvent>
 #include <QFrame>

@@ -3,8 +3,6 @@
 
 #include "ui/forms/field_editor.h"
 
-#include <gossip/spec/scenario.h>
-
 #include <QPointer>
 #include <QTimer>
 #include <QWidget>

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/prepare/preview_panel.h"
 
+#include "datasets/catalog/catalog.h"
 #include "ui/common/engine_text.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
 #include "ui/prepare/class_assignment.h"
 #include "ui/prepare/data_distribution_view.h"
 
-#include "datasets/catalog/catalog.h"
-
-#include <gossip/protocols/catalog.h>
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/data/augment.h>
 #include <gossip/data/partition.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/nn/model_catalog.h>
+#include <gossip/protocols/catalog.h>
 #include <gossip/topology/topology.h>
-#include <gossip/metrics/traffic.h>
 
 #include <QLabel>
 #include <QLocale>

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/prepare/scenario_list.h"
 
-#include "ui/common/recent_files.h"
 #include "ui/common/bundled_files.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/recent_files.h"
+#include "ui/common/theme/theme.h"
+
+#include <gossip/scenario/parser.h>
 
 #include <QApplication>
 #include <QEvent>

@@ -2,10 +2,10 @@
 #include "ui/report/pdf_report.h"
 
 #include "ui/report/figures.h"
-#include "ui/report/pagination.h"
-#include "ui/report/table_layout.h"
-#include "ui/report/pdf_outline.h"
 #include "ui/report/image_grid_layout.h"
+#include "ui/report/pagination.h"
+#include "ui/report/pdf_outline.h"
+#include "ui/report/table_layout.h"
 
 #include <gossip/model_io/provenance.h>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/report/report.h>
 #include <gossip/core/result.h>
 #include <gossip/experiment/sweep_labels.h>
+#include <gossip/report/report.h>
 
 #include <QString>
 #include <QTranslator>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/results/cost_panel.h"
 
-#include "ui/session/run_session.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
+#include "ui/session/run_session.h"
 
 #include <gossip/metrics/derived_metrics.h>
 

@@ -3,7 +3,6 @@
 
 #include <gossip/metrics/cost_estimate.h>
 #include <gossip/metrics/inspection.h>
-#include <gossip/run/run.h>
 
 #include <QDoubleSpinBox>
 #include <QFrame>

@@ -1,22 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/results/export_panel.h"
 
+#include "ui/common/confusion_model.h"
+#include "ui/common/csv_bom.h"
 #include "ui/common/engine_text.h"
-#include "ui/session/run_session.h"
-#include "ui/session/scenario_io.h"
+#include "ui/common/format.h"
+#include "ui/common/theme/role.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/plot/divergence_chart.h"
 #include "ui/plot/loss_chart.h"
 #include "ui/plot/time_axis.h"
 #include "ui/plot/traffic_chart.h"
-#include "ui/common/csv_bom.h"
-#include "ui/common/theme/role.h"
-#include "ui/common/confusion_model.h"
-#include "ui/common/format.h"
+#include "ui/session/run_session.h"
+#include "ui/session/scenario_io.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/model_io/model_file.h>
 #include <gossip/export/run_export.h>
+#include <gossip/model_io/model_file.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QApplication>
 #include <QComboBox>

@@ -2,9 +2,9 @@
 // The texts, menus and file dialogs of ExportPanel.
 #include "ui/results/export_panel.h"
 
-#include "ui/session/run_session.h"
 #include "ui/common/csv_bom.h"
 #include "ui/common/save_dialog.h"
+#include "ui/session/run_session.h"
 
 #include <QComboBox>
 #include <QDir>

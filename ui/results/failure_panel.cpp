@@ -2,8 +2,8 @@
 #include "ui/results/failure_panel.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/session/run_session.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/session/run_session.h"
 
 #include <QDir>
 #include <QEvent>

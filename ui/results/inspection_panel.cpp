@@ -2,13 +2,13 @@
 #include "ui/results/inspection_panel.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
+#include "ui/common/same_data.h"
+#include "ui/plot/metric_cards.h"
+#include "ui/results/threshold_chart.h"
 #include "ui/session/run_session.h"
 #include "ui/session/scenario_document.h"
-#include "ui/results/threshold_chart.h"
-#include "ui/common/same_data.h"
-#include "ui/common/format.h"
-#include "ui/plot/metric_cards.h"
-#include "ui/common/label_and_panel.h"
 
 #include <gossip/model_io/model_file.h>
 

@@ -2,14 +2,14 @@
 #include "ui/results/mistakes_panel.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/session/run_session.h"
-#include "ui/session/scenario_document.h"
-#include "ui/common/theme/theme.h"
-#include "ui/common/same_data.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
 #include "ui/common/mistake_gallery.h"
+#include "ui/common/same_data.h"
 #include "ui/common/table_row.h"
+#include "ui/common/theme/theme.h"
+#include "ui/session/run_session.h"
+#include "ui/session/scenario_document.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -2,13 +2,13 @@
 #include "ui/results/prediction_panel.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/session/run_session.h"
-#include "ui/common/theme/role.h"
-#include "ui/common/save_dialog.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/results/saliency_view.h"
 #include "ui/common/mistake_gallery.h"
+#include "ui/common/save_dialog.h"
+#include "ui/common/theme/role.h"
+#include "ui/results/saliency_view.h"
+#include "ui/session/run_session.h"
 
 #include <QComboBox>
 #include <QDir>

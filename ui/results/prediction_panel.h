@@ -2,8 +2,8 @@
 #pragma once
 
 #include "datasets/inference/predictor.h"
-#include "ui/results/prediction_table_model.h"
 #include "ui/common/background_job.h"
+#include "ui/results/prediction_table_model.h"
 
 #include <gossip/metrics/inspection.h>
 

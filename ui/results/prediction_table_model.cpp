@@ -2,8 +2,8 @@
 #include "ui/results/prediction_table_model.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
 
 #include <algorithm>
 #include <utility>

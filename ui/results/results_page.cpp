@@ -2,23 +2,24 @@
 #include "ui/results/results_page.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/theme/role.h"
-#include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
-#include "ui/common/format.h"
-#include "ui/results/cost_panel.h"
 #include "ui/common/explain_control.h"
-#include "ui/results/export_panel.h"
-#include "ui/results/failure_panel.h"
-#include "ui/plot/metric_cards.h"
-#include "ui/results/inspection_panel.h"
+#include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/results/mistakes_panel.h"
-#include "ui/results/site_scores_panel.h"
 #include "ui/common/report_dialog.h"
 #include "ui/common/rotated_header.h"
+#include "ui/common/theme/role.h"
+#include "ui/common/theme/theme.h"
+#include "ui/plot/metric_cards.h"
+#include "ui/results/cost_panel.h"
+#include "ui/results/export_panel.h"
+#include "ui/results/failure_panel.h"
+#include "ui/results/inspection_panel.h"
+#include "ui/results/mistakes_panel.h"
 #include "ui/results/prediction_panel.h"
+#include "ui/results/site_scores_panel.h"
+#include "ui/session/run_history.h"
 
+#include <gossip/metrics/class_scores.h>
 #include <gossip/metrics/derived_metrics.h>
 
 #include <QDir>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/results/class_score_model.h"
 #include "ui/common/confusion_model.h"
+#include "ui/results/class_score_model.h"
 #include "ui/session/run_overview.h"
 
-#include <gossip/run/failure.h>
 #include <gossip/metrics/records.h>
+#include <gossip/run/failure.h>
 
 #include <QElapsedTimer>
 #include <QWidget>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/results/site_scores_panel.h"
 
-#include "ui/session/run_session.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/session/run_session.h"
 
 #include <gossip/metrics/derived_metrics.h>
 

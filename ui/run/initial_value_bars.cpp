@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/initial_value_bars.h"
 
-#include "ui/common/theme/theme.h"
 #include "ui/common/confusion_model.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
 
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/data/start_values.h>
 
 #include <QEvent>
 #include <QFontMetricsF>

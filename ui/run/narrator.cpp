@@ -3,8 +3,8 @@
 
 #include "ui/common/format.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QStringList>
 

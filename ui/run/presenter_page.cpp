@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/presenter_page.h"
 
-#include "ui/session/workspace.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/run/narrator.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/run/map/cluster_map.h"
+#include "ui/run/narrator.h"
+#include "ui/run/run_page.h"
 #include "ui/run/timeline/fault_strip.h"
 #include "ui/run/timeline/run_editor.h"
-#include "ui/run/run_page.h"
+#include "ui/session/workspace.h"
 
 #include <QApplication>
 #include <QEvent>

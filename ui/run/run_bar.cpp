@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/run_bar.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/workspace.h"
 #include "ui/common/value_slider.h"
+#include "ui/session/workspace.h"
 
 #include <QLabel>
 #include <QProgressBar>

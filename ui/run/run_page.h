@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/workspace.h"
 #include "ui/session/run_history.h"
+#include "ui/session/workspace.h"
 
 #include <QFrame>
 #include <QLabel>

@@ -2,6 +2,7 @@
 #include "ui/session/dataset_loader.h"
 
 #include "datasets/import/frozen_test_set.h"
+#include "datasets/import/import.h"
 
 #include <string>
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/import_session.h"
 
-#include "ui/session/dataset_loader.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/start_thread.h"
+#include "ui/session/dataset_loader.h"
 
 #include <QUndoCommand>
 

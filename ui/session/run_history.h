@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/run_session.h"
 #include "ui/session/diagnostics_history.h"
 #include "ui/session/run_overview.h"
 #include "ui/session/run_recording.h"
+#include "ui/session/run_session.h"
 #include "ui/session/worker_histories.h"
 
 #include <QObject>

@@ -4,7 +4,7 @@
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/records.h>
-#include <gossip/run/run.h>
+#include <gossip/metrics/run_status.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstdint>

@@ -3,8 +3,6 @@
 
 #include "ui/session/run_overview.h"
 
-#include <gossip/run/run.h>
-
 #include <cstddef>
 #include <deque>
 #include <memory>

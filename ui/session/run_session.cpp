@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/run_session.h"
 
-#include "ui/session/dataset_loader.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
+#include "ui/common/start_thread.h"
+#include "ui/session/dataset_loader.h"
 #include "ui/session/run_replay.h"
 #include "ui/session/scenario_io.h"
-#include "ui/common/start_thread.h"
 
-#include <gossip/run/failure.h>
 #include <gossip/distributed/node_agent.h>
+#include <gossip/run/failure.h>
 
 #include <QDir>
 #include <QFileInfo>

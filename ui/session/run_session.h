@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/catalog/catalog.h"
+
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/records.h>
 #include <gossip/run/run.h>
+#include <gossip/run/time_left.h>
 #include <gossip/run_store/run_files.h>
 #include <gossip/spec/scenario.h>
-#include <gossip/run/time_left.h>
 
 #include <QObject>
 #include <QString>

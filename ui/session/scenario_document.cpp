@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/scenario_document.h"
 
-#include "ui/session/scenario_io.h"
 #include "ui/common/bundled_files.h"
+#include "ui/session/scenario_io.h"
 
 #include <QFileInfo>
 #include <QUndoCommand>

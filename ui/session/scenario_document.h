@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/import/import.h"
+
+#include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 
 #include <QObject>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/sweep_controller.h"
 
-#include "ui/session/dataset_loader.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/runs_folder.h"
 #include "ui/common/start_thread.h"
+#include "ui/session/dataset_loader.h"
 
 #include <QDir>
 #include <QTimer>

@@ -5,7 +5,7 @@
 #include "ui/common/theme/theme.h"
 #include "ui/shell/actions.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/versions.h>
 
 #include <QCoreApplication>
 #include <QDialog>

@@ -2,11 +2,11 @@
 #include "ui/shell/lesson_lock.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/message_bar.h"
+#include "ui/learn/lesson_bar.h"
 #include "ui/plot/time_chart.h"
 #include "ui/shell/actions.h"
-#include "ui/learn/lesson_bar.h"
 #include "ui/shell/main_window.h"
-#include "ui/common/message_bar.h"
 
 #include <QCoreApplication>
 #include <QEvent>

@@ -1,35 +1,36 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
-#include "ui/session/command_line.h"
-#include "ui/session/import_session.h"
-#include "ui/session/scenario_io.h"
-#include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
+#include "ui/cluster/cluster_dialog.h"
 #include "ui/common/format.h"
+#include "ui/common/message_bar.h"
+#include "ui/common/theme/theme.h"
 #include "ui/compare/compare_pages.h"
-#include "ui/results/export_panel.h"
 #include "ui/compare/finished_runs_page.h"
+#include "ui/compare/race_page.h"
+#include "ui/compare/sweep_page.h"
+#include "ui/documents/ongoing_work.h"
+#include "ui/documents/recovery.h"
+#include "ui/documents/scenario_files.h"
+#include "ui/help/manual_window.h"
+#include "ui/help/whats_this.h"
 #include "ui/import/import_page.h"
 #include "ui/prepare/prepare_page.h"
-#include "ui/compare/race_page.h"
+#include "ui/results/export_panel.h"
 #include "ui/results/results_page.h"
-#include "ui/compare/sweep_page.h"
 #include "ui/run/map/cluster_map.h"
-#include "ui/shell/actions.h"
-#include "ui/cluster/cluster_dialog.h"
-#include "ui/help/whats_this.h"
-#include "ui/run/timeline/fault_strip.h"
-#include "ui/shell/help_dialogs.h"
-#include "ui/help/manual_window.h"
-#include "ui/common/message_bar.h"
-#include "ui/documents/ongoing_work.h"
 #include "ui/run/presenter_page.h"
-#include "ui/documents/recovery.h"
 #include "ui/run/run_bar.h"
-#include "ui/run/timeline/run_editor.h"
 #include "ui/run/run_page.h"
-#include "ui/documents/scenario_files.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/session/command_line.h"
+#include "ui/session/import_session.h"
+#include "ui/session/run_history.h"
+#include "ui/session/scenario_io.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/help_dialogs.h"
+#include "ui/shell/manual_controls.h"
 #include "ui/shell/status_line.h"
 #include "ui/shell/tour_bar.h"
 
@@ -462,7 +463,7 @@ void MainWindow::connectView()
     connect(a.manual, &QAction::triggered, this, [this] {
         const QWidget* control = QApplication::focusWidget();
         // The rail has the initial focus, so focus there does not indicate what the user wants help with.
-        ManualWindow::open(this, m_rail->isAncestorOf(control) ? nullptr : control);
+        ManualWindow::open(this, m_rail->isAncestorOf(control) ? nullptr : control, controlsHtml);
     });
     connect(a.shortcuts, &QAction::triggered, this, [this] { showShortcuts(this, *m_actions); });
     connect(a.whatsThis, &QAction::triggered, this, &QWhatsThis::enterWhatsThisMode);

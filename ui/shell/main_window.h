@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/workspace.h"
 #include "ui/common/language.h"
 #include "ui/common/page_rail.h"
+#include "ui/session/workspace.h"
 
 #include <QMainWindow>
 #include <QStackedWidget>

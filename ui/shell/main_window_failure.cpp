@@ -3,8 +3,8 @@
 #include "ui/shell/main_window.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/common/runs_folder.h"
 #include "ui/common/message_bar.h"
+#include "ui/common/runs_folder.h"
 #include "ui/documents/scenario_files.h"
 
 #include <gossip/export/support_report.h>

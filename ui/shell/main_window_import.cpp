@@ -2,13 +2,13 @@
 // The part of MainWindow that imports user datasets and handles dropped files.
 #include "ui/shell/main_window.h"
 
-#include "ui/session/import_session.h"
-#include "ui/compare/finished_runs_page.h"
-#include "ui/import/import_page.h"
-#include "ui/learn/learn_page.h"
 #include "ui/common/message_bar.h"
+#include "ui/compare/finished_runs_page.h"
 #include "ui/documents/ongoing_work.h"
 #include "ui/documents/scenario_files.h"
+#include "ui/import/import_page.h"
+#include "ui/learn/learn_page.h"
+#include "ui/session/import_session.h"
 
 #include <QDropEvent>
 #include <QMimeData>

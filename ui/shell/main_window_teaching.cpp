@@ -2,11 +2,11 @@
 // The part of MainWindow that handles lessons, the lesson lock and the guided tour.
 #include "ui/shell/main_window.h"
 
-#include "ui/learn/learn_page.h"
-#include "ui/shell/actions.h"
-#include "ui/learn/lesson_bar.h"
-#include "ui/shell/lesson_lock.h"
 #include "ui/documents/scenario_files.h"
+#include "ui/learn/learn_page.h"
+#include "ui/learn/lesson_bar.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/lesson_lock.h"
 #include "ui/shell/tour_bar.h"
 
 #include <QSettings>

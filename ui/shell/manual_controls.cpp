@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/manual_controls.h"
 
+#include "ui/common/language.h"
+#include "ui/common/page_rail.h"
 #include "ui/compare/compare_pages.h"
 #include "ui/forms/field_editor.h"
+#include "ui/help/manual.h"
 #include "ui/import/import_page.h"
 #include "ui/learn/learn_page.h"
+#include "ui/learn/lesson_bar.h"
 #include "ui/prepare/prepare_page.h"
 #include "ui/results/results_page.h"
-#include "ui/shell/actions.h"
-#include "ui/learn/lesson_bar.h"
-#include "ui/common/page_rail.h"
 #include "ui/run/presenter_page.h"
 #include "ui/run/run_page.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/main_window.h"
 
 #include <QAbstractButton>
 #include <QCoreApplication>
+#include <QDir>
 #include <QSet>
 
 #include <vector>
@@ -135,6 +139,19 @@ QString controlsHtml(const QWidget* window)
                     .arg(sections[i].title.toHtmlEscaped(), sections[i].html);
     }
     return html;
+}
+
+bool writeManual(Language& language, const QString& folder)
+{
+    const QString before = language.choice();
+    bool written = true;
+    for (const QString& code : {QStringLiteral("en"), QStringLiteral("ja")}) {
+        language.setChoice(code);
+        const MainWindow window(language);  // A new window has no texts left over from another language.
+        written = Manual(controlsHtml(&window)).writePages(QDir(folder).filePath(code)) && written;
+    }
+    language.setChoice(before);
+    return written;
 }
 
 }  // namespace gossip::ui

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/tour_bar.h"
 
+#include "ui/common/explain_control.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/spotlight.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/explain_control.h"
 
 #include <QEvent>
 #include <QGridLayout>

@@ -2,14 +2,15 @@
 #include "cli/commands/cluster.h"
 
 #include "cli/commands.h"
+#include "cli/common/terminal_format.h"
 #include "cli/poll_until_ended.h"
-#include "cli/run_progress_printer.h"
 #include "cli/report.h"
+#include "cli/run_progress_printer.h"
 #include "cli/scenario_file.h"
-#include "cli/terminal_format.h"
+#include "datasets/import/import.h"
 
-#include <gossip/run_store/summary_writer.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/run_store/summary_writer.h>
 
 #include <filesystem>
 #include <functional>

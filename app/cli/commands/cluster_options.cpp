@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands/cluster.h"
 
-#include "cli/number_options.h"
+#include "cli/common/number_options.h"
 
 namespace gossip::cli {
 namespace {

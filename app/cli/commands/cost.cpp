@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-#include "cli/terminal_format.h"
 
+#include "cli/common/terminal_format.h"
+
+#include <gossip/distributed/node_agent.h>
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/metrics/inspection.h>
 #include <gossip/run_store/run_files.h>
-#include <gossip/distributed/node_agent.h>
 
 #include <nlohmann/json.hpp>
 

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-#include "cli/signals.h"
+
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
 #include "cli/status_line.h"
-#include "cli/terminal_format.h"
 #include "datasets/import/import.h"
 
-#include <gossip/scenario/data_path.h>
 #include <gossip/core/atomic_file.h>
+#include <gossip/scenario/data_path.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <chrono>

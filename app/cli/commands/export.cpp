@@ -2,13 +2,15 @@
 #include "cli/commands/export.h"
 
 #include "cli/commands.h"
-#include "cli/numbers.h"
+#include "cli/common/numbers.h"
+#include "cli/common/terminal_format.h"
 #include "cli/scenario_file.h"
-#include "cli/terminal_format.h"
+#include "datasets/import/import.h"
 
-#include <gossip/model_io/provenance.h>
 #include <gossip/export/run_export.h>
+#include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/parser.h>
 
 #include <CLI/CLI.hpp>
 

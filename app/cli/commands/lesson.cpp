@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
 
+#include "cli/common/terminal_format.h"
 #include "cli/document_file.h"
 #include "cli/scenario_file.h"
-#include "cli/terminal_format.h"
 #include "datasets/catalog/lesson_catalog.h"
 
 #include <gossip/lesson/classroom.h>

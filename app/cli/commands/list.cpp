@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-#include "cli/terminal_format.h"
 
+#include "cli/common/terminal_format.h"
 #include "datasets/catalog/catalog.h"
 
+#include <gossip/nn/model_catalog.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/topology/topology.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <nlohmann/json.hpp>
 

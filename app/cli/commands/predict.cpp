@@ -2,9 +2,9 @@
 #include "cli/commands/predict.h"
 
 #include "cli/commands.h"
-#include "cli/signals.h"
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
 #include "cli/status_line.h"
-#include "cli/terminal_format.h"
 #include "datasets/inference/predictor.h"
 
 #include <nlohmann/json.hpp>

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
+
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
 #include "cli/poll_until_ended.h"
 #include "cli/race_report.h"
 #include "cli/scenario_file.h"
-#include "cli/signals.h"
 #include "cli/status_line.h"
-#include "cli/terminal_format.h"
 
-#include <gossip/run_store/summary_writer.h>
 #include <gossip/experiment/race.h>
+#include <gossip/run_store/summary_writer.h>
 
 #include <algorithm>
 #include <chrono>

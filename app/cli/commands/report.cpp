@@ -3,7 +3,6 @@
 
 #include "cli/document_file.h"
 #include "cli/scenario_file.h"
-#include "datasets/catalog/catalog.h"
 
 #include <utility>
 

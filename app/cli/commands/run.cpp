@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "cli/commands.h"
-#include "cli/poll_until_ended.h"
-#include "cli/run_progress_printer.h"
-#include "cli/report.h"
-#include "cli/scenario_file.h"
-#include "cli/signals.h"
 
-#include <gossip/run_store/summary_writer.h>
-#include <gossip/run/failure.h>
-#include <gossip/metrics/derived_metrics.h>
+#include "cli/common/signals.h"
+#include "cli/poll_until_ended.h"
+#include "cli/report.h"
+#include "cli/run_progress_printer.h"
+#include "cli/scenario_file.h"
+
 #include <gossip/data/partition.h>
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/run/failure.h>
 #include <gossip/run/run.h>
+#include <gossip/run_store/summary_writer.h>
 #include <gossip/spec/scenario.h>
 
 #include <filesystem>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/distributed/node_agent.h>
 
+#include "distributed/node/node_agent_impl.h"
 #include "distributed/session/agreement.h"
 #include "scenario/compound_values.h"
-#include "distributed/node/node_agent_impl.h"
 
 #include <gossip/core/process.h>
 #include <gossip/core/string_utils.h>
@@ -135,7 +135,7 @@ Result<RunManifest> completeManifest(RunManifest manifest, const NodeAgent::Impl
     return manifest;
 }
 
-Result<void> issueAndWait(NodeAgent::Impl& agent, LoggedCommand what, const ContinuePredicate& shouldContinue)
+Result<void> issueAndWait(NodeAgent::Impl& agent, RunCommand what, const ContinuePredicate& shouldContinue)
 {
     const ClusterStatus status = agent.status();
     if (!status.roles.controller || !status.isRunning) {
@@ -273,10 +273,11 @@ Result<std::unique_ptr<Run>> NodeAgent::observe(DatasetPtr dataset, const std::s
     scenario.dataset.path = dataPath;
     options.waitWhenStalled = true;
     options.writesCheckpoints = false;
-    options.session = m_impl->createSession(commandLog, Placement::kObserver, now.roles.controller);
+    const auto session = m_impl->createSession(commandLog, Placement::kObserver, now.roles.controller);
+    options.coordinator = session;
     Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(dataset), options);
     // Wait for the first reports; without them all workers would be shown as crashed.
-    (void)waitUntil([&] { return !run || options.session->phase() != SessionPhase::waiting; }, [] { return true; });
+    (void)waitUntil([&] { return !run || session->phase() != SessionPhase::waiting; }, [] { return true; });
     return run;
 }
 

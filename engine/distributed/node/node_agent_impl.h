@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/distributed/node_agent.h>
-
 #include "distributed/session/distributed_session.h"
 #include "distributed/transport/mesh.h"
+
+#include <gossip/distributed/node_agent.h>
 
 #include <thread>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/distributed/node_agent.h>
 
+#include "core/file_handle.h"
 #include "core/files.h"
 #include "core/folder_lock.h"
-#include "core/file_handle.h"
+#include "core/serialization.h"
 #include "distributed/node/node_agent_impl.h"
-#include "distributed/transport/serialization.h"
 
 #include <gossip/run_store/summary_writer.h>
 
@@ -166,7 +166,7 @@ Result<void> NodeService::joinRun(int host)
                            .threads = m_options.threads,
                            .waitWhenStalled = true,
                            .resume = resumes,
-                           .session = m_session});
+                           .coordinator = m_session});
     if (!run) {
         return reportLocally(run.error());
     }

@@ -3,8 +3,10 @@
 
 #include "core/checksum.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
 

@@ -2,6 +2,7 @@
 #include "distributed/session/command_log.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 
@@ -67,7 +68,7 @@ Result<void> CommandLog::validateFaults(std::span<Fault> faults) const
     return {};
 }
 
-Result<std::uint64_t> CommandLog::issue(double atS, LoggedCommand command)
+Result<std::uint64_t> CommandLog::issue(double atS, RunCommand command)
 {
     LogEntry entry{transport::randomId(), atS, std::move(command)};
     if (const Lock lock(m_mutex); !m_entries.empty()) {

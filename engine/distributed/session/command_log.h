@@ -33,7 +33,7 @@ public:
 
     /// Creates a new entry that follows the newest known one, and adds it.
     /// \return The id of the entry.
-    Result<std::uint64_t> issue(double atS, LoggedCommand command);
+    Result<std::uint64_t> issue(double atS, RunCommand command);
     /// Adds an entry. An entry that is already known, or whose predecessor is unknown, is ignored. Fails if the log is
     /// full or the entry contains a fault that is invalid for the scenario.
     Result<void> add(LogEntry entry);

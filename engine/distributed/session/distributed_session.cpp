@@ -53,7 +53,7 @@ void DistributedSession::withChannelContext(const std::function<void(const Relia
 
 // --- Starting ---
 
-std::set<std::uint64_t> DistributedSession::appliedEntryIds() const
+std::set<std::uint64_t> DistributedSession::appliedCommandIds() const
 {
     const Lock lock(m_mutex);
     return m_appliedIds;
@@ -63,7 +63,8 @@ void DistributedSession::attach(Attachment run, std::set<std::uint64_t> appliedI
 {
     const Lock lock(m_mutex);
     m_appliedIds = std::move(appliedIds);
-    m_run.emplace(std::move(run));
+    ModelCodec codec(run.setup.effective, run.setup.net);
+    m_run.emplace(AttachedRun{std::move(run), std::move(codec)});
     m_snapshots.emplace(m_sender, cluster(), m_run->codec, m_commandLog->run.scenario.evaluation.everyS / 2);
     m_resumedS = m_run->scheduler.now();
     withChannelContext([this](const ReliableChannel::CallContext& context) {
@@ -143,7 +144,7 @@ void DistributedSession::setPhase(SessionPhase phase)
 
 // --- Running ---
 
-std::uint64_t DistributedSession::issueCommand(LoggedCommand command)
+std::uint64_t DistributedSession::issueCommand(RunCommand command)
 {
     const Lock lock(m_mutex);
     if (!m_run || m_run->scheduler.endReason() != ClusterEnd::none || !m_role.isController) {
@@ -163,7 +164,7 @@ void DistributedSession::applyNewEntries()
         if (m_run->scheduler.endReason() == ClusterEnd::none && (flow || m_appliedIds.insert(entry.id).second)) {
             m_isStopped = flow && *flow >= FlowCommand::stop;
             m_run->scheduler.catchUp(entry.atS);
-            m_run->applyEntry(entry);
+            m_run->apply(entry.id, entry.atS, entry.command);
         }
     }
 }
@@ -321,7 +322,7 @@ void DistributedSession::beginSnapshot()
     m_wire->wake();
 }
 
-std::optional<Snapshot> DistributedSession::pollSnapshot()
+std::optional<RemoteSnapshot> DistributedSession::pollSnapshot()
 {
     constexpr double kSnapshotTimeoutS = 600.0;  // Covers a host that keeps reporting but never answers the request.
     const Lock lock(m_mutex);
@@ -334,7 +335,7 @@ std::optional<Snapshot> DistributedSession::pollSnapshot()
     if (!m_snapshots->isComplete() && !m_isAbandoned && steadyS() - m_snapshotStartS < timeoutS) {
         return std::nullopt;
     }
-    Snapshot snapshot{m_snapshots->finish(), {}};
+    RemoteSnapshot snapshot{m_snapshots->finish(), {}};
     const Scenario& scenario = m_commandLog->run.scenario;
     const std::map<ProcessId, WeightBalance> balances = m_balance ? finalBalances() : m_snapshots->balances();
     if (!balances.empty() && makeProtocol(scenario.protocol, scenario.workers.count)->sumWeight()) {

@@ -5,30 +5,19 @@
 #include "distributed/session/command_log.h"
 #include "distributed/session/reliable_channel.h"
 #include "distributed/session/snapshot_collector.h"
+#include "run/run_coordinator.h"
 
 #include <deque>
 #include <functional>
 
-namespace gossip {
-class LiveScheduler;
-}
-
 namespace gossip::distributed {
-
-/// What is known about all workers of a distributed run when their full models are not available locally.
-struct Snapshot {
-    std::map<int, FlatArray> sketches;
-    std::map<int, double> accuracies;  ///< By worker: the latest accuracy measured on the worker's own PC.
-    std::optional<WeightAccount> weights = {};
-    std::optional<double> valueMean = {};  ///< See MetricsRow::valueMean.
-};
 
 /// One process's participation in a distributed run. It connects the process's Run, which holds some of the workers or
 /// none, to its NodeAgent, which delivers messages. It updates the cluster's directory from status reports,
 /// synchronizes the run's clock with the other processes, and applies the entries of the CommandLog to the run.
 ///
 /// Threading: thread-safe; only handleMessage() and tick() send. Its lock must be taken before the scheduler's.
-class DistributedSession {
+class DistributedSession final : public RunCoordinator {
 public:
     /// The identity and permissions of this process in the run.
     struct Role {
@@ -38,45 +27,24 @@ public:
     };
     DistributedSession(std::shared_ptr<transport::Wire> wire, std::shared_ptr<CommandLog> commandLog, const Role& role);
 
-    [[nodiscard]] NodeShare share() const { return m_commandLog->shareOf(m_role.host); }
     [[nodiscard]] const Role& role() const { return m_role; }
 
-    // --- Called by the Run ---
+    // --- RunCoordinator ---
 
-    [[nodiscard]] Placement placement() { return {m_hostOf, m_role.host, &m_channel}; }
-    /// The parts of the Run that the session operates on between attach() and detach().
-    struct Attachment {
-        LiveScheduler& scheduler;
-        ClusterListener& listener;
-        const LostWeightLedger& ledger;
-        ModelCodec codec;
-        std::function<void(const LogEntry&)> applyEntry;
-    };
-    /// Connects the session to its run.
-    /// \param appliedIds  Ids of the log entries that the run's checkpoint already contains. They are not applied
-    /// again.
-    void attach(Attachment run, std::set<std::uint64_t> appliedIds);
-    /// Returns the ids of the log entries whose effects are part of the run's state.
-    [[nodiscard]] std::set<std::uint64_t> appliedEntryIds() const;
-    /// Disconnects the session from its run, after which it does nothing. Must be called before the scheduler is
-    /// destroyed.
-    void detach();
-    /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
-    void join();
-    /// Issues a command to all PCs, including this one.
-    /// \return The id of the log entry, or 0 if the command was not accepted.
-    std::uint64_t issueCommand(LoggedCommand command);
-    /// Returns true if a connected observer evaluates all models, so that this node does not have to.
-    [[nodiscard]] bool isEvaluatedElsewhere() const;
-    /// Requests models or sketches from the other processes, unless a request is pending. Returns nullopt while the
-    /// replies are still being awaited.
-    std::optional<Snapshot> pollSnapshot();
-    /// Called after the last step. Blocks until the messages in flight are acknowledged. The next snapshot then
-    /// contains the final weight account, unless the run continues without this process.
-    void drain();
-    /// Returns the number of messages that other PCs have rejected. Only an observer knows it.
-    [[nodiscard]] std::uint64_t rejectedElsewhere() const;
-    [[nodiscard]] std::vector<PcStatus> pcs() const;
+    [[nodiscard]] NodeShare share() const override { return m_commandLog->shareOf(m_role.host); }
+    [[nodiscard]] Placement placement() override { return {m_hostOf, m_role.host, &m_channel}; }
+    [[nodiscard]] bool isObserver() const override { return m_role.host == Placement::kObserver; }
+    void attach(Attachment run, std::set<std::uint64_t> appliedIds) override;
+    [[nodiscard]] std::set<std::uint64_t> appliedCommandIds() const override;
+    void detach() override;
+    void join() override;
+    std::uint64_t issueCommand(RunCommand command) override;
+    [[nodiscard]] bool isEvaluatedElsewhere() const override;
+    std::optional<RemoteSnapshot> pollSnapshot() override;
+    void drain() override;
+    [[nodiscard]] bool hasLeft() const override { return phase() == SessionPhase::left; }
+    [[nodiscard]] std::uint64_t rejectedElsewhere() const override;
+    [[nodiscard]] std::string statusJson() const override { return toJson(pcs()); }
 
     // --- Called by the NodeAgent ---
 
@@ -92,10 +60,16 @@ public:
     void fillHeartbeat(Heartbeat& heartbeat) const;
     /// Adds the clock offsets and modeled byte counts to \p pcs and stores a copy for pcs().
     void completePcStatus(std::vector<PcStatus>& pcs);
+    [[nodiscard]] std::vector<PcStatus> pcs() const;
     [[nodiscard]] std::size_t maxBodyBytes() const;
     [[nodiscard]] SessionPhase phase() const;
 
 private:
+    /// The attached run, with the codec for its models.
+    struct AttachedRun : Attachment {
+        ModelCodec codec;
+    };
+
     /// The state of another process in the run.
     struct RemoteProcess {
         ProcessId process = 0;            ///< 0 until the first report arrives.
@@ -110,7 +84,6 @@ private:
         [[nodiscard]] bool isUp() const { return state == PcState::running; }
     };
 
-    [[nodiscard]] bool isObserver() const { return m_role.host == Placement::kObserver; }
     [[nodiscard]] const NodesSpec& spec() const { return m_commandLog->run.scenario.nodes; }
     [[nodiscard]] const std::string& nameOf(int host) const { return spec().hosts[std::size_t(host)].first; }
     [[nodiscard]] bool holds(int host, int node) const;
@@ -150,7 +123,7 @@ private:
     mutable Mutex m_mutex;
     ConditionVariable m_ticked;
     MessageSender m_sender GUARDED_BY(m_mutex);
-    std::optional<Attachment> m_run GUARDED_BY(m_mutex);
+    std::optional<AttachedRun> m_run GUARDED_BY(m_mutex);
     std::optional<SnapshotCollector> m_snapshots GUARDED_BY(m_mutex);
     std::vector<RemoteProcess> m_hosts GUARDED_BY(m_mutex);
     std::map<ProcessId, RemoteProcess> m_observers GUARDED_BY(m_mutex);

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/model_codec.h"
 
+#include "core/serialization.h"
 #include "network/compression.h"
 #include "protocols/common/checkpoint_helpers.h"
-#include "distributed/transport/serialization.h"
 
 #include <gossip/protocols/catalog.h>
 

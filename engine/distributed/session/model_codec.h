@@ -2,8 +2,8 @@
 #pragma once
 
 #include "distributed/session/wire_messages.h"
-#include "nn/net.h"
 #include "distributed/transport/buffer_pool.h"
+#include "nn/net.h"
 
 namespace gossip::distributed {
 

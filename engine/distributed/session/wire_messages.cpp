@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/session/wire_messages.h"
 
-#include "distributed/transport/serialization.h"
+#include "core/serialization.h"
 
 // clang-format off
 namespace gossip {

@@ -5,6 +5,7 @@
 #include "cluster/node_directory.h"
 #include "data/batches.h"
 #include "distributed/transport/wire.h"
+#include "run/run_command.h"
 
 #include <gossip/distributed/node_agent.h>
 
@@ -65,15 +66,11 @@ struct ProposalReply {
 /// Informs the receiver that another process with the same member file is already running as a node.
 struct DuplicateNode {};
 
-/// Commands that control the progress of a run. `stop` and `reached` (the target accuracy) end it.
-enum class FlowCommand : std::uint8_t { pause, resume, step, stop, reached };
-/// A list of faults replaces the fault timeline.
-using LoggedCommand = std::variant<Command, FlowCommand, std::vector<Fault>>;
 /// One entry of a CommandLog: a command and the run time at which it takes effect.
 struct LogEntry {
     std::uint64_t id = 0;
     double atS = 0.0;
-    LoggedCommand command;
+    RunCommand command;
     /// Id of the newest entry that the issuer knew. This entry is never applied before that one.
     std::uint64_t predecessor = 0;
 };

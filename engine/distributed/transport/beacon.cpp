@@ -3,6 +3,8 @@
 
 #include "distributed/transport/member_list.h"
 
+#include <gossip/spec/scenario.h>
+
 #include <czmq.h>
 
 namespace gossip::transport {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "distributed/transport/connection.h"
 
-#include "distributed/transport/serialization.h"
+#include "core/serialization.h"
 
 namespace gossip::transport {
 

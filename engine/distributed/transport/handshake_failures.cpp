@@ -3,6 +3,8 @@
 
 #include "distributed/transport/wire.h"
 
+#include <gossip/spec/scenario.h>
+
 #include <zmq.h>
 
 #include <algorithm>

@@ -1,14 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/distributed/members.h>
 
+#include "core/file_handle.h"
 #include "core/files.h"
 #include "core/folder_lock.h"
-#include "core/file_handle.h"
 #include "distributed/transport/member_list.h"
 #include "distributed/transport/wire.h"
 
 #include <gossip/core/string_utils.h>
 #include <gossip/core/utf8.h>
+#include <gossip/spec/scenario.h>
 
 #include <sodium.h>
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/network/events.h>
+
 #include <cstddef>
 #include <memory>
 #include <optional>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/kernels/convolution_backward.h"
+
 #include "nn/kernels/simd.h"
 
 #include <algorithm>

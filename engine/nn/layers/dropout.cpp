@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nn/layers/dropout.h"
 
-#include <gossip/core/philox.h>
 #include "nn/kernels/simd.h"
+
+#include <gossip/core/philox.h>
 
 #include <algorithm>
 #include <cmath>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "nn/kernels/simd.h"
 #include "nn/layer.h"
 #include "nn/shapes.h"
-#include "nn/kernels/simd.h"
 
 #include <optional>
 

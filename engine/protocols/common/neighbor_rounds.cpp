@@ -10,7 +10,7 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kParameters = 50, kGreeting, kAnswer };
+enum NeighborMessage : std::uint8_t { kParameters = 50, kNeighborGreeting, kNeighborAnswer };
 
 }  // namespace
 
@@ -46,7 +46,7 @@ std::uint32_t maxRoundsAhead(const Topology& topology)
 
 bool NeighborRounds::handles(const ModelMessage& message)
 {
-    return message.kind >= kParameters && message.kind <= kAnswer;
+    return message.kind >= kParameters && message.kind <= kNeighborAnswer;
 }
 
 void NeighborRounds::begin(NodeContext& context, std::uint32_t round, std::shared_ptr<const Membership> members)
@@ -139,8 +139,8 @@ void NeighborRounds::startWaiting(NodeContext& context)
 void NeighborRounds::receive(NodeContext& context, ModelMessage message)
 {
     m_absent.erase(message.from);
-    if (message.kind == kGreeting && !m_sentParameters.empty()) {
-        send(context, message.from, kAnswer);  // Messages sent to it earlier were lost in its crash.
+    if (message.kind == kNeighborGreeting && !m_sentParameters.empty()) {
+        send(context, message.from, kNeighborAnswer);  // Messages sent to it earlier were lost in its crash.
     }
     if (message.round < m_round) {
         return;
@@ -192,7 +192,7 @@ void NeighborRounds::announceRestart(NodeContext& context, std::uint32_t round,
     m_sentParameters.assign(x.begin(), x.end());
     m_members = std::move(members);
     for (const int node : inAndOutNeighbors(context)) {
-        send(context, node, kGreeting);
+        send(context, node, kNeighborGreeting);
     }
 }
 

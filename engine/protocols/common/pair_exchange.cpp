@@ -11,7 +11,7 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kOffer, kAnswer, kRefusal, kRejoinState };
+enum PairMessage : std::uint8_t { kOffer, kPairAnswer, kRefusal, kPairRejoinState };
 
 constexpr double kMaxOfferLifetimeS = 60.0;  ///< Applies unless the timeout itself is longer.
 
@@ -64,12 +64,12 @@ bool PairExchange::mayStillBeAnswered(const NodeContext& context) const
 
 bool PairExchange::isValidMessage(const ModelMessage& message, std::size_t) const
 {
-    return message.kind == kRefusal ? !message.parameters : message.kind <= kRejoinState && message.isWhole();
+    return message.kind == kRefusal ? !message.parameters : message.kind <= kPairRejoinState && message.isWhole();
 }
 
 void PairExchange::receive(NodeContext& context, ModelMessage message)
 {
-    if (message.kind == kRejoinState) {
+    if (message.kind == kPairRejoinState) {
         return;  // The state was already restored from another peer's reply.
     }
     if (message.parameters && context.isStepping() && !changesDuringSteps()) {
@@ -87,7 +87,7 @@ void PairExchange::defer(ModelMessage message)
     });
     if (earlier == m_inbox.end()) {
         m_inbox.push_back(std::move(message));
-    } else if (message.kind == kAnswer) {
+    } else if (message.kind == kPairAnswer) {
         earlier->merge(message);
     } else if (message.round > earlier->round) {
         *earlier = std::move(message);
@@ -103,7 +103,7 @@ void PairExchange::processDeferred(NodeContext& context)
 
 void PairExchange::handle(NodeContext& context, ModelMessage& message)
 {
-    if (message.kind == kAnswer) {
+    if (message.kind == kPairAnswer) {
         robustifyAnswer(context, message, m_rate);
         addScaled(context.parameters(), *message.parameters, 1.0F);
         context.recordMix(message.from, message.senderStep, double(m_rate));
@@ -137,7 +137,7 @@ void PairExchange::answer(NodeContext& context, ModelMessage& offered)
     context.send({.to = offered.from,
                   .values = other,
                   .content = MessageContent::part,
-                  .kind = kAnswer,
+                  .kind = kPairAnswer,
                   .round = offered.round,
                   .mergePolicy = MergePolicy::bySum});
 }
@@ -186,7 +186,7 @@ void PairExchange::onTimer(NodeContext& context, std::uint64_t token)
 
 bool PairExchange::sendState(NodeContext& context, int rejoiner)
 {
-    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kPairRejoinState});
     return true;
 }
 
@@ -200,7 +200,7 @@ void PairExchange::onCrash(NodeContext&)
 void PairExchange::visitPending(const WeightVisitor& visit) const
 {
     for (const ModelMessage& message : m_inbox) {
-        if (message.kind == kAnswer) {
+        if (message.kind == kPairAnswer) {
             visit(SumWeight(1.0), message.values());
         }
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "protocols/common/partner_rounds.h"
 
-#include "protocols/common/neighbor_rounds.h"
 #include "protocols/common/checkpoint_helpers.h"
+#include "protocols/common/neighbor_rounds.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,7 +12,7 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kValues, kCurrentRound, kRejoinState };
+enum PartnerMessage : std::uint8_t { kValues, kCurrentRound, kPartnerRejoinState };
 
 constexpr std::uint8_t kMaxTimeoutDoublings = 6;
 
@@ -163,7 +163,7 @@ bool PartnerRounds::sendState(NodeContext& context, int rejoiner)
 {
     context.send({.to = rejoiner,
                   .values = context.parameters(),
-                  .kind = kRejoinState,
+                  .kind = kPartnerRejoinState,
                   .round = m_round,
                   .tag = m_waiting ? 0 : m_phase});
     return true;

@@ -2,8 +2,8 @@
 #include "protocols/common/ring_average.h"
 
 #include "core/vector_ops.h"
-#include "protocols/common/fragments.h"
 #include "protocols/common/checkpoint_helpers.h"
+#include "protocols/common/fragments.h"
 
 #include <algorithm>
 #include <cmath>
@@ -14,7 +14,7 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kChunk = 100, kStateRequest, kState };
+enum RingMessage : std::uint8_t { kChunk = 100, kStateRequest, kState };
 
 constexpr std::uint64_t kStateRequestToken = 0;  // Timer token.
 

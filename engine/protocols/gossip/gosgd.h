@@ -2,6 +2,7 @@
 #pragma once
 
 #include "protocols/common/adaptive_probability.h"
+
 #include <gossip/protocols/protocol.h>
 
 namespace gossip {

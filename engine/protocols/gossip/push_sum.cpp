@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "protocols/gossip/push_sum.h"
 
-#include "protocols/common/neighbor_rounds.h"
 #include "protocols/common/checkpoint_helpers.h"
+#include "protocols/common/neighbor_rounds.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,11 +12,11 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t {
+enum PushSumMessage : std::uint8_t {
     kPush,
-    kRejoinState,  ///< Parameters and weight for a rejoining worker, outside any round.
-    kGreeting,     ///< A restarted worker announces its first round and asks for the neighbor's.
-    kFirstRound,   ///< The reply to kGreeting.
+    kPushSumRejoinState,  ///< Parameters and weight for a rejoining worker, outside any round.
+    kPushSumGreeting,     ///< A restarted worker announces its first round and asks for the neighbor's.
+    kFirstRound,          ///< The reply to kPushSumGreeting.
 };
 
 constexpr double kMaxScale = 10.0;
@@ -143,22 +143,22 @@ std::uint32_t PushSum::maxExpectedRound(const NodeContext& context) const
 
 bool PushSum::isValidMessage(const ModelMessage& message, std::size_t) const
 {
-    return message.kind == kGreeting || message.kind == kFirstRound ? !message.parameters : message.isWhole();
+    return message.kind == kPushSumGreeting || message.kind == kFirstRound ? !message.parameters : message.isWhole();
 }
 
 void PushSum::receive(NodeContext& context, ModelMessage message)
 {
     const std::uint32_t round = message.round;
-    if (message.kind == kGreeting || message.kind == kFirstRound) {
+    if (message.kind == kPushSumGreeting || message.kind == kFirstRound) {
         m_firstRounds[message.from] = round;
-        if (message.kind == kGreeting) {
+        if (message.kind == kPushSumGreeting) {
             sendNextRound(context, message.from, kFirstRound);
         }
         tryFinishRound(context);
         return;
     }
     markReceived(message);
-    if (m_overlap || round < m_round || message.kind == kRejoinState) {
+    if (m_overlap || round < m_round || message.kind == kPushSumRejoinState) {
         GoSgd::receive(context, std::move(message));
     } else {
         m_early.push_back(std::move(message));
@@ -196,7 +196,7 @@ void PushSum::announceRestart(NodeContext& context)
 {
     if (!m_overlap) {
         for (const int node : inAndOutNeighbors(context)) {
-            sendNextRound(context, node, kGreeting);
+            sendNextRound(context, node, kPushSumGreeting);
         }
     }
 }
@@ -223,7 +223,7 @@ void PushSum::onRestart(NodeContext& context)
 
 bool PushSum::sendState(NodeContext& context, int rejoiner)
 {
-    push(context, {.to = rejoiner, .kind = kRejoinState, .round = m_round});
+    push(context, {.to = rejoiner, .kind = kPushSumRejoinState, .round = m_round});
     return true;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "protocols/synchronous/local_sgd.h"
 #include "protocols/outer_step/outer_step.h"
+#include "protocols/synchronous/local_sgd.h"
 
 #include <utility>
 

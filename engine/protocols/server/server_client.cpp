@@ -9,7 +9,7 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kPush, kAnswer, kRejoinState };
+enum ServerMessage : std::uint8_t { kClientPush, kServerAnswer, kServerRejoinState };
 
 }  // namespace
 
@@ -34,7 +34,7 @@ void ServerClient::afterStep(NodeContext& context)
     context.send({.to = server,
                   .values = valuesToPush(context),
                   .content = MessageContent::part,
-                  .kind = kPush,
+                  .kind = kClientPush,
                   .round = m_round,
                   .deliveryTimeoutS = m_timeoutS});
     context.suspend();
@@ -45,7 +45,7 @@ void ServerClient::afterStep(NodeContext& context)
 
 void ServerClient::receive(NodeContext& context, ModelMessage message)
 {
-    if (message.kind != kAnswer) {
+    if (message.kind != kServerAnswer) {
         return;  // A late reply to a rejoin that has already completed.
     }
     if (m_waiting && message.round == m_round) {
@@ -77,7 +77,7 @@ void ServerClient::restoreState(NodeContext& context, const ModelMessage& messag
 
 bool ServerClient::sendState(NodeContext& context, int rejoiner)
 {
-    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kServerRejoinState});
     return true;
 }
 
@@ -107,13 +107,13 @@ void ServerClient::load(StateReader& in, ArrayPool& arrays)
 void ParameterServer::receive(NodeContext& context, ModelMessage message)
 {
     // A saturated link means that workers keep timing out and pushing again while replies are queued; drop such pushes.
-    if (message.kind == kPush && context.linkIsFree(std::size_t(context.workers()))) {
+    if (message.kind == kClientPush && context.linkIsFree(std::size_t(context.workers()))) {
         robustifyPush(context, message);
         handlePush(context.parameters(), *message.parameters);
         context.send({.to = message.from,
                       .values = *message.parameters,
                       .content = MessageContent::part,
-                      .kind = kAnswer,
+                      .kind = kServerAnswer,
                       .round = message.round,
                       .deliveryTimeoutS = m_replyMergePolicy == MergePolicy::never ? m_timeoutS : 0.0,
                       .mergePolicy = m_replyMergePolicy});
@@ -122,7 +122,7 @@ void ParameterServer::receive(NodeContext& context, ModelMessage message)
 
 bool ParameterServer::sendState(NodeContext& context, int rejoiner)
 {
-    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kServerRejoinState});
     return true;
 }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "protocols/synchronous/choco.h"
 
-#include "network/compression.h"
 #include "core/vector_ops.h"
-#include "protocols/common/neighbor_rounds.h"
+#include "network/compression.h"
 #include "protocols/common/checkpoint_helpers.h"
+#include "protocols/common/neighbor_rounds.h"
 
 #include <algorithm>
 #include <numeric>
@@ -14,7 +14,7 @@ namespace gossip {
 
 namespace {
 
-enum Kind : std::uint8_t { kDifference, kFullCopy, kGreeting, kRequest, kRejoinState };
+enum ChocoMessage : std::uint8_t { kDifference, kFullCopy, kChocoGreeting, kRequest, kChocoRejoinState };
 
 }  // namespace
 
@@ -130,10 +130,10 @@ void Choco::requestFullCopy(NodeContext& context, int from)
 
 void Choco::receive(NodeContext& context, ModelMessage message)
 {
-    if ((message.kind == kRequest || message.kind == kGreeting) && !m_publicCopy.empty()) {
+    if ((message.kind == kRequest || message.kind == kChocoGreeting) && !m_publicCopy.empty()) {
         sendOrQueueFullCopy(context, message.from);
     }
-    if (message.kind == kRequest || message.kind == kRejoinState || !message.parameters) {
+    if (message.kind == kRequest || message.kind == kChocoRejoinState || !message.parameters) {
         return;  // A rejoin reply is obsolete: the state was restored from another peer.
     }
     NeighborState& link = m_neighbors[message.from];
@@ -152,11 +152,11 @@ void Choco::receive(NodeContext& context, ModelMessage message)
                           std::move(message));
     } else if (message.senderStep < link.senderStep) {
         // The copy was overtaken by a later message.
-    } else if (message.kind == kGreeting || link.copy.empty() || message.round >= link.round) {
+    } else if (message.kind == kChocoGreeting || link.copy.empty() || message.round >= link.round) {
         link.copy = *message.parameters;
         link.round = message.round;
         link.senderStep = message.senderStep;
-        if (message.kind == kGreeting) {
+        if (message.kind == kChocoGreeting) {
             std::erase_if(link.early, [&](const ModelMessage& m) { return m.senderStep <= message.senderStep; });
         }
     }
@@ -245,7 +245,7 @@ void Choco::onRejected(NodeContext& context, ModelMessage message)
     link.copy.clear();
     link.early.clear();
     link.round = std::max(link.round, message.round);
-    if (message.kind == kGreeting && !m_publicCopy.empty()) {
+    if (message.kind == kChocoGreeting && !m_publicCopy.empty()) {
         sendOrQueueFullCopy(context, message.from);
     }
     tryFinishRound(context);
@@ -263,13 +263,13 @@ void Choco::announceRestart(NodeContext& context)
     const std::span<const float> x = context.parameters();
     m_publicCopy.assign(x.begin(), x.end());
     for (const int node : inAndOutNeighbors(context)) {
-        sendFullCopy(context, node, kGreeting);
+        sendFullCopy(context, node, kChocoGreeting);
     }
 }
 
 bool Choco::sendState(NodeContext& context, int rejoiner)
 {
-    context.send({.to = rejoiner, .values = context.parameters(), .kind = kRejoinState, .round = m_round});
+    context.send({.to = rejoiner, .values = context.parameters(), .kind = kChocoRejoinState, .round = m_round});
     return true;
 }
 

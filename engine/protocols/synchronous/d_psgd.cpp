@@ -10,7 +10,7 @@ namespace gossip {
 
 namespace {
 
-constexpr std::uint8_t kRejoinState = 0;
+constexpr std::uint8_t kDPsgdRejoinState = 0;
 
 std::shared_ptr<const Membership> groupOf(const WorkerSet& nodes)
 {
@@ -137,8 +137,11 @@ void DPsgd::restoreState(NodeContext& context, const ModelMessage& message)
 
 bool DPsgd::sendState(NodeContext& context, int rejoiner)
 {
-    context.send(
-        {.to = rejoiner, .values = context.parameters(), .kind = kRejoinState, .round = m_round, .members = m_group});
+    context.send({.to = rejoiner,
+                  .values = context.parameters(),
+                  .kind = kDPsgdRejoinState,
+                  .round = m_round,
+                  .members = m_group});
     return true;
 }
 

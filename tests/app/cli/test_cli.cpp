@@ -3,17 +3,17 @@
 #include "tests/datasets/support/idx_files.h"
 #include "tests/support/programs.h"
 
-#include <gossip/spec/scenario.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QJsonArray>
 #include <QTemporaryDir>
 #include <QtTest>
+#include <sys/types.h>
 
 #include <cmath>
 #include <csignal>
 #include <memory>
-#include <sys/types.h>
 
 using namespace gossip::test;
 

@@ -7,12 +7,13 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
-#include <csignal>
 #include <fcntl.h>
-#include <memory>
 #include <sys/stat.h>
 #include <sys/types.h>
 #include <unistd.h>
+
+#include <csignal>
+#include <memory>
 
 using namespace gossip::test;
 

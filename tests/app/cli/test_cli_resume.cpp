@@ -10,10 +10,10 @@
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QtTest>
+#include <sys/types.h>
 
 #include <csignal>
 #include <memory>
-#include <sys/types.h>
 
 namespace {
 

@@ -8,10 +8,10 @@
 #include <QRandomGenerator>
 #include <QTemporaryDir>
 #include <QtTest>
+#include <sys/types.h>
 
 #include <csignal>
 #include <memory>
-#include <sys/types.h>
 
 using namespace gossip::test;
 

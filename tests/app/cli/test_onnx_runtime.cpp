@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What leaves as ONNX computes the same in a runtime that shares no code with us (onnxruntime, run by Node.js).
-#include <gossip/core/aligned.h>
-#include <gossip/core/philox.h>
 #include "model_io/onnx_writer.h"
 #include "nn/net.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/core/aligned.h>
+#include <gossip/core/philox.h>
 
 #include <QtTest>
 

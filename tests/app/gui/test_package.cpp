@@ -121,7 +121,7 @@ void TestPackage::manualsNameEveryOptionAndNoOther_data()
     const QString window = runProgram(installed("bin/gossiplab"), words("--help")).out;
     QString commands = cli(words("--help")).out;
     for (const char* command : {"run", "race", "sweep", "list", "cost", "report", "data", "predict", "export", "show",
-                                "lesson", "net invite", "node", "observe", "control", "bench"}) {
+                                "lesson", "net invite", "node", "observe", "control"}) {
         commands += cli(words(command) + words("--help")).out;
     }
     for (const char* language : {"", "ja/"}) {
@@ -158,7 +158,7 @@ void TestPackage::completionAsksTheProgram()
     };
     QCOMPARE(offered(QStringLiteral("gossiplab-cli ")),
              QStringLiteral("run race sweep list cost report data predict export show lesson net node observe control "
-                            "diagnostics bench"));
+                            "diagnostics"));
     QCOMPARE(optionsIn(offered(QStringLiteral("gossiplab-cli race --"))), optionsIn(cli(words("race --help")).out));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli run two")), QStringLiteral("two-plants"));
     QCOMPARE(offered(QStringLiteral("gossiplab-cli race straggler --protocols gosgd,elast")),

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/cli/bench_report.h"
 
-#include "cli/terminal_format.h"
+#include "cli/common/terminal_format.h"
 
 #include <cmath>
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/commands.h"
-
+#include "cli/common/number_options.h"
+#include "cli/common/output.h"
+#include "cli/common/signals.h"
+#include "cli/common/terminal_format.h"
 #include "tests/bench/cli/bench_report.h"
-#include "cli/signals.h"
-#include "cli/terminal_format.h"
-
 #include "tests/bench/engine/bench.h"
+
+#include <gossip/core/process.h>
 
 #include <chrono>
 #include <cstdio>
@@ -17,7 +18,7 @@ constexpr std::chrono::milliseconds kBenchRefreshInterval{500};
 
 /// Shows benchmark progress on stderr: on a terminal as one line that is rewritten in place, otherwise as one line per
 /// stage.
-class BenchProgress {
+class ProgressPrinter {
 public:
     bool operator()(const std::string& what, double share)
     {
@@ -45,12 +46,10 @@ private:
     std::chrono::steady_clock::time_point m_shown;
 };
 
-}  // namespace
-
-int benchCommand(const bench::BenchOptions& options, bool json)
+int runBench(const bench::BenchOptions& options, bool json)
 {
     installSignalHandlers();
-    BenchProgress progress;
+    ProgressPrinter progress;
     const Result<bench::BenchReport> report = bench::runBenchmarks(options, std::ref(progress));
     progress.finish();
     if (!report) {
@@ -59,4 +58,28 @@ int benchCommand(const bench::BenchOptions& options, bool json)
     return printOutput(json ? benchJson(*report) : benchText(*report));
 }
 
+}  // namespace
 }  // namespace gossip::cli
+
+int main(int argc, char** argv)
+{
+    using namespace gossip::cli;
+    gossip::prepareProcess();
+    CLI::App app("How fast this machine trains and exchanges, beside its limits (two or three minutes)",
+                 "gossiplab-bench");
+    gossip::bench::BenchOptions options;
+    bool json = false;
+    addThreadsOption(app, options.threads, "Threads of the live runs");
+    app.add_flag("--steps-only", options.stepsOnly, "Only the training steps (a quarter of a minute)");
+    app.add_flag("--json", json, "Print JSON: seconds, bytes, and rates per second");
+    app.footer("The limit of a step is the sum of the fastest bare primitives known here (convolutions, products, "
+               "pooling, ReLU); the physical one is that of a loop that multiplies and adds in registers.\n"
+               "With ONEDNN_MAX_CPU_ISA=AVX2 in the environment, all is as on a processor without AVX-512.\n"
+               "Ctrl-C prints what was measured so far.");
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::ParseError& stop) {
+        return app.exit(stop) == 0 ? kExitDone : kExitBadInput;
+    }
+    return runBench(options, json);
+}

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/engine/bench.h"
 
+#include "core/system_info.h"
 #include "tests/bench/engine/measurements.h"
 #include "tests/bench/engine/multiply_adds.h"
 
-#include "core/system_info.h"
-
-#include <gossip/protocols/catalog.h>
 #include <gossip/core/process.h>
+#include <gossip/nn/versions.h>
 
 namespace gossip::bench {
 namespace {

@@ -11,7 +11,7 @@
 #include <vector>
 
 /// Benchmarks of training and exchange speed on this computer, with their attainable limits, as printed by
-/// `gossiplab-cli bench`. Each time is the best of many rounds. Measurements that are compared are interleaved, so that
+/// `gossiplab-bench`. Each time is the best of many rounds. Measurements that are compared are interleaved, so that
 /// noise affects both.
 namespace gossip::bench {
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/elapsed.h"
+#include "tests/bench/engine/bench.h"
 #include "tests/bench/engine/load_monitor.h"
 
-#include "tests/bench/engine/bench.h"
+#include <gossip/spec/scenario.h>
 
 #include <algorithm>
 #include <chrono>
@@ -13,11 +15,6 @@
 namespace gossip::bench {
 
 using Clock = std::chrono::steady_clock;
-
-inline double secondsSince(Clock::time_point start)
-{
-    return std::chrono::duration<double>(Clock::now() - start).count();
-}
 
 /// Records the shortest time of a repeatedly executed operation.
 class BestTime {

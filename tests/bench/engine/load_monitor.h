@@ -2,7 +2,6 @@
 #pragma once
 
 #include "core/system_info.h"
-
 #include "tests/bench/engine/bench.h"
 
 #include <chrono>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "tests/bench/engine/bench_session.h"
 #include "tests/bench/engine/bench_case.h"
+#include "tests/bench/engine/bench_session.h"
 
 namespace gossip::bench {
 

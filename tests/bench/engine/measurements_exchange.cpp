@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/engine/measurements.h"
 
-#include <gossip/core/aligned.h>
 #include "core/vector_ops.h"
+
+#include <gossip/core/aligned.h>
 
 #include <cstring>
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/engine/measurements.h"
-#include "tests/bench/engine/vector_cluster.h"
+
 #include "core/vector_ops.h"
+#include "tests/bench/engine/vector_cluster.h"
 
 #include <algorithm>
 #include <vector>

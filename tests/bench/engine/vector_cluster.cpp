@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/engine/vector_cluster.h"
 
+#include <gossip/scenario/parser.h>
+
 namespace gossip::bench {
 namespace {
 
-Scenario scenarioOf(Workload workload, int workers, int numbers)
+Scenario vectorScenario(Workload workload, int workers, int numbers)
 {
     Scenario scenario;
     scenario.workload = workload;
@@ -21,7 +23,7 @@ Scenario scenarioOf(Workload workload, int workers, int numbers)
 }  // namespace
 
 VectorCluster::VectorCluster(Workload workload, int workers, int numbers)
-    : m_scenario(scenarioOf(workload, workers, numbers)),
+    : m_scenario(vectorScenario(workload, workers, numbers)),
       m_work(makeWorkFactory(m_scenario, nullptr, nullptr)),
       m_simulated({m_scenario, m_work, m_listener, m_ledger}, nullptr, {.threads = 1})
 {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cluster/simulated_scheduler.h"
 #include "cluster/lost_weight_ledger.h"
+#include "cluster/simulated_scheduler.h"
 
 #include <cstdint>
 #include <memory>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/catalog.h"
 #include "datasets/builtin/cifar10.h"
+#include "datasets/catalog/catalog.h"
 #include "tests/datasets/support/cifar_files.h"
 
 #include <QTemporaryDir>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/fuzz/fuzzed_set.h"
 #include "tests/datasets/support/idx_files.h"
+#include "tests/fuzz/fuzzed_set.h"
 
 #include <QTemporaryDir>
 #include <QtTest>

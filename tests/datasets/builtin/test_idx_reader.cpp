@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/catalog/catalog.h"
 #include "datasets/builtin/idx_reader.h"
+#include "datasets/catalog/catalog.h"
 #include "tests/datasets/support/idx_files.h"
 
 #include <QTemporaryDir>

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/io/unicode_normalization.h"
 #include "datasets/images/image_source.h"
+#include "datasets/io/unicode_normalization.h"
 #include "tests/datasets/support/user_files.h"
 
 #include <QTemporaryDir>
 #include <QtTest>
+#include <sys/fsuid.h>
 
 #include <filesystem>
 #include <random>
 #include <set>
-
-#include <sys/fsuid.h>
 
 using namespace gossip;
 using datasets::ImageSource;

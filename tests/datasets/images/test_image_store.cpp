@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/images/image_cache.h"
 #include "datasets/images/decode_pool.h"
+#include "datasets/images/image_cache.h"
 #include "datasets/images/image_store.h"
 #include "datasets/inference/preprocessing.h"
 #include "tests/datasets/support/images.h"
@@ -8,17 +8,17 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
 #include <algorithm>
 #include <atomic>
 #include <bit>
 #include <chrono>
+#include <csignal>
 #include <memory>
 #include <thread>
-
-#include <csignal>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 using namespace gossip;
 using datasets::DecodedImages;

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/system_info.h"
-#include "datasets/import/import.h"
 #include "datasets/images/image_source.h"
+#include "datasets/import/import.h"
 #include "tests/datasets/support/idx_files.h"
+#include "tests/datasets/support/images.h"
 #include "tests/datasets/support/memory_tree.h"
 #include "tests/datasets/support/user_files.h"
-#include "tests/datasets/support/images.h"
+
+#include <gossip/scenario/parser.h>
 
 #include <QElapsedTimer>
 #include <QTemporaryDir>

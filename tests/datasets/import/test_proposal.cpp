@@ -2,6 +2,8 @@
 // What is proposed for own data, so that the first run is a good one, and the second the same.
 #include "datasets/import/proposal.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QTest>
 
 #include <cmath>

@@ -4,6 +4,7 @@
 #include "tests/datasets/support/user_files.h"
 
 #include <gossip/metrics/inspection.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QtTest>

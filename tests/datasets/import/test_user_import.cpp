@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "datasets/import/import.h"
+#include "datasets/catalog/catalog.h"
 #include "datasets/import/frozen_test_set.h"
-#include "datasets/import/split.h"
+#include "datasets/import/import.h"
 #include "datasets/import/shortcut_detection.h"
+#include "datasets/import/split.h"
 #include "tests/datasets/support/user_files.h"
+
+#include <gossip/scenario/parser.h>
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTemporaryDir>
 #include <QtTest>
+#include <sys/stat.h>
 
 #include <algorithm>
 #include <bit>
@@ -22,8 +26,6 @@
 #include <set>
 #include <thread>
 #include <utility>
-
-#include <sys/stat.h>
 
 using namespace gossip;
 using namespace gossip::datasets;

@@ -3,11 +3,11 @@
 
 #include "tests/datasets/support/cifar_files.h"
 
-#include <zlib.h>
-
 #include <QByteArray>
 #include <QDir>
 #include <QList>
+
+#include <zlib.h>
 
 #include <cstdint>
 #include <filesystem>

@@ -2,6 +2,8 @@
 #include "tests/engine/cluster/counted_new.h"
 #include "tests/support/cluster_rig.h"
 
+#include <gossip/protocols/catalog.h>
+
 #include <QtTest>
 
 using namespace gossip;

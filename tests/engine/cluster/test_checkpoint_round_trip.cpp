@@ -5,6 +5,8 @@
 #include "tests/support/cluster_rig.h"
 #include "tests/support/random_fault.h"
 
+#include <gossip/protocols/catalog.h>
+
 #include <QTest>
 
 #include <bit>

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "data/batches.h"
+#include "datasets/catalog/catalog.h"
+#include "network/fault_state.h"
+#include "network/network.h"
+#include "tests/support/faults.h"
+
 #include <gossip/core/philox.h>
 #include <gossip/core/state_stream.h>
 #include <gossip/core/sum_weight.h>
-#include "data/batches.h"
-#include "network/fault_state.h"
-#include "network/network.h"
 #include <gossip/protocols/protocol.h>
-#include "tests/support/faults.h"
 
 #include <QTest>
 

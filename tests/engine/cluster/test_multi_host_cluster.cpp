@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "metrics/consensus.h"
+#include "tests/support/multi_host_rig.h"
 #include "tests/support/protocol_rig.h"
 #include "tests/support/seeds.h"
-#include "tests/support/multi_host_rig.h"
 
 #include <QRegularExpression>
 #include <QTest>

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
 #include "tests/support/seeds.h"

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/rounding.h"
+#include "core/vector_ops.h"
+
 #include <gossip/core/aligned.h>
 #include <gossip/core/philox.h>
+#include <gossip/core/result.h>
 #include <gossip/core/state_stream.h>
 #include <gossip/core/sum_weight.h>
-#include "core/vector_ops.h"
-#include "core/rounding.h"
-
-#include <gossip/core/result.h>
 
 #include <QTest>
 

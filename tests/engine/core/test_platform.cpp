@@ -6,13 +6,14 @@
 
 #include <QtTest>
 
-#include <algorithm>
-#include <csignal>
 #include <spawn.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
-#include <thread>
 #include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <thread>
 
 using namespace gossip;
 using gossip::test::FileSizeLimit;
@@ -112,7 +113,7 @@ void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
         QVERIFY(lock && platform::FolderLock::isHeld(folder));
         const auto second = platform::FolderLock::acquire(folder);  // of the same process: a window has a race and runs
         QVERIFY(!second);
-        const QString owner = QStringLiteral("is being written by unit_tests (process %1, since 20")
+        const QString owner = QStringLiteral("is being written by test_platform (process %1, since 20")
                                   .arg(QCoreApplication::applicationPid());
         QVERIFY2(QString::fromStdString(second.error().str()).contains(owner), second.error().str().c_str());
     }

@@ -2,7 +2,6 @@
 #include "data/augment.h"
 
 #include <gossip/data/augment.h>
-#include <gossip/protocols/catalog.h>
 
 #include <QtTest>
 

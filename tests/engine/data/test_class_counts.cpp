@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "data/batches.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/data/partition.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QTest>
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/core/philox.h>
+#include "datasets/import/import.h"
 #include "tests/support/cluster_rig.h"
 
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/core/philox.h>
+#include <gossip/data/start_values.h>
+#include <gossip/scenario/fields.h>
 
 #include <QTest>
 

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/checksum.h"
-#include "network/compression.h"
 #include "core/files.h"
+#include "datasets/import/import.h"
 #include "distributed/session/agreement.h"
 #include "distributed/session/command_log.h"
 #include "distributed/session/model_codec.h"
+#include "distributed/transport/mesh.h"
+#include "network/compression.h"
 #include "run/run_setup.h"
 #include "tests/support/node_thread.h"
 #include "tests/support/seeds.h"
-#include "distributed/transport/mesh.h"
 
 #include <gossip/metrics/outage_tracker.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QTest>

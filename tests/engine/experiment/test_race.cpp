@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/race_lanes.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/experiment/race.h>
 #include <gossip/experiment/race_conditions.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QFile>

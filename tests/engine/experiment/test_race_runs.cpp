@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/run_files.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/experiment/race.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
-
 #include <nlohmann/json.hpp>
 
 #include <algorithm>

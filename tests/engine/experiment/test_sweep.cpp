@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/sweeps.h"
+#include "datasets/import/import.h"
 #include "experiment/halving.h"
 #include "experiment/sobol.h"
+#include "tests/support/sweeps.h"
 
-#include <gossip/run_store/summary_writer.h>
 #include <gossip/experiment/sweep.h>
+#include <gossip/run_store/summary_writer.h>
 
 #include <QTest>
 

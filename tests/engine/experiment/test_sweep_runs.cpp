@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/trial_directory.h"
 #include "tests/support/run_files.h"
 #include "tests/support/sweeps.h"
-#include "experiment/trial_directory.h"
 
-#include <gossip/run_store/run_files.h>
 #include <gossip/experiment/sweep.h>
+#include <gossip/run_store/run_files.h>
 
 #include <QDir>
 #include <QFile>

@@ -2,12 +2,11 @@
 #include "tests/fuzz/fuzzed_set.h"
 #include "tests/support/run_files.h"
 
-#include <gossip/model_io/provenance.h>
 #include <gossip/export/run_export.h>
+#include <gossip/model_io/provenance.h>
 
 #include <QTemporaryDir>
 #include <QtTest>
-
 #include <nlohmann/json.hpp>
 
 using namespace gossip;

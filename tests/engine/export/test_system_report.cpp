@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include <gossip/export/support_report.h>
-
-#include <nlohmann/json.hpp>
+#include <gossip/scenario/parser.h>
 
 #include <QtTest>
+#include <nlohmann/json.hpp>
 
 using namespace gossip;
 

@@ -7,11 +7,11 @@
 
 #include <QTemporaryDir>
 #include <QTest>
+#include <sys/stat.h>
 
 #include <filesystem>
 #include <fstream>
 #include <numeric>
-#include <sys/stat.h>
 
 using namespace gossip;
 

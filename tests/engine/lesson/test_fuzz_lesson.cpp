@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "tests/support/mutated_json.h"
 
 #include <gossip/lesson/lesson.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QFile>

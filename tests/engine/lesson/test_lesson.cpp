@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
+
 #include <gossip/lesson/lesson.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
+#include <sys/stat.h>
 
 #include <functional>
-#include <sys/stat.h>
 
 using namespace gossip;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "metrics/score_accumulator.h"
 
-#include <gossip/run/run.h>
+#include <gossip/metrics/class_scores.h>
 
 #include <QtTest>
 

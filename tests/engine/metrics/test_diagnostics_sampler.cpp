@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/core/state_stream.h>
-#include "run_store/csv_headers.h"
 #include "metrics/consensus.h"
 #include "metrics/model_distances.h"
 #include "metrics/trajectory_projector.h"
+#include "run_store/csv_headers.h"
 #include "tests/support/run_files.h"
 
+#include <gossip/core/state_stream.h>
 #include <gossip/topology/topology.h>
 
 #include <algorithm>

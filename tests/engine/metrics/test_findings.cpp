@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "run/precision.h"
 
-#include <gossip/protocols/catalog.h>
 #include <gossip/metrics/derived_metrics.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTest>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/seeds.h"
 
-#include <gossip/run_store/summary_writer.h>
 #include <gossip/metrics/inspection.h>
+#include <gossip/run_store/summary_writer.h>
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "model_io/onnx_writer.h"
 #include "model_io/onnx_metadata.h"
+#include "model_io/onnx_writer.h"
 #include "tests/fuzz/fuzzed_set.h"
 
 #include <gossip/model_io/model_file.h>

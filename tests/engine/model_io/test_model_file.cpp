@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Models that leave a run and come back as files.
+#include "datasets/import/import.h"
 #include "model_io/onnx_metadata.h"
 #include "model_io/onnx_reader.h"
 #include "tests/support/watched_run.h"
 
 #include <gossip/model_io/model_file.h>
 
-#include <onnx/onnx_pb.h>
-
 #include <QTemporaryDir>
 #include <QtTest>
+#include <onnx/onnx_pb.h>
 
 #include <algorithm>
 #include <cmath>

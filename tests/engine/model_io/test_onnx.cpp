@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "model_io/onnx_writer.h"
 
+#include <QtTest>
+#include <nlohmann/json.hpp>
 #include <onnx/checker.h>
 #include <onnx/onnx_pb.h>
-
-#include <nlohmann/json.hpp>
-
-#include <QtTest>
 
 #include <algorithm>
 #include <numeric>

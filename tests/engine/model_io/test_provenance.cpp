@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
+
 #include <gossip/model_io/provenance.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QtTest>

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/mutated_json.h"
 

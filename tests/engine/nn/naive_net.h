@@ -2,7 +2,7 @@
 #pragma once
 
 #include <gossip/data/dataset.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/spec/training_spec.h>
 
 #include <algorithm>
 #include <cmath>

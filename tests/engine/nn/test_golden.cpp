@@ -2,12 +2,9 @@
 #include "nn/sgd.h"
 #include "tests/support/nn_fixtures.h"
 
-#include <gossip/protocols/catalog.h>
-
-#include <nlohmann/json.hpp>
-
 #include <QFile>
 #include <QTest>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <optional>

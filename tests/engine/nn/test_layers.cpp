@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/engine/nn/naive_net.h"
 #include "nn/kernels/simd.h"
+#include "tests/engine/nn/naive_net.h"
 #include "tests/support/nn_fixtures.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QTest>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/nn_fixtures.h"
 
-#include <gossip/protocols/catalog.h>
+#include <gossip/nn/versions.h>
 
 #include <QRegularExpression>
 #include <QTest>

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/support/nn_fixtures.h"
-
 #include "nn/kernels/simd.h"
-
-#include <gossip/protocols/catalog.h>
+#include "tests/support/nn_fixtures.h"
 
 #include <QTest>
 

@@ -2,8 +2,6 @@
 #include "nn/descriptors.h"
 #include "tests/support/nn_fixtures.h"
 
-#include <gossip/protocols/catalog.h>
-
 #include <QTest>
 
 #include <algorithm>

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nn/profiler.h"
 #include "nn/kernels/simd.h"
-
+#include "nn/profiler.h"
 #include "tests/bench/engine/multiply_adds.h"
 #include "tests/support/nn_fixtures.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QtTest>
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/import.h"
 #include "tests/datasets/support/idx_files.h"
-#include "tests/datasets/support/user_files.h"
 #include "tests/datasets/support/tables.h"
+#include "tests/datasets/support/user_files.h"
+
+#include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QtTest>

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "metrics/consensus.h"
 #include "tests/support/protocol_rig.h"
+
+#include <gossip/scenario/fields.h>
 
 #include <QTest>
 

@@ -2,6 +2,8 @@
 #include "network/compression.h"
 #include "tests/support/matrix_forms.h"
 
+#include <gossip/topology/topology_catalog.h>
+
 #include <QTest>
 
 #include <cmath>

@@ -3,8 +3,6 @@
 #include "tests/support/protocol_rig.h"
 #include "tests/support/seeds.h"
 
-#include <gossip/metrics/traffic.h>
-
 #include <QTest>
 
 #include <algorithm>

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "tests/support/drifting_rig.h"
 #include "tests/support/seeds.h"
 
-#include <gossip/metrics/traffic.h>
+#include <gossip/protocols/catalog.h>
 
 #include <QTest>
 

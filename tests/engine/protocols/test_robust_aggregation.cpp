@@ -2,6 +2,8 @@
 #include "tests/support/drifting_rig.h"
 #include "tests/support/protocol_rig.h"
 
+#include <gossip/scenario/fields.h>
+
 #include <QTest>
 
 using namespace gossip;

@@ -5,6 +5,8 @@
 #include "tests/support/run_files.h"
 #include "tests/support/seeds.h"
 
+#include <gossip/topology/topology_catalog.h>
+
 #include <algorithm>
 #include <cmath>
 #include <iterator>

@@ -3,6 +3,8 @@
 #include "report/findings.h"
 #include "report/report_format.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QTest>
 
 using namespace gossip;

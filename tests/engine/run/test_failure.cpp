@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "tests/support/file_size_limit.h"
 #include "tests/support/watched_run.h"
 

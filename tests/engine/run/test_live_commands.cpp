@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/live_rig.h"
 
+#include <gossip/protocols/catalog.h>
+
 #include <QTest>
 
 using namespace gossip;

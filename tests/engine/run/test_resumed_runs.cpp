@@ -4,11 +4,11 @@
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/fields.h>
 
 #include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
-
 #include <nlohmann/json.hpp>
 
 using namespace gossip;

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "experiment/race_files.h"
 #include "run_store/csv_headers.h"
 #include "run_store/run_folder.h"
-#include "experiment/race_files.h"
 
 #include <gossip/run_store/summary_writer.h>
-
-#include <nlohmann/json.hpp>
+#include <gossip/scenario/parser.h>
 
 #include <QtTest>
+
+#include <nlohmann/json.hpp>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
 
 #include <charconv>
 #include <csignal>
 #include <limits>
-#include <sys/resource.h>
-#include <sys/wait.h>
-#include <unistd.h>
 
 using namespace gossip;
 using exporters::RunFolder;

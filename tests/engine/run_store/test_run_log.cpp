@@ -2,9 +2,8 @@
 #include "run_store/run_log.h"
 #include "tests/support/file_size_limit.h"
 
-#include <nlohmann/json.hpp>
-
 #include <QtTest>
+#include <nlohmann/json.hpp>
 
 #include <limits>
 

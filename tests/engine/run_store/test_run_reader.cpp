@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "run_store/csv_headers.h"
+#include "datasets/import/import.h"
 #include "network/event_format.h"
+#include "run_store/csv_headers.h"
 #include "tests/support/run_files.h"
 
 #include <gossip/run_store/run_files.h>

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "tests/support/mutated_json.h"
 #include "tests/support/random_scenario.h"
 
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 
 #include <QTest>

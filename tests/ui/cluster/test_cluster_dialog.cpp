@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/catalog/catalog.h"
 #include "tests/support/node_thread.h"
-#include "ui/plot/accuracy_chart.h"
-#include "ui/cluster/cluster_dialog.h"
-#include "ui/run/run_page.h"
 #include "tests/ui/support/window_rig.h"
+#include "ui/cluster/cluster_dialog.h"
+#include "ui/plot/accuracy_chart.h"
+#include "ui/run/run_page.h"
 
 using namespace gossip::ui;
 using gossip::test::NodeThread;

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/window_rig.h"
-
+#include "ui/forms/scenario_form.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/plot/value_chart.h"
 #include "ui/prepare/prepare_page.h"
-#include "ui/forms/scenario_form.h"
-#include "ui/run/map/cluster_map.h"
 #include "ui/run/initial_value_bars.h"
+#include "ui/run/map/cluster_map.h"
 #include "ui/run/map/worker_item.h"
-#include "ui/run/timeline/run_editor.h"
 #include "ui/run/run_page.h"
+#include "ui/run/timeline/run_editor.h"
 
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/data/start_values.h>
 
 #include <QLabel>
 #include <QPushButton>

@@ -3,8 +3,8 @@
 // people with protanopia, deuteranopia and tritanopia see it (Machado, Oliveira, Fernandes 2009, severity 1), and
 // images in grays.
 #include "ui/common/theme/theme.h"
-#include "ui/run/map/message_layer.h"
 #include "ui/run/map/map_legend.h"
+#include "ui/run/map/message_layer.h"
 #include "ui/run/map/worker_item.h"
 
 #include <gossip/protocols/catalog.h>

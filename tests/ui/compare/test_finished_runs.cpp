@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/report_folders.h"
 #include "tests/support/sweeps.h"
-
-#include "ui/session/workspace.h"
-#include "ui/compare/race_curves.h"
+#include "tests/ui/support/cut_off.h"
+#include "tests/ui/support/window_rig.h"
+#include "ui/common/message_bar.h"
 #include "ui/compare/finished_runs_page.h"
 #include "ui/compare/finished_runs_presentation.h"
+#include "ui/compare/race_curves.h"
 #include "ui/compare/sweep_page.h"
-#include "ui/common/message_bar.h"
-#include "tests/ui/support/window_rig.h"
+#include "ui/session/workspace.h"
 
-#include "tests/ui/support/cut_off.h"
-
-#include <gossip/model_io/provenance.h>
 #include <gossip/experiment/sweep.h>
+#include <gossip/model_io/provenance.h>
 
 #include <QAbstractButton>
 #include <QComboBox>

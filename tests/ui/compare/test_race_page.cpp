@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/race_lanes.h"
-
-#include "ui/session/workspace.h"
 #include "ui/common/engine_text.h"
+#include "ui/common/report_dialog.h"
+#include "ui/common/theme/theme.h"
 #include "ui/compare/race_bars.h"
 #include "ui/compare/race_curves.h"
-#include "ui/common/theme/theme.h"
 #include "ui/compare/race_page.h"
-#include "ui/common/report_dialog.h"
+#include "ui/session/workspace.h"
 
 #include <QAbstractButton>
 #include <QComboBox>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/sweeps.h"
-
-#include "ui/session/workspace.h"
-#include "ui/session/scenario_io.h"
-#include "ui/compare/sweep_drawing.h"
-#include "ui/common/report_dialog.h"
-#include "ui/compare/sweep_page.h"
-#include "ui/compare/sweep_setup.h"
-#include "ui/compare/sweep_presentation.h"
 #include "tests/ui/support/window_rig.h"
+#include "ui/common/report_dialog.h"
+#include "ui/compare/sweep_drawing.h"
+#include "ui/compare/sweep_page.h"
+#include "ui/compare/sweep_presentation.h"
+#include "ui/compare/sweep_setup.h"
+#include "ui/session/scenario_io.h"
+#include "ui/session/workspace.h"
 
 #include <gossip/model_io/provenance.h>
 

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/session/command_line.h"
-#include "ui/common/theme/theme.h"
-#include "ui/shell/actions.h"
+#include "tests/ui/support/window_rig.h"
 #include "ui/cluster/cluster_dialog.h"
 #include "ui/common/language.h"
-#include "ui/shell/main_window.h"
 #include "ui/common/message_bar.h"
+#include "ui/common/theme/theme.h"
 #include "ui/documents/recovery.h"
-#include "ui/run/timeline/run_editor.h"
 #include "ui/run/run_page.h"
-#include "tests/ui/support/window_rig.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/session/command_line.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/main_window.h"
+
+#include <gossip/metrics/derived_metrics.h>
+#include <gossip/model_io/provenance.h>
+#include <gossip/run_store/run_files.h>
 
 #include <QApplication>
 #include <QClipboard>
@@ -24,11 +28,6 @@
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
-
-#include <gossip/metrics/derived_metrics.h>
-#include <gossip/model_io/provenance.h>
-#include <gossip/run_store/run_files.h>
-
 #include <sys/stat.h>
 
 #include <algorithm>

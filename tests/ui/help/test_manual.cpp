@@ -1,27 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The manual tells of everything that there is, in both languages, and F1 leads to it.
-#include "spec/enum_names.h"
-#include "run_store/csv_headers.h"
 #include "experiment/race_files.h"
-#include "scenario/keys.h"
 #include "experiment/sweep_columns.h"
+#include "metrics/run_state_names.h"
+#include "run_store/csv_headers.h"
+#include "scenario/keys.h"
+#include "spec/enum_names.h"
+#include "tests/ui/support/window_rig.h"
 #include "ui/forms/field_editor.h"
-#include "ui/run/map/cluster_map.h"
 #include "ui/help/manual.h"
 #include "ui/help/manual_window.h"
+#include "ui/run/map/cluster_map.h"
 #include "ui/run/run_page.h"
-#include "tests/ui/support/window_rig.h"
+#include "ui/shell/manual_controls.h"
 
+#include <gossip/experiment/race_folder.h>
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/summary_writer.h>
-#include <gossip/experiment/race_folder.h>
-
-#include <nlohmann/json.hpp>
 
 #include <QLineEdit>
 #include <QRegularExpression>
 #include <QTextBrowser>
 #include <QTreeWidget>
+#include <nlohmann/json.hpp>
 
 #include <algorithm>
 
@@ -244,7 +245,7 @@ void TestManual::everythingHasItsEntry()
 {
     QFETCH(QString, language);
     m_rig.open(language);
-    const Manual manual(m_rig.window.get());
+    const Manual manual(controlsHtml(m_rig.window.get()));
     m_missing.clear();
     settingsAndProtocols(manual);
     failures(manual);
@@ -258,9 +259,9 @@ void TestManual::everythingHasItsEntry()
 void TestManual::bothLanguagesTellTheSame()
 {
     m_rig.open(QStringLiteral("en"));
-    const QStringList english = writtenPlaces(Manual(m_rig.window.get()));
+    const QStringList english = writtenPlaces(Manual(controlsHtml(m_rig.window.get())));
     m_rig.open(QStringLiteral("ja"));
-    QCOMPARE(writtenPlaces(Manual(m_rig.window.get())), english);
+    QCOMPARE(writtenPlaces(Manual(controlsHtml(m_rig.window.get()))), english);
 }
 
 void TestManual::searchFindsWordsInAnyScript()

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The part of the import page that shows a table: real files, looked at as the program does.
-#include "ui/session/import_session.h"
+#include "tests/ui/support/cut_off.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_columns.h"
 #include "ui/import/import_fields.h"
-#include "ui/common/language.h"
-
-#include "tests/ui/support/cut_off.h"
+#include "ui/session/import_session.h"
 
 #include <QComboBox>
 #include <QFile>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Own data: what the page offers beside classes. The looks are made up.
-#include "ui/forms/field_editor.h"
-#include "ui/import/import_warnings.h"
-#include "ui/import/augmentation_preview.h"
-#include "ui/import/import_notice.h"
-#include "ui/import/import_images.h"
-#include "ui/import/import_assignments.h"
-#include "ui/import/import_split.h"
-
 #include "tests/ui/support/import_rig.h"
+#include "ui/forms/field_editor.h"
+#include "ui/import/augmentation_preview.h"
+#include "ui/import/import_assignments.h"
+#include "ui/import/import_images.h"
+#include "ui/import/import_notice.h"
+#include "ui/import/import_split.h"
+#include "ui/import/import_warnings.h"
 
 #include <QComboBox>
 #include <QFile>

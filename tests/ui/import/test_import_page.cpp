@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Own data: what the page makes of a look at them, and what it hands to the scenario. The looks are made up.
-#include "ui/import/import_classes.h"
-#include "ui/import/import_warnings.h"
-#include "ui/import/class_merging.h"
-#include "ui/import/import_images.h"
-#include "ui/import/import_assignments.h"
-#include "ui/import/import_proposal.h"
-#include "ui/common/language.h"
-
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/import_rig.h"
+#include "ui/common/language.h"
+#include "ui/import/class_merging.h"
+#include "ui/import/import_assignments.h"
+#include "ui/import/import_classes.h"
+#include "ui/import/import_images.h"
+#include "ui/import/import_proposal.h"
+#include "ui/import/import_warnings.h"
 
 #include <QLineEdit>
 #include <QMimeData>

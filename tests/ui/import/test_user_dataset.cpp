@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A stranger's way with own images: drop a folder on the window, look at one page, press F5.
-#include "ui/session/import_session.h"
-#include "ui/import/import_page.h"
-#include "ui/common/message_bar.h"
-
 #include "tests/ui/support/window_rig.h"
+#include "ui/common/message_bar.h"
+#include "ui/import/import_page.h"
+#include "ui/session/import_session.h"
 
 #include <QDir>
 #include <QImage>

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What results on own data say: every number by which pieces and at which threshold, and nothing that contradicts it.
-#include "ui/session/workspace.h"
-#include "ui/results/threshold_chart.h"
 #include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
-#include "ui/results/cost_panel.h"
 #include "ui/import/class_merging.h"
+#include "ui/results/cost_panel.h"
 #include "ui/results/inspection_panel.h"
 #include "ui/results/mistakes_panel.h"
 #include "ui/results/results_page.h"
+#include "ui/results/threshold_chart.h"
+#include "ui/session/run_history.h"
+#include "ui/session/workspace.h"
 
 #include <QComboBox>
 #include <QDoubleSpinBox>

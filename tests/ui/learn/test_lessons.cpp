@@ -2,18 +2,17 @@
 // The lessons in the window: step by step through questions, runs and reasons, in both languages, and a person's own
 // beside those of the program. What comes out of their runs is in property_lesson_answers.
 #include "tests/ui/support/window_rig.h"
-
 #include "ui/common/bundled_files.h"
-#include "ui/plot/accuracy_chart.h"
-#include "ui/learn/guess_mark.h"
-#include "ui/common/theme/spotlight.h"
-#include "ui/learn/lesson_library.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/spotlight.h"
+#include "ui/learn/guess_mark.h"
 #include "ui/learn/learn_page.h"
-#include "ui/run/map/cluster_map.h"
-#include "ui/run/timeline/fault_strip.h"
 #include "ui/learn/lesson_bar.h"
+#include "ui/learn/lesson_library.h"
+#include "ui/plot/accuracy_chart.h"
+#include "ui/run/map/cluster_map.h"
 #include "ui/run/run_page.h"
+#include "ui/run/timeline/fault_strip.h"
 
 #include <QAbstractButton>
 #include <QAccessible>

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Around the lessons: a pupil's locked window, the teacher's page, the tour.
-#include "tests/ui/support/window_rig.h"
-
 #include "datasets/catalog/lesson_catalog.h"
-#include "ui/plot/divergence_chart.h"
-#include "ui/learn/guess_mark.h"
+#include "tests/ui/support/window_rig.h"
+#include "ui/common/message_bar.h"
 #include "ui/learn/classroom_panel.h"
 #include "ui/learn/guess_histogram.h"
+#include "ui/learn/guess_mark.h"
 #include "ui/learn/lesson_bar.h"
-#include "ui/common/message_bar.h"
+#include "ui/plot/divergence_chart.h"
 #include "ui/shell/tour_bar.h"
 
 #include <gossip/model_io/provenance.h>

@@ -1,19 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "datasets/import/import.h"
 #include "tests/ui/support/fake_run.h"
-
+#include "ui/common/csv_bom.h"
+#include "ui/common/theme/theme.h"
 #include "ui/plot/accuracy_chart.h"
-#include "ui/plot_layout/axis_steps.h"
 #include "ui/plot/divergence_chart.h"
 #include "ui/plot/fault_bands.h"
-#include "ui/plot_layout/label_layout.h"
 #include "ui/plot/loss_chart.h"
 #include "ui/plot/series_buffer.h"
 #include "ui/plot/traffic_chart.h"
 #include "ui/plot/value_chart.h"
-#include "ui/common/csv_bom.h"
-#include "ui/common/theme/theme.h"
+#include "ui/plot_layout/axis_steps.h"
+#include "ui/plot_layout/label_layout.h"
 
 #include <gossip/model_io/provenance.h>
+#include <gossip/scenario/parser.h>
 
 #include <QClipboard>
 #include <QGuiApplication>

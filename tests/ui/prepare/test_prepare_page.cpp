@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/session/workspace.h"
-#include "ui/common/engine_text.h"
 #include "ui/common/bundled_files.h"
-#include "ui/common/theme/theme.h"
+#include "ui/common/engine_text.h"
 #include "ui/common/format.h"
+#include "ui/common/language.h"
+#include "ui/common/theme/theme.h"
+#include "ui/forms/groups_text.h"
+#include "ui/forms/scenario_form.h"
 #include "ui/prepare/class_assignment.h"
 #include "ui/prepare/data_distribution_view.h"
-#include "ui/forms/groups_text.h"
 #include "ui/prepare/prepare_page.h"
 #include "ui/prepare/preview_panel.h"
-#include "ui/forms/scenario_form.h"
 #include "ui/prepare/scenario_list.h"
-#include "ui/common/language.h"
+#include "ui/session/workspace.h"
 
 #include <QComboBox>
 #include <QLabel>

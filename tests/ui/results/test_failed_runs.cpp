@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the window does when a run fails: it says what happened and offers what may help, a button each.
 #include "tests/ui/support/window_rig.h"
-
-#include "ui/common/runs_folder.h"
-#include "ui/results/failure_panel.h"
-#include "ui/import/import_page.h"
 #include "ui/common/message_bar.h"
+#include "ui/common/runs_folder.h"
+#include "ui/import/import_page.h"
+#include "ui/results/failure_panel.h"
 
 #include <QClipboard>
 #include <QGuiApplication>

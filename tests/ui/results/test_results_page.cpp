@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/session/workspace.h"
-#include "ui/results/threshold_chart.h"
-#include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
 #include "ui/common/format.h"
+#include "ui/common/report_dialog.h"
+#include "ui/common/theme/theme.h"
 #include "ui/results/cost_panel.h"
 #include "ui/results/export_panel.h"
 #include "ui/results/inspection_panel.h"
 #include "ui/results/mistakes_panel.h"
-#include "ui/common/report_dialog.h"
 #include "ui/results/results_page.h"
+#include "ui/results/threshold_chart.h"
+#include "ui/session/run_history.h"
+#include "ui/session/workspace.h"
 
 #include <gossip/model_io/model_file.h>
 #include <gossip/model_io/provenance.h>

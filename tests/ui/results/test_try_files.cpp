@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A run's model on what a person has at hand: one image, or a table.
-#include "ui/session/workspace.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/results/prediction_panel.h"
 #include "ui/results/saliency_view.h"
-#include "ui/common/language.h"
+#include "ui/session/workspace.h"
 
 #include <QApplication>
 #include <QComboBox>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/session/workspace.h"
 #include "ui/common/theme/theme.h"
 #include "ui/results/prediction_panel.h"
 #include "ui/results/saliency_view.h"
+#include "ui/session/workspace.h"
 
 #include <gossip/model_io/model_file.h>
 

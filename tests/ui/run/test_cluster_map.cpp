@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/map_rig.h"
-
-#include "ui/session/run_recording.h"
-#include "ui/run/map/message_animator.h"
 #include "ui/run/map/map_layout.h"
+#include "ui/run/map/message_animator.h"
 #include "ui/run/map/worker_item.h"
+#include "ui/session/run_recording.h"
 
 #include <QPainter>
 #include <QSignalSpy>

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/session/workspace.h"
 #include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
-#include "ui/run/details/diagnostics_panel.h"
 #include "ui/plot/heat_map.h"
+#include "ui/run/details/diagnostics_panel.h"
 #include "ui/run/details/layer_bars.h"
 #include "ui/run/details/trajectory_view.h"
+#include "ui/session/run_history.h"
+#include "ui/session/workspace.h"
 
 #include <QLabel>
 #include <QPushButton>

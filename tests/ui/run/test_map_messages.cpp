@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/map_rig.h"
-
 #include "ui/run/map/message_animator.h"
 #include "ui/run/map/message_layer.h"
 

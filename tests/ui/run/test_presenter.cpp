@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/fake_run.h"
 #include "tests/ui/support/window_rig.h"
-#include "ui/plot/accuracy_chart.h"
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
-#include "ui/run/narrator.h"
+#include "ui/plot/accuracy_chart.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/run/map/cluster_map.h"
-#include "ui/shell/actions.h"
-#include "ui/common/language.h"
-#include "ui/shell/main_window.h"
+#include "ui/run/narrator.h"
 #include "ui/run/presenter_page.h"
 #include "ui/run/run_page.h"
-
-#include "tests/ui/support/fake_run.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/main_window.h"
 
 #include <QAbstractButton>
 #include <QApplication>

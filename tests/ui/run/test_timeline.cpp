@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/fake_run.h"
-
-#include "ui/session/workspace.h"
 #include "ui/common/theme/theme.h"
+#include "ui/common/value_slider.h"
+#include "ui/run/run_bar.h"
 #include "ui/run/timeline/fault_editor.h"
 #include "ui/run/timeline/fault_strip.h"
-#include "ui/run/run_bar.h"
 #include "ui/run/timeline/run_editor.h"
 #include "ui/run/timeline/timeline.h"
-#include "ui/common/value_slider.h"
+#include "ui/session/workspace.h"
 
 #include <QCheckBox>
 #include <QComboBox>

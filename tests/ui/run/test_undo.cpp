@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/ui/support/fake_run.h"
-#include "tests/ui/support/window_rig.h"
 #include "tests/support/faults.h"
 #include "tests/support/random_fault.h"
+#include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/window_rig.h"
 #include "ui/run/map/cluster_map.h"
-#include "ui/run/timeline/run_editor.h"
 #include "ui/run/run_page.h"
+#include "ui/run/timeline/run_editor.h"
 
 #include <QtTest>
 

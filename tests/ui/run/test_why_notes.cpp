@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/common/theme/theme.h"
-#include "ui/run/details/run_insights.h"
-#include "ui/run/details/insight_panel.h"
-
 #include "tests/ui/support/fake_run.h"
+#include "ui/common/theme/theme.h"
+#include "ui/run/details/insight_panel.h"
+#include "ui/run/details/run_insights.h"
 
 #include <QAbstractItemModelTester>
 #include <QListView>

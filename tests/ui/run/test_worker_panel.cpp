@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/fake_run.h"
-
-#include "ui/session/workspace.h"
-#include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
-#include "ui/run/details/worker_evaluation_view.h"
-#include "ui/run/details/detail_drawer.h"
-#include "ui/run/details/worker_panel.h"
-#include "ui/run/details/class_bars.h"
-#include "ui/plot/heat_map.h"
-#include "ui/run/details/history_strip.h"
 #include "ui/common/mistake_gallery.h"
+#include "ui/common/theme/theme.h"
+#include "ui/plot/heat_map.h"
+#include "ui/run/details/class_bars.h"
+#include "ui/run/details/detail_drawer.h"
+#include "ui/run/details/history_strip.h"
+#include "ui/run/details/worker_evaluation_view.h"
+#include "ui/run/details/worker_panel.h"
+#include "ui/session/run_history.h"
+#include "ui/session/workspace.h"
 
 #include <gossip/data/partition.h>
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/faults.h"
+#include "ui/run/map/map_commands.h"
 #include "ui/run/narrator.h"
 #include "ui/session/run_overview.h"
-#include "ui/run/map/map_commands.h"
 
 #include <QTest>
 

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/fake_run.h"
+#include "ui/common/confusion_model.h"
+#include "ui/common/format.h"
 #include "ui/common/theme/theme.h"
 #include "ui/results/class_score_model.h"
-#include "ui/common/confusion_model.h"
 #include "ui/run/details/event_log_model.h"
-#include "ui/common/format.h"
 #include "ui/run/details/worker_table_model.h"
+
+#include <gossip/metrics/class_scores.h>
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/frozen_test_set.h"
 #include "tests/datasets/support/user_files.h"
-#include "ui/session/workspace.h"
 #include "ui/common/bundled_files.h"
+#include "ui/session/workspace.h"
 
 #include <QDir>
 #include <QFile>

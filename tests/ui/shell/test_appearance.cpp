@@ -1,20 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a person meets first: everything is on the screen, told apart, named, and leads on.
-#include "ui/session/workspace.h"
-#include "ui/common/bundled_files.h"
-#include "ui/plot/fault_strips.h"
-#include "ui/compare/race_bars.h"
-#include "ui/compare/race_curves.h"
-#include "ui/plot/metric_cards.h"
-#include "ui/compare/race_page.h"
-#include "ui/prepare/scenario_list.h"
-#include "ui/run/map/cluster_map.h"
-#include "ui/shell/actions.h"
-#include "ui/run/run_page.h"
-#include "ui/run/timeline/timeline.h"
-
 #include "tests/ui/support/fake_run.h"
 #include "tests/ui/support/window_rig.h"
+#include "ui/common/bundled_files.h"
+#include "ui/compare/race_bars.h"
+#include "ui/compare/race_curves.h"
+#include "ui/compare/race_page.h"
+#include "ui/plot/fault_strips.h"
+#include "ui/plot/metric_cards.h"
+#include "ui/prepare/scenario_list.h"
+#include "ui/run/map/cluster_map.h"
+#include "ui/run/run_page.h"
+#include "ui/run/timeline/timeline.h"
+#include "ui/session/workspace.h"
+#include "ui/shell/actions.h"
 
 #include <QCheckBox>
 #include <QDir>

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every page in both languages: no text is cut off on any screen, every control explains itself and has a name.
+#include "tests/ui/support/cut_off.h"
+#include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/window_rig.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/map/worker_item.h"
 #include "ui/run/run_page.h"
-#include "tests/ui/support/window_rig.h"
-
-#include "tests/ui/support/cut_off.h"
-#include "tests/ui/support/fake_run.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>

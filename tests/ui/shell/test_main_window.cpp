@@ -1,19 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/window_rig.h"
-
+#include "ui/common/language.h"
+#include "ui/common/message_bar.h"
 #include "ui/common/theme/theme.h"
+#include "ui/compare/race_page.h"
 #include "ui/forms/field_editor.h"
 #include "ui/plot/metric_cards.h"
 #include "ui/prepare/prepare_page.h"
-#include "ui/compare/race_page.h"
 #include "ui/run/map/cluster_map.h"
-#include "ui/shell/actions.h"
-#include "ui/run/timeline/fault_strip.h"
-#include "ui/common/language.h"
-#include "ui/shell/main_window.h"
-#include "ui/common/message_bar.h"
-#include "ui/run/timeline/run_editor.h"
 #include "ui/run/run_page.h"
+#include "ui/run/timeline/fault_strip.h"
+#include "ui/run/timeline/run_editor.h"
+#include "ui/shell/actions.h"
+#include "ui/shell/main_window.h"
 
 #include <QAbstractButton>
 #include <QFile>

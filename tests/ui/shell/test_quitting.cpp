@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Closing the window, or opening something else, while a run or a race goes on.
 #include "tests/ui/support/window_rig.h"
-
 #include "ui/common/bundled_files.h"
-#include "ui/results/export_panel.h"
-#include "ui/compare/race_page.h"
 #include "ui/common/message_bar.h"
+#include "ui/compare/race_page.h"
 #include "ui/documents/scenario_files.h"
+#include "ui/results/export_panel.h"
 
 #include <QDoubleSpinBox>
 #include <QFileInfo>

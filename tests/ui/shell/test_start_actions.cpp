@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // One scenario, one truth: what was looked at or changed last is what starts, from every page, and nothing is lost.
 #include "tests/ui/support/window_rig.h"
-
-#include "ui/session/import_session.h"
-#include "ui/results/export_panel.h"
-#include "ui/import/import_page.h"
 #include "ui/common/message_bar.h"
+#include "ui/import/import_page.h"
+#include "ui/results/export_panel.h"
+#include "ui/session/import_session.h"
 
 #include <QComboBox>
 #include <QDir>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a window must stand: being closed, translated and played with by somebody impatient, while a run goes on.
 // GOSSIP_ACTIONS sets how many random actions are done (300; 1000 in the stress tests), GOSSIP_ACTION_SEED which.
+#include "tests/ui/support/window_rig.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/run_page.h"
-#include "tests/ui/support/window_rig.h"
 
 #include <QAbstractButton>
 #include <QAbstractSlider>

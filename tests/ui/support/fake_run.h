@@ -3,8 +3,8 @@
 
 #include "tests/support/faults.h"
 
+#include <gossip/metrics/run_status.h>
 #include <gossip/protocols/catalog.h>
-#include <gossip/run/run.h>
 
 #include <cmath>
 #include <memory>

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/session/import_session.h"
-#include "ui/session/workspace.h"
+#include "tests/ui/support/fake_import.h"
 #include "ui/common/theme/theme.h"
 #include "ui/import/import_page.h"
-
-#include "tests/ui/support/fake_import.h"
+#include "ui/session/import_session.h"
+#include "ui/session/workspace.h"
 
 #include <QStandardPaths>
 #include <QTemporaryDir>

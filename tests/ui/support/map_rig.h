@@ -2,7 +2,6 @@
 #pragma once
 
 #include "tests/ui/support/fake_run.h"
-
 #include "ui/common/theme/theme.h"
 #include "ui/run/map/cluster_map.h"
 

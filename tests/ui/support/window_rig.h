@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
 #include "ui/shell/actions.h"
-#include "ui/common/language.h"
 #include "ui/shell/main_window.h"
 
 #include <gossip/spec/scenario.h>

@@ -8,8 +8,6 @@
 #include <QPen>
 #include <QString>
 
-#include <gossip/metrics/records.h>
-
 #include <array>
 
 class QWidget;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/details/detail_drawer.h"
 
+#include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
 #include "ui/plot/loss_chart.h"
 #include "ui/plot/time_axis.h"
 #include "ui/plot/traffic_chart.h"
-#include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
-#include "ui/common/format.h"
 #include "ui/run/details/diagnostics_panel.h"
 #include "ui/run/details/insight_panel.h"
 #include "ui/run/details/worker_panel.h"
+#include "ui/session/run_history.h"
 
 #include <gossip/protocols/catalog.h>
 

@@ -4,8 +4,6 @@
 #include "ui/run/details/event_log_model.h"
 #include "ui/run/details/worker_table_model.h"
 
-#include <gossip/run/run.h>
-
 #include <QTimer>
 #include <QWidget>
 

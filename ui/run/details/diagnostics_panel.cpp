@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/details/diagnostics_panel.h"
 
-#include "ui/common/theme/role.h"
-#include "ui/session/run_history.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
+#include "ui/common/theme/role.h"
 #include "ui/plot/heat_map.h"
 #include "ui/run/details/layer_bars.h"
 #include "ui/run/details/trajectory_view.h"
+#include "ui/session/run_history.h"
 
 #include <gossip/topology/topology.h>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/run/run.h>
+#include <gossip/metrics/run_status.h>
 
 #include <QPointer>
 #include <QWidget>

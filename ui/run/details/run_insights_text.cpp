@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/details/run_insights.h"
+
 #include "ui/common/format.h"
 
 #include <QCoreApplication>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/details/trajectory_view.h"
 
-#include "ui/plot_layout/axis_steps.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/theme.h"
+#include "ui/plot_layout/axis_steps.h"
 
 #include <QEvent>
 #include <QPainter>

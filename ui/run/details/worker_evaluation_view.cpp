@@ -2,11 +2,11 @@
 #include "ui/run/details/worker_evaluation_view.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/session/run_history.h"
 #include "ui/common/format.h"
 #include "ui/common/label_and_panel.h"
-#include "ui/plot/heat_map.h"
 #include "ui/common/mistake_gallery.h"
+#include "ui/plot/heat_map.h"
+#include "ui/session/run_history.h"
 
 #include <QHBoxLayout>
 #include <QLocale>

@@ -2,15 +2,15 @@
 #include "ui/run/details/worker_panel.h"
 
 #include "ui/common/engine_text.h"
+#include "ui/common/format.h"
+#include "ui/common/label_and_panel.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/session/run_history.h"
-#include "ui/common/format.h"
-#include "ui/run/details/worker_evaluation_view.h"
-#include "ui/common/label_and_panel.h"
 #include "ui/run/details/class_bars.h"
 #include "ui/run/details/history_strip.h"
+#include "ui/run/details/worker_evaluation_view.h"
+#include "ui/session/run_history.h"
 
 #include <gossip/data/partition.h>
 

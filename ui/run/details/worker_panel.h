@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/run/details/worker_table_model.h"
 #include "ui/common/background_job.h"
+#include "ui/run/details/worker_table_model.h"
 
 #include <QWidget>
 

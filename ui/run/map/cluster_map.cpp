@@ -3,11 +3,11 @@
 
 #include "ui/common/theme/theme.h"
 #include "ui/run/map/map_backdrop.h"
-#include "ui/run/map/message_layer.h"
 #include "ui/run/map/map_legend.h"
+#include "ui/run/map/message_layer.h"
 #include "ui/run/map/worker_item.h"
 
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/data/start_values.h>
 
 #include <QEvent>
 #include <QFontMetricsF>

@@ -2,11 +2,11 @@
 #pragma once
 
 #include "ui/plot/value_scale.h"
-#include "ui/run/map/message_animator.h"
 #include "ui/run/map/map_gesture.h"
 #include "ui/run/map/map_layout.h"
 #include "ui/run/map/map_links.h"
 #include "ui/run/map/map_placement.h"
+#include "ui/run/map/message_animator.h"
 
 #include <gossip/data/dataset.h>
 

@@ -4,8 +4,8 @@
 
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
-#include "ui/run/map/message_layer.h"
 #include "ui/common/mistake_gallery.h"
+#include "ui/run/map/message_layer.h"
 
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/nn/table_data.h>

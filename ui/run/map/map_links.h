@@ -4,7 +4,7 @@
 #include "ui/run/map/map_backdrop.h"
 #include "ui/run/map/map_commands.h"
 
-#include <gossip/run/run.h>
+#include <gossip/metrics/run_status.h>
 #include <gossip/topology/topology.h>
 
 #include <QLineF>

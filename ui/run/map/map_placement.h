@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "datasets/catalog/catalog.h"
 #include "ui/run/map/map_layout.h"
 
 #include <gossip/spec/scenario.h>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "ui/run/map/message_animator.h"
 #include "ui/run/map/map_layout.h"
+#include "ui/run/map/message_animator.h"
 
 #include <QColor>
 #include <QGraphicsItem>

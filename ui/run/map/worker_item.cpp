@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/map/worker_item.h"
 
-#include "ui/common/theme/theme.h"
 #include "ui/common/confusion_model.h"
+#include "ui/common/theme/theme.h"
 
 #include <QFontMetricsF>
 #include <QLocale>
@@ -20,7 +20,7 @@ using gossip::WorkerState;
 constexpr double kRingGap = 6.0;  // Distance from the outline to the selection ring, in px.
 constexpr double kCurrentRingWidth = 2.0;
 constexpr double kSelectedRingWidth = 1.2;
-constexpr double kNameHeight = 20.0;
+constexpr double kNameLabelHeight = 20.0;
 constexpr double kQueueMarkerSize = 6.0;      // Size of one queued message, in px.
 constexpr int kMaxQueueMarkers = 12;          // The caption always gives the exact number.
 constexpr int kReferenceDigitPx = 20;         // Font size at which the text width is measured.
@@ -84,7 +84,7 @@ QRectF WorkerItem::boundingRect() const
     const double own = m_appearance.radius + kRingGap + kCurrentRingWidth + 1.0;
     const double reach = m_appearance.server ? own + kQueueMarkerSize + 2.0 : own;
     const double nameReach = m_appearance.showsName ? std::max(reach, nameWidth() / 2.0 + 2.0) : reach;
-    return QRectF(-nameReach, -reach, 2.0 * nameReach, 2.0 * reach + (m_appearance.showsName ? kNameHeight : 0.0));
+    return QRectF(-nameReach, -reach, 2.0 * nameReach, 2.0 * reach + (m_appearance.showsName ? kNameLabelHeight : 0.0));
 }
 
 double WorkerItem::nameWidth() const
@@ -282,7 +282,7 @@ void WorkerItem::paintName(QPainter& painter) const
     const QRectF bounds = boundingRect();
     // Stay clear of the selection ring, so that selecting a node does not move its name.
     // Elide in the middle: names within a site share a prefix and differ at the end.
-    painter.drawText(QRectF(bounds.left(), m_appearance.radius + kRingGap, bounds.width(), kNameHeight),
+    painter.drawText(QRectF(bounds.left(), m_appearance.radius + kRingGap, bounds.width(), kNameLabelHeight),
                      Qt::AlignHCenter | Qt::AlignVCenter,
                      QFontMetricsF(painter.font()).elidedText(caption(), Qt::ElideMiddle, m_appearance.maxNameWidth));
 }

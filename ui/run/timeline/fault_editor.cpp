@@ -5,7 +5,8 @@
 #include "ui/common/format.h"
 
 #include <gossip/protocols/catalog.h>
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,13 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/timeline/fault_strip.h"
 
+#include "ui/common/format.h"
 #include "ui/common/theme/icons.h"
 #include "ui/common/theme/role.h"
 #include "ui/common/theme/theme.h"
-#include "ui/common/format.h"
 #include "ui/run/map/map_commands.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QEvent>
 #include <QHBoxLayout>

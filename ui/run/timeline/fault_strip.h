@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "ui/common/value_slider.h"
 #include "ui/run/timeline/scrub_bar.h"
 #include "ui/run/timeline/timeline.h"
-#include "ui/common/value_slider.h"
 
-#include <gossip/run/run.h>
 #include <gossip/spec/scenario.h>
 
 #include <QFrame>

@@ -2,11 +2,11 @@
 #include "ui/run/timeline/run_editor.h"
 
 #include "ui/common/engine_text.h"
-#include "ui/plot/value_scale.h"
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
+#include "ui/plot/value_scale.h"
 
-#include <gossip/metrics/derived_metrics.h>
+#include <gossip/data/start_values.h>
 
 #include <QUndoCommand>
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/run/timeline/timeline.h"
 
-#include "ui/plot_layout/label_layout.h"
-#include "ui/common/theme/icons.h"
-#include "ui/common/theme/theme.h"
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/icons.h"
+#include "ui/common/theme/theme.h"
+#include "ui/plot_layout/label_layout.h"
 
 #include <QFontMetricsF>
 #include <QHelpEvent>

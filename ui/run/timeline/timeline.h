@@ -4,7 +4,6 @@
 #include "ui/plot/fault_bands.h"
 #include "ui/session/run_duration_estimator.h"
 
-#include <gossip/run/run.h>
 #include <gossip/spec/scenario.h>
 
 #include <QPointer>

@@ -2,13 +2,11 @@
 // Editing the plan on the Timeline with the mouse, the keyboard and the context menu.
 #include "ui/run/timeline/timeline.h"
 
-#include "ui/common/theme/menu_heading.h"
 #include "ui/common/fault_text.h"
 #include "ui/common/format.h"
+#include "ui/common/theme/menu_heading.h"
 #include "ui/run/map/map_commands.h"
 #include "ui/run/timeline/fault_editor.h"
-
-#include <gossip/protocols/catalog.h>
 
 #include <QApplication>
 #include <QContextMenuEvent>

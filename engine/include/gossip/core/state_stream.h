@@ -2,7 +2,6 @@
 #pragma once
 
 #include <gossip/core/aligned.h>
-
 #include <gossip/core/result.h>
 
 #include <concepts>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -15,5 +16,9 @@ std::string csvField(std::string_view text);
 
 /// Converts ASCII letters to lower case and leaves all other bytes unchanged.
 std::string toLowerAscii(std::string_view text);
+
+/// Parses all of \p text as a number, including "nan", "inf" and "-inf". Returns nullopt on
+/// failure.
+std::optional<double> parseCsvNumber(std::string_view text);
 
 }  // namespace gossip

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/data/dataset.h>
+#include <gossip/spec/training_spec.h>
 
 #include <cstdint>
 #include <span>
@@ -27,5 +27,9 @@ struct AugmentPreviews {
 /// \param seed  selects the random augmentations
 Result<AugmentPreviews> augmentedPreviews(const AugmentSpec& augment, std::span<const std::uint8_t> image,
                                           const ImageShape& shape, int count, std::uint64_t seed = 1);
+
+/// Returns the shape of the network input for images of the given shape, after applying `training.augment.crop`. Fails
+/// if the crop is larger than the images or another augmentation does not fit the cropped shape.
+Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images);
 
 }  // namespace gossip

@@ -12,7 +12,6 @@ namespace gossip {
 
 /// The default port on which a node listens (TCP), and the port to which beacons are sent (UDP).
 inline constexpr int kClusterPort = 47800;
-inline constexpr int kMaxMembers = 64;
 
 /// The permissions of a member.
 struct Roles {

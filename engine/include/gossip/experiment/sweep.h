@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/data/dataset.h>
 #include <gossip/experiment/sweep_plan.h>
 #include <gossip/experiment/sweep_result.h>
+#include <gossip/spec/scenario.h>
 
 #include <cstddef>
 #include <functional>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/experiment/race_result.h>
-#include <gossip/metrics/records.h>
 #include <gossip/core/result.h>
+#include <gossip/experiment/race_result.h>
 #include <gossip/experiment/sweep_plan.h>
+#include <gossip/metrics/records.h>
 
 #include <cstddef>
 #include <optional>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/lesson/lesson.h>
 #include <gossip/core/result.h>
+#include <gossip/lesson/lesson.h>
 
 #include <map>
 #include <optional>

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/network/active_faults.h>
 #include <gossip/metrics/outage_tracker.h>
 #include <gossip/metrics/records.h>
+#include <gossip/network/active_faults.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstdint>

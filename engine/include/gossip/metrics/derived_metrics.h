@@ -31,9 +31,6 @@ std::optional<double> singleSiteAccuracyLimit(const Scenario& scenario, const Da
 /// Returns the highest accuracy that \p scenario can reach however long it runs, or nullopt if no limit is known.
 std::optional<double> accuracyLimit(const Scenario& scenario, const DatasetPtr& dataset);
 
-/// Returns the first element of each worker's initial vector, or an empty vector for the training workload.
-std::vector<double> startValues(const Scenario& scenario);
-
 /// Returns a display name for each island (a set of workers that can reach each other). An island that consists of all
 /// live workers of one group gets the group's name. Any other island gets its workers' names joined by "+".
 std::vector<std::string> islandNames(const std::vector<std::vector<int>>& islands, const Scenario& scenario);
@@ -58,10 +55,6 @@ std::optional<LocalizedText> precisionNote(const PrecisionChoice& found);
 
 /// Returns a note on how many messages robust aggregation (`protocol.merge`) altered, or nullopt if it altered none.
 std::optional<LocalizedText> mergeNote(const Summary& summary);
-
-/// Returns the description of a scalar key, with its range narrowed by the other keys of \p scenario where that
-/// applies. Returns nullopt if \p path is not a scalar key.
-std::optional<FieldInfo> effectiveFieldInfo(const Scenario& scenario, std::string_view path);
 
 /// Determines when the target accuracy was reached: at the first evaluation that reaches it and whose successor also
 /// does.

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/core/result.h>
 #include <gossip/data/dataset.h>
 #include <gossip/metrics/records.h>
-#include <gossip/core/result.h>
 
 #include <cstddef>
 #include <cstdint>

@@ -23,16 +23,6 @@ std::optional<double> modelBytes(const Scenario& scenario, const DatasetPtr& dat
 /// sends 2(M−1) chunks of 1/M of the model, each with a 64-byte header. The result is 0 for a single worker.
 double allReduceBytes(int workers, double modelBytes, std::uint64_t steps);
 
-/// The mean traffic of one step of one worker.
-struct ExpectedTraffic {
-    double messages = 0.0;
-    double bytes = 0.0;  ///< Including headers.
-};
-/// Returns the expected traffic without faults, at the initial exchange probability. Protocol parameters that the
-/// scenario omits take their defaults.
-/// \param modelParameters  The number of parameters of one model.
-ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters);
-
 /// Formats a ratio for display, such as "1/18", "1/3.2", "2.4" or "13". A ratio close to one yields "1".
 std::string formatRatio(double ratio);
 

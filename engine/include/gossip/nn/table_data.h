@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
 #include <gossip/core/result.h>
+#include <gossip/data/dataset.h>
 #include <gossip/spec/scenario.h>
 
 /// Helpers for tabular datasets, whose samples are rows of values without spatial structure.

@@ -1,35 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
-#include <gossip/core/result.h>
+#include <gossip/spec/parameter_info.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <vector>
 
-/// Descriptions of the protocols, models and topologies that the engine offers, used by forms, help texts and
-/// `gossiplab-cli list`.
+/// Descriptions of the protocols that the engine offers, used by forms, help texts and `gossiplab-cli list`.
 namespace gossip {
-
-/// Describes one parameter of a protocol or topology.
-struct ParameterInfo {
-    std::string key;  ///< JSON key inside `protocol` or `topology`
-    double minimum = 0.0;
-    double maximum = 1.0;
-    double defaultValue = 0.0;
-    bool integer = false;
-    std::string unit;
-    std::string label;  ///< Display name, marked with GOSSIP_TEXT.
-    std::string help;   ///< Help text, marked with GOSSIP_TEXT.
-    /// If not empty, the allowed JSON strings; the parameter's value is an index into this list.
-    std::vector<std::string> choices = {};
-    /// If not empty, the parameter applies only when the nearest preceding parameter with `choices` is set to one of
-    /// these strings.
-    std::vector<std::string> onlyFor = {};
-};
 
 /// Broad category of a protocol. Charts give each family its own color.
 enum class ProtocolFamily {
@@ -68,49 +48,27 @@ struct ProtocolInfo {
     std::string singleNodeReason = {};
 };
 
-/// Describes a built-in model.
-struct ModelInfo {
-    std::string id;
-    std::string help;  ///< Help text, marked with GOSSIP_TEXT.
-};
-
-/// Describes a kind of topology and its parameters.
-struct TopologyInfo {
-    std::string id;
-    std::string help;  ///< Help text, marked with GOSSIP_TEXT.
-    std::vector<ParameterInfo> parameters = {};
-    bool hasEdgeList = false;  ///< True if the links are given explicitly by the `edges` key.
-};
-
 const std::vector<ProtocolInfo>& protocols();
-const std::vector<ModelInfo>& models();
-const std::vector<TopologyInfo>& topologies();
 
 const ProtocolInfo* findProtocol(const std::string& id);
-const TopologyInfo* findTopology(const std::string& id);
 /// Returns the timeout for waits in seconds, using the protocol's default if the scenario sets none. 0 means no
 /// timeout.
 double effectiveTimeout(const ProtocolSpec& spec);
 /// Returns whether lost messages are retransmitted, using the protocol's default if \p delivery leaves it open.
 bool isReliable(Delivery delivery, const ProtocolSpec& spec);
-/// Returns the exchange probability at the start of a run, or nullopt if the protocol has none.
-std::optional<double> initialExchangeProbability(const ProtocolSpec& spec);
 bool isPooled(const ProtocolSpec& spec);
 /// Returns the number of workers that train: the scenario's count, or 1 for centralized (pooled) training.
 int effectiveWorkerCount(const Scenario& scenario);
 
-/// Returns the layers of \p model adapted to the data; the last linear layer gets one unit per class. Fails if the
-/// model does not fit the data, e.g. if a kernel is larger than its input.
-Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageShape& input, int classes);
+/// The mean traffic of one step of one worker.
+struct ExpectedTraffic {
+    double messages = 0.0;
+    double bytes = 0.0;  ///< Including headers.
+};
 
-/// Returns the shape of the network input for images of the given shape, after applying `training.augment.crop`. Fails
-/// if the crop is larger than the images or another augmentation does not fit the cropped shape.
-Result<ImageShape> networkInputShape(const AugmentSpec& augment, const ImageShape& images);
-
-/// Returns the number of trainable parameters of a network with these layers.
-std::size_t parameterCount(const std::vector<LayerSpec>& layers, const ImageShape& input);
-
-/// Returns the versions of the engine and its compute libraries, e.g. "gossiplab 0.1.0, oneDNN 2.6.3, TBB 2021.8".
-std::string versions();
+/// Returns the expected traffic without faults, at the initial exchange probability. Protocol parameters that the
+/// scenario omits take their defaults.
+/// \param modelParameters  The number of parameters of one model.
+ExpectedTraffic expectedTraffic(const Scenario& scenario, std::size_t modelParameters);
 
 }  // namespace gossip

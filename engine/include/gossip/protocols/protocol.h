@@ -6,7 +6,6 @@
 #include <gossip/core/state_stream.h>
 #include <gossip/core/sum_weight.h>
 #include <gossip/protocols/worker_set.h>
-
 #include <gossip/topology/topology.h>
 
 #include <cstddef>

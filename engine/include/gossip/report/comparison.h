@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <gossip/core/result.h>
 #include <gossip/metrics/records.h>
 #include <gossip/report/report.h>
-#include <gossip/core/result.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstddef>

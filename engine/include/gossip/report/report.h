@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/metrics/cost_estimate.h>
-#include <gossip/data/dataset.h>
-#include <gossip/metrics/inspection.h>
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/data/dataset.h>
 #include <gossip/experiment/sweep_labels.h>
+#include <gossip/metrics/cost_estimate.h>
+#include <gossip/metrics/inspection.h>
+#include <gossip/spec/scenario.h>
 
 #include <cstddef>
 #include <cstdint>

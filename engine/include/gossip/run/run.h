@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <gossip/data/dataset.h>
-#include <gossip/network/active_faults.h>
-#include <gossip/metrics/records.h>
 #include <gossip/core/result.h>
+#include <gossip/data/dataset.h>
+#include <gossip/metrics/records.h>
+#include <gossip/metrics/run_status.h>
+#include <gossip/network/active_faults.h>
 #include <gossip/spec/scenario.h>
 
 #include <cstdint>
@@ -17,9 +18,7 @@
 
 namespace gossip {
 
-namespace distributed {
-class DistributedSession;
-}
+class RunCoordinator;
 
 /// Options for executing a run that are not part of its scenario.
 struct RunOptions {
@@ -36,50 +35,7 @@ struct RunOptions {
     double pace = 0.0;  ///< Initial value for setPace(), effective from the first step.
     LogLevel logLevel = LogLevel::info;
     /// Distributed clock only: this process's session in the distributed run. Set by NodeAgent.
-    std::shared_ptr<distributed::DistributedSession> session = {};
-};
-
-/// The status of a run at one instant. It is cheap to copy because it contains no history.
-struct RunStatus {
-    RunState state = RunState::running;
-    double timeS = 0.0;
-    std::uint64_t steps = 0;
-    double epochs = 0.0;
-    /// Achieved ÷ requested pace over the last few seconds (live clock: for the steps of paced workers).
-    double paceRatio = 1.0;
-    std::vector<WorkerStatus> workers;   ///< one per worker
-    std::optional<ServerStatus> server;  ///< Set only for protocols that have a server.
-    /// Groups of live workers that can reach each other; a single entry if all can.
-    std::vector<std::vector<int>> islands;
-    /// Current and past faults and their effects. Use all() for chart bands and lists, and isDown(), link(), sides()
-    /// and similar for drawing. The pointer stays the same until something changes and is never null in updates from a
-    /// run.
-    std::shared_ptr<const ActiveFaults> faults;
-    NetworkSpec network;       ///< The current network settings, including the effects of active faults.
-    double probability = 0.0;  ///< The highest exchange probability that currently applies.
-    /// Time in seconds for which all workers have been waiting without any message arriving, or 0 if some worker can
-    /// step. It also grows during a stall that may still end, such as a temporary network partition or a pending
-    /// retransmission.
-    double standstillS = 0.0;
-    std::uint64_t messagesSent = 0;
-    std::uint64_t bytesSent = 0;
-};
-
-/// What a run has produced between two calls of Run::drain().
-struct RunDelta {
-    std::vector<Record> records;  ///< Never dropped.
-    std::vector<Event> events;    ///< Never dropped.
-    /// If the queue is not drained in time, the newest samples are dropped and counted.
-    std::vector<LossSample> losses;
-    std::vector<MessageTrace> messages;  ///< Dropped and counted in the same way as `losses`.
-    std::uint64_t lossesSkipped = 0;     ///< Number of loss samples dropped since the start of the run.
-    std::uint64_t messagesSkipped = 0;   ///< Number of message traces dropped since the start of the run.
-};
-
-/// The current status of a run and what it has produced since the last call of Run::drain().
-struct RunUpdate {
-    RunStatus status;
-    RunDelta delta;
+    std::shared_ptr<RunCoordinator> coordinator = {};
 };
 
 /// Selects one of the models of a run for export or evaluation.
@@ -192,9 +148,5 @@ private:
     explicit Run(std::unique_ptr<Impl> impl);
     std::unique_ptr<Impl> m_impl;
 };
-
-/// Per-class scores from a confusion matrix.
-std::vector<ClassScore> classScores(const std::vector<std::vector<std::uint64_t>>& confusion,
-                                    const std::vector<std::string>& classNames);
 
 }  // namespace gossip

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <gossip/core/result.h>
-#include <gossip/spec/scenario.h>
+#include <gossip/scenario/fields.h>
 
 #include <string>
 #include <string_view>

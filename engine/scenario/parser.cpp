@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/spec/scenario.h>
+#include <gossip/scenario/parser.h>
 
-#include "scenario/scenario_validation.h"
 #include "scenario/keys.h"
 #include "scenario/scenario_document.h"
+#include "scenario/scenario_validation.h"
 
 #include <algorithm>
 #include <set>
@@ -66,38 +66,6 @@ Result<void> checkGroupNames(const Groups& groups, const std::string& path)
 
 }  // namespace scenario
 
-std::vector<int> Scenario::groupOfWorker() const
-{
-    if (workers.groups.empty()) {
-        return {};
-    }
-    std::vector<int> groups(std::size_t(std::max(workers.count, 0)), -1);
-    for (std::size_t g = 0; g < workers.groups.size(); ++g) {
-        for (const int worker : workers.groups[g].second) {
-            if (worker >= 0 && worker < workers.count) {
-                groups[std::size_t(worker)] = int(g);
-            }
-        }
-    }
-    return groups;
-}
-
-std::size_t Scenario::topologyChangeCountAt(double timeS) const
-{
-    const auto next = std::partition_point(topologyChanges.begin(), topologyChanges.end(),
-                                           [timeS](const TopologyChange& each) { return each.atS <= timeS; });
-    return std::size_t(next - topologyChanges.begin());
-}
-
-std::string Scenario::workerName(int worker) const
-{
-    if (worker == kServerNode) {
-        return "server";
-    }
-    const bool named = worker >= 0 && std::size_t(worker) < workers.names.size();
-    return named ? workers.names[std::size_t(worker)] : std::to_string(worker);
-}
-
 Result<Scenario> parseScenario(std::string_view json)
 {
     return parseScenario(json, {});
@@ -136,11 +104,6 @@ Result<Scenario> checkScenario(const Scenario& scenario)
         return names.error();
     }
     return scenario::readDocument(scenario::documentOf(scenario));
-}
-
-std::string clockName(Clock clock)
-{
-    return nameOf(clock);
 }
 
 std::string toJson(const Scenario& scenario)

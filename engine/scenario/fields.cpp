@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include <gossip/spec/scenario.h>
+#include <gossip/scenario/fields.h>
 
-#include "scenario/scenario_validation.h"
 #include "scenario/compound_values.h"
 #include "scenario/keys.h"
 #include "scenario/protocol_overrides.h"
 #include "scenario/scenario_document.h"
+#include "scenario/scenario_validation.h"
 
-#include <gossip/protocols/catalog.h>
-#include <gossip/metrics/derived_metrics.h>
 #include <gossip/core/utf8.h>
+#include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
+#include <gossip/topology/topology_catalog.h>
 
 #include <algorithm>
 #include <map>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "cli/numbers.h"
+#include "cli/common/numbers.h"
 
 #include <CLI/CLI.hpp>
 

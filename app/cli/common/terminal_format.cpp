@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/terminal_format.h"
+#include "cli/common/terminal_format.h"
 
 #include <algorithm>
 #include <array>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "cli/numbers.h"
+#include "cli/common/numbers.h"
 
-#include "cli/terminal_format.h"
+#include "cli/common/terminal_format.h"
 
 #include <gossip/experiment/race.h>
 

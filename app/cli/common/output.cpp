@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "cli/common/output.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdio>
+
+namespace gossip::cli {
+
+int printOutput(const std::string& text)
+{
+    const bool written = std::fwrite(text.data(), 1, text.size(), stdout) == text.size();
+    if ((std::fflush(stdout) != 0 || !written) && errno != EPIPE) {
+        return printDiagnostic("The results could not be written to standard output", kExitFailed);
+    }
+    return kExitDone;
+}
+
+int printDiagnostic(const std::string& sentence, int exitCode)
+{
+    // It may quote an argument, which must not be able to send control codes to the terminal.
+    std::string line = sentence;
+    std::replace_if(
+        line.begin(), line.end(), [](unsigned char c) { return c < 0x20 || c == 0x7F; }, '?');
+    std::fprintf(stderr, "%s: %s\n", program_invocation_short_name, line.c_str());
+    return exitCode;
+}
+
+}  // namespace gossip::cli

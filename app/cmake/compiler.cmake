@@ -1,0 +1,27 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Warnings, sanitizers and ccache, for every target of the project.
+
+add_compile_options(-Wall -Wextra -Wpedantic -Wconversion -Wshadow -Wno-sign-conversion)
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+    add_compile_options(-Wthread-safety)
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_UNITY_BUILD)
+    # A unity build includes .cpp files, so GCC takes their anonymous namespaces for those of headers.
+    add_compile_options(-Wno-subobject-linkage)
+endif()
+if(GOSSIP_WERROR)
+    add_compile_options(-Werror)
+endif()
+
+if(GOSSIP_SANITIZE)
+    add_compile_options(-fsanitize=${GOSSIP_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
+    add_compile_definitions(GOSSIP_SANITIZERS)
+    add_link_options(-fsanitize=${GOSSIP_SANITIZE})
+endif()
+
+find_program(CCACHE_PROGRAM ccache)
+if(CCACHE_PROGRAM)
+    # These settings let ccache work with precompiled headers and share results between checkouts.
+    set(CMAKE_CXX_COMPILER_LAUNCHER
+        ${CMAKE_COMMAND} -E env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_INODECACHE=1
+        CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE_PROGRAM})
+endif()

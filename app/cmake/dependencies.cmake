@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Finds the third-party libraries other than Qt. app/install-packages.sh lists their Debian packages.
+
+find_package(Eigen3 REQUIRED NO_MODULE)
+find_package(fmt REQUIRED)
+find_package(LibArchive REQUIRED)
+find_package(nlohmann_json REQUIRED)
+find_package(Protobuf REQUIRED)
+find_package(spdlog REQUIRED)
+find_package(TBB REQUIRED)
+find_package(Threads REQUIRED)
+find_package(ZLIB REQUIRED)
+
+# Defines the target gossip::<name> for a library that has no usable CMake package.
+function(gossip_import_library name header)
+    find_path(${name}_INCLUDE_DIR ${header} REQUIRED)
+    add_library(gossip::${name} INTERFACE IMPORTED)
+    target_include_directories(gossip::${name} INTERFACE ${${name}_INCLUDE_DIR})
+    foreach(library IN LISTS ARGN)
+        find_library(${library}_LIBRARY ${library} REQUIRED)
+        target_link_libraries(gossip::${name} INTERFACE ${${library}_LIBRARY})
+    endforeach()
+endfunction()
+
+# Debian's dnnl-config.cmake insists on OpenCL headers, which the CPU library does not need. oneDNN runs on libgomp;
+# with clang, OpenMP::OpenMP_CXX would add libomp as a second runtime.
+gossip_import_library(dnnl dnnl.hpp dnnl libgomp.so.1)
+
+gossip_import_library(onnx onnx/onnx_pb.h onnx onnx_proto)
+target_link_libraries(gossip::onnx INTERFACE protobuf::libprotobuf)
+target_compile_definitions(gossip::onnx INTERFACE ONNX_NAMESPACE=onnx ONNX_ML=1)
+
+gossip_import_library(xlsxwriter xlsxwriter.h xlsxwriter)
+gossip_import_library(zeromq czmq.h czmq zmq sodium)

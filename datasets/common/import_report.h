@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+#include <gossip/spec/scenario.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+/// What an import found in a user's images or table, and what became of each sample.
+namespace gossip::datasets {
+
+enum class SourceKind { folders, list, table, known };  ///< `known` is a standard format: IDX files or CIFAR-10.
+
+/// The subset of a dataset that a sample is assigned to.
+enum class Split { training, validation, test, excluded };
+
+/// One file or table row, and the split that it was assigned to.
+struct SampleReport {
+    std::string name;        ///< Path relative to the source: UTF-8, NFC, with forward slashes.
+    std::string foundClass;  ///< Class given by the source; empty if it gives none.
+    int label = -1;          ///< Index into ImportReport::classNames, or -1 if excluded.
+    int group = -1;          ///< Index into ImportReport::groupNames, or -1 for none.
+    Split part = Split::excluded;
+    std::size_t indexInSplit = 0;      ///< Index within its split of ImportResult::data.
+    LocalizedText reason = {};         ///< Why the sample was excluded; empty if it is used.
+    std::uint64_t perceptualHash = 0;  ///< Computed after orientation; near duplicates differ in only a few bits.
+    std::int64_t copyOf = -1;  ///< Index of the first sample with the same decoded content, or -1 if this is the first.
+};
+
+/// The number of samples of one class in each split.
+struct ClassReport {
+    std::string name;
+    std::size_t training = 0;
+    std::size_t validation = 0;
+    std::size_t test = 0;
+};
+
+/// The number of images that have one original size, in pixels.
+struct SizeReport {
+    int height = 0;
+    int width = 0;
+    std::size_t count = 0;
+};
+
+/// One column of a table or list, and its role.
+struct ColumnReport {
+    enum class Role { number, category, label, file, group, split, excluded };
+    std::string name;
+    Role role = Role::number;
+    std::size_t missing = 0;            ///< Number of empty cells.
+    std::size_t distinct = 0;           ///< Number of distinct values.
+    std::vector<std::string> examples;  ///< Values of the first rows as read; every column has the same number.
+};
+
+/// A problem or an assumption that the user should know about before training.
+struct DataWarning {
+    enum class Kind {
+        unreadable,  ///< Files that look like images but cannot be read.
+        copies,      ///< Exact duplicates, which are kept in the same split.
+        nearCopies,
+        conflict,  ///< Identical content in two classes.
+        leak,      ///< Identical content, or one lot, in both training and test data.
+        smallClass,
+        emptyClass,
+        shortcut,       ///< Brightness, size or date alone predicts the class.
+        tellingColumn,  ///< Target leakage: a single column predicts the label.
+        rowNumber,      ///< A column that only numbers or identifies the rows.
+        assumed         ///< An automatic choice, such as the encoding, the decimal separator or the class column.
+    };
+    Kind kind = Kind::assumed;
+    bool serious = false;  ///< True if the results would be misleading.
+    LocalizedText text;
+    std::vector<std::size_t> samples = {};  ///< Indices into ImportReport::samples; the members of a pair are adjacent.
+};
+
+/// Everything that an import found in a source and decided about it.
+struct ImportReport {
+    SourceKind kind = SourceKind::folders;
+    std::string source;  ///< The path as given in the scenario.
+    std::vector<std::string> foundClasses;
+    std::vector<std::string> classNames;  ///< Class names after merging.
+    std::vector<std::string> groupNames;
+    std::vector<ClassReport> classes;
+    std::vector<SizeReport> sizes;  ///< Original image sizes, most frequent first.
+    std::vector<ColumnReport> columns;
+    std::optional<TextFormat> text;  ///< The format in which a table or list was read, with every "auto" resolved.
+    std::vector<SampleReport> samples;
+    std::vector<DataWarning> concerns;
+    std::size_t passedOver = 0;  ///< Number of irrelevant files skipped, such as Thumbs.db and readme files.
+    std::string goodClass;       ///< The non-defective class; empty if none is known.
+    /// A ready-to-run scenario based on the requested one, with suitable image size, color mode, model, batch size,
+    /// workers, sites and target accuracy.
+    Scenario proposal;
+};
+
+}  // namespace gossip::datasets

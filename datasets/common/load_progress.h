@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <gossip/core/result.h>
+
+#include <functional>
+
+namespace gossip::datasets {
+
+/// Progress callback, called with a fraction from 0 to 1 while loading. It returns false to cancel.
+using LoadProgress = std::function<bool(double share)>;
+
+/// Returns the error that reports cancellation by the progress callback.
+inline Error loadCancelled()
+{
+    return error(GOSSIP_TEXT("Loading the data set was cancelled"));
+}
+
+}  // namespace gossip::datasets

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <optional>
+#include <vector>
+
+/// The entries of a scenario's `faults` timeline.
+namespace gossip {
+
+enum class FaultKind { crash, rejoin, slow, partition, heal, link, network, corrupt, probability };
+enum class CorruptMode { nan, noise, signFlip, scale, labelFlip };
+
+/// The node index that denotes the server of a centralized protocol in a Fault. In message traces, the server's index
+/// is the number of workers instead.
+inline constexpr int kServerNode = -1;
+
+/// An injected fault: an entry of the scenario's fault schedule, or a command given during the run. For a command,
+/// `atS` is the time at which it took effect.
+struct Fault {
+    double atS = 0.0;
+    FaultKind kind = FaultKind::crash;
+    std::optional<double> forS;  ///< Duration after which the fault ends automatically.
+    /// The affected workers, for crash, rejoin, slow, corrupt, probability (empty means all) and link (all their
+    /// links).
+    std::vector<int> workers;
+    int from = -2;  ///< For `link`: the single direction from → to. -2 means not set.
+    int to = -2;
+    /// For `partition`: the sets of workers that stay connected. Unlisted workers form one more set.
+    std::vector<std::vector<int>> groups;
+    double factor = 1.0;              ///< For `slow`: the slowdown factor; 1 restores normal speed.
+    std::optional<double> latencyMs;  ///< For `link` and `network`: only the values that are set are changed.
+    std::optional<double> jitterMs;
+    std::optional<double> bandwidthMbps;
+    std::optional<double> loss;
+    double probability = 0.0;  ///< For `probability`: the new exchange probability.
+    CorruptMode mode = CorruptMode::nan;
+
+    bool operator==(const Fault&) const = default;
+};
+
+}  // namespace gossip

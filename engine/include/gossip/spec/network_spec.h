@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The `topology` and `network` sections of a scenario.
+namespace gossip {
+
+enum class Compression { none, bf16, int8 };
+enum class Delivery { protocolDefault, bestEffort, reliable };
+
+/// The communication graph and its parameters (`topology`).
+struct TopologySpec {
+    std::string id = "complete";
+    /// For example {"degree", 4}. A resolved scenario has all of the topology's parameters.
+    std::map<std::string, double> parameters;
+    std::vector<std::pair<int, int>> edges;  ///< For the topology "edges": directed edges as {sender, receiver}.
+};
+
+/// A switch to another topology at a given time of the run.
+struct TopologyChange {
+    double atS = 0.0;
+    TopologySpec topology;
+};
+
+/// Network and speed measurements from a real site, as the lines of CSV tables including the header line. An empty
+/// vector means that the table is not given.
+struct TraceSpec {
+    std::vector<std::string> matrix;        ///< network.matrix
+    std::vector<std::string> networkTrace;  ///< network.trace
+    std::vector<std::string> workerTrace;   ///< workers.trace
+
+    [[nodiscard]] bool isEmpty() const { return matrix.empty() && networkTrace.empty() && workerTrace.empty(); }
+};
+
+/// The modeled network between the nodes (`network`).
+struct NetworkSpec {
+    double latencyMs = 0.0;
+    /// The scale j of the extra delay |N(0, j²)|, which has mean 0.80 j and standard deviation 0.60 j.
+    double jitterMs = 0.0;
+    double bandwidthMbps = 0.0;  ///< Of each node's uplink and downlink, in 10^6 bit/s; 0 is unlimited.
+    double loss = 0.0;           ///< Probability that a message is lost.
+    Delivery delivery = Delivery::protocolDefault;
+    /// Applies to all parameters in transit. Sum-weights are not compressed.
+    Compression compression = Compression::none;
+    double serverMs = 0.0;  ///< Time that a server needs to handle one message.
+};
+
+}  // namespace gossip

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+/// The `model` and `training` sections of a scenario.
+namespace gossip {
+
+enum class LayerKind { linear, convolution, relu, maxPool, averagePool, flatten, dropout };
+enum class ClassWeights { none, balanced, byName };
+enum class Schedule { constant, step, cosine };
+enum class Optimizer { sgd, adamw };
+
+/// Describes one layer of a neural network. Which fields apply depends on `kind`.
+struct LayerSpec {
+    LayerKind kind = LayerKind::linear;
+    int units = 0;      ///< Linear: number of outputs.
+    int filters = 0;    ///< Convolution: number of output channels.
+    int kernel = 0;     ///< Convolution and pooling: side of the square window, in pixels.
+    int stride = 1;     ///< Convolution and pooling. For pooling, 0 or a missing key means the kernel size.
+    int padding = 0;    ///< Convolution and pooling: pixels added on each side.
+    double rate = 0.5;  ///< Dropout: fraction of values that are dropped.
+    bool operator==(const LayerSpec&) const = default;
+};
+
+/// The neural network to train: either a built-in model or an explicit list of layers.
+struct ModelSpec {
+    std::string id = "lenet5";      ///< A built-in model. Empty if `layers` is given.
+    std::vector<LayerSpec> layers;  ///< The last linear layer must have one output per class.
+};
+
+/// The learning rate schedule (`training.schedule`).
+struct ScheduleSpec {
+    Schedule kind = Schedule::constant;
+    std::vector<double> atEpochs;  ///< For `step`: the epochs at which the learning rate is multiplied by `factor`.
+    double factor = 0.1;
+    double warmupEpochs = 0.0;  ///< Length of the linear warm-up, which applies to every kind.
+    double epochs = 0.0;  ///< For `cosine`: the epoch at which the learning rate reaches 0. If 0, stop.epochs is used.
+};
+
+/// Data augmentation, applied anew each time a training image is drawn. It depends only on the seed, the worker and the
+/// step.
+struct AugmentSpec {
+    int crop = 0;       ///< Side of the square crop: random for training, centered for testing. 0 disables cropping.
+    bool flip = false;  ///< Flips images horizontally with probability 1/2.
+    bool flipVertical = false;
+    bool quarterTurns = false;  ///< Rotates by 0, 90, 180 or 270 degrees. Requires square images.
+    int shift = 0;  ///< Maximum translation in pixels in each direction. Uncovered pixels take the color of the edge.
+    double brightness = 0.0;  ///< Maximum brightness offset (±), as a fraction of full brightness.
+    double contrast = 0.0;    ///< Scales the contrast around the mid-level by a factor within 1 ± this value.
+};
+
+/// The number format of convolutions and matrix products. Parameters, momentum and losses are always f32.
+/// `automatic` times a few steps in each format and is replaced by the faster one in the resolved scenario.
+enum class Precision { f32, bf16, automatic };
+
+/// The optimizer and the other hyperparameters of training (`training`).
+struct TrainingSpec {
+    int batch = 32;
+    double learningRate = 0.1;
+    Optimizer optimizer = Optimizer::sgd;
+    double momentum = 0.0;  ///< For SGD only, like `nesterov`.
+    bool nesterov = false;
+    double weightDecay = 0.0;
+    Precision precision = Precision::f32;
+    AugmentSpec augment;
+    ScheduleSpec schedule;
+    /// Per-class loss weights, normalized so that their mean over the samples is 1.
+    ClassWeights classWeights = ClassWeights::none;
+    std::map<std::string, double> classWeightsByName;
+};
+
+}  // namespace gossip

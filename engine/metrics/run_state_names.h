@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "spec/enum_names.h"
+
+#include <gossip/metrics/records.h>
+
+#include <array>
+#include <utility>
+
+namespace gossip {
+
+template <>
+struct EnumNames<RunState> {
+    static constexpr std::array<std::pair<RunState, const char*>, 7> kAll{{{RunState::running, "running"},
+                                                                           {RunState::paused, "paused"},
+                                                                           {RunState::stopping, "stopping"},
+                                                                           {RunState::finished, "finished"},
+                                                                           {RunState::stopped, "stopped"},
+                                                                           {RunState::stalled, "stalled"},
+                                                                           {RunState::failed, "failed"}}};
+};
+
+}  // namespace gossip

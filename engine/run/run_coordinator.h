@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "cluster/lost_weight_ledger.h"
+#include "cluster/nodes.h"
+#include "run/run_command.h"
+#include "run/run_setup.h"
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+
+namespace gossip {
+
+class LiveScheduler;
+
+/// What is known about all workers of a distributed run when their full models are not available locally.
+struct RemoteSnapshot {
+    std::map<int, FlatArray> sketches;
+    std::map<int, double> accuracies;  ///< By worker: the latest accuracy measured on the worker's own PC.
+    std::optional<WeightAccount> weights = {};
+    std::optional<double> valueMean = {};  ///< See MetricsRow::valueMean.
+};
+
+/// What a Run needs from the other processes when it is one part of a run on several PCs. The distributed module
+/// implements it; a run on one PC has no coordinator.
+///
+/// Threading: thread-safe. Must not be called under the scheduler's lock.
+class RunCoordinator {
+public:
+    /// The parts of the Run that the coordinator operates on between attach() and detach().
+    struct Attachment {
+        LiveScheduler& scheduler;
+        ClusterListener& listener;
+        const LostWeightLedger& ledger;
+        const RunSetup& setup;
+        /// Applies the command with the given id, which takes effect at run time `atS`.
+        std::function<void(std::uint64_t id, double atS, const RunCommand& command)> apply;
+    };
+
+    virtual ~RunCoordinator() = default;
+
+    /// Returns the workers and the data that this process holds.
+    [[nodiscard]] virtual NodeShare share() const = 0;
+    /// Returns which host holds each node, and the transport to the other hosts.
+    [[nodiscard]] virtual Placement placement() = 0;
+    /// Returns true if this process holds no workers and only records the run.
+    [[nodiscard]] virtual bool isObserver() const = 0;
+
+    /// Connects the coordinator to its run.
+    /// \param appliedIds  Ids of the commands that the run's checkpoint already contains. They are not applied again.
+    virtual void attach(Attachment run, std::set<std::uint64_t> appliedIds) = 0;
+    /// Returns the ids of the commands whose effects are part of the run's state.
+    [[nodiscard]] virtual std::set<std::uint64_t> appliedCommandIds() const = 0;
+    /// Disconnects the coordinator, after which it does nothing. Must be called before the scheduler is destroyed.
+    virtual void detach() = 0;
+
+    /// Blocks until the other processes have reported or the wait times out. The workers of a late process rejoin.
+    virtual void join() = 0;
+    /// Issues a command to all PCs, including this one.
+    /// \return The id of the command, or 0 if it was not accepted.
+    virtual std::uint64_t issueCommand(RunCommand command) = 0;
+    /// Returns true if a connected observer evaluates all models, so that this node does not have to.
+    [[nodiscard]] virtual bool isEvaluatedElsewhere() const = 0;
+    /// Requests models or sketches from the other processes, unless a request is pending. Returns nullopt while the
+    /// replies are still being awaited.
+    virtual std::optional<RemoteSnapshot> pollSnapshot() = 0;
+    /// Called after the last step. Blocks until the messages in flight are acknowledged. The next snapshot then
+    /// contains the final weight account, unless the run continues without this process.
+    virtual void drain() = 0;
+
+    /// Returns true if this process has ended while the run continues on the other PCs.
+    [[nodiscard]] virtual bool hasLeft() const = 0;
+    /// Returns the number of messages that other PCs have rejected. Only an observer knows it.
+    [[nodiscard]] virtual std::uint64_t rejectedElsewhere() const = 0;
+    /// Returns the status of every PC, as the content of cluster.json.
+    [[nodiscard]] virtual std::string statusJson() const = 0;
+};
+
+}  // namespace gossip

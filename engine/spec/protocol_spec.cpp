@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include <gossip/spec/protocol_spec.h>
+
+namespace gossip {
+
+std::optional<double> initialExchangeProbability(const ProtocolSpec& spec)
+{
+    const auto found = spec.parameters.find("probability");
+    return found == spec.parameters.end() ? std::nullopt : std::optional(found->second);
+}
+
+}  // namespace gossip

@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+# Benchmarks. They measure and assert nothing; RESULTS.md has their latest output.
+
+# gossiplab-bench: how fast this machine trains and exchanges, next to its limits.
+gossip_add_module(gossip_bench engine MODULES gossip_run LIBRARIES gossip::dnnl TBB::tbb)
+file(GLOB cli_sources CONFIGURE_DEPENDS cli/*.cpp cli/*.h)
+add_executable(gossiplab-bench ${cli_sources})
+target_link_libraries(gossiplab-bench PRIVATE gossip_bench gossip_cli_common nlohmann_json::nlohmann_json)
+
+if(CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_SYSTEM_PROCESSOR STREQUAL "x86_64" AND CMAKE_OBJDUMP)
+    add_test(NAME test_multiply_adds COMMAND ${CMAKE_COMMAND} -DOBJDUMP=${CMAKE_OBJDUMP} -DLIBRARY=$<TARGET_FILE:gossip_bench>
+        -P ${CMAKE_CURRENT_SOURCE_DIR}/multiply_adds.cmake)
+    set_tests_properties(test_multiply_adds PROPERTIES LABELS unit)
+endif()
+
+if(GOSSIP_SANITIZE)
+    return()
+endif()
+
+# These need a display. The last one takes the screenshots in resources/screenshots.
+if(GOSSIP_GUI)
+    foreach(name window_latency start_up screenshots)
+        add_executable(${name} ${name}.cpp)
+        target_link_libraries(${name} PRIVATE gossip_ui_shell Qt6::Test)
+    endforeach()
+endif()
+
+find_package(benchmark QUIET)
+if(benchmark_FOUND)
+    foreach(name parts simulator wire)
+        add_executable(bench_${name} ${name}.cpp)
+        target_link_libraries(bench_${name} PRIVATE gossip_engine gossip_bench gossip::zeromq benchmark::benchmark)
+    endforeach()
+endif()
