@@ -97,9 +97,7 @@ Result<std::string> readScenarioText(const std::string& nameOrPath)
 Result<Scenario> readScenario(const std::string& nameOrPath, const std::vector<std::string>& settings)
 {
     const Result<std::string> text = readScenarioText(nameOrPath);
-    if (!text) {
-        return text.error();
-    }
+    GOSSIP_TRY(text);
     Result<Scenario> scenario = parseScenario(*text, settings, scenarioFolder(nameOrPath));
     if (scenario) {
         // A path on the command line is relative to the working directory; a path in a file is relative to that file.

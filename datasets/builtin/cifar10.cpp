@@ -122,14 +122,10 @@ Result<void> CifarAssembler::readClassNames(const std::string& where, const Read
 {
     std::vector<std::uint8_t> bytes(kMaxCifarMetaBytes);
     const Result<std::size_t> got = read(bytes);
-    if (!got) {
-        return got.error();
-    }
+    GOSSIP_TRY(got);
     Result<std::vector<std::string>> names =
         parseCifarClassNames({bytes.begin(), bytes.begin() + std::ptrdiff_t(*got)}, where);
-    if (!names) {
-        return names.error();
-    }
+    GOSSIP_TRY(names);
     m_names = std::move(*names);
     return {};
 }
@@ -163,9 +159,7 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
         }
         const std::size_t wanted = std::min(kRecordsPerRead, most - images.count()) * kCifarRecordBytes;
         const Result<std::size_t> got = read(std::span(bytes).first(wanted));
-        if (!got) {
-            return got.error();
-        }
+        GOSSIP_TRY(got);
         const std::size_t records = *got / kCifarRecordBytes;
         if (*got % kCifarRecordBytes != 0 || images.count() + records > kMaxRecordsPerFile ||
             (images.count() + records == 0)) {
@@ -189,10 +183,7 @@ Result<void> CifarAssembler::readBatch(std::size_t index, const std::string& whe
 Result<void> CifarAssembler::checkLabels(std::size_t classes) const
 {
     for (const Batch& batch : m_batches) {
-        if (const Result<void> inRange = datasets::checkLabels(batch.images.labels, int(classes), batch.where);
-            !inRange) {
-            return inRange.error();
-        }
+        GOSSIP_TRY(datasets::checkLabels(batch.images.labels, int(classes), batch.where));
     }
     return {};
 }
@@ -214,9 +205,7 @@ Result<Dataset> CifarAssembler::finish(const std::string& where)
     Dataset dataset;
     dataset.shape = kCifarShape;
     dataset.classNames = m_names ? std::move(*m_names) : cifarClassNames();
-    if (const Result<void> inRange = checkLabels(dataset.classNames.size()); !inRange) {
-        return inRange.error();
-    }
+    GOSSIP_TRY(checkLabels(dataset.classNames.size()));
     std::size_t count = 0;
     for (std::size_t i = 0; i < kTestBatchIndex; ++i) {
         count += m_batches[i].images.count();
@@ -279,14 +268,10 @@ Result<Dataset> readCifarFolder(const fs::path& folder, const DatasetSpec& spec,
             continue;
         }
         auto source = ByteSource::open(path);
-        if (!source) {
-            return source.error();
-        }
+        GOSSIP_TRY(source);
         const Result<void> taken =
             collector.addFile(name, path, [&](std::span<std::uint8_t> bytes) { return (*source)->read(bytes); });
-        if (!taken) {
-            return taken.error();
-        }
+        GOSSIP_TRY(taken);
     }
     return collector.finish(folder.string());
 }
@@ -294,23 +279,17 @@ Result<Dataset> readCifarFolder(const fs::path& folder, const DatasetSpec& spec,
 Result<Dataset> readCifarArchive(const std::string& path, const DatasetSpec& spec, const LoadProgress& progress)
 {
     auto archive = TarReader::open(path);
-    if (!archive) {
-        return archive.error();
-    }
+    GOSSIP_TRY(archive);
     CifarAssembler collector(spec, progress);
     for (;;) {
         const Result<std::optional<std::string>> name = (*archive)->nextFile();
-        if (!name) {
-            return name.error();
-        }
+        GOSSIP_TRY(name);
         if (!*name) {
             return collector.finish(path);
         }
         const Result<void> taken = collector.addFile(
             **name, path + ": " + **name, [&](std::span<std::uint8_t> bytes) { return (*archive)->read(bytes); });
-        if (!taken) {
-            return taken.error();
-        }
+        GOSSIP_TRY(taken);
     }
 }
 

@@ -94,13 +94,9 @@ Result<IdxSplit> readIdxSplit(const std::string& imagesFile, const std::string& 
     IdxSplit part;
     part.labelsFile = labelsFile;
     Result<std::vector<std::uint16_t>> labels = readIdxLabels(labelsFile);
-    if (!labels) {
-        return labels.error();
-    }
+    GOSSIP_TRY(labels);
     Result<IdxImages> images = readIdxImages(imagesFile, limit, progress);
-    if (!images) {
-        return images.error();
-    }
+    GOSSIP_TRY(images);
     if (images->total != labels->size()) {
         return error(GOSSIP_TEXT("%1 holds %2 pictures but %3 holds %4 labels; they do not belong together"),
                      {imagesFile, std::to_string(images->total), labelsFile, std::to_string(labels->size())});
@@ -186,19 +182,13 @@ Result<Dataset> readIdxFolder(const fs::path& place, const DatasetSpec& spec, st
     // Fraction of the loading time: MNIST-like datasets have 60,000 training and 10,000 test images.
     constexpr double kTrainShare = 0.85;
     const Result<IdxFilePaths> files = resolveIdxFiles(place);
-    if (!files) {
-        return files.error();
-    }
+    GOSSIP_TRY(files);
     Result<IdxSplit> train = readIdxSplit((*files)[trainImages].string(), (*files)[trainLabels].string(),
                                           spec.trainLimit, progressSubrange(progress, 0.0, kTrainShare));
-    if (!train) {
-        return train.error();
-    }
+    GOSSIP_TRY(train);
     Result<IdxSplit> test = readIdxSplit((*files)[testImages].string(), (*files)[testLabels].string(), spec.testLimit,
                                          progressSubrange(progress, kTrainShare, 1.0));
-    if (!test) {
-        return test.error();
-    }
+    GOSSIP_TRY(test);
     if (train->shape != test->shape) {
         return error(GOSSIP_TEXT("%1: training and test pictures differ in size"), {place.string()});
     }
@@ -208,10 +198,7 @@ Result<Dataset> readIdxFolder(const fs::path& place, const DatasetSpec& spec, st
         }
     }
     for (const IdxSplit* part : {&*train, &*test}) {
-        if (const Result<void> inRange = checkLabels(part->images.labels, int(classNames.size()), part->labelsFile);
-            !inRange) {
-            return inRange.error();
-        }
+        GOSSIP_TRY(checkLabels(part->images.labels, int(classNames.size()), part->labelsFile));
     }
     Dataset dataset;
     dataset.shape = train->shape;

@@ -51,9 +51,7 @@ Result<std::uint32_t> readBigEndian32(ByteSource& source, const std::string& pat
 {
     std::array<std::uint8_t, 4> bytes{};
     const Result<std::size_t> got = source.read(bytes);
-    if (!got) {
-        return got.error();
-    }
+    GOSSIP_TRY(got);
     if (*got < bytes.size()) {
         return truncatedIdxError(path);
     }
@@ -95,14 +93,10 @@ Result<void> dropChannels(std::vector<std::uint32_t>& sizes, const std::string& 
 Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> magicNumbers)
 {
     auto source = ByteSource::open(path);
-    if (!source) {
-        return source.error();
-    }
+    GOSSIP_TRY(source);
     IdxFile idx{std::move(*source), {}};
     const Result<std::uint32_t> found = readBigEndian32(*idx.source, path);
-    if (!found) {
-        return found.error();
-    }
+    GOSSIP_TRY(found);
     if (std::find(magicNumbers.begin(), magicNumbers.end(), *found) == magicNumbers.end()) {
         return error(magicNumbers.front() == kMagicImages.front()
                          ? GOSSIP_TEXT("%1 is not an IDX file of pictures: it starts with %2 instead of %3")
@@ -111,15 +105,11 @@ Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> 
     }
     for (std::uint32_t i = 0; i < (*found & 0xFFU); ++i) {
         const Result<std::uint32_t> size = readBigEndian32(*idx.source, path);
-        if (!size) {
-            return size.error();
-        }
+        GOSSIP_TRY(size);
         idx.sizes.push_back(*size);
     }
     if (idx.sizes.size() == 4) {
-        if (Result<void> gray = dropChannels(idx.sizes, path); !gray) {
-            return gray.error();
-        }
+        GOSSIP_TRY(dropChannels(idx.sizes, path));
     }
     idx.valueBytes = *found >> 8U == 0x0C ? 4 : 1;
     idx.itemBytes = idx.valueBytes;
@@ -128,9 +118,7 @@ Result<IdxFile> openIdx(const std::string& path, std::span<const std::uint32_t> 
         idx.itemBytes *= std::min(idx.sizes[i], kMaxIdxSide);
     }
     const Result<void> possible = checkSizes(idx, path);
-    if (!possible) {
-        return possible.error();
-    }
+    GOSSIP_TRY(possible);
     return idx;
 }
 
@@ -150,9 +138,7 @@ Result<std::vector<std::uint8_t>> readItems(IdxFile& idx, std::size_t count, con
         }
         const std::size_t step = std::min(kIdxProgressStepBytes, std::size_t(size) - done);
         const Result<std::size_t> got = idx.source->read(std::span(bytes).subspan(done, step));
-        if (!got) {
-            return got.error();
-        }
+        GOSSIP_TRY(got);
         if (*got < step) {
             return truncatedIdxError(path);
         }
@@ -166,9 +152,7 @@ Result<void> expectEnd(ByteSource& source, const std::string& path)
 {
     std::array<std::uint8_t, 1> extra{};
     const Result<std::size_t> got = source.read(extra);
-    if (!got) {
-        return got.error();
-    }
+    GOSSIP_TRY(got);
     if (*got > 0) {
         return error(GOSSIP_TEXT("%1 holds more than its header says; it is damaged or another file's"), {path});
     }
@@ -180,21 +164,15 @@ Result<void> expectEnd(ByteSource& source, const std::string& path)
 Result<IdxImages> readIdxImages(const std::string& path, int limit, const LoadProgress& progress)
 {
     Result<IdxFile> idx = openIdx(path, kMagicImages);
-    if (!idx) {
-        return idx.error();
-    }
+    GOSSIP_TRY(idx);
     IdxImages images;
     images.shape = {1, int(idx->sizes[1]), int(idx->sizes[2])};
     images.total = idx->sizes[0];
     const std::size_t count = limit > 0 ? std::min(images.total, std::size_t(limit)) : images.total;
     Result<std::vector<std::uint8_t>> pixels = readItems(*idx, count, path, progress);
-    if (!pixels) {
-        return pixels.error();
-    }
+    GOSSIP_TRY(pixels);
     if (count == images.total) {
-        if (const Result<void> end = expectEnd(*idx->source, path); !end) {
-            return end.error();
-        }
+        GOSSIP_TRY(expectEnd(*idx->source, path));
     }
     images.pixels = std::move(*pixels);
     return images;
@@ -203,16 +181,10 @@ Result<IdxImages> readIdxImages(const std::string& path, int limit, const LoadPr
 Result<std::vector<std::uint16_t>> readIdxLabels(const std::string& path)
 {
     Result<IdxFile> idx = openIdx(path, kMagicLabels);
-    if (!idx) {
-        return idx.error();
-    }
+    GOSSIP_TRY(idx);
     const Result<std::vector<std::uint8_t>> bytes = readItems(*idx, idx->sizes[0], path, {});
-    if (!bytes) {
-        return bytes.error();
-    }
-    if (const Result<void> end = expectEnd(*idx->source, path); !end) {
-        return end.error();
-    }
+    GOSSIP_TRY(bytes);
+    GOSSIP_TRY(expectEnd(*idx->source, path));
     std::vector<std::uint16_t> labels;
     labels.reserve(idx->sizes[0]);
     for (std::size_t at = 0; at < bytes->size(); at += idx->itemBytes) {

@@ -385,9 +385,7 @@ Result<LoadedData> loadWithReport(const DatasetSpec& spec, const LoadProgress& p
     try {
         Result<LoadedData> loaded =
             spec.path.empty() ? withoutReport(loadById(spec, progress)) : loadByPath(spec, progress);
-        if (!loaded) {
-            return loaded;
-        }
+        GOSSIP_TRY(loaded);
         Dataset& dataset = loaded->data;
         dataset.id = spec.path.empty() ? spec.id : datasetName(spec);
         if (loaded->report.samples.empty()) {  // Loaders that produce a report apply the limits themselves.

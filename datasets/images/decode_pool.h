@@ -24,7 +24,7 @@ public:
 private:
     Mutex m_mutex;
     ConditionVariable m_changed;
-    std::uint64_t m_available GUARDED_BY(m_mutex);
+    std::uint64_t m_available GOSSIP_GUARDED_BY(m_mutex);
 };
 
 /// Holds a part of a MemoryBudget and releases it on destruction.
@@ -77,10 +77,10 @@ private:
     const Work m_work;
     Mutex m_mutex;
     ConditionVariable m_changed;
-    std::deque<Job> m_jobs GUARDED_BY(m_mutex);
+    std::deque<Job> m_jobs GOSSIP_GUARDED_BY(m_mutex);
     std::size_t m_maxBytes = 0;
-    std::size_t m_bytes GUARDED_BY(m_mutex) = 0;  ///< Total size of the unfinished jobs.
-    bool m_isClosed GUARDED_BY(m_mutex) = false;
+    std::size_t m_bytes GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< Total size of the unfinished jobs.
+    bool m_isClosed GOSSIP_GUARDED_BY(m_mutex) = false;
     std::vector<std::thread> m_threads;
 };
 

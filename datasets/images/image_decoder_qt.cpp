@@ -251,9 +251,7 @@ Result<std::unique_ptr<ImageDecoder>> openWithQt(ImageFileFormat kind, Bytes fil
                      {qtFormatName(kind)});
     }
     auto image = std::make_unique<QtImageDecoder>(kind, file);
-    if (const Result<void> opened = image->open(); !opened) {
-        return opened.error();
-    }
+    GOSSIP_TRY(image->open());
     return std::unique_ptr<ImageDecoder>(std::move(image));
 }
 

@@ -226,9 +226,7 @@ Result<ProcessedImage> processImage(std::span<const std::uint8_t> file, ImageSiz
             share.acquire(ImageDecoder::kMaxMemory);
         }
         const Result<std::unique_ptr<ImageDecoder>> image = ImageDecoder::open(file);
-        if (!image) {
-            return image.error();
-        }
+        GOSSIP_TRY(image);
         if (!isPacked) {
             share.acquire((*image)->requiredMemory());
         }

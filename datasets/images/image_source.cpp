@@ -48,9 +48,7 @@ Result<SourceTree> openSourceTree(const std::string& path, const LoadProgress& p
     std::error_code unreadable;
     const bool list = looksLikeTable(file.filename().string()) && !std::filesystem::is_directory(file, unreadable);
     Result<std::unique_ptr<FileTree>> tree = openFileTree(list ? file.parent_path().string() : path, progress);
-    if (!tree) {
-        return tree.error();
-    }
+    GOSSIP_TRY(tree);
     std::vector<std::string> name{list ? file.filename().string() : ""};
     normalizeNames(name, path);
     return SourceTree{std::move(*tree), name.front()};
@@ -72,17 +70,13 @@ std::unique_ptr<ImageFiles> ImageFilesBuilder::finish(std::shared_ptr<const File
 Result<ImageSource> openImageSource(const DatasetSpec& spec, const LoadProgress& progress)
 {
     const Result<SourceTree> source = openSourceTree(spec.path, progress);
-    if (!source) {
-        return source.error();
-    }
+    GOSSIP_TRY(source);
     for (const SourceLayout* layout : kSourceLayouts) {
         if (spec.import.kind != ImportKind::automatic && spec.import.kind != layout->kind) {
             continue;
         }
         Result<std::optional<ImageSource>> found = layout->open(*source, spec);
-        if (!found) {
-            return found.error();
-        }
+        GOSSIP_TRY(found);
         if (*found && !(*found)->files->files().empty()) {
             const FileListing& listing = source->tree->listing();
             (*found)->skippedCount += listing.skippedCount;

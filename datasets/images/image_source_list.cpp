@@ -372,9 +372,7 @@ Result<std::optional<ImageSource>> openImageList(const SourceTree& named, const 
         }
         const std::string folder = name.substr(0, name.rfind('/') + 1);
         const auto columns = detectListColumns(*table, *finder, folder, spec, surelyList);
-        if (!columns) {
-            return columns.error();
-        }
+        GOSSIP_TRY(columns);
         if (*columns) {
             const RowMatches rows = matchRowsToFiles(*table, **columns, *finder, folder, files.size());
             return std::optional(buildListSource(named, name, *table, **columns, rows, spec.split));
@@ -396,19 +394,13 @@ Result<bool> isImageList(const std::string& path, const ImportSpec& options)
         return true;
     }
     const auto file = ByteSource::open(path);
-    if (!file) {
-        return file.error();
-    }
+    GOSSIP_TRY(file);
     std::vector<std::uint8_t> bytes(std::size_t(std::min<std::uint64_t>((*file)->maxContentSize(), kMaxCsvBytes + 1)));
     const Result<std::size_t> got = (*file)->read(bytes);
-    if (!got) {
-        return got.error();
-    }
+    GOSSIP_TRY(got);
     bytes.resize(*got);
     const Result<CsvTable> table = readCsv(bytes, path, options.text);
-    if (!table) {
-        return table.error();
-    }
+    GOSSIP_TRY(table);
     return detectFileColumn(
                *table,
                [](std::string_view cell) { return cell.find('.') != std::string_view::npos && looksLikeImage(cell); })

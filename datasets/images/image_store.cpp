@@ -110,19 +110,19 @@ public:
     DecodedImages finish();
 
 private:
-    void switchToColorIfCommon(std::size_t files) REQUIRES(m_mutex);
-    void write(std::size_t number, const ScaledImage& small) REQUIRES(m_mutex);
+    void switchToColorIfCommon(std::size_t files) GOSSIP_REQUIRES(m_mutex);
+    void write(std::size_t number, const ScaledImage& small) GOSSIP_REQUIRES(m_mutex);
 
     const ImportColor m_color;
     const ImportRange m_range;
     Mutex m_mutex;
-    ImagePreprocessing m_preprocessing GUARDED_BY(m_mutex);
-    DecodedImages m_images GUARDED_BY(m_mutex);
-    std::size_t m_colorFileCount GUARDED_BY(m_mutex) = 0;
+    ImagePreprocessing m_preprocessing GOSSIP_GUARDED_BY(m_mutex);
+    DecodedImages m_images GOSSIP_GUARDED_BY(m_mutex);
+    std::size_t m_colorFileCount GOSSIP_GUARDED_BY(m_mutex) = 0;
     /// Images that wait until the value range and color mode are known: all 16-bit images and the first color images.
-    std::map<std::size_t, ScaledImage> m_waiting GUARDED_BY(m_mutex);
-    std::uint16_t m_minValue GUARDED_BY(m_mutex) = 0xFFFF;  ///< Over the 16-bit images.
-    std::uint16_t m_maxValue GUARDED_BY(m_mutex) = 0;
+    std::map<std::size_t, ScaledImage> m_waiting GOSSIP_GUARDED_BY(m_mutex);
+    std::uint16_t m_minValue GOSSIP_GUARDED_BY(m_mutex) = 0xFFFF;  ///< Over the 16-bit images.
+    std::uint16_t m_maxValue GOSSIP_GUARDED_BY(m_mutex) = 0;
 };
 
 SampleCollector::SampleCollector(std::size_t files, ImageSize size, const ImportSpec& options)
@@ -212,9 +212,7 @@ Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec&
                                       bool& allRead)
 {
     const Result<ImageSize> size = chooseSampleSize(files, options);
-    if (!size) {
-        return size.error();
-    }
+    GOSSIP_TRY(size);
     const std::size_t count = files.files().size();
     std::vector<std::size_t> all(count);
     std::iota(all.begin(), all.end(), std::size_t{0});
@@ -236,9 +234,7 @@ Result<DecodedImages> decodeAllImages(const ImageFiles& files, const ImportSpec&
         }
         return throttle.advance();
     });
-    if (!visited) {
-        return visited.error();
-    }
+    GOSSIP_TRY(visited);
     if (throttle.isCancelled()) {
         return loadCancelled();
     }
@@ -269,9 +265,7 @@ Result<DecodedImages> decodeImages(const ImageFiles& files, const std::string& s
                                    const LoadProgress& progress)
 {
     const Result<std::string> reader = imageDecoderVersion();
-    if (!reader) {
-        return reader.error();
-    }
+    GOSSIP_TRY(reader);
     const std::uint64_t key = imageCacheKey(files, options, *reader);
     if (std::optional<DecodedImages> kept = readImageCache(source, key, files.files().size())) {
         return std::move(*kept);

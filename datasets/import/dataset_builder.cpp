@@ -128,9 +128,7 @@ void DatasetBuilder::findDuplicates()
 /// settings.
 Result<void> DatasetBuilder::assignSplits()
 {
-    if (const Result<void> found = findLots(m_spec.split, samples(), m_input.origins); !found) {
-        return found.error();
-    }
+    GOSSIP_TRY(findLots(m_spec.split, samples(), m_input.origins));
     std::unordered_set<std::string_view> names;
     for (const SampleReport& sample : samples()) {
         names.insert(sample.name);
@@ -465,18 +463,11 @@ Result<BuiltDataset> buildDataset(SourceSamples input, const DatasetSpec& spec)
     DatasetBuilder builder(std::move(input), spec);
     builder.findGroups();
     builder.findDuplicates();
-    if (const Result<void> split = builder.assignSplits(); !split) {
-        return split.error();
-    }
-    if (const Result<void> named = builder.assignLabels(); !named) {
-        return named.error();
-    }
+    GOSSIP_TRY(builder.assignSplits());
+    GOSSIP_TRY(builder.assignLabels());
     builder.applyManualExclusions();
     builder.excludeSingletonClasses();
-    if (const Result<void> listed = spec.classes.empty() ? Result<void>() : builder.renumberToScenarioClasses();
-        !listed) {
-        return listed.error();
-    }
+    GOSSIP_TRY(spec.classes.empty() ? Result<void>() : builder.renumberToScenarioClasses());
     builder.applyLimit(Split::training, spec.trainLimit);
     builder.applyLimit(Split::test, spec.testLimit);
     builder.warnAboutSharedLots();

@@ -37,9 +37,7 @@ void describeStandardDataset(const Dataset& data, ImportReport& report)
 Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress& progress, ValidationPolicy policy)
 {
     Result<LoadedData> loaded = loadWithReport(scenario.dataset, progress);
-    if (!loaded) {
-        return loaded.error();
-    }
+    GOSSIP_TRY(loaded);
     if (const double share = proposedValidationShare(loaded->report);
         policy == ValidationPolicy::proposed && share != scenario.dataset.split.validationShare) {
         *loaded = {};  // Free the first copy; two may not fit into memory.
@@ -55,9 +53,7 @@ Result<ImportResult> inspectDataset(const Scenario& scenario, const LoadProgress
     }
     report.source = scenario.dataset.path;
     const Result<Scenario> proposal = checkScenario(proposeScenario(scenario, report, loaded->data));
-    if (!proposal) {
-        return proposal.error();
-    }
+    GOSSIP_TRY(proposal);
     report.proposal = *proposal;
     return ImportResult{std::move(report), std::make_shared<const Dataset>(std::move(loaded->data))};
 }

@@ -3,6 +3,8 @@
 
 #include "datasets/tables/csv_cell.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <nlohmann/json.hpp>
 
 namespace gossip::datasets {

@@ -281,7 +281,8 @@ SplitResult splitSamples(std::span<const SplitCandidate> samples, const SplitSpe
 Result<std::vector<std::string>> groupsByPattern(std::span<const std::string> names, const std::string& pattern)
 {
     auto flags = std::regex::ECMAScript | std::regex::optimize;
-#ifdef __GLIBCXX__ flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
+#ifdef __GLIBCXX__
+    flags |= std::regex_constants::__polynomial;  // Avoids exponential backtracking and deep recursion.
 #endif
     try {
         const std::regex expression(pattern, flags);

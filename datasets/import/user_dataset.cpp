@@ -126,14 +126,9 @@ void warnAboutDiscardedColor(const DecodedImages& decoded, const ImportSpec& opt
 Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec, const LoadProgress& progress)
 {
     Result<DecodedImages> decoded = decodeImages(*source.files, spec.path, spec.import, progress);
-    if (!decoded) {
-        return decoded.error();
-    }
+    GOSSIP_TRY(decoded);
     std::vector<DataWarning> warnings = std::move(source.warnings);
-    if (const Result<void> checked = warnAboutUnreadableImages(source.files->files(), *decoded, spec, warnings);
-        !checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(warnAboutUnreadableImages(source.files->files(), *decoded, spec, warnings));
     warnAboutDiscardedColor(*decoded, spec.import, warnings);
     if (!decoded->cacheWarning.text.empty()) {
         warnings.push_back({DataWarning::Kind::assumed, false, decoded->cacheWarning});
@@ -143,9 +138,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
     SourceSamples input = collectImageSamples(source, *decoded, loaded.traits);
     *decoded = {};
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
-    if (!built) {
-        return built.error();
-    }
+    GOSSIP_TRY(built);
     loaded.data = std::move(built->data);
     loaded.report = std::move(built->report);
     loaded.report.kind = source.kind;
@@ -161,9 +154,7 @@ Result<LoadedData> loadImageDataset(ImageSource source, const DatasetSpec& spec,
 Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& spec)
 {
     Result<TableSamples> found = analyzeTable(table, spec.path, spec);
-    if (!found) {
-        return found.error();
-    }
+    GOSSIP_TRY(found);
     SourceSamples input;
     input.samples = std::move(found->samples);
     input.origins.resize(input.samples.size());
@@ -175,9 +166,7 @@ Result<LoadedData> loadTableDataset(const CsvTable& table, const DatasetSpec& sp
     }
     input.foundClasses = std::move(found->foundClasses);
     Result<BuiltDataset> built = buildDataset(std::move(input), spec);
-    if (!built) {
-        return built.error();
-    }
+    GOSSIP_TRY(built);
     encodeTableFeatures(built->data, table, found->columns, built->report.samples);
     LoadedData loaded{std::move(built->data), std::move(built->report), {}};
     loaded.report.kind = SourceKind::table;
@@ -235,9 +224,7 @@ Result<LoadedData> readUserDataset(const DatasetSpec& spec, const LoadProgress& 
     const bool isText = !folder && looksLikeTable(name);
     if (isText) {
         const Result<bool> isList = isImageList(spec.path, spec.import);
-        if (!isList) {
-            return isList.error();
-        }
+        GOSSIP_TRY(isList);
         if (!*isList) {
             const Result<CsvTable> table = readTable(spec.path, spec.import.text, progress);
             return table ? loadTableDataset(*table, spec) : table.error();

@@ -105,7 +105,7 @@ public:
 
 private:
     Mutex m_mutex;
-    std::map<std::size_t, std::vector<SamplePrediction>> m_pending GUARDED_BY(m_mutex);
+    std::map<std::size_t, std::vector<SamplePrediction>> m_pending GOSSIP_GUARDED_BY(m_mutex);
     std::size_t m_taken = 0;
 };
 
@@ -192,16 +192,12 @@ Result<Predictor::Samples> Predictor::preprocess(const Bytes& content, const std
     Samples samples;
     if (m_model->isTabular()) {
         Result<PreparedRows> rows = applyTablePreprocessing(known, content, name);
-        if (!rows) {
-            return rows.error();
-        }
+        GOSSIP_TRY(rows);
         samples = {std::move(rows->samples), std::move(rows->rowNumbers)};
     } else {
         Result<Bytes> pixels =
             applyPreprocessing(known.empty() ? defaultPreprocessing(m_model->shape()) : known, content);
-        if (!pixels) {
-            return pixels.error();
-        }
+        GOSSIP_TRY(pixels);
         samples.images.pixels = std::move(*pixels);
         samples.images.labels = {0};
         samples.rows = {0};

@@ -79,14 +79,10 @@ Result<ImagePreprocessing> parseImagePreprocessing(std::string_view text)
 Result<std::vector<std::uint8_t>> applyPreprocessing(std::string_view preprocessing, std::span<const std::uint8_t> file)
 {
     const Result<ImagePreprocessing> settings = parseImagePreprocessing(preprocessing);
-    if (!settings) {
-        return settings.error();
-    }
+    GOSSIP_TRY(settings);
     const Result<ProcessedImage> processed =
         processImage(file, {settings->shape.height, settings->shape.width}, settings->fit);
-    if (!processed) {
-        return processed.error();
-    }
+    GOSSIP_TRY(processed);
     std::vector<std::uint8_t> sample(settings->shape.size());
     writeSample(processed->scaled, *settings, sample);
     return sample;

@@ -64,9 +64,7 @@ struct ByteSource::Impl {
                 return true;
             }
             const Result<std::size_t> got = readPlain(input);
-            if (!got) {
-                return got.error();
-            }
+            GOSSIP_TRY(got);
             if (*got == 0) {
                 return false;
             }
@@ -81,9 +79,7 @@ struct ByteSource::Impl {
         stream.avail_out = uInt(bytes.size());
         while (stream.avail_out > 0) {
             const Result<bool> more = refill();
-            if (!more) {
-                return more.error();
-            }
+            GOSSIP_TRY(more);
             if (!*more && memberEnded) {
                 break;
             }
@@ -148,9 +144,7 @@ Result<std::size_t> ByteSource::read(std::span<std::uint8_t> bytes)
     while (done < bytes.size()) {
         const auto rest = bytes.subspan(done, std::min(bytes.size() - done, kMaxInflateChunkBytes));
         const Result<std::size_t> got = m_impl->compressed ? m_impl->readCompressed(rest) : m_impl->readPlain(rest);
-        if (!got) {
-            return got;
-        }
+        GOSSIP_TRY(got);
         if (*got == 0) {
             break;
         }

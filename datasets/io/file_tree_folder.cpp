@@ -57,9 +57,7 @@ private:
         }
         m_ancestors.push_back(real);
         for (; !failure && entries != fs::directory_iterator(); entries.increment(failure)) {
-            if (const Result<void> taken = addEntry(*entries, folder / entries->path().filename()); !taken) {
-                return taken;
-            }
+            GOSSIP_TRY(addEntry(*entries, folder / entries->path().filename()));
         }
         m_ancestors.pop_back();
         return {};
@@ -142,9 +140,7 @@ bool isFolder(const std::string& path, std::span<const std::uint8_t>)
 Result<std::unique_ptr<FileTree>> openFolder(const std::string& path, const LoadProgress& progress)
 {
     FolderWalker walk(path, progress);
-    if (const Result<void> walked = walk.run(); !walked) {
-        return walked.error();
-    }
+    GOSSIP_TRY(walk.run());
     return std::unique_ptr<FileTree>(
         std::make_unique<FolderTree>(path, std::move(walk.filePaths), walk.builder.finish(path)));
 }

@@ -33,9 +33,7 @@ public:
             numbers.emplace(m_listing.files[number].entry, number);
         }
         const auto archive = TarReader::open(m_path, kUserTarLimits);
-        if (!archive) {
-            return archive.error();
-        }
+        GOSSIP_TRY(archive);
         std::size_t entry = 0;
         for (const auto& [place, number] : numbers) {
             for (; entry <= place; ++entry) {
@@ -64,9 +62,7 @@ private:
             const std::size_t before = bytes.size();
             bytes.resize(std::min<std::size_t>(std::size_t(size), before + kStep));
             const Result<std::size_t> got = archive.read(std::span(bytes).subspan(before));
-            if (!got) {
-                return got.error();
-            }
+            GOSSIP_TRY(got);
             if (*got < bytes.size() - before) {
                 bytes.resize(before + *got);
                 break;
@@ -89,9 +85,7 @@ bool isTar(const std::string& path, std::span<const std::uint8_t> head)
 Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadProgress& progress)
 {
     const auto archive = TarReader::open(path, kUserTarLimits);
-    if (!archive) {
-        return archive.error();
-    }
+    GOSSIP_TRY(archive);
     std::error_code unknown;
     const auto written = std::filesystem::last_write_time(path, unknown).time_since_epoch();
     const std::int64_t version = std::chrono::duration_cast<std::chrono::nanoseconds>(written).count() % kTarSecondNs;
@@ -101,9 +95,7 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
             return loadCancelled();
         }
         const Result<std::optional<TarEntry>> next = (*archive)->nextEntry();
-        if (!next) {
-            return next.error();
-        }
+        GOSSIP_TRY(next);
         if (!*next) {
             break;
         }
@@ -112,9 +104,7 @@ Result<std::unique_ptr<FileTree>> openTar(const std::string& path, const LoadPro
         const std::int64_t changed = found.modifiedNs / kTarSecondNs * kTarSecondNs + std::abs(version);
         const Result<void> added =
             found.folder ? builder.addFolder(found.path) : builder.addFile(found.path, found.size, changed, entry);
-        if (!added) {
-            return added.error();
-        }
+        GOSSIP_TRY(added);
     }
     return std::unique_ptr<FileTree>(std::make_unique<TarTree>(path, builder.finish(path)));
 }

@@ -52,9 +52,7 @@ bool isZip(const std::string& path, std::span<const std::uint8_t> head)
 Result<std::unique_ptr<FileTree>> openZip(const std::string& path, const LoadProgress&)
 {
     Result<std::vector<ZipEntry>> entries = readZipDirectory(path, kMaxEntries);
-    if (!entries) {
-        return entries.error();
-    }
+    GOSSIP_TRY(entries);
     ListingBuilder builder;
     for (std::size_t i = 0; i < entries->size(); ++i) {
         ZipEntry& entry = (*entries)[i];
@@ -64,9 +62,7 @@ Result<std::unique_ptr<FileTree>> openZip(const std::string& path, const LoadPro
         }
         const Result<void> added =
             entry.folder ? builder.addFolder(entry.name) : builder.addFile(entry.name, entry.size, entry.modifiedNs, i);
-        if (!added) {
-            return added.error();
-        }
+        GOSSIP_TRY(added);
         entry.name = {};  // The listing keeps the name.
     }
     return std::unique_ptr<FileTree>(

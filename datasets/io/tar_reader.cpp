@@ -64,9 +64,7 @@ struct TarReader::Impl {
     {
         for (std::size_t tail = 0; tail <= kMaxTarPaddingBytes; tail += block.size()) {
             const Result<std::size_t> got = source->read(block);
-            if (!got) {
-                return got.error();
-            }
+            GOSSIP_TRY(got);
             if (*got < block.size()) {
                 return {};
             }
@@ -82,9 +80,7 @@ TarReader::~TarReader() = default;
 Result<std::unique_ptr<TarReader>> TarReader::open(const std::string& path, const TarLimits& limits)
 {
     auto source = ByteSource::open(path);
-    if (!source) {
-        return source.error();
-    }
+    GOSSIP_TRY(source);
     auto impl = std::make_unique<Impl>();
     impl->path = path;
     impl->limits = limits;
@@ -131,9 +127,7 @@ Result<std::optional<std::string>> TarReader::nextFile()
 {
     for (;;) {
         const Result<std::optional<TarEntry>> entry = nextEntry();
-        if (!entry) {
-            return entry.error();
-        }
+        GOSSIP_TRY(entry);
         if (!*entry) {
             return std::optional<std::string>();
         }

@@ -142,9 +142,7 @@ Result<bool> CsvRecordReader::next(CsvRecord& record)
         }
         const bool isQuoted = m_position < m_text.size() && m_text[m_position] == '"';
         const Result<std::string_view> cell = isQuoted ? readQuotedCell() : readPlainCell();
-        if (!cell) {
-            return cell.error();
-        }
+        GOSSIP_TRY(cell);
         if (cell->size() > kMaxCsvCellBytes || record.size() == kMaxCsvColumns) {
             return error(
                 GOSSIP_TEXT("%1, line %2: allowed are %3 columns, and %4 bytes in a cell; is this a table?"),

@@ -298,9 +298,7 @@ Result<void> CsvBuilder::addRows()
     CsvRecord record;
     for (;;) {
         const Result<bool> more = records.next(record);
-        if (!more) {
-            return more.error();
-        }
+        GOSSIP_TRY(more);
         if (!*more) {
             return {};
         }
@@ -324,12 +322,8 @@ Result<CsvTable> CsvBuilder::build()
     m_table.separator = wanted != kSeparators.end() ? wanted->character
                         : named.separator != 0      ? named.separator
                                                     : detectSeparator(m_text, m_start);
-    if (Result<void> found = findHeader(); !found) {
-        return found.error();
-    }
-    if (Result<void> added = addRows(); !added) {
-        return added.error();
-    }
+    GOSSIP_TRY(findHeader());
+    GOSSIP_TRY(addRows());
     return std::move(m_table);
 }
 
@@ -361,13 +355,9 @@ namespace {
 Result<CsvTable> readUncompressedCsv(std::span<const std::uint8_t> bytes, const std::string& source,
                                      const TextFormat& options)
 {
-    if (Result<void> isText = checkCsvInput(bytes, source); !isText) {
-        return isText.error();
-    }
+    GOSSIP_TRY(checkCsvInput(bytes, source));
     const Result<DecodedText> decoded = decodeText(bytes, options.encoding, source);
-    if (!decoded) {
-        return decoded.error();
-    }
+    GOSSIP_TRY(decoded);
     const std::string_view text = decoded->text;
     if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
         const auto line = 1 + std::count(text.begin(), text.begin() + std::ptrdiff_t(zero), '\n');

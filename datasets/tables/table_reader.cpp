@@ -279,9 +279,7 @@ void TableSampleBuilder::warnAboutTargetLeakage()
 
 Result<TableSamples> TableSampleBuilder::build()
 {
-    if (Result<void> found = findClasses(); !found) {
-        return found.error();
-    }
+    GOSSIP_TRY(findClasses());
     if (m_roles.group) {
         m_groups = ValueIndex(sortedDistinctValues(m_table, *m_roles.group));
     }
@@ -308,17 +306,13 @@ Result<std::vector<std::uint8_t>> readTableBytes(const std::string& path, const 
 {
     constexpr std::size_t kPiece = std::size_t{1} << 20U;
     const auto file = ByteSource::open(path);
-    if (!file) {
-        return file.error();
-    }
+    GOSSIP_TRY(file);
     std::vector<std::uint8_t> bytes;
     for (std::size_t got = kPiece; got == kPiece && bytes.size() <= kMaxCsvBytes;) {
         const std::size_t before = bytes.size();
         bytes.resize(before + kPiece);
         const Result<std::size_t> read = (*file)->read(std::span(bytes).subspan(before));
-        if (!read) {
-            return read.error();
-        }
+        GOSSIP_TRY(read);
         got = *read;
         bytes.resize(before + got);
         const double share = double(bytes.size()) / double(std::max<std::uint64_t>(1, (*file)->maxContentSize()));

@@ -50,9 +50,7 @@ public:
         if (done) {
             done = m_hasLabel ? Result<void>() : detectLabelColumn();
         }
-        if (!done) {
-            return done.error();
-        }
+        GOSSIP_TRY(done);
         excludeUninformativeColumns();
         if (m_chosen.featureColumns().empty()) {
             return error(GOSSIP_TEXT("%1: no column is left to learn from; left out or of no use are %2"),
@@ -109,27 +107,21 @@ Result<void> RoleChooser::applyConfiguredRoles()
     const ImportSpec& options = m_spec.import;
     for (const std::string& name : options.leaveOut) {
         const Result<OptionalColumnIndex> column = findConfiguredColumn(name, "dataset.import.leave_out");
-        if (!column) {
-            return column.error();
-        }
+        GOSSIP_TRY(column);
         assignRole(**column, Role::excluded);
     }
     for (const auto& [name, key, place, role] :
          {std::tuple(&options.groupColumn, "dataset.import.group_column", &m_chosen.group, Role::group),
           std::tuple(&options.splitColumn, "dataset.import.split_column", &m_chosen.split, Role::split)}) {
         const Result<OptionalColumnIndex> column = findConfiguredColumn(*name, key);
-        if (!column) {
-            return column.error();
-        }
+        GOSSIP_TRY(column);
         if (*column) {
             *place = *column;
             assignRole(**column, role);
         }
     }
     const Result<OptionalColumnIndex> label = findConfiguredColumn(options.labelColumn, "dataset.import.label_column");
-    if (!label) {
-        return label.error();
-    }
+    GOSSIP_TRY(label);
     if (*label) {
         assignLabel(**label);
     }
@@ -169,9 +161,7 @@ Result<void> RoleChooser::assignLotColumn()
         return {};
     }
     const Result<OptionalColumnIndex> column = findConfiguredColumn(m_spec.split.pattern, "dataset.split.pattern");
-    if (!column) {
-        return column.error();
-    }
+    GOSSIP_TRY(column);
     m_chosen.lot = *column ? *column : m_chosen.group;
     if (!m_chosen.lot) {
         return error(

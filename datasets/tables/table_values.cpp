@@ -41,9 +41,7 @@ Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std
                                              const std::string& source)
 {
     const Result<TablePreprocessing> encoding = parseTablePreprocessing(preprocessing);
-    if (!encoding) {
-        return encoding.error();
-    }
+    GOSSIP_TRY(encoding);
     Result<CsvTable> table = readCsv(bytes, source, encoding->text);
     if (const std::size_t unknown = table ? encoding->countUnknownCells(*table) : 0; !table || unknown > 0) {
         Result<CsvTable> autodetected = readCsv(bytes, source);
@@ -51,13 +49,9 @@ Result<PreparedRows> applyTablePreprocessing(std::string_view preprocessing, std
             table = std::move(autodetected);
         }
     }
-    if (!table) {
-        return table.error();
-    }
+    GOSSIP_TRY(table);
     const Result<std::vector<std::size_t>> places = encoding->columnIndicesIn(*table);
-    if (!places) {
-        return places.error();
-    }
+    GOSSIP_TRY(places);
     const std::vector<std::size_t> all = allRows(*table);
     PreparedRows rows;
     rows.samples.values = encoding->encodeRows(*table, *places, all);

@@ -74,8 +74,8 @@ public:
     void load(StateReader& in);
 
 private:
-    void handleMessage(Replica& receiver, ModelMessage&& message, ReplicaContext& view) REQUIRES(receiver.mutex);
-    void reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view) REQUIRES(receiver.mutex);
+    void handleMessage(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
+    void reject(Replica& receiver, ModelMessage&& message, ReplicaContext& view) GOSSIP_REQUIRES(receiver.mutex);
 
     MessageRouter m_router;
     NodeLifecycle m_lifecycle;

@@ -271,7 +271,7 @@ void LiveScheduler::controlLoop(const std::stop_token& stop)
 /// \return False if there was nothing to do.
 bool LiveScheduler::processNext()
 {
-    const auto unlocked = [this](const auto& action) REQUIRES(m_mutex) {
+    const auto unlocked = [this](const auto& action) GOSSIP_REQUIRES(m_mutex) {
         m_handlingEvent = true;
         {
             const ScopedUnlock meanwhile(m_mutex);
@@ -283,7 +283,7 @@ bool LiveScheduler::processNext()
     if (hasFailed) {
         m_commands.clear();
     }
-    const auto isNext = [this](const PostedCommand& command) REQUIRES(m_mutex) {
+    const auto isNext = [this](const PostedCommand& command) GOSSIP_REQUIRES(m_mutex) {
         return !command.atS || m_calendar.nextTime() > std::min(nowTicks(), toTicks(*command.atS));
     };
     if (!m_commands.empty() && isNext(m_commands.front())) {

@@ -84,14 +84,14 @@ private:
     void scheduleTimer(const TimerTicket& ticket, double atS) override;
     void scheduleRejoinTimeout(const RejoinTicket& ticket, double untilS) override;
 
-    void finishInstant() REQUIRES(m_mutex);
-    void startRunning(Mode mode) REQUIRES(m_mutex);
-    [[nodiscard]] bool isClockStopped() const REQUIRES(m_mutex)
+    void finishInstant() GOSSIP_REQUIRES(m_mutex);
+    void startRunning(Mode mode) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isClockStopped() const GOSSIP_REQUIRES(m_mutex)
     {
         return m_mode == Mode::fresh || m_mode == Mode::paused;
     }
     void controlLoop(const std::stop_token& stop);
-    bool processNext() REQUIRES(m_mutex);
+    bool processNext() GOSSIP_REQUIRES(m_mutex);
     void handleEvent(const SimEvent& entry);
     /// Calls \p use with the calendar under the lock, wakes the threads that wait for the next event, and returns the
     /// result of \p use.
@@ -102,14 +102,14 @@ private:
     void runStep(int worker);
     float compute(const StepTicket& ticket);
     void flushOutbox(Outbox& outbox);
-    void schedule(int worker) REQUIRES(m_mutex);
-    void reschedulePacedWorkers() REQUIRES(m_mutex);
-    void scheduleAll() REQUIRES(m_mutex);
-    void makeReady(int worker) REQUIRES(m_mutex);
-    [[nodiscard]] double minStepInterval(int worker) const REQUIRES(m_mutex);
-    [[nodiscard]] bool cannotProgress() const REQUIRES(m_mutex);
-    void checkEnd() REQUIRES(m_mutex);
-    void closeStepIfDone() REQUIRES(m_mutex);
+    void schedule(int worker) GOSSIP_REQUIRES(m_mutex);
+    void reschedulePacedWorkers() GOSSIP_REQUIRES(m_mutex);
+    void scheduleAll() GOSSIP_REQUIRES(m_mutex);
+    void makeReady(int worker) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] double minStepInterval(int worker) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool cannotProgress() const GOSSIP_REQUIRES(m_mutex);
+    void checkEnd() GOSSIP_REQUIRES(m_mutex);
+    void closeStepIfDone() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] Ticks nowTicks() const { return toTicks(m_clock.now()); }
     bool tryStartStep(int worker);
     nn::ExecutionSlot* slotOfThisThread();
@@ -122,18 +122,18 @@ private:
 
     mutable Mutex m_mutex;
     ConditionVariable m_wake;
-    Mode m_mode GUARDED_BY(m_mutex) = Mode::fresh;
-    ClusterEnd m_end GUARDED_BY(m_mutex) = ClusterEnd::none;
-    std::vector<WorkerSchedule> m_schedules GUARDED_BY(m_mutex);
-    EventCalendar m_calendar GUARDED_BY(m_mutex);
-    std::deque<PostedCommand> m_commands GUARDED_BY(m_mutex);
-    std::deque<std::variant<int, Job>> m_ready GUARDED_BY(m_mutex);
-    int m_running GUARDED_BY(m_mutex) = 0;    ///< Number of steps in progress.
-    int m_computing GUARDED_BY(m_mutex) = 0;  ///< Number of those that are computing their gradient.
-    bool m_frozen GUARDED_BY(m_mutex) = false;
-    int m_externalActions GUARDED_BY(m_mutex) = 0;
-    bool m_quiescing GUARDED_BY(m_mutex) = false;      ///< While true, no new step starts.
-    bool m_handlingEvent GUARDED_BY(m_mutex) = false;  ///< True while the control thread works outside the lock.
+    Mode m_mode GOSSIP_GUARDED_BY(m_mutex) = Mode::fresh;
+    ClusterEnd m_end GOSSIP_GUARDED_BY(m_mutex) = ClusterEnd::none;
+    std::vector<WorkerSchedule> m_schedules GOSSIP_GUARDED_BY(m_mutex);
+    EventCalendar m_calendar GOSSIP_GUARDED_BY(m_mutex);
+    std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
+    std::deque<std::variant<int, Job>> m_ready GOSSIP_GUARDED_BY(m_mutex);
+    int m_running GOSSIP_GUARDED_BY(m_mutex) = 0;    ///< Number of steps in progress.
+    int m_computing GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< Number of those that are computing their gradient.
+    bool m_frozen GOSSIP_GUARDED_BY(m_mutex) = false;
+    int m_externalActions GOSSIP_GUARDED_BY(m_mutex) = 0;
+    bool m_quiescing GOSSIP_GUARDED_BY(m_mutex) = false;      ///< While true, no new step starts.
+    bool m_handlingEvent GOSSIP_GUARDED_BY(m_mutex) = false;  ///< True while the control thread works outside the lock.
 
     std::vector<std::unique_ptr<nn::ExecutionSlot>> m_slots;  // Each is used by only one arena thread.
     tbb::global_control m_parallelism;

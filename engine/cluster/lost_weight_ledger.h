@@ -33,7 +33,7 @@ public:
 
 private:
     mutable Mutex m_mutex;
-    double m_lostWeight GUARDED_BY(m_mutex) = 0.0;
+    double m_lostWeight GOSSIP_GUARDED_BY(m_mutex) = 0.0;
 };
 
 }  // namespace gossip

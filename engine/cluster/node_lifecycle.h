@@ -32,9 +32,10 @@ public:
     void setAway(bool isAway, double nowS, Outbox& outbox);
 
     /// Marks a replica whose parameters are no longer finite as diverged.
-    void diverge(Replica& replica, double nowS) REQUIRES(replica.mutex);
+    void diverge(Replica& replica, double nowS) GOSSIP_REQUIRES(replica.mutex);
     /// Completes a rejoin with the model that a peer has sent.
-    void restoreState(Replica& replica, const ModelMessage& message, ReplicaContext& view) REQUIRES(replica.mutex);
+    void restoreState(Replica& replica, const ModelMessage& message, ReplicaContext& view)
+        GOSSIP_REQUIRES(replica.mutex);
 
 private:
     template <class Act>
@@ -44,18 +45,19 @@ private:
     ActiveFaults::Change restoreAll(double nowS, Outbox& outbox);
     void logChange(const ActiveFaults& now, const ActiveFaults::Change& change);
     void syncNodesWithFaults(const std::vector<int>& revived, double nowS, Outbox& outbox);
-    void takeDown(Replica& replica, ReplicaState newState, double nowS) REQUIRES(replica.mutex);
+    void takeDown(Replica& replica, ReplicaState newState, double nowS) GOSSIP_REQUIRES(replica.mutex);
     void rejoin(Replica& replica, double nowS, Outbox& outbox);
     void askNextPeer(Replica& rejoiner, double nowS, Outbox& outbox);
-    [[nodiscard]] std::optional<int> nextPeerToAsk(Replica& rejoiner) REQUIRES(rejoiner.mutex);
+    [[nodiscard]] std::optional<int> nextPeerToAsk(Replica& rejoiner) GOSSIP_REQUIRES(rejoiner.mutex);
     [[nodiscard]] std::vector<int> peersToAsk(int rejoiner) const;
-    void finishRejoin(Replica& replica, ReplicaContext& view, std::optional<int> helper) REQUIRES(replica.mutex);
+    void finishRejoin(Replica& replica, ReplicaContext& view, std::optional<int> helper) GOSSIP_REQUIRES(replica.mutex);
 
     Nodes& m_nodes;
     std::atomic<bool> m_isAway{false};
     std::atomic<bool> m_skipStateRequests{false};
     /// The most recent commands, by number.
-    std::deque<std::pair<std::uint64_t, ActiveFaults::Change>> m_undoHistory GUARDED_BY(m_nodes.faultChangeMutex);
+    std::deque<std::pair<std::uint64_t, ActiveFaults::Change>>
+        m_undoHistory GOSSIP_GUARDED_BY(m_nodes.faultChangeMutex);
 };
 
 }  // namespace gossip

@@ -108,7 +108,7 @@ private:
     std::vector<PrefetchTargets> m_prefetchTargets;
     double m_maxSpeed;
     mutable Mutex m_activeFaultsMutex;  ///< No other lock is acquired while this one is held.
-    std::shared_ptr<const ActiveFaults> m_activeFaults GUARDED_BY(m_activeFaultsMutex);
+    std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_activeFaultsMutex);
 };
 
 }  // namespace gossip

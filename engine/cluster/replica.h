@@ -48,7 +48,7 @@ struct alignas(64) Replica {
     void load(StateReader& in, ArrayPool& arrays, int nodes);
 
     [[nodiscard]] bool isAlive() const { return state == ReplicaState::running; }
-    [[nodiscard]] double waitedUntil(double nowS) const REQUIRES(mutex)
+    [[nodiscard]] double waitedUntil(double nowS) const GOSSIP_REQUIRES(mutex)
     {
         return waitedS + (suspended ? nowS - suspendedSinceS : 0.0);
     }
@@ -64,41 +64,41 @@ struct alignas(64) Replica {
     /// Like `suspended` and `incarnation`, written under the lock but readable without it.
     std::atomic<ReplicaState> state{ReplicaState::running};
     std::atomic<bool> suspended{false};  ///< True while the worker waits for other nodes and starts no step.
-    bool stepping GUARDED_BY(mutex) = false;
+    bool stepping GOSSIP_GUARDED_BY(mutex) = false;
     mutable Mutex mutex;
     std::atomic<std::uint64_t> incarnation{0};  ///< Incremented at every crash, which invalidates the step in progress.
     std::atomic<std::uint64_t>& steps;          ///< An element of Nodes::stepsByNode; read by receivers.
 
-    FlatArray x GUARDED_BY(mutex);
+    FlatArray x GOSSIP_GUARDED_BY(mutex);
     const std::unique_ptr<LocalWork> work;  ///< Its compute() runs without the lock; its other members need it.
-    const std::unique_ptr<Protocol> protocol PT_GUARDED_BY(mutex);
+    const std::unique_ptr<Protocol> protocol GOSSIP_PT_GUARDED_BY(mutex);
     /// Null if received models are mixed unmodified.
-    const std::unique_ptr<RobustAggregator> aggregator PT_GUARDED_BY(mutex);
+    const std::unique_ptr<RobustAggregator> aggregator GOSSIP_PT_GUARDED_BY(mutex);
     /// The point at which the current step evaluates its gradient, usually x. The step reads it without the lock, so it
     /// must not be modified until the step has ended.
     std::span<const float> gradientPoint;
-    std::optional<CorruptMode> corruption GUARDED_BY(mutex);
-    double stepBeganS GUARDED_BY(mutex) = 0.0;
-    float newestLoss GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
-    StepStatistics tally GUARDED_BY(mutex);  ///< Since the last snapshot.
-    RandomStream exchangeRandom GUARDED_BY(mutex);
+    std::optional<CorruptMode> corruption GOSSIP_GUARDED_BY(mutex);
+    double stepBeganS GOSSIP_GUARDED_BY(mutex) = 0.0;
+    float newestLoss GOSSIP_GUARDED_BY(mutex) = std::numeric_limits<float>::quiet_NaN();
+    StepStatistics tally GOSSIP_GUARDED_BY(mutex);  ///< Since the last snapshot.
+    RandomStream exchangeRandom GOSSIP_GUARDED_BY(mutex);
 
     // Rarely used fields follow. The fields above are contiguous for Nodes::prefetch().
-    StepStatistics earlierTally GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
+    StepStatistics earlierTally GOSSIP_GUARDED_BY(mutex);  ///< Up to the last snapshot, in this process.
     /// One bit for each host from which this node's host receives nothing.
     std::atomic<std::uint64_t> unreachableHosts{0};
-    bool hasFreshModel GUARDED_BY(mutex) = false;  ///< For a proxy: x was received since the last snapshot.
-    double suspendedSinceS GUARDED_BY(mutex) = 0.0;
-    double waitedS GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
+    bool hasFreshModel GOSSIP_GUARDED_BY(mutex) = false;  ///< For a proxy: x was received since the last snapshot.
+    double suspendedSinceS GOSSIP_GUARDED_BY(mutex) = 0.0;
+    double waitedS GOSSIP_GUARDED_BY(mutex) = 0.0;  ///< Total duration of earlier suspensions.
     /// A state reply that is deferred because the rejoining worker's dropped step is still computing.
-    std::optional<ModelMessage> pendingRestore GUARDED_BY(mutex);
-    std::vector<int> askedPeers GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
-    RandomStream rejoinRandom GUARDED_BY(mutex);    ///< Selects the peer to ask.
-    RandomStream corruptNoise GUARDED_BY(mutex);
+    std::optional<ModelMessage> pendingRestore GOSSIP_GUARDED_BY(mutex);
+    std::vector<int> askedPeers GOSSIP_GUARDED_BY(mutex);  ///< Peers asked for their state during the current rejoin.
+    RandomStream rejoinRandom GOSSIP_GUARDED_BY(mutex);    ///< Selects the peer to ask.
+    RandomStream corruptNoise GOSSIP_GUARDED_BY(mutex);
     /// Mergeable messages awaiting retransmission, keyed by unsentKey(). For each, the scheduler holds a placeholder
     /// without parameters that triggers the retransmission.
-    std::map<std::pair<int, std::uint64_t>, ModelMessage> unsent GUARDED_BY(mutex);
-    std::set<int> rejectedFrom GUARDED_BY(mutex);  ///< Senders whose first rejected message has been logged.
+    std::map<std::pair<int, std::uint64_t>, ModelMessage> unsent GOSSIP_GUARDED_BY(mutex);
+    std::set<int> rejectedFrom GOSSIP_GUARDED_BY(mutex);  ///< Senders whose first rejected message has been logged.
 };
 
 }  // namespace gossip

@@ -46,7 +46,7 @@ public:
     }
 
 private:
-    double secondsSinceStart() const REQUIRES(m_mutex)
+    double secondsSinceStart() const GOSSIP_REQUIRES(m_mutex)
     {
         constexpr auto kStandstill = 4 * kMaxPollInterval;  // Allows for a busy machine delaying the reader.
         const Steady::time_point now = Steady::now();
@@ -58,10 +58,10 @@ private:
     }
 
     mutable Mutex m_mutex;
-    mutable Steady::time_point m_since GUARDED_BY(m_mutex);  ///< Start time, shifted by the excluded periods.
-    mutable Steady::time_point m_lastRead GUARDED_BY(m_mutex);
-    double m_elapsed GUARDED_BY(m_mutex) = 0.0;
-    bool m_running GUARDED_BY(m_mutex) = false;
+    mutable Steady::time_point m_since GOSSIP_GUARDED_BY(m_mutex);  ///< Start time, shifted by the excluded periods.
+    mutable Steady::time_point m_lastRead GOSSIP_GUARDED_BY(m_mutex);
+    double m_elapsed GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    bool m_running GOSSIP_GUARDED_BY(m_mutex) = false;
 };
 
 }  // namespace gossip

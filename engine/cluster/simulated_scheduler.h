@@ -128,14 +128,15 @@ private:
 
     mutable Mutex m_mutex;
     ConditionVariable m_wake;
-    Mode m_mode GUARDED_BY(m_mutex) = Mode::fresh;
-    ClusterEnd m_end GUARDED_BY(m_mutex) = ClusterEnd::none;
-    bool m_stopAcknowledged GUARDED_BY(m_mutex) = false;  // The advancing thread has seen that the clock is stopped.
-    bool m_singleStepRequested GUARDED_BY(m_mutex) = false;
-    double m_pace GUARDED_BY(m_mutex) = 0.0;
-    double m_paceShare GUARDED_BY(m_mutex) = 1.0;
-    std::deque<PostedCommand> m_commands GUARDED_BY(m_mutex);
-    std::optional<std::vector<Fault>> m_newTimeline GUARDED_BY(m_mutex);
+    Mode m_mode GOSSIP_GUARDED_BY(m_mutex) = Mode::fresh;
+    ClusterEnd m_end GOSSIP_GUARDED_BY(m_mutex) = ClusterEnd::none;
+    bool m_stopAcknowledged GOSSIP_GUARDED_BY(m_mutex) =
+        false;  // The advancing thread has seen that the clock is stopped.
+    bool m_singleStepRequested GOSSIP_GUARDED_BY(m_mutex) = false;
+    double m_pace GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    double m_paceShare GOSSIP_GUARDED_BY(m_mutex) = 1.0;
+    std::deque<PostedCommand> m_commands GOSSIP_GUARDED_BY(m_mutex);
+    std::optional<std::vector<Fault>> m_newTimeline GOSSIP_GUARDED_BY(m_mutex);
     std::atomic<bool> m_hasRequests{true};  // Set whenever another thread changes a guarded field above.
 };
 

@@ -53,10 +53,10 @@ private:
         float loss = 0.0F;
     };
 
-    Step& stepOf(const StepTicket& ticket) REQUIRES(m_mutex) { return m_steps[std::size_t(ticket.worker)]; }
-    bool runNext(nn::ExecutionSlot* slot) REQUIRES(m_mutex);
-    void finish(Step& step) REQUIRES(m_mutex);
-    void compute(Step& step, nn::ExecutionSlot* slot) REQUIRES(m_mutex);
+    Step& stepOf(const StepTicket& ticket) GOSSIP_REQUIRES(m_mutex) { return m_steps[std::size_t(ticket.worker)]; }
+    bool runNext(nn::ExecutionSlot* slot) GOSSIP_REQUIRES(m_mutex);
+    void finish(Step& step) GOSSIP_REQUIRES(m_mutex);
+    void compute(Step& step, nn::ExecutionSlot* slot) GOSSIP_REQUIRES(m_mutex);
     void enqueueHelperTask();
     nn::ExecutionSlot* ownSlot();
     nn::ExecutionSlot* helperSlot();
@@ -67,10 +67,11 @@ private:
 
     mutable Mutex m_mutex;
     ConditionVariable m_changed;
-    std::vector<Step> m_steps GUARDED_BY(m_mutex);  // One per worker.
-    std::deque<int> m_queue GUARDED_BY(m_mutex);    // Workers whose step was added; some may have been taken since.
-    std::deque<Scheduler::Job> m_jobs GUARDED_BY(m_mutex);
-    int m_helperTasks GUARDED_BY(m_mutex) = 0;  // Number of tasks in the arena.
+    std::vector<Step> m_steps GOSSIP_GUARDED_BY(m_mutex);  // One per worker.
+    std::deque<int>
+        m_queue GOSSIP_GUARDED_BY(m_mutex);  // Workers whose step was added; some may have been taken since.
+    std::deque<Scheduler::Job> m_jobs GOSSIP_GUARDED_BY(m_mutex);
+    int m_helperTasks GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of tasks in the arena.
 
     std::unique_ptr<nn::ExecutionSlot> m_ownSlot;
     std::vector<std::unique_ptr<nn::ExecutionSlot>> m_helperSlots;  // Each is used by only one arena thread.

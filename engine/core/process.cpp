@@ -24,7 +24,8 @@ namespace {
 
 std::filesystem::path executablePath()
 {
-#ifdef _WIN32 std::wstring name(32768, L'\0');  // The maximum path length.
+#ifdef _WIN32
+    std::wstring name(32768, L'\0');  // The maximum path length.
     name.resize(::GetModuleFileNameW(nullptr, name.data(), DWORD(name.size())));
     return name;
 #else

@@ -166,9 +166,7 @@ Result<AugmentPreviews> augmentedPreviews(const AugmentSpec& augment, std::span<
                                           const ImageShape& shape, int count, std::uint64_t seed)
 {
     const Result<ImageShape> window = networkInputShape(augment, shape);
-    if (!window) {
-        return window.error();
-    }
+    GOSSIP_TRY(window);
     if (image.size() != shape.size() || count < 0) {
         return error(GOSSIP_TEXT("This sample is no picture: there is nothing to show of it."));
     }

@@ -71,9 +71,7 @@ Result<std::vector<std::uint16_t>> trainingLabels(const Scenario& scenario, cons
     Scenario divided = scenario;
     divided.protocol = {};  // Pooled training uses the same data as the workers would, including the wrong labels.
     const Result<WorkerParts> parts = partition(divided, dataset, scenario.workers.count);
-    if (!parts) {
-        return parts.error();
-    }
+    GOSSIP_TRY(parts);
     std::vector<std::uint16_t> labels = dataset.train.labels;
     for (std::size_t worker = 0; worker < parts->size(); ++worker) {
         const auto own = spec.labelNoiseByWorker.find(int(worker));
@@ -98,9 +96,7 @@ Result<std::vector<float>> classWeights(const TrainingSpec& training, const std:
         }
     }
     Result<std::vector<double>> weights = givenWeights(training.classWeightsByName, classNames);
-    if (!weights) {
-        return weights.error();
-    }
+    GOSSIP_TRY(weights);
     if (training.classWeights == ClassWeights::balanced) {
         std::transform(samples.begin(), samples.end(), weights->begin(),
                        [](double count) { return 1.0 / std::max(count, 1.0); });

@@ -308,9 +308,7 @@ Result<WorkerParts> partitionByKind(const Scenario& scenario, std::span<const st
         return partitionByQuantity(spec.exponent, labels.size(), workers, random);
     case PartitionKind::groups: {
         const auto recipients = holdersOfClasses(scenario, classes, workers);
-        if (!recipients) {
-            return recipients.error();
-        }
+        GOSSIP_TRY(recipients);
         return distributeClasses(indicesByClass(labels, classes, random), *recipients, workers);
     }
     case PartitionKind::sites:
@@ -363,12 +361,8 @@ Result<WorkerParts> partition(const Scenario& scenario, std::span<const std::uin
         return WorkerParts{std::move(all)};
     }
     Result<WorkerParts> parts = partitionByKind(scenario, labels, classes, sites, workers);
-    if (!parts) {
-        return parts;
-    }
-    if (Result<void> given = applyExplicitHolders(scenario, labels, classes, *parts); !given) {
-        return given.error();
-    }
+    GOSSIP_TRY(parts);
+    GOSSIP_TRY(applyExplicitHolders(scenario, labels, classes, *parts));
     for (std::size_t w = 0; w < parts->size(); ++w) {
         if ((*parts)[w].empty()) {
             return error(

@@ -13,9 +13,7 @@ namespace {
 Result<ClassCounts> countClasses(const Result<data::WorkerParts>& parts, std::span<const std::uint16_t> labels,
                                  int classes)
 {
-    if (!parts) {
-        return parts.error();
-    }
+    GOSSIP_TRY(parts);
     ClassCounts counts(parts->size(), std::vector<std::uint32_t>(std::size_t(classes), 0));
     for (std::size_t worker = 0; worker < parts->size(); ++worker) {
         for (const std::uint32_t image : (*parts)[worker]) {

@@ -32,9 +32,7 @@ double roundToFourDigits(double value)
 
 Result<Axis> readRange(const Json& json, const std::string& path, const std::string& key)
 {
-    if (Result<void> known = scenario::requireObject(json, path, {"from", "to", "count", "scale"}); !known) {
-        return known.error();
-    }
+    GOSSIP_TRY(scenario::requireObject(json, path, {"from", "to", "count", "scale"}));
     const Json scale = json.value("scale", Json("linear"));
     if (scale != "linear" && scale != "log") {
         return scenario::notAllowed(scenario::pathTo(path, "scale"), scale, {"linear", "log"});
@@ -43,14 +41,10 @@ Result<Axis> readRange(const Json& json, const std::string& path, const std::str
     const double least = isLogarithmic ? 1e-15 : -kMaxAxisMagnitude;
     const Result<double> from =
         scenario::readNumber(json.value("from", Json()), scenario::pathTo(path, "from"), least, kMaxAxisMagnitude);
-    if (!from) {
-        return from.error();
-    }
+    GOSSIP_TRY(from);
     const Result<double> to =
         scenario::readNumber(json.value("to", Json()), scenario::pathTo(path, "to"), *from, kMaxAxisMagnitude);
-    if (!to) {
-        return to.error();
-    }
+    GOSSIP_TRY(to);
     const ValueRange range{*from, *to, isLogarithmic, describeKey(key).type == FieldInfo::Type::integer};
     Axis axis{key, {}, range};
     if (!json.contains("count")) {
@@ -58,9 +52,7 @@ Result<Axis> readRange(const Json& json, const std::string& path, const std::str
     }
     const Result<std::int64_t> count =
         scenario::readInteger(json["count"], scenario::pathTo(path, "count"), 2, double(kMaxAxisValues));
-    if (!count) {
-        return count.error();
-    }
+    GOSSIP_TRY(count);
     for (std::int64_t i = 0; i < *count; ++i) {
         const std::string value = canonicalJson(range.at(double(i) / double(*count - 1)));
         if (axis.values.empty() || axis.values.back() != value) {  // A narrow integer range yields duplicates.
@@ -77,9 +69,7 @@ Result<Axis> readValues(const Json& json, const std::string& path, const std::st
                                  "{\"from\": 0.01, \"to\": 1, \"count\": 5, \"scale\": \"log\"}"),
                      {path, scenario::formatForError(json)});
     }
-    if (Result<void> list = scenario::requireList(json, path, kMaxAxisValues); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(scenario::requireList(json, path, kMaxAxisValues));
     Axis axis{key, {}};
     for (std::size_t i = 0; i < json.size(); ++i) {
         const std::string value = canonicalJson(json[i]);
@@ -120,9 +110,7 @@ std::string Axis::at(double fraction) const
 
 Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path)
 {
-    if (Result<void> object = scenario::requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(scenario::requireObject(json, path));
     if (json.size() > Sobol::kMaxDimensions) {
         return error(GOSSIP_TEXT("%1: too many keys; allowed: at most %2 in one object"),
                      {path, std::to_string(Sobol::kMaxDimensions)});
@@ -131,9 +119,7 @@ Result<std::vector<Axis>> readAxes(const Json& json, const std::string& path)
     for (const auto& [key, value] : json.items()) {
         const std::string where = scenario::pathTo(path, truncateForDisplay(key, 200));
         Result<Axis> axis = value.is_object() ? readRange(value, where, key) : readValues(value, where, key);
-        if (!axis) {
-            return axis.error();
-        }
+        GOSSIP_TRY(axis);
         axes.push_back(std::move(*axis));
     }
     return axes;

@@ -21,9 +21,7 @@ public:
         const std::string key = keyOf(scenario);
         if (key != m_key) {
             Result<DatasetPtr> loaded = m_load(scenario);
-            if (!loaded) {
-                return loaded;
-            }
+            GOSSIP_TRY(loaded);
             m_key = key;
             m_data = std::move(*loaded);
         }
@@ -45,8 +43,8 @@ private:
 
     DataLoader m_load;
     Mutex m_mutex;
-    std::string m_key GUARDED_BY(m_mutex);  // Empty until a dataset has been loaded.
-    DatasetPtr m_data GUARDED_BY(m_mutex);
+    std::string m_key GOSSIP_GUARDED_BY(m_mutex);  // Empty until a dataset has been loaded.
+    DatasetPtr m_data GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip::sweep

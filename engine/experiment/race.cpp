@@ -163,8 +163,8 @@ struct Race::Impl {
 
     mutable Mutex m_mutex;
     ConditionVariable m_ended;
-    std::vector<RaceRun> m_runs GUARDED_BY(m_mutex);
-    bool m_hasEnded GUARDED_BY(m_mutex) = false;
+    std::vector<RaceRun> m_runs GOSSIP_GUARDED_BY(m_mutex);
+    bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
     RaceResult m_result;           // Written by the control thread before it sets m_hasEnded.
     std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };
@@ -184,16 +184,12 @@ std::vector<RaceRun> Race::Impl::currentRuns() const
 Result<void> Race::Impl::prepare()
 {
     const Result<double> goal = raceTargetAccuracy(m_scenario);
-    if (!goal) {
-        return goal.error();
-    }
+    GOSSIP_TRY(goal);
     m_result.goal = *goal;
     for (const std::uint64_t seed : m_options.seeds) {
         for (const std::string& protocol : m_options.protocols) {
             Result<Scenario> own = raceScenario(m_scenario, protocol, seed);
-            if (!own) {
-                return own.error();
-            }
+            GOSSIP_TRY(own);
             m_scenarios.push_back(std::move(*own));
             const Lock lock(m_mutex);
             m_runs.emplace_back();
@@ -203,9 +199,7 @@ Result<void> Race::Impl::prepare()
     }
     // Check that the scenario fits the data. Step time and precision are measured once and used for all runs.
     const Result<RunSetup> setup = prepareRun(m_scenarios.front(), m_data, m_options.threads);
-    if (!setup) {
-        return setup.error();
-    }
+    GOSSIP_TRY(setup);
     if (setup->precision) {
         m_precisionNote = precisionNote(*setup->precision);
     }
@@ -218,9 +212,7 @@ Result<void> Race::Impl::prepare()
         return {};
     }
     Result<exporters::LockedFolder> made = exporters::createLockedFolder(m_options.folder);
-    if (!made) {
-        return made.error();
-    }
+    GOSSIP_TRY(made);
     m_lock.emplace(std::move(made->lock));
     return platform::writeFileAtomically(filePath("scenario.json"), toPortableJson(m_scenario, m_options.folder));
 }
@@ -384,20 +376,14 @@ Race::~Race() = default;
 Result<std::unique_ptr<Race>> Race::start(const Scenario& scenario, DatasetPtr dataset, const RaceOptions& options)
 try {
     Result<Scenario> checked = checkScenario(scenario);
-    if (!checked) {
-        return checked.error();
-    }
-    if (Result<void> accepted = checkRaceOptions(options); !accepted) {
-        return accepted.error();
-    }
+    GOSSIP_TRY(checked);
+    GOSSIP_TRY(checkRaceOptions(options));
     RaceOptions resolved = options;
     if (resolved.seeds.empty()) {
         resolved.seeds = {checked->seed};
     }
     auto impl = std::make_unique<Impl>(std::move(*checked), std::move(dataset), std::move(resolved));
-    if (Result<void> prepared = impl->prepare(); !prepared) {
-        return prepared.error();
-    }
+    GOSSIP_TRY(impl->prepare());
     impl->startControlThread();
     return std::unique_ptr<Race>(new Race(std::move(impl)));
 } catch (const std::system_error& failure) {

@@ -218,9 +218,7 @@ bool isRaceFolder(const std::string& folder)
 Result<RaceFolder> readRaceFolder(const std::string& folder)
 {
     Result<Scenario> scenario = readFolderScenario(folder);
-    if (!scenario) {
-        return scenario.error();
-    }
+    GOSSIP_TRY(scenario);
     RaceFolder found;
     found.scenario = std::move(*scenario);
     RaceFolderReader(folder, found).readAll();

@@ -50,9 +50,7 @@ public:
               &SpecificationParser::readProtocols, &SpecificationParser::readSeeds, &SpecificationParser::readKeys,
               &SpecificationParser::readRuns, &SpecificationParser::readBudget, &SpecificationParser::readGoal,
               &SpecificationParser::readKeep}) {
-            if (Result<void> read = (this->*step)(); !read) {
-                return read.error();
-            }
+            GOSSIP_TRY((this->*step)());
         }
         resolve();
         return std::move(m_result);
@@ -72,12 +70,9 @@ private:
                                      "\"two-plants\", \"keys\": {\"protocol.probability\": [0.01, 0.1]}}"),
                          {scenario::formatForError(m_document)});
         }
-        if (Result<void> known = scenario::requireObject(m_document, "",
-                                                         {"schema_version", "scenario", "protocols", "keys", "runs",
-                                                          "seeds", "kind", "budget_runs", "goal", "keep"});
-            !known) {
-            return known;
-        }
+        GOSSIP_TRY(scenario::requireObject(m_document, "",
+                                           {"schema_version", "scenario", "protocols", "keys", "runs", "seeds", "kind",
+                                            "budget_runs", "goal", "keep"}));
         if (const Json* version = find("schema_version"); version != nullptr && *version != 1) {
             return scenario::notAllowed("schema_version", *version, {"1"});
         }
@@ -98,13 +93,9 @@ private:
         std::string folder = m_folder;
         if (given->is_string()) {
             const Result<ScenarioText> text = m_findScenario(given->get<std::string>());
-            if (!text) {
-                return text.error();
-            }
+            GOSSIP_TRY(text);
             Result<Json> document = scenario::parseStrictJson(text->json);
-            if (!document) {
-                return document.error();
-            }
+            GOSSIP_TRY(document);
             m_result.scenario = std::move(*document);
             folder = text->folder;
         }
@@ -124,9 +115,7 @@ private:
         if (given == nullptr) {
             return {};
         }
-        if (Result<void> list = scenario::requireList(*given, "protocols", protocols().size()); !list) {
-            return list;
-        }
+        GOSSIP_TRY(scenario::requireList(*given, "protocols", protocols().size()));
         for (std::size_t i = 0; i < given->size(); ++i) {
             const Json& id = (*given)[i];
             const std::string where = scenario::pathTo("protocols", i);
@@ -152,15 +141,11 @@ private:
         const Json standard = Json::array({own == nullptr ? Json(Scenario().seed) : *own});
         const Json* given = find("seeds");
         const Json& seeds = given == nullptr ? standard : *given;
-        if (Result<void> list = scenario::requireList(seeds, "seeds", kMaxSeeds); !list) {
-            return list;
-        }
+        GOSSIP_TRY(scenario::requireList(seeds, "seeds", kMaxSeeds));
         for (std::size_t i = 0; i < seeds.size(); ++i) {
             const Result<std::int64_t> seed = scenario::readInteger(
                 seeds[i], given == nullptr ? "seed" : scenario::pathTo("seeds", i), 0, scenario::kMaxSafeInteger);
-            if (!seed) {
-                return seed.error();
-            }
+            GOSSIP_TRY(seed);
             if (std::find(m_result.seeds.begin(), m_result.seeds.end(), std::uint64_t(*seed)) != m_result.seeds.end()) {
                 return scenario::listedTwice(scenario::pathTo("seeds", i), seeds[i]);
             }
@@ -192,14 +177,9 @@ private:
                                      "\"protocol_overrides.easgd.tau\": 100}]"));
         }
         Result<std::vector<Axis>> axes = readAxes(*given, "keys");
-        if (!axes) {
-            return axes.error();
-        }
+        GOSSIP_TRY(axes);
         for (const Axis& axis : *axes) {
-            if (Result<void> checked = checkKey(scenario::pathTo("keys", truncateForDisplay(axis.key, 200)), axis.key);
-                !checked) {
-                return checked;
-            }
+            GOSSIP_TRY(checkKey(scenario::pathTo("keys", truncateForDisplay(axis.key, 200)), axis.key));
             if (m_result.kind == SweepKind::grid && axis.values.empty()) {
                 return error(GOSSIP_TEXT("%1: a grid needs to know how many values; add a count"),
                              {scenario::pathTo("keys", truncateForDisplay(axis.key, 200))});
@@ -221,13 +201,9 @@ private:
             return error(GOSSIP_TEXT("runs: a list needs them, such as [{\"protocol.probability\": 0.01, "
                                      "\"protocol_overrides.easgd.tau\": 100}]"));
         }
-        if (Result<void> list = scenario::requireList(*given, "runs", kMaxSweepRuns); !list) {
-            return list;
-        }
+        GOSSIP_TRY(scenario::requireList(*given, "runs", kMaxSweepRuns));
         for (std::size_t i = 0; i < given->size(); ++i) {
-            if (Result<void> read = readRun((*given)[i], scenario::pathTo("runs", i)); !read) {
-                return read;
-            }
+            GOSSIP_TRY(readRun((*given)[i], scenario::pathTo("runs", i)));
         }
         for (Setting& setting : m_result.listed) {
             setting.resize(m_result.listedKeys.size());
@@ -237,15 +213,11 @@ private:
 
     Result<void> readRun(const Json& run, const std::string& path)
     {
-        if (Result<void> object = scenario::requireObject(run, path); !object) {
-            return object;
-        }
+        GOSSIP_TRY(scenario::requireObject(run, path));
         std::vector<std::string>& keys = m_result.listedKeys;
         Setting& setting = m_result.listed.emplace_back();
         for (const auto& [key, value] : run.items()) {
-            if (Result<void> checked = checkKey(scenario::pathTo(path, truncateForDisplay(key, 200)), key); !checked) {
-                return checked;
-            }
+            GOSSIP_TRY(checkKey(scenario::pathTo(path, truncateForDisplay(key, 200)), key));
             const auto place = std::size_t(std::find(keys.begin(), keys.end(), key) - keys.begin());
             if (place == keys.size()) {
                 keys.push_back(key);
@@ -271,9 +243,7 @@ private:
         }
         const Result<std::int64_t> budget =
             scenario::readInteger(given == nullptr ? Json() : *given, "budget_runs", 1, double(kMaxSweepRuns));
-        if (!budget) {
-            return budget.error();
-        }
+        GOSSIP_TRY(budget);
         if (m_result.axes.empty()) {
             return error(GOSSIP_TEXT("keys: there is nothing to choose from; give at least one key with its range"));
         }
@@ -287,24 +257,16 @@ private:
         if (given == nullptr) {
             return {};
         }
-        if (Result<void> known = scenario::requireObject(*given, "goal", {"best", "at_most"}); !known) {
-            return known;
-        }
+        GOSSIP_TRY(scenario::requireObject(*given, "goal", {"best", "at_most"}));
         if (given->contains("best")) {
-            if (Result<void> read = readEnumValue((*given)["best"], "goal.best", m_result.goal.best); !read) {
-                return read;
-            }
+            GOSSIP_TRY(readEnumValue((*given)["best"], "goal.best", m_result.goal.best));
         }
         const Json limits = given->value("at_most", Json::object());
-        if (Result<void> known = scenario::requireObject(limits, "goal.at_most", costNames()); !known) {
-            return known;
-        }
+        GOSSIP_TRY(scenario::requireObject(limits, "goal.at_most", costNames()));
         for (const auto& [name, value] : limits.items()) {
             const Result<double> limit =
                 scenario::readNumber(value, scenario::pathTo("goal.at_most", name), 0.0, scenario::kMaxSafeInteger);
-            if (!limit) {
-                return limit.error();
-            }
+            GOSSIP_TRY(limit);
             m_result.goal.atMost[name] = *limit;
         }
         return {};
@@ -350,9 +312,7 @@ Result<Specification> readSpecification(std::string_view json, const std::string
                                         const ScenarioResolver& resolver)
 {
     Result<Json> given = scenario::parseStrictJson(json);
-    if (!given) {
-        return given.error();
-    }
+    GOSSIP_TRY(given);
     return SpecificationParser(std::move(*given), folder, resolver).parse();
 }
 

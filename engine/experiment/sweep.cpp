@@ -24,12 +24,8 @@ Result<void> checkSweepOptions(const SweepPlan& plan, const SweepOptions& option
     const auto check = [](const char* name, int value, int most) -> Result<void> {
         return value >= 1 && value <= most ? Result<void>() : scenario::outOfRange(name, value, 1, most);
     };
-    if (Result<void> checked = check("workers", options.workers, kMaxParallelRuns); !checked) {
-        return checked;
-    }
-    if (Result<void> checked = check("shard", options.shard, options.shards); !checked) {
-        return checked;
-    }
+    GOSSIP_TRY(check("workers", options.workers, kMaxParallelRuns));
+    GOSSIP_TRY(check("shard", options.shard, options.shards));
     if (plan.firstScenario.clock == Clock::live && options.workers > 1) {
         return error(
             GOSSIP_TEXT("workers: on the live clock runs side by side would take each other's time; run one at "
@@ -49,9 +45,7 @@ Sweep::~Sweep() = default;
 
 Result<std::unique_ptr<Sweep>> Sweep::start(SweepPlan plan, DataLoader load, const SweepOptions& options)
 try {
-    if (Result<void> checked = checkSweepOptions(plan, options); !checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(checkSweepOptions(plan, options));
     // Later rounds are derived from the rows again.
     std::erase_if(plan.runs, [](const SweepRun& run) { return run.round > 0; });
     auto impl = std::make_unique<Impl>(std::move(plan), std::move(load), options);
@@ -59,9 +53,7 @@ try {
     if (ready && !options.resume) {
         ready = impl->acquireFolder();
     }
-    if (!ready) {
-        return ready.error();
-    }
+    GOSSIP_TRY(ready);
     impl->startControlThread();
     return std::unique_ptr<Sweep>(new Sweep(std::move(impl)));
 } catch (const std::system_error& failure) {
@@ -124,17 +116,13 @@ Result<SweepOutcome> readSweepFolder(const std::string& folder)
         return error(GOSSIP_TEXT("%1 has no sweep.json; choose a folder that a sweep has written."), {folder});
     }
     Result<SweepPlan> plan = readSweep(*text, folder, {});
-    if (!plan) {
-        return plan.error();
-    }
+    GOSSIP_TRY(plan);
     SweepOutcome outcome;
     outcome.plan = std::move(*plan);
     std::size_t first = 0;
     do {
         const Result<std::vector<SweepRow>> rows = sweep::readFinishedRows(outcome.plan, first, folder);
-        if (!rows) {
-            return rows.error();
-        }
+        GOSSIP_TRY(rows);
         outcome.rows.insert(outcome.rows.end(), rows->begin(), rows->end());
         first = outcome.plan.runs.size();
     } while (outcome.rows.size() == first && sweep::addRound(outcome.plan, outcome.rows));

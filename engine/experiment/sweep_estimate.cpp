@@ -44,9 +44,7 @@ Result<Cost> measureTrialCost(const Scenario& scenario, const DatasetPtr& data, 
     const auto passedS = [began] { return std::chrono::duration<double>(Steady::now() - began).count(); };
     Result<std::unique_ptr<Run>> run =
         Run::start(scenario, data, {.folder = {}, .threads = threads, .writesCheckpoints = false, .horizonS = 0.0});
-    if (!run) {
-        return run.error();
-    }
+    GOSSIP_TRY(run);
     const double beganS = passedS();
     TimeLeft left(scenario.stop);
     double share = 0.0;
@@ -113,9 +111,7 @@ Result<SweepEstimate> estimateSweep(const SweepPlan& plan, const std::vector<std
             const Result<Scenario> scenario = sweepScenario(plan, plan.runs[run]);
             const Result<DatasetPtr> data = scenario ? datasetCache.get(*scenario) : scenario.error();
             const Result<Cost> cost = data ? measureTrialCost(*scenario, *data, threads) : data.error();
-            if (!cost) {
-                return cost.error();
-            }
+            GOSSIP_TRY(cost);
             newest = *cost;
             ++estimate.tried;
         }

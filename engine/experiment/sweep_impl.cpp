@@ -41,16 +41,12 @@ Result<void> Sweep::Impl::acquireFolder()
     std::error_code ignored;  // Taking the lock reports a more useful error.
     if (!m_options.resume || !(fs::exists(file, ignored) || fs::exists(folder / "runs", ignored))) {
         Result<exporters::LockedFolder> made = exporters::createLockedFolder(m_options.folder);
-        if (!made) {
-            return made.error();
-        }
+        GOSSIP_TRY(made);
         m_lock.emplace(std::move(made->lock));
         return platform::writeFileAtomically(file, sweepJson(*plan(), m_options.folder));
     }
     Result<platform::FolderLock> lock = platform::FolderLock::acquire(m_options.folder);
-    if (!lock) {
-        return lock.error();
-    }
+    GOSSIP_TRY(lock);
     m_lock.emplace(std::move(*lock));
     const auto before = platform::readFile(file, scenario::kMaxDocumentBytes);
     if (!before) {
@@ -70,9 +66,7 @@ Result<void> Sweep::Impl::loadRowsAndQueueRuns(std::size_t first)
     const std::shared_ptr<const SweepPlan> all = plan();
     Result<std::vector<SweepRow>> found =
         m_options.resume ? sweep::readFinishedRows(*all, first, m_options.folder) : std::vector<SweepRow>();
-    if (!found) {
-        return found.error();
-    }
+    GOSSIP_TRY(found);
     const Lock lock(m_mutex);
     for (const SweepRow& row : *found) {
         sweep::TrialDirectory(m_options.folder, all->runs[row.run])
@@ -106,9 +100,7 @@ Result<void> Sweep::Impl::checkFirstRun()
     }
     const Result<Scenario> scenario = sweepScenario(*plan(), plan()->runs[*first]);
     const Result<DatasetPtr> data = scenario ? m_datasetCache.get(*scenario) : scenario.error();
-    if (!data) {
-        return data.error();
-    }
+    GOSSIP_TRY(data);
     const Result<RunSetup> setup = prepareRun(*scenario, *data, m_threads);
     return setup ? checkThreadsAvailable(m_options.workers * (m_threads + kAuxiliaryThreadsPerRun)) : setup.error();
 }
@@ -116,16 +108,10 @@ Result<void> Sweep::Impl::checkFirstRun()
 Result<void> Sweep::Impl::prepare()
 {
     if (m_options.resume) {
-        if (Result<void> taken = acquireFolder(); !taken) {
-            return taken;
-        }
+        GOSSIP_TRY(acquireFolder());
     }
-    if (Result<void> taken = loadRowsAndQueueRuns(0); !taken) {
-        return taken;
-    }
-    if (Result<void> tried = checkFirstRun(); !tried) {
-        return tried;
-    }
+    GOSSIP_TRY(loadRowsAndQueueRuns(0));
+    GOSSIP_TRY(checkFirstRun());
     const std::shared_ptr<const SweepPlan> all = plan();
     // With halving, later rounds count toward the total from the start.
     const bool isHalving = all->kind == SweepKind::halving;

@@ -77,21 +77,22 @@ struct Sweep::Impl {
     Mutex m_tableMutex;  // Serializes writes of sweep.csv.
     mutable Mutex m_mutex;
     ConditionVariable m_changed;
-    std::shared_ptr<const SweepPlan> m_plan GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
-    std::map<std::size_t, SweepRow> m_rows GUARDED_BY(m_mutex);
-    std::deque<std::size_t> m_waiting GUARDED_BY(m_mutex);
-    std::map<std::size_t, SweepProgress::ActiveRun> m_active GUARDED_BY(m_mutex);
-    std::vector<SweepProblem> m_problems GUARDED_BY(m_mutex);
-    std::optional<Error> m_failure GUARDED_BY(m_mutex);
-    std::size_t m_shardRunCount GUARDED_BY(m_mutex) = 0;
-    std::size_t m_ended GUARDED_BY(m_mutex) = 0;   // Number of this shard's runs that have ended.
-    double m_workDone GUARDED_BY(m_mutex) = 0.0;   // In full-length runs, since this process started.
-    double m_totalWork GUARDED_BY(m_mutex) = 0.0;  // Includes later rounds, excludes runs that ended before a resume.
-    bool m_isPaused GUARDED_BY(m_mutex) = false;
-    std::chrono::steady_clock::time_point m_pausedAt GUARDED_BY(m_mutex);
-    bool m_hasEnded GUARDED_BY(m_mutex) = false;
+    std::shared_ptr<const SweepPlan> m_plan GOSSIP_GUARDED_BY(m_mutex);  // Replaced as a whole for each new round.
+    std::map<std::size_t, SweepRow> m_rows GOSSIP_GUARDED_BY(m_mutex);
+    std::deque<std::size_t> m_waiting GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::size_t, SweepProgress::ActiveRun> m_active GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<SweepProblem> m_problems GOSSIP_GUARDED_BY(m_mutex);
+    std::optional<Error> m_failure GOSSIP_GUARDED_BY(m_mutex);
+    std::size_t m_shardRunCount GOSSIP_GUARDED_BY(m_mutex) = 0;
+    std::size_t m_ended GOSSIP_GUARDED_BY(m_mutex) = 0;  // Number of this shard's runs that have ended.
+    double m_workDone GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // In full-length runs, since this process started.
+    double m_totalWork GOSSIP_GUARDED_BY(m_mutex) =
+        0.0;  // Includes later rounds, excludes runs that ended before a resume.
+    bool m_isPaused GOSSIP_GUARDED_BY(m_mutex) = false;
+    std::chrono::steady_clock::time_point m_pausedAt GOSSIP_GUARDED_BY(m_mutex);
+    bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
     // Shifted forward by the duration of each pause.
-    std::chrono::steady_clock::time_point m_began GUARDED_BY(m_mutex) = std::chrono::steady_clock::now();
+    std::chrono::steady_clock::time_point m_began GOSSIP_GUARDED_BY(m_mutex) = std::chrono::steady_clock::now();
     SweepOutcome m_outcome;        // Written by the control thread before it sets m_hasEnded.
     std::jthread m_controlThread;  // Declared last, so that it is joined before the other members are destroyed.
 };

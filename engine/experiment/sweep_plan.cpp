@@ -86,9 +86,7 @@ Result<void> applySweptKeys(Json& document, const SweepPlan& plan, const SweepRu
             continue;
         }
         dropOverrides(document, key);
-        if (Result<void> laid = scenario::overrideValue(document, key, Json::parse(run.values[i])); !laid) {
-            return laid;
-        }
+        GOSSIP_TRY(scenario::overrideValue(document, key, Json::parse(run.values[i])));
     }
     return {};
 }
@@ -208,13 +206,9 @@ Result<void> addHalvingLimits(SweepPlan& plan)
 Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, const ScenarioResolver& resolver)
 {
     const Result<Specification> read = sweep::readSpecification(json, folder, resolver);
-    if (!read) {
-        return read.error();
-    }
+    GOSSIP_TRY(read);
     const std::size_t protocolCount = std::max<std::size_t>(1, read->protocols.size());
-    if (Result<void> counted = checkRunCount(*read, protocolCount); !counted) {
-        return counted.error();
-    }
+    GOSSIP_TRY(checkRunCount(*read, protocolCount));
     SweepPlan plan;
     plan.kind = read->kind;
     plan.scenario = read->scenario.dump();
@@ -236,13 +230,9 @@ Result<SweepPlan> readSweep(std::string_view json, const std::string& folder, co
         return error(GOSSIP_TEXT("budget_runs: %1 is too little for so many protocols and seeds"),
                      {std::to_string(read->budgetRuns)});
     }
-    if (Result<void> checked = checkRuns(plan); !checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(checkRuns(plan));
     plan.totalRuns = plan.runs.size();
-    if (Result<void> added = plan.kind == SweepKind::halving ? addHalvingLimits(plan) : Result<void>(); !added) {
-        return added.error();
-    }
+    GOSSIP_TRY(plan.kind == SweepKind::halving ? addHalvingLimits(plan) : Result<void>());
     for (std::size_t i = 0; i < plan.runs.size(); ++i) {
         plan.runs[i].name = sweep::runName(i, plan.totalRuns, plan.runs[i]);
     }
@@ -265,9 +255,7 @@ Result<Scenario> sweepScenario(const SweepPlan& plan, const SweepRun& run)
     if (laid) {
         laid = applySweptKeys(document, plan, run);
     }
-    if (!laid) {
-        return laid.error();
-    }
+    GOSSIP_TRY(laid);
     const Result<Scenario> read = scenario::readDocument(document);
     return read ? raceScenario(*read, read->protocol.id, run.seed) : read.error();
 }

@@ -94,9 +94,7 @@ Result<std::vector<SweepRow>> readFinishedRows(const SweepPlan& plan, std::size_
         const Result<Scenario> scenario = sweepScenario(plan, plan.runs[run]);
         const Result<std::optional<SweepRow>> row =
             scenario ? TrialDirectory(folder, plan.runs[run]).readRow(*scenario) : scenario.error();
-        if (!row) {
-            return row.error();
-        }
+        GOSSIP_TRY(row);
         if (*row) {
             rows.push_back(**row);
             rows.back().run = run;

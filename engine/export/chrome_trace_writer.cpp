@@ -217,9 +217,7 @@ private:
 Result<std::vector<LocalizedText>> writeChromeTrace(const std::string& folder, const std::string& path)
 {
     const Result<RunFiles> run = readRunFolder(folder);
-    if (!run) {
-        return run.error();
-    }
+    GOSSIP_TRY(run);
     const std::string file = (std::filesystem::path(folder) / "timeline.csv").string();
     const Timeline timeline = readTimeline(file, run->scenario.workers.count);
     if (timeline.spans.empty()) {
@@ -250,9 +248,7 @@ Result<std::vector<LocalizedText>> writeChromeTrace(const std::string& folder, c
         trace.add(event);
     }
     const std::string provenance = provenanceJson(run->scenario, std::filesystem::path(path).parent_path().string());
-    if (const Result<void> written = platform::writeFileAtomically(path, trace.serialize(provenance)); !written) {
-        return written.error();
-    }
+    GOSSIP_TRY(platform::writeFileAtomically(path, trace.serialize(provenance)));
     std::vector<LocalizedText> notes;
     if (timeline.isTruncated) {
         notes.push_back({GOSSIP_TEXT("The run went on after the last step that the trace shows: timeline.csv was full "

@@ -5,6 +5,7 @@
 #include "core/system_info.h"
 
 #include <gossip/nn/versions.h>
+#include <gossip/scenario/parser.h>
 
 #include <nlohmann/json.hpp>
 

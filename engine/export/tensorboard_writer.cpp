@@ -130,9 +130,7 @@ double runStartTime(const std::string& folder)
 Result<std::vector<LocalizedText>> writeTensorBoardEvents(const std::string& folder, const std::string& path)
 {
     const Result<Scenario> scenario = readFolderScenario(folder);
-    if (!scenario) {
-        return scenario.error();
-    }
+    GOSSIP_TRY(scenario);
     CsvReader reader((std::filesystem::path(folder) / "metrics.csv").string());
     if (!reader.next() || !reader.isHeader(kMetricsHeader)) {
         return error(GOSSIP_TEXT("%1 holds no figures of a run (metrics.csv)."), {folder});

@@ -195,9 +195,7 @@ Result<std::vector<LocalizedText>> writeWorkbook(const std::string& folder, cons
     const std::string provenance = scenario ? provenanceJson(*scenario, fs::path(path).parent_path().string()) : "";
     const std::string temporaryPath = path + ".part";
     // Check this first, because the library would print the error itself.
-    if (Result<void> writable = platform::writeFileAtomically(temporaryPath, {}); !writable) {
-        return writable.error();
-    }
+    GOSSIP_TRY(platform::writeFileAtomically(temporaryPath, {}));
     auto written = writeWorkbookFile(tables, scenario ? &*scenario : nullptr, provenance, temporaryPath);
     std::error_code code;
     if (written) {

@@ -5,6 +5,8 @@
 #include "core/files.h"
 #include "scenario/simple_values.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
@@ -93,9 +95,7 @@ Result<StudentGuesses> readGuesses(const std::string& file, const Lesson& lesson
                                    const std::vector<StepTally>& asked)
 {
     Result<Json> json = readGuessFile(file);
-    if (!json) {
-        return json.error();
-    }
+    GOSSIP_TRY(json);
     if (const std::string id = (*json)["lesson"]; id != lesson.id) {
         return error(GOSSIP_TEXT("It is of another lesson, %1."), {id});
     }
@@ -106,9 +106,7 @@ Result<StudentGuesses> readGuesses(const std::string& file, const Lesson& lesson
     for (const StepTally& each : asked) {
         const LessonStep& step = lesson.steps[each.step];
         const Result<Guess> guess = readGuess((*json)["steps"].value(step.id, Json::object()), step, each.truth);
-        if (!guess) {
-            return guess.error();
-        }
+        GOSSIP_TRY(guess);
         guesses.steps[step.id] = *guess;
     }
     return guesses;

@@ -67,16 +67,12 @@ Error errorInFile(const std::string& place, const Error& reason)
 
 Result<std::vector<double>> readLimits(const Json& json, const std::string& path)
 {
-    if (Result<void> list = scenario::requireList(json, path, kMaxAnswers - 1); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(scenario::requireList(json, path, kMaxAnswers - 1));
     std::vector<double> limits;
     for (std::size_t i = 0; i < json.size(); ++i) {
         const double least = limits.empty() ? 0.0 : limits.back();
         const Result<double> limit = scenario::readNumber(json[i], pathTo(path, i), least, 1.0);
-        if (!limit) {
-            return limit.error();
-        }
+        GOSSIP_TRY(limit);
         limits.push_back(*limit);
     }
     return limits;
@@ -85,9 +81,7 @@ Result<std::vector<double>> readLimits(const Json& json, const std::string& path
 /// Returns the lesson's scenario with the step's \p changes applied.
 Result<Scenario> scenarioWithChanges(const std::string& experiment, const Json& changes, const std::string& path)
 {
-    if (Result<void> object = scenario::requireObject(changes, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(scenario::requireObject(changes, path));
     std::vector<std::string> settings;
     for (const auto& [key, value] : changes.items()) {
         settings.push_back(key + "=" + value.dump());
@@ -100,9 +94,7 @@ Result<void> readStepKey(const std::string& key, const Json& value, const std::s
                          const std::string& experiment, LessonStep& step)
 {
     const auto assign = [](const auto& read, auto& target) -> Result<void> {
-        if (!read) {
-            return read.error();
-        }
+        GOSSIP_TRY(read);
         target = *read;
         return {};
     };
@@ -162,19 +154,13 @@ Result<void> checkStep(const LessonStep& step, const std::string& path)
 Result<LessonStep> readStep(const Json& json, const std::string& path, const std::string& experiment,
                             const Scenario& common)
 {
-    if (Result<void> object = scenario::requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(scenario::requireObject(json, path));
     LessonStep step;
     step.scenario = common;
     for (const auto& [key, value] : json.items()) {
-        if (Result<void> read = readStepKey(key, value, pathTo(path, key), experiment, step); !read) {
-            return read.error();
-        }
+        GOSSIP_TRY(readStepKey(key, value, pathTo(path, key), experiment, step));
     }
-    if (Result<void> checked = checkStep(step, path); !checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(checkStep(step, path));
     return step;
 }
 
@@ -205,15 +191,11 @@ Result<std::vector<Entry>> readLessonList(const std::string& text, const Json& j
                                           std::size_t maxEntries, const Read& read)
 {
     const Json list = json.value(key, Json::array());
-    if (Result<void> allowed = scenario::requireList(list, kStepsFile + (": " + key), maxEntries); !allowed) {
-        return allowed.error();
-    }
+    GOSSIP_TRY(scenario::requireList(list, kStepsFile + (": " + key), maxEntries));
     std::vector<Entry> entries;
     for (const std::string& place : entryLocations(text, key)) {
         Result<Entry> entry = read(list[entries.size()], place);
-        if (!entry) {
-            return entry.error();
-        }
+        GOSSIP_TRY(entry);
         entries.push_back(std::move(*entry));
     }
     return entries;
@@ -221,9 +203,7 @@ Result<std::vector<Entry>> readLessonList(const std::string& text, const Json& j
 
 Result<FurtherReading> readFurtherReading(const Json& json, const std::string& path)
 {
-    if (Result<void> object = scenario::requireObject(json, path, {"title", "address"}); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(scenario::requireObject(json, path, {"title", "address"}));
     const Result<std::string> title = scenario::readText(json.value("title", Json()), pathTo(path, "title"), 1, 160);
     const Result<std::string> address =
         scenario::readText(json.value("address", Json()), pathTo(path, "address"), 1, 200);
@@ -252,18 +232,14 @@ Result<Lesson> readLessonStructure(const fs::path& folder)
         return errorInFile(kStepsFile, json.error());
     }
     const std::string top = std::string(kStepsFile) + ": ";
-    if (Result<void> object = scenario::requireObject(*json, kStepsFile); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(scenario::requireObject(*json, kStepsFile));
     for (const auto& [key, value] : json->items()) {
         if (key != "schema_version" && key != "steps" && key != "reading") {
             return scenario::unknownKey(top + key, key, {"schema_version", "steps", "reading"});
         }
     }
     const Json version = json->value("schema_version", Json());
-    if (const auto known = scenario::readInteger(version, top + "schema_version", 1, 1); !known) {
-        return known.error();
-    }
+    GOSSIP_TRY(scenario::readInteger(version, top + "schema_version", 1, 1));
     NameList ids;
     const auto steps = readLessonList<LessonStep>(
         *text, *json, "steps", kMaxLessonSteps, [&](const Json& entry, const std::string& path) {
@@ -351,9 +327,7 @@ Result<Lesson> readLesson(const std::string& folder)
 {
     const fs::path path = fs::absolute(folder).lexically_normal();
     Result<Lesson> read = readLessonStructure(path);
-    if (!read) {
-        return read;
-    }
+    GOSSIP_TRY(read);
     Lesson lesson = std::move(*read);
     lesson.id = (path.has_filename() ? path : path.parent_path()).filename().string();
     lesson.folder = path.string();
@@ -365,12 +339,8 @@ Result<Lesson> readLesson(const std::string& folder)
         const std::string file = isOnlyOther ? other : own;
         const Result<std::string> text = readLessonFile(path, file);
         const Result<lesson::LessonContent> content = text ? lesson::parseLessonMarkdown(*text, file) : text.error();
-        if (!content) {
-            return content.error();
-        }
-        if (Result<void> added = addLessonTexts(lesson, language, *content, file); !added) {
-            return added.error();
-        }
+        GOSSIP_TRY(content);
+        GOSSIP_TRY(addLessonTexts(lesson, language, *content, file));
     }
     for (LessonStep& step : lesson.steps) {
         step.scenario.name = lesson.id;

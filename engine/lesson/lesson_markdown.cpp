@@ -154,9 +154,7 @@ Result<LessonContent> parseLessonMarkdown(std::string_view markdown, const std::
         if (line.empty()) {
             continue;
         }
-        if (Result<void> parsed = reader.parseLine(line, number); !parsed) {
-            return parsed.error();
-        }
+        GOSSIP_TRY(reader.parseLine(line, number));
     }
     return reader.finish();
 }

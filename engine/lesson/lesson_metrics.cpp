@@ -57,9 +57,7 @@ Result<LessonMetrics> runLessonStep(const LessonStep& step, int seedOffset, Data
     Scenario scenario = step.scenario;
     scenario.seed += std::uint64_t(seedOffset);
     Result<std::unique_ptr<Run>> run = Run::start(scenario, std::move(data), {});
-    if (!run) {
-        return run.error();
-    }
+    GOSSIP_TRY(run);
     const std::stop_callback onStop(stop, [&run] { (*run)->requestStop(); });
     const Summary& summary = (*run)->wait();
     RunUpdate update;
@@ -154,9 +152,7 @@ Result<LessonAnswers> computeLessonAnswers(const Lesson& lesson, const AnswerOpt
         for (int seedOffset = 0; seedOffset < options.seeds; ++seedOffset) {
             const Result<LessonMetrics> values =
                 data ? runLessonStep(step, seedOffset, *data, options.stop) : data.error();
-            if (!values) {
-                return values.error();
-            }
+            GOSSIP_TRY(values);
             answers[step.id].push_back(*values);
             if (options.progress) {
                 options.progress(++done / double(runs));

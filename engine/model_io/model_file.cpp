@@ -147,7 +147,7 @@ struct ModelFile::Impl {
     data::BatchGatherer gather;
     FlatArray parameters;
     Mutex mutex;
-    std::vector<std::unique_ptr<nn::ExecutionSlot>> idleSlots GUARDED_BY(mutex);
+    std::vector<std::unique_ptr<nn::ExecutionSlot>> idleSlots GOSSIP_GUARDED_BY(mutex);
 };
 
 ModelFile::ModelFile(std::unique_ptr<Impl> impl) : m_impl(std::move(impl)) {}
@@ -156,14 +156,10 @@ ModelFile::~ModelFile() = default;
 Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path)
 {
     Result<exporters::TrainedModel> model = loadTrainedModel(path);
-    if (!model) {
-        return model.error();
-    }
+    GOSSIP_TRY(model);
     nn::useOneThread();
     auto net = nn::Net::compile({.layers = model->layers, .input = model->input, .batch = 1, .inferenceBatch = 1});
-    if (!net) {
-        return net.error();
-    }
+    GOSSIP_TRY(net);
     FlatArray parameters((*net)->flatSize());
     (*net)->importPlain(std::exchange(model->parameters, {}), parameters);
     data::BatchGatherer gather(model->sampleShape, model->input, {model->mean, model->deviation});
@@ -174,9 +170,7 @@ Result<std::shared_ptr<const ModelFile>> ModelFile::read(const std::string& path
 Result<void> ModelFile::setInspection(const std::string& path, const InspectionRule& rule)
 {
     Result<exporters::TrainedModel> model = loadTrainedModel(path);
-    if (!model) {
-        return model.error();
-    }
+    GOSSIP_TRY(model);
     model->inspection = rule;
     const Result<std::string> bytes = exporters::toOnnx(*model);
     return bytes ? platform::writeFileAtomically(path, *bytes) : Result<void>(bytes.error());

@@ -214,9 +214,7 @@ Result<void> GraphBuilder::addLinear(const LayerSpec& layer)
 {
     flattenOnce();
     const auto names = addParameters({layer.units, m_shape.channels});
-    if (!names) {
-        return names.error();
-    }
+    GOSSIP_TRY(names);
     addAttribute(addNode("Gemm", {names->first, names->second}), "transB", 1);
     m_shape.channels = layer.units;
     return {};
@@ -238,9 +236,7 @@ bool GraphBuilder::applyWindowToShape(int kernel, int stride, int padding)
 Result<void> GraphBuilder::addConvolution(const LayerSpec& layer)
 {
     const auto names = addParameters({layer.filters, m_shape.channels, layer.kernel, layer.kernel});
-    if (!names) {
-        return names.error();
-    }
+    GOSSIP_TRY(names);
     if (!applyWindowToShape(layer.kernel, layer.stride, layer.padding)) {
         return onnxExportError("layer " + std::to_string(m_layer) + " does not fit its input");
     }
@@ -307,9 +303,7 @@ Result<void> GraphBuilder::build()
     addNormalization();
     for (const LayerSpec& layer : m_model.layers) {
         const Result<void> added = addLayer(layer);
-        if (!added) {
-            return added.error();
-        }
+        GOSSIP_TRY(added);
         ++m_layer;
     }
     if (m_tensor != m_model.dims.size() || m_offset != m_model.parameters.size()) {
@@ -339,9 +333,7 @@ Result<std::string> toOnnx(const TrainedModel& model)
     opset.set_version(kOpset);
     proto.mutable_graph()->set_name("gossiplab");
     const Result<void> built = GraphBuilder(*proto.mutable_graph(), model).build();
-    if (!built) {
-        return built.error();
-    }
+    GOSSIP_TRY(built);
     for (const auto& [key, value] : metadataOf(model)) {
         onnx::StringStringEntryProto& entry = *proto.add_metadata_props();
         entry.set_key(key);

@@ -93,10 +93,10 @@ public:
     void load(StateReader& in);
 
 private:
-    [[nodiscard]] NetworkSpec linkNow(int from, int to, double nowS) const REQUIRES(m_mutex);
+    [[nodiscard]] NetworkSpec linkNow(int from, int to, double nowS) const GOSSIP_REQUIRES(m_mutex);
 
-    ExchangeRow& row(int from, int to) REQUIRES(m_mutex);
-    [[nodiscard]] std::vector<ExchangeRow> countedRows() const REQUIRES(m_mutex);
+    ExchangeRow& row(int from, int to) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] std::vector<ExchangeRow> countedRows() const GOSSIP_REQUIRES(m_mutex);
 
     /// A resource that serves one message at a time.
     struct SerialResource {
@@ -111,11 +111,12 @@ private:
 
     mutable Mutex m_mutex;
     const NetworkTrace m_trace;
-    std::shared_ptr<const ActiveFaults> m_activeFaults GUARDED_BY(m_mutex);
-    double m_serverS;                                     ///< The server's handling time per message.
-    int m_server;                                         ///< The server's node number, or −1.
-    SerialResource m_handling GUARDED_BY(m_mutex);        ///< The server's message processing.
-    std::deque<double> m_serverDueS GUARDED_BY(m_mutex);  ///< Completion time of each message at the server, ascending.
+    std::shared_ptr<const ActiveFaults> m_activeFaults GOSSIP_GUARDED_BY(m_mutex);
+    double m_serverS;                                      ///< The server's handling time per message.
+    int m_server;                                          ///< The server's node number, or −1.
+    SerialResource m_handling GOSSIP_GUARDED_BY(m_mutex);  ///< The server's message processing.
+    std::deque<double>
+        m_serverDueS GOSSIP_GUARDED_BY(m_mutex);  ///< Completion time of each message at the server, ascending.
     /// The per-node state, kept together for cache locality.
     struct Node {
         RandomStream random;
@@ -126,10 +127,10 @@ private:
         std::vector<double> occupiedUntilS;
         ExchangeRow sent;  ///< Total outgoing traffic; used only if there are too many nodes to count per pair.
     };
-    std::vector<Node> m_nodes GUARDED_BY(m_mutex);
+    std::vector<Node> m_nodes GOSSIP_GUARDED_BY(m_mutex);
     bool m_countsPairs;
-    std::unordered_map<std::uint64_t, ExchangeRow> m_byPair GUARDED_BY(m_mutex);
-    Totals m_totals GUARDED_BY(m_mutex);
+    std::unordered_map<std::uint64_t, ExchangeRow> m_byPair GOSSIP_GUARDED_BY(m_mutex);
+    Totals m_totals GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip

@@ -66,10 +66,7 @@ public:
     Result<NetworkTrace::Table> read(const std::vector<std::string>& lines)
     {
         for (const std::string& line : lines) {
-            if (Result<void> taken = ++m_line == 1 ? parseHeader(splitCsvLine(line)) : parseRow(splitCsvLine(line));
-                !taken) {
-                return taken.error();
-            }
+            GOSSIP_TRY(++m_line == 1 ? parseHeader(splitCsvLine(line)) : parseRow(splitCsvLine(line)));
         }
         for (auto& [selector, rows] : m_table) {
             NetworkTrace::Values sofar;
@@ -117,10 +114,7 @@ private:
         }
         Row row;
         for (std::size_t i = 0; i < cells.size(); ++i) {
-            if (Result<void> taken = cells[i].empty() ? Result<void>() : parseCell(m_heading[i], cells[i], row);
-                !taken) {
-                return taken;
-            }
+            GOSSIP_TRY(cells[i].empty() ? Result<void>() : parseCell(m_heading[i], cells[i], row));
         }
         overlayValues(m_table[row.endpoints][row.timeS], row.values);
         return {};

@@ -192,9 +192,7 @@ Result<std::vector<LayerSpec>> resolveModel(const ModelSpec& model, const ImageS
     }
     insertFlatten(layers);
     resolvePoolingStrides(layers);
-    if (const auto shapes = nn::layerShapes(layers, input); !shapes) {
-        return shapes.error();
-    }
+    GOSSIP_TRY(nn::layerShapes(layers, input));
     return layers;
 }
 

@@ -237,12 +237,8 @@ Net::~Net() = default;
 Result<std::shared_ptr<const Net>> Net::compile(const NetOptions& options)
 {
     const Result<std::vector<LayerShape>> shapes = layerShapes(options.layers, options.input);
-    if (!shapes) {
-        return shapes.error();
-    }
-    if (const Result<void> fits = checkBatches(options, *shapes); !fits) {
-        return fits.error();
-    }
+    GOSSIP_TRY(shapes);
+    GOSSIP_TRY(checkBatches(options, *shapes));
     try {
         auto impl = std::make_unique<Impl>();
         impl->options = options;

@@ -180,9 +180,7 @@ Result<std::vector<LayerShape>> layerShapes(const std::vector<LayerSpec>& layers
     std::size_t activations = input.size();
     for (std::size_t i = 0; i < layers.size(); ++i) {
         const Result<LayerShape> shape = shapeOf({i, layers[i]}, before);
-        if (!shape) {
-            return shape.error();
-        }
+        GOSSIP_TRY(shape);
         parameters += shape->weights + shape->biases;
         activations += shape->out.size();
         if (parameters > kMaxParameters || activations > kMaxActivations) {

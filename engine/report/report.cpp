@@ -324,9 +324,7 @@ Result<std::string> featuredModelFolder(const std::string& folder)
         return folder;
     }
     Result<RaceFolder> race = readRaceFolder(folder);
-    if (!race) {
-        return race.error();
-    }
+    GOSSIP_TRY(race);
     const RaceReportData view = loadRaceData(std::move(*race), folder);
     const RunReportData* shown = featuredRun(view);
     return shown != nullptr ? Result<std::string>(shown->folder)
@@ -356,15 +354,11 @@ Result<Document> buildReport(const std::string& folder, const Options& options)
     }
     if (isRaceFolder(folder)) {
         Result<RaceFolder> race = readRaceFolder(folder);
-        if (!race) {
-            return race.error();
-        }
+        GOSSIP_TRY(race);
         return buildRaceReport(loadRaceData(std::move(*race), folder), folder, options);
     }
     Result<RunReportData> run = readRun(folder);
-    if (!run) {
-        return run.error();
-    }
+    GOSSIP_TRY(run);
     return buildRunReport(*run, options);
 }
 
@@ -385,13 +379,9 @@ Result<Scenario> readReportScenario(const std::string& folder)
 Result<ImageGrid> misclassifiedImages(const std::string& folder, const Dataset& data)
 {
     const Result<std::string> shown = featuredModelFolder(folder);
-    if (!shown) {
-        return shown.error();
-    }
+    GOSSIP_TRY(shown);
     const Result<ModelFilePtr> model = ModelFile::read((std::filesystem::path(*shown) / "model.onnx").string());
-    if (!model) {
-        return model.error();
-    }
+    GOSSIP_TRY(model);
     if ((*model)->isTabular()) {
         return error(GOSSIP_TEXT("The model in %1 learnt from a table: it has no pictures to show."), {*shown});
     }

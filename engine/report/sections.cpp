@@ -75,17 +75,13 @@ LocalizedText seedNote(const std::vector<RunReportData>& runs)
 Result<RunReportData> readRun(const std::string& folder)
 {
     Result<RunFiles> files = readRunFolder(folder);
-    if (!files) {
-        return files.error();
-    }
+    GOSSIP_TRY(files);
     if (files->records.empty()) {
         return error(GOSSIP_TEXT("%1 holds a run that broke off before anything was recorded; there is nothing to "
                                  "report."),
                      {folder});
     }
-    if (Result<void> whole = requireWholeRunFolder(files->scenario, folder); !whole) {
-        return whole.error();
-    }
+    GOSSIP_TRY(requireWholeRunFolder(files->scenario, folder));
     RunReportData run{
         .folder = folder, .files = std::move(*files), .inspection = readInspection(folder), .faultImpacts = {}};
     run.faultImpacts = faultImpactsOf(run.files);

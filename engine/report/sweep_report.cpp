@@ -87,9 +87,7 @@ std::string bestRunFolder(const SweepReportData& view, const std::string& folder
 Result<SweepReportData> readSweepReportData(const std::string& folder)
 {
     Result<SweepOutcome> sweep = readSweepFolder(folder);
-    if (!sweep) {
-        return sweep.error();
-    }
+    GOSSIP_TRY(sweep);
     if (sweep->rows.empty()) {
         return error(GOSSIP_TEXT("No run of the sweep in %1 has come to its end yet; there is nothing to report."),
                      {folder});

@@ -113,9 +113,7 @@ std::string Checkpointer::serialize(const std::function<void(StateWriter&)>& sav
 Result<void> Checkpointer::write(std::string state)
 {
     // Sync the record files first: a checkpoint must never refer to lines lost in a power failure.
-    if (Result<void> synced = m_folder->sync(); !synced) {
-        return synced;
-    }
+    GOSSIP_TRY(m_folder->sync());
     const std::string path = stateFile(m_folder->path()).string();
     // Runs on its own thread or, if the system cannot create one, in finish().
     m_writing = std::async(std::launch::async | std::launch::deferred, [path, bytes = std::move(state)] {
@@ -184,9 +182,7 @@ Result<void> Checkpoint::checkCompatible(const RunSetup& setup) const
 {
     const Scenario& wanted = setup.scenario;
     Result<Scenario> saved = parseScenario(m_scenario);
-    if (!saved) {
-        return saved.error();
-    }
+    GOSSIP_TRY(saved);
     const ScheduleSpec& schedule = saved->training.schedule;
     if (schedule.kind == Schedule::cosine && schedule.epochs == 0.0 && saved->stop.epochs != wanted.stop.epochs) {
         return error(GOSSIP_TEXT("The learning rate of the run in %1 falls to 0 at stop.epochs, so this limit cannot "

@@ -78,7 +78,7 @@ private:
     std::atomic<std::size_t> m_chunksDone{0};
     std::atomic<double> m_cpuSeconds{0.0};
     mutable Mutex m_mutex;
-    std::vector<Score> m_scores GUARDED_BY(m_mutex);  // One per model.
+    std::vector<Score> m_scores GOSSIP_GUARDED_BY(m_mutex);  // One per model.
 };
 
 }  // namespace gossip

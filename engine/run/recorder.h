@@ -116,7 +116,7 @@ private:
     std::optional<Evaluation> m_lastEvaluation;
     std::optional<double> m_averagedModelAccuracy;
     mutable Mutex m_bestMutex;
-    std::shared_ptr<const BestModel> m_best GUARDED_BY(m_bestMutex);
+    std::shared_ptr<const BestModel> m_best GOSSIP_GUARDED_BY(m_bestMutex);
     std::optional<Record> m_lastRecord;
     double m_lastRecordS = -1.0;  ///< Time of the latest record taken.
     bool m_lastRecordEvaluated = false;

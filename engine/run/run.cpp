@@ -25,15 +25,11 @@ try {
         return impl ? Result<std::unique_ptr<Run>>(std::unique_ptr<Run>(new Run(std::move(*impl)))) : impl.error();
     }
     Result<RunSetup> setup = prepareRun(scenario, std::move(dataset), options.threads, {}, Impl::localShareOf(options));
-    if (!setup) {
-        return setup.error();
-    }
+    GOSSIP_TRY(setup);
     std::unique_ptr<exporters::RunFolder> folder;
     if (!options.folder.empty()) {
         auto created = exporters::RunFolder::create(options.folder, setup->scenario, options.logLevel);
-        if (!created) {
-            return created.error();
-        }
+        GOSSIP_TRY(created);
         folder = std::move(*created);
     }
     auto impl = std::make_unique<Impl>(std::move(*setup), std::move(folder), options, nullptr);
@@ -119,9 +115,7 @@ Result<void> Run::setTimeline(const std::vector<Fault>& faults)
     Scenario changed = m_impl->m_setup.scenario;
     changed.faults = faults;
     Result<Scenario> checked = checkScenario(changed);
-    if (!checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(checked);
     const bool isTaken = m_impl->submit(std::move(checked->faults)) != 0;
     return isTaken ? Result<void>() : error(GOSSIP_TEXT("The run has ended, or this member may only watch it."));
 }
@@ -190,13 +184,9 @@ Result<double> Run::exportSavedModel(const std::string& folder, const Scenario& 
                                  "exported from the window that watches it."));
     }
     Result<std::unique_ptr<Checkpoint>> checkpoint = Checkpoint::open(folder);
-    if (!checkpoint) {
-        return checkpoint.error();
-    }
+    GOSSIP_TRY(checkpoint);
     auto saved = Impl::fromCheckpoint(**checkpoint, scenario, std::move(dataset), nullptr, {});
-    if (!saved) {
-        return saved.error();
-    }
+    GOSSIP_TRY(saved);
     const double timeS = (*saved)->m_scheduler->now();
     const Result<void> written = Run(std::move(*saved)).exportModel(path, choice);
     return written ? Result<double>(timeS) : written.error();

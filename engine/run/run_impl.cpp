@@ -48,21 +48,13 @@ Result<std::unique_ptr<Run::Impl>> Run::Impl::fromCheckpoint(Checkpoint& checkpo
                                                              const RunOptions& options)
 {
     const Result<Scenario> scenario = checkpoint.withSavedMeasurements(wanted);
-    if (!scenario) {
-        return scenario.error();
-    }
+    GOSSIP_TRY(scenario);
     Result<RunSetup> setup =
         prepareRun(*scenario, std::move(dataset), options.threads, checkpoint.precision(), localShareOf(options));
-    if (!setup) {
-        return setup.error();
-    }
-    if (Result<void> accepted = checkpoint.checkCompatible(*setup); !accepted) {
-        return accepted.error();
-    }
+    GOSSIP_TRY(setup);
+    GOSSIP_TRY(checkpoint.checkCompatible(*setup));
     auto impl = std::make_unique<Impl>(std::move(*setup), std::move(folder), options, &checkpoint);
-    if (Result<void> loaded = checkpoint.finishReading(); !loaded) {
-        return loaded.error();
-    }
+    GOSSIP_TRY(checkpoint.finishReading());
     return impl;
 }
 
@@ -71,20 +63,12 @@ Result<std::unique_ptr<Run::Impl>> Run::Impl::resumeFromFolder(const Scenario& w
 {
     Result<std::unique_ptr<exporters::RunFolder>> folder =
         exporters::RunFolder::reopen(options.folder, options.logLevel);
-    if (!folder) {
-        return folder.error();
-    }
+    GOSSIP_TRY(folder);
     Result<std::unique_ptr<Checkpoint>> checkpoint = Checkpoint::open(options.folder);
-    if (!checkpoint) {
-        return checkpoint.error();
-    }
+    GOSSIP_TRY(checkpoint);
     auto impl = fromCheckpoint(**checkpoint, wanted, std::move(dataset), std::move(*folder), options);
-    if (!impl) {
-        return impl.error();
-    }
-    if (Result<void> taken = (*impl)->restoreHistory(**checkpoint); !taken) {
-        return taken.error();
-    }
+    GOSSIP_TRY(impl);
+    GOSSIP_TRY((*impl)->restoreHistory(**checkpoint));
     (*impl)->launch(true);
     return impl;
 }
@@ -99,13 +83,9 @@ Result<void> Run::Impl::restoreHistory(const Checkpoint& checkpoint)
             return error(GOSSIP_TEXT("The run in %1 is finished; to let it go on, raise a stop limit"), {folder});
         }
     }
-    if (Result<void> opened = m_folder->resume(checkpoint.marks(), m_setup.scenario); !opened) {
-        return opened;
-    }
+    GOSSIP_TRY(m_folder->resume(checkpoint.marks(), m_setup.scenario));
     Result<RunFiles> past = readRunFolder(folder);
-    if (!past) {
-        return past.error();
-    }
+    GOSSIP_TRY(past);
     if (!past->records.empty()) {
         m_recorder.resume(past->records.back());
     }

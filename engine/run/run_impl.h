@@ -85,13 +85,13 @@ struct Run::Impl {
 
     mutable Mutex m_timelineMutex;  // No other lock is acquired while this one is held.
     // The planned faults, including past ones; initially the scenario's.
-    std::vector<Fault> m_timeline GUARDED_BY(m_timelineMutex);
+    std::vector<Fault> m_timeline GOSSIP_GUARDED_BY(m_timelineMutex);
 
     mutable Mutex m_mutex;
-    ConditionVariable m_changed;                  // Notified when any field guarded by m_mutex changes.
-    double m_horizonS GUARDED_BY(m_mutex);        // The clock does not advance beyond this time.
-    double m_settledS GUARDED_BY(m_mutex) = 0.0;  // Everything due by this time has been handled and recorded.
-    bool m_hasEnded GUARDED_BY(m_mutex) = false;
+    ConditionVariable m_changed;                         // Notified when any field guarded by m_mutex changes.
+    double m_horizonS GOSSIP_GUARDED_BY(m_mutex);        // The clock does not advance beyond this time.
+    double m_settledS GOSSIP_GUARDED_BY(m_mutex) = 0.0;  // Everything due by this time has been handled and recorded.
+    bool m_hasEnded GOSSIP_GUARDED_BY(m_mutex) = false;
     Summary m_summary;  // Written by the control thread before it sets m_hasEnded.
     std::atomic<bool> m_stopRequested{false};
     std::atomic<std::uint64_t> m_commands{0};

@@ -151,33 +151,19 @@ Result<void> Run::Impl::writeResults()
         return {};
     }
     m_cluster.reportOpenWaits(m_summary.final.metrics.timeS);
-    if (Result<void> written = writeEvents(); !written) {
-        return written;
-    }
-    if (Result<void> written = m_checkpointer.finish(); !written) {
-        return written;
-    }
+    GOSSIP_TRY(writeEvents());
+    GOSSIP_TRY(m_checkpointer.finish());
     const std::optional<Inspection> inspected = inspection();
-    if (Result<void> written =
-            m_coordinator ? m_folder->writeFile("cluster.json", m_coordinator->statusJson()) : Result<void>();
-        !written) {
-        return written;
-    }
+    GOSSIP_TRY(m_coordinator ? m_folder->writeFile("cluster.json", m_coordinator->statusJson()) : Result<void>());
     if (m_setup.data && parametersOf({})) {
         InspectionRule rule = inspected ? inspected->rule() : InspectionRule();
-        if (Result<void> written = writeModel("model.onnx", {}, rule); !written) {
-            return written;
-        }
+        GOSSIP_TRY(writeModel("model.onnx", {}, rule));
         if (m_recorder.isPastBest()) {
             rule.threshold = InspectionRule().threshold;  // The tuned threshold belongs to the final model.
-            if (Result<void> written = writeModel("best.onnx", {ModelChoice::kBest}, rule); !written) {
-                return written;
-            }
+            GOSSIP_TRY(writeModel("best.onnx", {ModelChoice::kBest}, rule));
         }
     }
-    if (Result<void> written = m_folder->writeExchanges(m_summary.exchanges); !written) {
-        return written;
-    }
+    GOSSIP_TRY(m_folder->writeExchanges(m_summary.exchanges));
     return m_folder->writeSummary(m_setup.scenario, m_summary, classNames(), inspected);
 }
 
@@ -189,9 +175,7 @@ std::vector<std::string> Run::Impl::classNames() const
 Result<void> Run::Impl::writeModel(const std::string& name, ModelChoice choice, const InspectionRule& rule)
 {
     Result<exporters::TrainedModel> model = modelOf(choice, rule);
-    if (!model) {
-        return model.error();
-    }
+    GOSSIP_TRY(model);
     Result<std::string> bytes = exporters::toOnnx(*model);
     return bytes ? m_folder->writeFile(name, *bytes) : Result<void>(bytes.error());
 }
@@ -233,9 +217,7 @@ Result<Evaluation> Run::Impl::evaluate(ModelChoice choice, const EvaluateOptions
     }
     nn::useOneThread();
     Result<FlatArray> parameters = parametersOf(choice);
-    if (!parameters) {
-        return parameters.error();
-    }
+    GOSSIP_TRY(parameters);
     EvaluationJob job(m_setup.net, m_setup.data);
     const std::size_t model = job.add(std::move(*parameters), options);
     nn::ExecutionSlot slot(m_setup.net);
@@ -271,9 +253,7 @@ Result<exporters::TrainedModel> Run::Impl::modelOf(ModelChoice choice, const Ins
         return error(GOSSIP_TEXT("This workload trains no network, so there is no model to export."));
     }
     const Result<FlatArray> parameters = parametersOf(choice);
-    if (!parameters) {
-        return parameters.error();
-    }
+    GOSSIP_TRY(parameters);
     exporters::TrainedModel model;
     model.layers = m_setup.net->options().layers;
     model.sampleShape = m_setup.data->dataset->shape;

@@ -118,27 +118,17 @@ Result<data::Standardization> effectiveScaling(const DatasetSpec& spec, const Da
 Result<std::shared_ptr<const TrainingData>> prepareData(const Scenario& scenario, const DatasetPtr& dataset,
                                                         std::vector<std::uint16_t> labels, const NodeShare& share)
 {
-    if (Result<void> fits = isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>(); !fits) {
-        return fits.error();
-    }
+    GOSSIP_TRY(isTable(*dataset) ? checkTableCompatibility(scenario) : Result<void>());
     const auto classes = int(dataset->classNames.size());
-    if (Result<void> known = checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames); !known) {
-        return known.error();
-    }
+    GOSSIP_TRY(checkGoodClass(scenario.dataset.import.goodClass, dataset->classNames));
     Result<data::Standardization> scaling = effectiveScaling(scenario.dataset, *dataset, share);
-    if (!scaling) {
-        return scaling.error();
-    }
+    GOSSIP_TRY(scaling);
     const auto window = networkInputShape(scenario.training.augment, dataset->shape);
-    if (!window) {
-        return window.error();
-    }
+    GOSSIP_TRY(window);
     data::BatchGatherer gather(dataset->shape, *window, *scaling);
     // Partition by the true labels: noise affects what a worker learns, not which samples it holds.
     auto parts = partitionForWorkers(scenario, *dataset, share);
-    if (!parts) {
-        return parts.error();
-    }
+    GOSSIP_TRY(parts);
     return std::shared_ptr<const TrainingData>(
         new TrainingData{dataset, std::move(labels), std::move(*scaling), std::move(gather), std::move(*parts),
                          stratifiedOrder(dataset->test, classes), stratifiedOrder(dataset->validation, classes),
@@ -150,13 +140,9 @@ Result<std::shared_ptr<const nn::Net>> compileNet(const Scenario& scenario, cons
 {
     const ImageShape& input = data.gather.window();
     auto layers = resolveModel(scenario.model, input, int(data.dataset->classNames.size()));
-    if (!layers) {
-        return layers.error();
-    }
+    GOSSIP_TRY(layers);
     auto weights = data::classWeights(scenario.training, data.dataset->classNames, data.labels, data.parts);
-    if (!weights) {
-        return weights.error();
-    }
+    GOSSIP_TRY(weights);
     nn::useOneThread();
     return nn::Net::compile({.layers = std::move(*layers),
                              .input = input,
@@ -260,9 +246,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
                             const std::optional<PrecisionChoice>& precision, const std::optional<NodeShare>& share)
 {
     Result<Scenario> checked = checkScenario(wanted);
-    if (!checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(checked);
     if (checked->clock == Clock::distributed && !share) {
         return error(GOSSIP_TEXT("This scenario is for several PCs: start it by Run ▸ Several PCs… or gossiplab-cli "
                                  "control, or choose another clock."));
@@ -275,9 +259,7 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
     RunSetup setup;
     setup.threads = threads == 0 ? platform::coreCount() : threads;
     // Check before anything is written: later, a failure to create a thread could only terminate the process.
-    if (Result<void> enough = checkThreadsAvailable(setup.threads + kAuxiliaryThreads); !enough) {
-        return enough.error();
-    }
+    GOSSIP_TRY(checkThreadsAvailable(setup.threads + kAuxiliaryThreads));
     setup.scenario = std::move(*checked);
     setup.effective = setup.scenario;
     applyProtocolOverrides(setup.effective);
@@ -289,28 +271,19 @@ Result<RunSetup> prepareRun(const Scenario& wanted, DatasetPtr dataset, int thre
         }
         auto labels = data::trainingLabels(
             own.usesLocalDataset ? restrictedToWorkers(setup.scenario, own.workers) : setup.scenario, *dataset);
-        if (!labels) {
-            return labels.error();
-        }
+        GOSSIP_TRY(labels);
         auto data = prepareData(running, dataset, std::move(*labels), own);
-        if (!data) {
-            return data.error();
-        }
+        GOSSIP_TRY(data);
         setup.precision = precision ? precision : precisionOf(setup.effective, *data);
         setup.scenario.training.precision = running.training.precision;
         auto net = compileNet(running, **data, running.training.precision);
-        if (!net) {
-            return net.error();
-        }
+        GOSSIP_TRY(net);
         setup.fingerprint = data::DatasetFingerprint(*dataset);
         setup.data = std::move(*data);
         setup.net = std::move(*net);
     }
     setup.work = makeWorkFactory(running, setup.net, setup.data);
-    if (Result<void> enough = checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size()));
-        !enough) {
-        return enough.error();
-    }
+    GOSSIP_TRY(checkMemory(setup, own.workers.empty() ? running.workers.count : int(own.workers.size())));
     if (running.workers.measureStep) {
         setup.scenario.workers.stepMs = measuredStepMs(setup);
         setup.scenario.workers.measureStep = false;

@@ -42,15 +42,15 @@ public:
 private:
     const bool m_keepsTimeline;
     mutable Mutex m_mutex;
-    std::vector<exporters::TimelineSpan> m_timeline GUARDED_BY(m_mutex);
-    std::vector<Record> m_records GUARDED_BY(m_mutex);
-    std::vector<Event> m_events GUARDED_BY(m_mutex);
-    std::vector<Event> m_unwritten GUARDED_BY(m_mutex);
-    std::vector<LossSample> m_losses GUARDED_BY(m_mutex);
-    std::vector<MessageTrace> m_messages GUARDED_BY(m_mutex);
-    FaultHistory m_faults GUARDED_BY(m_mutex);
-    std::uint64_t m_lossesSkipped GUARDED_BY(m_mutex) = 0;
-    std::uint64_t m_messagesSkipped GUARDED_BY(m_mutex) = 0;
+    std::vector<exporters::TimelineSpan> m_timeline GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<Record> m_records GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<Event> m_events GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<Event> m_unwritten GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<LossSample> m_losses GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<MessageTrace> m_messages GOSSIP_GUARDED_BY(m_mutex);
+    FaultHistory m_faults GOSSIP_GUARDED_BY(m_mutex);
+    std::uint64_t m_lossesSkipped GOSSIP_GUARDED_BY(m_mutex) = 0;
+    std::uint64_t m_messagesSkipped GOSSIP_GUARDED_BY(m_mutex) = 0;
 };
 
 }  // namespace gossip

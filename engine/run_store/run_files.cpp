@@ -161,9 +161,7 @@ public:
 
     Result<void> readAll()
     {
-        if (Result<void> read = readMetrics(); !read) {
-            return read;
-        }
+        GOSSIP_TRY(readMetrics());
         readRows("workers.csv", exporters::kWorkersHeader, [this](const auto& fields) {
             auto row = parseWorkerRow(fields, workers());
             Record* record = row ? recordAt(row->timeS) : nullptr;
@@ -338,15 +336,11 @@ Result<Scenario> readFolderScenario(const std::string& folder)
 Result<RunFiles> readRunFolder(const std::string& folder)
 {
     Result<Scenario> scenario = readFolderScenario(folder);
-    if (!scenario) {
-        return scenario.error();
-    }
+    GOSSIP_TRY(scenario);
     RunFiles files;
     files.scenario = std::move(*scenario);
     files.scenario.workers.count = effectiveWorkerCount(files.scenario);
-    if (Result<void> read = RunCsvLoader(folder, files).readAll(); !read) {
-        return read.error();
-    }
+    GOSSIP_TRY(RunCsvLoader(folder, files).readAll());
     if (const auto summary = platform::readFile((std::filesystem::path(folder) / "summary.json").string(),
                                                 exporters::kMaxSummaryBytes)) {
         exporters::readSummary(*summary, files);

@@ -103,9 +103,7 @@ Result<LockedFolder> createLockedFolder(const std::string& folder)
                      {folder, code.message()}, FailureKind::folder);
     }
     Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
-    if (!lock) {
-        return lock.error();
-    }
+    GOSSIP_TRY(lock);
     const bool empty =
         std::all_of(fs::directory_iterator(folder, code), fs::directory_iterator(),
                     [](const auto& entry) { return entry.path().filename() == platform::FolderLock::kLockFileName; });
@@ -174,9 +172,7 @@ struct RunFolder::Impl {
     static Result<void> storeOpenedFile(Result<platform::AppendFile> opened,
                                         std::optional<platform::AppendFile>& target)
     {
-        if (!opened) {
-            return opened.error();
-        }
+        GOSSIP_TRY(opened);
         target.emplace(std::move(*opened));
         return {};
     }
@@ -242,9 +238,7 @@ Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, 
                                                      LogLevel level)
 {
     Result<LockedFolder> made = createLockedFolder(folder);
-    if (!made) {
-        return made.error();
-    }
+    GOSSIP_TRY(made);
     auto impl = std::make_unique<Impl>(folder, std::move(made->lock), level);
     const Result<void> begun = impl->createFiles(resolved);
     if (!begun) {
@@ -257,9 +251,7 @@ Result<std::unique_ptr<RunFolder>> RunFolder::create(const std::string& folder, 
 Result<std::unique_ptr<RunFolder>> RunFolder::reopen(const std::string& folder, LogLevel level)
 {
     Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
-    if (!lock) {
-        return lock.error();
-    }
+    GOSSIP_TRY(lock);
     return std::unique_ptr<RunFolder>(new RunFolder(std::make_unique<Impl>(folder, std::move(*lock), level)));
 }
 

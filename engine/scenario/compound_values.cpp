@@ -67,9 +67,7 @@ Result<void> readLayerValue(const Json& value, const std::string& path, const st
             continue;
         }
         const Result<std::int64_t> number = readInteger(value, pathTo(path, name), key.minimum, key.maximum);
-        if (!number) {
-            return number.error();
-        }
+        GOSSIP_TRY(number);
         layer.*key.member = static_cast<int>(*number);
         return {};
     }
@@ -80,18 +78,14 @@ Result<void> readLayerValue(const Json& value, const std::string& path, const st
         return unknownKey(pathTo(path, name), name, allowed);
     }
     const Result<double> rate = readNumber(value, pathTo(path, name), 0.0, 0.99);
-    if (!rate) {
-        return rate.error();
-    }
+    GOSSIP_TRY(rate);
     layer.rate = *rate;
     return {};
 }
 
 Result<LayerSpec> readLayer(const Json& json, const std::string& path)
 {
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     const Json kindName = json.value("kind", Json());
     const std::optional<LayerKind> kind =
         kindName.is_string() ? enumFromName<LayerKind>(kindName.get<std::string>()) : std::nullopt;
@@ -107,9 +101,7 @@ Result<LayerSpec> readLayer(const Json& json, const std::string& path)
         if (name == "kind") {
             continue;
         }
-        if (const Result<void> read = readLayerValue(value, path, name, layer); !read) {
-            return read.error();
-        }
+        GOSSIP_TRY(readLayerValue(value, path, name, layer));
     }
     for (const LayerKey& key : layerKeys(*kind)) {
         if (layer.*key.member < key.minimum) {
@@ -134,9 +126,7 @@ Result<std::vector<double>> readNumberList(const Json& list, const std::string& 
     std::vector<double> numbers;
     for (std::size_t i = 0; i < list.size(); ++i) {
         const Result<double> number = readNumber(list[i], pathTo(path, i), minimum, maximum);
-        if (!number) {
-            return number.error();
-        }
+        GOSSIP_TRY(number);
         numbers.push_back(*number);
     }
     return numbers;
@@ -151,9 +141,7 @@ Json writeTexts(const TextsByLanguage& texts)
 
 Result<TextsByLanguage> readTexts(const Json& json, const std::string& path, std::size_t maxLength, LineMode lines)
 {
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     TextsByLanguage texts;
     for (const auto& [language, value] : json.items()) {
         const bool code =
@@ -163,9 +151,7 @@ Result<TextsByLanguage> readTexts(const Json& json, const std::string& path, std
             return unknownKey(pathTo(path, language), language, {"en", "ja"});
         }
         const Result<std::string> text = readText(value, pathTo(path, language), 1, maxLength, lines);
-        if (!text) {
-            return text.error();
-        }
+        GOSSIP_TRY(text);
         texts[language] = *text;
     }
     return texts;
@@ -182,25 +168,17 @@ Json writeGroups(const Groups& groups)
 
 Result<Groups> readGroups(const Json& json, const std::string& path, int maximum)
 {
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     Groups groups;
     for (const auto& [name, members] : json.items()) {
         const std::string where = pathTo(path, truncateForDisplay(name, 100));
-        if (const Result<std::string> text = readText(name, where, 1, 100); !text) {
-            return text.error();
-        }
-        if (Result<void> list = requireList(members, where, std::size_t(kMaxLabel) + 1); !list) {
-            return list.error();
-        }
+        GOSSIP_TRY(readText(name, where, 1, 100));
+        GOSSIP_TRY(requireList(members, where, std::size_t(kMaxLabel) + 1));
         if (members.empty()) {
             return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
         }
         const Result<std::vector<int>> numbers = readDistinctIntegers(members, where, maximum);
-        if (!numbers) {
-            return numbers.error();
-        }
+        GOSSIP_TRY(numbers);
         groups.emplace_back(name, *numbers);
     }
     return groups;
@@ -220,9 +198,7 @@ Json writeLayers(const std::vector<LayerSpec>& layers)
 
 Result<std::vector<LayerSpec>> readLayers(const Json& json, const std::string& path)
 {
-    if (Result<void> list = requireList(json, path, kMaxLayers); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxLayers));
     if (json.empty()) {
         return error(GOSSIP_TEXT("%1: this list is empty; allowed: 1 to %2 layers, or a model's id instead"),
                      {path, std::to_string(kMaxLayers)});
@@ -230,9 +206,7 @@ Result<std::vector<LayerSpec>> readLayers(const Json& json, const std::string& p
     std::vector<LayerSpec> layers;
     for (std::size_t i = 0; i < json.size(); ++i) {
         const Result<LayerSpec> layer = readLayer(json[i], pathTo(path, i));
-        if (!layer) {
-            return layer.error();
-        }
+        GOSSIP_TRY(layer);
         layers.push_back(*layer);
     }
     return layers;
@@ -240,23 +214,17 @@ Result<std::vector<LayerSpec>> readLayers(const Json& json, const std::string& p
 
 Result<std::vector<double>> readStartValues(const Json& json, const std::string& path)
 {
-    if (Result<void> list = requireList(json, path, kMaxWorkers); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxWorkers));
     return readNumberList(json, path, -kMaxStartValue, kMaxStartValue);
 }
 
 Result<std::vector<double>> readEpochs(const Json& json, const std::string& path)
 {
-    if (Result<void> list = requireList(json, path, kMaxScheduleEpochs); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxScheduleEpochs));
     std::vector<double> epochs;
     for (std::size_t i = 0; i < json.size(); ++i) {
         const Result<double> epoch = readNumber(json[i], pathTo(path, i), 0.0, 1e6);
-        if (!epoch) {
-            return epoch.error();
-        }
+        GOSSIP_TRY(epoch);
         if (!epochs.empty() && *epoch <= epochs.back()) {
             return error(GOSSIP_TEXT("%1: %2 does not come after %3; allowed: rising epochs"),
                          {pathTo(path, i), formatForError(*epoch), formatForError(epochs.back())});
@@ -269,16 +237,12 @@ Result<std::vector<double>> readEpochs(const Json& json, const std::string& path
 Result<std::vector<std::string>> readNames(const Json& json, const std::string& path, std::size_t maxCount,
                                            std::size_t maxLength)
 {
-    if (Result<void> list = requireList(json, path, maxCount); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(json, path, maxCount));
     std::vector<std::string> isChoice;
     std::set<std::string> seen;
     for (std::size_t i = 0; i < json.size(); ++i) {
         const Result<std::string> name = readText(json[i], pathTo(path, i), 1, maxLength);
-        if (!name) {
-            return name.error();
-        }
+        GOSSIP_TRY(name);
         if (!seen.insert(*name).second) {
             return listedTwice(pathTo(path, i), json[i]);
         }
@@ -297,16 +261,12 @@ namespace {
 Result<std::vector<double>> drawLognormalSpeeds(const Json& json, const std::string& path, int workers,
                                                 std::uint64_t seed)
 {
-    if (Result<void> known = requireObject(json, path, {"kind", "sigma"}); !known) {
-        return known.error();
-    }
+    GOSSIP_TRY(requireObject(json, path, {"kind", "sigma"}));
     if (json.value("kind", Json()) != Json("lognormal")) {
         return notAllowed(pathTo(path, "kind"), json.value("kind", Json()), {"lognormal"});
     }
     const Result<double> sigma = readNumber(json.value("sigma", Json()), pathTo(path, "sigma"), 0.0, 2.0);
-    if (!sigma) {
-        return sigma.error();
-    }
+    GOSSIP_TRY(sigma);
     std::vector<double> speed;
     for (int worker = 0; worker < workers; ++worker) {
         RandomStream random(seed, RandomPurpose::speed, static_cast<std::uint32_t>(worker));
@@ -324,9 +284,7 @@ Result<std::vector<double>> readSpeed(const Json& json, const std::string& path,
     }
     if (!json.is_array()) {
         const Result<double> all = readNumber(json, path, kMinSpeed, kMaxSpeed);
-        if (!all) {
-            return all.error();
-        }
+        GOSSIP_TRY(all);
         return *all == 1.0 ? std::vector<double>{} : std::vector<double>(std::size_t(workers), *all);
     }
     if (json.size() != std::size_t(workers)) {
@@ -352,9 +310,7 @@ Result<double> readParameter(const Json& value, const std::string& path, const P
         return readNumber(value, path, info.minimum, info.maximum);
     }
     const Result<std::int64_t> number = readInteger(value, path, info.minimum, info.maximum);
-    if (!number) {
-        return number.error();
-    }
+    GOSSIP_TRY(number);
     return static_cast<double>(*number);
 }
 
@@ -376,9 +332,7 @@ Result<std::map<std::string, double>> readParameters(const Json& json, const std
             continue;
         }
         const Result<double> value = readParameter(json[parameter.key], pathTo(section, parameter.key), parameter);
-        if (!value) {
-            return value.error();
-        }
+        GOSSIP_TRY(value);
         parameters[parameter.key] = *value;
     }
     for (const auto& [key, value] : json.items()) {

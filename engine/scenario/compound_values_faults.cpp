@@ -66,9 +66,7 @@ struct FaultReader {
             return {};
         }
         const Result<double> read = readNumber(*value, pathTo(path, key), minimum, maximum);
-        if (!read) {
-            return read.error();
-        }
+        GOSSIP_TRY(read);
         out = *read;
         return {};
     }
@@ -76,9 +74,7 @@ struct FaultReader {
     Result<void> readOptionalNumber(const std::string& key, double maximum, std::optional<double>& out) const
     {
         double value = 0.0;
-        if (Result<void> read = readNumberIfPresent(key, 0.0, maximum, value); !read) {
-            return read;
-        }
+        GOSSIP_TRY(readNumberIfPresent(key, 0.0, maximum, value));
         if (find(key) != nullptr) {
             out = value;
         }
@@ -134,9 +130,7 @@ Result<void> FaultReader::readWorkers()
         return {};
     }
     const std::string where = pathTo(path, "workers");
-    if (Result<void> isList = requireList(*list, where, kMaxWorkers); !isList) {
-        return isList;
-    }
+    GOSSIP_TRY(requireList(*list, where, kMaxWorkers));
     if (list->empty()) {
         return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
     }
@@ -150,9 +144,7 @@ Result<void> FaultReader::readWorkers()
         return error(GOSSIP_TEXT("%1: the server is listed twice; allowed: once"), {where});
     }
     const Result<std::vector<int>> numbers = readDistinctIntegers(workersOnly, where, lastWorker());
-    if (!numbers) {
-        return numbers.error();
-    }
+    GOSSIP_TRY(numbers);
     fault.workers = *numbers;
     if (list->size() > workersOnly.size()) {
         fault.workers.push_back(kServerNode);
@@ -179,9 +171,7 @@ Result<void> FaultReader::readDirection()
             continue;
         }
         const Result<std::int64_t> number = readInteger(*value, pathTo(path, key), 0, lastWorker());
-        if (!number) {
-            return number.error();
-        }
+        GOSSIP_TRY(number);
         *out = static_cast<int>(*number);
     }
     if (fault.from == fault.to) {
@@ -208,9 +198,7 @@ Result<std::vector<int>> FaultReader::readGroup(const Json& group, const std::st
         return error(GOSSIP_TEXT("%1: there is no group %2 in workers.groups; allowed: %3"),
                      {where, formatForError(group), join(names)});
     }
-    if (Result<void> list = requireList(group, where, kMaxWorkers); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(group, where, kMaxWorkers));
     if (group.empty()) {
         return error(GOSSIP_TEXT("%1: this list is empty; allowed: at least one number"), {where});
     }
@@ -224,18 +212,14 @@ Result<void> FaultReader::readGroups()
         return {};
     }
     const std::string where = pathTo(path, "groups");
-    if (Result<void> isList = requireList(*list, where, kMaxWorkers); !isList) {
-        return isList;
-    }
+    GOSSIP_TRY(requireList(*list, where, kMaxWorkers));
     if (list->empty()) {
         return error(GOSSIP_TEXT("%1: this list is empty; allowed: lists of workers, or names of groups"), {where});
     }
     std::set<int> seen;
     for (std::size_t i = 0; i < list->size(); ++i) {
         const Result<std::vector<int>> group = readGroup((*list)[i], pathTo(where, i));
-        if (!group) {
-            return group.error();
-        }
+        GOSSIP_TRY(group);
         for (const int worker : *group) {
             if (!seen.insert(worker).second) {
                 return error(GOSSIP_TEXT("%1: worker %2 is in two groups; allowed: one"),
@@ -249,20 +233,12 @@ Result<void> FaultReader::readGroups()
 
 Result<void> FaultReader::readLinkValues()
 {
-    if (Result<void> read = readOptionalNumber("latency_ms", kMaxDelayMs, fault.latencyMs); !read) {
-        return read;
-    }
-    if (Result<void> read = readOptionalNumber("jitter_ms", kMaxDelayMs, fault.jitterMs); !read) {
-        return read;
-    }
-    if (Result<void> read = readOptionalNumber("loss", 1.0, fault.loss); !read) {
-        return read;
-    }
+    GOSSIP_TRY(readOptionalNumber("latency_ms", kMaxDelayMs, fault.latencyMs));
+    GOSSIP_TRY(readOptionalNumber("jitter_ms", kMaxDelayMs, fault.jitterMs));
+    GOSSIP_TRY(readOptionalNumber("loss", 1.0, fault.loss));
     if (const Json* rate = find("bandwidth_mbps"); rate != nullptr) {
         const Result<double> read = readBandwidth(*rate, pathTo(path, "bandwidth_mbps"));
-        if (!read) {
-            return read.error();
-        }
+        GOSSIP_TRY(read);
         fault.bandwidthMbps = *read;
     }
     if (!fault.latencyMs && !fault.jitterMs && !fault.bandwidthMbps && !fault.loss) {
@@ -275,18 +251,10 @@ Result<void> FaultReader::readLinkValues()
 
 Result<void> FaultReader::readScalarValues()
 {
-    if (Result<void> read = readNumberIfPresent("at_s", 0.0, kMaxSeconds, fault.atS); !read) {
-        return read;
-    }
-    if (Result<void> read = readOptionalNumber("for_s", kMaxSeconds, fault.forS); !read) {
-        return read;
-    }
-    if (Result<void> read = readNumberIfPresent("factor", 1.0, 1000.0, fault.factor); !read) {
-        return read;
-    }
-    if (Result<void> read = readNumberIfPresent("probability", 0.0, 1.0, fault.probability); !read) {
-        return read;
-    }
+    GOSSIP_TRY(readNumberIfPresent("at_s", 0.0, kMaxSeconds, fault.atS));
+    GOSSIP_TRY(readOptionalNumber("for_s", kMaxSeconds, fault.forS));
+    GOSSIP_TRY(readNumberIfPresent("factor", 1.0, 1000.0, fault.factor));
+    GOSSIP_TRY(readNumberIfPresent("probability", 0.0, 1.0, fault.probability));
     if (const Json* mode = find("mode"); mode != nullptr) {
         const std::optional<CorruptMode> known =
             mode->is_string() ? enumFromName<CorruptMode>(mode->get<std::string>()) : std::nullopt;
@@ -300,24 +268,16 @@ Result<void> FaultReader::readScalarValues()
 
 Result<Fault> FaultReader::read()
 {
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     for (const auto part : {&FaultReader::readKindAndCheckKeys, &FaultReader::readWorkers, &FaultReader::readGroups,
                             &FaultReader::readScalarValues}) {
-        if (Result<void> done = (this->*part)(); !done) {
-            return done.error();
-        }
+        GOSSIP_TRY((this->*part)());
     }
     if (fault.kind == FaultKind::link) {
-        if (Result<void> done = readDirection(); !done) {
-            return done.error();
-        }
+        GOSSIP_TRY(readDirection());
     }
     if (fault.kind == FaultKind::link || fault.kind == FaultKind::network) {
-        if (Result<void> done = readLinkValues(); !done) {
-            return done.error();
-        }
+        GOSSIP_TRY(readLinkValues());
     }
     return fault;
 }
@@ -394,16 +354,12 @@ Json writeFaults(const std::vector<Fault>& faults)
 
 Result<std::vector<Fault>> readFaults(const Json& json, const std::string& path, const WorkersSpec& workers)
 {
-    if (Result<void> list = requireList(json, path, kMaxFaults); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxFaults));
     std::vector<Fault> faults;
     for (std::size_t i = 0; i < json.size(); ++i) {
         FaultReader reader{json[i], pathTo(path, i), workers};
         const Result<Fault> fault = reader.read();
-        if (!fault) {
-            return fault.error();
-        }
+        GOSSIP_TRY(fault);
         faults.push_back(*fault);
     }
     return faults;

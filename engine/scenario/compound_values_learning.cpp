@@ -54,9 +54,7 @@ Result<void> readLabelNoise(const Json& json, const std::string& path, DatasetSp
                          {path, formatForError(Json(truncateForDisplay(key, 100)))});
         }
         const Result<double> share = readNumber(value, hasWorkers ? pathTo(path, key) : path, 0.0, 1.0);
-        if (!share) {
-            return share.error();
-        }
+        GOSSIP_TRY(share);
         (worker ? dataset.labelNoiseByWorker[*worker] : dataset.labelNoise) = *share;
     }
     return {};
@@ -74,9 +72,7 @@ Json writeHolders(const std::map<int, std::vector<int>>& holders)
 Result<std::map<int, std::vector<int>>> readHolders(const Json& json, const std::string& path)
 {
     const Result<Groups> lists = readGroups(json, path, kMaxWorkers - 1);
-    if (!lists) {
-        return lists.error();
-    }
+    GOSSIP_TRY(lists);
     std::map<int, std::vector<int>> holders;
     for (const auto& [key, workers] : *lists) {
         const std::optional<int> label = parseIndexKey(key);
@@ -112,13 +108,9 @@ Result<void> readClassWeights(const Json& json, const std::string& path, Trainin
     training.classWeights = ClassWeights::byName;
     for (const auto& [name, value] : json.items()) {
         const std::string where = pathTo(path, truncateForDisplay(name, 100));
-        if (const Result<std::string> text = readText(name, where, 1, 200); !text) {
-            return text.error();
-        }
+        GOSSIP_TRY(readText(name, where, 1, 200));
         const Result<double> weight = readNumber(value, where, kMin, kMax);
-        if (!weight) {
-            return weight.error();
-        }
+        GOSSIP_TRY(weight);
         training.classWeightsByName[name] = *weight;
     }
     return {};

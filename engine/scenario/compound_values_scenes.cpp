@@ -10,9 +10,7 @@ constexpr std::size_t kMaxSceneTextLength = 120;  // In characters: one line acr
 
 Result<Scene> readScene(const Json& json, const std::string& path)
 {
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     Scene scene;
     for (const char* needed : {"at_s", "sentence"}) {
         if (!json.contains(needed)) {
@@ -23,9 +21,7 @@ Result<Scene> readScene(const Json& json, const std::string& path)
         const std::string where = pathTo(path, key);
         if (key == "sentence") {
             const Result<TextsByLanguage> texts = readTexts(value, where, kMaxSceneTextLength, LineMode::singleLine);
-            if (!texts) {
-                return texts.error();
-            }
+            GOSSIP_TRY(texts);
             if (texts->empty()) {
                 return error(
                     GOSSIP_TEXT("%1: there is no text; allowed: one for each language, like {\"en\": …, \"ja\": …}"),
@@ -34,9 +30,7 @@ Result<Scene> readScene(const Json& json, const std::string& path)
             scene.sentence = *texts;
         } else if (key == "at_s" || key == "for_s") {
             const Result<double> seconds = readNumber(value, where, 0.0, kMaxSeconds);
-            if (!seconds) {
-                return seconds.error();
-            }
+            GOSSIP_TRY(seconds);
             (key == "at_s" ? scene.atS : scene.forS) = *seconds;
         } else {
             return unknownKey(where, key, {"at_s", "for_s", "sentence"});
@@ -61,15 +55,11 @@ Json writeScenes(const std::vector<Scene>& scenes)
 
 Result<std::vector<Scene>> readScenes(const Json& json, const std::string& path)
 {
-    if (Result<void> list = requireList(json, path, kMaxScenes); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxScenes));
     std::vector<Scene> scenes;
     for (std::size_t i = 0; i < json.size(); ++i) {
         const Result<Scene> scene = readScene(json[i], pathTo(path, i));
-        if (!scene) {
-            return scene.error();
-        }
+        GOSSIP_TRY(scene);
         if (!scenes.empty() && scene->atS <= scenes.back().atS) {
             return error(
                 GOSSIP_TEXT("%1: %2 does not come after %3; allowed: rising times"),

@@ -18,25 +18,17 @@ Result<std::pair<int, int>> readEdge(const Json& json, const std::string& path)
                      {path, formatForError(json)});
     }
     const Result<std::int64_t> from = readInteger(json[0], pathTo(path, 0), 0, kMaxWorkers - 1);
-    if (!from) {
-        return from.error();
-    }
+    GOSSIP_TRY(from);
     const Result<std::int64_t> to = readInteger(json[1], pathTo(path, 1), 0, kMaxWorkers - 1);
-    if (!to) {
-        return to.error();
-    }
+    GOSSIP_TRY(to);
     return std::pair(static_cast<int>(*from), static_cast<int>(*to));
 }
 
 Result<TopologyChange> readTopologyChange(Json json, const std::string& path, double earliestS)
 {
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     const Result<double> atS = readNumber(json["at_s"], pathTo(path, "at_s"), earliestS, kMaxSeconds);
-    if (!atS) {
-        return atS.error();
-    }
+    GOSSIP_TRY(atS);
     json.erase("at_s");
     const Json id = json["id"];
     if (!id.is_string() || findTopology(id.get<std::string>()) == nullptr) {
@@ -62,31 +54,23 @@ Json writeTopology(const TopologySpec& topology)
 
 Result<TopologySpec> readTopology(const Json& json, const std::string& id)
 {
-    if (Result<void> object = requireObject(json, "topology"); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, "topology"));
     const TopologyInfo& info = *findTopology(id);
     std::vector<std::string> allowed{"id"};
     if (info.hasEdgeList) {
         allowed.emplace_back("edges");
     }
     const Result<std::map<std::string, double>> parameters = readParameters(json, "topology", allowed, info.parameters);
-    if (!parameters) {
-        return parameters.error();
-    }
+    GOSSIP_TRY(parameters);
     TopologySpec topology{id, *parameters, {}};
     if (!json.contains("edges")) {
         return topology;
     }
     const Json& list = json["edges"];
-    if (Result<void> checked = requireList(list, "topology.edges", kMaxEdges); !checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(requireList(list, "topology.edges", kMaxEdges));
     for (std::size_t i = 0; i < list.size(); ++i) {
         const Result<std::pair<int, int>> edge = readEdge(list[i], pathTo("topology.edges", i));
-        if (!edge) {
-            return edge.error();
-        }
+        GOSSIP_TRY(edge);
         topology.edges.push_back(*edge);
     }
     return topology;
@@ -105,16 +89,12 @@ Json writeTopologyChanges(const std::vector<TopologyChange>& changes)
 Result<std::vector<TopologyChange>> readTopologyChanges(const Json& json, const std::string& path)
 {
     constexpr std::size_t kMaxChanges = 100;
-    if (Result<void> list = requireList(json, path, kMaxChanges); !list) {
-        return list.error();
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxChanges));
     std::vector<TopologyChange> changes;
     for (const Json& each : json) {
         const Result<TopologyChange> change =
             readTopologyChange(each, pathTo(path, changes.size()), changes.empty() ? 0.0 : changes.back().atS);
-        if (!change) {
-            return change.error();
-        }
+        GOSSIP_TRY(change);
         changes.push_back(*change);
     }
     return changes;

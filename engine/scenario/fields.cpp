@@ -139,9 +139,7 @@ Result<void> setKeyOrParameter(Scenario& scenario, std::string_view path, const 
 {
     if (const auto parameter = findParameter(scenario, path)) {
         const Result<double> number = scenario::readParameter(value, std::string(path), *parameter->info);
-        if (!number) {
-            return number.error();
-        }
+        GOSSIP_TRY(number);
         (*parameter->values)[parameter->info->key] = *number;
         return {};
     }
@@ -207,14 +205,10 @@ Result<void> setFieldValue(Scenario& scenario, std::string_view path, std::strin
         return error(GOSSIP_TEXT("%1: %2"), {truncateForDisplay(path, 200), value.error().str()});
     }
     Scenario changed = scenario;
-    if (Result<void> set = setKeyOrParameter(changed, path, *value); !set) {
-        return set;
-    }
+    GOSSIP_TRY(setKeyOrParameter(changed, path, *value));
     updateDependentKeys(changed, scenario, path);
     Result<Scenario> checked = checkScenario(changed);
-    if (!checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(checked);
     scenario = std::move(*checked);
     return {};
 }

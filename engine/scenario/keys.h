@@ -93,9 +93,7 @@ Key valueKey(const std::string& path, Range range, KeyTexts texts, Member member
                 return readNumber(json, path, range.minimum, range.maximum);
             }
         }();
-        if (!value) {
-            return value.error();
-        }
+        GOSSIP_TRY(value);
         member(scenario) = static_cast<Value>(*value);
         return {};
     };
@@ -111,9 +109,7 @@ Key textKey(const std::string& path, Range length, KeyTexts texts, Member member
     key.write = [member](const Scenario& scenario) { return Json(member(scenario)); };
     key.read = [member, path, length](const Json& json, Scenario& scenario) -> Result<void> {
         const Result<std::string> text = readText(json, path, std::size_t(length.minimum), std::size_t(length.maximum));
-        if (!text) {
-            return text.error();
-        }
+        GOSSIP_TRY(text);
         member(scenario) = *text;
         return {};
     };

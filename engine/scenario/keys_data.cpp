@@ -14,9 +14,7 @@ constexpr int kSchemaVersion = 1;
 Result<void> readScenarioName(const Json& json, Scenario& scenario)
 {
     const Result<std::string> name = readText(json, "name", 1, 100);
-    if (!name) {
-        return name.error();
-    }
+    GOSSIP_TRY(name);
     // The name is used for the run directory.
     if (name->front() == '.' || name->find_first_of("/\\") != std::string::npos) {
         return error(
@@ -34,9 +32,7 @@ Key textsKey(const std::string& path, TextsByLanguage Scenario::*member, std::si
         path, [member](const Scenario& s) { return writeTexts(s.*member); },
         [=](const Json& json, Scenario& s) -> Result<void> {
             const Result<TextsByLanguage> texts = readTexts(json, path, maxLength, lines);
-            if (!texts) {
-                return texts.error();
-            }
+            GOSSIP_TRY(texts);
             s.*member = *texts;
             return {};
         });
@@ -97,9 +93,7 @@ void addPartitionKeys(Keys& keys)
         "dataset.partition.classes", [](const Scenario& s) { return writeGroups(s.dataset.partition.classes); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<Groups> classes = readGroups(json, "dataset.partition.classes", kMaxLabel);
-            if (!classes) {
-                return classes.error();
-            }
+            GOSSIP_TRY(classes);
             s.dataset.partition.classes = *classes;
             return {};
         }));
@@ -107,9 +101,7 @@ void addPartitionKeys(Keys& keys)
         "dataset.partition.holders", [](const Scenario& s) { return writeHolders(s.dataset.partition.holders); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<std::map<int, std::vector<int>>> holders = readHolders(json, "dataset.partition.holders");
-            if (!holders) {
-                return holders.error();
-            }
+            GOSSIP_TRY(holders);
             s.dataset.partition.holders = *holders;
             return {};
         }));
@@ -134,9 +126,7 @@ Key startValuesKey()
             return pattern(json, s);
         }
         const Result<std::vector<double>> values = readStartValues(json, path);
-        if (!values) {
-            return values.error();
-        }
+        GOSSIP_TRY(values);
         s.startValues = *values;
         return {};
     };
@@ -228,9 +218,7 @@ void addModelKeys(Keys& keys)
         "model.layers", [](const Scenario& s) { return writeLayers(s.model.layers); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<std::vector<LayerSpec>> layers = readLayers(json, "model.layers");
-            if (!layers) {
-                return layers.error();
-            }
+            GOSSIP_TRY(layers);
             s.model = {"", *layers};
             return {};
         }));

@@ -21,9 +21,7 @@ Key nameListKey(const std::string& path, std::vector<std::string> ImportSpec::*m
         path, [member](const Scenario& s) { return Json(s.dataset.import.*member); },
         [=](const Json& json, Scenario& s) -> Result<void> {
             Result<std::vector<std::string>> names = readNames(json, path, kMaxImportNames, kMaxImportNameLength);
-            if (!names) {
-                return names.error();
-            }
+            GOSSIP_TRY(names);
             s.dataset.import.*member = std::move(*names);
             return {};
         }));
@@ -70,20 +68,14 @@ Json writeMergedClasses(const Scenario& s)
 Result<void> readMergedClasses(const Json& json, Scenario& s)
 {
     const std::string path = "dataset.import.classes";
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     MergedClasses classes;
     std::set<std::string> seen;
     for (const auto& [name, members] : json.items()) {
         const std::string where = pathTo(path, name);
-        if (const Result<std::string> text = readText(name, where, 1, kMaxImportNameLength); !text) {
-            return text.error();
-        }
+        GOSSIP_TRY(readText(name, where, 1, kMaxImportNameLength));
         Result<std::vector<std::string>> names = readNames(members, where, kMaxImportNames, kMaxImportNameLength);
-        if (!names) {
-            return names.error();
-        }
+        GOSSIP_TRY(names);
         if (names->empty()) {
             return error(GOSSIP_TEXT("%1: this list is empty; allowed: names of classes as the data have them"),
                          {where});
@@ -111,9 +103,7 @@ Result<void> readClassList(const Json& json, Scenario& s)
     constexpr std::size_t kMaxListedClasses = 1000;
     const std::string path = "dataset.classes";
     const Result<std::vector<std::string>> names = readNames(json, path, kMaxListedClasses, kMaxImportNameLength);
-    if (!names) {
-        return names.error();
-    }
+    GOSSIP_TRY(names);
     s.dataset.classes = *names;
     return {};
 }
@@ -122,9 +112,7 @@ Result<void> readScaling(const Json& json, Scenario& s)
 {
     constexpr double kMaxMagnitude = 1e15;
     const std::string path = "dataset.scaling";
-    if (Result<void> list = requireList(json, path, kMaxImportNames); !list) {
-        return list;
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxImportNames));
     s.dataset.scaling.clear();
     for (const Json& pair : json) {
         const std::string where = pathTo(path, s.dataset.scaling.size());
@@ -135,9 +123,7 @@ Result<void> readScaling(const Json& json, Scenario& s)
         const Result<double> mean = readNumber(pair[0], pathTo(where, 0), -kMaxMagnitude, kMaxMagnitude);
         const Result<double> deviation =
             mean ? readNumber(pair[1], pathTo(where, 1), 1 / kMaxMagnitude, kMaxMagnitude) : mean;
-        if (!deviation) {
-            return deviation.error();
-        }
+        GOSSIP_TRY(deviation);
         s.dataset.scaling.push_back({*mean, *deviation});
     }
     return {};

@@ -22,16 +22,12 @@ Json writeHosts(const Scenario& scenario)
 
 Result<void> readHosts(Json json, Scenario& scenario)
 {
-    if (Result<void> object = requireObject(json, kHostsPath); !object) {
-        return object;
-    }
+    GOSSIP_TRY(requireObject(json, kHostsPath));
     for (Json& nodes : json) {  // Represent the server temporarily by an index that no worker has.
         std::replace(nodes.begin(), nodes.end(), Json("server"), Json(kMaxWorkers));
     }
     Result<Groups> hosts = readGroups(json, kHostsPath, kMaxWorkers);
-    if (!hosts) {
-        return hosts.error();
-    }
+    GOSSIP_TRY(hosts);
     for (auto& [name, nodes] : *hosts) {
         std::replace(nodes.begin(), nodes.end(), kMaxWorkers, kServerNode);
     }

@@ -37,14 +37,10 @@ Key protocolParametersKey()
             return json;
         },
         [](const Json& json, Scenario& s) -> Result<void> {
-            if (Result<void> object = requireObject(json, "protocol"); !object) {
-                return object;
-            }
+            GOSSIP_TRY(requireObject(json, "protocol"));
             const Result<std::map<std::string, double>> parameters =
                 readParameters(json, "protocol", {"id", "timeout_s"}, findProtocol(s.protocol.id)->parameters);
-            if (!parameters) {
-                return parameters.error();
-            }
+            GOSSIP_TRY(parameters);
             s.protocol.parameters = *parameters;
             return {};
         });
@@ -58,9 +54,7 @@ Key topologyParametersKey()
         "topology", [](const Scenario& s) { return writeTopology(s.topology); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<TopologySpec> topology = readTopology(json, s.topology.id);
-            if (!topology) {
-                return topology.error();
-            }
+            GOSSIP_TRY(topology);
             s.topology = *topology;
             return {};
         });
@@ -72,9 +66,7 @@ Key topologyChangesKey()
         "topology_changes", [](const Scenario& s) { return writeTopologyChanges(s.topologyChanges); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<std::vector<TopologyChange>> changes = readTopologyChanges(json, "topology_changes");
-            if (!changes) {
-                return changes.error();
-            }
+            GOSSIP_TRY(changes);
             s.topologyChanges = *changes;
             return {};
         });
@@ -89,9 +81,7 @@ Key bandwidthKey()
         [](auto& s) -> auto& { return s.network.bandwidthMbps; });
     key.read = [](const Json& json, Scenario& s) -> Result<void> {
         const Result<double> bandwidth = readBandwidth(json, "network.bandwidth_mbps");
-        if (!bandwidth) {
-            return bandwidth.error();
-        }
+        GOSSIP_TRY(bandwidth);
         s.network.bandwidthMbps = *bandwidth;
         return {};
     };
@@ -122,9 +112,7 @@ Key timeoutKey()
         path, [](const Scenario& s) { return Json(effectiveTimeout(s.protocol)); },
         [path](const Json& json, Scenario& s) -> Result<void> {
             const Result<double> seconds = readNumber(json, path, 0, 3600);
-            if (!seconds) {
-                return seconds.error();
-            }
+            GOSSIP_TRY(seconds);
             s.protocol.timeoutS.reset();
             if (*seconds != effectiveTimeout(s.protocol)) {
                 s.protocol.timeoutS = *seconds;
@@ -229,9 +217,7 @@ void addCommunicationKeys(Keys& keys)
         "protocol_overrides", [](const Scenario& s) { return writeOverrides(s.protocolOverrides); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<ProtocolOverrides> overrides = readOverrides(json, "protocol_overrides");
-            if (!overrides) {
-                return overrides.error();
-            }
+            GOSSIP_TRY(overrides);
             s.protocolOverrides = *overrides;
             return {};
         }));
@@ -277,9 +263,7 @@ void addTimeKeys(Keys& keys)
         "faults", [](const Scenario& s) { return writeFaults(s.faults); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<std::vector<Fault>> faults = readFaults(json, "faults", s.workers);
-            if (!faults) {
-                return faults.error();
-            }
+            GOSSIP_TRY(faults);
             s.faults = *faults;
             return {};
         }));
@@ -287,9 +271,7 @@ void addTimeKeys(Keys& keys)
         "scenes", [](const Scenario& s) { return writeScenes(s.scenes); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<std::vector<Scene>> scenes = readScenes(json, "scenes");
-            if (!scenes) {
-                return scenes.error();
-            }
+            GOSSIP_TRY(scenes);
             s.scenes = *scenes;
             return {};
         }));

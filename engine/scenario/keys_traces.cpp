@@ -26,15 +26,11 @@ constexpr std::array<std::pair<const char*, TraceLines TraceSpec::*>, 3> kTraceK
 
 Result<void> readTraceLines(const Json& json, const std::string& path, TraceLines& lines)
 {
-    if (Result<void> list = requireList(json, path, kMaxTraceLines); !list) {
-        return list;
-    }
+    GOSSIP_TRY(requireList(json, path, kMaxTraceLines));
     lines.clear();
     for (const Json& each : json) {
         const Result<std::string> line = readText(each, pathTo(path, lines.size()), 0, kMaxTraceLineLength);
-        if (!line) {
-            return line.error();
-        }
+        GOSSIP_TRY(line);
         lines.push_back(*line);
     }
     return {};

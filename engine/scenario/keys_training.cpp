@@ -68,9 +68,7 @@ void addScheduleKeys(Keys& keys)
         "training.schedule.at_epochs", [](const Scenario& s) { return Json(s.training.schedule.atEpochs); },
         [](const Json& json, Scenario& s) -> Result<void> {
             const Result<std::vector<double>> epochs = readEpochs(json, "training.schedule.at_epochs");
-            if (!epochs) {
-                return epochs.error();
-            }
+            GOSSIP_TRY(epochs);
             s.training.schedule.atEpochs = *epochs;
             return {};
         }));
@@ -105,9 +103,7 @@ Key workerCountKey()
     };
     key.read = [allowed = key.effectiveRange](const Json& json, Scenario& s) -> Result<void> {
         const Result<std::int64_t> count = readInteger(json, "workers.count", 1, allowed(s).maximum);
-        if (!count) {
-            return count.error();
-        }
+        GOSSIP_TRY(count);
         s.workers.count = static_cast<int>(*count);
         return {};
     };
@@ -135,9 +131,7 @@ Key stepMsKey()
 Result<void> readWorkerSpeeds(const Json& json, Scenario& s)
 {
     const Result<std::vector<double>> speed = readSpeed(json, "workers.speed", s.workers.count, s.seed);
-    if (!speed) {
-        return speed.error();
-    }
+    GOSSIP_TRY(speed);
     s.workers.speed = *speed;
     return {};
 }
@@ -145,9 +139,7 @@ Result<void> readWorkerSpeeds(const Json& json, Scenario& s)
 Result<void> readWorkerNames(const Json& json, Scenario& s)
 {
     const Result<std::vector<std::string>> names = readNames(json, "workers.names", kMaxWorkers, kMaxWorkerNameLength);
-    if (!names) {
-        return names.error();
-    }
+    GOSSIP_TRY(names);
     s.workers.names = *names;
     return {};
 }
@@ -155,9 +147,7 @@ Result<void> readWorkerNames(const Json& json, Scenario& s)
 Result<void> readWorkerGroups(const Json& json, Scenario& s)
 {
     const Result<Groups> groups = readGroups(json, "workers.groups", s.workers.count - 1);
-    if (!groups) {
-        return groups.error();
-    }
+    GOSSIP_TRY(groups);
     s.workers.groups = *groups;
     return {};
 }

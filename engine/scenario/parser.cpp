@@ -18,9 +18,7 @@ Result<Scenario> readDocument(const Json& document)
         return error(GOSSIP_TEXT("The scenario is %1; allowed: an object such as {\"schema_version\": 1}"),
                      {formatForError(document)});
     }
-    if (Result<void> known = checkKeys(document); !known) {
-        return known.error();
-    }
+    GOSSIP_TRY(checkKeys(document));
     if (findValue(document, "model.id") != nullptr && findValue(document, "model.layers") != nullptr) {
         return error(GOSSIP_TEXT("model: id and layers are both given; allowed: one of them"));
     }
@@ -32,9 +30,7 @@ Result<Scenario> readDocument(const Json& document)
         if (value == nullptr && key.info.path != "protocol") {
             continue;
         }
-        if (const Result<void> read = readKey(key, value == nullptr ? emptySection : *value, scenario); !read) {
-            return read.error();
-        }
+        GOSSIP_TRY(readKey(key, value == nullptr ? emptySection : *value, scenario));
     }
     if (const Json* stop = findValue(document, "stop"); stop == nullptr || stop->empty()) {
         scenario.stop = defaultStop(scenario.workload);
@@ -42,9 +38,7 @@ Result<Scenario> readDocument(const Json& document)
     if (findValue(document, "workers.step_ms") == nullptr) {
         scenario.workers.stepMs = defaultStepMs(scenario.clock);
     }
-    if (const Result<void> consistent = checkCrossKeyConstraints(scenario); !consistent) {
-        return consistent.error();
-    }
+    GOSSIP_TRY(checkCrossKeyConstraints(scenario));
     return scenario;
 }
 
@@ -75,19 +69,13 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
                                const std::string& folder)
 {
     Result<scenario::Json> document = scenario::parseStrictJson(json);
-    if (!document) {
-        return document.error();
-    }
+    GOSSIP_TRY(document);
     if (!document->is_object()) {
         return scenario::readDocument(*document);
     }
-    if (const Result<void> read = scenario::inlineTraceFiles(*document, folder); !read) {
-        return read.error();
-    }
+    GOSSIP_TRY(scenario::inlineTraceFiles(*document, folder));
     for (const std::string& each : overrides) {
-        if (const Result<void> applied = scenario::applyOverride(*document, each); !applied) {
-            return applied.error();
-        }
+        GOSSIP_TRY(scenario::applyOverride(*document, each));
     }
     const Result<void> read = scenario::inlineTraceFiles(*document, folder.empty() ? "" : ".");
     return read ? scenario::readDocument(*document) : read.error();
@@ -95,14 +83,8 @@ Result<Scenario> parseScenario(std::string_view json, const std::vector<std::str
 
 Result<Scenario> checkScenario(const Scenario& scenario)
 {
-    if (const Result<void> names = scenario::checkGroupNames(scenario.workers.groups, "workers.groups"); !names) {
-        return names.error();
-    }
-    if (const Result<void> names =
-            scenario::checkGroupNames(scenario.dataset.partition.classes, "dataset.partition.classes");
-        !names) {
-        return names.error();
-    }
+    GOSSIP_TRY(scenario::checkGroupNames(scenario.workers.groups, "workers.groups"));
+    GOSSIP_TRY(scenario::checkGroupNames(scenario.dataset.partition.classes, "dataset.partition.classes"));
     return scenario::readDocument(scenario::documentOf(scenario));
 }
 

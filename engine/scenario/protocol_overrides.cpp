@@ -29,9 +29,7 @@ Result<double> readScalarOverride(const Json& value, const std::string& path, co
         return readNumber(value, path, field.minimum, field.maximum);
     }
     const Result<bool> flag = readBoolean(value, path);
-    if (!flag) {
-        return flag.error();
-    }
+    GOSSIP_TRY(flag);
     return *flag ? 1.0 : 0.0;
 }
 
@@ -93,9 +91,7 @@ Json writeOverrides(const ProtocolOverrides& overrides)
 
 Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& path)
 {
-    if (Result<void> object = requireObject(json, path); !object) {
-        return object.error();
-    }
+    GOSSIP_TRY(requireObject(json, path));
     ProtocolOverrides overrides;
     for (const auto& [id, section] : json.items()) {
         const std::string where = pathTo(path, id);
@@ -106,15 +102,11 @@ Result<ProtocolOverrides> readOverrides(const Json& json, const std::string& pat
                            [](const ProtocolInfo& p) { return p.id; });
             return unknownKey(where, id, ids);
         }
-        if (Result<void> object = requireObject(section, where); !object) {
-            return object.error();
-        }
+        GOSSIP_TRY(requireObject(section, where));
         overrides[id];
         for (const auto& [name, value] : section.items()) {
             const Result<double> number = readOverride(value, pathTo(where, name), name, *protocol);
-            if (!number) {
-                return number.error();
-            }
+            GOSSIP_TRY(number);
             overrides[id][name] = *number;
         }
     }

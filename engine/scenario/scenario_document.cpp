@@ -50,12 +50,8 @@ Result<void> checkSection(const Json& section, const std::string& path)
         if (findKey(where) != nullptr || !isSection(where)) {
             continue;
         }
-        if (Result<void> object = requireObject(value, where); !object) {
-            return object;
-        }
-        if (Result<void> checked = checkSection(value, where); !checked) {
-            return checked;
-        }
+        GOSSIP_TRY(requireObject(value, where));
+        GOSSIP_TRY(checkSection(value, where));
     }
     return {};
 }
@@ -124,9 +120,7 @@ std::vector<std::string> splitUnquotedList(std::string_view text)
 Result<Json> parseOverrideValue(const std::string& text, const Key* key)
 {
     const Result<std::optional<Json>> whole = parseIfJson(text);
-    if (!whole) {
-        return whole.error();
-    }
+    GOSSIP_TRY(whole);
     const bool isName = key != nullptr && key->info.type == FieldInfo::Type::text;
     if (*whole && (!isName || (*whole)->is_string())) {
         return **whole;

@@ -170,9 +170,7 @@ Result<void> checkClock(const Scenario& s)
 
 Result<void> checkTopologyAndNetwork(const Scenario& s)
 {
-    if (const auto topology = Topology::make(s.topology, s.workers.count, s.seed); !topology) {
-        return topology.error();
-    }
+    GOSSIP_TRY(Topology::make(s.topology, s.workers.count, s.seed));
     if (!s.topologyChanges.empty() && findProtocol(s.protocol.id)->needsFixedLinks) {
         return error(GOSSIP_TEXT("topology_changes: with %1 neighbours go in step, and could not agree on the round in "
                                  "which links change; choose a protocol such as gosgd"),
@@ -274,33 +272,15 @@ double defaultStepMs(Clock clock)
 
 Result<void> checkCrossKeyConstraints(const Scenario& scenario)
 {
-    if (Result<void> done = checkSizes(scenario); !done) {
-        return done;
-    }
-    if (Result<void> done = checkWorkers(scenario.workers); !done) {
-        return done;
-    }
-    if (Result<void> done = checkPartitionClasses(scenario); !done) {
-        return done;
-    }
-    if (Result<void> done = checkClassHolders(scenario); !done) {
-        return done;
-    }
-    if (Result<void> done = checkLabelNoise(scenario); !done) {
-        return done;
-    }
-    if (Result<void> done = checkSplit(scenario.dataset.split); !done) {
-        return done;
-    }
-    if (Result<void> done = checkClock(scenario); !done) {
-        return done;
-    }
-    if (Result<void> done = checkTopologyAndNetwork(scenario); !done) {
-        return done;
-    }
-    if (Result<void> done = scenario.clock == Clock::distributed ? checkDistributed(scenario) : Result<void>(); !done) {
-        return done;
-    }
+    GOSSIP_TRY(checkSizes(scenario));
+    GOSSIP_TRY(checkWorkers(scenario.workers));
+    GOSSIP_TRY(checkPartitionClasses(scenario));
+    GOSSIP_TRY(checkClassHolders(scenario));
+    GOSSIP_TRY(checkLabelNoise(scenario));
+    GOSSIP_TRY(checkSplit(scenario.dataset.split));
+    GOSSIP_TRY(checkClock(scenario));
+    GOSSIP_TRY(checkTopologyAndNetwork(scenario));
+    GOSSIP_TRY(scenario.clock == Clock::distributed ? checkDistributed(scenario) : Result<void>());
     return scenario.workload == Workload::training ? checkTraining(scenario) : checkDatalessWorkload(scenario);
 }
 

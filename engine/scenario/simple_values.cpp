@@ -84,9 +84,7 @@ Result<void> requireObject(const Json& value, const std::string& path)
 
 Result<void> requireObject(const Json& value, const std::string& path, const std::vector<std::string>& known)
 {
-    if (Result<void> object = requireObject(value, path); !object) {
-        return object;
-    }
+    GOSSIP_TRY(requireObject(value, path));
     for (const auto& [name, each] : value.items()) {
         if (std::find(known.begin(), known.end(), name) == known.end()) {
             return unknownKey(pathTo(path, name), name, known);
@@ -114,9 +112,7 @@ Result<std::vector<int>> readDistinctIntegers(const Json& list, const std::strin
     std::set<int> seen;
     for (std::size_t i = 0; i < list.size(); ++i) {
         const Result<std::int64_t> number = readInteger(list[i], pathTo(path, i), 0, maximum);
-        if (!number) {
-            return number.error();
-        }
+        GOSSIP_TRY(number);
         numbers.push_back(static_cast<int>(*number));
         if (!seen.insert(numbers.back()).second) {
             return listedTwice(pathTo(path, i), numbers.back());

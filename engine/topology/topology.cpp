@@ -43,9 +43,7 @@ Result<Topology> Topology::make(const TopologySpec& spec, int workers, std::uint
         return made;
     }
     const Result<topology::AdjacencyLists> links = linksOf(spec, workers, seed);
-    if (!links) {
-        return links.error();
-    }
+    GOSSIP_TRY(links);
     if (const auto missingPath = topology::findUnreachablePair(*links)) {
         return error(
             GOSSIP_TEXT(

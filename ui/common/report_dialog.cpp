@@ -37,16 +37,12 @@ gossip::Result<gossip::report::ImageGrid> loadMisclassifiedImages(const ReportSo
     gossip::DatasetPtr dataset = source.dataset;
     if (!dataset) {
         const auto scenario = gossip::report::readReportScenario(source.folder);
-        if (!scenario) {
-            return scenario.error();
-        }
+        GOSSIP_TRY(scenario);
         if (scenario->workload != gossip::Workload::training) {
             return gossip::report::ImageGrid();
         }
         const auto loaded = gossip::datasets::load(scenario->dataset);
-        if (!loaded) {
-            return loaded.error();
-        }
+        GOSSIP_TRY(loaded);
         dataset = *loaded;
     }
     return gossip::report::misclassifiedImages(source.folder, *dataset);
@@ -62,9 +58,7 @@ gossip::Result<void> buildAndWriteReport(const ReportSource& source, const std::
                                     .images = {}};
     if (withImages) {
         auto images = loadMisclassifiedImages(source);
-        if (!images) {
-            return images.error();
-        }
+        GOSSIP_TRY(images);
         options.images = std::move(*images);
     }
     const auto document = gossip::report::buildReport(source.folder, options);

@@ -23,7 +23,7 @@ constexpr double kRight = 24.0;
 constexpr double kRangePadding = 0.15;  // Added on both sides, as a fraction of the value range.
 constexpr double kMinSpan = 0.1;        // Minimum axis range, as a fraction of the largest value.
 constexpr int kFrontTicks = 5;
-constexpr double kFrontDotRadius = 5.0;
+constexpr double kDominatedDotRadius = 5.0;
 constexpr double kFrontDotRadius = 9.0;
 
 struct ParetoFrontTr {
@@ -115,7 +115,7 @@ private:
             return;
         }
         const QPointF at = mapToPlot(*timeS, *bytes);
-        const double radius = point.isOnFront ? kFrontDotRadius : kFrontDotRadius;
+        const double radius = point.isOnFront ? kFrontDotRadius : kDominatedDotRadius;
         const bool isHovered = index == m_context.hoveredPoint;
         m_context.painter.setBrush(sweepColor(*accuracy, *m_range));
         m_context.painter.setPen(QPen(isHovered         ? theme().primary

@@ -9,6 +9,7 @@
 
 #include <gossip/experiment/race_conditions.h>
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <QEvent>
 #include <QGridLayout>
@@ -48,7 +49,7 @@ constexpr int kRangeValues = 5;
 constexpr std::array kSweepKindNames = {"grid", "random", "halving"};
 constexpr int kDefaultRunBudget = 20;
 constexpr double kWideRange = 20.0;  // Ranges with a larger ratio of end to start are spaced logarithmically.
-enum Limit { noLimit, traffic, seconds };
+enum Limit { noLimit, trafficLimit, timeLimit };
 constexpr double kMegabyte = 1e6;
 
 /// Returns true if any of the protocols has the key. Keys that are not protocol parameters apply to all protocols.
@@ -345,9 +346,9 @@ std::string SweepSetup::specification(const std::string& keys) const
     }
     constexpr std::array kGoals = {"time_to_target", "bytes_to_target", "accuracy"};
     std::string limit;
-    if (m_limit->currentIndex() == Limit::traffic) {
+    if (m_limit->currentIndex() == Limit::trafficLimit) {
         limit = "\"bytes_sent\": " + jsonNumber(kMegabyte * m_limitValue->value());
-    } else if (m_limit->currentIndex() == Limit::seconds) {
+    } else if (m_limit->currentIndex() == Limit::timeLimit) {
         limit = "\"time_to_target_s\": " + jsonNumber(m_limitValue->value());
     }
     const std::string budget =
@@ -393,7 +394,7 @@ void SweepSetup::refreshControls()
     m_add->setEnabled(m_rows.size() < kMaxRows);
     m_budget->setEnabled(m_kind->currentIndex() != 0);
     m_limitValue->setEnabled(m_limit->currentIndex() != Limit::noLimit);
-    m_limitValue->setSuffix(m_limit->currentIndex() == Limit::seconds ? tr(" s") : tr(" MB"));
+    m_limitValue->setSuffix(m_limit->currentIndex() == Limit::timeLimit ? tr(" s") : tr(" MB"));
 }
 
 void SweepSetup::showEvent(QShowEvent* event)

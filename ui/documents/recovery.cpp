@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/documents/recovery.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>

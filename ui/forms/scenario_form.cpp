@@ -270,9 +270,7 @@ ScenarioResult withWorkerCount(gossip::Scenario scenario, const std::string& jso
     // Remove names, groups and speeds, which depend on the count, so that the engine can validate the count alone.
     assignSites(scenario, 0);
     scenario.workers.speed.clear();
-    if (const auto set = gossip::setFieldValue(scenario, "workers.count", json); !set) {
-        return set.error();
-    }
+    GOSSIP_TRY(gossip::setFieldValue(scenario, "workers.count", json));
     scenario.dataset.partition.kind = kind;
     assignSites(scenario, sites);
     // The number of sites is unchanged, so keep their names.
@@ -335,9 +333,7 @@ ScenarioResult withPartition(gossip::Scenario scenario, const std::string& json)
     scenario.dataset.partition.holders.clear();
     if (stringFromJson(json) != QLatin1String("groups")) {
         scenario.dataset.partition.classes.clear();
-        if (const auto set = gossip::setFieldValue(scenario, "dataset.partition.kind", json); !set) {
-            return set.error();
-        }
+        GOSSIP_TRY(gossip::setFieldValue(scenario, "dataset.partition.kind", json));
         return scenario;
     }
     scenario.dataset.partition.kind = gossip::PartitionKind::groups;
@@ -364,9 +360,7 @@ ScenarioResult withSchedule(gossip::Scenario scenario, const std::string& json)
     if (!steps) {
         epochs.clear();
     }
-    if (const auto set = gossip::setFieldValue(scenario, "training.schedule.kind", json); !set) {
-        return set.error();
-    }
+    GOSSIP_TRY(gossip::setFieldValue(scenario, "training.schedule.kind", json));
     return scenario;
 }
 
@@ -570,9 +564,7 @@ ScenarioResult withField(const gossip::Scenario& scenario, const std::string& pa
         return gossip::parseScenario(gossip::toJson(scenario),
                                      {path + "=[" + stringFromJson(json).toStdString() + "]"});
     }
-    if (const auto set = gossip::setFieldValue(changed, path, json); !set) {
-        return set.error();
-    }
+    GOSSIP_TRY(gossip::setFieldValue(changed, path, json));
     return changed;
 }
 

@@ -17,6 +17,8 @@
 #include "ui/import/import_warnings.h"
 #include "ui/session/dataset_loader.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QDir>
 #include <QEvent>
 #include <QFileDialog>

@@ -15,6 +15,8 @@
 #include "ui/run/timeline/fault_strip.h"
 #include "ui/run/timeline/run_editor.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QRadioButton>

@@ -4,6 +4,8 @@
 #include "datasets/import/frozen_test_set.h"
 #include "datasets/import/import.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <string>
 
 namespace gossip::ui {

@@ -28,8 +28,8 @@ public:
 
 private:
     Mutex m_mutex;
-    gossip::DatasetSpec m_spec GUARDED_BY(m_mutex);  ///< The specification of the cached dataset.
-    gossip::DatasetPtr m_cached GUARDED_BY(m_mutex);
+    gossip::DatasetSpec m_spec GOSSIP_GUARDED_BY(m_mutex);  ///< The specification of the cached dataset.
+    gossip::DatasetPtr m_cached GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip::ui

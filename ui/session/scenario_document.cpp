@@ -4,6 +4,8 @@
 #include "ui/common/bundled_files.h"
 #include "ui/session/scenario_io.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QFileInfo>
 #include <QUndoCommand>
 

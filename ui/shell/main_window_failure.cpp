@@ -9,6 +9,7 @@
 
 #include <gossip/export/support_report.h>
 #include <gossip/run/failure.h>
+#include <gossip/scenario/parser.h>
 
 #include <QClipboard>
 #include <QDir>

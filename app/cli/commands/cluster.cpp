@@ -85,9 +85,7 @@ Result<std::string> pcTableOrError(const Result<void>& done, const NodeAgent& ag
 /// Returns the active run. If there is none, waits for the next run or, with --last, returns the previous one.
 Result<SharedRun> waitForRun(NodeAgent& agent, const ClusterArguments& arguments)
 {
-    if (const Result<void> found = agent.waitForNodes(notStopped); !found) {
-        return found.error();
-    }
+    GOSSIP_TRY(agent.waitForNodes(notStopped));
     const ClusterStatus first = agent.status();
     const std::uint64_t endedRunId = first.run && !first.isRunning && !arguments.last ? first.run->id : 0;
     for (bool isAnnounced = arguments.quiet; notStopped(); std::this_thread::sleep_for(std::chrono::milliseconds(50))) {
@@ -253,9 +251,7 @@ int controlStartCommand(const ClusterArguments& arguments)
         if (const ClusterStatus status = agent.status(); status.roles.controller) {
             printDiagnostic("Asking " + formatNameList(status.connectedNodes()) + " to read their data", kExitDone);
         }
-        if (const Result<void> begun = agent.start(*scenario, notStopped); !begun) {
-            return begun.error();
-        }
+        GOSSIP_TRY(agent.start(*scenario, notStopped));
         return pcTable(agent.status()) + scenario->name + " has begun. Record it by: gossiplab-cli observe --join " +
                arguments.agent.memberFile +
                (scenario->dataset.path.empty() ? "" : " --data " + scenario->dataset.path) + "\n";

@@ -203,9 +203,7 @@ std::string importReportText(const datasets::ImportResult& import, const DataArg
 Result<void> writeImportFiles(const ImportReport& report, const DataArguments& arguments)
 {
     if (!arguments.csv.empty()) {
-        if (Result<void> written = platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(report)); !written) {
-            return written;
-        }
+        GOSSIP_TRY(platform::writeFileAtomically(arguments.csv, splitAssignmentCsv(report)));
     }
     if (arguments.scenario.empty()) {
         return {};

@@ -80,9 +80,7 @@ int writeSheet(const Lesson& lesson, const LessonArguments& arguments)
                                  return report::worksheetOf(lesson, language);
                              }
                              const Result<LessonAnswers> answers = computeLessonAnswers(lesson, {loadQuietly});
-                             if (!answers) {
-                                 return answers.error();
-                             }
+                             GOSSIP_TRY(answers);
                              return report::answerSheetOf(lesson, *answers, language);
                          });
 }

@@ -13,13 +13,9 @@ namespace {
 Result<report::ImageGrid> imagesOf(const std::string& folder)
 {
     const Result<Scenario> scenario = report::readReportScenario(folder);
-    if (!scenario) {
-        return scenario.error();
-    }
+    GOSSIP_TRY(scenario);
     const Result<DatasetPtr> data = loadData(*scenario, /*quiet=*/false);
-    if (!data) {
-        return data.error();
-    }
+    GOSSIP_TRY(data);
     return *data ? report::misclassifiedImages(folder, **data) : Result<report::ImageGrid>(report::ImageGrid());
 }
 
@@ -29,9 +25,7 @@ int reportCommand(const ReportArguments& arguments)
 {
     return writeDocument(arguments.file, arguments.language, [&](const std::string&) -> Result<report::Document> {
         Result<report::ImageGrid> images = arguments.images ? imagesOf(arguments.folder) : report::ImageGrid();
-        if (!images) {
-            return images.error();
-        }
+        GOSSIP_TRY(images);
         return report::buildReport(arguments.folder, {.prices = arguments.prices,
                                                       .line = arguments.line,
                                                       .isSynthetic = datasets::isSynthetic,

@@ -40,9 +40,7 @@ ScenarioResolver makeScenarioResolver(const std::string& folder)
 Result<SweepPlan> readSweepFile(const std::string& path)
 {
     const Result<std::string> text = readTextFile(path, "Cannot read the specification %1: %2");
-    if (!text) {
-        return text.error();
-    }
+    GOSSIP_TRY(text);
     const std::string folder = fs::absolute(path).parent_path().string();
     return readSweep(*text, folder, makeScenarioResolver(folder));
 }

@@ -7,6 +7,7 @@
 
 #include <gossip/core/process.h>
 #include <gossip/core/string_utils.h>
+#include <gossip/scenario/parser.h>
 
 #include <algorithm>
 #include <limits>
@@ -123,11 +124,7 @@ Result<RunManifest> completeManifest(RunManifest manifest, const NodeAgent::Impl
             return Error{*problem};
         }
         all.push_back(std::get<DatasetProfile>(answer.second.profileOrProblem));
-        if (Result<void> fits =
-                checkCompatible(name, all.back(), answers.begin()->first, all.front(), manifest.usesUserDataset);
-            !fits) {
-            return fits.error();
-        }
+        GOSSIP_TRY(checkCompatible(name, all.back(), answers.begin()->first, all.front(), manifest.usesUserDataset));
         manifest.initialNodes[name] = answer.first;
     }
     all.resize(manifest.usesUserDataset ? all.size() : 1);  // A built-in dataset is the same on all PCs.
@@ -172,14 +169,10 @@ NodeAgent::~NodeAgent() = default;
 Result<std::unique_ptr<NodeAgent>> NodeAgent::open(const NodeAgentOptions& options)
 {
     constexpr int kThreads = 6;  // ZeroMQ aborts the process if it cannot create a thread.
-    if (Result<void> enough = checkThreadsAvailable(kThreads); !enough) {
-        return enough.error();
-    }
+    GOSSIP_TRY(checkThreadsAvailable(kThreads));
     auto mesh =
         transport::Mesh::open({options.memberFile, options.port, options.peers, options.beacon, options.interface});
-    if (!mesh) {
-        return mesh.error();
-    }
+    GOSSIP_TRY(mesh);
     if (options.port && !(*mesh)->self().roles.worker) {
         return missingRoleError((*mesh)->self().name, "worker");
     }
@@ -215,18 +208,14 @@ Result<void> NodeAgent::start(const Scenario& scenario, const ContinuePredicate&
     }
     const Result<Scenario> sent =
         makeDistributedScenario(scenario, scenario.nodes.minPeers > 0 ? invitedNodeNames(now) : now.connectedNodes());
-    if (!sent) {
-        return sent.error();
-    }
+    GOSSIP_TRY(sent);
     const std::uint64_t id = transport::randomId();
     const RunManifest proposed{m_impl->nextSerial(), toJson(*sent),
                                scenario.workload == Workload::training && !scenario.dataset.path.empty()};
     const auto proposal = CommandLog::create(id, proposed);
     const auto answers = proposal ? collectReplies(*proposal, *m_impl, shouldContinue) : proposal.error();
     const auto manifest = answers ? completeManifest(proposed, *answers) : answers.error();
-    if (!manifest) {
-        return manifest.error();
-    }
+    GOSSIP_TRY(manifest);
     m_impl->setNewestRun(*CommandLog::create(id, m_impl->withSignature(id, *manifest)), true);
     return waitForAgreement(*m_impl, [] { return true; });  // The run has started, so this wait cannot be canceled.
 }
@@ -265,10 +254,7 @@ Result<std::unique_ptr<Run>> NodeAgent::observe(DatasetPtr dataset, const std::s
     if (!now.roles.observer || !commandLog) {
         return now.roles.observer ? noRunError() : missingRoleError(now.self, "observer");
     }
-    if (const Result<DatasetProfile> fits = profileDatasetForRun(*commandLog, now.self, Placement::kObserver, dataset);
-        !fits) {
-        return fits.error();
-    }
+    GOSSIP_TRY(profileDatasetForRun(*commandLog, now.self, Placement::kObserver, dataset));
     Scenario scenario = commandLog->run.scenario;
     scenario.dataset.path = dataPath;
     options.waitWhenStalled = true;

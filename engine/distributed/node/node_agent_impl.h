@@ -57,29 +57,29 @@ private:
 
     void poll();
     distributed::RejectReason handleMessage(const transport::PeerInfo& from, const transport::WireMessage& wireMessage)
-        REQUIRES(m_mutex);
-    void handleHeartbeat(const ReceivedHeartbeat& other) REQUIRES(m_mutex);
+        GOSSIP_REQUIRES(m_mutex);
+    void handleHeartbeat(const ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
     distributed::RejectReason handlePayload(const transport::PeerInfo& from, std::uint64_t run,
-                                            const distributed::RunManifest& manifest) REQUIRES(m_mutex);
-    distributed::RejectReason handlePayload(const distributed::LogEntries& entries) REQUIRES(m_mutex);
-    void replaceRunIfNewer(const CommandLogPtr& runLog) REQUIRES(m_mutex);
-    void sendHeartbeats() REQUIRES(m_mutex);
-    void bringUpToDate(const ReceivedHeartbeat& other) REQUIRES(m_mutex);
+                                            const distributed::RunManifest& manifest) GOSSIP_REQUIRES(m_mutex);
+    distributed::RejectReason handlePayload(const distributed::LogEntries& entries) GOSSIP_REQUIRES(m_mutex);
+    void replaceRunIfNewer(const CommandLogPtr& runLog) GOSSIP_REQUIRES(m_mutex);
+    void sendHeartbeats() GOSSIP_REQUIRES(m_mutex);
+    void bringUpToDate(const ReceivedHeartbeat& other) GOSSIP_REQUIRES(m_mutex);
     void send(transport::ProcessId to, const CommandLogPtr& about, distributed::Payload payload);
-    void requestHeartbeat() REQUIRES(m_mutex);
-    [[nodiscard]] bool isConnected(const ReceivedHeartbeat& node) const REQUIRES(m_mutex)
+    void requestHeartbeat() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isConnected(const ReceivedHeartbeat& node) const GOSSIP_REQUIRES(m_mutex)
     {
         return m_peers.contains(node.peer.process);
     }
-    [[nodiscard]] bool isNewest(std::uint64_t run) const REQUIRES(m_mutex)
+    [[nodiscard]] bool isNewest(std::uint64_t run) const GOSSIP_REQUIRES(m_mutex)
     {
         return m_commandLog && m_commandLog->run.id == run;
     }
-    [[nodiscard]] NodesSpec spec() const REQUIRES(m_mutex)
+    [[nodiscard]] NodesSpec spec() const GOSSIP_REQUIRES(m_mutex)
     {
         return m_commandLog ? m_commandLog->run.scenario.nodes : NodesSpec();
     }
-    [[nodiscard]] std::vector<PcStatus> pcs() const REQUIRES(m_mutex);
+    [[nodiscard]] std::vector<PcStatus> pcs() const GOSSIP_REQUIRES(m_mutex);
 
     /// Used only by m_thread, except for its immutable and thread-safe members.
     const std::shared_ptr<transport::Mesh> m_mesh;
@@ -88,23 +88,23 @@ private:
     const transport::Signer m_signer;
 
     mutable Mutex m_mutex;
-    std::vector<transport::Member> m_members GUARDED_BY(m_mutex);
-    std::map<std::string, std::string> m_incompatibleVersions GUARDED_BY(m_mutex);
-    transport::Mesh::RejectingAddresses m_rejectingAddresses GUARDED_BY(m_mutex);
-    std::map<transport::ProcessId, transport::PeerInfo> m_peers GUARDED_BY(m_mutex);
+    std::vector<transport::Member> m_members GOSSIP_GUARDED_BY(m_mutex);
+    std::map<std::string, std::string> m_incompatibleVersions GOSSIP_GUARDED_BY(m_mutex);
+    transport::Mesh::RejectingAddresses m_rejectingAddresses GOSSIP_GUARDED_BY(m_mutex);
+    std::map<transport::ProcessId, transport::PeerInfo> m_peers GOSSIP_GUARDED_BY(m_mutex);
     /// By member name: the one process that is accepted as that member's node.
-    std::map<std::string, ReceivedHeartbeat> m_nodes GUARDED_BY(m_mutex);
-    distributed::Heartbeat m_ownHeartbeat GUARDED_BY(m_mutex);
-    double m_lastHeartbeatS GUARDED_BY(m_mutex) = 0.0;
-    double m_duplicateWarningUntilS GUARDED_BY(m_mutex) = 0.0;
-    double m_announcesUntilS GUARDED_BY(m_mutex) = 0.0;
-    CommandLogPtr m_commandLog GUARDED_BY(m_mutex);
-    std::size_t m_entriesSent GUARDED_BY(m_mutex) = 0;
-    std::shared_ptr<distributed::DistributedSession> m_session GUARDED_BY(m_mutex);
-    CommandLogPtr m_proposal GUARDED_BY(m_mutex);
-    transport::ProcessId m_proposer GUARDED_BY(m_mutex) = 0;  ///< The process that is waiting for a reply, or 0.
+    std::map<std::string, ReceivedHeartbeat> m_nodes GOSSIP_GUARDED_BY(m_mutex);
+    distributed::Heartbeat m_ownHeartbeat GOSSIP_GUARDED_BY(m_mutex);
+    double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    double m_duplicateWarningUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    double m_announcesUntilS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    CommandLogPtr m_commandLog GOSSIP_GUARDED_BY(m_mutex);
+    std::size_t m_entriesSent GOSSIP_GUARDED_BY(m_mutex) = 0;
+    std::shared_ptr<distributed::DistributedSession> m_session GOSSIP_GUARDED_BY(m_mutex);
+    CommandLogPtr m_proposal GOSSIP_GUARDED_BY(m_mutex);
+    transport::ProcessId m_proposer GOSSIP_GUARDED_BY(m_mutex) = 0;  ///< The process that is waiting for a reply, or 0.
     /// Replies to m_proposal: on a node its own, on a controller all received so far.
-    ProposalReplies m_replies GUARDED_BY(m_mutex);
+    ProposalReplies m_replies GOSSIP_GUARDED_BY(m_mutex);
     std::jthread m_thread;
 };
 

@@ -82,9 +82,7 @@ Result<void> NodeService::restoreUnfinishedRun()
                      {unfinishedRunFile()});
     }
     const Result<CommandLogPtr> commandLog = CommandLog::create(manifest.run, std::get<RunManifest>(manifest.payload));
-    if (!commandLog) {
-        return commandLog.error();
-    }
+    GOSSIP_TRY(commandLog);
     m_restoredLog = *commandLog;
     m_runFolder = folder;
     for (const LogEntry& entry : std::get<LogEntries>(orders.payload)) {
@@ -145,9 +143,7 @@ Result<DatasetProfile> NodeService::prepare(const CommandLog& commandLog)
 
 Result<void> NodeService::joinRun(int host)
 {
-    if (const Result<DatasetProfile> fits = prepare(*m_commandLog); !fits) {
-        return fits.error();
-    }
+    GOSSIP_TRY(prepare(*m_commandLog));
     const Scenario scenario = localScenario(*m_commandLog);
     const fs::path folder(m_options.folder);
     std::error_code ignored;
@@ -271,13 +267,9 @@ Result<void> NodeAgent::serve(const NodeOptions& options)
     fs::create_directories(options.folder, failure);
     const auto lock =
         failure ? platform::fileError(options.folder, failure) : platform::FolderLock::acquire(options.folder);
-    if (!lock) {
-        return lock.error();
-    }
+    GOSSIP_TRY(lock);
     NodeService node(*m_impl, options);
-    if (Result<void> recalled = options.resume ? node.restoreUnfinishedRun() : Result<void>(); !recalled) {
-        return recalled;
-    }
+    GOSSIP_TRY(options.resume ? node.restoreUnfinishedRun() : Result<void>());
     while (options.shouldContinue()) {
         node.poll();
         std::this_thread::sleep_for(std::chrono::milliseconds(40));

@@ -85,9 +85,7 @@ std::string formatSampleShape(const ImageShape& shape)
 Result<Scenario> makeDistributedScenario(Scenario scenario, const std::vector<std::string>& pcs)
 {
     if (scenario.clock == Clock::simulated) {
-        if (Result<void> set = setFieldValue(scenario, "clock", "\"live\""); !set) {
-            return set.error();
-        }
+        GOSSIP_TRY(setFieldValue(scenario, "clock", "\"live\""));
     }
     scenario.clock = Clock::distributed;
     scenario.dataset.path.clear();

@@ -11,9 +11,7 @@ namespace gossip::distributed {
 Result<std::shared_ptr<CommandLog>> CommandLog::create(std::uint64_t id, RunManifest runManifest)
 {
     Result<Scenario> scenario = parseScenario(runManifest.scenario);
-    if (!scenario) {
-        return scenario.error();
-    }
+    GOSSIP_TRY(scenario);
     // A dataset path is refused: it would let another PC make this one read any folder.
     if (id == 0 || scenario->clock != Clock::distributed || scenario->nodes.hosts.empty() ||
         !scenario->dataset.path.empty()) {
@@ -61,9 +59,7 @@ Result<void> CommandLog::validateFaults(std::span<Fault> faults) const
     Scenario scenario = run.scenario;
     scenario.faults.assign(faults.begin(), faults.end());
     const Result<Scenario> checked = checkScenario(scenario);
-    if (!checked) {
-        return checked.error();
-    }
+    GOSSIP_TRY(checked);
     std::copy(checked->faults.begin(), checked->faults.end(), faults.begin());
     return {};
 }

@@ -51,9 +51,9 @@ private:
     Result<void> validateFaults(std::span<Fault> faults) const;
 
     mutable Mutex m_mutex;
-    LogEntries m_entries GUARDED_BY(m_mutex);
-    std::set<std::uint64_t> m_ids GUARDED_BY(m_mutex);
-    std::uint64_t m_digest GUARDED_BY(m_mutex) = 0;
+    LogEntries m_entries GOSSIP_GUARDED_BY(m_mutex);
+    std::set<std::uint64_t> m_ids GOSSIP_GUARDED_BY(m_mutex);
+    std::uint64_t m_digest GOSSIP_GUARDED_BY(m_mutex) = 0;
 };
 
 }  // namespace gossip::distributed

@@ -45,7 +45,7 @@ Cluster& DistributedSession::cluster() const
 
 void DistributedSession::withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act)
 {
-    const Attachment& run = *m_run;
+    const AttachedRun& run = *m_run;
     run.scheduler.runOnCluster([&](Outbox& outbox) {
         act({run.scheduler.cluster(), run.codec, run.scheduler.now(), outbox});
     });
@@ -382,7 +382,7 @@ void DistributedSession::drain()
     const Lock lock(m_mutex);
     const bool leaves = isLeaving();
     const double untilS = steadyS() + (leaves ? spec().silentS : spec().deadAfterS);
-    const auto waitFor = [&](SessionPhase ofOthers) REQUIRES(m_mutex) {
+    const auto waitFor = [&](SessionPhase ofOthers) GOSSIP_REQUIRES(m_mutex) {
         while (!(m_channel.isIdle() && allHaveReached(ofOthers)) && !m_isAbandoned && steadyS() < untilS) {
             m_ticked.waitFor(m_mutex, kSessionPollInterval);
         }

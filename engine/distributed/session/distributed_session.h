@@ -88,31 +88,33 @@ private:
     [[nodiscard]] const std::string& nameOf(int host) const { return spec().hosts[std::size_t(host)].first; }
     [[nodiscard]] bool holds(int host, int node) const;
     [[nodiscard]] bool isInitialNode() const;
-    [[nodiscard]] Cluster& cluster() const REQUIRES(m_mutex);
-    void withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act) REQUIRES(m_mutex);
-    void applyNewEntries() REQUIRES(m_mutex);
-    void setHostState(int host, PcState state) REQUIRES(m_mutex);
-    void setPhase(SessionPhase phase) REQUIRES(m_mutex);
-    [[nodiscard]] bool isLeaving() const REQUIRES(m_mutex);
-    [[nodiscard]] bool mayJoin(double waitedS) const REQUIRES(m_mutex);
-    [[nodiscard]] bool allHaveReached(SessionPhase phase) const REQUIRES(m_mutex);
-    [[nodiscard]] WeightBalance computeBalance() REQUIRES(m_mutex);
-    [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances() const REQUIRES(m_mutex);
-    void recordCut(std::uint64_t hostIndex) REQUIRES(m_mutex);
-    void detectPartition() REQUIRES(m_mutex);
-    void beginSnapshot() REQUIRES(m_mutex);
+    [[nodiscard]] Cluster& cluster() const GOSSIP_REQUIRES(m_mutex);
+    void withChannelContext(const std::function<void(const ReliableChannel::CallContext&)>& act)
+        GOSSIP_REQUIRES(m_mutex);
+    void applyNewEntries() GOSSIP_REQUIRES(m_mutex);
+    void setHostState(int host, PcState state) GOSSIP_REQUIRES(m_mutex);
+    void setPhase(SessionPhase phase) GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool isLeaving() const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool mayJoin(double waitedS) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] bool allHaveReached(SessionPhase phase) const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] WeightBalance computeBalance() GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] std::map<ProcessId, WeightBalance> finalBalances() const GOSSIP_REQUIRES(m_mutex);
+    void recordCut(std::uint64_t hostIndex) GOSSIP_REQUIRES(m_mutex);
+    void detectPartition() GOSSIP_REQUIRES(m_mutex);
+    void beginSnapshot() GOSSIP_REQUIRES(m_mutex);
 
     // Sending and receiving status reports.
-    void sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue) REQUIRES(m_mutex);
-    [[nodiscard]] StatusReport makeReport() const REQUIRES(m_mutex);
-    [[nodiscard]] ObserverDetails takeDetails() REQUIRES(m_mutex);
+    void sendReports(const std::map<ProcessId, transport::PeerInfo>& peers, bool isHeartbeatDue)
+        GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] StatusReport makeReport() const GOSSIP_REQUIRES(m_mutex);
+    [[nodiscard]] ObserverDetails takeDetails() GOSSIP_REQUIRES(m_mutex);
     [[nodiscard]] bool isValid(int host, const StatusReport& report) const;
     [[nodiscard]] bool isValid(int host, const ObserverDetails& details) const;
-    void handleReport(int host, ProcessId from, const StatusReport& report) REQUIRES(m_mutex);
-    bool catchUpWith(const StatusReport& report) REQUIRES(m_mutex);
-    void synchronizeClock(RemoteProcess& host) REQUIRES(m_mutex);
-    void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) REQUIRES(m_mutex);
-    void forwardToListener(const ObserverDetails& details) REQUIRES(m_mutex);
+    void handleReport(int host, ProcessId from, const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
+    bool catchUpWith(const StatusReport& report) GOSSIP_REQUIRES(m_mutex);
+    void synchronizeClock(RemoteProcess& host) GOSSIP_REQUIRES(m_mutex);
+    void addTrafficCounts(RemoteProcess& host, const ObserverDetails& details) GOSSIP_REQUIRES(m_mutex);
+    void forwardToListener(const ObserverDetails& details) GOSSIP_REQUIRES(m_mutex);
 
     const std::shared_ptr<transport::Wire> m_wire;
     const std::shared_ptr<CommandLog> m_commandLog;
@@ -122,28 +124,30 @@ private:
 
     mutable Mutex m_mutex;
     ConditionVariable m_ticked;
-    MessageSender m_sender GUARDED_BY(m_mutex);
-    std::optional<AttachedRun> m_run GUARDED_BY(m_mutex);
-    std::optional<SnapshotCollector> m_snapshots GUARDED_BY(m_mutex);
-    std::vector<RemoteProcess> m_hosts GUARDED_BY(m_mutex);
-    std::map<ProcessId, RemoteProcess> m_observers GUARDED_BY(m_mutex);
-    SessionPhase m_phase GUARDED_BY(m_mutex) = SessionPhase::waiting;
-    bool m_isAbandoned GUARDED_BY(m_mutex) = false;
-    bool m_isStopped GUARDED_BY(m_mutex) = false;  ///< Stopped by a log entry.
-    std::size_t m_appliedCount GUARDED_BY(m_mutex) = 0;
-    std::set<std::uint64_t> m_appliedIds GUARDED_BY(m_mutex);
-    double m_resumedS GUARDED_BY(m_mutex) = 0.0;
-    double m_initialWeight GUARDED_BY(m_mutex) = 0.0;
-    std::optional<WeightBalance> m_balance GUARDED_BY(m_mutex);
-    ObserverDetails m_pendingDetails GUARDED_BY(m_mutex);
-    std::vector<bool> m_reportedLiving GUARDED_BY(m_mutex);  ///< By node. Clearing it forces a report to all processes.
-    double m_lastHeartbeatS GUARDED_BY(m_mutex) = 0.0;
-    double m_snapshotStartS GUARDED_BY(m_mutex) = 0.0;
-    std::uint64_t m_requestedCut GUARDED_BY(m_mutex) = 0;
-    double m_lastFullyConnectedS GUARDED_BY(m_mutex) = 0.0;  ///< When the reachable PCs last all heard from each other.
-    bool m_isPartitioned GUARDED_BY(m_mutex) = false;
-    double m_lastDetailsS GUARDED_BY(m_mutex) = 0.0;
-    std::vector<PcStatus> m_pcs GUARDED_BY(m_mutex);
+    MessageSender m_sender GOSSIP_GUARDED_BY(m_mutex);
+    std::optional<AttachedRun> m_run GOSSIP_GUARDED_BY(m_mutex);
+    std::optional<SnapshotCollector> m_snapshots GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<RemoteProcess> m_hosts GOSSIP_GUARDED_BY(m_mutex);
+    std::map<ProcessId, RemoteProcess> m_observers GOSSIP_GUARDED_BY(m_mutex);
+    SessionPhase m_phase GOSSIP_GUARDED_BY(m_mutex) = SessionPhase::waiting;
+    bool m_isAbandoned GOSSIP_GUARDED_BY(m_mutex) = false;
+    bool m_isStopped GOSSIP_GUARDED_BY(m_mutex) = false;  ///< Stopped by a log entry.
+    std::size_t m_appliedCount GOSSIP_GUARDED_BY(m_mutex) = 0;
+    std::set<std::uint64_t> m_appliedIds GOSSIP_GUARDED_BY(m_mutex);
+    double m_resumedS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    double m_initialWeight GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    std::optional<WeightBalance> m_balance GOSSIP_GUARDED_BY(m_mutex);
+    ObserverDetails m_pendingDetails GOSSIP_GUARDED_BY(m_mutex);
+    std::vector<bool>
+        m_reportedLiving GOSSIP_GUARDED_BY(m_mutex);  ///< By node. Clearing it forces a report to all processes.
+    double m_lastHeartbeatS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    double m_snapshotStartS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    std::uint64_t m_requestedCut GOSSIP_GUARDED_BY(m_mutex) = 0;
+    double m_lastFullyConnectedS GOSSIP_GUARDED_BY(m_mutex) =
+        0.0;  ///< When the reachable PCs last all heard from each other.
+    bool m_isPartitioned GOSSIP_GUARDED_BY(m_mutex) = false;
+    double m_lastDetailsS GOSSIP_GUARDED_BY(m_mutex) = 0.0;
+    std::vector<PcStatus> m_pcs GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip::distributed

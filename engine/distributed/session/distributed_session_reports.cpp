@@ -107,7 +107,7 @@ void DistributedSession::sendReports(const std::map<ProcessId, transport::PeerIn
         return;
     }
     StatusReport outgoing = makeReport();
-    const auto send = [&](ProcessId to, const RemoteProcess& partner) REQUIRES(m_mutex) {
+    const auto send = [&](ProcessId to, const RemoteProcess& partner) GOSSIP_REQUIRES(m_mutex) {
         outgoing.echoS = partner.lastReportS > 0.0
                              ? std::optional(partner.report.stampS + outgoing.stampS - partner.lastReportS)
                              : std::nullopt;

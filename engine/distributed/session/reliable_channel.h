@@ -99,8 +99,8 @@ private:
     std::deque<PendingOffer> m_offers;  ///< Granted in order of arrival.
     std::vector<std::atomic<int>> m_waiting;
     mutable Mutex m_mutex;
-    Outbox m_posted GUARDED_BY(m_mutex);
-    bool m_isClosed GUARDED_BY(m_mutex) = false;
+    Outbox m_posted GOSSIP_GUARDED_BY(m_mutex);
+    bool m_isClosed GOSSIP_GUARDED_BY(m_mutex) = false;
 };
 
 /// Computes the sum-weight account of the whole run from the balances of the surviving processes. The weight of the

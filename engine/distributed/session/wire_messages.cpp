@@ -10,6 +10,7 @@ static constexpr CorruptMode lastOf(CorruptMode) { return CorruptMode::labelFlip
 static constexpr FaultKind lastOf(FaultKind) { return FaultKind::probability; }
 static constexpr ReplicaState lastOf(ReplicaState) { return ReplicaState::diverged; }
 static constexpr MessageStatus lastOf(MessageStatus) { return MessageStatus::rejected; }
+static constexpr FlowCommand lastOf(FlowCommand) { return FlowCommand::reached; }
 static constexpr PcState lastOf(PcState) { return PcState::refused; }
 static auto fieldsOf(EndFaults& v) { return std::tie(v.faultIds); }
 static auto fieldsOf(Event& v) { return std::tie(v.kind, v.worker, v.from, v.counted); }
@@ -32,7 +33,6 @@ static auto fieldsOf(UndoCommand& v) { return std::tie(v.number); }
 
 namespace gossip::distributed {
 
-static constexpr FlowCommand lastOf(FlowCommand) { return FlowCommand::reached; }
 static constexpr SessionPhase lastOf(SessionPhase) { return SessionPhase::left; }
 static auto fieldsOf(ProposalReply& v) { return std::tie(v.profileOrProblem); }
 static auto fieldsOf(WeightBalance& v) { return std::tie(v.initial, v.held, v.gone, v.netSent); }

@@ -36,7 +36,7 @@ private:
     static constexpr std::size_t kMaxSpareBuffers = 2;
     struct FreeList {
         Mutex mutex;
-        std::vector<std::string> spare GUARDED_BY(mutex);
+        std::vector<std::string> spare GOSSIP_GUARDED_BY(mutex);
     };
     std::shared_ptr<FreeList> m_freeList = std::make_shared<FreeList>();
 };

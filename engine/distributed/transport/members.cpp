@@ -88,9 +88,7 @@ Result<void> editMemberList(const std::string& folder,
         return error(GOSSIP_TEXT("%1 is not the folder of a cluster's owner: it has no readable owner.key."), {folder});
     }
     const Result<platform::FolderLock> lock = platform::FolderLock::acquire(folder);
-    if (!lock) {
-        return lock.error();
-    }
+    GOSSIP_TRY(lock);
     const ClusterOwner owner(seed);
     Result<MemberList> list =
         MemberList::read(platform::readFile(folder + kListFile, MemberList::kMaxBytes).value_or(""), owner.key());
@@ -172,9 +170,7 @@ Result<void> checkInitialMembers(const std::vector<std::string>& names)
     list.members.emplace_back().name = kOwnerName;
     for (const std::string& name : names) {
         const Result<void> named = checkNewName(name, list);
-        if (Result<void> free = named ? requirePathUnused(defaultMemberFileName(name)) : named; !free) {
-            return free;
-        }
+        GOSSIP_TRY(named ? requirePathUnused(defaultMemberFileName(name)) : named);
         list.members.emplace_back().name = name;
     }
     return {};
@@ -182,9 +178,7 @@ Result<void> checkInitialMembers(const std::vector<std::string>& names)
 
 Result<void> createCluster(const std::string& folder)
 {
-    if (Result<void> free = requirePathUnused(folder); !free) {
-        return free;
-    }
+    GOSSIP_TRY(requirePathUnused(folder));
     std::error_code failure;
     std::filesystem::create_directories(folder, failure);
     if (failure || sodium_init() < 0) {
@@ -207,17 +201,13 @@ Result<void> inviteMember(const std::string& folder, const Invitation& invitatio
     constexpr double kDayS = 86400.0;
     const Result<std::string> address =
         invitation.address.empty() ? std::string() : transport::normalizeAddress(invitation.address);
-    if (!address) {
-        return address.error();
-    }
+    GOSSIP_TRY(address);
     return editMemberList(folder, [&](const ClusterOwner& owner, MemberList& list) -> Result<void> {
         // Create the file empty first and fill it last, so that no key is written to a file before the list assigns it.
         Result<void> done = checkNewName(invitation.name, list);
         done = done ? requirePathUnused(file) : done;
         done = done ? platform::writeFileAtomically(file, {}) : done;
-        if (!done) {
-            return done;
-        }
+        GOSSIP_TRY(done);
         const std::size_t index = list.members.size();
         const auto expires =
             std::int64_t(invitation.days != 0 ? transport::unixTimeS() + invitation.days * kDayS : 0.0);

@@ -42,18 +42,14 @@ Mesh::Mesh(MemberFile file, std::string path)
 Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
 {
     Result<MemberFile> file = MemberFile::read(options.memberFile);
-    if (!file) {
-        return file.error();
-    }
+    GOSSIP_TRY(file);
     if (zmq_has("curve") == 0) {
         return error(GOSSIP_TEXT("This system's ZeroMQ cannot encrypt (CURVE), so no other PC is spoken to."));
     }
     std::unique_ptr<Mesh> mesh(new Mesh(std::move(*file), options.memberFile));
     for (const std::string& peer : options.peers) {
         const Result<std::string> address = normalizeAddress(peer);
-        if (!address) {
-            return address.error();
-        }
+        GOSSIP_TRY(address);
         // Stagger the attempts: the first node that answers supplies the others' keys.
         const double staggerS = kHeartbeatS * double(mesh->m_dialTargets.size());
         mesh->m_dialTargets[*address].isConfigured = true;
@@ -62,10 +58,7 @@ Result<std::unique_ptr<Mesh>> Mesh::open(const MeshOptions& options)
     if (options.beacon) {
         mesh->m_beacon.emplace(options.interface);
     }
-    if (Result<void> listens = options.port ? mesh->listen(*options.port, options.interface) : Result<void>();
-        !listens) {
-        return listens.error();
-    }
+    GOSSIP_TRY(options.port ? mesh->listen(*options.port, options.interface) : Result<void>());
     return mesh;
 }
 

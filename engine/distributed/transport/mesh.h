@@ -137,7 +137,7 @@ private:
     Socket m_wakeReceiver;
     std::atomic<bool> m_isWakePending{false};
     Mutex m_wakeMutex;
-    Socket m_wakeSender GUARDED_BY(m_wakeMutex);
+    Socket m_wakeSender GOSSIP_GUARDED_BY(m_wakeMutex);
     std::optional<Beacon> m_beacon;
     std::map<std::string, DialTarget> m_dialTargets;  ///< By address.
     std::map<ConnectionKey, Connection> m_connections;

@@ -37,7 +37,7 @@ struct WindowVectors {
 void copyTransposed(const float* from, std::size_t fromStep, float* to, std::size_t toStep, std::size_t rows,
                     std::size_t columns)
 {
-    using Four [[gnu::alignArenaSize(alignof(float))]] = Lanes<4>::Floats;
+    using Four [[gnu::aligned(alignof(float))]] = Lanes<4>::Floats;
     const std::size_t wholeRows = rows / 4 * 4;
     const std::size_t wholeColumns = columns / 4 * 4;
     for (std::size_t y = 0; y < wholeRows; y += 4) {

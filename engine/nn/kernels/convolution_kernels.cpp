@@ -223,7 +223,7 @@ GOSSIP_KERNEL void addSomeOfProduct(const SparseRows& sparse, const DenseRows& f
                                     const DenseRows& toRows, float* to)
 {
     using Floats = typename Lanes<N>::Floats;
-    using Anywhere [[gnu::alignArenaSize(alignof(float))]] = Floats;
+    using Anywhere [[gnu::aligned(alignof(float))]] = Floats;
     const float* read[Count];
     GOSSIP_UNROLL
     for (std::size_t v = 0; v < Count; ++v) {

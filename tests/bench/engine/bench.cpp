@@ -23,13 +23,9 @@ Result<void> measureModel(BenchSession& session, BenchReport& report, const Benc
         return {};
     }
     const Result<RunSetup> setup = prepareBenchRun(subject);
-    if (!setup) {
-        return setup.error();
-    }
+    GOSSIP_TRY(setup);
     const Result<StepTime> step = measureStep(session, *setup, seconds);
-    if (!step) {
-        return step.error();
-    }
+    GOSSIP_TRY(step);
     report.steps.push_back(*step);
     if (subject.precision == Precision::f32 && !report.multiplyAdds.empty()) {
         report.steps.back().physicalLimitS =
@@ -49,9 +45,7 @@ Result<void> measurePart(BenchSession& session, const std::string& what, Part pa
         return {};
     }
     auto measured = part();
-    if (!measured) {
-        return measured.error();
-    }
+    GOSSIP_TRY(measured);
     if (session.shouldContinue()) {
         keep(std::move(*measured));
     }
@@ -119,16 +113,12 @@ Result<BenchReport> runBenchmarks(const BenchOptions& options, const BenchProgre
     nn::useOneThread();
     BenchReport report;
     report.threads = options.threads > 0 ? options.threads : platform::coreCount();
-    if (const Result<void> enough = checkThreadsAvailable(report.threads); !enough) {
-        return enough.error();
-    }
+    GOSSIP_TRY(checkThreadsAvailable(report.threads));
     report.machine = platform::cpuDescription();
     report.versions = versions();
     report.hasBf16 = nn::supportsPrecision(Precision::bf16);
     BenchSession session(progress, options.stepsOnly ? kExpectedSecondsStepsOnly : kExpectedSecondsFull);
-    if (const Result<void> done = measureAll(session, report, options.stepsOnly); !done) {
-        return done.error();
-    }
+    GOSSIP_TRY(measureAll(session, report, options.stepsOnly));
     report.isComplete = session.shouldContinue();
     report.quiet = session.backgroundLoad();
     return report;

@@ -93,9 +93,7 @@ Result<ScalingRow> measureRun(BenchSession& session, const Scenario& scenario, c
                               double seconds)
 {
     const auto run = Run::start(scenario, data, {.folder = {}, .threads = threads});
-    if (!run) {
-        return run.error();
-    }
+    GOSSIP_TRY(run);
     const auto workers = std::uint64_t(scenario.workers.count);
     ProgressSample first = waitForNextStep(session, **run, {});
     while (session.shouldContinue() && first.steps < kWarmUpSteps * workers) {
@@ -142,18 +140,14 @@ Result<ScalingReport> measureScaling(BenchSession& session, const BenchCase& sub
     }
     const DatasetPtr data = makeRandomDataset(subject, subject.batch * 64, kTestImages);
     const auto setup = prepareBenchRun(subject);
-    if (!setup) {
-        return setup.error();
-    }
+    GOSSIP_TRY(setup);
     const double turnS = seconds / (kTurns * double(scaling.rows.size() + 2));
     double one = 0.0;
     double all = 0.0;
     for (int turn = 0; turn < kTurns; ++turn) {
         for (ScalingRow& row : scaling.rows) {
             const auto reached = measureRun(session, scenarioOf(subject, row.workers, 0.1), data, row.threads, turnS);
-            if (!reached) {
-                return reached.error();
-            }
+            GOSSIP_TRY(reached);
             if (reached->imagesPerSecond > row.imagesPerSecond) {
                 row = *reached;
             }
@@ -175,9 +169,7 @@ Result<MemoryReport> measureMemory(BenchSession& session, int threads)
     const DatasetPtr data = makeRandomDataset(kEasgdCnn, kEasgdCnn.batch * kWorkers.back(), kTestImages);
     {
         const auto setup = prepareRun(scenarioOf(kEasgdCnn, 1, 0.0), data, 1);
-        if (!setup) {
-            return setup.error();
-        }
+        GOSSIP_TRY(setup);
         const std::size_t before = platform::processUsage().residentBytes;
         const nn::ExecutionSlot slot(setup->net);
         memory.slot = platform::processUsage().residentBytes - before;
@@ -188,9 +180,7 @@ Result<MemoryReport> measureMemory(BenchSession& session, int threads)
     std::array<std::size_t, 2> resident{};
     for (std::size_t i = 0; i < kWorkers.size() && session.shouldContinue(); ++i) {
         const auto run = Run::start(scenarioOf(kEasgdCnn, kWorkers[i], 0.1), data, {.folder = {}, .threads = threads});
-        if (!run) {
-            return run.error();
-        }
+        GOSSIP_TRY(run);
         ProgressSample progressed;
         while (session.shouldContinue() && progressed.steps < std::uint64_t(kWorkers[i] / 4)) {
             progressed = waitForNextStep(session, **run, progressed);

@@ -6,6 +6,8 @@
 #include "tests/support/simulated_rig.h"
 #include "tests/support/simulated_runs.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QElapsedTimer>
 #include <QTest>
 

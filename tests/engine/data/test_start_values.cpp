@@ -5,6 +5,7 @@
 #include <gossip/core/philox.h>
 #include <gossip/data/start_values.h>
 #include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTest>
 

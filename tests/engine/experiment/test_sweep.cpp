@@ -6,6 +6,7 @@
 
 #include <gossip/experiment/sweep.h>
 #include <gossip/run_store/summary_writer.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTest>
 

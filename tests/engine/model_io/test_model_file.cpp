@@ -6,6 +6,7 @@
 #include "tests/support/watched_run.h"
 
 #include <gossip/model_io/model_file.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTemporaryDir>
 #include <QtTest>

@@ -3,6 +3,8 @@
 #include "tests/support/drifting_rig.h"
 #include "tests/support/mutated_json.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QTest>
 
 #include <fstream>

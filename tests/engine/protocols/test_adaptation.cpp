@@ -4,6 +4,7 @@
 #include "tests/support/protocol_rig.h"
 
 #include <gossip/scenario/fields.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTest>
 

@@ -4,6 +4,7 @@
 #include "tests/support/seeds.h"
 
 #include <gossip/protocols/catalog.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTest>
 

@@ -5,6 +5,7 @@
 
 #include <gossip/run/failure.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QTemporaryDir>

@@ -4,6 +4,7 @@
 #include "tests/support/watched_run.h"
 
 #include <gossip/metrics/inspection.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDir>
 #include <QFile>

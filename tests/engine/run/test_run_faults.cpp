@@ -3,6 +3,8 @@
 #include "tests/support/faults.h"
 #include "tests/support/watched_run.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QTest>
 
 #include <algorithm>

@@ -7,6 +7,7 @@
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/parser.h>
 
 #include <QTest>
 

@@ -5,6 +5,7 @@
 #include "tests/support/run_files.h"
 
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/parser.h>
 
 #include <QDir>
 

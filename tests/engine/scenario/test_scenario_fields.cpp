@@ -5,6 +5,7 @@
 
 #include <gossip/protocols/catalog.h>
 #include <gossip/scenario/key_labels.h>
+#include <gossip/scenario/parser.h>
 #include <gossip/spec/scenario.h>
 
 #include <QTest>

@@ -14,6 +14,7 @@
 #include <gossip/metrics/derived_metrics.h>
 #include <gossip/model_io/provenance.h>
 #include <gossip/run_store/run_files.h>
+#include <gossip/scenario/parser.h>
 
 #include <QApplication>
 #include <QClipboard>

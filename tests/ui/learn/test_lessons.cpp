@@ -14,6 +14,8 @@
 #include "ui/run/run_page.h"
 #include "ui/run/timeline/fault_strip.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QAbstractButton>
 #include <QAccessible>
 #include <QApplication>

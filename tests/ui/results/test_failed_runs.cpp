@@ -6,6 +6,8 @@
 #include "ui/import/import_page.h"
 #include "ui/results/failure_panel.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>

@@ -9,6 +9,8 @@
 #include "ui/run/timeline/timeline.h"
 #include "ui/session/workspace.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDoubleSpinBox>

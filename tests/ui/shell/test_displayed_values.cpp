@@ -18,6 +18,8 @@
 #include "ui/run/timeline/fault_strip.h"
 #include "ui/run/timeline/run_editor.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QDir>
 #include <QDoubleSpinBox>
 #include <QFileDialog>

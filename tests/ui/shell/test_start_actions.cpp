@@ -6,6 +6,8 @@
 #include "ui/results/export_panel.h"
 #include "ui/session/import_session.h"
 
+#include <gossip/scenario/parser.h>
+
 #include <QComboBox>
 #include <QDir>
 #include <QImage>

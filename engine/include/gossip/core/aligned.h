@@ -63,7 +63,7 @@ private:
 
     std::size_t m_size;
     Mutex m_mutex;
-    std::vector<std::unique_ptr<FlatArray>> m_free GUARDED_BY(m_mutex);
+    std::vector<std::unique_ptr<FlatArray>> m_free GOSSIP_GUARDED_BY(m_mutex);
 };
 
 }  // namespace gossip

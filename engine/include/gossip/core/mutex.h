@@ -11,19 +11,21 @@
 #define GOSSIP_THREAD_ANNOTATION(x) __attribute__((x))
 #else
 #define GOSSIP_THREAD_ANNOTATION(x)
-#endif #define GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(guarded_by(mutex))      // Access needs the lock.
-#define PT_GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(pt_guarded_by(mutex))       // Guards the pointee.
-#define REQUIRES(...) GOSSIP_THREAD_ANNOTATION(requires_capability(__VA_ARGS__))  // Caller holds the lock.
-#define ACQUIRE(...) GOSSIP_THREAD_ANNOTATION(acquire_capability(__VA_ARGS__))
-#define RELEASE(...) GOSSIP_THREAD_ANNOTATION(release_capability(__VA_ARGS__))
+#endif
+
+#define GOSSIP_GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(guarded_by(mutex))             // Access needs the lock.
+#define GOSSIP_PT_GUARDED_BY(mutex) GOSSIP_THREAD_ANNOTATION(pt_guarded_by(mutex))       // Guards the pointee.
+#define GOSSIP_REQUIRES(...) GOSSIP_THREAD_ANNOTATION(requires_capability(__VA_ARGS__))  // Caller holds the lock.
+#define GOSSIP_ACQUIRE(...) GOSSIP_THREAD_ANNOTATION(acquire_capability(__VA_ARGS__))
+#define GOSSIP_RELEASE(...) GOSSIP_THREAD_ANNOTATION(release_capability(__VA_ARGS__))
 
 namespace gossip {
 
 /// A std::mutex annotated for clang's thread safety analysis. Use Lock to lock it.
 class GOSSIP_THREAD_ANNOTATION(capability("mutex")) Mutex {
 public:
-    void lock() ACQUIRE() { m_mutex.lock(); }
-    void unlock() RELEASE() { m_mutex.unlock(); }
+    void lock() GOSSIP_ACQUIRE() { m_mutex.lock(); }
+    void unlock() GOSSIP_RELEASE() { m_mutex.unlock(); }
     /// Declares to the analysis that the mutex is held by a caller that clang cannot see. Does nothing at run time.
     void assertHeld() const GOSSIP_THREAD_ANNOTATION(assert_capability(this)) {}
 
@@ -35,8 +37,8 @@ private:
 /// Locks a mutex until the end of the scope.
 class GOSSIP_THREAD_ANNOTATION(scoped_lockable) Lock {
 public:
-    explicit Lock(Mutex& mutex) ACQUIRE(mutex) : m_mutex(mutex) { m_mutex.lock(); }
-    ~Lock() RELEASE() { m_mutex.unlock(); }
+    explicit Lock(Mutex& mutex) GOSSIP_ACQUIRE(mutex) : m_mutex(mutex) { m_mutex.lock(); }
+    ~Lock() GOSSIP_RELEASE() { m_mutex.unlock(); }
     Lock(const Lock&) = delete;
     Lock& operator=(const Lock&) = delete;
 
@@ -47,8 +49,11 @@ private:
 /// Releases a held mutex until the end of the scope.
 class GOSSIP_THREAD_ANNOTATION(scoped_lockable) ScopedUnlock {
 public:
-    explicit ScopedUnlock(Mutex& held) RELEASE(held) : m_mutex(held) { m_mutex.unlock(); }
-    ~ScopedUnlock() RELEASE() { m_mutex.lock(); }  // Clang uses RELEASE for the end of either kind of scope.
+    explicit ScopedUnlock(Mutex& held) GOSSIP_RELEASE(held) : m_mutex(held) { m_mutex.unlock(); }
+    ~ScopedUnlock() GOSSIP_RELEASE()
+    {
+        m_mutex.lock();
+    }  // Clang uses GOSSIP_RELEASE for the end of either kind of scope.
     ScopedUnlock(const ScopedUnlock&) = delete;
     ScopedUnlock& operator=(const ScopedUnlock&) = delete;
 
@@ -60,13 +65,13 @@ private:
 /// clang can see that the lock is held.
 class ConditionVariable {
 public:
-    void wait(Mutex& held) REQUIRES(held)
+    void wait(Mutex& held) GOSSIP_REQUIRES(held)
     {
         std::unique_lock lock(held.m_mutex, std::adopt_lock);
         m_condition.wait(lock);
         lock.release();
     }
-    void waitFor(Mutex& held, std::chrono::duration<double> timeout) REQUIRES(held)
+    void waitFor(Mutex& held, std::chrono::duration<double> timeout) GOSSIP_REQUIRES(held)
     {
         std::unique_lock lock(held.m_mutex, std::adopt_lock);
         m_condition.wait_for(lock, timeout);

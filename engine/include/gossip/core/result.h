@@ -10,6 +10,18 @@
 /// unchanged.
 #define GOSSIP_TEXT(text) text
 
+/// Evaluates a Result and, if it holds an error, returns that error from the enclosing function:
+///
+///     GOSSIP_TRY(validate(scenario));
+///     const Result<Topology> topology = Topology::make(spec, workers, seed);
+///     GOSSIP_TRY(topology);
+#define GOSSIP_TRY(...)                                                                                                \
+    do {                                                                                                               \
+        if (const auto& gossipTried = (__VA_ARGS__); !gossipTried) {                                                   \
+            return gossipTried.error();                                                                                \
+        }                                                                                                              \
+    } while (false)
+
 namespace gossip {
 
 /// A user-facing message, stored as an English template with the placeholders %1…%9 and their arguments.
