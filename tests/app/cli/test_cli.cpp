@@ -178,8 +178,8 @@ void TestCli::badInputIsOneSentenceAndExitTwo()
     QFETCH(QStringList, arguments);
     QFETCH(QString, reason);
     const Ended ended = cli(arguments);
-    QVERIFY2(ended.err.contains(reason) && ended.err.startsWith(QStringLiteral("gossiplab-cli: ")),
-             qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(reason), qPrintable(ended.err));
+    QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab-cli: ")), qPrintable(ended.err));
     QCOMPARE(ended.err.count(QLatin1Char('\n')), 1);
     QCOMPARE(ended.code, 2);
     QVERIFY(ended.out.isEmpty());
@@ -212,7 +212,8 @@ void TestCli::badDataIsOneSentenceAndExitTwo()
     idxfiles::writeDataset(data);
     idxfiles::write(data, file, content);
     const Ended ended = cli({"run", "small.json", "--set", "dataset.path=data", "--out", "results"});
-    QVERIFY2(ended.err.contains(reason) && ended.err.contains(file), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(reason), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(file), qPrintable(ended.err));
     QCOMPARE(ended.code, 2);
     QVERIFY(!QFile::exists(QStringLiteral("results")));
     QCOMPARE(cli({"run", "small.json", "--set", "dataset.path=nowhere"}).err,
@@ -226,12 +227,13 @@ void TestCli::foldersThatCannotTakeARunAreRefused()
     idxfiles::write(QDir(QStringLiteral("used")), QStringLiteral("precious.txt"), "old");
     const Ended used = cli({"run", "small.json", "--quiet", "--out", "used"});
     QCOMPARE(used.code, 2);
-    QVERIFY2(used.err.contains(QStringLiteral("used")) && used.err.count(QLatin1Char('\n')) == 1, qPrintable(used.err));
+    QVERIFY2(used.err.contains(QStringLiteral("used")), qPrintable(used.err));
+    QVERIFY2(used.err.count(QLatin1Char('\n')) == 1, qPrintable(used.err));
     QCOMPARE(QDir(QStringLiteral("used")).entryList(QDir::Files), QStringList{QStringLiteral("precious.txt")});
     const Ended unwritable = cli({"run", "small.json", "--quiet", "--out", "small.json/below"});
     QCOMPARE(unwritable.code, 2);
-    QVERIFY2(unwritable.err.contains(QStringLiteral("small.json")) && unwritable.err.count(QLatin1Char('\n')) == 1,
-             qPrintable(unwritable.err));
+    QVERIFY2(unwritable.err.contains(QStringLiteral("small.json")), qPrintable(unwritable.err));
+    QVERIFY2(unwritable.err.count(QLatin1Char('\n')) == 1, qPrintable(unwritable.err));
 }
 
 void TestCli::aFullDiskIsSaidAndFailsTheRun()
@@ -263,7 +265,8 @@ void TestCli::aFailedRunSaysWhatToTry()
                             "10 instead of 100."));
     QCOMPARE(jsonFile(QStringLiteral("r/summary.json"))[QStringLiteral("failure")], QJsonValue("diverged"));
     const QByteArray log = contentOf(QStringLiteral("r/log.jsonl"));
-    QVERIFY2(log.contains("\"what\":\"evaluation\"") && log.contains("\"failure\":\"diverged\""), log.constData());
+    QVERIFY2(log.contains("\"what\":\"evaluation\""), log.constData());
+    QVERIFY2(log.contains("\"failure\":\"diverged\""), log.constData());
 }
 
 void TestCli::diagnosticsTellOfARunWithoutItsPlace()
@@ -271,8 +274,8 @@ void TestCli::diagnosticsTellOfARunWithoutItsPlace()
     QCOMPARE(cli({"run", "small.json", "--quiet", "--out", "r", "--set", "stop.steps=4"}).code, 0);
     const Ended ended = cli({"diagnostics", QDir::current().absoluteFilePath(QStringLiteral("r"))});
     QCOMPARE(ended.code, 0);
-    QVERIFY2(ended.out.contains(QStringLiteral("run.ended")) && ended.out.contains(QStringLiteral("\"steps\":4")),
-             qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("run.ended")), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("\"steps\":4")), qPrintable(ended.out));
     QVERIFY2(!ended.out.contains(m_folder->path()), qPrintable(ended.out));
     QCOMPARE(cli({"diagnostics", "nowhere"}).code, 2);
     QCOMPARE(cli({"diagnostics"}).code, 0);
@@ -284,10 +287,10 @@ void TestCli::helpAndVersionTellNoPathsOfTheBuild()
                                          QStringList{"list", "--help"}, QStringList{"--version"}}) {
         const Ended ended = cli(arguments);
         QCOMPARE(ended.code, 0);
-        QVERIFY(!ended.out.isEmpty() && ended.err.isEmpty());
-        QVERIFY2(!ended.out.contains(QStringLiteral(GOSSIP_SOURCE_DIR)) &&
-                     !ended.out.contains(QStringLiteral(GOSSIP_BIN_DIR)),
-                 qPrintable(ended.out));
+        QVERIFY(!ended.out.isEmpty());
+        QVERIFY(ended.err.isEmpty());
+        QVERIFY2(!ended.out.contains(QStringLiteral(GOSSIP_SOURCE_DIR)), qPrintable(ended.out));
+        QVERIFY2(!ended.out.contains(QStringLiteral(GOSSIP_BIN_DIR)), qPrintable(ended.out));
     }
     QVERIFY(cli({"run", "--help"}).out.contains(QStringLiteral("two-plants")));
     QVERIFY(cli({"--version"}).out.contains(QStringLiteral("oneDNN")));
@@ -389,7 +392,8 @@ void TestCli::aRingExchangesWithNeighborsOnly()
     QVERIFY(std::abs(predicted - (1.0 - 0.39 * 0.1 * 0.2928932188)) < 1e-9);
     // 400 rounds shrink it to about a hundredth; how fast exactly is another test's claim.
     const double measured = topology[QStringLiteral("measured_contraction_per_round")].toDouble();
-    QVERIFY2(measured > 0.9 && measured < 1.0, qPrintable(QString::number(measured)));
+    QVERIFY2(measured > 0.9, qPrintable(QString::number(measured)));
+    QVERIFY2(measured < 1.0, qPrintable(QString::number(measured)));
 }
 
 void TestCli::whatDidNotArriveIsSaid()
@@ -454,7 +458,8 @@ void TestCli::aShortRunWritesEveryFile()
     QCOMPARE(metrics.first()[0], QByteArray("0"));
     QVERIFY(metrics.last()[1].toInt() >= 400);
     QCOMPARE(rowsOf(results.filePath(QStringLiteral("workers.csv"))).size(), metrics.size() * 4);
-    QVERIFY(ended.out.contains(QStringLiteral("deep/results")) && ended.out.contains(QStringLiteral("Test accuracy")));
+    QVERIFY(ended.out.contains(QStringLiteral("deep/results")));
+    QVERIFY(ended.out.contains(QStringLiteral("Test accuracy")));
     QVERIFY(!ended.err.contains(QLatin1Char('\r')));  // no line is rewritten where nobody watches a terminal
 }
 

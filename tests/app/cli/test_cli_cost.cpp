@@ -75,14 +75,18 @@ void TestCost::costsAreThoseOfTheFiles()
     QVERIFY(std::abs(number("traffic_cost") - rows.back().split(',').at(column).toDouble() / 1000.0) < 1e-6);
     QVERIFY(told.value(QLatin1String("seconds_to_target")).isNull());
     const QByteArray text = cli({QStringLiteral("cost"), run}, &code);
-    QVERIFY2(code == 0 && text.contains("Outages"), text.constData());
-    QVERIFY2(!text.contains("JPY") && !text.contains("Goal"), text.constData());  // no price and no goal was given
+    QVERIFY2(code == 0, text.constData());
+    QVERIFY2(text.contains("Outages"), text.constData());
+    QVERIFY2(!text.contains("JPY"), text.constData());
+    QVERIFY2(!text.contains("Goal"), text.constData());  // no price and no goal was given
     // 360 seconds of machines
     const QByteArray yen = cli({QStringLiteral("cost"), run, QStringLiteral("--machine-hour"), QStringLiteral("33.4"),
                                 QStringLiteral("--gigabyte"), QStringLiteral("10")},
                                &code);
-    QVERIFY2(code == 0 && yen.contains(": 3 JPY\n") && yen.contains(": 0 JPY\n") && yen.contains(" 3 JPY\nOutages"),
-             yen.constData());
+    QVERIFY2(code == 0, yen.constData());
+    QVERIFY2(yen.contains(": 3 JPY\n"), yen.constData());
+    QVERIFY2(yen.contains(": 0 JPY\n"), yen.constData());
+    QVERIFY2(yen.contains(" 3 JPY\nOutages"), yen.constData());
 }
 
 void TestCost::whereACutStopsAllTheyStandStill()
@@ -116,7 +120,8 @@ void TestCost::anInspectionsMistakesHaveTheirPriceOnOnesOwnLine()
         "workers": {"count": 2}, "clock": "simulated", "stop": {"epochs": 1}})");
     file.close();
     const QByteArray told = cli({"run", scenario, "--out", run, "--quiet"}, &code);
-    QVERIFY2(code == 0 && told.startsWith("untitled (synthetic data)\n"), told.constData());
+    QVERIFY2(code == 0, told.constData());
+    QVERIFY2(told.startsWith("untitled (synthetic data)\n"), told.constData());
     QFile summary(run + QStringLiteral("/summary.json"));
     QVERIFY(summary.open(QIODevice::ReadOnly));
     const QJsonObject inspection =
@@ -138,8 +143,8 @@ void TestCost::anInspectionsMistakesHaveTheirPriceOnOnesOwnLine()
     const double cost = line.value(QLatin1String("cost")).toDouble(-1.0);
     QVERIFY(std::abs(cost - (1000.0 * missed + 2.0 * alarms)) < 1e-6);
     const QByteArray text = cli(priced, &code);
-    QVERIFY2(text.contains("Of 1,000 pieces 10.0 defective: ") && text.contains(" JPY at threshold "),
-             text.constData());
+    QVERIFY2(text.contains("Of 1,000 pieces 10.0 defective: "), text.constData());
+    QVERIFY2(text.contains(" JPY at threshold "), text.constData());
     QVERIFY(!cli({"cost", run}, &code).contains("threshold"));  // no price was given
 }
 

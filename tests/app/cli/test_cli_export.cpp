@@ -70,7 +70,8 @@ void TestExport::initTestCase()
         QSKIP("python3 is not installed");
     }
     QFile scenario(at(QStringLiteral("small.json")));
-    QVERIFY(scenario.open(QIODevice::WriteOnly) && scenario.write(test::kSmallRun) > 0);
+    QVERIFY(scenario.open(QIODevice::WriteOnly));
+    QVERIFY(scenario.write(test::kSmallRun) > 0);
     scenario.close();
     run(QStringLiteral("gossip"), {QStringLiteral("clock=simulated"), QStringLiteral("recording.timeline=true"),
                                    QStringLiteral("network.latency_ms=3"), QStringLiteral("network.loss=0.2")});
@@ -178,8 +179,11 @@ void TestExport::aWorkersModelComesFromTheSavedState()
     QCOMPARE(mean, test::contentOf(at(QStringLiteral("gossip/model.onnx"))));
     const QByteArray first = model(QStringLiteral("0"));
     const QByteArray second = model(QStringLiteral("1"));
-    QVERIFY2(first.size() == mean.size() && second.size() == mean.size(), first.left(300));
-    QVERIFY(first != mean && second != mean && first != second);
+    QVERIFY2(first.size() == mean.size(), first.left(300));
+    QVERIFY2(second.size() == mean.size(), first.left(300));
+    QVERIFY(first != mean);
+    QVERIFY(second != mean);
+    QVERIFY(first != second);
     QVERIFY(model(QStringLiteral("best")).size() == mean.size());
     QVERIFY(model(QStringLiteral("4")).contains("no worker 4"));
 }
@@ -207,7 +211,8 @@ void TestExport::everyFileTellsItsScenario()
     QByteArray bytes = test::contentOf(file);
     bytes.replace("\"loss\":0.2", "\"loss\":0.3").replace("\\\"loss\\\":0.2", "\\\"loss\\\":0.3");
     QFile changed(file);
-    QVERIFY(changed.open(QIODevice::WriteOnly) && changed.write(bytes) == bytes.size());
+    QVERIFY(changed.open(QIODevice::WriteOnly));
+    QVERIFY(changed.write(bytes) == bytes.size());
     changed.close();
     const test::Ended told = test::cli({QStringLiteral("show"), file});
     QCOMPARE(told.code, 1);

@@ -154,9 +154,9 @@ void TestPredict::whatCannotBeReadIsToldAndTheRestGoesOn()
     QCOMPARE(ended.code, 1);
     QCOMPARE(linesOf(ended).size(), 1);
     QVERIFY(ended.out.contains(QStringLiteral("some/b.pgm")));
-    QVERIFY2(ended.err.contains(QStringLiteral("missing.jpg")) && ended.err.contains(QStringLiteral("some/a.png: ")) &&
-                 ended.err.contains(QStringLiteral("2 of 3 files could not be read")),
-             qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(QStringLiteral("missing.jpg")), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(QStringLiteral("some/a.png: ")), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(QStringLiteral("2 of 3 files could not be read")), qPrintable(ended.err));
     const Ended csv = cli({"predict", m_model, "missing.jpg", "some", "--csv", "--quiet"});
     QCOMPARE(csv.code, 1);
     QCOMPARE(linesOf(csv).size(), 4);
@@ -175,7 +175,8 @@ void TestPredict::verdictsFollowTheThreshold()
             .size();
     };
     const auto asStored = count({}, "NG  ");
-    QVERIFY(asStored > 0 && asStored < kImages);
+    QVERIFY(asStored > 0);
+    QVERIFY(asStored < kImages);
     QCOMPARE(count({}, "OK  "), kImages - asStored);
     QCOMPARE(count({"--threshold", "0.3"}, "NG  "), asStored);
     QCOMPARE(count({"--threshold", "0"}, "NG  "), kImages);
@@ -208,10 +209,10 @@ void TestPredict::rowsOfATableAreAnswered()
     QCOMPARE(ended.err, QString());
     const QStringList lines = linesOf(ended);
     QCOMPARE(lines.size(), 3);
-    QVERIFY2(lines[1].startsWith(QStringLiteral("new.csv,2,good,")) && lines[1].contains(QStringLiteral(",OK,")),
-             qPrintable(lines[1]));
-    QVERIFY2(lines[2].startsWith(QStringLiteral("new.csv,4,bad,")) && lines[2].contains(QStringLiteral(",NG,")),
-             qPrintable(lines[2]));
+    QVERIFY2(lines[1].startsWith(QStringLiteral("new.csv,2,good,")), qPrintable(lines[1]));
+    QVERIFY2(lines[1].contains(QStringLiteral(",OK,")), qPrintable(lines[1]));
+    QVERIFY2(lines[2].startsWith(QStringLiteral("new.csv,4,bad,")), qPrintable(lines[2]));
+    QVERIFY2(lines[2].contains(QStringLiteral(",NG,")), qPrintable(lines[2]));
     const Ended image = cli({"predict", model, "pictures/0/000.pgm", "--quiet"});
     QCOMPARE(image.code, 1);
     // As README has it: > answers.csv, for a spreadsheet, which takes the mark for UTF-8's.

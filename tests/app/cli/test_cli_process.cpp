@@ -70,7 +70,8 @@ void TestProcess::closedStreamsLeaveTheirNumbersToNoFile()
     QCOMPARE(shell(QStringLiteral("exec \"$0\" run small.json --out r ") + closed).code, 0);
     for (const char* name : {"metrics.csv", "workers.csv", "events.csv"}) {
         const QByteArrayList lines = contentOf(QStringLiteral("r/%1").arg(name)).split('\n');
-        QVERIFY(lines.size() > 2 && lines.last().isEmpty());
+        QVERIFY(lines.size() > 2);
+        QVERIFY(lines.last().isEmpty());
         for (const QByteArray& line : lines.first(lines.size() - 1)) {
             QVERIFY2(line.count(',') == lines.first().count(','),
                      line.constData());  // else a sentence is among the rows
@@ -168,7 +169,8 @@ void TestProcess::refusedThreadsAreOneSentence()
         QCOMPARE(ended.code, 2);
         QVERIFY(!QFile::exists(folder));
     }
-    QVERIFY(refused > 0 && (done > 0 || !root));
+    QVERIFY(refused > 0);
+    QVERIFY((done > 0 || !root));
 }
 
 void TestProcess::everyLocaleReadsAndPrintsTheSame()
@@ -186,7 +188,8 @@ void TestProcess::everyLocaleReadsAndPrintsTheSame()
     const QStringList run{"run", "averaging", "--set", "clock=simulated", "--set", "stop.seconds=2.5", "--out"};
     const Ended first = cli(run + QStringList{"c"}, plain);
     const Ended second = cli(run + QStringList{"d"}, german);
-    QVERIFY2(first.code == 0 && second.code == 0, qPrintable(second.err));
+    QVERIFY2(first.code == 0, qPrintable(second.err));
+    QVERIFY2(second.code == 0, qPrintable(second.err));
     QCOMPARE(QString(second.out).replace(QStringLiteral(" d\n"), QStringLiteral(" c\n")), first.out);
     QCOMPARE(contentOf(QStringLiteral("d/metrics.csv")), contentOf(QStringLiteral("c/metrics.csv")));
     for (const QStringList& arguments :

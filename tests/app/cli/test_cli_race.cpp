@@ -57,7 +57,8 @@ void TestRaceCommand::init()
 {
     m_folder = std::make_unique<QTemporaryDir>();
     QFile file(at(QStringLiteral("small.json")));
-    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(kSmall) > 0);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QVERIFY(file.write(kSmall) > 0);
 }
 
 Ended TestRaceCommand::race(const QStringList& arguments)
@@ -79,11 +80,10 @@ void TestRaceCommand::aRacePrintsItsTableAndWritesItsFolder()
     const Ended ended = race({"small.json", "--protocols", "gosgd,easgd", "--seeds", "1,2", "--out", at("out"), "--set",
                               "protocol_overrides.easgd.tau=3"});
     QVERIFY2(ended.code == 0, qPrintable(ended.err));
-    QVERIFY2(ended.out.contains(QStringLiteral("50.0 % after [s]")) &&
-                 ended.out.contains(QStringLiteral("Gossip (GoSGD)")),
-             qPrintable(ended.out));
-    QVERIFY(ended.out.contains(QStringLiteral("Mean over the seeds ±")) &&
-            ended.out.contains(QStringLiteral("4 workers; latency 0 ms, bandwidth unlimited")));
+    QVERIFY2(ended.out.contains(QStringLiteral("50.0 % after [s]")), qPrintable(ended.out));
+    QVERIFY2(ended.out.contains(QStringLiteral("Gossip (GoSGD)")), qPrintable(ended.out));
+    QVERIFY(ended.out.contains(QStringLiteral("Mean over the seeds ±")));
+    QVERIFY(ended.out.contains(QStringLiteral("4 workers; latency 0 ms, bandwidth unlimited")));
     QVERIFY2(ended.err.contains(QStringLiteral("easgd, seed 2 (4 of 4): ")), qPrintable(ended.err));
     QCOMPARE(contentOf(at("out/race.csv")).count('\n'), 5);
     for (const char* name : {"scenario.json", "curves.csv", "standings.csv", "race.json", "runs/gosgd-1/metrics.csv",
@@ -102,12 +102,13 @@ void TestRaceCommand::aRacePrintsItsTableAndWritesItsFolder()
 void TestRaceCommand::jsonIsTheFileAndAlone()
 {
     const Ended ended = race({"small.json", "--protocols", "gosgd,isolated", "--out", "here", "--json", "--quiet"});
-    QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     QCOMPARE(ended.out.toUtf8(), contentOf(at("here/race.json")));
     QCOMPARE(QJsonDocument::fromJson(ended.out.toUtf8()).object()["runs"].toArray().size(), 2);
     const Ended named = race({"small.json", "--protocols", "gosgd", "--quiet"});
-    QVERIFY2(named.code == 0 && named.out.contains(QStringLiteral("Written to runs/small-race-")),
-             qPrintable(named.out));
+    QVERIFY2(named.code == 0, qPrintable(named.out));
+    QVERIFY2(named.out.contains(QStringLiteral("Written to runs/small-race-")), qPrintable(named.out));
 }
 
 void TestRaceCommand::badInputIsOneSentenceAndExitTwo_data()
@@ -138,7 +139,9 @@ void TestRaceCommand::badInputIsOneSentenceAndExitTwo()
     QFETCH(QString, part);
     const Ended ended = race(arguments + QStringList{"--quiet"});
     QVERIFY2(ended.code == 2, qPrintable(ended.err + ended.out));
-    QVERIFY2(ended.out.isEmpty() && ended.err.contains(part) && ended.err.count(u'\n') == 1, qPrintable(ended.err));
+    QVERIFY2(ended.out.isEmpty(), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(part), qPrintable(ended.err));
+    QVERIFY2(ended.err.count(u'\n') == 1, qPrintable(ended.err));
 }
 
 void TestRaceCommand::interruptWritesWhatThereIs()
@@ -163,7 +166,8 @@ void TestRaceCommand::aRaceThatNobodyFinishesFails()
 {
     const Ended ended = race({"small.json", "--protocols", "gosgd", "--set", "training.learning_rate=100", "--set",
                               "training.momentum=0.99", "--out", at("out"), "--quiet"});
-    QVERIFY2(ended.code == 1 && ended.err.contains(QStringLiteral("diverged")), qPrintable(ended.err));
+    QVERIFY2(ended.code == 1, qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(QStringLiteral("diverged")), qPrintable(ended.err));
     QVERIFY(contentOf(at("out/race.csv")).contains("\ngosgd,1,failed,"));
 }
 

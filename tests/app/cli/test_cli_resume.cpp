@@ -129,7 +129,8 @@ void TestResume::checkFiles(int steps)
     for (const QByteArrayList& row : metrics) {
         QCOMPARE(row.size(), 19);
         QVERIFY2(row[0].toDouble() > before, row[0].constData());
-        QVERIFY(row[1].toULongLong() >= stepsBefore && row[10].toULongLong() >= sentBefore);
+        QVERIFY(row[1].toULongLong() >= stepsBefore);
+        QVERIFY(row[10].toULongLong() >= sentBefore);
         before = row[0].toDouble();
         stepsBefore = row[1].toULongLong();
         sentBefore = row[10].toULongLong();

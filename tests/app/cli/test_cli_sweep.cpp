@@ -43,7 +43,8 @@ private:
     void write(const QString& name, const QByteArray& content)
     {
         QFile file(at(name));
-        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        QVERIFY(file.write(content) == content.size());
     }
     static Ended sweep(const QStringList& arguments)
     {
@@ -80,7 +81,8 @@ void TestSweepCommand::aSweepPrintsItsTableAndWritesItsFolder()
 void TestSweepCommand::aDryRunListsTheRunsAndWritesNothing()
 {
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--dry-run", "--shard", "2/3", "--quiet"});
-    QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     QVERIFY2(ended.out.contains(QStringLiteral("4-gosgd-1  protocol.probability 0.5 ")), qPrintable(ended.out));
     QVERIFY2(ended.out.contains(QStringLiteral("\n3 runs, about ")), qPrintable(ended.out));
     QVERIFY(ended.out.contains(QStringLiteral("This is an estimate: ")));
@@ -91,12 +93,14 @@ void TestSweepCommand::aDryRunListsTheRunsAndWritesNothing()
 void TestSweepCommand::jsonIsAlone()
 {
     const Ended ended = sweep({at("nine.json"), "--out", at("out"), "--json", "--quiet"});
-    QVERIFY2(ended.code == 0 && ended.err.isEmpty(), qPrintable(ended.err));
+    QVERIFY2(ended.code == 0, qPrintable(ended.err));
+    QVERIFY2(ended.err.isEmpty(), qPrintable(ended.err));
     const QJsonObject all = QJsonDocument::fromJson(ended.out.toUtf8()).object();
     QCOMPARE(all["runs"].toArray().size(), 9);
     const QJsonObject last = all["runs"].toArray().last().toObject();
     QCOMPARE(last["keys"].toObject()["protocol.probability"].toDouble(), 1.0);
-    QVERIFY(last["test_accuracy"].toDouble() > 0.2 && !all["best"].toObject()["run"].toString().isEmpty());
+    QVERIFY(last["test_accuracy"].toDouble() > 0.2);
+    QVERIFY(!all["best"].toObject()["run"].toString().isEmpty());
 }
 
 void TestSweepCommand::interruptSaysHowToGoOn()
@@ -120,7 +124,8 @@ void TestSweepCommand::aSweepWhoseRunsAllDivergeFails()
           R"({"scenario": "small.json", "keys": {"training.learning_rate": [100], "training.momentum": [0.99]}})");
     write("small.json", QByteArray::fromStdString(kSmallScenario).replace("softmax", "mlp"));
     const Ended ended = sweep({at("wild.json"), "--out", at("out"), "--quiet"});
-    QVERIFY2(ended.code == 1 && ended.err.contains(QStringLiteral("diverged")), qPrintable(ended.err + ended.out));
+    QVERIFY2(ended.code == 1, qPrintable(ended.err + ended.out));
+    QVERIFY2(ended.err.contains(QStringLiteral("diverged")), qPrintable(ended.err + ended.out));
     QVERIFY(contentOf(at("out/sweep.csv")).contains(",failed,"));
 }
 
@@ -150,7 +155,9 @@ void TestSweepCommand::badInputIsOneSentenceAndExitTwo()
     }
     const Ended ended = sweep(arguments + QStringList{"--quiet"});
     QVERIFY2(ended.code == 2, qPrintable(ended.err + ended.out));
-    QVERIFY2(ended.out.isEmpty() && ended.err.contains(part) && ended.err.count(u'\n') == 1, qPrintable(ended.err));
+    QVERIFY2(ended.out.isEmpty(), qPrintable(ended.err));
+    QVERIFY2(ended.err.contains(part), qPrintable(ended.err));
+    QVERIFY2(ended.err.count(u'\n') == 1, qPrintable(ended.err));
 }
 
 void TestSweepCommand::theHelpsExampleIsASpecification()
@@ -158,7 +165,8 @@ void TestSweepCommand::theHelpsExampleIsASpecification()
     const QString help = sweep({"--help"}).out;
     const qsizetype begin = help.indexOf(QStringLiteral("{\"scenario\": \"paper-setting\""));
     const qsizetype end = help.indexOf(QStringLiteral("]}"), begin);
-    QVERIFY2(begin > 0 && end > begin, qPrintable(help));
+    QVERIFY2(begin > 0, qPrintable(help));
+    QVERIFY2(end > begin, qPrintable(help));
     // The same with data that are everywhere.
     const QByteArray text = help.mid(begin, end + 2 - begin)
                                 .replace(QStringLiteral("paper-setting"), QStringLiteral("small.json"))

@@ -96,8 +96,8 @@ void TestPackage::noPathOfTheSourcesOrTheBuildIsInstalled()
         for (QDirIterator file(installed(folder), QDir::Files, QDirIterator::Subdirectories); file.hasNext();) {
             const QByteArray content = contentOf(file.next());
             QVERIFY(!content.isEmpty());
-            QVERIFY2(!content.contains(GOSSIP_SOURCE_DIR "/") && !content.contains(GOSSIP_BIN_DIR),
-                     qPrintable(file.filePath()));
+            QVERIFY2(!content.contains(GOSSIP_SOURCE_DIR "/"), qPrintable(file.filePath()));
+            QVERIFY2(!content.contains(GOSSIP_BIN_DIR), qPrintable(file.filePath()));
         }
     }
 }
@@ -173,7 +173,8 @@ void TestPackage::theDesktopFilesAreValid()
     }
     const Ended entry =
         runProgram(QStringLiteral("desktop-file-validate"), {installed("share/applications/gossiplab.desktop")});
-    QVERIFY2(entry.code == 0 && entry.out.isEmpty(), qPrintable(entry.out));
+    QVERIFY2(entry.code == 0, qPrintable(entry.out));
+    QVERIFY2(entry.out.isEmpty(), qPrintable(entry.out));
     const Ended metainfo =
         runProgram(QStringLiteral("appstreamcli"),
                    words("validate --no-net") << installed("share/metainfo/org.gossiplab.gossiplab.metainfo.xml"));
@@ -222,7 +223,8 @@ void TestPackage::theDebianPackageIsWithoutFault()
                                                              << installed("package/") + packages.first());
     // What AppStream says is judged, warning by warning, in theDesktopFilesAreValid().
     judged.out.remove(QRegularExpression(QStringLiteral("W: gossiplab: appstream-metadata-validation-failed .*\n")));
-    QVERIFY2(judged.code == 0 && judged.out.isEmpty(), qPrintable(judged.out + judged.err));
+    QVERIFY2(judged.code == 0, qPrintable(judged.out + judged.err));
+    QVERIFY2(judged.out.isEmpty(), qPrintable(judged.out + judged.err));
 }
 
 QTEST_GUILESS_MAIN(TestPackage)

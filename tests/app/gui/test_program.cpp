@@ -62,9 +62,9 @@ void TestProgram::refusedThreadsAreOneSentence()
     }
     const Ended ended = shell(user + QStringLiteral("prlimit --nproc=1 \"$0\""), m_window);
     QCOMPARE(ended.code, 1);
-    QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab: The system refuses another thread")) &&
-                 ended.err.count(QLatin1Char('\n')) == 1,
+    QVERIFY2(ended.err.startsWith(QStringLiteral("gossiplab: The system refuses another thread")),
              qPrintable(ended.err));
+    QVERIFY2(ended.err.count(QLatin1Char('\n')) == 1, qPrintable(ended.err));
 }
 
 void TestProgram::aRequestToEndIsHeardAndEndsInGoodOrder()

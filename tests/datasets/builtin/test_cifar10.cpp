@@ -365,7 +365,8 @@ void TestCifar10::catalogueFindsFolderAndArchive()
     const auto data = datasets::load(wanted);
     home.isNull() ? qunsetenv("XDG_DATA_HOME") : qputenv("XDG_DATA_HOME", home);
     shared.isNull() ? qunsetenv("XDG_DATA_DIRS") : qputenv("XDG_DATA_DIRS", shared);
-    QVERIFY(!before && !absent);
+    QVERIFY(!before);
+    QVERIFY(!absent);
     QCOMPARE(QString::fromStdString(absent.error().str()),
              QStringLiteral("CIFAR-10 was not found. Put cifar-10-binary.tar.gz or the folder cifar-10-batches-bin "
                             "into %1, or say in dataset.path where it is.")

@@ -143,9 +143,11 @@ void TestIdxReader::relativesOfTheFormatAreTheSameContent()
         QCOMPARE(*read, *usual);
     }
     const auto color = readIdxImages(at(header(0x804, {1, 3, 4, 3}) + QByteArray(36, 'x')));
-    QVERIFY(!color && color.error().str().find("pictures with 3 values a pixel") != std::string::npos);
+    QVERIFY(!color);
+    QVERIFY(color.error().str().find("pictures with 3 values a pixel") != std::string::npos);
     const auto negative = readIdxLabels(at(header(0xC01, {2}) + number(3) + number(0xFFFFFFFFU)));
-    QVERIFY(!negative && negative.error().str().find("label -1 of picture 1 is not possible") != std::string::npos);
+    QVERIFY(!negative);
+    QVERIFY(negative.error().str().find("label -1 of picture 1 is not possible") != std::string::npos);
 }
 
 void TestIdxReader::aLimitReadsTheFirstImagesOnly()
@@ -205,8 +207,9 @@ void TestIdxReader::hostileImagesAreOneSentence()
     const auto images = readIdxImages(path.toStdString());
     QVERIFY(!images);
     const QString sentence = QString::fromStdString(images.error().str());
-    QVERIFY2(sentence.contains(reason) && sentence.contains(path) && !sentence.contains(QLatin1Char('\n')),
-             qPrintable(sentence));
+    QVERIFY2(sentence.contains(reason), qPrintable(sentence));
+    QVERIFY2(sentence.contains(path), qPrintable(sentence));
+    QVERIFY2(!sentence.contains(QLatin1Char('\n')), qPrintable(sentence));
 }
 
 void TestIdxReader::hostileLabelsAreOneSentence_data()
@@ -229,7 +232,8 @@ void TestIdxReader::hostileLabelsAreOneSentence()
     const auto labels = readIdxLabels(path.toStdString());
     QVERIFY(!labels);
     const QString sentence = QString::fromStdString(labels.error().str());
-    QVERIFY2(sentence.contains(reason) && sentence.contains(path), qPrintable(sentence));
+    QVERIFY2(sentence.contains(reason), qPrintable(sentence));
+    QVERIFY2(sentence.contains(path), qPrintable(sentence));
 }
 
 void TestIdxReader::whatIsNoReadableFileIsOneSentence()
@@ -250,7 +254,8 @@ void TestIdxReader::theHeadersClaimIsCheckedBeforeMemoryIsTaken()
     // 17 bytes that claim 4 TB; and a packed file that could hold what it claims, but more than is taken into memory.
     const auto claim = idxfiles::header(0x803, {0xFFFFFFFFU, 32, 32});
     const auto lie = readIdxImages(idxfiles::write(folder(), QStringLiteral("lie"), claim + 'x').toStdString());
-    QVERIFY(!lie && QString::fromStdString(lie.error().str()).contains(QStringLiteral("ends too early")));
+    QVERIFY(!lie);
+    QVERIFY(QString::fromStdString(lie.error().str()).contains(QStringLiteral("ends too early")));
     const QByteArray bomb = idxfiles::gzip(idxfiles::header(0x803, {2000, 1024, 1024})) + QByteArray(3 << 20, '\0');
     const auto large = readIdxImages(idxfiles::write(folder(), QStringLiteral("bomb"), bomb).toStdString());
     QVERIFY(!large);
@@ -335,7 +340,8 @@ void TestIdxReader::foldersThatDoNotFitTogetherAreOneSentence()
     const auto data = load(spec);
     QVERIFY(!data);
     const QString sentence = QString::fromStdString(data.error().str());
-    QVERIFY2(sentence.contains(reason) && sentence.contains(folder().path()), qPrintable(sentence));
+    QVERIFY2(sentence.contains(reason), qPrintable(sentence));
+    QVERIFY2(sentence.contains(folder().path()), qPrintable(sentence));
 }
 
 void TestIdxReader::relativesOfMnistLoadUnderTheirNames_data()

@@ -463,11 +463,14 @@ void TestImageStore::oldestSourcesMakeRoom()
     const auto isKept = [&](const std::string& source) {
         return datasets::readImageCache(source, 1, images.metadata.size()).has_value();
     };
-    QVERIFY(keep("a") && keep("b"));
+    QVERIFY(keep("a"));
+    QVERIFY(keep("b"));
     QTest::qWait(20);
     QVERIFY(isKept("a"));  // opened again: "b" is now the oldest
     QVERIFY(keep("c"));
-    QVERIFY(isKept("a") && !isKept("b") && isKept("c"));
+    QVERIFY(isKept("a"));
+    QVERIFY(!isKept("b"));
+    QVERIFY(isKept("c"));
 }
 
 void TestImageStore::severalProgramsMayOpenTheSameSource()

@@ -133,7 +133,8 @@ void TestManyImages::aMillionNames()
              QStringLiteral("There are more than 1000000 files; choose the folder that holds the pictures only"));
     const auto tree = std::make_shared<test::MemoryTree>(builder.finish("folder"));
     const auto source = datasets::kClassFoldersLayout.open({tree, {}}, {});
-    QVERIFY(source && *source);
+    QVERIFY(source);
+    QVERIFY(*source);
     QCOMPARE((*source)->files->files().size(), datasets::kMaxEntries);
     qInfo("found in %.1f s", double(timer.elapsed()) / 1000.0);
     QVERIFY(platform::processUsage().peakResidentBytes - before < std::size_t{1} << 30U);

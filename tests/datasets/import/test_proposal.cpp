@@ -42,7 +42,8 @@ void TestProposal::theSameSeedGivesTheSameFigures()
     live.workers.stepMs = 30.0;
     const Scenario scenario = proposed(1000, live);
     QVERIFY(checkScenario(scenario));
-    QVERIFY(scenario.clock == Clock::simulated && !scenario.workers.measureStep);
+    QVERIFY(scenario.clock == Clock::simulated);
+    QVERIFY(!scenario.workers.measureStep);
     QVERIFY(scenario.training.schedule.kind == Schedule::cosine);
 }
 

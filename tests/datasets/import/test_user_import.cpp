@@ -205,7 +205,8 @@ void TestOwnImport::partsWithOneClassToLearnFromAreMixedAnew()
     write(ownfiles::images("train/good", 20, 1) + ownfiles::images("test/good", 5, 2) +
           ownfiles::images("test/dent", 10, 3));
     const ImportResult import = inspected();
-    QVERIFY(import.report.classes[0].training > 0 && import.report.classes[1].training > 0);
+    QVERIFY(import.report.classes[0].training > 0);
+    QVERIFY(import.report.classes[1].training > 0);
     QVERIFY(said(import.report, Kind::assumed).startsWith("The training part has only one class"));
 }
 
@@ -310,7 +311,8 @@ void TestOwnImport::lotsStayOnOneSide()
         sides[lotOf.at(sample.name)].insert(sample.part);
     }
     for (const auto& [lot, parts] : sides) {
-        QVERIFY2(parts.size() == 1 && !parts.contains(Split::excluded), qPrintable(lot));
+        QVERIFY2(parts.size() == 1, qPrintable(lot));
+        QVERIFY2(!parts.contains(Split::excluded), qPrintable(lot));
     }
     QCOMPARE(countOf(import.report, Split::test), std::size_t(16));
     QVERIFY(said(import.report, Kind::leak).isEmpty());
@@ -373,7 +375,8 @@ void TestOwnImport::copiesAndContradictionsAreTold()
     QVERIFY(said(report, Kind::conflict).startsWith("The same content in two classes: 1 times."));
     QVERIFY(said(report, Kind::smallClass).startsWith("The class c has only one example"));
     QCOMPARE(said(report, Kind::emptyClass), QStringLiteral("Classes without a picture: \"d\""));
-    QVERIFY(report.concerns.front().serious && !report.concerns.back().serious);
+    QVERIFY(report.concerns.front().serious);
+    QVERIFY(!report.concerns.back().serious);
     QCOMPARE(report.classes.back().name, std::string("d"));
     for (const DataWarning& concern : report.concerns) {
         if (concern.kind == Kind::conflict) {
@@ -679,7 +682,8 @@ void TestOwnImport::proposalsAreScenariosThatStart()
     QVERIFY(checkScenario(proposal));
     QCOMPARE(proposal.name, std::string("data"));
     QCOMPARE(proposal.dataset.path, base.dataset.path);
-    QVERIFY(proposal.title.empty() && proposal.faults.empty());
+    QVERIFY(proposal.title.empty());
+    QVERIFY(proposal.faults.empty());
     QCOMPARE(int(proposal.dataset.partition.kind), int(PartitionKind::sites));
     QCOMPARE(proposal.workers.count, 8);
     QCOMPARE(proposal.workers.groups.size(), std::size_t(2));

@@ -547,7 +547,8 @@ void TestTables::readsFiles()
     const QTemporaryDir folder;
     const QByteArray csv = machineTable(20, 5);
     QFile file(folder.filePath("parts.csv"));
-    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(csv) == csv.size());
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QVERIFY(file.write(csv) == csv.size());
     file.close();
     const std::string path = file.fileName().toStdString();
     const auto table = readTable(path, {});

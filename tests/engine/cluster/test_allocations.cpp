@@ -171,7 +171,8 @@ void TestExchangeMemory::slowLinksHoldFewModels()
         rig.serial.visitFlying([&](const ModelMessage& message) { flying += message.parameters ? 1 : 0; });
         atMost = std::max(atMost, flying);
     }
-    QVERIFY2(atMost >= kWorkers && atMost <= std::size_t(most), qPrintable(QString::number(atMost)));
+    QVERIFY2(atMost >= kWorkers, qPrintable(QString::number(atMost)));
+    QVERIFY2(atMost <= std::size_t(most), qPrintable(QString::number(atMost)));
     QVERIFY(rig.cluster.network().totals().delivered > 60);
 }
 

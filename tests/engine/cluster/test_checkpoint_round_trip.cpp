@@ -161,8 +161,9 @@ void TestClusterState::aRestoredClusterGoesOnBitForBit()
     const MetricsRow mine = again.cluster.snapshot(again.serial.now()).metrics;
     const MetricsRow theirs = rig.cluster.snapshot(rig.serial.now()).metrics;
     QCOMPARE(mine.steps, theirs.steps);
-    QVERIFY(mine.stalenessMean == theirs.stalenessMean && mine.bytesSent == theirs.bytesSent &&
-            mine.messagesLost == theirs.messagesLost);
+    QVERIFY(mine.stalenessMean == theirs.stalenessMean);
+    QVERIFY(mine.bytesSent == theirs.bytesSent);
+    QVERIFY(mine.messagesLost == theirs.messagesLost);
 }
 
 void TestClusterState::trainingGoesOnBitForBit()

@@ -155,7 +155,8 @@ void TestState::lentArraysComeBack()
         },
         [&](StateReader& in) {
             const ArrayPool::PooledArray back = in.array(arrays);
-            QVERIFY(back && *back == *lent);
+            QVERIFY(back);
+            QVERIFY(*back == *lent);
             QVERIFY(!in.array(arrays));
         });
 }
@@ -180,7 +181,8 @@ void TestState::anotherVersionIsNamed()
     std::string newer = someState();
     newer[kHeadBytes - 4] = 77;
     const Result<void> read = readSomeState(newer);
-    QVERIFY(!read && read.error().str().find("77") != std::string::npos);
+    QVERIFY(!read);
+    QVERIFY(read.error().str().find("77") != std::string::npos);
 }
 
 void TestState::hostileSizesAllocateNothing()
@@ -192,14 +194,16 @@ void TestState::hostileSizesAllocateNothing()
         out.integer(std::uint32_t(0));
         const std::string bytes = out.finish();
         StateReader text(bytes);
-        QVERIFY(text.text().empty() && text.failed());
+        QVERIFY(text.text().empty());
+        QVERIFY(text.failed());
         StateReader count(bytes);
         QCOMPARE(count.count(1), std::size_t(0));
         QVERIFY(count.failed());
         StateReader floats(bytes);
         float values[4] = {1.0F, 1.0F, 1.0F, 1.0F};
         floats.floats(values);
-        QVERIFY(floats.failed() && values[0] == 1.0F);
+        QVERIFY(floats.failed());
+        QVERIFY(values[0] == 1.0F);
     }
 }
 
@@ -236,7 +240,8 @@ void TestState::impossibleValuesAreRefused()
     StateReader in(bytes);
     SumWeight weight;
     weight.load(in);
-    QVERIFY(in.failed() && weight.isZero());
+    QVERIFY(in.failed());
+    QVERIFY(weight.isZero());
 }
 
 void TestState::aStreamGoesOnAfterAnyNumberOfDraws()
@@ -378,9 +383,15 @@ void TestState::faultsAndMessagesComeBack()
     QCOMPARE(again.slowFactor(2), 9.0);
     again.undo(later, 6.0);
     QCOMPARE(again.slowFactor(2), 4.0);
-    QVERIFY(again.corruption(1) == CorruptMode::noise && !again.corruption(0));
-    QVERIFY(back.from == 2 && back.to == 1 && back.senderStep == 77 && back.id == 9 && back.sentS == 1.5);
-    QVERIFY(back.weight.value() == 0.125 && *back.parameters == *message.parameters);
+    QVERIFY(again.corruption(1) == CorruptMode::noise);
+    QVERIFY(!again.corruption(0));
+    QVERIFY(back.from == 2);
+    QVERIFY(back.to == 1);
+    QVERIFY(back.senderStep == 77);
+    QVERIFY(back.id == 9);
+    QVERIFY(back.sentS == 1.5);
+    QVERIFY(back.weight.value() == 0.125);
+    QVERIFY(*back.parameters == *message.parameters);
 
     // The same bytes where there are only two workers: worker 2 does not exist.
     StateWriter out;
@@ -407,7 +418,10 @@ void TestState::theServerIsKnownOnlyWhereThereIsOne()
         const std::string bytes = out.finish();
         StateReader with(bytes);
         const Fault back = loadFault(with, 3, true);
-        QVERIFY(with.end() && back.workers == fault.workers && back.groups == fault.groups && back.from == fault.from);
+        QVERIFY(with.end());
+        QVERIFY(back.workers == fault.workers);
+        QVERIFY(back.groups == fault.groups);
+        QVERIFY(back.from == fault.from);
         StateReader without(bytes);
         (void)loadFault(without, 3, false);
         QVERIFY(without.failed());

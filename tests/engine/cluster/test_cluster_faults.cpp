@@ -25,8 +25,10 @@ void TestClusterFaults::aCutMayNameTheServer()
     cut.groups = {{0, 1}, {2, 3, kServerNode}};
     rig.serial.applyCommand(cut);
     const Network& network = rig.cluster.network();
-    QVERIFY(network.connected(2, kServer) && network.connected(kServer, 3));
-    QVERIFY(!network.connected(0, kServer) && !network.connected(1, kServer));
+    QVERIFY(network.connected(2, kServer));
+    QVERIFY(network.connected(kServer, 3));
+    QVERIFY(!network.connected(0, kServer));
+    QVERIFY(!network.connected(1, kServer));
     QCOMPARE(rig.listener.events.back().detail, std::string("group=0 1;group=2 3 server;id=1"));
 }
 

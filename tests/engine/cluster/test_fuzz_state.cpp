@@ -82,7 +82,8 @@ void TestFuzzState::changedBytes()
             ++(survives(scenario, sealed(changed)) ? accepted : refused);
         }
     }
-    QVERIFY(accepted > 100 && refused > 100);  // both ways were gone
+    QVERIFY(accepted > 100);
+    QVERIFY(refused > 100);  // both ways were gone
 }
 
 void TestFuzzState::cutAndGlued()

@@ -281,7 +281,8 @@ private Q_SLOTS:
         }
         // Only between parts do offers cross, and the refusal of one carries no model.
         const double least = rig.scenario.protocol.id == "ad-psgd" ? 0.85 : 0.95;
-        QVERIFY2(share > least && share < 1.05, qPrintable(QString::number(share)));
+        QVERIFY2(share > least, qPrintable(QString::number(share)));
+        QVERIFY2(share < 1.05, qPrintable(QString::number(share)));
     }
 
     void averagingEndsAtTheMeanOfTheStart_data()

@@ -238,7 +238,8 @@ void TestSimulated::speedsAndJitterAreDrawnApart()
     for (int worker = 0; worker < 64; ++worker) {
         over += rig.stepsOf(worker) > 0 ? 1 : 0;
     }
-    QVERIFY2(over > 16 && over < 48, qPrintable(QString::number(over)));
+    QVERIFY2(over > 16, qPrintable(QString::number(over)));
+    QVERIFY2(over < 48, qPrintable(QString::number(over)));
 }
 
 void TestSimulated::messagesTakeLatencyAndTheirPlaceOnTheLine()
@@ -446,7 +447,8 @@ void TestSimulated::aMeasuredStepIsWrittenDown()
     run->wait();
     const WorkersSpec& workers = run->scenario().workers;
     QVERIFY(!workers.measureStep);
-    QVERIFY(workers.stepMs >= 0.001 && workers.stepMs < 1000.0);
+    QVERIFY(workers.stepMs >= 0.001);
+    QVERIFY(workers.stepMs < 1000.0);
     QVERIFY(toJson(run->scenario()).find("\"measure\"") == std::string::npos);
     QCOMPARE(filesOf(run->scenario(), 1), filesOf(run->scenario(), 2));
 }

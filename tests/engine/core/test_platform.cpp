@@ -110,7 +110,8 @@ void TestPlatform::aLockedFolderIsRefusedAndTheOwnerNamed()
     const std::string folder = m_folder.path().toStdString();
     {
         const auto lock = platform::FolderLock::acquire(folder);
-        QVERIFY(lock && platform::FolderLock::isHeld(folder));
+        QVERIFY(lock);
+        QVERIFY(platform::FolderLock::isHeld(folder));
         const auto second = platform::FolderLock::acquire(folder);  // of the same process: a window has a race and runs
         QVERIFY(!second);
         const QString owner = QStringLiteral("is being written by test_platform (process %1, since 20")

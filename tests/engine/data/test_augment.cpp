@@ -202,8 +202,10 @@ void TestAugment::noSettingChangesWhatAnotherDraws()
     std::vector<Augmentation> alone = drawn(one);
     for (std::size_t i = 0; i < all.size(); ++i) {
         QCOMPARE(alone[i].quarterTurns, all[i].quarterTurns);
-        QVERIFY(!alone[i].flipVertical && alone[i].shiftDown == 0 && alone[i].contrast == 1.0 &&
-                alone[i].brightness == 0.0);
+        QVERIFY(!alone[i].flipVertical);
+        QVERIFY(alone[i].shiftDown == 0);
+        QVERIFY(alone[i].contrast == 1.0);
+        QVERIFY(alone[i].brightness == 0.0);
     }
     one.quarterTurns = false;
     one.brightness = 0.3;
@@ -239,8 +241,11 @@ void TestAugment::drawsCoverTheirRangesEvenly()
         contrast += look.contrast;
         squares += look.brightness * look.brightness;
         signs.insert(look.brightness > 0.0);
-        QVERIFY(look.contrast >= 0.5 && look.contrast <= 1.5 && std::abs(look.brightness) <= 0.3);
-        QVERIFY(std::abs(look.shiftDown) <= 3 && std::abs(look.shiftRight) <= 3);
+        QVERIFY(look.contrast >= 0.5);
+        QVERIFY(look.contrast <= 1.5);
+        QVERIFY(std::abs(look.brightness) <= 0.3);
+        QVERIFY(std::abs(look.shiftDown) <= 3);
+        QVERIFY(std::abs(look.shiftRight) <= 3);
     }
     const auto isEven = [](const auto& counts, std::size_t cells) {
         const double expected = double(kDraws) / double(cells);

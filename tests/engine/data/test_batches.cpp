@@ -134,7 +134,8 @@ void TestBatches::pooledDataHaveTheWrongLabelsOfAllWorkers()
     scenario.dataset.labelNoiseByWorker = {{3, 0.4}};
     const auto apart = data::trainingLabels(scenario, dataset);
     scenario.protocol.id = "pooled";
-    QVERIFY(apart && *apart != dataset.train.labels);
+    QVERIFY(apart);
+    QVERIFY(*apart != dataset.train.labels);
     QVERIFY(*data::trainingLabels(scenario, dataset) == *apart);
 }
 
@@ -383,11 +384,15 @@ void TestBatches::viewsAreSpreadEvenly()
     QCOMPARE(counts.size(), std::size_t(50));
     double chiSquare = 0.0;
     for (const auto& [cell, count] : counts) {
-        QVERIFY(std::get<0>(cell) >= 0 && std::get<0>(cell) <= 4 && std::get<1>(cell) >= 0 && std::get<1>(cell) <= 4);
+        QVERIFY(std::get<0>(cell) >= 0);
+        QVERIFY(std::get<0>(cell) <= 4);
+        QVERIFY(std::get<1>(cell) >= 0);
+        QVERIFY(std::get<1>(cell) <= 4);
         chiSquare += (count - 1000.0) * (count - 1000.0) / 1000.0;
     }
     // 49 degrees of freedom: 99.9 % of fair draws are below 85.4, and hardly any below 20.
-    QVERIFY2(chiSquare > 20.0 && chiSquare < 85.4, qPrintable(QString::number(chiSquare)));
+    QVERIFY2(chiSquare > 20.0, qPrintable(QString::number(chiSquare)));
+    QVERIFY2(chiSquare < 85.4, qPrintable(QString::number(chiSquare)));
 }
 
 void TestBatches::viewsDependOnSeedWorkerAndStepOnly()

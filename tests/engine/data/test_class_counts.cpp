@@ -27,7 +27,8 @@ void TestClassCounts::countsAreThoseOfTheDivisionThatARunUses()
         scenario.dataset.partition.kind = kind;
         const auto counts = classCounts(scenario, labels, 5);
         const auto parts = data::partition(scenario, labels, 5, scenario.workers.count);
-        QVERIFY(counts && parts);
+        QVERIFY(counts);
+        QVERIFY(parts);
         for (std::size_t worker = 0; worker < parts->size(); ++worker) {
             std::vector<std::uint32_t> expected(5, 0);
             for (const std::uint32_t image : (*parts)[worker]) {

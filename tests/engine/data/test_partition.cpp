@@ -195,7 +195,8 @@ void TestPartition::partsRepeatWithTheSeedAndDifferWithAnother()
     scenario.protocol.parameters["probability"] = 0.7;
     scenario.training.batch = 5;
     const auto again = data::partition(scenario, dataset, 8);
-    QVERIFY(first && again);
+    QVERIFY(first);
+    QVERIFY(again);
     QVERIFY(*first == *again);
     scenario.seed = 12;
     QVERIFY(*data::partition(scenario, dataset, 8) != *first);
@@ -217,8 +218,12 @@ void TestPartition::dirichletSkewGrowsAsAlphaFalls()
     const double usual = meanDirichletSkew(1.0);
     const double severe = meanDirichletSkew(0.1);
     const double extreme = meanDirichletSkew(0.0001);
-    QVERIFY2(even < 0.2 && even + 0.1 < usual && usual + 0.1 < severe && severe < extreme,
+    QVERIFY2(even < 0.2, qPrintable(QStringLiteral("%1 %2 %3 %4").arg(even).arg(usual).arg(severe).arg(extreme)));
+    QVERIFY2(even + 0.1 < usual,
              qPrintable(QStringLiteral("%1 %2 %3 %4").arg(even).arg(usual).arg(severe).arg(extreme)));
+    QVERIFY2(usual + 0.1 < severe,
+             qPrintable(QStringLiteral("%1 %2 %3 %4").arg(even).arg(usual).arg(severe).arg(extreme)));
+    QVERIFY2(severe < extreme, qPrintable(QStringLiteral("%1 %2 %3 %4").arg(even).arg(usual).arg(severe).arg(extreme)));
 }
 
 void TestPartition::dirichletSharesHaveTheDistributionsMoments()
@@ -268,7 +273,8 @@ void TestPartition::shardsHoldFewClasses()
     const auto parts = data::partition(scenario, labels, kClasses, 20);
     for (const auto& part : *parts) {
         QVERIFY(classesOf(part, labels).size() <= 4);  // a shard is smaller than a class, so it meets two at most
-        QVERIFY(part.size() >= labels.size() / 40 * 2 && part.size() <= (labels.size() / 40 + 1) * 2);
+        QVERIFY(part.size() >= labels.size() / 40 * 2);
+        QVERIFY(part.size() <= (labels.size() / 40 + 1) * 2);
     }
 }
 

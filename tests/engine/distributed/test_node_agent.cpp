@@ -238,7 +238,8 @@ private Q_SLOTS:
         const RunManifest charter{1, toJson(*makeDistributedScenario(endless(), {"A"}))};
         const auto giver = *CommandLog::create(1, charter);
         const auto cutOff = *CommandLog::create(1, charter);
-        QVERIFY(giver->issue(1.0, FlowCommand::pause) && giver->issue(1.0, FlowCommand::resume));
+        QVERIFY(giver->issue(1.0, FlowCommand::pause));
+        QVERIFY(giver->issue(1.0, FlowCommand::resume));
         for (const std::size_t comes : {1, 0, 1}) {
             QVERIFY(cutOff->add(giver->entries()[comes]));
         }
@@ -322,7 +323,8 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(now().steps > steps + 40, kWaitMs);
         run->requestStop();
         const WeightAccount account = *run->wait().weights;
-        QVERIFY(account.givenUp > 0.0 && std::abs(account.living + account.givenUp - 1.0) < 1e-12);
+        QVERIFY(account.givenUp > 0.0);
+        QVERIFY(std::abs(account.living + account.givenUp - 1.0) < 1e-12);
         QTRY_VERIFY_WITH_TIMEOUT(!owner->status().isRunning, kWaitMs);
     }
 
@@ -396,8 +398,12 @@ private Q_SLOTS:
         }
         const std::vector<FaultInstance> all = outages.combinedWith({});
         QCOMPARE(all.size(), 2U);
-        QVERIFY(all[0].fault.workers == (std::vector{2, 3}) && all[0].fault.atS == 2 && all[0].endedS == 6);
-        QVERIFY(all[1].fault.kind == FaultKind::partition && all[1].isActive() && outages.isPartitioned());
+        QVERIFY(all[0].fault.workers == (std::vector{2, 3}));
+        QVERIFY(all[0].fault.atS == 2);
+        QVERIFY(all[0].endedS == 6);
+        QVERIFY(all[1].fault.kind == FaultKind::partition);
+        QVERIFY(all[1].isActive());
+        QVERIFY(outages.isPartitioned());
     }
 
     void aScenarioMayFixTheScaling()
@@ -441,7 +447,10 @@ private Q_SLOTS:
         };
         QVERIFY(with(R"({"data": "pictures", "port": 9, "interface": "lo", "threads": 3, "peers": ["b:1"]})"));
         QCOMPARE(node.dataPath, path + "/pictures");
-        QVERIFY(station.port == 0 && station.interface == "lo" && node.threads == 3 && station.peers.size() == 1);
+        QVERIFY(station.port == 0);
+        QVERIFY(station.interface == "lo");
+        QVERIFY(node.threads == 3);
+        QVERIFY(station.peers.size() == 1);
         for (const char* wrong : {"", "[]", R"({"prot": 1})", R"({"port": 70000})", R"({"peers": "b"})"}) {
             QVERIFY(with(wrong).error().str().starts_with(path + "/node.json: "));
         }
@@ -493,7 +502,8 @@ private Q_SLOTS:
         const std::string expected = "malformed 1, not-allowed 4, other-scenario 1, oversized 1";
         QVERIFY2(guest.until([&] { return formatRejections(a.figures()).starts_with(expected); }),
                  formatRejections(a.figures()).c_str());
-        QVERIFY(a.figures().state == PcState::running && !guest.has(SnapshotReply()));
+        QVERIFY(a.figures().state == PcState::running);
+        QVERIFY(!guest.has(SnapshotReply()));
     }
 
     /// A worker's PC is believed, so the run may end by it; node and observer must stand it.

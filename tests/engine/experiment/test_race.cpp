@@ -98,11 +98,15 @@ void TestRace::progressGrowsUntilTheGoalAndThenStands()
 {
     QVERIFY(progressOf({laneOf("gosgd", LaneState::queued, 0.0)}).state == RaceProgress::State::waiting);
     const RaceProgress early = progressOf({laneOf("gosgd", LaneState::running, 4.0)});
-    QVERIFY(early.state == RaceProgress::State::running && early.seconds == 4.0 && early.waitedShare == 0.5 &&
-            early.bytes == 4'000'000);
+    QVERIFY(early.state == RaceProgress::State::running);
+    QVERIFY(early.seconds == 4.0);
+    QVERIFY(early.waitedShare == 0.5);
+    QVERIFY(early.bytes == 4'000'000);
     const RaceProgress later = progressOf({laneOf("gosgd", LaneState::running, 30.0, 12.0)});
-    QVERIFY(later.state == RaceProgress::State::reached && later.seconds == 12.0 && later.waitedShare == 0.25 &&
-            later.bytes == 12'000'000);
+    QVERIFY(later.state == RaceProgress::State::reached);
+    QVERIFY(later.seconds == 12.0);
+    QVERIFY(later.waitedShare == 0.25);
+    QVERIFY(later.bytes == 12'000'000);
     QCOMPARE(later.accuracy, std::optional(0.7));  // of the end, not of the goal
     QCOMPARE(later.localAccuracy, std::optional(0.6));
     QVERIFY(progressOf({laneOf("gosgd", LaneState::ended, 40.0)}).state == RaceProgress::State::missed);
@@ -117,10 +121,17 @@ void TestRace::withSeveralSeedsProgressNeverShrinks()
     QCOMPARE(progressOf(lanes).seconds, 12.0);
     lanes[1] = laneOf("gosgd", LaneState::running, 20.0, 16.0);
     const RaceProgress both = progressOf(lanes);
-    QVERIFY(both.seconds == 14.0 && both.minS == 12.0 && both.maxS == 16.0 && both.reached == 2 && both.seeds == 2);
+    QVERIFY(both.seconds == 14.0);
+    QVERIFY(both.minS == 12.0);
+    QVERIFY(both.maxS == 16.0);
+    QVERIFY(both.reached == 2);
+    QVERIFY(both.seeds == 2);
     lanes[1] = laneOf("gosgd", LaneState::ended, 40.0);
     const RaceProgress half = progressOf(lanes);
-    QVERIFY(half.state == RaceProgress::State::reached && half.seconds == 12.0 && half.reached == 1 && half.seeds == 2);
+    QVERIFY(half.state == RaceProgress::State::reached);
+    QVERIFY(half.seconds == 12.0);
+    QVERIFY(half.reached == 1);
+    QVERIFY(half.seeds == 2);
 }
 
 void TestRace::usualConditionsSlowOneMachineOnOrdinaryLines()
@@ -132,7 +143,8 @@ void TestRace::usualConditionsSlowOneMachineOnOrdinaryLines()
     const Scenario race = withDefaultRaceConditions(scenario);
     QCOMPARE(race.clock, Clock::simulated);
     QCOMPARE(race.workers.speed, (std::vector<double>{1.0, 1.0, 1.0, 0.25}));
-    QVERIFY(race.network.bandwidthMbps == 100.0 && race.network.latencyMs == 20.0);
+    QVERIFY(race.network.bandwidthMbps == 100.0);
+    QVERIFY(race.network.latencyMs == 20.0);
     QCOMPARE(race.stop.epochs, 8.0);
     QVERIFY(checkScenario(race));
     QCOMPARE(defaultRaceProtocols(), (Names{"gosgd", "easgd", "allreduce", "isolated"}));
@@ -290,7 +302,9 @@ void TestRace::nobodyReachesTheGoal()
 {
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 0, 3000, 0.7), ended("easgd", 1, 0, 1000, 0.75)});
     QCOMPARE(race.headline(), std::string("Nobody reached 80 %. Elastic server (EASGD) came closest, with 75 %."));
-    QVERIFY(race.verdict.time.order.empty() && race.verdict.traffic.order.empty() && race.verdict.tradeOffs.empty());
+    QVERIFY(race.verdict.time.order.empty());
+    QVERIFY(race.verdict.traffic.order.empty());
+    QVERIFY(race.verdict.tradeOffs.empty());
     const Judged none = judged({"gosgd", "easgd"}, {});
     QCOMPARE(none.headline(), std::string("No run has come to its end yet."));
     QVERIFY(raceVerdict(Scenario(), {}).headline.str().empty());
@@ -305,7 +319,8 @@ void TestRace::anInterruptedRaceComparesEqualSeeds()
     stopped.outcome = RunState::stopped;
     const Judged race = judged({"gosgd", "easgd"}, {ended("gosgd", 1, 10, 30, 0.8), ended("easgd", 1, 20, 10, 0.8),
                                                     ended("gosgd", 2, 40, 30, 0.8), stopped});
-    QVERIFY(race.standings[0].runs == 1 && race.standings[1].runs == 1);
+    QVERIFY(race.standings[0].runs == 1);
+    QVERIFY(race.standings[1].runs == 1);
     QCOMPARE(race.headline(), std::string("Gossip (GoSGD) was the fastest: 80 % after 10.0 s, 2 times as fast as "
                                           "Elastic server (EASGD), with 3 times its traffic."));
     QVERIFY(race.says("One seed only: what others would give is not known."));
@@ -317,7 +332,9 @@ void TestRace::whoHasNotRunYetMayBeTheBest()
     stopped.outcome = RunState::stopped;
     const Judged race = judged({"gosgd", "isolated"}, {ended("gosgd", 1, 10, 30, 0.8), stopped});
     QCOMPARE(race.headline(), std::string("Nothing is decided yet: only 1 of 2 protocols came to the end of a run."));
-    QVERIFY(race.verdict.time.order.empty() && race.verdict.tradeOffs.empty() && race.verdict.otherWinners.empty());
+    QVERIFY(race.verdict.time.order.empty());
+    QVERIFY(race.verdict.tradeOffs.empty());
+    QVERIFY(race.verdict.otherWinners.empty());
 }
 
 void TestRace::equalTimesAreATie()

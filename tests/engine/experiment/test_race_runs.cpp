@@ -99,14 +99,16 @@ void TestRaceRuns::filesDoNotDependOnThreadsNorOnTurns()
             scenario,
             {.protocols = kSome, .seeds = {3, 1}, .folder = folder, .threads = threads, .sideBySide = together});
         const RaceResult& result = race->wait();
-        QVERIFY(result.isComplete && !result.failure);
+        QVERIFY(result.isComplete);
+        QVERIFY(!result.failure);
         QCOMPARE(result.runs.size(), std::size_t(8));
         seen.push_back(filesOfRace(folder, runs));
         QVERIFY(!QDir(QString::fromStdString(folder + "/runs/gosgd-1/checkpoint")).exists());
     }
     for (const auto& [name, content] : seen[0]) {
         QVERIFY2(!content.isEmpty(), name.c_str());
-        QVERIFY2(seen[1].at(name) == content && seen[2].at(name) == content, name.c_str());
+        QVERIFY2(seen[1].at(name) == content, name.c_str());
+        QVERIFY2(seen[2].at(name) == content, name.c_str());
     }
     const auto rows = rowsOf(seen[0].at("race.csv"));
     QCOMPARE(rows.size(), 9);
@@ -119,7 +121,8 @@ void TestRaceRuns::filesDoNotDependOnThreadsNorOnTurns()
     const auto document =
         nlohmann::json::parse(contentOf(dir.filePath(QStringLiteral("1")).toStdString() + "/race.json").toStdString());
     QCOMPARE(document.at("standings").size(), std::size_t(4));
-    QVERIFY(document.at("is_complete").get<bool>() && !document.at("sentences").at(0).get<std::string>().empty());
+    QVERIFY(document.at("is_complete").get<bool>());
+    QVERIFY(!document.at("sentences").at(0).get<std::string>().empty());
 }
 
 void TestRaceRuns::allStartAlikeAndFailAlike()
@@ -135,7 +138,8 @@ void TestRaceRuns::allStartAlikeAndFailAlike()
         first << start;
         QCOMPARE(start, first[0]);
         const QByteArray events = contentOf(run + "/events.csv");
-        QVERIFY(events.contains("\n0.5,crash,1") && events.contains("\n0.8,crash-end,1"));
+        QVERIFY(events.contains("\n0.5,crash,1"));
+        QVERIFY(events.contains("\n0.8,crash-end,1"));
         // Worker 0's first step is over after 0.1 s at the latest; the first steps' loss depends on its images.
         const auto workers = rowsOf(contentOf(run + "/workers.csv"));
         QCOMPARE(workers[1].mid(0, 3), (QByteArrayList{"0", "0", "0"}));
@@ -162,7 +166,9 @@ void TestRaceRuns::aLaneIsTheRunOfItsScenario()
     const RaceRun lane = race->wait().runs[0];
     const Result<Scenario> own = raceScenario(scenario, "easgd", 5);
     QVERIFY(own);
-    QVERIFY(own->protocol.parameters.at("tau") == 3.0 && own->seed == 5 && own->protocolOverrides.empty());
+    QVERIFY(own->protocol.parameters.at("tau") == 3.0);
+    QVERIFY(own->seed == 5);
+    QVERIFY(own->protocolOverrides.empty());
     QVERIFY(filesOf(*own, 2) == csvFiles(folder + "/runs/easgd-5"));
     const auto summary = nlohmann::json::parse(contentOf(folder + "/runs/easgd-5/summary.json").toStdString());
     QVERIFY(lane.target.has_value());
@@ -171,7 +177,8 @@ void TestRaceRuns::aLaneIsTheRunOfItsScenario()
     QCOMPARE(summary.at("final").at("bytes_sent").get<std::uint64_t>(), lane.bytes);
     const auto bytes = summary.at("bytes_by_node").get<std::vector<std::uint64_t>>();
     QCOMPARE(lane.busiestNodeBytes, *std::max_element(bytes.begin(), bytes.end()));
-    QVERIFY(lane.bottleneckShare > 0.0 && lane.bottleneckShare <= 1.0);
+    QVERIFY(lane.bottleneckShare > 0.0);
+    QVERIFY(lane.bottleneckShare <= 1.0);
 }
 
 void TestRaceRuns::overridesReachTheirProtocolOnly()
@@ -180,10 +187,13 @@ void TestRaceRuns::overridesReachTheirProtocolOnly()
         scenarioFrom(kSmall, {"protocol_overrides.easgd.learning_rate=0.01", "protocol_overrides.gosgd.probability=0.7",
                               "protocol_overrides.easgd.momentum=0.5", "protocol_overrides.easgd.nesterov=true"});
     const Scenario easgd = *raceScenario(scenario, "easgd", 1);
-    QVERIFY(easgd.training.learningRate == 0.01 && easgd.training.momentum == 0.5 && easgd.training.nesterov);
+    QVERIFY(easgd.training.learningRate == 0.01);
+    QVERIFY(easgd.training.momentum == 0.5);
+    QVERIFY(easgd.training.nesterov);
     QVERIFY(easgd.protocol.parameters.count("probability") == 0);
     const Scenario gosgd = *raceScenario(scenario, "gosgd", 1);
-    QVERIFY(gosgd.training.learningRate == 0.1 && gosgd.protocol.parameters.at("probability") == 0.7);
+    QVERIFY(gosgd.training.learningRate == 0.1);
+    QVERIFY(gosgd.protocol.parameters.at("probability") == 0.7);
     // As when protocol.id is set: parameters of the same name stay.
     QVERIFY(raceScenario(scenario, "gossip-average", 1)->protocol.parameters.at("probability") == 0.2);
     for (const ProtocolInfo& protocol : protocols()) {
@@ -235,7 +245,9 @@ void TestRaceRuns::sideBySideLanesGoOnTogether()
             widest = std::max(widest, lanes[0].timeS / lanes[2].timeS);
             QVERIFY(lanes[0].timeS >= lanes[2].timeS);
             QCOMPARE(lanes[3].state, RaceRun::State::queued);
-            QVERIFY(lanes[0].progress > 0.0 && lanes[0].progress < 1.0 && !lanes[0].curve.empty());
+            QVERIFY(lanes[0].progress > 0.0);
+            QVERIFY(lanes[0].progress < 1.0);
+            QVERIFY(!lanes[0].curve.empty());
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(2));
     }
@@ -255,7 +267,8 @@ void TestRaceRuns::aStoppedRaceLeavesWhatItHas()
     }
     race->requestStop();
     const RaceResult& result = race->wait();
-    QVERIFY(!result.isComplete && !result.failure);
+    QVERIFY(!result.isComplete);
+    QVERIFY(!result.failure);
     QCOMPARE(result.runs[0].outcome, RunState::stopped);
     QCOMPARE(result.runs[1].state, RaceRun::State::queued);
     QCOMPARE(result.standings[0].runs, 0);
@@ -276,10 +289,12 @@ void TestRaceRuns::aRaceStoppedBetweenSeedsSaysSo()
     }
     race->requestStop();
     const RaceResult& result = race->wait();
-    QVERIFY(!result.isComplete && !result.verdict.notes.empty());
+    QVERIFY(!result.isComplete);
+    QVERIFY(!result.verdict.notes.empty());
     QCOMPARE(result.verdict.notes.back().str(), std::string("The race was stopped before all runs came to their end."));
     for (const RaceStanding& standing : result.standings) {
-        QVERIFY(standing.runs > 0 && standing.runs == result.standings.front().runs);
+        QVERIFY(standing.runs > 0);
+        QVERIFY(standing.runs == result.standings.front().runs);
     }
 }
 
@@ -295,11 +310,13 @@ void TestRaceRuns::divergenceIsAResult()
         kSmall, {"protocol_overrides.allreduce.learning_rate=100", "protocol_overrides.allreduce.momentum=0.99"});
     const auto race = started(scenario, {.protocols = {"allreduce", "gosgd"}, .seeds = {}, .folder = {}, .threads = 2});
     const RaceResult& result = race->wait();
-    QVERIFY(result.isComplete && !result.failure);
+    QVERIFY(result.isComplete);
+    QVERIFY(!result.failure);
     QCOMPARE(result.runs[0].outcome, RunState::failed);
     QVERIFY(result.runs[0].reason.str().find("diverged") != std::string::npos);
     QCOMPARE(result.runs[1].outcome, RunState::finished);
-    QVERIFY(!result.standings[0].accuracy && result.standings[1].accuracy);
+    QVERIFY(!result.standings[0].accuracy);
+    QVERIFY(result.standings[1].accuracy);
 }
 
 void TestRaceRuns::aFewTestImagesDecideNothing()
@@ -330,7 +347,8 @@ void TestRaceRuns::whoIsAloneIsJudgedOnTheSameImages()
     };
     const std::vector<RacePoint> onFew = curveWith("evaluation.worker_samples=3");
     const std::vector<RacePoint> onAll = curveWith("evaluation.worker_samples=100");
-    QVERIFY(!onFew.empty() && onFew.size() == onAll.size());
+    QVERIFY(!onFew.empty());
+    QVERIFY(onFew.size() == onAll.size());
     for (std::size_t i = 0; i < onFew.size(); ++i) {
         QCOMPARE(onFew[i].accuracy, *onAll[i].workerAccuracyMean);
     }
@@ -347,7 +365,8 @@ void TestRaceRuns::theLiveClockRacesToo()
     for (const RaceRun& lane : result.runs) {
         QCOMPARE(lane.outcome, RunState::finished);
         QCOMPARE(lane.steps, std::uint64_t(300));
-        QVERIFY(lane.progress == 1.0 && !lane.curve.empty());
+        QVERIFY(lane.progress == 1.0);
+        QVERIFY(!lane.curve.empty());
     }
 }
 

@@ -79,7 +79,10 @@ void TestSweep::aGridHasEveryValueWithEveryOther()
     QCOMPARE(plan.runs[12].name, std::string("13-easgd-7"));
     QCOMPARE(plan.runs[12].values, (Texts{"16", "0"}));
     const Result<Scenario> last = sweepScenario(plan, plan.runs[15]);
-    QVERIFY(last && last->protocol.id == "easgd" && last->seed == 8 && last->training.batch == 16);
+    QVERIFY(last);
+    QVERIFY(last->protocol.id == "easgd");
+    QVERIFY(last->seed == 8);
+    QVERIFY(last->training.batch == 16);
     QCOMPARE(last->network.loss, 0.5);
     QCOMPARE(last->clock, Clock::simulated);  // since nothing says otherwise
     const SweepPlan live = planOf(smallSweep(R"("keys": {"clock": ["live"]})"));
@@ -168,7 +171,8 @@ void TestSweep::randomSettingsDifferAndFillTheRange()
         small += std::stod(run.values[0]) < 0.0316 ? 1 : 0;
     }
     QCOMPARE(settings.size(), std::size_t(10));
-    QVERIFY(small >= 8 && small <= 12);  // half of a logarithmic range
+    QVERIFY(small >= 8);
+    QVERIFY(small <= 12);  // half of a logarithmic range
     const SweepPlan few =
         planOf(smallSweep(R"("kind": "random", "budget_runs": 20, "keys": {"training.batch": [8, 16]})"));
     QCOMPARE(few.runs.size(), std::size_t(2));  // there are no more
@@ -255,13 +259,14 @@ void TestSweep::aSweepFileReadsBackAsItsPlan()
         "at_most": {"bytes_sent": 1e9}}, "keep": "figures", "keys": {"dataset.path": ["mine", "/far/theirs"]}})");
     QCOMPARE(plan.runs[0].values[0], std::string("\"/nowhere/mine\""));
     const std::string file = sweepJson(plan, "/nowhere");
-    QVERIFY2(file.find("\"mine\"") != std::string::npos && file.find("\"/far/theirs\"") != std::string::npos,
-             file.c_str());
+    QVERIFY2(file.find("\"mine\"") != std::string::npos, file.c_str());
+    QVERIFY2(file.find("\"/far/theirs\"") != std::string::npos, file.c_str());
     const Result<SweepPlan> again = readSweep(file, "/nowhere", {});
     QVERIFY2(again, again ? "" : again.error().str().c_str());
     QCOMPARE(again->specification, plan.specification);
     QCOMPARE(again->runs.size(), std::size_t(8));
-    QVERIFY(!again->keepsFolders && again->goal.best == SweepMeasure::accuracy);
+    QVERIFY(!again->keepsFolders);
+    QVERIFY(again->goal.best == SweepMeasure::accuracy);
     for (std::size_t i = 0; i < plan.runs.size(); ++i) {
         QCOMPARE(toJson(*sweepScenario(*again, again->runs[i])), toJson(*sweepScenario(plan, plan.runs[i])));
     }
@@ -301,7 +306,8 @@ void TestSweep::aRowFollowsFromASummary()
     QVERIFY(row->testAccuracy == 0.1 + 0.2);  // to the last bit
     QCOMPARE(row->balancedAccuracy, std::optional(0.25));
     QCOMPARE(row->bytesSent, std::optional(3e6));
-    QVERIFY(!row->workerAccuracyMean && !row->consensusDistance);
+    QVERIFY(!row->workerAccuracyMean);
+    QVERIFY(!row->consensusDistance);
     QCOMPARE(row->waitedShare, std::optional(0.25));
     QCOMPARE(row->wallS, std::optional(0.5));
 

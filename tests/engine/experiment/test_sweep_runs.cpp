@@ -81,7 +81,9 @@ private:
 void TestSweepRuns::initTestCase()
 {
     const SweepOutcome outcome = run(m_plan, {.threads = 1}, "whole");
-    QVERIFY(outcome.isComplete && outcome.problems.empty() && !outcome.failure);
+    QVERIFY(outcome.isComplete);
+    QVERIFY(outcome.problems.empty());
+    QVERIFY(!outcome.failure);
     QCOMPARE(outcome.rows.size(), std::size_t(12));
     m_expected = table("whole");
     QCOMPARE(m_expected.count('\n'), 13);
@@ -108,7 +110,8 @@ void TestSweepRuns::sharesPutTogetherAreTheWhole()
         QVERIFY(runs.rename(name, QString::fromStdString(at("first/runs/")) + name));
     }
     const Result<SweepOutcome> read = readSweepFolder(at("first"));
-    QVERIFY(read && read->isComplete);
+    QVERIFY(read);
+    QVERIFY(read->isComplete);
     // What is left to do is the table, for which nobody needs the data.
     QVERIFY(run(m_plan, {.resume = true}, "first", loadNothing).isComplete);
     QCOMPARE(table("first"), m_expected);
@@ -125,7 +128,8 @@ void TestSweepRuns::aStoppedSweepGoesOn()
         QTRY_VERIFY((*sweep)->hasEnded() || (*sweep)->rows().size() > before);
         (*sweep)->requestStop();  // in the middle of others
         const SweepOutcome& outcome = (*sweep)->wait();
-        QVERIFY(outcome.problems.empty() && !outcome.failure);
+        QVERIFY(outcome.problems.empty());
+        QVERIFY(!outcome.failure);
         QVERIFY(outcome.rows.size() > before || outcome.isComplete);
     }
 }
@@ -173,7 +177,9 @@ void TestSweepRuns::aRunThatGoesOnIsLookedAtFromItsFirstMoment()
                 (*run)->requestStop();
             }
         });
-        QVERIFY(!looks.empty() && looks.front() > 0.0 && looks.front() < 0.02);
+        QVERIFY(!looks.empty());
+        QVERIFY(looks.front() > 0.0);
+        QVERIFY(looks.front() < 0.02);
     }
 }
 
@@ -245,7 +251,8 @@ void TestSweepRuns::aRunThatCannotBeDoneIsToldAndTheOthersGoOn()
     QCOMPARE(outcome.rows.size(), std::size_t(1));
     QCOMPARE(outcome.problems.size(), std::size_t(1));
     QCOMPARE(outcome.problems.front().name, std::string("2-gosgd-1"));
-    QVERIFY(!outcome.isComplete && !outcome.failure);
+    QVERIFY(!outcome.isComplete);
+    QVERIFY(!outcome.failure);
 }
 
 void TestSweepRuns::halvingIsTheSameAfterAStop()
@@ -281,7 +288,8 @@ void TestSweepRuns::halvingFindsWhatTheWholeGridHas()
     const SweepOutcome grid = run(planOf(smallSweep(rates, scenario)), {}, "grid");
     const SweepOutcome halving =
         run(planOf(smallSweep(rates + R"(, "kind": "halving", "budget_runs": 4)", scenario)), {}, "found");
-    QVERIFY(grid.isComplete && halving.isComplete);
+    QVERIFY(grid.isComplete);
+    QVERIFY(halving.isComplete);
     const auto best = [](const SweepOutcome& outcome) {
         const std::vector<SweepSetting> settings = sweepSettings(outcome.plan, outcome.rows);
         return settings[*bestSetting(outcome.plan, settings)];
@@ -299,15 +307,19 @@ void TestSweepRuns::anEstimateNamesEveryRun()
     const Result<SweepEstimate> estimate = estimateSweep(m_plan, runs, load, {}, [](double) { return true; });
     QVERIFY(estimate);
     QCOMPARE(estimate->runs.size(), runs.size());
-    QVERIFY(estimate->tried == estimate->settings && estimate->settings > 1);
-    QVERIFY(estimate->seconds > 0.0 && estimate->bytes > 0.0);
+    QVERIFY(estimate->tried == estimate->settings);
+    QVERIFY(estimate->settings > 1);
+    QVERIFY(estimate->seconds > 0.0);
+    QVERIFY(estimate->bytes > 0.0);
     // The files take about as much as was said.
     double real = 0.0;
     const QDir one(QString::fromStdString(at("whole/runs/01-gosgd-1")));
     for (const QFileInfo& file : one.entryInfoList(QDir::Files)) {
         real += double(file.size());
     }
-    QVERIFY2(estimate->runs[0].bytes > 0.5 * real && estimate->runs[0].bytes < 2.0 * real,
+    QVERIFY2(estimate->runs[0].bytes > 0.5 * real,
+             qPrintable(QStringLiteral("%1 for %2").arg(estimate->runs[0].bytes).arg(real)));
+    QVERIFY2(estimate->runs[0].bytes < 2.0 * real,
              qPrintable(QStringLiteral("%1 for %2").arg(estimate->runs[0].bytes).arg(real)));
 }
 

@@ -44,7 +44,8 @@ test::DamageStyle styleFor(const QByteArray& whole)
 void write(const std::string& path, const QByteArray& bytes)
 {
     QFile file(QString::fromStdString(path));
-    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size());
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QVERIFY(file.write(bytes) == bytes.size());
 }
 
 }  // namespace

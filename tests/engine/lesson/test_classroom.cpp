@@ -138,7 +138,8 @@ void TestClassroom::rubbishWithARightChecksumIsRefusedOrSound()
         QVERIFY(std::reduce(all.steps[2].counts.begin(), all.steps[2].counts.end()) <= all.students);
         counted += all.students;
     }
-    QVERIFY(counted > 10 && counted < 390);
+    QVERIFY(counted > 10);
+    QVERIFY(counted < 390);
 }
 
 void TestClassroom::onlyTheTeachersSheetHasAnswers()
@@ -148,13 +149,16 @@ void TestClassroom::onlyTheTeachersSheetHasAnswers()
         const auto teachers = QString::fromStdString(wordsOf(report::answerSheetOf(m_lesson, m_answers, language)));
         for (const LessonStep& step : m_lesson.steps) {
             const auto question = QString::fromStdString(step.question.at(language));
-            QVERIFY(pupils.contains(question) && teachers.contains(question));
+            QVERIFY(pupils.contains(question));
+            QVERIFY(teachers.contains(question));
         }
         const QString reason = QString::fromStdString(m_lesson.steps[1].explanation.at(language))
                                    .replace("{accuracy_mean}", "87 %")
                                    .replace("{rarely}", "30 %");
-        QVERIFY(teachers.contains(reason) && !pupils.contains(reason.right(15)));
-        QVERIFY(teachers.contains("29.6 %") && pupils.contains("https://arxiv.org/abs/1611.09726"));
+        QVERIFY(teachers.contains(reason));
+        QVERIFY(!pupils.contains(reason.right(15)));
+        QVERIFY(teachers.contains("29.6 %"));
+        QVERIFY(pupils.contains("https://arxiv.org/abs/1611.09726"));
     }
 }
 

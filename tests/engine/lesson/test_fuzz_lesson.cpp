@@ -54,7 +54,8 @@ void FuzzLesson::damagedFoldersAreRefusedOrSound()
     const QTemporaryDir folder;
     const auto write = [&folder](const std::string& name, const std::string& content) {
         QFile file(folder.filePath(QString::fromStdString(name)));
-        QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content.data(), qint64(content.size())) >= 0);
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        QVERIFY(file.write(content.data(), qint64(content.size())) >= 0);
     };
     std::map<std::string, std::string> valid;
     for (const std::string& name : kFiles) {

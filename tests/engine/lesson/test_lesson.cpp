@@ -55,7 +55,8 @@ QString shipped(const QString& name)
 void TestLesson::write(const QString& name, const QByteArray& content) const
 {
     QFile target(file(name));
-    QVERIFY(target.open(QIODevice::WriteOnly) && target.write(content) == content.size());
+    QVERIFY(target.open(QIODevice::WriteOnly));
+    QVERIFY(target.write(content) == content.size());
 }
 
 void TestLesson::replace(const QString& name, const QByteArray& before, const QByteArray& after) const
@@ -83,9 +84,10 @@ void TestLesson::everyShippedLessonIsSound()
                  lesson ? "" : qPrintable(name + QStringLiteral(": ") + QString::fromStdString(lesson.error().str())));
         QCOMPARE(lesson->id, name.toStdString());
         QVERIFY(lesson->title.at("en") != lesson->title.at("ja"));
-        QVERIFY(lesson->steps.size() >= 3 && lesson->steps.size() <= 5);
-        QVERIFY(!lesson->steps.front().explanation.empty() &&
-                lesson->steps.back().explanation.empty());  // the last one is the pupil's
+        QVERIFY(lesson->steps.size() >= 3);
+        QVERIFY(lesson->steps.size() <= 5);
+        QVERIFY(!lesson->steps.front().explanation.empty());
+        QVERIFY(lesson->steps.back().explanation.empty());  // the last one is the pupil's
     }
 }
 
@@ -168,7 +170,8 @@ void TestLesson::whatIsNoFileIsNotRead()
     QVERIFY(QFile::remove(file(QStringLiteral("lesson.json"))));
     QCOMPARE(mkfifo(file(QStringLiteral("lesson.json")).toLocal8Bit().constData(), 0600), 0);  // would never end
     const Result<Lesson> lesson = read();
-    QVERIFY(!lesson && lesson.error().str().starts_with("lesson.json cannot be read"));
+    QVERIFY(!lesson);
+    QVERIFY(lesson.error().str().starts_with("lesson.json cannot be read"));
     QVERIFY(!readLesson("/nowhere"));
 }
 

@@ -41,9 +41,14 @@ private Q_SLOTS:
     void nothingFell()
     {
         const double nan = std::numeric_limits<double>::quiet_NaN();
-        QVERIFY(!rateOf({}) && !rateOf({1.0}) && !rateOf({1.0, 1.0}) && !rateOf({1.0, 0.5, 2.0}) &&
-                !rateOf({0.0, 0.0}));
-        QVERIFY(!rateOf({1.0, nan, 0.5}) && !rateOf({nan, 0.5}) && !rateOf({1.0, 0.0}));
+        QVERIFY(!rateOf({}));
+        QVERIFY(!rateOf({1.0}));
+        QVERIFY(!rateOf({1.0, 1.0}));
+        QVERIFY(!rateOf({1.0, 0.5, 2.0}));
+        QVERIFY(!rateOf({0.0, 0.0}));
+        QVERIFY(!rateOf({1.0, nan, 0.5}));
+        QVERIFY(!rateOf({nan, 0.5}));
+        QVERIFY(!rateOf({1.0, 0.0}));
     }
 };
 

@@ -80,10 +80,15 @@ void TestBusiness::aRunWithoutTroubleCostsMachinesAndTraffic()
     meter.add(at(1800.0, 1'000'000'000));
     meter.add(at(3600.0, 2'500'000'000));
     const CostEstimate business = meter.result({50.0, 10.0, "JPY"}, nullptr);
-    QVERIFY(near(business.machineHours, 4.0) && near(business.machineCost, 200.0));
-    QVERIFY(near(business.gigabytes, 2.5) && near(business.trafficCost, 25.0) && near(business.cost(), 225.0));
-    QVERIFY(business.outageSeconds == 0.0 && business.idleCost == 0.0);
-    QVERIFY(!business.secondsToTarget && !business.costToTarget);
+    QVERIFY(near(business.machineHours, 4.0));
+    QVERIFY(near(business.machineCost, 200.0));
+    QVERIFY(near(business.gigabytes, 2.5));
+    QVERIFY(near(business.trafficCost, 25.0));
+    QVERIFY(near(business.cost(), 225.0));
+    QVERIFY(business.outageSeconds == 0.0);
+    QVERIFY(business.idleCost == 0.0);
+    QVERIFY(!business.secondsToTarget);
+    QVERIFY(!business.costToTarget);
 }
 
 void TestBusiness::whatStoodStillIsTheCostOfAnOutage()
@@ -97,8 +102,10 @@ void TestBusiness::whatStoodStillIsTheCostOfAnOutage()
     meter.add(exporters::makeWorkerEvent(2900.0, "rejoined", 3));
     meter.add(at(3600.0, 0));
     const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.idleMachineHours, 0.75) && near(business.idleCost, 45.0));
-    QVERIFY(near(business.machineHours, 3.25) && near(business.outageSeconds, 1800.0));
+    QVERIFY(near(business.idleMachineHours, 0.75));
+    QVERIFY(near(business.idleCost, 45.0));
+    QVERIFY(near(business.machineHours, 3.25));
+    QVERIFY(near(business.outageSeconds, 1800.0));
 }
 
 void TestBusiness::aCutIsAnOutageThatCostsNoMachineTime()
@@ -110,7 +117,8 @@ void TestBusiness::aCutIsAnOutageThatCostsNoMachineTime()
     meter.add(acts(21.0, FaultKind::partition));  // parts nobody who lives
     meter.add(at(30.0, 0));
     const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.outageSeconds, 12.0 + 10.0) && near(business.idleMachineHours, 10.0 / 3600.0));
+    QVERIFY(near(business.outageSeconds, 12.0 + 10.0));
+    QVERIFY(near(business.idleMachineHours, 10.0 / 3600.0));
 }
 
 void TestBusiness::whoWaitsBecauseOfAFaultStandsStillToo()
@@ -128,7 +136,8 @@ void TestBusiness::whoWaitsBecauseOfAFaultStandsStillToo()
     }
     const CostEstimate business = meter.result({3600.0, 0.0, "JPY"}, nullptr);
     QVERIFY2(near(business.idleCost, 100.0 + 3 * 90.0), std::to_string(business.idleCost).c_str());
-    QVERIFY(near(business.machineCost, 4 * 400.0 - 100.0) && near(business.outageSeconds, 100.0));
+    QVERIFY(near(business.machineCost, 4 * 400.0 - 100.0));
+    QVERIFY(near(business.outageSeconds, 100.0));
 }
 
 void TestBusiness::whoTakesLongForAStepStandsNotStill()
@@ -139,7 +148,8 @@ void TestBusiness::whoTakesLongForAStepStandsNotStill()
         meter.add(at(i, {std::uint64_t(i / 5), std::uint64_t(i / 2)}));
     }
     const CostEstimate business = meter.result({60.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.outageSeconds, 100.0) && business.idleCost == 0.0);
+    QVERIFY(near(business.outageSeconds, 100.0));
+    QVERIFY(business.idleCost == 0.0);
 }
 
 void TestBusiness::aServerIsAMachine()
@@ -150,7 +160,8 @@ void TestBusiness::aServerIsAMachine()
     meter.add(acts(1800.0, FaultKind::crash, {kServerNode}));
     meter.add(at(3600.0, 0));
     const CostEstimate business = meter.result({100.0, 0.0, "JPY"}, nullptr);
-    QVERIFY(near(business.machineHours, 8.5) && near(business.idleCost, 50.0));
+    QVERIFY(near(business.machineHours, 8.5));
+    QVERIFY(near(business.idleCost, 50.0));
 }
 
 void TestBusiness::theGoalIsPricedUpToItsMoment()
@@ -163,8 +174,10 @@ void TestBusiness::theGoalIsPricedUpToItsMoment()
     summary.timeToTargetS = 1800.0;
     summary.bytesToTarget = 5'000'000'000;
     const CostEstimate business = meter.result({100.0, 2.0, "EUR"}, &summary);
-    QVERIFY(business.secondsToTarget == 1800.0 && business.gigabytesToTarget == 5.0);
-    QVERIFY(business.costToTarget && near(*business.costToTarget, 110.0));  // an hour of machines, 5 GB
+    QVERIFY(business.secondsToTarget == 1800.0);
+    QVERIFY(business.gigabytesToTarget == 5.0);
+    QVERIFY(business.costToTarget);
+    QVERIFY(near(*business.costToTarget, 110.0));  // an hour of machines, 5 GB
     QVERIFY(near(business.cost(), 220.0));
 }
 
@@ -174,7 +187,9 @@ void TestBusiness::withoutPricesNothingCosts()
     meter.add(acts(50.0, FaultKind::crash, {1}));
     meter.add(at(100.0, 7));
     const CostEstimate business = meter.result({}, nullptr);
-    QVERIFY(business.cost() == 0.0 && business.idleCost == 0.0 && business.machineHours > 0.0);
+    QVERIFY(business.cost() == 0.0);
+    QVERIFY(business.idleCost == 0.0);
+    QVERIFY(business.machineHours > 0.0);
 }
 
 void TestBusiness::shownPartsAddUpAndYenHaveNoDecimals()
@@ -184,10 +199,13 @@ void TestBusiness::shownPartsAddUpAndYenHaveNoDecimals()
     business.trafficCost = 0.004;
     business.costToTarget = business.cost();
     const CostEstimate dollars = roundedForDisplay(business, "USD");
-    QVERIFY(near(dollars.machineCost, 3.33) && dollars.trafficCost == 0.0 && near(dollars.cost(), 3.33));
+    QVERIFY(near(dollars.machineCost, 3.33));
+    QVERIFY(dollars.trafficCost == 0.0);
+    QVERIFY(near(dollars.cost(), 3.33));
     QVERIFY(dollars.costToTarget == dollars.cost());
     for (const char* yen : {"JPY", "円"}) {
-        QVERIFY(currencyDecimals(yen) == 0 && roundedForDisplay(business, yen).cost() == 3.0);
+        QVERIFY(currencyDecimals(yen) == 0);
+        QVERIFY(roundedForDisplay(business, yen).cost() == 3.0);
     }
 }
 

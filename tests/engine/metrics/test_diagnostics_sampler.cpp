@@ -171,7 +171,8 @@ void TestInstruments::chosenWorkersAreEvenlySpread()
     QCOMPARE(chosen.size(), std::size_t(64));
     QCOMPARE(chosen.front(), 0);
     for (std::size_t i = 1; i < chosen.size(); ++i) {
-        QVERIFY(chosen[i] - chosen[i - 1] >= 15 && chosen[i] - chosen[i - 1] <= 16);
+        QVERIFY(chosen[i] - chosen[i - 1] >= 15);
+        QVERIFY(chosen[i] - chosen[i - 1] <= 16);
     }
     QVERIFY(chosen.back() < 1000);
 }
@@ -281,7 +282,8 @@ void TestInstruments::savedPathsGoOnAsIfNeverInterrupted()
     const TrajectoryProjection b = resumed.fit();
     QCOMPARE(b.timesS, a.timesS);
     for (std::size_t i = 0; i < a.points.size(); ++i) {
-        QVERIFY(a.points[i].x == b.points[i].x && a.points[i].y == b.points[i].y);
+        QVERIFY(a.points[i].x == b.points[i].x);
+        QVERIFY(a.points[i].y == b.points[i].y);
     }
 }
 
@@ -328,7 +330,8 @@ void TestInstruments::filesSayWhatRecordsSay()
         if (taken->contraction) {
             QCOMPARE(instruments[i + 1][1].toDouble(), *taken->contraction);
         }
-        QVERIFY(taken->predictedContraction && *taken->predictedContraction < 1.0);
+        QVERIFY(taken->predictedContraction);
+        QVERIFY(*taken->predictedContraction < 1.0);
     }
     const auto& last = *update.delta.records.back().diagnostics;
     const auto pairs = rowsOf(folder, "pairs.csv");
@@ -383,8 +386,8 @@ void TestInstruments::withoutBeingAskedNothingIsComputed()
     for (const Record& record : update.delta.records) {
         QVERIFY(record.diagnostics == nullptr);
     }
-    QVERIFY(!QFile::exists(QString::fromStdString(folder + "/layers.csv")) &&
-            !QFile::exists(QString::fromStdString(folder + "/pairs.csv")));
+    QVERIFY(!QFile::exists(QString::fromStdString(folder + "/layers.csv")));
+    QVERIFY(!QFile::exists(QString::fromStdString(folder + "/pairs.csv")));
     const auto watched = startRun(
         scenarioFrom(kAveraging, {"recording.instruments=false", "clock=live", "workers.step_ms=1", "stop.seconds=1"}));
     watched->setDiagnosticsEnabled(true);

@@ -101,7 +101,8 @@ void TestFindings::onlyWhoLearnsAloneHasALimit()
         return accuracyLimit(scenario, nullptr);
     };
     QCOMPARE(limitOf("isolated"), std::optional(0.5));
-    QVERIFY(!limitOf("gosgd") && !limitOf("pooled"));  // one machine with all data has none
+    QVERIFY(!limitOf("gosgd"));
+    QVERIFY(!limitOf("pooled"));  // one machine with all data has none
     scenario.protocol.parameters = {{"probability", 0.0}};
     QCOMPARE(limitOf("gosgd"), std::optional(0.5));
 }
@@ -175,7 +176,8 @@ void TestFindings::aFieldsRangeIsTheOneThatTheScenarioTakes()
     QVERIFY(!setFieldValue(scenario, "workers.count", std::to_string(int(most) + 1)));
     scenario.workload = Workload::averaging;
     QVERIFY(effectiveFieldInfo(scenario, "workers.count")->maximum > most);
-    QVERIFY(!effectiveFieldInfo(scenario, "workers.groups") && !effectiveFieldInfo(scenario, "nothing"));
+    QVERIFY(!effectiveFieldInfo(scenario, "workers.groups"));
+    QVERIFY(!effectiveFieldInfo(scenario, "nothing"));
 }
 
 void TestFindings::accuraciesAreMeasuredOnSoManyImages()

@@ -115,7 +115,8 @@ void TestInspection::limitsAreWhereTheCountBecomesRare()
     for (const Proportion share :
          {Proportion{1, 7}, Proportion{3, 50}, Proportion{25, 50}, Proportion{999, 1000}, Proportion{7, 7}}) {
         const ConfidenceInterval limits = wilsonInterval(share);
-        QVERIFY(limits.low < share.rate() && (limits.high > share.rate() || share.count == share.total));
+        QVERIFY(limits.low < share.rate());
+        QVERIFY((limits.high > share.rate() || share.count == share.total));
         for (const double p : {limits.low, limits.high}) {
             const double distance = share.rate() - p;
             QVERIFY(isNear(distance * distance, kSquare * p * (1.0 - p) / double(share.total), 1e-7));
@@ -139,7 +140,8 @@ void TestInspection::withoutAHitTheLimitIsAsTabulated()
         QCOMPARE(confidenceIntervalOf({0, of}).high, zeroCountUpperBound(of));
     }
     QCOMPARE(zeroCountSampleSize(0.01), 299U);
-    QVERIFY(zeroCountUpperBound(299) < 0.01 && zeroCountUpperBound(298) > 0.01);
+    QVERIFY(zeroCountUpperBound(299) < 0.01);
+    QVERIFY(zeroCountUpperBound(298) > 0.01);
     QCOMPARE(confidenceIntervalOf({1, 50}).high, wilsonInterval({1, 50}).high);
 }
 
@@ -393,7 +395,8 @@ void TestInspection::aRunFolderGivesItBack()
         const auto read = readInspection(folder);
         QVERIFY(read.has_value());
         QCOMPARE(read->goodClass, inspection.goodClass);
-        QVERIFY(read->test == inspection.test && read->validation == inspection.validation);
+        QVERIFY(read->test == inspection.test);
+        QVERIFY(read->validation == inspection.validation);
         QVERIFY(read->curve == inspection.curve);
         QCOMPARE(read->selectedIndex, inspection.selectedIndex);
     }
@@ -419,7 +422,8 @@ void TestInspection::whatNoRunWritesIsNoInspection()
     for (const auto& [from, to] : changes) {
         QByteArray changed = whole;
         changed.replace(from, to);
-        QVERIFY2(changed != whole && !read(changed), from.constData());
+        QVERIFY2(changed != whole, from.constData());
+        QVERIFY2(!read(changed), from.constData());
     }
     QVERIFY(!read(whole.left(whole.size() / 2)));
     QVERIFY(!read("[]"));

@@ -173,7 +173,8 @@ void TestModelFile::answersAreThoseOfTheRun()
     const DatasetPtr data = stripes();
     QCOMPARE(back->classNames(), data->classNames);
     QCOMPARE(back->shape(), data->shape);
-    QVERIFY(back->preprocessing().empty() && !back->isTabular());
+    QVERIFY(back->preprocessing().empty());
+    QVERIFY(!back->isTabular());
     QCOMPARE(expected->sampleIndices.size(), data->test.count());
     const std::size_t classes = data->classNames.size();
     for (std::size_t i = 0; i < expected->sampleIndices.size(); ++i) {
@@ -291,7 +292,8 @@ void TestModelFile::whatIsNotOurModelAsItWasWrittenIsRefused()
     const auto model = ModelFile::read(file());
     QVERIFY(!model);
     const QString sentence = QString::fromStdString(model.error().str());
-    QVERIFY2(sentence.contains(reason) && sentence.contains(QString::fromStdString(file())), qPrintable(sentence));
+    QVERIFY2(sentence.contains(reason), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QString::fromStdString(file())), qPrintable(sentence));
 }
 
 void TestModelFile::filesThatCannotBeModelsAreNotRead()
@@ -300,7 +302,8 @@ void TestModelFile::filesThatCannotBeModelsAreNotRead()
     QVERIFY(!ModelFile::read(m_folder->path().toStdString()));
     QVERIFY(!ModelFile::read("/dev/zero"));
     QFile giant(QString::fromStdString(file()));
-    QVERIFY(giant.open(QIODevice::WriteOnly) && giant.resize(qint64{1} << 40));  // holds nothing
+    QVERIFY(giant.open(QIODevice::WriteOnly));
+    QVERIFY(giant.resize(qint64{1} << 40));  // holds nothing
     const auto model = ModelFile::read(file());
     QVERIFY(!model);
     QVERIFY2(model.error().str().find("larger than any model") != std::string::npos, model.error().str().c_str());

@@ -238,7 +238,9 @@ private Q_SLOTS:
         link.to = 1;
         link.loss = 1.0;
         all.apply(link, 1.0);
-        QVERIFY(!all.canDeliver(0, 1) && all.canDeliver(1, 0) && all.canDeliver(0, 2));
+        QVERIFY(!all.canDeliver(0, 1));
+        QVERIFY(all.canDeliver(1, 0));
+        QVERIFY(all.canDeliver(0, 2));
         Fault good = faultOf(FaultKind::network);
         good.loss = 0.0;
         all.apply(good, 2.0);
@@ -304,10 +306,12 @@ private Q_SLOTS:
             all.end(all.apply(faultOf(FaultKind::crash, {1}), double(i)).begun, double(i));
         }
         QCOMPARE(all.end({old}, 1e5).ended, std::vector{old});
-        QVERIFY(all.find(old) && all.find(old)->endedS == 1e5);
+        QVERIFY(all.find(old));
+        QVERIFY(all.find(old)->endedS == 1e5);
         all.apply(faultOf(FaultKind::crash, {2}), 2e5);
         QCOMPARE(all.all().size(), ActiveFaults::kMaxEnded + 1);
-        QVERIFY(all.find(old) && !all.find(old + 1));
+        QVERIFY(all.find(old));
+        QVERIFY(!all.find(old + 1));
     }
 
     void undoingOneAfterTheOtherGoesTheWholeWayBack()
@@ -382,7 +386,9 @@ private Q_SLOTS:
         take(1.0, "slow", "0 2", "factor=4;for_s=1.5");
         take(1.2, "partition", "network", "group=0 1;group=2 3;for_s=1");
         take(1.4, "crash", "3", "for_s=1");
-        QVERIFY(read.slowFactor(2) == 4.0 && read.isPartitionedBetween(1, 2) && read.isDown(3));
+        QVERIFY(read.slowFactor(2) == 4.0);
+        QVERIFY(read.isPartitionedBetween(1, 2));
+        QVERIFY(read.isDown(3));
         take(2.2, "heal", "network", "");
         take(2.4, "rejoin", "3", "");
         take(2.5, "slow-end", "0 2", "");
@@ -402,7 +408,10 @@ private Q_SLOTS:
                                                      {"slow", "3", "factor=nan"}}) {
             read.replay(readBack({1.0, kind, subject, detail}));
         }
-        QVERIFY(!read.isPartitioned() && !read.hasLinkFaults() && read.slowFactor(3) == 1.0 && !read.isDown(3));
+        QVERIFY(!read.isPartitioned());
+        QVERIFY(!read.hasLinkFaults());
+        QVERIFY(read.slowFactor(3) == 1.0);
+        QVERIFY(!read.isDown(3));
     }
 };
 

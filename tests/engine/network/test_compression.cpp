@@ -92,7 +92,8 @@ void TestCompression::int8()
         for (std::size_t i = first; i < first + count; ++i) {
             QVERIFY(std::abs(values[i] - were[i]) <= largest / 254.0F * 1.0001F);
             const float steps = values[i] / (largest / 127.0F);
-            QVERIFY(std::abs(steps - std::round(steps)) < 1e-3F && std::abs(steps) < 127.01F);
+            QVERIFY(std::abs(steps - std::round(steps)) < 1e-3F);
+            QVERIFY(std::abs(steps) < 127.01F);
         }
     }
     std::vector<float> nothing(300, 0.0F);

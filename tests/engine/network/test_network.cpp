@@ -228,8 +228,11 @@ void TestNetwork::manyNodesAreCountedBySender()
     }
     const std::vector<ExchangeRow> rows = network.exchanges();
     QCOMPARE(rows.size(), std::size_t(1));
-    QVERIFY(rows[0].from == 0 && rows[0].to == kAllPeers && rows[0].sent == 3 && rows[0].delivered == 3 &&
-            rows[0].bytes == 300);
+    QVERIFY(rows[0].from == 0);
+    QVERIFY(rows[0].to == kAllPeers);
+    QVERIFY(rows[0].sent == 3);
+    QVERIFY(rows[0].delivered == 3);
+    QVERIFY(rows[0].bytes == 300);
 }
 
 void TestNetwork::theServersQueueIsWhatHasReachedItAndIsNotHandled()

@@ -65,7 +65,9 @@ void TestMeasured::linksMove()
     for (const MessageTrace& m : rig.sent()) {
         used[m.sentS < 0.305 ? 0 : m.sentS < 0.605 ? 1 : 2].insert(std::minmax(m.from, m.to));
     }
-    QVERIFY(used[0].size() == 8 && used[1].size() == 7 && used[2].size() == 28);
+    QVERIFY(used[0].size() == 8);
+    QVERIFY(used[1].size() == 7);
+    QVERIFY(used[2].size() == 28);
     QCOMPARE(toJson(*parseScenario(toJson(rig.scenario))), toJson(rig.scenario));
     QVERIFY(!parseScenario("{}", {changes, "protocol.id=d-psgd"}));
     QVERIFY(!parseScenario(R"({"topology_changes": [{"at_s": 1, "id": "edges", "edges": [[0, 1]]}]})"));

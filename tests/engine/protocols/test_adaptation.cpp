@@ -89,8 +89,10 @@ void TestAdaptation::consensusHoldsTheWantedDistance()
     };
     const auto [early, late] = distances(kConsensus);
     qInfo("wanted %.3f, found %.3f and %.3f", target, early, late);
-    QVERIFY(early > 0.6 * target && early < 1.6 * target);
-    QVERIFY(late > 0.6 * target && late < 1.6 * target);
+    QVERIFY(early > 0.6 * target);
+    QVERIFY(early < 1.6 * target);
+    QVERIFY(late > 0.6 * target);
+    QVERIFY(late < 1.6 * target);
     const auto [fixedEarly, fixedLate] = distances(0.0);
     QVERIFY(fixedLate < 0.85 * fixedEarly);
 }
@@ -189,12 +191,15 @@ void TestAdaptation::wordsInScenarios()
     QVERIFY(!checkScenario(changed));
     const Result<Scenario> race =
         parseScenario(R"({"protocol_overrides": {"gosgd": {"adapt": "schedule"}, "choco": {"compressor": "int8"}}})");
-    QVERIFY(race && race->protocolOverrides.at("gosgd").at("adapt") == kSchedule);
+    QVERIFY(race);
+    QVERIFY(race->protocolOverrides.at("gosgd").at("adapt") == kSchedule);
     const Result<Scenario> again = parseScenario(toJson(*race));
-    QVERIFY(again && again->protocolOverrides == race->protocolOverrides);
+    QVERIFY(again);
+    QVERIFY(again->protocolOverrides == race->protocolOverrides);
     QVERIFY(!parseScenario(R"({"schema_version": 1, "network": {"compression": "zip"}})"));
     const Result<Scenario> packed = parseScenario(R"({"schema_version": 1, "network": {"compression": "int8"}})");
-    QVERIFY(packed && packed->network.compression == Compression::int8);
+    QVERIFY(packed);
+    QVERIFY(packed->network.compression == Compression::int8);
     QVERIFY(toJson(*packed).find("\"compression\": \"int8\"") != std::string::npos);
 }
 

@@ -173,7 +173,8 @@ void TestProtocolForms::lostMessagesAreSentAgain()
     }
     const Network::Totals totals = rig.cluster.network().totals();
     QVERIFY(rig.cluster.reachedLimit());
-    QVERIFY(totals.lost > totals.sent / 3 && totals.lost < 2 * totals.sent / 3);
+    QVERIFY(totals.lost > totals.sent / 3);
+    QVERIFY(totals.lost < 2 * totals.sent / 3);
     QCOMPARE(totals.sent, totals.delivered + totals.lost);
     QVERIFY(largestGap(before, sumOf(models(rig))) < 1e-4);  // every exchange was completed
     QVERIFY(std::any_of(rig.listener.traces.begin(), rig.listener.traces.end(),

@@ -253,8 +253,8 @@ void TestNeighborProtocols::chocoChoosesAmongParametersOnly()
 {
     QFETCH(int, compressor);
     QFETCH(std::size_t, payload);
-    constexpr int kWorkers = 4;
-    Scenario scenario = vectorScenario(Workload::averaging, kWorkers, 40, 0.5, 3);
+    constexpr int kNodes = 4;
+    Scenario scenario = vectorScenario(Workload::averaging, kNodes, 40, 0.5, 3);
     scenario.protocol.id = "choco";
     scenario.protocol.parameters = {{"compressor", double(compressor)}, {"keep", 0.1}};
     scenario = *checkScenario(scenario);
@@ -265,7 +265,7 @@ void TestNeighborProtocols::chocoChoosesAmongParametersOnly()
     const Network::Totals before = serial.cluster().network().totals();
     serial.round(nullptr);
     const Network::Totals after = serial.cluster().network().totals();
-    QCOMPARE(after.sent - before.sent, std::uint64_t(kWorkers * (kWorkers - 1)));
+    QCOMPARE(after.sent - before.sent, std::uint64_t(kNodes * (kNodes - 1)));
     QCOMPARE((after.bytes - before.bytes) / (after.sent - before.sent), std::uint64_t(payload + kHeaderBytes));
 }
 

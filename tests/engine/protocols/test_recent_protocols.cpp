@@ -234,7 +234,8 @@ void TestRivals::learnersNeverWaitAndDriftApartWithoutTheirServer()
          R"(faults=[{"at_s": 1, "kind": "crash", "workers": [5, 6, 7]}, {"at_s": 4, "kind": "crash", "workers": ["server"], "for_s": 6}])"});
     const auto apart = [&rig](std::size_t step) { return squaredDistance(rig.held[0][step], rig.held[1][step]); };
     QCOMPARE(rig.stepsOf(0), 1200);
-    QVERIFY(apart(990) > 10.0 * apart(390) && apart(990) > 10.0 * apart(1190));
+    QVERIFY(apart(990) > 10.0 * apart(390));
+    QVERIFY(apart(990) > 10.0 * apart(1190));
 }
 
 void TestRivals::relayedMeansAreExactButLate()
@@ -294,7 +295,9 @@ void TestRivals::afterFaultsAllAgreeAgain()
                  R"(faults=[{"at_s": 0, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 6}, {"at_s": 0, "kind": "slow", "workers": [1], "factor": 9, "for_s": 7},
                            {"at_s": 0.3, "kind": "crash", "workers": [4], "for_s": 7}])"});
             for (const std::vector<FlatArray>& course : rig.held) {
-                QVERIFY2(course.size() > 2000 && squaredDistance(course.back(), rig.held[0].back()) < 1e-4,
+                QVERIFY2(course.size() > 2000,
+                         qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
+                QVERIFY2(squaredDistance(course.back(), rig.held[0].back()) < 1e-4,
                          qPrintable(QStringLiteral("%1, seed %2, %3 steps").arg(id).arg(seed).arg(course.size())));
             }
         }
@@ -316,7 +319,11 @@ void TestRivals::whoWaitsForEverIsNotLeftWaiting()
                  R"(faults=[{"at_s": 1.03, "kind": "partition", "groups": [[0, 1, 2]], "for_s": 2}, {"at_s": 4, "kind": "crash", "workers": [1], "for_s": 1}])"});
             const DriftingRig rig(settings);
             for (int worker = 0; worker < 8; ++worker) {
-                QVERIFY2(rig.stepsOf(worker) > 140 && rig.simulated.endReason() == ClusterEnd::seconds,
+                QVERIFY2(rig.stepsOf(worker) > 140, qPrintable(QStringLiteral("%1, seed %2: %3 steps")
+                                                                   .arg(settings[0].c_str())
+                                                                   .arg(seed)
+                                                                   .arg(rig.stepsOf(worker))));
+                QVERIFY2(rig.simulated.endReason() == ClusterEnd::seconds,
                          qPrintable(QStringLiteral("%1, seed %2: %3 steps")
                                         .arg(settings[0].c_str())
                                         .arg(seed)

@@ -109,7 +109,8 @@ void TestDefences::noMessageMovesAModelByMoreThanTheRadius()
     };
     for (const char* mode : {"noise", "sign-flip", "scale"}) {
         const double clipped = moves("clip", mode);
-        QVERIFY2(clipped > 0.0 && clipped <= 1.01 * weight * kRadius, mode);
+        QVERIFY2(clipped > 0.0, mode);
+        QVERIFY2(clipped <= 1.01 * weight * kRadius, mode);
         QVERIFY2(moves("none", mode) > 3.0 * weight * kRadius, mode);
     }
 }
@@ -169,7 +170,8 @@ void TestDefences::whatADefenceDoesToTheWeightedSumIsCounted()
         const std::vector<double> after = rig.totalWeighted();
         const double moved = std::sqrt(squaredDistance(std::vector<float>(before.begin(), before.end()),
                                                        std::vector<float>(after.begin(), after.end())));
-        QVERIFY(moved > 0.01 && std::abs(moved - rig.cluster.robustnessTotals().weightedSum) < 1e-4);
+        QVERIFY(moved > 0.01);
+        QVERIFY(std::abs(moved - rig.cluster.robustnessTotals().weightedSum) < 1e-4);
         QVERIFY(std::abs(rig.totalWeight() - 1.0) < 1e-12);
     }
 }

@@ -285,7 +285,8 @@ void TestRounds::whoIsLeftOutMovesTheMeanAsTold()
     const double moved = distance(meanOf(firstOf(outcome.courses)).front(), meanOf(outcome.last).front());
     qInfo("moved by %.5f, told %.5f", moved, outcome.meanMoved.value_or(0.0));
     QVERIFY(moved > 1e-3);
-    QVERIFY(outcome.meanMoved && std::abs(*outcome.meanMoved - moved) < 1e-3 * moved);
+    QVERIFY(outcome.meanMoved);
+    QVERIFY(std::abs(*outcome.meanMoved - moved) < 1e-3 * moved);
 }
 
 void TestRounds::everybodyGoesOnAfterCrashesWithoutATimeOut_data()

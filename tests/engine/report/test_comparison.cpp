@@ -113,7 +113,8 @@ void TestComparison::runsAreFoundOnceWhereverTheyLie()
     const FoundRuns found = findRuns({run, race, link, run + "/", dir.path().toStdString()});
     QCOMPARE(found.runs.size(), std::size_t(3));
     QCOMPARE(found.runs[1].scenario.protocol.id, std::string("gosgd"));
-    QVERIFY(found.runs[0].outcome == RunState::finished && !found.runs[0].testSetId.empty());
+    QVERIFY(found.runs[0].outcome == RunState::finished);
+    QVERIFY(!found.runs[0].testSetId.empty());
     QCOMPARE(found.errors.size(), std::size_t(1));  // the folder around them
     QVERIFY(found.errors[0].str().starts_with(dir.path().toStdString()));
     QVERIFY(findRuns({link}, {found.runs[0].folder}).runs.empty());
@@ -129,7 +130,8 @@ void TestComparison::whatBrokeOffCountsAsFarAsItGoes()
     QVERIFY(metrics.resize(metrics.size() / 2));
     const FoundRuns found = findRuns({folder});
     QCOMPARE(found.runs.size(), std::size_t(1));
-    QVERIFY(!found.runs[0].outcome && found.runs[0].records.size() < whole);
+    QVERIFY(!found.runs[0].outcome);
+    QVERIFY(found.runs[0].records.size() < whole);
     QVERIFY(cell(compareRuns(found.runs), 0, "Accuracy at the end [%]") != "–");
 }
 
@@ -142,7 +144,8 @@ void TestComparison::noMoreThanCanBeToldApart()
         known.push_back("/runs/" + std::to_string(i));
     }
     const FoundRuns found = findRuns({run}, known);
-    QVERIFY(found.runs.empty() && found.skippedCount == 1);
+    QVERIFY(found.runs.empty());
+    QVERIFY(found.skippedCount == 1);
     known.pop_back();
     QCOMPARE(findRuns({run}, known).runs.size(), std::size_t(1));
 }
@@ -204,7 +207,8 @@ void TestComparison::numbersWithoutTrainingHaveTheirDistance()
     const Comparison comparison = compareRuns({run, run});
     QCOMPARE(cell(comparison, 0, "Consensus distance"), std::string("0.125"));
     QCOMPARE(cell(comparison, 0, "Accuracy at the end [%]"), std::string("–"));
-    QVERIFY(comparison.targetAccuracy == 0.0 && comparison.caveats.empty());
+    QVERIFY(comparison.targetAccuracy == 0.0);
+    QVERIFY(comparison.caveats.empty());
 }
 
 QTEST_GUILESS_MAIN(TestComparison)

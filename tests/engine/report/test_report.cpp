@@ -266,7 +266,8 @@ void TestReport::aSweepComparesItsSettings()
     QCOMPARE(valueOf(made, "protocol.probability"), std::string("10 %, 100 %"));
     QCOMPARE(valueOf(made, "seed"), std::string("1, 2"));
     const Result<Scenario> best1 = report::readReportScenario(folder);
-    QVERIFY(best1 && best1->network.loss == document.scenario.network.loss);
+    QVERIFY(best1);
+    QVERIFY(best1->network.loss == document.scenario.network.loss);
     const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, *stripes());
     QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
 }

@@ -39,7 +39,8 @@ void TestFailure::aRateThatIsTooLargeIsADivergence()
     QVERIFY(summary.reason.str().find("learning rate of 100") != std::string::npos);
 
     const Result<gossip::RunFiles> files = readRunFolder(folder);
-    QVERIFY(files && files->summary);
+    QVERIFY(files);
+    QVERIFY(files->summary);
     QCOMPARE(files->summary->failure, FailureKind::diverged);
     QCOMPARE(describeFailure(files->scenario, *files->summary).str(), summary.reason.str());
 
@@ -68,7 +69,8 @@ void TestFailure::aFullDiskIsToldByTheFolderAndLeavesAWayOn()
     QCOMPARE(summary.outcome, RunState::failed);
     QCOMPARE(summary.failure, FailureKind::diskFull);
     const Result<gossip::RunFiles> files = readRunFolder(folder);
-    QVERIFY(files && files->summary);  // there was room for that
+    QVERIFY(files);
+    QVERIFY(files->summary);  // there was room for that
     QCOMPARE(files->summary->failure, FailureKind::diskFull);
     QVERIFY(describeFailure(files->scenario, *files->summary).str().starts_with("The disk was full after "));
     QVERIFY(contentOf(folder + "/log.jsonl").contains(R"("failure":"disk_full")"));

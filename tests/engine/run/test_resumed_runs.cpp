@@ -291,12 +291,14 @@ void TestResumedRuns::aFileSavedByAnotherProgramIsRefusedAndNothingTorn()
     QByteArray content = contentOf(folder() + "/" + name.toStdString());
     content = withMark ? "\xEF\xBB\xBF" + content : content.replace("\n", "\r\n");
     QFile file(m_dir->filePath(QStringLiteral("run/") + name));
-    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QVERIFY(file.write(content) == content.size());
     file.close();
     const CsvFiles files = filesIn(folder());
 
     const auto read = readRunFolder(folder());
-    QVERIFY(read && read->readWarnings.empty());
+    QVERIFY(read);
+    QVERIFY(read->readWarnings.empty());
     QCOMPARE(read->records.size(), records);
     const std::string told = refusal(scenarioFrom(kTraining, {"stop.seconds=1.2"}));
     QVERIFY2(told.find(name.toStdString() + ": it was changed after the run had written it") != std::string::npos,

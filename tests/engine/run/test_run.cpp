@@ -231,7 +231,8 @@ void TestRun::pausedRunsStandStill()
     QCOMPARE(watcher.update.status.timeS, timeS);
     run->resume();
     QVERIFY(watcher.until([&] { return watcher.update.status.steps > steps + 20; }));
-    QVERIFY(watcher.saw("paused") && watcher.saw("resumed"));
+    QVERIFY(watcher.saw("paused"));
+    QVERIFY(watcher.saw("resumed"));
 }
 
 void TestRun::oneStepIsOneStepOfEveryWorker()
@@ -386,7 +387,8 @@ void TestRun::aFewOfSomebodysFilesAreTakenFromAllOfThem()
     QVERIFY(bool(answers));
     const auto late = std::count_if(answers->sampleIndices.begin(), answers->sampleIndices.end(),
                                     [count](std::uint32_t image) { return image >= count / 2; });
-    QVERIFY2(std::size_t(late) > count / 12 && std::size_t(late) < count / 6, qPrintable(QString::number(late)));
+    QVERIFY2(std::size_t(late) > count / 12, qPrintable(QString::number(late)));
+    QVERIFY2(std::size_t(late) < count / 6, qPrintable(QString::number(late)));
 }
 
 void TestRun::withAGoodClassARunTellsWhatALineWouldSee()
@@ -411,13 +413,14 @@ void TestRun::withAGoodClassARunTellsWhatALineWouldSee()
     QVERIFY(bool(validation));
     const auto expected = computeInspection(*data, 2, *summary.evaluation, *validation);
     QVERIFY(told->curve == expected->curve);
-    QVERIFY(told->selectedIndex == expected->selectedIndex && told->validation == expected->validation);
+    QVERIFY(told->selectedIndex == expected->selectedIndex);
+    QVERIFY(told->validation == expected->validation);
     QCOMPARE(told->test.defects, std::uint64_t(half - half / 4));
 
     scenario.dataset.import.goodClass = "round";
     const auto refused = Run::start(scenario, data, {});
-    QVERIFY(!refused &&
-            refused.error().str().find(R"("horizontal", "vertical", "rising", "falling")") != std::string::npos);
+    QVERIFY(!refused);
+    QVERIFY(refused.error().str().find(R"("horizontal", "vertical", "rising", "falling")") != std::string::npos);
 }
 
 void TestRun::endsWhenTheTargetIsConfirmed()

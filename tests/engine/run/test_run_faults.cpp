@@ -71,7 +71,8 @@ void TestRunFaults::slowingOneWorkerSlowsOnlyThatOne()
     QVERIFY(watcher.until([&] { return watcher.update.status.workers[0].steps >= 200; }));
     const double ratio =
         double(watcher.update.status.workers[0].steps) / double(watcher.update.status.workers[2].steps);
-    QVERIFY2(ratio > 3.0 && ratio < 5.0, qPrintable(QString::number(ratio)));
+    QVERIFY2(ratio > 3.0, qPrintable(QString::number(ratio)));
+    QVERIFY2(ratio < 5.0, qPrintable(QString::number(ratio)));
     QCOMPARE(watcher.update.status.workers[2].state, WorkerState::slow);
     QCOMPARE(watcher.update.status.workers[2].speed, 0.25);
 }
@@ -159,7 +160,8 @@ void TestRunFaults::waitingForAnswersOnTheirWayIsNoStall()
         return watcher.update.status.state == RunState::stalled || watcher.update.status.workers[0].steps >= 5;
     }));
     QCOMPARE(watcher.update.status.state, RunState::running);
-    QVERIFY(watcher.update.status.server && watcher.update.status.server->alive);
+    QVERIFY(watcher.update.status.server);
+    QVERIFY(watcher.update.status.server->alive);
 }
 
 void TestRunFaults::corruptParametersAreRejectedAndCounted()
@@ -215,7 +217,10 @@ void TestRunFaults::aChangedTimelineActsInARunningRun()
         states.push_back(worker.state);
     }
     const auto crashed = WorkerState::crashed;
-    QVERIFY(states[0] == crashed && states[1] != crashed && states[2] == crashed && states[3] != crashed);
+    QVERIFY(states[0] == crashed);
+    QVERIFY(states[1] != crashed);
+    QVERIFY(states[2] == crashed);
+    QVERIFY(states[3] != crashed);
     QVERIFY(watcher.saw("replanned"));
     QVERIFY(bool(run->setTimeline({})));
     QCOMPARE(run->recordedScenario().faults.size(), std::size_t(2));

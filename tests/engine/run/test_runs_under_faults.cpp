@@ -185,7 +185,8 @@ void TestDisturbedRuns::whatIsTakenBackWasNever()
     const std::uint64_t healed = run->post(faultOf(FaultKind::heal));
     const std::uint64_t slowed = run->post(faultOf(FaultKind::slow, {5}, 4.0));
     QVERIFY(run->runUntil(3.0));
-    QVERIFY(statusOf(*run).islands.size() == 1 && statusOf(*run).faults->slowFactor(5) == 4.0);
+    QVERIFY(statusOf(*run).islands.size() == 1);
+    QVERIFY(statusOf(*run).faults->slowFactor(5) == 4.0);
     const std::uint64_t restored = run->restoreAll();
     QVERIFY(run->runUntil(4.0));
     QVERIFY(statusOf(*run).faults->active().empty());
@@ -195,7 +196,8 @@ void TestDisturbedRuns::whatIsTakenBackWasNever()
     run->undo(slowed);
     const std::uint64_t apart = run->undo(healed);
     QVERIFY(run->runUntil(6.0));
-    QVERIFY(statusOf(*run).islands.size() == 2 && statusOf(*run).faults->slowFactor(5) == 1.0);
+    QVERIFY(statusOf(*run).islands.size() == 2);
+    QVERIFY(statusOf(*run).faults->slowFactor(5) == 1.0);
     run->undo(apart);
     run->undo(apart);  // once is enough
     QVERIFY(run->runUntil(7.0));
@@ -214,7 +216,8 @@ void TestDisturbedRuns::oneOfSeveralIsEndedBeforeItsTime()
     const std::uint64_t ended = run->endFaults({statusOf(*run).faults->active().front().id});
     QVERIFY(run->runUntil(3.0));
     QCOMPARE(statusOf(*run).faults->active().size(), std::size_t(1));
-    QVERIFY(!statusOf(*run).faults->hasLinkFaults() && statusOf(*run).islands.size() == 1);
+    QVERIFY(!statusOf(*run).faults->hasLinkFaults());
+    QVERIFY(statusOf(*run).islands.size() == 1);
     run->undo(ended);
     QVERIFY(run->runUntil(4.0));
     QVERIFY(!statusOf(*run).faults->canDeliver(3, 0));

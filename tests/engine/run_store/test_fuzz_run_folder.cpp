@@ -89,15 +89,18 @@ void TestFuzzRunFolder::damagedFoldersAreReadOrRefused()
             ++readable;
             double lastS = -1.0;
             for (const Record& record : read->records) {
-                QVERIFY(std::isfinite(record.metrics.timeS) && record.metrics.timeS > lastS);
+                QVERIFY(std::isfinite(record.metrics.timeS));
+                QVERIFY(record.metrics.timeS > lastS);
                 lastS = record.metrics.timeS;
                 QVERIFY(int(record.workers.size()) <= read->scenario.workers.count);
                 for (const WorkerRow& row : record.workers) {
-                    QVERIFY(row.worker >= 0 && row.worker < read->scenario.workers.count);
+                    QVERIFY(row.worker >= 0);
+                    QVERIFY(row.worker < read->scenario.workers.count);
                 }
                 for (const GroupRow& group : record.groups) {
                     for (const int worker : group.workers) {
-                        QVERIFY(worker >= 0 && worker < read->scenario.workers.count);
+                        QVERIFY(worker >= 0);
+                        QVERIFY(worker < read->scenario.workers.count);
                     }
                 }
             }

@@ -146,7 +146,8 @@ void TestRunFolder::newFolderHoldsTheScenarioAndAllHeaders()
 void TestRunFolder::columnsHaveTheOrderOfTheContract()
 {
     const auto folder = create();
-    QVERIFY(folder && folder->writeExchanges({}));
+    QVERIFY(folder);
+    QVERIFY(folder->writeExchanges({}));
     QCOMPARE(
         content("metrics.csv"),
         QByteArray("time_s,steps,epochs,train_loss,test_loss,test_accuracy,worker_accuracy_min,worker_accuracy_mean,"
@@ -179,7 +180,8 @@ void TestRunFolder::theReadmeListsEveryColumn()
 void TestRunFolder::numbersReadBackExactlyAndUnmeasuredStaysEmpty()
 {
     const auto folder = create();
-    QVERIFY(folder && folder->append(someRecord()));
+    QVERIFY(folder);
+    QVERIFY(folder->append(someRecord()));
     const auto metrics = readCsv(content("metrics.csv"));
     QCOMPARE(metrics.size(), 2);
     QMap<QString, QString> row;
@@ -205,7 +207,8 @@ void TestRunFolder::numbersReadBackExactlyAndUnmeasuredStaysEmpty()
 void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()
 {
     const auto folder = create();
-    QVERIFY(folder && folder->append(Event{1.5, "slow", "3", "factor=2,by=\"person\"\nline", {}}));
+    QVERIFY(folder);
+    QVERIFY(folder->append(Event{1.5, "slow", "3", "factor=2,by=\"person\"\nline", {}}));
     QVERIFY(folder->append(Event{2.0, "crash", "工場", "", {}}));
     QVERIFY(folder->append(someRecord()));
     const auto events = readCsv(content("events.csv"));
@@ -218,8 +221,8 @@ void TestRunFolder::textWithCommasQuotesAndLineBreaksReadsBack()
 void TestRunFolder::exchangesNameTheServer()
 {
     const auto folder = create();
-    QVERIFY(folder &&
-            folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServerNode, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
+    QVERIFY(folder);
+    QVERIFY(folder->writeExchanges({{0, 1, 5, 4, 1, 640}, {kServerNode, 2, 1, 1, 0, 64}, {3, kAllPeers, 2, 2, 0, 9}}));
     QCOMPARE(content("exchanges.csv"),
              QByteArray("from,to,sent,delivered,lost,bytes\n0,1,5,4,1,640\nserver,2,1,1,0,64\n3,,2,2,0,9\n"));
 }
@@ -228,7 +231,8 @@ void TestRunFolder::folderThatHoldsSomethingIsRefusedUntouched()
 {
     QDir(m_base->path()).mkdir("run");
     QFile precious(file("metrics.csv"));
-    QVERIFY(precious.open(QIODevice::WriteOnly) && precious.write("mine") == 4);
+    QVERIFY(precious.open(QIODevice::WriteOnly));
+    QVERIFY(precious.write("mine") == 4);
     precious.close();
     QVERIFY(!create());
     QCOMPARE(content("metrics.csv"), QByteArray("mine"));
@@ -275,16 +279,18 @@ void TestRunFolder::firstFailureIsReturnedByEveryLaterCall()
 void TestRunFolder::aFileThatSomebodyRemovesIsAFailure()
 {
     const auto folder = create();
-    QVERIFY(folder && folder->append(someRecord()));
+    QVERIFY(folder);
+    QVERIFY(folder->append(someRecord()));
     QVERIFY(QFile::remove(m_base->path() + "/run/metrics.csv"));
     const Result<void> withoutFile = folder->append(someRecord());
     QVERIFY(!withoutFile);
-    QVERIFY2(withoutFile.error().str().find("run/metrics.csv: ") != std::string::npos &&
-                 withoutFile.error().str().ends_with("; the file was removed"),
+    QVERIFY2(withoutFile.error().str().find("run/metrics.csv: ") != std::string::npos,
              withoutFile.error().str().c_str());
+    QVERIFY2(withoutFile.error().str().ends_with("; the file was removed"), withoutFile.error().str().c_str());
     init();
     const auto other = create();
-    QVERIFY(other && QDir(m_base->path() + "/run").removeRecursively());
+    QVERIFY(other);
+    QVERIFY(QDir(m_base->path() + "/run").removeRecursively());
     const Result<void> withoutFolder = other->append(someRecord());
     QVERIFY(!withoutFolder);
     QVERIFY(withoutFolder.error().str().ends_with("; its folder does not exist or was removed"));

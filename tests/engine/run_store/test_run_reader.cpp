@@ -105,26 +105,28 @@ void TestRunReader::whatAWatcherGotIsReadBack()
         QCOMPARE(b.metrics.steps, a.metrics.steps);
         QCOMPARE(b.metrics.bytesSent, a.metrics.bytesSent);
         QCOMPARE(b.metrics.workersAlive, a.metrics.workersAlive);
-        QVERIFY(same(b.metrics.testAccuracy, a.metrics.testAccuracy) && same(b.metrics.trainLoss, a.metrics.trainLoss));
-        QVERIFY(same(b.metrics.balancedAccuracy, a.metrics.balancedAccuracy) &&
-                a.metrics.balancedAccuracy.has_value() == a.metrics.testAccuracy.has_value());
-        QVERIFY(same(b.metrics.consensusDistance, a.metrics.consensusDistance) &&
-                same(b.metrics.samplesPerSecond, a.metrics.samplesPerSecond));
+        QVERIFY(same(b.metrics.testAccuracy, a.metrics.testAccuracy));
+        QVERIFY(same(b.metrics.trainLoss, a.metrics.trainLoss));
+        QVERIFY(same(b.metrics.balancedAccuracy, a.metrics.balancedAccuracy));
+        QVERIFY(a.metrics.balancedAccuracy.has_value() == a.metrics.testAccuracy.has_value());
+        QVERIFY(same(b.metrics.consensusDistance, a.metrics.consensusDistance));
+        QVERIFY(same(b.metrics.samplesPerSecond, a.metrics.samplesPerSecond));
         QCOMPARE(b.workers.size(), a.workers.size());
         for (std::size_t w = 0; w < a.workers.size(); ++w) {
             QCOMPARE(b.workers[w].worker, a.workers[w].worker);
             QCOMPARE(b.workers[w].steps, a.workers[w].steps);
             QCOMPARE(b.workers[w].alive, a.workers[w].alive);
             QCOMPARE(b.workers[w].speed, a.workers[w].speed);
-            QVERIFY(same(b.workers[w].sumWeight, a.workers[w].sumWeight) &&
-                    same(b.workers[w].testAccuracy, a.workers[w].testAccuracy));
+            QVERIFY(same(b.workers[w].sumWeight, a.workers[w].sumWeight));
+            QVERIFY(same(b.workers[w].testAccuracy, a.workers[w].testAccuracy));
         }
         QCOMPARE(b.groups.size(), a.groups.size());
         for (std::size_t g = 0; g < a.groups.size(); ++g) {
             QCOMPARE(b.groups[g].group, a.groups[g].group);
             QCOMPARE(b.groups[g].workers, a.groups[g].workers);
             QCOMPARE(b.groups[g].testAccuracy, a.groups[g].testAccuracy);
-            QVERIFY(a.groups[g].balancedAccuracy && same(b.groups[g].balancedAccuracy, a.groups[g].balancedAccuracy));
+            QVERIFY(a.groups[g].balancedAccuracy);
+            QVERIFY(same(b.groups[g].balancedAccuracy, a.groups[g].balancedAccuracy));
         }
     }
     QVERIFY(read->summary.has_value());
@@ -159,7 +161,8 @@ void TestRunReader::foldersOfEarlierVersionsAreRead()
     QVERIFY(bool(read));
     QVERIFY(read->readWarnings.empty());
     QCOMPARE(read->records.size(), both.records.size());
-    QVERIFY(read->records.back().metrics.testAccuracy && !read->records.back().metrics.balancedAccuracy);
+    QVERIFY(read->records.back().metrics.testAccuracy);
+    QVERIFY(!read->records.back().metrics.balancedAccuracy);
     QVERIFY(std::any_of(read->records.begin(), read->records.end(), [](const Record& r) { return !r.groups.empty(); }));
     const double expected = both.summary.evaluation->balancedAccuracy;  // worked out from the matrix
     QVERIFY(std::abs(read->summary->evaluation->balancedAccuracy - expected) < 1e-12);
@@ -180,7 +183,8 @@ void TestRunReader::theServerHasOneName()
     const std::vector<std::pair<int, int>> expected{
         {0, kServerNode}, {1, kServerNode}, {kServerNode, 0}, {kServerNode, 1}};
     const QByteArray written = contentOf(both.folder + "/exchanges.csv");
-    QVERIFY2(written.contains("\n0,server,") && written.contains("\nserver,1,"), written.constData());
+    QVERIFY2(written.contains("\n0,server,"), written.constData());
+    QVERIFY2(written.contains("\nserver,1,"), written.constData());
     QCOMPARE(pairsOf(), expected);
     both.write("exchanges.csv", QByteArray(written).replace("server", "2"));  // as earlier versions wrote it
     QCOMPARE(pairsOf(), expected);
@@ -204,7 +208,8 @@ void TestRunReader::eventsTellTheirFaultsAgain()
             continue;
         }
         ++faults;
-        QVERIFY(b.phase == a.phase && b.id == a.id);
+        QVERIFY(b.phase == a.phase);
+        QVERIFY(b.id == a.id);
         if (a.phase == Event::Phase::ends) {  // its settings stand in the event that began it
             QCOMPARE(b.fault->kind, a.fault->kind);
             QCOMPARE(b.fault->workers, a.fault->workers);
@@ -263,7 +268,8 @@ void TestRunReader::anInterruptedRunHasNoSummary()
     QVERIFY(QFile::remove(QString::fromStdString(both.folder + "/summary.json")));
     const auto read = readRunFolder(both.folder);
     QVERIFY(bool(read));
-    QVERIFY(!read->summary && read->readWarnings.empty());
+    QVERIFY(!read->summary);
+    QVERIFY(read->readWarnings.empty());
     both.write("summary.json", "[1, 2");
     QCOMPARE(readRunFolder(both.folder)->readWarnings.size(), std::size_t(1));
 }
@@ -280,7 +286,8 @@ void TestRunReader::ofVeryLongRunsEvaluationsAreKept()
     both.write("metrics.csv", bytes);
     const auto read = readRunFolder(both.folder);
     QVERIFY(bool(read));
-    QVERIFY(read->records.size() <= 20000 && read->records.size() > 5000);
+    QVERIFY(read->records.size() <= 20000);
+    QVERIFY(read->records.size() > 5000);
     QCOMPARE(read->records.size() + read->droppedRecords, std::size_t(kRows));
     const auto evaluated = std::count_if(read->records.begin(), read->records.end(),
                                          [](const Record& r) { return r.metrics.testAccuracy.has_value(); });

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include <QtTest>  // First, because the moc of Qt 6.4 fails on <concepts> as the first standard header.
+
 #include "export/wait_attribution.h"
 #include "run_store/run_folder.h"
 #include "run_store/timeline_csv.h"
 
 #include <QTemporaryDir>
-#include <QtTest>
 
 #include <algorithm>
 
@@ -59,8 +60,11 @@ void TestTimeline::linesReadBack()
     QVERIFY(!timeline.isTruncated);
     for (std::size_t i = 0; i < all.size(); ++i) {
         const TimelineSpan& read = timeline.spans[i];
-        QVERIFY(read.sinceS == all[i].sinceS && read.untilS == all[i].untilS && read.node == all[i].node);
-        QVERIFY(read.activity == all[i].activity && read.peer == all[i].peer);
+        QVERIFY(read.sinceS == all[i].sinceS);
+        QVERIFY(read.untilS == all[i].untilS);
+        QVERIFY(read.node == all[i].node);
+        QVERIFY(read.activity == all[i].activity);
+        QVERIFY(read.peer == all[i].peer);
     }
 }
 
@@ -68,7 +72,8 @@ void TestTimeline::aFullFileEndsAtTheSameLineHoweverItIsWritten()
 {
     const std::vector<TimelineSpan> many(700'000, {1.0, 2.0, 1, Activity::step});
     const exporters::Timeline atOnce = written(many, many.size());
-    QVERIFY(atOnce.isTruncated && atOnce.spans.size() < many.size());
+    QVERIFY(atOnce.isTruncated);
+    QVERIFY(atOnce.spans.size() < many.size());
     QCOMPARE(written(many, 9'973).spans.size(), atOnce.spans.size());
 }
 

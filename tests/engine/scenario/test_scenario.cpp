@@ -147,10 +147,17 @@ void TestScenario::everyValueOfADocumentArrives()
     QCOMPARE(s.title.at("ja"), std::string("題"));
     QCOMPARE(s.description.at("en"), std::string("d"));
     const DatasetSpec& d = s.dataset;
-    QVERIFY(d.id == "other" && d.path == "/data" && d.trainLimit == 10 && d.testLimit == 11 && d.labelNoise == 0.25);
+    QVERIFY(d.id == "other");
+    QVERIFY(d.path == "/data");
+    QVERIFY(d.trainLimit == 10);
+    QVERIFY(d.testLimit == 11);
+    QVERIFY(d.labelNoise == 0.25);
     const PartitionSpec& p = d.partition;
-    QVERIFY(p.kind == PartitionKind::groups && p.alpha == 2 && p.shardsPerWorker == 3 && p.labelsPerWorker == 4 &&
-            p.exponent == 0.5);
+    QVERIFY(p.kind == PartitionKind::groups);
+    QVERIFY(p.alpha == 2);
+    QVERIFY(p.shardsPerWorker == 3);
+    QVERIFY(p.labelsPerWorker == 4);
+    QVERIFY(p.exponent == 0.5);
     QVERIFY((p.classes == Groups{{"Z", {1}}, {"A", {0, 2}}}));
     QVERIFY(s.model.id.empty());
     const std::vector<LayerSpec> layers = {
@@ -160,31 +167,56 @@ void TestScenario::everyValueOfADocumentArrives()
         {.kind = LayerKind::linear, .units = 10}};
     QVERIFY(s.model.layers == layers);
     const TrainingSpec& t = s.training;
-    QVERIFY(t.batch == 16 && t.learningRate == 0.5 && t.momentum == 0.75 && t.nesterov && t.weightDecay == 0.125);
-    QVERIFY(t.schedule.kind == Schedule::cosine && t.schedule.factor == 0.5 && t.schedule.warmupEpochs == 1 &&
-            t.schedule.epochs == 9);
+    QVERIFY(t.batch == 16);
+    QVERIFY(t.learningRate == 0.5);
+    QVERIFY(t.momentum == 0.75);
+    QVERIFY(t.nesterov);
+    QVERIFY(t.weightDecay == 0.125);
+    QVERIFY(t.schedule.kind == Schedule::cosine);
+    QVERIFY(t.schedule.factor == 0.5);
+    QVERIFY(t.schedule.warmupEpochs == 1);
+    QVERIFY(t.schedule.epochs == 9);
     QVERIFY((t.schedule.atEpochs == std::vector<double>{1, 2}));
     const WorkersSpec& w = s.workers;
     QVERIFY((w.count == 3 && w.speed == std::vector<double>{1, 0.5, 2} && w.stepMs == 5 && w.stepJitter == 0.5));
     QVERIFY((w.groups == Groups{{"Z", {2}}, {"A", {1, 0}}}));
     QCOMPARE(s.workerName(2), std::string("z"));
     QVERIFY((s.groupOfWorker() == std::vector<int>{1, 1, 0}));
-    QVERIFY(s.protocol.id == "gosgd" && s.protocol.parameters.at("probability") == 0.25 && s.protocol.timeoutS == 2);
+    QVERIFY(s.protocol.id == "gosgd");
+    QVERIFY(s.protocol.parameters.at("probability") == 0.25);
+    QVERIFY(s.protocol.timeoutS == 2);
     const NetworkSpec& n = s.network;
-    QVERIFY(n.latencyMs == 1 && n.jitterMs == 2 && n.bandwidthMbps == 3 && n.loss == 0.5 &&
-            n.delivery == Delivery::reliable && n.serverMs == 4);
+    QVERIFY(n.latencyMs == 1);
+    QVERIFY(n.jitterMs == 2);
+    QVERIFY(n.bandwidthMbps == 3);
+    QVERIFY(n.loss == 0.5);
+    QVERIFY(n.delivery == Delivery::reliable);
+    QVERIFY(n.serverMs == 4);
     QCOMPARE(s.faults.size(), std::size_t(5));
     QVERIFY((s.faults[0].groups == std::vector<std::vector<int>>{{2}, {0}} && s.faults[0].forS == 2.0));
-    QVERIFY(s.faults[1].from == 0 && s.faults[1].to == 2 && s.faults[1].loss == 1.0 &&
-            s.faults[1].bandwidthMbps == 4.0);
-    QVERIFY(!s.faults[1].latencyMs && !s.faults[1].forS && s.faults[1].atS == 2.0);
+    QVERIFY(s.faults[1].from == 0);
+    QVERIFY(s.faults[1].to == 2);
+    QVERIFY(s.faults[1].loss == 1.0);
+    QVERIFY(s.faults[1].bandwidthMbps == 4.0);
+    QVERIFY(!s.faults[1].latencyMs);
+    QVERIFY(!s.faults[1].forS);
+    QVERIFY(s.faults[1].atS == 2.0);
     QVERIFY((s.faults[2].workers == std::vector<int>{2, 0} && s.faults[2].factor == 4));
     QVERIFY(s.faults[3].mode == CorruptMode::noise);
-    QVERIFY(s.faults[4].probability == 0.5 && s.faults[4].workers.empty());
+    QVERIFY(s.faults[4].probability == 0.5);
+    QVERIFY(s.faults[4].workers.empty());
     QVERIFY(s.clock == Clock::simulated);
-    QVERIFY(s.stop.epochs == 1 && s.stop.seconds == 2 && s.stop.steps == 3 && s.stop.targetAccuracy == 0.5);
-    QVERIFY(s.recordingEveryS == 0.25 && s.recordInstruments && s.evaluation.everyS == 4 && s.evaluation.samples == 5);
-    QVERIFY(s.evaluation.workerSamples == 6 && s.evaluation.goal == 0.75 && s.checkpointEveryS == 12);
+    QVERIFY(s.stop.epochs == 1);
+    QVERIFY(s.stop.seconds == 2);
+    QVERIFY(s.stop.steps == 3);
+    QVERIFY(s.stop.targetAccuracy == 0.5);
+    QVERIFY(s.recordingEveryS == 0.25);
+    QVERIFY(s.recordInstruments);
+    QVERIFY(s.evaluation.everyS == 4);
+    QVERIFY(s.evaluation.samples == 5);
+    QVERIFY(s.evaluation.workerSamples == 6);
+    QVERIFY(s.evaluation.goal == 0.75);
+    QVERIFY(s.checkpointEveryS == 12);
 }
 
 void TestScenario::refusals_data()
@@ -250,9 +282,15 @@ void TestScenario::twoSitesIsTheFirstScenario()
     QVERIFY((s.dataset.partition.classes == Groups{{"A", {0, 1, 2, 3, 4}}, {"B", {5, 6, 7, 8, 9}}}));
     QCOMPARE(s.workerName(0), std::string("A-1"));
     QCOMPARE(s.workerName(7), std::string("B-4"));
-    QVERIFY(s.model.id == "lenet5" && s.protocol.id == "gosgd" && s.protocol.parameters.at("probability") == 0.1);
-    QVERIFY(s.training.batch == 32 && s.training.learningRate == 0.1 && s.training.momentum == 0.0);
-    QVERIFY(s.workers.stepMs == 30 && s.stop.epochs == 14 && s.training.schedule.kind == Schedule::step);
+    QVERIFY(s.model.id == "lenet5");
+    QVERIFY(s.protocol.id == "gosgd");
+    QVERIFY(s.protocol.parameters.at("probability") == 0.1);
+    QVERIFY(s.training.batch == 32);
+    QVERIFY(s.training.learningRate == 0.1);
+    QVERIFY(s.training.momentum == 0.0);
+    QVERIFY(s.workers.stepMs == 30);
+    QVERIFY(s.stop.epochs == 14);
+    QVERIFY(s.training.schedule.kind == Schedule::step);
     QVERIFY((s.training.schedule.atEpochs == std::vector<double>{11} && s.training.schedule.factor == 0.1));
 }
 
@@ -293,7 +331,8 @@ void TestScenario::overridesLieOverTheDocument()
     const Result<Scenario> named =
         parseScenario(R"({"model": {"layers": [{"kind": "linear", "units": 10}]}})", {"model.id=mlp"});
     QCOMPARE(sentence(named), QString());
-    QVERIFY(named->model.id == "mlp" && named->model.layers.empty());
+    QVERIFY(named->model.id == "mlp");
+    QVERIFY(named->model.layers.empty());
 }
 
 void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
@@ -304,20 +343,25 @@ void TestScenario::singleWorkersAndClassesHaveValuesOfTheirOwn()
         "training": {"class_weights": {"scratch": 5, "傷": 0.5},
                      "augment": {"flip_vertical": true, "quarter_turns": true, "shift": 2, "brightness": 0.125, "contrast": 0.25}},
         "evaluation": {"metric": "balanced_accuracy"}})");
-    QVERIFY(s.dataset.labelNoise == 0.25 && (s.dataset.labelNoiseByWorker == std::map<int, double>{{3, 0.5}}));
+    QVERIFY(s.dataset.labelNoise == 0.25);
+    QVERIFY((s.dataset.labelNoiseByWorker == std::map<int, double>{{3, 0.5}}));
     QVERIFY(s.dataset.partition.kind == PartitionKind::sites);
     QVERIFY((s.dataset.partition.holders == std::map<int, std::vector<int>>{{2, {0, 3}}, {7, {3}}}));
     QVERIFY(s.training.classWeights == ClassWeights::byName);
     QVERIFY((s.training.classWeightsByName == std::map<std::string, double>{{"scratch", 5.0}, {"傷", 0.5}}));
     const AugmentSpec& augment = s.training.augment;
-    QVERIFY(augment.flipVertical && augment.quarterTurns && augment.shift == 2 && augment.brightness == 0.125 &&
-            augment.contrast == 0.25);
+    QVERIFY(augment.flipVertical);
+    QVERIFY(augment.quarterTurns);
+    QVERIFY(augment.shift == 2);
+    QVERIFY(augment.brightness == 0.125);
+    QVERIFY(augment.contrast == 0.25);
     QVERIFY(s.evaluation.metric == Metric::balancedAccuracy);
     QCOMPARE(toJson(parsed(toJson(s))), toJson(s));
     // As a form sets them: one key at a time, and a worker that goes takes its noise along.
     Scenario changed = s;
     QVERIFY(setFieldValue(changed, "training.class_weights", "\"balanced\""));
-    QVERIFY(changed.training.classWeights == ClassWeights::balanced && changed.training.classWeightsByName.empty());
+    QVERIFY(changed.training.classWeights == ClassWeights::balanced);
+    QVERIFY(changed.training.classWeightsByName.empty());
     QVERIFY(setFieldValue(changed, "workers.count", "3"));
     QVERIFY(changed.dataset.labelNoiseByWorker.empty());
     QVERIFY((changed.dataset.partition.holders == std::map<int, std::vector<int>>{{2, {0}}}));

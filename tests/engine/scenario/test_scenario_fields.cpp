@@ -69,7 +69,8 @@ void TestScenarioFields::theFieldTableCoversEverySimpleKey()
 void TestScenarioFields::fieldsDescribeThemselves()
 {
     for (const FieldInfo& field : scenarioFields()) {
-        QVERIFY2(!field.label.empty() && field.help.size() > field.label.size(), field.path.c_str());
+        QVERIFY2(!field.label.empty(), field.path.c_str());
+        QVERIFY2(field.help.size() > field.label.size(), field.path.c_str());
         QVERIFY2(field.help.back() == '.', field.path.c_str());
         const bool choice = field.type == FieldInfo::Type::choice;
         QVERIFY2(choice != field.choices.empty(), field.path.c_str());
@@ -183,9 +184,11 @@ void TestScenarioFields::aNewWorkloadGetsItsOwnStop()
 {
     Scenario s = scenarioFrom("{}");
     QVERIFY(setFieldValue(s, "workload", "\"averaging\""));
-    QVERIFY(s.stop.epochs == 0.0 && s.stop.steps == 100000);
+    QVERIFY(s.stop.epochs == 0.0);
+    QVERIFY(s.stop.steps == 100000);
     QVERIFY(setFieldValue(s, "workload", "\"training\""));
-    QVERIFY(s.stop.epochs == 10.0 && s.stop.steps == 0);
+    QVERIFY(s.stop.epochs == 10.0);
+    QVERIFY(s.stop.steps == 0);
 }
 
 void TestScenarioFields::aNewClockGetsItsOwnStepTime()
@@ -198,7 +201,8 @@ void TestScenarioFields::aNewClockGetsItsOwnStepTime()
     QVERIFY(setFieldValue(s, "workers.step_ms", "\"measure\""));
     QCOMPARE(fieldValue(s, "workers.step_ms"), std::string("\"measure\""));
     QVERIFY(setFieldValue(s, "clock", "\"live\""));
-    QVERIFY(s.workers.stepMs == 0.0 && !s.workers.measureStep);
+    QVERIFY(s.workers.stepMs == 0.0);
+    QVERIFY(!s.workers.measureStep);
     QVERIFY(setFieldValue(s, "workers.step_ms", "30"));
     QVERIFY(setFieldValue(s, "clock", "\"simulated\""));
     QCOMPARE(s.workers.stepMs, 30.0);

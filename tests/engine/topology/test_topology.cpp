@@ -117,12 +117,14 @@ void TestTopology::neighborsOfEach()
     const Result<Topology> cycle = Topology::make(own, 3, 1);
     QVERIFY(cycle);
     QVERIFY(!cycle->isSymmetric());
-    QVERIFY(cycle->linked(0, 1) && !cycle->linked(1, 0));
+    QVERIFY(cycle->linked(0, 1));
+    QVERIFY(!cycle->linked(1, 0));
     QCOMPARE(listed(cycle->in(0)), (std::vector<int>{2}));
     QCOMPARE(cycle->linkCount(), std::uint64_t(3));
     for (const TopologyInfo& info : topologies()) {
         const Result<Topology> alone = Topology::make(spec(info.id), 1, 1);
-        QVERIFY(alone && alone->out(0).empty());
+        QVERIFY(alone);
+        QVERIFY(alone->out(0).empty());
     }
 }
 
@@ -133,7 +135,8 @@ void TestTopology::completeStoresNothing()
     QCOMPARE(complete.out(5000).size(), std::size_t(9999));
     QCOMPARE(complete.out(5000)[4999], 4999);
     QCOMPARE(complete.out(5000)[5000], 5001);
-    QVERIFY(complete.linked(3, 4) && !complete.linked(3, 3));
+    QVERIFY(complete.linked(3, 4));
+    QVERIFY(!complete.linked(3, 3));
     QCOMPARE(listed(graph("complete", 4).out(2)), (std::vector<int>{0, 1, 3}));
 }
 
@@ -243,7 +246,8 @@ void TestTopology::closedFormsAgree()
             own.edges.emplace_back((i + 1) % n, i);
         }
         const Result<Topology> listedRing = Topology::make(own, n, 1);
-        QVERIFY(listedRing && listedRing->isSymmetric());
+        QVERIFY(listedRing);
+        QVERIFY(listedRing->isSymmetric());
         QVERIFY(std::abs(spectralGap(*listedRing).gap - spectralGap(graph("ring", n)).gap) < 1e-12);
     }
     // A directed cycle: weights 1/2, eigenvalues (1 + e^{2πik/n})/2.
@@ -297,12 +301,15 @@ void TestTopology::everyGraphMixes()
                 row += weight;
                 column += w[std::size_t(j)][std::size_t(i)];
             }
-            QVERIFY(std::abs(row - 1.0) < 1e-12 && std::abs(column - 1.0) < 1e-12);
+            QVERIFY(std::abs(row - 1.0) < 1e-12);
+            QVERIFY(std::abs(column - 1.0) < 1e-12);
             QVERIFY(!topology.linked(i, i));
             links += topology.out(i).size();
             for (const int to : topology.out(i)) {
-                QVERIFY(to >= 0 && to < workers && topology.linked(i, to) &&
-                        (!topology.isSymmetric() || topology.linked(to, i)));
+                QVERIFY(to >= 0);
+                QVERIFY(to < workers);
+                QVERIFY(topology.linked(i, to));
+                QVERIFY((!topology.isSymmetric() || topology.linked(to, i)));
             }
         }
         QCOMPARE(topology.linkCount(), links);

@@ -179,13 +179,15 @@ void TestTopologyRuns::workersAgreeAboutAsFastAsPredicted()
     scenario.topology.id = id.toStdString();
     const Topology topology = *Topology::make(scenario.topology, workers, scenario.seed);
     const auto predicted = metrics::predictedContraction(scenario, topology, spectralGap(topology));
-    QVERIFY(predicted && std::abs(1.0 - *predicted - 0.39 * kP * walk) < 1e-12);
+    QVERIFY(predicted);
+    QVERIFY(std::abs(1.0 - *predicted - 0.39 * kP * walk) < 1e-12);
 
     SerialRig rig(scenario);
     const std::optional<double> measured = measuredRate(rig, 0, 20);
     QVERIFY(measured);
     const double ratio = std::log(*measured) / std::log(*predicted);
-    QVERIFY2(ratio > 0.6 && ratio < 2.0, qPrintable(QString::number(ratio)));
+    QVERIFY2(ratio > 0.6, qPrintable(QString::number(ratio)));
+    QVERIFY2(ratio < 2.0, qPrintable(QString::number(ratio)));
 }
 
 void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays_data()
@@ -204,12 +206,14 @@ void TestTopologyRuns::neighborsInStepAgreeAsFastAsTheGapSays()
     scenario = *checkScenario(scenario);  // with the topology's own defaults
     const Topology topology = *Topology::make(scenario.topology, 16, scenario.seed);
     const auto predicted = metrics::predictedContraction(scenario, topology, spectralGap(topology));
-    QVERIFY(predicted && *predicted > 0.0);
+    QVERIFY(predicted);
+    QVERIFY(*predicted > 0.0);
     SerialRig rig(scenario);
     const std::optional<double> measured = measuredRate(rig, 8, 1);  // the slowest mode is all that is left then
     QVERIFY(measured);
     const double ratio = std::log(*measured) / std::log(*predicted);
-    QVERIFY2(ratio > 0.95 && ratio < 1.1, qPrintable(QString::number(ratio)));
+    QVERIFY2(ratio > 0.95, qPrintable(QString::number(ratio)));
+    QVERIFY2(ratio < 1.1, qPrintable(QString::number(ratio)));
 }
 
 void TestTopologyRuns::predictsOnlyWhereItHolds()

@@ -34,7 +34,8 @@ private Q_SLOTS:
         rig.open();
         rig.lab().document()->setScenario(endlessScenario());
         openDialog();
-        QVERIFY(!button("invitePc")->isEnabled() && !button("startOnPcs")->isEnabled());
+        QVERIFY(!button("invitePc")->isEnabled());
+        QVERIFY(!button("startOnPcs")->isEnabled());
         dialog->createCluster(folder.filePath(QStringLiteral("plant.net")));
         for (const char* file : {"A.member", "B.member", "B.member"}) {
             dialog->invite(folder.filePath(QLatin1String(file)));
@@ -61,7 +62,8 @@ private Q_SLOTS:
         dialog->findChild<QLineEdit*>()->setText(QString::fromStdString(a.address));
         dialog->join(folder.filePath(QStringLiteral("A.member")));
         QTRY_VERIFY_WITH_TIMEOUT(button("watchPcs")->isEnabled(), kWaitMs);
-        QVERIFY(!button("startOnPcs")->isEnabled() && !button("invitePc")->isEnabled());
+        QVERIFY(!button("startOnPcs")->isEnabled());
+        QVERIFY(!button("invitePc")->isEnabled());
         button("watchPcs")->click();
         QTRY_VERIFY_WITH_TIMEOUT(stateOf(3) == gossip::WorkerState::running &&
                                      rig.lab().run()->latest().status.faults->isPartitioned(),

@@ -112,7 +112,8 @@ void TestNumbers::numbersAreTypedInTheForm()
     document()->setScenario(*typed("\"1, 2, 3, 4, 5\""));
     QCOMPARE(formValue(document()->scenario(), kNumbersPath), std::string("\"1, 2, 3, 4, 5\""));
     const auto emptied = typed("\"\"");
-    QVERIFY(emptied && emptied->startValues.empty());
+    QVERIFY(emptied);
+    QVERIFY(emptied->startValues.empty());
 }
 
 void TestNumbers::theRunShowsNumbersWhereOthersShowAccuracy()

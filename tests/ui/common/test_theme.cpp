@@ -179,7 +179,8 @@ void TestLook::initTestCase()
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, m_folder.path());
     m_themes = std::make_unique<ThemeStore>();
     m_colors = readThemes();
-    QVERIFY(m_colors.contains(QLatin1String("light")) && m_colors.contains(QLatin1String("dark")));
+    QVERIFY(m_colors.contains(QLatin1String("light")));
+    QVERIFY(m_colors.contains(QLatin1String("dark")));
 }
 
 void TestLook::themes()
@@ -410,7 +411,8 @@ void TestLook::theLegendTellsAllSignsApart()
     const auto messages = images(messageLegendEntries(gossip::ui::theme().gossip));
     // Six states of a worker; its number, not started, cut off, broken data, selected, server. Five signs of messages;
     // lost, rejected.
-    QVERIFY(machines.size() == 12 && messages.size() == 7);
+    QVERIFY(machines.size() == 12);
+    QVERIFY(messages.size() == 7);
     for (const auto& drawn : {machines, messages}) {
         for (std::size_t i = 0; i < drawn.size(); ++i) {
             for (std::size_t j = 0; j < i; ++j) {

@@ -179,8 +179,8 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
 {
     m_rig.open();
     const QString broken = m_files.filePath(QStringLiteral("broken"));
-    QVERIFY(QDir().mkpath(broken) &&
-            QFile::copy(m_often + QStringLiteral("/scenario.json"), broken + QStringLiteral("/scenario.json")));
+    QVERIFY(QDir().mkpath(broken));
+    QVERIFY(QFile::copy(m_often + QStringLiteral("/scenario.json"), broken + QStringLiteral("/scenario.json")));
     drop({m_often, m_rarely, broken});
     QCOMPARE(m_rig.window->page(), Page::compare);
     QCOMPARE(find<QTabWidget>("compareTabs")->currentIndex(), 2);
@@ -216,7 +216,8 @@ void TestFinishedRuns::droppedFoldersStandSideBySide()
     QCOMPARE(page().runs()[0].folder, m_often.toStdString());
     QCOMPARE(differences->rowCount(), 0);
     QTest::mouseClick(find<QAbstractButton>("finishedRemove"), Qt::LeftButton);
-    QVERIFY(page().runs().empty() && !curves->isVisible());
+    QVERIFY(page().runs().empty());
+    QVERIFY(!curves->isVisible());
     drop({m_rarely});  // the page is in front
     QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(1), kPatienceMs);
 }
@@ -235,12 +236,14 @@ void TestFinishedRuns::aFolderOfManyRunsOpensWhereItBelongs()
     m_rig.open();
     const auto* tabs = find<QTabWidget>("compareTabs");
     drop({search});
-    QVERIFY(m_rig.window->page() == Page::compare && tabs->currentIndex() == 1);
+    QVERIFY(m_rig.window->page() == Page::compare);
+    QVERIFY(tabs->currentIndex() == 1);
     const SweepController& shown = m_rig.window->findChild<SweepPage*>()->sweep();
     QTRY_COMPARE_WITH_TIMEOUT(shown.rows().size(), std::size_t(2), kPatienceMs);
     m_rig.window->setPage(Page::run);
     drop({race});
-    QVERIFY(m_rig.window->page() == Page::compare && tabs->currentIndex() == 2);
+    QVERIFY(m_rig.window->page() == Page::compare);
+    QVERIFY(tabs->currentIndex() == 2);
     QTRY_COMPARE_WITH_TIMEOUT(page().runs().size(), std::size_t(2), kPatienceMs);
     QCOMPARE(m_rig.lab().document()->scenario().name, std::string("crashing"));
 }

@@ -93,7 +93,9 @@ void TestRacePage::initTestCase()
 void TestRacePage::whoMissedTheGoalIsToldApartFromWhoIsUnderWay()
 {
     const gossip::RaceProgress missed = progressOf({laneOf("isolated", LaneState::ended, 40.0)});
-    QVERIFY(missed.state == gossip::RaceProgress::State::missed && missed.seconds == 40.0 && missed.reached == 0);
+    QVERIFY(missed.state == gossip::RaceProgress::State::missed);
+    QVERIFY(missed.seconds == 40.0);
+    QVERIFY(missed.reached == 0);
     RaceBars under, over;
     for (RaceBars* bars : {&under, &over}) {
         bars->resize(1000, 120);
@@ -147,8 +149,10 @@ void TestRacePage::computingIsSolidAndWaitingHatched()
         return pixelsOf(image, theme().gossip, QRect(200, 30, image.width() - 200, image.height() - 30));
     };
     const int all = solidPixels(0.0), half = solidPixels(0.5), none = solidPixels(1.0);
-    QVERIFY2(all > 5000 && half > 0.4 * all && half < 0.75 * all && none < 0.5 * all,
-             qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
+    QVERIFY2(all > 5000, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
+    QVERIFY2(half > 0.4 * all, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
+    QVERIFY2(half < 0.75 * all, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
+    QVERIFY2(none < 0.5 * all, qPrintable(QStringLiteral("%1 %2 %3").arg(all).arg(half).arg(none)));
 }
 
 void TestRacePage::namesAtTheCurvesEndsDoNotOverlap()
@@ -198,17 +202,21 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QVERIFY(page.race().isActive());
     QTRY_VERIFY_WITH_TIMEOUT(!page.race().isActive(), kPatienceMs);
     const gossip::RaceResult* result = page.race().result();
-    QVERIFY(result != nullptr && result->isComplete);
+    QVERIFY(result != nullptr);
+    QVERIFY(result->isComplete);
     QCOMPARE(find<QLabel>(page, "raceHeadline")->text(), engineText(result->verdict.headline));
     QCOMPARE(find<RaceBars>(page, "raceBars")->bars().size(), std::size_t(4));
 
     const QString png = m_folder.filePath(QStringLiteral("race.png")),
                   svg = m_folder.filePath(QStringLiteral("race.svg"));
     const QString csv = m_folder.filePath(QStringLiteral("race.csv"));
-    QVERIFY(page.savePng(png) && page.saveSvg(svg) && page.saveCsv(csv));
+    QVERIFY(page.savePng(png));
+    QVERIFY(page.saveSvg(svg));
+    QVERIFY(page.saveCsv(csv));
     QVERIFY(QImage(png).width() >= 1600);
     QFile svgFile(svg), csvFile(csv);
-    QVERIFY(svgFile.open(QIODevice::ReadOnly) && svgFile.readAll().contains("<svg"));
+    QVERIFY(svgFile.open(QIODevice::ReadOnly));
+    QVERIFY(svgFile.readAll().contains("<svg"));
     QVERIFY(csvFile.open(QIODevice::ReadOnly));
     const QList<QByteArray> rows = csvFile.readAll().trimmed().split('\n');
     QCOMPARE(rows.size(), 5);
@@ -240,7 +248,8 @@ void TestRacePage::aRaceRunsInThePageSavesAndRepeatsOnTheCommandLine()
     QVERIFY(!files.isEmpty());
     for (const QString& name : files) {
         QFile one(own + QLatin1Char('/') + name), two(m_folder.filePath(QStringLiteral("again/") + name));
-        QVERIFY(one.open(QIODevice::ReadOnly) && two.open(QIODevice::ReadOnly));
+        QVERIFY(one.open(QIODevice::ReadOnly));
+        QVERIFY(two.open(QIODevice::ReadOnly));
         QCOMPARE(one.readAll(), two.readAll());
     }
 }

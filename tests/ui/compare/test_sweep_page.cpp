@@ -216,7 +216,8 @@ void TestSearchPage::theScenarioProposesWhatToVary()
     find<QSpinBox>("searchSeeds")->setValue(2);
     QVERIFY(!setup->plan());  // nobody waits for it there
     m_rig.window->setPage(Page::compare);
-    QVERIFY(setup->plan() && setup->plan()->seeds.size() == 2);
+    QVERIFY(setup->plan());
+    QVERIFY(setup->plan()->seeds.size() == 2);
 }
 
 void TestSearchPage::whatCannotBeSearchedIsSaidAndNotStarted()
@@ -245,7 +246,8 @@ void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
     type(0, QStringLiteral("10, 100"));
     type(1, QStringLiteral("0, 50"));
     QTest::mouseClick(find<QAbstractButton>("searchStart"), Qt::LeftButton);
-    QVERIFY(page.sweep().isActive() && m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
+    QVERIFY(page.sweep().isActive());
+    QVERIFY(m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
     QCOMPARE(page.sweep().rows().size(), std::size_t(4));
     QVERIFY(!m_rig.lab().hasBlocker(Workspace::Blocker::sweep));
@@ -254,11 +256,15 @@ void TestSearchPage::aSearchRunsAndItsCellsOpenTheirRuns()
     const QString png = m_files.filePath(QStringLiteral("a.png"));
     const QString svg = m_files.filePath(QStringLiteral("a.svg"));
     const QString csv = m_files.filePath(QStringLiteral("a.csv"));
-    QVERIFY(page.savePng(png) && page.saveSvg(svg) && page.saveCsv(csv));
-    QVERIFY(QImage(png).width() >= 1600 && QFileInfo(svg).size() > 1000);
+    QVERIFY(page.savePng(png));
+    QVERIFY(page.saveSvg(svg));
+    QVERIFY(page.saveCsv(csv));
+    QVERIFY(QImage(png).width() >= 1600);
+    QVERIFY(QFileInfo(svg).size() > 1000);
     for (const QString& image : {png, svg}) {
         const auto origin = gossip::provenanceOf(image.toStdString());
-        QVERIFY(origin && origin->scenario.name == "small");
+        QVERIFY(origin);
+        QVERIFY(origin->scenario.name == "small");
     }
     QFile table(csv);
     QVERIFY(table.open(QIODevice::ReadOnly));
@@ -298,7 +304,8 @@ void TestSearchPage::aSearchThatWasStoppedGoesOnAndOpensAgain()
     QCOMPARE(page.sweep().phase(), SweepController::Phase::paused);
     QTest::mouseClick(find<QAbstractButton>("searchStop"), Qt::LeftButton);
     QTRY_VERIFY_WITH_TIMEOUT(!page.sweep().isActive(), kPatienceMs);
-    QVERIFY(page.sweep().canRunRemaining() && page.sweep().rows().size() < 2);
+    QVERIFY(page.sweep().canRunRemaining());
+    QVERIFY(page.sweep().rows().size() < 2);
 
     const QString folder = page.sweep().folder();
     SweepPage& other = openSearch(small());

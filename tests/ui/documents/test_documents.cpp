@@ -284,16 +284,21 @@ void TestDocuments::changesOfAWindowThatVanishedAreOffered()
     QVERIFY(lab().document()->scenario().seed != 4711);
     press(QStringLiteral("Bring them back"));
     QCOMPARE(lab().document()->scenario().seed, std::uint64_t(4711));
-    QVERIFY(lab().document()->isModified() && m_window->isWindowModified());
-    QVERIFY(!m_window->messageBar().isVisible() && !QFile::exists(file));
+    QVERIFY(lab().document()->isModified());
+    QVERIFY(m_window->isWindowModified());
+    QVERIFY(!m_window->messageBar().isVisible());
+    QVERIFY(!QFile::exists(file));
     m_window.reset();
     vanishedWindow(kept);
     openWindow();
     press(QStringLiteral("Drop them"));
-    QVERIFY(!m_window->messageBar().isVisible() && !QFile::exists(file) && !lab().document()->isModified());
+    QVERIFY(!m_window->messageBar().isVisible());
+    QVERIFY(!QFile::exists(file));
+    QVERIFY(!lab().document()->isModified());
     vanishedWindow("not JSON at all");
     openWindow();
-    QVERIFY(!m_window->messageBar().isVisible() && !QFile::exists(file));
+    QVERIFY(!m_window->messageBar().isVisible());
+    QVERIFY(!QFile::exists(file));
 }
 
 void TestDocuments::press(const QString& text)
@@ -350,7 +355,8 @@ void TestDocuments::unsavedChangesAreAskedForBeforeTheyAreLost()
     };
     answer(QStringLiteral("Go back"));
     m_window->close();
-    QVERIFY(m_window->isVisible() && lab().document()->isModified());
+    QVERIFY(m_window->isVisible());
+    QVERIFY(lab().document()->isModified());
     answer(QStringLiteral("Do not save"));
     m_window->close();
     QVERIFY(!m_window->isVisible());
@@ -381,8 +387,8 @@ void TestDocuments::filesAreOpenedByDropping()
     const QString other = m_folder.filePath(QStringLiteral("photo.png"));
     write(other, "x");
     drop(other);
-    QVERIFY(m_window->messageBar().isVisible() &&
-            m_window->messageBar().message().contains(QStringLiteral("photo.png")));
+    QVERIFY(m_window->messageBar().isVisible());
+    QVERIFY(m_window->messageBar().message().contains(QStringLiteral("photo.png")));
     QCOMPARE(lab().document()->scenario().name, std::string("of-a-run"));
 }
 
@@ -477,7 +483,8 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
         "evaluation": {"every_s": 0.4, "goal": 0.5}, "checkpoint": {"every_s": 0.1}, "stop": {"seconds": 1000}})",
                   QStringLiteral("/checkpoint/state"), 20);
     const auto before = gossip::readRunFolder(folder.toStdString());
-    QVERIFY(before && before->records.size() >= 20);
+    QVERIFY(before);
+    QVERIFY(before->records.size() >= 20);
     gossip::TargetAccuracyMonitor goal(before->scenario);
     for (const gossip::Record& record : before->records) {
         goal.add(record);
@@ -493,7 +500,9 @@ void TestDocuments::aResumedRunLooksLikeOneRun()
     QCOMPARE(*history.facts().targetReachedS, goal.reached()->timeS);
     QCOMPARE(history.workers().accuracy(1).front().x(), before->records.front().metrics.timeS);
     history.lookBack(0.6);
-    QVERIFY(history.momentS() && history.facts().timeS <= 0.6 && history.facts().timeS > 0.3);
+    QVERIFY(history.momentS());
+    QVERIFY(history.facts().timeS <= 0.6);
+    QVERIFY(history.facts().timeS > 0.3);
     QVERIFY(history.facts().accuracy.has_value());
     m_window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
@@ -511,7 +520,8 @@ void TestDocuments::aRunKilledBeforeItsStateWasSavedIsLookedAtOrStartsAgain()
     drop(folder);
     press(QStringLiteral("Look at it"));
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QVERIFY(lab().run()->latest().status.timeS > 0.2 && lab().run()->engineRun() == nullptr);
+    QVERIFY(lab().run()->latest().status.timeS > 0.2);
+    QVERIFY(lab().run()->engineRun() == nullptr);
     const QString now = m_window->runPage().statusText();
     QVERIFY2(now.contains(QStringLiteral("broke off at")), qPrintable(now));
     drop(folder);
@@ -532,7 +542,8 @@ void TestDocuments::aBrokenRecordingOfSeveralPcsLeadsBackToThem()
     drop(folder);
     press(QStringLiteral("Show the PCs"));
     auto* dialog = m_window->findChild<ClusterDialog*>();
-    QVERIFY(dialog && dialog->isVisible());
+    QVERIFY(dialog);
+    QVERIFY(dialog->isVisible());
     dialog->close();
 }
 

@@ -269,7 +269,8 @@ void TestManual::searchFindsWordsInAnyScript()
     m_rig.open(QStringLiteral("ja"));
     m_rig.window->actions().manual->trigger();
     auto* manual = m_rig.window->findChild<ManualWindow*>();
-    QVERIFY(manual != nullptr && manual->isVisible());
+    QVERIFY(manual != nullptr);
+    QVERIFY(manual->isVisible());
     auto* words = manual->findChild<QLineEdit*>(QStringLiteral("manualFind"));
     for (const auto& [typed, place] :
          {std::pair("発言力 半分", "terms.html#sum-weight"), std::pair("ｇｏｓｇｄ　Blot", "protocols.html#gosgd"),

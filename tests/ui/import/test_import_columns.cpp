@@ -100,7 +100,8 @@ void TestImportColumns::open(const QByteArray& head)
                QByteArray::number(row * 5 % 11) + (row % 3 == 0 ? ";OK\n" : ";NG\n");
     }
     QFile file(m_folder.filePath(QStringLiteral("a.csv")));
-    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(csv) == csv.size());
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QVERIFY(file.write(csv) == csv.size());
     file.close();
     m_session = std::make_unique<ImportSession>(datasets::inspectDataset);
     m_columns = std::make_unique<ImportColumns>(m_session.get());

@@ -104,7 +104,9 @@ void TestImportDetails::everySettingShowsWhatItAloneDoes()
     m_rig.open({});
     QVERIFY(m_rig.settles());
     auto* other = m_rig.find<QPushButton>("importOtherPicture");
-    QVERIFY(shades(kFlip).empty() && shades(kBrightness).empty() && !other->isVisible());
+    QVERIFY(shades(kFlip).empty());
+    QVERIFY(shades(kBrightness).empty());
+    QVERIFY(!other->isVisible());
     qobject_cast<QAbstractButton*>(field(kFlip)->editor())->click();
     field(kBrightness)->enterText(QStringLiteral("20"));
     QVERIFY(m_rig.find<AugmentationPreview>(kFlip)->isVisibleTo(m_rig.page.get()));
@@ -127,7 +129,8 @@ void TestImportDetails::unreadableFilesAreLeftOutForGood()
     QVERIFY(m_rig.settles());
     m_rig.find<QPushButton>("importLeaveUnreadable")->click();
     QCOMPARE(m_rig.import().exclude, (std::vector<std::string>{"good/3.png", "scratch/5.png"}));
-    QVERIFY(m_rig.settles() && m_rig.session->isReady());
+    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.session->isReady());
     QVERIFY(!m_rig.lab->checkBlocked(Workspace::Blocker::data));
     QCOMPARE(m_rig.lab->document()->scenario().dataset.import.exclude, m_rig.import().exclude);
 }

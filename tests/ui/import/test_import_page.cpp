@@ -109,7 +109,8 @@ void TestImportPage::onlyTheNewestWishIsLookedAt()
     QCOMPARE(m_rig.session->history()->count(), 1);  // one field in a row is one step
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 2, kPatienceMs);
     m_rig.waits = false;
-    QVERIFY(m_rig.settles() && m_rig.session->isReady());
+    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.session->isReady());
     QCOMPARE(m_rig.looks.load(), 2);
     QCOMPARE(m_rig.session->found()->report.proposal.dataset.import.height, 25);
 }
@@ -126,17 +127,21 @@ void TestImportPage::aLookThatIsGivenUpLeavesWhatWasFound()
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.looks.load(), 2, kPatienceMs);
     QVERIFY(!m_rig.session->isReady());
     m_rig.session->cancel();
-    QVERIFY(m_rig.session->isReady() && m_rig.session->found() == before);
+    QVERIFY(m_rig.session->isReady());
+    QVERIFY(m_rig.session->found() == before);
     QVERIFY(m_rig.import().classes.empty());
     m_rig.session->history()->redo();
     QVERIFY(!m_rig.import().classes.empty());
     m_rig.waits = false;
-    QVERIFY(m_rig.settles() && m_rig.session->isReady() && m_rig.session->found() != before);
+    QVERIFY(m_rig.settles());
+    QVERIFY(m_rig.session->isReady());
+    QVERIFY(m_rig.session->found() != before);
 
     m_rig.waits = true;  // the first look at other data has nothing to go back to
     m_rig.page->open(m_rig.folder.path() + QStringLiteral("/other"));
     m_rig.session->cancel();
-    QVERIFY(m_rig.session->isEmpty() && m_rig.session->found() == nullptr);
+    QVERIFY(m_rig.session->isEmpty());
+    QVERIFY(m_rig.session->found() == nullptr);
     QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible());
 }
 
@@ -153,10 +158,12 @@ void TestImportPage::whatCannotBeUsedSaysWhyAndCanBeUndone()
     QVERIFY(!m_rig.find<QPushButton>("importLearn")->isEnabled());
     QVERIFY(m_rig.page->blockingReason().contains(QStringLiteral("only one class")));
     m_rig.session->history()->undo();
-    QVERIFY(m_rig.session->isReady() && m_rig.page->blockingReason().isEmpty());
+    QVERIFY(m_rig.session->isReady());
+    QVERIFY(m_rig.page->blockingReason().isEmpty());
     QVERIFY(m_rig.find<QPushButton>("importLearn")->isEnabled());
     m_rig.session->history()->redo();  // known already: nobody looks again
-    QVERIFY(!m_rig.session->isInspecting() && !m_rig.session->failure().isEmpty());
+    QVERIFY(!m_rig.session->isInspecting());
+    QVERIFY(!m_rig.session->failure().isEmpty());
 }
 
 void TestImportPage::whatHasGoneCanBeFoundAgain()
@@ -171,8 +178,8 @@ void TestImportPage::whatHasGoneCanBeFoundAgain()
     m_rig.page->open(m_rig.folder.path());  // is there, and still of no use
     QVERIFY(m_rig.settles());
     QVERIFY(!m_rig.find<QPushButton>("importFindAgain")->isVisible());
-    QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible() &&
-            m_rig.find<QPushButton>("importLookAgain")->isVisible());
+    QVERIFY(m_rig.find<QPushButton>("importFolder")->isVisible());
+    QVERIFY(m_rig.find<QPushButton>("importLookAgain")->isVisible());
 }
 
 void TestImportPage::seriousConcernsComeFirst()
@@ -202,7 +209,8 @@ void TestImportPage::seriousConcernsComeFirst()
     QVERIFY(gallery.isVisible());
     QCOMPARE(gallery.samples(), (std::vector<std::size_t>{0, 4}));
     QTest::keyClick(m_rig.page->findChild<ImportGallery*>(), Qt::Key_Escape);
-    QVERIFY(!gallery.isVisible() && concerns->isVisible());
+    QVERIFY(!gallery.isVisible());
+    QVERIFY(concerns->isVisible());
 }
 
 void TestImportPage::droppingAClassOnAnotherMergesThem()

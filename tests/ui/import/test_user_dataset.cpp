@@ -134,13 +134,15 @@ void TestOwnData::theFormLeadsToTheDataAndBack()
     m_rig.window->setPage(Page::prepare);
     find<QPushButton>("ownData")->click();
     const auto* page = m_rig.window->findChild<ImportPage*>();
-    QVERIFY(page->isVisible() && find<QPushButton>("importFolder")->isVisible());
+    QVERIFY(page->isVisible());
+    QVERIFY(find<QPushButton>("importFolder")->isVisible());
     find<QPushButton>("importToForm")->click();
     QVERIFY(!page->isVisible());
     drop({m_folder.path()});
     QVERIFY(isShown());
     find<QPushButton>("importSettings")->click();
-    QVERIFY(!page->isVisible() && m_rig.window->page() == Page::prepare);
+    QVERIFY(!page->isVisible());
+    QVERIFY(m_rig.window->page() == Page::prepare);
     QCOMPARE(document().dataset.path, m_folder.path().toStdString());
     find<QPushButton>("ownData")->click();
     QVERIFY(isShown());

@@ -130,7 +130,8 @@ void TestLessons::theCardsBeginTheirLessons()
         begin(i);
         const gossip::LessonStep& first = m_lessons[std::size_t(i)].steps.front();
         QCOMPARE(m_rig.window->page(), Page::run);
-        QVERIFY(bar().isVisible() && find<QPushButton>("lessonRun")->isVisible());
+        QVERIFY(bar().isVisible());
+        QVERIFY(find<QPushButton>("lessonRun")->isVisible());
         QCOMPARE(mark().isVisible(), first.limits.empty());
         QVERIFY(bar().heading().endsWith(scenarioDescription(first.scenario)));
         QVERIFY(bar().text().startsWith(textInCurrentLanguage(first.question)));
@@ -178,7 +179,8 @@ void TestLessons::aGuessIsDraggedAndMovedByKeys()
     }
     QCOMPARE(mark().accessibleName(), QStringLiteral("Your guess"));
     QAccessibleInterface* spoken = QAccessible::queryAccessibleInterface(&mark());
-    QVERIFY(spoken != nullptr && spoken->valueInterface() != nullptr);
+    QVERIFY(spoken != nullptr);
+    QVERIFY(spoken->valueInterface() != nullptr);
     QCOMPARE(spoken->role(), QAccessible::Slider);
     QCOMPARE(spoken->valueInterface()->currentValue().toInt(), 64);
 }
@@ -193,8 +195,8 @@ void TestLessons::anAnswerIsChosenBeforeTheRun()
     runToTheEnd();
     QCOMPARE(bar().heading(), QStringLiteral("Measured: \"%1\". You guessed: \"%2\".")
                                   .arg(textInCurrentLanguage(step.answers[0]), textInCurrentLanguage(step.answers[2])));
-    QVERIFY2(!bar().text().contains(QLatin1Char('{')) && bar().text().startsWith(QStringLiteral("17 % is left")),
-             qPrintable(bar().text()));
+    QVERIFY2(!bar().text().contains(QLatin1Char('{')), qPrintable(bar().text()));
+    QVERIFY2(bar().text().startsWith(QStringLiteral("17 % is left")), qPrintable(bar().text()));
     press("lessonAgain");
     QVERIFY(!find<QPushButton>("lessonRun")->isEnabled());  // nothing is chosen any more
     choose(0);
@@ -246,10 +248,12 @@ void TestLessons::startAgainEndsTheRunFirst()
     begin(kDigits);
     press("lessonRun");
     QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
-    QVERIFY(!mark().isEnabled() && !find<QPushButton>("lessonRun")->isEnabled());
+    QVERIFY(!mark().isEnabled());
+    QVERIFY(!find<QPushButton>("lessonRun")->isEnabled());
     press("lessonAgain");
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::idle, kPatienceMs);
-    QVERIFY(mark().isEnabled() && find<QPushButton>("lessonRun")->isEnabled());
+    QVERIFY(mark().isEnabled());
+    QVERIFY(find<QPushButton>("lessonRun")->isEnabled());
     QVERIFY(bar().text().startsWith(textInCurrentLanguage(m_lessons[kDigits].steps[0].question)));
 }
 
@@ -260,16 +264,19 @@ void TestLessons::oneControlIsLitAndNoneIsLocked()
     auto* ring = find<Spotlight>("spotlight");
     RunPage& page = m_rig.window->runPage();
     const auto around = [&] { return QRect(lit->mapTo(&page, QPoint()), lit->size()); };
-    QVERIFY(ring->isVisible() && lit->graphicsEffect() == nullptr);
+    QVERIFY(ring->isVisible());
+    QVERIFY(lit->graphicsEffect() == nullptr);
     for (const QSize size : {QSize(1280, 800), QSize(1600, 900)}) {
         m_rig.window->resize(size);
         QTRY_VERIFY(ring->geometry().contains(around()));
-        QVERIFY(ring->width() - lit->width() < 20 && ring->height() - lit->height() < 20);
+        QVERIFY(ring->width() - lit->width() < 20);
+        QVERIFY(ring->height() - lit->height() < 20);
     }
     for (const char* name : {"crash", "slow", "cut", "restore", "latency", "loss", "start", "pause", "stop"}) {
         const auto* other = find<QWidget>(name);
         const auto* effect = qobject_cast<QGraphicsOpacityEffect*>(other->graphicsEffect());
-        QVERIFY2(effect != nullptr && effect->opacity() == Spotlight::kDimmedOpacity, name);
+        QVERIFY2(effect != nullptr, name);
+        QVERIFY2(effect->opacity() == Spotlight::kDimmedOpacity, name);
     }
     press("start");  // a dimmed control works as ever
     QTRY_VERIFY_WITH_TIMEOUT(isRunning() && lab().run()->latest().status.steps > 20, kPatienceMs);
@@ -290,7 +297,9 @@ void TestLessons::leavingUndoesEverything()
     press("lessonRun");
     QTRY_VERIFY_WITH_TIMEOUT(isRunning(), kPatienceMs);
     press("lessonClose");
-    QVERIFY(!bar().isVisible() && !mark().isVisible() && !find<Spotlight>("spotlight")->isVisible());
+    QVERIFY(!bar().isVisible());
+    QVERIFY(!mark().isVisible());
+    QVERIFY(!find<Spotlight>("spotlight")->isVisible());
     QCOMPARE(lab().run()->pace(), 5.0);
     for (const QWidget* widget : m_rig.window->findChildren<QWidget*>()) {
         QVERIFY2(widget->graphicsEffect() == nullptr, qPrintable(widget->objectName()));
@@ -301,7 +310,8 @@ void TestLessons::leavingUndoesEverything()
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     begin(kNumbers);
     lab().document()->setScenario(endlessScenario());  // another experiment is no lesson any more
-    QVERIFY(!bar().isVisible() && !mark().isVisible());
+    QVERIFY(!bar().isVisible());
+    QVERIFY(!mark().isVisible());
     QCOMPARE(lab().run()->pace(), 5.0);
 }
 
@@ -313,7 +323,8 @@ void TestLessons::whatWasOpenComesBack()
     QCOMPARE(lab().document()->scenario().name, m_lessons[kNumbers].id);
     lab().document()->history()->undo();
     QCOMPARE(lab().document()->scenario().name, std::string("small"));
-    QVERIFY(lab().document()->isModified() && !bar().isVisible());
+    QVERIFY(lab().document()->isModified());
+    QVERIFY(!bar().isVisible());
 }
 
 void TestLessons::theLastLessonGoesOnWithOwnData()
@@ -325,7 +336,8 @@ void TestLessons::theLastLessonGoesOnWithOwnData()
     own.clock = gossip::Clock::simulated;
     own.stop.seconds = 1.0;
     lab().document()->setScenario(own);
-    QVERIFY(bar().isVisible() && mark().isVisible());
+    QVERIFY(bar().isVisible());
+    QVERIFY(mark().isVisible());
     runToTheEnd();
     QVERIFY(bar().heading().contains(QStringLiteral("you guessed")));
     press("lessonNext");

@@ -103,7 +103,8 @@ void TestTeaching::aLockedWindowHasNoWayOut()
 {
     MainWindow& window = *m_rig.window;
     window.lockTo(lessonCalled("03-push"), m_folder->path());
-    QVERIFY(!window.acceptDrops() && !window.actions().undo->isEnabled());
+    QVERIFY(!window.acceptDrops());
+    QVERIFY(!window.actions().undo->isEnabled());
     answerAndRun(0);
     QStringList asked;
     QTimer watch;
@@ -139,7 +140,8 @@ void TestTeaching::nothingRunsBeforeItsGuess()
     m_rig.window->lockTo(lessonCalled("04-one-machine"), m_folder->path());
     m_rig.lab().start();
     m_rig.lab().step();
-    QVERIFY(!m_rig.lab().run()->isActive() && !find("lessonRun")->isEnabled());
+    QVERIFY(!m_rig.lab().run()->isActive());
+    QVERIFY(!find("lessonRun")->isEnabled());
     QTest::keyClick(find<GuessMark>(), Qt::Key_Up);
     m_rig.lab().step();  // which changes the run
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
@@ -208,7 +210,8 @@ void TestTeaching::aGuessIsDrawn()
     QCOMPARE(mark->curve()[20], 100);
     QVERIFY(std::abs(mark->value() - 50) <= 1);
     QTest::keyClick(mark, Qt::Key_PageDown);
-    QVERIFY(std::abs(mark->curve()[35] - 40) <= 1 && mark->curve()[20] == 100);
+    QVERIFY(std::abs(mark->curve()[35] - 40) <= 1);
+    QVERIFY(mark->curve()[20] == 100);
 }
 
 void TestTeaching::thePredictedLineIsThatOfTheRing()
@@ -256,10 +259,12 @@ void TestTeaching::theTourIsOfferedOnceAndSkippedAtOnce()
     QVERIFY(tour.isVisible());
     find("tourClose")->click();
     m_rig.window->startTourOnFirstLaunch();
-    QVERIFY(tour.isHidden() && find<QWidget>("tourLight")->isHidden());
+    QVERIFY(tour.isHidden());
+    QVERIFY(find<QWidget>("tourLight")->isHidden());
     m_rig.window->beginLesson(lessonCalled("03-push"));
     m_rig.window->actions().tour->trigger();
-    QVERIFY(tour.isVisible() && find<LessonBar>()->isHidden());
+    QVERIFY(tour.isVisible());
+    QVERIFY(find<LessonBar>()->isHidden());
     QCOMPARE(m_rig.lab().document()->scenario().name, "two-plants");
     m_rig.window->beginLesson(lessonCalled("03-push"));
     QVERIFY(tour.isHidden());

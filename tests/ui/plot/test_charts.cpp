@@ -201,7 +201,8 @@ void TestCharts::stepsAreOneTwoFive()
 {
     for (double least = 1e-6; least < 1e7; least *= 1.37) {
         const double step = niceStep(least);
-        QVERIFY(step >= least * 0.999999 && step < 2.51 * least);
+        QVERIFY(step >= least * 0.999999);
+        QVERIFY(step < 2.51 * least);
         const double mantissa = step / std::pow(10.0, std::floor(std::log10(step) + 1e-9));
         QVERIFY2(std::abs(mantissa - 1) < 1e-6 || std::abs(mantissa - 2) < 1e-6 || std::abs(mantissa - 5) < 1e-6,
                  qPrintable(QString::number(step)));
@@ -223,11 +224,13 @@ void TestCharts::atMostFiveLinesAndAllData()
     for (double high = 0.003; high < 1e8; high *= 1.7) {
         SteppedRange range(logarithmic ? SteppedRange::Scale::logarithmic : SteppedRange::Scale::linear);
         range.growTo(high / 3000.0, high);
-        QVERIFY(range.low() <= high / 3000.0 * 1.000001 && range.high() >= high * 0.999999);
+        QVERIFY(range.low() <= high / 3000.0 * 1.000001);
+        QVERIFY(range.high() >= high * 0.999999);
         const auto ticks = range.ticks(5);
-        QVERIFY2(ticks.size() >= 2 && ticks.size() <= 5,
-                 qPrintable(QStringLiteral("%1: %2").arg(high).arg(ticks.size())));
-        QVERIFY(ticks.front() >= range.low() * 0.999999 && ticks.back() <= range.high() * 1.000001);
+        QVERIFY2(ticks.size() >= 2, qPrintable(QStringLiteral("%1: %2").arg(high).arg(ticks.size())));
+        QVERIFY2(ticks.size() <= 5, qPrintable(QStringLiteral("%1: %2").arg(high).arg(ticks.size())));
+        QVERIFY(ticks.front() >= range.low() * 0.999999);
+        QVERIFY(ticks.back() <= range.high() * 1.000001);
     }
 }
 
@@ -252,7 +255,8 @@ void TestCharts::rangesGrowInStepsAndShrinkOnlyAtRest()
 void TestCharts::emptyLogarithmicRangeHasTicks()
 {
     SteppedRange range(SteppedRange::Scale::logarithmic);
-    QVERIFY(range.ticks(5).size() <= 5 && !range.ticks(5).empty());
+    QVERIFY(range.ticks(5).size() <= 5);
+    QVERIFY(!range.ticks(5).empty());
     range.growTo(1.0, 2.0);
     range.clear();
     QVERIFY(range.low() > 0.0);
@@ -269,7 +273,8 @@ void TestCharts::labelsStaySixteenApartAndInside()
         auto places = placeLabels(wanted, 16.0, 30.0, 150.0);
         QCOMPARE(places.size(), std::min<std::size_t>(wanted.size(), 8));
         std::sort(places.begin(), places.end());
-        QVERIFY(places.front() >= 30.0 - 1e-6 && places.back() <= 150.0 + 1e-6);
+        QVERIFY(places.front() >= 30.0 - 1e-6);
+        QVERIFY(places.back() <= 150.0 + 1e-6);
         for (std::size_t i = 1; i < places.size(); ++i) {
             QVERIFY(places[i] - places[i - 1] >= 16.0 - 1e-6);
         }
@@ -359,7 +364,8 @@ void TestCharts::timeAxisFollowsUntilAPersonLooksCloser()
     axis.pan(1.0);
     QVERIFY(axis.isFollowing());  // nothing was recorded yet
     axis.setNewest(50.0);
-    QVERIFY(axis.toS() >= 50.0 && axis.toS() < 55.0);
+    QVERIFY(axis.toS() >= 50.0);
+    QVERIFY(axis.toS() < 55.0);
     axis.zoom(0.5, 20.0);
     QVERIFY(!axis.isFollowing());
     const double to = axis.toS();
@@ -370,7 +376,9 @@ void TestCharts::timeAxisFollowsUntilAPersonLooksCloser()
     QCOMPARE(axis.fromS(), 0.0);
     QCOMPARE(axis.toS(), width);
     axis.follow();
-    QVERIFY(axis.isFollowing() && axis.fromS() == 0.0 && axis.toS() >= 80.0);
+    QVERIFY(axis.isFollowing());
+    QVERIFY(axis.fromS() == 0.0);
+    QVERIFY(axis.toS() >= 80.0);
     axis.zoom(0.5, 20.0);
     axis.zoom(10.0, 20.0);
     QVERIFY(axis.isFollowing());  // all is shown again
@@ -446,7 +454,8 @@ void TestCharts::linesKeepTheirNamesAfterTheRepair()
         names[label.text] = label.isOngoing;
     }
     for (const char* ended : {"A only", "B only", "If collected"}) {
-        QVERIFY2(names.contains(QLatin1String(ended)) && !names[QLatin1String(ended)], ended);
+        QVERIFY2(names.contains(QLatin1String(ended)), ended);
+        QVERIFY2(!names[QLatin1String(ended)], ended);
     }
     QVERIFY(names[QStringLiteral("Mean model")]);
 }
@@ -494,7 +503,8 @@ void TestCharts::nobodyWaitsForWhatIsNeverMeasured()
     scenario.workload = Workload::averaging;
     chart.setScenario(scenario);
     chart.apply(RunUpdate());
-    QVERIFY(chart.placeholderText() != waiting && chart.placeholderText().contains(QStringLiteral("no accuracy")));
+    QVERIFY(chart.placeholderText() != waiting);
+    QVERIFY(chart.placeholderText().contains(QStringLiteral("no accuracy")));
 }
 
 void TestCharts::aDistanceOfZeroIsSaidWhereItCannotBeDrawn()
@@ -519,7 +529,8 @@ void TestCharts::aShortRunFillsItsAxis()
     axis.setNewest(1.8);
     QCOMPARE(axis.toS(), 10.0);  // who knows how long it will be
     axis.setNewest(1.8, true);
-    QVERIFY2(axis.toS() >= 1.8 && axis.toS() <= 2.0, qPrintable(QString::number(axis.toS())));
+    QVERIFY2(axis.toS() >= 1.8, qPrintable(QString::number(axis.toS())));
+    QVERIFY2(axis.toS() <= 2.0, qPrintable(QString::number(axis.toS())));
 }
 
 void TestCharts::hiddenChartsDrawNothing()
@@ -551,7 +562,8 @@ void TestCharts::drawnPointsStayWithinBudget()
         chart.apply(fake::updateAt(scenario, t, false));
     }
     QTest::qWait(200);
-    QVERIFY2(drawnPoints(chart) > 1000 && drawnPoints(chart) <= 8000, qPrintable(QString::number(drawnPoints(chart))));
+    QVERIFY2(drawnPoints(chart) > 1000, qPrintable(QString::number(drawnPoints(chart))));
+    QVERIFY2(drawnPoints(chart) <= 8000, qPrintable(QString::number(drawnPoints(chart))));
 }
 
 void TestCharts::everyNumberHasALineAndTheirMeanToo()
@@ -592,7 +604,8 @@ void TestCharts::rangesReachBelowZero()
     QCOMPARE(range.low(), -2.0);
     QCOMPARE(range.high(), 2.0);
     range.fitTo(-30.0, -10.0);
-    QVERIFY(range.low() == -30.0 && range.high() >= 0.0);
+    QVERIFY(range.low() == -30.0);
+    QVERIFY(range.high() >= 0.0);
 }
 
 void TestCharts::figuresAreWrittenAsPngSvgAndCsv()
@@ -636,7 +649,8 @@ void TestCharts::figuresAreWrittenAsPngSvgAndCsv()
     while (!xml.atEnd()) {
         paths += xml.readNext() == QXmlStreamReader::StartElement;
     }
-    QVERIFY(!xml.hasError() && paths > 20);
+    QVERIFY(!xml.hasError());
+    QVERIFY(paths > 20);
     QFile csv(folder.filePath(QStringLiteral("a.csv")));
     QVERIFY(csv.open(QIODevice::ReadOnly));
     const QList<QByteArray> lines = csv.readAll().trimmed().split('\n');
@@ -663,8 +677,10 @@ void TestCharts::valuesAreSavedAsShownAndForExcel()
     };
     QVERIFY(chart.saveCsv(path, TimeChart::ExportRange::visible));
     const QList<QByteArray> lines = saved().trimmed().split('\n');
-    QVERIFY(lines.size() > 3 && lines.size() < 20);
-    QVERIFY(lines[1].split(',')[0].toDouble() >= axis.fromS() && lines.last().split(',')[0].toDouble() <= axis.toS());
+    QVERIFY(lines.size() > 3);
+    QVERIFY(lines.size() < 20);
+    QVERIFY(lines[1].split(',')[0].toDouble() >= axis.fromS());
+    QVERIFY(lines.last().split(',')[0].toDouble() <= axis.toS());
     QVERIFY(saved().startsWith("time_s"));
     QMenu menu;
     addCsvBomAction(menu);

@@ -381,7 +381,8 @@ void TestPreparePage::dataCanBeChosenAsFolderOrArchive()
         QVERIFY(!action->text().isEmpty());
     }
     auto* sets = qobject_cast<QComboBox*>(m_page->editor("dataset.id")->editor());
-    QVERIFY(sets != nullptr && sets->findData(QStringLiteral("cifar-10")) >= 0);
+    QVERIFY(sets != nullptr);
+    QVERIFY(sets->findData(QStringLiteral("cifar-10")) >= 0);
     type(path, QStringLiteral("/data/cifar-10-binary.tar.gz"));
     QCOMPARE(m_lab->document()->scenario().dataset.path, std::string("/data/cifar-10-binary.tar.gz"));
     QVERIFY(m_page->editor("dataset.id") == nullptr);  // it plays no part beside own data
@@ -390,9 +391,11 @@ void TestPreparePage::dataCanBeChosenAsFolderOrArchive()
 
 void TestPreparePage::topologiesBringTheirOwnFields()
 {
-    QVERIFY(m_page->editor("topology.degree") == nullptr && m_page->editor("topology.edges") == nullptr);
+    QVERIFY(m_page->editor("topology.degree") == nullptr);
+    QVERIFY(m_page->editor("topology.edges") == nullptr);
     m_lab->document()->setScenario(*withField(m_lab->document()->scenario(), "topology.id", "\"small-world\""));
-    QVERIFY(m_page->editor("topology.degree") != nullptr && m_page->editor("topology.edges") == nullptr);
+    QVERIFY(m_page->editor("topology.degree") != nullptr);
+    QVERIFY(m_page->editor("topology.edges") == nullptr);
     QVERIFY(
         !m_page->editor("topology.degree")->findChild<QPushButton*>()->isVisibleTo(m_page.get()));  // it is the default
     type(m_page->editor("topology.degree"), QStringLiteral("6"));
@@ -530,7 +533,8 @@ void TestPreparePage::nothingBeginsWhileAnEntryIsNotAllowed()
         refused.clear();
         m_lab->start();
         m_lab->step();
-        QVERIFY2(refused.size() == 2 && m_lab->run()->phase() == RunSession::Phase::idle, field.info.path.c_str());
+        QVERIFY2(refused.size() == 2, field.info.path.c_str());
+        QVERIFY2(m_lab->run()->phase() == RunSession::Phase::idle, field.info.path.c_str());
         QVERIFY(m_lab->checkBlocked(Obstacle::invalidEntry));  // saving and races ask that, too
         QCOMPARE(m_page->firstError(), editor->errorText());
         editor->setValue(formValue(m_lab->document()->scenario(), field.info.path));
@@ -569,8 +573,8 @@ void TestPreparePage::aRefusedEntryOutlivesOtherEditsButNotAnotherScenario()
     type(m_page->editor("network.latency_ms"), QStringLiteral("12.5"));
     QVERIFY(!m_page->firstError().isEmpty());
     Q_EMIT m_page->editor("protocol.id")->edited("protocol.id", "\"easgd\"");  // all lines are made anew
-    QVERIFY(m_page->editor("training.batch")->enteredText() == QStringLiteral("many") &&
-            !m_page->firstError().isEmpty());
+    QVERIFY(m_page->editor("training.batch")->enteredText() == QStringLiteral("many"));
+    QVERIFY(!m_page->firstError().isEmpty());
     open(QStringLiteral("straggler"));
     QVERIFY(m_page->firstError().isEmpty());
 }
@@ -635,8 +639,11 @@ void TestPreparePage::everyRangeIsWholeBesideItsField()
         const double most = editor->field().info.maximum * (field.percent ? 100.0 : 1.0);
         QVERIFY2(range->text().endsWith(QLocale().toString(most, 'f', QLocale::FloatingPointShortest)),
                  qPrintable(range->text()));
-        QVERIFY2(range->width() >= range->sizeHint().width() &&
-                     range->parentWidget()->rect().contains(range->geometry()),
+        QVERIFY2(range->width() >= range->sizeHint().width(), qPrintable(QStringLiteral("%1: %2 of %3 px")
+                                                                             .arg(range->text())
+                                                                             .arg(range->width())
+                                                                             .arg(range->sizeHint().width())));
+        QVERIFY2(range->parentWidget()->rect().contains(range->geometry()),
                  qPrintable(QStringLiteral("%1: %2 of %3 px")
                                 .arg(range->text())
                                 .arg(range->width())
@@ -661,7 +668,8 @@ void TestPreparePage::editsAreUndoneFieldByField()
     QVERIFY(m_page->editor("network.latency_ms")->visibleRegion().isEmpty());
     history->undo();
     QTRY_VERIFY(!m_page->editor("network.latency_ms")->visibleRegion().isEmpty());  // what was undone is seen
-    QVERIFY(now().network.latencyMs == 0.0 && now().training.batch == 64);
+    QVERIFY(now().network.latencyMs == 0.0);
+    QVERIFY(now().training.batch == 64);
     QCOMPARE(m_page->editor("network.latency_ms")->enteredText(), QStringLiteral("0"));
     history->undo();
     QCOMPARE(now().training.batch, batch);
@@ -671,7 +679,8 @@ void TestPreparePage::editsAreUndoneFieldByField()
     type(m_page->editor("training.batch"), QString::number(batch));  // back by hand: nothing is left to undo
     QVERIFY(!history->canUndo());
     open(QStringLiteral("straggler"));
-    QVERIFY(!history->canUndo() && !history->canRedo());
+    QVERIFY(!history->canUndo());
+    QVERIFY(!history->canRedo());
 }
 
 void TestPreparePage::aChosenScenarioIsOneStepAndBringsItsFileBack()
@@ -684,7 +693,8 @@ void TestPreparePage::aChosenScenarioIsOneStepAndBringsItsFileBack()
     auto* list = m_page->findChild<ScenarioList*>();
     for (const int row : {2, 3}) {  // looking around
         Q_EMIT list->itemClicked(list->item(row));
-        QVERIFY(m_lab->document()->path().isEmpty() && !m_lab->document()->isModified());
+        QVERIFY(m_lab->document()->path().isEmpty());
+        QVERIFY(!m_lab->document()->isModified());
     }
     QVERIFY(m_page->findChild<QPushButton*>(QStringLiteral("bringBack"))->isVisible());
     m_lab->document()->history()->undo();
@@ -695,7 +705,8 @@ void TestPreparePage::aChosenScenarioIsOneStepAndBringsItsFileBack()
     QVERIFY(!m_page->findChild<QPushButton*>(QStringLiteral("bringBack"))->isVisible());
     QVERIFY(m_lab->document()->save(file, &why));
     m_lab->document()->history()->undo();  // of the edit: the file has what was saved
-    QVERIFY(m_lab->document()->isModified() && m_lab->document()->path() == file);
+    QVERIFY(m_lab->document()->isModified());
+    QVERIFY(m_lab->document()->path() == file);
 }
 
 void TestPreparePage::aPressedCardIsChosenThoughOthersMove()

@@ -190,7 +190,8 @@ void TestResultsPage::csvExportCopiesEveryFileAndNeverOverwrites()
     QCOMPARE(QDir(target).entryList(QDir::Files), source);
     for (const QString& name : source) {
         QFile a(m_lab->run()->folder() + QLatin1Char('/') + name), b(target + QLatin1Char('/') + name);
-        QVERIFY(a.open(QIODevice::ReadOnly) && b.open(QIODevice::ReadOnly));
+        QVERIFY(a.open(QIODevice::ReadOnly));
+        QVERIFY(b.open(QIODevice::ReadOnly));
         QCOMPARE(b.readAll(), a.readAll());
     }
     m_page->exports()->exportCsv(target);

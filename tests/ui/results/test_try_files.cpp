@@ -82,7 +82,8 @@ void TestTryFiles::cleanup()
 void TestTryFiles::write(const QString& name, const QByteArray& content) const
 {
     QFile file(m_folder->filePath(name));
-    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(content) == content.size());
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QVERIFY(file.write(content) == content.size());
 }
 
 void TestTryFiles::learn(const QString& json)

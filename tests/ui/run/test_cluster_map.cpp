@@ -138,7 +138,8 @@ void TestClusterMap::wallSeparatesAndMixedPartsHaveNone()
     const QRectF room(0, 0, 100, 100);
     const auto wall = wallBetween({{10, 10}, {10, 90}}, {{90, 10}, {90, 90}}, room, 10);
     QVERIFY(wall);
-    QVERIFY(std::abs(wall->x1() - 50) < 1e-6 && std::abs(wall->x2() - 50) < 1e-6);
+    QVERIFY(std::abs(wall->x1() - 50) < 1e-6);
+    QVERIFY(std::abs(wall->x2() - 50) < 1e-6);
     QVERIFY(!wallBetween({{10, 10}, {90, 90}}, {{90, 10}, {10, 90}}, room, 1));
     QVERIFY(!wallBetween({{10, 10}}, {{30, 10}}, room, 11));
 }
@@ -225,8 +226,9 @@ void TestClusterMap::cutShowsAWallUntilHealed()
     update = fake::updateAfter(update, scenario, 33.0);
     fake::act(update, mixed);
     map.apply(update);
-    QVERIFY(map.workerItem(0).appearance().cutOff && map.workerItem(6).appearance().cutOff &&
-            !map.workerItem(1).appearance().cutOff);
+    QVERIFY(map.workerItem(0).appearance().cutOff);
+    QVERIFY(map.workerItem(6).appearance().cutOff);
+    QVERIFY(!map.workerItem(1).appearance().cutOff);
 
     update = fake::updateAfter(update, scenario, 35.0);
     fake::act(update, fake::faultOf(FaultKind::heal));
@@ -321,7 +323,9 @@ void TestClusterMap::aServerIsANodeWithItsQueue()
                              trace(2, 6, 2, MessageStatus::inFlight, 5.0)};
     map.apply(update);
     const WorkerAppearance look = map.workerItem(6).appearance();
-    QVERIFY(look.server && look.queueLength == 5 && !map.workerItem(2).appearance().server);
+    QVERIFY(look.server);
+    QVERIFY(look.queueLength == 5);
+    QVERIFY(!map.workerItem(2).appearance().server);
     QCOMPARE(look.accuracy, *update.delta.records.front().metrics.testAccuracy);
     QCOMPARE(map.messageAnimator().messages().size(), std::size_t(2));
     QCOMPARE(map.backdrop().links().size(), std::size_t(6));  // to the server only
@@ -330,7 +334,8 @@ void TestClusterMap::aServerIsANodeWithItsQueue()
     QSignalSpy selected(&map, &ClusterMap::workerSelected);
     QTest::mouseClick(map.viewport(), Qt::LeftButton, {}, map.mapFromScene(map.mapLayout().centers[6]));
     QCOMPARE(map.selectedNodes(), std::set<int>{6});
-    QVERIFY(selected.isEmpty() && map.selectedWorker() == 1);  // panels of single workers keep theirs
+    QVERIFY(selected.isEmpty());
+    QVERIFY(map.selectedWorker() == 1);  // panels of single workers keep theirs
     QTest::keyClick(&map, Qt::Key_L);
     QVERIFY(spy.isEmpty());  // it takes no steps
     QTest::keyClick(&map, Qt::Key_K);

@@ -188,7 +188,8 @@ void TestInstrumentPanel::lookingBackShowsTheInstrumentsOfThen()
 void TestInstrumentPanel::historiesStayBoundedAndEvenlySpread()
 {
     DiagnosticsHistory history;
-    QVERIFY(history.at(std::nullopt) == nullptr && history.evaluatedAt(3.0) == nullptr);
+    QVERIFY(history.at(std::nullopt) == nullptr);
+    QVERIFY(history.evaluatedAt(3.0) == nullptr);
     for (int t = 0; t < 1000; ++t) {
         history.add(recordAt(t, 2, t % 2 == 0));
     }
@@ -214,7 +215,8 @@ void TestInstrumentPanel::theLargeWindowShowsTheSame()
     Q_EMIT lab.run()->updated(update);
     panel.showLarge();
     auto* large = panel.findChild<DiagnosticsPanel*>();
-    QVERIFY(large != nullptr && large->isVisible());
+    QVERIFY(large != nullptr);
+    QVERIFY(large->isVisible());
     QCOMPARE(large->findChildren<HeatMap*>().front()->values().cells,
              panel.findChildren<HeatMap*>().front()->values().cells);
     update.delta.records = {recordAt(4.0, 6, true)};

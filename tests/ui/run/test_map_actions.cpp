@@ -72,11 +72,14 @@ void TestMapActions::keysEmitTheRightCommands()
     QTest::keyClick(&map, Qt::Key_K);
     QCOMPARE(spy.size(), 1);
     Fault fault = last();
-    QVERIFY(fault.kind == FaultKind::crash && fault.workers == std::vector<int>{3});
+    QVERIFY(fault.kind == FaultKind::crash);
+    QVERIFY(fault.workers == std::vector<int>{3});
 
     QTest::keyClick(&map, Qt::Key_L);
     fault = last();
-    QVERIFY(fault.kind == FaultKind::slow && fault.workers == std::vector<int>{3} && fault.factor == 4.0);
+    QVERIFY(fault.kind == FaultKind::slow);
+    QVERIFY(fault.workers == std::vector<int>{3});
+    QVERIFY(fault.factor == 4.0);
 
     QTest::keyClick(&map, Qt::Key_X);
     fault = last();
@@ -90,7 +93,8 @@ void TestMapActions::keysEmitTheRightCommands()
     map.apply(update);
     QTest::keyClick(&map, Qt::Key_R);
     fault = last();
-    QVERIFY(fault.kind == FaultKind::rejoin && fault.workers == std::vector<int>{3});
+    QVERIFY(fault.kind == FaultKind::rejoin);
+    QVERIFY(fault.workers == std::vector<int>{3});
     QTest::keyClick(&map, Qt::Key_K);
     QVERIFY(spy.isEmpty());  // it is down already
 
@@ -113,7 +117,8 @@ void TestMapActions::severalAreChosenByMouseAndKeysAndActTogether()
     // A frame around site A.
     drag(map, at(0) - QPointF(at(0).x() - 4, at(0).y() - 52), at(3) + QPointF(40, 60));
     QCOMPARE(map.selectedNodes(), (std::set<int>{0, 1, 2, 3}));
-    QVERIFY(map.workerItem(0).appearance().multiSelected && !map.workerItem(5).appearance().multiSelected);
+    QVERIFY(map.workerItem(0).appearance().multiSelected);
+    QVERIFY(!map.workerItem(5).appearance().multiSelected);
     QTest::keyClick(&map, Qt::Key_K);
     QCOMPARE(last().workers, (std::vector<int>{0, 1, 2, 3}));
     QTest::keyClick(&map, Qt::Key_X);  // those together, apart from the others
@@ -132,7 +137,8 @@ void TestMapActions::severalAreChosenByMouseAndKeysAndActTogether()
     QCOMPARE(map.selectedNodes(), (std::set<int>{2, 3}));
     QTest::keyClick(&map, Qt::Key_L);
     fault = last();
-    QVERIFY(fault.kind == FaultKind::slow && fault.workers == (std::vector<int>{2, 3}));
+    QVERIFY(fault.kind == FaultKind::slow);
+    QVERIFY(fault.workers == (std::vector<int>{2, 3}));
     QTest::keyClick(&map, Qt::Key_A, Qt::ControlModifier);
     QCOMPARE(map.selectedNodes().size(), std::size_t(8));
     QTest::keyClick(&map, Qt::Key_Escape);
@@ -215,7 +221,8 @@ void TestMapActions::aLineAcrossCutsThePartsOrTheLinks()
     QCOMPARE(several.size(), 1);
     const auto faults = several.takeFirst().at(0).value<std::vector<Fault>>();
     QCOMPARE(faults.size(), std::size_t(2));
-    QVERIFY(faults[0].kind == FaultKind::link && faults[0].loss == 1.0);
+    QVERIFY(faults[0].kind == FaultKind::link);
+    QVERIFY(faults[0].loss == 1.0);
     QCOMPARE(std::pair(faults[0].from, faults[0].to), std::pair(0, 2));
     QCOMPARE(std::pair(faults[1].from, faults[1].to), std::pair(2, 0));
 }
@@ -238,7 +245,8 @@ void TestMapActions::whatAPartitionCannotSayLosesEverythingInstead()
     QVERIFY(cutOffCommand(scenario, kNoCut, {1, 2}).kind == FaultKind::partition);
     // … but 0 alone cannot be parted from the server by a partition.
     const Fault zero = cutOffCommand(scenario, kNoCut, {0});
-    QVERIFY(zero.kind == FaultKind::link && zero.loss == 1.0);
+    QVERIFY(zero.kind == FaultKind::link);
+    QVERIFY(zero.loss == 1.0);
     QCOMPARE(zero.workers, std::vector<int>{0});
     QCOMPARE(cutOffCommand(scenario, kNoCut, {4}).workers, std::vector<int>{kServerNode});
     QVERIFY(cutOffCommand(scenario, kNoCut, {0, 4}).kind == FaultKind::partition);
@@ -285,7 +293,8 @@ void TestMapActions::linksAreEditedByMouseAndKeysBeforeARun()
     QVERIFY(std::find(added.edges.begin(), added.edges.end(), std::pair(2, 0)) != added.edges.end());
 
     map.setTopology(added);
-    QVERIFY(map.links().linked(0, 2) && !map.links().linked(1, 3));
+    QVERIFY(map.links().linked(0, 2));
+    QVERIFY(!map.links().linked(1, 3));
     QTest::keyClick(&map, Qt::Key_E);  // the mode: no key has to be held
     drag(map, at(0), at(2));
     QCOMPARE(edits.takeFirst().at(0).value<TopologySpec>().edges.size(), std::size_t(10));
@@ -313,15 +322,17 @@ void TestMapActions::brokenSendersAreMarkedAndBroughtBack()
     QSignalSpy spy(&map, &ClusterMap::commandRequested);
     QTest::keyClick(&map, Qt::Key_D);
     const Fault broken = spy.takeFirst().at(0).value<Fault>();
-    QVERIFY(broken.kind == FaultKind::corrupt && broken.workers == std::vector<int>{4} &&
-            broken.mode == CorruptMode::nan);
+    QVERIFY(broken.kind == FaultKind::corrupt);
+    QVERIFY(broken.workers == std::vector<int>{4});
+    QVERIFY(broken.mode == CorruptMode::nan);
     RunUpdate update = fake::updateAt(scenario, 1.0);
     fake::act(update, broken);
     map.apply(update);
     QVERIFY(map.workerItem(4).appearance().corrupt);
     QTest::keyClick(&map, Qt::Key_R);
     const Fault back = spy.takeFirst().at(0).value<Fault>();
-    QVERIFY(back.kind == FaultKind::rejoin && back.workers == std::vector<int>{4});
+    QVERIFY(back.kind == FaultKind::rejoin);
+    QVERIFY(back.workers == std::vector<int>{4});
     fake::act(update, back);
     map.apply(update);
     QVERIFY(!map.workerItem(4).appearance().corrupt);
@@ -361,8 +372,11 @@ void TestMapActions::whoeverIsCutOffHealsNoOtherCut()
         fake::act(update, spy.takeFirst().at(0).value<Fault>());
     }
     const ActiveFaults& now = *update.status.faults;
-    QVERIFY(now.isPartitionedBetween(1, 0) && now.isPartitionedBetween(6, 7) && now.isPartitionedBetween(0, 7));
-    QVERIFY(!now.isPartitionedBetween(0, 2) && !now.isPartitionedBetween(5, 7));
+    QVERIFY(now.isPartitionedBetween(1, 0));
+    QVERIFY(now.isPartitionedBetween(6, 7));
+    QVERIFY(now.isPartitionedBetween(0, 7));
+    QVERIFY(!now.isPartitionedBetween(0, 2));
+    QVERIFY(!now.isPartitionedBetween(5, 7));
 }
 
 void TestMapActions::whoWaitsIsStillSlowedAndWhoIsSlowByNatureIsNot()

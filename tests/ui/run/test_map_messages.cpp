@@ -56,8 +56,8 @@ void TestMapMessages::atMostFortyInFlightAndEachIsARealMessage()
     }
     QVERIFY2(most >= 15, qPrintable(QString::number(most)));
     // 1500 a second, 0.35 s in the air: 525 at once, so at least every fourteenth.
-    QVERIFY2(book.samplingInterval() >= 14 && book.samplingInterval() <= 50,
-             qPrintable(QString::number(book.samplingInterval())));
+    QVERIFY2(book.samplingInterval() >= 14, qPrintable(QString::number(book.samplingInterval())));
+    QVERIFY2(book.samplingInterval() <= 50, qPrintable(QString::number(book.samplingInterval())));
 }
 
 void TestMapMessages::sparseMessagesAreAllShown()
@@ -123,7 +123,8 @@ void TestMapMessages::skippedMessagesDoNotAppearWhenTheirFateIsTold()
     }
     book.add(sent, 0.0);
     const std::size_t shown = book.messages().size();
-    QVERIFY(shown > 0 && shown <= 40);
+    QVERIFY(shown > 0);
+    QVERIFY(shown <= 40);
     for (MessageTrace& message : sent) {
         message.status = MessageStatus::delivered;
     }

@@ -255,13 +255,17 @@ void TestPresenter::viewsComeBackAfterwards()
     m_rig.window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_rig.window.get()));
     QTest::keyClick(m_rig.window.get(), Qt::Key_F11);
-    QVERIFY(presenter().isVisible() && !m_rig.window->menuBar()->isVisible());
+    QVERIFY(presenter().isVisible());
+    QVERIFY(!m_rig.window->menuBar()->isVisible());
     QVERIFY(m_rig.window->windowState().testFlag(Qt::WindowFullScreen));
     QTest::keyClick(page.map(), Qt::Key_Escape);
-    QVERIFY(!presenter().isVisible() && m_rig.window->menuBar()->isVisible());
+    QVERIFY(!presenter().isVisible());
+    QVERIFY(m_rig.window->menuBar()->isVisible());
     QVERIFY(!m_rig.window->actions().presenter->isChecked());
-    QVERIFY(page.isAncestorOf(page.map()) && page.isAncestorOf(page.accuracyChart()));
-    QVERIFY(page.map()->isVisible() && page.accuracyChart()->isVisible());
+    QVERIFY(page.isAncestorOf(page.map()));
+    QVERIFY(page.isAncestorOf(page.accuracyChart()));
+    QVERIFY(page.map()->isVisible());
+    QVERIFY(page.accuracyChart()->isVisible());
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(1280, 800);
     QTRY_COMPARE(page.map()->size(), map);
@@ -275,7 +279,8 @@ void TestPresenter::theWindowMayGoWhilePresenting()
     const QPointer<ClusterMap> map = m_rig.window->runPage().map();
     const QPointer<AccuracyChart> chart = m_rig.window->runPage().accuracyChart();
     m_rig.window.reset();  // both go, and only once
-    QVERIFY(map.isNull() && chart.isNull());
+    QVERIFY(map.isNull());
+    QVERIFY(chart.isNull());
 }
 
 QTEST_MAIN(TestPresenter)

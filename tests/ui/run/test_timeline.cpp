@@ -175,7 +175,8 @@ void TestTimeline::entriesAreChosenMovedAndDeletedByKeys()
     Timeline timeline;
     timeline.resize(1000, 52);
     timeline.setScenario(planned());
-    QVERIFY(!timeline.accessibleName().isEmpty() && timeline.focusPolicy() == Qt::StrongFocus);
+    QVERIFY(!timeline.accessibleName().isEmpty());
+    QVERIFY(timeline.focusPolicy() == Qt::StrongFocus);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
     QTest::keyClick(&timeline, Qt::Key_Right);
     QCOMPARE(timeline.currentMark(), 0);
@@ -275,19 +276,23 @@ void TestTimeline::whatIsToComeIsEditedWhileARunGoesOn()
     QTest::keyClick(&timeline, Qt::Key_Delete);
     QTest::mouseClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 30));  // a time that is over
     QVERIFY(QApplication::activePopupWidget() == nullptr);
-    QVERIFY(spy.isEmpty() && hints.size() == 3);
+    QVERIFY(spy.isEmpty());
+    QVERIFY(hints.size() == 3);
 
     drag(timeline, signOf(timeline, 50), signOf(timeline, 70));
     std::vector<Fault> edited = plan();
     QCOMPARE(edited.size(), std::size_t(1));  // what has happened is no part of the plan
-    QVERIFY(edited[0].kind == FaultKind::slow && std::abs(edited[0].atS - 70.0) < 0.2);
+    QVERIFY(edited[0].kind == FaultKind::slow);
+    QVERIFY(std::abs(edited[0].atS - 70.0) < 0.2);
     timeline.showPlan(edited);
     QCOMPARE(timeline.marks().size(), std::size_t(2));
     drag(timeline, signOf(timeline, 70), signOf(timeline, 10));  // not into the past
     edited = plan();
-    QVERIFY(edited[0].atS > 40.0 && edited[0].atS < 41.0);
+    QVERIFY(edited[0].atS > 40.0);
+    QVERIFY(edited[0].atS < 41.0);
     timeline.showPlan(scenario.faults);
-    QVERIFY(timeline.marks()[0].past && timeline.marks().size() == 2);
+    QVERIFY(timeline.marks()[0].past);
+    QVERIFY(timeline.marks().size() == 2);
 
     std::unique_ptr<QMenu> menu = timeline.makeMenu(80.0);
     menu->actions().last()->trigger();
@@ -319,7 +324,8 @@ void TestTimeline::anEntryThatActsWhileItIsDraggedHasHappened()
     timeline.apply(update);
     QTest::mouseRelease(&timeline, Qt::LeftButton, {}, signOf(timeline, 80));
     QVERIFY(spy.isEmpty());
-    QVERIFY(timeline.marks().back().past && timeline.marks().back().fault.atS == 50.0);
+    QVERIFY(timeline.marks().back().past);
+    QVERIFY(timeline.marks().back().fault.atS == 50.0);
     QCOMPARE(timeline.marks().size(), std::size_t(1));
 }
 
@@ -375,18 +381,22 @@ void TestTimeline::whatHappenedBecomesThePlanWithTheFirstEdit()
                            fake::eventOf(35.0, fake::cutBetweenSites(scenario), "partition")};
     timeline.apply(update);
     QCOMPARE(timeline.marks().size(), std::size_t(3));
-    QVERIFY(timeline.marks()[0].past && !timeline.marks()[1].past && timeline.marks()[2].past);
+    QVERIFY(timeline.marks()[0].past);
+    QVERIFY(!timeline.marks()[1].past);
+    QVERIFY(timeline.marks()[2].past);
 
     Fault cut = fake::cutBetweenSites(scenario);
     cut.atS = 35.0;
     timeline.showRecorded({scenario.faults[0], cut, scenario.faults[1]}, 40.0);
     timeline.setEditable(Timeline::Editable::all);
-    QVERIFY(timeline.marks()[1].past && !timeline.marks()[2].past);
+    QVERIFY(timeline.marks()[1].past);
+    QVERIFY(!timeline.marks()[2].past);
     QSignalSpy spy(&timeline, &Timeline::planEdited);
     drag(timeline, signOf(timeline, 35), signOf(timeline, 60));
     const auto plan = spy.takeFirst().at(0).value<std::vector<Fault>>();
     QCOMPARE(plan.size(), std::size_t(3));
-    QVERIFY(plan[2].kind == FaultKind::partition && std::abs(plan[2].atS - 60.0) < 0.2);
+    QVERIFY(plan[2].kind == FaultKind::partition);
+    QVERIFY(std::abs(plan[2].atS - 60.0) < 0.2);
 }
 
 void TestTimeline::theEditorKeepsWhatIsNotTouched_data()
@@ -429,19 +439,24 @@ void TestTimeline::theEditorChangesWhatIsTouched()
     QCOMPARE(nodes->count(), 8);
     nodes->item(7)->setCheckState(Qt::Checked);
     Fault edited = editor.fault();
-    QVERIFY(edited.kind == FaultKind::crash && edited.atS == 12.5 && !edited.forS);
+    QVERIFY(edited.kind == FaultKind::crash);
+    QVERIFY(edited.atS == 12.5);
+    QVERIFY(!edited.forS);
     QCOMPARE(edited.workers, (std::vector<int>{1, 7}));
 
     auto* kind = editor.findChild<QComboBox*>(QStringLiteral("kind"));
     kind->setCurrentIndex(kind->findData(int(FaultKind::slow)));
     editor.findChild<QDoubleSpinBox*>(QStringLiteral("factor"))->setValue(8.0);
     edited = editor.fault();
-    QVERIFY(edited.kind == FaultKind::slow && edited.factor == 8.0);
+    QVERIFY(edited.kind == FaultKind::slow);
+    QVERIFY(edited.factor == 8.0);
     kind->setCurrentIndex(kind->findData(int(FaultKind::network)));
     editor.findChild<QCheckBox*>(QStringLiteral("lossChanges"))->setChecked(true);
     editor.findChild<QDoubleSpinBox*>(QStringLiteral("loss"))->setValue(30.0);
     edited = editor.fault();
-    QVERIFY(edited.kind == FaultKind::network && edited.workers.empty() && !edited.latencyMs);
+    QVERIFY(edited.kind == FaultKind::network);
+    QVERIFY(edited.workers.empty());
+    QVERIFY(!edited.latencyMs);
     QCOMPARE(*edited.loss, 0.3);
     for (const auto* field : editor.findChildren<QDoubleSpinBox*>()) {
         QVERIFY2(!field->accessibleName().isEmpty(), qPrintable(field->objectName()));
@@ -479,7 +494,8 @@ void TestTimeline::whatIsTypedBeyondARangeIsSaidNotChanged()
     const auto* apply = editor.findChild<QPushButton*>(QStringLiteral("apply"));
     QVERIFY(!apply->isEnabled());
     const QString why = editor.findChild<QLabel*>(QStringLiteral("why"))->text();
-    QVERIFY2(why.contains(QStringLiteral("0–100 %")) && why.contains(QStringLiteral("150")), qPrintable(why));
+    QVERIFY2(why.contains(QStringLiteral("0–100 %")), qPrintable(why));
+    QVERIFY2(why.contains(QStringLiteral("150")), qPrintable(why));
     loss->selectAll();
     QTest::keyClicks(loss, QStringLiteral("15"));
     QVERIFY(apply->isEnabled());
@@ -575,7 +591,9 @@ void TestTimeline::aSlowStartOrAStandstillDoesNotStretchTheScale()
         all << QString::number(endS);
     }
     const bool isSensible = *std::max_element(ends.begin(), ends.end()) <= 200.0 && ends.size() <= 5;
-    QVERIFY2(isSensible && ends.back() >= 105.0 && ends.back() <= 150.0, qPrintable(all.join(QStringLiteral(", "))));
+    QVERIFY2(isSensible, qPrintable(all.join(QStringLiteral(", "))));
+    QVERIFY2(ends.back() >= 105.0, qPrintable(all.join(QStringLiteral(", "))));
+    QVERIFY2(ends.back() <= 150.0, qPrintable(all.join(QStringLiteral(", "))));
 }
 
 void TestTimeline::theScaleIsAsLongAsTheScenarioWillTake_data()
@@ -689,7 +707,8 @@ void TestTimeline::whoIsDownIsNotSlowedDown()
     QSignalSpy commands(&strip, &FaultStrip::commandRequested);
     QSignalSpy hints(&strip, &FaultStrip::hintRequested);
     strip.toggleSlowdown();  // as the menu does
-    QVERIFY(commands.isEmpty() && hints.count() == 1);
+    QVERIFY(commands.isEmpty());
+    QVERIFY(hints.count() == 1);
     strip.setSelectedWorker(1);
     QVERIFY(slow->isEnabled());
 }
@@ -703,7 +722,8 @@ void TestTimeline::aDoubleClickEdits()
     QSignalSpy spy(&timeline, &Timeline::planEdited);
     QTest::mouseDClick(&timeline, Qt::LeftButton, {}, signOf(timeline, 20));
     auto* editor = timeline.window()->findChild<FaultEditor*>();
-    QVERIFY(editor != nullptr && editor->isVisible());
+    QVERIFY(editor != nullptr);
+    QVERIFY(editor->isVisible());
     editor->findChild<QDoubleSpinBox*>(QStringLiteral("at"))->setValue(25.0);
     QTest::mouseClick(editor->findChild<QPushButton*>(QStringLiteral("apply")), Qt::LeftButton);
     QCOMPARE(spy.size(), 1);
@@ -735,7 +755,8 @@ void TestTimeline::planLinksAndSlidersAreUndoneAtRest()
     QCOMPARE(lab.document()->scenario().topology.id, std::string("complete"));
     QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
     edits.undo();
-    QVERIFY(lab.document()->scenario().faults.empty() && !edits.canUndo());
+    QVERIFY(lab.document()->scenario().faults.empty());
+    QVERIFY(!edits.canUndo());
     edits.redo();
     QCOMPARE(lab.document()->scenario().faults.size(), std::size_t(1));
 
@@ -750,7 +771,8 @@ void TestTimeline::planLinksAndSlidersAreUndoneAtRest()
     Scenario other = small();
     other.workers.count = 3;
     lab.document()->setScenario(other);  // changed elsewhere: the history of the plan does not fit any more
-    QVERIFY(!edits.canUndo() && !edits.canRedo());
+    QVERIFY(!edits.canUndo());
+    QVERIFY(!edits.canRedo());
 }
 
 void TestTimeline::actsOfARunAreTakenBack()

@@ -154,7 +154,8 @@ void TestTakingBack::bringingBackWhoWasNeverDownIsUndoneByNothing()
     afterwards();
     edits().undo();
     afterwards();
-    QVERIFY(!now().faults->isDown(3) && now().workers[3].state == WorkerState::running);
+    QVERIFY(!now().faults->isDown(3));
+    QVERIFY(now().workers[3].state == WorkerState::running);
 }
 
 void TestTakingBack::restoringRightAfterAnUndoHealsWhatThatHadCut()
@@ -165,7 +166,8 @@ void TestTakingBack::restoringRightAfterAnUndoHealsWhatThatHadCut()
     edits().undo();  // cut again
     edits().restoreAll();
     afterwards();
-    QVERIFY(!now().faults->isPartitioned() && now().islands.size() == 1);
+    QVERIFY(!now().faults->isPartitioned());
+    QVERIFY(now().islands.size() == 1);
 }
 
 void TestTakingBack::movesOfOneSliderAreOneStep()
@@ -204,14 +206,18 @@ void TestTakingBack::restoringIsOfferedWhileThereIsSomethingToRestore()
     const QAction* action = m_rig.window->actions().restore;
     const auto* button = m_rig.window->findChild<QPushButton*>(QStringLiteral("restore"));
     afterwards();
-    QVERIFY(!action->isEnabled() && !button->isEnabled());
+    QVERIFY(!action->isEnabled());
+    QVERIFY(!button->isEnabled());
     edits().applyCommand(fake::faultOf(FaultKind::crash, {3}));
-    QVERIFY(action->isEnabled() && button->isEnabled());  // at once, not only when it has acted
+    QVERIFY(action->isEnabled());
+    QVERIFY(button->isEnabled());  // at once, not only when it has acted
     afterwards();
-    QVERIFY(action->isEnabled() && button->isEnabled());
+    QVERIFY(action->isEnabled());
+    QVERIFY(button->isEnabled());
     edits().restoreAll();
     afterwards();
-    QVERIFY(!action->isEnabled() && !button->isEnabled());
+    QVERIFY(!action->isEnabled());
+    QVERIFY(!button->isEnabled());
 }
 
 QTEST_MAIN(TestTakingBack)

@@ -148,14 +148,18 @@ void TestWhyNotes::aCutThatDrivesTheHalvesApartIsTold()
     story.seconds(2, {.ownA = 0.5, .ownB = 0.605, .distance = 1.6, .cut = true});
     QCOMPARE(story.count(), std::size_t(3));
     const Insight* drift = story.find(Kind::driftApart);
-    QVERIFY(drift != nullptr && qFuzzyCompare(drift->atS, 11.1));
+    QVERIFY(drift != nullptr);
+    QVERIFY(qFuzzyCompare(drift->atS, 11.1));
     QCOMPARE(drift->before, 1.0);
     QCOMPARE(drift->after, 1.6);
     QVERIFY(drift->observedS >= 16.1);
     const Insight* fell = story.find(Kind::islandAccuracyFell);
-    QVERIFY(fell != nullptr && fell->name == "A" && qFuzzyCompare(fell->before, 0.6) &&
-            qFuzzyCompare(fell->after, 0.5));
-    QVERIFY(story.find(Kind::islandAccuracyStalled) != nullptr && story.find(Kind::islandAccuracyStalled)->name == "B");
+    QVERIFY(fell != nullptr);
+    QVERIFY(fell->name == "A");
+    QVERIFY(qFuzzyCompare(fell->before, 0.6));
+    QVERIFY(qFuzzyCompare(fell->after, 0.5));
+    QVERIFY(story.find(Kind::islandAccuracyStalled) != nullptr);
+    QVERIFY(story.find(Kind::islandAccuracyStalled)->name == "B");
     story.seconds(20, {.ownA = 0.3, .ownB = 0.3, .distance = 9.0, .cut = true});
     QCOMPARE(story.count(), std::size_t(3));  // once
 }
@@ -204,10 +208,11 @@ void TestWhyNotes::crashesSayWhatBecameOfTheMeanModel()
     flat.seconds(6, {.accuracy = 0.69});
     sinking.seconds(6, {.accuracy = 0.6});
     both.seconds(7, {});
-    QVERIFY(flat.find(Kind::accuracyHeldAfterCrash) != nullptr && flat.find(Kind::accuracyFellAfterCrash) == nullptr);
+    QVERIFY(flat.find(Kind::accuracyHeldAfterCrash) != nullptr);
+    QVERIFY(flat.find(Kind::accuracyFellAfterCrash) == nullptr);
     QCOMPARE(flat.find(Kind::accuracyHeldAfterCrash)->name, std::string("A-2"));
-    QVERIFY(sinking.find(Kind::accuracyFellAfterCrash) != nullptr &&
-            sinking.find(Kind::accuracyHeldAfterCrash) == nullptr);
+    QVERIFY(sinking.find(Kind::accuracyFellAfterCrash) != nullptr);
+    QVERIFY(sinking.find(Kind::accuracyHeldAfterCrash) == nullptr);
     QVERIFY(both.find(Kind::accuracyHeldAfterCrash) != nullptr);
     QCOMPARE(both.find(Kind::accuracyHeldAfterCrash)->name, std::string("A-2, A-3"));
 }
@@ -222,7 +227,8 @@ void TestWhyNotes::slownessSaysWhetherOthersWaited()
         QCOMPARE(story.find(Kind::othersKeptPace) != nullptr, others == 30.0);
         QCOMPARE(story.find(Kind::othersSlowed) != nullptr, others == 8.0);
         if (const Insight* kept = story.find(Kind::othersKeptPace)) {
-            QVERIFY(std::abs(kept->before - 30.0) < 1.0 && std::abs(kept->after - 30.0) < 1.0);
+            QVERIFY(std::abs(kept->before - 30.0) < 1.0);
+            QVERIFY(std::abs(kept->after - 30.0) < 1.0);
             QCOMPARE(kept->name, std::string("A-2"));
         }
     }
@@ -250,7 +256,9 @@ void TestWhyNotes::lossIsWhatWasMeasured()
     story.seconds(8, {.accuracy = 0.68, .lost = 40});
     const Insight* lost = story.find(Kind::messagesLost);
     QVERIFY(lost != nullptr);
-    QVERIFY(qFuzzyCompare(lost->fraction, 0.4) && qFuzzyCompare(lost->before, 0.7) && qFuzzyCompare(lost->after, 0.68));
+    QVERIFY(qFuzzyCompare(lost->fraction, 0.4));
+    QVERIFY(qFuzzyCompare(lost->before, 0.7));
+    QVERIFY(qFuzzyCompare(lost->after, 0.68));
 }
 
 void TestWhyNotes::goalAndLimitAreToldOnce()
@@ -258,7 +266,8 @@ void TestWhyNotes::goalAndLimitAreToldOnce()
     Story story;  // goal 80 %, limit 50 %
     story.seconds(3, {.accuracy = 0.4});
     story.second({.accuracy = 0.81});
-    QVERIFY(story.find(Kind::siteLimitPassed) != nullptr && story.find(Kind::targetReached) == nullptr);
+    QVERIFY(story.find(Kind::siteLimitPassed) != nullptr);
+    QVERIFY(story.find(Kind::targetReached) == nullptr);
     story.second({.accuracy = 0.79});
     story.seconds(5, {.accuracy = 0.82});
     QVERIFY(story.find(Kind::targetReached) != nullptr);

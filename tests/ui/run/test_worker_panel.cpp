@@ -194,7 +194,8 @@ void TestWorkerLens::afterTheFirstLookItFollowsTheSelection()
     WorkerEvaluationView* answers = find<WorkerEvaluationView>();
     auto* gallery = answers->findChild<MistakeGallery*>();
     QTest::qWait(50);
-    QVERIFY(!answers->isEvaluating() && !gallery->isVisibleTo(answers));
+    QVERIFY(!answers->isEvaluating());
+    QVERIFY(!gallery->isVisibleTo(answers));
     answers->evaluate();
     QTRY_VERIFY_WITH_TIMEOUT(gallery->isVisibleTo(answers), kPatienceMs);
     const QString first = gallery->text(0);
@@ -243,7 +244,8 @@ void TestWorkerLens::historiesHaveGapsWhereTheWorkerWasDown()
     QVERIFY(std::isnan(histories.loss(2)[3].y()));
     QVERIFY(!std::isnan(histories.loss(1)[3].y()));
     QCOMPARE(float(histories.probability(1)[4].y()), 1.4F);
-    QVERIFY(histories.loss(4).empty() && histories.loss(-1).empty());
+    QVERIFY(histories.loss(4).empty());
+    QVERIFY(histories.loss(-1).empty());
 }
 
 void TestWorkerLens::thinnedHistoriesKeepTheirMeasurements()

@@ -223,12 +223,12 @@ void TestRecorder::lookingBackShowsThatMomentEverywhere()
     QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::running);
     QCOMPARE(table->row(2).state, gossip::WorkerState::running);
     const std::uint64_t steps = lab().run()->latest().status.workers[2].steps;
-    QVERIFY2(table->row(2).steps > 0 && table->row(2).steps <= steps,
-             qPrintable(QStringLiteral("%1 of %2").arg(table->row(2).steps).arg(steps)));
+    QVERIFY2(table->row(2).steps > 0, qPrintable(QStringLiteral("%1 of %2").arg(table->row(2).steps).arg(steps)));
+    QVERIFY2(table->row(2).steps <= steps, qPrintable(QStringLiteral("%1 of %2").arg(table->row(2).steps).arg(steps)));
     QVERIFY(log->rowCount() < events);
     QCOMPARE(axis->momentS(), std::optional(thenS));
-    QVERIFY2(!cardTexts().contains(QStringLiteral("3 / 4")) && cardTexts().contains(QStringLiteral("4 / 4")),
-             qPrintable(cardTexts()));
+    QVERIFY2(!cardTexts().contains(QStringLiteral("3 / 4")), qPrintable(cardTexts()));
+    QVERIFY2(cardTexts().contains(QStringLiteral("4 / 4")), qPrintable(cardTexts()));
     QVERIFY(find<QLabel>("past")->isVisible());
     QVERIFY2(find<QLabel>("past")->text().startsWith(
                  QStringLiteral("Showing %1 s of ").arg(QLocale().toString(thenS, 'f', 1))),
@@ -339,7 +339,8 @@ void TestRecorder::aPlanTakenBackShowsTheRunsFaultsAgain()
 
     m_rig.window->actions().undo->trigger();
     QCOMPARE(marks().size(), std::size_t(1));
-    QVERIFY(marks()[0].past && marks()[0].fault.atS < end);
+    QVERIFY(marks()[0].past);
+    QVERIFY(marks()[0].fault.atS < end);
 }
 
 void TestRecorder::aFinishedRunFolderIsShownWithoutRunningIt()
@@ -377,7 +378,8 @@ void TestRecorder::aFinishedRunFolderIsShownWithoutRunningIt()
     theBarEndsBelowNow();
     QCOMPARE(lab().run()->latest().status.timeS, endS);
     QCOMPARE(lab().run()->latest().status.steps, steps);
-    QVERIFY(lab().run()->summary() != nullptr && lab().run()->summary()->evaluation.has_value());
+    QVERIFY(lab().run()->summary() != nullptr);
+    QVERIFY(lab().run()->summary()->evaluation.has_value());
     QCOMPARE(lab().run()->summary()->evaluation->accuracy, accuracy);
     QCOMPARE(lab().run()->summary()->evaluation->confusion, confusion);
     QCOMPARE(page().map()->workerItem(2).appearance().state, gossip::WorkerState::crashed);

@@ -203,8 +203,8 @@ void TestRunFacts::allExchangeOnlyWhenNobodyIsDown()
     QVERIFY(said({cutAt(30), healed}).contains(QStringLiteral("all exchange")));
     healed.status.workers[1].state = gossip::WorkerState::crashed;
     const QString sentence = said({cutAt(30), healed});
-    QVERIFY2(!sentence.contains(QStringLiteral("all")) && sentence.contains(QStringLiteral("Down: A-2")),
-             qPrintable(sentence));
+    QVERIFY2(!sentence.contains(QStringLiteral("all")), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QStringLiteral("Down: A-2")), qPrintable(sentence));
 }
 
 void TestRunFacts::aRunThatBrokeOffSaysWhen()
@@ -234,7 +234,8 @@ void TestRunFacts::whoeverSendsNothingIsNotCutOff()
     silent.status.probability = 0.0;
     silent.status.islands = {{0}, {1}, {2}, {3}};
     const RunOverviewTracker watch = watchAfter({updateAt(29), silent});
-    QVERIFY(!watch.facts().partitionedSinceS && !watch.facts().exchanges);
+    QVERIFY(!watch.facts().partitionedSinceS);
+    QVERIFY(!watch.facts().exchanges);
     QVERIFY(said({updateAt(29), silent}).startsWith(QStringLiteral("No exchange")));
     QVERIFY(watchAfter({silent, updateAt(31)}).facts().exchanges);
 }
@@ -272,8 +273,8 @@ void TestRunFacts::whoExchangesNothingIsToldSo()
     silent.status.probability = 0.0;
     silent.status.workers[3].state = gossip::WorkerState::slow;
     const QString sentence = said({silent});
-    QVERIFY2(sentence.startsWith(QStringLiteral("No exchange")) && sentence.contains(QStringLiteral("Slow: B-2")),
-             qPrintable(sentence));
+    QVERIFY2(sentence.startsWith(QStringLiteral("No exchange")), qPrintable(sentence));
+    QVERIFY2(sentence.contains(QStringLiteral("Slow: B-2")), qPrintable(sentence));
     gossip::Scenario alone = twoSites();
     QVERIFY(Narrator::textBeforeRun(alone, false).contains(QStringLiteral("teach each other")));
     alone.protocol = {"isolated", {}, {}};

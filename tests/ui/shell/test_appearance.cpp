@@ -123,13 +123,15 @@ void TestLooks::helpIsWholeOnASmallScreen()
         QTest::qWait(50);
         auto* dialog = m_rig.window->findChild<QDialog*>();
         QVERIFY(dialog != nullptr);
-        QVERIFY2(dialog->width() <= 1180 && dialog->height() <= 640,
+        QVERIFY2(dialog->width() <= 1180,
+                 qPrintable(QStringLiteral("%1×%2").arg(dialog->width()).arg(dialog->height())));
+        QVERIFY2(dialog->height() <= 640,
                  qPrintable(QStringLiteral("%1×%2").arg(dialog->width()).arg(dialog->height())));
         QVERIFY(m_rig.window->geometry().contains(dialog->geometry()));
         for (const QLabel* label : dialog->findChildren<QLabel*>()) {
             const int needed = label->wordWrap() ? label->heightForWidth(label->width()) : label->sizeHint().height();
-            QVERIFY2(label->height() >= needed && (label->wordWrap() || label->width() >= label->sizeHint().width()),
-                     qPrintable(label->text()));
+            QVERIFY2(label->height() >= needed, qPrintable(label->text()));
+            QVERIFY2((label->wordWrap() || label->width() >= label->sizeHint().width()), qPrintable(label->text()));
         }
         dialog->close();
         QTRY_VERIFY(m_rig.window->findChild<QDialog*>() == nullptr);
@@ -212,7 +214,8 @@ void TestLooks::aPauseHasOneWayOn()
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
     m_rig.window->actions().pause->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    QVERIFY(find<QPushButton>("start")->isEnabled() && !find<QPushButton>("pause")->isEnabled());
+    QVERIFY(find<QPushButton>("start")->isEnabled());
+    QVERIFY(!find<QPushButton>("pause")->isEnabled());
     QVERIFY(find<QPushButton>("start")->text().startsWith(QStringLiteral("Go on")));
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
@@ -223,7 +226,8 @@ void TestLooks::theEndLeadsToResultsAndRace()
     m_rig.open();
     QVERIFY(!find<QPushButton>("toRace")->isVisible());
     runFor(2.0);
-    QVERIFY(find<QPushButton>("toResults")->isVisible() && find<QPushButton>("toRace")->isVisible());
+    QVERIFY(find<QPushButton>("toResults")->isVisible());
+    QVERIFY(find<QPushButton>("toRace")->isVisible());
     QTest::mouseClick(find<QPushButton>("toRace"), Qt::LeftButton);
     QCOMPARE(m_rig.window->page(), Page::compare);
 }
@@ -315,7 +319,8 @@ void TestLooks::barsOfARunningRaceGrowAlongAnAxis()
     };
     const int early = filled(5.5);
     const int later = filled(9.0);  // of the same ten seconds
-    QVERIFY2(early > 50 && later > 1.4 * early, qPrintable(QStringLiteral("%1 %2").arg(early).arg(later)));
+    QVERIFY2(early > 50, qPrintable(QStringLiteral("%1 %2").arg(early).arg(later)));
+    QVERIFY2(later > 1.4 * early, qPrintable(QStringLiteral("%1 %2").arg(early).arg(later)));
 }
 
 void TestLooks::aSlowProtocolDoesNotSqueezeTheOthers()

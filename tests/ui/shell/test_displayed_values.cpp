@@ -201,7 +201,8 @@ void TestWhatIsShown::whatCannotBeOpenedEndsNoRun()
     auto* files = m_rig.window->findChild<ScenarioFiles*>();
     const QString bad = m_folder.filePath(QStringLiteral("bad.json"));
     QFile file(bad);
-    QVERIFY(file.open(QIODevice::WriteOnly) && file.write(R"({"schema_version": 1, "workers": {"count": -3}})") > 0);
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    QVERIFY(file.write(R"({"schema_version": 1, "workers": {"count": -3}})") > 0);
     file.close();
     answer(QStringLiteral("End it and open"));
     files->openPath(bad);
@@ -275,7 +276,8 @@ void TestWhatIsShown::aValueKeepsTheNameOfItsTime()
     QVERIFY(after(11, false, true).averagedModelAttainable);  // the value is from before the cut
     QVERIFY(!after(12, true, true).averagedModelAttainable);
     const RunOverview repaired = after(13, false, false);
-    QVERIFY(!repaired.averagedModelAttainable && repaired.islands.size() == 2);
+    QVERIFY(!repaired.averagedModelAttainable);
+    QVERIFY(repaired.islands.size() == 2);
     QVERIFY(after(14, true, false).averagedModelAttainable);
 }
 

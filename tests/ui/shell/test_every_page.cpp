@@ -334,7 +334,8 @@ void TestEveryPage::fourChartsStandWhereThereIsRoom()
     QWidget* loss = m_rig.window->findChild<QWidget*>(QStringLiteral("lossChart"));
     auto* tabs = m_rig.window->findChild<QTabWidget*>(QStringLiteral("drawerTabs"));
     page.setDetailed(true);
-    QVERIFY(tabs->isAncestorOf(loss) && tabs->isTabVisible(2));
+    QVERIFY(tabs->isAncestorOf(loss));
+    QVERIFY(tabs->isTabVisible(2));
     QTRY_VERIFY2(page.accuracyChart()->width() > 800, qPrintable(QString::number(page.accuracyChart()->width())));
     m_rig.window->resize(2560, 1440);
     QTRY_VERIFY(!tabs->isAncestorOf(loss) && loss->isVisible());
@@ -347,7 +348,8 @@ void TestEveryPage::fourChartsStandWhereThereIsRoom()
     m_rig.window->resize(2560, 1440);
     QTRY_VERIFY(loss->isVisible() && page.accuracyChart()->isVisible());
     page.setDetailed(false);
-    QVERIFY(tabs->isAncestorOf(loss) && !loss->isVisible());
+    QVERIFY(tabs->isAncestorOf(loss));
+    QVERIFY(!loss->isVisible());
     page.setDetailed(true);
     QTRY_VERIFY(loss->isVisible());
     m_rig.close();  // wherever the charts stand

@@ -83,7 +83,8 @@ void TestMainWindow::opensWithTheFirstExampleAndNoDialog()
     QCOMPARE(m_rig.window->page(), Page::run);
     QVERIFY(find<QAbstractButton>("start")->isEnabled());
     QCOMPARE(m_rig.window->runPage().map()->selectedWorker(), 1);
-    QVERIFY(m_rig.window->minimumWidth() <= 1180 && m_rig.window->minimumHeight() <= 680);
+    QVERIFY(m_rig.window->minimumWidth() <= 1180);
+    QVERIFY(m_rig.window->minimumHeight() <= 680);
     m_rig.window->resize(1180, 680);
     QCOMPARE(m_rig.window->size(), QSize(1180, 680));
 }
@@ -120,7 +121,8 @@ void TestMainWindow::everyPageIsReachedByRailAndKeys()
 void TestMainWindow::theRunIsStartedPausedSteppedAndEndedByItsActions()
 {
     Actions& actions = m_rig.window->actions();
-    QVERIFY(!actions.pause->isEnabled() && !actions.stop->isEnabled());
+    QVERIFY(!actions.pause->isEnabled());
+    QVERIFY(!actions.stop->isEnabled());
     startSmallRun();
     QVERIFY(!actions.start->isEnabled());
     actions.pause->trigger();
@@ -332,13 +334,15 @@ void TestMainWindow::aNewScenarioHasNoName()
 {
     m_rig.window->actions().newScenario->trigger();
     QVERIFY(m_rig.window->windowTitle().contains(QStringLiteral("Untitled")));
-    QVERIFY(!lab().document()->isModified() && lab().document()->path().isEmpty());
+    QVERIFY(!lab().document()->isModified());
+    QVERIFY(lab().document()->path().isEmpty());
 }
 
 void TestMainWindow::theSmallestSizeFollowsTheScreen()
 {
     const QSize screen = m_rig.window->screen()->availableGeometry().size();
-    QVERIFY(m_rig.window->minimumWidth() <= screen.width() && m_rig.window->minimumHeight() <= screen.height());
+    QVERIFY(m_rig.window->minimumWidth() <= screen.width());
+    QVERIFY(m_rig.window->minimumHeight() <= screen.height());
     m_rig.window->setMinimumSize(1, 1);  // as on a smaller screen
     for (const char* language : {"en", "ja"}) {
         m_rig.language().setChoice(QLatin1String(language));
@@ -348,7 +352,10 @@ void TestMainWindow::theSmallestSizeFollowsTheScreen()
             const QSize least = m_rig.window->centralWidget()->minimumSizeHint();
             const int below = m_rig.window->menuBar()->height();
             QVERIFY2(
-                least.width() <= size.width() && least.height() <= size.height() - below,
+                least.width() <= size.width(),
+                qPrintable(QStringLiteral("%1 × %2 of %3").arg(least.width()).arg(least.height()).arg(size.width())));
+            QVERIFY2(
+                least.height() <= size.height() - below,
                 qPrintable(QStringLiteral("%1 × %2 of %3").arg(least.width()).arg(least.height()).arg(size.width())));
         }
     }

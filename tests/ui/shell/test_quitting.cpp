@@ -133,7 +133,8 @@ void TestLeaving::aRaceIsAskedAbout()
     m_rig.window->findChild<QPushButton*>(QStringLiteral("raceStart"))->click();
     QTRY_COMPARE_WITH_TIMEOUT(race.phase(), RaceController::Phase::racing, kPatienceMs);
     closeAnswering({QStringLiteral("Keep racing")});
-    QVERIFY(m_rig.window->isVisible() && race.isActive());
+    QVERIFY(m_rig.window->isVisible());
+    QVERIFY(race.isActive());
     closeAnswering({QStringLiteral("End it and close")});
     QTRY_VERIFY_WITH_TIMEOUT(!m_rig.window->isVisible(), kPatienceMs);
     QVERIFY(!race.isActive());

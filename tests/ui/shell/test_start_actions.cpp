@@ -127,7 +127,8 @@ void TestWhatStarts::nothingElseStartsWhileOwnDataAreLookedThrough()
     QVERIFY(session()->isInspecting());
     find<QPushButton>("start")->click();
     QVERIFY(!lab().run()->isActive());
-    QVERIFY(page()->isVisible() && m_rig.window->messageBar().isVisible());
+    QVERIFY(page()->isVisible());
+    QVERIFY(m_rig.window->messageBar().isVisible());
     QVERIFY(isLookedThrough());
     QVERIFY(!m_rig.window->messageBar().isVisible());
     start();
