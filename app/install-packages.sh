@@ -8,8 +8,8 @@ usage() {
 usage: app/install-packages.sh run|test [--list]
 
   run     what building and running the lab needs
-  test    the same, and what tests and measurements need: Google Benchmark, locales, Python, clang, Node.js,
-          and what judges the Debian package
+  test    the same, and what tests and measurements need: Google Benchmark, locales, Python, clang,
+          and the checkers of the Debian package
   --list  only print the packages' names
 HELP
 }
@@ -57,12 +57,13 @@ case "$what" in
     -h | --help) usage; exit 0 ;;
     *) usage >&2; exit 2 ;;
 esac
-# Arrows and ticks are SVG pictures. From Debian 13 on, what draws them is a package of its own.
+# Arrows and check marks are SVG images. From Debian 13 on, their plugin is a separate package.
 if ! compgen -G '/usr/lib/*/qt6/plugins/imageformats/libqsvg.so' >/dev/null; then
     packages+=(qt6-svg-plugins)
 fi
 if [[ $what == test ]]; then
-    packages+=(libbenchmark-dev locales python3-openpyxl poppler-utils iproute2 clang clang-format clang-tidy libclang-rt-dev lintian appstream desktop-file-utils shared-mime-info bash-completion)
+    packages+=(libbenchmark-dev locales python3-openpyxl python3-venv poppler-utils iproute2
+        clang clang-format clang-tidy libclang-rt-dev lld lintian appstream desktop-file-utils shared-mime-info bash-completion)
 fi
 if [[ ${2:-} == --list ]]; then
     printf '%s\n' "${packages[@]}"
@@ -79,12 +80,7 @@ missing=()
 for package in "${packages[@]}"; do
     installed "$package" || missing+=("$package")
 done
-# Node.js may have come from elsewhere, and then brings its own npm.
-need_node=no
-if [[ $what == test ]] && ! { command -v node && command -v npm; } >/dev/null; then
-    need_node=yes
-fi
-if [[ ${#missing[@]} -eq 0 && $need_node == no ]]; then
+if [[ ${#missing[@]} -eq 0 ]]; then
     exit 0
 fi
 
@@ -93,7 +89,7 @@ if [[ $EUID -ne 0 ]] && ! command -v sudo >/dev/null; then
     say "  apt-get install --no-install-recommends ${missing[*]}"
     exit 1
 fi
-say "Installing with apt-get: ${missing[*]}${missing[0]:+ }$([[ $need_node == no ]] || echo nodejs npm)"
+say "Installing with apt-get: ${missing[*]}"
 as_root apt-get update -q || say "The package lists could not be renewed; going on with the old ones."
 
 available=()
@@ -105,7 +101,3 @@ for package in "${missing[@]}"; do
     fi
 done
 [[ ${#available[@]} -eq 0 ]] || install_packages "${available[@]}"
-if [[ $need_node == yes ]]; then
-    command -v node >/dev/null || install_packages nodejs
-    command -v npm >/dev/null || install_packages npm
-fi

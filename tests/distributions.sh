@@ -8,7 +8,7 @@ usage() {
 usage: tests/distributions.sh [--prepare] [SYSTEM...]
 
 Makes each SYSTEM (debian-12, debian-13, ubuntu-24.04; all of them if none is named) anew with debootstrap, builds the
-two programs with nothing but the packages that app/start.sh installs, and runs tests/run.sh --quick. Then it packs them,
+two programs with nothing but the packages that app/start.sh installs, and runs tests/run.sh. Then it packs them,
 and in a second new system without a compiler installs the package, runs it and purges it (tests/try_package.sh). Needs
 root and 8 GB of disk; on two cores each system takes about half an hour. Logs and packages stay in build/distributions.
 
@@ -89,7 +89,7 @@ copy_sources() {
 # inside COMMAND...: runs it in the system, among the sources. What it starts and what is mounted for it ends with it.
 inside() {
     local -a network
-    mapfile -t network < <(env | grep -iE '^((https?|no)_proxy|npm_config_registry)=')
+    mapfile -t network < <(env | grep -iE '^((https?|no)_proxy|pip_index_url)=')
     # shellcheck disable=SC2016  # the inner shells expand these
     unshare --mount --pid --fork --kill-child bash -euc '
         mount -t proc proc "$0/proc"
@@ -165,7 +165,7 @@ for system in "${systems[@]}"; do
     built=$(verdict bash -ec "app/install-packages.sh run
         cmake --preset check --log-level=WARNING
         cmake --build --preset check --target gossiplab gossiplab-cli")
-    tested=$(verdict tests/run.sh --quick)
+    tested=$(verdict tests/run.sh)
     row="| $system | $(version libdnnl-dev) | $(version qt6-base-dev) | $(inside g++ -dumpfullversion) | $built | $tested | $(counts)"
     packed=$(try_package "${recipe[@]}")
     [[ $built == ok* && $tested == ok* && $packed == ok* ]] || status=1

@@ -1,122 +1,102 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Installs what is missing, builds, and runs every test. The last lines are ctest's own summary.
+# Installs what is missing, builds the project and runs its tests.
 set -euo pipefail
 
 usage() {
     cat <<'HELP'
-usage: tests/run.sh [--quick] [--stress]
+usage: tests/run.sh [--full] [--stress]
 
-  --quick   only the optimised build, without clang's analysis and the sanitizers
-  --stress  also the long tests (labels stress and fuzz)
+Without options: the format check, one optimized build, and every ordinary test.
+
+  --full    also a build without unity, AddressSanitizer and UndefinedBehaviorSanitizer, clang-tidy, and ThreadSanitizer
+  --stress  also the long tests (labels stress and fuzz) and the libFuzzer targets, which take hours
 HELP
 }
 
-quick=no
-long_tests=(-LE 'stress|fuzz')
+full=no
+stress=no
 for argument in "$@"; do
     case "$argument" in
         -h | --help) usage; exit 0 ;;
-        --quick) quick=yes ;;
-        --stress) long_tests=() ;;
+        --full) full=yes ;;
+        --stress) stress=yes ;;
         *) usage >&2; exit 2 ;;
     esac
 done
 
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-root=$PWD
 jobs=$(nproc)
-onnxruntime='onnxruntime-node@1.30.0'
 
 heading() { printf '\n== %s (after %d s)\n' "$*" "$SECONDS"; }
 
-# A runtime that shares no code with ours, for the exported models. Its binary ships inside the package.
+# Exported models are checked with onnxruntime, which shares no code with ours. Without it that test skips, except in CI.
 install_onnxruntime() {
-    export GOSSIP_NODE_MODULES=$root/build/node/node_modules
-    if [[ -e $GOSSIP_NODE_MODULES/onnxruntime-node/package.json ]]; then
-        return
-    fi
-    mkdir -p build/node
-    if ! npm install --ignore-scripts --no-audit --no-fund --prefix build/node "$onnxruntime"; then
-        echo "WARNING: $onnxruntime could not be installed; the comparison with it will be skipped." >&2
+    heading "onnxruntime"
+    if ! { /usr/bin/python3 -m venv build/venv && build/venv/bin/pip install --quiet -r tests/support/requirements.txt; }; then
+        echo "onnxruntime could not be installed from PyPI." >&2
+        [[ -z ${CI:-} ]]
     fi
 }
 
-# build PRESET TARGET...
+check_format() {
+    heading "format"
+    if clang-format --version | grep -q 'version 14\.'; then
+        find app datasets engine tests ui \( -name '*.h' -o -name '*.cpp' \) -print0 | xargs -0 clang-format --dry-run -Werror
+    else
+        echo "Skipped: versions of clang-format other than 14 format differently."
+    fi
+}
+
+# build PRESET
 build() {
-    local preset=$1
-    shift
-    heading "build $preset"
-    cmake --preset "$preset" --log-level=ERROR >/dev/null   # where the compiler has changed, this forgets the preset's settings
-    cmake --preset "$preset" --log-level=WARNING
-    cmake --build --preset "$preset" --target "$@"
+    heading "build $1"
+    cmake --preset "$1" --log-level=WARNING >/dev/null
+    cmake --build --preset "$1"
 }
 
-# meanwhile COMMAND...: runs beside the next check, on what that leaves of the processor: many tests wait for real time.
-beside=
-meanwhile() {
-    heading "meanwhile: $*"
-    set -m   # a process group of its own, to be ended as one
-    (chrt --idle --pid 0 "$BASHPID" || renice -n 19 -p "$BASHPID"; "$@") </dev/null >build/meanwhile.log 2>&1 &
-    set +m
-    beside=$!
-}
-trap '[[ -z $beside ]] || kill -- "-$beside" 2>/dev/null' EXIT
-
-# Waits for that, shows what it said, and fails if it has.
-wait_for_meanwhile() {
-    local status=0
-    if [[ -n $beside ]]; then
-        wait "$beside" || status=$?
-        beside=
-        cat build/meanwhile.log
-    fi
-    return "$status"
-}
-
-# check PRESET [ctest option]...: runs its tests, under $launcher
-launcher=()
-check() {
-    local preset=$1 log=build/$1/ctest.log skipped
+# run_tests PRESET [CTEST OPTION]...
+run_tests() {
+    local preset=$1 skipped
     shift
     heading "test $preset"
-    "${launcher[@]}" ctest --test-dir "build/$preset" --output-on-failure --no-tests=error --parallel "$jobs" "$@" | tee "$log"
-    wait_for_meanwhile
+    ctest --test-dir "build/$preset" --output-on-failure --no-tests=error --parallel "$jobs" "$@" | tee "build/$preset/ctest.log"
     skipped=$(grep -h '^SKIP' "build/$preset/Testing/Temporary/LastTest.log" || true)
     if [[ -n $skipped ]]; then
         printf '\nNot everything was tested:\n%s\n\n' "$skipped"
+        sed -n '/tests passed/,$p' "build/$preset/ctest.log"
     fi
-    sed -n '/tests passed/,$p' "$log"
 }
 
 app/install-packages.sh test
 install_onnxruntime
 if [[ -w /dev/shm && -z ${TMPDIR:-} ]]; then
-    export TMPDIR=/dev/shm   # tests of run folders wait for the disk most of their time
+    export TMPDIR=/dev/shm   # Tests of run folders otherwise spend most of their time waiting for the disk.
+fi
+selection=(-LE 'stress|fuzz')
+if [[ $stress == yes ]]; then
+    selection=()
 fi
 
-build check all
-if [[ $quick == no ]]; then
-    meanwhile build asan unit_tests memory_tests property_tests golden_tests differential_tests command_tests
-fi
-check check "${long_tests[@]}"
+check_format
+build check
+run_tests check "${selection[@]}"
 
-if [[ ${#long_tests[@]} -eq 0 ]]; then
-    build fuzz fuzz_readers
-    check fuzz -L fuzz   # ten minutes for each reader of own data
-    heading "lint, each source by itself"
-    tests/lint.sh dev
+if [[ $stress == yes ]]; then
+    build fuzz
+    run_tests fuzz -L fuzz
 fi
 
-if [[ $quick == no ]]; then
-    export GOSSIP_TEST_SEEDS=2   # random cases of the longest tests, which take ten times as long here
-    meanwhile build tsan unit_tests property_tests command_tests
-    check asan -L 'unit|memory|property|golden|differential|command' "${long_tests[@]}"
+if [[ $full == yes ]]; then
+    build dev   # Finds missing includes, which a unity build hides.
 
-    # ThreadSanitizer cannot live with the wide address randomisation of newer kernels.
-    if setarch "$(uname -m)" -R true 2>/dev/null; then
-        launcher=(setarch "$(uname -m)" -R)
-    fi
-    meanwhile tests/lint.sh
-    check tsan -L 'threads|command' "${long_tests[@]}"
+    export GOSSIP_TEST_SEEDS=2   # Fewer random cases, because sanitized code is about ten times slower.
+    build asan
+    run_tests asan -L 'unit|property|differential|command|gui|fuzz|stress' "${selection[@]}"
+
+    heading "clang-tidy"
+    run-clang-tidy -quiet -p build/asan -j "$jobs" "^$PWD/(build/asan/)?(app|datasets|engine|ui)/(?!.*(pch|qrc_|mocs_))"
+
+    build tsan
+    run_tests tsan -L threads "${selection[@]}"
 fi

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What leaves as ONNX computes the same in a runtime that shares no code with us (onnxruntime, run by Node.js).
+// Exported ONNX models compute the same outputs in onnxruntime, which shares no code with ours.
 #include "model_io/onnx_writer.h"
 #include "nn/net.h"
 
@@ -17,19 +17,24 @@ using namespace gossip;
 namespace {
 
 constexpr int kImages = 100;
-constexpr int kNotThere = 77;
 constexpr float kTolerance = 1e-4F;
 
-QString nodeModules()
+/// Returns the Python interpreter of the virtual environment into which tests/run.sh installs onnxruntime.
+QString pythonWithOnnxRuntime()
 {
-    const QString given = qEnvironmentVariable("GOSSIP_NODE_MODULES");
-    return given.isEmpty() ? QStringLiteral(GOSSIP_SOURCE_DIR "/build/node/node_modules") : given;
+    return QStringLiteral(GOSSIP_SOURCE_DIR "/build/venv/bin/python");
+}
+
+bool hasOnnxRuntime()
+{
+    return QProcess::execute(pythonWithOnnxRuntime(), {QStringLiteral("-c"), QStringLiteral("import onnxruntime")}) ==
+           0;
 }
 
 /// A model with random parameters, its images, and what our own forward pass makes of them.
 struct Trial {
     exporters::TrainedModel model;
-    std::vector<float> images;  ///< 0–255, of the model's `pictures` shape
+    std::vector<float> images;  ///< 0–255, of the model's `sampleShape`
     std::vector<float> logits;
     int classes = 0;
 };
@@ -136,9 +141,18 @@ class TestOnnxRuntime : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void initTestCase();
     void foreignRuntimeComputesOurOutputs_data();
     void foreignRuntimeComputesOurOutputs();
 };
+
+void TestOnnxRuntime::initTestCase()
+{
+    if (!hasOnnxRuntime()) {
+        QVERIFY2(qEnvironmentVariableIsEmpty("CI"), "onnxruntime is required in CI");
+        QSKIP("onnxruntime is not installed (tests/run.sh installs it): nothing was compared");
+    }
+}
 
 void TestOnnxRuntime::foreignRuntimeComputesOurOutputs_data()
 {
@@ -186,26 +200,17 @@ void TestOnnxRuntime::foreignRuntimeComputesOurOutputs()
 
     QTemporaryDir folder;
     const QString model = folder.filePath(QStringLiteral("model.onnx"));
-    const QString given = folder.filePath(QStringLiteral("pictures"));
+    const QString given = folder.filePath(QStringLiteral("images"));
     const QString out = folder.filePath(QStringLiteral("out"));
     QVERIFY(save(model, bytes->data(), bytes->size()));
     QVERIFY(save(given, reinterpret_cast<const char*>(trial.images.data()), trial.images.size() * sizeof(float)));
-    QProcess node;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(QStringLiteral("GOSSIP_NODE_MODULES"), nodeModules());
-    node.setProcessEnvironment(environment);
-    node.start(QStringLiteral("node"),
-               {QStringLiteral(GOSSIP_SOURCE_DIR "/tests/support/run_onnx.cjs"), model, given,
-                QString::number(images.channels), QString::number(images.height), QString::number(images.width), out});
-    if (!node.waitForStarted()) {
-        QSKIP("Node.js is not installed: nothing was compared with onnxruntime");
-    }
-    QVERIFY(node.waitForFinished(120000));
-    if (node.exitCode() == kNotThere) {
-        QSKIP("onnxruntime-node is not installed (tests/run.sh does it): nothing was compared");
-    }
-    const QByteArray complaint = node.readAllStandardError();
-    QVERIFY2(node.exitCode() == 0, complaint.constData());
+    QProcess python;
+    python.start(pythonWithOnnxRuntime(), {QStringLiteral(GOSSIP_SOURCE_DIR "/tests/support/run_onnx.py"), model, given,
+                                           QString::number(images.channels), QString::number(images.height),
+                                           QString::number(images.width), out});
+    QVERIFY(python.waitForFinished(120000));
+    QVERIFY2(python.exitStatus() == QProcess::NormalExit, "onnxruntime crashed");
+    QVERIFY2(python.exitCode() == 0, python.readAllStandardError().constData());
 
     QFile result(out);
     QVERIFY(result.open(QIODevice::ReadOnly));
