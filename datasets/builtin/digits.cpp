@@ -12,7 +12,7 @@ namespace {
 /// One string per digit: the label, then the pixels. A single literal would exceed the length that compilers must
 /// support.
 constexpr std::array<std::string_view, kDigitsTrainCount + kDigitsTestCount> kDigits = {
-#include "datasets/digits.inc"
+#include "datasets/builtin/digits.inc"
 };
 constexpr std::size_t kDigitPixels = kDigitsShape.height * kDigitsShape.width;
 static_assert(kDigits.back().size() == 1 + kDigitPixels);
