@@ -84,6 +84,8 @@ if(GOSSIP_GUI)
     gossip_test_base(gossip_gui_test LIBRARIES gossip_ui_shell HEADERS <QtWidgets> <QtCharts>)
     gossip_add_tests(ui gui gossip_gui_test)
     gossip_add_tests(app/gui gui gossip_gui_test)
+else()
+    set_property(TEST test_cli_reports PROPERTY DISABLED ON)  # Reports are drawn with Qt.
 endif()
 
 # --- Kinds of test other than the folder's default ---

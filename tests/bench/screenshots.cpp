@@ -17,6 +17,7 @@
 #include "ui/import/import_page.h"
 #include "ui/learn/lesson_bar.h"
 #include "ui/results/prediction_panel.h"
+#include "ui/run/details/worker_evaluation_view.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/presenter_page.h"
 #include "ui/run/run_page.h"
@@ -188,7 +189,7 @@ void photographRun(MainWindow& window, Photographer& camera)
     if (auto* look = window.findChild<QAbstractButton*>(QStringLiteral("look")); look->isVisible()) {
         look->click();
     }
-    QTest::qWait(8000);
+    until([&] { return !window.findChild<WorkerEvaluationView*>()->isEvaluating(); });
     camera.take(QStringLiteral("lens"), tab(0));
     window.runPage().history()->lookBack(31.0);
     camera.take(QStringLiteral("look-back"), simple);

@@ -71,8 +71,8 @@ inline void mend(Run& run, bool server)
             run.post(fault);
         }
         if (time == 0) {
-            std::this_thread::sleep_for(
-                std::chrono::milliseconds(300));  // the timed ones end, perhaps with a return to what was before
+            // Timed faults last up to 0.21 s of real time, and their end may bring back an earlier fault.
+            std::this_thread::sleep_for(std::chrono::milliseconds(300));
         }
     }
 }

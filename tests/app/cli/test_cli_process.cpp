@@ -99,6 +99,7 @@ void TestProcess::aProcessThatStandsStillStopsItsClock()
     QTRY_VERIFY_WITH_TIMEOUT(contentOf(QStringLiteral("r/metrics.csv")).count('\n') > 3, kPatienceMs);
     const auto pid = pid_t(process.processId());
     ::kill(pid, SIGSTOP);
+    // Elapsed real time is under test: the run must not count the time for which its process is suspended.
     QTest::qSleep(3000);
     ::kill(pid, SIGCONT);
     ::kill(pid, SIGINT);
@@ -145,6 +146,7 @@ void TestProcess::refusedThreadsAreOneSentence()
     const bool root = ::geteuid() == 0;
     const QString user = root ? QStringLiteral("setpriv --reuid 54321 --regid 54321 --clear-groups ") : QString();
     QVERIFY(QFile::setPermissions(m_folder->path(), QFile::Permissions(0x7777)));
+    QCOMPARE(shell(QStringLiteral("\"$0\" --version")).code, 0);  // A broken program is no reason to skip.
     if (shell(user + QStringLiteral("\"$0\" --version")).code != 0) {
         QSKIP("another user cannot start the program here, and root has no limit of threads");
     }
@@ -211,7 +213,8 @@ void TestProcess::pathsOfAnyBytesWorkFromStartToResume()
                              "\"$0\" run $'caf\\xe9/s.json' --quiet --out $'caf\\xe9/r'; "
                              "\"$0\" run $'caf\\xe9/r' --resume --quiet --set stop.steps=500; "
                              "\"$0\" cost $'caf\\xe9/r'; cp $'caf\\xe9/r/metrics.csv' .; rm -r $'caf\\xe9'"));
-    if (ended.err.contains(QStringLiteral("Invalid or incomplete multibyte"))) {
+    if (ended.err.startsWith(QStringLiteral("mkdir:")) &&
+        ended.err.contains(QStringLiteral("Invalid or incomplete multibyte"))) {
         QSKIP("this file system takes UTF-8 only");
     }
     QVERIFY2(ended.code == 0, qPrintable(ended.err));

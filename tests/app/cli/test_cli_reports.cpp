@@ -45,9 +45,6 @@ void TestReports::initTestCase()
                            QStringLiteral("--out"), m_run, QStringLiteral("--quiet")});
     QVERIFY2(run.code == 0, qPrintable(run.err));
     const Ended report = cli({QStringLiteral("report"), m_run, m_folder.filePath(QStringLiteral("first.html"))});
-    if (report.err.contains(QStringLiteral("made without Qt"))) {
-        QSKIP("This build makes no reports");
-    }
     QVERIFY2(report.code == 0, qPrintable(report.err));
 }
 

@@ -57,6 +57,7 @@ void TestProgram::refusedThreadsAreOneSentence()
     // Root has no such limit.
     const QString user =
         ::geteuid() == 0 ? QStringLiteral("setpriv --reuid 54321 --regid 54321 --clear-groups ") : QString();
+    QCOMPARE(shell(QStringLiteral("\"$0\" --version"), m_window).code, 0);  // A broken program is no reason to skip.
     if (shell(user + QStringLiteral("\"$0\" --version"), m_window).code != 0) {
         QSKIP("another user cannot start the program here, and root has no limit of threads");
     }

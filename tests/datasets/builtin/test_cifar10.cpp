@@ -383,10 +383,12 @@ void TestCifar10::theRealSetLoadsWhereItIsPresent()
     DatasetSpec wanted;
     wanted.id = "cifar-10";
     wanted.path = qEnvironmentVariable("GOSSIP_TEST_CIFAR10").toStdString();
-    const auto data = datasets::load(wanted);
-    if (!data && wanted.path.empty()) {
+    const auto cifar = datasets::catalog().at(1);
+    QCOMPARE(cifar.id, wanted.id);
+    if (!cifar.available && wanted.path.empty()) {
         QSKIP("CIFAR-10 is not on this machine (GOSSIP_TEST_CIFAR10 may name its place): the real files were not read");
     }
+    const auto data = datasets::load(wanted);
     QVERIFY2(data, data ? "" : data.error().str().c_str());
     QCOMPARE((*data)->train.count(), std::size_t(50000));
     QCOMPARE((*data)->test.count(), std::size_t(10000));

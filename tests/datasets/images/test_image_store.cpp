@@ -17,6 +17,7 @@
 #include <bit>
 #include <chrono>
 #include <csignal>
+#include <filesystem>
 #include <memory>
 #include <thread>
 
@@ -456,17 +457,23 @@ void TestImageStore::oldestSourcesMakeRoom()
     const DecodedImages images = decoded(mixedFiles());
     const auto bytes = std::uint64_t(QFileInfo(kept()).size());
     QVERIFY(cache().removeRecursively());
+    const auto ageFiles = [this] {
+        for (const auto& file : std::filesystem::directory_iterator(cache().path().toStdString())) {
+            std::filesystem::last_write_time(file.path(), file.last_write_time() - std::chrono::seconds(10));
+        }
+    };
     const auto keep = [&](const std::string& source) {
-        QTest::qWait(20);  // times of files are not finer on every system
         return bool(datasets::writeImageCache(source, 1, images, 2 * bytes + 100));
     };
     const auto isKept = [&](const std::string& source) {
         return datasets::readImageCache(source, 1, images.metadata.size()).has_value();
     };
     QVERIFY(keep("a"));
+    ageFiles();
     QVERIFY(keep("b"));
-    QTest::qWait(20);
+    ageFiles();
     QVERIFY(isKept("a"));  // opened again: "b" is now the oldest
+    ageFiles();
     QVERIFY(keep("c"));
     QVERIFY(isKept("a"));
     QVERIFY(!isKept("b"));

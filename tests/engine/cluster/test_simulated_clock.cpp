@@ -103,6 +103,7 @@ void TestSimulated::commandsAndTheirReplayLeaveTheSameFiles()
         Fault fault = randomFault(random, true);
         fault.forS.reset();
         run->post(fault);
+        // Deliberately lets the commands arrive at arbitrary simulated times. The replay must match whatever they are.
         QTest::qSleep(30);
     }
     run->setPace(0.0);

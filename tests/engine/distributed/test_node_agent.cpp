@@ -315,6 +315,7 @@ private Q_SLOTS:
         std::uint64_t steps = 0;
         while (steps != now().steps) {
             steps = update.status.steps;
+            // Nodes do not acknowledge a pause, so poll until their reported step count has stopped changing.
             QTest::qWait(1000);
         }
         run->singleStep();

@@ -211,6 +211,7 @@ void TestRaceRuns::aRunGoesNoFurtherThanItsHorizon()
     RunUpdate update;
     for (const double untilS : {0.1, 0.35, 0.35, 1.0000000001}) {
         QVERIFY(run->runUntil(untilS));
+        // Elapsed real time is under test: a run that waits at its horizon must not advance, and it reports nothing.
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
         run->drain(update);
         QVERIFY(std::abs(update.status.timeS - untilS) <= 1e-9);

@@ -314,6 +314,7 @@ void TestNet::bf16FollowsF32OrIsRefused()
     const auto net = nn::Net::compile(options);
     if (!net) {
         QVERIFY2(net.error().str().find("AVX-512") != std::string::npos, net.error().str().c_str());
+        QVERIFY(nn::activeSimdLevel() != nn::SimdLevel::avx512);
         QSKIP("This processor does not compute in bf16; only the refusal was tested.");
     }
     std::vector<float> plain(exact->parameterCount());

@@ -352,13 +352,15 @@ void TestReport::wrongImagesComeOnlyWhenAskedFor()
     const std::string folder = runIn(dir, crashing());
     const report::Document without = read(folder);
     QVERIFY(first<report::ImageGrid>(find(without, "What the model gets wrong")) == nullptr);
-    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, *stripes());
+    Dataset mislabeled = *stripes();  // Makes sure that even a perfect model has mistakes to show.
+    for (std::uint16_t& label : mislabeled.test.labels) {
+        label = std::uint16_t((label + 1U) % mislabeled.classNames.size());
+    }
+    const Result<report::ImageGrid> wrong = report::misclassifiedImages(folder, mislabeled);
     QVERIFY2(wrong, wrong ? "" : wrong.error().str().c_str());
     report::Options options;
     options.images = *wrong;
-    if (wrong->images.empty()) {
-        QSKIP("The model makes no mistake");
-    }
+    QVERIFY(!wrong->images.empty());
     QCOMPARE(wrong->images[0].pixels.size(), wrong->shape.size());
     const report::Document with = read(folder, options);
     QVERIFY(first<report::ImageGrid>(find(with, "What the model gets wrong")) != nullptr);

@@ -224,6 +224,7 @@ void TestRun::pausedRunsStandStill()
         [&] { return watcher.update.status.state == RunState::paused; }));  // the steps in flight are done
     const std::uint64_t steps = watcher.update.status.steps;
     const double timeS = watcher.update.status.timeS;
+    // Elapsed real time is under test: the live clock must not count it during a pause.
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
     watcher.until([] { return true; });
     QCOMPARE(watcher.update.status.state, RunState::paused);
@@ -450,6 +451,7 @@ void TestRun::destroyedWhileRunningLeavesNothingBehind()
     for (int i = 0; i < 20; ++i) {
         const auto run = startRun(training(R"(, "stop": {"epochs": 100000})"));
         QVERIFY(data.use_count() > before);
+        // Deliberately destroys the run at a different moment each time.
         std::this_thread::sleep_for(std::chrono::milliseconds(i));
     }
     QCOMPARE(data.use_count(), before);

@@ -144,6 +144,7 @@ void TestDisturbedRuns::aWatchedStallMakesNoTimePassAndEndsWithARestore()
     const auto run = startRun(scenario, {.folder = {}, .waitWhenStalled = true});
     QTRY_COMPARE_WITH_TIMEOUT(statusOf(*run).state, RunState::stalled, 20000);
     const RunStatus stalled = statusOf(*run);
+    // Elapsed real time is under test: the clock must not count it while the run is stalled.
     QTest::qSleep(100);
     QCOMPARE(statusOf(*run).timeS, stalled.timeS);
     run->restoreAll();

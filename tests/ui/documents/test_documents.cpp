@@ -316,9 +316,9 @@ void TestDocuments::aWindowClosedInGoodOrderLeavesNothing()
     gossip::Scenario scenario = lab().document()->scenario();
     scenario.seed = 12;
     lab().document()->setScenario(scenario);
-    QTest::qWait(1300);
-    m_window.reset();
     const QDir folder(QFileInfo(QSettings().fileName()).absolutePath() + QStringLiteral("/recovery"));
+    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1, kPatienceMs);
+    m_window.reset();
     QCOMPARE(folder.entryList(QDir::Files), QStringList());
 }
 
@@ -327,7 +327,8 @@ void TestDocuments::aWindowThatIsStillThereIsLeftAlone()
     gossip::Scenario scenario = lab().document()->scenario();
     scenario.seed = 12;
     lab().document()->setScenario(scenario);
-    QTest::qWait(1300);
+    const QDir folder(QFileInfo(QSettings().fileName()).absolutePath() + QStringLiteral("/recovery"));
+    QTRY_COMPARE_WITH_TIMEOUT(folder.entryList({QStringLiteral("*.json")}).size(), 1, kPatienceMs);
     MainWindow second(*m_language);
     second.openAtStart({});
     second.show();

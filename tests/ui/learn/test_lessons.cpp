@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lessons in the window: step by step through questions, runs and reasons, in both languages, and a person's own
 // beside those of the program. What comes out of their runs is in property_lesson_answers.
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/format.h"
@@ -93,7 +94,7 @@ void TestLessons::begin(int lesson)
     }
     m_rig.window->setPage(Page::learn);
     QTest::mouseClick(cards()[lesson], Qt::LeftButton);
-    QTest::qWait(200);  // charts lay themselves out ten times a second
+    m_rig.redrawCharts();
 }
 
 void TestLessons::runToTheEnd()
@@ -106,7 +107,7 @@ void TestLessons::runToTheEnd()
     lab().run()->setPace(0.0);
     press("lessonRun");
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
-    QTest::qWait(50);
+    processPendingEvents();
     QCOMPARE(places(), before);  // nothing moves, whatever is said
 }
 
@@ -413,7 +414,7 @@ void TestLessons::nothingMovesAndNothingIsCutOff()
             gossip::Lesson alone = lesson;
             alone.steps = {step};
             bar().begin({alone}, 0);
-            QTest::qWait(20);
+            processPendingEvents();
             const QList<QLabel*> labels = bar().findChildren<QLabel*>();
             const int body = labels.last()->parentWidget()->height();
             QTRY_VERIFY(bar().height() > body + labels.first()->height());  // laid out

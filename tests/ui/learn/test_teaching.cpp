@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Around the lessons: a pupil's locked window, the teacher's page, the tour.
 #include "datasets/catalog/lesson_catalog.h"
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/message_bar.h"
 #include "ui/learn/classroom_panel.h"
@@ -197,9 +198,7 @@ void TestTeaching::aGuessIsDrawn()
     gossip::Lesson lesson = lessonCalled("08-failures");
     std::erase_if(lesson.steps, [](const gossip::LessonStep& step) { return !step.isDrawn; });
     m_rig.window->beginLesson(lesson);
-    for (int turn = 0; turn < 3; ++turn) {  // one long wait may pass while a busy machine runs no timer
-        QTest::qWait(110);                  // charts lay themselves out ten times a second
-    }
+    m_rig.redrawCharts();
     auto* mark = find<GuessMark>();
     QTest::mousePress(mark, Qt::LeftButton, {}, {0, mark->height() - 1});
     QTest::mouseMove(mark, {mark->width() / 2, 0});
@@ -232,7 +231,7 @@ void TestTeaching::theTourEndsWithACutByHand()
     m_rig.window->startTourOnFirstLaunch();
     const TourBar& tour = *find<TourBar>();
     const auto pressWhatIsLit = [this] {
-        QTest::qWait(50);
+        processPendingEvents();
         const auto* ring = find<QWidget>("tourLight");
         QTest::mouseClick(ring->parentWidget()->childAt(ring->geometry().center()), Qt::LeftButton);
     };

@@ -399,20 +399,19 @@ void TestCharts::meanThatNobodyCouldFormIsNotDrawnAsTheMeanModel()
         }
         chart.apply(update);
     }
-    QTest::qWait(200);
-    const QColor blue = theme().protocolColor("gosgd");
-    double lastBlue = -1.0;
-    double lastGray = -1.0;
-    for (const QAbstractSeries* series : chart.chart()->series()) {
-        const auto* line = qobject_cast<const QLineSeries*>(series);
-        if (line == nullptr || line->count() == 0 || line->pen().widthF() < 3.0) {
-            continue;
+    const auto lastTimeOf = [&](bool inProtocolColor) {
+        double last = -1.0;
+        for (const QAbstractSeries* series : chart.chart()->series()) {
+            const auto* line = qobject_cast<const QLineSeries*>(series);
+            if (line != nullptr && line->count() > 0 && line->pen().widthF() >= 3.0 &&
+                (line->pen().color() == theme().protocolColor("gosgd")) == inProtocolColor) {
+                last = std::max(last, line->at(line->count() - 1).x() * axis.toS());
+            }
         }
-        double& last = line->pen().color() == blue ? lastBlue : lastGray;
-        last = std::max(last, line->at(line->count() - 1).x() * axis.toS());
-    }
-    QCOMPARE(lastBlue, 9.0);
-    QCOMPARE(lastGray, 20.0);
+        return last;
+    };
+    QTRY_COMPARE(lastTimeOf(true), 9.0);
+    QCOMPARE(lastTimeOf(false), 20.0);
 }
 
 void TestCharts::islandsAreRecordedOnlyDuringTheCut()
@@ -539,15 +538,21 @@ void TestCharts::hiddenChartsDrawNothing()
     LossChart chart(&axis);
     const Scenario scenario = fake::twoSites();
     chart.setScenario(scenario);
+    // A visible chart gets the same data. Once it has drawn them, the hidden one would have drawn them too.
+    TimeAxis visibleAxis;
+    LossChart visible(&visibleAxis);
+    visible.setScenario(scenario);
+    visible.resize(600, 300);
+    visible.show();
     for (int t = 0; t < 10; ++t) {
         chart.apply(fake::updateAt(scenario, t));
+        visible.apply(fake::updateAt(scenario, t));
     }
-    QTest::qWait(150);
+    QTRY_VERIFY(drawnPoints(visible) >= 90);
     QCOMPARE(drawnPoints(chart), 0);
     chart.resize(600, 300);
     chart.show();
-    QTest::qWait(150);
-    QVERIFY(drawnPoints(chart) >= 90);  // eight workers and their mean
+    QTRY_VERIFY(drawnPoints(chart) >= 90);  // eight workers and their mean
 }
 
 void TestCharts::drawnPointsStayWithinBudget()
@@ -561,8 +566,7 @@ void TestCharts::drawnPointsStayWithinBudget()
     for (int t = 0; t < 3000; ++t) {
         chart.apply(fake::updateAt(scenario, t, false));
     }
-    QTest::qWait(200);
-    QVERIFY2(drawnPoints(chart) > 1000, qPrintable(QString::number(drawnPoints(chart))));
+    QTRY_VERIFY2(drawnPoints(chart) > 1000, qPrintable(QString::number(drawnPoints(chart))));
     QVERIFY2(drawnPoints(chart) <= 8000, qPrintable(QString::number(drawnPoints(chart))));
 }
 
@@ -584,14 +588,14 @@ void TestCharts::everyNumberHasALineAndTheirMeanToo()
         }
         chart.apply(update);
     }
-    QTest::qWait(200);
-    const auto all = chart.chart()->series();
-    QCOMPARE(std::count_if(all.begin(), all.end(),
-                           [](const QAbstractSeries* series) {
-                               const auto* line = qobject_cast<const QLineSeries*>(series);
-                               return line != nullptr && line->count() == 4;
-                           }),
-             9);
+    const auto completeLines = [&chart] {
+        const auto all = chart.chart()->series();
+        return int(std::count_if(all.begin(), all.end(), [](const QAbstractSeries* series) {
+            const auto* line = qobject_cast<const QLineSeries*>(series);
+            return line != nullptr && line->count() == 4;
+        }));
+    };
+    QTRY_COMPARE(completeLines(), 9);
     QCOMPARE(column(chart, QStringLiteral("value_mean")), QStringList(4, QStringLiteral("-2")));
     QCOMPARE(chart.endLabels().size(), std::size_t(1));  // level, and named
     QCOMPARE(chart.placeholderText(), QString());

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/waiting.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/engine_text.h"
 #include "ui/common/format.h"
@@ -716,7 +717,7 @@ void TestPreparePage::aPressedCardIsChosenThoughOthersMove()
     const QString title = list->item(5)->text();
     for (int i = 0; i < 2; ++i) {  // a double click
         QTest::mousePress(list->viewport(), Qt::LeftButton, {}, card);
-        QTest::qWait(20);
+        processPendingEvents();
         QTest::mouseRelease(list->viewport(), Qt::LeftButton, {}, card);
     }
     QCOMPARE(scenarioTitle(m_lab->document()->scenario()), title);
@@ -770,7 +771,7 @@ void TestPreparePage::theMarkedSectionIsWhereThePersonIs()
     QCOMPARE(marked(), jumps.first()->text());
     for (QPushButton* jump : jumps) {  // the last ones do not reach the top
         jump->click();
-        QTest::qWait(1);
+        processPendingEvents();
         QCOMPARE(marked(), jump->text());
     }
     type(m_page->editor("stop.epochs"), QStringLiteral("9"));  // the form is laid out anew

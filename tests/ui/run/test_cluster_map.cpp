@@ -255,6 +255,7 @@ void TestClusterMap::animationStopsWhenNothingMovesPausesAndHides()
     map.apply(update);
     QVERIFY(!map.isAnimating());
     const double where = map.messageAnimator().messages().at(1).progress;
+    // Elapsed real time is under test: the animation runs on the wall clock and must ignore it during a pause.
     QTest::qWait(80);
     QCOMPARE(map.messageAnimator().messages().at(1).progress, where);  // stands still
 

@@ -126,7 +126,8 @@ void TestInstrumentPanel::theEngineComputesOnlyWhileSomebodyLooks()
     QCOMPARE(panel.findChildren<HeatMap*>().front()->values().rows.size(), 4);
     QCOMPARE(shown->layers.size(), std::size_t(3));  // 256, 128 and the classes
     panel.hide();
-    QTest::qWait(400);
+    without = 0;
+    QTRY_VERIFY_WITH_TIMEOUT(without > 3, kPatienceMs);  // The records from before hide() have arrived by then.
     const int still = with;
     without = 0;
     QTRY_VERIFY_WITH_TIMEOUT(without > 3, kPatienceMs);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
@@ -206,13 +207,13 @@ void TestPresenter::faultButtonsCoverNothing()
     QFETCH(QSize, screen);
     m_rig.language().setChoice(language);
     presentOn(screen);
-    QTest::qWait(50);  // for the layout
+    processPendingEvents();
     const ClusterMap& map = *m_rig.window->runPage().map();
     const QRect before(map.mapTo(&presenter(), QPoint()), map.size());
     moveMouse();
     auto* cut = presenter().findChild<QAbstractButton*>(QStringLiteral("presenterCut"));
     QTRY_VERIFY(cut->isVisible());
-    QTest::qWait(50);
+    processPendingEvents();
     const auto placeOf = [this](const QWidget& widget) {
         return QRect(widget.mapTo(&presenter(), QPoint()), widget.size());
     };
@@ -239,7 +240,7 @@ void TestPresenter::faultButtonsCoverNothing()
     QCOMPARE(buttons, 3);
     m_rig.language().setChoice(language == QLatin1String("en") ? QStringLiteral("ja")
                                                                : QStringLiteral("en"));  // while they are seen
-    QTest::qWait(50);
+    processPendingEvents();
     QVERIFY(cut->width() >= cut->fontMetrics().horizontalAdvance(cut->text()) + 16);
 }
 
@@ -249,7 +250,7 @@ void TestPresenter::viewsComeBackAfterwards()
     m_rig.window->setWindowState(Qt::WindowNoState);
     m_rig.window->resize(1280, 800);
     QTRY_COMPARE(m_rig.window->size(), QSize(1280, 800));
-    QTest::qWait(100);
+    processPendingEvents();
     const QSize map = page.map()->size();
     const QSize chart = page.accuracyChart()->size();
     m_rig.window->activateWindow();

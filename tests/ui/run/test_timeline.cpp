@@ -857,6 +857,7 @@ void TestTimeline::thePaceIsOfferedOnTheSimulatedClockOnly()
     lab.start();
     QTRY_VERIFY_WITH_TIMEOUT(lab.run()->phase() == RunSession::Phase::running, kPatienceMs);
     const double beforeS = lab.run()->latest().status.timeS;
+    // Elapsed real time is under test: the pace limits the simulated time per real second.
     QTest::qWait(1000);
     const double passedS = lab.run()->latest().status.timeS - beforeS;
     QVERIFY2(passedS < 0.5, qPrintable(QString::number(passedS)));  // a tenth of real time

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/waiting.h"
 #include "ui/common/mistake_gallery.h"
 #include "ui/common/theme/theme.h"
 #include "ui/plot/heat_map.h"
@@ -193,7 +194,7 @@ void TestWorkerLens::afterTheFirstLookItFollowsTheSelection()
     m_drawer->setSelectedWorker(0);
     WorkerEvaluationView* answers = find<WorkerEvaluationView>();
     auto* gallery = answers->findChild<MistakeGallery*>();
-    QTest::qWait(50);
+    processPendingEvents();
     QVERIFY(!answers->isEvaluating());
     QVERIFY(!gallery->isVisibleTo(answers));
     answers->evaluate();

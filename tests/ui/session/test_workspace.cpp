@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "datasets/import/frozen_test_set.h"
 #include "tests/datasets/support/user_files.h"
+#include "tests/ui/support/waiting.h"
 #include "ui/common/bundled_files.h"
 #include "ui/session/workspace.h"
 
@@ -15,6 +16,7 @@
 
 using gossip::ui::bundledPath;
 using gossip::ui::RunSession;
+using gossip::ui::waitForUpdates;
 using gossip::ui::Workspace;
 
 namespace {
@@ -175,9 +177,9 @@ void TestLab::pauseHoldsTheWorkersAndStepMovesEveryOneOnce()
                              kPatienceMs);
     lab.run()->pause();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    QTest::qWait(150);
+    QVERIFY(waitForUpdates(lab.run(), 1));
     const std::uint64_t held = lab.run()->latest().status.steps;
-    QTest::qWait(200);
+    QVERIFY(waitForUpdates(lab.run(), 5));
     QCOMPARE(lab.run()->latest().status.steps, held);
     lab.step();
     QTRY_COMPARE_WITH_TIMEOUT(lab.run()->latest().status.steps, held + 4, kPatienceMs);
@@ -298,7 +300,7 @@ void TestLab::survivesItsDestructionAtAnyMomentOfARun()
         Workspace lab;
         lab.document()->setScenario(endlessScenario());
         lab.start();
-        QTest::qWait(7 * round);  // from "reading data" to well into training
+        QTest::qWait(7 * round);  // Deliberately destroys it at a different moment each time, from loading to training.
     }
 }
 

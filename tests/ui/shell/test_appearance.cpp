@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a person meets first: everything is on the screen, told apart, named, and leads on.
 #include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/compare/race_bars.h"
@@ -120,7 +121,7 @@ void TestLooks::helpIsWholeOnASmallScreen()
     legend->close();
     for (QAction* action : {m_rig.window->actions().about, m_rig.window->actions().shortcuts}) {
         action->trigger();
-        QTest::qWait(50);
+        processPendingEvents();
         auto* dialog = m_rig.window->findChild<QDialog*>();
         QVERIFY(dialog != nullptr);
         QVERIFY2(dialog->width() <= 1180,
@@ -390,7 +391,7 @@ void TestLooks::allClassesAreWholeInTheSmallestWindow()
     m_rig.window->actions().start->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
     m_rig.window->setPage(Page::results);
-    QTest::qWait(100);
+    processPendingEvents();
     for (const char* name : {"scoreTable", "confusionTable"}) {
         const auto* table = find<QTableView>(name);
         const int last = table->model()->rowCount() - 1;

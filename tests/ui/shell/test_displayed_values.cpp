@@ -2,6 +2,7 @@
 // The window speaks of what it shows: the run that was, the race that goes on, the value as it was when it was
 // measured.
 #include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/message_bar.h"
@@ -29,6 +30,8 @@
 #include <QPushButton>
 #include <QTimer>
 #include <QtTest>
+
+#include <memory>
 
 using namespace gossip::ui;
 
@@ -102,7 +105,7 @@ private:
     void runToTheEnd(const gossip::Scenario& scenario);
     void startEndless();
     /// Presses this in the next question, if one comes.
-    void answer(const QString& button);
+    [[nodiscard]] static std::unique_ptr<QTimer> answer(const QString& button);
 
     WindowRig m_rig;
     QTemporaryDir m_folder;
@@ -129,9 +132,10 @@ void TestWhatIsShown::startEndless()
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::running, kPatienceMs);
 }
 
-void TestWhatIsShown::answer(const QString& button)
+std::unique_ptr<QTimer> TestWhatIsShown::answer(const QString& button)
 {
-    QTimer::singleShot(200, this, [button] {
+    auto timer = std::make_unique<QTimer>();
+    timer->callOnTimeout([button] {
         if (const auto* box = qobject_cast<QMessageBox*>(QApplication::activeModalWidget())) {
             for (QAbstractButton* each : box->buttons()) {
                 if (each->text() == button) {
@@ -140,6 +144,8 @@ void TestWhatIsShown::answer(const QString& button)
             }
         }
     });
+    timer->start(10);
+    return timer;
 }
 
 void TestWhatIsShown::imagesAreOfTheRunWhateverScenarioIsOpenSince()
@@ -204,15 +210,15 @@ void TestWhatIsShown::whatCannotBeOpenedEndsNoRun()
     QVERIFY(file.open(QIODevice::WriteOnly));
     QVERIFY(file.write(R"({"schema_version": 1, "workers": {"count": -3}})") > 0);
     file.close();
-    answer(QStringLiteral("End it and open"));
+    std::unique_ptr<QTimer> answering = answer(QStringLiteral("End it and open"));
     files->openPath(bad);
-    QTest::qWait(300);
+    QVERIFY(waitForUpdates(lab().run(), 2));  // They would show a stop request.
     QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
-    QVERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("not a scenario")));
+    QTRY_VERIFY(m_rig.window->messageBar().message().contains(QStringLiteral("not a scenario")));
     gossip::Scenario edited = lab().document()->scenario();
     edited.seed = 99;
     lab().document()->setScenario(edited);
-    answer(QStringLiteral("Go back"));
+    answering = answer(QStringLiteral("Go back"));
     files->openPath(bundledPath(QStringLiteral("scenarios/averaging.json")));
     QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
     QCOMPARE(lab().document()->scenario().seed, std::uint64_t(99));
@@ -339,10 +345,10 @@ void TestWhatIsShown::aMessageLeavesTheTimelineInSight()
     for (const int height : {760, 768, 784, 800}) {
         m_rig.window->messageBar().hide();
         m_rig.window->resize(1280, height);
-        QTest::qWait(50);
+        processPendingEvents();
         QVERIFY(timeline->isVisible());
         m_rig.window->messageBar().showError(QStringLiteral("Something went wrong."));
-        QTest::qWait(50);
+        processPendingEvents();
         QVERIFY2(timeline->isVisible(), qPrintable(QString::number(height)));
         QCOMPARE(m_rig.window->height(), height);
     }

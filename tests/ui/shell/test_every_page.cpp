@@ -2,6 +2,7 @@
 // Every page in both languages: no text is cut off on any screen, every control explains itself and has a name.
 #include "tests/ui/support/cut_off.h"
 #include "tests/ui/support/fake_run.h"
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/plot/accuracy_chart.h"
 #include "ui/run/map/cluster_map.h"
@@ -160,7 +161,7 @@ void TestEveryPage::theTabKeyReachesEveryControl()
     QStringList missed;
     for (int page = 0; page < kPageCount; ++page) {
         m_rig.window->setPage(Page(page));
-        QTest::qWait(100);
+        processPendingEvents();
         QSet<const QWidget*> reached;
         for (int i = 0; i < kMaxTabs; ++i) {
             if (const QWidget* now = QApplication::focusWidget(); now != nullptr) {
@@ -208,7 +209,7 @@ void TestEveryPage::checkAllPages(const QString& state)
         m_rig.window->resize(size);
         for (int page = 0; page < kPageCount; ++page) {
             m_rig.window->setPage(Page(page));
-            QTest::qWait(30);
+            processPendingEvents();
             checkPage(QStringLiteral("%1, %2 px, page %3: ").arg(state).arg(size.width()).arg(page + 1));
         }
     }
@@ -234,7 +235,9 @@ void TestEveryPage::noTextIsCutOffOnAnyScreen()
     m_rig.window->actions().cut->trigger();
     m_rig.window->actions().crash->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->latest().status.islands.size(), std::size_t(2), kPatienceMs);
-    QTest::qWait(500);
+    // Wait until the charts and cards have been given some records and evaluations with the faults in them.
+    const double faultS = m_rig.lab().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().status.timeS > faultS + 0.5, kPatienceMs);
     checkAllPages(QStringLiteral("cut"));
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
@@ -256,9 +259,11 @@ void TestEveryPage::longNamesOfWorkersAreShownWhole()
                              kPatienceMs);
     m_rig.window->actions().crash->trigger();
     m_rig.window->actions().slow->trigger();
-    QTest::qWait(800);
-    const QStringList cut = clippedTexts(m_rig.window.get());
-    QVERIFY2(cut.isEmpty(), qPrintable(cut.join(QLatin1Char('\n'))));
+    // Wait until the charts and cards have been given some records and evaluations with the faults in them.
+    const double faultS = m_rig.lab().run()->latest().status.timeS;
+    QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().status.timeS > faultS + 0.5, kPatienceMs);
+    const auto cutOff = [this] { return clippedTexts(m_rig.window.get()).join(QLatin1Char('\n')); };
+    QTRY_COMPARE(cutOff(), QString());
     m_rig.window->actions().stop->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(m_rig.lab().run()->phase(), RunSession::Phase::ended, kPatienceMs);
 }
@@ -302,7 +307,7 @@ void TestEveryPage::longNamesDoNotOverlapOnTheMap()
     m_rig.lab().document()->setScenario(*checked);
     ClusterMap& map = *m_rig.window->runPage().map();
     map.setArrangement(MapArrangement(arrangement));
-    QTest::qWait(20);
+    processPendingEvents();
     const auto nameOf = [&map](int node) {  // of what is written, not of what there would be room for
         const WorkerItem& item = map.workerItem(node);
         const double width = std::min(QFontMetricsF(unscaledFont()).horizontalAdvance(item.appearance().name),
@@ -310,10 +315,15 @@ void TestEveryPage::longNamesDoNotOverlapOnTheMap()
         return QRectF(item.pos().x() - width / 2.0, item.pos().y() + item.appearance().radius + 6.0, width, 18.0);
     };
     if (!map.mapLayout().showsNames) {
-        QSKIP("no room for names: they are in the tooltips");
+        QVERIFY2(workers > 5, "The names of five workers must fit on the map in every arrangement.");
+        for (int i = 0; i < workers; ++i) {
+            QVERIFY(!map.workerItem(i).appearance().showsName);
+        }
+        return;
     }
     const QRectF all = map.sceneRect();
     for (int i = 0; i < workers; ++i) {
+        QVERIFY2(nameOf(i).width() > 0.0, qPrintable(QString::number(i)));
         QVERIFY2(all.contains(nameOf(i)), qPrintable(QString::number(i)));
         for (int j = 0; j < workers; ++j) {
             const QPointF other = map.workerItem(j).pos();

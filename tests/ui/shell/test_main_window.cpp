@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/language.h"
 #include "ui/common/message_bar.h"
@@ -127,7 +128,7 @@ void TestMainWindow::theRunIsStartedPausedSteppedAndEndedByItsActions()
     QVERIFY(!actions.start->isEnabled());
     actions.pause->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->phase(), RunSession::Phase::paused, kPatienceMs);
-    QTest::qWait(150);
+    QVERIFY(waitForUpdates(lab().run(), 1));
     const std::uint64_t held = lab().run()->latest().status.steps;
     actions.step->trigger();
     QTRY_COMPARE_WITH_TIMEOUT(lab().run()->latest().status.steps, held + 4, kPatienceMs);
@@ -348,7 +349,7 @@ void TestMainWindow::theSmallestSizeFollowsTheScreen()
         m_rig.language().setChoice(QLatin1String(language));
         for (const QSize size : {kScreen1366At125, kScreen1920At200}) {  // all is there, or can be scrolled to
             m_rig.window->resize(size);
-            QTest::qWait(50);
+            processPendingEvents();
             const QSize least = m_rig.window->centralWidget()->minimumSizeHint();
             const int below = m_rig.window->menuBar()->height();
             QVERIFY2(
@@ -365,7 +366,7 @@ void TestMainWindow::everyTextFollowsTheWindowsSize()
 {
     const auto textSizes = [this](const QSize& size) {
         m_rig.window->resize(size);
-        QTest::qWait(50);
+        processPendingEvents();
         QList<std::pair<QPointer<const QWidget>, int>> all;  // some pages make their widgets anew when they are shown
         for (int page = 0; page < kPageCount; ++page) {
             m_rig.window->setPage(Page(page));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Closing the window, or opening something else, while a run or a race goes on.
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/common/bundled_files.h"
 #include "ui/common/message_bar.h"
@@ -92,7 +93,7 @@ void TestLeaving::aRunIsAskedAboutAndGoesOnIfThePersonStays()
 {
     startRun();
     closeAnswering({QStringLiteral("Keep running")});
-    QTest::qWait(kSoonMs);
+    QVERIFY(waitForUpdates(lab().run(), 2));  // They would show a stop request.
     QVERIFY(m_rig.window->isVisible());
     QCOMPARE(lab().run()->phase(), RunSession::Phase::running);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a window must stand: being closed, translated and played with by somebody impatient, while a run goes on.
 // GOSSIP_ACTIONS sets how many random actions are done (300; 1000 in the stress tests), GOSSIP_ACTION_SEED which.
+#include "tests/ui/support/waiting.h"
 #include "tests/ui/support/window_rig.h"
 #include "ui/run/map/cluster_map.h"
 #include "ui/run/run_page.h"
@@ -255,7 +256,7 @@ void TestWindowLife::aWindowMayGoWhileItsRunGoesOn()
         if (i % 4 == 3) {
             m_rig.window->actions().cut->trigger();
         }
-        QTest::qWait(5 * i);
+        QTest::qWait(5 * i);  // Deliberately closes the window at a different moment each time.
         m_rig.close();
     }
     QVERIFY(QApplication::topLevelWidgets().isEmpty());
@@ -269,7 +270,8 @@ void TestWindowLife::theLanguageMayChangeWhileARunGoesOn()
     for (int i = 0; i < 10; ++i) {
         m_rig.window->setPage(Page(i % kPageCount));
         m_rig.language().setChoice(i % 2 == 0 ? QStringLiteral("ja") : QStringLiteral("en"));
-        QTest::qWait(50);
+        QVERIFY(waitForUpdates(m_rig.lab().run(), 1));
+        processPendingEvents();
     }
     QVERIFY(m_rig.window->runPage().statusText().contains(QStringLiteral("worker")));
     QTRY_VERIFY_WITH_TIMEOUT(m_rig.lab().run()->latest().status.steps > before + 50, kPatienceMs);
@@ -289,6 +291,7 @@ void TestWindowLife::randomActionsNeitherCrashNorHang()
         QElapsedTimer took;
         took.start();
         done << player.act();
+        // The pause only varies how the actions interleave with the run; nothing is expected to happen in it.
         QTest::qWait(i % 10 == 0 ? 60 : 5);
         if (!m_rig.window->isVisible()) {
             m_rig.window->show();

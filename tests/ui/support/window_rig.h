@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "tests/ui/support/waiting.h"
 #include "ui/common/language.h"
 #include "ui/common/theme/theme.h"
+#include "ui/plot/time_chart.h"
 #include "ui/shell/actions.h"
 #include "ui/shell/main_window.h"
 
@@ -11,6 +13,7 @@
 #include <QDropEvent>
 #include <QMimeData>
 #include <QSettings>
+#include <QShowEvent>
 #include <QStringList>
 #include <QTemporaryDir>
 #include <QTest>
@@ -48,7 +51,20 @@ public:
         window->show();
         window->setWindowState(Qt::WindowNoState);
         window->resize(size);
-        QTest::qWait(50);
+        QVERIFY(QTest::qWaitForWindowExposed(window.get()));
+        processPendingEvents();
+    }
+    /// Lays out the window and redraws its charts now, instead of waiting for their refresh timers.
+    void redrawCharts()
+    {
+        processPendingEvents();
+        for (TimeChart* chart : window->findChildren<TimeChart*>()) {
+            if (chart->isVisible()) {
+                QShowEvent shown;  // A chart redraws at once when it is shown.
+                QCoreApplication::sendEvent(chart, &shown);
+            }
+        }
+        processPendingEvents();
     }
     void close()
     {
